@@ -12,6 +12,7 @@ pub mod desk;
 pub mod gifts;
 pub mod lists;
 pub mod lookups;
+pub mod settings;
 pub mod topics;
 
 use crate::http::watchers::Watchers;
@@ -28,6 +29,7 @@ use crate::shop::desk::Desk;
 use crate::shop::gifts::Marks;
 use crate::shop::lists::Lists;
 use crate::shop::lookups::Lookups;
+use crate::shop::settings::SettingsStore;
 use crate::tiers::objects::Objects;
 use actix_web::http::header::HeaderValue;
 use std::sync::Arc;
@@ -53,6 +55,8 @@ pub struct Shop {
     pub accounts: Accounts,
     /// Finds orders by number and e-mail address.
     pub lookups: Lookups,
+    /// The settings that staff change at the desk.
+    pub settings: SettingsStore,
     /// The rate limit for new lists, carts and accounts of guests.
     pub newcomers: RateLimiter,
     /// The state of the replicas.

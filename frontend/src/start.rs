@@ -16,6 +16,7 @@ use crate::shop::desk::{Census, Counts, Desk};
 use crate::shop::gifts::Marks;
 use crate::shop::lists::{Links, Lists};
 use crate::shop::lookups::Lookups;
+use crate::shop::settings::SettingsStore;
 use crate::shop::{ServedBy, Shop};
 use crate::tiers::cache::{Cache, CacheMode};
 use crate::tiers::catalogs::Catalogs;
@@ -155,6 +156,7 @@ pub fn bind(
         marks: Marks::new(objects.clone(), names),
         accounts: Accounts::new(objects.clone(), names),
         lookups: Lookups::new(objects.clone(), names),
+        settings: SettingsStore::new(objects.clone()),
         objects,
         contexts,
         newcomers: RateLimiter::new(NEWCOMER_BURST, NEWCOMER_INTERVAL),
@@ -180,6 +182,8 @@ pub fn bind(
     })?;
     tokio::spawn(update_pulse(shop.clone()));
     tokio::spawn(update_trails(shop.clone()));
+    let with_settings = shop.clone();
+    tokio::spawn(async move { with_settings.settings.keep_current().await });
     tokio::spawn(release_readiness(shop, readiness));
     Ok(bound)
 }
@@ -207,7 +211,10 @@ async fn update_trails(shop: Data<Shop>) {
 /// Accepts traffic after the first attempt to reach the other tiers. A frontend without them still shows useful pages.
 async fn release_readiness(shop: Data<Shop>, readiness: Readiness) {
     let (catalogs, orders) = (shop.browse.catalogs().fleet(), shop.checkout.orders().fleet());
-    futures::join!(catalogs.until_any_ready(MAX_STARTUP_WAIT), orders.until_any_ready(MAX_STARTUP_WAIT));
+    let settings = tokio::time::timeout(MAX_STARTUP_WAIT, shop.settings.refresh());
+    let tiers =
+        futures::future::join(catalogs.until_any_ready(MAX_STARTUP_WAIT), orders.until_any_ready(MAX_STARTUP_WAIT));
+    let _ = futures::join!(tiers, settings);
     readiness.release("starting");
 }
 

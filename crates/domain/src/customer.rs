@@ -3,7 +3,7 @@
 //! Journals are kept for ever, but a customer may ask to be forgotten. So the [`Terms`] in a journal contain no personal data:
 //! they name it by a random id, under which the order replicas keep it.
 
-use crate::NotValid;
+use crate::{Money, NotValid, VatRate};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::str::FromStr;
@@ -58,6 +58,12 @@ pub struct Terms {
     pub handover: Handover,
     /// How the customer pays.
     pub payment: Payment,
+    /// The price of the delivery.
+    #[serde(default, skip_serializing_if = "Money::is_zero")]
+    pub delivery: Money,
+    /// The VAT rate of the books and the delivery; `None` if the shop has none for the customer's country.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub vat: Option<VatRate>,
 }
 
 /// Personal text of at most `MAX` characters, such as a name or a note. At least one character is visible.

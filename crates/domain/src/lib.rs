@@ -23,6 +23,7 @@ pub mod schema;
 pub mod shortfall;
 pub mod topic;
 mod uncertainty;
+mod vat;
 pub mod whole;
 
 pub use change::{Cause, ChangeKind, OperatorName};
@@ -37,3 +38,4 @@ pub use problem::Problem;
 pub use sale::RecordedSale;
 pub use shortfall::Shortfall;
 pub use uncertainty::Uncertainty;
+pub use vat::VatRate;

@@ -33,6 +33,19 @@ impl Money {
         self.0
     }
 
+    /// Whether it is nothing.
+    pub const fn is_zero(&self) -> bool {
+        self.0 == 0
+    }
+
+    /// Reads an amount as people type it: `12.50` or `12,50`.
+    ///
+    /// # Errors
+    /// If it is none.
+    pub fn typed(text: &str) -> Result<Self, NotValid> {
+        text.trim().replacen(',', ".", 1).parse()
+    }
+
     /// Returns the price of this many units, in cents. The type is wider, because a total can exceed the highest price.
     pub fn times(self, units: u32) -> u64 {
         u64::from(self.0) * u64::from(units)
@@ -128,6 +141,13 @@ pub fn shop_currency(sign: &str) -> Result<String, String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_typed_amount_may_have_a_decimal_comma_but_no_separator_of_thousands() {
+        let typed = |text| Money::typed(text).map(Money::cents);
+        assert_eq!((typed(" 19,90 "), typed("19.9"), typed("19")), (Ok(1990), Ok(1990), Ok(1900)));
+        assert!(typed("1,000").is_err() && typed("1.000,50").is_err() && typed("").is_err());
+    }
 
     #[test]
     fn json_shows_whole_amounts_without_and_others_with_decimals() {

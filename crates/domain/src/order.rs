@@ -66,9 +66,10 @@ impl Order {
             .unwrap_or(self.created_ms)
     }
 
-    /// The total in cents.
+    /// The total in cents, with the delivery.
     pub fn total_cents(&self) -> u64 {
-        self.lines.iter().map(|line| line.cost.times(line.quantity.units())).sum()
+        let books: u64 = self.lines.iter().map(|line| line.cost.times(line.quantity.units())).sum();
+        books + self.terms.map_or(0, |terms| terms.delivery.cents().into())
     }
 }
 

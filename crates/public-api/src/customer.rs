@@ -46,6 +46,17 @@ pub struct Customer {
     pub gift_message: Option<PersonalText<1000>>,
 }
 
+/// A request to buy everything in the cart.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
+#[serde(deny_unknown_fields)]
+pub struct CartOrder {
+    /// The customer, with the delivery and the payment. An order without a customer is collected by its number.
+    #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "openapi", schema(nullable = false))]
+    pub customer: Option<Customer>,
+}
+
 /// A postal address.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]

@@ -5,5 +5,6 @@ pub mod customer;
 mod given;
 #[cfg(feature = "openapi")]
 mod schema;
+pub mod shop;
 pub mod v1;
 mod whole;

@@ -5,6 +5,7 @@
 use crate::customer::Customer;
 use crate::given::given;
 use crdt::{Actor, Content, CounterMap, Delta, Limits, VersionVector};
+use domain::customer::Handover;
 use domain::fulfilment::Fulfilment;
 use domain::order::{OrderState, Receipt};
 use domain::sale::Basket;
@@ -142,8 +143,16 @@ pub struct Order {
     /// The bought books, sorted by id.
     #[cfg_attr(feature = "openapi", schema(min_items = 1, max_items = 100))]
     pub lines: Vec<OrderLine>,
-    /// The total price, in cents of the shop's currency.
+    /// The total price with the delivery, in cents of the shop's currency.
     pub total_cents: u64,
+    /// The price of the delivery, in cents. Missing if the customer collects the books.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "openapi", schema(nullable = false, maximum = 1_000_000_000))]
+    pub delivery_cents: Option<u32>,
+    /// The VAT rate in percent, such as `5.5`. All prices include the tax. Missing if the shop has set no rate.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "openapi", schema(nullable = false))]
+    pub vat_percent: Option<String>,
     /// The customer. Missing in lists, in orders without a customer, and after the shop has erased the data.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "openapi", schema(nullable = false))]
@@ -186,6 +195,7 @@ impl Order {
             quantity: line.quantity,
             price_cents: line.cost.cents(),
         });
+        let delivery = order.terms.filter(|terms| terms.handover == Handover::Delivery);
         Self {
             number: order.number,
             uuid: order.id,
@@ -195,6 +205,8 @@ impl Order {
             fulfilment: order.fulfilment(),
             lines: lines.collect(),
             total_cents: order.total_cents(),
+            delivery_cents: delivery.map(|terms| terms.delivery.cents()),
+            vat_percent: order.terms.and_then(|terms| terms.vat).map(|rate| rate.to_string()),
             customer: None,
         }
     }

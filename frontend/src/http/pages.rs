@@ -21,6 +21,7 @@ mod form;
 mod give;
 mod home;
 mod language;
+mod legal;
 mod line;
 mod list;
 mod lists;
@@ -41,19 +42,22 @@ use crate::http::static_files::{ICON_HREF, SCRIPT_HREF, SEARCH_HREF, STYLE_HREF,
 use crate::session::visitor;
 use crate::session::{Seen, Session};
 use crate::shop::Shop;
+use crate::shop::settings::{Setting, ShopSettings};
 use crate::text::language::Language;
 use crate::text::say::{ENGLISH, Say};
 use actix_web::http::StatusCode;
 use actix_web::http::header::{CACHE_CONTROL, CONTENT_TYPE, HeaderValue, LOCATION};
+use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use domain::{ItemId, Problem};
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use serve::endpoint::{Endpoint, classic, page_at};
 use std::fmt;
+use std::sync::Arc;
 
 /// The paths of pages. Errors below them are always pages, whatever the client accepts.
-pub const PATHS: [&str; 18] = [
+pub const PATHS: [&str; 19] = [
     "/topics",
     "/books",
     "/find",
@@ -67,6 +71,7 @@ pub const PATHS: [&str; 18] = [
     "/sign-out",
     "/account",
     "/about",
+    "/shop",
     "/language",
     "/desk",
     "/covers",
@@ -92,6 +97,7 @@ pub(crate) fn endpoints() -> Vec<Endpoint> {
         page_at("/offline").read(offline::offline),
         page_at("/language").read(language::back).post(language::choose).example("language=de&next=%2Fcart"),
         page_at("/about").read(about::about),
+        page_at("/shop/{page}").read(legal::show),
         page_at("/api/docs").read(docs::docs),
         page_at("/covers/{file}").read(cover::cover),
         classic("/opensearch.xml").read(opensearch::description),
@@ -148,6 +154,8 @@ fn accounts() -> Vec<Endpoint> {
 pub struct Frame {
     /// The texts in the visitor's language.
     pub(crate) say: &'static Say,
+    /// The shop's name, address and pages.
+    pub(crate) shop: Arc<ShopSettings>,
     /// The address of the page, to return to after a change of language. Empty if the page has one language only.
     pub here: String,
     /// The title of the browser window.
@@ -181,13 +189,16 @@ impl Frame {
     pub fn titled(request: &HttpRequest, what: impl fmt::Display) -> Self {
         let here = request.uri().path_and_query().filter(|_| !is_under(request.path(), &ENGLISH_ALONE));
         let here = here.map(ToString::to_string).unwrap_or_default();
-        Self { say: visitor::say(request), here, ..Self::new(format!("{what} · Bookend")) }
+        let shop = request.app_data::<Data<Shop>>().map(|shop| shop.settings.current()).unwrap_or_default();
+        let title = format!("{what} · {}", shop.name());
+        Self { say: visitor::say(request), here, shop, ..Self::new(title) }
     }
 
     /// Returns the frame of a page that is only in English, with this window title.
     pub fn new(title: impl Into<String>) -> Self {
         Self {
             say: &ENGLISH,
+            shop: Arc::default(),
             here: String::new(),
             title: title.into(),
             query: String::new(),
@@ -234,6 +245,17 @@ impl Frame {
     pub fn others(&self) -> impl Iterator<Item = Language> {
         let is_other = |language: &Language| *language != self.say.language;
         Language::ALL.into_iter().filter(is_other).filter(|_| !self.here.is_empty())
+    }
+
+    /// Returns the addresses and names of the shop's own pages.
+    pub fn pages(&self) -> impl Iterator<Item = (String, &'static str)> {
+        self.shop.pages().map(|page| (format!("/shop/{}", page.name()), self.say.shop_page(page)))
+    }
+
+    /// Returns the lines of the shop's address, hours, e-mail address and phone number.
+    pub fn contact(&self) -> Vec<&str> {
+        let settings = [Setting::Address, Setting::Hours, Setting::Phone, Setting::Email];
+        settings.into_iter().flat_map(|setting| self.shop.text(setting).lines()).collect()
     }
 
     /// Forbids search engines to list the page.

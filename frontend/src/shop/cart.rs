@@ -17,7 +17,7 @@ mod merge;
 mod purchase;
 mod snapshot;
 
-pub use checkout::{CheckoutError, basket_problem};
+pub use checkout::{CartPurchase, CheckoutError, basket_problem};
 pub use merge::{CartMerge, MergedTitle};
 pub use snapshot::CartSnapshot;
 

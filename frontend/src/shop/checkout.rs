@@ -7,11 +7,12 @@
 use crate::session::Seen;
 use crate::shop::browse::Browse;
 use crate::shop::customers::CustomerCipher;
+use crate::shop::settings::Recipient;
 use crate::tiers::cache::{Book, News};
 use crate::tiers::orders::{OrderLookupError, Orders, OrdersPart, PurchaseError};
-use domain::customer::{CustomerId, Handover, Terms};
+use domain::customer::{CustomerId, Terms};
 use domain::order::{Order, OrdersOf, Place, Purchase, Receipt};
-use domain::sale::{Basket, Refused, SoldLine};
+use domain::sale::{Basket, Line, Refused, SoldLine};
 use domain::{Buyer, IdempotencyKey, OrderId, shortfall};
 use futures::future::join_all;
 use public_api::customer::Customer;
@@ -31,8 +32,8 @@ pub struct KeyedPurchase {
     pub buyer: Buyer,
     /// The idempotency key.
     pub key: IdempotencyKey,
-    /// The customer's data, which the order names; `None` for an anonymous order.
-    pub recipient: Option<Customer>,
+    /// The customer with the shop's terms; `None` for an anonymous order.
+    pub recipient: Option<Recipient>,
 }
 
 /// Sells and shows orders.
@@ -74,22 +75,39 @@ impl Checkout {
     /// [`PurchaseError`] says whether the purchase may have succeeded.
     pub async fn buy(&self, purchase: &KeyedPurchase, seen: &mut Seen) -> Result<Receipt, PurchaseError> {
         let order = OrderId::of(self.shop, &purchase.buyer, &purchase.key);
-        let terms = match &purchase.recipient {
-            // A repeated purchase keeps the customer of the first one.
-            Some(recipient) if self.orders.order(order).await.is_err() => Some(self.keep(order, recipient).await?),
-            _ => None,
-        };
-        let purchase = Purchase { terms, ..Purchase::new(order, purchase.buyer.clone(), purchase.basket.clone()) };
-        self.execute(purchase, seen).await
+        let asked = Purchase::new(order, purchase.buyer.clone(), purchase.basket.clone());
+        self.buy_with_id(asked, purchase.recipient.as_ref(), seen).await
     }
 
     /// Stores the data of a customer before the purchase, so that no order lacks them. Returns the terms that name them.
-    async fn keep(&self, order: OrderId, customer: &Customer) -> Result<Terms, PurchaseError> {
+    async fn keep(&self, purchase: &Purchase, recipient: &Recipient, seen: &Seen) -> Result<Terms, PurchaseError> {
+        let not_asked = |why: String| self.orders.not_asked(purchase.order, why);
+        // Only a delivery has a price that depends on the books.
+        let books_cents = match recipient.cost {
+            Some(_) => {
+                self.price(&purchase.basket, seen).await.ok_or_else(|| not_asked("a price is not known".into()))?
+            }
+            None => 0,
+        };
         let id = CustomerId(Uuid::new_v4());
-        let kept = self.orders.keep_customer(id, self.cipher.seal(id, customer)).await;
-        kept.map_err(|why| self.orders.not_asked(order, why.to_string()))?;
-        let handover = if customer.address.is_some() { Handover::Delivery } else { Handover::Collection };
-        Ok(Terms { customer: id, handover, payment: customer.payment })
+        let kept = self.orders.keep_customer(id, self.cipher.seal(id, &recipient.customer)).await;
+        kept.map_err(|why| not_asked(why.to_string()))?;
+        Ok(recipient.terms(id, books_cents))
+    }
+
+    /// Returns the price of these books in cents, as far as this frontend knows it; `None` if no catalog answers.
+    async fn price(&self, basket: &Basket, seen: &Seen) -> Option<u64> {
+        let price = async |line: &Line| {
+            let found = self.browse.book(line.item, seen).await.ok()?;
+            Some(found.value.state().cost.value.times(line.quantity.units()))
+        };
+        join_all(basket.lines().iter().map(price)).await.into_iter().sum()
+    }
+
+    /// Returns the customer of the buyer's latest order, if it has one. It fills in the form of the next order.
+    pub async fn last_recipient(&self, buyer: Buyer) -> Option<Customer> {
+        let latest = self.made_by(buyer, None, 1).await.ok()?;
+        self.recipient(&latest.receipts.first()?.order).await
     }
 
     /// Returns the customer of an order; `None` if it has none, the data were erased, or no replica that answers has them.
@@ -98,18 +116,24 @@ impl Checkout {
         self.cipher.open(id, &self.orders.customer(id).await.ok()?)
     }
 
-    /// Buys under this order id, which the caller has chosen.
+    /// Buys under the order id in the purchase, which the caller has chosen.
     ///
     /// # Errors
     /// [`PurchaseError`] says whether the purchase may have succeeded.
     pub async fn buy_with_id(
         &self,
-        order: OrderId,
-        buyer: Buyer,
-        basket: Basket,
+        purchase: Purchase,
+        recipient: Option<&Recipient>,
         seen: &mut Seen,
     ) -> Result<Receipt, PurchaseError> {
-        self.execute(Purchase::new(order, buyer, basket), seen).await
+        let terms = match recipient {
+            // A repeated purchase keeps the customer of the first one.
+            Some(recipient) if self.orders.order(purchase.order).await.is_err() => {
+                Some(self.keep(&purchase, recipient, seen).await?)
+            }
+            _ => None,
+        };
+        self.execute(Purchase { terms, ..purchase }, seen).await
     }
 
     async fn execute(&self, purchase: Purchase, seen: &mut Seen) -> Result<Receipt, PurchaseError> {

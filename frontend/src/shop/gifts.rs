@@ -11,7 +11,7 @@ use crate::shop::checkout::Checkout;
 use crate::shop::lists::ListError;
 use crate::shop::lists::edit::Item;
 use crate::tiers::orders::{OrderLookupError, PurchaseError};
-use domain::order::Receipt;
+use domain::order::{Purchase, Receipt};
 use domain::sale::Basket;
 use domain::{Buyer, Fulfilment, ItemId, OrderId, Quantity};
 use uuid::Uuid;
@@ -118,7 +118,8 @@ impl Gift {
                 break;
             }
             let basket = Basket::single(item, Quantity::ONE);
-            let receipt = checkout.buy_with_id(order, giver.clone(), basket, seen).await?;
+            let purchase = Purchase::new(order, giver.clone(), basket);
+            let receipt = checkout.buy_with_id(purchase, None, seen).await?;
             if !gives(&receipt) {
                 continue;
             }

@@ -11,7 +11,7 @@ mod pages;
 pub(crate) use english::ENGLISH;
 pub(crate) use german::GERMAN;
 pub(crate) use pages::{
-    Accounts, Book, Carts, Checkout, Doing, Find, Home, Kinds, Lists, Offline, Orders, Reads, Stock, Topic,
+    Accounts, Book, Carts, Checkout, Doing, Find, Home, Kinds, Lists, Offline, Orders, Reads, ShopPages, Stock, Topic,
 };
 
 use crate::text::language::Language;
@@ -30,6 +30,7 @@ pub(crate) struct Say {
     pub(crate) find: Find,
     pub(crate) carts: Carts,
     pub(crate) checkout: Checkout,
+    pub(crate) shop_pages: ShopPages,
     pub(crate) orders: Orders,
     pub(crate) accounts: Accounts,
     pub(crate) kinds: Kinds,

@@ -3,6 +3,7 @@
 //! This module does no I/O. The templates lay out the pages, and `say` has the texts.
 
 use crate::shop::lists::edit::Kind;
+use crate::shop::settings::Setting;
 use crate::text::say::{Counted, ENGLISH, Say};
 use domain::money::has_decimals;
 use domain::order::OrderState;
@@ -212,6 +213,18 @@ impl Say {
             Kind::Wish => self.kinds.wish,
             Kind::Reading => self.kinds.reading,
             Kind::Gift => self.kinds.gift,
+        }
+    }
+
+    /// Returns the name of a page of the shop. Other settings have no page.
+    pub(crate) fn shop_page(&self, page: Setting) -> &'static str {
+        match page {
+            Setting::Imprint => self.shop_pages.imprint,
+            Setting::Terms => self.shop_pages.terms,
+            Setting::Privacy => self.shop_pages.privacy,
+            Setting::Shipping => self.shop_pages.shipping,
+            Setting::Withdrawal => self.shop_pages.withdrawal,
+            _ => "",
         }
     }
 

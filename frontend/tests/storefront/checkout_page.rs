@@ -26,7 +26,7 @@ async fn a_guest_without_javascript_buys_a_book_and_finds_the_receipt_again() {
     let cart = guest.puts_in(3, 2).await;
     assert!(cart.body.contains("name=\"next\" value=\"/checkout\""));
     let checkout = guest.opens("/checkout").await;
-    for words in ["Place the order · 30.00\u{a0}€", "You don’t need an account", "sign-in?next=%2Fcheckout"] {
+    for words in ["Order and pay · 30.00\u{a0}€", "You don’t need an account", "sign-in?next=%2Fcheckout"] {
         assert!(checkout.body.contains(words), "{words}: {}", checkout.body);
     }
     let bought = presses(&mut guest, &checkout).await;
@@ -128,21 +128,22 @@ async fn every_line_without_enough_stock_is_named_with_a_remedy_and_nothing_is_b
         "tabindex=\"-1\" autofocus aria-labelledby=\"trouble\"",
         "href=\"#mend-1\"",
         "Only 2 left, and 3 are in your cart",
-        "id=\"mend-1\" name=\"quantity\" value=\"2\"",
+        "id=\"mend-1\" form=\"checkout\" formnovalidate name=\"mend\" value=\"1 2\"",
         "href=\"#mend-3\"",
         "Sold out",
-        "id=\"mend-3\" formaction=\"/cart/items/3/remove\"",
+        "id=\"mend-3\" form=\"checkout\" formnovalidate name=\"mend\" value=\"3 0\"",
     ] {
         assert!(refused.body.contains(words), "{words}: {}", refused.body);
     }
     assert!(!refused.body.contains("#mend-2"));
     assert_ne!(refused.field("key"), page.field("key"), "what is mended is another order");
     stage.world.refusals.lock().expect("no panic").clear();
-    let next = [("next", "/checkout"), ("was", "3"), ("quantity", "2")];
-    let mended = browser.posts("/cart/items/1", &refused, &next).await;
-    assert_eq!(mended.header("location"), "/checkout?mended");
-    let removed = browser.posts("/cart/items/3/remove", &refused, &next[..2]).await;
-    let page = browser.follows(&removed).await;
+    let key = refused.field("key");
+    let typed = [("key", key.as_str()), ("handover", "collection"), ("name", "Ada Lovelace")];
+    let mends = |change| [typed[0], typed[1], typed[2], ("mend", change)];
+    browser.posts("/checkout", &refused, &mends("1 2")).await;
+    let page = browser.posts("/checkout", &refused, &mends("3 0")).await;
+    assert!(page.status == 200 && page.body.contains("value=\"Ada Lovelace\""), "nothing is typed twice: {page:?}");
     assert!(page.body.contains("class=\"total\" tabindex=\"-1\" autofocus"), "{}", page.body);
     assert_eq!(presses(&mut browser, &page).await.status, 303);
     assert_eq!((stage.world.sold(1), stage.world.sold(2), stage.world.sold(3)), (2, 3, 0));

@@ -6,7 +6,7 @@ mod search;
 
 pub(crate) use carts::cart;
 
-use actix_web::web::{Data, Json, Path, Query, ServiceConfig};
+use actix_web::web::{Bytes, Data, Json, Path, Query, ServiceConfig};
 use actix_web::{HttpResponse, web};
 use domain::item::TopicCount;
 use domain::order::{Order, OrderState, OrdersOf, Outcome, Place, Purchase, Receipt};
@@ -78,6 +78,8 @@ pub(crate) struct World {
     pub(crate) holders: Mutex<BTreeMap<ItemId, BTreeMap<String, u64>>>,
     /// Units that a retired catalog has left.
     pub(crate) left_behind: Mutex<u64>,
+    /// The encrypted data of customers, by id.
+    customers: Mutex<BTreeMap<String, Vec<u8>>>,
     /// The objects of each cart replica.
     objects: Mutex<BTreeMap<String, carts::Held>>,
 }
@@ -96,6 +98,7 @@ impl World {
             reads: Mutex::default(),
             holders: Mutex::default(),
             left_behind: Mutex::default(),
+            customers: Mutex::default(),
             objects: Mutex::default(),
         }
     }
@@ -178,7 +181,7 @@ impl World {
             sale: SaleRef { actor: actor(), seq },
             confirmed: true,
             advances: Vec::new(),
-            terms: None,
+            terms: purchase.terms,
         };
         let receipt = Receipt { order, copies: 2, state: OrderState::Settled, items };
         // The receipt of a repeated purchase has no book states.
@@ -309,7 +312,9 @@ pub(crate) fn order(name: &str, world: &Data<World>) -> impl Fn(&mut ServiceConf
             .route("/internal/orders", web::post().to(buy))
             .route("/internal/orders/alone", web::post().to(buy_patiently))
             .route("/internal/orders/of", web::post().to(of_buyer))
-            .route("/internal/orders/{id}", web::get().to(find_order));
+            .route("/internal/orders/{id}", web::get().to(find_order))
+            .route("/internal/customers/{id}", web::put().to(keep_customer))
+            .route("/internal/customers/{id}", web::get().to(customer));
     }
 }
 
@@ -348,6 +353,18 @@ async fn of_buyer(replica: Data<Replica>, _: Insider, asked: Json<OrdersOf>) -> 
     listed.sort_by_key(|receipt| std::cmp::Reverse(place(receipt)));
     listed.truncate(asked.limit as usize);
     replica.answer(json(&listed)).await
+}
+
+async fn keep_customer(replica: Data<Replica>, _: Insider, id: Path<String>, sealed: Bytes) -> HttpResponse {
+    replica.world.customers.lock().expect("no panic").insert(id.into_inner(), sealed.into());
+    replica.answer(json(&())).await
+}
+
+async fn customer(replica: Data<Replica>, _: Insider, id: Path<String>) -> HttpResponse {
+    match replica.world.customers.lock().expect("no panic").get(&*id) {
+        Some(sealed) => HttpResponse::Ok().body(sealed.clone()),
+        None => HttpResponse::NotFound().json(Problem::definite(404, "no-such-customer", "no such customer")),
+    }
 }
 
 async fn find_order(replica: Data<Replica>, _: Insider, id: Path<String>) -> Result<HttpResponse, Refusal> {

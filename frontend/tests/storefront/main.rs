@@ -9,6 +9,7 @@ mod cart_pages;
 mod carts;
 mod checkout_page;
 mod classic;
+mod delivery;
 mod failover;
 mod fakes;
 mod languages;

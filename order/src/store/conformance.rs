@@ -116,7 +116,13 @@ async fn the_data_of_a_customer_are_kept_until_they_are_erased() {
             tier.replica.execute(Command::Keep(customer)).await.expect("written");
         };
         let place = async |number: u64, customer| {
-            let terms = Terms { customer, handover: Handover::Collection, payment: Payment::OnReceipt };
+            let terms = Terms {
+                customer,
+                handover: Handover::Collection,
+                payment: Payment::OnReceipt,
+                delivery: Money::default(),
+                vat: None,
+            };
             let mut recorded = sale(number, "");
             recorded.sale.terms = Some(terms);
             let placed = tier.replica.execute(Command::Place { recorded, confirmed: true }).await;

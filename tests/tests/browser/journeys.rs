@@ -1,6 +1,7 @@
 //! Complete customer journeys, with and without the shop's scripts, with competition for the same copy, and while replicas
 //! die.
 
+use crate::shopping::fills_in;
 use crate::{SAVED, Way, both_ways, goes_to_the_desk, makes_list, puts, puts_in_cart, shop};
 use ::cluster::Tier;
 use serde_json::json;
@@ -26,6 +27,7 @@ const GIVEN_UP_AFTER: Duration = Duration::from_millis(350);
 
 /// Orders the cart and returns the address of the receipt.
 async fn orders(browser: &Browser<'_>) -> String {
+    fills_in(browser).await;
     browser.clicks("#order").await;
     browser.says(".stamp", "Sold").await;
     browser.address().await

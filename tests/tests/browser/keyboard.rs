@@ -97,6 +97,8 @@ async fn a_guest_skips_to_the_page_searches_and_orders_and_is_led_to_what_falls_
         browser.says(".total span", "Total for 50 copies").await;
         browser.has_focus(".notice").await;
         follow_link(&browser, "main [name=next]").await;
+        fill_field(&browser, "#name", "A Guest").await;
+        fill_field(&browser, "#email", "guest@example.org").await;
         follow_link(&browser, "#order").await;
         browser.says("#trouble", "Not enough copies of one book: nothing was bought").await;
         browser.has_focus(".errors").await;
@@ -105,11 +107,9 @@ async fn a_guest_skips_to_the_page_searches_and_orders_and_is_led_to_what_falls_
         browser.presses(Key::Enter).await;
         browser.has_focus("#mend-18").await;
         browser.sends(Key::Space).await;
-        browser.says("#order", "Place the order · 75.60 €").await;
+        browser.says("#order", "Order and pay · 75.60 €").await;
         browser.has_focus(".total").await;
-        fill_field(&browser, "#email", "guest@example.org").await;
-        browser.presses(Key::Tab).await;
-        browser.has_focus("#order").await;
+        browser.walks_to("#order").await;
         browser.sends(Key::Space).await;
         browser.says(".stamp", "Sold").await;
         shop.operator().puts("catalogA", 18, &json!({"delta": 4})).await.has_status(201);

@@ -12,6 +12,12 @@ in_each_browser! {
     whoever_put_a_title_aside_here_and_at_home_is_told_so_in_words_without_a_script,
 }
 
+/// Fills in who orders.
+pub(crate) async fn fills_in(browser: &Browser<'_>) {
+    browser.types("#name", "Ada Lovelace").await;
+    browser.types("#email", "ada@example.org").await;
+}
+
 /// Returns the problems of the open page in light and dark, narrow and wide.
 pub(crate) async fn wrongs(browser: &Browser<'_>, state: &str) -> Vec<String> {
     let mut wrong = Vec::new();
@@ -67,6 +73,7 @@ async fn without_a_script_a_guest_finds_puts_aside_checks_out_and_sees_the_order
     browser.clicks("main [name=next]").await;
     browser.says("h1", "Checkout").await;
     browser.says(".total span", "Total for 4 copies").await;
+    fills_in(&browser).await;
     browser.clicks("#order").await;
     browser.says(".stamp", "Sold").await;
     let order = browser.address().await;
@@ -92,12 +99,13 @@ async fn no_state_of_cart_checkout_or_account_breaks_a_rule_of_accessibility(eng
     browser.says(".total span", "Total for 50 copies").await;
     wrong.extend(wrongs(&browser, "cart-short").await);
     browser.opens(&format!("{url}/checkout")).await;
+    fills_in(&browser).await;
     browser.clicks("#order").await;
     browser.says("#trouble", "Not enough copies of one book: nothing was bought").await;
     wrong.extend(wrong_summary(&browser, "checkout-short").await);
     wrong.extend(wrongs(&browser, "checkout-short").await);
     browser.clicks("#mend-1").await;
-    browser.says("#order", "Place the order · 200.00 €").await;
+    browser.says("#order", "Order and pay · 200.00 €").await;
     wrong.extend(wrongs(&browser, "checkout").await);
     browser.clicks("main a[href^='/sign-in']").await;
     browser.types("#email", "ada@example.org").await;
@@ -114,6 +122,7 @@ async fn no_state_of_cart_checkout_or_account_breaks_a_rule_of_accessibility(eng
     browser.clicks(".ask button").await;
     browser.says("h1", "Checkout").await;
     wrong.extend(wrongs(&browser, "checkout-joined").await);
+    fills_in(&browser).await;
     browser.clicks("#order").await;
     browser.says(".stamp", "Sold").await;
     wrong.extend(wrongs(&browser, "order-of-member").await);

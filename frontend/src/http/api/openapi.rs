@@ -11,6 +11,7 @@ pub(super) mod classic;
 mod describe;
 mod health;
 pub(super) mod orders;
+pub(super) mod shop;
 pub(super) mod v1;
 
 use crate::http::static_files::CACHE_ONE_MINUTE;

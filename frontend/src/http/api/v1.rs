@@ -6,6 +6,7 @@ mod cart;
 mod lists;
 mod orders;
 mod session;
+mod shop;
 
 use super::openapi as docs;
 use docs::{account, v1};
@@ -18,6 +19,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
         at("/books").read(books::list).described(v1::books),
         at("/books/{id}").read(books::show).described(v1::book),
         at("/suggestions").read(books::suggest).described(v1::suggestions),
+        at("/shop").read(shop::show).described(docs::shop::show),
     ];
     let visitor = [
         at("/accounts").post(accounts::make).described(account::sign_up).example(CREDENTIALS),

@@ -11,14 +11,15 @@ use super::{Frame, number, own_page, see_other, title_of};
 use crate::session::Session;
 use crate::session::visitor;
 use crate::shop::Shop;
-use crate::shop::cart::CartError;
+use crate::shop::cart::{CartError, CartSnapshot};
+use crate::text::countries;
 use crate::text::say::Say;
 use crate::tiers::objects::ObjectsError;
 use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
-use domain::{ItemId, Problem, Quantity};
+use domain::{ItemId, Money, Problem, Quantity};
 use numbers::{Button, CartForm};
 use public_api::v1::Cart;
 use serde::Deserialize;
@@ -33,6 +34,8 @@ pub(super) const FORM_BYTES: usize = 64 * 1024;
 struct CartPage {
     frame: Frame,
     cart: CartWords,
+    /// What a delivery costs; `None` if the shop does not deliver.
+    delivery: Option<String>,
     notice: Option<Notice>,
     /// Books that were in both carts, if a guest's cart has just been merged into a member's.
     met: Vec<MergeWords>,
@@ -334,7 +337,19 @@ async fn shown(
     let words = CartWords::of(shop, say, cart, &[]).await;
     let told = notice.as_ref().map(|notice| notice.joined.as_str()).unwrap_or_default();
     let met = words.met(say, cart, told);
-    visitor::with_session(shop, request, session, own_page(status, &CartPage { frame, cart: words, notice, met }))
+    let delivery = delivery(shop, say, CartSnapshot::from(cart).total.unwrap_or_default());
+    let page = CartPage { frame, cart: words, delivery, notice, met };
+    visitor::with_session(shop, request, session, own_page(status, &page))
+}
+
+/// Returns what a delivery to the first country of the shop costs, for books at this price.
+fn delivery(shop: &Shop, say: &Say, cents: u64) -> Option<String> {
+    let settings = shop.settings.current();
+    let cost = settings.delivery().all().first()?;
+    let money = |amount: Money| say.money(amount.cents().into(), &shop.currency);
+    let free_from = cost.free_from().map(money);
+    let country = countries::name(cost.country, say.language);
+    Some((say.carts.delivery)(&country, &money(cost.of(cents)), free_from.as_deref()))
 }
 
 /// Returns the message about the change in the address; `None` if it is not valid.

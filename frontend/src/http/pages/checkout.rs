@@ -3,30 +3,40 @@
 //! Its form has a key that was created with the page. A double click, a reload or the Back button sends the same key, and the
 //! same key never creates a second order.
 
+mod form;
+
 use super::cart::{in_words, looked_at, with_alert};
 use super::failure::{Harmless, PageRefusal, Retry, of_purchase};
-use super::form::{self};
+use super::form::owner;
 use super::line::{CartWords, MergeWords};
+use super::sign_in::Error;
 use super::{Frame, own_page, see_other};
 use crate::session::Session;
 use crate::session::visitor;
 use crate::shop::Shop;
-use crate::shop::cart::{CartError, CartSnapshot, CheckoutError};
+use crate::shop::cart::{CartError, CartPurchase, CartSnapshot, CheckoutError};
+use crate::shop::settings::{DeliveryCost, Recipient};
+use crate::text::countries;
+use crate::text::say::Say;
 use crate::tiers::objects::ObjectsError;
 use crate::tiers::orders::PurchaseError;
 use actix_web::http::StatusCode;
 use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
-use domain::account::Email;
 use domain::sale::Refused;
-use domain::{IdempotencyKey, Problem, Shortfall};
+use domain::{IdempotencyKey, ItemId, Problem, Quantity, Shortfall};
 use futures::future::join_all;
 use public_api::v1::Cart;
-use serde::Deserialize;
 use serve::input::Form;
+use std::time::Duration;
+use tokio::time::timeout;
 use uuid::Uuid;
 
+pub(super) use form::CheckoutForm;
+
+/// Maximum time to look for what the customer has filled in before. Without it, the form is empty.
+const MAX_LOOK: Duration = Duration::from_millis(300);
 /// Query in the address of an order that can be found by its number and an e-mail address.
 pub(super) const FOUND: &str = "?found=1";
 
@@ -44,31 +54,53 @@ struct CheckoutPage {
     other_lines: bool,
     /// The former total, if it has changed since the customer last saw it, and the new one.
     before: Option<(String, String)>,
-    /// The e-mail address that was typed, and whether it is invalid.
-    email: String,
-    no_email: bool,
+    /// What was typed, and what is wrong with it.
+    form: CheckoutForm,
+    errors: Vec<Error>,
+    /// The lines of the shop's address.
+    shop_address: Vec<String>,
+    /// The countries to which the shop delivers; empty if it does not.
+    countries: Vec<Choice>,
+    /// A short hash of the prices of deliveries.
+    prices: String,
     /// Another message.
     notice: Option<&'static str>,
     /// Books that were in both carts, if a guest's cart has just been merged into a member's.
     met: Vec<MergeWords>,
 }
 
-/// The content of the form. `lines` and `total` are those that the customer has seen.
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-pub(super) struct CheckoutForm {
-    token: Option<String>,
-    key: Option<String>,
-    lines: Option<String>,
-    total: Option<u64>,
-    /// The address of a guest who wants to find the order later; otherwise empty.
-    #[serde(default)]
-    email: String,
+impl CheckoutPage {
+    fn is_wrong(&self, field: &str) -> bool {
+        self.errors.iter().any(|error| error.field == field)
+    }
+
+    /// Returns the attributes of a field that is wrong.
+    fn wrong(&self, field: &str) -> String {
+        if self.is_wrong(field) {
+            format!(" aria-invalid=\"true\" aria-describedby=\"why-{field}\"")
+        } else {
+            String::new()
+        }
+    }
 }
 
-impl CheckoutForm {
-    fn sight(&self) -> CartSnapshot {
-        CartSnapshot { lines: self.lines.clone(), total: self.total }
+/// A country to which the shop delivers.
+struct Choice {
+    code: String,
+    /// `Germany: delivery 3.90 €, total 23.90 €`.
+    text: String,
+    chosen: bool,
+}
+
+impl Choice {
+    /// `books` is the price of the books in cents, if it is known.
+    fn of(shop: &Shop, say: &Say, cost: &DeliveryCost, books: Option<u64>, chosen: &str) -> Self {
+        let code = cost.country.to_string();
+        let price = cost.of(books.unwrap_or_default()).cents().into();
+        let total = books.map(|books| say.money(books + price, &shop.currency));
+        let country = countries::name(cost.country, say.language);
+        let text = (say.checkout.to_country)(&country, &say.money(price, &shop.currency), total.as_deref());
+        Self { chosen: code == chosen, code, text }
     }
 }
 
@@ -81,9 +113,10 @@ struct CheckoutProblem<'a> {
     other_lines: bool,
     /// The total that the customer has seen, in cents, if it has changed.
     before: Option<u64>,
-    /// The e-mail address that was typed, and whether it is invalid.
-    email: &'a str,
-    no_email: bool,
+    /// What is wrong with the form.
+    errors: Vec<Error>,
+    /// Whether the customer has just changed a line here.
+    mended: bool,
 }
 
 pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
@@ -93,7 +126,9 @@ pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpR
     if cart.lines.is_empty() {
         return Ok(visitor::with_session(&shop, &request, &session, see_other("/cart")));
     }
-    Ok(shown(&shop, &request, &session, StatusCode::OK, &cart, CheckoutProblem::default()).await)
+    let before = timeout(MAX_LOOK, shop.checkout.last_recipient(session.buyer())).await.ok().flatten();
+    let form = CheckoutForm::of(before);
+    Ok(shown(&shop, &request, &session, StatusCode::OK, &cart, &form, CheckoutProblem::default()).await)
 }
 
 /// Buys the cart and redirects to the order, so that a reload buys nothing.
@@ -102,18 +137,26 @@ pub(super) async fn check_out(
     Form(sent): Form<CheckoutForm>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    let mut session = form::owner(&shop, &request, sent.token.as_deref(), "/checkout").await?;
+    let mut session = owner(&shop, &request, sent.token.as_deref(), "/checkout").await?;
     let key: Result<IdempotencyKey, _> = sent.key.as_deref().unwrap_or_default().parse();
     let missing =
         |_| Problem::missing("key", "The form has no key: open the checkout again and press the button there.");
     let key = key.map_err(missing)?;
-    let email = Some(sent.email.trim()).filter(|email| !email.is_empty()).map(str::parse::<Email>).transpose();
-    let Ok(email) = email else {
-        let cart = looked_at(&shop, &session, "/checkout").await?;
-        let cart_problem = CheckoutProblem { email: &sent.email, no_email: true, ..CheckoutProblem::default() };
-        return Ok(shown(&shop, &request, &session, StatusCode::UNPROCESSABLE_ENTITY, &cart, cart_problem).await);
+    if let Some((item, quantity)) = sent.change()? {
+        return mend(&shop, &request, session, &sent, (item, quantity)).await;
+    }
+    let say = visitor::say(&request);
+    let read = recipient(&shop, say, &sent).and_then(|recipient| Ok((sent.email(say)?, recipient)));
+    let (email, recipient) = match read {
+        Ok(read) => read,
+        Err(errors) => {
+            let cart = looked_at(&shop, &session, "/checkout").await?;
+            let wrong = CheckoutProblem { errors, ..CheckoutProblem::default() };
+            return Ok(shown(&shop, &request, &session, StatusCode::UNPROCESSABLE_ENTITY, &cart, &sent, wrong).await);
+        }
     };
-    match shop.carts.checkout(&session.buyer(), key.clone(), &sent.sight(), &mut session.seen).await {
+    let asked = CartPurchase { key, snapshot: sent.sight(), recipient };
+    match shop.carts.checkout(&session.buyer(), &asked, &mut session.seen).await {
         Ok(receipt) => {
             session.bought_of_cart(&receipt.order);
             let found = match &email {
@@ -123,8 +166,46 @@ pub(super) async fn check_out(
             let to = format!("/orders/{}{}", receipt.order.id, if found { FOUND } else { "" });
             Ok(visitor::with_session(&shop, &request, &session, see_other(&to)))
         }
-        Err(why) => not_bought(&shop, &request, &mut session, &key, &sent, why).await,
+        Err(why) => not_bought(&shop, &request, &mut session, &asked.key, &sent, why).await,
     }
+}
+
+/// Changes a line of the cart, and shows the checkout again with everything that was typed.
+async fn mend(
+    shop: &Shop,
+    request: &HttpRequest,
+    mut session: Session,
+    sent: &CheckoutForm,
+    (item, quantity): (ItemId, Option<Quantity>),
+) -> Result<HttpResponse, PageRefusal> {
+    let cart = match shop.carts.set(&session.buyer(), item, quantity, &session.seen).await {
+        Ok(cart) => cart,
+        // Another tab has removed it.
+        Err(CartError::NotInIt(_)) => looked_at(shop, &session, "/checkout").await?,
+        Err(why) => {
+            let mut fields = vec![("token", shop.signer.form_token(&session)), ("mend", sent.mend.clone())];
+            fields.extend(sent.key.iter().map(|key| ("key", key.clone())).chain(sent.again()));
+            let retry = Retry { action: "/checkout".into(), fields, hint: Harmless::NothingChanged };
+            return Err(PageRefusal::from(in_words(why)).with_retry(retry));
+        }
+    };
+    session.saw_in_cart(cart.units());
+    if cart.lines.is_empty() {
+        return Ok(visitor::with_session(shop, request, &session, see_other("/cart")));
+    }
+    let mended = CheckoutProblem { mended: true, ..CheckoutProblem::default() };
+    Ok(shown(shop, request, &session, StatusCode::OK, &cart, sent, mended).await)
+}
+
+/// Returns the customer with the terms that the page has shown.
+fn recipient(shop: &Shop, say: &Say, sent: &CheckoutForm) -> Result<Option<Recipient>, Vec<Error>> {
+    let settings = shop.settings.current();
+    let Some(customer) = sent.customer(say)? else { return Ok(None) };
+    if sent.is_delivery() && sent.prices != settings.delivery().fingerprint() {
+        return Err(vec![Error::of("country", say.checkout.new_prices)]);
+    }
+    let recipient = settings.recipient(customer);
+    recipient.map(Some).map_err(|_| vec![Error::of("country", say.checkout.no_delivery)])
 }
 
 async fn not_bought(
@@ -146,9 +227,8 @@ async fn not_bought(
             let before = was.total.filter(|_| was.has_other_total(&now));
             // The cart may look the same again by now, but it was different during the checkout.
             let other_lines = was.has_other_lines(&now) || before.is_none();
-            let cart_problem =
-                CheckoutProblem { other_lines, before, email: &sent.email, ..CheckoutProblem::default() };
-            Ok(shown(shop, request, session, StatusCode::CONFLICT, &cart, cart_problem).await)
+            let cart_problem = CheckoutProblem { other_lines, before, ..CheckoutProblem::default() };
+            Ok(shown(shop, request, session, StatusCode::CONFLICT, &cart, sent, cart_problem).await)
         }
         CheckoutError::Cart(CartError::TooMuch(_)) => {
             let cart = looked_at(shop, session, "/checkout").await?;
@@ -158,8 +238,8 @@ async fn not_bought(
         CheckoutError::Purchase(PurchaseError::Refused(Refused::Short { lines })) => {
             join_all(lines.iter().map(|line| shop.browse.refill(line.item))).await;
             let cart = looked_at(shop, session, "/checkout").await?;
-            let cart_problem = CheckoutProblem { refused: &lines, email: &sent.email, ..CheckoutProblem::default() };
-            Ok(shown(shop, request, session, StatusCode::CONFLICT, &cart, cart_problem).await)
+            let cart_problem = CheckoutProblem { refused: &lines, ..CheckoutProblem::default() };
+            Ok(shown(shop, request, session, StatusCode::CONFLICT, &cart, sent, cart_problem).await)
         }
         why => Err(retry_page(why, shop, session, key, sent)),
     }
@@ -180,9 +260,7 @@ fn retry_page(
         why => why.into(),
     };
     let mut fields = vec![("token", shop.signer.form_token(session)), ("key", key.to_string())];
-    fields.extend((!sent.email.is_empty()).then(|| ("email", sent.email.clone())));
-    fields.extend(sent.lines.iter().map(|lines| ("lines", lines.clone())));
-    fields.extend(sent.total.map(|cents| ("total", cents.to_string())));
+    fields.extend(sent.again());
     let retry = Retry { action: "/checkout".into(), fields, hint: Harmless::BuysOnce };
     PageRefusal::from(problem).with_retry(retry).with_way_back("/cart".into())
 }
@@ -193,33 +271,44 @@ async fn shown(
     session: &Session,
     status: StatusCode,
     cart: &Cart,
+    form: &CheckoutForm,
     cart_problem: CheckoutProblem<'_>,
 ) -> HttpResponse {
     let say = visitor::say(request);
     let joined = request.query_string().split('&').find_map(|pair| pair.strip_prefix("joined="));
     let words = CartWords::of(shop, say, cart, cart_problem.refused).await;
     let (met, sight, cart) = (words.met(say, cart, joined.unwrap_or_default()), CartSnapshot::from(cart), words);
+    let settings = shop.settings.current();
+    let choice = |cost| Choice::of(shop, say, cost, sight.total, &form.country);
     let short = cart.short().count() as u64;
     let falls = if status == StatusCode::OK { &say.checkout.short } else { &say.checkout.not_bought };
     let trouble = if short == 0 { String::new() } else { say.counted(falls, short) };
-    let is_wrong = short > 0 || cart_problem.other_lines || cart_problem.before.is_some() || cart_problem.no_email;
+    let CheckoutProblem { other_lines, before, errors, mended, refused: _ } = cart_problem;
+    let is_wrong = short > 0 || other_lines || before.is_some() || !errors.is_empty();
     let title = say.checkout.title;
     let title = if is_wrong { (say.around.look_again_at)(title) } else { title.to_owned() };
+    let mut frame = Frame::titled(request, title).unlisted().of(shop, session);
+    if mended {
+        frame.here = "/checkout?mended".into();
+    }
     let answer = own_page(
         status,
         &CheckoutPage {
-            frame: Frame::titled(request, title).unlisted().of(shop, session),
-            before: cart_problem.before.map(|cents| {
+            frame,
+            before: before.map(|cents| {
                 let cost = (say.checkout.cost)(&say.money(cents, &shop.currency));
                 (cost, (say.checkout.when_you_looked)(cart.total.as_deref()))
             }),
             cart,
             key: Uuid::new_v4().to_string(),
             trouble,
+            countries: settings.delivery().all().iter().map(choice).collect(),
             sight,
-            other_lines: cart_problem.other_lines,
-            email: cart_problem.email.to_owned(),
-            no_email: cart_problem.no_email,
+            other_lines,
+            form: form.clone(),
+            errors,
+            shop_address: settings.address().map(str::to_owned).collect(),
+            prices: settings.delivery().fingerprint(),
             notice: joined.map(|_| say.carts.joined),
             met,
         },

@@ -9,6 +9,7 @@ mod orders;
 mod picture;
 mod replicas;
 mod rights;
+mod settings;
 mod sign_in;
 mod upload;
 
@@ -29,6 +30,8 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
         page_at("/desk/sign-out").post(sign_in::sign_out).example("token=x"),
         page_at("/desk/orders").read(orders::list),
         page_at("/desk/orders.csv").get(orders::table),
+        page_at("/desk/orders/pick").read(orders::slip::pick),
+        page_at("/desk/orders/{id}/slip").read(orders::slip::show),
         page_at("/desk/orders/{id}").read(orders::show).post(orders::advance_order).example("token=x&to=packed"),
         page_at("/desk/orders/{id}/cancel").read(orders::cancel::ask),
         page_at("/desk/orders/{id}/erase")
@@ -49,6 +52,11 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .read(replicas::change::show_join)
             .post(replicas::change::join)
             .example("token=x&do=add&confirm=cartZ"),
+        page_at("/desk/settings")
+            .body_up_to(settings::FORM_BYTES)
+            .read(settings::show)
+            .post(settings::change)
+            .example("token=x&name=Bookend"),
         page_at("/desk/changes").read(changes::list),
         page_at("/desk/changes.csv").get(changes::csv),
         page_at("/desk/imports").read(imports::list).post(imports::send).example("token=x&what=check&file=id"),

@@ -14,7 +14,7 @@ use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use domain::Problem;
-use domain::customer::Payment;
+use domain::customer::{Handover, Payment};
 use domain::order::Receipt;
 use futures::future::join;
 use public_api::customer::{Address, Customer};
@@ -38,7 +38,11 @@ struct OrderPage {
     /// Whether it can be found by its number and an e-mail address.
     found: bool,
     lines: Vec<LineWords>,
+    /// The price of the delivery.
+    delivery: Option<String>,
     total: String,
+    /// `includes 7 % VAT: 1.50 €`.
+    vat: Option<String>,
     recipient: Option<RecipientWords>,
 }
 
@@ -84,6 +88,9 @@ pub(super) async fn order(
     let title = (say.orders.order)(&receipt.order.number.to_string());
     let also: Vec<_> = receipt.order.also.iter().map(ToString::to_string).collect();
     let frame = Frame::titled(&request, &title).unlisted();
+    let (terms, total) = (receipt.order.terms, receipt.order.total_cents());
+    let money = |cents| say.money(cents, &shop.currency);
+    let delivery = terms.filter(|terms| terms.handover == Handover::Delivery);
     let mut answer = own_page(
         StatusCode::OK,
         &OrderPage {
@@ -97,7 +104,12 @@ pub(super) async fn order(
             kept: say.kept(receipt.copies, receipt.state),
             found: request.query_string() == &FOUND[1..],
             lines,
-            total: say.money(receipt.order.total_cents(), &shop.currency),
+            delivery: delivery.map(|terms| money(terms.delivery.cents().into())),
+            total: money(total),
+            vat: terms.and_then(|terms| terms.vat).map(|rate| {
+                let percent = rate.to_string().replace('.', &say.figures.decimal.to_string());
+                (say.orders.vat)(&percent, &money(rate.within(total)))
+            }),
             recipient: recipient.map(|recipient| RecipientWords::of(say, &recipient)),
         },
     );

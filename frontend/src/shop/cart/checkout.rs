@@ -4,6 +4,7 @@ use super::cart_orders::{CartOrders, Slot};
 use super::purchase::{Purchase, Step, Stopped};
 use super::{CartError, CartSnapshot, Carts};
 use crate::session::Seen;
+use crate::shop::settings::Recipient;
 use crate::tiers::objects::{Author, Changed, ObjectsError, counters, empty_map};
 use crate::tiers::orders::PurchaseError;
 use crdt::{CounterMap, EditError, Object};
@@ -12,6 +13,17 @@ use domain::sale::{Basket, Line, Refused};
 use domain::{Buyer, IdempotencyKey, Problem, shortfall};
 use futures::future::join_all;
 use wire::cart::Key;
+
+/// A request to buy a cart.
+#[derive(Clone, Debug)]
+pub struct CartPurchase {
+    /// The key that makes repetitions harmless.
+    pub key: IdempotencyKey,
+    /// What the customer saw of the cart.
+    pub snapshot: CartSnapshot,
+    /// The customer with the shop's terms; `None` for an anonymous order.
+    pub recipient: Option<Recipient>,
+}
 
 /// Why a cart was not bought, or its result is unknown.
 #[derive(Clone, Debug, PartialEq, thiserror::Error)]
@@ -110,13 +122,13 @@ impl Carts {
     pub async fn checkout(
         &self,
         buyer: &Buyer,
-        key: IdempotencyKey,
-        snapshot: &CartSnapshot,
+        asked: &CartPurchase,
         seen: &mut Seen,
     ) -> Result<Receipt, CheckoutError> {
+        let CartPurchase { key, snapshot, recipient } = asked;
         let cart = super::key(buyer);
         let cart_orders = self.cart_orders(&cart);
-        let (mut purchase, mut step) = Purchase::begin(cart_orders, key, *snapshot != CartSnapshot::default());
+        let (mut purchase, mut step) = Purchase::begin(cart_orders, key.clone(), *snapshot != CartSnapshot::default());
         loop {
             step = match step {
                 Step::Decide => self.decided(&cart, &mut purchase).await?,
@@ -126,7 +138,8 @@ impl Carts {
                 }
                 Step::Look(order) => purchase.looked(self.checkout.found(order, seen).await),
                 Step::Buy(order, basket) => {
-                    purchase.handle_result(self.checkout.buy_with_id(order, buyer.clone(), basket, seen).await)
+                    let asked = domain::order::Purchase::new(order, buyer.clone(), basket);
+                    purchase.handle_result(self.checkout.buy_with_id(asked, recipient.as_ref(), seen).await)
                 }
                 Step::Settle(slot, receipt) => {
                     self.settle(&cart, &slot, &receipt).await;

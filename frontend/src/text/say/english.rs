@@ -5,7 +5,7 @@ mod figures;
 
 use super::{
     Accounts, Around, Book, Carts, Checkout, Counted, Doing, Find, Home, Kinds, Lists, Offline, Orders, Say, Scripts,
-    Stock, Topic,
+    ShopPages, Stock, Topic,
 };
 use crate::text::language::Language;
 
@@ -156,6 +156,12 @@ pub(crate) static ENGLISH: Say = Say {
         update: "Update",
         total: Counted { one: "Total for {n} copy", other: "Total for {n} copies" },
         no_total: "not known right now",
+        delivery: |country, price, free_from| match free_from {
+            Some(total) => {
+                format!("Delivery to {country}: {price}, free from {total}. Collection in the shop is free.")
+            }
+            None => format!("Delivery to {country}: {price}. Collection in the shop is free."),
+        },
         not_sold: "We no longer sell this book.",
         sold_out: "Sold out.",
         short: |left, wanted| format!("Only {left} left, and {wanted} are in your cart."),
@@ -178,15 +184,48 @@ pub(crate) static ENGLISH: Say = Say {
             other: "Not enough copies of {n} books: nothing was bought",
         },
         as_it_is: "Order anyway",
-        order: "Place the order",
+        order: "Order and pay",
         once: "Pressing twice or reloading still places only one order. Either all books are ordered, or none and we tell you why.",
         account: [
             "You don’t need an account. If you have one, ",
             "sign in",
             " to save the order there; your cart comes along.",
         ],
-        email: "E-mail address (optional)",
-        for_what: "With it and the order number you can find your order on any device. We send no e-mail, and do not store the address in readable form.",
+        details: "Your details",
+        name: "Name",
+        for_what: "For questions about your order. With it and the order number, you can find your order on any device.",
+        phone: "Phone (optional)",
+        handover: "Collection or delivery",
+        collect: "Collect in the shop",
+        deliver: "Delivery to your address",
+        street: "Street and number",
+        postal_code: "Postal code",
+        city: "Town",
+        country: "Country",
+        to_country: |country, price, total| match total {
+            Some(total) => format!("{country}: delivery {price}, total {total}"),
+            None => format!("{country}: delivery {price}"),
+        },
+        delivery_by_invoice: "You pay a delivery by invoice.",
+        payment: "Payment",
+        on_receipt: "When you collect the books",
+        by_invoice: "By invoice",
+        more: "Company, note or gift message",
+        company: "Company",
+        vat_number: "VAT number",
+        note: "Note for the shop",
+        gift_message: "Message that comes with a gift",
+        missing: |field| format!("{field}: please fill this in."),
+        too_long: |field| format!("{field}: this text is too long."),
+        no_delivery: "We do not deliver to this country.",
+        new_prices: "The price of a delivery has changed: nothing was bought. Please check the new total.",
+    },
+    shop_pages: ShopPages {
+        imprint: "Imprint",
+        terms: "Terms of sale",
+        privacy: "Privacy",
+        shipping: "Delivery and payment",
+        withdrawal: "Right of withdrawal",
     },
     orders: Orders {
         sold: "Sold",
@@ -198,6 +237,8 @@ pub(crate) static ENGLISH: Say = Say {
         book: "Book",
         sum: "Amount",
         total: "Total",
+        delivery: "Delivery",
+        vat: |rate, tax| format!("includes {rate} % VAT: {tax}"),
         handover: ("We deliver the books.", "Collect the books in the shop."),
         payment: ("You pay when you get them.", "You pay by invoice."),
         secret: "Save the link to this page: only people who have it can see your order.",

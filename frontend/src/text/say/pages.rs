@@ -130,6 +130,8 @@ pub(crate) struct Carts {
     pub(crate) update: &'static str,
     pub(crate) total: Counted,
     pub(crate) no_total: &'static str,
+    /// A country, the price of a delivery there, and the total from which it is free.
+    pub(crate) delivery: fn(&str, &str, Option<&str>) -> String,
     pub(crate) not_sold: &'static str,
     pub(crate) sold_out: &'static str,
     pub(crate) short: fn(u64, u64) -> String,
@@ -151,8 +153,41 @@ pub(crate) struct Checkout {
     pub(crate) order: &'static str,
     pub(crate) once: &'static str,
     pub(crate) account: [&'static str; 3],
-    pub(crate) email: &'static str,
+    pub(crate) details: &'static str,
+    pub(crate) name: &'static str,
     pub(crate) for_what: &'static str,
+    pub(crate) phone: &'static str,
+    pub(crate) handover: &'static str,
+    pub(crate) collect: &'static str,
+    pub(crate) deliver: &'static str,
+    pub(crate) street: &'static str,
+    pub(crate) postal_code: &'static str,
+    pub(crate) city: &'static str,
+    pub(crate) country: &'static str,
+    /// A country, the price of a delivery there, and the total if it is known.
+    pub(crate) to_country: fn(&str, &str, Option<&str>) -> String,
+    pub(crate) delivery_by_invoice: &'static str,
+    pub(crate) payment: &'static str,
+    pub(crate) on_receipt: &'static str,
+    pub(crate) by_invoice: &'static str,
+    pub(crate) more: &'static str,
+    pub(crate) company: &'static str,
+    pub(crate) vat_number: &'static str,
+    pub(crate) note: &'static str,
+    pub(crate) gift_message: &'static str,
+    pub(crate) missing: fn(&str) -> String,
+    pub(crate) too_long: fn(&str) -> String,
+    pub(crate) no_delivery: &'static str,
+    pub(crate) new_prices: &'static str,
+}
+
+/// The names of the shop's own pages.
+pub(crate) struct ShopPages {
+    pub(crate) imprint: &'static str,
+    pub(crate) terms: &'static str,
+    pub(crate) privacy: &'static str,
+    pub(crate) shipping: &'static str,
+    pub(crate) withdrawal: &'static str,
 }
 
 /// The page of an order, and the list of orders.
@@ -166,6 +201,9 @@ pub(crate) struct Orders {
     pub(crate) book: &'static str,
     pub(crate) sum: &'static str,
     pub(crate) total: &'static str,
+    pub(crate) delivery: &'static str,
+    /// The VAT rate in percent, and the tax that the total contains.
+    pub(crate) vat: fn(&str, &str) -> String,
     /// Whether the books are delivered or collected.
     pub(crate) handover: (&'static str, &'static str),
     /// Whether the customer pays on receipt or by invoice.

@@ -1,10 +1,11 @@
 //! Descriptions of the cart endpoints of `/api/v1`.
 
-use super::describe::{Described, V1, body, key, part, quantity_or_null, reference};
-use super::orders::{order, short};
+use super::describe::{Described, V1, body, key, optional_json_body, part, quantity_or_null, reference};
+use super::orders::{customer, delivered, short};
 use super::v1::{NO_CARTS, TOO_OFTEN, novel};
 use domain::shortfall::not_enough;
 use domain::{ItemId, Problem, Quantity};
+use public_api::customer::CartOrder;
 use public_api::v1::{Cart, CartLine};
 use serde_json::json;
 use utoipa::openapi::RefOr;
@@ -95,7 +96,11 @@ pub(in crate::http::api) fn check_out() -> Described {
          of the problem lists all of them.",
     )
     .takes([key()])
-    .answers(201, "Bought. Keep `uuid` secret: it opens the order.", &order())
+    .takes_body(optional_json_body(
+        &CartOrder { customer: Some(customer()) },
+        "The customer, if the shop should know it.",
+    ))
+    .answers(201, "Bought. Keep `uuid` secret: it opens the order.", &delivered())
     .refuses(&[BROKEN, OTHER_SITE, (404, "no-carts", "This shop has no carts and no lists.")])
     .refuses_as(not_enough(&[short(1, Some(0)), short(44, Some(1))]))
     .refuses(&[TOO_LARGE, UNREADABLE, WRONG])

@@ -14,7 +14,8 @@ use public_api::classic::carts::{
     CartLines, Done, InCart, ListedUser, Owners, Product, Products, Stocked, User, UserState, Users,
 };
 use public_api::classic::{Bought, BoughtOrder, Failure, Item, Items, Nothing};
-use public_api::customer::{Address, Customer};
+use public_api::customer::{Address, CartOrder, Customer};
+use public_api::shop::{DeliveryPrice, DeliveryStep, ShopInfo};
 use public_api::v1::{
     Book, Books, Cart, CartLine, List, ListPut, ListSync, ListSynced, ListWritten, NewOrder, Order, OrderLine, Orders,
     Suggestions,
@@ -84,10 +85,14 @@ pub(super) fn components() -> Components {
         of::<Cart>,
         of::<CartLine>,
         of::<NewOrder>,
+        of::<CartOrder>,
         of::<Customer>,
         of::<Address>,
         of::<Country>,
         of::<Payment>,
+        of::<ShopInfo>,
+        of::<DeliveryPrice>,
+        of::<DeliveryStep>,
         of::<Line>,
         of::<Order>,
         of::<OrderLine>,
@@ -207,6 +212,13 @@ pub(super) fn json_body<T: ToSchema + Serialize>(body: &T, description: &str) ->
         .content("application/json", content(body))
         .required(Some(Required::True))
         .build()
+}
+
+/// Like [`json_body`], for a body that may be omitted.
+pub(super) fn optional_json_body<T: ToSchema + Serialize>(body: &T, description: &str) -> RequestBody {
+    let mut body = json_body(body, description);
+    body.required = Some(Required::False);
+    body
 }
 
 /// A JSON request body with the schema of `T`, a type that can't be serialised.

@@ -17,7 +17,7 @@ fn quantity(units: u64) -> Quantity {
     units.try_into().expect("a quantity")
 }
 
-fn customer() -> Customer {
+pub(super) fn customer() -> Customer {
     let address = json!({"street": "Kurfürstendamm 1", "postal_code": "10719", "city": "Berlin", "country": "DE"});
     let customer =
         json!({"name": "Ada Lovelace", "email": "ada@example.org", "address": address, "payment": "invoice"});
@@ -48,8 +48,16 @@ pub(super) fn order() -> Order {
             line(44, "Pride and Prejudice", 1, 1250),
         ],
         total_cents: 3250,
+        delivery_cents: None,
+        vat_percent: None,
         customer: None,
     }
+}
+
+/// The same order with a customer and a delivery.
+pub(super) fn delivered() -> Order {
+    let (delivery_cents, vat_percent) = (Some(390), Some("7".into()));
+    Order { total_cents: 3640, delivery_cents, vat_percent, customer: Some(customer()), ..order() }
 }
 
 /// Example of a line with too little stock.
@@ -66,11 +74,12 @@ pub(in crate::http::api) fn create() -> Described {
          order; the same key with other lines is refused with 422. If copies are missing, nothing is bought, \
          and `lines` of the problem lists all of them, with the copies that are left. With a session's cookie, \
          the order belongs to that session, and so does the key: repeat the request with the same cookie. \
-         A repetition does not change `customer`.",
+         A repetition does not change `customer`. A delivery adds its price to the total; `GET /api/v1/shop` lists \
+         the prices, and other countries are refused (409, `no-delivery`).",
     )
     .takes([key()])
     .takes_body(json_body(&wanted(), "The books and the numbers of copies."))
-    .answers(201, "Bought. Keep `uuid` secret: it opens the order.", &Order { customer: Some(customer()), ..order() })
+    .answers(201, "Bought. Keep `uuid` secret: it opens the order.", &delivered())
     .refuses(&[
         (400, "missing", "lines[0].quantity is missing."),
         (
@@ -121,7 +130,7 @@ pub(in crate::http::api) fn show() -> Described {
         "By the secret id from the answer of `POST`, not by the order's number.",
     )
     .takes([id("The `uuid` of the order.", &order().uuid.to_string())])
-    .answers(200, "The order.", &Order { customer: Some(customer()), ..order() })
+    .answers(200, "The order.", &delivered())
     .refuses(&[
         (404, "no-such-order", "There is no order under this link."),
         (503, "order-out-of-reach", "Orders can't be shown at the moment. Yours is safe; try again in a moment."),

@@ -6,11 +6,13 @@ use crate::http::headers::NOT_KEPT;
 use crate::session::Session;
 use crate::session::visitor;
 use crate::shop::Shop;
-use crate::shop::cart::{CartError, CartSnapshot, CheckoutError};
+use crate::shop::cart::{CartError, CartPurchase, CartSnapshot, CheckoutError};
 use actix_web::web::{Bytes, Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use domain::{ItemId, NotValid, Problem};
+use public_api::customer::CartOrder;
 use public_api::v1::Cart;
+use serve::input::parse_json;
 use serve::params::Params;
 use serve::{ErrorStyle, Refusal, intent};
 
@@ -69,10 +71,14 @@ pub(super) async fn remove(
 pub(super) async fn check_out(shop: Data<Shop>, request: HttpRequest, body: Bytes) -> HttpResponse {
     let bought = async |key| {
         intent::reject_cross_site(&request)?;
-        Params::read(&request, &body)?.only(&[])?;
+        Params::read(&request, &body)?.only(&["customer"])?;
+        let has_body = !body.iter().all(u8::is_ascii_whitespace);
+        let CartOrder { customer } = if has_body { parse_json(&body)? } else { CartOrder::default() };
+        let recipient = customer.map(|customer| shop.settings.current().recipient(customer)).transpose()?;
         // A visitor without a session has no cart.
         let mut session = visitor::owner(&request, &shop).await.ok_or(CheckoutError::Empty)?;
-        let receipt = shop.carts.checkout(&session.buyer(), key, &CartSnapshot::default(), &mut session.seen).await?;
+        let asked = CartPurchase { key, snapshot: CartSnapshot::default(), recipient };
+        let receipt = shop.carts.checkout(&session.buyer(), &asked, &mut session.seen).await?;
         session.bought_of_cart(&receipt.order);
         Ok(told(&shop, &request, &receipt, Some(&session)).await)
     };

@@ -50,7 +50,8 @@ async fn create_order(
     let buyer = session.as_ref().map(Session::buyer).unwrap_or_default();
     let mut unseen = Seen::default();
     let seen = session.as_mut().map_or(&mut unseen, |session| &mut session.seen);
-    let purchase = KeyedPurchase { basket: order.lines, buyer, key, recipient: order.customer };
+    let recipient = order.customer.map(|customer| shop.settings.current().recipient(customer)).transpose()?;
+    let purchase = KeyedPurchase { basket: order.lines, buyer, key, recipient };
     let receipt = shop.checkout.buy(&purchase, seen).await.map_err(|why| basket_problem(&why))?;
     Ok(told(shop, request, &receipt, session.as_ref()).await)
 }

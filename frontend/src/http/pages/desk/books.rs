@@ -116,7 +116,7 @@ impl Change {
         let wrong = |why: &str| Problem::invalid("value", why.to_owned());
         match what {
             ChangedValue::Price => {
-                let price = value.parse().map(Self::Price);
+                let price = Money::typed(value).map(Self::Price);
                 price.map_err(|_| wrong("A price is a number with at most two decimals, such as 12.50."))
             }
             ChangedValue::Count => match value.parse() {

@@ -5,6 +5,7 @@
 
 pub(super) mod cancel;
 pub(super) mod recipient;
+pub(super) mod slip;
 
 use super::{Around, Notice, csv, meant, session, to_the_way_in};
 use crate::http::cursor::OrderCursor;

@@ -1,0 +1,49 @@
+//! The shop itself, as programs read it.
+
+use domain::customer::Country;
+use serde::{Deserialize, Serialize};
+
+/// The shop.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
+pub struct ShopInfo {
+    /// The name of the shop.
+    pub name: String,
+    /// The postal address, with line breaks; empty if unknown.
+    pub address: String,
+    /// The opening hours; empty if unknown.
+    pub hours: String,
+    /// The e-mail address; empty if unknown.
+    pub email: String,
+    /// The phone number; empty if unknown.
+    pub phone: String,
+    /// The currency of all prices, as the shop writes it.
+    pub currency: String,
+    /// What a delivery costs. The shop delivers to these countries only.
+    pub delivery: Vec<DeliveryPrice>,
+}
+
+/// What a delivery to a country costs.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
+pub struct DeliveryPrice {
+    /// The country.
+    pub country: Country,
+    /// The price, in cents of the shop's currency.
+    #[cfg_attr(feature = "openapi", schema(maximum = 1_000_000_000))]
+    pub price_cents: u32,
+    /// The prices of larger orders, by rising total.
+    pub steps: Vec<DeliveryStep>,
+}
+
+/// The price of the delivery of a larger order.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
+pub struct DeliveryStep {
+    /// The least total of the books, in cents.
+    #[cfg_attr(feature = "openapi", schema(maximum = 1_000_000_000))]
+    pub from_cents: u32,
+    /// The price of the delivery from there on, in cents.
+    #[cfg_attr(feature = "openapi", schema(maximum = 1_000_000_000))]
+    pub price_cents: u32,
+}

@@ -1,0 +1,131 @@
+//! Customers with an address: the prices that staff set at the desk, the checkout, and the order.
+
+use crate::browser::Browser;
+use crate::stage::{Answer, Stage};
+use reqwest::Method;
+use serde_json::json;
+
+const ADA: [(&str, &str); 9] = [
+    ("name", "Ada Lovelace"),
+    ("email", "ada@example.org"),
+    ("handover", "delivery"),
+    ("street", "Kurfürstendamm 1"),
+    ("postal_code", "10719"),
+    ("city", "Berlin"),
+    ("country", "DE"),
+    ("note", "<b>ring twice</b>"),
+    ("gift_message", ""),
+];
+
+/// Signs in at the desk, and saves these settings.
+async fn sets(operator: &mut Browser<'_>, stage: &Stage, settings: &[(&str, &str)]) -> Answer {
+    let token = stage.secrets.token.expose().to_owned();
+    operator.opens("/desk/sign-in").await;
+    operator.posts_as_it_is("/desk/sign-in", &[("name", "Ann"), ("token", &token)]).await;
+    let page = operator.opens("/desk/settings").await;
+    operator.posts("/desk/settings", &page, settings).await
+}
+
+/// Sends the form of the checkout with these fields.
+async fn orders(browser: &mut Browser<'_>, page: &Answer, fields: &[(&str, &str)]) -> Answer {
+    let hidden = ["key", "lines", "total", "prices"].map(|name| (name, page.field(name)));
+    let hidden = hidden.iter().map(|(name, value)| (*name, value.as_str()));
+    browser.posts("/checkout", page, &hidden.chain(fields.iter().copied()).collect::<Vec<_>>()).await
+}
+
+#[actix_web::test]
+async fn a_guest_sees_and_pays_the_delivery_and_types_the_address_once() {
+    let stage = Stage::open().await;
+    let (mut operator, mut guest) = (Browser::new(&stage), Browser::new(&stage));
+    let saved = sets(&mut operator, &stage, &[("delivery", "DE 3,90; 0 from 30\nAT 8"), ("vat", "DE 7")]).await;
+    assert_eq!((saved.status, saved.header("location")), (303, "/desk/settings?saved"), "{saved:?}");
+    let cart = guest.puts_in(1, 2).await;
+    assert!(cart.body.contains("Delivery to Germany: 3.90\u{a0}€, free from 30.00\u{a0}€."), "{}", cart.body);
+    let page = guest.opens("/checkout").await;
+    for choice in
+        ["Germany: delivery 3.90\u{a0}€, total 23.90\u{a0}€", "Austria: delivery 8.00\u{a0}€, total 28.00\u{a0}€"]
+    {
+        assert!(page.body.contains(choice), "{choice}: {}", page.body);
+    }
+    let incomplete = orders(&mut guest, &page, &[("handover", "delivery"), ("name", "Ada"), ("country", "DE")]).await;
+    assert_eq!((incomplete.status, stage.world.orders()), (422, 0), "{incomplete:?}");
+    for field in ["email", "street", "postal_code", "city"] {
+        assert!(incomplete.body.contains(&format!("<a href=\"#{field}\">")), "{field}: {}", incomplete.body);
+    }
+    let bought = orders(&mut guest, &incomplete, &ADA).await;
+    let receipt = guest.follows(&bought).await;
+    for words in ["Kurfürstendamm 1<br>10719 Berlin", "3.90\u{a0}€", "23.90\u{a0}€", "includes 7 % VAT: 1.56\u{a0}€"]
+    {
+        assert!(receipt.body.contains(words), "{words}: {}", receipt.body);
+    }
+    let id = bought.header("location").trim_start_matches("/orders/").split('?').next().expect("an id").to_owned();
+    let order = stage.get(&format!("/api/v1/orders/{id}")).await.json();
+    assert_eq!((&order["total_cents"], &order["delivery_cents"]), (&json!(2390), &json!(390)));
+    let desk = operator.opens("/desk/orders/pick").await;
+    assert!(desk.status == 200 || desk.status == 503, "the fake order replicas have no list: {desk:?}");
+    // The next order is filled in, without the note.
+    guest.puts_in(3, 1).await;
+    let next = guest.opens("/checkout").await;
+    assert!(next.body.contains("value=\"Berlin\"") && !next.body.contains("ring twice"), "{}", next.body);
+}
+
+#[actix_web::test]
+async fn nobody_pays_a_delivery_that_the_page_did_not_show() {
+    let stage = Stage::open().await;
+    let (mut operator, mut guest) = (Browser::new(&stage), Browser::new(&stage));
+    sets(&mut operator, &stage, &[("delivery", "DE 3.90")]).await;
+    guest.puts_in(1, 1).await;
+    let page = guest.opens("/checkout").await;
+    sets(&mut operator, &stage, &[("delivery", "DE 4.90")]).await;
+    let refused = orders(&mut guest, &page, &ADA).await;
+    assert!(refused.body.contains("The price of a delivery has changed: nothing was bought"), "{refused:?}");
+    let france = ADA.map(|(name, value)| (name, if name == "country" { "FR" } else { value }));
+    let nowhere = orders(&mut guest, &refused, &france).await;
+    assert!(nowhere.body.contains("We do not deliver to this country"), "{nowhere:?}");
+    assert_eq!(stage.world.orders(), 0);
+    assert_eq!(orders(&mut guest, &refused, &ADA).await.status, 303);
+}
+
+#[actix_web::test]
+async fn a_program_orders_a_cart_for_a_customer() {
+    let stage = Stage::open().await;
+    let (mut operator, mut program) = (Browser::new(&stage), Browser::new(&stage));
+    sets(&mut operator, &stage, &[("delivery", "DE 3.90"), ("name", "Lantern & Quay")]).await;
+    let shop = stage.get("/api/v1/shop").await.json();
+    assert_eq!((&shop["name"], &shop["delivery"][0]["price_cents"]), (&json!("Lantern & Quay"), &json!(390)));
+    program.puts_in(1, 1).await;
+    let customer = |country: &str| {
+        let address = json!({"street": "x", "postal_code": "1", "city": "y", "country": country});
+        json!({"customer": {"name": "Ada", "email": "ada@example.org", "address": address}})
+    };
+    let buys = async |program: &Browser<'_>, body| {
+        let request = stage.request(Method::POST, "/api/v1/cart/checkout").header("Cookie", &program.cookie);
+        Stage::send(request.header("Idempotency-Key", "k").json(&body)).await
+    };
+    let refused = buys(&program, customer("FR")).await;
+    assert_eq!((refused.status, &refused.json()["type"]), (409, &json!("no-delivery")), "{refused:?}");
+    let order = buys(&program, customer("DE")).await;
+    assert_eq!((order.status, &order.json()["customer"]["name"]), (201, &json!("Ada")), "{order:?}");
+    assert_eq!(order.json()["total_cents"], json!(1390));
+}
+
+#[actix_web::test]
+async fn the_shop_has_its_own_name_address_and_pages() {
+    let stage = Stage::open().await;
+    let (mut operator, mut guest) = (Browser::new(&stage), Browser::new(&stage));
+    let wrong = sets(&mut operator, &stage, &[("country", "Germany"), ("vat", "DE x"), ("name", "Lantern")]).await;
+    assert_eq!(wrong.status, 422, "{wrong:?}");
+    for why in ["“Germany” is no country", "“DE x” is no VAT rate", "value=\"Lantern\""] {
+        assert!(wrong.body.contains(why), "{why}: {}", wrong.body);
+    }
+    assert_eq!(guest.opens("/shop/imprint").await.status, 404);
+    let imprint = "# Who we are\nAda <b>Lovelace</b>\n\nBerlin";
+    sets(&mut operator, &stage, &[("name", "Lantern & Quay"), ("address", "Main St 1\nBerlin"), ("imprint", imprint)])
+        .await;
+    let home = guest.opens("/").await;
+    for words in ["<span>Lantern &#38; Quay</span>", "Main St 1<br>Berlin", "href=\"/shop/imprint\">Imprint</a>"] {
+        assert!(home.body.contains(words), "{words}: {}", home.body);
+    }
+    let page = guest.opens("/shop/imprint").await;
+    assert!(page.body.contains("<h2>Who we are</h2>") && !page.body.contains("<b>Lovelace"), "{}", page.body);
+}
