@@ -30,7 +30,7 @@ const UNLISTED = ['is-crawlable'];
 const NOT_THERE = [...UNLISTED, 'http-status-code', 'errors-in-console'];
 
 /** Every kind of page: its name, the audits to skip, and its path. */
-const pagesOf = ({ topic, order, list }) => [
+const pagesOf = ({ topic, order, list, served, invoice }) => [
   ['home', [], '/'],
   ['search results', UNLISTED, '/find?q=the'],
   ['topic', [], topic],
@@ -38,6 +38,11 @@ const pagesOf = ({ topic, order, list }) => [
   ['cart', UNLISTED, '/cart'],
   ['checkout', UNLISTED, '/checkout'],
   ['order', UNLISTED, order],
+  ['cancel', UNLISTED, `${order}/cancel`],
+  ['withdraw', UNLISTED, `${served}/withdraw`],
+  ['invoice', UNLISTED, invoice],
+  ['terms', [], '/shop/terms'],
+  ['new password', UNLISTED, '/password/code'],
   ['my orders', UNLISTED, '/orders'],
   ['lists', [], '/lists'],
   ['list', UNLISTED, list],

@@ -1,5 +1,7 @@
 // Prepares the pages to measure: creates an order, a cart with a book, and a list.
 
+import { readFile } from 'node:fs/promises';
+
 /** Options that stop the browser's own requests; the tests use the same ones. */
 export const FLAGS = [
   '--accept-lang=en',
@@ -24,6 +26,30 @@ const pressed = (page, selector) => leads(page, () => page.click(selector));
 export async function opened(page, url) {
   await page.goto(url);
   await page.waitForSelector('html[data-ready]');
+}
+
+/**
+ * Saves the shop's settings, and packs an order with a customer.
+ * @param {import('puppeteer-core').Page} page
+ * @param {string} shop
+ * @returns {Promise<{served: string, invoice: string}>} the paths of the order and its invoice
+ */
+async function serveOrder(page, shop) {
+  await page.goto(`${shop}/desk/sign-in`);
+  await page.type('[name=name]', 'Ann');
+  await page.type('[name=token]', (await readFile(`${process.env.DATA_DIR}/operator.token`, 'utf8')).trim());
+  await pressed(page, '.change button');
+  await page.goto(`${shop}/desk/settings`);
+  const settings = { country: 'DE', delivery: 'DE 3.90', vat: 'DE 7', terms: 'Prices include VAT.' };
+  for (const [name, text] of Object.entries(settings)) await page.type(`#${name}`, text);
+  await pressed(page, '.settings button');
+  const body = JSON.stringify({ lines: [{ item: 2, quantity: 1 }], customer: { name: 'Ada', email: 'ada@example.org' } });
+  const answer = await fetch(`${shop}/api/v1/orders`, { method: 'POST', headers: { 'content-type': 'application/json' }, body });
+  const { number, uuid } = await answer.json();
+  await page.goto(`${shop}/desk/orders/${number}`);
+  await pressed(page, 'form:has([value=packed]) button');
+  await page.goto(`${shop}/orders/${uuid}`);
+  return { served: `/orders/${uuid}`, invoice: await page.$eval('a[href*="/documents/"]', (link) => link.pathname) };
 }
 
 /** Buys a book, fills a cart and creates a list. Returns the paths of the created pages. */
@@ -53,6 +79,7 @@ export async function prepared(browser, shop) {
     await page.waitForFunction((before) => document.querySelectorAll('#lines > li').length > before, {}, before);
   }
   await page.waitForFunction(() => document.querySelector('#status')?.dataset.standing === 'saved');
+  const paths = await serveOrder(page, shop);
   await page.close();
-  return { topic, order, list };
+  return { topic, order, list, ...paths };
 }

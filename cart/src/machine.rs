@@ -27,6 +27,15 @@ pub(crate) struct Change {
     pub(crate) after: Option<Object>,
 }
 
+impl Change {
+    /// Whether this change empties a stored account. Its e-mail address then has to leave the files.
+    pub(crate) fn deletes_account(&self) -> bool {
+        self.key.kind() == "account"
+            && self.before.is_some()
+            && matches!(&self.after, Some(Object::Counters(map)) if map.lines().is_empty())
+    }
+}
+
 /// The objects of a batch, and the replica's layout status.
 #[derive(Clone, Debug)]
 pub(crate) struct Batch {

@@ -205,10 +205,14 @@ impl Seller {
     /// Advances the order here, or returns the actor that decides.
     async fn try_to_take_on(
         &self,
-        AdvanceOrder { order, from, to, by }: &AdvanceOrder,
+        AdvanceOrder { order, from, to, by, lines }: &AdvanceOrder,
         instead_of: Option<ActorId>,
     ) -> Result<Result<RecordedSale, ActorId>, Problem> {
-        let command = Command::Advance { order: *order, from: *from, to: *to, instead_of };
+        let command = if lines.is_empty() {
+            Command::Advance { order: *order, from: *from, to: *to, instead_of }
+        } else {
+            Command::CancelLines { order: *order, from: *from, items: lines.clone(), instead_of }
+        };
         let cause = Cause { by: by.clone(), way: ChangeKind::Order };
         let asked = self.peers.replica.execute(command.caused(cause)).await;
         match asked.map_err(|error| error.problem())?.advanced() {

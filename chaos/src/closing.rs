@@ -11,6 +11,7 @@ pub(crate) use orders::OrderRow;
 
 use crate::error::{ChaosError, While as _};
 use crate::fault::Replica;
+use crate::service::ServiceView;
 use crate::shop::Shop;
 use domain::ItemState;
 use domain::sale::{Sale, SaleRef};
@@ -44,6 +45,8 @@ pub struct Closing {
     pub orders: Vec<OrderView>,
     /// The cart replicas.
     pub carts: Vec<CartView>,
+    /// The orders with a customer.
+    pub service: ServiceView,
     /// When all replicas agreed.
     pub agreement: Agreement,
     /// For each replica: whether its `check` command found no error, and the command's output.
@@ -118,6 +121,8 @@ pub enum OrderOp {
         /// The position of the sale in the catalog's journal.
         at: SaleRef,
     },
+    /// An event of an order.
+    Event,
 }
 
 /// The status that a replica reports at `/readyz`.
@@ -149,7 +154,7 @@ impl Shop {
         })
     }
 
-    async fn get(&self, replica: Replica, path: &str) -> Result<String, ChaosError> {
+    pub(crate) async fn get(&self, replica: Replica, path: &str) -> Result<String, ChaosError> {
         let doing = || format!("asking {replica} for {path}");
         let request = self.http.get(format!("{}{path}", self.url(replica))).timeout(PATIENCE);
         let answer = self.with_replica_credentials(request).send().await;
@@ -231,6 +236,7 @@ impl Shop {
         agreement: Agreement,
         told: &BTreeMap<u64, Uuid>,
         lists: &BTreeSet<Uuid>,
+        service: ServiceView,
     ) -> Result<Closing, ChaosError> {
         let (mut catalogs, mut orders, mut checks) = (Vec::new(), Vec::new(), Vec::new());
         for replica in Replica::CATALOGS {
@@ -254,7 +260,7 @@ impl Shop {
             checks.push((replica, check.status.success(), said.join(" ").trim().to_owned()));
         }
         let carts = self.carts(lists).await?;
-        Ok(Closing { stock, catalogs, orders, carts, agreement, checks })
+        Ok(Closing { stock, catalogs, orders, carts, service, agreement, checks })
     }
 
     async fn require_report(&self, replica: Replica) -> Result<Report, ChaosError> {
@@ -302,7 +308,7 @@ impl OrderOp {
     /// Returns the order that this entry places, and the position of its sale.
     pub fn placed(&self) -> Option<(Uuid, SaleRef)> {
         match self {
-            Self::Open { .. } => None,
+            Self::Open { .. } | Self::Event => None,
             Self::Place { sale, at } => Some((sale.order.0, *at)),
         }
     }

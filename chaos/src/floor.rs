@@ -100,6 +100,14 @@ impl Asker {
         self.ask(of, Ask::Buy { item, quantity, key }, request).await
     }
 
+    /// Orders one unit at frontend `of`, for this customer.
+    pub(crate) async fn orders(&mut self, of: Replica, item: u32, key: Uuid, customer: &Value) -> Answer {
+        let request = self.http.post(format!("{}/api/v1/orders", self.floor.frontend(of)));
+        let request = request.header("Idempotency-Key", key.to_string());
+        let request = request.json(&json!({"lines": [{"item": item, "quantity": 1}], "customer": customer}));
+        self.ask(of, Ask::Buy { item, quantity: 1, key }, request).await
+    }
+
     /// Looks a title up at frontend `of`.
     pub(crate) async fn looks_up(&mut self, of: Replica, item: u32) -> Answer {
         let request = self.http.get(format!("{}/lookup?id={item}", self.floor.frontend(of)));
@@ -162,6 +170,10 @@ fn parse_answer(ask: &Ask, status: u16, body: &Value, stale: bool) -> Option<Ans
             let order = &body["order"];
             let uuid = order["uuid"].as_str()?.parse().ok()?;
             Some(Answer::Bought { uuid, number: order["id"].as_u64()?, copies: order["copies"].as_u64()? })
+        }
+        (Ask::Buy { .. }, 201) => {
+            let uuid = body["uuid"].as_str()?.parse().ok()?;
+            Some(Answer::Bought { uuid, number: body["number"].as_u64()?, copies: body["copies"].as_u64()? })
         }
         (Ask::Lookup { item }, 200) => {
             let found = body["item"].as_array()?.first()?;

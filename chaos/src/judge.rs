@@ -9,6 +9,7 @@ mod incarnations;
 mod keys;
 mod lists;
 mod orders;
+mod service;
 mod sessions;
 mod stock;
 #[cfg(test)]
@@ -103,6 +104,7 @@ pub fn judge(case: &Case) -> Verdict {
     availability::judge(case, &mut verdict);
     incarnations::judge(case, &mut verdict);
     lists::judge(case, &mut verdict);
+    service::judge(case, &mut verdict);
     verdict
 }
 

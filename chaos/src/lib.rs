@@ -22,6 +22,7 @@ pub mod proxy;
 mod report;
 mod run;
 pub mod schedule;
+mod service;
 mod shop;
 mod wares;
 mod watch;

@@ -11,6 +11,7 @@ use crate::ledger::{Answer, Ask, Entry, Ledger};
 use crate::lists::{ListAnswer, ListEntry, writer};
 use crate::operator::{Retirement, Retirer, restocks};
 use crate::outcome::{ListTally, Outcome, Tally, absences, timeline};
+use crate::service::Service;
 use crate::shop::Shop;
 use crate::watch::{Looks, Progress, detect_stalls, says, tells, watches};
 use crate::{schedule, wares};
@@ -62,7 +63,8 @@ pub async fn run(
     let length_ms = u64::try_from(plan.length.as_millis()).unwrap_or(u64::MAX);
     let spells = schedule::plan(plan.seed, length_ms);
     says(progress, &format!("seed {}: {} faults in {} s", plan.seed, spells.len(), plan.length.as_secs()));
-    let stock = wares::stock(CUSTOMERS);
+    // One more for the customer of `service`.
+    let stock = wares::stock(CUSTOMERS + 1);
     let shop = Shop::open(&plan.programs, &logs, &stock, plan.length).await?;
     wait_until_open(&shop).await?;
     let began_ms = client::now_ms();
@@ -100,6 +102,7 @@ async fn wait_until_open(shop: &Shop) -> Result<(), ChaosError> {
 /// Everything that was recorded while customers used the shop.
 struct Recording {
     floor: Floor,
+    service: Arc<Service>,
     entries: Vec<Entry>,
     lists: Vec<ListEntry>,
     deeds: Vec<Deed>,
@@ -119,6 +122,7 @@ async fn acts(
     interrupted: impl Future<Output = ()>,
 ) -> Result<Recording, ChaosError> {
     let ((close, closing), (sold_out, empty)) = (watch::channel(false), mpsc::unbounded_channel());
+    let service = Arc::new(Service::open(shop).await?);
     let floor = Floor::new(shop, ledgers, closing, sold_out);
     let (looks, stalled, deeds) = (Looks::default(), Mutex::default(), Mutex::new(Vec::new()));
     let (break_off, over) = watch::channel(false);
@@ -126,6 +130,7 @@ async fn acts(
     for number in 0..CUSTOMERS {
         people.spawn(shops(floor.clone(), number, plan.seed));
     }
+    people.spawn(service.clone().serve(floor.clone(), plan.seed));
     people.spawn(restocks(floor.clone(), empty, plan.seed));
     for writer in writer::all(&floor, plan.seed) {
         people.spawn(writer);
@@ -167,7 +172,7 @@ async fn acts(
     let (entries, lists, mended_ms) = (floor.ledger.close(), floor.lists.close(), floor.now_ms());
     let looks = looks.into_inner().unwrap_or_else(PoisonError::into_inner);
     let stalled = stalled.into_inner().unwrap_or_else(PoisonError::into_inner);
-    Ok(Recording { floor, entries, lists, deeds, looks, stalled, lasted_ms, mended_ms })
+    Ok(Recording { floor, service, entries, lists, deeds, looks, stalled, lasted_ms, mended_ms })
 }
 
 async fn evaluate(
@@ -178,13 +183,18 @@ async fn evaluate(
     stock: BTreeMap<u32, u64>,
     began_ms: u64,
 ) -> Outcome {
-    let Recording { floor, entries, lists, deeds, looks, stalled, lasted_ms, mended_ms } = recording;
+    let Recording { floor, service, entries, lists, deeds, looks, stalled, lasted_ms, mended_ms } = recording;
     let agreement = shop.agreement(mended_ms, || floor.now_ms()).await;
     retirer.retires(&floor, RETIREMENT_TIMEOUT).await;
     // All replicas must know the last retirement before their data is read.
     shop.agreement(mended_ms, || floor.now_ms()).await;
     let retirements = retirer.record();
-    let closing = shop.closing(stock, agreement.clone(), &confirmed_numbers(&entries), &known_lists(&lists)).await;
+    let closing = match service.view(shop).await {
+        Ok(service) => {
+            shop.closing(stock, agreement.clone(), &confirmed_numbers(&entries), &known_lists(&lists), service).await
+        }
+        Err(why) => Err(why),
+    };
     let seconds = usize::try_from(lasted_ms / 1000).unwrap_or(0);
     let mut tally = Tally::default();
     for entry in &entries {

@@ -9,9 +9,13 @@ mod claim;
 pub mod cover;
 pub mod customers;
 pub mod desk;
+pub(crate) mod documents;
 pub mod gifts;
 pub mod lists;
 pub mod lookups;
+pub(crate) mod mails;
+pub(crate) mod outbox;
+pub(crate) mod privacy;
 pub mod settings;
 pub mod topics;
 
@@ -57,6 +61,8 @@ pub struct Shop {
     pub lookups: Lookups,
     /// The settings that staff change at the desk.
     pub settings: SettingsStore,
+    /// Sends mails.
+    pub(crate) mailer: mails::Mailer,
     /// The rate limit for new lists, carts and accounts of guests.
     pub newcomers: RateLimiter,
     /// The state of the replicas.

@@ -16,8 +16,9 @@ use crate::shop::desk::{Census, Counts, Desk};
 use crate::shop::gifts::Marks;
 use crate::shop::lists::{Links, Lists};
 use crate::shop::lookups::Lookups;
+use crate::shop::mails::Mailer;
 use crate::shop::settings::SettingsStore;
-use crate::shop::{ServedBy, Shop};
+use crate::shop::{ServedBy, Shop, outbox};
 use crate::tiers::cache::{Cache, CacheMode};
 use crate::tiers::catalogs::Catalogs;
 use crate::tiers::objects::{self, Objects};
@@ -159,6 +160,7 @@ pub fn bind(
         settings: SettingsStore::new(objects.clone()),
         objects,
         contexts,
+        mailer: Mailer::default(),
         newcomers: RateLimiter::new(NEWCOMER_BURST, NEWCOMER_INTERVAL),
         about,
         watchers: Watchers::new(MAX_WATCHERS, readiness.clone()),
@@ -184,6 +186,7 @@ pub fn bind(
     tokio::spawn(update_trails(shop.clone()));
     let with_settings = shop.clone();
     tokio::spawn(async move { with_settings.settings.keep_current().await });
+    tokio::spawn(outbox::keep_working(shop.clone().into_inner()));
     tokio::spawn(release_readiness(shop, readiness));
     Ok(bound)
 }

@@ -42,6 +42,7 @@ pub(crate) fn receipt_of(id: u128, created_ms: u64, copies: usize) -> Receipt {
         confirmed: true,
         advances: Vec::new(),
         terms: None,
+        events: Vec::new(),
     };
     Receipt { order, copies, state: OrderState::Confirmed, items: Vec::new() }
 }

@@ -112,15 +112,26 @@ impl Checkout {
         stored: StoredOrder,
         to: Fulfilment,
         by: OperatorName,
+        lines: Vec<domain::ItemId>,
     ) -> Result<Receipt, Problem> {
         let order = stored.order.id;
         let recorded =
-            self.catalogs.advance_order(AdvanceOrder { order, from: stored.order.fulfilment(), to, by }).await?;
+            self.catalogs.advance_order(AdvanceOrder { order, from: stored.order.fulfilment(), to, by, lines }).await?;
         // It is in the catalog's journal. An order replica will find it there.
         let unsure = |why: String| Problem::uncertain(503, "not-kept", format!("{why}; look at the order again"));
         let stored = self.store_order(recorded, false).await.map_err(|error| unsure(error.to_string()))?;
         let stored = stored.ok_or_else(|| unsure("the catalog replica that decided is being retired".into()))?;
+        self.wait_for_last_change(&stored).await;
         Ok(self.receipt(stored, Vec::new()).await)
+    }
+
+    /// Waits a moment until the peers have the last entry that this replica wrote for the order, so that the next page shows
+    /// the change whichever replica answers.
+    pub(crate) async fn wait_for_last_change(&self, stored: &StoredOrder) {
+        let me = self.replica.published().me;
+        if let Some((actor, seq)) = stored.placed.iter().rfind(|(actor, _)| Some(*actor) == me) {
+            self.replica.wait_for_copies(&self.links.keeping_up(), *actor, *seq, COPIES).await;
+        }
     }
 
     /// Waits until all current purchases are stored or have failed.

@@ -3,12 +3,14 @@
 //! The sale in a catalog's journal is the commit of an order. The pure crate `orders` decides. This crate has [`checkout`],
 //! which executes a purchase; [`catalogs`], the client of the catalog tier; [`roll_forward`], which finds orders whose customer
 //! got no answer; [`closed_actors`], whose sales are refused; [`full_disk`], which refuses purchases without room; [`http`],
-//! the endpoints; [`store`], the data; and [`transfer`], which copies them to another database.
+//! the endpoints; [`events`], which records payments, documents and mails;
+//! [`store`], the data; and [`transfer`], which copies them to another database.
 
 mod catalogs;
 mod checkout;
 mod cli;
 mod closed_actors;
+mod events;
 mod full_disk;
 mod http;
 mod missing_customers;

@@ -2,6 +2,7 @@
 
 use crate::catalogs::Catalogs;
 use crate::checkout::Checkout;
+use crate::events::Events;
 use crate::http::{self, AppState};
 use crate::missing_customers::{fetch_missing, keep_fetching};
 use crate::roll_forward::roll_forward;
@@ -36,7 +37,7 @@ pub(crate) async fn serve(place: Place, room: Option<SizeLimit>) -> Result<(), F
     let links =
         Links::start(replica.clone(), caller.clone(), Fleet::watch(caller.clone(), peers.clone()), JOURNALLED.pushes);
     let checkout = Checkout::new(replica.clone(), links, Catalogs::new(caller, catalogs, homes));
-    let app = AppState::new(checkout.clone(), &secrets);
+    let app = AppState::new(checkout.clone(), Events::new(checkout.clone(), &member.name), &secrets);
     let server = Server { member, secrets, certificate: None, readiness: readiness.clone(), limits: Limits::default() };
     let bound = server.bind(http::routes(&app))?;
 

@@ -42,7 +42,7 @@ impl Cluster {
     /// # Errors
     /// The reason why there is no list.
     pub async fn orders(&self, order: &str) -> Result<BTreeSet<OrderRow>, String> {
-        let answer = self.get(order, "/orders").await;
+        let answer = crate::Answer::to(self.operator().request(reqwest::Method::GET, order, "/orders")).await;
         if answer.status != 200 {
             return Err(format!("{order}: {answer}"));
         }

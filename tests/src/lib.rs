@@ -20,6 +20,7 @@ mod operator;
 mod process;
 pub mod raw;
 pub mod seed;
+pub mod service;
 mod shop;
 mod waiting;
 mod zookeeper;

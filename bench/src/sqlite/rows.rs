@@ -203,6 +203,7 @@ fn order(RecordedSale { sale, at, .. }: RecordedSale, placed: (ActorId, u64)) ->
         confirmed: true,
         advances: Vec::new(),
         terms: None,
+        events: Vec::new(),
     };
     let fulfilment = order.fulfilment().as_str();
     (id.to_string(), number.0, json(&order), json(&[placed]), json(&[(at, true)]), known_buyer, at_ms, fulfilment)

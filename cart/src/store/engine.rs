@@ -52,6 +52,13 @@ impl Engine {
         }
     }
 
+    /// Removes deleted content from the files. PostgreSQL does that in its own time.
+    pub(super) fn scrub(&self) {
+        if let Self::Own(database, _) = self {
+            replica::scrub(&database.writer);
+        }
+    }
+
     /// Maintenance after the last batch.
     pub(super) fn close(&self) {
         if let Self::Own(database, _) = self {

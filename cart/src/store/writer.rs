@@ -260,6 +260,9 @@ impl Writer {
                 for told in told {
                     told.reply();
                 }
+                if changes.iter().any(Change::deletes_account) {
+                    self.database.scrub();
+                }
             }
             Err(error) => {
                 // After a failed read, nothing is decided yet.

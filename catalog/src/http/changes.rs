@@ -62,9 +62,12 @@ fn told(entry: WantedEntry, Names { titles, numbers, replicas }: &Names) -> Chan
         Op::Advance { order, to, .. } => Changed::Order { number: numbers.get(&order).copied(), to },
         Op::Retire { actor, end, .. } => Changed::Retired { replica: named(actor), end: end.seq },
         Op::Note { text, .. } => Changed::Note(text.into()),
-        Op::Open { .. } | Op::Give { .. } | Op::Sell(_) | Op::Void { .. } | Op::Inherit { .. } => {
-            Changed::Note("An entry of another kind.".into())
-        }
+        Op::Open { .. }
+        | Op::Give { .. }
+        | Op::Sell(_)
+        | Op::Void { .. }
+        | Op::CancelLine { .. }
+        | Op::Inherit { .. } => Changed::Note("An entry of another kind.".into()),
     };
     let title = item.and_then(|item| titles.get(&item).cloned()).unwrap_or_default();
     let cause = cause.unwrap_or(Cause { by: domain::OperatorName::default(), way: domain::ChangeKind::Other });

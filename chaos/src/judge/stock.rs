@@ -64,7 +64,8 @@ impl<'a> Folded<'a> {
                     *self.rights.entry((actor, line.item.0)).or_default() += signed(line.quantity.into());
                 }
             }
-            Op::Advance { .. } | Op::Set { .. } | Op::Retire { .. } | Op::Note { .. } => {}
+            // The customers of a run order one line at a time, so they cancel none.
+            Op::CancelLine { .. } | Op::Advance { .. } | Op::Set { .. } | Op::Retire { .. } | Op::Note { .. } => {}
         }
     }
 

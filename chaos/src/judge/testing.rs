@@ -95,6 +95,7 @@ impl Story {
             catalogs: catalogs.map(|(replica, actor)| self.catalog(replica, actor, &stock)).into(),
             orders: orders.map(|(replica, actor)| self.order_replica(replica, actor)).into(),
             carts: Vec::new(),
+            service: crate::service::ServiceView::default(),
             stock,
             agreement: Agreement { mended_ms: 5_000, agreed_ms: Some(6_000), differs: String::new() },
             checks: Replica::KEEPERS.map(|replica| (replica, true, "well".to_owned())).into(),

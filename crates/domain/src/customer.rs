@@ -3,7 +3,7 @@
 //! Journals are kept for ever, but a customer may ask to be forgotten. So the [`Terms`] in a journal contain no personal data:
 //! they name it by a random id, under which the order replicas keep it.
 
-use crate::{Money, NotValid, VatRate};
+use crate::{Isbn, Money, NotValid, VatRate};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::str::FromStr;
@@ -50,7 +50,7 @@ pub enum Payment {
 }
 
 /// The terms of an order.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Terms {
     /// The customer's personal data.
     pub customer: CustomerId,
@@ -64,6 +64,22 @@ pub struct Terms {
     /// The VAT rate of the books and the delivery; `None` if the shop has none for the customer's country.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub vat: Option<VatRate>,
+    /// The language of mails and invoices, as a tag such as `de`.
+    #[serde(default)]
+    pub language: String,
+    /// The book of each line at the time of the sale. The catalog fills this in.
+    #[serde(default)]
+    pub books: Vec<SoldBook>,
+}
+
+/// A book as it was sold. Later changes of the book do not change an invoice.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SoldBook {
+    /// The title.
+    pub title: String,
+    /// The ISBN.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub isbn: Option<Isbn>,
 }
 
 /// Personal text of at most `MAX` characters, such as a name or a note. At least one character is visible.

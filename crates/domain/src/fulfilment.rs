@@ -6,7 +6,7 @@
 //! report the same state.
 
 use crate::sale::SaleRef;
-use crate::{OperatorName, OrderId, range};
+use crate::{ItemId, OperatorName, OrderId, range};
 use serde::{Deserialize, Serialize};
 
 /// The fulfilment state of an order.
@@ -74,6 +74,9 @@ pub struct FulfilmentStep {
     /// The time in Unix milliseconds, by the writer's clock. It is only shown to people.
     #[serde(deserialize_with = "range::moment")]
     pub at_ms: u64,
+    /// The book whose line this step cancels. The order stays placed.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub cancelled_line: Option<ItemId>,
 }
 
 /// Returns the state of an order with these steps.
@@ -94,6 +97,9 @@ pub struct AdvanceOrder {
     /// The operator.
     #[serde(default)]
     pub by: OperatorName,
+    /// The lines to cancel instead of a step to `to`. This is refused once the order is packed.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub lines: Vec<ItemId>,
 }
 
 /// The type of the problem that the order has to be advanced at another replica.

@@ -88,6 +88,12 @@ pub fn shop_namespace(token: &str) -> Uuid {
 pub struct OrderId(pub Uuid);
 
 impl OrderId {
+    /// The id with its second half cleared. It still tells orders apart, but opens none.
+    #[must_use]
+    pub fn without_secret(self) -> Self {
+        Self(Uuid::from_u128(self.0.as_u128() & !u128::from(u64::MAX)))
+    }
+
     /// The id of the order of `buyer` with `key`: a UUID of version 5 (RFC 9562 §5.5), so every replica computes the same one
     /// without asking.
     ///
@@ -134,6 +140,33 @@ impl FromStr for OrderId {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct OrderNumber(pub u64);
+
+impl OrderNumber {
+    /// The number of series: one for each letter of a catalog. A number is `SERIES · n + letter`.
+    pub const SERIES: u64 = 26;
+
+    /// The form for people: the catalog's letter and `n`, such as `B17`. Unlike the number, it counts up by one.
+    pub fn short(self) -> String {
+        let letter = char::from(b'A' + u8::try_from(self.0 % Self::SERIES).unwrap_or_default());
+        format!("{letter}{}", self.0 / Self::SERIES)
+    }
+}
+
+/// Reads the number or its short form, as people type them: `443`, `B17`, `b-17`.
+impl FromStr for OrderNumber {
+    type Err = NotValid;
+    fn from_str(text: &str) -> Result<Self, NotValid> {
+        let text = text.trim();
+        let number =
+            match text.bytes().next().filter(u8::is_ascii_alphabetic) {
+                Some(letter) => text[1..].trim_start_matches(['-', ' ']).parse::<u64>().ok().and_then(|n| {
+                    n.checked_mul(Self::SERIES)?.checked_add((letter.to_ascii_uppercase() - b'A').into())
+                }),
+                None => text.parse().ok(),
+            };
+        number.map(Self).ok_or(NotValid("an order number looks like B17"))
+    }
+}
 
 impl fmt::Display for OrderNumber {
     fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -240,6 +273,17 @@ short_text!(Buyer, 64, 0, is_visible, "a buyer is at most 64 visible ASCII chara
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn an_order_number_is_read_in_both_forms() {
+        assert_eq!([27, 52, 78].map(|number| OrderNumber(number).short()), ["B1", "A2", "A3"]);
+        for typed in ["443", "B17", " b-17 ", "B 17"] {
+            assert_eq!(typed.parse(), Ok(OrderNumber(443)));
+        }
+        for wrong in ["", "B", "é1", "BB1", "Z18446744073709551615"] {
+            assert!(wrong.parse::<OrderNumber>().is_err(), "{wrong}");
+        }
+    }
 
     #[test]
     fn a_quantity_is_one_to_a_hundred() {

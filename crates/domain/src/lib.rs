@@ -4,10 +4,12 @@
 //! has the messages between tiers, `public-api` those to customers' programs.
 
 pub mod account;
+pub mod billing;
 pub mod change;
 pub mod cover;
 pub mod customer;
 mod edition;
+pub mod event;
 pub mod fulfilment;
 pub mod ids;
 mod isbn;

@@ -1,6 +1,7 @@
 //! Orders: requests of frontends to order replicas, and their answers.
 
-use crate::customer::Terms;
+use crate::customer::{Handover, SoldBook, Terms};
+use crate::event::Event;
 use crate::fulfilment::{Fulfilment, FulfilmentStep, reached};
 use crate::sale::{Refused, SaleRef, SoldLine};
 use crate::{Buyer, ItemId, ItemState, OrderId, OrderNumber, Quantity};
@@ -46,7 +47,10 @@ pub struct Order {
     pub advances: Vec<FulfilmentStep>,
     /// The customer, delivery and payment; `None` for an anonymous order, which is collected by its number.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub terms: Option<Terms>,
+    pub terms: Option<Box<Terms>>,
+    /// Payments, returns, documents and mails, by time.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub events: Vec<Event>,
 }
 
 impl Order {
@@ -60,16 +64,35 @@ impl Order {
         let last = self.fulfilment();
         self.advances
             .iter()
-            .filter(|advance| advance.to == last)
+            .filter(|advance| advance.to == last && advance.cancelled_line.is_none())
             .map(|advance| advance.at_ms)
             .min()
             .unwrap_or(self.created_ms)
     }
 
-    /// The total in cents, with the delivery.
+    /// The lines that were not cancelled one by one.
+    pub fn open_lines(&self) -> impl Iterator<Item = &SoldLine> {
+        self.lines.iter().filter(|line| !self.is_line_cancelled(line.item))
+    }
+
+    /// Whether the line of this book was cancelled while the rest of the order stayed.
+    pub fn is_line_cancelled(&self, item: ItemId) -> bool {
+        self.advances.iter().any(|step| step.cancelled_line == Some(item))
+    }
+
+    /// This book as it was sold; `None` in an anonymous order.
+    pub fn sold_book(&self, item: ItemId) -> Option<&SoldBook> {
+        self.terms.as_ref()?.books.get(self.lines.iter().position(|line| line.item == item)?)
+    }
+
+    /// Whether the books go to an address.
+    pub fn is_delivery(&self) -> bool {
+        self.terms.as_ref().is_some_and(|terms| terms.handover == Handover::Delivery)
+    }
+
+    /// The total of the open lines and the delivery, in cents.
     pub fn total_cents(&self) -> u64 {
-        let books: u64 = self.lines.iter().map(|line| line.cost.times(line.quantity.units())).sum();
-        books + self.terms.map_or(0, |terms| terms.delivery.cents().into())
+        self.ordered().total_cents()
     }
 }
 

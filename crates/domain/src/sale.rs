@@ -71,7 +71,7 @@ impl From<Basket> for Vec<Line> {
 }
 
 /// A sold line with its price.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct SoldLine {
     /// The book.
     pub item: ItemId,
@@ -99,7 +99,7 @@ pub struct Sale {
     pub at_ms: u64,
     /// The customer, delivery and payment; `None` for an anonymous order, which is collected by its number.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub terms: Option<Terms>,
+    pub terms: Option<Box<Terms>>,
 }
 
 impl Sale {
@@ -171,7 +171,7 @@ pub struct Purchase {
     pub repeated: bool,
     /// The terms of the order.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub terms: Option<Terms>,
+    pub terms: Option<Box<Terms>>,
 }
 
 impl Purchase {

@@ -2,8 +2,10 @@
 //!
 //! Pure. The rows come through [`Rows`].
 
-use crate::ledger::{Ledger, Op, StoredOrder};
+use crate::events::EventRequest;
+use crate::ledger::{Ledger, Op, StoredOrder, sale_of};
 use domain::customer::CustomerId;
+use domain::event::{Event, EventKind};
 use domain::{OrderId, RecordedSale};
 use journal::{ActorId, Arrived, EntryWriter, Machine};
 use std::collections::{BTreeMap, BTreeSet};
@@ -24,12 +26,16 @@ pub enum Command {
     Keep(SealedCustomer),
     /// Delete old data of customers whose purchases made no order.
     Forget,
-    /// Erase the data of an order's customers on all replicas.
-    Erase {
+    /// Add an event to an order, if the order accepts it.
+    Event {
         /// The order.
         order: OrderId,
-        /// The data.
-        customers: Vec<CustomerId>,
+        /// The event.
+        request: EventRequest,
+        /// The series of document numbers that this actor writes now.
+        series: String,
+        /// The time in Unix milliseconds.
+        now_ms: u64,
     },
 }
 
@@ -52,6 +58,12 @@ pub trait Rows {
     /// # Errors
     /// When they can't be read.
     fn orders(&self, orders: &BTreeSet<OrderId>) -> Result<Vec<StoredOrder>, Self::Error>;
+
+    /// Returns the last number in a series of documents; 0 if there is none.
+    ///
+    /// # Errors
+    /// When it can't be read.
+    fn last_serial(&self, series: &str) -> Result<u64, Self::Error>;
 }
 
 /// The state of one batch.
@@ -61,6 +73,8 @@ pub struct Batch {
     compared: BTreeMap<ActorId, u64>,
     customers: Vec<SealedCustomer>,
     forgets: bool,
+    /// The last number in each series that a command may use.
+    serials: BTreeMap<String, u64>,
 }
 
 impl Batch {
@@ -71,16 +85,35 @@ impl Batch {
     pub fn load<R: Rows>(rows: &R, commands: &[Command], arrived: &[Arrived<Op>]) -> Result<Self, R::Error> {
         let asked = commands.iter().filter_map(|command| match command {
             Command::Place { recorded, .. } => Some(recorded.sale.order),
-            Command::Compared(..) | Command::Keep(_) | Command::Forget | Command::Erase { .. } => None,
+            Command::Compared(..) | Command::Keep(_) | Command::Forget => None,
+            Command::Event { order, .. } => Some(*order),
         });
         let heard = arrived.iter().filter_map(|entry| match &entry.op {
-            Op::Place { recorded, .. } => Some(recorded.sale.order),
-            Op::Open { .. } | Op::Erase { .. } => None,
+            Op::Place { recorded, .. } | Op::Event { recorded, .. } => Some(recorded.sale.order),
+            Op::Open { .. } => None,
         });
         let mut ledger = Ledger::default();
         let known = rows.orders(&asked.chain(heard).collect())?;
         ledger.orders.extend(known.into_iter().map(|known| (known.order.id, known)));
-        Ok(Self { ledger, ..Self::default() })
+        let mut serials = BTreeMap::new();
+        for command in commands {
+            if let Command::Event { request: EventRequest::Issue(_), series, .. } = command {
+                serials.insert(series.clone(), rows.last_serial(series)?);
+            }
+        }
+        Ok(Self { ledger, serials, ..Self::default() })
+    }
+
+    /// Returns the entry for an event, if one is to be written. A document takes its number here and commits with it, so a
+    /// crash neither skips nor repeats a number.
+    fn decide_event(&mut self, order: OrderId, request: EventRequest, series: &str, now_ms: u64) -> Option<Op> {
+        let order = &self.ledger.orders.get(&order)?.order;
+        let last = self.serials.entry(series.to_owned()).or_default();
+        let (kind, by) = request.decide(order, (series, *last + 1), now_ms)?;
+        *last += u64::from(matches!(kind, EventKind::Issued(_)));
+        // After all known events, also if the clock was set back.
+        let at_ms = order.events.last().map_or(now_ms, |event| now_ms.max(event.at_ms + 1)).min(domain::range::LAST_MS);
+        Some(Op::Event { recorded: sale_of(order), event: Event { at_ms, kind, by } })
     }
 
     /// The ledger, with all changes of the batch.
@@ -107,7 +140,7 @@ impl Batch {
 impl Machine for Batch {
     type Op = Op;
     type Command = Command;
-    /// The stored order, for [`Command::Place`].
+    /// The stored order, for [`Command::Place`] and [`Command::Event`].
     type Reply = Option<StoredOrder>;
 
     fn absorb(&mut self, arrived: Vec<Arrived<Op>>, _: &mut EntryWriter<Op>) {
@@ -131,11 +164,12 @@ impl Machine for Batch {
                 self.forgets = true;
                 return None;
             }
-            Command::Erase { order, customers } => {
-                let op = Op::Erase { order, customers };
-                let seq = pen.write(&op);
-                self.ledger.apply(pen.actor(), seq, op);
-                return None;
+            Command::Event { order, request, series, now_ms } => {
+                if let Some(op) = self.decide_event(order, request, &series, now_ms) {
+                    let seq = pen.write(&op);
+                    self.ledger.apply(pen.actor(), seq, op);
+                }
+                return self.ledger.orders.get(&order).cloned();
             }
         };
         let id = recorded.sale.order;

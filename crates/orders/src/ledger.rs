@@ -5,6 +5,7 @@
 //! told, and each of its numbers leads to it.
 
 use domain::customer::CustomerId;
+use domain::event::Event;
 use domain::order::Order;
 use domain::sale::{RecordedSale, Sale, SaleRef};
 use domain::{FulfilmentStep, OrderId, OrderNumber};
@@ -30,12 +31,12 @@ pub enum Op {
         #[serde(rename = "told")]
         confirmed: bool,
     },
-    /// Customers' data of an order were erased. Replicas may read this before the order.
-    Erase {
-        /// The order.
-        order: OrderId,
-        /// The erased data.
-        customers: Vec<CustomerId>,
+    /// An event of an order. It repeats the sale, because a replica may read it before the entry that placed the order.
+    Event {
+        /// The sale.
+        recorded: RecordedSale,
+        /// The event.
+        event: Event,
     },
 }
 
@@ -56,6 +57,7 @@ pub fn order(RecordedSale { sale, at, mut advances }: RecordedSale, confirmed: b
         confirmed,
         advances,
         terms: sale.terms,
+        events: Vec::new(),
     }
 }
 
@@ -71,9 +73,11 @@ pub fn join(known: Order, new: Order) -> Order {
     let numbers: BTreeSet<OrderNumber> =
         [known.number, new.number].into_iter().chain(known.also.iter().copied()).collect();
     let advances: BTreeSet<FulfilmentStep> = known.advances.iter().chain(&new.advances).copied().collect();
+    let events: BTreeSet<Event> = known.events.iter().chain(&new.events).cloned().collect();
     let rank = |order: &Order| (!order.confirmed, order.sale);
     let mut stands = if rank(&new) < rank(&known) { new } else { known };
     stands.advances = advances.into_iter().collect();
+    stands.events = events.into_iter().collect();
     stands.also = numbers.into_iter().filter(|number| *number != stands.number).collect();
     stands
 }
@@ -100,8 +104,6 @@ pub struct Ledger {
     pub heard: BTreeSet<(SaleRef, OrderId)>,
     /// The customers' data that new sales name, each with its order.
     pub named: BTreeMap<CustomerId, OrderId>,
-    /// The customers' data that were erased, each with its order.
-    pub erased: BTreeMap<CustomerId, OrderId>,
 }
 
 impl Ledger {
@@ -113,17 +115,30 @@ impl Ledger {
 
     /// Applies one journal entry, of any order replica.
     pub fn apply(&mut self, actor: ActorId, seq: u64, op: Op) {
-        let (recorded, confirmed) = match op {
-            Op::Place { recorded, confirmed } => (recorded, confirmed),
-            Op::Erase { order, customers } => {
-                self.erased.extend(customers.into_iter().map(|customer| (customer, order)));
-                return;
+        match op {
+            Op::Place { recorded, confirmed } => self.place((actor, seq), recorded, confirmed),
+            Op::Event { recorded, event } => {
+                let id = recorded.sale.order;
+                self.place((actor, seq), recorded, false);
+                if let Some(StoredOrder { order, .. }) = self.orders.get_mut(&id)
+                    && let Err(position) = order.events.binary_search(&event)
+                {
+                    order.events.insert(position, event);
+                }
             }
-            Op::Open { .. } => return,
-        };
+            Op::Open { .. } => (),
+        }
+    }
+
+    /// The orders that the batch has changed.
+    pub fn changed_orders(&self) -> impl Iterator<Item = &StoredOrder> {
+        self.changed.iter().filter_map(|id| self.orders.get(id))
+    }
+
+    fn place(&mut self, (actor, seq): (ActorId, u64), recorded: RecordedSale, confirmed: bool) {
         let (id, at) = (recorded.sale.order, recorded.at);
         self.changed.insert(id);
-        self.named.extend(recorded.sale.terms.map(|terms| (terms.customer, id)));
+        self.named.extend(recorded.sale.terms.as_ref().map(|terms| (terms.customer, id)));
         let Some(known) = self.orders.get_mut(&id) else {
             self.heard.extend(recorded.advances.iter().map(|step| step.at).chain([at]).map(|at| (at, id)));
             let (placed_by, sales) = (BTreeSet::from([(actor, seq)]), BTreeMap::from([(at, confirmed)]));
@@ -179,6 +194,7 @@ mod tests {
             at: SaleRef { actor: ActorId::from_bits(actor), seq: 10 + nth as u64 },
             to,
             at_ms: 100 + nth as u64,
+            cancelled_line: None,
         }
     }
 

@@ -7,10 +7,15 @@
 mod batch;
 pub mod buying;
 pub mod comparison;
+pub mod events;
 pub mod ledger;
 mod pace;
 mod purchase;
+pub mod report;
 pub mod selling;
+pub mod tasks;
+#[cfg(test)]
+mod tests;
 mod unanswered;
 
 pub use batch::{Batch, Command, Rows, SealedCustomer};

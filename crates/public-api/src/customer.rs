@@ -74,12 +74,3 @@ pub struct Address {
     /// The country.
     pub country: Country,
 }
-
-impl Address {
-    /// Returns the lines of a label, without the name.
-    pub fn lines(&self) -> Vec<String> {
-        let street = self.street.as_str().lines().map(str::to_owned);
-        let city = format!("{} {}", self.postal_code.as_str(), self.city.as_str());
-        street.chain([city, self.country.to_string()]).collect()
-    }
-}

@@ -128,6 +128,8 @@ pub struct NewOrder {
 pub struct Order {
     /// The order's short number.
     pub number: OrderNumber,
+    /// The number as pages, mails and invoices show it, such as `B17`.
+    pub short_number: String,
     /// The order's id. Every client that knows it can read the order.
     pub uuid: OrderId,
     /// When the order was placed, in Unix milliseconds.
@@ -183,6 +185,9 @@ pub struct OrderLine {
     /// Price of one unit at the time of the sale, in cents of the shop's currency.
     #[cfg_attr(feature = "openapi", schema(maximum = 1_000_000_000))]
     pub price_cents: u32,
+    /// Present if the customer has cancelled this line. The total is without it.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub cancelled: bool,
 }
 
 impl Order {
@@ -194,10 +199,12 @@ impl Order {
             title,
             quantity: line.quantity,
             price_cents: line.cost.cents(),
+            cancelled: order.is_line_cancelled(line.item),
         });
-        let delivery = order.terms.filter(|terms| terms.handover == Handover::Delivery);
+        let delivery = order.terms.as_ref().filter(|terms| terms.handover == Handover::Delivery);
         Self {
             number: order.number,
+            short_number: order.number.short(),
             uuid: order.id,
             created_ms: order.created_ms,
             state: *state,
@@ -206,7 +213,7 @@ impl Order {
             lines: lines.collect(),
             total_cents: order.total_cents(),
             delivery_cents: delivery.map(|terms| terms.delivery.cents()),
-            vat_percent: order.terms.and_then(|terms| terms.vat).map(|rate| rate.to_string()),
+            vat_percent: order.vat().map(|rate| rate.to_string()),
             customer: None,
         }
     }

@@ -25,6 +25,9 @@ const RETRY_PAGES: u32 = 1000;
 /// Maximum time that such an attempt, and thus every write, waits for readers.
 const READER_TIMEOUT: Duration = Duration::from_millis(100);
 
+/// Maximum pages of a database that [`scrub`] rebuilds: 16 MiB.
+const MAX_REBUILT_PAGES: u32 = 4000;
+
 const LOG_PAGES: &str = "pragma wal_checkpoint(noop)";
 const WITHOUT_WAITING: &str = "pragma wal_checkpoint(passive)";
 const AFTER_READERS: &str = "pragma wal_checkpoint(restart)";
@@ -80,6 +83,20 @@ pub fn truncate_log(database: &Connection) {
         Ok(false) => tracing::warn!("the database's log is still being read, so it stays; the next start reads it"),
         Err(error) => report(error, database),
     }
+}
+
+/// Removes deleted content from the files of a database.
+///
+/// SQLite overwrites deleted rows, but the log has older versions of their pages, and a page may keep the bytes of a row that
+/// has moved. Only a rebuild removes those. It blocks the writer, so a large database is not rebuilt.
+pub fn scrub(database: &Connection) {
+    let pages = database.query_row("pragma page_count", (), |row| row.get::<_, u32>(0));
+    let rebuilt =
+        pages.and_then(|pages| if pages <= MAX_REBUILT_PAGES { database.execute_batch("vacuum") } else { Ok(()) });
+    if let Err(error) = rebuilt {
+        report(error, database);
+    }
+    truncate_log(database);
 }
 
 /// Copies the log of an earlier process into the database. If the file can't be written, the replica must not start. With a

@@ -24,8 +24,9 @@ pub const SHARED_JOURNAL_TABLES: &str = include_str!("../tables/postgres/1_journ
 
 /// A commit is on disk before callers get their answers: anything weaker would break the promise of `copies: 1`. Checkpoints
 /// are run by [`crate::Checkpoints`]. A log that grew during a long read is truncated to its usual size.
+/// Deleted content is overwritten, because it may be personal data.
 const DURABLE: &str = "pragma journal_mode = wal; pragma synchronous = full; pragma wal_autocheckpoint = 0;
-    pragma journal_size_limit = 16777216";
+    pragma journal_size_limit = 16777216; pragma secure_delete = on";
 /// Maximum time that a connection waits for a lock. Only a checkpoint or an operator's tool ever holds one.
 pub(crate) const LOCKED: Duration = Duration::from_secs(5);
 /// Maximum cached statements per connection, more than any tier has.

@@ -11,7 +11,7 @@ use crate::{
 };
 use domain::range::{LAST_MS, MAX};
 use domain::sale::{CommittedSale, Purchase, RecordedSale, SaleRef};
-use domain::{Cause, ChangeKind, Fulfilment, FulfilmentStep, ItemId, OperatorName, OrderId};
+use domain::{Cause, ChangeKind, FulfilmentStep, ItemId, OperatorName, OrderId};
 use journal::{ActorId, Arrived, EntryWriter, Machine};
 use std::collections::BTreeSet;
 
@@ -138,6 +138,7 @@ impl Batch {
             | Op::Give { .. }
             | Op::Sell(_)
             | Op::Void { .. }
+            | Op::CancelLine { .. }
             | Op::Inherit { .. }
             | Op::Note { .. } => (),
         }
@@ -178,14 +179,13 @@ impl Batch {
         missing.iter().map(lack).collect()
     }
 
-    fn advance(
+    fn write_steps(
         &mut self,
         order: OrderId,
-        steps: (Fulfilment, Fulfilment),
-        instead_of: Option<ActorId>,
+        steps: Result<Vec<Op>, AdvanceError>,
         pen: &mut EntryWriter<Op>,
     ) -> Result<RecordedSale, AdvanceError> {
-        for op in self.shelf.advance(order, steps, instead_of, self.now_ms)? {
+        for op in steps? {
             self.write(pen, op);
         }
         let KnownSale { sale, at, .. } = self.shelf.standing_sale(order).ok_or(AdvanceError::Unknown)?.clone();
@@ -284,7 +284,12 @@ impl Machine for Batch {
                 Reply::Adjusted(self.write_all(pen, adjusted))
             }
             Command::Advance { order, from, to, instead_of } => {
-                Reply::Advanced(self.advance(order, (from, to), instead_of, pen))
+                let steps = self.shelf.advance(order, (from, to), instead_of, self.now_ms);
+                Reply::Advanced(self.write_steps(order, steps, pen))
+            }
+            Command::CancelLines { order, from, items, instead_of } => {
+                let steps = self.shelf.cancel_lines(order, (from, &items), instead_of, self.now_ms);
+                Reply::Advanced(self.write_steps(order, steps, pen))
             }
             Command::Cover { item, image } => Reply::Adjusted(self.cover(item, image, pen)),
             Command::Keep(image) => {
@@ -335,7 +340,7 @@ impl Touched {
                 self.references.insert(reference.clone());
             }
             Command::Set { item, .. } | Command::Cover { item, .. } => drop(self.items.insert(*item)),
-            Command::Advance { order, .. } => drop(self.orders.insert(*order)),
+            Command::Advance { order, .. } | Command::CancelLines { order, .. } => drop(self.orders.insert(*order)),
             Command::Retire { .. } | Command::Keep(_) | Command::Note { .. } => (),
             Command::Caused { command, .. } => self.command(command),
             Command::Inherit { items, .. } => self.items.extend(items),

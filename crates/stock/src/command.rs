@@ -52,6 +52,17 @@ pub enum Command {
         /// The retired actor for which this replica decides, if any.
         instead_of: Option<ActorId>,
     },
+    /// Cancel lines of an order that is not packed yet. Repeated, it changes nothing.
+    CancelLines {
+        /// The order.
+        order: OrderId,
+        /// Its state, as the caller knows it.
+        from: Fulfilment,
+        /// The books of the lines.
+        items: Vec<ItemId>,
+        /// The retired actor for which this replica decides, if any.
+        instead_of: Option<ActorId>,
+    },
     /// Set or remove a book's own cover. The image is stored with the entry that names it.
     Cover {
         /// The book.

@@ -74,6 +74,16 @@ pub enum Op {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         why: Option<Box<Why>>,
     },
+    /// Cancels one line of an order, and returns its units of the writer's own sale to the stock.
+    CancelLine {
+        /// The order.
+        order: OrderId,
+        /// The book of the line.
+        item: ItemId,
+        /// The time in Unix milliseconds, by the writer's clock. It is only shown to people.
+        #[serde(deserialize_with = "range::moment")]
+        at_ms: u64,
+    },
     /// Retires an actor: its journal ends here, and the writer may take over its units.
     Retire {
         /// The retired actor.
@@ -238,6 +248,7 @@ impl Op {
             Self::Mint { item, .. }
             | Self::Burn { item, .. }
             | Self::Give { item, .. }
+            | Self::CancelLine { item, .. }
             | Self::Inherit { item, .. }
             | Self::Set { item, .. } => vec![*item],
             Self::Sell(sale) => sale.lines.iter().map(|line| line.item).collect(),
@@ -261,7 +272,7 @@ impl Op {
     pub fn order(&self) -> Option<OrderId> {
         match self {
             Self::Sell(sale) => Some(sale.order),
-            Self::Void { order } | Self::Advance { order, .. } => Some(*order),
+            Self::Void { order } | Self::Advance { order, .. } | Self::CancelLine { order, .. } => Some(*order),
             _ => None,
         }
     }

@@ -7,7 +7,8 @@
 //! in stock.
 
 use crate::{KnownSale, Op, Shelf};
-use domain::{Fulfilment, FulfilmentStep, OrderId};
+use domain::sale::SoldLine;
+use domain::{Fulfilment, FulfilmentStep, ItemId, OrderId};
 use journal::ActorId;
 
 /// Why an order is not advanced here. Nothing has changed.
@@ -32,7 +33,20 @@ pub enum AdvanceError {
 impl Shelf {
     /// All steps of `order`, by their journal entries.
     pub fn advances(&self, order: OrderId) -> Vec<FulfilmentStep> {
-        self.advances.get(&order).into_iter().flatten().copied().collect()
+        self.steps(order).copied().collect()
+    }
+
+    pub(crate) fn steps(&self, order: OrderId) -> impl Iterator<Item = &FulfilmentStep> {
+        self.advances.get(&order).into_iter().flatten()
+    }
+
+    /// The step by which any actor cancelled this line.
+    fn cancellation(&self, order: OrderId, item: ItemId) -> Option<&FulfilmentStep> {
+        self.steps(order).find(|step| step.cancelled_line == Some(item))
+    }
+
+    fn open_lines<'a>(&'a self, known: &'a KnownSale) -> impl Iterator<Item = &'a SoldLine> {
+        known.sale.lines.iter().filter(|line| self.cancellation(known.sale.order, line.item).is_none())
     }
 
     /// The current state of `order`.
@@ -42,8 +56,7 @@ impl Shelf {
 
     /// Whether `actor` has shipped `order`.
     fn shipped_by(&self, order: OrderId, actor: ActorId) -> bool {
-        let mut steps = self.advances.get(&order).into_iter().flatten();
-        steps.any(|step| step.at.actor == actor && step.to == Fulfilment::Shipped)
+        self.steps(order).any(|step| step.at.actor == actor && step.to == Fulfilment::Shipped)
     }
 
     /// The sales of `order` that are not cancelled; the valid one first.
@@ -63,7 +76,7 @@ impl Shelf {
         self.live_sales(order).first().copied().or_else(cancelled)
     }
 
-    /// The entries that cancel this replica's own sales of `orders` that are not valid, or whose order was cancelled elsewhere.
+    /// The entries that cancel this replica's own sales of `orders` that are not valid, and what was cancelled elsewhere.
     ///
     /// This needs no message: both sides see all entries sooner or later, and decide the same.
     pub fn voids(&self, orders: impl IntoIterator<Item = OrderId>) -> Vec<Op> {
@@ -71,12 +84,23 @@ impl Shelf {
             let live = self.live_sales(*order);
             let mine = live.iter().any(|sale| sale.at.actor == self.me);
             let stands = live.first().is_some_and(|sale| sale.at.actor == self.me);
-            let cancelled =
-                || self.advances.get(order).into_iter().flatten().any(|step| step.to == Fulfilment::Cancelled);
+            let cancelled = || self.steps(*order).any(|step| step.to == Fulfilment::Cancelled);
             // Both sides have shipped it: two copies are gone.
             mine && !self.shipped_by(*order, self.me) && (!stands || cancelled())
         };
-        orders.into_iter().filter(falls).map(|order| Op::Void { order }).collect()
+        let entries =
+            |order| if falls(&order) { vec![Op::Void { order }] } else { self.follow_line_cancellations(order) };
+        orders.into_iter().flat_map(entries).collect()
+    }
+
+    /// Repeats for the own sale what was cancelled of another sale of the order. Books that are packed here stay sold.
+    fn follow_line_cancellations(&self, order: OrderId) -> Vec<Op> {
+        if self.steps(order).any(|step| step.at.actor == self.me && step.to != Fulfilment::Placed) {
+            return Vec::new();
+        }
+        let follow =
+            |SoldLine { item, .. }| Some(Op::CancelLine { order, item, at_ms: self.cancellation(order, item)?.at_ms });
+        self.sold_lines(order, self.me).into_iter().filter_map(follow).collect()
     }
 
     /// Advances `order`. The returned entries have to be written next; there are none if it took the step before.
@@ -99,22 +123,57 @@ impl Shelf {
         if now == to {
             return Ok(Vec::new());
         }
-        let seller = stands.at.actor;
-        if seller != self.me && Some(seller) != instead_of {
-            return Err(AdvanceError::DecidedBy(seller));
-        }
+        let seller = self.decider(stands, instead_of)?;
         if !now.next().contains(&to) {
             return Err(AdvanceError::NoSuchStep { now, to });
         }
         let mut ops = vec![Op::Advance { order, to, at_ms: now_ms, why: None }];
         if to == Fulfilment::Cancelled && seller != self.me {
-            ops.extend(stands.sale.lines.iter().map(|line| Op::Mint {
-                item: line.item,
-                n: line.quantity.units().into(),
-                reference: format!("cancelled-{order}-{}", line.item),
-                why: None,
-            }));
+            ops.extend(self.open_lines(stands).map(|line| mint_cancelled(order, line)));
         }
         Ok(ops)
     }
+
+    /// Cancels lines of an order that is not packed yet, and the order itself if no line remains. Lines that were cancelled
+    /// before need no entry. The other arguments are those of [`advance`](Self::advance).
+    ///
+    /// # Errors
+    /// See [`AdvanceError`].
+    pub fn cancel_lines(
+        &self,
+        order: OrderId,
+        (from, items): (Fulfilment, &[ItemId]),
+        instead_of: Option<ActorId>,
+        now_ms: u64,
+    ) -> Result<Vec<Op>, AdvanceError> {
+        let stands = self.standing_sale(order).ok_or(AdvanceError::Unknown)?;
+        let (now, to) = (self.fulfilment(order).max(from), Fulfilment::Cancelled);
+        let (chosen, rest): (Vec<&SoldLine>, Vec<_>) =
+            self.open_lines(stands).partition(|line| items.contains(&line.item));
+        if now == to || chosen.is_empty() {
+            return Ok(Vec::new());
+        }
+        let seller = self.decider(stands, instead_of)?;
+        if now != Fulfilment::Placed {
+            return Err(AdvanceError::NoSuchStep { now, to });
+        }
+        if rest.is_empty() {
+            return self.advance(order, (from, to), instead_of, now_ms);
+        }
+        let cancellations = chosen.iter().map(|line| Op::CancelLine { order, item: line.item, at_ms: now_ms });
+        let mints = chosen.iter().filter(|_| seller != self.me).map(|line| mint_cancelled(order, line));
+        Ok(cancellations.chain(mints).collect())
+    }
+
+    /// Returns the seller, if this replica decides for it.
+    fn decider(&self, sale: &KnownSale, instead_of: Option<ActorId>) -> Result<ActorId, AdvanceError> {
+        let seller = sale.at.actor;
+        if seller == self.me || Some(seller) == instead_of { Ok(seller) } else { Err(AdvanceError::DecidedBy(seller)) }
+    }
+}
+
+/// Adds the units of a line that a retired actor has sold.
+fn mint_cancelled(order: OrderId, line: &SoldLine) -> Op {
+    let reference = format!("cancelled-{order}-{}", line.item);
+    Op::Mint { item: line.item, n: line.quantity.units().into(), reference, why: None }
 }

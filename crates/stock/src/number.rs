@@ -20,7 +20,7 @@ pub struct Numbers {
 
 impl Numbers {
     /// The number of series.
-    pub const LANES: u64 = 26;
+    pub const LANES: u64 = domain::OrderNumber::SERIES;
 
     /// The series of the replica with this letter: its numbers modulo [`Self::LANES`].
     pub fn lane(letter: char) -> u64 {

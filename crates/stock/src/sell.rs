@@ -1,6 +1,7 @@
 //! Selling: repeats a known sale, sells from this replica's own units, or reports missing units.
 
 use crate::{Account, Op, Shelf};
+use domain::customer::{SoldBook, Terms};
 use domain::sale::{Basket, Line, Purchase, Refused, Sale, SaleRef, SoldLine};
 use domain::{ItemId, ItemState, OrderNumber, Shortfall};
 
@@ -61,7 +62,14 @@ impl Shelf {
         };
         let number = OrderNumber(self.numbers.draw());
         let (order, buyer) = (purchase.order, purchase.buyer.clone());
-        Sold::Now(Op::Sell(Sale { order, number, buyer, lines, at_ms: now_ms, terms: purchase.terms }))
+        let terms =
+            purchase.terms.clone().map(|terms| Box::new(Terms { books: self.sold_books(&purchase.basket), ..*terms }));
+        Sold::Now(Op::Sell(Sale { order, number, buyer, lines, at_ms: now_ms, terms }))
+    }
+
+    fn sold_books(&self, basket: &Basket) -> Vec<SoldBook> {
+        let book = |state: ItemState| SoldBook { title: state.title.value, isbn: state.isbn.value };
+        self.states(basket).into_iter().map(book).collect()
     }
 
     /// The state of each book in `basket`.

@@ -2,7 +2,7 @@
 
 use crate::{Book, KnownSale, Numbers, Op, Reference};
 use domain::change::ChangePlace;
-use domain::sale::{Sale, SaleRef};
+use domain::sale::{Sale, SaleRef, SoldLine};
 use domain::{ChangeKind, Fulfilment, FulfilmentStep, ItemId, OrderId};
 use journal::ActorId;
 use std::collections::{BTreeMap, BTreeSet};
@@ -146,6 +146,7 @@ impl Shelf {
     /// Entries of one actor have to be applied in order, each once. `journal::absorb` ensures that.
     pub fn apply(&mut self, actor: ActorId, seq: u64, op: Op) {
         self.new_changes.extend(ChangeRow::of(actor, seq, &op));
+        let at = SaleRef { actor, seq };
         match op {
             Op::Open { .. } | Op::Retire { .. } | Op::Note { .. } => (),
             Op::Mint { item, n, reference, .. } => {
@@ -158,9 +159,17 @@ impl Shelf {
             }
             Op::Give { item, to, cum } => self.touch(item).give(actor, to, cum),
             Op::Inherit { item, from, cum } => self.touch(item).give(from, actor, cum),
-            Op::Sell(sale) => self.apply_sale(SaleRef { actor, seq }, sale),
-            Op::Void { order } => self.take_back(actor, seq, order),
-            Op::Advance { order, to, at_ms, .. } => self.apply_advance(SaleRef { actor, seq }, order, to, at_ms),
+            Op::Sell(sale) => self.apply_sale(at, sale),
+            Op::Void { order } => self.take_back(at, order),
+            Op::Advance { order, to, at_ms, .. } => {
+                self.apply_step(order, FulfilmentStep { at, to, at_ms, cancelled_line: None });
+            }
+            Op::CancelLine { order, item, at_ms } => {
+                self.apply_step(
+                    order,
+                    FulfilmentStep { at, to: Fulfilment::Placed, at_ms, cancelled_line: Some(item) },
+                );
+            }
             Op::Set { item, hlc, fields, .. } => self.touch(item).set(actor, seq, hlc, fields),
         }
     }
@@ -196,26 +205,43 @@ impl Shelf {
         self.sales.entry(sale.order).or_default().push(KnownSale { at, sale, live: true });
     }
 
-    fn apply_advance(&mut self, at: SaleRef, order: OrderId, to: Fulfilment, at_ms: u64) {
-        self.load_advance(order, FulfilmentStep { at, to, at_ms });
+    fn apply_step(&mut self, order: OrderId, step: FulfilmentStep) {
+        let at = step.at;
+        if let Some(line) = self.sold_lines(order, at.actor).iter().find(|line| Some(line.item) == step.cancelled_line)
+        {
+            self.restock(at, line);
+        }
+        self.load_advance(order, step);
         self.new_advances.push((order, at));
-        if to == Fulfilment::Cancelled {
-            self.take_back(at.actor, at.seq, order);
+        if step.to == Fulfilment::Cancelled {
+            self.take_back(at, order);
         }
     }
 
-    /// Cancels the sale that `actor` made of `order`, by its entry `seq`. Its units are in stock again.
-    fn take_back(&mut self, actor: ActorId, seq: u64, order: OrderId) {
-        let sales = self.sales.get_mut(&order).map(Vec::as_mut_slice).unwrap_or_default();
-        let Some(sale) = sales.iter_mut().find(|sale| sale.at.actor == actor && sale.live) else {
-            return;
-        };
-        sale.live = false;
-        let (at, lines) = (sale.at, sale.sale.lines.clone());
-        self.new_voids.push(at);
-        for line in lines {
-            let units = u64::from(line.quantity.units());
-            self.touch(line.item).post(actor, seq, |account| account.sold = account.sold.saturating_sub(units));
+    /// Cancels the sale that the writer of the entry `at` made of `order`. Its units are in stock again.
+    fn take_back(&mut self, at: SaleRef, order: OrderId) {
+        for line in self.sold_lines(order, at.actor) {
+            self.restock(at, &line);
         }
+        let mut sales = self.sales.get_mut(&order).into_iter().flatten();
+        if let Some(sale) = sales.find(|sale| sale.at.actor == at.actor && sale.live) {
+            sale.live = false;
+            self.new_voids.push(sale.at);
+        }
+    }
+
+    /// The lines of `order` whose units `actor` has sold and not taken back. This depends on its own journal only, so all
+    /// replicas agree in whatever order they read the journals.
+    pub(crate) fn sold_lines(&self, order: OrderId, actor: ActorId) -> Vec<SoldLine> {
+        let mut sales = self.sales.get(&order).into_iter().flatten();
+        let Some(sale) = sales.find(|sale| sale.at.actor == actor && sale.live) else { return Vec::new() };
+        let own_steps = || self.steps(order).filter(|step| step.at.actor == actor && step.at > sale.at);
+        let is_sold = |line: &&SoldLine| own_steps().all(|step| step.cancelled_line != Some(line.item));
+        sale.sale.lines.iter().filter(is_sold).copied().collect()
+    }
+
+    fn restock(&mut self, at: SaleRef, line: &SoldLine) {
+        let units = u64::from(line.quantity.units());
+        self.touch(line.item).post(at.actor, at.seq, |account| account.sold = account.sold.saturating_sub(units));
     }
 }

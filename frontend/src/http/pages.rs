@@ -5,6 +5,7 @@
 
 mod about;
 mod account;
+mod account_data;
 mod book;
 mod card;
 mod cart;
@@ -12,7 +13,9 @@ mod checkout;
 mod code;
 mod cover;
 mod desk;
+mod dialog;
 mod docs;
+mod document;
 mod edition;
 mod events;
 pub mod failure;
@@ -29,11 +32,14 @@ mod live;
 mod offline;
 mod opensearch;
 mod order;
+mod order_lines;
 mod orders;
+mod password;
 mod price;
 mod sign_in;
 mod topic;
 mod topics;
+mod withdrawal;
 
 pub(crate) use card::cover_href;
 pub(crate) use edition::{paragraphs, preview};
@@ -42,7 +48,7 @@ use crate::http::static_files::{ICON_HREF, SCRIPT_HREF, SEARCH_HREF, STYLE_HREF,
 use crate::session::visitor;
 use crate::session::{Seen, Session};
 use crate::shop::Shop;
-use crate::shop::settings::{Setting, ShopSettings};
+use crate::shop::settings::ShopSettings;
 use crate::text::language::Language;
 use crate::text::say::{ENGLISH, Say};
 use actix_web::http::StatusCode;
@@ -57,7 +63,7 @@ use std::fmt;
 use std::sync::Arc;
 
 /// The paths of pages. Errors below them are always pages, whatever the client accepts.
-pub const PATHS: [&str; 19] = [
+pub const PATHS: [&str; 21] = [
     "/topics",
     "/books",
     "/find",
@@ -70,6 +76,8 @@ pub const PATHS: [&str; 19] = [
     "/sign-up",
     "/sign-out",
     "/account",
+    "/password",
+    "/withdraw",
     "/about",
     "/shop",
     "/language",
@@ -79,8 +87,13 @@ pub const PATHS: [&str; 19] = [
     "/api/docs",
 ];
 
-/// The paths of pages that are only in English: the operator's desk and the API documentation.
-pub const ENGLISH_ALONE: [&str; 2] = ["/desk", "/api/docs"];
+/// The paths of pages for staff and developers. Their error pages show the problem's own text.
+pub const INTERNAL: [&str; 2] = ["/desk", "/api/docs"];
+
+/// Whether a page is only in English: the API documentation, and the technical pages of the desk.
+pub fn is_english_only(path: &str) -> bool {
+    is_under(path, &INTERNAL) && !is_under(path, &desk::TRANSLATED)
+}
 
 /// Whether `path` is one of `bases` or below one of them.
 pub fn is_under(path: &str, bases: &[&str]) -> bool {
@@ -133,6 +146,16 @@ fn purchases() -> Vec<Endpoint> {
         page_at("/checkout").read(checkout::show).post(checkout::check_out).example("token=x&key=k&total=1250"),
         page_at("/orders").read(orders::list).post(orders::find).example("number=1&email=nobody%40example.org"),
         page_at("/orders/{id}").read(order::order),
+        page_at("/orders/{id}/cancel")
+            .read(withdrawal::show_cancel)
+            .post(withdrawal::cancel)
+            .example("item=4294967000"),
+        page_at("/orders/{id}/withdraw")
+            .read(withdrawal::show_withdraw)
+            .post(withdrawal::withdraw)
+            .example("item=4294967000"),
+        page_at("/orders/{id}/documents/{number}").read(document::show),
+        page_at("/withdraw").read(orders::list),
     ]
 }
 
@@ -143,6 +166,19 @@ fn accounts() -> Vec<Endpoint> {
         page_at("/sign-up").read(sign_in::show_new).post(sign_in::sign_up).example(CREDENTIALS),
         page_at("/sign-out").read(account::back).post(account::sign_out).example("token=x"),
         page_at("/account").read(account::show),
+        page_at("/account/export").get(account_data::export),
+        page_at("/account/delete")
+            .read(account_data::show_delete)
+            .post(account_data::delete)
+            .example("token=x&password=correct+horse"),
+        page_at("/password")
+            .read(password::show_forgot)
+            .post(password::send_link)
+            .example("token=x&email=nobody%40example.org"),
+        page_at("/password/{code}")
+            .read(password::show_reset)
+            .post(password::reset)
+            .example("token=x&password=correct+horse"),
         page_at("/account/password")
             .read(account::back)
             .post(account::set_password)
@@ -187,7 +223,7 @@ pub struct Frame {
 impl Frame {
     /// Returns the frame of a page with this title, in the visitor's language.
     pub fn titled(request: &HttpRequest, what: impl fmt::Display) -> Self {
-        let here = request.uri().path_and_query().filter(|_| !is_under(request.path(), &ENGLISH_ALONE));
+        let here = request.uri().path_and_query().filter(|_| !is_english_only(request.path()));
         let here = here.map(ToString::to_string).unwrap_or_default();
         let shop = request.app_data::<Data<Shop>>().map(|shop| shop.settings.current()).unwrap_or_default();
         let title = format!("{what} · {}", shop.name());
@@ -254,8 +290,7 @@ impl Frame {
 
     /// Returns the lines of the shop's address, hours, e-mail address and phone number.
     pub fn contact(&self) -> Vec<&str> {
-        let settings = [Setting::Address, Setting::Hours, Setting::Phone, Setting::Email];
-        settings.into_iter().flat_map(|setting| self.shop.text(setting).lines()).collect()
+        self.shop.contact().collect()
     }
 
     /// Forbids search engines to list the page.

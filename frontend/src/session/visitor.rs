@@ -2,7 +2,7 @@
 //!
 //! This module connects actix with `session.rs`, which does no I/O.
 
-use crate::http::pages::{ENGLISH_ALONE, is_under};
+use crate::http::pages::is_english_only;
 use crate::session::rate_limiter::{Address, RateLimited};
 use crate::session::{COOKIE, Member, Seen, Session, Signer};
 use crate::shop::Shop;
@@ -68,7 +68,7 @@ pub async fn sign_in_session(request: &HttpRequest, shop: &Shop, member: Member)
 
 /// Returns the language of the answer to this request.
 pub fn language(request: &HttpRequest) -> Language {
-    if is_under(request.path(), &ENGLISH_ALONE) {
+    if is_english_only(request.path()) {
         return Language::English;
     }
     let chosen = request.cookie(language::COOKIE);

@@ -9,7 +9,9 @@
 mod directory;
 mod password;
 mod record;
+mod reset;
 mod spelling;
+pub(crate) mod staff;
 
 use crate::session::Member;
 use crate::session::rate_limiter::{Address, Guesses, RateLimited};
@@ -118,6 +120,8 @@ pub struct Accounts {
     fingerprint_key: [u8; 32],
     passwords: Passwords,
     guesses: Guesses,
+    reset_key: [u8; 32],
+    reset_mails: Guesses,
     valid_sessions: Cache<[u8; 32], (Uuid, [u8; 8])>,
 }
 
@@ -136,6 +140,8 @@ impl Accounts {
             directory,
             fingerprint_key: key("bookend frontend account fingerprint v1"),
             passwords: Passwords::default(),
+            reset_key: key("bookend frontend password reset v1"),
+            reset_mails: reset::mail_limits(),
             guesses: Guesses::new(GUESSES_PER_ADDRESS, GUESSES_PER_ACCOUNT_AND_ADDRESS, GUESSES_PER_ACCOUNT),
             valid_sessions: Cache::builder().max_capacity(MAX_CACHED_SESSIONS).time_to_live(SESSION_CACHE_TTL).build(),
         }
@@ -237,12 +243,42 @@ impl Accounts {
         given: NewPassword,
         from: Address,
     ) -> Result<Member, AccountError> {
-        let name = member.name;
-        let account = self.account_of(member, self.directory.see(name).await?.as_ref());
-        let account = account.ok_or(AccountError::NotSignedIn)?;
+        let account = self.verified(member, given.old, from).await?;
+        Ok(Member { since_s: member.since_s, ..self.store_password(member.name, account, given.new).await? })
+    }
+
+    /// Checks a member's password before a step that can't be undone.
+    pub(crate) async fn confirm(
+        &self,
+        member: &Member,
+        password: Option<Password>,
+        from: Address,
+    ) -> Result<(), AccountError> {
+        self.verified(member, password, from).await.map(drop)
+    }
+
+    /// Deletes an account. Its sessions end within `SESSION_CACHE_TTL`.
+    pub(crate) async fn delete(&self, member: &Member) -> Result<(), AccountError> {
+        self.directory.remove(&self.load(member).await?).await?;
+        self.valid_sessions.invalidate(&member.name);
+        Ok(())
+    }
+
+    async fn load(&self, member: &Member) -> Result<Record, AccountError> {
+        self.account_of(member, self.directory.see(member.name).await?.as_ref()).ok_or(AccountError::NotSignedIn)
+    }
+
+    /// Returns a member's account, if this is its password.
+    async fn verified(
+        &self,
+        member: &Member,
+        password: Option<Password>,
+        from: Address,
+    ) -> Result<Record, AccountError> {
+        let account = self.load(member).await?;
         let guessed = self.directory.common_name(&account.email);
         self.guesses.take(&guessed, from, clock::now_ms())?;
-        let is_right = match (given.old, account.password.clone()) {
+        let is_right = match (password, account.password.clone()) {
             (None, None) => true,
             (Some(old), Some(kept)) => self.passwords.is_right(old, Some(kept)).await?,
             _ => false,
@@ -251,11 +287,15 @@ impl Accounts {
             return Err(AccountError::Wrong);
         }
         self.guesses.give_back(&guessed, from);
-        let kept = self.passwords.hash(given.new).await?;
+        Ok(account)
+    }
+
+    async fn store_password(&self, name: [u8; 32], account: Record, new: Password) -> Result<Member, AccountError> {
+        let kept = self.passwords.hash(new).await?;
         let set = |map: &mut _, Author { actor, stamp }| record::set_password(map, actor, stamp, account.id, &kept);
         self.directory.change(name, set).await?;
         self.valid_sessions.invalidate(&name);
-        Ok(Member { since_s: member.since_s, ..self.member(name, &Record { password: Some(kept.clone()), ..account }) })
+        Ok(self.member(name, &Record { password: Some(kept.clone()), ..account }))
     }
 
     fn member(&self, name: [u8; 32], account: &Record) -> Member {

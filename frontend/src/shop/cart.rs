@@ -98,7 +98,7 @@ pub struct Carts {
 }
 
 /// Returns the key of this customer's cart.
-fn key(buyer: &Buyer) -> Key {
+pub(super) fn key(buyer: &Buyer) -> Key {
     key_of(buyer.as_str())
 }
 

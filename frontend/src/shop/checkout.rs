@@ -16,6 +16,8 @@ use domain::sale::{Basket, Line, Refused, SoldLine};
 use domain::{Buyer, IdempotencyKey, OrderId, shortfall};
 use futures::future::join_all;
 use public_api::customer::Customer;
+use serde::Serialize;
+use serde::de::DeserializeOwned;
 use serve::clock;
 use serve::request_id::{self, RequestId};
 use std::sync::Arc;
@@ -89,17 +91,18 @@ impl Checkout {
             }
             None => 0,
         };
-        let id = CustomerId(Uuid::new_v4());
-        let kept = self.orders.keep_customer(id, self.cipher.seal(id, &recipient.customer)).await;
-        kept.map_err(|why| not_asked(why.to_string()))?;
+        let id = self.store_personal(&recipient.customer).await.map_err(|why| not_asked(why.to_string()))?;
         Ok(recipient.terms(id, books_cents))
     }
 
     /// Returns the price of these books in cents, as far as this frontend knows it; `None` if no catalog answers.
     async fn price(&self, basket: &Basket, seen: &Seen) -> Option<u64> {
         let price = async |line: &Line| {
-            let found = self.browse.book(line.item, seen).await.ok()?;
-            Some(found.value.state().cost.value.times(line.quantity.units()))
+            match self.browse.book(line.item, seen).await.map_err(domain::Problem::from) {
+                Ok(found) => Some(found.value.state().cost.value.times(line.quantity.units())),
+                // The catalog refuses an unknown book, and names it.
+                Err(problem) => (problem.status == 404).then_some(0),
+            }
         };
         join_all(basket.lines().iter().map(price)).await.into_iter().sum()
     }
@@ -112,8 +115,21 @@ impl Checkout {
 
     /// Returns the customer of an order; `None` if it has none, the data were erased, or no replica that answers has them.
     pub async fn recipient(&self, order: &Order) -> Option<Customer> {
-        let id = order.terms?.customer;
-        self.cipher.open(id, &self.orders.customer(id).await.ok()?)
+        self.load_personal(order.terms.as_ref()?.customer).await.ok()?
+    }
+
+    /// Encrypts personal data, stores them at the order replicas, and returns their id.
+    pub(crate) async fn store_personal(&self, data: &impl Serialize) -> Result<CustomerId, OrderLookupError> {
+        let id = CustomerId(Uuid::new_v4());
+        self.orders.keep_customer(id, self.cipher.seal(id, data)).await.map(|()| id)
+    }
+
+    /// Returns personal data; `None` if they are erased or lost.
+    pub(crate) async fn load_personal<T: DeserializeOwned>(
+        &self,
+        id: CustomerId,
+    ) -> Result<Option<T>, OrderLookupError> {
+        Ok(self.orders.customer(id).await?.and_then(|sealed| self.cipher.open(id, &sealed)))
     }
 
     /// Buys under the order id in the purchase, which the caller has chosen.
@@ -129,7 +145,7 @@ impl Checkout {
         let terms = match recipient {
             // A repeated purchase keeps the customer of the first one.
             Some(recipient) if self.orders.order(purchase.order).await.is_err() => {
-                Some(self.keep(&purchase, recipient, seen).await?)
+                Some(Box::new(self.keep(&purchase, recipient, seen).await?))
             }
             _ => None,
         };

@@ -3,7 +3,8 @@
 use aes_gcm::aead::Aead as _;
 use aes_gcm::{Aes256Gcm, KeyInit as _, Nonce};
 use domain::customer::CustomerId;
-use public_api::customer::Customer;
+use serde::Serialize;
+use serde::de::DeserializeOwned;
 
 /// Encrypts and decrypts the data of customers.
 pub struct CustomerCipher([u8; 32]);
@@ -15,13 +16,13 @@ impl CustomerCipher {
     }
 
     /// Encrypts the data with this id. Each id is used once.
-    pub fn seal(&self, id: CustomerId, customer: &Customer) -> Vec<u8> {
+    pub fn seal(&self, id: CustomerId, customer: &impl Serialize) -> Vec<u8> {
         let text = serde_json::to_vec(customer).expect("its fields have a JSON form");
         self.of(id).encrypt(&Nonce::default(), &*text).expect("the text is short")
     }
 
     /// Decrypts data with this id; `None` if they were changed, or encrypted by another shop.
-    pub fn open(&self, id: CustomerId, sealed: &[u8]) -> Option<Customer> {
+    pub fn open<T: DeserializeOwned>(&self, id: CustomerId, sealed: &[u8]) -> Option<T> {
         serde_json::from_slice(&self.of(id).decrypt(&Nonce::default(), sealed).ok()?).ok()
     }
 
@@ -34,6 +35,7 @@ impl CustomerCipher {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use public_api::customer::Customer;
     use uuid::Uuid;
 
     #[test]
@@ -44,8 +46,8 @@ mod tests {
         let sealed = cipher.seal(id, &customer);
         assert!(!sealed.windows(3).any(|bytes| bytes == b"Ada"));
         assert_eq!(cipher.open(id, &sealed), Some(customer));
-        assert_eq!(cipher.open(CustomerId(Uuid::from_u128(2)), &sealed), None);
-        assert_eq!(CustomerCipher::new("other").open(id, &sealed), None);
-        assert_eq!(cipher.open(id, &sealed[1..]), None);
+        assert_eq!(cipher.open::<Customer>(CustomerId(Uuid::from_u128(2)), &sealed), None);
+        assert_eq!(CustomerCipher::new("other").open::<Customer>(id, &sealed), None);
+        assert_eq!(cipher.open::<Customer>(id, &sealed[1..]), None);
     }
 }

@@ -105,6 +105,14 @@ impl Lookups {
         Ok(found)
     }
 
+    /// Makes an order unfindable by any e-mail address.
+    pub(crate) async fn forget(&self, order: &Order) -> Result<(), ObjectsError> {
+        for number in order.also.iter().chain([&order.number]) {
+            self.objects.clear(&self.key(*number)).await?;
+        }
+        Ok(())
+    }
+
     fn key(&self, number: OrderNumber) -> Key {
         // A kind and 64 hexadecimal digits are a key.
         Key::of("lookup", self.hash(&number.to_string()))

@@ -4,27 +4,25 @@
 //! it. A shop without carts has no settings.
 
 mod delivery;
+mod mail_texts;
 mod record;
+mod store;
 mod vat;
 
-use crate::tiers::objects::{Author, Objects, ObjectsError, counters, empty_map};
-use crdt::{EditError, Object};
+use crate::text::language::Language;
+use crate::text::words::utc;
 use domain::customer::{Country, CustomerId, Handover, Terms};
 use domain::{Money, Problem, VatRate};
 use public_api::customer::Customer;
-use serve::clock;
+use serve::{ShopUrl, clock};
 use std::collections::BTreeMap;
-use std::sync::Arc;
-use std::time::Duration;
-use time::{Date, OffsetDateTime};
-use tokio::sync::watch;
-use wire::cart::Key;
+use time::Date;
 
 pub use delivery::{DeliveryCost, DeliveryCosts};
+pub use mail_texts::MailTexts;
+pub use store::{ChangeError, SettingsStore};
 pub use vat::VatRates;
-
-/// Time between two reads. A change made at another frontend is visible here after at most this time.
-const REFRESH_INTERVAL: Duration = Duration::from_secs(3);
+pub(crate) use vat::date as parse_date;
 
 /// A setting.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -47,6 +45,18 @@ pub enum Setting {
     Vat,
     /// How customers pay an invoice, such as the bank account.
     Bank,
+    /// Its VAT or tax number, for invoices.
+    TaxNumber,
+    /// The shop's address for links in mails. The address in a request can be forged, so it is not used.
+    Url,
+    /// The host and port of the mail server.
+    Smtp,
+    /// The user name at the mail server.
+    SmtpUser,
+    /// The password at the mail server. No page shows it.
+    SmtpPassword,
+    /// The shop's own texts in mails; see [`MailTexts`].
+    Mails,
     /// Who is responsible for the shop.
     Imprint,
     /// The terms of sale.
@@ -61,7 +71,7 @@ pub enum Setting {
 
 impl Setting {
     /// All settings, in the order of the desk.
-    pub const ALL: [Self; 14] = [
+    pub const ALL: [Self; 20] = [
         Self::Name,
         Self::Address,
         Self::Hours,
@@ -71,6 +81,12 @@ impl Setting {
         Self::Delivery,
         Self::Vat,
         Self::Bank,
+        Self::TaxNumber,
+        Self::Url,
+        Self::Smtp,
+        Self::SmtpUser,
+        Self::SmtpPassword,
+        Self::Mails,
         Self::Imprint,
         Self::Terms,
         Self::Privacy,
@@ -93,6 +109,12 @@ impl Setting {
             Self::Delivery => "delivery",
             Self::Vat => "vat",
             Self::Bank => "bank",
+            Self::TaxNumber => "tax_number",
+            Self::Url => "url",
+            Self::Smtp => "smtp",
+            Self::SmtpUser => "smtp_user",
+            Self::SmtpPassword => "smtp_password",
+            Self::Mails => "mails",
             Self::Imprint => "imprint",
             Self::Terms => "terms",
             Self::Privacy => "privacy",
@@ -109,9 +131,16 @@ impl Setting {
     /// Maximum length in bytes.
     pub const fn max_bytes(self) -> usize {
         match self {
-            Self::Name | Self::Email | Self::Phone | Self::Country => 200,
-            Self::Address | Self::Hours | Self::Bank => 1_000,
-            Self::Delivery | Self::Vat => 20_000,
+            Self::Name
+            | Self::Email
+            | Self::Phone
+            | Self::Country
+            | Self::TaxNumber
+            | Self::Url
+            | Self::Smtp
+            | Self::SmtpUser => 200,
+            Self::Address | Self::Hours | Self::Bank | Self::SmtpPassword => 1_000,
+            Self::Delivery | Self::Vat | Self::Mails => 20_000,
             Self::Imprint | Self::Terms | Self::Privacy | Self::Shipping | Self::Withdrawal => record::MAX_BYTES,
         }
     }
@@ -134,6 +163,7 @@ pub struct ShopSettings {
     country: Option<Country>,
     delivery: DeliveryCosts,
     vat: VatRates,
+    mails: MailTexts,
 }
 
 impl ShopSettings {
@@ -162,7 +192,19 @@ impl ShopSettings {
             .and_then(|text| read_country(text).map_err(|why| note(Setting::Country, why)).ok());
         let delivery = text(Setting::Delivery).parse().map_err(|why| note(Setting::Delivery, why)).unwrap_or_default();
         let vat = text(Setting::Vat).parse().map_err(|why| note(Setting::Vat, why)).unwrap_or_default();
-        if errors.is_empty() { Ok(Self { texts, country, delivery, vat }) } else { Err(errors) }
+        let mails = text(Setting::Mails).parse().map_err(|why| note(Setting::Mails, why)).unwrap_or_default();
+        if !text(Setting::Smtp).is_empty() {
+            let needs = [
+                (Setting::Smtp, text(Setting::Smtp).parse::<mail::Server>().is_ok(), "Write it like mail.example:587."),
+                (Setting::Email, mail::is_address(text(Setting::Email)), "Mails need a valid sender."),
+                (Setting::Url, text(Setting::Url).parse::<ShopUrl>().is_ok(), "Mails need the shop's web address."),
+            ];
+            needs
+                .into_iter()
+                .filter(|(_, is_valid, _)| !is_valid)
+                .for_each(|(setting, _, why)| note(setting, why.into()));
+        }
+        if errors.is_empty() { Ok(Self { texts, country, delivery, vat, mails }) } else { Err(errors) }
     }
 
     /// The text of a setting; empty if there is none.
@@ -180,6 +222,34 @@ impl ShopSettings {
         self.text(Setting::Address).lines()
     }
 
+    /// The lines of the shop's address, hours, phone number and e-mail address.
+    pub fn contact(&self) -> impl Iterator<Item = &str> {
+        [Setting::Address, Setting::Hours, Setting::Phone, Setting::Email]
+            .into_iter()
+            .flat_map(|setting| self.text(setting).lines())
+    }
+
+    /// The sender of mails; `None` without a mail server.
+    pub fn sender(&self) -> Option<mail::Sender<'_>> {
+        Some(mail::Sender {
+            server: self.text(Setting::Smtp).parse().ok()?,
+            user: self.text(Setting::SmtpUser),
+            password: self.text(Setting::SmtpPassword),
+            name: self.name(),
+            address: self.text(Setting::Email),
+        })
+    }
+
+    /// The link to a page of the shop, for a mail.
+    pub fn link(&self, path: &str) -> String {
+        format!("{}{path}", self.text(Setting::Url).trim_end_matches('/'))
+    }
+
+    /// The shop's own texts in mails.
+    pub fn mails(&self) -> &MailTexts {
+        &self.mails
+    }
+
     /// The pages of the shop that have a text.
     pub fn pages(&self) -> impl Iterator<Item = Setting> {
         Setting::PAGES.into_iter().filter(|page| self.texts.contains_key(page))
@@ -191,19 +261,20 @@ impl ShopSettings {
     }
 
     /// The VAT rate of books that are delivered to this country, or collected in the shop.
+    /// A country without a rate gets that of the shop's country.
     pub fn vat(&self, delivered_to: Option<Country>, on: Date) -> Option<VatRate> {
-        self.vat.rate(delivered_to.or(self.country)?, on)
+        delivered_to.into_iter().chain(self.country).find_map(|country| self.vat.rate(country, on))
     }
 
     /// Returns the customer with the shop's terms.
     ///
     /// # Errors
     /// If the shop does not deliver to the customer's country.
-    pub fn recipient(&self, customer: Customer) -> Result<Recipient, NoDelivery> {
+    pub fn recipient(&self, customer: Customer, language: Language) -> Result<Recipient, NoDelivery> {
         let country = customer.address.as_ref().map(|address| address.country);
         let cost = country.map(|country| self.delivery.to(country).cloned().ok_or(NoDelivery(country))).transpose()?;
-        let vat = self.vat(country, today());
-        Ok(Recipient { customer, cost, vat })
+        let vat = self.vat(country, utc(clock::now_ms()).date());
+        Ok(Recipient { customer, cost, vat, language })
     }
 }
 
@@ -211,11 +282,6 @@ impl ShopSettings {
 fn read_country(text: &str) -> Result<Country, String> {
     let country = text.parse::<Country>().ok().filter(|country| crate::text::countries::is_known(*country));
     country.ok_or_else(|| format!("“{text}” is no country. Use its two capital letters, such as DE."))
-}
-
-fn today() -> Date {
-    let seconds = i64::try_from(clock::now_ms() / 1000).unwrap_or_default();
-    OffsetDateTime::from_unix_timestamp(seconds).unwrap_or(OffsetDateTime::UNIX_EPOCH).date()
 }
 
 /// The shop does not deliver to this country.
@@ -240,6 +306,7 @@ pub struct Recipient {
     /// What the delivery costs; `None` for a collection.
     pub cost: Option<DeliveryCost>,
     vat: Option<VatRate>,
+    language: Language,
 }
 
 impl Recipient {
@@ -251,95 +318,10 @@ impl Recipient {
             payment: self.customer.payment,
             delivery: self.cost.as_ref().map_or(Money::default(), |cost| cost.of(books_cents)),
             vat: self.vat,
+            language: self.language.tag().into(),
+            books: Vec::new(),
         }
     }
-}
-
-/// Why the settings can't be changed.
-#[derive(Debug, thiserror::Error)]
-pub enum ChangeError {
-    /// The cart tier can't store them.
-    #[error(transparent)]
-    Objects(#[from] ObjectsError),
-    /// The object can't be edited.
-    #[error(transparent)]
-    Edit(#[from] EditError),
-}
-
-/// Reads and writes the settings. It knows the last state.
-pub struct SettingsStore {
-    objects: Objects,
-    current: watch::Sender<Arc<ShopSettings>>,
-}
-
-impl SettingsStore {
-    /// Settings that are stored in `objects`. They are empty until [`refresh`](Self::refresh).
-    pub fn new(objects: Objects) -> Self {
-        Self { objects, current: watch::Sender::default() }
-    }
-
-    /// The last known settings.
-    pub fn current(&self) -> Arc<ShopSettings> {
-        self.current.borrow().clone()
-    }
-
-    /// Reads the settings again and again. Does not return, unless the shop has no carts.
-    pub async fn keep_current(&self) {
-        while !self.objects.is_none() {
-            self.refresh().await;
-            tokio::time::sleep(REFRESH_INTERVAL).await;
-        }
-    }
-
-    /// Reads the settings. Keeps the last state if they can't be read.
-    pub async fn refresh(&self) {
-        match self.objects.read(&key()).await {
-            Ok(object) => self.show(object.as_ref()),
-            Err(why) => tracing::debug!(%why, "the settings of the shop can't be read"),
-        }
-    }
-
-    fn show(&self, object: Option<&Object>) {
-        match ShopSettings::read(record::texts(object)) {
-            Ok(settings) => {
-                self.current.send_if_modified(|current| {
-                    let is_new = **current != settings;
-                    if is_new {
-                        *current = Arc::new(settings);
-                    }
-                    is_new
-                });
-            }
-            // Another version of the program may have written them.
-            Err(errors) => tracing::warn!(?errors, "the settings of the shop are not valid here; the last ones stay"),
-        }
-    }
-
-    /// Changes settings. Only those whose text differs are written, so that concurrent changes of others remain.
-    ///
-    /// # Errors
-    /// [`ChangeError`] if they may not be stored.
-    pub async fn change(&self, wanted: &ShopSettings) -> Result<(), ChangeError> {
-        let before = self.current();
-        let differ = |setting: &Setting| wanted.text(*setting) != before.text(*setting);
-        let changes: Vec<(Setting, &str)> =
-            Setting::ALL.into_iter().filter(differ).map(|setting| (setting, wanted.text(setting))).collect();
-        if changes.is_empty() {
-            return Ok(());
-        }
-        let edit = |object: &mut Object, Author { actor, stamp }: Author| {
-            let map = counters(object)?;
-            changes.iter().try_for_each(|(setting, text)| record::write(map, actor, stamp, *setting, text))?;
-            Ok::<_, ChangeError>(())
-        };
-        let written = self.objects.change(&key(), empty_map, edit).await?;
-        self.show(Some(&written.object));
-        Ok(())
-    }
-}
-
-fn key() -> Key {
-    Key::of("shop", "settings").unwrap_or_else(|_| unreachable!("a kind and a visible name are a key"))
 }
 
 #[cfg(test)]
@@ -368,7 +350,7 @@ mod tests {
         ];
         let settings = settings(&texts).expect("valid settings");
         let terms = |country: Option<&str>, cents| {
-            let recipient = settings.recipient(customer(country)).expect("a recipient");
+            let recipient = settings.recipient(customer(country), Language::English).expect("a recipient");
             let terms = recipient.terms(CustomerId(uuid::Uuid::nil()), cents);
             (terms.handover, terms.delivery.cents(), terms.vat.map(|rate| rate.to_string()))
         };
@@ -377,9 +359,9 @@ mod tests {
         assert_eq!(terms(Some("DE"), 3000), (Handover::Delivery, 0, Some("7".into())));
         assert_eq!(terms(Some("AT"), 3000), (Handover::Delivery, 790, Some("10".into())));
         let france = "FR".parse().expect("a country");
-        assert_eq!(settings.recipient(customer(Some("FR"))), Err(NoDelivery(france)));
+        assert_eq!(settings.recipient(customer(Some("FR")), Language::English), Err(NoDelivery(france)));
         assert!(
-            ShopSettings::default().recipient(customer(Some("DE"))).is_err(),
+            ShopSettings::default().recipient(customer(Some("DE")), Language::English).is_err(),
             "a shop without prices does not deliver"
         );
     }

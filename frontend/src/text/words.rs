@@ -4,10 +4,15 @@
 
 use crate::shop::lists::edit::Kind;
 use crate::shop::settings::Setting;
+use crate::text::countries;
+use crate::text::desk::DeskText;
+use crate::text::language::Language;
 use crate::text::say::{Counted, ENGLISH, Say};
+use crate::text::service::Service;
 use domain::money::has_decimals;
-use domain::order::OrderState;
-use domain::{Format, Fulfilment, ItemId, Published};
+use domain::order::{Order, OrderState};
+use domain::{Format, Fulfilment, ItemId, Published, VatRate};
+use public_api::customer::Customer;
 use time::OffsetDateTime;
 
 /// Minimum units of a book that is shown as in stock, without their number.
@@ -87,7 +92,62 @@ impl Moment {
     }
 }
 
+/// Returns a time in Unix milliseconds in UTC. A time after the year 9999 comes from a broken clock. It becomes 1970, which is
+/// obviously wrong.
+pub(crate) fn utc(ms: u64) -> OffsetDateTime {
+    OffsetDateTime::from_unix_timestamp(i64::try_from(ms / 1000).unwrap_or(i64::MAX))
+        .unwrap_or(OffsetDateTime::UNIX_EPOCH)
+}
+
 impl Say {
+    /// The texts of the customer service in this language.
+    pub(crate) const fn service(&self) -> Service {
+        Service(self.language)
+    }
+
+    /// The texts of the desk in this language.
+    pub(crate) const fn desk(&self) -> DeskText {
+        DeskText(self.language)
+    }
+
+    /// The texts for the mails and documents of an order.
+    pub(crate) fn of_order(order: &Order) -> &'static Self {
+        Language::of(order.terms.as_ref().map(|terms| terms.language.as_str()), None).say()
+    }
+
+    /// Returns `Order B17`.
+    pub(crate) fn order_name(&self, order: &Order) -> String {
+        (self.orders.order)(&order.number.short())
+    }
+
+    /// Returns the title under which a book was sold to a customer.
+    pub(crate) fn sold_title(&self, order: &Order, item: ItemId) -> String {
+        order.sold_book(item).map_or_else(|| self.unnamed(item), |book| book.title.clone())
+    }
+
+    /// Returns the lines of an address label.
+    pub(crate) fn label(&self, customer: &Customer) -> Vec<String> {
+        let mut lines: Vec<String> =
+            customer.company.iter().chain([&customer.name]).map(|line| line.as_str().into()).collect();
+        if let Some(address) = &customer.address {
+            lines.extend(address.street.as_str().lines().map(str::to_owned));
+            lines.push(format!("{} {}", address.postal_code.as_str(), address.city.as_str()));
+            lines.push(countries::name(address.country, self.language));
+        }
+        lines
+    }
+
+    /// Formats a VAT rate without its sign: `5.5`.
+    pub(crate) fn percent(&self, rate: VatRate) -> String {
+        rate.to_string().replace('.', &self.figures.decimal.to_string())
+    }
+
+    /// Formats the day of a time in Unix milliseconds.
+    pub(crate) fn day(&self, ms: u64) -> String {
+        let at = utc(ms);
+        (self.figures.day)(&at.day().to_string(), self.month(at.month().into()), &at.year().to_string())
+    }
+
     /// Formats a whole number: `1,250`.
     pub(crate) fn number(&self, number: u64) -> String {
         let digits = number.to_string();
@@ -145,12 +205,10 @@ impl Say {
 
     /// Formats a time in Unix milliseconds.
     pub(crate) fn moment(&self, ms: u64) -> Moment {
-        let seconds = i64::try_from(ms / 1000).unwrap_or(i64::MAX);
-        // A time after the year 9999 comes from a broken clock. It is shown as 1970, which is obviously wrong.
-        let at = OffsetDateTime::from_unix_timestamp(seconds).unwrap_or(OffsetDateTime::UNIX_EPOCH);
+        let at = utc(ms);
         let (year, month, day) = (at.year(), u8::from(at.month()), at.day());
         let (hour, minute, second) = (at.hour(), at.minute(), at.second());
-        let date = (self.figures.day)(&day.to_string(), self.month(month), &year.to_string());
+        let date = self.day(ms);
         Moment {
             shown: (self.figures.moment)(&date, &format!("{hour:02}:{minute:02}")),
             machine: format!("{year:04}-{month:02}-{day:02}T{hour:02}:{minute:02}:{second:02}Z"),
@@ -229,8 +287,11 @@ impl Say {
     }
 
     /// Returns the text for the fulfilment of an order.
-    pub(crate) fn fulfilment(&self, reached: Fulfilment) -> &'static str {
-        match reached {
+    pub(crate) fn fulfilment(&self, order: &Order) -> &'static str {
+        let is_collected = order.terms.is_some() && !order.is_delivery();
+        match order.fulfilment() {
+            Fulfilment::Packed if is_collected => self.service().ready(),
+            Fulfilment::Shipped if is_collected => self.service().collected(),
             Fulfilment::Placed => self.orders.sold,
             Fulfilment::Packed => self.orders.packed,
             Fulfilment::Shipped => self.orders.shipped,

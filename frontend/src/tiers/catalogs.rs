@@ -189,6 +189,26 @@ impl Catalogs {
         self.get(&paged(format!("/internal/find?limit={limit}&q={}", encoded(words)), after)).await
     }
 
+    /// Returns the book with this ISBN.
+    pub(crate) async fn by_isbn(&self, isbn: domain::Isbn) -> Result<Option<ItemId>, CatalogsError> {
+        self.find_id("/internal/isbns/read", &isbn.to_string()).await
+    }
+
+    /// Returns the book with this number of the shop's own.
+    pub(crate) async fn by_sku(&self, sku: &str) -> Result<Option<ItemId>, CatalogsError> {
+        self.find_id("/internal/skus/read", sku).await
+    }
+
+    async fn find_id(&self, path: &str, number: &str) -> Result<Option<ItemId>, CatalogsError> {
+        let ask = |member: Member| async move {
+            let found: BTreeMap<String, ItemId> =
+                self.replicas.caller().post(&member, path, &[number], DEADLINE).await?;
+            // Another catalog may have got the book a moment ago.
+            Ok(found.into_values().next().map_or(Said::Perhaps(None), |id| Said::Answer(Some(id))))
+        };
+        self.first_answer(ask).await
+    }
+
     /// Returns the search results, or the reason why the query is invalid.
     ///
     /// While a catalog builds its index, another one is asked. If that one is building too, the caller gets that answer.

@@ -216,6 +216,24 @@ impl Objects {
         self.turns.once(key.clone(), change).await
     }
 
+    /// Removes all items of a map, if it exists.
+    ///
+    /// # Errors
+    /// [`ObjectsError`], also if too few replicas answer.
+    pub async fn clear(&self, key: &Key) -> Result<(), ObjectsError> {
+        let edit = |object: &mut Object, Author { actor, stamp }: Author| {
+            let all = object.context();
+            counters(object)?
+                .put(actor, &all, &crdt::Lines::new(), stamp)
+                .map(drop)
+                .map_err(|_| ObjectsError::Unreachable)
+        };
+        if self.certain(key).await?.is_some() {
+            self.change(key, empty_map, edit).await?;
+        }
+        Ok(())
+    }
+
     async fn found(&self, key: &Key) -> Result<Found<Copy>, ObjectsError> {
         if self.replicas.is_empty() {
             return Err(ObjectsError::None);

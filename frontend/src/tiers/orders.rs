@@ -4,13 +4,14 @@
 //! the logs of the tiers.
 
 mod customers;
+mod events;
 mod full;
 mod listing;
 
 use crate::tiers::replicas::Replicas;
 use cluster::{Member, ReplicaName, Tier};
 use domain::order::{Outcome, Purchase, Receipt};
-use domain::{Fulfilment, OperatorName, OrderId, OrderNumber, Problem};
+use domain::{OrderId, OrderNumber, Problem};
 use full::FullReplicas;
 use futures::future;
 use futures::stream::{FuturesUnordered, StreamExt as _};
@@ -241,47 +242,6 @@ impl Orders {
     /// [`OrderLookupError`].
     pub async fn numbered(&self, number: OrderNumber) -> Result<Receipt, OrderLookupError> {
         self.named(&number.to_string(), &number.0.to_be_bytes()).await
-    }
-
-    /// Advances an order. Repeated, it changes nothing.
-    ///
-    /// # Errors
-    /// The refusal of the order tier, or that no replica answered.
-    pub async fn advance_order(
-        &self,
-        number: OrderNumber,
-        to: Fulfilment,
-        by: &OperatorName,
-    ) -> Result<Receipt, Problem> {
-        let (path, step) = (format!("/internal/orders/{number}/step"), serde_json::json!({ "to": to, "by": by }));
-        let mut why = Problem::from(OrderLookupError::Unreachable).because(self.fleet().summary());
-        for member in self.ranked(&number.0.to_be_bytes()) {
-            let problem = match self.replicas.caller().post(&member, &path, &step, PATIENT_TIMEOUT).await {
-                Ok(receipt) => {
-                    self.replicas.answered(&member.name);
-                    return Ok(receipt);
-                }
-                Err(CallError::Refused { problem, .. }) if problem.status == 404 => OrderLookupError::Unknown.into(),
-                // Its disk may be full, or it may not reach the deciding catalog.
-                Err(CallError::Refused { problem, .. }) if problem.status >= 500 => *problem,
-                Err(CallError::Refused { problem, .. }) => return Err(*problem),
-                Err(error) => {
-                    self.fleet().failed(&member.name, &error);
-                    tracing::warn!(replica = %member.name, %number, %error, "an order replica did not answer");
-                    if error.definite() {
-                        continue;
-                    }
-                    let detail =
-                        "No answer came in time. Look at the order again: what was asked for may have happened.";
-                    Problem::uncertain(503, "no-answer", detail).because(error.to_string())
-                }
-            };
-            // An uncertain step outweighs later refusals.
-            if why.definite {
-                why = problem;
-            }
-        }
-        Err(why)
     }
 
     async fn named(&self, order: &str, key: &[u8]) -> Result<Receipt, OrderLookupError> {

@@ -31,7 +31,7 @@ async fn a_guest_without_javascript_buys_a_book_and_finds_the_receipt_again() {
     }
     let bought = presses(&mut guest, &checkout).await;
     let receipt = guest.follows(&bought).await;
-    for words in ["Order 196", "How to get a good grade", "2 × 10.00\u{a0}€", "Xen and the Art", "30.00\u{a0}€"] {
+    for words in ["Order O7", "How to get a good grade", "2 × 10.00\u{a0}€", "Xen and the Art", "30.00\u{a0}€"] {
         assert!(receipt.body.contains(words), "{words}: {}", receipt.body);
     }
     assert!(!receipt.body.contains("class=\"count\""), "the cart is empty");
@@ -214,7 +214,7 @@ async fn an_order_whose_answer_was_lost_is_found_by_a_retry_even_if_prices_have_
     }
     becomes_dearer(&stage).await;
     let again = presses(&mut browser, &lost).await;
-    assert!(browser.follows(&again).await.body.contains("Order 196"));
+    assert!(browser.follows(&again).await.body.contains("Order O7"));
     assert_eq!((stage.world.orders(), stage.world.sold(1)), (1, 2));
 }
 

@@ -181,7 +181,8 @@ impl World {
             sale: SaleRef { actor: actor(), seq },
             confirmed: true,
             advances: Vec::new(),
-            terms: purchase.terms,
+            terms: purchase.terms.clone(),
+            events: Vec::new(),
         };
         let receipt = Receipt { order, copies: 2, state: OrderState::Settled, items };
         // The receipt of a repeated purchase has no book states.

@@ -82,7 +82,7 @@ async fn a_purchase_leads_to_its_order_and_a_double_click_to_the_same_one() {
     let order = browser.opens(first.header("location")).await;
     assert_eq!(order.status, 200);
     for words in [
-        "Order 196",
+        "Order O7",
         "How to get a good grade",
         "10.00\u{a0}€",
         "21 November 2025",

@@ -1,11 +1,11 @@
-//! The data of customers: stores what frontends have encrypted, and returns or erases it.
+//! The data of customers: stores what frontends have encrypted, and returns it.
 
 use super::AppState;
 use actix_web::HttpResponse;
 use actix_web::http::header::ContentType;
 use actix_web::web::{Bytes, Data, Json, Path};
+use domain::Problem;
 use domain::customer::CustomerId;
-use domain::{OrderId, Problem};
 use orders::{Command, SealedCustomer};
 use serve::{Insider, Refusal};
 
@@ -23,17 +23,6 @@ pub(super) async fn show(_: Insider, app: Data<AppState>, id: Path<String>) -> R
     let none = || Problem::definite(404, "no-such-customer", "this replica has no data with this id");
     let sealed = app.checkout.store.customer(parse(&id)?).await?.ok_or_else(none)?;
     Ok(HttpResponse::Ok().content_type(ContentType::octet_stream()).body(sealed))
-}
-
-/// Erases the data of all customers of an order. The other replicas read it in the journal.
-pub(super) async fn erase(_: Insider, app: Data<AppState>, order: Path<String>) -> Result<Json<()>, Refusal> {
-    let order: OrderId = order.parse().map_err(|why: domain::NotValid| Problem::invalid("id", why.to_string()))?;
-    let customers = app.checkout.store.customers_of(order).await?;
-    if customers.is_empty() {
-        return Err(Problem::definite(404, "no-such-customer", "this replica knows no customer of this order").into());
-    }
-    app.checkout.replica.execute(Command::Erase { order, customers }).await?;
-    Ok(Json(()))
 }
 
 fn parse(id: &str) -> Result<CustomerId, Problem> {

@@ -2,11 +2,13 @@
 
 mod buy;
 mod customers;
+mod events;
 mod evidence;
 mod orders;
 mod purchases;
 
 use crate::checkout::Checkout;
+use crate::events::Events;
 use crate::store::Orders;
 use actix_web::web::{Data, ServiceConfig};
 use cluster::Secrets;
@@ -21,13 +23,14 @@ const BATCH_BYTES: usize = 8 << 20;
 #[derive(Clone)]
 pub(crate) struct AppState {
     pub(crate) checkout: Checkout,
+    pub(crate) events: Events,
     /// The namespace of the shop's order ids.
     pub(crate) namespace: Uuid,
 }
 
 impl AppState {
-    pub(crate) fn new(checkout: Checkout, secrets: &Secrets) -> Self {
-        Self { checkout, namespace: domain::ids::shop_namespace(secrets.names.expose()) }
+    pub(crate) fn new(checkout: Checkout, events: Events, secrets: &Secrets) -> Self {
+        Self { checkout, events, namespace: domain::ids::shop_namespace(secrets.names.expose()) }
     }
 }
 
@@ -53,7 +56,10 @@ pub(crate) fn endpoints() -> Vec<Endpoint> {
             .post(orders::latest)
             .example(r#"{"fulfilment":"placed","after":null,"limit":10}"#),
         internal("/internal/orders/{id}").get(orders::receipt),
-        internal("/internal/orders/{id}/customers").delete(customers::erase),
+        internal("/internal/orders/{id}/event").post(events::record).example(r#"{"record":[{"paid":1250},"Ann"]}"#),
+        internal("/internal/tasks/read").post(events::to_dos),
+        internal("/internal/tasks/lease").post(events::lease),
+        internal("/internal/report").post(events::report).example(r#"{"first":20000,"last":20006}"#),
         internal("/internal/customers/{id}")
             .body_up_to(customers::MAX_BYTES)
             .get(customers::show)

@@ -9,7 +9,7 @@ use domain::{Fulfilment, OperatorName, OrderId, OrderNumber, Problem};
 use replica::ReadError;
 use serde::Deserialize;
 use serve::params::Params;
-use serve::{ClassicRefusal, Insider, Page, Refusal, input};
+use serve::{ClassicRefusal, Insider, Operator, Page, Refusal, input};
 use std::time::{Duration, UNIX_EPOCH};
 
 /// Orders per query while the whole list is streamed.
@@ -20,15 +20,20 @@ const BEGIN: &str = r#"{"order":["#;
 const END: &str = r#"],"message":{},"status":"Success","validation_code":200}"#;
 
 /// `GET /orders?limit=&after=`: all orders by number, streamed; `after` is the number after which a page begins.
-pub(super) async fn list(app: Data<AppState>, request: HttpRequest) -> Result<HttpResponse, ClassicRefusal> {
+pub(super) async fn list(
+    operator: Option<Operator>,
+    app: Data<AppState>,
+    request: HttpRequest,
+) -> Result<HttpResponse, ClassicRefusal> {
     let params = Params::read(&request, &Bytes::new()).map_err(ClassicRefusal)?;
     params.only(&["limit", "after"]).map_err(ClassicRefusal)?;
     let limit = params.limit().map_err(ClassicRefusal)?;
     let after = params.parsed::<u64>("after").map_err(ClassicRefusal)?.unwrap_or(0);
-    let first = page(&app, Next { after, left: limit }).await?;
+    let shows_ids = operator.is_some();
+    let first = page(&app, Next { after, left: limit }, shows_ids).await?;
     let read = move |next| {
         let app = app.clone();
-        async move { page(&app, next).await }
+        async move { page(&app, next, shows_ids).await }
     };
     Ok(serve::paged(BEGIN, first, read, END))
 }
@@ -39,7 +44,7 @@ struct Next {
     left: Option<usize>,
 }
 
-async fn page(app: &AppState, Next { after, left }: Next) -> Result<Page<Next>, ReadError> {
+async fn page(app: &AppState, Next { after, left }: Next, shows_ids: bool) -> Result<Page<Next>, ReadError> {
     let most = left.unwrap_or(PAGE).min(PAGE);
     let limit = u32::try_from(most).unwrap_or(u32::MAX);
     let page = app.checkout.store.after_number(after, limit).await?;
@@ -47,17 +52,21 @@ async fn page(app: &AppState, Next { after, left }: Next) -> Result<Page<Next>, 
     let goes_on = page.len() == most && left != Some(0);
     let last = page.last().map(|known| known.order.number.0);
     let next = last.filter(|_| goes_on).map(|after| Next { after, left });
-    Ok(Page { rows: page.into_iter().map(|known| rows(app, &known)).collect(), next })
+    Ok(Page { rows: page.into_iter().map(|known| rows(app, &known, shows_ids)).collect(), next })
 }
 
 /// The lines of one order as rows of the list.
-fn rows(app: &AppState, stored: &StoredOrder) -> String {
+///
+/// The list is public, and the id of an order with a customer opens the customer's address. Only operators get that id whole.
+fn rows(app: &AppState, stored: &StoredOrder, shows_ids: bool) -> String {
+    let uuid =
+        if shows_ids || stored.order.terms.is_none() { stored.order.id } else { stored.order.id.without_secret() };
     let (_, state) = app.checkout.copies(stored);
     let created = UNIX_EPOCH + Duration::from_millis(stored.order.created_ms);
     let created = humantime::format_rfc3339_millis(created).to_string();
     let row = |line: &domain::sale::SoldLine| ClassicOrder {
         id: stored.order.number,
-        uuid: stored.order.id,
+        uuid,
         item_id: line.item,
         quantity: line.quantity,
         created: created.clone(),
@@ -68,9 +77,13 @@ fn rows(app: &AppState, stored: &StoredOrder) -> String {
 }
 
 /// `GET /orders/{number or uuid}`.
-pub(super) async fn show(app: Data<AppState>, name: Path<String>) -> Result<HttpResponse, ClassicRefusal> {
+pub(super) async fn show(
+    operator: Option<Operator>,
+    app: Data<AppState>,
+    name: Path<String>,
+) -> Result<HttpResponse, ClassicRefusal> {
     let stored = find(&app, &name).await.map_err(ClassicRefusal)?;
-    let body = format!("{BEGIN}{}{END}", rows(&app, &stored));
+    let body = format!("{BEGIN}{}{END}", rows(&app, &stored, operator.is_some()));
     Ok(HttpResponse::Ok().content_type(ContentType::json()).body(body))
 }
 
@@ -117,6 +130,9 @@ pub(super) struct Step {
     /// The operator.
     #[serde(default)]
     by: OperatorName,
+    /// The lines to cancel; see [`domain::fulfilment::AdvanceOrder`].
+    #[serde(default)]
+    lines: Vec<domain::ItemId>,
 }
 
 /// Advances an order, and returns it.
@@ -127,11 +143,11 @@ pub(super) async fn advance_order(
     step: input::Json<Step>,
 ) -> Result<Json<Receipt>, Refusal> {
     let stored = find(&app, &name).await.map_err(Refusal)?;
-    let Step { to, by } = step.into_inner();
-    app.checkout.advance_order(stored, to, by).await.map(Json).map_err(Refusal)
+    let Step { to, by, lines } = step.into_inner();
+    app.checkout.advance_order(stored, to, by, lines).await.map(Json).map_err(Refusal)
 }
 
-async fn find(app: &AppState, name: &str) -> Result<StoredOrder, Problem> {
+pub(super) async fn find(app: &AppState, name: &str) -> Result<StoredOrder, Problem> {
     let store = &app.checkout.store;
     let id = match (name.parse::<u64>(), name.parse::<OrderId>()) {
         (Ok(number), _) => store.by_number(OrderNumber(number)).await?,

@@ -3,10 +3,15 @@
 
 use super::{JOURNALLED, Orders, Store};
 use cluster::Tier;
+use domain::billing::Letterhead;
 use domain::customer::{CustomerId, Handover, Payment, Terms};
+use domain::event::{EventKind, Mail};
 use domain::sale::{RecordedSale, Sale, SaleRef, SoldLine};
 use domain::{Buyer, Fulfilment, ItemId, Money, OrderId, OrderNumber, Quantity};
 use journal::ActorId;
+use orders::events::EventRequest;
+use orders::report::Period;
+use orders::tasks::{DAY_MS, Task, ToDo};
 use orders::{Command, SealedCustomer};
 use pg_cluster::{Engine, engines};
 use replica::{Replica, Setup, WriterThread};
@@ -19,6 +24,36 @@ struct Opened {
     replica: Replica<Orders>,
     store: Store,
     writer: WriterThread,
+}
+
+impl Opened {
+    /// Places an order of 3.90 on day 0.
+    async fn place_for(&self, number: u64, customer: CustomerId) -> OrderId {
+        let mut recorded = sale(number, "");
+        recorded.sale.terms = Some(Box::new(Terms {
+            customer,
+            handover: Handover::Delivery,
+            payment: Payment::Invoice,
+            delivery: Money::from_cents(390).expect("a price"),
+            vat: None,
+            language: "en".into(),
+            books: Vec::new(),
+        }));
+        let placed = self.replica.execute(Command::Place { recorded, confirmed: true }).await;
+        placed.expect("written").expect("the order").order.id
+    }
+
+    /// Asks for an event on day 5.
+    async fn ask(&self, order: OrderId, request: EventRequest) {
+        self.replica
+            .execute(Command::Event { order, request, series: "A".into(), now_ms: 5 * DAY_MS })
+            .await
+            .expect("written");
+    }
+
+    async fn record(&self, order: OrderId, kind: EventKind) {
+        self.ask(order, EventRequest::Record(kind, domain::OperatorName::default())).await;
+    }
 }
 
 const CATALOG: ActorId = ActorId::from_bits(7);
@@ -115,31 +150,52 @@ async fn the_data_of_a_customer_are_kept_until_they_are_erased() {
             let customer = SealedCustomer { id, sealed: text.into() };
             tier.replica.execute(Command::Keep(customer)).await.expect("written");
         };
-        let place = async |number: u64, customer| {
-            let terms = Terms {
-                customer,
-                handover: Handover::Collection,
-                payment: Payment::OnReceipt,
-                delivery: Money::default(),
-                vat: None,
-            };
-            let mut recorded = sale(number, "");
-            recorded.sale.terms = Some(terms);
-            let placed = tier.replica.execute(Command::Place { recorded, confirmed: true }).await;
-            placed.expect("written").expect("the order").order.id
-        };
         let read = async |id| tier.store.customer(id).await.expect("read").map(String::from_utf8);
         keep(id(1), "ada").await;
         keep(id(1), "eve").await;
         assert_eq!(read(id(1)).await, Some(Ok("ada".into())), "they never change");
-        let order = place(1, id(1)).await;
-        place(2, id(2)).await;
+        let order = tier.place_for(1, id(1)).await;
+        tier.place_for(2, id(2)).await;
         assert_eq!(tier.store.missing_customers(None, 9).await.expect("read"), [id(2)]);
-        assert_eq!(tier.store.customers_of(order).await.expect("read"), [id(1)]);
-        tier.replica.execute(Command::Erase { order, customers: vec![id(1)] }).await.expect("written");
+        keep(id(3), "on the invoice").await;
+        tier.record(order, EventKind::Paid(390)).await;
+        tier.ask(order, EventRequest::Issue(Letterhead { address: Some(id(3)), ..Letterhead::default() })).await;
+        tier.record(order, EventKind::Erased).await;
+        assert!(read(id(3)).await.is_some(), "an invoice keeps its address");
+        tier.record(order, EventKind::InvoiceAddressErased).await;
+        assert_eq!(read(id(3)).await, None);
         keep(id(1), "a late copy").await;
         assert_eq!(read(id(1)).await, None);
         assert_eq!(tier.store.missing_customers(None, 9).await.expect("read"), [id(2)], "erased data is not missing");
+        tier.replica.stop().await;
+        tier.writer.finished().await;
+    }
+}
+
+#[tokio::test]
+async fn tasks_numbers_and_reports_follow_from_events() {
+    for engine in engines().await {
+        let directory = tempfile::tempdir().expect("a directory");
+        let (tier, mut orders) = (open(&engine, directory.path()), Vec::new());
+        let due = async || {
+            tier.store.due_tasks(0, 9).await.expect("read").concat().iter().map(|due| due.1).collect::<Vec<_>>()
+        };
+        for number in 1..=3 {
+            let order = tier.place_for(number, CustomerId(uuid::Uuid::from_u128(number.into()))).await;
+            tier.record(order, EventKind::Paid(390)).await;
+            orders.push(order);
+        }
+        assert_eq!(due().await, [Task::Issue(0); 3]);
+        let issue = |order: &OrderId| tier.ask(*order, EventRequest::Issue(Letterhead::default()));
+        issue(&orders[0]).await;
+        futures::future::join_all(orders.iter().chain(&orders).map(issue)).await;
+        assert_eq!(due().await, [Task::Mail(Mail::Received); 3]);
+        assert_eq!(tier.store.to_dos(2).await.expect("read")[&ToDo::WaitingMail].len(), 2);
+        for (first, days) in [(0, 2), (5, 1)] {
+            let report = tier.store.report(Period { first, last: 5 }).await.expect("read");
+            assert_eq!(report.documents.keys().collect::<Vec<_>>(), ["A-000001", "A-000002", "A-000003"]);
+            assert_eq!((report.days.len(), report.days[&5].takings[0].gross), (days, 3 * 390));
+        }
         tier.replica.stop().await;
         tier.writer.finished().await;
     }

@@ -12,11 +12,13 @@ use domain::order::Place as ListPosition;
 use domain::{Buyer, Fulfilment, OrderId, OrderNumber};
 use journal::ActorId;
 use orders::StoredOrder;
+use orders::report::{Period, Report};
+use orders::tasks::{Task, ToDo};
 use replica::{ReadError, Readers, Replica};
 use serve::command_line::{Fatal, Place};
 use std::collections::{BTreeMap, BTreeSet};
 use tables::check::{self, CheckReport};
-use tables::customers;
+use tables::{customers, events};
 
 pub(crate) use tables::customers::page as customers_page;
 pub(crate) use tables::{JOURNALLED, KIND, Orders};
@@ -51,9 +53,25 @@ impl Store {
         self.0.read_once(move |data| customers::sealed(data, id)).await
     }
 
-    /// The ids of the data of an order's customers.
-    pub(crate) async fn customers_of(&self, order: OrderId) -> Result<Vec<CustomerId>, ReadError> {
-        self.0.read_once(move |data| customers::of_order(data, order)).await
+    /// At most `limit` tasks of each queue that are due.
+    pub(crate) async fn due_tasks(&self, now_ms: u64, limit: u64) -> Result<Vec<Vec<(OrderId, Task)>>, ReadError> {
+        self.0
+            .read(move |data| Task::QUEUES.iter().map(|queue| events::due(data, queue, now_ms, limit)).collect())
+            .await
+    }
+
+    /// At most `limit` orders of each to-do list, the oldest first.
+    pub(crate) async fn to_dos(&self, limit: u32) -> Result<BTreeMap<ToDo, Vec<OrderNumber>>, ReadError> {
+        self.0
+            .read(move |data| {
+                ToDo::ALL.into_iter().map(|to_do| Ok((to_do, events::to_do(data, to_do, limit)?))).collect()
+            })
+            .await
+    }
+
+    /// The sales, takings and documents of a period.
+    pub(crate) async fn report(&self, period: Period) -> Result<Report, ReadError> {
+        self.0.read(move |data| events::report(data, period)).await
     }
 
     /// At most `limit` customers after `after` whose data orders name, but which are not here.

@@ -97,7 +97,7 @@ impl Auditor {
             }
             Op::Retire { actor: retired, end, .. } if sign > 0 => self.retire(*retired, end.seq),
             Op::Advance { to, .. } if *to != Fulfilment::Cancelled => (),
-            Op::Void { .. } | Op::Advance { .. } | Op::Retire { .. } => {
+            Op::Void { .. } | Op::Advance { .. } | Op::CancelLine { .. } | Op::Retire { .. } => {
                 self.breach("an entry that changes others is gone".into());
             }
             Op::Open { .. } | Op::Give { .. } | Op::Inherit { .. } | Op::Set { .. } | Op::Note { .. } => (),

@@ -44,6 +44,11 @@ pub(super) struct Book {
 
 impl Rows for &Book {
     type Error = Infallible;
+
+    /// Simulated orders have no documents.
+    fn last_serial(&self, _series: &str) -> Result<u64, Self::Error> {
+        Ok(0)
+    }
     fn orders(&self, orders: &BTreeSet<OrderId>) -> Result<Vec<StoredOrder>, Infallible> {
         Ok(orders.iter().filter_map(|order| self.orders.get(order)).cloned().collect())
     }

@@ -63,8 +63,11 @@ async fn no_state_of_a_page_for_those_who_give_breaks_a_rule_of_accessibility(en
     giver.opens(&list).await;
     giver.says(".line .stock", "Only 3 left").await;
     wrong.extend(wrongs(&giver, "gift").await);
-    set_price(&shop, 9.5, "9.50").await;
     giver.clicks(".give button").await;
+    giver.says("h1", "Your gift").await;
+    wrong.extend(wrongs(&giver, "gift-summary").await);
+    set_price(&shop, 9.5, "9.50").await;
+    giver.clicks(".ask button").await;
     giver.says("#new-price", "The price has changed: nothing was bought").await;
     wrong.extend(wrong_summary(&giver, "gift-new-price").await);
     wrong.extend(wrongs(&giver, "gift-new-price").await);

@@ -219,8 +219,10 @@ async fn of_two_who_give_the_same_gift_the_second_is_told_in_time_and_the_owner_
         second.says(".line .title", "Dubliners").await;
         let before = told_to_owner(&owner, &path).await;
         first.clicks(".give button").await;
+        first.clicks(".ask button").await;
         first.says(".stamp", "Sold").await;
         second.clicks(".give button").await;
+        second.clicks(".ask button").await;
         second.says(".notice", "This has already been given. Nothing was bought.").await;
         second.says(".given", "Given already").await;
         second.keeps_picture(&format!("journey-gift-{}", way.name())).await;

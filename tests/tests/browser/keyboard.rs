@@ -184,7 +184,7 @@ async fn an_operator_signs_in_sets_a_price_ticks_a_box_and_signs_out(engine: Eng
         browser.has_focus("main input[name=token]").await;
         browser.writes(shop.secrets().token.expose()).await;
         browser.sends(Key::Enter).await;
-        browser.says("h1", "The shop now").await;
+        browser.says("h1", "Today").await;
         follow_link(&browser, ".desk-nav a[href='/desk/books']").await;
         fill_field(&browser, "main input[name=q]", "Dubliners").await;
         browser.sends(Key::Enter).await;

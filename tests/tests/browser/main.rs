@@ -33,6 +33,7 @@ mod live;
 mod offline;
 mod pages;
 mod refusals;
+mod service;
 mod shopping;
 mod tabs;
 mod toast;
@@ -86,7 +87,7 @@ async fn goes_to_the_desk(browser: &Browser<'_>, shop: &Cluster) {
     browser.types("input[name=name]", "Ann").await;
     browser.types("input[name=token]", shop.secrets().token.expose()).await;
     browser.clicks(".change button").await;
-    browser.says("h1", "The shop now").await;
+    browser.says("h1", "Today").await;
 }
 
 /// Puts the open book into the cart and opens the cart. With the script, the page stays and shows a link to the cart.

@@ -42,7 +42,7 @@ async fn paths(browser: &Browser<'_>, shop: &Cluster) -> BTreeSet<String> {
     let is_page = |one: &&tests::endpoints::Endpoint| {
         one.style == Style::Page
             && one.methods.iter().any(|method| method == "GET")
-            && !["/static", "/covers"].iter().any(|no| one.path.starts_with(no))
+            && !["/static", "/covers", "/desk/"].iter().any(|no| one.path.starts_with(no))
     };
     let mut all: BTreeSet<String> = endpoints().iter().filter(is_page).map(sound).collect();
     let more = ["/books/4", "/topics/novels", "/find?q=the", "/find?q=nowhere", "/lists?book=4", "/nothing/here"];
@@ -100,7 +100,7 @@ async fn no_page_breaks_a_rule_of_accessibility_light_or_dark_narrow_or_wide() {
     let browser = driver.browser().await;
     let paths = paths(&browser, &shop).await;
     browser.errors().await;
-    // Without a session at the desk, its pages show the sign-in.
+    // Without a session at the desk, `/desk` shows the sign-in, as all its pages do.
     let mut wrong = wrongs(&browser, &shop, &paths, "").await;
     goes_to_the_desk(&browser, &shop).await;
     let desk =

@@ -83,7 +83,7 @@ async fn an_order_is_packed_and_shipped_and_one_that_is_cancelled_gives_its_copi
     let order = customer.get(&format!("/api/v1/orders/{}", kept.uuid)).await;
     assert!(order.has_status(200).text.contains("\"fulfilment\":\"shipped\""), "{order}");
     // The record names the operator and the order's number.
-    let said = format!("Order {} is cancelled.", cancelled.number);
+    let said = format!("Order {} is cancelled.", domain::OrderNumber(cancelled.number).short());
     let record = awaits(KNOWN, "it is on record", async || {
         let record = desk.opens("/desk/changes").await;
         if record.text.contains(&said) && record.text.contains("Ann") { Ok(record) } else { Err(record.text) }

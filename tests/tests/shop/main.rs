@@ -39,5 +39,7 @@ mod privacy;
 mod recipients;
 mod search;
 mod selling;
+mod service;
+mod staff;
 mod weight;
 mod zookeeper;

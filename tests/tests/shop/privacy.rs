@@ -150,7 +150,11 @@ async fn the_desk_shows_nothing_of_a_member_their_list_and_their_cart_and_of_an_
     sends_from(&ann, "/desk/books/1", "/desk/books/1", &[("what", "price"), ("value", "9.50")]).await.has_status(303);
     awaits(KNOWN, "the order is in the record", async || {
         let record = ann.opens("/desk/changes").await;
-        if record.text.contains(&format!("Order {number} is packed")) { Ok(()) } else { Err(record.text) }
+        if record.text.contains(&format!("Order {} is packed", domain::OrderNumber(number).short())) {
+            Ok(())
+        } else {
+            Err(record.text)
+        }
     })
     .await;
 

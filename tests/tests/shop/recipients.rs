@@ -1,11 +1,9 @@
 //! The customers of orders: every replica has their data, no file shows them, and the desk erases them.
 
-use reqwest::Method;
-use serde_json::{Value, json};
-use std::fs;
-use std::path::Path;
+use serde_json::Value;
 use std::time::Duration;
-use tests::desk::{at_desk, sends_from};
+use tests::desk::sends_from;
+use tests::service::{Service, ada, files_with, orders};
 use tests::{Cluster, awaits};
 
 const KNOWN: Duration = Duration::from_secs(10);
@@ -22,33 +20,12 @@ async fn is_shown(shop: &Cluster, order: &str, customer: &Value, replica: &str) 
     shop.restart(other).await;
 }
 
-/// Whether a file in this directory contains the text.
-fn contains(directory: &Path, text: &str) -> bool {
-    fs::read_dir(directory).expect("a directory").any(|entry| {
-        let path = entry.expect("an entry").path();
-        if path.is_dir() {
-            return contains(&path, text);
-        }
-        // Sockets and files that are gone by now have no content.
-        let bytes = fs::read(&path).unwrap_or_default();
-        bytes.windows(text.len()).any(|window| window == text.as_bytes())
-    })
-}
-
 #[tokio::test]
 async fn every_order_replica_has_the_customer_until_the_desk_erases_the_data() {
-    let shop = Cluster::start().await;
-    let address =
-        json!({"street": "St James's Square 12", "postal_code": "SW1Y 4LE", "city": "London", "country": "GB"});
-    let ada = json!({
-        "name": "Ada Lovelace", "email": "ada@example.org", "address": address, "payment": "invoice",
-        "note": "Ring twice"
-    });
+    let Service { shop, desk, .. } = Service::start().await;
+    let ada = ada("ada@example.org");
     shop.kill("orderB").await;
-    let customer = shop.customer();
-    let request = customer.request(Method::POST, "/api/v1/orders").header("Idempotency-Key", "for-ada");
-    let lines = json!([{"item": 1, "quantity": 1}]);
-    let bought = customer.send(request.json(&json!({"lines": lines, "customer": ada}))).await;
+    let bought = orders(&shop.customer(), "ada@example.org").await;
     assert_eq!(bought.has_status(201).json()["customer"], ada);
     let (order, number) = (bought.string("/uuid"), bought.integer("/number"));
     shop.restart("orderB").await;
@@ -56,10 +33,13 @@ async fn every_order_replica_has_the_customer_until_the_desk_erases_the_data() {
         is_shown(&shop, &order, &ada, replica).await;
     }
     let page = shop.customer().opens(&format!("/orders/{order}")).await;
-    assert!(page.has_status(200).text.contains("Ada Lovelace") && page.text.contains("SW1Y 4LE London"), "{page}");
-    assert!(!contains(shop.paths().root(), "Lovelace"), "a file shows the customer's name");
+    assert!(page.has_status(200).text.contains("Ada Lovelace") && page.text.contains("80331 München"), "{page}");
+    assert!(files_with(shop.paths().root(), "Lovelace").is_empty(), "a file shows the customer's name");
 
-    let desk = at_desk(&shop, "Ann").await;
+    for path in ["/orders".to_owned(), format!("/orders/{number}")] {
+        let public = shop.get("orderA", &path).await;
+        assert!(!public.has_status(200).text.contains(&order), "the public list opens the customer's address");
+    }
     let path = format!("/desk/orders/{number}");
     let shown = desk.opens(&path).await;
     assert!(shown.has_status(200).text.contains("Ring twice"), "{shown}");

@@ -105,7 +105,18 @@ async fn every_page_weighs_what_it_may() {
     let list = format!("/lists/{}", new_list(&shop, "frontend").await);
     let wide =
         ["/", "/topics/novels", "/find?q=the", "/books/1", "/cart", "/checkout", "/orders", "/sign-in", "/sign-up"];
-    let more = ["/about", "/offline", "/nothing/here", "/lists", "/lists/shell", &list, &order];
+    let more = [
+        "/about",
+        "/offline",
+        "/nothing/here",
+        "/lists",
+        "/lists/shell",
+        &list,
+        &order,
+        "/withdraw",
+        "/password/x",
+        &format!("{order}/cancel"),
+    ];
     let mut wrong = Vec::new();
     for path in wide.into_iter().chain(more) {
         let weight = measure_page(&customer, path).await;
@@ -140,5 +151,23 @@ async fn a_page_with_24_books_and_their_covers_weighs_what_it_may() {
         assert!(at_once <= 4, "{path}: {at_once} covers are not waited with");
         assert_eq!(weight.pictures.len(), 24, "{path}: {:?}", weight.pictures);
         assert!(weight.all() <= ALL && weight.html <= HTML, "{path}: {} bytes of {weight:?}", weight.all());
+    }
+}
+
+#[tokio::test]
+async fn the_pages_of_a_delivered_order_weigh_what_they_may() {
+    let service = tests::service::Service::start().await;
+    let customer = service.shop.customer();
+    let bought = tests::service::orders(&customer, "ada@example.org").await;
+    service.submits(&format!("/desk/orders/{}", bought.integer("/number")), &[("to", "packed")]).await;
+    let order = format!("/orders/{}", bought.string("/uuid"));
+    let page = service.shows(&order, "/documents/").await.text;
+    let invoice = page.split('"').find(|href| href.contains("/documents/")).expect("a link");
+    for path in [&order, invoice, &format!("{order}/withdraw"), "/password", "/shop/terms"] {
+        let weight = measure_page(&customer, path).await;
+        assert!(
+            weight.all() <= ALL && weight.html <= HTML && weight.styles <= STYLES && weight.scripts <= SCRIPTS,
+            "{path}: {weight:?}"
+        );
     }
 }

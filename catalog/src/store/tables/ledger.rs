@@ -1,7 +1,7 @@
 //! The tables of sales, fulfilment steps, adjustments, incarnations and order numbers.
 
 use domain::sale::{ListedSale, Sale, SaleRef};
-use domain::{FulfilmentStep, ItemId, OrderId};
+use domain::{Fulfilment, FulfilmentStep, ItemId, OrderId};
 use journal::ActorId;
 use sql::{Data, Row, all, damaged, each, first, of_each, only, parsed, read_json, signed};
 use std::collections::BTreeMap;
@@ -74,12 +74,15 @@ pub(crate) fn advances<'a>(
     from: &dyn Data,
     orders: impl IntoIterator<Item = &'a OrderId>,
 ) -> sql::Result<Vec<(OrderId, FulfilmentStep)>> {
-    let known = |row: &Row<'_>| match read_json(row, "body")? {
-        Op::Advance { order, to, at_ms, .. } => {
-            let at = SaleRef { actor: parsed(row, "actor")?, seq: row.get("seq")? };
-            Ok((order, FulfilmentStep { at, to, at_ms }))
+    let known = |row: &Row<'_>| {
+        let at = SaleRef { actor: parsed(row, "actor")?, seq: row.get("seq")? };
+        match read_json(row, "body")? {
+            Op::Advance { order, to, at_ms, .. } => Ok((order, FulfilmentStep { at, to, at_ms, cancelled_line: None })),
+            Op::CancelLine { order, item, at_ms } => {
+                Ok((order, FulfilmentStep { at, to: Fulfilment::Placed, at_ms, cancelled_line: Some(item) }))
+            }
+            _ => Err(damaged("body", "a row of `advance` points to no step")),
         }
-        _ => Err(damaged("body", "a row of `advance` points to no step")),
     };
     let orders: Vec<String> = orders.into_iter().map(ToString::to_string).collect();
     of_each(from, ADVANCES, &orders, known)

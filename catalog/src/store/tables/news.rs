@@ -89,7 +89,9 @@ impl BookChanges {
     fn take(&mut self, op: &Op, taken_back: &mut BTreeSet<OrderId>) {
         match op {
             Op::Set { item, .. } => drop(self.described.insert(*item)),
-            Op::Mint { item, .. } | Op::Burn { item, .. } => drop(self.counted.insert(*item)),
+            Op::Mint { item, .. } | Op::Burn { item, .. } | Op::CancelLine { item, .. } => {
+                self.counted.insert(*item);
+            }
             Op::Sell(sale) => self.counted.extend(sale.lines.iter().map(|line| line.item)),
             Op::Void { order } | Op::Advance { order, to: Fulfilment::Cancelled, .. } => {
                 taken_back.insert(*order);

@@ -174,7 +174,7 @@ proptest! {
                 vec![sale.number.0]
             }
             Op::Open { .. } | Op::Void { .. } | Op::Retire { .. } | Op::Note { .. } => Vec::new(),
-            Op::Advance { at_ms, .. } => vec![*at_ms],
+            Op::Advance { at_ms, .. } | Op::CancelLine { at_ms, .. } => vec![*at_ms],
         };
         prop_assert!(numbers.iter().all(|number| *number <= range::MAX), "{:?}", op);
         // What was read is written, and read again, as the same.

@@ -1,7 +1,7 @@
 //! What becomes of an order after its sale: steps, units given back, and two replicas that could not talk.
 
 use domain::Fulfilment::{Cancelled, Packed, Placed, Shipped};
-use domain::sale::{Basket, Purchase, Sale};
+use domain::sale::{Basket, Line, Purchase, Sale};
 use domain::{Buyer, Fulfilment, ItemId, Money, OrderId, Quantity};
 use journal::ActorId;
 use stock::{AdvanceError, Fields, Numbers, Op, Shelf, Sold};
@@ -64,6 +64,26 @@ impl Replica {
             self.shelf.apply(other.shelf.me(), seq, op.clone());
         }
         self.shelf.voids([ORDER]).into_iter().for_each(|void| self.write(void));
+    }
+
+    /// Sells the book together with another one.
+    fn sells_two(me: ActorId) -> Self {
+        let (mut replica, other) = (Self::new(me), ItemId(2));
+        let fields = Fields { title: Some("Kim".into()), ..Fields::default() };
+        replica.write(Op::Set { item: other, hlc: 1, fields, why: None });
+        replica.write(Op::Mint { item: other, n: 1, reference: format!("other-{me}"), why: None });
+        let basket =
+            [BOOK, other].map(|item| Line { item, quantity: Quantity::ONE }).to_vec().try_into().expect("a basket");
+        let Sold::Now(op) = replica.shelf.sell(&Purchase::new(ORDER, Buyer::default(), basket), 0) else {
+            panic!("not sold")
+        };
+        replica.write(op);
+        replica
+    }
+
+    fn cancel(&mut self, item: ItemId, instead_of: Option<ActorId>) -> Result<u64, AdvanceError> {
+        self.shelf.cancel_lines(ORDER, (Placed, &[item]), instead_of, 5)?.into_iter().for_each(|op| self.write(op));
+        Ok(self.units())
     }
 
     fn units(&self) -> u64 {
@@ -143,5 +163,31 @@ fn of_an_order_sold_apart_the_sale_that_was_shipped_stands_whatever_the_other_si
         large.read(&small);
         assert_eq!((small.units(), large.units()), (2, 1), "{step}");
         assert_eq!((small.shelf.fulfilment(ORDER), large.shelf.fulfilment(ORDER)), (Shipped, Shipped));
+    }
+}
+
+#[test]
+fn a_cancelled_line_returns_its_units_once_and_the_last_line_cancels_the_order() {
+    let (seller, mut heir) = (Replica::sells_two(SMALL), Replica::new(LARGE));
+    heir.read(&seller);
+    for (mut replica, instead_of, units) in [(seller, None, 2), (heir, Some(SMALL), 3)] {
+        assert_eq!((replica.cancel(BOOK, instead_of), replica.cancel(BOOK, instead_of)), (Ok(units), Ok(units)));
+        assert_eq!(replica.shelf.fulfilment(ORDER), Placed);
+        assert_eq!((replica.cancel(ItemId(2), instead_of), replica.shelf.fulfilment(ORDER)), (Ok(units), Cancelled));
+    }
+}
+
+#[test]
+fn a_line_that_was_cancelled_apart_returns_to_stock_unless_it_is_packed() {
+    for (is_packed, units) in [(false, 2), (true, 1)] {
+        let (mut valid, mut other) = (Replica::sells_two(SMALL), Replica::sells_two(LARGE));
+        if is_packed {
+            assert_eq!(valid.advance(Packed), Ok(1));
+            assert_eq!(valid.cancel(BOOK, None), Err(AdvanceError::NoSuchStep { now: Packed, to: Cancelled }));
+        }
+        assert_eq!(other.cancel(BOOK, None), Ok(2));
+        valid.read(&other);
+        other.read(&valid);
+        assert_eq!((valid.units(), other.units()), (units, 2));
     }
 }

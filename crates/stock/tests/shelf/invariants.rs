@@ -17,6 +17,7 @@ enum Step {
     Transfer { from: usize, to: usize, item: u8, need: u64, gather: bool },
     Adjust { at: usize, item: u8, delta: i64, reference: u8 },
     Advance { at: usize, order: u8, to: usize },
+    CancelLine { at: usize, order: u8, item: u8 },
     Read { from: usize, to: usize, most: usize },
 }
 
@@ -29,6 +30,7 @@ fn steps() -> impl Strategy<Value = Vec<Step>> {
         1 => (0_usize..3, 0_u8..3, -3_i64..4, 0_u8..6)
             .prop_map(|(at, item, delta, reference)| Step::Adjust { at, item, delta, reference }),
         2 => (0_usize..3, 0_u8..12, 1_usize..4).prop_map(|(at, order, to)| Step::Advance { at, order, to }),
+        3 => (0_usize..3, 0_u8..12, 0_u8..3).prop_map(|(at, order, item)| Step::CancelLine { at, order, item }),
         4 => (0_usize..3, 0_usize..3, 1_usize..6).prop_map(|(from, to, most)| Step::Read { from, to, most }),
     ];
     prop::collection::vec(step, 1..120)
@@ -178,6 +180,11 @@ impl Shop {
                     }
                 }
             }
+            Step::CancelLine { at, order, item } => {
+                let (replica, order) = (&mut self.0[at % replicas], OrderId(Uuid::from_u128((*order).into())));
+                let ops = replica.shelf.cancel_lines(order, (Fulfilment::Placed, &[ItemId((*item).into())]), None, 0);
+                ops.into_iter().flatten().for_each(|op| replica.write(op));
+            }
             Step::Read { from, to, most } => self.read(from % replicas, to % replicas, *most),
         }
     }
@@ -195,6 +202,10 @@ impl Shop {
         {
             match op {
                 Op::Sell(sale) => drop(sales.entry(sale.order).or_insert_with(BTreeMap::new).insert(actor, sale)),
+                Op::CancelLine { order, item, .. } => {
+                    let own = sales.get_mut(&order).and_then(|sales| sales.get_mut(&actor)).expect("its own sale");
+                    own.lines.retain(|line| line.item != item);
+                }
                 Op::Advance { order, to: Fulfilment::Shipped, .. } => drop(shipped.insert((order, actor))),
                 Op::Advance { order, to: Fulfilment::Cancelled, .. } => drop(cancelled.insert(order)),
                 _ => (),

@@ -15,7 +15,7 @@ use crate::session::Session;
 use crate::session::visitor;
 use crate::shop::Shop;
 use crate::shop::cart::{CartError, CartPurchase, CartSnapshot, CheckoutError};
-use crate::shop::settings::{DeliveryCost, Recipient};
+use crate::shop::settings::{DeliveryCost, Recipient, ShopSettings};
 use crate::text::countries;
 use crate::text::say::Say;
 use crate::tiers::objects::ObjectsError;
@@ -146,7 +146,11 @@ pub(super) async fn check_out(
         return mend(&shop, &request, session, &sent, (item, quantity)).await;
     }
     let say = visitor::say(&request);
-    let read = recipient(&shop, say, &sent).and_then(|recipient| Ok((sent.email(say)?, recipient)));
+    let settings = match shop.settings.loaded().await {
+        Ok(settings) => settings,
+        Err(why) => return Err(retry_page(CartError::from(why).into(), &shop, &session, &key, &sent)),
+    };
+    let read = recipient(&settings, say, &sent).and_then(|recipient| Ok((sent.email(say)?, recipient)));
     let (email, recipient) = match read {
         Ok(read) => read,
         Err(errors) => {
@@ -198,13 +202,12 @@ async fn mend(
 }
 
 /// Returns the customer with the terms that the page has shown.
-fn recipient(shop: &Shop, say: &Say, sent: &CheckoutForm) -> Result<Option<Recipient>, Vec<Error>> {
-    let settings = shop.settings.current();
+fn recipient(settings: &ShopSettings, say: &Say, sent: &CheckoutForm) -> Result<Option<Recipient>, Vec<Error>> {
     let Some(customer) = sent.customer(say)? else { return Ok(None) };
     if sent.is_delivery() && sent.prices != settings.delivery().fingerprint() {
         return Err(vec![Error::of("country", say.checkout.new_prices)]);
     }
-    let recipient = settings.recipient(customer);
+    let recipient = settings.recipient(customer, say.language);
     recipient.map(Some).map_err(|_| vec![Error::of("country", say.checkout.no_delivery)])
 }
 

@@ -1,6 +1,6 @@
 //! Error pages: each says what happened and what the visitor can do now.
 
-use super::{ENGLISH_ALONE, Frame, PATHS, is_under, page, status_of};
+use super::{Frame, INTERNAL, PATHS, is_under, page, status_of};
 use crate::session::visitor;
 use crate::shop::Shop;
 use crate::text::say::{Failure, Say};
@@ -154,10 +154,10 @@ impl PageRefusal {
         self.problem.status == 503 && matches!(self.problem.kind.as_str(), "no-order-replica" | "not-now")
     }
 
-    /// Returns what is wrong, if the title does not say it. On pages that are only in English, this is the problem's own text.
+    /// Returns what is wrong, if the title does not say it. On internal pages, this is the problem's own text.
     fn detail(&self, request: &HttpRequest, say: &Say) -> Option<&str> {
         let own = Some(self.problem.detail.as_str()).filter(|own| !own.is_empty());
-        let own = own.filter(|_| is_under(request.path(), &ENGLISH_ALONE));
+        let own = own.filter(|_| is_under(request.path(), &INTERNAL));
         own.or_else(|| wrong(say, &self.problem)).filter(|_| says_more(self.status_code()))
     }
 }

@@ -3,6 +3,7 @@
 //!
 //! The owner's page, which can change the list, shows none of this.
 
+use super::dialog::Dialog;
 use super::failure::{PageRefusal, wrong};
 use super::form::{admitted_to_list, signed_out};
 use super::list::{Notice, Sent, in_words, shown};
@@ -29,6 +30,8 @@ const MAX_ASKED: usize = 60;
 /// An action of a form on this page.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Deed {
+    /// Shows the summary before a gift is bought.
+    Review,
     /// Buys a gift.
     Buy,
     /// Marks a gift that the visitor has from elsewhere.
@@ -41,6 +44,7 @@ impl Deed {
     /// Parses the action in a form.
     pub(super) fn named(name: &str) -> Option<Self> {
         match name {
+            "review" => Some(Self::Review),
             "give" => Some(Self::Buy),
             "mark" => Some(Self::Mark),
             "take-back" => Some(Self::TakeBack),
@@ -130,7 +134,7 @@ pub(super) async fn give(
         Err(why) => Err(Refused::Said(StatusCode::UNPROCESSABLE_ENTITY, why.into())),
     };
     let answer = match done {
-        Ok(Some(order)) => see_other(&order),
+        Ok(Some(answer)) => answer,
         Ok(None) => see_other(&format!("/lists/{address}")),
         Err(Refused::Said(status, why)) => shown(shop, request, Link::Read(list), &session, status, Some(why)).await?,
         Err(Refused::Failed(why)) => return Err(PageRefusal::from(why).with_way_back_to_list(address)),
@@ -147,7 +151,7 @@ fn gift(say: &Lists, list: Uuid, sheet: &Sheet, item: Option<&str>) -> Result<Gi
     line.map(|line| gift_of(list, line)).ok_or(say.not_on_list)
 }
 
-/// Performs the action. Returns the address of the order if it made one.
+/// Performs the action. Returns the next page, unless that is the list.
 async fn perform(
     shop: &Shop,
     request: &HttpRequest,
@@ -155,14 +159,31 @@ async fn perform(
     gift: &Gift,
     price: Option<u64>,
     session: &mut Session,
-) -> Result<Option<String>, Refused> {
+) -> Result<Option<HttpResponse>, Refused> {
     let (say, buyer) = (visitor::say(request), session.buyer());
     let done = match deed {
-        Deed::Buy => return buy_gift(shop, request, gift, price, session).await.map(Some),
+        Deed::Buy => return buy_gift(shop, request, gift, price, session).await.map(|order| Some(see_other(&order))),
+        Deed::Review => return summary(shop, request, gift, session).await.map(Some),
         Deed::Mark => gift.mark(&shop.checkout, &shop.marks, &buyer).await,
         Deed::TakeBack => shop.marks.take_back(gift, &buyer).await.map_err(GiftError::from),
     };
     done.map(|()| None).map_err(|why| refused(say, why, say.lists.given_by_other))
+}
+
+/// Shows the book with its current price, and the button that buys it.
+async fn summary(shop: &Shop, request: &HttpRequest, gift: &Gift, session: &Session) -> Result<HttpResponse, Refused> {
+    let say = visitor::say(request);
+    let item = gift.book().ok_or(Refused::Said(StatusCode::UNPROCESSABLE_ENTITY, say.lists.no_book.into()))?;
+    let book = shop.browse.book(item, &session.seen).await.map_err(|why| Refused::Failed(why.into()))?.value;
+    let cents = book.state().cost.value.cents();
+    let price = say.money(cents.into(), &shop.currency);
+    let dialog = Dialog {
+        paragraphs: vec![format!("1 × {}: {price}", book.state().title.value), say.service().gift_hint().into()],
+        hidden: vec![("do", "give".into()), ("item", item.to_string()), ("price", cents.to_string())],
+        button: format!("{} · {price}", say.checkout.order),
+        ..Dialog::new(request, say.service().gift(), (request.path(), say.failures.back_to_list))
+    };
+    Ok(dialog.of(shop, session).show())
 }
 
 async fn buy_gift(

@@ -3,7 +3,9 @@
 
 use super::checkout::FOUND;
 use super::failure::PageRefusal;
-use super::{Frame, own_page};
+use super::order_lines::OrderLine;
+use super::withdrawal::Undo;
+use super::{Frame, document, own_page};
 use crate::session::visitor;
 use crate::shop::Shop;
 use crate::text::say::Say;
@@ -13,11 +15,11 @@ use actix_web::http::header::{HeaderValue, REFERRER_POLICY};
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
-use domain::Problem;
-use domain::customer::{Handover, Payment};
-use domain::order::Receipt;
+use domain::customer::Payment;
+use domain::event::EventKind;
+use domain::order::{Order, Receipt};
+use domain::{Fulfilment, Problem};
 use futures::future::join;
-use public_api::customer::{Address, Customer};
 
 #[derive(Template)]
 #[template(path = "pages/order.html")]
@@ -25,7 +27,7 @@ struct OrderPage {
     frame: Frame,
     /// Whether the visitor is the buyer.
     own: bool,
-    /// `Order 196`.
+    /// `Order B17`.
     title: String,
     /// A sentence about other numbers of the same order; empty if it has none.
     also: String,
@@ -37,43 +39,18 @@ struct OrderPage {
     kept: &'static str,
     /// Whether it can be found by its number and an e-mail address.
     found: bool,
-    lines: Vec<LineWords>,
+    lines: Vec<OrderLine>,
     /// The price of the delivery.
     delivery: Option<String>,
     total: String,
     /// `includes 7 % VAT: 1.50 €`.
     vat: Option<String>,
-    recipient: Option<RecipientWords>,
-}
-
-/// The customer, delivery and payment, as the page shows them.
-struct RecipientWords {
-    /// The name and the address, line by line.
+    /// The customer's name and address, line by line.
     label: Vec<String>,
-    handover: &'static str,
-    payment: &'static str,
-}
-
-impl RecipientWords {
-    fn of(say: &Say, Customer { name, address, payment, .. }: &Customer) -> Self {
-        let address_lines = address.iter().flat_map(Address::lines);
-        let (delivered, collected) = say.orders.handover;
-        let (on_receipt, by_invoice) = say.orders.payment;
-        Self {
-            label: std::iter::once(name.as_str().to_owned()).chain(address_lines).collect(),
-            handover: if address.is_some() { delivered } else { collected },
-            payment: if *payment == Payment::Invoice { by_invoice } else { on_receipt },
-        }
-    }
-}
-
-/// A line of an order, as the page shows it.
-struct LineWords {
-    href: String,
-    title: String,
-    quantity: u32,
-    price: String,
-    sum: String,
+    /// Sentences about the handover, the payment, withdrawals and refunds.
+    progress: Vec<String>,
+    /// The addresses and labels of the documents, and of what the customer can do.
+    links: Vec<(String, String)>,
 }
 
 pub(super) async fn order(
@@ -81,50 +58,65 @@ pub(super) async fn order(
     id: Path<String>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    let receipt = shop.checkout.linked(&id).await.map_err(Problem::from)?;
+    let Receipt { order, copies, state, .. } = &shop.checkout.linked(&id).await.map_err(Problem::from)?;
     let say = visitor::say(&request);
-    let (lines, recipient) = join(lines(&shop, say, &receipt), shop.checkout.recipient(&receipt.order)).await;
+    let (lines, customer) = join(OrderLine::all(&shop, say, order), shop.checkout.recipient(order)).await;
     let session = visitor::session(&request, &shop.signer);
-    let title = (say.orders.order)(&receipt.order.number.to_string());
-    let also: Vec<_> = receipt.order.also.iter().map(ToString::to_string).collect();
-    let frame = Frame::titled(&request, &title).unlisted();
-    let (terms, total) = (receipt.order.terms, receipt.order.total_cents());
-    let money = |cents| say.money(cents, &shop.currency);
-    let delivery = terms.filter(|terms| terms.handover == Handover::Delivery);
-    let mut answer = own_page(
-        StatusCode::OK,
-        &OrderPage {
-            frame: session.iter().fold(frame, |frame, session| frame.of(&shop, session)),
-            own: session.is_some_and(|session| session.buyer() == receipt.order.buyer),
-            title,
-            also: if also.is_empty() { String::new() } else { (say.orders.also)(&also.join(", ")) },
-            when: say.moment(receipt.order.created_ms),
-            reached: say.fulfilment(receipt.order.fulfilment()),
-            since: (!receipt.order.advances.is_empty()).then(|| say.moment(receipt.order.reached_ms())),
-            kept: say.kept(receipt.copies, receipt.state),
-            found: request.query_string() == &FOUND[1..],
-            lines,
-            delivery: delivery.map(|terms| money(terms.delivery.cents().into())),
-            total: money(total),
-            vat: terms.and_then(|terms| terms.vat).map(|rate| {
-                let percent = rate.to_string().replace('.', &say.figures.decimal.to_string());
-                (say.orders.vat)(&percent, &money(rate.within(total)))
-            }),
-            recipient: recipient.map(|recipient| RecipientWords::of(say, &recipient)),
-        },
-    );
+    let also: Vec<_> = order.also.iter().map(|number| number.short()).collect();
+    let frame = Frame::titled(&request, say.order_name(order)).unlisted();
+    let (money, total) = (|cents| say.money(cents, &shop.currency), order.total_cents());
+    let page = OrderPage {
+        frame: session.iter().fold(frame, |frame, session| frame.of(&shop, session)),
+        own: session.is_some_and(|session| session.buyer() == order.buyer),
+        title: say.order_name(order),
+        also: if also.is_empty() { String::new() } else { (say.orders.also)(&also.join(", ")) },
+        when: say.moment(order.created_ms),
+        reached: say.fulfilment(order),
+        since: (order.fulfilment() != Fulfilment::Placed).then(|| say.moment(order.reached_ms())),
+        kept: say.kept(*copies, *state),
+        found: request.query_string() == &FOUND[1..],
+        lines,
+        delivery: order.is_delivery().then(|| money(order.ordered().delivery.cents().into())),
+        total: money(total),
+        vat: order.vat().map(|rate| (say.orders.vat)(&say.percent(rate), &money(rate.within(total)))),
+        label: customer.map(|customer| say.label(&customer)).unwrap_or_default(),
+        progress: progress(say, order, &shop.currency),
+        links: links(&shop, &request, order),
+    };
+    let mut answer = own_page(StatusCode::OK, &page);
     answer.headers_mut().insert(REFERRER_POLICY, HeaderValue::from_static("no-referrer"));
     Ok(answer)
 }
 
-async fn lines(shop: &Shop, say: &Say, receipt: &Receipt) -> Vec<LineWords> {
-    let books = shop.checkout.books(&receipt.order).await;
-    let words = receipt.order.lines.iter().zip(books).map(|(line, book)| LineWords {
-        href: format!("/books/{}", line.item),
-        title: book.map_or_else(|| say.unnamed(line.item), |book| book.state().title.value.clone()),
-        quantity: line.quantity.units(),
-        price: say.money(line.cost.cents().into(), &shop.currency),
-        sum: say.money(line.cost.times(line.quantity.units()), &shop.currency),
-    });
-    words.collect()
+fn progress(say: &Say, order: &Order, currency: &str) -> Vec<String> {
+    let (text, money) = (say.service(), |cents: u64| (cents > 0).then(|| say.money(cents, currency)));
+    let mut sentences: Vec<String> = Vec::new();
+    if let Some(terms) = &order.terms {
+        let ((delivered, collected), (on_receipt, by_invoice)) = (say.orders.handover, say.orders.payment);
+        if !order.fulfilment().next().is_empty() {
+            sentences.push(if order.is_delivery() { delivered } else { collected }.into());
+        }
+        if order.payment_due_cents() > 0 {
+            sentences.push(if terms.payment == Payment::Invoice { by_invoice } else { on_receipt }.into());
+        }
+    }
+    sentences.extend(order.payment().and_then(|(_, cents)| money(cents)).map(|amount| text.paid(amount)));
+    let withdrawals = order.events.iter().filter(|event| matches!(event.kind, EventKind::Withdrawn(_)));
+    sentences.extend(withdrawals.map(|event| text.withdrawal_received(say.moment(event.at_ms).shown)));
+    sentences.extend(money(order.refunded_cents()).map(|amount| text.refunded(amount)));
+    sentences.extend(money(order.refund_due_cents()).map(|amount| text.refund_due(amount)));
+    sentences
+}
+
+fn links(shop: &Shop, request: &HttpRequest, order: &Order) -> Vec<(String, String)> {
+    let (say, base) = (visitor::say(request), format!("/orders/{}", order.id));
+    let mut links = document::links(say, order, &base);
+    for (undo, path, label) in
+        [(Undo::Cancel, "cancel", say.service().cancel()), (Undo::Withdraw, "withdraw", say.service().withdraw())]
+    {
+        if !undo.books(shop, request, order).is_empty() {
+            links.push((format!("{base}/{path}"), label.into()));
+        }
+    }
+    links
 }

@@ -33,6 +33,8 @@ struct OrdersPage {
     next: Option<String>,
     /// Whether this is not the first page.
     later: bool,
+    /// The first steps for a visitor who came to withdraw from a purchase.
+    notice: Option<&'static str>,
     /// Whether the latest orders may be missing.
     stale: bool,
     /// Whether the visitor is signed in.
@@ -56,7 +58,7 @@ pub(super) struct Sought {
 /// An order, as the page shows it.
 struct OrderWords {
     href: String,
-    /// `Order 196`.
+    /// `Order B17`.
     number: String,
     when: Moment,
     /// The state of fulfilment.
@@ -85,12 +87,12 @@ pub(super) async fn find(
 ) -> Result<HttpResponse, PageRefusal> {
     serve::intent::reject_cross_site(&request)?;
     let say = visitor::say(&request);
-    let number: Result<u64, _> = sought.number.trim().parse();
+    let number: Result<OrderNumber, _> = sought.number.parse();
     let email: Result<Email, _> = sought.email.parse();
     let (status, errors) = match (number, email) {
         (Ok(number), Ok(email)) => {
             let from = visitor::address(&request);
-            match shop.lookups.find(OrderNumber(number), &email, from).await.map_err(Problem::from)? {
+            match shop.lookups.find(number, &email, from).await.map_err(Problem::from)? {
                 Some(order) => return Ok(not_kept(see_other(&format!("/orders/{order}")))),
                 None => (StatusCode::NOT_FOUND, vec![Error::of("number", say.orders.not_found)]),
             }
@@ -133,6 +135,7 @@ async fn shown(
         orders: join_all(receipts.iter().map(|receipt| words(shop, say, receipt))).await,
         next: next.map(|place| format!("/orders?cursor={}", OrderCursor(place))),
         later: after.is_some(),
+        notice: (request.path() == "/withdraw").then(|| say.service().withdraw_start()),
         stale,
         member: session.as_ref().and_then(Session::member).is_some(),
         sought: Some(sought).filter(|_| !shop.objects.is_none()),
@@ -145,9 +148,9 @@ async fn shown(
 async fn words(shop: &Shop, say: &Say, Receipt { order, .. }: &Receipt) -> OrderWords {
     OrderWords {
         href: format!("/orders/{}", order.id),
-        number: (say.orders.order)(&order.number.to_string()),
+        number: say.order_name(order),
         when: say.moment(order.created_ms),
-        reached: say.fulfilment(order.fulfilment()),
+        reached: say.fulfilment(order),
         title: first_title(shop, say, order).await,
         more: match order.lines.len() {
             0 | 1 => String::new(),

@@ -38,6 +38,8 @@ struct SignInPage {
     has_cart: bool,
     /// Whether the visitor has just signed out.
     out: bool,
+    /// A sentence if the visitor has just deleted the account.
+    deleted: Option<&'static str>,
     /// The script that then removes the member's lists from the browser.
     store: &'static str,
 }
@@ -92,6 +94,7 @@ fn form_for(shop: &Shop, request: &HttpRequest, new: bool) -> Result<HttpRespons
     let asked: Asked = parse_pairs(request.query_string().as_bytes())?;
     let visit = Visit::begin(shop, request);
     let mut page = empty(shop, request, &visit.session, new, asked.next.as_deref());
+    page.deleted = (asked.out.as_deref() == Some("deleted")).then(|| visitor::say(request).service().deleted());
     page.out = asked.out.is_some() && visit.session.member().is_none();
     Ok(visit.answered(shop, request, own_page(StatusCode::OK, &page)))
 }
@@ -151,7 +154,7 @@ fn credentials(say: &Say, given: &Given) -> Result<Credentials, Vec<Error>> {
 
 /// Redirects a member who has just signed in to the page from which they came. It says what happened to the books in the
 /// guest's cart.
-async fn redirect_member(
+pub(super) async fn redirect_member(
     shop: &Shop,
     request: &HttpRequest,
     guest: &Session,
@@ -238,6 +241,7 @@ fn empty(shop: &Shop, request: &HttpRequest, session: &Session, new: bool, next:
         errors: Vec::new(),
         has_cart: has_guests_cart(session),
         out: false,
+        deleted: None,
         store: &STORE_SCRIPT_HREF,
     }
 }

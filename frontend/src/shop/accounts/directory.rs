@@ -94,17 +94,13 @@ impl Directory {
 
     /// Stores a new account, unless its address has one. Returns the name of its object.
     pub(super) async fn add(&self, mine: &Record) -> Result<Name, AccountError> {
-        let (home, common) = (self.name_as_typed(&mine.email), self.common_name(&mine.email));
+        let home = self.name_as_typed(&mine.email);
         let claimed = match self.claim(home, mine).await {
             Ok(()) => self.refer_to(mine).await,
             Err(why) => Err(why),
         };
         let Err(why) = claimed else { return Ok(home) };
-        // Remove the reference first: a reference without an account would block the address.
-        let withdrawn = match self.withdraw(common, mine.id).await {
-            Ok(()) if common != home => self.withdraw(home, mine.id).await,
-            withdrawn => withdrawn,
-        };
+        let withdrawn = self.remove(mine).await;
         // The removal has reached a quorum, so the account certainly does not exist.
         if why == AccountError::Unsure && withdrawn.is_ok() { Err(ObjectsError::Unreachable.into()) } else { Err(why) }
     }
@@ -121,6 +117,13 @@ impl Directory {
         // The reference is a new attempt, and expires some time after this moment.
         let reference = Record { password: None, created_ms: clock::now_ms(), sure: false, ..account.clone() };
         self.claim(common, &reference).await
+    }
+
+    /// Removes an account and its reference. The reference goes first: alone, it would block the address.
+    pub(super) async fn remove(&self, account: &Record) -> Result<(), AccountError> {
+        let (home, common) = (self.name_as_typed(&account.email), self.common_name(&account.email));
+        self.withdraw(common, account.id).await?;
+        if common == home { Ok(()) } else { self.withdraw(home, account.id).await }
     }
 
     async fn withdraw(&self, name: Name, id: Uuid) -> Result<(), AccountError> {

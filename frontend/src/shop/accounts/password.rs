@@ -28,7 +28,7 @@ const DUMMY_HASH: &str =
 pub(super) struct Busy;
 
 /// A stored password.
-#[derive(Clone, PartialEq, Eq)]
+#[derive(Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub(super) struct Kept {
     /// The hash of the password as it was typed. Frontends of the first release compare with it.
     pub(super) hash: String,

@@ -22,8 +22,7 @@ const SPINE: [(&str, u8, f32); 2] = [("M0 0h7v360H0z", 0, 0.18), ("M7 0h1.5v360H
 
 /// The font of all text: Latin, Greek, Cyrillic, Armenian and Georgian. Letters of other scripts are left out. System fonts are
 /// not used, so that every frontend draws the same picture.
-static FONT: LazyLock<Option<Face<'static>>> =
-    LazyLock::new(|| Face::parse(include_bytes!("../../../fonts/DejaVuSerifCondensed.ttf"), 0).ok());
+static FONT: LazyLock<Option<Face<'static>>> = LazyLock::new(|| Face::parse(crate::text::FONT_FILE, 0).ok());
 
 /// Returns the drawing as a PNG; `None` if a colour, a path or the font is invalid, which is a bug.
 pub(super) fn png(drawing: &Drawing<'_>) -> Option<Vec<u8>> {

@@ -1,4 +1,5 @@
-//! Signs operators in to the desk. An operator needs the operators' token, and signs in again when the session expires or the
+//! Signs operators in to the desk. An operator needs the operators' token or a staff account,
+//! and signs in again when the session expires or the
 //! token is replaced. The token of the replicas is accepted too: the first release had only that one.
 //!
 //! The token itself is in no cookie. A session is signed and has its own expiry time, so every frontend accepts it and none
@@ -6,6 +7,7 @@
 
 use crate::session::rate_limiter::{Address, RateLimited, RateLimiter};
 use crate::session::seal::{Purpose, Seal};
+use crate::shop::accounts::staff::StaffAccount;
 use actix_web::cookie::time::Duration;
 use actix_web::cookie::{Cookie, SameSite};
 use base64::Engine as _;
@@ -39,6 +41,8 @@ pub struct OperatorSession {
     id: Uuid,
     since_s: u64,
     who: OperatorName,
+    /// The version of the staff account; `None` after a sign-in with the token.
+    pub(crate) staff: Option<Uuid>,
 }
 
 impl OperatorSession {
@@ -48,7 +52,7 @@ impl OperatorSession {
         hash[..8].to_owned()
     }
 
-    /// Returns the name that the operator entered. The record of changes shows it, but it is not verified.
+    /// Returns the name that the operator entered. The record of changes shows it. Only that of a staff account is verified.
     pub fn who(&self) -> &OperatorName {
         &self.who
     }
@@ -61,14 +65,19 @@ impl OperatorSession {
 
     fn written(&self) -> String {
         let who = URL_SAFE_NO_PAD.encode(self.who.as_str());
-        format!("{}.{}.{who}", self.id.simple(), self.since_s)
+        let staff = self.staff.map(|version| format!(".{version}")).unwrap_or_default();
+        format!("{}.{}.{who}{staff}", self.id.simple(), self.since_s)
     }
 
     fn read(text: &str) -> Option<Self> {
         let (id, rest) = text.split_once('.')?;
         let (since, who) = rest.split_once('.')?;
+        let (who, staff) = match who.split_once('.') {
+            Some((who, version)) => (who, Some(version.parse().ok()?)),
+            None => (who, None),
+        };
         let who = String::from_utf8(URL_SAFE_NO_PAD.decode(who).ok()?).ok()?;
-        Some(Self { id: Uuid::try_parse(id).ok()?, since_s: since.parse().ok()?, who: who.parse().ok()? })
+        Some(Self { id: Uuid::try_parse(id).ok()?, since_s: since.parse().ok()?, who: who.parse().ok()?, staff })
     }
 }
 
@@ -113,7 +122,13 @@ impl Gate {
             return Err(DeskSignInError::Wrong);
         }
         self.guesses.give_back(&from);
-        Ok(OperatorSession { id, since_s: now_ms / 1000, who })
+        Ok(OperatorSession { id, since_s: now_ms / 1000, who, staff: None })
+    }
+
+    /// Signs in a member of staff whose password was verified after [`sign_in`](Self::sign_in) had counted it as a guess.
+    pub(crate) fn admit_staff(&self, account: StaffAccount, from: Address, id: Uuid, now_ms: u64) -> OperatorSession {
+        self.guesses.give_back(&from);
+        OperatorSession { id, since_s: now_ms / 1000, who: account.name, staff: Some(account.version) }
     }
 
     /// Returns the session in a browser's cookie; `None` if the cookie is invalid or the session has expired.
@@ -217,7 +232,8 @@ mod tests {
     #[test]
     fn a_form_token_fits_one_session_only() {
         let gate = Gate::new("the token", "of the replicas");
-        let (mine, other) = (signed_in(&gate), OperatorSession { id: Uuid::from_u128(8), since_s: 0, who: ann() });
+        let (mine, other) =
+            (signed_in(&gate), OperatorSession { staff: None, id: Uuid::from_u128(8), since_s: 0, who: ann() });
         let token = gate.form_token(&mine);
         assert!(gate.is_form_token(&mine, &token) && !gate.is_form_token(&other, &token));
         for wrong in ["", "0", &token[1..], &format!("{token}0"), "é"] {

@@ -55,6 +55,16 @@ impl Lists {
         Ok(account_lists(counters(&mut object)?))
     }
 
+    /// Removes all lists from an account. Other people may use them too, so they are emptied only on request.
+    pub(crate) async fn forget_account(&self, account: Uuid, empties_lists: bool) -> Result<(), ListError> {
+        if empties_lists {
+            for list in self.of_account(account).await? {
+                self.objects.clear(&super::key(list)).await?;
+            }
+        }
+        Ok(self.objects.clear(&key(account)).await?)
+    }
+
     /// Adds lists to an account and removes others. Returns all its lists.
     ///
     /// # Errors

@@ -261,7 +261,7 @@ pub(crate) static ENGLISH: Say = Say {
         number: "Order number",
         find: "Find order",
         who_left_one: "For orders placed as a guest with an e-mail address.",
-        no_number: "An order number is a whole number.",
+        no_number: "An order number looks like B17.",
         not_found: "We found no order with this number and e-mail address.",
     },
     accounts: Accounts {
@@ -273,7 +273,7 @@ pub(crate) static ENGLISH: Say = Say {
         comes_along: "Your cart comes along.",
         email: "E-mail address",
         password: "Password",
-        rule: "At least 8 characters. A few words are easier to remember than symbols. We can’t send you a forgotten password.",
+        rule: "At least 8 characters. A few words are easier to remember than symbols.",
         have_one: "Already have an account?",
         have_none: "No account yet?",
         signed_out: "You are signed out.",

@@ -37,7 +37,7 @@ impl Catalogs {
     pub async fn set_cover(&self, item: ItemId, picture: Bytes, by: &OperatorName) -> Result<ItemState, Problem> {
         let (caller, path) = (self.replicas.caller(), cover_path(item, by));
         let put =
-            async |member: &Member| caller.put_bytes::<Value>(member, &path, picture.clone(), DEADLINE).await.map(drop);
+            async |member: Member| caller.put_bytes::<Value>(&member, &path, picture.clone(), DEADLINE).await.map(drop);
         self.change_at_home(item, true, put).await
     }
 
@@ -47,7 +47,7 @@ impl Catalogs {
     /// The catalog's refusal, or 503.
     pub async fn take_cover_away(&self, item: ItemId, by: &OperatorName) -> Result<ItemState, Problem> {
         let (caller, path) = (self.replicas.caller(), cover_path(item, by));
-        self.change_at_home(item, true, async |member| caller.delete::<Value>(member, &path, DEADLINE).await.map(drop))
+        self.change_at_home(item, true, async |member| caller.delete::<Value>(&member, &path, DEADLINE).await.map(drop))
             .await
     }
 }

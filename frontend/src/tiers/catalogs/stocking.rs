@@ -47,7 +47,7 @@ impl Catalogs {
         let adjust = json!({"item": item, "delta": units, "reference": reference, "by": by});
         let caller = self.replicas.caller();
         self.change_at_home(item, key.is_none(), async |member| {
-            caller.post(member, "/internal/adjust", &adjust, DEADLINE).await
+            caller.post(&member, "/internal/adjust", &adjust, DEADLINE).await
         })
         .await
     }
@@ -77,21 +77,21 @@ impl Catalogs {
 
     async fn put(&self, item: ItemId, path: &str, change: &Value) -> Result<ItemState, Problem> {
         let caller = self.replicas.caller();
-        let put = async |member: &Member| caller.put::<_, Value>(member, path, change, DEADLINE).await.map(|_| ());
+        let put = async |member| caller.put::<_, Value>(&member, path, change, DEADLINE).await.map(|_| ());
         self.change_at_home(item, true, put).await
     }
 
     /// Makes a change at the book's home. With `elsewhere`, another catalog may make it if the home can't be reached or its
     /// disk is full.
-    pub(super) async fn change_at_home(
+    pub(super) async fn change_at_home<F: Future<Output = Result<(), CallError>>>(
         &self,
         item: ItemId,
         elsewhere: bool,
-        change: impl AsyncFn(&Member) -> Result<(), CallError>,
+        change: impl Fn(Member) -> F,
     ) -> Result<ItemState, Problem> {
         let mut answer = Err(Problem::definite(503, "no-catalog", "This shop has no catalogs."));
         for member in self.ranked(item) {
-            let Err(error) = change(&member).await else { return self.read_from(&member, item).await };
+            let Err(error) = change(member.clone()).await else { return self.read_from(&member, item).await };
             let goes_on = elsewhere && may_try_another_catalog(&error);
             answer = Err(to_problem(&member, error));
             if !goes_on {

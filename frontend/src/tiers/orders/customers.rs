@@ -1,16 +1,14 @@
 //! The encrypted data of customers at the order replicas.
 
-use super::{LOOK, OrderLookupError, Orders};
+use super::{OrderLookupError, Orders};
 use bytes::Bytes;
 use cluster::Member;
-use domain::OrderId;
 use domain::customer::CustomerId;
 use futures::future::join_all;
-use placement::home::Homes;
 use serve::CallError;
 use std::time::Duration;
 
-/// Timeout for storing or erasing the data of one customer.
+/// Timeout for storing or reading the data of one customer.
 const TIMEOUT: Duration = Duration::from_secs(1);
 
 impl Orders {
@@ -20,52 +18,35 @@ impl Orders {
     /// [`OrderLookupError::Unreachable`] if none stored them.
     pub async fn keep_customer(&self, id: CustomerId, sealed: Vec<u8>) -> Result<(), OrderLookupError> {
         let (path, sealed) = (format!("/internal/customers/{id}"), Bytes::from(sealed));
-        self.at_all(async |member| self.replicas.caller().put_bytes(member, &path, sealed.clone(), TIMEOUT).await).await
-    }
-
-    /// Returns the encrypted data.
-    ///
-    /// # Errors
-    /// [`OrderLookupError::Unknown`] also if they were erased.
-    pub async fn customer(&self, id: CustomerId) -> Result<Vec<u8>, OrderLookupError> {
-        let (path, mut why) = (format!("/internal/customers/{id}"), OrderLookupError::Unreachable);
-        for member in self.ranked(id.0.as_bytes()) {
-            match self.replicas.caller().get_bytes(&member, &path, LOOK).await {
-                Ok(sealed) => return Ok(sealed),
-                Err(CallError::Refused { problem, .. }) if problem.status == 404 => why = OrderLookupError::Unknown,
-                Err(error) => self.fleet().failed(&member.name, &error),
-            }
-        }
-        Err(why)
-    }
-
-    /// Erases the data of an order's customers on all replicas. Those that don't answer now read it in the journal.
-    ///
-    /// # Errors
-    /// [`OrderLookupError::Unreachable`] if no replica did.
-    pub async fn erase_customers(&self, order: OrderId) -> Result<(), OrderLookupError> {
-        let path = format!("/internal/orders/{order}/customers");
-        self.at_all(async |member| self.replicas.caller().delete(member, &path, TIMEOUT).await).await
-    }
-
-    /// Makes a call to all replicas that answer. One success is enough: the others learn of it later.
-    async fn at_all(&self, call: impl AsyncFn(&Member) -> Result<(), CallError>) -> Result<(), OrderLookupError> {
-        let ask = async |member: &Member| {
-            let answer = self.fleet().while_up(member, call(member)).await;
-            answer
-                .inspect_err(|error| tracing::warn!(replica = %member.name, %error, "an order replica did not store or erase a customer's data"))
-        };
-        if self.homes == Homes::Same {
-            // They share the data.
-            for member in self.ranked(b"") {
-                if ask(&member).await.is_ok() {
-                    return Ok(());
-                }
-            }
-            return Err(OrderLookupError::Unreachable);
-        }
+        let store = |member| self.store_customer(member, &path, sealed.clone());
         let members = self.fleet().members().iter().filter(|member| !self.fleet().is_down(&member.name));
-        let answers = join_all(members.map(ask)).await;
-        if answers.iter().any(Result::is_ok) { Ok(()) } else { Err(OrderLookupError::Unreachable) }
+        // One success is enough: the others fetch the data later.
+        let stored = join_all(members.map(store).collect::<Vec<_>>()).await;
+        if stored.contains(&true) { Ok(()) } else { Err(OrderLookupError::Unreachable) }
+    }
+
+    async fn store_customer(&self, member: &Member, path: &str, sealed: Bytes) -> bool {
+        let stored: Result<(), _> =
+            self.fleet().while_up(member, self.replicas.caller().put_bytes(member, path, sealed, TIMEOUT)).await;
+        if let Err(error) = &stored {
+            tracing::warn!(replica = %member.name, %error, "an order replica did not store a customer's data");
+        }
+        stored.is_ok()
+    }
+
+    /// Returns the encrypted data; `None` if they are erased or lost.
+    ///
+    /// # Errors
+    /// [`OrderLookupError::Unreachable`] if a replica that may have them does not answer.
+    pub async fn customer(&self, id: CustomerId) -> Result<Option<Vec<u8>>, OrderLookupError> {
+        let (path, mut without) = (format!("/internal/customers/{id}"), 0);
+        for member in self.ranked(id.0.as_bytes()) {
+            match self.replicas.caller().get_bytes(&member, &path, TIMEOUT).await {
+                Ok(sealed) => return Ok(Some(sealed)),
+                Err(CallError::Refused { problem, .. }) if problem.status == 404 => without += 1,
+                Err(error) => tracing::debug!(replica = %member.name, %error, "a customer's data can't be read"),
+            }
+        }
+        if without == self.fleet().members().len() { Ok(None) } else { Err(OrderLookupError::Unreachable) }
     }
 }

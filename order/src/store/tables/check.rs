@@ -1,7 +1,7 @@
 //! Compares every table with the journals, row by row, by applying all entries again.
 //!
 //! Repairs nothing: the journals are authoritative. To repair a replica with different tables, restart it with an empty data
-//! directory. The table `compared` is not checked, because it only saves work.
+//! directory. The table `compared`, which only saves work, and the tables of `events.rs` are not checked.
 
 use super::{ListedOrder, every_order, every_sale, numbers};
 use domain::OrderId;

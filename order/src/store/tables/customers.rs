@@ -1,43 +1,49 @@
 //! The data of customers: encrypted by the frontends, named by orders, and erased on request.
 
-use domain::OrderId;
 use domain::customer::CustomerId;
+use domain::event::EventKind;
 use orders::{Batch, SealedCustomer};
 use sql::{Data, all, each, first, parsed};
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 
 /// How long data without an order is kept: its purchase may have failed, or still be on its way here.
 const KEPT_WITHOUT_ORDER_MS: i64 = 24 * 60 * 60 * 1000;
 
-const NAME: &str = "insert into customer (id, order_id, is_erased, kept_ms) values (?1, ?2, false, 0)
-    on conflict (id) do update set order_id = excluded.order_id";
+const NAME: &str = "insert into customer (id, order_id, for_invoice, is_erased, kept_ms) values (?1, ?2, ?3, false, 0)
+    on conflict (id) do update set order_id = excluded.order_id, for_invoice = excluded.for_invoice";
 const KEEP: &str = "insert into customer (id, sealed, is_erased, kept_ms) values (?1, ?2, false, ?3)
     on conflict (id) do update set sealed = excluded.sealed where customer.sealed is null and customer.is_erased = false";
-const ERASE: &str = "insert into customer (id, order_id, is_erased, kept_ms) values (?1, ?2, true, 0)
-    on conflict (id) do update set order_id = excluded.order_id, sealed = null, is_erased = true";
-// Replicas that sold an order apart may name more data of its customer after the rest was erased.
-const ERASE_LATE: &str = "update customer set sealed = null, is_erased = true where order_id = ?1
-    and exists (select 1 from customer as other where other.order_id = ?1 and other.is_erased = true)";
+const ERASE: &str = "update customer set sealed = null, is_erased = true where order_id = ?1 and for_invoice = ?2";
 const FORGET: &str = "delete from customer where order_id is null and kept_ms < ?1";
 const READ: &str = "select sealed from customer where id = ?1 and sealed is not null";
 const MISSING: &str =
     "select id from customer where sealed is null and is_erased = false and id > ?1 order by id limit ?2";
 const PAGE: &str = "select id, sealed from customer where sealed is not null and id > ?1 order by id limit ?2";
-const OF_ORDER: &str = "select id from customer where order_id = ?1 order by id";
 
 /// Every statement. A test prepares them against the tables.
 #[cfg(test)]
-pub(super) const STATEMENTS: &[&str] = &[NAME, KEEP, ERASE, ERASE_LATE, FORGET, READ, MISSING, PAGE, OF_ORDER];
+pub(super) const STATEMENTS: &[&str] = &[NAME, KEEP, ERASE, FORGET, READ, MISSING, PAGE];
 
 /// Saves the changes of a batch.
 pub(super) fn save(to: &dyn Data, batch: &Batch, now_ms: i64) -> sql::Result<()> {
     let (ledger, kept) = (batch.ledger(), batch.customers());
-    let row = |(id, order): (&CustomerId, &OrderId)| (id.to_string(), order.to_string());
-    each(to, NAME, ledger.named.iter().map(row))?;
+    let orders = || ledger.changed_orders().map(|stored| &stored.order);
+    let of_invoices = orders().flat_map(|order| {
+        order.documents().filter_map(|(_, document)| Some((document.letterhead.address?, (order.id, true))))
+    });
+    // PostgreSQL changes a row only once in a statement, and credit notes repeat the address of their invoice.
+    let named: BTreeMap<_, _> =
+        ledger.named.iter().map(|(id, order)| (*id, (*order, false))).chain(of_invoices).collect();
+    each(to, NAME, named.iter().map(|(id, (order, for_invoice))| (id.to_string(), order.to_string(), *for_invoice)))?;
     each(to, KEEP, kept.iter().map(|customer| (customer.id.to_string(), &*customer.sealed, now_ms)))?;
-    each(to, ERASE, ledger.erased.iter().map(row))?;
-    let orders: BTreeSet<&OrderId> = ledger.named.values().collect();
-    each(to, ERASE_LATE, orders.into_iter().map(|order| [order.to_string()]))?;
+    // With every change of the order: another sale of it may have named more data since the erasure.
+    for (erased, for_invoice) in [(EventKind::Erased, false), (EventKind::InvoiceAddressErased, true)] {
+        each(
+            to,
+            ERASE,
+            orders().filter(|order| order.has_event(&erased)).map(|order| (order.id.to_string(), for_invoice)),
+        )?;
+    }
     each(to, FORGET, batch.forgets().then_some([now_ms - KEPT_WITHOUT_ORDER_MS]))
 }
 
@@ -56,9 +62,4 @@ pub(crate) fn missing(from: &dyn Data, after: Option<CustomerId>, limit: u32) ->
 pub(crate) fn page(from: &dyn Data, after: Option<CustomerId>, limit: u32) -> sql::Result<Vec<SealedCustomer>> {
     let after = after.map(|id| id.to_string()).unwrap_or_default();
     all(from, PAGE, (after, limit), |row| Ok(SealedCustomer { id: parsed(row, "id")?, sealed: row.get("sealed")? }))
-}
-
-/// The data that sales of this order name.
-pub(crate) fn of_order(from: &dyn Data, order: OrderId) -> sql::Result<Vec<CustomerId>> {
-    all(from, OF_ORDER, [order.to_string()], |row| parsed(row, "id"))
 }

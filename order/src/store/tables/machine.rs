@@ -1,6 +1,6 @@
 //! Connects the writer to the order tables: loads and saves the data of a batch. The crate `orders` decides.
 
-use super::{Tables, customers, save};
+use super::{Tables, customers, events, save};
 use cluster::ReplicaName;
 use journal::{ActorId, Arrived};
 use orders::{Batch, Command, Op};
@@ -34,6 +34,7 @@ impl Stored for Orders {
 
     fn save(&self, database: &dyn Data, batch: &Batch) -> sql::Result<()> {
         save(database, batch.ledger(), batch.compared())?;
+        events::save(database, batch.ledger())?;
         customers::save(database, batch, signed(clock::now_ms()))
     }
 

@@ -2,6 +2,7 @@
 
 pub(super) mod check;
 pub(super) mod customers;
+pub(super) mod events;
 mod machine;
 
 use cluster::Tier;
@@ -30,6 +31,7 @@ pub(crate) const KIND: Kind = Kind {
         include_str!("../../../tables/4_fulfilment.sql"),
         include_str!("../../../tables/5_orders_of_sales.sql"),
         include_str!("../../../tables/6_customer.sql"),
+        include_str!("../../../tables/7_events.sql"),
     ],
     shared: Some(SharedTables {
         schema: "bookend_order",
@@ -37,6 +39,7 @@ pub(crate) const KIND: Kind = Kind {
             replica::SHARED_JOURNAL_TABLES,
             include_str!("../../../tables/postgres/1_order.sql"),
             include_str!("../../../tables/postgres/2_customer.sql"),
+            include_str!("../../../tables/postgres/3_events.sql"),
         ],
         works_since: 2,
     }),
@@ -126,6 +129,10 @@ impl orders::Rows for Tables<'_> {
     fn orders(&self, orders: &BTreeSet<OrderId>) -> sql::Result<Vec<StoredOrder>> {
         load(self.0, orders)
     }
+
+    fn last_serial(&self, series: &str) -> sql::Result<u64> {
+        events::last_serial(self.0, series)
+    }
 }
 
 /// The stored ones of these orders.
@@ -136,7 +143,7 @@ fn load<'a>(from: &dyn Data, orders: impl IntoIterator<Item = &'a OrderId>) -> s
 
 /// Saves the changes of a batch.
 pub(crate) fn save(to: &dyn Data, ledger: &Ledger, compared: &BTreeMap<ActorId, u64>) -> sql::Result<()> {
-    let changed = || ledger.changed.iter().filter_map(|id| ledger.orders.get(id));
+    let changed = || ledger.changed_orders();
     let row = |StoredOrder { order, placed, sales }: &StoredOrder| {
         let sales: Vec<_> = sales.iter().collect();
         let buyer = Some(order.buyer.to_string()).filter(|buyer| !buyer.is_empty());

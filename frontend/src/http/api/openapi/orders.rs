@@ -31,6 +31,7 @@ fn wanted() -> NewOrder {
 
 pub(super) fn order() -> Order {
     let line = |item, title: &str, units, price_cents| OrderLine {
+        cancelled: false,
         item: ItemId(item),
         title: Some(title.into()),
         quantity: quantity(units),
@@ -38,6 +39,7 @@ pub(super) fn order() -> Order {
     };
     Order {
         number: OrderNumber(196),
+        short_number: OrderNumber(196).short(),
         uuid: OrderId(Uuid::from_u128(0x5e1f)),
         created_ms: 1_763_695_929_123,
         state: OrderState::Settled,

@@ -74,7 +74,7 @@ pub(super) async fn check_out(shop: Data<Shop>, request: HttpRequest, body: Byte
         Params::read(&request, &body)?.only(&["customer"])?;
         let has_body = !body.iter().all(u8::is_ascii_whitespace);
         let CartOrder { customer } = if has_body { parse_json(&body)? } else { CartOrder::default() };
-        let recipient = customer.map(|customer| shop.settings.current().recipient(customer)).transpose()?;
+        let recipient = super::orders::recipient(&shop, &request, customer).await?;
         // A visitor without a session has no cart.
         let mut session = visitor::owner(&request, &shop).await.ok_or(CheckoutError::Empty)?;
         let asked = CartPurchase { key, snapshot: CartSnapshot::default(), recipient };

@@ -12,6 +12,7 @@ use crate::session::{Seen, Session};
 use crate::shop::Shop;
 use crate::shop::cart::basket_problem;
 use crate::shop::checkout::KeyedPurchase;
+use crate::shop::settings::Recipient;
 use crate::tiers::orders::OrderLookupError;
 use actix_web::http::header::LOCATION;
 use actix_web::web::{Bytes, Data, Path};
@@ -19,6 +20,7 @@ use actix_web::{HttpRequest, HttpResponse};
 use domain::order::Receipt;
 use domain::{IdempotencyKey, Problem};
 use futures::future::{join, join_all};
+use public_api::customer::Customer;
 use public_api::v1::{NewOrder, Order, Orders};
 use serve::input::Json;
 use serve::params::Params;
@@ -50,10 +52,20 @@ async fn create_order(
     let buyer = session.as_ref().map(Session::buyer).unwrap_or_default();
     let mut unseen = Seen::default();
     let seen = session.as_mut().map_or(&mut unseen, |session| &mut session.seen);
-    let recipient = order.customer.map(|customer| shop.settings.current().recipient(customer)).transpose()?;
+    let recipient = recipient(shop, request, order.customer).await?;
     let purchase = KeyedPurchase { basket: order.lines, buyer, key, recipient };
     let receipt = shop.checkout.buy(&purchase, seen).await.map_err(|why| basket_problem(&why))?;
     Ok(told(shop, request, &receipt, session.as_ref()).await)
+}
+
+/// Returns the customer with the shop's terms. Mails and invoices are in the language of the request.
+pub(super) async fn recipient(
+    shop: &Shop,
+    request: &HttpRequest,
+    customer: Option<Customer>,
+) -> Result<Option<Recipient>, Problem> {
+    let Some(customer) = customer else { return Ok(None) };
+    Ok(Some(shop.settings.loaded().await?.recipient(customer, visitor::language(request))?))
 }
 
 /// Returns the response to the buyer of a new order, with the updated session cookie.

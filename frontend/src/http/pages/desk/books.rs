@@ -1,58 +1,35 @@
-//! `/desk/books`: the books, and the forms that change the price and stock of a book.
+//! `/desk/books/{id}`: a book, and the forms that change its price and stock.
 //!
 //! Each form has a key that was created with the page. If the form is sent twice, its units are added once.
 
 use super::rights::Rights;
-use super::{Around, Notice, meant, session, to_the_way_in};
-use crate::http::cursor::Cursor;
+use super::{Around, Notice, frame, meant, session, to_the_way_in};
 use crate::http::pages::failure::PageRefusal;
 use crate::http::pages::{Frame, cover_href, number, own_page, see_other, status_of};
-use crate::http::static_files::DESK_STYLE_HREF;
-use crate::session::Seen;
+use crate::session::{Seen, visitor};
 use crate::shop::Shop;
 use crate::shop::desk::OperatorSession;
-use crate::text::words::money;
+use crate::text::desk::DeskText;
 use crate::tiers::cache::News;
 use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use domain::{IdempotencyKey, ItemId, ItemState, Money, OperatorName, Problem};
-use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use serde::Deserialize;
 use serve::input::{Form, parse_pairs};
 use std::time::Instant;
 use uuid::Uuid;
 
-/// Books per page.
-const PAGE: usize = 50;
+/// A price that changes by this factor is confirmed first: its decimal point may be missing.
+const SUSPICIOUS_FACTOR: u32 = 10;
 /// Maximum units that a form adds, removes or counts. A higher number is a typing error.
 const MAX_UNITS: i64 = 1_000_000;
-
-#[derive(Template)]
-#[template(path = "pages/desk/books.html")]
-struct BooksPage {
-    frame: Frame,
-    style: &'static str,
-    around: Around,
-    query: String,
-    books: Vec<Row>,
-    next: Option<String>,
-}
-
-struct Row {
-    id: ItemId,
-    title: String,
-    authors: String,
-    price: String,
-    count: u64,
-}
 
 #[derive(Template)]
 #[template(path = "pages/desk/book.html")]
 struct BookPage {
     frame: Frame,
-    style: &'static str,
     around: Around,
     id: ItemId,
     title: String,
@@ -62,6 +39,9 @@ struct BookPage {
     price_typed: String,
     difference_typed: String,
     count_typed: String,
+    /// The current price, and a new one that the operator has to confirm, in cents.
+    cents: u32,
+    price_to_confirm: Option<u32>,
     count: u64,
     /// The address of the cover.
     cover: String,
@@ -74,9 +54,6 @@ struct BookPage {
 
 #[derive(Deserialize)]
 struct Asked {
-    #[serde(default)]
-    q: String,
-    cursor: Option<String>,
     /// The change that was just made, after a form.
     done: Option<String>,
 }
@@ -91,6 +68,18 @@ pub(super) struct Sent {
     value: String,
     #[serde(default)]
     force: Option<String>,
+    /// The price that the page showed, and the new one that the operator has confirmed, in cents.
+    was: Option<u32>,
+    confirmed: Option<u32>,
+}
+
+impl Sent {
+    /// Returns the old and the new price in cents, if the operator still has to confirm this change.
+    fn unconfirmed_prices(&self) -> Option<(u32, u32)> {
+        let (old, new) = (self.was?, Money::typed(&self.value).ok()?.cents());
+        (old > 0 && old.max(new) / SUSPICIOUS_FACTOR >= old.min(new) && self.confirmed != Some(new))
+            .then_some((old, new))
+    }
 }
 
 /// The value that a form changes.
@@ -111,23 +100,23 @@ enum Change {
 }
 
 impl Change {
-    fn read(what: ChangedValue, value: &str) -> Result<Self, Problem> {
+    fn read(text: DeskText, what: ChangedValue, value: &str) -> Result<Self, Problem> {
         let value = value.trim();
         let wrong = |why: &str| Problem::invalid("value", why.to_owned());
         match what {
             ChangedValue::Price => {
                 let price = Money::typed(value).map(Self::Price);
-                price.map_err(|_| wrong("A price is a number with at most two decimals, such as 12.50."))
+                price.map_err(|_| wrong(text.wrong_price()))
             }
             ChangedValue::Count => match value.parse() {
                 Ok(count @ 0..=MAX_UNITS) => Ok(Self::Count(count.unsigned_abs())),
-                _ => Err(wrong("The number that was counted is a whole number from 0 to 1000000.")),
+                _ => Err(wrong(text.wrong_count())),
             },
             ChangedValue::Difference => match value.parse() {
                 Ok(difference) if difference != 0 && (-MAX_UNITS..=MAX_UNITS).contains(&difference) => {
                     Ok(Self::Difference(difference))
                 }
-                _ => Err(wrong("A difference is a whole number such as 5 or -2, at most 1000000 up or down.")),
+                _ => Err(wrong(text.wrong_difference())),
             },
         }
     }
@@ -148,55 +137,22 @@ struct Typed {
     value: String,
     /// The key of the form. The change, or an earlier one with this key, may have been made; a new key would repeat it.
     key: Option<String>,
+    price_to_confirm: Option<u32>,
 }
 
 /// Returns the message after a change, by its name in the address.
-fn done(word: &str) -> Option<Notice> {
+fn done(text: DeskText, word: &str) -> Option<Notice> {
     let text = match word {
-        "price" => "The price is set.",
-        "count" => "The stock is what you counted.",
-        "difference" => "The stock is changed.",
-        "cover" => "The book has this cover now.",
-        "no-cover" => "The cover is taken away; one is drawn.",
+        "price" => text.price_set(),
+        "count" => text.stock_set(),
+        "difference" => text.stock_changed(),
+        "cover" => text.cover_set(),
+        "no-cover" => text.cover_removed(),
+        "saved" => text.saved(),
+        "exists" => return Some(Notice::refusal(text.book_exists())),
         _ => return None,
     };
     Some(Notice { text: text.into(), refused: false })
-}
-
-pub(super) async fn list(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
-    let Some(session) = session(&shop, &request) else { return Ok(to_the_way_in()) };
-    let asked: Asked = parse_pairs(request.query_string().as_bytes())?;
-    let query = asked.q.trim();
-    if let Ok(id) = query.parse::<ItemId>() {
-        return Ok(see_other(&format!("/desk/books/{id}")));
-    }
-    let after = asked.cursor.map(|text| text.parse::<Cursor>()).transpose();
-    let after = after.map_err(|why| Problem::invalid("cursor", format!("{why}.")))?.map(|cursor| cursor.0);
-    let seen = Seen::default();
-    let part = match query {
-        "" => shop.browse.books(None, after, PAGE, &seen).await,
-        words => shop.browse.find(words, after, PAGE, &seen).await,
-    };
-    let part = part.map_err(Problem::from)?.value;
-    let row = |state: &ItemState| Row {
-        id: state.id,
-        title: state.title.value.clone(),
-        authors: state.authors.value.clone(),
-        price: money(state.cost.value.cents().into(), &shop.currency),
-        count: state.count(),
-    };
-    let encoded = utf8_percent_encode(query, NON_ALPHANUMERIC);
-    Ok(own_page(
-        StatusCode::OK,
-        &BooksPage {
-            frame: Frame::new("Stock and prices · Desk · Bookend").unlisted(),
-            style: &DESK_STYLE_HREF,
-            around: Around::of(&shop, &session, "books"),
-            query: query.to_owned(),
-            books: part.books.iter().map(|book| row(book.state())).collect(),
-            next: part.next.map(|last| format!("/desk/books?q={encoded}&cursor={}", Cursor(last))),
-        },
-    ))
 }
 
 pub(super) async fn show(
@@ -207,7 +163,8 @@ pub(super) async fn show(
     let Some(session) = session(&shop, &request) else { return Ok(to_the_way_in()) };
     let asked: Asked = parse_pairs(request.query_string().as_bytes())?;
     let around = Around::of(&shop, &session, "books");
-    render(&shop, StatusCode::OK, number(&id)?, around, asked.done.as_deref().and_then(done), None).await
+    let notice = asked.done.and_then(|word| done(visitor::say(&request).desk(), &word));
+    render(&shop, &request, StatusCode::OK, number(&id)?, around, notice, None).await
 }
 
 /// Changes the book and redirects to its page, so that a reload changes nothing.
@@ -221,9 +178,14 @@ pub(super) async fn change(
     let session = meant(&shop, &request, &sent.token)?;
     let id = number(&id)?;
     let asked_at = Instant::now();
-    let changed = match Change::read(sent.what, &sent.value) {
-        Ok(change) => apply(&shop, id, change, &sent, session.who()).await.map(|state| (change, state)),
-        Err(problem) => Err(problem),
+    let (say, unconfirmed) = (visitor::say(&request), sent.unconfirmed_prices());
+    let money = |cents: u32| say.money(cents.into(), &shop.currency);
+    let changed = match (Change::read(say.desk(), sent.what, &sent.value), unconfirmed) {
+        (Ok(change), None) => apply(&shop, id, change, &sent, session.who()).await.map(|state| (change, state)),
+        (Ok(_), Some((old, new))) => {
+            Err(Problem::definite(409, "price-jump", say.desk().price_jump(money(old), money(new))))
+        }
+        (Err(problem), _) => Err(problem),
     };
     match changed {
         Ok((change, state)) => {
@@ -232,14 +194,14 @@ pub(super) async fn change(
             Ok(see_other(&format!("/desk/books/{id}?done={}", change.word())))
         }
         Err(problem) if problem.kind == "other-use" => {
-            let detail = "What this form sent first was done, though its answer was lost. Look at how many there are now, and \
-                          send what is still missing.";
-            show_again(&shop, &session, id, Problem { detail: detail.into(), ..problem }, None).await
+            let detail = say.desk().answer_lost();
+            show_again(&shop, &request, &session, id, Problem { detail: detail.into(), ..problem }, None).await
         }
         Err(problem) => {
             let key = Some(sent.key).filter(|_| problem.kind != "missing");
-            let typed = Typed { what: sent.what, value: sent.value, key };
-            show_again(&shop, &session, id, problem, Some(typed)).await
+            let typed =
+                Typed { what: sent.what, value: sent.value, key, price_to_confirm: unconfirmed.map(|(_, new)| new) };
+            show_again(&shop, &request, &session, id, problem, Some(typed)).await
         }
     }
 }
@@ -247,22 +209,24 @@ pub(super) async fn change(
 /// Shows the book after its new cover was rejected.
 pub(super) async fn refused(
     shop: &Shop,
+    request: &HttpRequest,
     session: &OperatorSession,
     id: ItemId,
     problem: Problem,
 ) -> Result<HttpResponse, PageRefusal> {
-    show_again(shop, session, id, problem, None).await
+    show_again(shop, request, session, id, problem, None).await
 }
 
 async fn show_again(
     shop: &Shop,
+    request: &HttpRequest,
     session: &OperatorSession,
     id: ItemId,
     problem: Problem,
     typed: Option<Typed>,
 ) -> Result<HttpResponse, PageRefusal> {
     let (status, around) = (status_of(&problem), Around::of(shop, session, "books"));
-    render(shop, status, id, around, Some(Notice { text: problem.detail, refused: true }), typed).await
+    render(shop, request, status, id, around, Some(Notice { text: problem.detail, refused: true }), typed).await
 }
 
 async fn apply(shop: &Shop, id: ItemId, change: Change, sent: &Sent, by: &OperatorName) -> Result<ItemState, Problem> {
@@ -280,6 +244,7 @@ async fn apply(shop: &Shop, id: ItemId, change: Change, sent: &Sent, by: &Operat
 
 async fn render(
     shop: &Shop,
+    request: &HttpRequest,
     status: StatusCode,
     id: ItemId,
     around: Around,
@@ -290,19 +255,22 @@ async fn render(
     let (found, rights) = futures::join!(shop.browse.book(id, &seen), Rights::of(shop, id));
     let found = found.map_err(Problem::from)?;
     let state = found.value.state();
+    let say = visitor::say(request);
     let cents = state.cost.value.cents();
     let sent = |what| typed.as_ref().filter(|typed| typed.what == what).map(|typed| typed.value.clone());
     Ok(own_page(
         status,
         &BookPage {
-            frame: Frame::new(format!("{} · Desk · Bookend", state.title.value)).unlisted(),
-            style: &DESK_STYLE_HREF,
+            frame: frame(request, &state.title.value),
             around,
             id,
             title: state.title.value.clone(),
             authors: state.authors.value.clone(),
-            price: money(cents.into(), &shop.currency),
-            price_typed: sent(ChangedValue::Price).unwrap_or_else(|| format!("{}.{:02}", cents / 100, cents % 100)),
+            cents,
+            price_to_confirm: typed.as_ref().and_then(|typed| typed.price_to_confirm),
+            price: say.money(cents.into(), &shop.currency),
+            price_typed: sent(ChangedValue::Price)
+                .unwrap_or_else(|| format!("{}{}{:02}", cents / 100, say.figures.decimal, cents % 100)),
             difference_typed: sent(ChangedValue::Difference).unwrap_or_default(),
             count_typed: sent(ChangedValue::Count).unwrap_or_default(),
             count: state.count(),
@@ -319,12 +287,14 @@ async fn render(
 mod tests {
     use super::*;
 
+    const TEXT: DeskText = DeskText(crate::text::language::Language::English);
+
     #[test]
     fn a_change_needs_a_valid_number() {
         let cents = |cents| Money::from_cents(cents).expect("small");
-        assert_eq!(Change::read(ChangedValue::Price, " 12.50 ").expect("a price"), Change::Price(cents(1250)));
-        assert_eq!(Change::read(ChangedValue::Count, "0").expect("a count"), Change::Count(0));
-        assert_eq!(Change::read(ChangedValue::Difference, "-3").expect("a difference"), Change::Difference(-3));
+        assert_eq!(Change::read(TEXT, ChangedValue::Price, " 12.50 ").expect("a price"), Change::Price(cents(1250)));
+        assert_eq!(Change::read(TEXT, ChangedValue::Count, "0").expect("a count"), Change::Count(0));
+        assert_eq!(Change::read(TEXT, ChangedValue::Difference, "-3").expect("a difference"), Change::Difference(-3));
         let wrong = [
             (ChangedValue::Price, "12.345"),
             (ChangedValue::Price, "-1"),
@@ -338,7 +308,7 @@ mod tests {
             (ChangedValue::Difference, "99999999999999999999"),
         ];
         for (what, value) in wrong {
-            let problem = Change::read(what, value).expect_err(value);
+            let problem = Change::read(TEXT, what, value).expect_err(value);
             assert_eq!((problem.status, problem.field.as_deref()), (422, Some("value")), "{value}");
         }
     }

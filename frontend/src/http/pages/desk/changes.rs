@@ -164,7 +164,10 @@ fn words(change: Change, currency: &str) -> Row {
             let was = |was: String| Some(was).filter(|was| !was.is_empty());
             fields.into_iter().map(|one| Line::new(&one.field, was(one.was), one.now)).collect()
         }
-        Changed::Order { number, to } => vec![Line::without_label(format!("Order {} is {to}.", order(number)))],
+        Changed::Order { number, to } => vec![Line::without_label(format!(
+            "Order {} is {to}.",
+            number.map_or_else(|| order(None), OrderNumber::short)
+        ))],
         Changed::Retired { replica, end } => {
             vec![Line::without_label(format!("{replica}; its journal ends at entry {end}."))]
         }

@@ -54,7 +54,7 @@ pub(super) async fn change(
             shop.browse.cache().absorb(News { state, asked_at: Some(asked_at) });
             Ok(see_other(&format!("/desk/books/{item}?done={}", if remove { "no-cover" } else { "cover" })))
         }
-        Err(problem) => refused(&shop, &session, item, problem).await,
+        Err(problem) => refused(&shop, &request, &session, item, problem).await,
     }
 }
 

@@ -8,14 +8,17 @@ use futures::{Stream, StreamExt as _, stream};
 use std::future::ready;
 use std::io;
 
-/// Returns a row. A text that a spreadsheet would run as a formula gets an apostrophe before it.
+/// Returns a row. A text that a spreadsheet would run as a formula gets an apostrophe before it. A negative amount
+/// stays a number.
 pub(super) fn row<'a>(cells: impl IntoIterator<Item = &'a str>) -> String {
     let cells: Vec<String> = cells.into_iter().map(cell).collect();
     format!("{}\r\n", cells.join(","))
 }
 
 fn cell(text: &str) -> String {
-    let guard = if text.starts_with(['=', '+', '-', '@', '\t', '\r']) { "'" } else { "" };
+    let is_amount =
+        text.strip_prefix('-').is_some_and(|rest| rest.contains('.') && rest.parse::<domain::Money>().is_ok());
+    let guard = if text.starts_with(['=', '+', '-', '@', '\t', '\r']) && !is_amount { "'" } else { "" };
     if guard.is_empty() && !text.contains(['"', ',', '\n', '\r']) {
         return text.to_owned();
     }

@@ -7,10 +7,10 @@ mod drawing;
 mod spread;
 
 use super::rights::Rights;
-use super::{Around, session, to_the_way_in};
+use super::{Around, session, signed_in, to_the_way_in};
 use crate::http::pages::events::{Told, event, going_on, no_place};
 use crate::http::pages::failure::PageRefusal;
-use crate::http::pages::{Frame, own_page, title_of};
+use crate::http::pages::{Frame, own_page, see_other, title_of};
 use crate::http::static_files::{DESK_SCRIPT_HREF, DESK_STYLE_HREF};
 use crate::session::visitor;
 use crate::shop::Shop;
@@ -142,7 +142,9 @@ fn behind(seen: &[Seen]) -> BTreeMap<String, u64> {
 }
 
 pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
-    let Some(session) = session(&shop, &request) else { return Ok(to_the_way_in()) };
+    let Some(session) = session(&shop, &request) else {
+        return Ok(if signed_in(&shop, &request).is_some() { see_other("/desk/today") } else { to_the_way_in() });
+    };
     let book = Asked::read(&request)?;
     let query = book.map_or_else(String::new, |book| format!("?book={book}"));
     Ok(own_page(

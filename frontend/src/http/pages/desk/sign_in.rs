@@ -1,18 +1,19 @@
-//! `/desk/sign-in`: signs in operators who have the operators' token.
+//! `/desk/sign-in`: signs in operators who have the operators' token or a staff account.
 
-use super::{meant, session};
+use super::{frame, meant, signed_in};
 use crate::http::pages::failure::PageRefusal;
 use crate::http::pages::{Frame, own_page, see_other};
-use crate::http::static_files::DESK_STYLE_HREF;
 use crate::session::visitor;
 use crate::shop::Shop;
+use crate::shop::accounts::staff::{self, Role};
 use crate::shop::desk::{DeskSignInError, Gate};
+use crate::text::desk::DeskText;
 use actix_web::http::StatusCode;
 use actix_web::http::header::RETRY_AFTER;
 use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
-use domain::OperatorName;
+use domain::{OperatorName, Problem};
 use serde::Deserialize;
 use serve::clock;
 use serve::input::Form;
@@ -22,7 +23,6 @@ use uuid::Uuid;
 #[template(path = "pages/desk/sign_in.html")]
 struct SignInPage {
     frame: Frame,
-    style: &'static str,
     /// The name that was typed.
     name: String,
     error: Option<Refused>,
@@ -59,30 +59,34 @@ pub(super) struct Leaving {
     token: String,
 }
 
-fn answer(status: StatusCode, name: String, error: Option<Refused>) -> HttpResponse {
-    let frame = Frame::new("Desk · Bookend").unlisted();
-    own_page(status, &SignInPage { frame, style: &DESK_STYLE_HREF, name, error })
+fn answer(request: &HttpRequest, status: StatusCode, name: String, error: Option<Refused>) -> HttpResponse {
+    let frame = frame(request, visitor::say(request).around.sign_in);
+    own_page(status, &SignInPage { frame, name, error })
 }
 
 /// Parses the name of the operator.
-fn parse_name(name: &str) -> Result<OperatorName, Refused> {
+fn parse_name(text: DeskText, name: &str) -> Result<OperatorName, Refused> {
     let who: Result<OperatorName, _> = name.parse();
     let refused = |text: &str| Refused { text: text.to_owned(), name: true };
     match who {
-        Ok(who) if who.is_unsaid() => Err(refused("Enter your name: the record of changes shows it.")),
+        Ok(who) if who.is_unsaid() => Err(refused(text.no_name())),
         Ok(who) => Ok(who),
-        Err(_) => Err(refused("A name has at most 60 characters, on one line.")),
+        Err(_) => Err(refused(text.long_name())),
     }
 }
 
 pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> HttpResponse {
-    if session(&shop, &request).is_some() {
-        return see_other("/desk");
-    }
-    answer(StatusCode::OK, String::new(), None)
+    let refused = match signed_in(&shop, &request) {
+        Some((_, Role::Administrator)) => return see_other("/desk/today"),
+        Some((_, Role::Seller)) => {
+            Some(Refused { text: visitor::say(&request).desk().needs_administrator().into(), name: true })
+        }
+        None => None,
+    };
+    answer(&request, StatusCode::OK, String::new(), refused)
 }
 
-/// Signs in an operator who has the operators' token.
+/// Signs an operator in.
 pub(super) async fn sign_in(
     shop: Data<Shop>,
     request: HttpRequest,
@@ -91,28 +95,32 @@ pub(super) async fn sign_in(
     serve::intent::reject_cross_site(&request)?;
     let from = visitor::address(&request);
     let Given { name, token } = given.0;
-    let who = match parse_name(&name) {
+    let text = visitor::say(&request).desk();
+    let who = match parse_name(text, &name) {
         Ok(who) => who,
-        Err(refused) => return Ok(answer(StatusCode::UNPROCESSABLE_ENTITY, name, Some(refused))),
+        Err(refused) => return Ok(answer(&request, StatusCode::UNPROCESSABLE_ENTITY, name, Some(refused))),
     };
     let refused = |text: String| Some(Refused { text, name: false });
-    match shop.desk.gate.sign_in(&token, who, from, Uuid::new_v4(), clock::now_ms()) {
+    let (gate, id, now_ms) = (&shop.desk.gate, Uuid::new_v4(), clock::now_ms());
+    let mut session = gate.sign_in(&token, who.clone(), from, id, now_ms);
+    if session == Err(DeskSignInError::Wrong)
+        && let Some(account) = staff::verify(&shop, &who, &token).await.map_err(Problem::from)?
+    {
+        session = Ok(gate.admit_staff(account, from, id, now_ms));
+    }
+    match session {
         Ok(session) => {
             tracing::info!(operator = session.name(), who = %session.who(), "signed in at the desk");
             let cookie = shop.desk.gate.seal(&session, visitor::is_https(&request));
-            Ok(visitor::with_cookie(see_other("/desk"), &cookie))
+            Ok(visitor::with_cookie(see_other("/desk/today"), &cookie))
         }
         Err(DeskSignInError::Wrong) => {
-            tracing::warn!("a sign-in at the desk failed: wrong token");
-            let error = "That is not the operators' token. It is in the file operator.token of the data directory.";
-            Ok(answer(StatusCode::UNAUTHORIZED, name, refused(error.into())))
+            tracing::warn!("a sign-in at the desk failed: wrong token or password");
+            Ok(answer(&request, StatusCode::UNAUTHORIZED, name, refused(text.wrong_secret().into())))
         }
         Err(DeskSignInError::RateLimited(why)) => {
-            let mut answer = answer(
-                StatusCode::TOO_MANY_REQUESTS,
-                name,
-                refused(format!("Tried too often. Try again in {} s.", why.after_s)),
-            );
+            let mut answer =
+                answer(&request, StatusCode::TOO_MANY_REQUESTS, name, refused(text.too_often(why.after_s)));
             answer.headers_mut().insert(RETRY_AFTER, why.after_s.get().into());
             Ok(answer)
         }

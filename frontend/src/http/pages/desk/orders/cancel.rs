@@ -1,32 +1,17 @@
 //! `/desk/orders/{number}/cancel`: asks for confirmation before an order is cancelled. Its form is sent to the page of the
 //! order.
 
-use super::{Line, Notice, lines, name, parsed, render};
-use crate::http::pages::desk::{Around, session, to_the_way_in};
+use super::{detail, href, load, state_name};
+use crate::http::pages::desk::{Notice, session, to_the_way_in};
+use crate::http::pages::dialog::Dialog;
 use crate::http::pages::failure::PageRefusal;
-use crate::http::pages::{Frame, own_page};
-use crate::http::static_files::DESK_STYLE_HREF;
+use crate::http::pages::order_lines::OrderLine;
+use crate::session::visitor;
 use crate::shop::Shop;
-use crate::text::words::counted;
 use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
-use askama::Template;
-use domain::order::Order;
-use domain::{Fulfilment, OrderNumber, Problem};
-
-#[derive(Template)]
-#[template(path = "pages/desk/cancel.html")]
-struct CancelPage {
-    frame: Frame,
-    style: &'static str,
-    around: Around,
-    number: OrderNumber,
-    reached: &'static str,
-    lines: Vec<Line>,
-    /// The copies that return to the stock, in words.
-    back: String,
-}
+use domain::Fulfilment;
 
 /// Asks for confirmation. Shows the order and the reason if it can't be cancelled.
 pub(in crate::http::pages::desk) async fn ask(
@@ -35,28 +20,24 @@ pub(in crate::http::pages::desk) async fn ask(
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
     let Some(session) = session(&shop, &request) else { return Ok(to_the_way_in()) };
-    let order = shop.checkout.orders().numbered(parsed(&number)?).await.map_err(Problem::from)?.order;
-    let around = Around::of(&shop, &session, "orders");
+    let (order, say) = (load(&shop, &number).await?, visitor::say(&request));
+    let (text, state) = (say.desk(), state_name(say.desk(), order.fulfilment()).to_lowercase());
     if !order.fulfilment().next().contains(&Fulfilment::Cancelled) {
-        let text = format!("An order that is {} can't be cancelled.", order.fulfilment());
-        return Ok(render(&shop, StatusCode::CONFLICT, &order, around, Some(Notice { text, refused: true })).await);
+        let notice = Some(Notice::refusal(text.cancel_refused(state)));
+        return Ok(detail::render(&shop, &request, &session, &order, StatusCode::CONFLICT, notice).await);
     }
-    let page = CancelPage {
-        frame: Frame::new(format!("Cancel order {} · Desk · Bookend", order.number)).unlisted(),
-        style: &DESK_STYLE_HREF,
-        around,
-        number: order.number,
-        reached: name(order.fulfilment()),
-        lines: lines(&shop, &order).await,
-        back: returning_copies(&order),
+    let lines = OrderLine::open(&shop, say, &order).await;
+    let effect = text.cancel_effect(state, lines.iter().map(|line| line.quantity).sum::<u32>());
+    let dialog = Dialog {
+        paragraphs: std::iter::once(effect).chain(lines.iter().map(OrderLine::counted)).collect(),
+        action: href(&order),
+        hidden: vec![
+            ("token", shop.desk.gate.form_token(&session)),
+            ("to", "cancelled".into()),
+            ("sure", "yes".into()),
+        ],
+        button: text.cancel_yes(order.number.short()),
+        ..Dialog::new(&request, &text.cancel_title(order.number.short()), (&href(&order), text.cancel_no()))
     };
-    Ok(own_page(StatusCode::OK, &page))
-}
-
-/// Describes the copies that return to the stock.
-fn returning_copies(order: &Order) -> String {
-    let copies: u64 = order.lines.iter().map(|line| u64::from(line.quantity.units())).sum();
-    let titles = counted(order.lines.len() as u64, "title", "titles");
-    let go = if copies == 1 { "goes" } else { "go" };
-    format!("{} of {titles} {go} back on the shelf at once.", counted(copies, "copy", "copies"))
+    Ok(dialog.show())
 }

@@ -1,13 +1,13 @@
-//! `/desk/orders/{number}/slip`: the packing slip of an order, with the address for the parcel; and `/desk/orders/pick`, the list
-//! of all books that are to be taken from the shelves. Both are made to be printed.
+//! Pages to print: the packing slip and the address label of an order, and the picking list of all open orders.
 
-use super::{Line, lines, parsed};
-use crate::http::pages::desk::{session, to_the_way_in};
+use super::{href, load};
+use crate::http::pages::desk::{frame, session, to_the_way_in};
 use crate::http::pages::failure::PageRefusal;
-use crate::http::pages::{Frame, own_page};
-use crate::http::static_files::DESK_STYLE_HREF;
+use crate::http::pages::order_lines::OrderLine;
+use crate::http::pages::{Frame, own_page, title_of};
+use crate::session::visitor;
 use crate::shop::Shop;
-use crate::text::words::{Moment, counted};
+use crate::text::say::Say;
 use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
@@ -15,24 +15,23 @@ use askama::Template;
 use domain::order::Latest;
 use domain::{Fulfilment, ItemId, OrderNumber, Problem};
 use futures::future::join_all;
-use public_api::customer::{Address, Customer};
 use std::collections::BTreeMap;
 
 /// Maximum orders of a picking list. More are picked in several rounds.
-const MAX_ORDERS: u32 = 200;
+const MAX_ORDERS: u32 = 500;
 
 #[derive(Template)]
 #[template(path = "pages/desk/slip.html")]
 struct SlipPage {
     frame: Frame,
-    style: &'static str,
+    href: String,
     /// The shop's name and address.
-    sender: Vec<String>,
-    /// The customer's name and address; empty for an anonymous order.
-    label: Vec<String>,
-    number: OrderNumber,
-    when: Moment,
-    lines: Vec<Line>,
+    sender: String,
+    /// The customer's name and address, with line breaks.
+    label: String,
+    title: String,
+    /// Empty on an address label.
+    lines: Vec<OrderLine>,
     gift_message: Option<String>,
 }
 
@@ -40,9 +39,7 @@ struct SlipPage {
 #[template(path = "pages/desk/pick.html")]
 struct PickPage {
     frame: Frame,
-    style: &'static str,
     books: Vec<Picked>,
-    /// `3 copies of 2 titles for 2 orders`.
     summary: String,
     /// Whether more orders are open than the list contains.
     has_more: bool,
@@ -52,15 +49,23 @@ struct PickPage {
 struct Picked {
     title: String,
     copies: u32,
-    /// The orders for which it is: `196, 2 for 197`.
+    /// Its orders: `A7, 2 × B8`.
     orders: String,
 }
 
-/// Returns the lines of an address label.
-fn label(customer: &Customer) -> Vec<String> {
-    let company = customer.company.iter().map(|company| company.as_str().to_owned());
-    let name = customer.name.as_str().to_owned();
-    company.chain([name]).chain(customer.address.iter().flat_map(Address::lines)).collect()
+async fn slip(shop: &Shop, request: &HttpRequest, number: &str) -> Result<SlipPage, Problem> {
+    let (order, say, settings) = (load(shop, number).await?, visitor::say(request), shop.settings.current());
+    let (customer, text) = (shop.checkout.recipient(&order).await, say.desk());
+    let absent = if order.terms.is_some() { text.data_missing().into() } else { text.by_number(order.number.short()) };
+    Ok(SlipPage {
+        frame: frame(request, say.order_name(&order)),
+        href: href(&order),
+        sender: std::iter::once(settings.name()).chain(settings.address()).collect::<Vec<_>>().join(" · "),
+        label: customer.as_ref().map_or(absent, |customer| say.label(customer).join("\n")),
+        title: format!("{} · {}", say.order_name(&order), say.day(order.created_ms)),
+        lines: OrderLine::open(shop, say, &order).await,
+        gift_message: customer.and_then(|customer| customer.gift_message).map(String::from),
+    })
 }
 
 pub(in crate::http::pages::desk) async fn show(
@@ -71,22 +76,21 @@ pub(in crate::http::pages::desk) async fn show(
     if session(&shop, &request).is_none() {
         return Ok(to_the_way_in());
     }
-    let order = shop.checkout.orders().numbered(parsed(&number)?).await.map_err(Problem::from)?.order;
-    let (customer, settings) = (shop.checkout.recipient(&order).await, shop.settings.current());
-    let page = SlipPage {
-        frame: Frame::new(format!("Packing slip {} · Desk · Bookend", order.number)).unlisted(),
-        style: &DESK_STYLE_HREF,
-        sender: std::iter::once(settings.name()).chain(settings.address()).map(str::to_owned).collect(),
-        label: customer.as_ref().map(label).unwrap_or_default(),
-        number: order.number,
-        when: Moment::of(order.created_ms),
-        lines: lines(&shop, &order).await,
-        gift_message: customer.and_then(|customer| customer.gift_message).map(String::from),
-    };
-    Ok(own_page(StatusCode::OK, &page))
+    Ok(own_page(StatusCode::OK, &slip(&shop, &request, &number).await?))
 }
 
-/// Shows the books of all placed orders, the earliest orders first.
+pub(in crate::http::pages::desk) async fn label(
+    shop: Data<Shop>,
+    number: Path<String>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
+    if session(&shop, &request).is_none() {
+        return Ok(to_the_way_in());
+    }
+    Ok(own_page(StatusCode::OK, &SlipPage { lines: Vec::new(), ..slip(&shop, &request, &number).await? }))
+}
+
+/// Shows the books of the placed orders, by title.
 pub(in crate::http::pages::desk) async fn pick(
     shop: Data<Shop>,
     request: HttpRequest,
@@ -96,38 +100,28 @@ pub(in crate::http::pages::desk) async fn pick(
     }
     let placed = Latest { fulfilment: Some(Fulfilment::Placed), after: None, limit: MAX_ORDERS };
     let part = shop.checkout.orders().latest(&placed).await.map_err(Problem::from)?;
-    let mut wanted = BTreeMap::<ItemId, Vec<(OrderNumber, u32)>>::new();
+    let (say, mut wanted) = (visitor::say(&request), BTreeMap::<ItemId, Vec<(OrderNumber, u32)>>::new());
     for receipt in part.receipts.iter().rev() {
-        for line in &receipt.order.lines {
+        for line in receipt.order.open_lines() {
             wanted.entry(line.item).or_default().push((receipt.order.number, line.quantity.units()));
         }
     }
-    let copies: u32 = wanted.values().flatten().map(|(_, units)| units).sum();
-    let summary = format!(
-        "{} of {} for {}",
-        counted(copies.into(), "copy", "copies"),
-        counted(wanted.len() as u64, "title", "titles"),
-        counted(part.receipts.len() as u64, "order", "orders")
-    );
-    let mut books = join_all(wanted.into_iter().map(|(item, orders)| picked(&shop, item, orders))).await;
+    let mut books = join_all(wanted.into_iter().map(|(item, orders)| picked(&shop, say, item, orders))).await;
     books.sort_by(|one, other| one.title.cmp(&other.title));
-    let page = PickPage {
-        frame: Frame::new("Picking list · Desk · Bookend").unlisted(),
-        style: &DESK_STYLE_HREF,
-        books,
-        summary,
-        has_more: part.next.is_some(),
-    };
-    Ok(own_page(StatusCode::OK, &page))
+    let summary = say.desk().pick_summary(books.iter().map(|book| book.copies).sum::<u32>(), part.receipts.len());
+    Ok(own_page(
+        StatusCode::OK,
+        &PickPage { frame: frame(&request, say.desk().pick()), books, summary, has_more: part.next.is_some() },
+    ))
 }
 
-async fn picked(shop: &Shop, item: ItemId, orders: Vec<(OrderNumber, u32)>) -> Picked {
+async fn picked(shop: &Shop, say: &Say, item: ItemId, orders: Vec<(OrderNumber, u32)>) -> Picked {
     let order = |(number, units): &(OrderNumber, u32)| match units {
-        1 => number.to_string(),
-        units => format!("{units} for {number}"),
+        1 => number.short(),
+        units => format!("{units} × {}", number.short()),
     };
     Picked {
-        title: crate::http::pages::title_of(shop, &crate::text::say::ENGLISH, item).await,
+        title: title_of(shop, say, item).await,
         copies: orders.iter().map(|(_, units)| units).sum(),
         orders: orders.iter().map(order).collect::<Vec<_>>().join(", "),
     }

@@ -1,0 +1,217 @@
+//! Orders with a customer: one client places them, and staff mark them paid, which issues invoices, and erase some customers.
+//! At the end, the orders, the mails and the files are read for `judge/service.rs`.
+
+use crate::customer::CUSTOMERS;
+use crate::error::{ChaosError, While as _};
+use crate::fault::Replica;
+use crate::floor::{Asker, Floor, PATIENCE};
+use crate::ledger::{Answer, Who};
+use crate::shop::{Shop, client};
+use crate::wares;
+use domain::order::{Order, Receipt};
+use reqwest::header::{COOKIE, SET_COOKIE};
+use serde_json::{Value, json};
+use smtp_sink::SmtpSink;
+use std::collections::{BTreeMap, BTreeSet};
+use std::fs;
+use std::io::{BufRead as _, BufReader};
+use std::path::Path;
+use std::sync::Arc;
+use std::time::{Duration, Instant};
+use tokio::sync::Mutex;
+use uuid::Uuid;
+
+/// A word in the name and the e-mail address of each customer.
+const MARK: &str = "personaldata";
+/// Pause between two orders, and between two attempts.
+const PAUSE: Duration = Duration::from_millis(400);
+/// Time limit for the settings at the start, and for the outbox at the end.
+const TIMEOUT: Duration = Duration::from_secs(45);
+/// The customer of one in this many orders is erased.
+const ERASED_SHARE: u64 = 4;
+
+/// A confirmed order with a customer.
+#[derive(Clone, Debug, Default)]
+pub struct Served {
+    /// Its id.
+    pub id: Uuid,
+    /// The customer's address.
+    pub email: String,
+    /// The time of the request, in milliseconds since the run began.
+    pub at_ms: u64,
+    /// Whether the desk confirmed the payment.
+    pub is_paid: bool,
+    /// Whether the desk confirmed the erasure; `None` if staff did not ask for one.
+    pub is_erased: Option<bool>,
+    /// The number of order replicas that have the customer's data at the end.
+    pub data_copies: usize,
+    /// The series and serial of its invoices, at any order replica.
+    pub invoices: BTreeSet<(String, u64)>,
+    /// The Message-IDs of the mails to the customer.
+    pub mails: Vec<String>,
+}
+
+/// The state at the end.
+#[derive(Clone, Debug, Default)]
+pub struct ServiceView {
+    /// The orders.
+    pub orders: Vec<Served>,
+    /// The files in which a customer's name or address can be read.
+    pub revealing_files: Vec<String>,
+}
+
+/// A session at the desk, the shop's mail server, and the orders so far.
+pub(crate) struct Service {
+    http: reqwest::Client,
+    cookie: String,
+    token: String,
+    smtp: SmtpSink,
+    orders: Mutex<Vec<Served>>,
+}
+
+impl Service {
+    /// Signs in at the desk and sets the mail server.
+    pub(crate) async fn open(shop: &Shop) -> Result<Self, ChaosError> {
+        let (http, url, doing) = (client()?, shop.url(Replica::FRONTENDS[0]), "signing in at the desk");
+        let sign_in =
+            http.post(format!("{url}/desk/sign-in")).form(&[("name", "chaos"), ("token", shop.secrets.token.expose())]);
+        let answer = sign_in.send().await.during(doing)?;
+        let cookie = answer
+            .headers()
+            .get(SET_COOKIE)
+            .and_then(|cookie| cookie.to_str().ok()?.split(';').next())
+            .unwrap_or_default()
+            .to_owned();
+        let page = http
+            .get(format!("{url}/desk/staff"))
+            .header(COOKIE, &cookie)
+            .send()
+            .await
+            .during(doing)?
+            .text()
+            .await
+            .during(doing)?;
+        let token = page
+            .split("name=\"token\" value=\"")
+            .nth(1)
+            .and_then(|rest| rest.split('"').next())
+            .unwrap_or_default()
+            .to_owned();
+        let service = Self {
+            http,
+            cookie,
+            token,
+            smtp: SmtpSink::start().during("starting a mail server")?,
+            orders: Mutex::default(),
+        };
+        let (settings, began) =
+            ([("email", "shop@example.org"), ("url", &url), ("smtp", &service.smtp.address())], Instant::now());
+        for frontend in Replica::FRONTENDS {
+            while !service.submit(format!("{}/desk/settings", shop.url(frontend)), &settings).await {
+                if began.elapsed() > TIMEOUT {
+                    return Err(ChaosError::new("the desk does not accept the settings".to_owned()));
+                }
+                tokio::time::sleep(PAUSE).await;
+            }
+        }
+        Ok(service)
+    }
+
+    /// Sends a form of the desk, and returns whether it was accepted.
+    async fn submit(&self, url: String, fields: &[(&str, &str)]) -> bool {
+        let request =
+            self.http.post(url).header(COOKIE, &self.cookie).form(&[fields, &[("token", &self.token)]].concat());
+        request.timeout(PATIENCE).send().await.is_ok_and(|answer| answer.status() == 303)
+    }
+
+    /// Places and serves orders until the shop closes.
+    pub(crate) async fn serve(self: Arc<Self>, floor: Floor, seed: u64) -> Result<(), ChaosError> {
+        let mut asker = Asker::new(floor.clone(), Who::Customer(CUSTOMERS))?;
+        let (item, mut frontend, mut nth) =
+            (wares::own(CUSTOMERS).next().unwrap_or_default(), Replica::FRONTENDS[0], 0);
+        let mut at_ms = floor.now_ms();
+        while !floor.is_closing() {
+            let email = format!("{MARK}{nth}@example.org");
+            let answer = asker
+                .orders(frontend, item, Uuid::from_u64_pair(seed, nth), &json!({"name": MARK, "email": email}))
+                .await;
+            if let Answer::Bought { uuid: id, number, .. } = answer {
+                let url = floor.frontend(frontend);
+                let is_paid = self.pay(url, id, number).await.unwrap_or(false);
+                let erase = format!("{url}/desk/orders/{number}/erase");
+                let is_erased = if nth % ERASED_SHARE == 0 { Some(self.submit(erase, &[]).await) } else { None };
+                self.orders.lock().await.push(Served { id, email, at_ms, is_paid, is_erased, ..Served::default() });
+                (nth, at_ms) = (nth + 1, floor.now_ms());
+            }
+            frontend = frontend.peer();
+            tokio::time::sleep(PAUSE).await;
+        }
+        Ok(())
+    }
+
+    async fn pay(&self, url: &str, id: Uuid, number: u64) -> reqwest::Result<bool> {
+        let order: Value =
+            self.http.get(format!("{url}/api/v1/orders/{id}")).timeout(PATIENCE).send().await?.json().await?;
+        Ok(self
+            .submit(
+                format!("{url}/desk/orders/{number}/record"),
+                &[("what", "paid"), ("cents", &order["total_cents"].to_string())],
+            )
+            .await)
+    }
+
+    /// Waits until the tasks of the orders are done, and reads the result.
+    pub(crate) async fn view(&self, shop: &Shop) -> Result<ServiceView, ChaosError> {
+        let (mut orders, deadline) = (self.orders.lock().await.clone(), Instant::now() + TIMEOUT);
+        for served in &mut orders {
+            for order in settled(shop, served.id, deadline).await?.iter().zip(Replica::ORDERS) {
+                served.read(shop, order).await;
+            }
+        }
+        let mut mails = BTreeMap::<String, Vec<String>>::new();
+        self.smtp.mails().into_iter().for_each(|mail| mails.entry(mail.to).or_default().push(mail.id));
+        for served in &mut orders {
+            served.mails = mails.remove(&served.email).unwrap_or_default();
+        }
+        Ok(ServiceView { orders, revealing_files: revealing_files(shop.directory()) })
+    }
+}
+
+impl Served {
+    async fn read(&mut self, shop: &Shop, (order, replica): (&Order, Replica)) {
+        self.invoices.extend(order.documents().map(|(_, document)| (document.series.clone(), document.serial)));
+        if let Some(terms) = &order.terms {
+            self.data_copies +=
+                usize::from(shop.get(replica, &format!("/internal/customers/{}", terms.customer)).await.is_ok());
+        }
+    }
+}
+
+/// Returns an order as each replica has it, once one of them has no task for it that is due.
+async fn settled(shop: &Shop, id: Uuid, deadline: Instant) -> Result<Vec<Order>, ChaosError> {
+    loop {
+        let mut copies = Vec::new();
+        for replica in Replica::ORDERS {
+            let text = shop.get(replica, &format!("/internal/orders/{id}")).await?;
+            copies.push(serde_json::from_str::<Receipt>(&text).during("reading an order")?.order);
+        }
+        let is_done = |order| orders::tasks::tasks(order).iter().all(|(_, due_ms)| *due_ms > 0);
+        if copies.iter().any(is_done) || Instant::now() > deadline {
+            return Ok(copies);
+        }
+        tokio::time::sleep(PAUSE).await;
+    }
+}
+
+fn revealing_files(path: &Path) -> Vec<String> {
+    if let Ok(entries) = fs::read_dir(path) {
+        return entries.flatten().flat_map(|entry| revealing_files(&entry.path())).collect();
+    }
+    let mut lines =
+        fs::File::open(path).into_iter().flat_map(|file| BufReader::new(file).split(b'\n').map_while(Result::ok));
+    if lines.any(|line| String::from_utf8_lossy(&line).contains(MARK)) {
+        vec![path.display().to_string()]
+    } else {
+        Vec::new()
+    }
+}

@@ -1,0 +1,168 @@
+//! Events of an order that do not change its sale: payment, withdrawal, returns, documents, mails and erasure.
+//!
+//! Order replicas write them to their journals, so they contain no personal data of customers. Disconnected replicas may record
+//! the same event twice. Each kind is defined so that a repetition changes nothing.
+
+use crate::billing::Document;
+use crate::order::Order;
+use crate::{ItemId, OperatorName, Quantity, range};
+use serde::{Deserialize, Serialize};
+
+/// An event of an order. Events sort by time.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct Event {
+    /// The time in Unix milliseconds, by the clock of the order replica.
+    #[serde(deserialize_with = "range::moment")]
+    pub at_ms: u64,
+    /// The kind of event, with its data.
+    pub kind: EventKind,
+    /// The member of staff; empty for the customer and for automatic work.
+    pub by: OperatorName,
+}
+
+/// A kind of event.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum EventKind {
+    /// The customer paid this many cents.
+    Paid(u64),
+    /// The customer withdrew from the purchase of these books.
+    Withdrawn(Vec<ItemId>),
+    /// Staff recorded a return.
+    Returned(Return),
+    /// The copies of this return are in stock again.
+    Restocked(Return),
+    /// Staff paid money back. The cents are the running total of all refunds.
+    Refunded(u64),
+    /// An invoice or a credit note got its number.
+    Issued(Box<Document>),
+    /// A mail left the outbox.
+    Mailed(Mail, MailOutcome),
+    /// The customer's data were erased, except for the address on the invoice.
+    Erased,
+    /// The address on the invoice was erased.
+    InvoiceAddressErased,
+}
+
+/// A return of copies of one line.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct Return {
+    /// The book.
+    pub item: ItemId,
+    /// The copies of the line that were returned earlier. Two returns with the same number are one.
+    pub before: u32,
+    /// The returned copies.
+    pub quantity: Quantity,
+    /// The destination of the copies.
+    pub disposal: Disposal,
+    /// Whether the customer gets their price back.
+    pub is_credited: bool,
+}
+
+/// The destination of returned copies.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub enum Disposal {
+    /// They are for sale again.
+    Shelf,
+    /// They are damaged.
+    Damaged,
+    /// The customer keeps them.
+    Kept,
+}
+
+/// A mail to the customer. An order has each of them at most once.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Mail {
+    /// The shop has the order.
+    Received,
+    /// Lines were cancelled, this many in total.
+    Changed(usize),
+    /// The books can be collected.
+    Ready,
+    /// The books are on their way.
+    Sent,
+    /// The order was cancelled.
+    Cancelled,
+    /// The receipt of the withdrawal at this time, in Unix milliseconds.
+    Withdrawn(u64),
+    /// Money was paid back, this many cents in total.
+    Refunded(u64),
+}
+
+/// The result of a mail.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum MailOutcome {
+    /// The mail server accepted it.
+    Accepted,
+    /// The mail server refused it for good, or there is no usable address.
+    Refused,
+    /// The shop had no mail server.
+    NoServer,
+}
+
+impl Order {
+    /// Whether the order has this event.
+    pub fn has_event(&self, kind: &EventKind) -> bool {
+        self.events.iter().any(|event| event.kind == *kind)
+    }
+
+    /// The time of the payment in Unix milliseconds, and its cents.
+    pub fn payment(&self) -> Option<(u64, u64)> {
+        self.events.iter().find_map(|event| match event.kind {
+            EventKind::Paid(cents) => Some((event.at_ms, cents)),
+            _ => None,
+        })
+    }
+
+    /// The time of each refund in Unix milliseconds, and its cents.
+    pub fn refunds(&self) -> Vec<(u64, u64)> {
+        let (mut refunds, mut before) = (Vec::new(), 0);
+        for event in &self.events {
+            if let EventKind::Refunded(total) = event.kind
+                && total > before
+            {
+                refunds.push((event.at_ms, total - before));
+                before = total;
+            }
+        }
+        refunds
+    }
+
+    /// The total of all refunds, in cents.
+    pub fn refunded_cents(&self) -> u64 {
+        self.refunds().iter().map(|(_, cents)| cents).sum()
+    }
+
+    /// Whether the customer withdrew from the purchase of this book.
+    pub fn is_withdrawn(&self, item: ItemId) -> bool {
+        self.events.iter().any(|event| matches!(&event.kind, EventKind::Withdrawn(items) if items.contains(&item)))
+    }
+
+    /// The returns of this book, without repetitions.
+    pub fn returns(&self, item: ItemId) -> impl Iterator<Item = Return> {
+        let after = move |before: u32| {
+            self.events.iter().find_map(|event| match event.kind {
+                EventKind::Returned(one) if one.item == item && one.before == before => Some(one),
+                _ => None,
+            })
+        };
+        std::iter::successors(after(0), move |last| after(last.before + last.quantity.units()))
+    }
+
+    /// The returned copies of this book.
+    pub fn returned_units(&self, item: ItemId) -> u32 {
+        self.returns(item).map(|one| one.quantity.units()).sum()
+    }
+
+    /// The best result that this mail has had; `None` while it is in the outbox.
+    pub fn mail_outcome(&self, mail: Mail) -> Option<MailOutcome> {
+        let outcomes = self.events.iter().filter_map(|event| match event.kind {
+            EventKind::Mailed(sent, outcome) if sent == mail => Some(outcome),
+            _ => None,
+        });
+        outcomes.min()
+    }
+}

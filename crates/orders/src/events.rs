@@ -1,0 +1,93 @@
+//! Decides which events an order accepts. `domain::event` defines them.
+
+use crate::tasks::DAY_MS;
+use domain::billing::{Document, Letterhead};
+use domain::event::{EventKind, Return};
+use domain::order::Order;
+use domain::{Fulfilment, ItemId, OperatorName};
+use serde::{Deserialize, Serialize};
+
+/// Days for a withdrawal after the customer has the books: 14 whole days, and the rest of the first one.
+const WITHDRAWAL_DAYS: u64 = 15;
+/// Days added for a parcel, because the shop knows only when it left.
+const TRANSIT_DAYS: u64 = 7;
+
+/// A request to add an event to an order. A repetition changes nothing.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum EventRequest {
+    /// Record this event, by this member of staff.
+    Record(EventKind, OperatorName),
+    /// Issue the document that is due, if there is one.
+    Issue(Letterhead),
+}
+
+impl EventRequest {
+    /// Whether the order is as this request wants it.
+    pub fn is_fulfilled(&self, order: &Order) -> bool {
+        match self {
+            Self::Record(EventKind::Withdrawn(items), _) => items.iter().all(|item| order.is_withdrawn(*item)),
+            Self::Record(kind, _) => order.has_event(kind),
+            Self::Issue(_) => order.document_due().is_none(),
+        }
+    }
+
+    /// Returns the event to write; `None` if the order has it already, or does not accept it. A document gets the number
+    /// `serial` of `series`.
+    pub fn decide(
+        self,
+        order: &Order,
+        (series, serial): (&str, u64),
+        now_ms: u64,
+    ) -> Option<(EventKind, OperatorName)> {
+        if self.is_fulfilled(order) {
+            return None;
+        }
+        match self {
+            Self::Record(kind, by) => accepts(order, &kind, now_ms).then_some((kind, by)),
+            Self::Issue(letterhead) => {
+                let (index, charges) = order.document_due()?;
+                let document = Document { series: series.to_owned(), serial, index, charges, letterhead };
+                Some((EventKind::Issued(Box::new(document)), OperatorName::default()))
+            }
+        }
+    }
+}
+
+/// Amounts have to be the current ones, so that staff never confirm what an outdated page showed.
+fn accepts(order: &Order, kind: &EventKind, now_ms: u64) -> bool {
+    match kind {
+        EventKind::Paid(cents) => *cents > 0 && *cents == order.payment_due_cents(),
+        EventKind::Refunded(total) => {
+            order.refund_due_cents() > 0 && *total == order.refunded_cents() + order.refund_due_cents()
+        }
+        EventKind::Withdrawn(items) => {
+            let possible = withdrawable(order, now_ms);
+            items.iter().all(|item| possible.contains(item))
+        }
+        EventKind::Returned(Return { item, before, quantity, .. }) => {
+            *before == order.returned_units(*item) && quantity.units() <= returnable(order, *item)
+        }
+        EventKind::Restocked(one) => order.has_event(&EventKind::Returned(*one)),
+        EventKind::Mailed(..) | EventKind::Erased | EventKind::InvoiceAddressErased => order.terms.is_some(),
+        EventKind::Issued(_) => false,
+    }
+}
+
+/// The books from whose purchase the customer can withdraw now. An order that is not packed is cancelled instead.
+pub fn withdrawable(order: &Order, now_ms: u64) -> Vec<ItemId> {
+    let days = WITHDRAWAL_DAYS + if order.is_delivery() { TRANSIT_DAYS } else { 0 };
+    let is_in_time = match order.fulfilment() {
+        Fulfilment::Packed => true,
+        Fulfilment::Shipped => now_ms <= order.reached_ms() + days * DAY_MS,
+        Fulfilment::Placed | Fulfilment::Cancelled => false,
+    };
+    let kept = order.open_lines().filter(|line| order.returned_units(line.item) < line.quantity.units());
+    kept.map(|line| line.item).filter(|item| is_in_time && !order.is_withdrawn(*item)).collect()
+}
+
+/// The copies of a book that the customer has got and not returned.
+pub fn returnable(order: &Order, item: ItemId) -> u32 {
+    let line = order.open_lines().find(|line| line.item == item && order.fulfilment() == Fulfilment::Shipped);
+    line.map_or(0, |line| line.quantity.units().saturating_sub(order.returned_units(item)))
+}

@@ -1,0 +1,158 @@
+//! The open work of an order: the outbox for frontends, and the to-do lists for staff.
+//!
+//! Tasks follow from the order alone, and an event ends each of them. So a crash loses none, and every order replica has all.
+
+use domain::Fulfilment;
+use domain::event::{Disposal, EventKind, Mail, MailOutcome, Return};
+use domain::order::Order;
+use serde::{Deserialize, Serialize};
+
+/// One day in milliseconds.
+pub const DAY_MS: u64 = 24 * 60 * 60 * 1000;
+/// Retention of a customer's data after the last activity of a completed order.
+const CUSTOMER_RETENTION_MS: u64 = 8 * 7 * DAY_MS;
+/// Retention of the address on an invoice: ten years after the end of its year.
+const INVOICE_RETENTION_MS: u64 = 11 * 366 * DAY_MS;
+
+/// Work that frontends do by themselves. Doing it twice is harmless.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Task {
+    /// Send this mail.
+    Mail(Mail),
+    /// Issue the document at this position of the order.
+    Issue(usize),
+    /// Add returned copies to the stock.
+    Restock(Return),
+    /// Erase the customer's data.
+    Erase,
+    /// Erase the address on the invoice.
+    EraseInvoiceAddress,
+}
+
+impl Task {
+    /// The names of all queues. Each kind of task has its own, so that an absent mail server blocks no invoice.
+    pub const QUEUES: [&str; 4] = ["mail", "issue", "restock", "erase"];
+
+    /// The name of its queue.
+    pub const fn queue(self) -> &'static str {
+        match self {
+            Self::Mail(_) => "mail",
+            Self::Issue(_) => "issue",
+            Self::Restock(_) => "restock",
+            Self::Erase | Self::EraseInvoiceAddress => "erase",
+        }
+    }
+}
+
+/// A reason for staff to look at an order.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum ToDo {
+    /// The customer withdrew, and no return is recorded.
+    Withdrawal,
+    /// The shop has to pay money back.
+    Refund,
+    /// The books have left, and no payment is recorded.
+    Payment,
+    /// The mail server refused a mail.
+    RefusedMail,
+    /// A mail is in the outbox.
+    WaitingMail,
+}
+
+impl ToDo {
+    /// All reasons.
+    pub const ALL: [Self; 5] = [Self::Withdrawal, Self::Refund, Self::Payment, Self::RefusedMail, Self::WaitingMail];
+
+    /// The name of its queue.
+    pub const fn queue(self) -> &'static str {
+        match self {
+            Self::Withdrawal => "withdrawal",
+            Self::Refund => "refund",
+            Self::Payment => "payment",
+            Self::RefusedMail => "refused-mail",
+            Self::WaitingMail => "waiting-mail",
+        }
+    }
+
+    /// Whether this reason applies to the order.
+    pub fn applies_to(self, order: &Order) -> bool {
+        let has_mail = |outcome| mails(order).into_iter().any(|mail| order.mail_outcome(mail) == outcome);
+        match self {
+            Self::Withdrawal => {
+                order.fulfilment() != Fulfilment::Cancelled
+                    && order
+                        .open_lines()
+                        .any(|line| order.is_withdrawn(line.item) && order.returned_units(line.item) == 0)
+            }
+            Self::Refund => order.refund_due_cents() > 0,
+            Self::Payment => {
+                order.terms.is_some() && order.fulfilment() == Fulfilment::Shipped && order.payment_due_cents() > 0
+            }
+            Self::RefusedMail => has_mail(Some(MailOutcome::Refused)),
+            Self::WaitingMail => has_mail(None),
+        }
+    }
+}
+
+/// Whether the shop no longer needs the customer's data to complete the order.
+pub fn is_completed(order: &Order) -> bool {
+    order.fulfilment().next().is_empty()
+        && order.document_due().is_none()
+        && ![ToDo::Withdrawal, ToDo::Refund, ToDo::Payment].iter().any(|to_do| to_do.applies_to(order))
+}
+
+/// All mails that the customer has to get so far, in their order. There are none without an address.
+pub fn mails(order: &Order) -> Vec<Mail> {
+    if order.terms.is_none() || order.has_event(&EventKind::Erased) {
+        return Vec::new();
+    }
+    let (state, cancelled) = (order.fulfilment(), order.lines.len() - order.open_lines().count());
+    let has_been_packed = matches!(state, Fulfilment::Packed | Fulfilment::Shipped);
+    let of_steps = [
+        (Mail::Received, true),
+        (Mail::Changed(cancelled), cancelled > 0),
+        (Mail::Ready, has_been_packed && !order.is_delivery()),
+        (Mail::Sent, state == Fulfilment::Shipped && order.is_delivery()),
+        (Mail::Cancelled, state == Fulfilment::Cancelled),
+    ];
+    let of_events = order.events.iter().filter_map(|event| match event.kind {
+        EventKind::Withdrawn(_) => Some(Mail::Withdrawn(event.at_ms)),
+        EventKind::Refunded(total) => Some(Mail::Refunded(total)),
+        _ => None,
+    });
+    of_steps.into_iter().filter_map(|(mail, is_due)| is_due.then_some(mail)).chain(of_events).collect()
+}
+
+/// The mails that left the outbox without reaching a mail server. Staff can send them again.
+pub fn missed_mails(order: &Order) -> Vec<Mail> {
+    let is_missed = |mail: &Mail| order.mail_outcome(*mail).is_some_and(|outcome| outcome != MailOutcome::Accepted);
+    mails(order).into_iter().filter(is_missed).collect()
+}
+
+/// The time of the last step or event, in Unix milliseconds.
+pub fn last_activity_ms(order: &Order) -> u64 {
+    let times = order.advances.iter().map(|step| step.at_ms).chain(order.events.iter().map(|event| event.at_ms));
+    times.fold(order.created_ms, u64::max)
+}
+
+/// The next task of each queue, with the time from which it is due, in Unix milliseconds.
+pub fn tasks(order: &Order) -> Vec<(Task, u64)> {
+    let issue = order.document_due().map(|(index, _)| Task::Issue(index));
+    // Mails wait for documents, which they may carry.
+    let mail = || mails(order).into_iter().find(|mail| order.mail_outcome(*mail).is_none()).map(Task::Mail);
+    let mut returns = order.lines.iter().flat_map(|line| order.returns(line.item));
+    let restock = returns.find(|one| one.disposal == Disposal::Shelf && !order.has_event(&EventKind::Restocked(*one)));
+    let at_once = issue.or_else(mail).into_iter().chain(restock.map(Task::Restock));
+    at_once.map(|task| (task, 0)).chain(erasure(order)).collect()
+}
+
+fn erasure(order: &Order) -> Option<(Task, u64)> {
+    order.terms.as_ref()?;
+    if !order.has_event(&EventKind::Erased) {
+        return is_completed(order).then(|| (Task::Erase, last_activity_ms(order) + CUSTOMER_RETENTION_MS));
+    }
+    let (issued_ms, _) = order.documents().last().filter(|_| !order.has_event(&EventKind::InvoiceAddressErased))?;
+    Some((Task::EraseInvoiceAddress, issued_ms + INVOICE_RETENTION_MS))
+}

@@ -1,0 +1,111 @@
+//! Events, documents and tasks of one order: time limits, amounts, and replicas that were disconnected.
+
+use crate::events::{EventRequest, withdrawable};
+use crate::ledger::{Ledger, Op, join, sale_of};
+use crate::report::{Period, Report};
+use crate::tasks::{DAY_MS, Task, tasks};
+use domain::billing::Letterhead;
+use domain::event::{Disposal, Event, EventKind, Return};
+use domain::order::Order;
+use domain::{ItemId, OperatorName, Quantity};
+use journal::ActorId;
+use serde_json::json;
+
+/// Three copies at 10.00 and a delivery at 4.00, shipped at time 0.
+fn shipped() -> Order {
+    let (at, id) = (json!({"actor": ActorId::from_bits(1), "seq": 1}), uuid::Uuid::from_u128(1));
+    let order = json!({
+        "id": id, "number": 26, "buyer": "", "created_ms": 0, "sale": at, "told": true,
+        "lines": [{"item": 1, "quantity": 3, "cost": 10}], "advances": [{"at": at, "to": "shipped", "at_ms": 0}],
+        "terms": {"customer": id, "handover": "delivery", "payment": "invoice", "delivery": 4},
+    });
+    serde_json::from_str(&order.to_string()).expect("an order")
+}
+
+/// Returns whether an event was written.
+fn ask(order: &mut Order, series: &str, request: EventRequest) -> bool {
+    let at_ms = order.events.len() as u64;
+    request
+        .decide(order, (series, at_ms), at_ms)
+        .map(|(kind, by)| order.events.push(Event { at_ms, kind, by }))
+        .is_some()
+}
+
+fn record(order: &mut Order, kind: EventKind) -> bool {
+    ask(order, "", EventRequest::Record(kind, OperatorName::default()))
+}
+
+fn issue(order: &mut Order, series: &str) -> bool {
+    ask(order, series, EventRequest::Issue(Letterhead::default()))
+}
+
+fn one_back(before: u32, is_credited: bool) -> EventKind {
+    EventKind::Returned(Return {
+        item: ItemId(1),
+        before,
+        quantity: Quantity::ONE,
+        disposal: Disposal::Shelf,
+        is_credited,
+    })
+}
+
+#[test]
+fn each_return_is_credited_once_and_the_delivery_with_the_last_copy() {
+    let mut order = shipped();
+    assert!(issue(&mut order, "A") && record(&mut order, EventKind::Paid(3400)));
+    for (before, total) in [(0, 1000), (1, 2000), (2, 3400)] {
+        assert!(record(&mut order, one_back(before, true)) && !record(&mut order, one_back(before, false)));
+        assert!(issue(&mut order, "A") && !issue(&mut order, "A"));
+        assert!(!record(&mut order, EventKind::Refunded(total + 1)) && record(&mut order, EventKind::Refunded(total)));
+    }
+    assert!(!record(&mut order, one_back(3, true)), "only three were sold");
+    let amounts: Vec<u64> = order.documents().map(|(_, document)| document.charges.total_cents()).collect();
+    assert_eq!(amounts, [3400, 1000, 1000, 1400]);
+}
+
+#[test]
+fn a_return_without_credit_is_restocked_and_costs_the_same() {
+    let mut order = shipped();
+    assert!(record(&mut order, one_back(0, false)));
+    assert_eq!(order.payment_due_cents(), 3400);
+    assert!(tasks(&order).iter().any(|(task, _)| matches!(task, Task::Restock(_))));
+}
+
+#[test]
+fn work_that_disconnected_replicas_both_did_counts_once() {
+    let [one, other] = ["A", "B"].map(|series| {
+        let mut order = shipped();
+        assert!(issue(&mut order, series) && record(&mut order, EventKind::Paid(3400)));
+        assert!(
+            record(&mut order, one_back(0, true))
+                && issue(&mut order, series)
+                && record(&mut order, EventKind::Refunded(1000))
+        );
+        order.events.iter_mut().for_each(|event| event.by = series.parse().expect("a name"));
+        order
+    });
+    let (order, mut report, mut ledger) = (join(one, other), Report::default(), Ledger::default());
+    report.add(&order, Period { first: 0, last: 0 });
+    let amounts: Vec<i64> = report.documents.values().map(|listed| listed.amount.gross).collect();
+    assert_eq!((amounts, report.days[&0].takings[0].gross), (vec![3400, -1000, 0, 0], 2400));
+    assert_eq!((order.returned_units(ItemId(1)), order.document_due(), order.refund_due_cents()), (1, None, 0));
+    for (seq, event) in (1..).zip(order.events.iter().rev().cloned()) {
+        ledger.apply(ActorId::from_bits(9), seq, Op::Event { recorded: sale_of(&order), event });
+    }
+    assert_eq!(ledger.orders[&order.id].order.events, order.events, "in any sequence, also before the order");
+}
+
+#[test]
+fn the_time_for_a_withdrawal_ends_and_data_are_erased_after_the_payment() {
+    let mut order = shipped();
+    assert_eq!([22 * DAY_MS, 22 * DAY_MS + 1].map(|now| withdrawable(&order, now).len()), [1, 0]);
+    let erasure = |order: &Order| {
+        tasks(order).into_iter().find(|(task, _)| task.queue() == "erase").map(|(task, ms)| (task, ms / DAY_MS))
+    };
+    assert!(issue(&mut order, "A"));
+    assert_eq!(erasure(&order), None, "an unpaid order keeps its customer");
+    assert!(record(&mut order, EventKind::Paid(3400)));
+    assert_eq!(erasure(&order), Some((Task::Erase, 56)));
+    assert!(record(&mut order, EventKind::Erased));
+    assert_eq!(tasks(&order), [(Task::EraseInvoiceAddress, 11 * 366 * DAY_MS)]);
+}

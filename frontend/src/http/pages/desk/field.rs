@@ -1,0 +1,62 @@
+//! A page of the desk with one form of text fields.
+
+use super::{Around, Notice, frame};
+use crate::http::pages::{Frame, own_page};
+use crate::shop::Shop;
+use crate::shop::desk::OperatorSession;
+use actix_web::http::StatusCode;
+use actix_web::{HttpRequest, HttpResponse};
+use askama::Template;
+
+#[derive(Template)]
+#[template(path = "pages/desk/form.html")]
+pub(super) struct FormPage {
+    frame: Frame,
+    around: Around,
+    title: &'static str,
+    action: String,
+    pub(super) fields: Vec<Field>,
+    /// The name and the label of a button beside "Save".
+    pub(super) second_button: Option<(&'static str, &'static str)>,
+    notice: Option<Notice>,
+}
+
+/// A text field.
+#[derive(Default)]
+pub(super) struct Field {
+    pub(super) name: &'static str,
+    pub(super) label: &'static str,
+    pub(super) hint: String,
+    /// The number of lines; a field with one line is no text area.
+    pub(super) rows: u8,
+    pub(super) value: String,
+    /// Whether the page omits the value.
+    pub(super) is_secret: bool,
+    /// Empty if the value is valid.
+    pub(super) error: String,
+}
+
+impl FormPage {
+    /// A page without fields, in the part `here` of the navigation.
+    pub(super) fn new(
+        shop: &Shop,
+        request: &HttpRequest,
+        session: &OperatorSession,
+        here: &'static str,
+        title: &'static str,
+    ) -> Self {
+        Self {
+            frame: frame(request, title),
+            around: Around::of(shop, session, here),
+            title,
+            action: request.path().into(),
+            fields: Vec::new(),
+            second_button: None,
+            notice: None,
+        }
+    }
+
+    pub(super) fn show(self, status: StatusCode, notice: Option<Notice>) -> HttpResponse {
+        own_page(status, &Self { notice, ..self })
+    }
+}

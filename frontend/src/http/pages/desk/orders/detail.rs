@@ -1,0 +1,217 @@
+//! `/desk/orders/{number}`: an order with its customer, documents and history, and the forms for its next steps.
+
+use super::{href, load, recipient, state_name};
+use crate::http::pages::desk::{Around, Notice, frame, session, to_the_way_in};
+use crate::http::pages::document;
+use crate::http::pages::failure::PageRefusal;
+use crate::http::pages::order_lines::OrderLine;
+use crate::http::pages::{Frame, own_page};
+use crate::session::visitor;
+use crate::shop::Shop;
+use crate::shop::desk::OperatorSession;
+use crate::shop::{documents, mails};
+use crate::text::say::Say;
+use crate::text::words::Moment;
+use actix_web::http::StatusCode;
+use actix_web::web::{Data, Path};
+use actix_web::{HttpRequest, HttpResponse};
+use askama::Template;
+use domain::event::{Disposal, Event, EventKind, MailOutcome};
+use domain::order::Order;
+use domain::{Fulfilment, ItemId};
+use orders::events::returnable;
+use orders::tasks::missed_mails;
+
+#[derive(Template)]
+#[template(path = "pages/desk/order.html")]
+struct OrderPage {
+    frame: Frame,
+    around: Around,
+    title: String,
+    href: String,
+    /// A sentence about other numbers of the same order.
+    also: Option<String>,
+    lines: Vec<OrderLine>,
+    delivery: Option<String>,
+    total: String,
+    /// The customer, delivery and payment; empty for an anonymous order.
+    recipient: Vec<recipient::Fact>,
+    actions: Vec<Action>,
+    returns: Vec<ReturnForm>,
+    /// The address and the title of each document.
+    documents: Vec<(String, String)>,
+    history: Vec<(Moment, String)>,
+    notice: Option<Notice>,
+}
+
+/// A form with one button.
+struct Action {
+    /// Its address below the order's page.
+    path: &'static str,
+    hidden: Vec<(&'static str, String)>,
+    label: String,
+    hint: &'static str,
+}
+
+/// The form for a return of one line.
+struct ReturnForm {
+    item: ItemId,
+    title: String,
+    /// The copies that were returned earlier.
+    before: u32,
+    max: u32,
+    is_withdrawn: bool,
+}
+
+pub(in crate::http::pages::desk) async fn show(
+    shop: Data<Shop>,
+    number: Path<String>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
+    let Some(session) = session(&shop, &request) else { return Ok(to_the_way_in()) };
+    let (order, text) = (load(&shop, &number).await?, visitor::say(&request).desk());
+    let state = order.fulfilment();
+    let notice = match request.query_string().strip_prefix("done=") {
+        Some("saved") => Some(Notice::done(text.saved())),
+        Some(done) if done == state.as_str() => {
+            Some(Notice::done(text.order_is(state_name(text, state).to_lowercase())))
+        }
+        _ => None,
+    };
+    Ok(render(&shop, &request, &session, &order, StatusCode::OK, notice).await)
+}
+
+/// Shows an invoice or a credit note.
+pub(in crate::http::pages::desk) async fn document(
+    shop: Data<Shop>,
+    path: Path<(String, String)>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
+    if session(&shop, &request).is_none() {
+        return Ok(to_the_way_in());
+    }
+    let order = load(&shop, &path.0).await?;
+    document::render(&shop, &request, &order, &href(&order), &path.1).await
+}
+
+pub(super) async fn render(
+    shop: &Shop,
+    request: &HttpRequest,
+    session: &OperatorSession,
+    order: &Order,
+    status: StatusCode,
+    notice: Option<Notice>,
+) -> HttpResponse {
+    let say = visitor::say(request);
+    let (lines, customer) = futures::join!(OrderLine::all(shop, say, order), shop.checkout.recipient(order));
+    let also: Vec<String> = order.also.iter().map(|number| number.short()).collect();
+    let return_form = |OrderLine { item, title, .. }: &OrderLine| ReturnForm {
+        item: *item,
+        title: title.clone(),
+        before: order.returned_units(*item),
+        max: returnable(order, *item),
+        is_withdrawn: order.is_withdrawn(*item),
+    };
+    let page = OrderPage {
+        frame: frame(request, say.order_name(order)),
+        around: Around::of(shop, session, "orders"),
+        title: format!("{}: {}", say.order_name(order), state_name(say.desk(), order.fulfilment())),
+        href: href(order),
+        also: (!also.is_empty()).then(|| (say.orders.also)(&also.join(", "))),
+        delivery: order.is_delivery().then(|| say.money(order.ordered().delivery.cents().into(), &shop.currency)),
+        total: say.money(order.total_cents(), &shop.currency),
+        recipient: recipient::facts(say, order, customer.as_ref()),
+        actions: actions(shop, say, order),
+        returns: lines.iter().map(return_form).filter(|form| form.max > 0).collect(),
+        documents: document::links(say, order, &href(order)),
+        history: history(say, &shop.currency, order, &lines),
+        lines,
+        notice,
+    };
+    own_page(status, &page)
+}
+
+fn actions(shop: &Shop, say: &Say, order: &Order) -> Vec<Action> {
+    let text = say.desk();
+    let step = |to: &Fulfilment| {
+        let (label, hint) = match to {
+            Fulfilment::Placed | Fulfilment::Packed => (text.pack(), ""),
+            Fulfilment::Shipped if order.terms.is_some() && !order.is_delivery() => {
+                (text.hand_over(), text.ship_hint())
+            }
+            Fulfilment::Shipped => (text.ship(), text.ship_hint()),
+            Fulfilment::Cancelled => (text.cancel(), text.cancel_hint()),
+        };
+        Action {
+            path: "",
+            hidden: vec![("to", to.to_string()), ("lines", order.open_lines().count().to_string())],
+            label: label.into(),
+            hint,
+        }
+    };
+    let record = |what: &str, cents: u64, label, hint| Action {
+        path: "/record",
+        hidden: vec![("what", what.into()), ("cents", cents.to_string())],
+        label,
+        hint,
+    };
+    let (payment, refund, money) =
+        (order.payment_due_cents(), order.refund_due_cents(), |cents| say.money(cents, &shop.currency));
+    let can_resend = shop.settings.current().sender().is_some() && !missed_mails(order).is_empty();
+    let others = [
+        (payment > 0).then(|| record("paid", payment, text.mark_paid(money(payment)), "")),
+        (refund > 0).then(|| {
+            record("refunded", order.refunded_cents() + refund, text.mark_refunded(money(refund)), text.refund_hint())
+        }),
+        can_resend.then(|| record("resend", 0, text.resend().into(), "")),
+    ];
+    order.fulfilment().next().iter().map(step).chain(others.into_iter().flatten()).collect()
+}
+
+fn history(say: &Say, currency: &str, order: &Order, lines: &[OrderLine]) -> Vec<(Moment, String)> {
+    let (text, title) = (say.desk(), |item| lines.iter().find(|line| line.item == item).map_or("", |line| &line.title));
+    let mut history = vec![(order.created_ms, text.placed().to_owned())];
+    history.extend(order.advances.iter().map(|step| match step.cancelled_line {
+        Some(item) => (step.at_ms, format!("{}: {}", text.cancelled(), title(item))),
+        None => (step.at_ms, state_name(text, step.to).into()),
+    }));
+    for Event { at_ms, kind, by } in &order.events {
+        let what = describe(say, currency, order, kind, title);
+        history.push((*at_ms, if by.is_unsaid() { what } else { format!("{what} ({by})") }));
+    }
+    history.sort_by_key(|(ms, _)| *ms);
+    history.into_iter().map(|(ms, what)| (say.moment(ms), what)).collect()
+}
+
+fn describe<'a>(
+    say: &Say,
+    currency: &str,
+    order: &Order,
+    event: &EventKind,
+    title: impl Fn(ItemId) -> &'a str,
+) -> String {
+    let (text, subject) = (say.desk(), |mail| mails::wording(say, mail).1);
+    match event {
+        EventKind::Paid(cents) => say.service().paid(say.money(*cents, currency)),
+        EventKind::Refunded(cents) => say.service().refunded(say.money(*cents, currency)),
+        EventKind::Withdrawn(_) => text.withdrawal().into(),
+        EventKind::Returned(one) => {
+            let disposal = match one.disposal {
+                Disposal::Shelf => text.shelf(),
+                Disposal::Damaged => text.damaged(),
+                Disposal::Kept => text.kept(),
+            };
+            text.return_of(format!("{} × {}. {disposal}", one.quantity.units(), title(one.item)))
+        }
+        EventKind::Restocked(_) => text.restocked().into(),
+        EventKind::Issued(document) => match order.replacement_of(document) {
+            Some(valid) => format!("{}. {}", documents::title(say, document), say.service().void(valid.number())),
+            None => documents::title(say, document),
+        },
+        EventKind::Mailed(mail, MailOutcome::Accepted) => text.mail_sent(subject(*mail)),
+        EventKind::Mailed(mail, MailOutcome::Refused) => text.mail_refused(subject(*mail)),
+        EventKind::Mailed(mail, MailOutcome::NoServer) => text.mail_skipped(subject(*mail)),
+        EventKind::Erased => text.erased().into(),
+        EventKind::InvoiceAddressErased => text.address_erased().into(),
+    }
+}

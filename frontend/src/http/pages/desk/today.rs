@@ -1,0 +1,129 @@
+//! `/desk/today`: the first page of the desk, with the open work, the sales and takings, sold-out titles, and alarms.
+
+use super::reports::{best_sellers, date, default_period};
+use super::{Around, frame, session, to_the_way_in};
+use crate::http::pages::{Frame, own_page};
+use crate::session::visitor;
+use crate::shop::Shop;
+use crate::shop::about::stranded;
+use crate::text::desk::DeskText;
+use crate::text::say::Say;
+use actix_web::http::StatusCode;
+use actix_web::web::Data;
+use actix_web::{HttpRequest, HttpResponse};
+use askama::Template;
+use domain::order::Latest;
+use domain::{Fulfilment, ItemId, OrderNumber, Problem};
+use orders::report::{Period, Report};
+use orders::tasks::ToDo;
+
+/// Maximum orders in the lists of placed and of packed orders.
+const MAX_ORDERS: u32 = 60;
+/// Maximum titles of the week whose stock is looked up. The reorder list has all.
+const MAX_TITLES: usize = 500;
+
+#[derive(Template)]
+#[template(path = "pages/desk/today.html")]
+struct TodayPage {
+    frame: Frame,
+    around: Around,
+    alarms: Vec<String>,
+    lists: Vec<WorkList>,
+    sums: Vec<Sum>,
+    sold_out: Vec<(ItemId, String)>,
+    /// The first and last day in the form for reports.
+    period: (time::Date, time::Date),
+}
+
+/// Orders that need the same work.
+struct WorkList {
+    name: &'static str,
+    orders: Vec<OrderNumber>,
+    /// Their state, if there are more such orders.
+    more: Option<Fulfilment>,
+}
+
+/// The figures of one period.
+struct Sum {
+    period: &'static str,
+    orders: u64,
+    sales: String,
+    takings: String,
+}
+
+pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> HttpResponse {
+    let Some(session) = session(&shop, &request) else { return to_the_way_in() };
+    let (say, Period { first, last: today }) = (visitor::say(&request), default_period());
+    let (text, monday) = (say.desk(), today.saturating_sub(date(today).weekday().number_days_from_monday().into()));
+    let (lists, week) =
+        futures::join!(work_lists(&shop, text), shop.checkout.orders().report(Period { first: monday, last: today }));
+    let mut alarms = alarms(&shop, text);
+    alarms.extend((lists.is_err() || week.is_err()).then(|| text.no_orders_answer().into()));
+    let sums =
+        |week| [(text.today(), today), (text.week(), monday)].map(|period| sum(say, &shop.currency, week, period));
+    let sums = week.iter().flat_map(sums).collect();
+    let sold = best_sellers(&shop, &week.unwrap_or_default(), MAX_TITLES).await.unwrap_or_default();
+    let sold_out = sold.iter().map(|(book, _)| book.state()).filter(|state| state.count() == 0);
+    let page = TodayPage {
+        frame: frame(&request, text.today()),
+        around: Around::of(&shop, &session, "today"),
+        alarms,
+        lists: lists.unwrap_or_default(),
+        sums,
+        sold_out: sold_out.map(|state| (state.id, state.title.value.clone())).collect(),
+        period: (date(first), date(today)),
+    };
+    own_page(StatusCode::OK, &page)
+}
+
+fn sum(say: &Say, currency: &str, report: &Report, (period, since): (&'static str, u32)) -> Sum {
+    let days = || report.days.range(since..).map(|(_, day)| day);
+    let takings: i64 = days().flat_map(|day| &day.takings).map(|amount| amount.gross).sum();
+    Sum {
+        period,
+        orders: days().map(|day| day.orders).sum(),
+        sales: say.money(days().map(|day| day.sales_cents).sum(), currency),
+        takings: format!("{}{}", if takings < 0 { "-" } else { "" }, say.money(takings.unsigned_abs(), currency)),
+    }
+}
+
+async fn work_lists(shop: &Shop, text: DeskText) -> Result<Vec<WorkList>, Problem> {
+    let mut lists = Vec::new();
+    for (name, state) in [(text.to_pack(), Fulfilment::Placed), (text.to_hand_over(), Fulfilment::Packed)] {
+        let part =
+            shop.checkout.orders().latest(&Latest { fulfilment: Some(state), after: None, limit: MAX_ORDERS }).await?;
+        let orders = part.receipts.iter().rev().map(|receipt| receipt.order.number).collect();
+        lists.push(WorkList { name, orders, more: part.next.map(|_| state) });
+    }
+    for (to_do, orders) in shop.checkout.orders().to_dos().await? {
+        let name = match to_do {
+            ToDo::Withdrawal => text.withdrawals(),
+            ToDo::Refund => text.refunds(),
+            ToDo::Payment => text.unpaid(),
+            ToDo::RefusedMail => text.refused_mails(),
+            ToDo::WaitingMail => text.waiting_mails(),
+        };
+        lists.push(WorkList { name, orders, more: None });
+    }
+    lists.retain(|list| !list.orders.is_empty());
+    Ok(lists)
+}
+
+fn alarms(shop: &Shop, text: DeskText) -> Vec<String> {
+    let (catalogs, mut alarms) = (shop.browse.catalogs().fleet(), Vec::new());
+    for fleet in [catalogs, shop.checkout.orders().fleet(), &shop.objects.fleet()] {
+        alarms.extend(
+            fleet
+                .members()
+                .iter()
+                .filter(|member| fleet.is_down(&member.name))
+                .map(|member| text.replica_down(&member.name)),
+        );
+    }
+    alarms.extend((stranded(catalogs).units > 0).then(|| text.stranded().into()));
+    alarms.extend(match shop.settings.current().sender() {
+        Some(_) => shop.mailer.last_failure().map(|why| text.mail_failed(why)),
+        None => Some(text.no_server().into()),
+    });
+    alarms
+}

@@ -1,0 +1,83 @@
+//! Changes of orders after their purchase, their open tasks, and reports.
+//!
+//! All frontends ask the replicas in the same sequence. So one replica leases the tasks and issues the documents as long as it
+//! answers, and repeated mails and void invoices stay rare.
+
+use super::{OrderLookupError, Orders, PATIENT_TIMEOUT};
+use domain::order::{Order, Receipt};
+use domain::{Fulfilment, ItemId, OperatorName, OrderNumber, Problem};
+use orders::events::EventRequest;
+use orders::report::{Period, Report};
+use orders::tasks::{Task, ToDo};
+use serde::de::DeserializeOwned;
+use serde_json::{Value, json};
+use serve::CallError;
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+/// Timeout of a report, which reads all orders of its period.
+const REPORT_TIMEOUT: Duration = Duration::from_secs(30);
+
+/// Every call can be repeated. It fails with the refusal of the order tier, or because no replica answered.
+impl Orders {
+    /// Advances an order.
+    pub(crate) async fn advance_order(
+        &self,
+        number: OrderNumber,
+        to: Fulfilment,
+        by: &OperatorName,
+    ) -> Result<Receipt, Problem> {
+        self.at_first(&format!("/internal/orders/{number}/step"), json!({ "to": to, "by": by }), PATIENT_TIMEOUT).await
+    }
+
+    /// Cancels at least one line of an order that is not packed.
+    pub(crate) async fn cancel_lines(&self, number: OrderNumber, lines: &[ItemId]) -> Result<Receipt, Problem> {
+        let step = json!({ "to": Fulfilment::Cancelled, "lines": lines, "by": "the customer" });
+        self.at_first(&format!("/internal/orders/{number}/step"), step, PATIENT_TIMEOUT).await
+    }
+
+    /// Adds an event to an order.
+    pub(crate) async fn record(&self, number: OrderNumber, request: EventRequest) -> Result<Order, Problem> {
+        self.at_first(&format!("/internal/orders/{number}/event"), json!(request), PATIENT_TIMEOUT).await
+    }
+
+    /// Leases due tasks to this frontend.
+    pub(crate) async fn lease_tasks(&self) -> Result<Vec<(Order, Task)>, Problem> {
+        self.at_first("/internal/tasks/lease", Value::Null, PATIENT_TIMEOUT).await
+    }
+
+    /// Returns the orders that wait for staff.
+    pub(crate) async fn to_dos(&self) -> Result<BTreeMap<ToDo, Vec<OrderNumber>>, Problem> {
+        self.at_first("/internal/tasks/read", Value::Null, PATIENT_TIMEOUT).await
+    }
+
+    /// Returns the figures of a period.
+    pub(crate) async fn report(&self, period: Period) -> Result<Report, Problem> {
+        self.at_first("/internal/report", json!(period), REPORT_TIMEOUT).await
+    }
+
+    async fn at_first<T: DeserializeOwned>(&self, path: &str, body: Value, timeout: Duration) -> Result<T, Problem> {
+        let mut why = Problem::from(OrderLookupError::Unreachable).because(self.fleet().summary());
+        for member in self.ranked(b"") {
+            let problem = match self.replicas.caller().post(&member, path, &body, timeout).await {
+                Ok(answer) => return Ok(answer),
+                Err(CallError::Refused { problem, .. }) if problem.status == 404 => OrderLookupError::Unknown.into(),
+                // Its disk may be full, or it may not reach the deciding catalog.
+                Err(CallError::Refused { problem, .. }) if problem.status >= 500 => *problem,
+                Err(CallError::Refused { problem, .. }) => return Err(*problem),
+                // Probes decide whether it is down: background work must not take a replica away from purchases.
+                Err(error) if error.definite() => continue,
+                Err(error) => {
+                    let detail =
+                        "No answer came in time. Look at the order again: what was asked for may have happened.";
+                    Problem::uncertain(503, "no-answer", detail).because(error.to_string())
+                }
+            };
+            // An uncertain step outweighs later refusals.
+            if why.definite {
+                why = problem;
+            }
+        }
+        Err(why)
+    }
+}

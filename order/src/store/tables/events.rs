@@ -1,0 +1,96 @@
+//! The tables that follow from the events of orders: open tasks, used document numbers, and the days with events.
+
+use super::{latest, load};
+use domain::order::{Order, Place};
+use domain::{OrderId, OrderNumber};
+use orders::Ledger;
+use orders::report::{Period, Report, day_of};
+use orders::tasks::{Task, ToDo, last_activity_ms, tasks};
+use sql::{Data, all, each, json, only, parsed, read_json, signed};
+use uuid::Uuid;
+
+/// Orders per query of a report.
+const PAGE: u32 = 500;
+
+const CLEAR_TASKS: &str = "delete from task where order_id = ?1";
+const ADD_TASK: &str = "insert into task (order_id, queue, body, due_ms) values (?1, ?2, ?3, ?4)";
+const DUE: &str =
+    "select order_id, body from task where queue = ?1 and due_ms <= ?2 order by due_ms, order_id limit ?3";
+const TO_DO: &str =
+    "select number from task join orders on id = order_id where queue = ?1 order by due_ms, order_id limit ?2";
+const ADD_DOCUMENT: &str = "insert into document (series, serial) values (?1, ?2) on conflict do nothing";
+const LAST_SERIAL: &str = "select coalesce(max(serial), 0) as serial from document where series = ?1";
+const ADD_DAY: &str = "insert into event_day (day, order_id) values (?1, ?2) on conflict do nothing";
+const WITH_EVENTS: &str = "select distinct order_id from event_day join orders on id = order_id
+    where day between ?1 and ?2 and (created_ms < ?3 or created_ms >= ?4)";
+
+/// Every statement. A test prepares them against the tables.
+#[cfg(test)]
+pub(super) const STATEMENTS: &[&str] =
+    &[CLEAR_TASKS, ADD_TASK, DUE, TO_DO, ADD_DOCUMENT, LAST_SERIAL, ADD_DAY, WITH_EVENTS];
+
+/// Saves the changes of a batch.
+pub(super) fn save(to: &dyn Data, ledger: &Ledger) -> sql::Result<()> {
+    // An anonymous purchase costs nothing here.
+    let orders = || {
+        ledger
+            .changed_orders()
+            .map(|stored| &stored.order)
+            .filter(|order| order.terms.is_some() || !order.events.is_empty())
+    };
+    each(to, CLEAR_TASKS, orders().map(|order| [order.id.to_string()]))?;
+    each(to, ADD_TASK, orders().flat_map(task_rows))?;
+    each(
+        to,
+        ADD_DOCUMENT,
+        orders().flat_map(Order::documents).map(|(_, document)| (&document.series, document.serial)),
+    )?;
+    each(
+        to,
+        ADD_DAY,
+        orders().flat_map(|order| order.events.iter().map(|event| (day_of(event.at_ms), order.id.to_string()))),
+    )
+}
+
+fn task_rows(order: &Order) -> impl Iterator<Item = (String, &'static str, String, i64)> {
+    let automatic = tasks(order).into_iter().map(|(task, due_ms)| (task.queue(), json(&task), due_ms));
+    let to_dos = ToDo::ALL.into_iter().filter(|to_do| to_do.applies_to(order));
+    let to_dos = to_dos.map(|to_do| (to_do.queue(), json(&to_do), last_activity_ms(order)));
+    automatic.chain(to_dos).map(|(queue, body, due_ms)| (order.id.to_string(), queue, body, signed(due_ms)))
+}
+
+/// The last number in a series of documents; 0 if there is none.
+pub(super) fn last_serial(from: &dyn Data, series: &str) -> sql::Result<u64> {
+    only(from, LAST_SERIAL, [series], |row| row.get("serial"))
+}
+
+/// At most `limit` tasks of a queue that are due.
+pub(crate) fn due(from: &dyn Data, queue: &str, now_ms: u64, limit: u64) -> sql::Result<Vec<(OrderId, Task)>> {
+    all(from, DUE, (queue, signed(now_ms), signed(limit)), |row| {
+        Ok((parsed(row, "order_id")?, read_json(row, "body")?))
+    })
+}
+
+/// At most `limit` orders of a to-do list, the oldest first.
+pub(crate) fn to_do(from: &dyn Data, to_do: ToDo, limit: u32) -> sql::Result<Vec<OrderNumber>> {
+    all(from, TO_DO, (to_do.queue(), limit), |row| row.get("number").map(OrderNumber))
+}
+
+/// The report of a period, from the orders that were placed or had events in it.
+pub(crate) fn report(from: &dyn Data, period: Period) -> sql::Result<Report> {
+    let (mut report, times) = (Report::default(), period.times());
+    let mut before = Some(Place(times.end, OrderId(Uuid::nil())));
+    while before.is_some() {
+        let page = latest(from, None, before.take(), PAGE)?;
+        for stored in page.iter().take_while(|stored| stored.order.created_ms >= times.start) {
+            report.add(&stored.order, period);
+            before = Some(Place::of(&stored.order));
+        }
+    }
+    let asked = (period.first, period.last, signed(times.start), signed(times.end));
+    let others: Vec<OrderId> = all(from, WITH_EVENTS, asked, |row| parsed(row, "order_id"))?;
+    for ids in others.chunks(PAGE as usize) {
+        load(from, ids)?.iter().for_each(|stored| report.add(&stored.order, period));
+    }
+    Ok(report)
+}

@@ -1,0 +1,123 @@
+//! A shop that delivers, writes invoices and sends mail, with its desk and its mail server.
+
+use crate::desk::{at_desk, sends_from};
+use crate::{Answer, Cluster, Customer, awaits};
+use reqwest::Method;
+use serde_json::{Value, json};
+use smtp_sink::{Received, SmtpSink};
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::time::Duration;
+
+/// Time limit of a mail or another task. It allows for two failed attempts.
+pub const TASK_TIMEOUT: Duration = Duration::from_secs(50);
+
+/// The shop. Books 1 and 2 cost 10.70 each, with 20 copies; VAT is 7 %; a delivery to Germany costs 3.90.
+pub struct Service {
+    /// Its replicas.
+    pub shop: Cluster,
+    /// A browser that is signed in at the desk.
+    pub desk: Customer,
+    /// Its mail server.
+    pub smtp: SmtpSink,
+}
+
+impl Service {
+    /// Starts the shop and saves its settings.
+    pub async fn start() -> Self {
+        let stock =
+            "id,isbn,title,topic,price,units\n1,9780306406157,Emma,novels,10.70,20\n2,,Kim <b>,novels,10.70,20\n";
+        let shop = Cluster::builder().carts(3).stock(stock).start().await;
+        let (desk, smtp) = (at_desk(&shop, "Ann").await, SmtpSink::start().expect("a free port"));
+        let settings = [
+            ("name", "Corner Books"),
+            ("address", "Marktplatz 1\n10115 Berlin"),
+            ("email", "shop@example.org"),
+            ("country", "DE"),
+            ("delivery", "DE 3,90"),
+            ("vat", "DE 7"),
+            ("bank", "Pay to account 12345."),
+            ("terms", "# Prices\nThey include VAT."),
+            ("mails", "# ready en\nCome by before six."),
+            ("url", &shop.url("frontend")),
+            ("smtp", &smtp.address()),
+        ];
+        let service = Self { shop, desk, smtp };
+        service.submits("/desk/settings", &settings).await;
+        service
+    }
+
+    /// Sends a form of the desk once.
+    pub async fn posts(&self, action: &str, fields: &[(&str, &str)]) -> Answer {
+        sends_from(&self.desk, "/desk/staff", action, fields).await
+    }
+
+    /// Sends a form of the desk until it is accepted.
+    pub async fn submits(&self, action: &str, fields: &[(&str, &str)]) -> Answer {
+        until_status(303, async || self.posts(action, fields).await).await
+    }
+
+    /// Waits for a mail to this address that contains these words.
+    pub async fn mail(&self, to: &str, words: &str) -> Received {
+        awaits(TASK_TIMEOUT, &format!("a mail to {to} with {words:?}"), async || {
+            let mails = self.smtp.mails();
+            let found = mails.iter().find(|mail| mail.to == to && mail.text.contains(words)).cloned();
+            found.ok_or_else(|| format!("{} other mails", mails.len()))
+        })
+        .await
+    }
+
+    /// Returns the path of the link in a mail.
+    pub fn link(&self, mail: &Received) -> String {
+        let origin = self.shop.url("frontend");
+        mail.text.lines().find_map(|line| line.strip_prefix(&origin)).expect("a link").to_owned()
+    }
+
+    /// Waits until a page of the desk contains these words.
+    pub async fn shows(&self, path: &str, words: &str) -> Answer {
+        awaits(TASK_TIMEOUT, &format!("{path} shows {words:?}"), async || {
+            let page = self.desk.opens(path).await;
+            if page.text.contains(words) { Ok(page) } else { Err(page.to_string()) }
+        })
+        .await
+    }
+}
+
+/// Repeats a request while the shop answers 503, and expects this status then.
+pub async fn until_status(status: u16, request: impl AsyncFn() -> Answer) -> Answer {
+    let attempt = async || {
+        let answer = request().await;
+        if answer.status == 503 { Err(answer.to_string()) } else { Ok(answer) }
+    };
+    awaits(TASK_TIMEOUT, "the shop answers", attempt).await.has_status(status).clone()
+}
+
+/// A customer of a delivery, for the API.
+pub fn ada(email: &str) -> Value {
+    let address = json!({"street": "Rechenweg 12", "postal_code": "80331", "city": "München", "country": "DE"});
+    json!({"name": "Ada Lovelace", "email": email, "address": address, "payment": "invoice", "note": "Ring twice"})
+}
+
+/// Orders two copies of book 1 and one of book 2 for [`ada`]. The address is also the idempotency key.
+pub async fn orders(customer: &Customer, email: &str) -> Answer {
+    let body = json!({"lines": [{"item": 1, "quantity": 2}, {"item": 2, "quantity": 1}], "customer": ada(email)});
+    let request = || customer.request(Method::POST, "/api/v1/orders").header("Idempotency-Key", email).json(&body);
+    until_status(201, async || customer.send(request()).await).await
+}
+
+/// Returns the files below a directory that contain this text, in any letter case.
+pub fn files_with(directory: &Path, text: &str) -> Vec<PathBuf> {
+    let search = |path: PathBuf| {
+        if path.is_dir() {
+            return files_with(&path, text);
+        }
+        // Sockets and files that are gone by now have no content.
+        let bytes = fs::read(&path).unwrap_or_default();
+        if String::from_utf8_lossy(&bytes).to_lowercase().contains(&text.to_lowercase()) {
+            vec![path]
+        } else {
+            Vec::new()
+        }
+    };
+    fs::read_dir(directory).into_iter().flatten().flatten().flat_map(|entry| search(entry.path())).collect()
+}

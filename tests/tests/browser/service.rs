@@ -1,0 +1,217 @@
+//! Orders from the checkout to the refund, on a phone: customers and staff, in both languages, with and without scripts.
+
+use crate::pages::violations;
+use crate::{Way, goes_to_the_desk};
+use serde_json::json;
+use tests::service::{Service, TASK_TIMEOUT};
+use tests::{Browser, Driver, Engine, awaits};
+
+struct Journey<'a> {
+    service: Service,
+    browser: Browser<'a>,
+    way: Way,
+    /// The index in pairs of an English and a German text.
+    language: usize,
+}
+
+impl Journey<'_> {
+    async fn opens(&self, path: &str) {
+        self.browser.opens(&format!("{}{path}", self.service.shop.url("frontend"))).await;
+    }
+
+    /// Waits until the page contains a text.
+    async fn reads(&self, text: [&str; 2]) {
+        awaits(TASK_TIMEOUT, text[self.language], async || {
+            let page = self.browser.texts("main").await.concat();
+            if page.contains(text[self.language]) { Ok(()) } else { Err(page) }
+        })
+        .await;
+    }
+
+    /// Waits until the page contains a text, and checks its width and, where scripts run, its accessibility.
+    async fn checks(&self, text: [&str; 2]) {
+        self.reads(text).await;
+        self.browser
+            .keeps_picture(&format!(
+                "service-{}",
+                text[self.language].replace(|letter: char| !letter.is_ascii_alphanumeric(), "-")
+            ))
+            .await;
+        let wide = "return document.documentElement.scrollWidth > document.documentElement.clientWidth";
+        assert_eq!(self.browser.at_once(wide, &[]).await, json!(false), "{text:?} scrolls sideways");
+        if self.way == Way::WithScript {
+            assert_eq!(violations(&self.browser).await, [""; 0], "{text:?}");
+        }
+    }
+
+    /// Sends the form that has a field with this value.
+    async fn submits(&self, value: &str, result: [&str; 2]) {
+        self.browser.clicks(&format!("form:has([value={value}]) button")).await;
+        self.reads(result).await;
+    }
+
+    async fn begins_checkout(&self, books: &[u32], email: &str) {
+        for book in books {
+            self.opens(&format!("/books/{book}")).await;
+            self.browser.clicks(".buy .quiet").await;
+            awaits(TASK_TIMEOUT, "the book is in the cart", async || {
+                self.browser.texts(".toast a, form[action='/cart']").await.pop().ok_or_else(String::new)
+            })
+            .await;
+        }
+        self.opens("/checkout").await;
+        self.browser.types("#name", "Ada Lovelace").await;
+        self.browser.types("#email", email).await;
+    }
+
+    /// Returns the path of the order, from its mail.
+    async fn guest_orders_and_cancels_a_line(&self) -> String {
+        self.begins_checkout(&[1, 2], "guest@example.org").await;
+        self.browser.clicks("[value=delivery]").await;
+        for (field, text) in [("#street", "Rechenweg 12"), ("#postal_code", "80331"), ("#city", "Ulm")] {
+            self.browser.types(field, text).await;
+        }
+        self.checks(["Order and pay", "Zahlungspflichtig bestellen"]).await;
+        self.browser.clicks("#order").await;
+        let order = self
+            .service
+            .link(&self.service.mail("guest@example.org", ["Total: 25.30", "Summe: 25,30"][self.language]).await);
+        self.reads(["80331 Ulm"; 2]).await;
+        self.opens(&order).await;
+        self.browser.clicks("main a[href$='/cancel']").await;
+        self.checks(["no longer want", "nicht mehr möchten"]).await;
+        self.browser.clicks("[name=item][value='2']").await;
+        self.browser.clicks(".ask button").await;
+        self.checks(["(cancelled)", "(storniert)"]).await;
+        order
+    }
+
+    async fn opens_first_work(&self, list: [&str; 2]) {
+        self.opens("/desk/today").await;
+        self.reads(list).await;
+        self.browser.clicks(".numbers a").await;
+        self.reads(["History", "Verlauf"]).await;
+    }
+
+    async fn staff_print(&self) {
+        self.opens("/desk/today").await;
+        self.checks(["Orders to pack", "Zu packen"]).await;
+        self.browser.clicks("a[href$='/pick']").await;
+        self.checks(["Copies: 1. Orders: 1.", "Exemplare: 1. Bestellungen: 1."]).await;
+        for (page, text) in
+            [("slip", ["Berlin Ada", "Berlin Ada"]), ("label", ["Germany Address label", "Deutschland Adressetikett"])]
+        {
+            self.opens_first_work(["Orders to pack", "Zu packen"]).await;
+            self.browser.clicks(&format!("a[href$='/{page}']")).await;
+            self.checks(text).await;
+            self.browser.cdp("Emulation.setEmulatedMedia", json!({"media": "print"})).await;
+            let printed = self.browser.at_once("return document.body.innerText.trim()", &[]).await.to_string();
+            assert!(printed.starts_with("\"Corner Books · ") && !printed.contains("Kim"), "{printed}");
+            self.browser.cdp("Emulation.setEmulatedMedia", json!({"media": ""})).await;
+        }
+    }
+
+    async fn staff_pack_hand_over_and_take_the_money(&self) {
+        self.opens_first_work(["Orders to pack", "Zu packen"]).await;
+        self.submits("packed", ["is packed", "ist gepackt"]).await;
+        self.submits("shipped", ["is shipped", "ist ausgeliefert"]).await;
+        self.submits("paid", ["Paid: ", "Bezahlt: "]).await;
+    }
+
+    async fn guest_withdraws_and_is_refunded(&self, order: &str) {
+        self.opens(order).await;
+        let heading = self.browser.texts("h1").await.concat();
+        self.browser.clicks("a[href*='/documents/']").await;
+        self.checks(["VAT 7 %", "USt. 7 %"]).await;
+        self.browser.clicks("footer a[href='/withdraw']").await;
+        self.browser.types("#number", heading.split(' ').next_back().expect("a number")).await;
+        self.browser.types("#email", "Guest@example.org").await;
+        self.browser.clicks(".fields button").await;
+        self.browser.clicks("main a[href$='/withdraw']").await;
+        self.checks(["Confirm withdrawal", "Widerruf bestätigen"]).await;
+        self.browser.clicks(".ask button").await;
+        self.reads(["(withdrawn)", "(widerrufen)"]).await;
+        self.opens_first_work(["Withdrawals", "Widerrufe"]).await;
+        self.checks(["Record the return", "Rückgabe speichern"]).await;
+        self.submits("returned", ["Mark as refunded: 14.60", "Als erstattet markieren: 14,60"]).await;
+        self.submits("refunded", ["Refunded: ", "Erstattet: "]).await;
+        for text in [["We received your withdrawal", "Ihr Widerruf ist am"], ["Refunded: 14.60", "Erstattet: 14,60"]] {
+            self.service.mail("guest@example.org", text[self.language]).await;
+        }
+    }
+
+    async fn member_collects_and_deletes_the_account(&self) {
+        self.opens("/sign-up").await;
+        self.browser.types("#email", "member@example.org").await;
+        self.browser.types("#password", "correct horse").await;
+        self.browser.clicks(".ask button").await;
+        self.reads(["Your data", "Ihre Daten"]).await;
+        self.begins_checkout(&[1], "member@example.org").await;
+        self.browser.clicks("#order").await;
+        self.reads(["Cancel books", "Bücher stornieren"]).await;
+        self.staff_pack_hand_over_and_take_the_money().await;
+        self.service.mail("member@example.org", ["Come by before six.", "zur Abholung bereit"][self.language]).await;
+        let downloads = tempfile::tempdir().expect("a directory");
+        self.browser
+            .cdp("Browser.setDownloadBehavior", json!({"behavior": "allow", "downloadPath": downloads.path()}))
+            .await;
+        self.opens("/account").await;
+        self.browser.clicks("a[href='/account/export']").await;
+        awaits(TASK_TIMEOUT, "the export", async || {
+            let file = std::fs::read_to_string(downloads.path().join("account.json")).unwrap_or_default();
+            if file.contains("Ada Lovelace") { Ok(()) } else { Err(file) }
+        })
+        .await;
+        self.browser.clicks("a[href='/account/delete']").await;
+        self.checks(["for good", "endgültig"]).await;
+        self.browser.types("#password", "correct horse").await;
+        self.browser.clicks(".ask button").await;
+        self.reads(["Your account is deleted.", "Ihr Konto ist gelöscht."]).await;
+    }
+}
+
+async fn journey(way: Way, is_german: bool) {
+    let Some(driver) = Driver::of(Engine::Chromium) else { return };
+    let journey = Journey {
+        service: Service::start().await,
+        browser: way.browser(&driver).await,
+        way,
+        language: is_german.into(),
+    };
+    journey.browser.is_sized(320, 900).await;
+    goes_to_the_desk(&journey.browser, &journey.service.shop).await;
+    if is_german {
+        journey.browser.clicks(".languages button").await;
+        journey.browser.says("h1", "Heute").await;
+    }
+    let order = journey.guest_orders_and_cancels_a_line().await;
+    journey.staff_print().await;
+    journey.staff_pack_hand_over_and_take_the_money().await;
+    journey.guest_withdraws_and_is_refunded(&order).await;
+    journey.member_collects_and_deletes_the_account().await;
+    for (path, text) in [
+        ("/desk/settings", ["Mail server", "Mailserver"]),
+        ("/desk/staff", ["Role", "Rolle"]),
+        ("/desk/books/new", ["Publisher", "Verlag"]),
+        ("/shop/terms", ["They include VAT."; 2]),
+        ("/password", ["Send the link", "Link senden"]),
+    ] {
+        journey.opens(path).await;
+        journey.checks(text).await;
+    }
+}
+
+/// `OTHER_LANGUAGE=1` swaps the languages of the two tests.
+fn is_swapped() -> bool {
+    std::env::var_os("OTHER_LANGUAGE").is_some()
+}
+
+#[tokio::test]
+async fn orders_are_served_with_scripts() {
+    journey(Way::WithScript, !is_swapped()).await;
+}
+
+#[tokio::test]
+async fn orders_are_served_without_scripts() {
+    journey(Way::WithoutScript, is_swapped()).await;
+}

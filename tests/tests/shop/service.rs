@@ -1,0 +1,189 @@
+//! Orders after their purchase: mails, invoices, cancellations, withdrawals and refunds; and the data of accounts.
+
+use futures::future::join;
+use reqwest::Method;
+use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
+use tests::desk::sends_from;
+use tests::service::{Service, TASK_TIMEOUT, ada, files_with, orders, until_status};
+use tests::{Answer, awaits};
+
+/// Sends a form of an order's page, without a session.
+async fn by_link(service: &Service, path: &str, item: &str) -> Answer {
+    Answer::to(service.shop.request(Method::POST, "frontend", path).form(&[("item", item)])).await
+}
+
+/// Takes an order through all its steps, and kills `victim` this long after the start of each.
+async fn order_with_crashes(service: &Service, victim: &str, delay: Duration, email: &str) {
+    let crash = async || {
+        tokio::time::sleep(delay).await;
+        service.shop.kill(victim).await;
+        service.shop.restart(victim).await;
+    };
+    let (bought, ()) = join(orders(&service.shop.customer(), email), crash()).await;
+    let (link, desk) =
+        (format!("/orders/{}", bought.string("/uuid")), format!("/desk/orders/{}", bought.integer("/number")));
+    let record = format!("{desk}/record");
+    let returned = [("what", "returned"), ("item", "1"), ("quantity", "2"), ("disposal", "shelf"), ("credit", "true")];
+    let steps: [(&str, &[(&str, &str)]); 7] = [
+        (&format!("{link}/cancel"), &[("item", "2")]),
+        (&desk, &[("to", "packed")]),
+        (&desk, &[("to", "shipped")]),
+        (&record, &[("what", "paid"), ("cents", "2530")]),
+        (&format!("{link}/withdraw"), &[("item", "1")]),
+        (&record, &returned),
+        (&record, &[("what", "refunded"), ("cents", "2530")]),
+    ];
+    for (path, fields) in steps {
+        service.shop.wait_for_agreement(TASK_TIMEOUT).await;
+        let send = async || {
+            if path.starts_with("/desk") {
+                service.posts(path, fields).await
+            } else {
+                by_link(service, path, fields[0].1).await
+            }
+        };
+        join(until_status(303, send), crash()).await;
+    }
+    let order = until_status(200, async || service.shop.customer().get(&format!("/api/v1{link}")).await).await;
+    assert_eq!(order.json()["customer"], ada(email));
+}
+
+#[tokio::test]
+async fn each_order_replica_is_killed_at_every_step_and_no_mail_or_number_is_missing() {
+    let service = Service::start().await;
+    let rounds = [("orderA", 0), ("orderB", 0), ("orderA", 30), ("orderB", 30)]
+        .map(|(victim, ms)| (victim, ms, format!("{victim}-{ms}@example.org")));
+    for (victim, ms, email) in &rounds {
+        order_with_crashes(&service, victim, Duration::from_millis(*ms), email).await;
+    }
+    for (.., email) in &rounds {
+        for subject in ["Order received", "Order changed", "Order sent", "Withdrawal received", "Money refunded"] {
+            let mail = service.mail(email, &format!("Subject: {subject}")).await;
+            assert_eq!(
+                mail.text.contains("application/pdf"),
+                ["Order sent", "Money refunded"].contains(&subject),
+                "{subject}"
+            );
+        }
+    }
+    let table = service.shows("/desk/reports/invoices.csv", "credit note").await.text;
+    let mut series = BTreeMap::<&str, u64>::new();
+    for number in table.lines().skip(1).filter_map(|row| row.split(',').next()) {
+        let (name, serial) = number.rsplit_once('-').expect("a number");
+        let last = series.entry(name).or_default();
+        *last += 1;
+        assert_eq!(serial.parse(), Ok(*last), "{table}");
+    }
+    // A number that was used twice would hide one of these.
+    assert_eq!(
+        [",7,23.64,1.66,25.30,", ",7,-23.64,-1.66,-25.30,"].map(|amount| table.matches(amount).count()),
+        [4, 4],
+        "{table}"
+    );
+    for book in [1, 2] {
+        service.shows(&format!("/desk/books/{book}"), "<dd>20</dd>").await;
+    }
+    for (tier, name) in [("order", "orderA"), ("order", "orderB"), ("catalog", "catalogA"), ("catalog", "catalogB")] {
+        let check = service.shop.command(tier, &["check", "--name", name]).await;
+        assert!(check.status.success(), "{check:?}");
+    }
+}
+
+#[tokio::test]
+async fn an_unconfirmed_mail_is_repeated_with_its_id_after_all_crashed_and_a_refused_one_is_listed() {
+    let service = Service::start().await;
+    service.smtp.drop_answers(true);
+    orders(&service.shop.customer(), "ada@example.org").await;
+    let first = service.mail("ada@example.org", "Total: 36.00").await;
+    assert!(first.text.contains("Kim &#60;b&#62;") && first.text.contains("They include VAT."), "{}", first.text);
+    service.shows("/desk/today", "The last mail was not sent").await;
+    service.shop.kill_all().await;
+    service.smtp.drop_answers(false);
+    service.shop.opens().await;
+    orders(&service.shop.customer(), "unknown@example.org").await;
+    service.shows("/desk/today", "Orders whose e-mail address was refused").await;
+    let repeated =
+        awaits(TASK_TIMEOUT, "the repetition", async || service.smtp.mails().get(1).cloned().ok_or_else(String::new))
+            .await;
+    assert_eq!(repeated.id, first.id);
+    assert!(files_with(service.shop.paths().root(), "unknown@").is_empty(), "a log has the address");
+}
+
+#[tokio::test]
+async fn an_invoice_stays_as_it_was_and_late_or_foreign_changes_are_refused() {
+    let service = Service::start().await;
+    let bought = orders(&service.shop.customer(), "ada@example.org").await;
+    let (link, desk) =
+        (format!("/orders/{}", bought.string("/uuid")), format!("/desk/orders/{}", bought.integer("/number")));
+    by_link(&service, &format!("{link}/withdraw"), "1").await.has_status(409);
+    by_link(&service, &format!("{link}/cancel"), "3").await.has_status(422);
+    service.posts(&desk, &[("to", "packed"), ("lines", "3")]).await.has_status(409);
+    service.submits(&desk, &[("to", "packed")]).await;
+    by_link(&service, &format!("{link}/cancel"), "1").await.has_status(409);
+    service.posts(&format!("{desk}/record"), &[("what", "paid"), ("cents", "1")]).await.has_status(409);
+    let anonymous = service.shop.customer().buys(1, 1).await.expect("bought").uuid;
+    by_link(&service, &format!("/orders/{anonymous}/cancel"), "1").await.has_status(403);
+
+    let page = service.shows(&link, "/documents/").await.text;
+    let invoice = page.split('"').find(|href| href.contains("/documents/")).expect("a link");
+    let before = service.shows(&format!("{invoice}.pdf"), "%PDF-").await.text;
+    service.submits("/desk/books/1/edit", &[("title", "Persuasion")]).await;
+    service.submits("/desk/settings", &[("name", "Other Books"), ("vat", "DE 19")]).await;
+    service.submits(&format!("{desk}/record"), &[("what", "paid"), ("cents", "3600")]).await;
+    service.submits(&format!("{desk}/erase"), &[]).await;
+    assert!(service.shows(&format!("{invoice}.pdf"), "%PDF-").await.text == before, "the file has changed");
+    for words in
+        ["Corner Books", "Ada Lovelace", "Emma, ISBN 9780306406157", "VAT 7 %", "2.36", "Pay to account 12345."]
+    {
+        service.shows(invoice, words).await;
+    }
+    service.shows("/desk/reports/takings.csv", ",7,33.64,2.36,36.00,€").await;
+    service.shows("/desk/reports/reorder.csv", "1,978-0306406157,Persuasion,,,3,17").await;
+    service.desk.opens("/desk/reports/takings.csv?from=2027-02-30").await.has_status(422);
+}
+
+#[tokio::test]
+async fn a_member_resets_the_password_exports_the_account_and_leaves_no_trace() {
+    const EMAIL: &str = "Countess@example.org";
+    let service = Service::start().await;
+    let (shop, member) = (&service.shop, service.shop.customer());
+    sends_from(&shop.customer(), "/sign-up", "/sign-up", &[("email", EMAIL), ("password", "forgotten one")])
+        .await
+        .has_status(303);
+    let posts = async |path: &str, field, value| sends_from(&member, path, path, &[(field, value)]).await;
+    let known = posts("/password", "email", "countess@example.org").await;
+    assert_eq!(known.has_status(200).text, posts("/password", "email", "other@example.org").await.text);
+    let link = service.link(&service.mail(EMAIL, "/password/").await);
+    posts(&link.replacen('-', "-9", 1), "password", "correct horse").await.has_status(410);
+    posts(&link, "password", "correct horse").await.has_status(303);
+    posts(&link, "password", "second attempt").await.has_status(410);
+
+    let desk = format!("/desk/orders/{}", orders(&member, EMAIL).await.integer("/number"));
+    posts("/account/delete", "password", "forgotten one").await.has_status(401);
+    posts("/account/delete", "password", "correct horse").await.has_status(409);
+    service.submits(&desk, &[("to", "packed")]).await;
+    service.submits(&desk, &[("to", "shipped")]).await;
+    service.submits(&format!("{desk}/record"), &[("what", "paid"), ("cents", "3600")]).await;
+    let export = until_status(200, async || member.get("/account/export").await).await.json();
+    assert_eq!((export["email"].as_str(), &export["orders"][0]["customer"]), (Some(EMAIL), &ada(EMAIL)));
+    until_status(303, async || posts("/account/delete", "password", "correct horse").await).await;
+    assert!(!service.shows(&desk, "The data are erased").await.text.contains("Lovelace"));
+
+    let root = shop.paths().root();
+    let traces = || {
+        ["countess", "lovelace", "rechenweg"].iter().flat_map(|text| files_with(root, text)).collect::<BTreeSet<_>>()
+    };
+    awaits(TASK_TIMEOUT, "no trace", async || traces().first().map_or(Ok(()), |file| Err(file.display().to_string())))
+        .await;
+    if shop.roster().store().is_none() {
+        for name in ["cartA", "cartB", "cartC", "orderA", "orderB", "catalogA", "catalogB"] {
+            let to = root.join(format!("backup-{name}"));
+            let backup =
+                shop.command(&name[..name.len() - 1], &["backup", "--name", name, &to.to_string_lossy()]).await;
+            assert!(backup.status.success(), "{backup:?}");
+        }
+        assert_eq!(traces(), BTreeSet::new());
+    }
+    sends_from(&member, "/sign-up", "/sign-up", &[("email", EMAIL), ("password", "a new start")]).await.has_status(303);
+}
