@@ -17,7 +17,7 @@ use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
 
 /// Maximum time that an answer waits for copies at the peers. Peers that are down are not waited for.
-const COPIES: Duration = Duration::from_millis(250);
+const REPLICATION_WAIT: Duration = Duration::from_millis(250);
 
 /// The purchases of this replica. Cheap to clone.
 #[derive(Clone)]
@@ -60,7 +60,7 @@ impl Checkout {
         join_all(purchases.into_iter().map(buy)).await
     }
 
-    /// Buys at [`Pace::Patient`].
+    /// Buys, and may wait for units of other catalogs.
     pub(crate) async fn buy_patiently(&self, purchase: Purchase) -> Outcome {
         let order = purchase.order;
         let bought = async {
@@ -70,7 +70,7 @@ impl Checkout {
         self.flights.once(order, bought).await
     }
 
-    /// Buys at [`Pace::Quick`], then at [`Pace::Patient`] if necessary.
+    /// Buys in a batch, and again by itself if the sale needs units of other catalogs.
     pub(crate) async fn buy_quickly_or_patiently(&self, purchase: Purchase) -> Outcome {
         let mut doubt = Uncertainty::default();
         match self.buy(vec![purchase.clone()]).await.pop() {
@@ -130,7 +130,7 @@ impl Checkout {
     pub(crate) async fn wait_for_last_change(&self, stored: &StoredOrder) {
         let me = self.replica.published().me;
         if let Some((actor, seq)) = stored.placed.iter().rfind(|(actor, _)| Some(*actor) == me) {
-            self.replica.wait_for_copies(&self.links.keeping_up(), *actor, *seq, COPIES).await;
+            self.replica.wait_for_copies(&self.links.keeping_up(), *actor, *seq, REPLICATION_WAIT).await;
         }
     }
 
@@ -141,7 +141,7 @@ impl Checkout {
     ///
     /// # Errors
     /// [`WriteError`] if an order can't be written.
-    pub(crate) async fn settled(&self) -> Result<(), WriteError> {
+    pub(crate) async fn wait_for_running_purchases(&self) -> Result<(), WriteError> {
         self.flights.settled().await;
         self.replica.settled().await
     }
@@ -194,7 +194,7 @@ impl Checkout {
         if let Some((actor, seq)) = stored.placed.iter().find(|(actor, _)| Some(*actor) == me) {
             let others: Vec<_> = peers.into_iter().filter(|peer| !self.has(peer, &stored)).collect();
             if !others.is_empty() {
-                self.replica.wait_for_copies(&others, *actor, *seq, COPIES).await;
+                self.replica.wait_for_copies(&others, *actor, *seq, REPLICATION_WAIT).await;
             }
         }
         let (copies, state) = self.copies(&stored);

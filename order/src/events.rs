@@ -6,7 +6,7 @@ use domain::order::Order;
 use domain::{OrderId, Problem};
 use orders::Command;
 use orders::events::EventRequest;
-use orders::tasks::{Task, tasks};
+use orders::tasks::Task;
 use replica::ReadError;
 use serve::clock;
 use std::collections::BTreeMap;
@@ -68,12 +68,8 @@ impl Events {
             return Ok(Vec::new());
         }
         let orders = self.checkout.store.orders(due.iter().map(|(id, _)| *id).collect()).await?;
-        // The order may have changed between the two reads.
-        let current = |(id, task)| {
-            let order = &orders.get(&id)?.order;
-            tasks(order).iter().any(|(open, _)| *open == task).then(|| (order.clone(), task))
-        };
-        let work: Vec<(Order, Task)> = due.into_iter().filter_map(current).collect();
+        let work: Vec<(Order, Task)> =
+            due.into_iter().filter_map(|(id, task)| Some((orders.get(&id)?.order.clone(), task))).collect();
         leases.extend(work.iter().map(|(order, task)| ((order.id, *task), Instant::now())));
         Ok(work)
     }

@@ -17,7 +17,7 @@ use std::sync::atomic::{AtomicI64, Ordering};
 use std::time::{Duration, Instant};
 
 /// Maximum time that a starting replica waits for peers that are starting too.
-const MEETING: Duration = Duration::from_millis(400);
+const PEER_STARTUP_WAIT: Duration = Duration::from_millis(400);
 
 /// Serves until the process is told to stop. All accepted requests are on disk when it returns.
 pub(crate) async fn serve(place: Place, room: Option<SizeLimit>) -> Result<(), Fatal> {
@@ -63,15 +63,15 @@ async fn return_to_service(checkout: Checkout, peers: Vec<Member>, readiness: Re
     for peer in &peers {
         // Replicas that start together find each other first, so that `copies` counts the peer from the first order on.
         while let Err(error) = checkout.links.catch_up_with(peer).await {
-            if began.elapsed() > MEETING {
+            if began.elapsed() > PEER_STARTUP_WAIT {
                 tracing::info!(peer = %peer.name, %error, "a peer could not be asked what was missed; later");
                 break;
             }
-            tokio::time::sleep(MEETING / 10).await;
+            tokio::time::sleep(PEER_STARTUP_WAIT / 10).await;
         }
     }
-    // The peers answer for what takes longer.
-    let _ = tokio::time::timeout(MEETING, fetch_missing(&checkout)).await;
+    // Frontends read customer data that are still missing here from the peers.
+    let _ = tokio::time::timeout(PEER_STARTUP_WAIT, fetch_missing(&checkout)).await;
     readiness.release("catching-up");
 }
 

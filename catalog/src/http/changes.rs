@@ -37,7 +37,7 @@ pub(super) async fn read(
     let NamedChanges { entries, titles, numbers, replicas } =
         app.store.changes(item, before, limit.min(MAX_CHANGES)).await?;
     let names = Names { titles, numbers, replicas };
-    Ok(Json(entries.into_iter().map(|entry| told(entry, &names)).collect()))
+    Ok(Json(entries.into_iter().map(|entry| describe_entry(entry, &names)).collect()))
 }
 
 /// Readable names for the ids in changes.
@@ -47,7 +47,7 @@ struct Names {
     replicas: BTreeMap<ActorId, String>,
 }
 
-fn told(entry: WantedEntry, Names { titles, numbers, replicas }: &Names) -> Change {
+fn describe_entry(entry: WantedEntry, Names { titles, numbers, replicas }: &Names) -> Change {
     let WantedEntry { place, item, op } = entry;
     let named = |actor: ActorId| replicas.get(&actor).cloned().unwrap_or_else(|| actor.to_string());
     // Every entry in the index of changes has a cause.
@@ -58,7 +58,7 @@ fn told(entry: WantedEntry, Names { titles, numbers, replicas }: &Names) -> Chan
     let what = match op {
         Op::Mint { n, .. } => Changed::Units { was, now: was.saturating_add(n) },
         Op::Burn { n, .. } => Changed::Units { was, now: was.saturating_sub(n) },
-        Op::Set { fields: now, .. } => set(fields.as_ref(), &now),
+        Op::Set { fields: now, .. } => describe_set(fields.as_ref(), &now),
         Op::Advance { order, to, .. } => Changed::Order { number: numbers.get(&order).copied(), to },
         Op::Retire { actor, end, .. } => Changed::Retired { replica: named(actor), end: end.seq },
         Op::Note { text, .. } => Changed::Note(text.into()),
@@ -75,7 +75,7 @@ fn told(entry: WantedEntry, Names { titles, numbers, replicas }: &Names) -> Chan
 }
 
 /// Describes a `Set` entry. `was` are the old values; `None` for a new book.
-fn set(was: Option<&Fields>, now: &Fields) -> Changed {
+fn describe_set(was: Option<&Fields>, now: &Fields) -> Changed {
     let Some(was) = was else { return Changed::Added { title: now.title.clone().unwrap_or_default() } };
     if let (Some(was), Some(now)) = (was.cost, now.cost.filter(|cost| *now == price_alone(*cost))) {
         return Changed::Price { was, now };
@@ -154,13 +154,13 @@ mod tests {
     #[test]
     fn a_price_change_is_shown_as_such_and_other_changes_by_field_names() {
         let (was, now) = (priced(1000), priced(1250));
-        let told = set(Some(&was), &now);
+        let told = describe_set(Some(&was), &now);
         assert!(matches!(told, Changed::Price { was, now } if (was.cents(), now.cents()) == (1000, 1250)), "{told:?}");
         let now = Fields { description: Some("x".repeat(4000)), ..now };
-        let Changed::Fields(fields) = set(Some(&was), &now) else { panic!("fields") };
+        let Changed::Fields(fields) = describe_set(Some(&was), &now) else { panic!("fields") };
         let told: Vec<_> = fields.iter().map(|one| (one.field.as_str(), one.was.as_str(), one.now.len())).collect();
         assert_eq!(told, [("description", "", 200), ("price", "10.00", 5)]);
         let new = Fields { title: Some("Emma".into()), ..now };
-        assert_eq!(set(None, &new), Changed::Added { title: "Emma".into() });
+        assert_eq!(describe_set(None, &new), Changed::Added { title: "Emma".into() });
     }
 }

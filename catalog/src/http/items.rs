@@ -119,7 +119,7 @@ impl Change {
 }
 
 /// `PUT /item/{id}`: an operator changes price or stock.
-pub(super) async fn change(
+pub(super) async fn change_price_or_stock(
     _: Operator,
     request: HttpRequest,
     app: Data<AppState>,
@@ -193,7 +193,7 @@ async fn take_stock(app: &AppState, take: TakeStock) -> Result<(), Problem> {
         Err(error) if take.force && error.definite() && app.peers.fleet.is_down(&home.name) => {
             app.seller.take_stock(take.item, take.count, true, &take.cause()).await
         }
-        Err(error) => Err(through(&error, &home.name)),
+        Err(error) => Err(problem_from_home(&error, &home.name)),
     }
 }
 
@@ -218,11 +218,11 @@ async fn adjust(
         return app.seller.adjust(item, delta, adjust.reference, &edited(by)).await;
     }
     let answer: Result<(), _> = app.peers.caller.post(home, "/internal/adjust", &adjust, HOME_TIMEOUT).await;
-    answer.map_err(|error| through(&error, &home.name))
+    answer.map_err(|error| problem_from_home(&error, &home.name))
 }
 
 /// The refusal of the home, or that it did not answer.
-fn through(error: &serve::CallError, home: &cluster::ReplicaName) -> Problem {
+fn problem_from_home(error: &serve::CallError, home: &cluster::ReplicaName) -> Problem {
     match error {
         serve::CallError::Refused { problem, .. } => (**problem).clone(),
         error => {

@@ -59,7 +59,11 @@ pub(crate) fn endpoints() -> Vec<Endpoint> {
 fn books() -> Vec<Endpoint> {
     vec![
         classic("/item").read(items::list),
-        classic("/item/{id}").read(items::show).put(items::change).operator().example(r#"{"delta":1,"cost":12.5}"#),
+        classic("/item/{id}")
+            .read(items::show)
+            .put(items::change_price_or_stock)
+            .operator()
+            .example(r#"{"delta":1,"cost":12.5}"#),
         internal("/internal/topics").get(reads::topics),
         internal("/internal/books").get(reads::books),
         internal("/internal/ids").get(reads::ids),

@@ -130,6 +130,17 @@ impl Order {
         self.documents().map(|(_, document)| document).find(|document| document.index == index)
     }
 
+    /// The VAT in a `part` that is taken off `whole`, in cents. The taxes of all parts add up to that of the whole.
+    pub fn tax_in_part(&self, part: u64, whole: u64) -> u64 {
+        self.vat().map_or(0, |rate| rate.within(whole.max(part)) - rate.within(whole.saturating_sub(part)))
+    }
+
+    /// The VAT of a document, in cents.
+    pub fn tax_of(&self, document: &Document) -> u64 {
+        let earlier = (0..document.index).map_while(|index| Some(self.valid_document(index)?.charges.total_cents()));
+        self.tax_in_part(document.charges.total_cents(), earlier.reduce(u64::saturating_sub).unwrap_or(0))
+    }
+
     /// The document that replaces this one, if it is void.
     pub fn replacement_of(&self, document: &Document) -> Option<&Document> {
         self.valid_document(document.index).filter(|valid| *valid != document)

@@ -66,8 +66,8 @@ pub struct Letter {
     pub text: String,
     /// The same content as HTML.
     pub html: String,
-    /// The name and the content of an attached PDF file.
-    pub pdf: Option<(String, Vec<u8>)>,
+    /// The name and the content of each attached PDF file.
+    pub pdfs: Vec<(String, Vec<u8>)>,
 }
 
 /// Why a mail was not sent. No variant has the server's own words, because they may repeat the recipient's address.
@@ -133,16 +133,19 @@ impl Sender<'_> {
         })
     }
 
-    fn message(&self, from: Address, Letter { id, to, subject, text, html, pdf }: Letter) -> Option<Message> {
+    fn message(&self, from: Address, Letter { id, to, subject, text, html, pdfs }: Letter) -> Option<Message> {
         let part = |kind, body: String| {
             SinglePart::builder().header(kind).header(ContentTransferEncoding::QuotedPrintable).body(body)
         };
         let mut body = MultiPart::alternative()
             .singlepart(part(ContentType::TEXT_PLAIN, text))
             .singlepart(part(ContentType::TEXT_HTML, html));
-        if let Some((name, content)) = pdf {
+        if !pdfs.is_empty() {
+            body = MultiPart::mixed().multipart(body);
+        }
+        for (name, content) in pdfs {
             let file = Attachment::new(name).body(content, ContentType::parse("application/pdf").ok()?);
-            body = MultiPart::mixed().multipart(body).singlepart(file);
+            body = body.singlepart(file);
         }
         let one_line = |text: &str| text.replace(char::is_control, " ");
         Message::builder()
@@ -177,7 +180,7 @@ mod tests {
             subject: name.into(),
             text: String::new(),
             html: String::new(),
-            pdf: None,
+            pdfs: Vec::new(),
         };
         let message = sender.message(sender.address.parse().expect("an address"), letter).expect("a message");
         let text = String::from_utf8(message.formatted()).expect("text");

@@ -61,7 +61,7 @@ impl From<&PurchaseError> for Problem {
 impl PurchaseError {
     /// The result that is certain while `questions` about the same order are unanswered.
     #[must_use]
-    pub fn while_open<R: Ord + Clone>(self, questions: &Questions<'_, R>) -> Self {
+    pub fn uncertain_if_unanswered<R: Ord + Clone>(self, questions: &Questions<'_, R>) -> Self {
         match self {
             Self::Refused(refused) => match questions.outcome_of(refused) {
                 Refused::Unsure { why } => Self::Uncertain(why),

@@ -57,7 +57,7 @@ impl EventRequest {
 /// Amounts have to be the current ones, so that staff never confirm what an outdated page showed.
 fn accepts(order: &Order, kind: &EventKind, now_ms: u64) -> bool {
     match kind {
-        EventKind::Paid(cents) => *cents > 0 && *cents == order.payment_due_cents(),
+        EventKind::Paid(cents) => payment_amounts(order).contains(cents),
         EventKind::Refunded(total) => {
             order.refund_due_cents() > 0 && *total == order.refunded_cents() + order.refund_due_cents()
         }
@@ -72,6 +72,14 @@ fn accepts(order: &Order, kind: &EventKind, now_ms: u64) -> bool {
         EventKind::Mailed(..) | EventKind::Erased | EventKind::InvoiceAddressErased => order.terms.is_some(),
         EventKind::Issued(_) => false,
     }
+}
+
+/// The amounts that staff can record as the payment, in cents: the one that is due, and that of the invoice, which the customer may
+/// have transferred before a credit note.
+pub fn payment_amounts(order: &Order) -> Vec<u64> {
+    let due = order.payment_due_cents();
+    let invoiced = order.valid_document(0).map(|invoice| invoice.charges.total_cents()).filter(|cents| *cents > due);
+    std::iter::once(due).chain(invoiced).filter(|cents| *cents > 0 && order.payment().is_none()).collect()
 }
 
 /// The books from whose purchase the customer can withdraw now. An order that is not packed is cancelled instead.

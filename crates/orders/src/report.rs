@@ -40,10 +40,9 @@ pub struct Taxed {
 }
 
 impl Taxed {
-    fn of(order: &Order, cents: u64, sign: i64) -> Self {
+    fn of(order: &Order, (cents, tax): (u64, u64), sign: i64) -> Self {
         let signed = |cents: u64| sign * i64::try_from(cents).unwrap_or(i64::MAX);
-        let rate = order.vat();
-        Self { rate, gross: signed(cents), tax: signed(rate.map_or(0, |rate| rate.within(cents))) }
+        Self { rate: order.vat(), gross: signed(cents), tax: signed(tax) }
     }
 }
 
@@ -97,14 +96,17 @@ impl Report {
             }
         }
         let refunds = order.refunds().into_iter().map(|refund| (refund, -1));
-        for ((at_ms, cents), sign) in refunds.chain(order.payment().map(|payment| (payment, 1))) {
+        let mut kept = 0;
+        for ((at_ms, cents), sign) in order.payment().map(|payment| (payment, 1)).into_iter().chain(refunds) {
             if times.contains(&at_ms) {
-                self.add_taking(day_of(at_ms), Taxed::of(order, cents, sign));
+                self.add_taking(day_of(at_ms), Taxed::of(order, (cents, order.tax_in_part(cents, kept)), sign));
             }
+            kept = if sign > 0 { cents } else { kept.saturating_sub(cents) };
         }
         for (at_ms, document) in order.documents().filter(|(at_ms, _)| times.contains(at_ms)) {
             let (is_invoice, replaced_by) = (document.is_invoice(), order.replacement_of(document));
-            let cents = if replaced_by.is_some() { 0 } else { document.charges.total_cents() };
+            let cents =
+                if replaced_by.is_some() { (0, 0) } else { (document.charges.total_cents(), order.tax_of(document)) };
             let amount = Taxed::of(order, cents, if is_invoice { 1 } else { -1 });
             let replaced_by = replaced_by.map(domain::billing::Document::number);
             let listed = ListedDocument { day: day_of(at_ms), order: order.number, is_invoice, amount, replaced_by };

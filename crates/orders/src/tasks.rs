@@ -49,7 +49,7 @@ impl Task {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum ToDo {
-    /// The customer withdrew, and no return is recorded.
+    /// The customer withdrew, and not all copies have a recorded return.
     Withdrawal,
     /// The shop has to pay money back.
     Refund,
@@ -82,9 +82,9 @@ impl ToDo {
         match self {
             Self::Withdrawal => {
                 order.fulfilment() != Fulfilment::Cancelled
-                    && order
-                        .open_lines()
-                        .any(|line| order.is_withdrawn(line.item) && order.returned_units(line.item) == 0)
+                    && order.open_lines().any(|line| {
+                        order.is_withdrawn(line.item) && order.returned_units(line.item) < line.quantity.units()
+                    })
             }
             Self::Refund => order.refund_due_cents() > 0,
             Self::Payment => {
@@ -100,7 +100,9 @@ impl ToDo {
 pub fn is_completed(order: &Order) -> bool {
     order.fulfilment().next().is_empty()
         && order.document_due().is_none()
-        && ![ToDo::Withdrawal, ToDo::Refund, ToDo::Payment].iter().any(|to_do| to_do.applies_to(order))
+        && ![ToDo::Withdrawal, ToDo::Refund, ToDo::Payment, ToDo::WaitingMail]
+            .iter()
+            .any(|to_do| to_do.applies_to(order))
 }
 
 /// All mails that the customer has to get so far, in their order. There are none without an address.
@@ -146,6 +148,11 @@ pub fn tasks(order: &Order) -> Vec<(Task, u64)> {
     let restock = returns.find(|one| one.disposal == Disposal::Shelf && !order.has_event(&EventKind::Restocked(*one)));
     let at_once = issue.or_else(mail).into_iter().chain(restock.map(Task::Restock));
     at_once.map(|task| (task, 0)).chain(erasure(order)).collect()
+}
+
+/// Whether the order has this task.
+pub fn is_open(order: &Order, task: Task) -> bool {
+    tasks(order).iter().any(|(open, _)| *open == task)
 }
 
 fn erasure(order: &Order) -> Option<(Task, u64)> {

@@ -3,9 +3,9 @@
 use crate::events::{EventRequest, withdrawable};
 use crate::ledger::{Ledger, Op, join, sale_of};
 use crate::report::{Period, Report};
-use crate::tasks::{DAY_MS, Task, tasks};
+use crate::tasks::{DAY_MS, Task, ToDo, mails, tasks};
 use domain::billing::Letterhead;
-use domain::event::{Disposal, Event, EventKind, Return};
+use domain::event::{Disposal, Event, EventKind, MailOutcome, Return};
 use domain::order::Order;
 use domain::{ItemId, OperatorName, Quantity};
 use journal::ActorId;
@@ -17,7 +17,7 @@ fn shipped() -> Order {
     let order = json!({
         "id": id, "number": 26, "buyer": "", "created_ms": 0, "sale": at, "told": true,
         "lines": [{"item": 1, "quantity": 3, "cost": 10}], "advances": [{"at": at, "to": "shipped", "at_ms": 0}],
-        "terms": {"customer": id, "handover": "delivery", "payment": "invoice", "delivery": 4},
+        "terms": {"customer": id, "handover": "delivery", "payment": "invoice", "delivery": 4, "vat": 1900},
     });
     serde_json::from_str(&order.to_string()).expect("an order")
 }
@@ -61,6 +61,10 @@ fn each_return_is_credited_once_and_the_delivery_with_the_last_copy() {
     assert!(!record(&mut order, one_back(3, true)), "only three were sold");
     let amounts: Vec<u64> = order.documents().map(|(_, document)| document.charges.total_cents()).collect();
     assert_eq!(amounts, [3400, 1000, 1000, 1400]);
+    let mut report = Report::default();
+    report.add(&order, Period { first: 0, last: 0 });
+    let documented: i64 = report.documents.values().map(|listed| listed.amount.tax).sum();
+    assert_eq!((documented, report.days[&0].takings[0].tax), (0, 0), "rounding leaves no tax behind");
 }
 
 #[test]
@@ -105,7 +109,20 @@ fn the_time_for_a_withdrawal_ends_and_data_are_erased_after_the_payment() {
     assert!(issue(&mut order, "A"));
     assert_eq!(erasure(&order), None, "an unpaid order keeps its customer");
     assert!(record(&mut order, EventKind::Paid(3400)));
+    for mail in mails(&order) {
+        assert_eq!(erasure(&order), None, "a mail needs the address");
+        assert!(record(&mut order, EventKind::Mailed(mail, MailOutcome::Accepted)));
+    }
     assert_eq!(erasure(&order), Some((Task::Erase, 56)));
     assert!(record(&mut order, EventKind::Erased));
     assert_eq!(tasks(&order), [(Task::EraseInvoiceAddress, 11 * 366 * DAY_MS)]);
+}
+
+#[test]
+fn a_withdrawal_waits_for_all_copies_and_an_invoice_can_be_paid_after_a_return() {
+    let mut order = shipped();
+    assert!(issue(&mut order, "A") && record(&mut order, EventKind::Withdrawn(vec![ItemId(1)])));
+    assert!(record(&mut order, one_back(0, true)) && ToDo::Withdrawal.applies_to(&order));
+    assert!(record(&mut order, EventKind::Paid(3400)) && !record(&mut order, EventKind::Paid(2400)));
+    assert_eq!(order.refund_due_cents(), 1000);
 }

@@ -75,7 +75,7 @@ impl<M: Stored> Links<M> {
         let links = Self { replica, caller, fleet, pushes };
         for peer in links.fleet.members() {
             tokio::spawn(links.clone().push(peer.clone()));
-            tokio::spawn(links.clone().catch_up(peer.clone()));
+            tokio::spawn(links.clone().keep_catching_up(peer.clone()));
         }
         links
     }
@@ -134,7 +134,7 @@ impl<M: Stored> Links<M> {
         let Held { frozen, .. } = &report.held;
         self.replica.freeze(self.replica.published().held.gone_on(theirs));
         // Entries of a frozen actor are rejected, so read those that the peer has before freezing the actor here.
-        self.replica.freeze(self.not_ahead(frozen, theirs));
+        self.replica.freeze(self.ready_to_freeze(frozen, theirs));
         self.read(peer, theirs).await?;
         self.replica.freeze(frozen.clone());
         Ok(())
@@ -142,7 +142,7 @@ impl<M: Stored> Links<M> {
 
     /// The `frozen` actors of which nothing more has to be read from a peer with the heads `theirs`. This replica's own actor is
     /// always among them, so that it stops writing at once.
-    fn not_ahead(&self, frozen: &Frozen, theirs: &Heads) -> Frozen {
+    fn ready_to_freeze(&self, frozen: &Frozen, theirs: &Heads) -> Frozen {
         let published = self.replica.published();
         let ahead = |actor: &ActorId| theirs.get(actor).is_some_and(|head| head.seq > published.seq(*actor));
         let now = frozen.iter().filter(|(actor, _)| published.me == Some(**actor) || !ahead(actor));
@@ -168,7 +168,7 @@ impl<M: Stored> Links<M> {
         }
     }
 
-    async fn catch_up(self, peer: Member) {
+    async fn keep_catching_up(self, peer: Member) {
         // A closed queue means that the process is stopping.
         while !self.replica.queue.is_closed() {
             let pause = match self.catch_up_with(&peer).await {

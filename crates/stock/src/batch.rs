@@ -165,7 +165,7 @@ impl Batch {
                 (SaleRef { actor: pen.actor(), seq: self.write(pen, op) }, sale)
             }
             Sold::Refused(refused) => return Err(NotSold::Refused(refused)),
-            Sold::Short(missing) => return Err(NotSold::Short(self.lacks(&missing))),
+            Sold::NeedsUnits(missing) => return Err(NotSold::Short(self.lacks(&missing))),
         };
         Ok(CommittedSale { sale, at, items: self.shelf.states(&purchase.basket) })
     }

@@ -35,7 +35,7 @@ pub enum Sold {
     /// Sold. This entry is the commit, and has to be written next.
     Now(Op),
     /// Other replicas have the missing units. Contains each line that is short here.
-    Short(Vec<Missing>),
+    NeedsUnits(Vec<Missing>),
     /// Refused. Every replica would refuse it.
     Refused(Refused),
 }
@@ -57,7 +57,11 @@ impl Shelf {
             Some(lines) if missing.is_empty() => lines,
             _ => {
                 let lines = self.shortfalls(&purchase.basket);
-                return if lines.is_empty() { Sold::Short(missing) } else { Sold::Refused(Refused::Short { lines }) };
+                return if lines.is_empty() {
+                    Sold::NeedsUnits(missing)
+                } else {
+                    Sold::Refused(Refused::Short { lines })
+                };
             }
         };
         let number = OrderNumber(self.numbers.draw());

@@ -81,8 +81,13 @@ impl Checkout {
         self.buy_with_id(asked, purchase.recipient.as_ref(), seen).await
     }
 
-    /// Stores the data of a customer before the purchase, so that no order lacks them. Returns the terms that name them.
-    async fn keep(&self, purchase: &Purchase, recipient: &Recipient, seen: &Seen) -> Result<Terms, PurchaseError> {
+    /// Stores the data of a customer before the purchase, so that no order lacks them. Returns the order's terms.
+    async fn store_recipient(
+        &self,
+        purchase: &Purchase,
+        recipient: &Recipient,
+        seen: &Seen,
+    ) -> Result<Terms, PurchaseError> {
         let not_asked = |why: String| self.orders.not_asked(purchase.order, why);
         // Only a delivery has a price that depends on the books.
         let books_cents = match recipient.cost {
@@ -145,7 +150,7 @@ impl Checkout {
         let terms = match recipient {
             // A repeated purchase keeps the customer of the first one.
             Some(recipient) if self.orders.order(purchase.order).await.is_err() => {
-                Some(Box::new(self.keep(&purchase, recipient, seen).await?))
+                Some(Box::new(self.store_recipient(&purchase, recipient, seen).await?))
             }
             _ => None,
         };
@@ -178,7 +183,7 @@ impl Checkout {
     ///
     /// # Errors
     /// [`PurchaseError::Unreachable`] if no order replica answers.
-    pub async fn is_made(&self, purchase: &KeyedPurchase) -> Result<bool, PurchaseError> {
+    pub async fn has_order(&self, purchase: &KeyedPurchase) -> Result<bool, PurchaseError> {
         match self.orders.order(OrderId::of(self.shop, &purchase.buyer, &purchase.key)).await {
             Ok(_) => Ok(true),
             Err(OrderLookupError::Unknown) => Ok(false),

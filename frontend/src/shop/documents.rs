@@ -96,13 +96,11 @@ impl DocumentText {
         let delivery = (!charges.delivery.is_zero()).then(|| {
             [say.orders.delivery.into(), String::new(), String::new(), amount(charges.delivery.cents().into())]
         });
-        let total = charges.total_cents();
-        let taxes = order.vat().into_iter().flat_map(|rate| {
-            [
-                (text.net().into(), amount(total - rate.within(total))),
-                (text.vat(say.percent(rate)), amount(rate.within(total))),
-            ]
-        });
+        let (total, tax) = (charges.total_cents(), order.tax_of(document));
+        let taxes = order
+            .vat()
+            .into_iter()
+            .flat_map(|rate| [(text.net().into(), amount(total - tax)), (text.vat(say.percent(rate)), amount(tax))]);
         let mut facts = vec![text.date(say.day(at_ms)), say.order_name(order)];
         facts.extend(
             order.valid_document(0).filter(|_| !document.is_invoice()).map(|invoice| text.corrects(invoice.number())),

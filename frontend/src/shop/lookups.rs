@@ -107,7 +107,7 @@ impl Lookups {
 
     /// Makes an order unfindable by any e-mail address.
     pub(crate) async fn forget(&self, order: &Order) -> Result<(), ObjectsError> {
-        for number in order.also.iter().chain([&order.number]) {
+        for number in order.also.iter().chain([&order.number]).filter(|_| !self.objects.is_none()) {
             self.objects.clear(&self.key(*number)).await?;
         }
         Ok(())

@@ -73,7 +73,7 @@ impl Draft {
             html: self.to_string(),
             subject: self.subject,
             text,
-            pdf: None,
+            pdfs: Vec::new(),
         }
     }
 }
@@ -112,8 +112,8 @@ pub(crate) async fn send_order_mail(shop: &Shop, order: &Order, mail: Mail) -> R
     };
     let Some(customer) = shop.checkout.load_personal(terms.customer).await? else { return Ok(MailOutcome::Refused) };
     let mut letter = order_mail(&settings, &shop.currency, order, &customer, mail);
-    if let Some(number) = attachment(order, mail).map(Document::number) {
-        letter.pdf = Some((format!("{number}.pdf"), DocumentText::load(shop, order, &number).await?.to_pdf()));
+    for number in attachments(order, mail) {
+        letter.pdfs.push((format!("{number}.pdf"), DocumentText::load(shop, order, &number).await?.to_pdf()));
     }
     match shop.mailer.send(&settings, letter).await {
         Ok(()) => Ok(MailOutcome::Accepted),
@@ -125,14 +125,14 @@ pub(crate) async fn send_order_mail(shop: &Shop, order: &Order, mail: Mail) -> R
     }
 }
 
-fn attachment(order: &Order, mail: Mail) -> Option<&Document> {
-    match mail {
-        Mail::Ready | Mail::Sent => order.valid_document(0),
-        Mail::Cancelled | Mail::Refunded(_) => {
-            (1..order.events.len()).map_while(|index| order.valid_document(index)).last()
-        }
-        Mail::Received | Mail::Changed(_) | Mail::Withdrawn(_) => None,
-    }
+/// Returns the numbers of the documents that a mail carries: the invoice, or all credit notes.
+fn attachments(order: &Order, mail: Mail) -> Vec<String> {
+    let indexes = match mail {
+        Mail::Ready | Mail::Sent => 0..1,
+        Mail::Cancelled | Mail::Refunded(_) => 1..usize::MAX,
+        Mail::Received | Mail::Changed(_) | Mail::Withdrawn(_) => 0..0,
+    };
+    indexes.map_while(|index| order.valid_document(index)).map(Document::number).collect()
 }
 
 fn order_mail(settings: &ShopSettings, currency: &str, order: &Order, customer: &Customer, mail: Mail) -> Letter {

@@ -26,7 +26,7 @@ pub(crate) async fn keep_working(shop: Arc<Shop>) {
 
 /// Returns whether a task succeeded.
 async fn do_due_tasks(shop: &Shop) -> bool {
-    let leased = shop.checkout.orders().lease_tasks().await.unwrap_or_default();
+    let leased = shop.checkout.orders().lease_tasks().await;
     if leased.is_empty() {
         return false;
     }
@@ -59,7 +59,7 @@ pub(crate) async fn perform(shop: &Shop, order: &Order, task: Task) -> Result<Or
         Task::Issue(_) => return documents::issue(shop, order).await,
         Task::Mail(mail) => EventKind::Mailed(mail, mails::send_order_mail(shop, order, mail).await?),
         Task::Restock(one) => restock(shop, order, one).await.map(|()| EventKind::Restocked(one))?,
-        Task::Erase => EventKind::Erased,
+        Task::Erase => shop.lookups.forget(order).await.map(|()| EventKind::Erased)?,
         Task::EraseInvoiceAddress => EventKind::InvoiceAddressErased,
     };
     shop.checkout.orders().record(order.number, EventRequest::Record(done, OperatorName::default())).await

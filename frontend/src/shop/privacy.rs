@@ -2,7 +2,7 @@
 
 use crate::session::{Member, Seen};
 use crate::shop::Shop;
-use crate::tiers::objects::ObjectsError;
+use crate::tiers::orders::OrderLookupError;
 use domain::event::EventKind;
 use domain::order::{Order, Receipt};
 use domain::{Buyer, OperatorName, OrderNumber, Problem};
@@ -21,10 +21,14 @@ pub(crate) enum Deletion {
     OpenOrder(OrderNumber),
 }
 
+/// Fails while an order replica is away, because it may be the only one with an order.
 async fn all_orders(shop: &Shop, buyer: &Buyer) -> Result<Vec<Receipt>, Problem> {
     let (mut all, mut after) = (Vec::new(), None);
     loop {
         let part = shop.checkout.made_by(buyer.clone(), after, PAGE).await?;
+        if part.stale {
+            return Err(OrderLookupError::Unreachable.into());
+        }
         all.extend(part.receipts);
         after = part.next;
         if after.is_none() {
@@ -69,13 +73,11 @@ async fn export_order(shop: &Shop, receipt: &Receipt) -> Result<Value, Problem> 
 
 /// Erases the customer of an order on all replicas. An invoice keeps its address.
 pub(crate) async fn erase_customer(shop: &Shop, order: &Order, by: &OperatorName) -> Result<(), Problem> {
+    shop.lookups.forget(order).await?;
     if order.terms.is_some() {
         shop.checkout.orders().record(order.number, EventRequest::Record(EventKind::Erased, by.clone())).await?;
     }
-    match shop.lookups.forget(order).await {
-        Ok(()) | Err(ObjectsError::None) => Ok(()),
-        Err(why) => Err(why.into()),
-    }
+    Ok(())
 }
 
 /// Deletes a member's data. The account goes last, so that the member can try again after a failure.

@@ -133,6 +133,8 @@ texts! {
         erase_title(number): "Erase the customer of order {number}?", "Kundendaten der Bestellung {number} löschen?";
         erase_effect: "Name, address and messages are erased on all replicas. An invoice keeps its address. This can’t be undone.",
             "Name, Anschrift und Nachrichten werden auf allen Replikaten gelöscht. Eine Rechnung behält ihre Anschrift. Das lässt sich nicht rückgängig machen.";
+        erase_open: "This order is still open. Afterwards it can't be delivered, and gets no more mail.",
+            "Diese Bestellung ist noch offen. Danach lässt sie sich nicht liefern und erhält keine E-Mails mehr.";
         erase_yes: "Yes, erase the data", "Ja, Daten löschen";
         erase_no: "Keep the data", "Daten behalten";
         slip: "Packing slip", "Lieferschein";

@@ -11,7 +11,7 @@ texts! {
         withdrawn: "withdrawn", "widerrufen";
         returned(copies): "{copies} returned", "{copies} zurückgegeben";
         paid(amount): "Paid: {amount}.", "Bezahlt: {amount}.";
-        refunded(amount): "Refunded: {amount}.", "Erstattet: {amount}.";
+        refunded(amount): "Refunded in total: {amount}.", "Insgesamt erstattet: {amount}.";
         refund_due(amount): "We will refund {amount}.", "Wir erstatten Ihnen {amount}.";
         withdrawal_received(time): "We received your withdrawal on {time}.",
             "Ihr Widerruf ist am {time} bei uns eingegangen.";

@@ -7,6 +7,7 @@ mod customers;
 mod events;
 mod full;
 mod listing;
+mod tasks;
 
 use crate::tiers::replicas::Replicas;
 use cluster::{Member, ReplicaName, Tier};
@@ -106,7 +107,7 @@ impl Orders {
         loop {
             let mut questions = self.unanswered.begin(purchase.order, self.started.elapsed());
             let bought = self.buy_anywhere(purchase, &mut questions).await;
-            let bought = bought.map_err(|why| why.while_open(&questions));
+            let bought = bought.map_err(|why| why.uncertain_if_unanswered(&questions));
             let left = MAX_DOUBT.saturating_sub(began.elapsed());
             tries += 1;
             if !matches!(bought, Err(PurchaseError::Uncertain(_)))
@@ -121,7 +122,7 @@ impl Orders {
 
     /// The result of a purchase that no replica could be asked for: uncertain if an earlier request for the order has no answer.
     pub fn not_asked(&self, order: OrderId, why: String) -> PurchaseError {
-        PurchaseError::Unreachable(why).while_open(&self.unanswered.begin(order, self.started.elapsed()))
+        PurchaseError::Unreachable(why).uncertain_if_unanswered(&self.unanswered.begin(order, self.started.elapsed()))
     }
 
     /// Waits until one of the replicas with unanswered requests is ready, or all of them; returns false if that takes too long.

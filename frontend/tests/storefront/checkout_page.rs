@@ -65,7 +65,7 @@ async fn a_guest_who_leaves_an_address_finds_the_order_by_its_number_in_any_brow
     for (number, email, status, words) in [
         ("196", "eve@example.org", 404, "no order with this number and e-mail address"),
         ("197", "ada@example.org", 404, "no order with this number and e-mail address"),
-        ("mine", "ada@example.org", 422, "a whole number"),
+        ("mine", "ada@example.org", 422, "looks like B17"),
         ("196", "ada", 422, "Enter an e-mail address"),
     ] {
         let answer = other.posts_as_it_is("/orders", &[("number", number), ("email", email)]).await;

@@ -113,7 +113,7 @@ async fn a_read_only_link_shows_the_list_but_can_not_change_it_or_reveal_its_add
     // It is a gift list, so the only actions are those for giving.
     let forms: Vec<&str> =
         read.body.split("name=\"do\" value=\"").skip(1).filter_map(|rest| rest.split('"').next()).collect();
-    assert_eq!(forms, ["give", "mark"], "{}", read.body);
+    assert_eq!(forms, ["review", "mark"], "{}", read.body);
     assert!(!read.body.contains(&path[7..]) && !read.body.contains("data-state"), "the link to write is on the page");
     let answer = sends(&stage, &mut browser, &to_read, &page, &[("do", "remove"), ("item", "4")]).await;
     assert_eq!(answer.status, 403, "{}", answer.body);

@@ -17,7 +17,7 @@ use wire::evidence::{LastSales, LastSalesRequest};
 const MAX_SALES: u32 = 1_000;
 
 pub(super) async fn highest(_: Insider, app: Data<AppState>, actor: Path<ActorId>) -> Result<Json<Evidence>, Refusal> {
-    app.checkout.settled().await?;
+    app.checkout.wait_for_running_purchases().await?;
     Ok(Json(Evidence { seq: app.checkout.store.last_sale(*actor).await? }))
 }
 

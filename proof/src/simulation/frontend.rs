@@ -45,7 +45,7 @@ impl FrontendNode {
         let mut questions = self.unanswered.begin(purchase.order, world.executor.now());
         let bought = self.buy_anywhere(world, purchase, &mut questions).await;
         let hasty = world.fault == Fault::HastyRefusal;
-        bought.map_err(|why| if hasty { why } else { why.while_open(&questions) })
+        bought.map_err(|why| if hasty { why } else { why.uncertain_if_unanswered(&questions) })
     }
 
     async fn buy_anywhere(

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 /// Start options of Chromium. They also stop its background requests to other hosts.
-const FLAGS: [&str; 12] = [
+const FLAGS: [&str; 15] = [
     "--headless",
     "--accept-lang=en",
     // Connects Chromium with chromedriver by a pipe, so that it exits if chromedriver does.
@@ -19,6 +19,11 @@ const FLAGS: [&str; 12] = [
     "--disable-sync",
     "--disable-dev-shm-usage",
     "--window-size=1000,1000",
+    // The browser's own toolbars and popups take a third of its processor time.
+    "--kiosk",
+    "--screen-info={1000x1000}",
+    "--disable-features=InitialWebUI,WebUIReloadButton,WebUIOmniboxPopup,WebUIOmniboxAimPopup,WebUIOmniboxFullPopup,\
+     PreloadTopChromeWebUI,SpareRendererForSitePerProcess",
 ];
 
 /// Host of a proxy that does not exist. Firefox uses it for all requests to hosts other than the shop, so they fail.
@@ -64,7 +69,7 @@ impl Engine {
     pub(super) fn driver(self, ports: [u16; 2], home: &Path) -> Command {
         let mut command = match self {
             Self::Chromium => {
-                let mut command = Command::new("chromedriver");
+                let mut command = at_normal_priority("chromedriver");
                 command.arg(format!("--port={}", ports[0])).arg("--allowed-ips=");
                 command
             }
@@ -112,6 +117,20 @@ impl Engine {
         // The accessibility checks of one page can take half a minute.
         wanted["timeouts"] = json!({"script": 150_000});
         json!({"capabilities": {"alwaysMatch": wanted}})
+    }
+}
+
+/// Returns a command that can't raise its priority. As root, Chromium does, and the shops of other tests miss their timeouts.
+fn at_normal_priority(program: &str) -> Command {
+    let limited = |program: &str| {
+        let mut command = Command::new("setpriv");
+        command.args(["--bounding-set=-sys_nice", "--inh-caps=-sys_nice", program]);
+        command
+    };
+    if limited("true").output().is_ok_and(|output| output.status.success()) {
+        limited(program)
+    } else {
+        Command::new(program)
     }
 }
 

@@ -147,14 +147,13 @@ async fn a_guest_finds_a_book_by_a_misspelt_author_buys_it_and_finds_the_order_a
         browser.says("h1", "Moby-Dick; or, The Whale").await;
         puts_in_cart(&browser, way).await;
         browser.clicks("main button[value='/checkout']").await;
-        browser.types("#email", "guest@example.org").await;
         let receipt = orders(&browser).await;
         let number = browser.texts("h1").await.concat().split(' ').next_back().expect("a number").to_owned();
         browser.keeps_picture(&format!("journey-receipt-{}", way.name())).await;
         let elsewhere = driver.browser().await;
         elsewhere.opens(&format!("{}/orders", shop.url("frontendB"))).await;
         elsewhere.types("#number", &number).await;
-        elsewhere.types("main #email", "guest@example.org").await;
+        elsewhere.types("main #email", "ada@example.org").await;
         elsewhere.clicks("section.more form button").await;
         elsewhere.says(".stamp", "Sold").await;
         assert_eq!(id(&elsewhere.address().await), id(&receipt));

@@ -237,8 +237,9 @@ async fn the_focus_gets_to_everything_on_a_page_and_out_of_it_both_ways(engine: 
     let shop_pages =
         ["/books/4", "/find?q=melville", "/cart", "/checkout", "/orders", "/lists", &list, "/sign-in", "/sign-up"];
     let desk_pages = ["/desk/books/11", "/desk/replicas", "/desk/replicas/catalogA/leave"];
+    // Tab stops once in a group of radio buttons.
     let everything = "
-        const all = document.querySelectorAll('a[href], button, input:not([type=hidden]), select, summary, textarea, [tabindex=\"0\"]');
+        const all = document.querySelectorAll('a[href], button, input:not([type=hidden], [type=radio]), [type=radio]:checked, select, summary, textarea, [tabindex=\"0\"]');
         const usable = [...all].filter((one) => !one.disabled && one.tabIndex >= 0 && one.checkVisibility({ visibilityProperty: true }));
         return usable.map((one) => [...document.querySelectorAll('*')].indexOf(one));";
     for path in shop_pages.into_iter().chain(desk_pages) {

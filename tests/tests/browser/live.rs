@@ -61,6 +61,7 @@ async fn the_desk_draws_by_itself_who_lacks_what_was_written_and_that_they_have_
     let Some((shop, driver)) = shop(engine).await else { return };
     let browser = driver.browser().await;
     goes_to_the_desk(&browser, &shop).await;
+    browser.clicks(".desk-nav a[href='/desk']").await;
     browser.says("#live", "Live.").await;
     let lines = async |wanted: &str| {
         let ask = "return document.querySelector('#picture .spread')?.getAttribute('aria-label') ?? ''";

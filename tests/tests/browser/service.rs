@@ -134,8 +134,11 @@ impl Journey<'_> {
         self.opens_first_work(["Withdrawals", "Widerrufe"]).await;
         self.checks(["Record the return", "Rückgabe speichern"]).await;
         self.submits("returned", ["Mark as refunded: 14.60", "Als erstattet markieren: 14,60"]).await;
-        self.submits("refunded", ["Refunded: ", "Erstattet: "]).await;
-        for text in [["We received your withdrawal", "Ihr Widerruf ist am"], ["Refunded: 14.60", "Erstattet: 14,60"]] {
+        self.submits("refunded", ["Refunded in total: ", "Insgesamt erstattet: "]).await;
+        for text in [
+            ["We received your withdrawal", "Ihr Widerruf ist am"],
+            ["Refunded in total: 14.60", "Insgesamt erstattet: 14,60"],
+        ] {
             self.service.mail("guest@example.org", text[self.language]).await;
         }
     }

@@ -165,6 +165,7 @@ async fn a_member_resets_the_password_exports_the_account_and_leaves_no_trace() 
     service.submits(&desk, &[("to", "packed")]).await;
     service.submits(&desk, &[("to", "shipped")]).await;
     service.submits(&format!("{desk}/record"), &[("what", "paid"), ("cents", "3600")]).await;
+    service.shows(&desk, "Mail sent: Order sent").await;
     let export = until_status(200, async || member.get("/account/export").await).await.json();
     assert_eq!((export["email"].as_str(), &export["orders"][0]["customer"]), (Some(EMAIL), &ada(EMAIL)));
     until_status(303, async || posts("/account/delete", "password", "correct horse").await).await;

@@ -88,7 +88,7 @@ impl Replica {
             Sold::Before(_) => {
                 self.confirmed.insert(purchase.order, 1);
             }
-            Sold::Short(missing) => {
+            Sold::NeedsUnits(missing) => {
                 assert!(!missing.is_empty(), "something is missing here");
                 assert_eq!(self.short_everywhere(&purchase.basket), [], "others hold what is missing");
             }

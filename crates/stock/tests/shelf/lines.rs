@@ -83,7 +83,7 @@ fn a_basket_that_only_this_replica_lacks_is_not_refused() {
     let mut shop = Shop::with(&[(1, 5, 0), (2, 1, 1), (4, 0, 9)]);
     let missing = |item, held, wanted| Missing { item: ItemId(item), held, wanted };
     let sold = shop.a.sell(&purchase(&[(1, 5), (2, 2), (4, 1)]), 0);
-    assert_eq!(sold, Sold::Short(vec![missing(2, 1, 2), missing(4, 0, 1)]));
+    assert_eq!(sold, Sold::NeedsUnits(vec![missing(2, 1, 2), missing(4, 0, 1)]));
 }
 
 #[test]

@@ -143,7 +143,7 @@ pub(super) async fn buy(
     let purchase = purchase(line, &order, &session).map_err(back)?;
     let outcome = match NewPrice::since(&shop, &request, item, order.price, FORM).await {
         None => shop.checkout.buy(&purchase, &mut session.seen).await,
-        Some(new_price) => match shop.checkout.is_made(&purchase).await {
+        Some(new_price) => match shop.checkout.has_order(&purchase).await {
             Ok(false) => {
                 // Keeps the key: after a double click, the other request may succeed in a moment.
                 let (new_price, key) = (Some(new_price), Some(purchase.key));

@@ -201,12 +201,12 @@ fn session(shop: &Shop, request: &HttpRequest) -> Option<OperatorSession> {
 }
 
 /// Redirects a request without a session to the sign-in page.
-fn to_the_way_in() -> HttpResponse {
+fn redirect_to_sign_in() -> HttpResponse {
     see_other("/desk/sign-in")
 }
 
 /// Returns the operator's session, if the form belongs to it.
-fn meant(shop: &Shop, request: &HttpRequest, token: &str) -> Result<OperatorSession, PageRefusal> {
+fn form_session(shop: &Shop, request: &HttpRequest, token: &str) -> Result<OperatorSession, PageRefusal> {
     serve::intent::reject_cross_site(request)?;
     let session = session(shop, request).filter(|session| shop.desk.gate.is_form_token(session, token));
     session.ok_or_else(|| {

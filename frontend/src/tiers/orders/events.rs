@@ -1,14 +1,14 @@
-//! Changes of orders after their purchase, their open tasks, and reports.
+//! Changes of orders after their purchase, to-do lists, and reports.
 //!
-//! All frontends ask the replicas in the same sequence. So one replica leases the tasks and issues the documents as long as it
-//! answers, and repeated mails and void invoices stay rare.
+//! All frontends ask the replicas in the same sequence. So one replica issues the documents as long as it answers, and
+//! void invoices stay rare.
 
 use super::{OrderLookupError, Orders, PATIENT_TIMEOUT};
 use domain::order::{Order, Receipt};
 use domain::{Fulfilment, ItemId, OperatorName, OrderNumber, Problem};
 use orders::events::EventRequest;
 use orders::report::{Period, Report};
-use orders::tasks::{Task, ToDo};
+use orders::tasks::ToDo;
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 use serve::CallError;
@@ -39,11 +39,6 @@ impl Orders {
     /// Adds an event to an order.
     pub(crate) async fn record(&self, number: OrderNumber, request: EventRequest) -> Result<Order, Problem> {
         self.at_first(&format!("/internal/orders/{number}/event"), json!(request), PATIENT_TIMEOUT).await
-    }
-
-    /// Leases due tasks to this frontend.
-    pub(crate) async fn lease_tasks(&self) -> Result<Vec<(Order, Task)>, Problem> {
-        self.at_first("/internal/tasks/lease", Value::Null, PATIENT_TIMEOUT).await
     }
 
     /// Returns the orders that wait for staff.

@@ -3,7 +3,7 @@
 //! The form is imported as a file with one row. So it has the checks of an import, and gets a free id in the same way.
 
 use super::field::{Field, FormPage};
-use super::{Notice, meant, session, to_the_way_in};
+use super::{Notice, form_session, redirect_to_sign_in, session};
 use crate::http::pages::failure::PageRefusal;
 use crate::http::pages::number;
 use crate::http::pages::{see_other, status_of};
@@ -94,7 +94,7 @@ fn values_of(book: ItemState) -> Values {
 }
 
 pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
-    let Some(session) = session(&shop, &request) else { return Ok(to_the_way_in()) };
+    let Some(session) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
     let edited = edited_book(&request)?;
     let values = match edited {
         Some(id) => {
@@ -111,7 +111,7 @@ pub(super) async fn save(
     Form(values): Form<Values>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    let session = meant(&shop, &request, values.get("token").map_or("", String::as_str))?;
+    let session = form_session(&shop, &request, values.get("token").map_or("", String::as_str))?;
     let (edited, text) = (edited_book(&request)?, visitor::say(&request).desk());
     let mut page = page(&shop, &request, &session, edited.is_none(), &values);
     let needs_isbn = edited.is_none() && value(&page.fields, "sku").is_none();

@@ -1,6 +1,6 @@
 //! `/desk/books`: lists and finds books. A scanned ISBN, the shop's own number or an id opens its book at once.
 
-use super::{Around, frame, session, to_the_way_in};
+use super::{Around, frame, redirect_to_sign_in, session};
 use crate::http::cursor::Cursor;
 use crate::http::pages::failure::PageRefusal;
 use crate::http::pages::{Frame, own_page, see_other};
@@ -50,7 +50,7 @@ struct Asked {
 }
 
 pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
-    let Some(session) = session(&shop, &request) else { return Ok(to_the_way_in()) };
+    let Some(session) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
     let asked: Asked = parse_pairs(request.query_string().as_bytes())?;
     let (query, say) = (asked.q.trim(), visitor::say(&request));
     // Numbers work also while the search index is built.

@@ -3,7 +3,7 @@
 //! Each form has a key that was created with the page. If the form is sent twice, its units are added once.
 
 use super::rights::Rights;
-use super::{Around, Notice, frame, meant, session, to_the_way_in};
+use super::{Around, Notice, form_session, frame, redirect_to_sign_in, session};
 use crate::http::pages::failure::PageRefusal;
 use crate::http::pages::{Frame, cover_href, number, own_page, see_other, status_of};
 use crate::session::{Seen, visitor};
@@ -160,7 +160,7 @@ pub(super) async fn show(
     id: Path<String>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    let Some(session) = session(&shop, &request) else { return Ok(to_the_way_in()) };
+    let Some(session) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
     let asked: Asked = parse_pairs(request.query_string().as_bytes())?;
     let around = Around::of(&shop, &session, "books");
     let notice = asked.done.and_then(|word| done(visitor::say(&request).desk(), &word));
@@ -175,7 +175,7 @@ pub(super) async fn change(
     sent: Form<Sent>,
 ) -> Result<HttpResponse, PageRefusal> {
     let Form(sent) = sent;
-    let session = meant(&shop, &request, &sent.token)?;
+    let session = form_session(&shop, &request, &sent.token)?;
     let id = number(&id)?;
     let asked_at = Instant::now();
     let (say, unconfirmed) = (visitor::say(&request), sent.unconfirmed_prices());

@@ -1,6 +1,6 @@
 //! `/desk/changes`: the record of changes, latest first, for all books or for one; also as a CSV file.
 
-use super::{Around, csv, session, to_the_way_in};
+use super::{Around, csv, redirect_to_sign_in, session};
 use crate::http::cursor::ChangeCursor;
 use crate::http::pages::failure::PageRefusal;
 use crate::http::pages::{Frame, own_page, unnamed};
@@ -107,7 +107,7 @@ impl Asked {
 const NO_NUMBER: &str = "A book's number is a whole number, such as 48.";
 
 pub(super) async fn list(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
-    let Some(session) = session(&shop, &request) else { return Ok(to_the_way_in()) };
+    let Some(session) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
     let asked = Asked::read(&request)?;
     let around = Around::of(&shop, &session, "changes");
     let (Ok(item), before) = (asked.item(), asked.before()?) else {
@@ -204,7 +204,7 @@ fn way(way: ChangeKind) -> &'static str {
 
 /// Returns the file with all changes, or with those of one book, latest first.
 pub(super) async fn csv(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
-    let Some(_) = session(&shop, &request) else { return Ok(to_the_way_in()) };
+    let Some(_) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
     let item = Asked::read(&request)?.item()?;
     // The first part is loaded before the response starts, so that an error is shown as a page.
     let first = shop.browse.catalogs().changes(item, None, EXPORT_BATCH).await.map_err(Problem::from)?;

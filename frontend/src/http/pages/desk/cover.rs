@@ -3,7 +3,7 @@
 //! The catalogs decide which pictures are valid. This module reads the form, up to its maximum size.
 
 use super::books::refused;
-use super::{meant, session};
+use super::{form_session, session};
 use crate::http::pages::failure::PageRefusal;
 use crate::http::pages::{number, see_other};
 use crate::shop::Shop;
@@ -37,10 +37,10 @@ pub(super) async fn change(
     let back = |problem: Problem| PageRefusal::from(problem).with_way_back(format!("/desk/books/{item}"));
     if session(&shop, &request).is_none() {
         // Without a session, the server does not read the body.
-        meant(&shop, &request, "")?;
+        form_session(&shop, &request, "")?;
     }
     let Sent { token, remove, picture } = read(form).await.map_err(back)?;
-    let session = meant(&shop, &request, &token)?;
+    let session = form_session(&shop, &request, &token)?;
     let asked_at = Instant::now();
     let catalogs = shop.browse.catalogs();
     let changed = match (remove, picture.is_empty()) {

@@ -5,7 +5,7 @@
 
 mod text;
 
-use super::{Around, Notice, csv, meant, session, to_the_way_in, upload};
+use super::{Around, Notice, csv, form_session, redirect_to_sign_in, session, upload};
 use crate::http::pages::events::{Told, event, going_on, no_place};
 use crate::http::pages::failure::PageRefusal;
 use crate::http::pages::{Frame, own_page, see_other, status_of};
@@ -195,7 +195,7 @@ fn new_form(session: &OperatorSession) -> ImportOptions {
 }
 
 pub(super) async fn list(shop: Data<Shop>, request: HttpRequest) -> HttpResponse {
-    let Some(session) = session(&shop, &request) else { return to_the_way_in() };
+    let Some(session) = session(&shop, &request) else { return redirect_to_sign_in() };
     page(&shop, &session, new_form(&session), None).await
 }
 
@@ -229,7 +229,7 @@ pub(super) async fn send(shop: Data<Shop>, request: HttpRequest, form: Multipart
     serve::intent::reject_cross_site(&request)?;
     let Some(session) = session(&shop, &request) else {
         // Without a session, the server does not read the body.
-        return meant(&shop, &request, "").map(|_| to_the_way_in());
+        return form_session(&shop, &request, "").map(|_| redirect_to_sign_in());
     };
     let mut wanted = new_form(&session);
     Ok(match upload::receive(&shop, &session, &request, form, &mut wanted).await {
@@ -246,7 +246,7 @@ pub(super) async fn show(
     place: Path<(String, String)>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    let Some(session) = session(&shop, &request) else { return Ok(to_the_way_in()) };
+    let Some(session) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
     let (catalog, id) = parse_place(&place)?;
     let (status, progress) = match Progress::ask(&shop, &session, catalog, id).await {
         Ok(asked) => asked,
@@ -273,7 +273,7 @@ pub(super) async fn cancel(
     request: HttpRequest,
     sent: Form<Sent>,
 ) -> Result<HttpResponse, PageRefusal> {
-    let session = meant(&shop, &request, &sent.0.token)?;
+    let session = form_session(&shop, &request, &sent.0.token)?;
     let (catalog, id) = parse_place(&place)?;
     shop.browse.catalogs().cancel_import(catalog, id).await.map_err(back)?;
     tracing::info!(operator = session.name(), who = %session.who(), catalog, %id, "an import is cancelled at the desk");
@@ -293,7 +293,7 @@ pub(super) async fn import_again(
     sent: Form<BTreeMap<String, String>>,
 ) -> Result<HttpResponse, PageRefusal> {
     let value = |name: &str| sent.0.get(name).map(String::as_str).unwrap_or_default();
-    let session = meant(&shop, &request, value("token"))?;
+    let session = form_session(&shop, &request, value("token"))?;
     let (catalog, id) = parse_place(&place)?;
     let catalogs = shop.browse.catalogs();
     let status = catalogs.import(catalog, id).await.map_err(back)?;
@@ -352,7 +352,7 @@ pub(super) async fn bad_rows(
     place: Path<(String, String)>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    let Some(_) = session(&shop, &request) else { return Ok(to_the_way_in()) };
+    let Some(_) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
     let (catalog, id) = parse_place(&place)?;
     let rows = shop.browse.catalogs().bad_rows(catalog, id, MAX_BAD).await.map_err(back)?;
     let mut text = csv::row(["place", "field", "why"]);

@@ -9,7 +9,7 @@ pub(super) mod detail;
 pub(super) mod recipient;
 pub(super) mod slip;
 
-use super::{Around, csv, frame, session, to_the_way_in};
+use super::{Around, csv, frame, redirect_to_sign_in, session};
 use crate::http::cursor::OrderCursor;
 use crate::http::pages::failure::PageRefusal;
 use crate::http::pages::{Frame, own_page, see_other, unnamed};
@@ -111,7 +111,7 @@ fn parsed(number: &str) -> Result<OrderNumber, Problem> {
 }
 
 pub(super) async fn list(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
-    let Some(session) = session(&shop, &request) else { return Ok(to_the_way_in()) };
+    let Some(session) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
     let asked: Asked = parse_pairs(request.query_string().as_bytes())?;
     if !asked.number.is_empty() {
         return Ok(see_other(&format!("/desk/orders/{}", parsed(&asked.number)?)));
@@ -157,7 +157,7 @@ fn title(item: domain::ItemId, book: Option<&std::sync::Arc<crate::tiers::cache:
 /// Streams the orders as a CSV file with one row per line of an order, latest first.
 pub(super) async fn table(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
     if session(&shop, &request).is_none() {
-        return Ok(to_the_way_in());
+        return Ok(redirect_to_sign_in());
     }
     let asked: Asked = parse_pairs(request.query_string().as_bytes())?;
     let latest = Latest { fulfilment: parse_state(&asked.state)?, after: None, limit: CHUNK };

@@ -7,7 +7,7 @@ mod drawing;
 mod spread;
 
 use super::rights::Rights;
-use super::{Around, session, signed_in, to_the_way_in};
+use super::{Around, redirect_to_sign_in, session, signed_in};
 use crate::http::pages::events::{Told, event, going_on, no_place};
 use crate::http::pages::failure::PageRefusal;
 use crate::http::pages::{Frame, own_page, see_other, title_of};
@@ -143,7 +143,7 @@ fn behind(seen: &[Seen]) -> BTreeMap<String, u64> {
 
 pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
     let Some(session) = session(&shop, &request) else {
-        return Ok(if signed_in(&shop, &request).is_some() { see_other("/desk/today") } else { to_the_way_in() });
+        return Ok(if signed_in(&shop, &request).is_some() { see_other("/desk/today") } else { redirect_to_sign_in() });
     };
     let book = Asked::read(&request)?;
     let query = book.map_or_else(String::new, |book| format!("?book={book}"));

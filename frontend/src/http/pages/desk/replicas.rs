@@ -4,7 +4,7 @@
 
 pub(super) mod change;
 
-use super::{Around, session, to_the_way_in};
+use super::{Around, redirect_to_sign_in, session};
 use crate::http::pages::events::{Told, event, going_on, no_place};
 use crate::http::pages::failure::PageRefusal;
 use crate::http::pages::{Frame, own_page};
@@ -123,7 +123,7 @@ fn describe(seat: &Seat) -> Replica {
 }
 
 pub(super) async fn list(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
-    let Some(session) = session(&shop, &request) else { return Ok(to_the_way_in()) };
+    let Some(session) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
     let mut tiers = Vec::new();
     for (tier, name, one) in TIERS {
         let seats = seats(&shop, tier).await;
@@ -166,7 +166,7 @@ pub(super) async fn show(
     name: Path<String>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    let Some(session) = session(&shop, &request) else { return Ok(to_the_way_in()) };
+    let Some(session) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
     let asked: Asked = parse_pairs(request.query_string().as_bytes())?;
     let name = named(&name)?;
     let (seats, layouts) = futures::join!(seats(&shop, name.tier()), layouts(&shop, &name));

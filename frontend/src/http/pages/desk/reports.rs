@@ -1,7 +1,7 @@
 //! `/desk/reports/{file}`: the takings by day, the invoices and credit notes, and the reorder list of a period, as CSV.
 
 use super::csv;
-use super::{session, to_the_way_in};
+use super::{redirect_to_sign_in, session};
 use crate::http::pages::failure::PageRefusal;
 use crate::session::Seen;
 use crate::session::visitor;
@@ -66,7 +66,7 @@ pub(super) async fn download(
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
     if session(&shop, &request).is_none() {
-        return Ok(to_the_way_in());
+        return Ok(redirect_to_sign_in());
     }
     let dates: Dates = parse_pairs(request.query_string().as_bytes())?;
     let period =

@@ -1,7 +1,7 @@
 //! `/desk/settings`: the name and address of the shop, its prices of deliveries, VAT rates, mail server, and legal texts.
 
 use super::field::{Field, FormPage};
-use super::{Notice, meant, session, to_the_way_in};
+use super::{Notice, form_session, redirect_to_sign_in, session};
 use crate::http::pages::failure::PageRefusal;
 use crate::http::pages::{see_other, status_of};
 use crate::session::visitor;
@@ -77,7 +77,7 @@ async fn stored_texts(shop: &Shop) -> Result<BTreeMap<Setting, String>, Problem>
 }
 
 pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
-    let Some(session) = session(&shop, &request) else { return Ok(to_the_way_in()) };
+    let Some(session) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
     let notice = (request.query_string() == "saved").then(|| Notice::done(visitor::say(&request).desk().saved()));
     Ok(page(&shop, &request, &session, &stored_texts(&shop).await?, &[]).show(StatusCode::OK, notice))
 }
@@ -88,7 +88,7 @@ pub(super) async fn change(
     Form(mut sent): Form<BTreeMap<String, String>>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    let session = meant(&shop, &request, &sent.remove("token").unwrap_or_default())?;
+    let session = form_session(&shop, &request, &sent.remove("token").unwrap_or_default())?;
     let (say, is_test, mut texts) = (visitor::say(&request), sent.remove("test").is_some(), stored_texts(&shop).await?);
     for (name, text) in sent {
         let setting =

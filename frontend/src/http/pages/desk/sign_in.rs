@@ -1,6 +1,6 @@
 //! `/desk/sign-in`: signs in operators who have the operators' token or a staff account.
 
-use super::{frame, meant, signed_in};
+use super::{form_session, frame, signed_in};
 use crate::http::pages::failure::PageRefusal;
 use crate::http::pages::{Frame, own_page, see_other};
 use crate::session::visitor;
@@ -133,7 +133,7 @@ pub(super) async fn sign_out(
     request: HttpRequest,
     given: Form<Leaving>,
 ) -> Result<HttpResponse, PageRefusal> {
-    let session = meant(&shop, &request, &given.0.token)?;
+    let session = form_session(&shop, &request, &given.0.token)?;
     tracing::info!(operator = session.name(), "signed out of the desk");
     let cookie = Gate::ended(visitor::is_https(&request));
     Ok(visitor::with_cookie(see_other("/desk/sign-in"), &cookie))

@@ -1,6 +1,6 @@
 //! `/desk/staff`: creates, replaces and removes staff accounts.
 
-use super::{Around, Notice, frame, meant, session, to_the_way_in};
+use super::{Around, Notice, form_session, frame, redirect_to_sign_in, session};
 use crate::http::pages::failure::PageRefusal;
 use crate::http::pages::{Frame, own_page, see_other, status_of};
 use crate::session::visitor;
@@ -45,7 +45,7 @@ fn page(shop: &Shop, request: &HttpRequest, session: &OperatorSession, notice: O
 }
 
 pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> HttpResponse {
-    let Some(session) = session(&shop, &request) else { return to_the_way_in() };
+    let Some(session) = session(&shop, &request) else { return redirect_to_sign_in() };
     shop.settings.refresh().await;
     let notice = (request.query_string() == "saved").then(|| Notice::done(visitor::say(&request).desk().saved()));
     own_page(StatusCode::OK, &page(&shop, &request, &session, notice))
@@ -56,7 +56,7 @@ pub(super) async fn change(
     Form(sent): Form<Sent>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    let session = meant(&shop, &request, &sent.token)?;
+    let session = form_session(&shop, &request, &sent.token)?;
     if let Err(problem) = apply(&shop, visitor::say(&request), &sent).await {
         return Ok(own_page(
             status_of(&problem),

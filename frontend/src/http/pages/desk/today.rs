@@ -1,7 +1,7 @@
 //! `/desk/today`: the first page of the desk, with the open work, the sales and takings, sold-out titles, and alarms.
 
 use super::reports::{best_sellers, date, default_period};
-use super::{Around, frame, session, to_the_way_in};
+use super::{Around, frame, redirect_to_sign_in, session};
 use crate::http::pages::{Frame, own_page};
 use crate::session::visitor;
 use crate::shop::Shop;
@@ -52,7 +52,7 @@ struct Sum {
 }
 
 pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> HttpResponse {
-    let Some(session) = session(&shop, &request) else { return to_the_way_in() };
+    let Some(session) = session(&shop, &request) else { return redirect_to_sign_in() };
     let (say, Period { first, last: today }) = (visitor::say(&request), default_period());
     let (text, monday) = (say.desk(), today.saturating_sub(date(today).weekday().number_days_from_monday().into()));
     let (lists, week) =

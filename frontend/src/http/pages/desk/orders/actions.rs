@@ -1,7 +1,7 @@
 //! The forms of an order at the desk: fulfilment steps, payment, returns, refunds, and mails to send again.
 
 use super::{detail, href, load, parse_state};
-use crate::http::pages::desk::{Notice, meant};
+use crate::http::pages::desk::{Notice, form_session};
 use crate::http::pages::failure::PageRefusal;
 use crate::http::pages::{see_other, status_of};
 use crate::session::visitor;
@@ -23,7 +23,7 @@ use serve::input::Form;
 pub(in crate::http::pages::desk) struct StepForm {
     token: String,
     to: String,
-    /// The number of open lines that the page showed.
+    /// The number of wanted lines that the page showed.
     lines: Option<usize>,
     /// Present if the operator has confirmed a step that can't be undone.
     sure: Option<String>,
@@ -66,14 +66,14 @@ pub(in crate::http::pages::desk) async fn advance_order(
     request: HttpRequest,
     Form(sent): Form<StepForm>,
 ) -> Result<HttpResponse, PageRefusal> {
-    let session = meant(&shop, &request, &sent.token)?;
+    let session = form_session(&shop, &request, &sent.token)?;
     let to = parse_state(&sent.to)?.ok_or_else(|| Problem::missing("to", "What becomes of the order?"))?;
     let order = load(&shop, &number).await?;
     if to == Fulfilment::Cancelled && sent.sure.is_none() {
         return Ok(see_other(&format!("{}/cancel", href(&order))));
     }
-    // The customer has cancelled a book that may be in the parcel by now.
-    let changed = if sent.lines.is_some_and(|lines| lines != order.open_lines().count()) {
+    // The customer no longer wants a book that may be in the parcel by now.
+    let changed = if sent.lines.is_some_and(|lines| lines != detail::wanted_lines(&order)) {
         Err(Problem::definite(409, "order-changed", ""))
     } else {
         shop.checkout.orders().advance_order(order.number, to, session.who()).await.map(|receipt| receipt.order)
@@ -92,7 +92,7 @@ pub(in crate::http::pages::desk) async fn record(
     request: HttpRequest,
     Form(sent): Form<EventForm>,
 ) -> Result<HttpResponse, PageRefusal> {
-    let session = meant(&shop, &request, &sent.token)?;
+    let session = form_session(&shop, &request, &sent.token)?;
     let order = load(&shop, &number).await?;
     let changed = match sent.event() {
         Some(event) => {

@@ -2,7 +2,7 @@
 //! order.
 
 use super::{detail, href, load, state_name};
-use crate::http::pages::desk::{Notice, session, to_the_way_in};
+use crate::http::pages::desk::{Notice, redirect_to_sign_in, session};
 use crate::http::pages::dialog::Dialog;
 use crate::http::pages::failure::PageRefusal;
 use crate::http::pages::order_lines::OrderLine;
@@ -19,7 +19,7 @@ pub(in crate::http::pages::desk) async fn ask(
     number: Path<String>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    let Some(session) = session(&shop, &request) else { return Ok(to_the_way_in()) };
+    let Some(session) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
     let (order, say) = (load(&shop, &number).await?, visitor::say(&request));
     let (text, state) = (say.desk(), state_name(say.desk(), order.fulfilment()).to_lowercase());
     if !order.fulfilment().next().contains(&Fulfilment::Cancelled) {

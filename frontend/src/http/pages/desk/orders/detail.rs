@@ -1,7 +1,7 @@
 //! `/desk/orders/{number}`: an order with its customer, documents and history, and the forms for its next steps.
 
 use super::{href, load, recipient, state_name};
-use crate::http::pages::desk::{Around, Notice, frame, session, to_the_way_in};
+use crate::http::pages::desk::{Around, Notice, frame, redirect_to_sign_in, session};
 use crate::http::pages::document;
 use crate::http::pages::failure::PageRefusal;
 use crate::http::pages::order_lines::OrderLine;
@@ -19,7 +19,7 @@ use askama::Template;
 use domain::event::{Disposal, Event, EventKind, MailOutcome};
 use domain::order::Order;
 use domain::{Fulfilment, ItemId};
-use orders::events::returnable;
+use orders::events::{payment_amounts, returnable};
 use orders::tasks::missed_mails;
 
 #[derive(Template)]
@@ -68,7 +68,7 @@ pub(in crate::http::pages::desk) async fn show(
     number: Path<String>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    let Some(session) = session(&shop, &request) else { return Ok(to_the_way_in()) };
+    let Some(session) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
     let (order, text) = (load(&shop, &number).await?, visitor::say(&request).desk());
     let state = order.fulfilment();
     let notice = match request.query_string().strip_prefix("done=") {
@@ -88,7 +88,7 @@ pub(in crate::http::pages::desk) async fn document(
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
     if session(&shop, &request).is_none() {
-        return Ok(to_the_way_in());
+        return Ok(redirect_to_sign_in());
     }
     let order = load(&shop, &path.0).await?;
     document::render(&shop, &request, &order, &href(&order), &path.1).await
@@ -131,6 +131,11 @@ pub(super) async fn render(
     own_page(status, &page)
 }
 
+/// The number of lines that the customer still wants. Forms send it back, so that staff notice a change while they pack.
+pub(super) fn wanted_lines(order: &Order) -> usize {
+    order.open_lines().filter(|line| !order.is_withdrawn(line.item)).count()
+}
+
 fn actions(shop: &Shop, say: &Say, order: &Order) -> Vec<Action> {
     let text = say.desk();
     let step = |to: &Fulfilment| {
@@ -144,7 +149,7 @@ fn actions(shop: &Shop, say: &Say, order: &Order) -> Vec<Action> {
         };
         Action {
             path: "",
-            hidden: vec![("to", to.to_string()), ("lines", order.open_lines().count().to_string())],
+            hidden: vec![("to", to.to_string()), ("lines", wanted_lines(order).to_string())],
             label: label.into(),
             hint,
         }
@@ -155,17 +160,17 @@ fn actions(shop: &Shop, say: &Say, order: &Order) -> Vec<Action> {
         label,
         hint,
     };
-    let (payment, refund, money) =
-        (order.payment_due_cents(), order.refund_due_cents(), |cents| say.money(cents, &shop.currency));
+    let (refund, money) = (order.refund_due_cents(), |cents| say.money(cents, &shop.currency));
     let can_resend = shop.settings.current().sender().is_some() && !missed_mails(order).is_empty();
+    let payments =
+        payment_amounts(order).into_iter().map(|cents| record("paid", cents, text.mark_paid(money(cents)), ""));
     let others = [
-        (payment > 0).then(|| record("paid", payment, text.mark_paid(money(payment)), "")),
         (refund > 0).then(|| {
             record("refunded", order.refunded_cents() + refund, text.mark_refunded(money(refund)), text.refund_hint())
         }),
         can_resend.then(|| record("resend", 0, text.resend().into(), "")),
     ];
-    order.fulfilment().next().iter().map(step).chain(others.into_iter().flatten()).collect()
+    order.fulfilment().next().iter().map(step).chain(payments).chain(others.into_iter().flatten()).collect()
 }
 
 fn history(say: &Say, currency: &str, order: &Order, lines: &[OrderLine]) -> Vec<(Moment, String)> {

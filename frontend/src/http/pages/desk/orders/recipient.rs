@@ -1,7 +1,7 @@
 //! The customer of an order at the desk, and `/desk/orders/{number}/erase`, which erases the customer's data after a question.
 
 use super::{href, load};
-use crate::http::pages::desk::{meant, session, to_the_way_in};
+use crate::http::pages::desk::{form_session, redirect_to_sign_in, session};
 use crate::http::pages::dialog::Dialog;
 use crate::http::pages::failure::PageRefusal;
 use crate::http::pages::see_other;
@@ -60,10 +60,11 @@ pub(in crate::http::pages::desk) async fn ask(
     number: Path<String>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    let Some(session) = session(&shop, &request) else { return Ok(to_the_way_in()) };
+    let Some(session) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
     let (order, text) = (load(&shop, &number).await?, visitor::say(&request).desk());
+    let warning = (!orders::tasks::is_completed(&order)).then(|| text.erase_open().into());
     let dialog = Dialog {
-        paragraphs: vec![text.erase_effect().into()],
+        paragraphs: warning.into_iter().chain([text.erase_effect().into()]).collect(),
         hidden: vec![("token", shop.desk.gate.form_token(&session))],
         button: text.erase_yes().into(),
         ..Dialog::new(&request, &text.erase_title(order.number.short()), (&href(&order), text.erase_no()))
@@ -78,7 +79,7 @@ pub(in crate::http::pages::desk) async fn erase(
     request: HttpRequest,
     sent: Form<Confirmed>,
 ) -> Result<HttpResponse, PageRefusal> {
-    let session = meant(&shop, &request, &sent.0.token)?;
+    let session = form_session(&shop, &request, &sent.0.token)?;
     let order = load(&shop, &number).await?;
     erase_customer(&shop, &order, session.who()).await?;
     tracing::info!(operator = session.name(), who = %session.who(), number = %order.number, "a customer's data were erased");

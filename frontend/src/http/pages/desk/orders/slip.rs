@@ -1,7 +1,7 @@
 //! Pages to print: the packing slip and the address label of an order, and the picking list of all open orders.
 
 use super::{href, load};
-use crate::http::pages::desk::{frame, session, to_the_way_in};
+use crate::http::pages::desk::{frame, redirect_to_sign_in, session};
 use crate::http::pages::failure::PageRefusal;
 use crate::http::pages::order_lines::OrderLine;
 use crate::http::pages::{Frame, own_page, title_of};
@@ -74,7 +74,7 @@ pub(in crate::http::pages::desk) async fn show(
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
     if session(&shop, &request).is_none() {
-        return Ok(to_the_way_in());
+        return Ok(redirect_to_sign_in());
     }
     Ok(own_page(StatusCode::OK, &slip(&shop, &request, &number).await?))
 }
@@ -85,7 +85,7 @@ pub(in crate::http::pages::desk) async fn label(
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
     if session(&shop, &request).is_none() {
-        return Ok(to_the_way_in());
+        return Ok(redirect_to_sign_in());
     }
     Ok(own_page(StatusCode::OK, &SlipPage { lines: Vec::new(), ..slip(&shop, &request, &number).await? }))
 }
@@ -96,7 +96,7 @@ pub(in crate::http::pages::desk) async fn pick(
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
     if session(&shop, &request).is_none() {
-        return Ok(to_the_way_in());
+        return Ok(redirect_to_sign_in());
     }
     let placed = Latest { fulfilment: Some(Fulfilment::Placed), after: None, limit: MAX_ORDERS };
     let part = shop.checkout.orders().latest(&placed).await.map_err(Problem::from)?;

@@ -6,7 +6,7 @@
 
 use super::super::Notice;
 use super::{Around, layouts, named, seats};
-use crate::http::pages::desk::{meant, session, to_the_way_in};
+use crate::http::pages::desk::{form_session, redirect_to_sign_in, session};
 use crate::http::pages::failure::PageRefusal;
 use crate::http::pages::{Frame, own_page, see_other, status_of};
 use crate::http::static_files::{DESK_SCRIPT_HREF, DESK_STYLE_HREF};
@@ -162,7 +162,7 @@ async fn show(
     direction: Direction,
     request: &HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    let Some(session) = session(shop, request) else { return Ok(to_the_way_in()) };
+    let Some(session) = session(shop, request) else { return Ok(redirect_to_sign_in()) };
     let name = named(name)?;
     let (plan, _) = plan(shop, &name, direction, session.who()).await?;
     Ok(own_page(StatusCode::OK, &page(shop, &session, &name, direction, plan)))
@@ -210,7 +210,7 @@ async fn change(
     request: &HttpRequest,
     sent: &Sent,
 ) -> Result<HttpResponse, PageRefusal> {
-    let session = meant(shop, request, &sent.token)?;
+    let session = form_session(shop, request, &sent.token)?;
     let name = named(name)?;
     let act: Act = sent.act.parse().map_err(|why: domain::NotValid| Problem::invalid("do", format!("{why}.")))?;
     let (plan, difference) = plan(shop, &name, direction, session.who()).await?;
