@@ -26,7 +26,7 @@ impl Service {
     /// Starts the shop and saves its settings.
     pub async fn start() -> Self {
         let stock =
-            "id,isbn,title,topic,price,units\n1,9780306406157,Emma,novels,10.70,20\n2,,Kim <b>,novels,10.70,20\n";
+            "id,isbn,title,topic,price,units\n1,9780306406157,Emma,novels,10.70,20\n2,,Kim & Co,novels,10.70,20\n";
         let shop = Cluster::builder().carts(3).stock(stock).start().await;
         let (desk, smtp) = (at_desk(&shop, "Ann").await, SmtpSink::start().expect("a free port"));
         let settings = [

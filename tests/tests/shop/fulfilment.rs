@@ -60,7 +60,7 @@ async fn an_order_is_packed_and_shipped_and_one_that_is_cancelled_gives_its_copi
     let asked = advance_order(&desk, cancelled.number, "cancelled").await;
     assert_eq!((asked.status, asked.header("location")), (303, ask.as_str()), "{asked}");
     let question = desk.opens(&ask).await;
-    assert!(question.has_status(200).text.contains("2 copies of 1 title go back on the shelf"), "{question}");
+    assert!(question.has_status(200).text.contains("go back on the shelf at once: 2."), "{question}");
     assert_eq!(count(&shop).await, before - 3, "nothing is cancelled yet");
     let order = format!("/desk/orders/{}", cancelled.number);
     for _ in 0..2 {

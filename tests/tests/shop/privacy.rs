@@ -109,6 +109,9 @@ fn desk(shop: &Cluster, order: u64, import: &str) -> BTreeSet<String> {
         [Tier::Catalog, Tier::Order, Tier::Cart].into_iter().flat_map(|tier| shop.names(tier)).collect();
     let filled = |one: &Endpoint| match one.path.as_str() {
         path if !path.contains('{') => vec![path.to_owned()],
+        "/desk/reports/{file}" => ["takings.csv", "invoices.csv", "reorder.csv"].map(|file| one.filled(file)).into(),
+        // An anonymous order has no documents.
+        "/desk/orders/{id}/documents/{number}" => Vec::new(),
         path if path.starts_with("/desk/orders/{id}") => vec![one.filled(&order.to_string())],
         path if path.starts_with("/desk/books/{id}") => vec![one.filled("1"), one.filled(&IN_CART.to_string())],
         path if path.starts_with("/desk/replicas/{name}") => replicas.iter().map(|name| one.filled(name)).collect(),

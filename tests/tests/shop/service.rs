@@ -96,7 +96,7 @@ async fn an_unconfirmed_mail_is_repeated_with_its_id_after_all_crashed_and_a_ref
     service.smtp.drop_answers(true);
     orders(&service.shop.customer(), "ada@example.org").await;
     let first = service.mail("ada@example.org", "Total: 36.00").await;
-    assert!(first.text.contains("Kim &#60;b&#62;") && first.text.contains("They include VAT."), "{}", first.text);
+    assert!(first.text.contains("Kim &#38; Co") && first.text.contains("They include VAT."), "{}", first.text);
     service.shows("/desk/today", "The last mail was not sent").await;
     service.shop.kill_all().await;
     service.smtp.drop_answers(false);
