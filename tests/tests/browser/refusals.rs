@@ -34,7 +34,7 @@ async fn no_page_that_says_what_went_wrong_breaks_a_rule_of_accessibility() {
     browser.types("input[name=name]", "Ann").await;
     browser.types("input[name=token]", "a guess").await;
     browser.clicks(".change button").await;
-    let refused = "That is not the operators' token. It is in the file operator.token of the data directory.";
+    let refused = "That is not the operators' token, and not the password of this name.";
     browser.says("#why", refused).await;
     wrong.extend(wrongs(&browser, "desk-not-let-in").await);
 

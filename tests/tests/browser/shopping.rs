@@ -81,7 +81,7 @@ async fn without_a_script_a_guest_finds_puts_aside_checks_out_and_sees_the_order
     browser.says("h1", "Your orders").await;
     browser.clicks(".orders a").await;
     browser.says(".stamp", "Sold").await;
-    assert_eq!(browser.address().await, order);
+    assert_eq!(browser.address().await, order.trim_end_matches("?found=1"));
 }
 
 async fn no_state_of_cart_checkout_or_account_breaks_a_rule_of_accessibility(engine: Engine) {

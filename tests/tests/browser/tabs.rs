@@ -54,6 +54,7 @@ async fn whoever_is_signed_out_elsewhere_is_told_at_the_open_desk_to_sign_in_aga
     let Some((shop, driver)) = shop(engine).await else { return };
     let browser = driver.browser().await;
     goes_to_the_desk(&browser, &shop).await;
+    browser.clicks(".desk-nav a[href='/desk']").await;
     browser.says("#live", "Live.").await;
     let (_, desk) = browser.opens_tab().await;
     browser.opens(&format!("{}/desk/changes", shop.url("frontend"))).await;

@@ -36,7 +36,7 @@ async fn has_object(shop: &Cluster, name: &str, key: &Key) -> bool {
     !Answer::to(request).await.has_status(200).json()["object"].is_null()
 }
 
-async fn layouts(shop: &Cluster, name: &str) -> Layouts {
+pub(crate) async fn layouts(shop: &Cluster, name: &str) -> Layouts {
     let answer = Answer::to(shop.operator().request(Method::GET, name, "/layout")).await.has_status(200).json();
     serde_json::from_value::<LayoutReport>(answer).expect("where it stands").layouts
 }
