@@ -57,7 +57,7 @@ pub enum Setting {
     SmtpPassword,
     /// The shop's own texts in mails; see [`MailTexts`].
     Mails,
-    /// Who is responsible for the shop.
+    /// Legal notice that names the owner of the shop.
     Imprint,
     /// The terms of sale.
     Terms,

@@ -113,7 +113,7 @@ struct CheckoutProblem<'a> {
     other_lines: bool,
     /// The total that the customer has seen, in cents, if it has changed.
     before: Option<u64>,
-    /// What is wrong with the form.
+    /// Validation errors of the form.
     errors: Vec<Error>,
     /// Whether the customer has just changed a line here.
     mended: bool,

@@ -32,7 +32,7 @@ struct SignInPage {
     email: String,
     /// The page to return to.
     next: Option<LocalPath>,
-    /// What is wrong with the form.
+    /// Validation errors of the form.
     errors: Vec<Error>,
     /// Whether the guest has books in the cart.
     has_cart: bool,
