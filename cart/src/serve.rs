@@ -168,7 +168,12 @@ impl Healer {
         let (readiness, members, share) = (self.readiness.clone(), members.to_vec(), self.share.clone());
         let is_named = self.origin == Origin::EnvCfg;
         tasks.spawn(async move {
-            heal::find_layout(&peers, &members, is_named).await;
+            if let Err(error) = heal::find_layout(&peers, &members, is_named).await {
+                // Without a layout, this replica refuses all reads and writes.
+                tracing::error!(%error, "can't join the shop");
+                readiness.hold("layout", error.to_string());
+                return;
+            }
             readiness.release("layout");
             if !is_named && share.exists() {
                 let name = peers.tier.me.name.as_str();

@@ -4,9 +4,11 @@
 //! layout means for this replica.
 
 use super::{DEADLINE, HealError, Peers};
+use crate::http::SHARED_STORE;
 use crate::layout_status::{LayoutEvent, LayoutStatus};
 use cluster::{Member, ReplicaName};
 use futures::future::join_all;
+use serve::CallError;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
@@ -14,6 +16,13 @@ use wire::cart::{Epoch, Layout, LayoutDiff, LayoutKnowledge, Layouts};
 
 /// Time between two checks of the progress, or of the other replicas for a layout.
 const INTERVAL: Duration = Duration::from_millis(200);
+
+/// This replica has files of its own, but the others share a database.
+#[derive(Debug, thiserror::Error)]
+#[error(
+    "this shop keeps its carts in PostgreSQL: start this replica with the shop's env.cfg, which has the setting `store`"
+)]
+pub(crate) struct OtherStore;
 
 /// The peers with which this replica has completed a comparison under the layouts of one epoch, and whether each peer's data
 /// was complete for the current layout. Clones share it.
@@ -69,11 +78,17 @@ pub(crate) async fn share(peers: &Peers, members: &[Member]) {
 
 /// Waits until this replica knows a layout. If more than half of `members`, all replicas of the tier, know none, the shop is
 /// new: each replica creates the same first layout from them, unless it `may_create` none.
-pub(crate) async fn find_layout(peers: &Peers, members: &[Member], may_create: bool) {
+///
+/// # Errors
+/// [`OtherStore`] if the other replicas keep their data in PostgreSQL.
+pub(crate) async fn find_layout(peers: &Peers, members: &[Member], may_create: bool) -> Result<(), OtherStore> {
     let first = Layout::first(members.iter().map(|member| (member.name.to_string(), member.ip.to_string())));
     while peers.tier.objects.standing().is_none() {
         let others = members.iter().filter(|member| member.name != peers.tier.me.name);
         let answers = join_all(others.map(|other| ask(peers, other))).await;
+        if answers.iter().any(|answer| answer.as_ref().is_err_and(is_from_shared_store)) {
+            return Err(OtherStore);
+        }
         let (mut births, mut heard) = (BTreeSet::from([peers.tier.me.birth.clone()]), Vec::new());
         for LayoutKnowledge { layouts, birth, .. } in answers.into_iter().flatten() {
             match layouts {
@@ -96,6 +111,11 @@ pub(crate) async fn find_layout(peers: &Peers, members: &[Member], may_create: b
             tokio::time::sleep(INTERVAL).await;
         }
     }
+    Ok(())
+}
+
+fn is_from_shared_store(error: &HealError) -> bool {
+    matches!(error, HealError::ReplicaError(CallError::Refused { problem, .. }) if problem.kind == SHARED_STORE)
 }
 
 /// Adds this replica to the layout, and waits until the change is complete. Another change at the same time may leave it out; then

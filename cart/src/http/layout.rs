@@ -1,6 +1,6 @@
 //! Layouts: operators read and change them, and replicas exchange them.
 
-use super::Tier;
+use super::{SHARED_STORE, Tier};
 use crate::layout_status::{LayoutEvent, LayoutStatus};
 use actix_web::HttpResponse;
 use actix_web::web::{Data, Json};
@@ -11,6 +11,15 @@ use wire::cart::{BucketCounts, LayoutKnowledge, LayoutReport, LayoutRequest};
 
 fn shown(standing: &LayoutStatus) -> LayoutReport {
     LayoutReport { layouts: standing.layouts().clone(), whole: standing.whole() }
+}
+
+/// Returns the refusal of a shop without layouts.
+fn shared_store() -> Problem {
+    Problem::definite(
+        409,
+        SHARED_STORE,
+        "all cart replicas share their data in PostgreSQL, so there is nothing to place",
+    )
 }
 
 /// `GET /layout`: the layouts that this replica knows, and whether its data is complete.
@@ -26,8 +35,7 @@ pub(super) async fn change(
 ) -> Result<Json<LayoutReport>, Refusal> {
     tier.standing()?;
     if tier.objects.is_shared() {
-        let why = "all cart replicas share their data in PostgreSQL, so there is nothing to place";
-        return Err(Problem::definite(409, "shared", why).into());
+        return Err(shared_store().into());
     }
     let standing = learn(&tier, LayoutEvent::Change(wanted.into_inner())).await?;
     let standing = standing.map_or_else(|| tier.standing(), Ok)?;
@@ -47,6 +55,10 @@ pub(super) async fn exchange(
     tier: Data<Tier>,
     known: input::Json<LayoutKnowledge>,
 ) -> Result<Json<LayoutKnowledge>, Refusal> {
+    // Replicas that share their data never call this, so the caller has files of its own.
+    if tier.objects.is_shared() {
+        return Err(shared_store().into());
+    }
     let standing = match known.into_inner().layouts {
         Some(theirs) => learn(&tier, LayoutEvent::Heard(theirs)).await?,
         None => tier.objects.standing(),

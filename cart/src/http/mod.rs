@@ -17,6 +17,9 @@ const OBJECTS_BYTES: usize = 16 << 20;
 /// Maximum body with one object.
 const OBJECT_BYTES: usize = 1 << 20;
 
+/// The problem type with which replicas in PostgreSQL refuse layouts.
+pub(crate) const SHARED_STORE: &str = "shared";
+
 /// The data of the handlers.
 #[derive(Clone)]
 pub(crate) struct Tier {

@@ -3,8 +3,8 @@
 use cluster::Tier;
 use pg_cluster::Cluster as Database;
 use std::collections::{BTreeMap, BTreeSet};
-use std::time::Instant;
-use tests::{Cluster, Crowd, Ports, new_list, seed};
+use std::time::{Duration, Instant};
+use tests::{Cluster, Crowd, Ports, Process, awaits, bookend, new_list, seed};
 
 #[tokio::test]
 async fn every_unit_is_sold_once_and_no_order_is_missing_after_the_primary_is_lost() {
@@ -35,6 +35,8 @@ async fn every_unit_is_sold_once_and_no_order_is_missing_after_the_primary_is_lo
     shop.is_ready("catalogA").await;
     let ledger = crowd.goes_home().await;
 
+    assert_replica_with_files_is_refused(&shop).await;
+
     // One cart replica is enough, whichever it is.
     let mut lists = Vec::new();
     for dead in [["cartA", "cartB"], ["cartB", "cartC"]] {
@@ -53,6 +55,27 @@ async fn every_unit_is_sold_once_and_no_order_is_missing_after_the_primary_is_lo
     let numbers: BTreeSet<u64> = ledger.bought.iter().map(|order| order.number).collect();
     assert_eq!(numbers.len(), ledger.bought.len(), "each order has a number of its own");
     shop.conserves(&stock).await;
+}
+
+/// Starts `cartC` with an env.cfg without the setting `store`, then as usual again.
+async fn assert_replica_with_files_is_refused(shop: &Cluster) {
+    let data = shop.paths().root().to_owned();
+    let settings = std::fs::read_to_string(data.with_file_name("env.cfg")).expect("env.cfg");
+    let wrong = data.with_file_name("wrong.cfg");
+    std::fs::write(&wrong, settings.replace("store=", "#store=")).expect("written");
+    shop.kill("cartC").await;
+    let mut command = bookend().tier_command(Tier::Cart);
+    command.args(["serve", "--name", "cartC"]).env("DATA_DIR", &data).env("ENV_CFG", wrong);
+    let mut replica = Process::of(&mut command).expect("started");
+    awaits(Duration::from_secs(20), "the replica says why it is not ready", async || {
+        let answer =
+            shop.request(reqwest::Method::GET, "cartC", "/readyz").send().await.map_err(|error| error.to_string())?;
+        let (status, text) = (answer.status(), answer.text().await.unwrap_or_default());
+        if status == 503 && text.contains("keeps its carts in PostgreSQL") { Ok(()) } else { Err(text) }
+    })
+    .await;
+    replica.kill();
+    shop.restart("cartC").await;
 }
 
 #[tokio::test]
