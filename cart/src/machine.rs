@@ -11,6 +11,8 @@ use wire::cart::{CATEGORY, DeleteRequest, Digest, Epoch, Key, Merged, Places};
 struct Slot {
     /// The digest of the object on disk; `None` if there is none.
     before: Option<Digest>,
+    /// The categories of the object on disk.
+    listed_in: BTreeSet<String>,
     /// The current state; `None` if the object does not exist or was deleted.
     now: Option<Object>,
     changed: bool,
@@ -23,11 +25,19 @@ pub(crate) struct Change {
     pub(crate) key: Key,
     /// The digest of the state on disk.
     pub(crate) before: Option<Digest>,
+    /// The categories of the state on disk.
+    pub(crate) listed_in: BTreeSet<String>,
     /// The new state; `None` if the object was deleted.
     pub(crate) after: Option<Object>,
 }
 
 impl Change {
+    /// The categories of the new state; `None` if they have not changed.
+    pub(crate) fn new_categories(&self) -> Option<BTreeSet<String>> {
+        let after = self.after.as_ref().map(|object| categories(&self.key, object)).unwrap_or_default();
+        (after != self.listed_in).then_some(after)
+    }
+
     /// Whether this change empties a stored account. Its e-mail address then has to leave the files.
     pub(crate) fn deletes_account(&self) -> bool {
         self.key.kind() == "account"
@@ -53,7 +63,8 @@ impl Batch {
     /// Adds an object as it is on disk.
     pub(crate) fn load(&mut self, key: Key, found: Option<(Object, Digest)>) {
         let (now, before) = found.unzip();
-        self.slots.insert(key, Slot { before, now, changed: false });
+        let listed_in = now.as_ref().map(|object| categories(&key, object)).unwrap_or_default();
+        self.slots.insert(key, Slot { before, listed_in, now, changed: false });
     }
 
     /// Panics for an object that was not loaded. Treating it as absent would overwrite the state on disk.
@@ -152,12 +163,14 @@ impl Batch {
     /// The objects that the batch has changed.
     pub(crate) fn changes(self) -> Vec<Change> {
         let changed = self.slots.into_iter().filter(|(_, slot)| slot.changed);
-        changed.map(|(key, slot)| Change { key, before: slot.before, after: slot.now }).collect()
+        changed
+            .map(|(key, slot)| Change { key, before: slot.before, listed_in: slot.listed_in, after: slot.now })
+            .collect()
     }
 }
 
 /// Whether the category index contains objects of this kind.
-pub(crate) fn may_be_listed(key: &Key) -> bool {
+fn may_be_listed(key: &Key) -> bool {
     key.kind() == "cart"
 }
 

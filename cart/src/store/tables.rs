@@ -1,7 +1,7 @@
 //! The tables of a cart replica, and their SQL as named constants. The crate `crdt` decides what states mean.
 
 use crate::layout_status::LayoutStatus;
-use crate::machine::{Change, categories, is_empty_cart, may_be_listed};
+use crate::machine::{Change, is_empty_cart};
 use cluster::Tier;
 use crdt::Object;
 use replica::Kind;
@@ -77,8 +77,9 @@ pub(crate) fn load_all(objects: &dyn Data, keys: &[Key]) -> sql::Result<Vec<Opti
 
 /// Saves the changes of a batch, and returns the digests of the new states.
 pub(crate) fn save(objects: &dyn Data, changes: &[Change], now_ms: u64) -> sql::Result<Vec<Option<Digest>>> {
-    let listed = changes.iter().filter(|change| may_be_listed(&change.key));
-    sql::each(objects, UNLIST, listed.map(|change| [change.key.as_str()]))?;
+    let relisted: Vec<_> =
+        changes.iter().filter_map(|change| Some((change.key.as_str(), change.new_categories()?))).collect();
+    sql::each(objects, UNLIST, relisted.iter().map(|(key, _)| [*key]))?;
     let gone = changes.iter().filter(|change| change.after.is_none());
     sql::each(objects, FORGET, gone.map(|change| [change.key.as_str()]))?;
     let digests: Vec<Option<Digest>> =
@@ -89,8 +90,8 @@ pub(crate) fn save(objects: &dyn Data, changes: &[Change], now_ms: u64) -> sql::
         (key.as_str(), Places::bucket_of(key), json(object), digest.0, empty_since)
     });
     sql::each(objects, SET, rows)?;
-    let categories = stored()
-        .flat_map(|(key, object)| categories(key, object).into_iter().map(move |category| (category, key.as_str())));
+    let categories =
+        relisted.into_iter().flat_map(|(key, categories)| categories.into_iter().map(move |category| (category, key)));
     sql::each(objects, LIST, categories)?;
     Ok(digests)
 }
@@ -208,8 +209,10 @@ mod tests {
         let key = Key::of("cart", "c").expect("a key");
         let mut cart = CounterMap::new();
         let saved = |cart: &CounterMap| {
-            let after = Some(Object::Counters(cart.clone()));
-            save(&objects, &[Change { key: key.clone(), before: None, after }], 7).expect("saved");
+            let mut batch = crate::machine::Batch::begin(None);
+            batch.load(key.clone(), load(&objects, &key).expect("read"));
+            batch.merge(&key, &Object::Counters(cart.clone()), None);
+            save(&objects, &batch.changes(), 7).expect("saved");
             let found = |category| of_category(&objects, category, "", 10).expect("read").len();
             (found("poetry"), found("history"))
         };
