@@ -1,21 +1,21 @@
 //! The client of the cart tier: reads and writes objects on the replicas that hold them.
 //!
-//! `quorum` decides; this module sends the requests and waits. There is no other coordinator: each frontend knows which
+//! `quorum` decides; `requests` sends the requests and waits. There is no other coordinator: each frontend knows which
 //! replicas hold a key, asks them itself, and writes as an actor of its own. `lists.rs` and `cart.rs` interpret the objects.
 
 mod actor;
 mod layout;
 mod listing;
 mod replicas;
+mod requests;
 
 use actor::Actors;
-use cluster::{Member, ReplicaName};
+use cluster::Member;
 use crdt::{Actor, CounterMap, Object};
 use domain::Problem;
-use futures::stream::{FuturesUnordered, StreamExt as _};
 use membership::View;
-use quorum::{Found, Join, QuorumWriteError, Read, ReadStep, Write, WriteStep, Written};
-use replicas::ReplicaError;
+use quorum::{Found, Join, QuorumWriteError, Written};
+use requests::{read_and_repair, write_and_hint};
 use serve::request_id::carried;
 use serve::{Fleet, SingleFlight, clock};
 use std::sync::Arc;
@@ -29,6 +29,10 @@ pub use replicas::Replicas;
 /// Maximum age of a state that is read, changed and written back. A process that was paused for longer might bring back edits
 /// that all replicas have removed and forgotten.
 const MAX_AGE: Duration = Duration::from_mins(1);
+/// Time after which an unconfirmed write is no longer repeated.
+const WRITE_TIMEOUT: Duration = Duration::from_secs(2);
+/// Delay before an unconfirmed write is repeated.
+const RETRY_DELAY: Duration = Duration::from_millis(100);
 
 /// The reason why an object can't be read or written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
@@ -80,6 +84,8 @@ pub struct Changed {
     pub acks: usize,
     /// Whether these are enough for every read that meets its quorum to see the change.
     pub quorum: bool,
+    /// When the state was read that the change is based on.
+    read_at: Instant,
 }
 
 /// The actor and the time of an edit.
@@ -196,24 +202,52 @@ impl Objects {
         edit: impl FnOnce(&mut Object, Author) -> Result<(), E>,
     ) -> Result<Changed, E> {
         let change = async {
-            let began = Instant::now();
-            let found = self.found(key).await?;
-            let mut object = found.value.map_or_else(empty, |Copy(object)| object);
-            let author = Author { actor: self.actors.who_writes(key, &object), stamp: clock::now_ms() };
-            edit(&mut object, author)?;
-            if began.elapsed() > MAX_AGE {
-                tracing::warn!("an object was not written: it was read too long ago");
-                return Err(ObjectsError::Unreachable.into());
-            }
-            self.actors.wrote(key, author.actor, &object);
-            let written = self.write(key, &object).await;
-            match written {
-                Ok(Written { acks, quorum }) => Ok(Changed { object, acks, quorum }),
-                Err(QuorumWriteError { definite: true }) => Err(ObjectsError::Unreachable.into()),
-                Err(QuorumWriteError { definite: false }) => Err(ObjectsError::Uncertain.into()),
-            }
+            let read_at = Instant::now();
+            let object = self.read(key).await?.unwrap_or_else(empty);
+            self.edit_and_write(key, object, read_at, edit).await
         };
         self.turns.once(key.clone(), change).await
+    }
+
+    /// Changes an object again after the change `earlier`, usually without a read. For edits that don't depend on the edits of
+    /// other frontends since then. Replicas keep those edits, but the result may lack them.
+    ///
+    /// # Errors
+    /// As [`Self::change`].
+    pub async fn change_again<E: From<ObjectsError>>(
+        &self,
+        key: &Key,
+        earlier: Changed,
+        edit: impl FnOnce(&mut Object, Author) -> Result<(), E>,
+    ) -> Result<Changed, E> {
+        let change = async {
+            let Changed { mut object, read_at, .. } = earlier;
+            // A state without the last edit of this frontend would need another actor, and an object has room for few.
+            if !self.actors.has_last_edit(key, &object) {
+                object = self.read(key).await?.unwrap_or(object);
+            }
+            self.edit_and_write(key, object, read_at, edit).await
+        };
+        self.turns.once(key.clone(), change).await
+    }
+
+    /// Edits a state and writes it. The caller holds the key's turn.
+    async fn edit_and_write<E: From<ObjectsError>>(
+        &self,
+        key: &Key,
+        mut object: Object,
+        read_at: Instant,
+        edit: impl FnOnce(&mut Object, Author) -> Result<(), E>,
+    ) -> Result<Changed, E> {
+        let author = Author { actor: self.actors.who_writes(key, &object), stamp: clock::now_ms() };
+        edit(&mut object, author)?;
+        if read_at.elapsed() > MAX_AGE {
+            tracing::warn!("an object was not written: it was read too long ago");
+            return Err(ObjectsError::Unreachable.into());
+        }
+        self.actors.wrote(key, author.actor, &object);
+        let Written { acks, quorum } = self.write(key, &object).await?;
+        Ok(Changed { object, acks, quorum, read_at })
     }
 
     /// Removes all items of a map, if it exists.
@@ -247,155 +281,29 @@ impl Objects {
         }
     }
 
-    async fn write(&self, key: &Key, object: &Object) -> Result<Written, QuorumWriteError> {
+    /// Writes a state. A write that no replica has confirmed in time is repeated: replicas on one disk all stall at once, and
+    /// merging a state twice has no further effect.
+    async fn write(&self, key: &Key, object: &Object) -> Result<Written, ObjectsError> {
+        let began = Instant::now();
+        let mut error = ObjectsError::Unreachable;
+        loop {
+            match self.try_write(key, object).await {
+                Ok(written) => return Ok(written),
+                Err(QuorumWriteError { definite: false }) => error = ObjectsError::Uncertain,
+                Err(QuorumWriteError { definite: true }) => (),
+            }
+            if error != ObjectsError::Uncertain || began.elapsed() > WRITE_TIMEOUT {
+                return Err(error);
+            }
+            tokio::time::sleep(RETRY_DELAY).await;
+        }
+    }
+
+    async fn try_write(&self, key: &Key, object: &Object) -> Result<Written, QuorumWriteError> {
         let (tell, told) = oneshot::channel();
         let merge = Merge::of(key.clone(), object.clone());
         // A separate task: it continues until the slower replicas have their copies, and leaves hints for those that fail.
         tokio::spawn(carried(write_and_hint(Arc::clone(&self.replicas), merge, tell)));
         told.await.unwrap_or(Err(QuorumWriteError { definite: false }))
     }
-}
-
-/// Maximum attempts of a read or write, each under newer layouts. One change of layout takes three steps.
-const MAX_ATTEMPTS: usize = 4;
-
-/// The request used outdated layouts. The newer ones are known now.
-struct Behind;
-
-/// Logs why a replica did not answer. A replica that knows newer layouts works; it is asked again under those.
-fn log_failure(replica: &ReplicaName, error: &ReplicaError, call: &'static str) {
-    match error {
-        ReplicaError::Behind => tracing::debug!(%replica, %error, call, "a cart replica did not answer"),
-        ReplicaError::Call(_) => tracing::warn!(%replica, %error, call, "a cart replica did not answer"),
-    }
-}
-
-async fn read_and_repair(replicas: Arc<Replicas>, key: Key, tell: oneshot::Sender<Found<Copy>>) {
-    let mut tell = Some(tell);
-    for _ in 0..MAX_ATTEMPTS {
-        if read_once(&replicas, &key, &mut tell).await.is_ok() {
-            return;
-        }
-    }
-}
-
-async fn read_once(
-    replicas: &Replicas,
-    key: &Key,
-    tell: &mut Option<oneshot::Sender<Found<Copy>>>,
-) -> Result<(), Behind> {
-    let place = &replicas.place(key);
-    let (mut read, mut steps) = Read::begin(place.copies.clone(), place.after.clone());
-    let ask = |replica: ReplicaName| async move { (replicas.read(&replica, key, place).await, replica) };
-    let (mut asked, mut held, mut spared) = (FuturesUnordered::new(), Vec::new(), place.spared.clone());
-    loop {
-        for step in steps {
-            match step {
-                ReadStep::Ask(replica) if spared.contains(&replica) => held.push(replica),
-                ReadStep::Ask(replica) => asked.push(ask(replica)),
-                ReadStep::Tell(found) => {
-                    // Fails if the reader has gone away.
-                    let _ = tell.take().map(|tell| tell.send(found));
-                }
-                // The replica is down. The background comparison repairs it when it is back.
-                ReadStep::Repair(replica, _) if spared.contains(&replica) => (),
-                ReadStep::Repair(replica, Copy(object)) => {
-                    let repair = Merge::of(key.clone(), object);
-                    if let Err(error) = replicas.merge(&replica, repair, place).await {
-                        tracing::debug!(%replica, %error, "a copy could not be repaired; the background comparison repairs it");
-                    }
-                }
-            }
-        }
-        steps = match asked.next().await {
-            Some((Ok((copy, true)), replica)) => read.answered(&replica, copy.map(Copy)),
-            Some((Ok((copy, false)), replica)) => read.answered_in_part(&replica, copy.map(Copy)),
-            // After the reader has the result, newer layouts no longer matter.
-            Some((Err(ReplicaError::Behind), _)) if tell.is_some() => return Err(Behind),
-            Some((Err(error), replica)) => {
-                log_failure(&replica, &error, "read");
-                // The replicas in `spared` may be up again, and now each answer counts.
-                spared.clear();
-                asked.extend(held.drain(..).map(ask));
-                read.failed(&replica)
-            }
-            // The other answers were not enough for a quorum.
-            None if tell.is_some() && !held.is_empty() => {
-                spared.clear();
-                asked.extend(held.drain(..).map(ask));
-                Vec::new()
-            }
-            None => match held.pop() {
-                Some(replica) => read.failed(&replica),
-                None => return Ok(()),
-            },
-        };
-    }
-}
-
-async fn write_and_hint(
-    replicas: Arc<Replicas>,
-    merge: Merge,
-    tell: oneshot::Sender<Result<Written, QuorumWriteError>>,
-) {
-    let mut tell = Some(tell);
-    for _ in 0..MAX_ATTEMPTS {
-        // Storing the same state repeatedly has no further effect.
-        if write_once(&replicas, &merge, &mut tell).await.is_ok() {
-            return;
-        }
-    }
-}
-
-async fn write_once(
-    replicas: &Replicas,
-    merge: &Merge,
-    tell: &mut Option<oneshot::Sender<Result<Written, QuorumWriteError>>>,
-) -> Result<(), Behind> {
-    let place = &replicas.place(&merge.key);
-    let (mut write, mut steps) = Write::begin(place.copies.clone(), place.after.clone());
-    let send = |(to, keeps_for): (ReplicaName, Option<ReplicaName>)| {
-        let owed = keeps_for.iter().map(ToString::to_string).collect();
-        let merge = Merge { owed, ..merge.clone() };
-        async move { (replicas.merge(&to, merge, place).await, to) }
-    };
-    let (mut under_way, mut held, mut hints) = (FuturesUnordered::new(), Vec::new(), Vec::new());
-    loop {
-        for step in steps {
-            match step {
-                WriteStep::Send { to, keeps_for } if place.spared.contains(&to) => held.push((to, keeps_for)),
-                WriteStep::Send { to, keeps_for } => under_way.push(send((to, keeps_for))),
-                WriteStep::Hint { at, missing } => hints.push((at, missing)),
-                WriteStep::Tell(written) => {
-                    let _ = tell.take().map(|tell| tell.send(written));
-                }
-            }
-        }
-        steps = match under_way.next().await {
-            Some((Ok(()), replica)) => write.stored(&replica),
-            Some((Err(ReplicaError::Behind), _)) if tell.is_some() => return Err(Behind),
-            Some((Err(error), replica)) => {
-                log_failure(&replica, &error, "write");
-                under_way.extend(held.drain(..).map(send));
-                write.failed(&replica, error.definite())
-            }
-            None if tell.is_some() && !held.is_empty() => {
-                under_way.extend(held.drain(..).map(send));
-                Vec::new()
-            }
-            None if place.is_shared && tell.is_none() => return Ok(()),
-            None => match held.pop() {
-                // It got no request, so the write has certainly not happened there.
-                Some((replica, _)) => write.failed(&replica, true),
-                None => break,
-            },
-        };
-    }
-    for (at, missing) in hints {
-        let hint = Merge { owed: vec![missing.to_string()], ..merge.clone() };
-        if let Err(error) = replicas.merge(&at, hint, place).await {
-            tracing::debug!(%at, %error, "a hint could not be stored; the background comparison replaces it");
-        }
-    }
-    Ok(())
 }

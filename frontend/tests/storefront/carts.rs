@@ -8,6 +8,7 @@ use domain::{ItemId, Problem};
 use reqwest::{Method, RequestBuilder};
 use serde_json::{Value, json};
 use std::cell::RefCell;
+use std::sync::atomic::Ordering::SeqCst;
 
 /// A visitor with cookies.
 struct Visitor<'a> {
@@ -263,4 +264,15 @@ async fn an_attempt_does_not_count_as_a_line_of_the_cart() {
     let added = visitor.add(5, 1).await;
     assert_eq!(problem(&added), (409, "sold-out".into(), true));
     assert_eq!(lines(&visitor.add(2, 1).await.json()), [(2, 1)]);
+}
+
+#[actix_web::test]
+async fn a_write_is_repeated_for_a_while_if_all_replicas_stall() {
+    let stage = Stage::open().await;
+    let visitor = Visitor::new(&stage);
+    stage.world.stalled_writes.store(3, SeqCst);
+    assert_eq!(visitor.add(1, 2).await.status, 200);
+    assert_eq!(visitor.cart().await, [(1, 2)]);
+    stage.world.stalled_writes.store(usize::MAX, SeqCst);
+    assert_eq!(problem(&visitor.add(1, 1).await), (503, "no-answer".into(), false));
 }

@@ -17,6 +17,7 @@ use serde::Deserialize;
 use serve::{Insider, Refusal};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Mutex;
+use std::sync::atomic::AtomicUsize;
 
 /// The only actor of this shop.
 fn actor() -> ActorId {
@@ -80,6 +81,8 @@ pub(crate) struct World {
     pub(crate) left_behind: Mutex<u64>,
     /// The encrypted data of customers, by id.
     customers: Mutex<BTreeMap<String, Vec<u8>>>,
+    /// Number of further writes that cart replicas neither store nor answer.
+    pub(crate) stalled_writes: AtomicUsize,
     /// The objects of each cart replica.
     objects: Mutex<BTreeMap<String, carts::Held>>,
 }
@@ -99,6 +102,7 @@ impl World {
             holders: Mutex::default(),
             left_behind: Mutex::default(),
             customers: Mutex::default(),
+            stalled_writes: AtomicUsize::new(0),
             objects: Mutex::default(),
         }
     }

@@ -51,7 +51,7 @@ fn carts_and_lists() -> [Endpoint; 7] {
     [
         at("/cart").read(cart::show).described(docs::cart::show),
         at("/cart/checkout").everyday().post(cart::check_out).described(docs::cart::check_out),
-        at("/cart/items")
+        at("/cart/items").everyday()
             .post(cart::add)
             .described(docs::cart::add)
             .example(r#"{"item":4294967000,"quantity":1}"#),

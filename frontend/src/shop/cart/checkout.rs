@@ -129,9 +129,14 @@ impl Carts {
         let cart = super::key(buyer);
         let cart_orders = self.cart_orders(&cart);
         let (mut purchase, mut step) = Purchase::begin(cart_orders, key.clone(), *snapshot != CartSnapshot::default());
+        let mut written = None;
         loop {
             step = match step {
-                Step::Decide => self.decided(&cart, &mut purchase).await?,
+                Step::Decide => {
+                    let (next, changed) = self.decide(&cart, &mut purchase).await?;
+                    written = changed;
+                    next
+                }
                 Step::Compare(basket) => {
                     let is_as_seen = self.is_as_seen(&basket, snapshot, seen).await;
                     purchase.compared(basket, is_as_seen)
@@ -142,7 +147,7 @@ impl Carts {
                     purchase.handle_result(self.checkout.buy_with_id(asked, recipient.as_ref(), seen).await)
                 }
                 Step::Settle(slot, receipt) => {
-                    self.settle(&cart, &slot, &receipt).await;
+                    self.settle(&cart, written.take(), &slot, &receipt).await;
                     purchase.written()
                 }
                 Step::Forget(attempt) => {
@@ -167,7 +172,8 @@ impl Carts {
         CartOrders::new(self.checkout.namespace(), cart.clone())
     }
 
-    async fn decided(&self, key: &Key, purchase: &mut Purchase) -> Result<Step, CheckoutError> {
+    /// Returns the next step, and the cart if an attempt was recorded in it.
+    async fn decide(&self, key: &Key, purchase: &mut Purchase) -> Result<(Step, Option<Changed>), CheckoutError> {
         let mut next = None;
         let edit = |object: &mut Object, author: Author| {
             let (step, write) = purchase.decide(counters(object)?, author)?;
@@ -178,8 +184,8 @@ impl Carts {
             Ok(())
         };
         match self.objects.change(key, empty_map, edit).await {
-            Ok(_) => Ok(next.unwrap_or(Step::Decide)),
-            Err(Unwritten::Do(step)) => Ok(step),
+            Ok(changed) => Ok((next.unwrap_or(Step::Decide), Some(changed))),
+            Err(Unwritten::Do(step)) => Ok((step, None)),
             // The attempt may have been written, but nothing was bought.
             Err(Unwritten::Cart(CartError::Objects(ObjectsError::Uncertain))) => {
                 Err(CartError::from(ObjectsError::Unreachable).into())
@@ -189,14 +195,18 @@ impl Carts {
     }
 
     /// Records in the cart that this order was made from it. Returns the new cart, or `None` if it can't be written. Then the
-    /// next checkout finds the attempt and settles the order.
-    async fn settle(&self, key: &Key, slot: &Slot, receipt: &Receipt) -> Option<Object> {
+    /// next checkout finds the attempt and settles the order. `written` is the cart with the attempt, which saves a read.
+    async fn settle(&self, key: &Key, written: Option<Changed>, slot: &Slot, receipt: &Receipt) -> Option<Object> {
         // Another frontend may have made the same edit already.
         let edit = |object: &mut Object, author: Author| {
             CartOrders::settle(counters(object)?, author, slot, &receipt.order.lines)?;
             Ok(())
         };
-        match self.objects.change(key, empty_map, edit).await {
+        let changed = match written {
+            Some(earlier) => self.objects.change_again(key, earlier, edit).await,
+            None => self.objects.change(key, empty_map, edit).await,
+        };
+        match changed {
             Ok(Changed { object, .. }) => Some(object),
             Err::<_, CartError>(why) => {
                 tracing::warn!(number = %receipt.order.number, %why, "an order was made, but not yet recorded in its cart");
@@ -225,6 +235,6 @@ impl Carts {
         let next = cart_orders.next(cart);
         // The session's state of the books does not matter here.
         let receipt = self.checkout.found(next.order, &mut Seen::default()).await.ok()?;
-        self.settle(key, &next, &receipt).await
+        self.settle(key, None, &next, &receipt).await
     }
 }

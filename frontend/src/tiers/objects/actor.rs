@@ -84,6 +84,11 @@ impl Actors {
         }
     }
 
+    /// Whether the state contains the last edit of this key by this process.
+    pub(super) fn has_last_edit(&self, key: &Key, object: &Object) -> bool {
+        self.last.get(key).is_some_and(|(actor, last)| seen(object, actor) >= last)
+    }
+
     /// Remembers the actor's last edit. Call it before the object is written.
     pub(super) fn wrote(&self, key: &Key, actor: Actor, object: &Object) {
         self.last.insert(key.clone(), (actor, seen(object, actor)));
@@ -113,6 +118,7 @@ mod tests {
         let written = Object::Counters(cart);
         actors.wrote(&key, first, &written);
         assert_eq!(actors.who_writes(&key, &written), first);
+        assert!(actors.has_last_edit(&key, &written) && !actors.has_last_edit(&key, &empty));
         assert_ne!(actors.who_writes(&key, &empty), first, "what was read has missed the first edit");
         let other = Key::of("cart", "d").expect("a key");
         assert_ne!(actors.who_writes(&other, &empty), first, "an actor writes to one object only");

@@ -96,7 +96,8 @@ fn names(names: &[String]) -> Vec<ReplicaName> {
 
 impl Connected {
     fn to(caller: &Caller, members: Vec<Member>) -> Self {
-        let limits = BatchLimits { deadline: DEADLINE, ..BatchLimits::default() };
+        // One call at a time makes batches larger. A call costs more than the objects in it.
+        let limits = BatchLimits { deadline: DEADLINE, in_flight: 1, ..BatchLimits::default() };
         let queues = |to: &Member| Queues {
             reads: BatchQueue::new(caller.clone(), to.clone(), "/internal/objects/read", limits),
             merges: BatchQueue::new(caller.clone(), to.clone(), "/internal/objects/merge", limits),

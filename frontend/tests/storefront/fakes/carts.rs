@@ -6,6 +6,7 @@ use actix_web::{HttpResponse, web};
 use crdt::{Content, Object};
 use serve::Insider;
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::atomic::Ordering::SeqCst;
 use wire::cart::{Key, KeyPage, Layout, Layouts, Merge, Merged, ReadReply, ReadRequest};
 
 /// The objects of one replica.
@@ -54,6 +55,9 @@ async fn read(replica: Data<Replica>, _: Insider, asked: Json<Vec<ReadRequest>>)
 }
 
 async fn merge(replica: Data<Replica>, _: Insider, merges: Json<Vec<Merge>>) -> HttpResponse {
+    if replica.world.stalled_writes.fetch_update(SeqCst, SeqCst, |left| left.checked_sub(1)).is_ok() {
+        return std::future::pending().await;
+    }
     let join = |held: &mut Held| {
         for Merge { key, object, .. } in merges.iter() {
             held.entry(key.clone()).or_insert_with(|| object.clone()).merge(object).expect("of one type");

@@ -1,0 +1,156 @@
+//! Executes the steps of one quorum read or write: requests to the holders of a key, then repairs and hints.
+
+use super::Copy;
+use super::replicas::{ReplicaError, Replicas};
+use cluster::ReplicaName;
+use futures::stream::{FuturesUnordered, StreamExt as _};
+use quorum::{Found, QuorumWriteError, Read, ReadStep, Write, WriteStep, Written};
+use std::sync::Arc;
+use tokio::sync::oneshot;
+use wire::cart::{Key, Merge};
+
+/// Maximum attempts of a read or write, each under newer layouts. One change of layout takes three steps.
+const MAX_ATTEMPTS: usize = 4;
+
+/// The request used outdated layouts. The newer ones are known now.
+struct Behind;
+
+/// Logs why a replica did not answer. A replica that knows newer layouts works; it is asked again under those.
+fn log_failure(replica: &ReplicaName, error: &ReplicaError, call: &'static str) {
+    match error {
+        ReplicaError::Behind => tracing::debug!(%replica, %error, call, "a cart replica did not answer"),
+        ReplicaError::Call(_) => tracing::warn!(%replica, %error, call, "a cart replica did not answer"),
+    }
+}
+
+/// Reads a key, sends the result to `tell`, and repairs copies that differ.
+pub(super) async fn read_and_repair(replicas: Arc<Replicas>, key: Key, tell: oneshot::Sender<Found<Copy>>) {
+    let mut tell = Some(tell);
+    for _ in 0..MAX_ATTEMPTS {
+        if read_once(&replicas, &key, &mut tell).await.is_ok() {
+            return;
+        }
+    }
+}
+
+async fn read_once(
+    replicas: &Replicas,
+    key: &Key,
+    tell: &mut Option<oneshot::Sender<Found<Copy>>>,
+) -> Result<(), Behind> {
+    let place = &replicas.place(key);
+    let (mut read, mut steps) = Read::begin(place.copies.clone(), place.after.clone());
+    let ask = |replica: ReplicaName| async move { (replicas.read(&replica, key, place).await, replica) };
+    let (mut asked, mut held, mut spared) = (FuturesUnordered::new(), Vec::new(), place.spared.clone());
+    loop {
+        for step in steps {
+            match step {
+                ReadStep::Ask(replica) if spared.contains(&replica) => held.push(replica),
+                ReadStep::Ask(replica) => asked.push(ask(replica)),
+                ReadStep::Tell(found) => {
+                    // Fails if the reader has gone away.
+                    let _ = tell.take().map(|tell| tell.send(found));
+                }
+                // The replica is down. The background comparison repairs it when it is back.
+                ReadStep::Repair(replica, _) if spared.contains(&replica) => (),
+                ReadStep::Repair(replica, Copy(object)) => {
+                    let repair = Merge::of(key.clone(), object);
+                    if let Err(error) = replicas.merge(&replica, repair, place).await {
+                        tracing::debug!(%replica, %error, "a copy could not be repaired; the background comparison repairs it");
+                    }
+                }
+            }
+        }
+        steps = match asked.next().await {
+            Some((Ok((copy, true)), replica)) => read.answered(&replica, copy.map(Copy)),
+            Some((Ok((copy, false)), replica)) => read.answered_in_part(&replica, copy.map(Copy)),
+            // After the reader has the result, newer layouts no longer matter.
+            Some((Err(ReplicaError::Behind), _)) if tell.is_some() => return Err(Behind),
+            Some((Err(error), replica)) => {
+                log_failure(&replica, &error, "read");
+                // The replicas in `spared` may be up again, and now each answer counts.
+                spared.clear();
+                asked.extend(held.drain(..).map(ask));
+                read.failed(&replica)
+            }
+            // The other answers were not enough for a quorum.
+            None if tell.is_some() && !held.is_empty() => {
+                spared.clear();
+                asked.extend(held.drain(..).map(ask));
+                Vec::new()
+            }
+            None => match held.pop() {
+                Some(replica) => read.failed(&replica),
+                None => return Ok(()),
+            },
+        };
+    }
+}
+
+/// Writes a state, sends the result to `tell`, and leaves hints for replicas that failed.
+pub(super) async fn write_and_hint(
+    replicas: Arc<Replicas>,
+    merge: Merge,
+    tell: oneshot::Sender<Result<Written, QuorumWriteError>>,
+) {
+    let mut tell = Some(tell);
+    for _ in 0..MAX_ATTEMPTS {
+        // Storing the same state repeatedly has no further effect.
+        if write_once(&replicas, &merge, &mut tell).await.is_ok() {
+            return;
+        }
+    }
+}
+
+async fn write_once(
+    replicas: &Replicas,
+    merge: &Merge,
+    tell: &mut Option<oneshot::Sender<Result<Written, QuorumWriteError>>>,
+) -> Result<(), Behind> {
+    let place = &replicas.place(&merge.key);
+    let (mut write, mut steps) = Write::begin(place.copies.clone(), place.after.clone());
+    let send = |(to, keeps_for): (ReplicaName, Option<ReplicaName>)| {
+        let owed = keeps_for.iter().map(ToString::to_string).collect();
+        let merge = Merge { owed, ..merge.clone() };
+        async move { (replicas.merge(&to, merge, place).await, to) }
+    };
+    let (mut under_way, mut held, mut hints) = (FuturesUnordered::new(), Vec::new(), Vec::new());
+    loop {
+        for step in steps {
+            match step {
+                WriteStep::Send { to, keeps_for } if place.spared.contains(&to) => held.push((to, keeps_for)),
+                WriteStep::Send { to, keeps_for } => under_way.push(send((to, keeps_for))),
+                WriteStep::Hint { at, missing } => hints.push((at, missing)),
+                WriteStep::Tell(written) => {
+                    let _ = tell.take().map(|tell| tell.send(written));
+                }
+            }
+        }
+        steps = match under_way.next().await {
+            Some((Ok(()), replica)) => write.stored(&replica),
+            Some((Err(ReplicaError::Behind), _)) if tell.is_some() => return Err(Behind),
+            Some((Err(error), replica)) => {
+                log_failure(&replica, &error, "write");
+                under_way.extend(held.drain(..).map(send));
+                write.failed(&replica, error.definite())
+            }
+            None if tell.is_some() && !held.is_empty() => {
+                under_way.extend(held.drain(..).map(send));
+                Vec::new()
+            }
+            None if place.is_shared && tell.is_none() => return Ok(()),
+            None => match held.pop() {
+                // It got no request, so the write has certainly not happened there.
+                Some((replica, _)) => write.failed(&replica, true),
+                None => break,
+            },
+        };
+    }
+    for (at, missing) in hints {
+        let hint = Merge { owed: vec![missing.to_string()], ..merge.clone() };
+        if let Err(error) = replicas.merge(&at, hint, place).await {
+            tracing::debug!(%at, %error, "a hint could not be stored; the background comparison replaces it");
+        }
+    }
+    Ok(())
+}
