@@ -186,6 +186,8 @@ impl<M: Stored> Links<M> {
         let mut follow = self.replica.follow();
         loop {
             match self.push_once(&peer).await {
+                // A sleep of zero would wait for the timer's next millisecond.
+                Ok(Pushing::Went) if self.pushes.pace.is_zero() => (),
                 Ok(Pushing::Went) => tokio::time::sleep(self.pushes.pace).await,
                 Ok(Pushing::Nothing) => {
                     if follow.changed().await.is_err() {
