@@ -28,6 +28,8 @@ pub(crate) enum Ask {
     OneTitle,
     /// Buy any of the shop's books.
     AnyTitle,
+    /// Put any book into a new cart, and check out.
+    Checkout,
     /// Search, look up and buy any of the shop's books, as the classic client does.
     Mixed,
     /// Write a list and read it.
@@ -49,6 +51,7 @@ impl Ask {
             Self::Search => Scenario::Search,
             Self::OneTitle => Scenario::FlashSale,
             Self::AnyTitle => Scenario::LongTail,
+            Self::Checkout => Scenario::Checkout,
             Self::Mixed => Scenario::Mixed,
             Self::Lists => Scenario::Lists,
         }
@@ -58,7 +61,7 @@ impl Ask {
     fn titles(self) -> usize {
         match self {
             Self::Lookup | Self::Search | Self::OneTitle | Self::Lists => 1,
-            Self::AnyTitle | Self::Mixed => TITLES as usize,
+            Self::AnyTitle | Self::Checkout | Self::Mixed => TITLES as usize,
         }
     }
 }
@@ -73,6 +76,7 @@ impl fmt::Display for Ask {
             Self::Search => "cached search",
             Self::OneTitle => "buys of one title",
             Self::AnyTitle => "buys of any title",
+            Self::Checkout => "purchases through the cart",
             Self::Mixed => "searches, lookups and buys",
             Self::Lists => "lists",
         })

@@ -2,6 +2,7 @@
 
 mod cache;
 mod carts;
+mod checkout;
 mod connections;
 mod failover;
 mod latency;
@@ -40,6 +41,8 @@ pub(crate) enum Name {
     Failover,
     /// Lists on three cart replicas with a quorum, compared with a single one
     Carts,
+    /// Purchases of new guests through the cart, compared with direct purchases
+    Checkout,
     /// A shop on three machines, compared with one on a single machine. Needs root, for network namespaces
     #[cfg(target_os = "linux")]
     Machines,
@@ -58,6 +61,7 @@ impl Name {
         Self::Cache,
         Self::Failover,
         Self::Carts,
+        Self::Checkout,
         #[cfg(target_os = "linux")]
         Self::Machines,
         Self::Million,
@@ -75,6 +79,7 @@ impl fmt::Display for Name {
             Self::Cache => "cache",
             Self::Failover => "failover",
             Self::Carts => "carts",
+            Self::Checkout => "checkout",
             #[cfg(target_os = "linux")]
             Self::Machines => "machines",
             Self::Million => "million",
@@ -118,6 +123,7 @@ pub(crate) async fn measure(name: Name, setting: &Setting) -> Result<Vec<Figure>
         Name::Cache => cache::measure(setting).await,
         Name::Failover => failover::measure(setting).await,
         Name::Carts => carts::measure(setting).await,
+        Name::Checkout => checkout::measure(setting).await,
         #[cfg(target_os = "linux")]
         Name::Machines => machines::measure(setting).await,
         Name::Million => million::measure(setting).await,

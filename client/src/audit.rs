@@ -28,7 +28,7 @@ pub(crate) async fn audit(floor: &Floor, before: &Stock, most: usize) -> Result<
         if began.elapsed() > SETTLE_TIMEOUT {
             break;
         }
-        let answer = connection.ask(&Question::Buy(bought.purchase)).await;
+        let answer = connection.ask(&Question::Buy(bought.purchase.clone())).await;
         // A failed request says nothing about the order.
         if !matches!(answer.said, Err(Failed { definite: false, .. })) {
             replays.push((bought, answer.said));
@@ -57,10 +57,10 @@ async fn settle(floor: &Floor, connection: &mut Connection) {
         for (at, purchase) in unsure.iter().enumerate() {
             if began.elapsed() > SETTLE_TIMEOUT {
                 let unknown = Failed { why: String::new(), definite: false };
-                unsure[at..].iter().for_each(|purchase| floor.ledger().note(*purchase, &Err(unknown.clone())));
+                unsure[at..].iter().for_each(|purchase| floor.ledger().note(purchase.clone(), &Err(unknown.clone())));
                 return;
             }
-            floor.ask(connection, &Question::Buy(*purchase)).await;
+            floor.ask(connection, &Question::Buy(purchase.clone())).await;
         }
         tokio::time::sleep(POLL_INTERVAL).await;
     }

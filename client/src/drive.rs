@@ -6,7 +6,7 @@
 
 use crate::ledger::Ledger;
 use crate::outcome::Load;
-use crate::question::{Answer, Failed, Question};
+use crate::question::{Answer, Failed, Purchase, Question, Said};
 use crate::recorder::{Done, Recorder};
 use crate::script::{Crowd, Customer};
 use crate::shop::{Connection, PATIENCE, Shop};
@@ -92,11 +92,21 @@ impl Floor {
         Visitor { customer: self.crowd.customer(number), connection: Connection::new(&self.shop) }
     }
 
-    /// Sends a request, and records it if it is a purchase.
+    /// Sends a request. A filled cart is bought at once, and the answer is that of its checkout.
     pub(crate) async fn ask(&self, connection: &mut Connection, question: &Question) -> Answer {
+        let answer = self.ask_once(connection, question).await;
+        let (Question::FillCart(purchase), Ok(Said::Read)) = (question, &answer.said) else { return answer };
+        if answer.cookie.is_none() {
+            return Failed { why: "a new cart came without a cookie".to_owned(), definite: true }.into();
+        }
+        self.ask_once(connection, &Question::Buy(Purchase { cart: answer.cookie, ..*purchase })).await
+    }
+
+    /// Sends a request, and records it if it is a purchase.
+    async fn ask_once(&self, connection: &mut Connection, question: &Question) -> Answer {
         let answer = connection.ask(question).await;
         if let Question::Buy(purchase) = question {
-            self.ledger().note(*purchase, &answer.said);
+            self.ledger().note(purchase.clone(), &answer.said);
         }
         answer
     }
@@ -176,7 +186,7 @@ impl Floor {
     fn count_given_up(&self, due: Instant) {
         if due >= self.starts {
             let why = "not sent: too many requests were waiting".to_owned();
-            let answer = Answer { said: Err(Failed { why, definite: true }), cached: false };
+            let answer = Answer::from(Failed { why, definite: true });
             self.count("not sent", due, &answer);
         }
     }

@@ -11,7 +11,7 @@ use std::collections::{BTreeMap, HashSet};
 const MAX_EXAMPLES: usize = 3;
 
 /// A confirmed purchase and its order.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Confirmed {
     pub(crate) purchase: Purchase,
     pub(crate) order: BoughtOrder,
@@ -45,7 +45,7 @@ impl Ledger {
     /// Returns at most `most` of the confirmed orders, evenly spread from the first to the last.
     pub(crate) fn sample(&self, most: usize) -> Vec<Confirmed> {
         let step = self.confirmed.len().div_ceil(most.max(1)).max(1);
-        self.confirmed.iter().step_by(step).copied().collect()
+        self.confirmed.iter().step_by(step).cloned().collect()
     }
 
     /// Whether the stock has decreased by every unit that was sold.
@@ -170,7 +170,7 @@ mod tests {
     use uuid::Uuid;
 
     fn purchase(key: u128, item: u32) -> Purchase {
-        Purchase { key: Uuid::from_u128(key), item: ItemId(item) }
+        Purchase { key: Uuid::from_u128(key), item: ItemId(item), cart: None }
     }
 
     fn order(number: u64, copies: usize) -> BoughtOrder {
@@ -205,7 +205,7 @@ mod tests {
     fn a_shop_that_kept_its_word_holds() {
         let ledger = ledger();
         let replays: Vec<Replay> =
-            ledger.sample(10).into_iter().map(|bought| (bought, Ok(Said::Bought(bought.order)))).collect();
+            ledger.sample(10).into_iter().map(|bought| (bought.clone(), Ok(Said::Bought(bought.order)))).collect();
         let audit = ledger.audit(&stock(&[(1, 5), (2, 1)]), &stock(&[(1, 3), (2, 0)]), &replays, 3);
         assert!(audit.holds(), "{audit:?}");
         assert_eq!((audit.orders, audit.replicated, audit.unsure, replays.len()), (3, 2, 0, 3));
@@ -240,10 +240,10 @@ mod tests {
 
     #[test]
     fn a_replay_that_is_another_order_or_none_is_named() {
-        let bought = ledger().sample(1).first().copied().expect("there are orders");
+        let bought = ledger().sample(1).pop().expect("there are orders");
         let (before, after) = (stock(&[(1, 5), (2, 1)]), stock(&[(1, 3), (2, 0)]));
         for said in [Ok(Said::Bought(order(77, 2))), Ok(Said::SoldOut)] {
-            let audit = ledger().audit(&before, &after, &[(bought, said)], 1);
+            let audit = ledger().audit(&before, &after, &[(bought.clone(), said)], 1);
             assert_eq!(broken(&audit), [SAME_ORDER_AGAIN]);
         }
         assert!(ledger().audit(&before, &after, &[], 0).holds(), "no purchase had to be repeated");

@@ -26,6 +26,8 @@ pub enum Scenario {
     FlashSale,
     /// All customers buy, each title with the same probability
     LongTail,
+    /// New guests put any title into a cart and check out; both requests count as one purchase
+    Checkout,
     /// The mixed load while replicas are killed
     Failover,
     /// Each customer writes a list of ten books, reads it, and repeats this

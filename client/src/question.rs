@@ -14,6 +14,8 @@ pub(crate) enum Question {
     Search(Arc<str>),
     /// Buy one unit.
     Buy(Purchase),
+    /// Put one unit into a new cart. The purchase of that cart follows at once.
+    FillCart(Purchase),
     /// Read a list.
     ReadList(Uuid),
     /// Replace the content of a list with ten books.
@@ -21,12 +23,14 @@ pub(crate) enum Question {
 }
 
 /// A purchase of one unit of a book.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Purchase {
     /// The idempotency key, which is the same in repeated requests.
     pub(crate) key: Uuid,
     /// The book.
     pub(crate) item: ItemId,
+    /// The session cookie of the cart that contains the book; `None` for a direct purchase.
+    pub(crate) cart: Option<Arc<str>>,
 }
 
 impl Question {
@@ -36,6 +40,7 @@ impl Question {
             Self::Lookup(_) => "lookup",
             Self::Search(_) => "search",
             Self::Buy(_) => "buy",
+            Self::FillCart(_) => "checkout",
             Self::ReadList(_) => "read",
             Self::WriteList(_) => "write",
         }
@@ -49,6 +54,14 @@ pub(crate) struct Answer {
     pub(crate) said: Result<Said, Failed>,
     /// Whether it came from the frontend's cache, according to its header.
     pub(crate) cached: bool,
+    /// The cookie that it sets, as `name=value`.
+    pub(crate) cookie: Option<Arc<str>>,
+}
+
+impl From<Failed> for Answer {
+    fn from(failed: Failed) -> Self {
+        Self { said: Err(failed), cached: false, cookie: None }
+    }
 }
 
 /// A valid answer.

@@ -28,6 +28,7 @@ enum Behaviour {
     Mixed(Option<(ItemId, Step)>),
     BuyOne(ItemId),
     BuyAny,
+    CheckOutAny,
     /// The id of the customer's list, and whether the next request reads it.
     Lists(Option<Uuid>, bool),
 }
@@ -57,6 +58,7 @@ impl Crowd {
             Scenario::Mixed | Scenario::Failover => Behaviour::Mixed(None),
             Scenario::FlashSale => Behaviour::BuyOne(title),
             Scenario::LongTail => Behaviour::BuyAny,
+            Scenario::Checkout => Behaviour::CheckOutAny,
             Scenario::Lists => Behaviour::Lists(None, false),
         };
         Self { behaviour, seed, nonce }
@@ -107,6 +109,10 @@ impl Customer {
                 let id = wares.any(&mut self.choices).id;
                 self.buy(id)
             }
+            Behaviour::CheckOutAny => {
+                let id = wares.any(&mut self.choices).id;
+                Question::FillCart(self.purchase(id))
+            }
             Behaviour::Lists(list, reads) => {
                 let keys = &mut self.keys;
                 let list = *list.get_or_insert_with(|| Builder::from_random_bytes(keys.random()).into_uuid());
@@ -118,8 +124,12 @@ impl Customer {
 
     /// Returns a purchase of one unit, with a new idempotency key.
     pub(crate) fn buy(&mut self, item: ItemId) -> Question {
+        Question::Buy(self.purchase(item))
+    }
+
+    fn purchase(&mut self, item: ItemId) -> Purchase {
         let key = Builder::from_random_bytes(self.keys.random()).into_uuid();
-        Question::Buy(Purchase { key, item })
+        Purchase { key, item, cart: None }
     }
 }
 

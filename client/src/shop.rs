@@ -7,7 +7,7 @@ use crate::question::{Answer, Failed, Question};
 use bytes::Bytes;
 use http_body_util::{BodyExt as _, Full};
 use hyper::client::conn::http1::{SendRequest, handshake};
-use hyper::header::{CONTENT_TYPE, HOST, HeaderValue};
+use hyper::header::{CONTENT_TYPE, COOKIE, HOST, HeaderValue, SET_COOKIE};
 use hyper::http::uri::Authority;
 use hyper::{Request, StatusCode, Uri};
 use hyper_util::rt::TokioIo;
@@ -39,6 +39,7 @@ pub(crate) struct Connection {
 struct Raw {
     status: StatusCode,
     cached: bool,
+    cookie: Option<Arc<str>>,
     body: Bytes,
 }
 
@@ -76,16 +77,18 @@ impl Connection {
     pub(crate) async fn ask(&mut self, question: &Question) -> Answer {
         let asked = self.send(reading::request(question));
         match tokio::time::timeout(PATIENCE, asked).await {
-            Ok(Ok(raw)) => Answer { said: reading::read(question, raw.status, &raw.body), cached: raw.cached },
+            Ok(Ok(raw)) => {
+                Answer { said: reading::read(question, raw.status, &raw.body), cached: raw.cached, cookie: raw.cookie }
+            }
             Ok(Err(why)) => {
                 self.sender = None;
-                Answer { said: Err(Failed { why, definite: false }), cached: false }
+                Failed { why, definite: false }.into()
             }
             Err(_) => {
                 // The rest of this answer must not be taken for that of the next request.
                 self.sender = None;
                 let why = format!("no answer within {} s", PATIENCE.as_secs());
-                Answer { said: Err(Failed { why, definite: false }), cached: false }
+                Failed { why, definite: false }.into()
             }
         }
     }
@@ -117,13 +120,16 @@ impl Connection {
     }
 
     async fn send(&mut self, line: reading::Line) -> Result<Raw, String> {
-        let reading::Line { method, path, key, from, body } = line;
+        let reading::Line { method, path, key, from, cookie, body } = line;
         let mut request = Request::builder().method(method).uri(path).header(HOST, &self.shop.host);
         if let Some(key) = key {
             request = request.header("idempotency-key", key);
         }
         if let Some(from) = from {
             request = request.header("x-forwarded-for", from.to_string());
+        }
+        if let Some(cookie) = cookie {
+            request = request.header(COOKIE, &*cookie);
         }
         if !body.is_empty() {
             request = request.header(CONTENT_TYPE, "application/json");
@@ -133,8 +139,9 @@ impl Connection {
         let response = sender.send_request(request).await.map_err(|why| words(&why))?;
         let (head, body) = response.into_parts();
         let cached = head.headers.get("x-served-by").is_some_and(|by| by.as_bytes().ends_with(b"cache=hit"));
+        let cookie = head.headers.get(SET_COOKIE).and_then(|set| set.to_str().ok()?.split(';').next()).map(Arc::from);
         let body = body.collect().await.map_err(|why| words(&why))?.to_bytes();
-        Ok(Raw { status: head.status, cached, body })
+        Ok(Raw { status: head.status, cached, cookie, body })
     }
 
     /// Returns the open connection. Opens a new one if there is none or the shop has closed it.

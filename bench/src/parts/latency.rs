@@ -17,7 +17,10 @@ pub(super) async fn measure(setting: &Setting) -> Result<Vec<Figure>, BenchError
     let bare = Bare::start(&[captured]).await?;
     let (mut peaks, mut medians, mut tails) = (Vec::new(), Vec::new(), Vec::new());
     let (mut floors, mut floor_tails, mut writes, mut calls) = (Vec::new(), Vec::new(), Vec::new(), Vec::new());
+    let mut single = Vec::new();
     for _ in setting.rounds() {
+        let outcome = load::run(&shop.origin(), Ask::OneTitle, Load::Clients(1), setting.span).await?;
+        single.push(load::ms(load::all_answered(&outcome)?.latency.p50));
         let outcome = load::run(&shop.origin(), Ask::OneTitle, Load::Clients(PEAK_CLIENTS), setting.span).await?;
         let peak = load::all_answered(&outcome)?.per_second;
         let floor = floor::measure(&setting.place.scratch, &bare, &Ask::Lookup.path(), setting.span).await?;
@@ -37,6 +40,7 @@ pub(super) async fn measure(setting: &Setting) -> Result<Vec<Figure>, BenchError
     let wait = Unit::Milliseconds;
     let floor = "two synced writes and four calls";
     Ok(vec![
+        Figure::beside("a buy of a single client, p50", wait, single, floor, floors.clone()).aims(Goal::AtMost(1.5)),
         Figure::alone("peak of buys, 256 clients", Unit::PerSecond, peaks),
         Figure::alone("a buy at half of the peak, p50", wait, medians.clone()).aims(Goal::AtMost(5.0)),
         Figure::alone("a buy at half of the peak, p99", wait, tails.clone()).aims(Goal::AtMost(25.0)),

@@ -2,11 +2,14 @@
 
 use crate::question::{Failed, Purchase, Question, Said};
 use bytes::Bytes;
+use domain::{OrderId, OrderNumber, Problem};
 use form_urlencoded::byte_serialize;
 use hyper::{Method, StatusCode};
-use public_api::classic::{Bought, Failure};
+use public_api::classic::{Bought, BoughtOrder, Failure};
+use serde::Deserialize;
 use serde_json::{Value, json};
 use std::net::Ipv6Addr;
+use std::sync::Arc;
 
 /// Maximum characters of a failure's reason.
 const MAX_REASON_LENGTH: usize = 120;
@@ -25,14 +28,24 @@ pub(super) struct Line {
     /// The customer's address for `X-Forwarded-For`. The shop has a rate limit for anonymous writes, which applies to each
     /// address.
     pub(super) from: Option<Ipv6Addr>,
+    /// The session cookie.
+    pub(super) cookie: Option<Arc<str>>,
     /// The JSON body; empty if there is none.
     pub(super) body: Bytes,
+}
+
+/// The fields of an order of the JSON API that the audit needs. Every release sends them.
+#[derive(Deserialize)]
+struct Order {
+    number: OrderNumber,
+    uuid: OrderId,
+    copies: usize,
 }
 
 impl Line {
     /// Creates a GET request.
     pub(super) fn get(path: String) -> Self {
-        Self { method: Method::GET, path, key: None, from: None, body: Bytes::new() }
+        Self { method: Method::GET, path, key: None, from: None, cookie: None, body: Bytes::new() }
     }
 }
 
@@ -43,9 +56,15 @@ pub(super) fn request(question: &Question) -> Line {
             let topic: String = byte_serialize(topic.as_bytes()).collect();
             Line::get(format!("/search?topic={topic}"))
         }
-        Question::Buy(Purchase { key, item }) => {
+        Question::Buy(Purchase { key, item, cart }) => {
+            let path = if cart.is_some() { "/api/v1/cart/checkout".to_owned() } else { format!("/buy?id={item}") };
             let key = Some(key.hyphenated().to_string());
-            Line { method: Method::POST, path: format!("/buy?id={item}"), key, from: None, body: Bytes::new() }
+            Line { method: Method::POST, key, cookie: cart.clone(), ..Line::get(path) }
+        }
+        Question::FillCart(Purchase { key, item, .. }) => {
+            let from = Some(Ipv6Addr::from_bits(key.as_u128()));
+            let body = json!({"item": item}).to_string().into();
+            Line { method: Method::POST, from, body, ..Line::get("/api/v1/cart/items".to_owned()) }
         }
         Question::ReadList(list) => Line::get(format!("/api/v1/lists/{list}")),
         Question::WriteList(list) => {
@@ -53,7 +72,7 @@ pub(super) fn request(question: &Question) -> Line {
             let items: serde_json::Map<_, _> = items.collect();
             let body = json!({"object": {"type": "counters", "items": items}}).to_string().into();
             let from = Some(Ipv6Addr::from_bits(list.as_u128()));
-            Line { method: Method::PUT, path: format!("/api/v1/lists/{list}"), key: None, from, body }
+            Line { method: Method::PUT, path: format!("/api/v1/lists/{list}"), key: None, from, cookie: None, body }
         }
     }
 }
@@ -75,6 +94,12 @@ pub(super) fn read(question: &Question, status: StatusCode, body: &Bytes) -> Res
         (Question::Buy(_), StatusCode::OK) => {
             serde_json::from_slice::<Bought>(body).map(|bought| Said::Bought(bought.order)).map_err(|_| nonsense())
         }
+        (Question::FillCart(_), StatusCode::OK) => Ok(Said::Read),
+        (Question::Buy(_), StatusCode::CREATED) => {
+            let Order { number, uuid, copies } = serde_json::from_slice(body).map_err(|_| nonsense())?;
+            Ok(Said::Bought(BoughtOrder { id: number, uuid, copies }))
+        }
+        (Question::FillCart(_) | Question::Buy(_), StatusCode::CONFLICT) if is_sold_out(body) => Ok(Said::SoldOut),
         (Question::ReadList(_), StatusCode::OK) => {
             // The customer has written the list before, so it must be complete.
             let list: Value = serde_json::from_slice(body).unwrap_or_default();
@@ -92,6 +117,12 @@ pub(super) fn read(question: &Question, status: StatusCode, body: &Bytes) -> Res
             definite: status.is_client_error(),
         }),
     }
+}
+
+/// Whether the body is a problem of the JSON API about a book without enough units.
+fn is_sold_out(body: &[u8]) -> bool {
+    serde_json::from_slice::<Problem>(body)
+        .is_ok_and(|problem| problem.kind == "sold-out" || problem.kind == "not-enough")
 }
 
 /// Returns the message of a failure, in the classic format or as plain text.
@@ -126,7 +157,7 @@ mod tests {
     const BOUGHT: &str = r#"{"message":"Item with id 3 bought successfully.","order":{"id":52,"uuid":"00000000-0000-0000-0000-000000000009","copies":2},"status":"Success","validation_code":200}"#;
 
     fn buy() -> Question {
-        Question::Buy(Purchase { key: Uuid::from_u128(5), item: ItemId(3) })
+        Question::Buy(Purchase { key: Uuid::from_u128(5), item: ItemId(3), cart: None })
     }
 
     fn said(question: &Question, status: u16, body: &str) -> Result<Said, Failed> {
@@ -143,7 +174,14 @@ mod tests {
         let search = request(&Question::Search("graduate school & more".into()));
         assert_eq!(search.path, "/search?topic=graduate+school+%26+more");
         let key = Some("00000000-0000-0000-0000-000000000005".to_owned());
-        let line = Line { method: Method::POST, path: "/buy?id=3".to_owned(), key, from: None, body: Bytes::new() };
+        let line = Line {
+            method: Method::POST,
+            path: "/buy?id=3".to_owned(),
+            key,
+            from: None,
+            cookie: None,
+            body: Bytes::new(),
+        };
         assert_eq!(request(&buy()), line);
     }
 

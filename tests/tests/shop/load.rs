@@ -39,6 +39,15 @@ async fn whoever_writes_lists_reads_what_they_wrote_and_notices_no_crash_of_a_ca
     assert_all_answered(&outcome);
 }
 
+#[tokio::test(flavor = "multi_thread")]
+async fn guests_buy_each_unit_once_through_their_carts() {
+    let shop = Cluster::builder().catalogs(1).orders(1).carts(3).stock(tests::seed::books([(1, 3)])).start().await;
+    let plan = Plan { span: Duration::from_secs(1), ..plan(&shop, Scenario::Checkout, Load::Clients(4)) };
+    let outcome = client::run(&plan, Progress::Silent, std::future::pending()).await.expect("the shop is there");
+    assert!(outcome.audit.holds() && outcome.audit.orders == 3, "{:#?}", outcome.audit);
+    assert_eq!(outcome.series[0].failures, []);
+}
+
 fn plan(shop: &Cluster, scenario: Scenario, load: Load) -> Plan {
     Plan {
         scenario,
