@@ -133,7 +133,8 @@ impl Encryption {
         let mut first = [0];
         let length = timeout(limit, stream.peek(&mut first)).await??;
         let accepted = if length == 1 && first[0] == HANDSHAKE {
-            timeout(limit, self.shake_hands(stream)).await?.inspect_err(|error| {
+            // Without the box, every plain connection would reserve the memory of a handshake as long as it is open.
+            timeout(limit, Box::pin(self.shake_hands(stream))).await?.inspect_err(|error| {
                 tracing::info!(?peer, %error, "an encrypted connection was refused");
             })?
         } else {
