@@ -46,7 +46,7 @@ pub(crate) struct LayoutError(String);
 fn check_holder_name(name: &str) -> Result<(), LayoutError> {
     match name.parse::<ReplicaName>() {
         Ok(name) if name.tier() == Tier::Cart => Ok(()),
-        _ => Err(LayoutError(format!("holders: {name} is no name of a cart replica"))),
+        _ => Err(LayoutError(format!("holders: {name} is not the name of a cart replica"))),
     }
 }
 

@@ -87,7 +87,7 @@ pub(crate) async fn serve(
 
 /// Registers this replica in ZooKeeper, and watches which others are registered.
 fn join(roster: &Roster, member: &Member, secrets: &Secrets, file: PathBuf) -> Result<Membership, Fatal> {
-    let boot = BootId::random().map_err(|error| Fatal::Failed(format!("no random number can be had: {error}")))?;
+    let boot = BootId::random().map_err(|error| Fatal::Failed(format!("can't get a random number: {error}")))?;
     let settings = Settings::new(roster, member.tier, secrets.cluster, clock::now_ms).remembering(file);
     let settings = settings.accepting_others().registering(&member.name, boot);
     Ok(Membership::start(settings.map_err(|error| Fatal::Usage(error.to_string()))?))
@@ -114,7 +114,7 @@ impl Healer {
         mut stopped: oneshot::Receiver<()>,
     ) {
         let named = members.len();
-        self.readiness.hold("layout", "looking for the other cart replicas, to learn who holds what");
+        self.readiness.hold("layout", "asking the other cart replicas for the layout");
         self.readiness.release("starting");
         let compared = Compared::default();
         loop {
@@ -178,12 +178,12 @@ impl Healer {
             if !is_named && share.exists() {
                 let name = peers.tier.me.name.as_str();
                 tracing::info!(
-                    "had its share before. If it was taken away, `bookend cart layout --add {name}` gives it one again"
+                    "joined the layout before. If it was removed, add it with `bookend cart layout --add {name}`"
                 );
             } else if !is_named {
                 heal::take_share(&peers, &members).await;
                 if let Err(error) = std::fs::write(&share, "") {
-                    tracing::warn!(%error, "can't note that the share is taken: a restart takes it again");
+                    tracing::warn!(%error, "can't record the join: a restart joins the layout again");
                 }
             }
         });

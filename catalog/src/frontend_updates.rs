@@ -1,4 +1,4 @@
-//! Sends changed books to the frontends, so that pages show the sales of other frontends at once.
+//! Sends changed books to the frontends, so that pages show price changes and other frontends' sales at once.
 //!
 //! Best effort: a frontend that does not answer gets the next changes, and its cache expires.
 
@@ -33,7 +33,7 @@ pub(crate) async fn push_to_frontend(follower: Follower<ItemState>, frontend: Me
             }
             let told: Result<(), _> = caller.post(&frontend, "/internal/items", &news, DEADLINE).await;
             if let Err(error) = told {
-                tracing::debug!(frontend = %frontend.name, %error, "a frontend was not told of a change");
+                tracing::debug!(frontend = %frontend.name, %error, "can't push a change to a frontend");
             }
             tokio::time::sleep(REQUEST_INTERVAL).await;
         }

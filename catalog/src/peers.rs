@@ -37,7 +37,7 @@ impl Peers {
         let up = self.fleet.members().iter().filter(|peer| !self.fleet.is_down(&peer.name));
         for peer in up.clone().filter(|peer| self.replica.actor_of(peer.name.as_str()).is_none()) {
             if let Err(error) = self.links.catch_up_with(peer).await {
-                tracing::debug!(peer = %peer.name, %error, "a peer could not be asked who it is");
+                tracing::debug!(peer = %peer.name, %error, "can't get a peer's actor");
             }
         }
         up.into_iter().find(|peer| self.replica.actor_of(peer.name.as_str()) == Some(actor)).cloned()

@@ -23,7 +23,7 @@ pub(crate) struct Seller {
     pub(crate) peers: Peers,
     /// Equal requests take turns. The second gets the answer of the first.
     flights: SingleFlight<OrderId>,
-    /// One request at a time fetches units of a book. The others find its result.
+    /// Sales that need units of peers run one at a time if their baskets start with the same book.
     gathering: SingleFlight<ItemId>,
 }
 
@@ -242,8 +242,7 @@ impl Seller {
             let elsewhere: u64 = lack.holders.iter().map(|holder| holder.units).sum();
             if elsewhere < missing {
                 let left = held + elsewhere;
-                let detail =
-                    format!("The item with id {item} has only {left} units left; they can't become fewer than none");
+                let detail = format!("The item with id {item} has only {left} units left; the stock can't be negative");
                 return Err(Problem::definite(409, "not-enough", detail).at("delta"));
             }
             if let Gathered::Away(holder) = self.gather(&lack).await {

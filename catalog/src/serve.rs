@@ -82,7 +82,7 @@ pub(crate) async fn serve(place: Place, room: Option<SizeLimit>) -> Result<(), F
     Ok(())
 }
 
-/// Returns this replica to service after it has tried to read what it missed from each peer.
+/// Rejoins the tier: returns this replica to service after it has tried to read what it missed from each peer.
 ///
 /// Its own books are enough if no peer answers. Without any books it stays unready until it has read all peers, because it would
 /// answer "no such book" to every request.

@@ -41,7 +41,7 @@ pub(crate) async fn spread(peers: Peers, follower: Follower<()>) {
             continue;
         }
         let unanswered = look_at(&peers, &others, &items).await.unwrap_or_else(|error| {
-            tracing::warn!(%error, "the stock could not be looked at for spreading");
+            tracing::warn!(%error, "can't read the stock to rebalance it");
             items
         });
         // A peer that did not answer is not asked for a while.
@@ -95,7 +95,7 @@ async fn ask(peers: &Peers, giver: &Member, requests: &[TransferRequest]) -> boo
     let asked = peers.ask_for(giver, requests).await;
     match &asked {
         Ok(_) => tracing::debug!(giver = %giver.name, books = requests.len(), "asked for a share of the stock"),
-        Err(error) => tracing::debug!(giver = %giver.name, %error, "a share of the stock was not given; later"),
+        Err(error) => tracing::debug!(giver = %giver.name, %error, "a stock transfer failed; will retry"),
     }
     asked.is_ok()
 }

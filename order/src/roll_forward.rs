@@ -29,7 +29,7 @@ pub(crate) async fn roll_forward(checkout: Checkout) {
         tokio::time::sleep(EVERY).await;
         for catalog in checkout.catalogs.ready() {
             if let Err(error) = look(&mut comparison, &checkout, &catalog).await {
-                tracing::debug!(catalog = %catalog.name, %error, "a catalog's sales could not be compared; later");
+                tracing::debug!(catalog = %catalog.name, %error, "can't compare a catalog's sales; will retry");
             }
         }
     }
@@ -77,7 +77,7 @@ async fn compare(
         if made > 0 {
             tracing::info!(orders = made, "orders rolled forward from the catalog's journals");
         }
-        // A sale of a retired actor after its end stays too late. A sale of an actor that is only being retired is compared
+        // A sale after the end of a retired actor's journal is never stored, so it counts as compared. A sale of an actor that is only being retired is compared
         // again.
         let too_late = |placed: &Result<Option<_>, _>| matches!(placed, Ok(None)) && retired;
         if !complete || !placed.iter().all(|placed| matches!(placed, Ok(Some(_))) || too_late(placed)) {

@@ -54,7 +54,7 @@ pub(crate) async fn serve(place: Place, room: Option<SizeLimit>) -> Result<(), F
     Ok(())
 }
 
-/// Reports this replica ready once it has read the entries that it missed. If no peer answers, its own data is enough: the
+/// Rejoins the tier: reports this replica ready once it has read the entries that it missed. If no peer answers, its own data is enough: the
 /// catalogs answer repeated sales.
 async fn return_to_service(checkout: Checkout, peers: Vec<Member>, readiness: Readiness) {
     readiness.hold("catching-up", "reading what the other replicas wrote meanwhile");
@@ -64,7 +64,7 @@ async fn return_to_service(checkout: Checkout, peers: Vec<Member>, readiness: Re
         // Replicas that start together find each other first, so that `copies` counts the peer from the first order on.
         while let Err(error) = checkout.links.catch_up_with(peer).await {
             if began.elapsed() > PEER_STARTUP_WAIT {
-                tracing::info!(peer = %peer.name, %error, "a peer could not be asked what was missed; later");
+                tracing::info!(peer = %peer.name, %error, "can't fetch missed entries from a peer; will retry");
                 break;
             }
             tokio::time::sleep(PEER_STARTUP_WAIT / 10).await;

@@ -7,6 +7,6 @@ pub(super) fn check(place: &Place) -> Result<(), Fatal> {
     let name = &place.member.name;
     let (objects, differences) = check_offline(place)?;
     place.report_differences(&differences, &format!("in {objects} objects"))?;
-    println!("{name}: {objects} objects are what the tables say of them");
+    println!("{name}: {objects} objects match their digests and indexes");
     Ok(())
 }

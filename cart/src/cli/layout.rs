@@ -21,7 +21,7 @@ pub(super) async fn layout(places: &[Place], change: &Change, dry_run: bool) -> 
     let wanted = change.of(&layouts, &everyone.members)?;
     let would = layouts.change(wanted.clone()).map_err(bad)?;
     if let Some(next) = layouts.next() {
-        eprintln!("Layout {} is still coming, and is given up for this one.", next.version);
+        eprintln!("Layout {} is not complete yet, and this one replaces it.", next.version);
     }
     tell_moves(&moves(layouts.now(), would.latest())?, "will move");
     let before = everyone.held().await;
@@ -32,7 +32,7 @@ pub(super) async fn layout(places: &[Place], change: &Change, dry_run: bool) -> 
     let (moved, copies) = count_moved(&places, &before, &everyone.held().await);
     #[expect(clippy::cast_precision_loss, reason = "a figure for people")]
     let share = 100.0 * moved as f64 / copies.max(1) as f64;
-    println!("Layout {version} stands. {moved} of {copies} copies of objects were moved: {share:.1} %.");
+    println!("Layout {version} is complete. {moved} of {copies} copies of objects were moved: {share:.1} %.");
     Ok(())
 }
 
@@ -44,7 +44,7 @@ async fn until_settled(everyone: &Everyone<'_>, version: u32) -> Result<(), Fata
         let (layouts, _) = everyone.layouts().await?;
         if layouts.latest().version > version {
             let epoch = layouts.epoch();
-            return Err(Fatal::Failed(format!("another change has come between: the layout is {epoch} now")));
+            return Err(Fatal::Failed(format!("another change replaced this one: the layout is {epoch} now")));
         }
         if layouts.now().version == version {
             return Ok(());

@@ -65,6 +65,6 @@ fn show(layout: &Layout, held: &[(&str, Option<BucketCounts>)]) -> Result<(), Fa
             member.weight.to_string()
         );
     }
-    println!("The fullest holds {largest_over_fair:.2} times what its weight is worth.");
+    println!("The fullest holds {largest_over_fair:.2} times its fair share.");
     Ok(())
 }

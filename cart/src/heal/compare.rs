@@ -22,9 +22,13 @@ pub(crate) async fn compare(peers: Peers, with: Member) {
         }
         match compare_once(&peers, &with).await {
             Ok(0) => (),
-            Ok(fetched) => tracing::info!(from = %with.name, fetched, "objects were not alike"),
-            Err(error @ HealError::Refused { .. }) => tracing::warn!(with = %with.name, %error, "can't become equal"),
-            Err(error) => tracing::debug!(with = %with.name, %error, "could not compare; later"),
+            Ok(fetched) => {
+                tracing::info!(from = %with.name, fetched, "fetched missing or different objects from a peer")
+            }
+            Err(error @ HealError::Refused { .. }) => {
+                tracing::warn!(with = %with.name, %error, "can't merge a peer's object; the replicas still differ")
+            }
+            Err(error) => tracing::debug!(with = %with.name, %error, "can't compare objects with a peer; will retry"),
         }
     }
 }

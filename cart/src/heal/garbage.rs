@@ -29,7 +29,7 @@ pub(crate) async fn forget_empty(peers: Peers, after: Duration) {
         };
         match forget_once(&peers, &standing, after).await {
             Ok(0) => (),
-            Ok(carts) => tracing::info!(carts, "forgot carts that were empty for long"),
+            Ok(carts) => tracing::info!(carts, "deleted expired empty carts"),
             Err(error) => tracing::debug!(%error, "no empty cart is deleted until all replicas agree"),
         }
     }

@@ -29,7 +29,7 @@ pub(crate) async fn deliver(peers: Peers) {
                 match send(&peers, &due).await {
                     Ok(()) => peers.tier.objects.owed().delivered(&due),
                     Err(error) => {
-                        tracing::debug!(to = due.to, %error, "what is owed could not be sent; later");
+                        tracing::debug!(to = due.to, %error, "can't deliver hints; will retry");
                         peers.tier.objects.owed().failed(&due.to);
                     }
                 }
@@ -46,7 +46,7 @@ async fn send(peers: &Peers, due: &Due<String, Key>) -> Result<(), HealError> {
     for (merge, answer) in merges.iter().zip(&answers) {
         if let Merged::Refused(why) = answer {
             let (kind, bucket) = (merge.key.kind(), Places::bucket_of(&merge.key));
-            tracing::warn!(to = due.to, kind, bucket, why, "an object is refused that is held here");
+            tracing::warn!(to = due.to, kind, bucket, why, "the peer refused a hinted object");
         }
     }
     Ok(())

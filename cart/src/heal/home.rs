@@ -21,7 +21,7 @@ pub(crate) async fn bring_home(peers: Peers) {
         let here = tier.objects.digests().counts().into_keys();
         for bucket in here.filter(|bucket| !standing.places().holds(*bucket, tier.me.name.as_str())) {
             if let Err(error) = move_to_holders(&peers, &standing, bucket).await {
-                tracing::debug!(bucket, %error, "objects could not be brought home; later");
+                tracing::debug!(bucket, %error, "can't move misplaced objects; will retry");
             }
         }
     }
@@ -49,7 +49,7 @@ async fn move_to_holders(peers: &Peers, standing: &LayoutStatus, bucket: u16) ->
         let home =
             home.map(|(_, merge)| DeleteRequest { key: merge.key.clone(), digest: Digest(merge.object.digest()) });
         let home: Vec<_> = home.collect();
-        tracing::info!(bucket, objects = home.len(), "brought objects home");
+        tracing::info!(bucket, objects = home.len(), "sent misplaced objects to their holders");
         tier.objects.forget(home, Some(standing.epoch())).await?;
     }
     Ok(())

@@ -103,8 +103,8 @@ pub(crate) async fn find_layout(peers: &Peers, members: &[Member], may_create: b
         for layouts in heard {
             match peers.tier.objects.learn(LayoutEvent::Heard(layouts)).await {
                 Ok(Ok(_)) => (),
-                Ok(Err(error)) => tracing::error!(%error, "a layout that can't be taken"),
-                Err(error) => tracing::warn!(%error, "a layout could not be written; again"),
+                Ok(Err(error)) => tracing::error!(%error, "rejected an invalid layout"),
+                Err(error) => tracing::warn!(%error, "can't store a layout; will retry"),
             }
         }
         if peers.tier.objects.standing().is_none() {
@@ -137,7 +137,7 @@ pub(crate) async fn take_share(peers: &Peers, members: &[Member]) {
                 Ok(wanted) => match peers.tier.objects.learn(LayoutEvent::Change(wanted)).await {
                     Ok(Ok(_)) => tracing::info!("joined the layout"),
                     Ok(Err(error)) => tracing::error!(%error, "can't join the layout"),
-                    Err(error) => tracing::warn!(%error, "could not join the layout; again"),
+                    Err(error) => tracing::warn!(%error, "can't join the layout; will retry"),
                 },
                 Err(error) => tracing::error!(%error, "can't join the layout"),
             }
@@ -155,8 +155,8 @@ pub(crate) async fn keep_up(peers: Peers) {
         let heard = peers.compared.under(epoch);
         if standing.lacks_nothing(peers.tier.me.name.as_str(), &heard) {
             match peers.tier.objects.learn(LayoutEvent::Whole(epoch)).await {
-                Ok(_) => tracing::info!(%epoch, "nothing is lacking here"),
-                Err(error) => tracing::warn!(%error, "could not note that nothing is lacking; again"),
+                Ok(_) => tracing::info!(%epoch, "this replica's data is complete"),
+                Err(error) => tracing::warn!(%error, "can't record that the data is complete; will retry"),
             }
         }
     }

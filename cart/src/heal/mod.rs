@@ -1,4 +1,4 @@
-//! Makes replicas equal again after failures. Hints do it quickly, comparisons find the rest, and misplaced objects move to
+//! Makes replicas equal again after failures. Hinted handoff does it quickly, anti-entropy comparisons find the rest, and misplaced objects move to
 //! their holders. The replicas exchange their layouts on the way.
 
 mod compare;
@@ -45,11 +45,11 @@ pub(crate) enum HealError {
     #[error(transparent)]
     NotWritten(#[from] replica::WriteError),
     /// The other replica's layouts are invalid here.
-    #[error("its layouts can't be taken: {0}")]
+    #[error("its layouts are invalid: {0}")]
     Layout(#[from] LayoutError),
     /// The other replica's object can never be merged with the one here. The message omits the object's name, because the name
     /// can grant access and logs are widely readable.
-    #[error("a {} in bucket {} can't be joined with what is here: {why}", .key.kind(), Places::bucket_of(.key))]
+    #[error("a {} in bucket {} can't be merged with the local copy: {why}", .key.kind(), Places::bucket_of(.key))]
     Refused {
         /// The object.
         key: Key,

@@ -39,7 +39,7 @@ impl Tier {
 
     /// The layout status. Returns an error while the replica still asks the others for a layout.
     fn standing(&self) -> Result<Arc<LayoutStatus>, Problem> {
-        let why = "this replica does not know yet which replicas hold what; try again in a moment";
+        let why = "this replica does not know the layout yet; try again in a moment";
         self.objects.standing().ok_or_else(|| Problem::definite(503, "no-layout", why))
     }
 }

@@ -27,7 +27,7 @@ pub(super) fn compare(objects: &dyn Data) -> sql::Result<(usize, Vec<String>)> {
     if !objects.is_shared()
         && let Err(error) = tables::standing(objects)
     {
-        differences.push(format!("what the replica knows of layouts can't be read: {error}"));
+        differences.push(format!("the stored layouts can't be read: {error}"));
     }
     Ok((count, differences))
 }
@@ -35,10 +35,9 @@ pub(super) fn compare(objects: &dyn Data) -> sql::Result<(usize, Vec<String>)> {
 fn differences_of(Stored { key, bucket, object, digest, empty_since }: &Stored) -> impl Iterator<Item = String> {
     let there = Places::bucket_of(key);
     let found = [
-        (there != *bucket).then(|| format!("is filed in bucket {bucket} and belongs into {there}")),
-        (Digest(object.digest()) != *digest).then(|| "its state has another digest than was written down".to_owned()),
-        (is_empty_cart(key, object) != empty_since.is_some())
-            .then(|| "is wrongly marked as empty, or as not".to_owned()),
+        (there != *bucket).then(|| format!("is stored in bucket {bucket} but belongs in {there}")),
+        (Digest(object.digest()) != *digest).then(|| "its state does not match its stored digest".to_owned()),
+        (is_empty_cart(key, object) != empty_since.is_some()).then(|| "has a wrong empty flag".to_owned()),
         object.fits(&Limits::default()).err().map(|error| error.to_string()),
     ];
     found.into_iter().flatten()

@@ -73,7 +73,7 @@ pub(crate) async fn import(places: &[Place], file: &Path, reading: &Reading, cho
     if bad > 0 && !choices.skip_bad && choices.task != Task::Check {
         checked.list(file);
         let message = format!(
-            "{} has {bad} bad rows and {good} good ones; nothing was imported. Mend them, or import the good ones with \
+            "{} has {bad} bad rows and {good} good ones; nothing was imported. Correct them, or import the good ones with \
              --skip-bad",
             file.display()
         );
@@ -104,7 +104,7 @@ pub(crate) async fn import(places: &[Place], file: &Path, reading: &Reading, cho
     match tally.not_counted.len() {
         0 if without == 0 => Ok(()),
         0 => Err(Fatal::Failed(format!(
-            "the books are in, {without} of them without their covers; import the file again"
+            "the books were imported, {without} of them without their covers; import the file again"
         ))),
         some => Err(Fatal::Failed(format!("{some} books were not counted: count them, or import the file again"))),
     }
@@ -292,7 +292,7 @@ impl Checked {
         list(file, &self.left_out.first, self.left_out.number, "such rows");
         list(file, &self.shown, self.bad, "bad rows");
         if self.odd > 0 {
-            eprintln!("{} fields were left out or shortened; their books are good without:", self.odd);
+            eprintln!("{} fields were left out or shortened; their books are still valid:", self.odd);
         }
         list(file, &self.odd_shown, self.odd, "such fields");
     }

@@ -76,10 +76,10 @@ async fn read_limited(from: impl AsyncRead + Unpin) -> Result<Vec<u8>, String> {
 /// Returns the address if it may be requested at all.
 fn allowed(url: Url) -> Result<Url, String> {
     if url.scheme() != "https" {
-        return Err("only addresses that begin with https:// are asked".into());
+        return Err("only addresses that begin with https:// are fetched".into());
     }
     if !url.username().is_empty() || url.password().is_some() {
-        return Err("an address with a name and a password is not asked".into());
+        return Err("an address with a user name or password is not fetched".into());
     }
     if url.host().is_none() {
         return Err("the address names no host".into());
@@ -95,7 +95,7 @@ async fn fetched(mut url: Url) -> Result<Vec<u8>, String> {
             Response::Redirect(next) => url = allowed(Url::parse(&next).map_err(|error| error.to_string())?)?,
         }
     }
-    Err("it leads on and on".into())
+    Err("too many redirects".into())
 }
 
 /// Resolves the host and returns its first address. Fails if any address is not public.
@@ -112,7 +112,7 @@ async fn public_address(url: &Url) -> Result<IpAddr, String> {
         None => Vec::new(),
     };
     if let Some(inside) = addresses.iter().find(|address| !is_public(**address)) {
-        return Err(format!("{inside} is no address of the public network"));
+        return Err(format!("{inside} is not a public address"));
     }
     addresses.first().copied().ok_or_else(|| "the host name has no address".into())
 }
@@ -142,7 +142,7 @@ async fn asked(url: &Url, address: IpAddr) -> Result<Response, String> {
     let curl = curl.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::piped()).kill_on_drop(true).spawn();
     let mut curl = curl.map_err(|error| format!("curl can't be started: {error}"))?;
     let (Some(out), Some(told)) = (curl.stdout.take(), curl.stderr.take()) else {
-        return Err("curl can't be listened to".into());
+        return Err("the output of curl can't be read".into());
     };
     let (bytes, told) = futures::try_join!(read_limited(out), read_limited(told))?;
     if bytes.len() > Cover::MAX_BYTES {
@@ -254,7 +254,7 @@ mod tests {
         for host in ["127.0.0.1", "localhost", "[::1]", "[::ffff:127.0.0.1]", "0x7f000001", "2130706433"] {
             let source = Source::read(&format!("https://{host}:{port}/x.png"), Path::new("/")).expect(host);
             let why = source.fetched().await.expect_err(host);
-            assert!(why.contains("is no address of the public network"), "{host}: {why}");
+            assert!(why.contains("is not a public address"), "{host}: {why}");
         }
         let none = tokio::time::timeout(Duration::from_millis(50), here.accept()).await;
         assert!(none.is_err(), "there was a connection");

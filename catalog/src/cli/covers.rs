@@ -61,7 +61,7 @@ impl Covers {
     /// Prints the results, and returns the number of failures.
     pub(super) fn done(self) -> u64 {
         self.progress.done();
-        println!("{} covers brought in, {} not.", self.brought, self.failed);
+        println!("{} covers imported, {} not.", self.brought, self.failed);
         for why in &self.shown {
             eprintln!("no cover: {why}");
         }

@@ -12,7 +12,7 @@ use stock::command::Image;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub(crate) enum CoverError {
     /// The file is empty.
-    #[error("there is nothing in it")]
+    #[error("it is empty")]
     Empty,
     /// The file is too large.
     #[error("it is larger than {} KiB", Cover::MAX_BYTES >> 10)]
@@ -21,7 +21,7 @@ pub(crate) enum CoverError {
     #[error("it is neither PNG nor JPEG nor WebP")]
     OtherKind,
     /// The image is truncated, or something follows its end.
-    #[error("it is damaged or not whole")]
+    #[error("it is damaged or incomplete")]
     NotWhole,
     /// A side is 0 or too long.
     #[error("its sides are not 1 to {} pixels", Cover::MAX_SIDE)]

@@ -43,7 +43,7 @@ pub(crate) async fn mend(peers: Peers) {
                 }
             }
             Err(why) => {
-                tracing::warn!(why, "covers can't be looked after for now");
+                tracing::warn!(why, "can't synchronise covers; will retry");
                 tokio::time::sleep(RETRY_DELAY.1).await;
             }
         }
@@ -95,7 +95,7 @@ pub(crate) async fn mend_once(
         }
     }
     if mended.found > 0 || !mended.left.is_empty() {
-        tracing::info!(found = mended.found, left = mended.left.len(), "covers that were missing here were asked for");
+        tracing::info!(found = mended.found, left = mended.left.len(), "requested missing covers from peers");
     }
     Ok(mended)
 }
@@ -107,9 +107,9 @@ async fn ask(hash: Hash, caller: &Caller, peers: &[Member]) -> Option<Image> {
                 if let Some(image) = examined(bytes).ok().filter(|image| image.cover.hash == hash) {
                     return Some(image);
                 }
-                tracing::warn!(%hash, peer = %peer.name, "a peer has other bytes for this cover");
+                tracing::warn!(%hash, peer = %peer.name, "a peer's cover does not match its hash");
             }
-            Err(error) => tracing::debug!(%hash, peer = %peer.name, %error, "a peer does not bring a cover"),
+            Err(error) => tracing::debug!(%hash, peer = %peer.name, %error, "can't fetch a cover from a peer"),
         }
     }
     None

@@ -51,7 +51,7 @@ impl Known {
     pub(super) fn add(&mut self, book: &FiledBook, at: &At, is_table: bool) -> Again {
         let (At::Line(place) | At::Record(place, _)) = at;
         let place = u32::try_from(*place).unwrap_or(u32::MAX);
-        let twice = |what: &dyn std::fmt::Display| format!("{what} stands in an earlier row too");
+        let twice = |what: &dyn std::fmt::Display| format!("{what} is also in an earlier row");
         match (book.id, &book.fields.sku, book.fields.isbn) {
             (Some(id), _, _) if !self.ids.insert(id) => Again::Bad("id", twice(&id)),
             (Some(_), _, Some(isbn)) => match self.isbns.insert(isbn.number(), (place, true)) {
@@ -87,7 +87,7 @@ impl Known {
             None => "it is not used".to_owned(),
         };
         Again::Merged(format!(
-            "{isbn} stands in line {first} too: {counted}. To sell copies apart, give each a number in a column sku"
+            "{isbn} is in line {first} too: {counted}. To sell copies apart, give each a number in a column sku"
         ))
     }
 }

@@ -57,7 +57,7 @@ type Merge = Pin<Box<dyn Future<Output = ()>>>;
 /// valid, and the next merge follows after a pause.
 async fn wait_for_merge(gathering: impl Future<Output = Result<(), IndexError>>) {
     if let Err(why) = gathering.await {
-        tracing::info!(%why, "the search index stays in many parts for now");
+        tracing::info!(%why, "can't merge the segments of the search index");
         tokio::time::sleep(PAUSE.1).await;
     }
 }
@@ -107,7 +107,7 @@ impl Keeper {
             let kept = self.opened(fresh).and_then(|(index, writer, position)| self.keep(&index, writer, position));
             self.finder.set(State::Opening);
             if let Err(why) = kept {
-                tracing::warn!(%why, "the search index is given up for now");
+                tracing::warn!(%why, "the search index failed; will retry");
                 // If the tables could not be read, the index itself is still good.
                 fresh = !matches!(why, KeeperError::Data(_));
                 self.rest(RETRY_DELAY.min(PAUSE.0 * 10));
@@ -126,7 +126,7 @@ impl Keeper {
                         tracing::info!(titles = index.books(), "the search index was opened");
                         return Ok((index, writer, heads));
                     }
-                    tracing::warn!("the search index is of other data: it is built again");
+                    tracing::warn!("the search index does not match the data: rebuilding it");
                 }
                 Err(why) => tracing::info!(%why, "the search index can't be opened: it is built"),
             }

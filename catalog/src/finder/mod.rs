@@ -144,9 +144,10 @@ impl Finder {
             }
         };
         let turn = tokio::time::timeout(MAX_WAIT, self.0.turns.clone().acquire_owned()).await;
-        let turn = turn.ok().and_then(Result::ok).ok_or_else(|| {
-            Problem::definite(503, "busy", "too many are searching at the moment; try again in a moment")
-        })?;
+        let turn = turn
+            .ok()
+            .and_then(Result::ok)
+            .ok_or_else(|| Problem::definite(503, "busy", "too many searches are running; try again in a moment"))?;
         let searched = tokio::task::spawn_blocking(move || {
             let done = index.search(&ask).map(then);
             drop(turn);

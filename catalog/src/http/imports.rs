@@ -35,7 +35,7 @@ pub(super) async fn import(
         return Err(Refusal(Problem::definite(
             409,
             "not-home",
-            format!("item {} is brought in at {home}, its home", book.id),
+            format!("item {} must be imported at its home, {home}", book.id),
         )));
     }
     let shelved = Command::Shelve(books.into_inner()).caused(Cause { by: by.0.by, way: ChangeKind::Import });

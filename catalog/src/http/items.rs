@@ -226,8 +226,7 @@ fn problem_from_home(error: &serve::CallError, home: &cluster::ReplicaName) -> P
     match error {
         serve::CallError::Refused { problem, .. } => (**problem).clone(),
         error => {
-            let detail =
-                format!("{home}, where changes of this book are made, does not answer; ask again with the same key");
+            let detail = format!("{home}, the home of this book, does not answer; retry with the same key");
             Problem { definite: error.definite(), ..Problem::uncertain(503, "home-away", detail) }
                 .because(error.to_string())
         }

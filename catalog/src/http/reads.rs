@@ -144,7 +144,7 @@ pub(super) async fn ids(
 ) -> Result<Json<Vec<ItemId>>, Refusal> {
     let Ids { from, below } = asked.into_inner();
     if below.saturating_sub(from) > WIDEST {
-        return Err(Refusal(Problem::invalid("below", format!("a range is of at most {WIDEST} ids"))));
+        return Err(Refusal(Problem::invalid("below", format!("a range has at most {WIDEST} ids"))));
     }
     Ok(Json(app.store.ids(from, below).await?))
 }
@@ -163,7 +163,7 @@ pub(super) async fn id_ranges(
 ) -> Result<Json<Vec<u32>>, Refusal> {
     let size = asked.0.size;
     if size < NARROWEST {
-        return Err(Refusal(Problem::invalid("size", format!("a range is of at least {NARROWEST} ids"))));
+        return Err(Refusal(Problem::invalid("size", format!("a range has at least {NARROWEST} ids"))));
     }
     Ok(Json(app.store.id_ranges(size, MAX_RANGES).await?))
 }

@@ -54,7 +54,7 @@ pub(super) fn no_room(error: &io::Error) -> Problem {
         ErrorKind::StorageFull | ErrorKind::QuotaExceeded => {
             Problem::definite(507, "no-room", "The disk of this catalog is full; nothing was imported.")
         }
-        _ => Problem::definite(503, "not-written", "This catalog can't write the file down; nothing was imported."),
+        _ => Problem::definite(503, "not-written", "This catalog can't store the file; nothing was imported."),
     }
 }
 
@@ -163,13 +163,13 @@ impl Job {
         let Status { phase, bytes: have, .. } = self.status();
         let end = from.saturating_add(bytes.len() as u64);
         if phase != Phase::Arriving {
-            return Err(Problem::definite(409, "not-arriving", "Nothing more is taken of this file."));
+            return Err(Problem::definite(409, "not-arriving", "This upload accepts no more data."));
         }
         if end <= have {
             return Ok(());
         }
         if from != have {
-            let detail = format!("{have} bytes of this file are here; go on behind them");
+            let detail = format!("{have} bytes of this file have arrived; continue at that offset");
             return Err(Problem::definite(409, "wrong-place", detail));
         }
         if let Err(problem) = written(&file, end, bytes) {
@@ -250,7 +250,7 @@ impl Job {
         }
         let left = patience.checked_sub(state.touched.elapsed()).filter(|left| !left.is_zero());
         if left.is_none() {
-            state.status.phase = Phase::Stopped("The rest of the file never came.".into());
+            state.status.phase = Phase::Stopped("The upload was not completed.".into());
         }
         left
     }
@@ -268,7 +268,7 @@ impl Job {
             && let Err(error) = fs::remove_file(&*file)
             && error.kind() != ErrorKind::NotFound
         {
-            tracing::warn!(%error, file = %file.display(), "the file of an import that is over can't be removed");
+            tracing::warn!(%error, file = %file.display(), "can't remove the file of a finished import");
         }
     }
 

@@ -46,7 +46,7 @@ async fn check_and_import(job: &Arc<Job>, peers: &Peers) -> Result<(), Stopped> 
         return Ok(());
     }
     if status.bad > 0 && !status.wanted.check_only && !status.wanted.skip_bad {
-        let why = "It has bad rows, and nothing of it was imported. Mend them, or import the good ones.";
+        let why = "It has bad rows, and nothing of it was imported. Correct them, or import the good ones.";
         return Err(Stopped(why.into()));
     }
     let members = peers.catalogs.clone();
@@ -205,7 +205,7 @@ async fn note(job: &Job, peers: &Peers, text: String) {
     let Ok(text) = text.try_into() else { return };
     let cause = Cause { by: job.status().wanted.by, way: ChangeKind::Import };
     if let Err(error) = peers.replica.execute(Command::Note { item: None, text }.caused(cause)).await {
-        tracing::warn!(%error, "an import is not noted");
+        tracing::warn!(%error, "can't add an import to the record of changes");
     }
 }
 

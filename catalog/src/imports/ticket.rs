@@ -87,5 +87,5 @@ impl Ticket {
 }
 
 fn lost_turn() -> Stopped {
-    Stopped(format!("held up for so long that another import began. {AGAIN}"))
+    Stopped(format!("this import stalled, and another import began. {AGAIN}"))
 }

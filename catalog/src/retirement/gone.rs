@@ -44,7 +44,7 @@ impl Answers {
                     if under_way.map_err(|why| missing(peer, &why.to_string()))? {
                         return Err(refused(format!("another retirement is under way at {}; wait for it", peer.name)));
                     }
-                    let actor = report.me.ok_or_else(|| missing(peer, "it is finding out who it is"))?;
+                    let actor = report.me.ok_or_else(|| missing(peer, "it is still checking its identity"))?;
                     answers.living.insert(actor, peer.name.to_string());
                     answers.reports.push(report);
                 }
@@ -74,7 +74,7 @@ async fn read(peers: &Peers, peer: &Member, most: u32) -> Result<HeadsReport, St
 
 fn missing(peer: &Member, why: &str) -> Problem {
     let detail = format!(
-        "{} may hold the last entries of what is to be retired, and could not be read: {why}. Start it, or retire it in \
+        "{} may hold the last entries of the actor to retire, and could not be read: {why}. Start it, or retire it in \
          the same call",
         peer.name
     );
@@ -181,7 +181,7 @@ pub(super) async fn last_sales(
 pub(super) async fn reopen(peers: &Peers, order: &Member, actor: ActorId) {
     let done: Result<(), _> = peers.caller.post(order, "/internal/evidence/reopen", &actor, DEADLINE).await;
     if let Err(error) = done {
-        tracing::warn!(order = %order.name, %error, "it was not told to take sales again; it does so by itself in a minute");
+        tracing::warn!(order = %order.name, %error, "can't tell the replica to accept sales again; it resumes in a minute");
     }
 }
 

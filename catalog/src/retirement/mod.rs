@@ -163,5 +163,5 @@ fn refused(why: impl Into<String>) -> Problem {
 }
 
 fn starting() -> Problem {
-    Problem::definite(503, "starting", "this replica is finding out who it is; try again in a moment")
+    Problem::definite(503, "starting", "this replica is still checking its identity; try again in a moment")
 }

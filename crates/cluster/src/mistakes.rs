@@ -40,7 +40,7 @@ pub(crate) enum Mistake {
         "`{key}` is {value:?}: write an address such as 127.0.0.1 or ::1, or localhost; other names are not looked up"
     )]
     NotAnAddress { key: String, value: String },
-    #[error("`{key}` is {ip}, an address for many receivers: a replica needs one of its own")]
+    #[error("`{key}` is {ip}, a multicast or broadcast address: a replica needs one of its own")]
     ManyReceivers { key: String, ip: IpAddr },
     #[error(
         "`{replica}_ip` is {ip}, which is not an address of this machine: correct it. In a shop on several machines, no replica \
@@ -62,7 +62,7 @@ pub(crate) enum Mistake {
     #[error("`ssh_user` is {value:?}: write the name of a user on the other machines")]
     NotAUser { value: String },
     // The value may contain a password.
-    #[error("`store` is no address of PostgreSQL: write it like postgres://user@host:5432/shop")]
+    #[error("`store` is not a PostgreSQL address: write it like postgres://user@host:5432/shop")]
     NotAStore,
     #[error("`{given}` is given, but `{missing}` is missing: HTTPS needs a certificate and its key")]
     Incomplete { given: &'static str, missing: &'static str },

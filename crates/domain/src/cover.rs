@@ -82,7 +82,10 @@ pub fn hash_of(bytes: &[u8]) -> Hash {
 fn side<'de, D: Deserializer<'de>>(from: D) -> Result<u16, D::Error> {
     match u16::deserialize(from)? {
         side @ 1..=Cover::MAX_SIDE => Ok(side),
-        side => Err(de::Error::custom(format!("{side} pixels are no side of a cover: 1 to {}", Cover::MAX_SIDE))),
+        side => Err(de::Error::custom(format!(
+            "{side} pixels is not a valid width or height of a cover: 1 to {}",
+            Cover::MAX_SIDE
+        ))),
     }
 }
 

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use std::{fmt, str::FromStr};
 
 const EXPECTED: &str = "an ISBN has 13 digits and begins with 978 or 979, or has 10, the last of which may be an X";
-const CHECK_DIGIT: &str = "the last digit of this ISBN does not fit the others: one of them is wrong";
+const CHECK_DIGIT: &str = "the check digit of this ISBN does not match: one of its digits is wrong";
 
 /// An ISBN of 13 digits with a correct check digit.
 ///
@@ -125,7 +125,7 @@ mod tests {
         for text in ["9780306406158", "0306406153", "0804429579", "9790000000001"] {
             let _ = text.parse::<Isbn>().expect_err(text);
         }
-        assert!("9780306406158".parse::<Isbn>().expect_err("wrong").0.contains("last digit"));
+        assert!("9780306406158".parse::<Isbn>().expect_err("wrong").0.contains("check digit"));
         for text in ["", "X", "978030640615", "97803064061577", "4006381333931", "9790260000438", "97803064061X7"] {
             assert_eq!(text.parse::<Isbn>(), Err(NotValid(EXPECTED)), "{text}");
         }

@@ -257,7 +257,7 @@ impl Refused {
             Self::OtherBasket { .. } => Problem::definite(
                 422,
                 "other-basket",
-                "This Idempotency-Key belongs to an order of something else; use a new key",
+                "This Idempotency-Key belongs to a different order; use a new key",
             )
             .at("Idempotency-Key"),
             Self::HeldElsewhere { item, holder } if self.is_stranded() => Problem::definite(

@@ -10,7 +10,7 @@ use crate::{Absorbed, ActorId, Arrived, Entry, Hash, Held, Operation, Run, absor
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum RunError {
     /// The run was damaged in transit.
-    #[error("its bodies do not lead to its hash")]
+    #[error("its entries do not match its hash")]
     Damaged,
     /// An entry was written by a newer version, or by another tier.
     #[error("entry {seq} of {actor} can't be read: {why}")]

@@ -121,7 +121,7 @@ impl Driver {
 
     fn handle_result(&mut self, done: Result<Event, StepError>) -> Event {
         done.unwrap_or_else(|StepError { event, why }| {
-            tracing::debug!(?event, why, "a step of the membership did not work");
+            tracing::debug!(?event, why, "a ZooKeeper request failed");
             self.trouble = Some(why);
             if event == Event::Expired {
                 self.session = None;
@@ -133,14 +133,14 @@ impl Driver {
     /// Publishes a list that was read, and saves it.
     async fn publish(&mut self, Reading { members, own, complaints }: Reading) -> Event {
         for complaint in self.told.news(complaints) {
-            tracing::warn!(complaint, "something in ZooKeeper is not a member's, and is passed over");
+            tracing::warn!(complaint, "ignored a ZooKeeper node that is not a member");
         }
         let now_ms = (self.settings.now_ms)();
         let changed = self.views.send_if_modified(|view| view.take(members, &self.settings.known.members, now_ms));
         if changed {
             let view = self.views.borrow().clone();
             let there: Vec<&str> = view.members.iter().map(|present| present.member.name.as_str()).collect();
-            tracing::info!(there = there.join(" "), "ZooKeeper says who is there");
+            tracing::info!(there = there.join(" "), "ZooKeeper lists the members");
             self.save_list(view).await;
         }
         Event::Listed { own }
@@ -152,7 +152,7 @@ impl Driver {
         let (name, saving) = (file.clone(), move || remembered::save(&file, cluster, &view));
         let saved = tokio::task::spawn_blocking(saving).await;
         if let Ok(Err(error)) = saved {
-            tracing::warn!(file = %name.display(), %error, "the list of members could not be kept");
+            tracing::warn!(file = %name.display(), %error, "can't store the list of members");
         }
     }
 

@@ -71,7 +71,7 @@ pub(crate) fn present(nodes: Vec<Node>, known: &Known, complaints: &mut Complain
 
 fn check(node: &Node, known: &Known) -> Result<Member, String> {
     if !node.ephemeral {
-        return Err("it does not go with a session".to_owned());
+        return Err("it is not ephemeral".to_owned());
     }
     let Some(data) = &node.data else { return Err(format!("it holds more than {MAX_DATA} bytes")) };
     let address = Address::parse(data).ok_or_else(|| "it holds no address".to_owned())?;
@@ -153,7 +153,7 @@ mod tests {
         assert_eq!(
             complaints,
             [
-                "orderA-0000000000000001: it does not go with a session",
+                "orderA-0000000000000001: it is not ephemeral",
                 "orderA-0000000000000002: it holds more than 512 bytes",
                 "orderA-0000000000000003: it holds no address",
                 "orderA-0000000000000004: it is at 127.0.0.1:8066, but env.cfg says 127.0.0.1:8065",

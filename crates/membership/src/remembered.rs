@@ -49,7 +49,7 @@ pub(crate) fn load(path: &Path, cluster: ClusterId, known: &Known) -> Result<Opt
     }
     let list: List = serde_json::from_slice(&bytes).map_err(|error| error.to_string())?;
     if list.cluster != cluster.to_string() {
-        return Err("it is of another cluster".to_owned());
+        return Err("it belongs to another cluster".to_owned());
     }
     let find_saved = |entry: &Entry| {
         let member = known.check(&entry.name.parse().ok()?, Address::new(entry.address, entry.port)).ok()?;
@@ -129,8 +129,8 @@ mod tests {
         let directory = tempfile::tempdir().expect("a directory");
         let path = directory.path().join("membership.json");
         save(&path, cluster('1'), &view()).expect("written");
-        let why = load(&path, cluster('2'), &known(members(), false)).expect_err("of another cluster");
-        assert_eq!(why, "it is of another cluster");
+        let why = load(&path, cluster('2'), &known(members(), false)).expect_err("to another cluster");
+        assert_eq!(why, "it belongs to another cluster");
         let whole = fs::read(&path).expect("there");
         for end in 0..whole.len() {
             fs::write(&path, &whole[..end]).expect("written");

@@ -59,7 +59,7 @@ impl From<&PurchaseError> for Problem {
 }
 
 impl PurchaseError {
-    /// The result that is certain while `questions` about the same order are unanswered.
+    /// Turns a failure that is not final into `Uncertain` while a request for the same order is unanswered.
     #[must_use]
     pub fn uncertain_if_unanswered<R: Ord + Clone>(self, questions: &Questions<'_, R>) -> Self {
         match self {

@@ -129,7 +129,7 @@ impl<R: Ord + Clone> Questions<'_, R> {
     pub fn outcome_of(&self, refused: Refused) -> Refused {
         match refused {
             Refused::Short { .. } | Refused::HeldElsewhere { .. } | Refused::NotNow { .. } if self.are_open() => {
-                Refused::Unsure { why: "an earlier question for this order has no answer yet".into() }
+                Refused::Unsure { why: "an earlier request for this order has no answer yet".into() }
             }
             refused => refused,
         }

@@ -183,7 +183,7 @@ fn remove_identity(copy: &Path, kind: Kind) -> Result<(), CopyError> {
         return Err(unfit(verdict));
     }
     if !database.query_row(HAS_TABLE, [kind.own_table], |row| row.get("there")).map_err(broken)? {
-        return Err(unfit("it is no database of this tier".into()));
+        return Err(unfit("it is not a database of this tier".into()));
     }
     let version: usize = database.query_row(VERSION, (), |row| row.get(0)).map_err(broken)?;
     if version > kind.tables.len() {

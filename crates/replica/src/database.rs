@@ -54,7 +54,7 @@ pub enum OpenError {
     #[error("the data of {0} is in PostgreSQL: use its own tools, such as pg_basebackup, pg_dump and psql")]
     InPostgres(ReplicaName),
     /// The address of PostgreSQL is invalid.
-    #[error("store in env.cfg is no address of PostgreSQL: {0}")]
+    #[error("store in env.cfg is not a PostgreSQL address: {0}")]
     Address(#[source] sql::BadAddress),
     /// A later version of this program has changed the tables.
     #[error(

@@ -137,7 +137,7 @@ impl Engine {
         match self {
             Self::Own(own) => WriteError::of_disk(error, &own.database),
             Self::Shared(shared) => {
-                tracing::error!(%error, "PostgreSQL did not take a batch; nothing was written");
+                tracing::error!(%error, "PostgreSQL rejected a batch; nothing was written");
                 shared.connection = None;
                 WriteError::NoDatabase(error.to_string())
             }
@@ -189,7 +189,7 @@ impl Shared {
             Ok((_, Err(error))) => WriteError::Unsure(error.to_string()),
             Err(error) => WriteError::NoDatabase(error.to_string()),
         };
-        tracing::error!(%error, "PostgreSQL did not take a batch");
+        tracing::error!(%error, "PostgreSQL rejected a batch");
         self.connection = None;
         Err(error)
     }

@@ -76,7 +76,7 @@ pub struct ExitOnWriterPanic;
 impl Drop for ExitOnWriterPanic {
     fn drop(&mut self) {
         if std::thread::panicking() {
-            tracing::error!("the writer broke down; this process ends");
+            tracing::error!("the writer failed; this process ends");
             std::process::exit(1);
         }
     }
@@ -148,7 +148,7 @@ impl<M: Stored> Replica<M> {
         let thread = std::thread::Builder::new().name("writer".into()).spawn(move || {
             let _guard = ExitOnWriterPanic;
             let writer = runtime.block_on(identify(files, &setup, tables, &caller, published));
-            tracing::info!(actor = %writer.me, ?rejoin, "this replica knows who it is");
+            tracing::info!(actor = %writer.me, ?rejoin, "chose this replica's actor");
             readiness.release("identity");
             writer.run(work);
             // Only now may the next process open the data.
@@ -165,7 +165,10 @@ async fn hold_readiness_at_the_end(mut follow: watch::Receiver<Arc<Published>>, 
     if let Ok(published) = follow.wait_for(|published| end(published).is_some()).await
         && let Some(why) = end(&published)
     {
-        readiness.hold("ended", format!("{why}; see that no other process writes as it, then start this one again"));
+        readiness.hold(
+            "ended",
+            format!("{why}; make sure that no other process writes as this actor, then restart this replica"),
+        );
     }
 }
 
@@ -186,11 +189,11 @@ async fn identify<M: Stored>(
         Some(actor) if same => actor,
         before => {
             if let Some(before) = before {
-                tracing::warn!(%before, "the data is out of date, or its actor was retired or frozen: continuing as a new actor without units");
+                tracing::warn!(%before, "the data is outdated or unconfirmed, or its actor was retired or frozen: continuing as a new actor without units");
             }
             let me = random_actor();
             if let Err(error) = store::become_actor(&files.database, me) {
-                tracing::error!(%error, "can't write down who this replica is");
+                tracing::error!(%error, "can't store the new actor in the database");
                 std::process::exit(1);
             }
             me
@@ -201,7 +204,7 @@ async fn identify<M: Stored>(
         && files.rejoin == Rejoin::Ask
         && let Err(error) = files.witness.write(&Witness { actor: me, head })
     {
-        tracing::error!(%error, "can't write down who this replica is");
+        tracing::error!(%error, "can't write the witness file");
         std::process::exit(1);
     }
     if let Ok(mut tail) = files.tail.lock() {

@@ -27,7 +27,7 @@ pub enum CatchUpError {
     #[error(transparent)]
     NotWritten(#[from] WriteError),
     /// It did not send the entries that it reports, or none was accepted.
-    #[error("not everything that it has could be read")]
+    #[error("some of its journal entries are still missing")]
     Incomplete,
 }
 
@@ -159,7 +159,7 @@ impl<M: Stored> Links<M> {
             let pull = Pull { held: before.held.asks() };
             let runs: Vec<Run> = self.caller.post(peer, "/internal/journal/pull", &pull, DEADLINE).await?;
             if let Err(error) = self.replica.absorb(runs).await {
-                tracing::warn!(peer = %peer.name, %error, "what the peer has can't be taken");
+                tracing::warn!(peer = %peer.name, %error, "can't store the peer's journal entries");
                 return Err(error.into());
             }
             if self.replica.published().held.heads == before.held.heads {

@@ -251,7 +251,7 @@ impl Readers {
 
     async fn turn(&self) -> sql::Result<OwnedSemaphorePermit> {
         let turn = tokio::time::timeout(MAX_WAIT, self.0.turns.clone().acquire_owned()).await;
-        turn.ok().and_then(Result::ok).ok_or_else(|| busy("all connections that read are in use"))
+        turn.ok().and_then(Result::ok).ok_or_else(|| busy("all read connections are in use"))
     }
 }
 

@@ -38,13 +38,13 @@ pub enum WriteError {
     #[error("the disk is full; nothing was written")]
     Full,
     /// The shared database did not take the batch.
-    #[error("the database did not take it, nothing was written: {0}")]
+    #[error("the database rejected the write, nothing was written: {0}")]
     NoDatabase(String),
     /// The shared database gave no answer to the commit. The batch may be written.
     #[error("the database did not answer, so it may be written: {0}")]
     Unsure(String),
     /// The queue is full.
-    #[error("more is asked than can be written; try again in a moment")]
+    #[error("the write queue is full; try again in a moment")]
     Busy,
     /// The replica is stopping.
     #[error("this replica is stopping")]
@@ -53,7 +53,7 @@ pub enum WriteError {
     #[error("this replica no longer accepts writes: {0}. Restart it: it rejoins with a new identity and no stock")]
     Ended(String),
     /// Entries of another replica that can't be accepted.
-    #[error("the entries can't be taken: {0}")]
+    #[error("the entries were rejected: {0}")]
     Rejected(String),
 }
 

@@ -59,7 +59,7 @@ impl SizeLimit {
         let page: u64 = database.query_row("pragma page_size", (), |row| row.get(0))?;
         let pages = (self.bytes / page).clamp(1, u32::MAX.into());
         let most: u64 = database.query_row(&format!("pragma max_page_count = {pages}"), (), |row| row.get(0))?;
-        tracing::info!(mib = most * page / 1_048_576, "the database may grow so large");
+        tracing::info!(mib = most * page / 1_048_576, "size limit of the database");
         Ok(())
     }
 }

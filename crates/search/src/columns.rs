@@ -163,7 +163,7 @@ impl TextColumn {
             let mut text = String::new();
             for ord in 0..column.dictionary().num_terms() as u64 {
                 if !column.ord_to_str(ord, &mut text)? {
-                    return Err(TantivyError::InternalError("a text that a segment counts is not there".into()).into());
+                    return Err(TantivyError::InternalError("a term is missing from a segment".into()).into());
                 }
                 numbers.push(names.number(&text));
             }

@@ -181,7 +181,7 @@ impl Index {
         }
         let broken = index.validate_checksum().map_err(|error| damaged(&error))?;
         if let Some(file) = broken.iter().next() {
-            return Err(damaged(&format!("{} is not what was written", file.display())));
+            return Err(damaged(&format!("{} is damaged", file.display())));
         }
         let (index, writer) = Self::of(&index).map_err(|error| damaged(&error))?;
         Ok((index, writer, payload.position))

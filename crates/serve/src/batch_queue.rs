@@ -159,7 +159,7 @@ impl CallSettings {
         if answers.len() == queued {
             return Ok(answers);
         }
-        Err(CallError::malformed(&self.to, &format!("{} answers to {queued} questions", answers.len())))
+        Err(CallError::malformed(&self.to, &format!("{} answers to {queued} requests", answers.len())))
     }
 }
 

@@ -80,7 +80,7 @@ fn authenticate(request: &HttpRequest, wanted: Wanted) -> Result<(), actix_web::
 }
 
 fn no_secrets() -> Result<(), Problem> {
-    tracing::error!("an address wants the cluster's token, but the server was started without one");
+    tracing::error!("a route needs the cluster's token, but the server was started without one");
     Err(Problem::definite(500, "internal", "This server does not know its cluster's token."))
 }
 

@@ -23,7 +23,7 @@ pub struct Signs<'a> {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum IntentError {
     /// The browser is prefetching.
-    #[error("A browser that only looks ahead (prefetch) does not buy")]
+    #[error("A prefetch request can't buy")]
     Prefetch,
     /// The request comes from another site.
     #[error("This request was made by another site; buying starts on a page of this shop")]

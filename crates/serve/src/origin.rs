@@ -48,7 +48,7 @@ pub enum InvalidShopUrl {
     #[error("write the whole address, such as https://shop.example or http://192.168.1.5:8080")]
     NoWebAddress,
     /// It has a user, a path, a query or a fragment.
-    #[error("only scheme, host and port may stand there: the shop's pages begin at the root of their host")]
+    #[error("only scheme, host and port are allowed: the shop's pages begin at the root of their host")]
     MoreThanAnOrigin,
 }
 

@@ -206,7 +206,7 @@ fn framework_problem(request: &HttpRequest, response: &HttpResponse) -> Problem 
         StatusCode::PAYLOAD_TOO_LARGE => input::too_large(),
         status if status.is_server_error() => {
             tracing::error!(status = code, why = message.as_deref().unwrap_or("not said"), "a request failed inside");
-            Problem::uncertain(code, "internal", "Something failed inside the shop; its log says what.")
+            Problem::uncertain(code, "internal", "An internal error occurred; the shop's log has the cause.")
         }
         status => {
             let reason = status.canonical_reason().unwrap_or("The request was refused");

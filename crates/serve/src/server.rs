@@ -222,7 +222,7 @@ async fn finish(
     tokio::select! {
         (ended, ()) = futures::future::join(serving, stop) => ended,
         why = stop_signals.next() => {
-            tracing::warn!(why, "told twice to stop: what is not finished is dropped");
+            tracing::warn!(why, "second stop signal: dropping unfinished requests");
             Ok(())
         }
     }

@@ -76,7 +76,7 @@ fn recorder(replica: &str) -> Result<PrometheusHandle, BuildError> {
     metrics::describe_counter!("http_requests_total", "Requests answered, by route and class of status.");
     metrics::describe_histogram!("http_request_seconds", "Time from a request's head to its answer's head.");
     metrics::describe_gauge!("peer_ready", "1 when this replica believes the other one may take traffic.");
-    metrics::describe_histogram!("lane_batch_size", "Questions that left together in one call.");
+    metrics::describe_histogram!("lane_batch_size", "Requests sent together in one call.");
     Ok(handle)
 }
 

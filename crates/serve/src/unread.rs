@@ -14,7 +14,7 @@ use tokio::net::TcpStream;
 #[cfg(target_os = "linux")]
 pub(crate) fn bound(connection: &TcpStream, most: Duration) {
     if let Err(error) = socket2::SockRef::from(connection).set_tcp_user_timeout(Some(most)) {
-        tracing::debug!(%error, "a connection has no limit for what is not read");
+        tracing::debug!(%error, "can't set a connection's limit for unread data");
     }
 }
 

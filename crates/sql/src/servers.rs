@@ -29,7 +29,7 @@ impl fmt::Debug for Servers {
     }
 }
 
-/// A text is no address of PostgreSQL.
+/// A text is not a PostgreSQL address.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum BadAddress {
     /// The text has another form.

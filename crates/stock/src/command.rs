@@ -34,7 +34,7 @@ pub enum Command {
         /// A new reference.
         reference: String,
     },
-    /// Change fields.
+    /// Change the price or other fields of a book.
     Set {
         /// The book.
         item: ItemId,
@@ -185,7 +185,7 @@ impl NewBook {
     pub fn check(&self) -> Result<(), (&'static str, String)> {
         self.fields.check()?;
         if self.fields.cover.is_some() {
-            return Err(("cover", "a cover is brought in by itself, with its bytes".into()));
+            return Err(("cover", "a cover is uploaded separately".into()));
         }
         if self.units.is_some_and(|units| units > MAX_UNITS) {
             return Err(("units", format!("units are at most {MAX_UNITS}")));

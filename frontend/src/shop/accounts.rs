@@ -94,7 +94,7 @@ impl From<AccountError> for Problem {
             AccountError::NotSignedIn => Self::definite(401, "not-signed-in", "You are not signed in; sign in first."),
             AccountError::RateLimited(why) => why.into(),
             AccountError::Busy => {
-                Self::definite(503, "busy", "Too many are signing in at the moment; nothing was done. Try again.")
+                Self::definite(503, "busy", "Too many people are signing in; nothing was done. Try again.")
             }
             AccountError::Objects(ObjectsError::None) => {
                 Self::definite(404, "no-accounts", "This shop has no accounts; customers buy as guests.")
@@ -102,7 +102,7 @@ impl From<AccountError> for Problem {
             AccountError::Objects(ObjectsError::Unreachable) => Self::definite(
                 503,
                 "no-quorum",
-                "Too little of the shop answers to be sure of an account; nothing was done. Try again in a moment.",
+                "Accounts are unavailable at the moment; nothing was done. Try again in a moment.",
             ),
             AccountError::Objects(ObjectsError::Uncertain) | AccountError::Unsure => Self::uncertain(
                 503,

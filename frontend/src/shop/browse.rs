@@ -216,7 +216,7 @@ impl Browse {
             }
         };
         if tokio::time::timeout(CATCH_UP_TIMEOUT, search).await.is_err() {
-            tracing::info!(item = %book.id(), "no replica has what this session has seen");
+            tracing::info!(item = %book.id(), "all replicas are behind this session's last read");
         }
         best
     }

@@ -163,12 +163,12 @@ texts! {
         price_jump(old, new): "From {old} to {new} is a factor of ten or more. Nothing was changed: set the price again to confirm it.",
             "Von {old} auf {new} ist ein Faktor von zehn oder mehr. Nichts wurde geändert: Setzen Sie den Preis zur Bestätigung noch einmal.";
         difference: "More or less", "Zu- und Abgang";
-        difference_label: "Units that came, or with a minus that went", "Zugang, oder Abgang mit einem Minus";
+        difference_label: "Units received, or removed with a minus", "Zugang, oder Abgang mit einem Minus";
         change_stock: "Change the stock", "Bestand ändern";
         stock_changed: "The stock is changed.", "Der Bestand ist geändert.";
         wrong_difference: "A difference is a whole number such as 5 or -2, at most 1000000 up or down.",
             "Eine Änderung ist eine ganze Zahl wie 5 oder -2, höchstens 1000000.";
-        answer_lost: "What this form sent first was done, though its answer was lost. Look at how many there are now, and send what is still missing.",
+        answer_lost: "The first change was saved, but its answer was lost. Check the stock, and send the remaining difference.",
             "Die erste Eingabe wurde ausgeführt, nur die Antwort ging verloren. Prüfen Sie den Bestand und senden Sie, was noch fehlt.";
         count: "Stock-take", "Inventur";
         count_label: "Units that you counted", "Gezählte Exemplare";
@@ -184,7 +184,7 @@ texts! {
         use_cover: "Use this picture", "Dieses Bild verwenden";
         remove_cover: "Take the cover away", "Umschlag entfernen";
         cover_set: "The book has this cover now.", "Das Buch hat jetzt diesen Umschlag.";
-        cover_removed: "The cover is taken away; one is drawn.",
+        cover_removed: "The cover was removed; a generated one replaces it.",
             "Der Umschlag ist entfernt; ein gezeichneter ersetzt ihn.";
         watch: "Watch its copies", "Exemplare beobachten";
         who_changed: "Who changed it", "Änderungen";
@@ -193,7 +193,7 @@ texts! {
         edit_book: "Correct the details", "Angaben korrigieren";
         edit_hint: "An empty field keeps its value.", "Ein leeres Feld behält seinen Wert.";
         isbn: "ISBN", "ISBN";
-        wrong_isbn: "This is no ISBN: check its digits.", "Das ist keine ISBN: Prüfen Sie die Ziffern.";
+        wrong_isbn: "This is not an ISBN: check its digits.", "Das ist keine ISBN: Prüfen Sie die Ziffern.";
         sku: "The shop's own number", "Eigene Artikelnummer";
         sku_hint: "For used copies and books without an ISBN.", "Für gebrauchte Exemplare und Bücher ohne ISBN.";
         no_key: "Enter an ISBN or a number of your own.", "Geben Sie eine ISBN oder eine eigene Nummer ein.";

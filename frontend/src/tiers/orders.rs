@@ -1,6 +1,6 @@
 //! The client of the order tier. A purchase goes to the order's home first, then to the other replicas.
 //!
-//! Executes the steps of `orders::buying`. An order's id opens the order, so it is never logged; the id of the request links
+//! Executes the steps of `orders::buying`. An order's id grants access to the order, so it is never logged; the id of the request links
 //! the logs of the tiers.
 
 mod customers;

@@ -51,7 +51,7 @@ async fn a_backup_of_a_busy_shop_is_restored_as_somebody_new_and_no_unit_is_lost
         assert!(there.contains("--replace"), "{there}");
         let other = format!("{directory}/{}.db", if tier == "order" { "catalogB" } else { "orderB" });
         let unfit = refused(&shop, tier, &["restore", "--name", name, &other, "--replace"]).await;
-        assert!(unfit.contains("no database of this tier"), "{unfit}");
+        assert!(unfit.contains("not a database of this tier"), "{unfit}");
         let told = done(&shop, tier, &["restore", "--name", name, &file, "--replace"]).await;
         assert!(told.contains("replaced-1"), "{told}");
         shop.restart(name).await;

@@ -210,7 +210,7 @@ async fn the_drawing_stands_in_for_a_cover_that_nobody_who_answers_has() {
     data.execute("update cover set bytes = x'00'", ()).expect("writes");
     data.close().expect("closes");
     let output = shop.command("catalog", &["check", "--name", "catalogB"]).await;
-    assert!(String::from_utf8_lossy(&output.stdout).contains("its bytes are others"), "{output:?}");
+    assert!(String::from_utf8_lossy(&output.stdout).contains("its bytes do not match the hash"), "{output:?}");
 }
 
 #[tokio::test]
@@ -238,16 +238,16 @@ async fn an_import_brings_covers_in_when_it_is_told_to_and_lists_those_that_it_c
     let books = shop.get("frontend", "/api/v1/books?topic=pictures").await.has_status(200).json();
     let ids: Vec<u64> =
         books["books"].as_array().expect("books").iter().filter_map(|book| book["id"].as_u64()).collect();
-    assert_eq!(ids.len(), 6, "the books are in");
+    assert_eq!(ids.len(), 6, "the books were imported");
     let first = u32::try_from(ids[0]).expect("an id");
     assert!(cover_address(&shop, first).await.contains(".svg"), "covers come in when it is said");
     let output = shop.command("catalog", &["import", &file, "--covers"]).await;
     let said = format!("{}{}", String::from_utf8_lossy(&output.stdout), String::from_utf8_lossy(&output.stderr));
     assert_eq!(output.status.code(), Some(1), "{said}");
-    assert!(said.contains("1 covers brought in, 4 not."), "{said}");
+    assert!(said.contains("1 covers imported, 4 not."), "{said}");
     for why in [
         "neither PNG nor JPEG nor WebP",
-        "127.0.0.1 is no address of the public network",
+        "127.0.0.1 is not a public address",
         "this is no file",
         "../secret.png: write an address",
     ] {

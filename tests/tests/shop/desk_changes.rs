@@ -27,7 +27,7 @@ async fn wait_for_page(browser: &Customer, path: &str, words: &str) -> Answer {
 async fn who_changed_what_is_shown_the_latest_first_at_every_catalog_and_outlives_the_one_that_wrote_it() {
     let shop = Cluster::builder().catalogs(2).start().await;
     let (ann, bob) = (at_desk(&shop, "Ann <b>O’Neill</b>").await, at_desk(&shop, "Bob").await);
-    assert!(ann.opens("/desk/changes").await.text.contains("Nobody has changed anything"));
+    assert!(ann.opens("/desk/changes").await.text.contains("No changes are recorded"));
     change_book(&ann, 1, "price", "12.50").await;
     change_book(&bob, 1, "count", "3").await;
     change_book(&ann, 2, "difference", "4").await;

@@ -134,7 +134,7 @@ async fn a_field_that_its_book_can_do_without_is_left_out_and_told_of() {
     let file = "title,isbn,topic,price,year\nOdd,9780306406157,poems,12,17x\nEven,9780140449136,poems,12,1799\n";
     let path = start_at_desk(&browser, &[("what", "check")], file).await;
     let page = wait_for_state(&browser, &path, "Checked: all 2 rows are good").await;
-    assert!(page.text.contains("1 field was left out or shortened; the books are good without."), "{page}");
+    assert!(page.text.contains("1 field was left out or shortened; the books are still valid."), "{page}");
     assert!(page.text.contains("line 2, column 5 (year): "), "{page}");
 }
 

@@ -93,7 +93,7 @@ async fn a_lost_catalog_is_retired_when_its_name_was_typed_and_all_it_had_is_sol
     let done = confirm_action(&ann, leave, "retire", "catalogB").await;
     assert!(done.has_status(200).text.contains("Done: catalogA took over"), "{done}");
     assert!(done.text.contains("What is left to do") && !done.text.contains("name=\"confirm\""), "{done}");
-    let again = wait_for_page(&ann, leave, "without an owner").await;
+    let again = wait_for_page(&ann, leave, "no stranded units").await;
     assert!(!again.text.contains("name=\"confirm\""), "{again}");
     let record = wait_for_page(&ann, "/desk/changes", "Retired").await.text;
     assert!(record.contains("Ann") && record.contains("catalogB"), "{record}");
@@ -116,7 +116,7 @@ async fn a_retirement_is_refused_at_the_desk_while_somebody_is_missing_who_may_k
     shop.restart("orderB").await;
     wait_for_page(&ann, leave, "name=\"confirm\"").await;
     shop.kill("catalogA").await;
-    let away = wait_for_page(&ann, leave, "takes over what others leave, and does not answer").await;
+    let away = wait_for_page(&ann, leave, "runs retirements, and does not answer").await;
     assert!(!away.text.contains("name=\"confirm\""), "{away}");
     assert!(wait_for_page(&ann, "/desk/replicas", "No catalog tells").await.text.contains("Down"));
 }
@@ -168,7 +168,7 @@ async fn a_cart_replica_gets_its_part_and_another_gives_its_own_away_at_the_desk
     let page = wait_for_page(&ann, "/desk/replicas/cartD", "is not in layout").await;
     assert!(page.text.contains("/desk/replicas/cartD/join"), "{page}");
     let join = wait_for_page(&ann, "/desk/replicas/cartD/join", "name=\"confirm\"").await;
-    assert!(join.text.contains("copies of parts would be moved"), "{join}");
+    assert!(join.text.contains("copies of buckets would be moved"), "{join}");
     let added = confirm_action(&ann, "/desk/replicas/cartD/join", "add", "cartD").await;
     assert_eq!((added.status, added.header("location")), (303, "/desk/replicas/cartD?done=add"), "{added}");
     wait_for_page(&ann, "/desk/replicas/cartD", "It has its part of layout 2").await;

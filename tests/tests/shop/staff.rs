@@ -40,7 +40,10 @@ async fn a_book_is_entered_once_found_by_its_isbn_and_a_tenfold_price_is_confirm
     let service = Service::start().await;
     let book = |isbn| [("isbn", isbn), ("title", "=Momo, \"neu\""), ("price", "19,90"), ("units", "2")];
     let refused = service.posts("/desk/books/new", &book("978-3-16-148410-1")).await;
-    assert!(refused.has_status(422).text.contains("This is no ISBN") && refused.text.contains("19,90"), "{refused}");
+    assert!(
+        refused.has_status(422).text.contains("This is not an ISBN") && refused.text.contains("19,90"),
+        "{refused}"
+    );
     let saved = service.submits("/desk/books/new", &book("978-3-16-148410-0")).await;
     let page = saved.header("location").strip_suffix("?done=saved").expect("the book's page");
     service.shows(page, "<h1>=Momo, &#34;neu&#34;</h1>").await;

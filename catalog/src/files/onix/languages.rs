@@ -36,7 +36,7 @@ pub(in super::super) fn of_onix(code: &str) -> Taken<String> {
     }
     match LANGUAGES.iter().chain(&MISTAKEN).find(|(theirs, ours)| *theirs == small || *ours == small) {
         Some((_, ours)) => (Some((*ours).to_owned()), None),
-        None => partly(code, None, "it is no code of a language that is known here"),
+        None => partly(code, None, "it is not a known language code"),
     }
 }
 

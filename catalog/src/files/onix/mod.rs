@@ -124,7 +124,7 @@ impl<R: BufRead> Records<R> {
                         header.says("DefaultCurrencyCode").clone_into(&mut self.taking.usual);
                     }
                     _ if self.begun => self.skipped()?,
-                    _ => return Err(Stop::File("this XML is no ONIX message".into())),
+                    _ => return Err(Stop::File("this XML is not an ONIX message".into())),
                 },
                 Event::End(_) => {
                     self.over = true;
@@ -174,7 +174,7 @@ impl<R: BufRead> Records<R> {
                 }
                 Event::Start(tag) => match tags::known(tag.local_name().as_ref()) {
                     Some(_) if above.len() >= MAX_DEPTH => {
-                        return Err(Stop::File("elements in elements without end".into()));
+                        return Err(Stop::File("elements are nested too deeply".into()));
                     }
                     Some(name) => {
                         here.inside.extend((name == "Date").then(|| form(&tag)).flatten());

@@ -290,7 +290,7 @@ fn a_huge_field_is_shortened_or_rejected_without_filling_the_memory() {
     let told = bad(&text(9_000_000));
     assert!(told.contains("more than 4 MiB"), "{told}");
     let deep = record("", "", &"<Subject>".repeat(1000), "");
-    assert!(bad(&deep).contains("without end"));
+    assert!(bad(&deep).contains("nested too deeply"));
 }
 
 #[test]

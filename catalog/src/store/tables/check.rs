@@ -119,10 +119,11 @@ impl Fold {
         for row in changes::every_change(with)?.symmetric_difference(&wanted) {
             let stock::ChangeRow { place, .. } = row;
             let what = format!("change {} of {}", place.seq, place.actor);
-            self.differences.push(format!("{what} stands in only one of table and journals, or differs"));
+            self.differences.push(format!("{what} differs between table and journals"));
         }
         for (actor, replica) in whole::every_incarnation(with)?.symmetric_difference(&self.incarnations) {
-            self.differences.push(format!("incarnation {actor} of {replica} stands in only one of table and journals"));
+            self.differences
+                .push(format!("incarnation {actor} of {replica} is missing from either the table or the journals"));
         }
         Ok(())
     }
@@ -147,12 +148,12 @@ impl Fold {
             self.differences.push("the table of ISBNs names books that do not exist".into());
         }
         for topic in whole::miscounted_topics(with)? {
-            self.differences.push(format!("topic {topic} has not as many titles as the table of topics says"));
+            self.differences.push(format!("topic {topic} has a wrong count in the table of topics"));
         }
         let rows = whole::rows_of_stock(with)?;
         if rows != (accounts, gives) {
             let (stock, give) = rows;
-            let found = format!("{stock} accounts and {give} gifts, the books have {accounts} and {gives}");
+            let found = format!("{stock} accounts and {give} transfers, the books have {accounts} and {gives}");
             self.differences.push(format!("the tables have {found}"));
         }
         let folded = self.shelf.changed_books().count();
@@ -166,7 +167,7 @@ impl Fold {
         self.books += 1;
         let item = stored.state.id;
         let Some(folded) = self.shelf.book(item) else {
-            self.differences.push(format!("item {item} stands in no journal"));
+            self.differences.push(format!("item {item} is in no journal"));
             return;
         };
         if folded.state != stored.state {
@@ -190,7 +191,8 @@ impl Fold {
             }
         }
         let damaged = covers::damaged_covers(with)?;
-        self.differences.extend(damaged.into_iter().map(|hash| format!("cover {hash}: its bytes are others")));
+        self.differences
+            .extend(damaged.into_iter().map(|hash| format!("cover {hash}: its bytes do not match the hash")));
         self.covers_missing = covers::number_of_missing_covers(with)?;
         Ok(())
     }
@@ -211,12 +213,14 @@ impl Fold {
         }
         let advances: BTreeSet<_> = self.shelf.new_advances().iter().copied().collect();
         for (order, at) in whole::every_advance(with)?.symmetric_difference(&advances) {
-            let found =
-                format!("step {} of {} of order {order} stands in only one of table and journals", at.seq, at.actor);
+            let found = format!(
+                "step {} of {} of order {order} is missing from either the table or the journals",
+                at.seq, at.actor
+            );
             self.differences.push(found);
         }
         for (number, orders) in numbers.iter().filter(|(_, orders)| orders.len() > 1) {
-            self.differences.push(format!("order number {number} stands for {} orders: {orders:?}", orders.len()));
+            self.differences.push(format!("order number {number} belongs to {} orders: {orders:?}", orders.len()));
         }
         let mut drawn = Numbers::new('A', 0, false);
         for number in numbers.keys() {

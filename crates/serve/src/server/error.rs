@@ -48,7 +48,7 @@ pub enum ServeError {
         why: io::Error,
     },
     /// The server failed while it was serving.
-    #[error("the server of {replica} broke down: {why}")]
+    #[error("the server of {replica} failed: {why}")]
     Failed {
         /// The replica.
         replica: ReplicaName,

@@ -242,7 +242,7 @@ impl Shop {
         }
         let sold = self.leaving();
         for confirmed in self.0.iter().flat_map(|replica| replica.confirmed.keys()) {
-            assert!(sold.contains_key(confirmed), "a confirmed order stands in no journal");
+            assert!(sold.contains_key(confirmed), "a confirmed order is in no journal");
         }
     }
 

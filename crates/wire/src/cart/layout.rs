@@ -157,7 +157,7 @@ pub enum LayoutChangeError {
     #[error(transparent)]
     Bad(#[from] BadMembers),
     /// It equals the latest layout.
-    #[error("by: this is the layout that there is already")]
+    #[error("by: this is already the current layout")]
     Same,
     /// A lost replica can't hold objects.
     #[error("lost: {0} can't be lost and hold objects")]

@@ -7,7 +7,7 @@ use domain::ItemState;
 use serve::Insider;
 use serve::input::Json;
 
-/// Updates the cached books among these; drops the others.
+/// Merges the pushed states into the cache. Ignores books that are not cached.
 pub(super) async fn items(shop: Data<Shop>, _: Insider, states: Json<Vec<ItemState>>) -> HttpResponse {
     shop.browse.pushed(states.into_inner());
     HttpResponse::NoContent().finish()

@@ -70,7 +70,7 @@ pub(super) async fn whose(shop: &Shop, request: &HttpRequest, user: &str) -> Res
 
 async fn own(shop: &Shop, request: &HttpRequest, user: &str) -> Result<Whose, Problem> {
     intent::reject_cross_site(request)?;
-    let no_session = || Problem::definite(401, "no-session", "Send the cookie of the session whose cart it is.");
+    let no_session = || Problem::definite(401, "no-session", "Send the session cookie of this cart.");
     let session = visitor::owner(request, shop).await.ok_or_else(no_session)?;
     let owner = session.buyer();
     let is_own = match (user.contains('@'), session.member()) {
@@ -84,7 +84,7 @@ async fn own(shop: &Shop, request: &HttpRequest, user: &str) -> Result<Whose, Pr
     if is_own {
         return Ok(Whose { owner, session: Some(session) });
     }
-    Err(Problem::definite(403, "not-yours", "That is not the user whose session's cookie was sent."))
+    Err(Problem::definite(403, "not-yours", "The session cookie belongs to another user."))
 }
 
 /// Returns the buyer with this e-mail address or user id.

@@ -112,7 +112,7 @@ pub(super) async fn find(shop: Data<Shop>, request: HttpRequest) -> Answer {
     let asked = Asked::read(&request)?;
     let words = asked.query.or(asked.q).unwrap_or_default().trim().to_owned();
     if words.is_empty() {
-        return Err(Problem::missing("query", "Give query: what is looked for.").into());
+        return Err(Problem::missing("query", "Give query, the search text.").into());
     }
     if words.len() > MAX_LENGTH {
         return Err(Problem::invalid("query", "That is a very long search: try a few words of it.").into());

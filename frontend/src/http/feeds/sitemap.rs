@@ -71,7 +71,7 @@ pub(super) async fn index(shop: Data<Shop>, request: HttpRequest) -> Result<Http
 }
 
 pub(super) async fn part(shop: Data<Shop>, file: Path<String>, request: HttpRequest) -> Result<HttpResponse, Refusal> {
-    let none = || Problem::definite(404, "no-such-part", "The map of this shop, /sitemap.xml, has no such part.");
+    let none = || Problem::definite(404, "no-such-part", "The sitemap, /sitemap.xml, has no such part.");
     let origin = origin(&request)?;
     match Part::read(&file).ok_or_else(none)? {
         Part::Topics => {
@@ -99,7 +99,7 @@ fn pages_above_books(topics: &[TopicCount]) -> Vec<String> {
 
 /// Returns the shop's origin: a sitemap needs absolute addresses.
 fn origin(request: &HttpRequest) -> Result<String, Problem> {
-    let why = "Say in the header Host where the shop is: the addresses of the map begin with it.";
+    let why = "Send a Host header: the addresses in the sitemap begin with it.";
     visitor::origin(request).ok_or_else(|| Problem::definite(400, "no-host", why))
 }
 

@@ -210,7 +210,7 @@ fn form_session(shop: &Shop, request: &HttpRequest, token: &str) -> Result<Opera
     serve::intent::reject_cross_site(request)?;
     let session = session(shop, request).filter(|session| shop.desk.gate.is_form_token(session, token));
     session.ok_or_else(|| {
-        let detail = "This form is not one of your session's, or needs an administrator, so nothing was changed. Sign in and open the page again.";
+        let detail = "This form does not belong to your session, or needs an administrator, so nothing was changed. Sign in and open the page again.";
         PageRefusal::from(Problem::definite(403, "wrong-token", detail)).with_way_back("/desk".to_owned())
     })
 }

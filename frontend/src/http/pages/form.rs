@@ -79,7 +79,7 @@ fn meant(shop: &Shop, request: &HttpRequest, token: Option<&str>, kind: &str) ->
     let session = visitor::session(request, &shop.signer);
     let token = token.unwrap_or_default();
     session.filter(|session| shop.signer.is_form_token(session, token)).ok_or_else(|| {
-        let detail = "This form is not one of your session's, so nothing was bought and nothing was changed. Cookies may be switched off, or the page may be from another day: open it again and try there.";
+        let detail = "This form does not belong to your session, so nothing was bought and nothing was changed. Cookies may be switched off, or the page may be from another day: open it again and try there.";
         Problem::definite(403, kind, detail)
     })
 }

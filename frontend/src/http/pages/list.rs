@@ -236,7 +236,7 @@ async fn read(shop: &Shop, seen: &Seen, sent: &Sent) -> Result<Edit, Problem> {
         Some("note") => Ok(Edit::Note { item: item()?, note: text("note", &sent.note)? }),
         Some("remove") => Ok(Edit::Remove { item: item()? }),
         Some("about") => about(text("name", &sent.name)?, text("kind", &sent.kind)?.as_str()),
-        _ => Err(Problem::invalid("do", "What the form shall do: add, count, note, remove or about.")),
+        _ => Err(Problem::invalid("do", "The form needs an action: add, count, note, remove or about.")),
     }
 }
 

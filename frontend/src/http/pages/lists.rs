@@ -130,7 +130,7 @@ pub(super) async fn begin(
         Some("make") => make(&shop, &request, &session, &sent).await,
         Some("open") => open(&shop, &session, &sent).await,
         Some("forget") => return forget(&shop, &request, &sent).await,
-        _ => Err(Problem::invalid("do", "What the form shall do: make, open or forget.")),
+        _ => Err(Problem::invalid("do", "The form needs an action: make, open or forget.")),
     };
     match done {
         Ok(href) => Ok(not_kept(see_other(&href))),
@@ -175,7 +175,7 @@ async fn open(shop: &Shop, session: &Session, sent: &Sent) -> Result<String, Pro
     let last = pasted.split(['?', '#']).next().and_then(|address| address.rsplit('/').find(|part| !part.is_empty()));
     let text = last.unwrap_or_default();
     let not_one =
-        || Problem::invalid("list", "This is no link of a list of this shop: check that all of it was copied.");
+        || Problem::invalid("list", "This is not a link to a list of this shop: check that all of it was copied.");
     let link = linked(shop, text).map_err(|_| not_one())?;
     // Checks that the list exists before the redirect.
     shop.lists.state(link.list()).await?;

@@ -35,7 +35,7 @@ pub enum CheckoutError {
     #[error("the cart is empty")]
     Empty,
     /// The cart or its price differs from what the customer saw. Nothing was bought.
-    #[error("the cart is not as it was seen")]
+    #[error("the cart has changed")]
     NotAsSeen,
     /// An order may exist, and no order replica that answers knows.
     #[error("an order may have been made of the cart")]
@@ -51,12 +51,12 @@ impl From<CheckoutError> for Problem {
             CheckoutError::Cart(why) => why.into(),
             CheckoutError::Empty => Self::definite(409, "cart-empty", "The cart is empty: there is nothing to buy."),
             CheckoutError::NotAsSeen => {
-                Self::definite(409, "cart-changed", "The cart is not as it was seen: nothing was bought.")
+                Self::definite(409, "cart-changed", "The cart's content or total has changed: nothing was bought.")
             }
             CheckoutError::Unsure => Self::uncertain(
                 503,
                 "checkout-unsure",
-                "This cart may have been ordered, and no order replica that answers knows. Ask again: it is ordered once.",
+                "This cart may have been ordered, but no order replica can confirm it now. A retry is safe.",
             ),
             CheckoutError::Purchase(why) => basket_problem(&why),
         }

@@ -44,7 +44,7 @@ impl Census {
     /// # Errors
     /// A message with every mistake in the file, or that its path is unknown.
     pub async fn written(&self) -> Result<Vec<Member>, String> {
-        let path = self.env_cfg.clone().ok_or("this frontend was not told where it is")?;
+        let path = self.env_cfg.clone().ok_or("this frontend does not know its path")?;
         let read = tokio::task::spawn_blocking(move || Roster::load(&path)).await.map_err(|error| error.to_string())?;
         read.map(|roster| roster.members().to_vec()).map_err(|mistakes| mistakes.to_string())
     }

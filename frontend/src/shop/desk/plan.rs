@@ -113,9 +113,9 @@ impl Act {
     pub const fn says(self) -> &'static str {
         match self {
             Self::Retire => "Retire it",
-            Self::Remove => "Give what it holds to the others",
-            Self::GiveUp => "Go on without it for good",
-            Self::Add => "Give it its part",
+            Self::Remove => "Move its data to the others",
+            Self::GiveUp => "Remove it without its data",
+            Self::Add => "Add it to the layout",
         }
     }
 }
@@ -187,7 +187,7 @@ fn lag(seat: &Seat, name: &str) -> Option<u64> {
 
 /// Describes how much data would move.
 fn moved(moves: &Moves) -> String {
-    format!("{} of {} copies of parts would be moved, {:.0} %.", moves.moved, moves.copies, 100.0 * moves.share)
+    format!("{} of {} copies of buckets would be moved, {:.0} %.", moves.moved, moves.copies, 100.0 * moves.share)
 }
 
 /// Returns the last steps for a replica that holds nothing any more.
@@ -195,7 +195,7 @@ fn taken_out(name: &str) -> [Step; 2] {
     [
         Step::new("Stop its process.", &[&format!("bookend down {name}")]),
         Step::new(
-            format!("Take the lines {name}_ip and {name}_port out of env.cfg, and let the others know."),
+            format!("Take the lines {name}_ip and {name}_port out of env.cfg, and reload the other replicas."),
             &["bookend reload", "bookend reload frontend"],
         ),
     ]

@@ -184,8 +184,7 @@ fn to_problem(error: CallError) -> Problem {
     match error {
         CallError::Refused { problem, .. } => *problem,
         error => {
-            let why = "The catalog that has this file does not answer. If it was restarted, the import has ended: send the file \
-                       again. It sets the units of what was imported, too.";
+            let why = "The catalog that has this file does not answer. If it was restarted, the import has ended: send the file again.";
             Problem { definite: error.definite(), ..Problem::uncertain(503, "import-away", why) }
                 .because(error.to_string())
         }

@@ -36,7 +36,7 @@ impl Catalogs {
             Ok(done) => Ok((at.name.to_string(), done)),
             Err(CallError::Refused { problem, .. }) => Err(*problem),
             Err(error) => {
-                let detail = format!("{} takes over what others leave, and does not answer: {error}", at.name);
+                let detail = format!("{} runs retirements, and does not answer: {error}", at.name);
                 Err(Problem { definite: error.definite(), ..Problem::uncertain(503, "taker-away", detail) })
             }
         }

@@ -121,7 +121,8 @@ impl Catalogs {
         let read: Result<Vec<Option<ItemState>>, _> =
             self.replicas.caller().post(member, "/internal/items/read", &[item], DEADLINE).await;
         let unseen = |reason: String| {
-            let why = "It was done, and can't be shown at the moment. With an Idempotency-Key it is safe to ask again.";
+            let why =
+                "The change was saved, but the book can't be read now. A retry with the same Idempotency-Key is safe.";
             Problem::uncertain(503, "done-unseen", why).because(reason)
         };
         let state = read.map_err(|error| unseen(error.to_string()))?.into_iter().flatten().next();
@@ -148,8 +149,7 @@ fn to_problem(to: &Member, error: CallError) -> Problem {
         CallError::Refused { problem, .. } => *problem,
         error => {
             let name = &to.name;
-            let why =
-                format!("{name}, where changes of this book are made, does not answer; ask again with the same key.");
+            let why = format!("{name} does not answer. Check the book, or retry with the same key if you sent one.");
             Problem { definite: error.definite(), ..Problem::uncertain(503, "home-away", why) }
                 .because(error.to_string())
         }

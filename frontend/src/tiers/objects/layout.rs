@@ -35,7 +35,7 @@ impl Objects {
         let told = members.iter().zip(join_all(asked).await);
         let told = told.filter_map(|(member, stands)| Some((stands.ok()?.layouts, member.clone())));
         let none = || {
-            let why = "No cart replica tells which layout there is.";
+            let why = "No cart replica reports a layout.";
             Problem::definite(503, "no-cart-replica", why).because(fleet.summary())
         };
         told.max_by_key(|(layouts, _)| layouts.epoch()).ok_or_else(none)

@@ -63,8 +63,7 @@ impl Orders {
                 // Probes decide whether it is down: background work must not take a replica away from purchases.
                 Err(error) if error.definite() => continue,
                 Err(error) => {
-                    let detail =
-                        "No answer came in time. Look at the order again: what was asked for may have happened.";
+                    let detail = "No answer came in time. Check the order: the change may have been made.";
                     Problem::uncertain(503, "no-answer", detail).because(error.to_string())
                 }
             };

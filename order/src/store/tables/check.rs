@@ -73,8 +73,9 @@ impl Fold {
         let folded: BTreeSet<_> = self.ledger.orders.values().flat_map(heard).collect();
         for (at, order) in every_sale(with)?.symmetric_difference(&folded) {
             let SaleRef { actor, seq } = at;
-            let found =
-                format!("sale or step {seq} of {actor} for order {order} stands in only one of table and journals");
+            let found = format!(
+                "sale or step {seq} of {actor} for order {order} is missing from either the table or the journals"
+            );
             self.differences.push(found);
         }
         Ok(())
@@ -126,7 +127,7 @@ impl Fold {
             let orders = wanted.get(number).cloned().unwrap_or_default();
             let led: BTreeSet<OrderId> = stored.get(number).copied().into_iter().collect();
             if orders.len() > 1 {
-                self.differences.push(format!("number {number} stands for {} orders: {orders:?}", orders.len()));
+                self.differences.push(format!("number {number} belongs to {} orders: {orders:?}", orders.len()));
             } else if led != orders {
                 self.differences.push(format!("number {number} leads to {led:?}, the journals say {orders:?}"));
             }
@@ -165,7 +166,7 @@ mod tests {
         }
         save(&database.writer, &fold.ledger, &std::collections::BTreeMap::new()).expect("saves");
         fold.compare(&database.writer).expect("reads");
-        let found = fold.differences.iter().any(|found| found.starts_with("number 26 stands for 2 orders"));
+        let found = fold.differences.iter().any(|found| found.starts_with("number 26 belongs to 2 orders"));
         assert!(found, "{:?}", fold.differences);
     }
 

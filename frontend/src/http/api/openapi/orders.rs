@@ -84,16 +84,12 @@ pub(in crate::http::api) fn create() -> Described {
     .answers(201, "Bought. Keep `uuid` secret: it opens the order.", &delivered())
     .refuses(&[
         (400, "missing", "lines[0].quantity is missing."),
-        (
-            401,
-            "not-signed-in",
-            "The account has another password by now, which ended this session: nothing was bought.",
-        ),
+        (401, "not-signed-in", "A password change ended this session: nothing was bought."),
         (403, "not-meant", "This request was made by another site; buying starts on a page of this shop."),
     ])
     .refuses_as(not_enough(&[short(1, Some(0)), short(44, Some(1)), short(4_294_967_000, None)]))
     .refuses(&[
-        (413, "too-large", "The body is larger than this address takes."),
+        (413, "too-large", "The body is too large for this route."),
         (415, "wrong-media-type", "The body must be sent as Content-Type: application/json."),
         (422, "invalid", "lines: an order names each item once."),
         (503, "held-elsewhere", "The item with id 1 is held by catalogB, which does not answer; try again in a moment"),
@@ -118,7 +114,7 @@ pub(in crate::http::api) fn list() -> Described {
     ])
     .answers(200, "The orders.", &Orders { orders: vec![order()], next: Some(next.clone()) })
     .refuses(&[
-        (413, "too-large", "The body is larger than this address takes."),
+        (413, "too-large", "The body is too large for this route."),
         (422, "invalid", "limit is wrong: a limit is a whole number from 1 to 1000."),
         (503, "order-out-of-reach", "Orders can't be shown at the moment. Yours is safe; try again in a moment."),
     ])

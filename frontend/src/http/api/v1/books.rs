@@ -67,7 +67,7 @@ fn response(shop: &Shop, hit: bool, stale: bool, body: &Books) -> HttpResponse {
 pub(super) async fn suggest(shop: Data<Shop>, request: HttpRequest, body: Bytes) -> Result<HttpResponse, Refusal> {
     let params = Params::read(&request, &body)?;
     params.only(&["q"])?;
-    let typed = params.text("q")?.ok_or_else(|| Problem::missing("q", "Give q: what was typed."))?;
+    let typed = params.text("q")?.ok_or_else(|| Problem::missing("q", "Give q, the search text."))?;
     let suggestions = shop.browse.suggestions(typed).await?;
     Ok(HttpResponse::Ok().json(Suggestions { suggestions }))
 }

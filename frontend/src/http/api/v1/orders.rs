@@ -27,7 +27,7 @@ use serve::params::Params;
 use serve::{ErrorStyle, Refusal};
 
 /// Error for a purchase by a member whose session has ended.
-const SESSION_ENDED: &str = "The account has another password by now, which ended this session: nothing was bought. Sign in \
+const SESSION_ENDED: &str = "A password change ended this session: nothing was bought. Sign in \
                              again, and ask again with the same key.";
 
 /// Buys all lines or none.

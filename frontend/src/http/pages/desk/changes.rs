@@ -131,8 +131,8 @@ pub(super) async fn list(shop: Data<Shop>, request: HttpRequest) -> Result<HttpR
 /// Returns the page without any changes.
 fn page(around: Around, book: String, item: Option<ItemId>) -> ChangesPage {
     let (heading, nothing) = match item {
-        Some(item) => (format!("Changes of book {item}"), "Nobody has changed this book since changes are recorded."),
-        None => ("Changes".to_owned(), "Nobody has changed anything since changes are recorded."),
+        Some(item) => (format!("Changes of book {item}"), "No changes of this book are recorded."),
+        None => ("Changes".to_owned(), "No changes are recorded."),
     };
     ChangesPage {
         frame: Frame::new(format!("{heading} · Desk · Bookend")).unlisted(),

@@ -78,7 +78,7 @@ async fn read(mut form: Multipart) -> Result<Sent, Problem> {
             "cover" => sent.picture = bytes,
             "token" => sent.token = String::from_utf8(bytes).unwrap_or_default(),
             "remove" => sent.remove = true,
-            _ => return Err(Problem::invalid("cover", "The form has a field that this page did not give it.")),
+            _ => return Err(Problem::invalid("cover", "The form has an unknown field.")),
         }
     }
     Ok(sent)

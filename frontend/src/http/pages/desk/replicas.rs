@@ -176,10 +176,10 @@ pub(super) async fn show(
     let (is_there, is_in) = (seat.is_some(), seat.is_some_and(|seat| seat.known && seat.written));
     let mut links = Vec::new();
     if layouts.as_ref().is_some_and(|layouts| is_there && !layouts.latest().holders.contains_key(name.as_str())) {
-        links.push((format!("/desk/replicas/{name}/join"), "Give it its part of carts and lists"));
+        links.push((format!("/desk/replicas/{name}/join"), "Add it to the cart layout"));
     }
     if is_there || name.tier() == Tier::Catalog {
-        links.push((format!("/desk/replicas/{name}/leave"), "Take it away, or settle what it lost"));
+        links.push((format!("/desk/replicas/{name}/leave"), "Remove or retire it"));
     }
     let page = ReplicaPage {
         frame: Frame::new(format!("{name} · Desk · Bookend")).unlisted(),
@@ -187,7 +187,7 @@ pub(super) async fn show(
         script: &DESK_SCRIPT_HREF,
         around: Around::of(&shop, &session, "replicas"),
         live,
-        notice: asked.done.is_some().then_some("The layout of the carts changes. Below is how far it is."),
+        notice: asked.done.is_some().then_some("The cart layout is changing. The progress is shown below."),
         steps: if is_in { Vec::new() } else { steps(&name, written.as_deref().unwrap_or_default()) },
         wrong: written.err(),
         links,

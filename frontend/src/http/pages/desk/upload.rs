@@ -57,7 +57,7 @@ pub(super) async fn receive(
             "is_count" => wanted.is_count = !text(field).await?.is_empty(),
             "skip_bad" => wanted.skip_bad = !text(field).await?.is_empty(),
             "file" if !let_in => {
-                let why = "This form is not one of your session's, so nothing was imported. Send the file again.";
+                let why = "This form does not belong to your session, so nothing was imported. Send the file again.";
                 return Err(Problem::definite(403, "wrong-token", why));
             }
             "file" => {
@@ -76,7 +76,7 @@ pub(super) async fn receive(
 async fn send(shop: &Shop, wanted: &ImportOptions, mut file: Field) -> Result<Place, Problem> {
     let first = file.try_next().await.map_err(unreadable)?;
     let Some(first) = first.filter(|first| !first.is_empty()) else {
-        return Err(Problem::missing("file", "Choose a file that has something in it."));
+        return Err(Problem::missing("file", "Choose a file that is not empty."));
     };
     let mut sending = shop.browse.catalogs().begin_upload(wanted).await?;
     if let Err(problem) = send_all(&mut sending, &first, file).await {
@@ -126,7 +126,7 @@ fn unreadable(error: MultipartError) -> Problem {
             Problem::definite(415, "wrong-media-type", "The form must be sent as multipart/form-data.")
         }
         error => {
-            let why = format!("The file did not arrive whole, and nothing was imported: {error}.");
+            let why = format!("The upload was incomplete, and nothing was imported: {error}.");
             Problem::definite(400, "broken-form", why)
         }
     }

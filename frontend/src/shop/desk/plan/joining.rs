@@ -26,10 +26,10 @@ pub fn steps(name: &ReplicaName, written: &[Member]) -> Vec<Step> {
     }
     if matches!(name.tier(), Tier::Catalog | Tier::Order) {
         let command = format!("bookend {} join --name {name}", name.tier());
-        steps.push(Step::new("On its machine, let it read everything before the others know it.", &[&command]));
+        steps.push(Step::new("On its machine, copy the data from the other replicas.", &[&command]));
     }
-    steps.push(Step::new("Let the others know of it, and start it.", &["bookend reload"]));
-    let alone = "Let the frontends know of it. Where there is one alone, it is away for a moment.";
+    steps.push(Step::new("Reload the other replicas, and start it.", &["bookend reload"]));
+    let alone = "Reload the frontends. With only one frontend, the shop is down for a moment.";
     steps.push(Step::new(alone, &["bookend reload frontend"]));
     steps
 }
@@ -108,7 +108,7 @@ fn share(seat: &Seat, layouts: Option<&Layouts>) -> Option<Check> {
 
 fn part(name: &str, layouts: Option<&Layouts>) -> Check {
     let Some(layouts) = layouts else {
-        return Check::when(false, "It has its part: no cart replica tells which layout there is");
+        return Check::when(false, "It has its part: no cart replica reports a layout");
     };
     let epoch = layouts.epoch();
     if !layouts.latest().holders.contains_key(name) {
@@ -118,7 +118,7 @@ fn part(name: &str, layouts: Option<&Layouts>) -> Check {
     if lacking.is_empty() {
         return Check::when(true, format!("It has its part of layout {epoch}"));
     }
-    Check::when(false, format!("Layout {epoch} stands: still waiting for {}", lacking.join(", ")))
+    Check::when(false, format!("Layout {epoch} is complete: still waiting for {}", lacking.join(", ")))
 }
 
 #[cfg(test)]

@@ -51,8 +51,7 @@ pub fn leaving_catalog(
         plan.steps.extend(taken_out(name));
     }
     if !runs && others(catalogs, name).count() == 1 {
-        let left =
-            "One catalog is left then: while it is away nothing is sold, and a disk that is lost is not read again.";
+        let left = "One catalog is left then: while it is down nothing is sold, and its data has no second copy.";
         plan.warnings.push(left.into());
     }
     plan
@@ -67,7 +66,7 @@ fn units_to_take_over(name: &str, catalogs: &[Seat]) -> Option<String> {
 
 /// Returns the plan for a catalog that has been retired completely.
 pub fn retired_already(name: &str, runs: bool) -> Plan {
-    let would = vec![format!("Nothing that {name} left behind is without an owner.")];
+    let would = vec![format!("{name} left no stranded units.")];
     let steps = if runs { Vec::new() } else { taken_out(name).into() };
     Plan { would, steps, ..Plan::default() }
 }
@@ -82,7 +81,7 @@ fn would(plan: &mut Plan, taker: &str, done: &Done, retired: &BTreeSet<&str>) {
     plan.would.push(format!("{taker} would take over {units} of {titles}, and may sell them from then on."));
     if done.sales > 0 {
         let sales = counted(done.sales, "sale", "sales");
-        plan.would.push(format!("{taker} would make {sales} its own that only orders know: their numbers stay."));
+        plan.would.push(format!("{taker} would take over {sales} that only order replicas know: their numbers stay."));
     }
 }
 
@@ -96,11 +95,11 @@ fn is_complete(done: &Done, retired: &BTreeSet<&str>) -> bool {
 fn warn_if_unreachable(plan: &mut Plan, name: &str, units: u64) {
     let units = counted(units, "unit", "units");
     plan.warnings.push(format!(
-        "See that its process has ended. If it was only cut off and sells on, up to {units} may be sold a second time \
+        "Make sure that its process has ended. If it is only disconnected and still sells, up to {units} may be sold a second time \
          before it hears of this: bookend down {name}"
     ));
     plan.warnings.push(format!(
-        "If its disk is whole, start it again instead: then nothing is lost. Deliveries and losses that only {name} knew \
+        "If its disk is intact, start it again instead: then nothing is lost. Deliveries and losses that only {name} knew \
          of are forgotten by this: count those books."
     ));
     plan.warnings.push(format!(
@@ -183,7 +182,7 @@ pub fn leaving_cart(name: &str, act: Act, carts: &[Seat], change: &Result<(Layou
             let version = now.latest().version.saturating_add(1);
             plan.would.push(format!("Layout {version} would follow layout {}. {}", now.now().version, moved(moves)));
             if let Some(next) = now.next() {
-                plan.warnings.push(format!("Layout {} is still coming, and is given up for this one.", next.version));
+                plan.warnings.push(format!("Layout {} is not complete yet, and this one replaces it.", next.version));
             }
             let holders = now.latest().holders.keys().filter(|holder| *holder != name).count();
             if act != Act::Add && holders < COPIES {
@@ -199,7 +198,7 @@ pub fn leaving_cart(name: &str, act: Act, carts: &[Seat], change: &Result<(Layou
     }
     if act == Act::GiveUp {
         plan.warnings.push(format!(
-            "{name} does not answer. If its disk is whole, start it again (bookend up) and remove it afterwards: this \
+            "{name} does not answer. If its disk is intact, start it again (bookend up) and remove it afterwards: this \
              gives up all data that only {name} has."
         ));
     }

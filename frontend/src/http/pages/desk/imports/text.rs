@@ -60,7 +60,7 @@ pub(super) fn uncounted(status: &Status) -> String {
 /// Describes the fields that were left out or shortened.
 pub(super) fn odd(status: &Status) -> String {
     let fields = counted(status.odd, "field was", "fields were");
-    format!("{fields} left out or shortened; the books are good without.{}", first(&status.left_out, status.odd))
+    format!("{fields} left out or shortened; the books are still valid.{}", first(&status.left_out, status.odd))
 }
 
 /// Describes the rows that brought no book, and the books that were not counted.
@@ -133,7 +133,7 @@ mod tests {
         assert_eq!(uncounted(&many), said);
         let odd_ones =
             Status { odd: 2, left_out: vec!["line 7, column 3 (year): why".to_owned()], ..status(Phase::Done) };
-        let said = "2 fields were left out or shortened; the books are good without. These are the first 1:";
+        let said = "2 fields were left out or shortened; the books are still valid. These are the first 1:";
         assert_eq!(odd(&odd_ones), said);
     }
 }

@@ -128,11 +128,7 @@ async fn plan<'a>(
             let change = shop.objects.would_move(&difference).await;
             Ok((leaving_cart(name.as_str(), act, &of_tier, &change), difference))
         }
-        _ => Err(Problem::definite(
-            404,
-            "no-such-replica",
-            format!("Nothing is known of {name} that could be done here."),
-        )),
+        _ => Err(Problem::definite(404, "no-such-replica", format!("No action is available for {name}."))),
     }
 }
 
@@ -222,7 +218,7 @@ async fn change(
         return refuse(
             plan,
             StatusCode::CONFLICT,
-            "Things have changed since, so nothing was done. Look again.".into(),
+            "The state has changed, so nothing was done. Check the plan again.".into(),
         );
     }
     if sent.confirm.trim() != name.as_str() {
