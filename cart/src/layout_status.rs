@@ -84,7 +84,7 @@ impl LayoutStatus {
                 return Ok(None);
             }
         };
-        if layouts.saw_born(&me.birth) {
+        if layouts.is_founder(&me.birth) {
             // No write is older than this disk, so its data is complete.
             whole = layouts.latest().version;
         }
@@ -273,12 +273,12 @@ mod tests {
         let held = new(LayoutEvent::Heard(first(&["cartA", "cartB"])), "cartA");
         let changing = after(&held, change(&["cartA", "cartB", "cartC"], &[]), "cartA");
         for name in ["cartA", "cartB", "cartC"] {
-            let standing = if name == "cartC" {
+            let layout_status = if name == "cartC" {
                 new(LayoutEvent::Heard(changing.layouts().clone()), "cartC")
             } else {
                 after(&held, LayoutEvent::Heard(changing.layouts().clone()), name)
             };
-            let whole = after(&standing, LayoutEvent::Whole(standing.epoch()), name);
+            let whole = after(&layout_status, LayoutEvent::Whole(layout_status.epoch()), name);
             standings.insert(name, whole);
         }
         let mut last = standings.remove("cartA").expect("cartA");

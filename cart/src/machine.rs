@@ -50,14 +50,14 @@ impl Change {
 #[derive(Clone, Debug)]
 pub(crate) struct Batch {
     slots: BTreeMap<Key, Slot>,
-    standing: Option<Arc<LayoutStatus>>,
-    stands_elsewhere: bool,
+    layout_status: Option<Arc<LayoutStatus>>,
+    layout_status_changed: bool,
 }
 
 impl Batch {
     /// Creates an empty batch.
-    pub(crate) fn begin(standing: Option<Arc<LayoutStatus>>) -> Self {
-        Self { slots: BTreeMap::new(), standing, stands_elsewhere: false }
+    pub(crate) fn begin(layout_status: Option<Arc<LayoutStatus>>) -> Self {
+        Self { slots: BTreeMap::new(), layout_status, layout_status_changed: false }
     }
 
     /// Adds an object as it is on disk.
@@ -75,9 +75,9 @@ impl Batch {
     /// Merges a received state. Rejects a writer with older layouts: after a comparison under the current ones, this replica
     /// must not accept a write that the other holders do not get.
     pub(crate) fn merge(&mut self, key: &Key, object: &Object, epoch: Option<Epoch>) -> Merged {
-        let behind = |standing: &&Arc<LayoutStatus>| epoch.is_some_and(|epoch| epoch < standing.epoch());
-        if let Some(standing) = self.standing.as_ref().filter(behind) {
-            return Merged::Behind(Box::new(standing.layouts().clone()));
+        let behind = |layout_status: &&Arc<LayoutStatus>| epoch.is_some_and(|epoch| epoch < layout_status.epoch());
+        if let Some(layout_status) = self.layout_status.as_ref().filter(behind) {
+            return Merged::Behind(Box::new(layout_status.layouts().clone()));
         }
         let slot = self.slot(key);
         let joined = match &slot.now {
@@ -128,7 +128,7 @@ impl Batch {
 
     /// The other holders of the key under the active layouts.
     pub(crate) fn others(&self, key: &Key, me: &str) -> Vec<String> {
-        let places = self.standing.iter().map(|standing| standing.places());
+        let places = self.layout_status.iter().map(|layout_status| layout_status.places());
         let holders = places.flat_map(|places| places.holders(Places::bucket_of(key)));
         holders.filter(|holder| *holder != me).map(str::to_owned).collect()
     }
@@ -136,7 +136,9 @@ impl Batch {
     /// Deletes an object if its digest still matches and the epoch is still `epoch`. Under other layouts this replica may have
     /// to hold the object.
     pub(crate) fn forget(&mut self, DeleteRequest { key, digest }: &DeleteRequest, epoch: Option<Epoch>) {
-        if epoch.is_some_and(|epoch| self.standing.as_ref().is_none_or(|standing| standing.epoch() != epoch)) {
+        if epoch
+            .is_some_and(|epoch| self.layout_status.as_ref().is_none_or(|layout_status| layout_status.epoch() != epoch))
+        {
             return;
         }
         let slot = self.slot(key);
@@ -148,16 +150,16 @@ impl Batch {
 
     /// Applies news about layouts, and returns the resulting status.
     pub(crate) fn learn(&mut self, news: LayoutEvent, me: &Identity) -> Result<Option<Arc<LayoutStatus>>, LayoutError> {
-        if let Some(after) = LayoutStatus::after(self.standing.as_deref(), news, me)? {
-            self.standing = Some(Arc::new(after));
-            self.stands_elsewhere = true;
+        if let Some(after) = LayoutStatus::after(self.layout_status.as_deref(), news, me)? {
+            self.layout_status = Some(Arc::new(after));
+            self.layout_status_changed = true;
         }
-        Ok(self.standing.clone())
+        Ok(self.layout_status.clone())
     }
 
     /// The layout status, if the batch has changed it.
-    pub(crate) fn new_standing(&self) -> Option<Arc<LayoutStatus>> {
-        self.standing.clone().filter(|_| self.stands_elsewhere)
+    pub(crate) fn changed_layout_status(&self) -> Option<Arc<LayoutStatus>> {
+        self.layout_status.clone().filter(|_| self.layout_status_changed)
     }
 
     /// The objects that the batch has changed.

@@ -1,7 +1,7 @@
 //! `cart serve`: runs one replica until a clean stop.
 
 use crate::heal::{self, Compared, Peers};
-use crate::http::{self, Tier};
+use crate::http::{self, AppState};
 use crate::layout_status::Identity;
 use crate::store::Store;
 use cluster::{Member, Roster, Secrets};
@@ -51,16 +51,16 @@ pub(crate) async fn serve(
     secrets.encrypt |= origin == Origin::ZooKeeper;
     let membership = join(&roster, &member, &secrets, directory.join("membership.json"))?;
     let caller = Caller::new(&secrets, &member.name);
-    let tier = Tier { me, objects: objects.clone() };
+    let app = AppState { me, objects: objects.clone() };
     let (shown, views) = (objects.clone(), membership.views());
     readiness.set_detail(Arc::new(move || {
-        let (view, standing) = (views.borrow(), shown.standing());
+        let (view, layout_status) = (views.borrow(), shown.layout_status());
         let present: Vec<&str> = view.members.iter().map(|one| one.member.name.as_str()).collect();
         json!({
             "objects": shown.digests().objects(),
             "hints": shown.owed().len(),
-            "layout": standing.as_ref().map(|standing| standing.epoch().to_string()),
-            "whole": standing.is_some_and(|standing| standing.is_whole()),
+            "layout": layout_status.as_ref().map(|layout_status| layout_status.epoch().to_string()),
+            "whole": layout_status.is_some_and(|layout_status| layout_status.is_whole()),
             "present": present,
             "present_by": view.source,
             "present_fresh": view.healthy,
@@ -69,9 +69,9 @@ pub(crate) async fn serve(
 
     let members: Vec<Member> = roster.of(member.tier).cloned().collect();
     let server = Server { member, secrets, certificate: None, readiness: readiness.clone(), limits: Limits::default() };
-    let bound = server.bind(http::routes(&tier))?;
+    let bound = server.bind(http::routes(&app))?;
     let share = directory.join("share-taken");
-    let healer = Healer { tier, caller, origin, share, readiness, forget_after };
+    let healer = Healer { app, caller, origin, share, readiness, forget_after };
     let (stop, stopped) = oneshot::channel();
     let healing = tokio::spawn(healer.rejoin_and_heal(members, membership.views(), stopped));
     bound.run().await?;
@@ -95,7 +95,7 @@ fn join(roster: &Roster, member: &Member, secrets: &Secrets, file: PathBuf) -> R
 
 /// Keeps this replica equal to the others.
 struct Healer {
-    tier: Tier,
+    app: AppState,
     caller: Caller,
     origin: Origin,
     /// The file that exists when a replica outside env.cfg has taken its share. It takes it once: an operator may take it away.
@@ -137,34 +137,34 @@ impl Healer {
     /// Starts all tasks. `has_others`: whether a replica is only listed in ZooKeeper, so that calls have to be encrypted.
     fn start(&self, members: &[Member], compared: &Compared, has_others: bool) -> JoinSet<()> {
         let caller = if has_others { self.caller.encrypting() } else { self.caller.clone() };
-        let is_shared = self.tier.objects.is_shared();
-        let is_other = |one: &&Member| one.name != self.tier.me.name && !is_shared;
+        let is_shared = self.app.objects.is_shared();
+        let is_other = |one: &&Member| one.name != self.app.me.name && !is_shared;
         let others: Vec<Member> = members.iter().filter(is_other).cloned().collect();
         let fleet = Fleet::watch(caller.clone(), others.clone());
-        let peers = Peers { tier: self.tier.clone(), caller, fleet, compared: compared.clone() };
+        let peers = Peers { app: self.app.clone(), caller, fleet, compared: compared.clone() };
         let mut tasks = JoinSet::new();
         if is_shared {
             tasks.spawn(heal::forget_empty(peers.clone(), self.forget_after));
             // Replicas of env.cfg only: ZooKeeper may list the others to one replica earlier than to another.
-            let is_new = self.tier.objects.standing().is_none();
-            let is_named = |one: &&Member| self.origin == Origin::EnvCfg || one.name != self.tier.me.name;
+            let is_new = self.app.objects.layout_status().is_none();
+            let is_named = |one: &&Member| self.origin == Origin::EnvCfg || one.name != self.app.me.name;
             let (readiness, named) =
                 (self.readiness.clone(), members.iter().filter(is_named).cloned().collect::<Vec<_>>());
             tasks.spawn(async move {
                 if is_new {
-                    heal::share(&peers, &named).await;
+                    heal::init_shared_layout(&peers, &named).await;
                 }
                 readiness.release("layout");
             });
             return tasks;
         }
         tasks.spawn(heal::deliver(peers.clone()));
-        tasks.spawn(heal::bring_home(peers.clone()));
+        tasks.spawn(heal::move_misplaced_objects(peers.clone()));
         for other in others {
             tasks.spawn(heal::compare(peers.clone(), other));
         }
         tasks.spawn(heal::forget_empty(peers.clone(), self.forget_after));
-        tasks.spawn(heal::keep_up(peers.clone()));
+        tasks.spawn(heal::mark_complete_when_synced(peers.clone()));
         let (readiness, members, share) = (self.readiness.clone(), members.to_vec(), self.share.clone());
         let is_named = self.origin == Origin::EnvCfg;
         tasks.spawn(async move {
@@ -176,12 +176,12 @@ impl Healer {
             }
             readiness.release("layout");
             if !is_named && share.exists() {
-                let name = peers.tier.me.name.as_str();
+                let name = peers.app.me.name.as_str();
                 tracing::info!(
                     "joined the layout before. If it was removed, add it with `bookend cart layout --add {name}`"
                 );
             } else if !is_named {
-                heal::take_share(&peers, &members).await;
+                heal::join_layout(&peers, &members).await;
                 if let Err(error) = std::fs::write(&share, "") {
                     tracing::warn!(%error, "can't record the join: a restart joins the layout again");
                 }

@@ -8,10 +8,10 @@ use domain::sale::{CommittedSale, Purchase, Refused};
 use domain::{Cause, ChangeKind, ItemId, OrderId, Problem, RecordedSale};
 use journal::ActorId;
 use replica::WriteError;
-use serve::SingleFlight;
+use serve::KeyedLock;
 use std::time::Instant;
 use stock::command::{Command, Lack, NotSold, TransferAnswer};
-use stock::help::{Ask, Gathered, Gathering, Helped, Sent, Step};
+use stock::help::{Ask, Gathered, Gathering, SaleWithPeers, Sent, Step};
 use stock::{AdjustError, AdvanceError, TransferMode};
 
 /// Maximum attempts of a stock change while units move between replicas.
@@ -22,21 +22,21 @@ const TRIES: u32 = 6;
 pub(crate) struct Seller {
     pub(crate) peers: Peers,
     /// Equal requests take turns. The second gets the answer of the first.
-    flights: SingleFlight<OrderId>,
+    locks: KeyedLock<OrderId>,
     /// Sales that need units of peers run one at a time if their baskets start with the same book.
-    gathering: SingleFlight<ItemId>,
+    gathering: KeyedLock<ItemId>,
 }
 
 impl Seller {
     /// A seller without any request.
     pub(crate) fn new(peers: Peers) -> Self {
-        Self { peers, flights: SingleFlight::default(), gathering: SingleFlight::default() }
+        Self { peers, locks: KeyedLock::default(), gathering: KeyedLock::default() }
     }
 
     /// Sells if this replica can decide at once; otherwise the caller has to ask again in a request of its own.
     pub(crate) async fn sell(&self, purchase: Purchase) -> Result<CommittedSale, Refused> {
         let item = purchase.basket.first();
-        if self.flights.is_under_way(&purchase.order) {
+        if self.locks.is_under_way(&purchase.order) {
             // The same order is being sold with the help of others. A second sale here would have to be cancelled.
             return Err(Refused::NeedsPatience { item, unsure: false });
         }
@@ -52,7 +52,7 @@ impl Seller {
 
     /// Sells, and asks other replicas if necessary.
     pub(crate) async fn sell_patiently(&self, purchase: Purchase) -> Result<CommittedSale, Refused> {
-        self.flights.once(purchase.order, self.sell_here_or_get_help(purchase)).await
+        self.locks.run_locked(purchase.order, self.sell_here_or_get_help(purchase)).await
     }
 
     async fn sell_here_or_get_help(&self, purchase: Purchase) -> Result<CommittedSale, Refused> {
@@ -61,7 +61,7 @@ impl Seller {
             Ok(sale) => Ok(sale),
             Err(NotSold::Refused(refused)) => Err(refused),
             Err(NotSold::Short(_)) => {
-                self.gathering.once(purchase.basket.first(), self.get_help_and_sell(purchase, began)).await
+                self.gathering.run_locked(purchase.basket.first(), self.get_help_and_sell(purchase, began)).await
             }
         }
     }
@@ -69,7 +69,7 @@ impl Seller {
     /// Sells with the help of others. The time since `began`, with the wait for its turn, is limited: the caller does not wait
     /// longer.
     async fn get_help_and_sell(&self, purchase: Purchase, began: Instant) -> Result<CommittedSale, Refused> {
-        let mut helped = Helped::new(purchase);
+        let mut helped = SaleWithPeers::new(purchase);
         let mut step = Step::Decide;
         loop {
             step = match step {
@@ -178,7 +178,7 @@ impl Seller {
     /// # Errors
     /// The reason. Nothing has changed.
     pub(crate) async fn advance_order(&self, asked: AdvanceOrder) -> Result<RecordedSale, Problem> {
-        let seller = match self.try_to_take_on(&asked, None).await? {
+        let seller = match self.try_advance_here(&asked, None).await? {
             Ok(standing) => return Ok(standing),
             Err(seller) => seller,
         };
@@ -199,11 +199,11 @@ impl Seller {
                 return Err(Problem::definite(503, "member-missing", detail));
             }
         }
-        self.try_to_take_on(&asked, Some(seller)).await?.map_err(|_| elsewhere("another replica"))
+        self.try_advance_here(&asked, Some(seller)).await?.map_err(|_| elsewhere("another replica"))
     }
 
     /// Advances the order here, or returns the actor that decides.
-    async fn try_to_take_on(
+    async fn try_advance_here(
         &self,
         AdvanceOrder { order, from, to, by, lines }: &AdvanceOrder,
         instead_of: Option<ActorId>,

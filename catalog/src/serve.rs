@@ -1,6 +1,6 @@
 //! `catalog serve`: starts a replica, serves requests, and stops cleanly.
 
-use crate::covers::mend;
+use crate::covers::repair_covers;
 use crate::finder::{Finder, Keeper};
 use crate::followers::ChangedBooks;
 use crate::frontend_updates::push_to_frontend;
@@ -70,12 +70,12 @@ pub(crate) async fn serve(place: Place, room: Option<SizeLimit>) -> Result<(), F
     }
     tokio::spawn(return_to_service(peers.clone(), stranded, readiness));
     tokio::spawn(retire_replaced(replaced, peers.clone()));
-    let mending = tokio::spawn(mend(peers.clone()));
+    let repair = tokio::spawn(repair_covers(peers.clone()));
     let spreading = tokio::spawn(spread(peers, to_spread));
     bound.run().await?;
 
     spreading.abort();
-    mending.abort();
+    repair.abort();
     replica.stop().await;
     writer.finished().await;
     keeper.finished().await;

@@ -8,7 +8,7 @@ use domain::sale::{CommittedSale, Purchase, Refused};
 use domain::{OrderId, Problem, RecordedSale};
 use orders::Pace;
 use orders::selling::{Selling, Step, Wait};
-use orders::{Questions, Unanswered};
+use orders::{PurchaseRequests, Unanswered};
 use placement::home::Homes;
 use serve::{BatchLimits, BatchQueue, CallError, Caller, Fleet};
 use std::collections::BTreeMap;
@@ -16,7 +16,7 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 /// Timeout of a catalog that decides from one commit.
-const FAST: Duration = Duration::from_secs(1);
+const QUICK_TIMEOUT: Duration = Duration::from_secs(1);
 /// Timeout of a catalog that may ask others.
 const PATIENT_TIMEOUT: Duration = Duration::from_millis(2200);
 
@@ -33,7 +33,7 @@ pub(crate) struct Catalogs {
 
 impl Catalogs {
     pub(crate) fn new(caller: Caller, members: Vec<Member>, homes: Homes) -> Self {
-        let limits = BatchLimits { deadline: FAST, ..BatchLimits::default() };
+        let limits = BatchLimits { deadline: QUICK_TIMEOUT, ..BatchLimits::default() };
         let lane = |member: &Member| {
             (member.name.clone(), BatchQueue::new(caller.clone(), member.clone(), "/internal/reserve", limits))
         };
@@ -52,31 +52,30 @@ impl Catalogs {
     }
 
     /// The catalogs that can be asked, the basket's home first. A catalog with an unanswered request comes before it.
-    fn ranked(&self, purchase: &Purchase, questions: &Questions<'_, ReplicaName>) -> Vec<Member> {
+    fn ranked(&self, purchase: &Purchase, requests: &PurchaseRequests<'_, ReplicaName>) -> Vec<Member> {
         let mut members = self.fleet.ready();
         self.homes.rank(&purchase.basket.first().key(), &mut members, |member| member.name.as_str());
-        questions.put_first(&mut members, |member| &member.name);
+        requests.put_first(&mut members, |member| &member.name);
         members
     }
 
     /// Sells a basket.
     pub(crate) async fn sell(&self, purchase: &Purchase, pace: Pace) -> Result<CommittedSale, Refused> {
-        let mut questions = self.unanswered.begin(purchase.order, self.started.elapsed());
-        if purchase.repeated && !questions.are_open() {
-            questions.may_have_asked(self.lanes.keys().cloned());
+        let mut requests = self.unanswered.begin(purchase.order, self.started.elapsed());
+        if purchase.repeated && !requests.has_unanswered() {
+            requests.may_have_asked(self.lanes.keys().cloned());
         }
-        let mut sold = self.sell_anywhere(purchase, pace, &mut questions).await;
+        let mut sold = self.sell_anywhere(purchase, pace, &mut requests).await;
         // Sold out is final only when each catalog that may have sold the order before says so.
-        while questions.are_open() && matches!(sold, Err(Refused::Short { .. })) {
-            let silent =
-                self.ranked(purchase, &questions).into_iter().find(|catalog| questions.is_silent(&catalog.name));
+        while requests.has_unanswered() && matches!(sold, Err(Refused::Short { .. })) {
+            let silent = self.ranked(purchase, &requests).into_iter().find(|catalog| requests.is_silent(&catalog.name));
             let Some(catalog) = silent else { break };
-            match self.ask(&catalog, purchase, pace, &mut questions).await {
+            match self.ask(&catalog, purchase, pace, &mut requests).await {
                 Ok(answer @ (Ok(_) | Err(Refused::Short { .. } | Refused::NeedsPatience { .. }))) => sold = answer,
                 _ => break,
             }
         }
-        sold.map_err(|refused| questions.outcome_of(refused))
+        sold.map_err(|refused| requests.outcome_of(refused))
     }
 
     /// Records that a catalog sold `order`, but this replica could not store the sale.
@@ -88,13 +87,13 @@ impl Catalogs {
         &self,
         purchase: &Purchase,
         pace: Pace,
-        questions: &mut Questions<'_, ReplicaName>,
+        requests: &mut PurchaseRequests<'_, ReplicaName>,
     ) -> Result<CommittedSale, Refused> {
         let began = Instant::now();
-        let (mut selling, mut step) = Selling::begin(pace, self.ranked(purchase, questions));
+        let (mut selling, mut step) = Selling::begin(pace, self.ranked(purchase, requests));
         loop {
             step = match step {
-                Step::Ask(catalog) => match self.ask(&catalog, purchase, pace, questions).await {
+                Step::Ask(catalog) => match self.ask(&catalog, purchase, pace, requests).await {
                     Ok(answer) => selling.answered(answer, began.elapsed()),
                     Err(error) => {
                         self.fleet.failed(&catalog.name, &error);
@@ -103,7 +102,7 @@ impl Catalogs {
                     }
                 },
                 Step::Wait(wait) => match self.wait(&wait).await {
-                    Some(came) => selling.waited(came, self.ranked(purchase, questions), began.elapsed()),
+                    Some(came) => selling.waited(came, self.ranked(purchase, requests), began.elapsed()),
                     None => selling.give_up(),
                 },
                 Step::Done(sold) => return sold,
@@ -143,9 +142,9 @@ impl Catalogs {
         catalog: &Member,
         purchase: &Purchase,
         pace: Pace,
-        questions: &mut Questions<'_, ReplicaName>,
+        requests: &mut PurchaseRequests<'_, ReplicaName>,
     ) -> Result<Result<CommittedSale, Refused>, CallError> {
-        questions.asks(catalog.name.clone());
+        requests.record_request(catalog.name.clone());
         let purchase = Purchase { repeated: false, ..purchase.clone() };
         // A catalog that is only busy would be given up too soon if its probes counted here.
         let answer = match (pace, self.lanes.get(&catalog.name)) {
@@ -153,14 +152,14 @@ impl Catalogs {
             _ => self.caller.post(catalog, "/internal/reserve/alone", &purchase, PATIENT_TIMEOUT).await,
         };
         match &answer {
-            Ok(answer) => questions.answered(answer),
-            Err(error) => questions.unanswered(error.definite()),
+            Ok(answer) => requests.answered(answer),
+            Err(error) => requests.unanswered(error.definite()),
         }
         answer
     }
 
-    /// Waits, and returns whether a catalog is ready; `None` if the holder is the lost data of a replica, whose description is
-    /// no name.
+    /// Waits, and returns whether a catalog is ready; `None` if the holder is not a replica name: its units are stranded, so
+    /// waiting can't help.
     async fn wait(&self, wait: &Wait) -> Option<bool> {
         let came = match &wait.holder {
             Some(holder) => self.fleet.until_ready(&holder.parse::<ReplicaName>().ok()?, wait.most).await,

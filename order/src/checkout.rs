@@ -12,7 +12,7 @@ use futures::future::join_all;
 use orders::Pace;
 use orders::{Command, PurchaseStep, StoredOrder, purchase_step};
 use replica::{Links, Replica, WriteError};
-use serve::SingleFlight;
+use serve::KeyedLock;
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
 
@@ -27,34 +27,34 @@ pub(crate) struct Checkout {
     pub(crate) links: Links<Orders>,
     pub(crate) catalogs: Catalogs,
     /// Catalog actors whose sales are refused.
-    pub(crate) closings: ClosedActors,
+    pub(crate) closed_actors: ClosedActors,
     /// Repeated purchases wait here for the first one.
-    flights: SingleFlight<OrderId>,
+    locks: KeyedLock<OrderId>,
     full_disk: FullDisk,
 }
 
 impl Checkout {
     pub(crate) fn new(replica: Replica<Orders>, links: Links<Orders>, catalogs: Catalogs) -> Self {
-        let (closings, flights, full_disk) = (ClosedActors::default(), SingleFlight::default(), FullDisk::default());
+        let (closed_actors, locks, full_disk) = (ClosedActors::default(), KeyedLock::default(), FullDisk::default());
         let store = Store::of(&replica);
-        Self { replica, store, links, catalogs, closings, flights, full_disk }
+        Self { replica, store, links, catalogs, closed_actors, locks, full_disk }
     }
 
     /// Buys a batch: each purchase that a catalog can decide without asking other catalogs. The others get
     /// [`Refused::NeedsPatience`]. The results are in the order of the purchases.
-    pub(crate) async fn buy(&self, purchases: Vec<Purchase>) -> Vec<Outcome> {
+    pub(crate) async fn buy_batch(&self, purchases: Vec<Purchase>) -> Vec<Outcome> {
         let ids: Vec<OrderId> = purchases.iter().map(|purchase| purchase.order).collect();
         // One query for all. If an order is stored a moment later, the catalogs have sold it before, and answer with the same
         // sale.
-        let stored = self.stored(&ids).await;
+        let stored = self.load_orders(&ids).await;
         let buy = |purchase: Purchase| {
             let stored = stored.as_ref().map(|stored| stored.get(&purchase.order).cloned()).map_err(Clone::clone);
             async move {
-                if self.flights.is_under_way(&purchase.order) {
+                if self.locks.is_under_way(&purchase.order) {
                     // The first request may have to wait for other replicas, and a batch must not wait with it.
                     return Err(Refused::NeedsPatience { item: purchase.basket.first(), unsure: false });
                 }
-                self.flights.once(purchase.order, self.show_or_sell(purchase, stored?, Pace::Quick)).await
+                self.locks.run_locked(purchase.order, self.show_or_sell(purchase, stored?, Pace::Quick)).await
             }
         };
         join_all(purchases.into_iter().map(buy)).await
@@ -64,32 +64,32 @@ impl Checkout {
     pub(crate) async fn buy_patiently(&self, purchase: Purchase) -> Outcome {
         let order = purchase.order;
         let bought = async {
-            let stored = self.stored(&[order]).await?.remove(&order);
+            let stored = self.load_orders(&[order]).await?.remove(&order);
             self.show_or_sell(purchase, stored, Pace::Patient).await
         };
-        self.flights.once(order, bought).await
+        self.locks.run_locked(order, bought).await
     }
 
     /// Buys in a batch, and again by itself if the sale needs units of other catalogs.
     pub(crate) async fn buy_quickly_or_patiently(&self, purchase: Purchase) -> Outcome {
         let mut doubt = Uncertainty::default();
-        match self.buy(vec![purchase.clone()]).await.pop() {
+        match self.buy_batch(vec![purchase.clone()]).await.pop() {
             Some(Err(Refused::NeedsPatience { unsure: true, .. })) => {
                 doubt.note("a catalog replica did not answer".into());
             }
             Some(Err(Refused::NeedsPatience { .. })) | None => (),
             Some(outcome) => return outcome,
         }
-        doubt.over(self.buy_patiently(purchase).await)
+        doubt.apply_to(self.buy_patiently(purchase).await)
     }
 
     /// Answers with the stored order, or sells and stores it.
     async fn show_or_sell(&self, purchase: Purchase, stored: Option<StoredOrder>, pace: Pace) -> Outcome {
         let purchase = match purchase_step(purchase, stored) {
             PurchaseStep::Refuse(refused) => return Err(refused),
-            PurchaseStep::Show(stored) => return Ok(self.receipt(*stored, Vec::new()).await),
+            PurchaseStep::Show(stored) => return Ok(self.receipt_after_replication(*stored, Vec::new()).await),
             PurchaseStep::Confirm(placed) => {
-                return Ok(self.receipt(self.store_confirmed(*placed).await?, Vec::new()).await);
+                return Ok(self.receipt_after_replication(self.store_confirmed(*placed).await?, Vec::new()).await);
             }
             PurchaseStep::Sell(purchase) => purchase,
         };
@@ -100,7 +100,7 @@ impl Checkout {
         let CommittedSale { sale, at, items } = self.catalogs.sell(&purchase, pace).await?;
         let stored = self.store_confirmed(RecordedSale::new(sale, at)).await;
         let stored = stored.inspect_err(|_| self.catalogs.not_stored(purchase.order))?;
-        Ok(self.receipt(stored, items).await)
+        Ok(self.receipt_after_replication(stored, items).await)
     }
 
     /// Advances an order: the catalog that sold it decides. The step is stored here and copied to the peers.
@@ -122,7 +122,7 @@ impl Checkout {
         let stored = self.store_order(recorded, false).await.map_err(|error| unsure(error.to_string()))?;
         let stored = stored.ok_or_else(|| unsure("the catalog replica that decided is being retired".into()))?;
         self.wait_for_last_change(&stored).await;
-        Ok(self.receipt(stored, Vec::new()).await)
+        Ok(self.receipt_after_replication(stored, Vec::new()).await)
     }
 
     /// Waits a moment until the peers have the last entry that this replica wrote for the order, so that the next page shows
@@ -142,7 +142,7 @@ impl Checkout {
     /// # Errors
     /// [`WriteError`] if an order can't be written.
     pub(crate) async fn wait_for_running_purchases(&self) -> Result<(), WriteError> {
-        self.flights.settled().await;
+        self.locks.settled().await;
         self.replica.settled().await
     }
 
@@ -164,9 +164,9 @@ impl Checkout {
         recorded: RecordedSale,
         confirmed: bool,
     ) -> Result<Option<StoredOrder>, WriteError> {
-        let writing = self.closings.writing().await;
+        let writing = self.closed_actors.writing().await;
         for at in recorded.advances.iter().map(|step| step.at).chain([recorded.at]) {
-            if writing.too_late(at) && !self.knows(at).await {
+            if writing.too_late(at) && !self.has_stored_entry(at).await {
                 return Ok(None);
             }
         }
@@ -174,12 +174,12 @@ impl Checkout {
         Ok(Some(stored.unwrap_or_else(|| unreachable!("the writer answers a Place with the order"))))
     }
 
-    async fn knows(&self, at: SaleRef) -> bool {
+    async fn has_stored_entry(&self, at: SaleRef) -> bool {
         let seen = self.store.sales_between(at.actor, at.seq, at.seq).await;
         seen.is_ok_and(|seen| !seen.is_empty())
     }
 
-    async fn stored(&self, orders: &[OrderId]) -> Result<BTreeMap<OrderId, StoredOrder>, Refused> {
+    async fn load_orders(&self, orders: &[OrderId]) -> Result<BTreeMap<OrderId, StoredOrder>, Refused> {
         self.store.orders(orders.to_vec()).await.map_err(|error| {
             tracing::error!(%error, "the orders can't be read");
             Refused::NotNow { status: 503, why: "this order replica can't read its data; try again".into() }
@@ -187,12 +187,12 @@ impl Checkout {
     }
 
     /// Returns the receipt. Waits a moment until the other order replicas have a copy of the order.
-    async fn receipt(&self, stored: StoredOrder, items: Vec<domain::ItemState>) -> Receipt {
+    async fn receipt_after_replication(&self, stored: StoredOrder, items: Vec<domain::ItemState>) -> Receipt {
         let peers = self.links.keeping_up();
         let me = self.replica.published().me;
         // Only entries that were written here have to be pushed.
         if let Some((actor, seq)) = stored.placed.iter().find(|(actor, _)| Some(*actor) == me) {
-            let others: Vec<_> = peers.into_iter().filter(|peer| !self.has(peer, &stored)).collect();
+            let others: Vec<_> = peers.into_iter().filter(|peer| !self.peer_has_order(peer, &stored)).collect();
             if !others.is_empty() {
                 self.replica.wait_for_copies(&others, *actor, *seq, REPLICATION_WAIT).await;
             }
@@ -205,11 +205,11 @@ impl Checkout {
     pub(crate) fn copies(&self, stored: &StoredOrder) -> (usize, OrderState) {
         let peers = self.links.peers();
         let whole = 1 + self.replica.published().standbys;
-        let copies = whole + peers.iter().filter(|peer| self.has(peer, stored)).count();
+        let copies = whole + peers.iter().filter(|peer| self.peer_has_order(peer, stored)).count();
         (copies, if copies == whole + peers.len() { OrderState::Settled } else { OrderState::Confirmed })
     }
 
-    fn has(&self, peer: &str, stored: &StoredOrder) -> bool {
+    fn peer_has_order(&self, peer: &str, stored: &StoredOrder) -> bool {
         // The writer of an entry has it, even before it reports so.
         let writer = self.replica.actor_of(peer);
         stored.placed.iter().any(|(actor, seq)| writer == Some(*actor) || self.replica.held_by(peer, *actor) >= *seq)

@@ -40,7 +40,7 @@ impl ClosedActors {
 
     /// Handles a report of `retired` actors: their sales are refused. Actors that were closed a while ago and are not among
     /// them are accepted again.
-    pub(crate) async fn hears_of(&self, retired: &Retired) {
+    pub(crate) async fn apply_retirements(&self, retired: &Retired) {
         let is_known = |closed: &Closed| {
             let known = |(actor, end): (&ActorId, &Head)| closed.get(actor).is_some_and(|(after, _)| *after == end.seq);
             retired.iter().all(known) && closed.len() == retired.len()
@@ -76,24 +76,24 @@ mod tests {
 
     #[tokio::test]
     async fn a_sale_after_the_end_comes_too_late_until_the_actor_is_open_again() {
-        let closings = ClosedActors::default();
-        let late = async |seq| closings.writing().await.too_late(SaleRef { actor: ACTOR, seq });
+        let closed_actors = ClosedActors::default();
+        let late = async |seq| closed_actors.writing().await.too_late(SaleRef { actor: ACTOR, seq });
         assert!(!late(8).await);
-        closings.close(ACTOR, 7).await;
+        closed_actors.close(ACTOR, 7).await;
         assert_eq!((late(7).await, late(8).await), (false, true));
-        closings.hears_of(&Retired::default()).await;
+        closed_actors.apply_retirements(&Retired::default()).await;
         assert!(late(8).await, "not given up yet");
-        closings.reopen(ACTOR).await;
+        closed_actors.reopen(ACTOR).await;
         assert!(!late(8).await);
-        closings.hears_of(&Retired::from([(ACTOR, Head { seq: 7, ..Head::genesis(ACTOR) })])).await;
+        closed_actors.apply_retirements(&Retired::from([(ACTOR, Head { seq: 7, ..Head::genesis(ACTOR) })])).await;
         assert_eq!((late(7).await, late(8).await), (false, true));
     }
 
     #[tokio::test]
     async fn a_closing_waits_for_the_sale_that_is_being_written() {
-        let closings = ClosedActors::default();
-        let writing = closings.writing().await;
-        let closing = closings.close(ACTOR, 7);
+        let closed_actors = ClosedActors::default();
+        let writing = closed_actors.writing().await;
+        let closing = closed_actors.close(ACTOR, 7);
         tokio::pin!(closing);
         assert!(futures::poll!(&mut closing).is_pending());
         drop(writing);

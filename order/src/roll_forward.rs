@@ -43,7 +43,7 @@ async fn look(
 ) -> Result<(), CallError> {
     let caller = checkout.catalogs.caller();
     let heads: HeadsReport = caller.get(catalog, "/internal/journal/heads", DEADLINE).await?;
-    checkout.closings.hears_of(&heads.held.retired).await;
+    checkout.closed_actors.apply_retirements(&heads.held.retired).await;
     for (actor, head) in heads.held.heads {
         let listed = comparison.due(&catalog.name, actor);
         let retired = heads.held.retired.contains_key(&actor);

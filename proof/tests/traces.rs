@@ -128,7 +128,7 @@ impl Stage {
     }
 
     fn read(&mut self, from: &str, to: &str) {
-        let asks = self.at(to).disk.held.asks();
+        let asks = self.at(to).disk.held.pull_positions();
         let disk = &self.replicas[from].disk;
         let runs = disk
             .held
@@ -136,8 +136,8 @@ impl Stage {
             .keys()
             .filter_map(|actor| disk.run_after(*actor, asks.get(actor).copied().unwrap_or(0), 1000));
         let runs: Vec<Run> = runs.collect();
-        let gone_on = self.replicas[to].disk.held.gone_on(&disk.held.heads);
-        for (actor, why) in gone_on {
+        let written_after_retirement = self.replicas[to].disk.held.written_after_retirement(&disk.held.heads);
+        for (actor, why) in written_after_retirement {
             self.say(&format!("{to} freezes {}: {why}", self.name(actor).to_owned()));
         }
         for run in &runs {

@@ -1,8 +1,8 @@
 //! `cart layout`: changes the layout of the tier, and waits until the previous one is dropped.
 
 use super::change::Change;
-use super::look::{DEADLINE, Everyone};
-use super::map::{bad, map, moves, tell_moves};
+use super::look::{CartReplicas, DEADLINE};
+use super::map::{bad, map, moves, print_moves};
 use serve::command_line::{Fatal, Place};
 use std::time::{Duration, Instant};
 use wire::cart::{BucketCounts, LayoutReport, Places};
@@ -16,14 +16,14 @@ pub(super) async fn layout(places: &[Place], change: &Change, dry_run: bool) -> 
     if change.is_none() || dry_run {
         return map(places, change).await;
     }
-    let everyone = Everyone::of(places)?;
+    let everyone = CartReplicas::of(places)?;
     let (layouts, knows) = everyone.layouts().await?;
     let wanted = change.of(&layouts, &everyone.members)?;
     let would = layouts.change(wanted.clone()).map_err(bad)?;
     if let Some(next) = layouts.next() {
         eprintln!("Layout {} is not complete yet, and this one replaces it.", next.version);
     }
-    tell_moves(&moves(layouts.now(), would.latest())?, "will move");
+    print_moves(&moves(layouts.now(), would.latest())?, "will move");
     let before = everyone.held().await;
     let stands: Result<LayoutReport, _> = everyone.caller.put(knows, "/layout", &wanted, DEADLINE).await;
     let version = stands.map_err(|error| Fatal::Failed(error.to_string()))?.layouts.latest().version;
@@ -37,7 +37,7 @@ pub(super) async fn layout(places: &[Place], change: &Change, dry_run: bool) -> 
 }
 
 /// Waits until this layout is the only active one.
-async fn until_settled(everyone: &Everyone<'_>, version: u32) -> Result<(), Fatal> {
+async fn until_settled(everyone: &CartReplicas<'_>, version: u32) -> Result<(), Fatal> {
     let mut told = Instant::now();
     loop {
         tokio::time::sleep(POLL_INTERVAL).await;

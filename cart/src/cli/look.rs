@@ -11,12 +11,12 @@ use wire::cart::{BucketCounts, LayoutReport, Layouts};
 pub(super) const DEADLINE: Duration = Duration::from_secs(5);
 
 /// All cart replicas in env.cfg.
-pub(super) struct Everyone<'a> {
+pub(super) struct CartReplicas<'a> {
     pub(super) caller: Caller,
     pub(super) members: Vec<&'a Member>,
 }
 
-impl<'a> Everyone<'a> {
+impl<'a> CartReplicas<'a> {
     pub(super) fn of(places: &'a [Place]) -> Result<Self, Fatal> {
         let first = places.first().ok_or_else(|| Fatal::Usage("env.cfg has no cart replica".into()))?;
         let caller = Caller::new(&first.secrets, &first.member.name);

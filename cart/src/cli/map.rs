@@ -1,21 +1,21 @@
 //! `cart map`: shows the objects of each replica, and what a change of layout would move.
 
 use super::change::Change;
-use super::look::Everyone;
+use super::look::CartReplicas;
 use placement::{Balance, Load, Moves, balance, movement};
 use serve::command_line::{Fatal, Place};
 use std::collections::BTreeMap;
 use wire::cart::{BucketCounts, COPIES, Layout, LayoutChangeError};
 
 pub(super) async fn map(places: &[Place], change: &Change) -> Result<(), Fatal> {
-    let everyone = Everyone::of(places)?;
+    let everyone = CartReplicas::of(places)?;
     let (layouts, _) = everyone.layouts().await?;
     let held = everyone.held().await;
     show(layouts.now(), &held)?;
     if let Some(next) = layouts.next() {
         println!();
         show(next, &held)?;
-        tell_moves(&moves(layouts.now(), next)?, "moves");
+        print_moves(&moves(layouts.now(), next)?, "moves");
         let lacking: Vec<&str> = layouts.lacking().map(String::as_str).collect();
         println!("Not finished yet: {}.", lacking.join(", "));
     }
@@ -24,7 +24,7 @@ pub(super) async fn map(places: &[Place], change: &Change) -> Result<(), Fatal> 
         let would = layouts.change(wanted).map_err(bad)?;
         println!();
         show(would.latest(), &[])?;
-        tell_moves(&moves(layouts.now(), would.latest())?, "would move");
+        print_moves(&moves(layouts.now(), would.latest())?, "would move");
     }
     Ok(())
 }
@@ -39,7 +39,7 @@ pub(super) fn moves(before: &Layout, after: &Layout) -> Result<Moves, Fatal> {
     Ok(movement(&before.placement().map_err(bad)?, &after.placement().map_err(bad)?, COPIES))
 }
 
-pub(super) fn tell_moves(Moves { copies, moved, share, least_share }: &Moves, verb: &str) {
+pub(super) fn print_moves(Moves { copies, moved, share, least_share }: &Moves, verb: &str) {
     let (share, least) = (100.0 * share, 100.0 * least_share);
     println!(
         "{moved} of {copies} copies of buckets {verb}: {share:.1} % (no placement could do with less than {least:.1} %)."

@@ -1,6 +1,6 @@
 //! `cart where`: shows the holders of an object, or where a CRUSH map places numbers.
 
-use super::look::{DEADLINE, Everyone};
+use super::look::{CartReplicas, DEADLINE};
 use super::map::bad;
 use cluster::Member;
 use futures::future::join_all;
@@ -47,7 +47,7 @@ pub(super) fn of_numbers(file: &Path, rule: &str, replicas: u16, input: Input) -
 
 /// Prints the holders of an object under each active layout, and the state that each replica has.
 pub(super) async fn of_key(places: &[Place], key: &Key) -> Result<(), Fatal> {
-    let everyone = Everyone::of(places)?;
+    let everyone = CartReplicas::of(places)?;
     let (layouts, _) = everyone.layouts().await?;
     let bucket = Places::bucket_of(key);
     println!("{key} is in bucket {bucket}.");
@@ -62,7 +62,7 @@ pub(super) async fn of_key(places: &[Place], key: &Key) -> Result<(), Fatal> {
     Ok(())
 }
 
-async fn had<'a>(everyone: &Everyone<'_>, member: &'a Member, key: &Key) -> (&'a str, String) {
+async fn had<'a>(everyone: &CartReplicas<'_>, member: &'a Member, key: &Key) -> (&'a str, String) {
     let asks = [ReadRequest { key: key.clone(), epoch: None }];
     let answer: Result<Vec<ReadReply>, _> =
         everyone.caller.post(member, "/internal/objects/read", &asks, DEADLINE).await;

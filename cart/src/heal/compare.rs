@@ -38,11 +38,11 @@ pub(crate) async fn compare(peers: Peers, with: Member) {
 /// # Errors
 /// [`HealError`]. Objects that were fetched before stay.
 async fn compare_once(peers: &Peers, with: &Member) -> Result<usize, HealError> {
-    let Some((standing, whole)) = layouts::exchange(peers, with).await? else { return Ok(0) };
-    let tier = &peers.tier;
-    let shared = |bucket| standing.places().share(bucket, tier.me.name.as_str(), with.name.as_str());
-    let mine = tier.objects.digests().of(shared);
-    let path = format!("/internal/digests?with={}&root={}", tier.me.name, digests::root(&mine));
+    let Some((layout_status, whole)) = layouts::exchange(peers, with).await? else { return Ok(0) };
+    let app = &peers.app;
+    let shared = |bucket| layout_status.places().share(bucket, app.me.name.as_str(), with.name.as_str());
+    let mine = app.objects.digests().of(shared);
+    let path = format!("/internal/digests?with={}&root={}", app.me.name, digests::root(&mine));
     let theirs: BucketDigests = peers.caller.get(with, &path, DEADLINE).await?;
     let mut fetched = 0;
     for bucket in lacking(&mine, &theirs) {
@@ -50,13 +50,13 @@ async fn compare_once(peers: &Peers, with: &Member) -> Result<usize, HealError> 
             fetched += fetch_bucket(peers, with, bucket).await?;
         }
     }
-    peers.compared.note(standing.epoch(), &with.name, whole);
+    peers.compared.note(layout_status.epoch(), &with.name, whole);
     Ok(fetched)
 }
 
 async fn fetch_bucket(peers: &Peers, with: &Member, bucket: u16) -> Result<usize, HealError> {
     let theirs: ObjectDigests = peers.caller.get(with, &format!("/internal/digests/{bucket}"), DEADLINE).await?;
-    let mine = peers.tier.objects.bucket(bucket).await?;
+    let mine = peers.app.objects.bucket(bucket).await?;
     let wanted = lacking(&mine, &theirs);
     for keys in wanted.chunks(PORTION) {
         let asks: Vec<ReadRequest> = keys.iter().map(|key| ReadRequest { key: key.clone(), epoch: None }).collect();
@@ -67,7 +67,7 @@ async fn fetch_bucket(peers: &Peers, with: &Member, bucket: u16) -> Result<usize
             ReadReply::Behind(_) => None,
         });
         let merges = merges(keys, found.collect());
-        let outcomes = peers.tier.objects.merge(merges.clone()).await?;
+        let outcomes = peers.app.objects.merge(merges.clone()).await?;
         for (merge, outcome) in merges.iter().zip(&outcomes) {
             if let Merged::Refused(why) = outcome {
                 return Err(HealError::Refused { key: merge.key.clone(), why: why.clone() });

@@ -21,13 +21,14 @@ const MAX_INTERVAL: Duration = Duration::from_secs(30);
 pub(crate) async fn forget_empty(peers: Peers, after: Duration) {
     loop {
         tokio::time::sleep(after.min(MAX_INTERVAL)).await;
-        let standing = peers.tier.objects.standing();
+        let layout_status = peers.app.objects.layout_status();
         // Not during a change of layout, which causes enough work.
-        let Some(standing) = standing.filter(|standing| standing.layouts().next().is_none() && standing.is_whole())
+        let Some(layout_status) =
+            layout_status.filter(|layout_status| layout_status.layouts().next().is_none() && layout_status.is_whole())
         else {
             continue;
         };
-        match forget_once(&peers, &standing, after).await {
+        match forget_once(&peers, &layout_status, after).await {
             Ok(0) => (),
             Ok(carts) => tracing::info!(carts, "deleted expired empty carts"),
             Err(error) => tracing::debug!(%error, "no empty cart is deleted until all replicas agree"),
@@ -35,22 +36,22 @@ pub(crate) async fn forget_empty(peers: Peers, after: Duration) {
     }
 }
 
-async fn forget_once(peers: &Peers, standing: &LayoutStatus, after: Duration) -> Result<usize, HealError> {
+async fn forget_once(peers: &Peers, layout_status: &LayoutStatus, after: Duration) -> Result<usize, HealError> {
     let before_ms = clock::now_ms().saturating_sub(u64::try_from(after.as_millis()).unwrap_or(u64::MAX));
-    let empty = peers.tier.objects.empty_since(before_ms).await?;
+    let empty = peers.app.objects.empty_since(before_ms).await?;
     let is_mine = |key: &Key| {
-        let first = standing.places().sets(Places::bucket_of(key)).next().and_then(<[String]>::first);
-        first.is_some_and(|first| first == peers.tier.me.name.as_str())
+        let first = layout_status.places().sets(Places::bucket_of(key)).next().and_then(<[String]>::first);
+        first.is_some_and(|first| first == peers.app.me.name.as_str())
     };
     let mine: Vec<DeleteRequest> = empty.into_iter().filter(|forget| is_mine(&forget.key)).collect();
     let mut forgotten = 0;
     for candidates in mine.chunks(PORTION) {
-        let confirmed = confirmed(peers, standing, candidates).await?;
+        let confirmed = confirmed(peers, layout_status, candidates).await?;
         forgotten += confirmed.len();
         let others = peers.fleet.members().iter();
         let told = others.map(|to| peers.caller.post::<_, ()>(to, "/internal/objects/forget", &confirmed, DEADLINE));
         try_join_all(told).await?;
-        peers.tier.objects.forget(confirmed, None).await?;
+        peers.app.objects.forget(confirmed, None).await?;
     }
     Ok(forgotten)
 }
@@ -58,7 +59,7 @@ async fn forget_once(peers: &Peers, standing: &LayoutStatus, after: Duration) ->
 /// Returns the candidates whose state every other replica confirms. A replica that does not hold the object may also have none.
 async fn confirmed(
     peers: &Peers,
-    standing: &LayoutStatus,
+    layout_status: &LayoutStatus,
     candidates: &[DeleteRequest],
 ) -> Result<Vec<DeleteRequest>, HealError> {
     let asks: Vec<ReadRequest> =
@@ -72,7 +73,7 @@ async fn confirmed(
         others.iter().zip(&answers).all(|(other, had)| match had.get(at) {
             Some(ReadReply::Copy { object: Some(object), .. }) => Digest(object.digest()) == forget.digest,
             Some(ReadReply::Copy { object: None, .. }) => {
-                !standing.places().holds(Places::bucket_of(&forget.key), other.name.as_str())
+                !layout_status.places().holds(Places::bucket_of(&forget.key), other.name.as_str())
             }
             Some(ReadReply::Behind(_)) | None => false,
         })

@@ -18,7 +18,7 @@ pub(crate) async fn deliver(peers: Peers) {
         while sending.try_join_next().is_some() {}
         let ready = |name: &String| name.parse::<ReplicaName>().is_ok_and(|name| peers.fleet.is_ready(&name));
         let due = {
-            let mut owed = peers.tier.objects.owed();
+            let mut owed = peers.app.objects.owed();
             #[expect(clippy::cast_precision_loss, reason = "a figure for people")]
             metrics::gauge!("cart_hints").set(owed.len() as f64);
             owed.due(ready, PORTION)
@@ -27,10 +27,10 @@ pub(crate) async fn deliver(peers: Peers) {
             let peers = peers.clone();
             sending.spawn(async move {
                 match send(&peers, &due).await {
-                    Ok(()) => peers.tier.objects.owed().delivered(&due),
+                    Ok(()) => peers.app.objects.owed().delivered(&due),
                     Err(error) => {
                         tracing::debug!(to = due.to, %error, "can't deliver hints; will retry");
-                        peers.tier.objects.owed().failed(&due.to);
+                        peers.app.objects.owed().failed(&due.to);
                     }
                 }
             });

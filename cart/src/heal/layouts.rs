@@ -48,7 +48,7 @@ impl Compared {
 
 /// Exchanges the known layouts with another replica.
 async fn ask(peers: &Peers, with: &Member) -> Result<LayoutKnowledge, HealError> {
-    let known = peers.tier.known(peers.tier.objects.standing().as_deref());
+    let known = peers.app.known(peers.app.objects.layout_status().as_deref());
     Ok(peers.caller.post(with, "/internal/layouts", &known, DEADLINE).await?)
 }
 
@@ -56,21 +56,21 @@ async fn ask(peers: &Peers, with: &Member) -> Result<LayoutKnowledge, HealError>
 /// peer's data is complete for the current layout.
 pub(super) async fn exchange(peers: &Peers, with: &Member) -> Result<Option<(Arc<LayoutStatus>, bool)>, HealError> {
     let LayoutKnowledge { layouts, whole, .. } = ask(peers, with).await?;
-    let standing = match layouts {
-        Some(theirs) => peers.tier.objects.learn(LayoutEvent::Heard(theirs)).await??,
-        None => peers.tier.objects.standing(),
+    let layout_status = match layouts {
+        Some(theirs) => peers.app.objects.learn(LayoutEvent::Heard(theirs)).await??,
+        None => peers.app.objects.layout_status(),
     };
-    Ok(standing.map(|standing| {
-        let whole = whole >= standing.layouts().now().version;
-        (standing, whole)
+    Ok(layout_status.map(|layout_status| {
+        let whole = whole >= layout_status.layouts().now().version;
+        (layout_status, whole)
     }))
 }
 
 /// Notes that this replica has all data, because all `members` share it.
-pub(crate) async fn share(peers: &Peers, members: &[Member]) {
+pub(crate) async fn init_shared_layout(peers: &Peers, members: &[Member]) {
     let layout = Layout::first(members.iter().map(|member| (member.name.to_string(), member.ip.to_string())));
-    let layouts = Layouts::first(layout, BTreeSet::from([peers.tier.me.birth.clone()]));
-    while let Err(error) = peers.tier.objects.learn(LayoutEvent::Heard(layouts.clone())).await {
+    let layouts = Layouts::first(layout, BTreeSet::from([peers.app.me.birth.clone()]));
+    while let Err(error) = peers.app.objects.learn(LayoutEvent::Heard(layouts.clone())).await {
         tracing::warn!(%error, "the layout is not known yet");
         tokio::time::sleep(INTERVAL).await;
     }
@@ -83,13 +83,13 @@ pub(crate) async fn share(peers: &Peers, members: &[Member]) {
 /// [`OtherStore`] if the other replicas keep their data in PostgreSQL.
 pub(crate) async fn find_layout(peers: &Peers, members: &[Member], may_create: bool) -> Result<(), OtherStore> {
     let first = Layout::first(members.iter().map(|member| (member.name.to_string(), member.ip.to_string())));
-    while peers.tier.objects.standing().is_none() {
-        let others = members.iter().filter(|member| member.name != peers.tier.me.name);
+    while peers.app.objects.layout_status().is_none() {
+        let others = members.iter().filter(|member| member.name != peers.app.me.name);
         let answers = join_all(others.map(|other| ask(peers, other))).await;
         if answers.iter().any(|answer| answer.as_ref().is_err_and(is_from_shared_store)) {
             return Err(OtherStore);
         }
-        let (mut births, mut heard) = (BTreeSet::from([peers.tier.me.birth.clone()]), Vec::new());
+        let (mut births, mut heard) = (BTreeSet::from([peers.app.me.birth.clone()]), Vec::new());
         for LayoutKnowledge { layouts, birth, .. } in answers.into_iter().flatten() {
             match layouts {
                 Some(layouts) => heard.push(layouts),
@@ -101,13 +101,13 @@ pub(crate) async fn find_layout(peers: &Peers, members: &[Member], may_create: b
             heard.push(Layouts::first(first.clone(), births));
         }
         for layouts in heard {
-            match peers.tier.objects.learn(LayoutEvent::Heard(layouts)).await {
+            match peers.app.objects.learn(LayoutEvent::Heard(layouts)).await {
                 Ok(Ok(_)) => (),
                 Ok(Err(error)) => tracing::error!(%error, "rejected an invalid layout"),
                 Err(error) => tracing::warn!(%error, "can't store a layout; will retry"),
             }
         }
-        if peers.tier.objects.standing().is_none() {
+        if peers.app.objects.layout_status().is_none() {
             tokio::time::sleep(INTERVAL).await;
         }
     }
@@ -120,13 +120,13 @@ fn is_from_shared_store(error: &HealError) -> bool {
 
 /// Adds this replica to the layout, and waits until the change is complete. Another change at the same time may leave it out; then
 /// it is added again.
-pub(crate) async fn take_share(peers: &Peers, members: &[Member]) {
-    let me = &peers.tier.me.name;
+pub(crate) async fn join_layout(peers: &Peers, members: &[Member]) {
+    let me = &peers.app.me.name;
     let Some(host) = members.iter().find(|member| member.name == *me).map(|member| member.ip.to_string()) else {
         return;
     };
-    while let Some(standing) = peers.tier.objects.standing() {
-        let layouts = standing.layouts();
+    while let Some(layout_status) = peers.app.objects.layout_status() {
+        let layouts = layout_status.layouts();
         if layouts.next().is_none() {
             if layouts.now().holders.contains_key(me.as_str()) {
                 return;
@@ -134,7 +134,7 @@ pub(crate) async fn take_share(peers: &Peers, members: &[Member]) {
             let add = [(me.as_str(), host.clone())].into();
             let share = LayoutDiff { add, remove: Vec::new(), lost: Vec::new() };
             match layouts.differing(&share) {
-                Ok(wanted) => match peers.tier.objects.learn(LayoutEvent::Change(wanted)).await {
+                Ok(wanted) => match peers.app.objects.learn(LayoutEvent::Change(wanted)).await {
                     Ok(Ok(_)) => tracing::info!("joined the layout"),
                     Ok(Err(error)) => tracing::error!(%error, "can't join the layout"),
                     Err(error) => tracing::warn!(%error, "can't join the layout; will retry"),
@@ -147,14 +147,17 @@ pub(crate) async fn take_share(peers: &Peers, members: &[Member]) {
 }
 
 /// Records that this replica's data is complete as soon as it is. Runs as long as the process.
-pub(crate) async fn keep_up(peers: Peers) {
+pub(crate) async fn mark_complete_when_synced(peers: Peers) {
     loop {
         tokio::time::sleep(INTERVAL).await;
-        let Some(standing) = peers.tier.objects.standing().filter(|standing| !standing.is_whole()) else { continue };
-        let epoch = standing.epoch();
+        let Some(layout_status) = peers.app.objects.layout_status().filter(|layout_status| !layout_status.is_whole())
+        else {
+            continue;
+        };
+        let epoch = layout_status.epoch();
         let heard = peers.compared.under(epoch);
-        if standing.lacks_nothing(peers.tier.me.name.as_str(), &heard) {
-            match peers.tier.objects.learn(LayoutEvent::Whole(epoch)).await {
+        if layout_status.lacks_nothing(peers.app.me.name.as_str(), &heard) {
+            match peers.app.objects.learn(LayoutEvent::Whole(epoch)).await {
                 Ok(_) => tracing::info!(%epoch, "this replica's data is complete"),
                 Err(error) => tracing::warn!(%error, "can't record that the data is complete; will retry"),
             }

@@ -4,10 +4,10 @@
 mod compare;
 mod garbage;
 mod hints;
-mod home;
 mod layouts;
+mod misplaced;
 
-use crate::http::Tier;
+use crate::http::AppState;
 use crate::layout_status::LayoutError;
 use cluster::Member;
 use crdt::Object;
@@ -18,8 +18,8 @@ use wire::cart::{Key, Merge, Places};
 pub(crate) use compare::compare;
 pub(crate) use garbage::forget_empty;
 pub(crate) use hints::deliver;
-pub(crate) use home::bring_home;
-pub(crate) use layouts::{Compared, find_layout, keep_up, share, take_share};
+pub(crate) use layouts::{Compared, find_layout, init_shared_layout, join_layout, mark_complete_when_synced};
+pub(crate) use misplaced::move_misplaced_objects;
 
 /// Maximum time for another replica's answer.
 const DEADLINE: Duration = Duration::from_secs(2);
@@ -29,7 +29,7 @@ const PORTION: usize = 200;
 /// The other replicas, for the healing tasks. Cheap to clone.
 #[derive(Clone)]
 pub(crate) struct Peers {
-    pub(crate) tier: Tier,
+    pub(crate) app: AppState,
     pub(crate) caller: Caller,
     pub(crate) fleet: Fleet,
     pub(crate) compared: Compared,
@@ -69,7 +69,7 @@ fn merges(keys: &[Key], found: Vec<Option<Object>>) -> Vec<Merge> {
 impl Peers {
     /// Reads the current states of these keys, as merge requests.
     async fn states(&self, keys: Vec<Key>) -> Result<Vec<Merge>, HealError> {
-        Ok(merges(&keys, self.tier.objects.objects(keys.clone()).await?))
+        Ok(merges(&keys, self.app.objects.objects(keys.clone()).await?))
     }
 
     fn member(&self, name: &str) -> Option<&Member> {

@@ -1,6 +1,6 @@
 //! Digests for comparisons between replicas: of all buckets that both hold, then of the objects of one bucket.
 
-use super::Tier;
+use super::AppState;
 use crate::digests;
 use actix_web::web::{Data, Json, Path};
 use cluster::ReplicaName;
@@ -22,19 +22,19 @@ pub(super) struct Compare {
 /// The digests of the buckets that both replicas hold; none if all of them are equal.
 pub(super) async fn buckets(
     _: Insider,
-    tier: Data<Tier>,
+    app: Data<AppState>,
     compare: input::Query<Compare>,
 ) -> Result<Json<BucketDigests>, Refusal> {
     let Compare { with, root } = compare.into_inner();
     let with: ReplicaName =
         with.parse().map_err(|error: cluster::InvalidReplicaName| Problem::invalid("with", error.to_string()))?;
-    let standing = tier.standing()?;
-    let shared = |bucket| standing.places().share(bucket, tier.me.name.as_str(), with.as_str());
-    let mine = tier.objects.digests().of(shared);
+    let layout_status = app.layout_status()?;
+    let shared = |bucket| layout_status.places().share(bucket, app.me.name.as_str(), with.as_str());
+    let mine = app.objects.digests().of(shared);
     Ok(Json(if digests::root(&mine) == root { BucketDigests::new() } else { mine }))
 }
 
 /// The digests of the objects in one bucket.
-pub(super) async fn bucket(_: Insider, tier: Data<Tier>, bucket: Path<u16>) -> Result<Json<ObjectDigests>, Refusal> {
-    Ok(Json(tier.objects.bucket(bucket.into_inner()).await?))
+pub(super) async fn bucket(_: Insider, app: Data<AppState>, bucket: Path<u16>) -> Result<Json<ObjectDigests>, Refusal> {
+    Ok(Json(app.objects.bucket(bucket.into_inner()).await?))
 }

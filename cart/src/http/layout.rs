@@ -1,6 +1,6 @@
 //! Layouts: operators read and change them, and replicas exchange them.
 
-use super::{SHARED_STORE, Tier};
+use super::{AppState, SHARED_STORE};
 use crate::layout_status::{LayoutEvent, LayoutStatus};
 use actix_web::HttpResponse;
 use actix_web::web::{Data, Json};
@@ -9,8 +9,8 @@ use serve::{Insider, Operator, Refusal, input};
 use std::sync::Arc;
 use wire::cart::{BucketCounts, LayoutKnowledge, LayoutReport, LayoutRequest};
 
-fn shown(standing: &LayoutStatus) -> LayoutReport {
-    LayoutReport { layouts: standing.layouts().clone(), whole: standing.whole() }
+fn shown(layout_status: &LayoutStatus) -> LayoutReport {
+    LayoutReport { layouts: layout_status.layouts().clone(), whole: layout_status.whole() }
 }
 
 /// Returns the refusal of a shop without layouts.
@@ -23,50 +23,50 @@ fn shared_store() -> Problem {
 }
 
 /// `GET /layout`: the layouts that this replica knows, and whether its data is complete.
-pub(super) async fn show(_: Operator, tier: Data<Tier>) -> Result<HttpResponse, Refusal> {
-    Ok(HttpResponse::Ok().json(shown(&*tier.standing()?)))
+pub(super) async fn show(_: Operator, app: Data<AppState>) -> Result<HttpResponse, Refusal> {
+    Ok(HttpResponse::Ok().json(shown(&*app.layout_status()?)))
 }
 
 /// `PUT /layout`: starts a change to another layout. The other replicas learn of it with their next comparison.
 pub(super) async fn change(
     _: Operator,
-    tier: Data<Tier>,
+    app: Data<AppState>,
     wanted: input::Json<LayoutRequest>,
 ) -> Result<Json<LayoutReport>, Refusal> {
-    tier.standing()?;
-    if tier.objects.is_shared() {
+    app.layout_status()?;
+    if app.objects.is_shared() {
         return Err(shared_store().into());
     }
-    let standing = learn(&tier, LayoutEvent::Change(wanted.into_inner())).await?;
-    let standing = standing.map_or_else(|| tier.standing(), Ok)?;
-    let layouts = standing.layouts();
+    let layout_status = learn(&app, LayoutEvent::Change(wanted.into_inner())).await?;
+    let layout_status = layout_status.map_or_else(|| app.layout_status(), Ok)?;
+    let layouts = layout_status.layouts();
     tracing::info!(epoch = %layouts.epoch(), by = %layouts.latest().by, "the layout changes");
-    Ok(Json(shown(&standing)))
+    Ok(Json(shown(&layout_status)))
 }
 
 /// `GET /layout/objects`: the number of objects here, by bucket.
-pub(super) async fn objects(_: Operator, tier: Data<Tier>) -> Json<BucketCounts> {
-    Json(tier.objects.digests().counts())
+pub(super) async fn objects(_: Operator, app: Data<AppState>) -> Json<BucketCounts> {
+    Json(app.objects.digests().counts())
 }
 
 /// Learns the layouts of another replica, and returns those of this one.
 pub(super) async fn exchange(
     _: Insider,
-    tier: Data<Tier>,
+    app: Data<AppState>,
     known: input::Json<LayoutKnowledge>,
 ) -> Result<Json<LayoutKnowledge>, Refusal> {
     // Replicas that share their data never call this, so the caller has files of its own.
-    if tier.objects.is_shared() {
+    if app.objects.is_shared() {
         return Err(shared_store().into());
     }
-    let standing = match known.into_inner().layouts {
-        Some(theirs) => learn(&tier, LayoutEvent::Heard(theirs)).await?,
-        None => tier.objects.standing(),
+    let layout_status = match known.into_inner().layouts {
+        Some(theirs) => learn(&app, LayoutEvent::Heard(theirs)).await?,
+        None => app.objects.layout_status(),
     };
-    Ok(Json(tier.known(standing.as_deref())))
+    Ok(Json(app.known(layout_status.as_deref())))
 }
 
-async fn learn(tier: &Tier, news: LayoutEvent) -> Result<Option<Arc<LayoutStatus>>, Problem> {
-    let learnt = tier.objects.learn(news).await.map_err(|error| error.problem())?;
+async fn learn(app: &AppState, news: LayoutEvent) -> Result<Option<Arc<LayoutStatus>>, Problem> {
+    let learnt = app.objects.learn(news).await.map_err(|error| error.problem())?;
     learnt.map_err(|error| Problem::named(error.to_string()))
 }

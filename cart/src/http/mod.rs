@@ -22,32 +22,32 @@ pub(crate) const SHARED_STORE: &str = "shared";
 
 /// The data of the handlers.
 #[derive(Clone)]
-pub(crate) struct Tier {
+pub(crate) struct AppState {
     pub(crate) me: Identity,
     pub(crate) objects: Store,
 }
 
-impl Tier {
+impl AppState {
     /// What this replica tells other replicas about itself.
-    pub(crate) fn known(&self, standing: Option<&LayoutStatus>) -> LayoutKnowledge {
+    pub(crate) fn known(&self, layout_status: Option<&LayoutStatus>) -> LayoutKnowledge {
         LayoutKnowledge {
-            layouts: standing.map(|standing| standing.layouts().clone()),
-            whole: standing.map_or(0, LayoutStatus::whole),
+            layouts: layout_status.map(|layout_status| layout_status.layouts().clone()),
+            whole: layout_status.map_or(0, LayoutStatus::whole),
             birth: self.me.birth.clone(),
         }
     }
 
     /// The layout status. Returns an error while the replica still asks the others for a layout.
-    fn standing(&self) -> Result<Arc<LayoutStatus>, Problem> {
+    fn layout_status(&self) -> Result<Arc<LayoutStatus>, Problem> {
         let why = "this replica does not know the layout yet; try again in a moment";
-        self.objects.standing().ok_or_else(|| Problem::definite(503, "no-layout", why))
+        self.objects.layout_status().ok_or_else(|| Problem::definite(503, "no-layout", why))
     }
 }
 
-pub(crate) fn routes(tier: &Tier) -> impl Fn(&mut ServiceConfig) + Clone + Send + 'static {
-    let tier = tier.clone();
+pub(crate) fn routes(app: &AppState) -> impl Fn(&mut ServiceConfig) + Clone + Send + 'static {
+    let app = app.clone();
     move |config| {
-        config.app_data(Data::new(tier.clone()));
+        config.app_data(Data::new(app.clone()));
         endpoint::register(config, endpoints(), |resource| resource);
     }
 }

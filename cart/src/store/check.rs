@@ -25,7 +25,7 @@ pub(super) fn compare(objects: &dyn Data) -> sql::Result<(usize, Vec<String>)> {
     differences.extend(listed.into_iter().map(|(category, key)| format!("{key}: is listed under category {category}")));
     // The replicas of shared tables know their layout from env.cfg.
     if !objects.is_shared()
-        && let Err(error) = tables::standing(objects)
+        && let Err(error) = tables::layout_status(objects)
     {
         differences.push(format!("the stored layouts can't be read: {error}"));
     }

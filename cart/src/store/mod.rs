@@ -60,8 +60,8 @@ impl Store {
 
 /// The replicas that have objects, as far as this database knows.
 pub(crate) fn holders(from: &dyn sql::Data) -> Result<BTreeSet<String>, Fatal> {
-    let standing = tables::standing(from).map_err(ReadError::from)?;
-    let layouts = standing.iter().map(LayoutStatus::layouts);
+    let layout_status = tables::layout_status(from).map_err(ReadError::from)?;
+    let layouts = layout_status.iter().map(LayoutStatus::layouts);
     Ok(layouts.flat_map(|layouts| layouts.now().holders.keys().cloned()).collect())
 }
 

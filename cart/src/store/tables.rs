@@ -97,12 +97,12 @@ pub(crate) fn save(objects: &dyn Data, changes: &[Change], now_ms: u64) -> sql::
 }
 
 /// Saves the layout status.
-pub(crate) fn stand(objects: &dyn Data, standing: &LayoutStatus) -> sql::Result<()> {
-    sql::each(objects, STAND, [(json(standing.layouts()), standing.whole())])
+pub(crate) fn stand(objects: &dyn Data, layout_status: &LayoutStatus) -> sql::Result<()> {
+    sql::each(objects, STAND, [(json(layout_status.layouts()), layout_status.whole())])
 }
 
 /// The layout status; `None` if no layout was saved.
-pub(crate) fn standing(objects: &dyn Data) -> sql::Result<Option<LayoutStatus>> {
+pub(crate) fn layout_status(objects: &dyn Data) -> sql::Result<Option<LayoutStatus>> {
     let found = first(objects, STANDING, (), |row| Ok((read_json(row, "layouts")?, row.get("whole")?)))?;
     found
         .map(|(layouts, whole)| LayoutStatus::of(layouts, whole).map_err(|error| damaged("layouts", error)))

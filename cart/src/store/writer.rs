@@ -60,7 +60,7 @@ pub(crate) struct Store {
     readers: Readers,
     digests: Arc<Mutex<Digests>>,
     owed: Arc<Mutex<Owed>>,
-    standing: watch::Receiver<Option<Arc<LayoutStatus>>>,
+    layout_status: watch::Receiver<Option<Arc<LayoutStatus>>>,
     is_shared: bool,
 }
 
@@ -82,9 +82,9 @@ impl Store {
         let mut digests = Digests::default();
         let read = tables::each_digest(&database.writer, |bucket, key, state| digests.add(bucket, key, state));
         read.map_err(ReadError::from)?;
-        let standing = tables::standing(&database.writer).map_err(ReadError::from)?;
+        let layout_status = tables::layout_status(&database.writer).map_err(ReadError::from)?;
         let database = Engine::Own(Box::new(database), Checkpoints::default());
-        Ok(Self::start(database, me, actor, digests, standing))
+        Ok(Self::start(database, me, actor, digests, layout_status))
     }
 
     /// As [`Store::open`], with tables that all cart replicas share.
@@ -105,13 +105,13 @@ impl Store {
         me: Identity,
         actor: Actor,
         digests: Digests,
-        standing: Option<LayoutStatus>,
+        layout_status: Option<LayoutStatus>,
     ) -> (Self, WriterThread) {
-        let (stands, standing) = watch::channel(standing.map(Arc::new));
+        let (stands, layout_status) = watch::channel(layout_status.map(Arc::new));
         let (queue, work) = mpsc::channel(QUEUE_LENGTH);
         let (readers, is_shared) = (database.readers(), database.is_shared());
         let digests = Arc::new(Mutex::new(digests));
-        let store = Self { queue, readers, digests, owed: Arc::default(), standing, is_shared };
+        let store = Self { queue, readers, digests, owed: Arc::default(), layout_status, is_shared };
         let (digests, owed) = (store.digests.clone(), store.owed.clone());
         let writer = Writer { database, me, actor, digests, owed, stands };
         (store, std::thread::spawn(move || writer.run(work)))
@@ -162,8 +162,8 @@ impl Store {
     }
 
     /// The layout status; `None` while the replica knows no layout.
-    pub(crate) fn standing(&self) -> Option<Arc<LayoutStatus>> {
-        self.standing.borrow().clone()
+    pub(crate) fn layout_status(&self) -> Option<Arc<LayoutStatus>> {
+        self.layout_status.borrow().clone()
     }
 
     /// Rejects new requests. The thread ends when all accepted ones are on disk.
@@ -239,23 +239,23 @@ impl Writer {
         let committed = self.database.transact(|data| {
             let mut batch = load_batch(data, &work, known)?;
             told = work.drain(..).filter_map(|work| decide(&mut batch, work, (me, actor), &mut owed)).collect();
-            let standing = batch.new_standing();
+            let layout_status = batch.changed_layout_status();
             let changes = batch.changes();
             let after = tables::save(data, &changes, clock::now_ms())?;
             // The replicas of shared tables know their layout from env.cfg.
-            if let Some(standing) = standing.as_ref().filter(|_| !data.is_shared()) {
-                tables::stand(data, standing)?;
+            if let Some(layout_status) = layout_status.as_ref().filter(|_| !data.is_shared()) {
+                tables::stand(data, layout_status)?;
             }
-            Ok((standing, changes, after))
+            Ok((layout_status, changes, after))
         });
         match committed {
-            Ok((standing, changes, after)) => {
+            Ok((layout_status, changes, after)) => {
                 if !self.database.is_shared() {
                     self.update_digests(&changes, &after);
                     self.add_hints(owed);
                 }
-                if standing.is_some() {
-                    self.stands.send_replace(standing);
+                if layout_status.is_some() {
+                    self.stands.send_replace(layout_status);
                 }
                 for told in told {
                     told.reply();
@@ -359,8 +359,8 @@ impl Work {
     }
 }
 
-fn load_batch(objects: &dyn Data, work: &[Work], standing: Option<Arc<LayoutStatus>>) -> sql::Result<Batch> {
-    let mut batch = Batch::begin(standing);
+fn load_batch(objects: &dyn Data, work: &[Work], layout_status: Option<Arc<LayoutStatus>>) -> sql::Result<Batch> {
+    let mut batch = Batch::begin(layout_status);
     let keys: BTreeSet<&Key> = work.iter().flat_map(Work::keys).collect();
     let mut found = tables::load_each(objects, keys.iter().copied())?;
     for key in keys {

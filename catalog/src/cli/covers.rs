@@ -3,7 +3,7 @@
 use super::cover_source::Source;
 use super::progress::Progress;
 use crate::covers::examined;
-use crate::imports::Shelving;
+use crate::imports::Importer;
 use domain::ItemId;
 use futures::StreamExt as _;
 use futures::stream;
@@ -34,7 +34,7 @@ impl Covers {
     }
 
     /// Fetches and uploads covers. Failures are recorded and do not stop the import.
-    pub(super) async fn bring(&mut self, to: &Shelving, covers: Vec<(ItemId, String)>) {
+    pub(super) async fn bring(&mut self, to: &Importer, covers: Vec<(ItemId, String)>) {
         let directory = self.directory.clone();
         let brought = stream::iter(covers).map(|(item, place)| {
             let directory = &directory;
@@ -72,7 +72,7 @@ impl Covers {
     }
 }
 
-async fn one(to: &Shelving, item: ItemId, place: &str, directory: &Path) -> Result<(), String> {
+async fn one(to: &Importer, item: ItemId, place: &str, directory: &Path) -> Result<(), String> {
     let bytes = Source::read(place, directory)?.fetched().await?;
     let image = examined(bytes).map_err(|why| why.to_string())?;
     to.cover(item, image.bytes.to_vec()).await.map_err(|error| error.to_string())

@@ -1,6 +1,6 @@
 //! The second step of `catalog join`: fetches the covers, whose bytes are not in the journals.
 
-use crate::covers::{FetchResult, mend_once};
+use crate::covers::{FetchResult, fetch_missing_covers};
 use crate::followers::ChangedBooks;
 use crate::store::{Catalog, JOURNALLED};
 use cluster::Member;
@@ -16,7 +16,7 @@ pub(super) async fn covers(place: &Place) -> Result<(), Fatal> {
     let setup = Setup::new(place, JOURNALLED, None);
     let peers: Vec<Member> = place.roster.peers_of(name).into_iter().cloned().collect();
     let (replica, writer) = Replica::start(setup, tables, caller.clone(), Readiness::new(name))?;
-    let mended = mend_once(&replica, &caller, &peers, &BTreeSet::new()).await;
+    let mended = fetch_missing_covers(&replica, &caller, &peers, &BTreeSet::new()).await;
     replica.stop().await;
     writer.finished().await;
     let FetchResult { found, left } = mended.map_err(Fatal::Failed)?;

@@ -1,11 +1,11 @@
 //! The command line of the catalog tier. `serve::command_line` finds the replica and sets the exit code.
 
-mod bring_in;
 mod check;
 mod cover_source;
 mod covers;
 mod export;
 mod generate;
+mod import;
 mod init;
 mod join;
 mod progress;
@@ -15,10 +15,10 @@ mod retire;
 use crate::files::{self, Mapping, Reading, Spreadsheet};
 use crate::followers::ChangedBooks;
 use crate::store::{Catalog, JOURNALLED};
-use bring_in::Task;
 use clap::{Parser, Subcommand};
 use cluster::Tier;
 use domain::{Money, OperatorName};
+use import::Task;
 use replica::{BackupCommand, DataCommand, Serving};
 use serve::clock;
 use serve::command_line::{self, Fatal, ShopArgs};
@@ -195,8 +195,8 @@ async fn command(cli: Cli) -> Result<(), Fatal> {
                 (false, true) => Task::ImportWithCovers,
                 (false, false) => Task::Import,
             };
-            let choices = bring_in::Choices { task, is_count: count || with_stock, skip_bad, by };
-            bring_in::import(&shop.places(Tier::Catalog, None)?, &file, &reading, choices).await
+            let choices = import::Choices { task, is_count: count || with_stock, skip_bad, by };
+            import::import(&shop.places(Tier::Catalog, None)?, &file, &reading, choices).await
         }
         Command::Generate(wanted) => generate::generate(&wanted),
         Command::Export { file, units, semicolons, name } => {

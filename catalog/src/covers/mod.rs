@@ -1,9 +1,9 @@
-//! The covers of books: `examined` checks them, and `mending` fetches missing ones from peers. The journals have the hash of
+//! The covers of books: `examined` checks them, and `repair` fetches missing ones from peers. The journals have the hash of
 //! each book's cover; the bytes are stored beside them.
 //! See [decision 13](../../../docs/decisions/0013-covers-lie-beside-the-journals.md).
 
 mod examined;
-mod mending;
+mod repair;
 
 pub(crate) use examined::{CoverError, examined};
-pub(crate) use mending::{FetchResult, mend, mend_once};
+pub(crate) use repair::{FetchResult, fetch_missing_covers, repair_covers};

@@ -30,7 +30,7 @@ impl Repeated {
 }
 
 /// Whether a book was read before.
-pub(super) enum Again {
+pub(super) enum Occurrence {
     New,
     /// It is part of an earlier row, as this message says.
     Merged(String),
@@ -48,45 +48,45 @@ impl Known {
     }
 
     /// Adds a book. In a table, several rows with one ISBN are copies of one book.
-    pub(super) fn add(&mut self, book: &FiledBook, at: &At, is_table: bool) -> Again {
+    pub(super) fn add(&mut self, book: &FiledBook, at: &At, is_table: bool) -> Occurrence {
         let (At::Line(place) | At::Record(place, _)) = at;
         let place = u32::try_from(*place).unwrap_or(u32::MAX);
         let twice = |what: &dyn std::fmt::Display| format!("{what} is also in an earlier row");
         match (book.id, &book.fields.sku, book.fields.isbn) {
-            (Some(id), _, _) if !self.ids.insert(id) => Again::Bad("id", twice(&id)),
+            (Some(id), _, _) if !self.ids.insert(id) => Occurrence::Bad("id", twice(&id)),
             (Some(_), _, Some(isbn)) => match self.isbns.insert(isbn.number(), (place, true)) {
                 Some((other, true)) => {
                     let why = format!("{isbn} is the ISBN of the book in line {other} too: two books can't share one");
-                    Again::Bad("isbn", why)
+                    Occurrence::Bad("isbn", why)
                 }
-                _ => Again::New,
+                _ => Occurrence::New,
             },
-            (None, Some(sku), _) if !self.skus.insert(sku.clone()) => Again::Bad("sku", twice(sku)),
+            (None, Some(sku), _) if !self.skus.insert(sku.clone()) => Occurrence::Bad("sku", twice(sku)),
             (None, None, Some(isbn)) => match self.isbns.get(&isbn.number()) {
                 None => {
                     self.isbns.insert(isbn.number(), (place, false));
-                    Again::New
+                    Occurrence::New
                 }
-                Some((_, true)) => Again::New,
+                Some((_, true)) => Occurrence::New,
                 Some((other, false)) if is_table => self.merge(isbn, book.units, *other),
-                Some(_) => Again::Bad("isbn", twice(&isbn)),
+                Some(_) => Occurrence::Bad("isbn", twice(&isbn)),
             },
-            (None, None, None) => Again::Bad(
+            (None, None, None) => Occurrence::Bad(
                 "isbn",
                 "a book needs an ISBN, a number of the shop's own (sku) or an id, by which it is found again".into(),
             ),
-            (Some(_), ..) | (_, Some(_), _) => Again::New,
+            (Some(_), ..) | (_, Some(_), _) => Occurrence::New,
         }
     }
 
-    fn merge(&mut self, isbn: Isbn, units: Option<u64>, first: u32) -> Again {
+    fn merge(&mut self, isbn: Isbn, units: Option<u64>, first: u32) -> Occurrence {
         *self.repeated.0.entry(isbn).or_default() += units.unwrap_or(0);
         let counted = match units {
             Some(1) => "its unit is added there".to_owned(),
             Some(units) => format!("its {units} units are added there"),
             None => "it is not used".to_owned(),
         };
-        Again::Merged(format!(
+        Occurrence::Merged(format!(
             "{isbn} is in line {first} too: {counted}. To sell copies apart, give each a number in a column sku"
         ))
     }

@@ -20,7 +20,7 @@ pub(crate) use written::{Target, Writer};
 
 use domain::money::{currency_code, shop_currency};
 use domain::{ItemId, ItemState, Money, Published};
-use known::{Again, Known};
+use known::{Known, Occurrence};
 use source::{Content, Utf8};
 use std::fmt;
 use std::io::BufRead;
@@ -285,15 +285,15 @@ impl<R: BufRead> Books<R> {
     fn checked(&mut self, book: FiledBook, at: At, lost: Vec<Wrong>) -> Option<Result<FiledBook, BadRow>> {
         let is_table = matches!(self.format, Format::Table(_));
         match self.known.add(&book, &at, is_table) {
-            Again::New => {
+            Occurrence::New => {
                 self.lost.extend(lost.into_iter().map(|(field, why)| BadRow { field, ..BadRow::at(at.clone(), why) }));
                 Some(Ok(FiledBook { at, ..book }))
             }
-            Again::Merged(why) => {
+            Occurrence::Merged(why) => {
                 self.left_out.add(BadRow::at(at, why));
                 None
             }
-            Again::Bad(name, why) => {
+            Occurrence::Bad(name, why) => {
                 let field = match &self.format {
                     Format::Table(table) => table.column(name),
                     Format::Onix(_) => Some(name.to_owned()),

@@ -5,17 +5,17 @@
 //!
 //! Only one import runs at a time in the whole shop: [`turn`] has the queue, and a [`Ticket`] is a place in it.
 
+mod importer;
 mod job;
 mod matching;
 mod parts;
 mod preview;
 mod run;
-mod shelving;
 mod ticket;
 mod turn;
 
+pub(crate) use importer::{Importer, Stopped, Tally};
 pub(crate) use parts::{BATCH, part};
-pub(crate) use shelving::{Shelving, Stopped, Tally};
 pub(crate) use ticket::Ticket;
 
 use crate::peers::Peers;

@@ -1,7 +1,7 @@
 //! Runs an import from the desk, from the check to the end.
 
 use super::job::Job;
-use super::{BATCH, Shelving, Stopped, part};
+use super::{BATCH, Importer, Stopped, part};
 use crate::files::{self, FiledBook, Repeated};
 use crate::peers::Peers;
 use domain::{Cause, ChangeKind, ItemId};
@@ -52,31 +52,31 @@ async fn check_and_import(job: &Arc<Job>, peers: &Peers) -> Result<(), Stopped> 
     let members = peers.catalogs.clone();
     let caller = peers.caller.clone();
     let wanted = &status.wanted;
-    let shelving = Shelving::reach(members, caller, checked.highest, wanted.by.clone(), wanted.is_count).await;
+    let importer = Importer::connect(members, caller, checked.highest, wanted.by.clone(), wanted.is_count).await;
     if wanted.check_only {
-        match shelving {
-            Ok(shelving) => compare(job, &shelving, checked.repeated).await?,
+        match importer {
+            Ok(importer) => compare(job, &importer, checked.repeated).await?,
             Err(why) => {
                 job.skipped(0, std::iter::empty(), vec![format!("The file was not compared with the shop: {why}")]);
             }
         }
         return Ok(());
     }
-    let mut shelving = shelving?;
-    let ticket = shelving.ticket();
+    let mut importer = importer?;
+    let ticket = importer.ticket();
     let waits_on = || {
         job.is(Phase::Waiting);
         !job.is_cancelled()
     };
-    if !ticket.comes_up(waits_on).await? {
+    if !ticket.wait_for_turn(waits_on).await? {
         return Ok(());
     }
     job.is(Phase::Importing);
     note(job, peers, format!("{} began: {} books.", named(&status), status.good)).await;
-    let done = ticket.keeps_during(import_books(job, &mut shelving, checked.repeated)).await;
+    let done = ticket.hold_during(import_books(job, &mut importer, checked.repeated)).await;
     // Include the batch in which the import stopped.
-    job.went(0, shelving.tally());
-    let tally = shelving.tally();
+    job.went(0, importer.tally());
+    let tally = importer.tally();
     job.skipped(tally.left_out, tally.left_out_first.iter().cloned(), Vec::new());
     // Written in any case, so that the history has an end for each start.
     note(job, peers, ended(&job.status(), &final_phase(job, &done))).await;
@@ -84,24 +84,24 @@ async fn check_and_import(job: &Arc<Job>, peers: &Peers) -> Result<(), Stopped> 
 }
 
 /// Imports the good rows until the import is cancelled.
-async fn import_books(job: &Job, shelving: &mut Shelving, repeated: Repeated) -> Result<(), Stopped> {
+async fn import_books(job: &Job, importer: &mut Importer, repeated: Repeated) -> Result<(), Stopped> {
     let mut books = books(job, repeated)?;
-    let (most, mut brought) = (BATCH * shelving.replicas(), 0);
+    let (most, mut brought) = (BATCH * importer.replicas(), 0);
     while !job.is_cancelled() {
         let read = spawn_blocking(move || (part(&mut books, most), books)).await.map_err(read_error)?;
         let found;
         (found, books) = read;
         if found.is_empty() {
-            shelving.done().await?;
+            importer.finish().await?;
             let is_whole = brought == job.status().good;
             return if is_whole { Ok(()) } else { Err(Stopped("The file could not be read to its end.".into())) };
         }
         let size = found.len() as u64;
-        shelving.shelve(found).await?;
+        importer.import(found).await?;
         brought += size;
-        job.went(size, shelving.tally());
+        job.went(size, importer.tally());
     }
-    shelving.done().await
+    importer.finish().await
 }
 
 /// The good rows. Without covers: only the command line fetches their addresses or reads files beside this one.
@@ -111,7 +111,7 @@ fn books(job: &Job, repeated: Repeated) -> Result<impl Iterator<Item = FiledBook
 }
 
 /// Compares the good rows with the shop.
-async fn compare(job: &Job, shelving: &Shelving, repeated: Repeated) -> Result<(), Stopped> {
+async fn compare(job: &Job, importer: &Importer, repeated: Repeated) -> Result<(), Stopped> {
     let mut books = books(job, repeated)?;
     let mut preview = Preview::default();
     while !job.is_cancelled() {
@@ -121,7 +121,7 @@ async fn compare(job: &Job, shelving: &Shelving, repeated: Repeated) -> Result<(
         if found.is_empty() {
             break;
         }
-        shelving.preview(&found, &mut preview).await?;
+        importer.preview(&found, &mut preview).await?;
     }
     job.update(|status| status.preview = Some(preview));
     Ok(())

@@ -1,6 +1,6 @@
 //! A place of an import in the shop's queue ([`super::turn`]): requested, renewed during the import, and returned.
 
-use super::shelving::again;
+use super::importer::with_retries;
 use super::{AGAIN, Stopped};
 use cluster::Member;
 use serve::{CallError, Caller};
@@ -32,7 +32,7 @@ impl Ticket {
     ///
     /// # Errors
     /// If the keeper of the queue does not answer, or refuses.
-    pub(crate) async fn comes_up(&self, mut goes_on: impl FnMut() -> bool) -> Result<bool, Stopped> {
+    pub(crate) async fn wait_for_turn(&self, mut goes_on: impl FnMut() -> bool) -> Result<bool, Stopped> {
         while !self.ask().await? {
             if !goes_on() {
                 self.give_back().await;
@@ -47,7 +47,7 @@ impl Ticket {
     ///
     /// # Errors
     /// The reason why it was stopped, or the error of `work`.
-    pub(crate) async fn keeps_during<T, E: From<Stopped>>(
+    pub(crate) async fn hold_during<T, E: From<Stopped>>(
         &self,
         work: impl Future<Output = Result<T, E>>,
     ) -> Result<T, E> {
@@ -70,7 +70,8 @@ impl Ticket {
 
     async fn ask(&self) -> Result<bool, Stopped> {
         let path = self.path();
-        let answer: Result<bool, CallError> = again(|_| self.caller.put(&self.keeper, &path, &(), DEADLINE)).await;
+        let answer: Result<bool, CallError> =
+            with_retries(|_| self.caller.put(&self.keeper, &path, &(), DEADLINE)).await;
         answer.map_err(|error| Stopped(format!("{error}; this replica keeps the queue of imports")))
     }
 

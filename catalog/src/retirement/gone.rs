@@ -30,7 +30,7 @@ pub(super) struct Answers {
 
 impl Answers {
     /// Reads the journals of all replicas. Only those that are `wanted` may be missing.
-    pub(super) async fn of_everyone(peers: &Peers, wanted: &RetirementRequest) -> Result<Self, Problem> {
+    pub(super) async fn read_all_journals(peers: &Peers, wanted: &RetirementRequest) -> Result<Self, Problem> {
         let mut answers = Self::default();
         let me = peers.replica.published().me.ok_or_else(starting)?;
         answers.living.insert(me, peers.me.name.to_string());

@@ -61,7 +61,7 @@ impl Retirements {
         let Ok(_turn) = tokio::time::timeout(TURN, self.turn.lock()).await else {
             return Err(refused("another retirement is under way here; wait for it"));
         };
-        let answers = Answers::of_everyone(&self.peers, wanted).await?;
+        let answers = Answers::read_all_journals(&self.peers, wanted).await?;
         let gone = UnusedActors::find(&self.peers, &answers, wanted).await?;
         if gone.group.contains(&self.peers.replica.published().me.ok_or_else(starting)?) {
             return Err(refused("no replica is left to take over the units: start another catalog replica first"));

@@ -104,7 +104,7 @@ pub struct Sale {
 
 impl Sale {
     /// Whether this sale has the same lines as `basket`.
-    pub fn answers(&self, basket: &Basket) -> bool {
+    pub fn matches_basket(&self, basket: &Basket) -> bool {
         self.lines.len() == basket.lines().len()
             && self
                 .lines

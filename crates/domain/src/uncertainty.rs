@@ -23,7 +23,7 @@ impl Uncertainty {
     ///
     /// # Errors
     /// The refusal.
-    pub fn over<T>(&self, sold: Result<T, Refused>) -> Result<T, Refused> {
+    pub fn apply_to<T>(&self, sold: Result<T, Refused>) -> Result<T, Refused> {
         match (sold, &self.0) {
             // A reported sale is certain, and `OtherBasket` is true in any case. `NeedsPatience` is repeated, and its caller has to
             // know of the doubt.
@@ -45,7 +45,7 @@ mod tests {
         let sold_out = || Err(Refused::short(ItemId(1), Quantity::ONE, Some(0)));
         assert_eq!(doubt.over::<()>(sold_out()), sold_out());
         doubt.note("catalogA broke off".into());
-        assert_eq!(doubt.over(Ok(7)), Ok(7));
+        assert_eq!(doubt.apply_to(Ok(7)), Ok(7));
         let unsure = Err(Refused::Unsure { why: "catalogA broke off".into() });
         assert_eq!(doubt.over::<()>(sold_out()), unsure);
     }

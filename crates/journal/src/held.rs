@@ -46,13 +46,13 @@ impl Held {
 
     /// The last held entry of each actor, for a request for missing entries. Actors whose entries would be rejected get
     /// `u64::MAX`, so that the peer sends none.
-    pub fn asks(&self) -> BTreeMap<ActorId, u64> {
+    pub fn pull_positions(&self) -> BTreeMap<ActorId, u64> {
         let actors = self.heads.keys().chain(self.frozen.keys()).chain(self.retired.keys());
         actors.map(|actor| (*actor, self.read_up_to(*actor))).collect()
     }
 
     /// Retired actors that wrote on after their end, as another replica's heads show, with the reason to freeze them.
-    pub fn gone_on(&self, theirs: &Heads) -> Frozen {
+    pub fn written_after_retirement(&self, theirs: &Heads) -> Frozen {
         let beyond = |(actor, end): (&ActorId, &Head)| {
             let seq = theirs.get(actor)?.seq;
             (seq > end.seq).then(|| (*actor, went_on(end.seq, seq)))

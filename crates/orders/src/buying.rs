@@ -6,7 +6,7 @@
 //! A refusal is final only if every earlier request was answered. A request without an answer may still be in transit, and buy
 //! after another replica has refused: then the result is uncertain.
 
-use crate::{Pace, Questions};
+use crate::{Pace, PurchaseRequests};
 use domain::Problem;
 use domain::order::{Outcome, Receipt};
 use domain::sale::Refused;
@@ -61,13 +61,13 @@ impl From<&PurchaseError> for Problem {
 impl PurchaseError {
     /// Turns a failure that is not final into `Uncertain` while a request for the same order is unanswered.
     #[must_use]
-    pub fn uncertain_if_unanswered<R: Ord + Clone>(self, questions: &Questions<'_, R>) -> Self {
+    pub fn uncertain_if_unanswered<R: Ord + Clone>(self, requests: &PurchaseRequests<'_, R>) -> Self {
         match self {
-            Self::Refused(refused) => match questions.outcome_of(refused) {
+            Self::Refused(refused) => match requests.outcome_of(refused) {
                 Refused::Unsure { why } => Self::Uncertain(why),
                 refused => Self::Refused(refused),
             },
-            Self::Unreachable(why) if questions.are_open() => Self::Uncertain(why),
+            Self::Unreachable(why) if requests.has_unanswered() => Self::Uncertain(why),
             why => why,
         }
     }

@@ -22,4 +22,4 @@ pub use batch::{Batch, Command, Rows, SealedCustomer};
 pub use ledger::{Ledger, Op, StoredOrder};
 pub use pace::Pace;
 pub use purchase::{PurchaseStep, purchase_step};
-pub use unanswered::{Questions, Unanswered};
+pub use unanswered::{PurchaseRequests, Unanswered};

@@ -22,7 +22,7 @@ pub enum PurchaseStep {
 pub fn purchase_step(purchase: Purchase, stored: Option<StoredOrder>) -> PurchaseStep {
     match stored {
         None => PurchaseStep::Sell(Box::new(purchase)),
-        Some(stored) if !answers(&stored, &purchase.basket) => {
+        Some(stored) if !matches_basket(&stored, &purchase.basket) => {
             PurchaseStep::Refuse(Refused::OtherBasket { order: purchase.order })
         }
         Some(stored) if stored.order.confirmed => PurchaseStep::Show(Box::new(stored)),
@@ -30,7 +30,7 @@ pub fn purchase_step(purchase: Purchase, stored: Option<StoredOrder>) -> Purchas
     }
 }
 
-fn answers(stored: &StoredOrder, basket: &Basket) -> bool {
+fn matches_basket(stored: &StoredOrder, basket: &Basket) -> bool {
     let wanted = basket.lines().iter().map(|line| (line.item, line.quantity));
     stored.order.lines.iter().map(|line| (line.item, line.quantity)).eq(wanted)
 }

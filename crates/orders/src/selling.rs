@@ -71,7 +71,7 @@ impl<R> Selling<R> {
             Err(not_now @ Refused::NotNow { .. }) => self.why = not_now,
             Err(away @ Refused::HeldElsewhere { .. }) if self.pace == Pace::Patient => self.why = away,
             Err(Refused::Unsure { why }) if self.pace == Pace::Patient => self.doubt.note(why),
-            answer => return Step::Done(self.doubt.over(answer)),
+            answer => return Step::Done(self.doubt.apply_to(answer)),
         }
         self.next(elapsed)
     }
@@ -100,7 +100,7 @@ impl<R> Selling<R> {
 
     /// Ends the sale, because waiting would not help.
     pub fn give_up(&self) -> Step<R> {
-        Step::Done(self.doubt.over(Err(self.why.clone())))
+        Step::Done(self.doubt.apply_to(Err(self.why.clone())))
     }
 
     fn next(&mut self, elapsed: Duration) -> Step<R> {

@@ -28,7 +28,7 @@ struct Silent<R> {
 
 /// The requests of one purchase. When it is dropped, the unanswered ones are remembered.
 #[derive(Debug)]
-pub struct Questions<'a, R: Ord + Clone> {
+pub struct PurchaseRequests<'a, R: Ord + Clone> {
     memory: &'a Unanswered<R>,
     order: OrderId,
     now: Duration,
@@ -47,11 +47,11 @@ impl<R> Default for Unanswered<R> {
 
 impl<R: Ord + Clone> Unanswered<R> {
     /// Starts a purchase of `order`. `now` is the time since any fixed moment.
-    pub fn begin(&self, order: OrderId, now: Duration) -> Questions<'_, R> {
+    pub fn begin(&self, order: OrderId, now: Duration) -> PurchaseRequests<'_, R> {
         let known = self.orders().get(&order).filter(|silent| silent.is_remembered(now)).cloned();
         let is_repeated = known.is_some();
         let silent = known.unwrap_or(Silent { replicas: BTreeSet::new(), since: now });
-        Questions { memory: self, order, now, is_repeated, silent, asked: None }
+        PurchaseRequests { memory: self, order, now, is_repeated, silent, asked: None }
     }
 
     /// Records that one of `replicas` sold `order`, but the sale could not be stored here. A later refusal of another one is not
@@ -71,9 +71,9 @@ impl<R> Silent<R> {
     }
 }
 
-impl<R: Ord + Clone> Questions<'_, R> {
+impl<R: Ord + Clone> PurchaseRequests<'_, R> {
     /// Records a request to `replica`.
-    pub fn asks(&mut self, replica: R) {
+    pub fn record_request(&mut self, replica: R) {
         self.unanswered(false);
         self.asked = Some(replica);
     }
@@ -111,7 +111,7 @@ impl<R: Ord + Clone> Questions<'_, R> {
     }
 
     /// Whether a request may still be in transit, so that no refusal is final.
-    pub fn are_open(&self) -> bool {
+    pub fn has_unanswered(&self) -> bool {
         !self.silent.replicas.is_empty()
     }
 
@@ -128,7 +128,7 @@ impl<R: Ord + Clone> Questions<'_, R> {
     /// Returns the refusal, or that the result is uncertain.
     pub fn outcome_of(&self, refused: Refused) -> Refused {
         match refused {
-            Refused::Short { .. } | Refused::HeldElsewhere { .. } | Refused::NotNow { .. } if self.are_open() => {
+            Refused::Short { .. } | Refused::HeldElsewhere { .. } | Refused::NotNow { .. } if self.has_unanswered() => {
                 Refused::Unsure { why: "an earlier request for this order has no answer yet".into() }
             }
             refused => refused,
@@ -137,17 +137,17 @@ impl<R: Ord + Clone> Questions<'_, R> {
 
     /// Moves the replicas with unanswered requests to the front: only they can end the doubt.
     pub fn put_first<M>(&self, members: &mut [M], name: impl Fn(&M) -> &R) {
-        if self.are_open() {
+        if self.has_unanswered() {
             members.sort_by_key(|member| !self.is_silent(name(member)));
         }
     }
 }
 
-impl<R: Ord + Clone> Drop for Questions<'_, R> {
+impl<R: Ord + Clone> Drop for PurchaseRequests<'_, R> {
     fn drop(&mut self) {
         // The caller has left during a request.
         self.unanswered(false);
-        if !self.are_open() && !self.is_repeated {
+        if !self.has_unanswered() && !self.is_repeated {
             return;
         }
         let mut orders = self.memory.orders();
@@ -155,7 +155,7 @@ impl<R: Ord + Clone> Drop for Questions<'_, R> {
         if orders.len() >= MAX_ORDERS {
             orders.retain(|_, silent| silent.is_remembered(self.now));
         }
-        if self.are_open() && orders.len() < MAX_ORDERS {
+        if self.has_unanswered() && orders.len() < MAX_ORDERS {
             orders.insert(self.order, self.silent.clone());
         }
     }
@@ -176,15 +176,15 @@ mod tests {
 
     /// A purchase that asks each of these, and whether a refusal is final after it.
     fn is_final(memory: &Unanswered<&'static str>, asked: &[(&'static str, Option<Result<(), Refused>>)]) -> bool {
-        let mut questions = memory.begin(ORDER, AT_ONCE);
+        let mut requests = memory.begin(ORDER, AT_ONCE);
         for (replica, answer) in asked {
-            questions.asks(*replica);
+            requests.record_request(*replica);
             match answer {
-                Some(answer) => questions.answered(answer),
-                None => questions.unanswered(false),
+                Some(answer) => requests.answered(answer),
+                None => requests.unanswered(false),
             }
         }
-        !questions.are_open()
+        !requests.has_unanswered()
     }
 
     #[test]
@@ -209,34 +209,34 @@ mod tests {
     #[test]
     fn a_customer_who_leaves_in_the_middle_of_a_question_may_still_buy_by_it() {
         let memory = Unanswered::default();
-        memory.begin(ORDER, AT_ONCE).asks("A");
-        let questions = memory.begin(ORDER, AT_ONCE);
-        assert!(questions.are_open());
+        memory.begin(ORDER, AT_ONCE).record_request("A");
+        let requests = memory.begin(ORDER, AT_ONCE);
+        assert!(requests.has_unanswered());
         let mut replicas = ["B", "A"];
-        questions.put_first(&mut replicas, |name| name);
+        requests.put_first(&mut replicas, |name| name);
         assert_eq!(replicas, ["A", "B"]);
     }
 
     #[test]
     fn a_question_that_reached_no_replica_leaves_no_doubt_and_an_old_one_is_forgotten() {
         let memory = Unanswered::default();
-        let mut questions = memory.begin(ORDER, AT_ONCE);
-        questions.asks("A");
-        questions.unanswered(true);
-        assert!(!questions.are_open());
-        drop(questions);
+        let mut requests = memory.begin(ORDER, AT_ONCE);
+        requests.record_request("A");
+        requests.unanswered(true);
+        assert!(!requests.has_unanswered());
+        drop(requests);
         assert!(!is_final(&memory, &[("A", None)]));
-        assert!(!memory.begin(ORDER, REMEMBERED).are_open());
+        assert!(!memory.begin(ORDER, REMEMBERED).has_unanswered());
     }
 
     #[test]
     fn a_long_outage_fills_no_memory() {
         let memory = Unanswered::default();
         for nth in 0..=MAX_ORDERS as u128 {
-            memory.begin(OrderId(Uuid::from_u128(nth)), AT_ONCE).asks("A");
+            memory.begin(OrderId(Uuid::from_u128(nth)), AT_ONCE).record_request("A");
         }
         assert_eq!(memory.orders().len(), MAX_ORDERS);
-        memory.begin(OrderId(Uuid::max()), REMEMBERED).asks("A");
+        memory.begin(OrderId(Uuid::max()), REMEMBERED).record_request("A");
         assert_eq!(memory.orders().len(), 1);
     }
 }

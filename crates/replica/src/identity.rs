@@ -140,7 +140,7 @@ impl<M: Stored> Replica<M> {
             peers: Arc::new(Mutex::new(Peers::default())),
             reached: watch::channel(()).0,
         };
-        tokio::spawn(hold_readiness_at_the_end(replica.follow(), readiness.clone()));
+        tokio::spawn(hold_readiness_when_actor_ends(replica.follow(), readiness.clone()));
         let files = Files { database: database.writer, witness, tail, actor, rejoin };
         let lock = database.lock;
         let runtime = tokio::runtime::Handle::current();
@@ -160,7 +160,7 @@ impl<M: Stored> Replica<M> {
 }
 
 /// A replica whose actor is frozen or retired is not ready, and sells nothing, until it restarts as a new actor.
-async fn hold_readiness_at_the_end(mut follow: watch::Receiver<Arc<Published>>, readiness: Readiness) {
+async fn hold_readiness_when_actor_ends(mut follow: watch::Receiver<Arc<Published>>, readiness: Readiness) {
     let end = |published: &Arc<Published>| published.me.and_then(|me| published.held.end(me));
     if let Ok(published) = follow.wait_for(|published| end(published).is_some()).await
         && let Some(why) = end(&published)

@@ -132,7 +132,7 @@ impl<M: Stored> Links<M> {
         let theirs = &report.held.heads;
         self.replica.report(peer.name.as_str(), report.me, theirs);
         let Held { frozen, .. } = &report.held;
-        self.replica.freeze(self.replica.published().held.gone_on(theirs));
+        self.replica.freeze(self.replica.published().held.written_after_retirement(theirs));
         // Entries of a frozen actor are rejected, so read those that the peer has before freezing the actor here.
         self.replica.freeze(self.ready_to_freeze(frozen, theirs));
         self.read(peer, theirs).await?;
@@ -156,7 +156,7 @@ impl<M: Stored> Links<M> {
             if !before.held.lacks(theirs) {
                 return Ok(());
             }
-            let pull = Pull { held: before.held.asks() };
+            let pull = Pull { held: before.held.pull_positions() };
             let runs: Vec<Run> = self.caller.post(peer, "/internal/journal/pull", &pull, DEADLINE).await?;
             if let Err(error) = self.replica.absorb(runs).await {
                 tracing::warn!(peer = %peer.name, %error, "can't store the peer's journal entries");

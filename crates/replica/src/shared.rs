@@ -50,7 +50,7 @@ pub(crate) fn start<M: Stored>(
     });
     let thread = thread.map_err(|error| OpenError::Shared(sql::Error::NoServer(format!("no thread: {error}"))))?;
     readiness.release("identity");
-    tokio::spawn(look_at_others(replica.queue.clone()));
+    tokio::spawn(poll_other_writers(replica.queue.clone()));
     Ok((replica, WriterThread(thread)))
 }
 
@@ -76,7 +76,7 @@ fn identify(connection: &Postgres) -> sql::Result<(ActorId, Shown)> {
 }
 
 /// Publishes from time to time what the other replicas have written. An empty batch reads it.
-async fn look_at_others<M: Stored>(queue: mpsc::Sender<Work<M>>) {
+async fn poll_other_writers<M: Stored>(queue: mpsc::Sender<Work<M>>) {
     loop {
         tokio::time::sleep(LOOK_INTERVAL).await;
         let (answer, answered) = oneshot::channel();

@@ -24,13 +24,13 @@ pub mod guard;
 pub mod health;
 pub mod input;
 pub mod intent;
+pub mod keyed_lock;
 pub mod origin;
 mod paged;
 pub mod params;
 pub mod reply;
 pub mod request_id;
 pub mod server;
-pub mod single_flight;
 pub mod telemetry;
 mod tls;
 mod unread;
@@ -44,11 +44,11 @@ pub use certificate::{Certificate, CertificateError};
 pub use fleet::{Fleet, Seen, State};
 pub use guard::{Insider, Operator};
 pub use health::Readiness;
+pub use keyed_lock::KeyedLock;
 pub use origin::ShopUrl;
 pub use paged::{Page, paged};
 pub use reply::{ClassicRefusal, ErrorStyle, Refusal, extractor_config};
 pub use server::{Bound, Limits, ServeError, Server, Stopper, get_or_head};
-pub use single_flight::SingleFlight;
 
 /// The allocator of every server. The C library's allocator does not return the memory of a burst: a catalog that has imported
 /// a million titles would stay at four times the size of its data (decision 16).

@@ -153,7 +153,7 @@ impl Ask {
 
 /// A sale that may need units of others.
 #[derive(Clone, Debug)]
-pub struct Helped {
+pub struct SaleWithPeers {
     purchase: Purchase,
     tries: u32,
     lacks: VecDeque<Lack>,
@@ -161,7 +161,7 @@ pub struct Helped {
     doubt: Uncertainty,
 }
 
-impl Helped {
+impl SaleWithPeers {
     /// A sale of `purchase`, which starts with [`Step::Decide`].
     pub fn new(purchase: Purchase) -> Self {
         Self { purchase, tries: 0, lacks: VecDeque::new(), gathering: None, doubt: Uncertainty::default() }
@@ -177,10 +177,10 @@ impl Helped {
         self.tries += 1;
         match decided {
             Ok(sale) => Step::Done(Ok(Box::new(sale))),
-            Err(NotSold::Refused(refused)) => Step::Done(self.doubt.over(Err(refused))),
+            Err(NotSold::Refused(refused)) => Step::Done(self.doubt.apply_to(Err(refused))),
             Err(NotSold::Short(_)) if self.tries > TRIES || elapsed > PATIENCE => {
                 let why = "the last units are moving between replicas; try again in a moment".into();
-                Step::Done(self.doubt.over(Err(Refused::NotNow { status: 503, why })))
+                Step::Done(self.doubt.apply_to(Err(Refused::NotNow { status: 503, why })))
             }
             Err(NotSold::Short(lacks)) => {
                 self.lacks = lacks.into();
@@ -246,7 +246,7 @@ impl Helped {
     fn away(&self, item: ItemId, holder: ActorId) -> Step {
         if self.doubt.is_there() {
             let refusal = Refused::NotNow { status: 503, why: String::new() };
-            return Step::Done(self.doubt.over(Err(refusal)));
+            return Step::Done(self.doubt.apply_to(Err(refusal)));
         }
         Step::Away { item, holder }
     }

@@ -46,7 +46,7 @@ impl Shelf {
     /// `now_ms` is Unix milliseconds, and only shown to people.
     pub fn sell(&mut self, purchase: &Purchase, now_ms: u64) -> Sold {
         if let Some(known) = self.standing_sale(purchase.order) {
-            return if known.sale.answers(&purchase.basket) {
+            return if known.sale.matches_basket(&purchase.basket) {
                 Sold::Before(known.clone())
             } else {
                 Sold::Refused(Refused::OtherBasket { order: purchase.order })

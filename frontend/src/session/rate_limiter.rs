@@ -95,13 +95,13 @@ impl RateLimiter {
 
 /// Limits guesses at secrets, such as passwords: per network address, per secret and address, and per secret. The last limit is
 /// much higher, so strangers can't lock out the owner of a secret unless they have many addresses.
-pub struct Guesses {
+pub struct GuessLimiter {
     from: RateLimiter,
     at: RateLimiter,
     in_all: RateLimiter,
 }
 
-impl Guesses {
+impl GuessLimiter {
     /// Creates the three limiters. Each pair is a burst and the time for one more guess, as in [`RateLimiter::new`].
     pub fn new(from: (u32, Duration), at: (u32, Duration), in_all: (u32, Duration)) -> Self {
         let (from, at, in_all) =
@@ -179,7 +179,7 @@ mod tests {
     #[test]
     fn guessing_is_slowed_but_owners_of_the_secret_are_not_until_very_many_guess() {
         let every = Duration::from_secs(10);
-        let guesses = Guesses::new((5, every), (3, every), (9, every));
+        let guesses = GuessLimiter::new((5, every), (3, every), (9, every));
         let address = |last: u8| Address::from(IpAddr::from([192, 0, 2, last]));
         let guess = |at, from| guesses.take(&at, address(from), NOW).is_ok();
         assert_eq!([(); 4].map(|()| guess("ada", 1)), [true, true, true, false]);

@@ -14,7 +14,7 @@ mod spelling;
 pub(crate) mod staff;
 
 use crate::session::Member;
-use crate::session::rate_limiter::{Address, Guesses, RateLimited};
+use crate::session::rate_limiter::{Address, GuessLimiter, RateLimited};
 use crate::tiers::objects::{Author, Objects, ObjectsError};
 use crdt::{EditError, Object};
 use directory::Directory;
@@ -119,9 +119,9 @@ pub struct Accounts {
     directory: Directory,
     fingerprint_key: [u8; 32],
     passwords: Passwords,
-    guesses: Guesses,
+    guesses: GuessLimiter,
     reset_key: [u8; 32],
-    reset_mails: Guesses,
+    reset_mails: GuessLimiter,
     valid_sessions: Cache<[u8; 32], (Uuid, [u8; 8])>,
 }
 
@@ -142,7 +142,7 @@ impl Accounts {
             passwords: Passwords::default(),
             reset_key: key("bookend frontend password reset v1"),
             reset_mails: reset::mail_limits(),
-            guesses: Guesses::new(GUESSES_PER_ADDRESS, GUESSES_PER_ACCOUNT_AND_ADDRESS, GUESSES_PER_ACCOUNT),
+            guesses: GuessLimiter::new(GUESSES_PER_ADDRESS, GUESSES_PER_ACCOUNT_AND_ADDRESS, GUESSES_PER_ACCOUNT),
             valid_sessions: Cache::builder().max_capacity(MAX_CACHED_SESSIONS).time_to_live(SESSION_CACHE_TTL).build(),
         }
     }

@@ -12,7 +12,7 @@ mod search;
 mod titles;
 
 use crate::session::Seen;
-use crate::tiers::cache::{Age, Book, BookList, Cache, Flight, ListKey, News, SingleFlight};
+use crate::tiers::cache::{Age, Book, BookList, BookUpdate, Cache, Flight, ListKey, SingleFlight};
 use crate::tiers::catalogs::{Catalogs, CatalogsError};
 use domain::item::TopicCount;
 use domain::{ItemId, ItemState, Problem};
@@ -116,7 +116,7 @@ impl Browse {
     pub async fn book(&self, item: ItemId, seen: &Seen) -> Answer<Found<Arc<Book>>> {
         let known = self.cache().book(item).map(|known| (known.book, known.asked_at));
         // The slow paths are boxed, to keep the future of a cache hit small.
-        let found = match self.at_hand(known.as_ref(), || self.fetch_book(item)) {
+        let found = match self.fresh_cached(known.as_ref(), || self.fetch_book(item)) {
             Some(found) => found,
             None => Box::pin(self.book_fetched(item, known, seen)).await?,
         };
@@ -147,14 +147,14 @@ impl Browse {
     where
         F: Future<Output = Answer<T>>,
     {
-        match self.at_hand(known.as_ref(), &fetch) {
+        match self.fresh_cached(known.as_ref(), &fetch) {
             Some(found) => Ok(found),
             None => self.fetched(known, fetch()).await,
         }
     }
 
     /// Returns the cached value if it is fresh enough. If it expires soon, `fetch` is called to refresh it in the background.
-    fn at_hand<T: Clone, F>(&self, known: Option<&(T, Instant)>, fetch: impl Fn() -> F) -> Option<Found<T>> {
+    fn fresh_cached<T: Clone, F>(&self, known: Option<&(T, Instant)>, fetch: impl Fn() -> F) -> Option<Found<T>> {
         let (value, asked_at) = known?;
         match Age::of(*asked_at, Instant::now()) {
             Age::Fresh => (),
@@ -190,7 +190,7 @@ impl Browse {
                 inner.cache.note_unknown(item);
                 return Err(BrowseError::NoSuchItem(item));
             };
-            let known = inner.cache.absorb(News { state, asked_at: Some(asked_at) });
+            let known = inner.cache.absorb(BookUpdate { state, asked_at: Some(asked_at) });
             known.map(|known| known.book).ok_or(BrowseError::NoSuchItem(item))
         }))
     }
@@ -205,7 +205,7 @@ impl Browse {
                 while let Some(mut state) = states.next().await {
                     // Merge here too: the cache may be disabled or full.
                     state.join(best.state().clone());
-                    if let Some(known) = self.cache().absorb(News { state, asked_at: Some(asked_at) }) {
+                    if let Some(known) = self.cache().absorb(BookUpdate { state, asked_at: Some(asked_at) }) {
                         best = known.book;
                     }
                     if seen.allows(best.state()) {
@@ -235,7 +235,7 @@ impl Browse {
     /// Adds the states that a catalog pushed to the cache.
     pub fn pushed(&self, states: Vec<ItemState>) {
         for state in states {
-            self.cache().absorb(News { state, asked_at: None });
+            self.cache().absorb(BookUpdate { state, asked_at: None });
         }
     }
 }

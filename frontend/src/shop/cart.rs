@@ -169,7 +169,7 @@ impl Carts {
         if is_news || !there.quorum || !cart_orders.is_known(counters(&mut joined)?) {
             let edit = |object: &mut Object, author: Author| {
                 merge(object)?;
-                cart_orders.be_adopted(counters(object)?, author)?;
+                cart_orders.mark_adopted(counters(object)?, author)?;
                 Ok::<_, CartError>(())
             };
             self.objects.change(to, empty_map, edit).await?;

@@ -8,7 +8,7 @@ use crate::session::Seen;
 use crate::shop::browse::Browse;
 use crate::shop::customers::CustomerCipher;
 use crate::shop::settings::Recipient;
-use crate::tiers::cache::{Book, News};
+use crate::tiers::cache::{Book, BookUpdate};
 use crate::tiers::orders::{OrderLookupError, Orders, OrdersPart, PurchaseError};
 use domain::customer::{CustomerId, Terms};
 use domain::order::{Order, OrdersOf, Place, Purchase, Receipt};
@@ -51,8 +51,8 @@ pub struct Checkout {
 
 impl Checkout {
     /// Creates a checkout with these order replicas, for the shop with this secret; see [`domain::ids::shop_namespace`].
-    pub fn new(browse: Browse, orders: Orders, names: &str) -> Self {
-        let (shop, cipher) = (domain::ids::shop_namespace(names), CustomerCipher::new(names));
+    pub fn new(browse: Browse, orders: Orders, secret: &str) -> Self {
+        let (shop, cipher) = (domain::ids::shop_namespace(secret), CustomerCipher::new(secret));
         Self { browse, orders, shop, cipher, purchases: AtomicU64::new(0) }
     }
 
@@ -174,7 +174,7 @@ impl Checkout {
         self.browse.cache().clear_after_purchase();
         seen.remember_order(&receipt, clock::now_ms() / 1000);
         for state in &receipt.items {
-            self.browse.cache().absorb(News { state: state.clone(), asked_at: Some(asked_at) });
+            self.browse.cache().absorb(BookUpdate { state: state.clone(), asked_at: Some(asked_at) });
         }
         Ok(receipt)
     }
@@ -204,7 +204,7 @@ impl Checkout {
     ///
     /// # Errors
     /// [`OrderLookupError`].
-    pub async fn found(&self, order: OrderId, seen: &mut Seen) -> Result<Receipt, OrderLookupError> {
+    pub async fn load_and_remember_order(&self, order: OrderId, seen: &mut Seen) -> Result<Receipt, OrderLookupError> {
         let receipt = self.orders.order(order).await?;
         seen.remember_order(&receipt, clock::now_ms() / 1000);
         Ok(receipt)

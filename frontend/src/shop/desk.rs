@@ -6,7 +6,7 @@ pub mod plan;
 mod pulse;
 mod trail;
 
-pub use census::{Census, Seat};
+pub use census::{Census, ReplicaStatus};
 pub use gate::{COOKIE, DeskSignInError, Gate, OperatorSession};
 pub use pulse::{Counts, Pulse};
 pub use trail::{Trail, Trails};

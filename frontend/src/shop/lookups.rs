@@ -4,7 +4,7 @@
 //! The object stores the order's id under a hash of number and address. Both hashes use a key of the cluster. So a customer
 //! who knows both finds the order, and an object does not reveal the address.
 
-use crate::session::rate_limiter::{Address, Guesses, RateLimited};
+use crate::session::rate_limiter::{Address, GuessLimiter, RateLimited};
 use crate::shop::accounts::comparison_form;
 use crate::tiers::objects::{Author, Objects, ObjectsError, counters, empty_map};
 use crdt::{Line, Object};
@@ -53,7 +53,7 @@ impl From<LookupError> for Problem {
 pub struct Lookups {
     objects: Objects,
     names: [u8; 32],
-    guesses: Guesses,
+    guesses: GuessLimiter,
 }
 
 impl Lookups {
@@ -62,7 +62,7 @@ impl Lookups {
         Self {
             objects,
             names: blake3::derive_key("bookend frontend order lookup v1", token.as_bytes()),
-            guesses: Guesses::new(LOOKUPS_PER_ADDRESS, LOOKUPS_PER_EMAIL_AND_ADDRESS, LOOKUPS_PER_EMAIL),
+            guesses: GuessLimiter::new(LOOKUPS_PER_ADDRESS, LOOKUPS_PER_EMAIL_AND_ADDRESS, LOOKUPS_PER_EMAIL),
         }
     }
 

@@ -11,7 +11,8 @@ mod pages;
 pub(crate) use english::ENGLISH;
 pub(crate) use german::GERMAN;
 pub(crate) use pages::{
-    Accounts, Book, Carts, Checkout, Doing, Find, Home, Kinds, Lists, Offline, Orders, Reads, ShopPages, Stock, Topic,
+    Accounts, Book, Carts, Checkout, Find, Home, Kinds, Lists, Offline, Orders, Reads, ShopPages, StatusTexts, Stock,
+    Topic,
 };
 
 use crate::text::language::Language;
@@ -37,7 +38,7 @@ pub(crate) struct Say {
     pub(crate) lists: Lists,
     pub(crate) scripts: Scripts,
     pub(crate) offline: Offline,
-    pub(crate) doing: Doing,
+    pub(crate) doing: StatusTexts,
     pub(crate) failures: Failures,
     pub(crate) wrong: Wrong,
 }

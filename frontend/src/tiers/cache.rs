@@ -11,7 +11,7 @@ mod list;
 mod single_flight;
 
 pub use book::{Book, list_body};
-pub use freshness::{Age, Known, News};
+pub use freshness::{Age, BookUpdate, Known};
 pub use list::{BookList, ListKey};
 pub use single_flight::{Flight, SingleFlight};
 
@@ -139,7 +139,7 @@ impl Cache {
     /// Merges a state into the cache and returns the merged book.
     ///
     /// Returns `None` for a push of a book that is not cached. All states enter the cache through this function.
-    pub fn absorb(&self, news: News) -> Option<Known> {
+    pub fn absorb(&self, news: BookUpdate) -> Option<Known> {
         if self.mode == CacheMode::Off {
             return match join(None, news) {
                 Joined::NotWanted => None,
@@ -176,7 +176,7 @@ impl Cache {
         let mut books = Vec::with_capacity(states.len());
         for state in states {
             // An answer to a request is always kept.
-            books.extend(self.absorb(News { state, asked_at: Some(asked_at) }).map(|known| known.book));
+            books.extend(self.absorb(BookUpdate { state, asked_at: Some(asked_at) }).map(|known| known.book));
         }
         books
     }
@@ -187,7 +187,7 @@ impl Cache {
         let mut books = Vec::with_capacity(states.len());
         for state in states {
             if self.books.contains_key(&state.id) {
-                books.extend(self.absorb(News { state, asked_at: Some(asked_at) }).map(|known| known.book));
+                books.extend(self.absorb(BookUpdate { state, asked_at: Some(asked_at) }).map(|known| known.book));
             } else {
                 books.push(Arc::new(Book::new(state)));
             }
@@ -283,8 +283,8 @@ mod tests {
     use super::*;
     use crate::testing::state;
 
-    fn asked(state: ItemState) -> News {
-        News { state, asked_at: Some(Instant::now()) }
+    fn asked(state: ItemState) -> BookUpdate {
+        BookUpdate { state, asked_at: Some(Instant::now()) }
     }
 
     #[test]
@@ -315,7 +315,7 @@ mod tests {
         let first = list.body_or(&cache);
         assert_eq!(list.body_or(&cache).as_ptr(), first.as_ptr(), "rendered once");
 
-        cache.absorb(News { state: state(2, &[(1, 2, 4)]), asked_at: None });
+        cache.absorb(BookUpdate { state: state(2, &[(1, 2, 4)]), asked_at: None });
         let second = list.body_or(&cache);
         assert_ne!(second, first);
         assert!(String::from_utf8_lossy(&second).contains("\"count\":4"));

@@ -81,7 +81,7 @@ impl Catalogs {
         // A new book may have reached only one replica.
         let ask = |member: Member| async move {
             let state = self.replicas.ask(&member, item).await?;
-            Ok(if state.is_none() { Said::Perhaps(state) } else { Said::Answer(state) })
+            Ok(if state.is_none() { CatalogAnswer::Perhaps(state) } else { CatalogAnswer::Answer(state) })
         };
         self.first_answer(ask).await
     }
@@ -204,7 +204,7 @@ impl Catalogs {
             let found: BTreeMap<String, ItemId> =
                 self.replicas.caller().post(&member, path, &[number], DEADLINE).await?;
             // Another catalog may have got the book a moment ago.
-            Ok(found.into_values().next().map_or(Said::Perhaps(None), |id| Said::Answer(Some(id))))
+            Ok(found.into_values().next().map_or(CatalogAnswer::Perhaps(None), |id| CatalogAnswer::Answer(Some(id))))
         };
         self.first_answer(ask).await
     }
@@ -219,10 +219,12 @@ impl Catalogs {
         let ask = |member: Member| async move {
             let answer = self.replicas.caller().post(&member, "/internal/search", wanted, SEARCH_DEADLINE).await;
             match answer {
-                Ok(found) => Ok(Said::Answer(Ok(found))),
-                Err(CallError::Refused { problem, .. }) if problem.status < 500 => Ok(Said::Answer(Err(*problem))),
+                Ok(found) => Ok(CatalogAnswer::Answer(Ok(found))),
+                Err(CallError::Refused { problem, .. }) if problem.status < 500 => {
+                    Ok(CatalogAnswer::Answer(Err(*problem)))
+                }
                 Err(CallError::Refused { problem, .. }) if problem.kind == "search-building" => {
-                    Ok(Said::Perhaps(Err(*problem)))
+                    Ok(CatalogAnswer::Perhaps(Err(*problem)))
                 }
                 Err(error) => Err(error),
             }
@@ -235,8 +237,9 @@ impl Catalogs {
     }
 
     async fn get_within<T: DeserializeOwned>(&self, path: &str, deadline: Duration) -> Result<T, CatalogsError> {
-        let ask =
-            |member: Member| async move { self.replicas.caller().get(&member, path, deadline).await.map(Said::Answer) };
+        let ask = |member: Member| async move {
+            self.replicas.caller().get(&member, path, deadline).await.map(CatalogAnswer::Answer)
+        };
         self.first_answer(ask).await
     }
 
@@ -244,7 +247,7 @@ impl Catalogs {
     /// last one. If none answers, waits for a ready catalog and tries once more.
     async fn first_answer<T, F>(&self, ask: impl Fn(Member) -> F) -> Result<T, CatalogsError>
     where
-        F: Future<Output = Result<Said<T>, CallError>>,
+        F: Future<Output = Result<CatalogAnswer<T>, CallError>>,
     {
         self.replicas.first_try();
         let (mut perhaps, mut why) = (None, None);
@@ -258,8 +261,8 @@ impl Catalogs {
                     Ok(said) => {
                         self.replicas.answered(&name);
                         match said {
-                            Said::Answer(answer) => return Ok(answer),
-                            Said::Perhaps(answer) => perhaps = Some(answer),
+                            CatalogAnswer::Answer(answer) => return Ok(answer),
+                            CatalogAnswer::Perhaps(answer) => perhaps = Some(answer),
                         }
                     }
                     Err(error) => {
@@ -284,7 +287,7 @@ impl Catalogs {
 }
 
 /// The answer of one catalog.
-enum Said<T> {
+enum CatalogAnswer<T> {
     /// A final answer.
     Answer(T),
     /// A preliminary answer: it holds unless another catalog knows more.

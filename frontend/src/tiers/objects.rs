@@ -17,7 +17,7 @@ use membership::View;
 use quorum::{Found, Join, QuorumWriteError, Written};
 use requests::{read_and_repair, write_and_hint};
 use serve::request_id::carried;
-use serve::{Fleet, SingleFlight, clock};
+use serve::{Fleet, KeyedLock, clock};
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 use tokio::sync::{oneshot, watch};
@@ -134,14 +134,14 @@ pub(crate) fn counters(object: &mut Object) -> Result<&mut CounterMap, ObjectsEr
 pub struct Objects {
     replicas: Arc<Replicas>,
     /// Edits of the same key run one after the other, because each one needs a new dot.
-    turns: SingleFlight<Key>,
+    turns: KeyedLock<Key>,
     actors: Arc<Actors>,
 }
 
 impl Objects {
     /// Creates the client for these replicas.
     pub fn new(replicas: Replicas) -> Self {
-        Self { replicas: Arc::new(replicas), turns: SingleFlight::default(), actors: Arc::default() }
+        Self { replicas: Arc::new(replicas), turns: KeyedLock::default(), actors: Arc::default() }
     }
 
     /// Adds the replicas that ZooKeeper lists to `members`, now and whenever the list changes.
@@ -206,7 +206,7 @@ impl Objects {
             let object = self.read(key).await?.unwrap_or_else(empty);
             self.edit_and_write(key, object, read_at, edit).await
         };
-        self.turns.once(key.clone(), change).await
+        self.turns.run_locked(key.clone(), change).await
     }
 
     /// Changes an object again after the change `earlier`, usually without a read. For edits that don't depend on the edits of
@@ -228,7 +228,7 @@ impl Objects {
             }
             self.edit_and_write(key, object, read_at, edit).await
         };
-        self.turns.once(key.clone(), change).await
+        self.turns.run_locked(key.clone(), change).await
     }
 
     /// Edits a state and writes it. The caller holds the key's turn.
@@ -239,7 +239,7 @@ impl Objects {
         read_at: Instant,
         edit: impl FnOnce(&mut Object, Author) -> Result<(), E>,
     ) -> Result<Changed, E> {
-        let author = Author { actor: self.actors.who_writes(key, &object), stamp: clock::now_ms() };
+        let author = Author { actor: self.actors.actor_for_write(key, &object), stamp: clock::now_ms() };
         edit(&mut object, author)?;
         if read_at.elapsed() > MAX_AGE {
             tracing::warn!("an object was not written: it was read too long ago");

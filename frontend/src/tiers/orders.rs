@@ -18,7 +18,7 @@ use futures::future;
 use futures::stream::{FuturesUnordered, StreamExt as _};
 use orders::Pace;
 use orders::buying::{Buying, Step};
-use orders::{Questions, Unanswered};
+use orders::{PurchaseRequests, Unanswered};
 use placement::home::Homes;
 use serve::{CallError, Caller, Fleet};
 use std::time::{Duration, Instant};
@@ -27,14 +27,14 @@ pub use listing::OrdersPart;
 pub use orders::buying::PurchaseError;
 
 /// Maximum time after its start at which an uncertain purchase is tried again, and the pause before that.
-const MAX_DOUBT: Duration = Duration::from_millis(2_500);
-const DOUBT_PAUSE: Duration = Duration::from_millis(50);
+const UNCERTAIN_RETRY_WINDOW: Duration = Duration::from_millis(2_500);
+const UNCERTAIN_RETRY_DELAY: Duration = Duration::from_millis(50);
 /// Timeout of an order replica that decides from one commit.
-const FAST: Duration = Duration::from_millis(1_500);
+const QUICK_TIMEOUT: Duration = Duration::from_millis(1_500);
 /// Timeout of an order replica that may wait for others. It answers within four seconds.
 const PATIENT_TIMEOUT: Duration = Duration::from_millis(4_500);
 /// Timeout for reading an order.
-const LOOK: Duration = Duration::from_millis(400);
+const READ_TIMEOUT: Duration = Duration::from_millis(400);
 
 /// Why an order can't be shown.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -79,7 +79,7 @@ impl Orders {
     /// # Panics
     /// Outside a tokio runtime.
     pub fn watch(caller: &Caller, members: Vec<Member>, homes: Homes) -> Self {
-        let replicas = Replicas::watch(Tier::Order, caller, members, "/internal/orders", FAST);
+        let replicas = Replicas::watch(Tier::Order, caller, members, "/internal/orders", QUICK_TIMEOUT);
         let (full, unanswered) = (FullReplicas::default(), Unanswered::default());
         Self { replicas, homes, full, unanswered, started: Instant::now() }
     }
@@ -105,14 +105,14 @@ impl Orders {
         let began = Instant::now();
         let mut tries = 0;
         loop {
-            let mut questions = self.unanswered.begin(purchase.order, self.started.elapsed());
-            let bought = self.buy_anywhere(purchase, &mut questions).await;
-            let bought = bought.map_err(|why| why.uncertain_if_unanswered(&questions));
-            let left = MAX_DOUBT.saturating_sub(began.elapsed());
+            let mut requests = self.unanswered.begin(purchase.order, self.started.elapsed());
+            let bought = self.buy_anywhere(purchase, &mut requests).await;
+            let bought = bought.map_err(|why| why.uncertain_if_unanswered(&requests));
+            let left = UNCERTAIN_RETRY_WINDOW.saturating_sub(began.elapsed());
             tries += 1;
             if !matches!(bought, Err(PurchaseError::Uncertain(_)))
                 || left.is_zero()
-                || !self.until_back(&questions, tries > 1, left).await
+                || !self.wait_for_silent_replicas(&requests, tries > 1, left).await
                 || !self.replicas.may_retry()
             {
                 return bought;
@@ -128,27 +128,32 @@ impl Orders {
     /// Waits until one of the replicas with unanswered requests is ready, or all of them; returns false if that takes too long.
     ///
     /// One can confirm the purchase. Only all of them together can refuse it.
-    async fn until_back(&self, questions: &Questions<'_, ReplicaName>, all: bool, most: Duration) -> bool {
-        let waits = questions.silent().map(|name| self.fleet().until_ready(name, most));
+    async fn wait_for_silent_replicas(
+        &self,
+        requests: &PurchaseRequests<'_, ReplicaName>,
+        all: bool,
+        most: Duration,
+    ) -> bool {
+        let waits = requests.silent().map(|name| self.fleet().until_ready(name, most));
         let waits: FuturesUnordered<_> = waits.collect();
         let are_back =
             if all { waits.all(future::ready).await } else { waits.is_empty() || waits.any(future::ready).await };
-        tokio::time::sleep(DOUBT_PAUSE).await;
+        tokio::time::sleep(UNCERTAIN_RETRY_DELAY).await;
         are_back
     }
 
     async fn buy_anywhere(
         &self,
         purchase: &Purchase,
-        questions: &mut Questions<'_, ReplicaName>,
+        requests: &mut PurchaseRequests<'_, ReplicaName>,
     ) -> Result<Receipt, PurchaseError> {
         let began = Instant::now();
         self.replicas.first_try();
-        let (mut buying, mut step) = Buying::begin(self.ranked_for(purchase, questions));
+        let (mut buying, mut step) = Buying::begin(self.ranked_for(purchase, requests));
         loop {
             step = match step {
                 Step::Ask { again: true, .. } if !self.replicas.may_retry() => buying.give_up(),
-                Step::Ask { replica, pace, .. } => match self.buy_at(&replica, purchase, pace, questions).await {
+                Step::Ask { replica, pace, .. } => match self.buy_at(&replica, purchase, pace, requests).await {
                     Ok(outcome) => buying.answered(outcome, began.elapsed()),
                     Err(error) => {
                         self.fleet().failed(&replica.name, &error);
@@ -162,7 +167,7 @@ impl Orders {
                     if !came {
                         tracing::warn!(replicas = self.fleet().summary(), "no order replica is ready");
                     }
-                    buying.waited(came, self.ranked_for(purchase, questions), began.elapsed())
+                    buying.waited(came, self.ranked_for(purchase, requests), began.elapsed())
                 }
                 Step::Done(receipt) => return receipt.map(|receipt| *receipt),
             };
@@ -177,10 +182,10 @@ impl Orders {
     }
 
     /// Returns the same for a purchase: replicas with unanswered requests first, those with a full disk last.
-    fn ranked_for(&self, purchase: &Purchase, questions: &Questions<'_, ReplicaName>) -> Vec<Member> {
+    fn ranked_for(&self, purchase: &Purchase, requests: &PurchaseRequests<'_, ReplicaName>) -> Vec<Member> {
         let mut candidates = self.ranked(purchase.order.0.as_bytes());
         self.full.put_last(&mut candidates, Instant::now());
-        questions.put_first(&mut candidates, |member| &member.name);
+        requests.put_first(&mut candidates, |member| &member.name);
         candidates
     }
 
@@ -205,10 +210,10 @@ impl Orders {
         member: &Member,
         purchase: &Purchase,
         pace: Pace,
-        questions: &mut Questions<'_, ReplicaName>,
+        requests: &mut PurchaseRequests<'_, ReplicaName>,
     ) -> Result<Outcome, CallError> {
-        let purchase = Purchase { repeated: questions.is_silent(&member.name), ..purchase.clone() };
-        questions.asks(member.name.clone());
+        let purchase = Purchase { repeated: requests.is_silent(&member.name), ..purchase.clone() };
+        requests.record_request(member.name.clone());
         let call = async {
             match pace {
                 Pace::Quick => self.replicas.ask(member, purchase).await,
@@ -222,9 +227,9 @@ impl Orders {
             Ok(outcome) => {
                 self.replicas.answered(&member.name);
                 self.full.note(&member.name, outcome, Instant::now());
-                questions.answered(outcome);
+                requests.answered(outcome);
             }
-            Err(error) => questions.unanswered(error.definite()),
+            Err(error) => requests.unanswered(error.definite()),
         }
         answer
     }
@@ -247,7 +252,7 @@ impl Orders {
 
     async fn named(&self, order: &str, key: &[u8]) -> Result<Receipt, OrderLookupError> {
         let mut candidates = self.ranked(key);
-        if candidates.is_empty() && self.fleet().until_any_ready(LOOK).await {
+        if candidates.is_empty() && self.fleet().until_any_ready(READ_TIMEOUT).await {
             candidates = self.ranked(key);
         }
         // Replicas that count as down are asked if no other answers: their state may be outdated.
@@ -257,7 +262,7 @@ impl Orders {
             if place >= ready && why == OrderLookupError::Unknown {
                 break;
             }
-            match self.replicas.caller().get(&member, &format!("/internal/orders/{order}"), LOOK).await {
+            match self.replicas.caller().get(&member, &format!("/internal/orders/{order}"), READ_TIMEOUT).await {
                 Ok(receipt) => {
                     self.replicas.answered(&member.name);
                     return Ok(receipt);

@@ -29,7 +29,7 @@ pub(super) async fn sales(
 ) -> Result<Json<LastSales>, Refusal> {
     let LastSalesRequest { actor, after, from, close } = which.into_inner();
     if close {
-        app.checkout.closings.close(actor, after).await;
+        app.checkout.closed_actors.close(actor, after).await;
         // A sale may still be in the writer's queue although its caller has left.
         app.checkout.replica.settled().await?;
     }
@@ -45,6 +45,6 @@ fn made_by(known: &StoredOrder, actor: ActorId, after: u64) -> Option<RecordedSa
 
 /// Accepts sales of an actor again that was not retired after all.
 pub(super) async fn reopen(_: Insider, app: Data<AppState>, actor: input::Json<ActorId>) -> HttpResponse {
-    app.checkout.closings.reopen(actor.0).await;
+    app.checkout.closed_actors.reopen(actor.0).await;
     HttpResponse::NoContent().finish()
 }

@@ -6,7 +6,7 @@ use domain::order::{Outcome, Purchase};
 use serve::{Insider, input};
 
 pub(super) async fn buy(_: Insider, app: Data<AppState>, purchases: input::Json<Vec<Purchase>>) -> Json<Vec<Outcome>> {
-    Json(app.checkout.buy(purchases.into_inner()).await)
+    Json(app.checkout.buy_batch(purchases.into_inner()).await)
 }
 
 pub(super) async fn buy_patiently(_: Insider, app: Data<AppState>, purchase: input::Json<Purchase>) -> Json<Outcome> {

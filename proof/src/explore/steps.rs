@@ -101,7 +101,7 @@ impl Model {
 
     fn read_all(&self, world: &mut World, from: usize, to: usize) {
         let theirs = world.replicas[from].disk.held.heads.clone();
-        let asks = world.replicas[to].disk.held.asks();
+        let asks = world.replicas[to].disk.held.pull_positions();
         let runs = theirs.keys().filter_map(|actor| {
             let held = asks.get(actor).copied().unwrap_or(0);
             world.replicas[from].disk.run_after(*actor, held, usize::MAX)
@@ -245,7 +245,7 @@ impl Model {
                 self.give(world, from, to)?;
             }
             Action::Read { from, to, actor } => {
-                let held = world.replicas[to].disk.held.asks().get(&actor).copied().unwrap_or(0);
+                let held = world.replicas[to].disk.held.pull_positions().get(&actor).copied().unwrap_or(0);
                 let run = world.replicas[from].disk.run_after(actor, held, 1)?;
                 self.commit_with(world, to, &[run], Vec::new(), true);
             }
@@ -280,7 +280,7 @@ impl Model {
     pub(super) fn possible_at(&self, world: &World, at: usize, actions: &mut Vec<Action>) {
         let (replica, left) = (&world.replicas[at], world.left);
         for (from, other) in world.replicas.iter().enumerate().filter(|(from, _)| *from != at) {
-            let asks = replica.disk.held.asks();
+            let asks = replica.disk.held.pull_positions();
             let lacks = other.disk.held.heads.iter();
             let lacks = lacks.filter(|(actor, head)| head.seq > asks.get(actor).copied().unwrap_or(0));
             // A replica that is asking others about its identity already answers requests.

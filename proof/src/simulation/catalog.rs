@@ -14,7 +14,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use std::time::Duration;
 use stock::command::{Command, NotSold, Reply, TransferAnswer};
-use stock::help::{Helped, Sent, Step};
+use stock::help::{SaleWithPeers, Sent, Step};
 use stock::{TransferMode, TransferRequest};
 
 const REQUEST_TIMEOUT: Duration = Duration::from_millis(600);
@@ -79,7 +79,7 @@ impl CatalogNode {
         }
         let _book = books.take(purchase.basket.first()).await;
         let began = world.executor.now();
-        let (mut helped, mut step) = (Helped::new(purchase), Step::Decide);
+        let (mut helped, mut step) = (SaleWithPeers::new(purchase), Step::Decide);
         loop {
             step = match step {
                 Step::Decide => {

@@ -10,7 +10,7 @@ use domain::order::{Purchase, Receipt};
 use domain::{ItemId, ItemState};
 use orders::Pace;
 use orders::buying::{Buying, PurchaseError, Step};
-use orders::{Questions, Unanswered};
+use orders::{PurchaseRequests, Unanswered};
 use placement::home;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -42,46 +42,46 @@ impl FrontendNode {
     /// # Errors
     /// [`PurchaseError`] says whether the purchase may still have happened.
     pub(super) async fn buy(&self, world: &Rc<World>, purchase: &Purchase) -> Result<Receipt, PurchaseError> {
-        let mut questions = self.unanswered.begin(purchase.order, world.executor.now());
-        let bought = self.buy_anywhere(world, purchase, &mut questions).await;
+        let mut requests = self.unanswered.begin(purchase.order, world.executor.now());
+        let bought = self.buy_anywhere(world, purchase, &mut requests).await;
         let hasty = world.fault == Fault::HastyRefusal;
-        bought.map_err(|why| if hasty { why } else { why.uncertain_if_unanswered(&questions) })
+        bought.map_err(|why| if hasty { why } else { why.uncertain_if_unanswered(&requests) })
     }
 
     async fn buy_anywhere(
         &self,
         world: &Rc<World>,
         purchase: &Purchase,
-        questions: &mut Questions<'_, Node>,
+        requests: &mut PurchaseRequests<'_, Node>,
     ) -> Result<Receipt, PurchaseError> {
         let began = world.executor.now();
-        let (mut buying, mut step) = Buying::begin(self.ranked(world, purchase, questions).await);
+        let (mut buying, mut step) = Buying::begin(self.ranked(world, purchase, requests).await);
         loop {
             let elapsed = || world.executor.since(began);
             step = match step {
                 Step::Ask { replica, pace, .. } => {
-                    let purchase = Purchase { repeated: questions.is_silent(&replica), ..purchase.clone() };
+                    let purchase = Purchase { repeated: requests.is_silent(&replica), ..purchase.clone() };
                     let (ask, patience) = match pace {
                         Pace::Quick => (Ask::Buy(purchase), FAST_TIMEOUT),
                         Pace::Patient => (Ask::BuyPatiently(purchase), PATIENT_TIMEOUT),
                     };
-                    questions.asks(replica);
+                    requests.record_request(replica);
                     match world.call(self.node, replica, ask, patience).await {
                         Ok(Answer::Bought(outcome)) => {
-                            questions.answered(&outcome);
+                            requests.answered(&outcome);
                             buying.answered(*outcome, elapsed())
                         }
                         Ok(_) => buying.unanswered(false, true, "nonsense".into(), elapsed()),
                         Err(silence) => {
                             world.reach("an order replica was silent");
-                            questions.unanswered(silence.is_certain());
+                            requests.unanswered(silence.is_certain());
                             buying.unanswered(silence.is_certain(), true, format!("{silence:?}"), elapsed())
                         }
                     }
                 }
                 Step::Wait(most) => {
                     world.executor.sleep(most.min(Duration::from_millis(300))).await;
-                    let ranked = self.ranked(world, purchase, questions).await;
+                    let ranked = self.ranked(world, purchase, requests).await;
                     buying.waited(!ranked.is_empty(), ranked, elapsed())
                 }
                 Step::Done(Ok(receipt)) => {
@@ -95,7 +95,7 @@ impl FrontendNode {
         }
     }
 
-    async fn ranked(&self, world: &Rc<World>, purchase: &Purchase, questions: &Questions<'_, Node>) -> Vec<Node> {
+    async fn ranked(&self, world: &Rc<World>, purchase: &Purchase, requests: &PurchaseRequests<'_, Node>) -> Vec<Node> {
         let mut ready = Vec::new();
         for (node, name) in world.order_nodes() {
             let probe = world.call(self.node, node, Ask::Ready, Duration::from_millis(50)).await;
@@ -104,7 +104,7 @@ impl FrontendNode {
             }
         }
         home::rank(purchase.order.0.as_bytes(), &mut ready, |(_, name)| *name);
-        questions.put_first(&mut ready, |(node, _)| node);
+        requests.put_first(&mut ready, |(node, _)| node);
         ready.into_iter().map(|(node, _)| node).collect()
     }
 

@@ -14,7 +14,7 @@ use journal::{ActorId, Arrived};
 use orders::Pace;
 use orders::comparison::{Comparison, is_complete, missing};
 use orders::selling::{Selling, Step};
-use orders::{Batch, Command, Op, PurchaseStep, Questions, Rows, StoredOrder, Unanswered, purchase_step};
+use orders::{Batch, Command, Op, PurchaseRequests, PurchaseStep, Rows, StoredOrder, Unanswered, purchase_step};
 use placement::home;
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
@@ -193,20 +193,20 @@ impl OrderNode {
 
     async fn sell(&self, world: &Rc<World>, purchase: &Purchase, pace: Pace) -> Result<CommittedSale, Refused> {
         let unanswered = self.unanswered.borrow().clone();
-        let mut questions = unanswered.begin(purchase.order, world.executor.now());
-        if purchase.repeated && !questions.are_open() {
-            questions.may_have_asked(world.catalog_nodes().into_iter().map(|(node, _)| node));
+        let mut requests = unanswered.begin(purchase.order, world.executor.now());
+        if purchase.repeated && !requests.has_unanswered() {
+            requests.may_have_asked(world.catalog_nodes().into_iter().map(|(node, _)| node));
         }
-        let mut sold = self.sell_anywhere(world, purchase, pace, &mut questions).await;
+        let mut sold = self.sell_anywhere(world, purchase, pace, &mut requests).await;
         while matches!(sold, Err(Refused::Short { .. })) {
-            let ranked = self.ranked(world, purchase, &questions).await;
-            let Some(catalog) = ranked.into_iter().find(|catalog| questions.is_silent(catalog)) else { break };
-            match self.ask(world, catalog, purchase, pace, &mut questions).await {
+            let ranked = self.ranked(world, purchase, &requests).await;
+            let Some(catalog) = ranked.into_iter().find(|catalog| requests.is_silent(catalog)) else { break };
+            match self.ask(world, catalog, purchase, pace, &mut requests).await {
                 Ok(answer @ (Ok(_) | Err(Refused::Short { .. } | Refused::NeedsPatience { .. }))) => sold = answer,
                 _ => break,
             }
         }
-        sold.map_err(|refused| questions.outcome_of(refused))
+        sold.map_err(|refused| requests.outcome_of(refused))
     }
 
     async fn sell_anywhere(
@@ -214,20 +214,20 @@ impl OrderNode {
         world: &Rc<World>,
         purchase: &Purchase,
         pace: Pace,
-        questions: &mut Questions<'_, Node>,
+        requests: &mut PurchaseRequests<'_, Node>,
     ) -> Result<CommittedSale, Refused> {
         let began = world.executor.now();
-        let (mut selling, mut step) = Selling::begin(pace, self.ranked(world, purchase, questions).await);
+        let (mut selling, mut step) = Selling::begin(pace, self.ranked(world, purchase, requests).await);
         loop {
             let elapsed = || world.executor.since(began);
             step = match step {
-                Step::Ask(catalog) => match self.ask(world, catalog, purchase, pace, questions).await {
+                Step::Ask(catalog) => match self.ask(world, catalog, purchase, pace, requests).await {
                     Ok(answer) => selling.answered(answer, elapsed()),
                     Err(silence) => selling.unanswered(silence.is_certain(), format!("{silence:?}"), elapsed()),
                 },
                 Step::Wait(wait) => {
                     world.executor.sleep(wait.most.min(Duration::from_millis(300)) + wait.pause).await;
-                    let ranked = self.ranked(world, purchase, questions).await;
+                    let ranked = self.ranked(world, purchase, requests).await;
                     selling.waited(!ranked.is_empty(), ranked, elapsed())
                 }
                 Step::Done(sold) => return sold,
@@ -241,30 +241,30 @@ impl OrderNode {
         catalog: Node,
         purchase: &Purchase,
         pace: Pace,
-        questions: &mut Questions<'_, Node>,
+        requests: &mut PurchaseRequests<'_, Node>,
     ) -> Result<Result<CommittedSale, Refused>, Silence> {
         let (ask, patience) = match pace {
             Pace::Quick => (Ask::Purchase(purchase.clone()), FAST_TIMEOUT),
             Pace::Patient => (Ask::SellPatiently(purchase.clone()), PATIENT_TIMEOUT),
         };
-        questions.asks(catalog);
+        requests.record_request(catalog);
         let answer = match world.call(self.replica.node, catalog, ask, patience).await {
             Ok(Answer::CommittedSale(answer)) => Ok(*answer),
             Ok(_) => Err(Silence::Unknown),
             Err(silence) => Err(silence),
         };
         match &answer {
-            Ok(answer) => questions.answered(answer),
+            Ok(answer) => requests.answered(answer),
             Err(silence) => {
                 world.reach("a catalog was silent");
-                questions.unanswered(silence.is_certain());
+                requests.unanswered(silence.is_certain());
             }
         }
         answer
     }
 
     /// Returns the catalogs that answer a probe, the home of the basket first.
-    async fn ranked(&self, world: &Rc<World>, purchase: &Purchase, questions: &Questions<'_, Node>) -> Vec<Node> {
+    async fn ranked(&self, world: &Rc<World>, purchase: &Purchase, requests: &PurchaseRequests<'_, Node>) -> Vec<Node> {
         let mut ready = Vec::new();
         for (node, name) in world.catalog_nodes() {
             let probe = world.call(self.replica.node, node, Ask::Ready, Duration::from_millis(50)).await;
@@ -273,7 +273,7 @@ impl OrderNode {
             }
         }
         home::rank(&purchase.basket.first().key(), &mut ready, |(_, name)| *name);
-        questions.put_first(&mut ready, |(node, _)| node);
+        requests.put_first(&mut ready, |(node, _)| node);
         ready.into_iter().map(|(node, _)| node).collect()
     }
 

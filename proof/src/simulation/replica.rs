@@ -298,7 +298,8 @@ impl<M: Tables + 'static> Replica<M> {
             if !before.lacks(&theirs.heads) {
                 return Ok(());
             }
-            let Answer::Runs(runs) = world.call(self.node, peer, Ask::Pull(before.asks()), REQUEST_TIMEOUT).await?
+            let Answer::Runs(runs) =
+                world.call(self.node, peer, Ask::Pull(before.pull_positions()), REQUEST_TIMEOUT).await?
             else {
                 return Err(Silence::Unknown);
             };

@@ -19,7 +19,7 @@ use super::{At, Found, Reading, markup as text};
 use quick_xml::escape::resolve_html5_entity;
 use quick_xml::events::{BytesStart, Event};
 use quick_xml::{Error, Reader};
-use record::{Refused, Taking, Wrong};
+use record::{RecordOptions, Refused, Wrong};
 use std::io::BufRead;
 
 /// An element of a record. Unknown elements inside it are omitted.
@@ -57,7 +57,7 @@ const MAX_DEPTH: usize = 16;
 pub(super) struct Records<R: BufRead> {
     reader: Reader<Bounded<Utf8<R>>>,
     buffer: Vec<u8>,
-    taking: Taking,
+    taking: RecordOptions,
     number: u64,
     /// Whether nothing was read yet. Only then may an XML declaration follow.
     fresh: bool,
@@ -85,7 +85,7 @@ impl<R: BufRead> Records<R> {
         Self {
             reader,
             buffer: Vec::new(),
-            taking: Taking::new(reading),
+            taking: RecordOptions::new(reading),
             number: 0,
             fresh: true,
             begun: false,

@@ -2,7 +2,7 @@
 //! other days or other buyers, or what the shop itself pays. Numbers such as `02` are codes of ONIX lists.
 
 use super::Element;
-use super::record::{Refused, Taking, wrong};
+use super::record::{RecordOptions, Refused, wrong};
 use domain::Money;
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
@@ -59,7 +59,7 @@ fn days(price: &Element) -> (Option<String>, Option<String>) {
 }
 
 /// Whether the price is valid today.
-fn is_current(price: &Element, taking: &Taking) -> bool {
+fn is_current(price: &Element, taking: &RecordOptions) -> bool {
     let (Some(today), (first, last)) = (&taking.today, days(price)) else { return true };
     first.is_none_or(|first| first <= *today) && last.is_none_or(|last| *today <= last)
 }
@@ -102,7 +102,7 @@ fn in_country<'a>(record: &'a Element, country: Option<&str>) -> (Vec<&'a Elemen
 ///
 /// # Errors
 /// Why the record has no such price.
-pub(super) fn price(record: &Element, taking: &Taking) -> Result<Option<Money>, Refused> {
+pub(super) fn price(record: &Element, taking: &RecordOptions) -> Result<Option<Money>, Refused> {
     let left_out = |why: &str| Refused::LeftOut(("price", why.to_owned()));
     let (valid, is_unsure) = in_country(record, taking.country.as_deref());
     let valid: Vec<&Element> = valid.into_iter().filter(|price| !price.says("PriceAmount").is_empty()).collect();
@@ -175,7 +175,7 @@ fn amount(price: &Element) -> Result<Money, Refused> {
 }
 
 /// The price with the tax that the record names.
-fn taxed(price: &Element, taking: &Taking) -> Result<Money, Refused> {
+fn taxed(price: &Element, taking: &RecordOptions) -> Result<Money, Refused> {
     let net = amount(price)?;
     let mut cents = u64::from(net.cents());
     let taxes: Vec<&Element> = price.all("Tax").collect();

@@ -26,7 +26,7 @@ impl From<Wrong> for Refused {
 
 /// The options for converting the records of a message.
 #[derive(Debug, Default)]
-pub(super) struct Taking {
+pub(super) struct RecordOptions {
     /// The currency of the prices to import, as an ISO 4217 code; `None` if the shop's currency is unknown.
     pub(super) currency: Option<String>,
     /// The country in which prices must be valid, as an ISO 3166 code; `None` if it is unknown.
@@ -39,7 +39,7 @@ pub(super) struct Taking {
     stock: bool,
 }
 
-impl Taking {
+impl RecordOptions {
     pub(super) fn new(reading: &Reading) -> Self {
         Self {
             currency: reading.currency.clone().or_else(currency_of_shop),
@@ -55,7 +55,7 @@ impl Taking {
 ///
 /// # Errors
 /// The invalid or missing field, and the reason.
-pub(super) fn book(record: &Element, taking: &Taking) -> Result<(FiledBook, Vec<Wrong>), Refused> {
+pub(super) fn book(record: &Element, taking: &RecordOptions) -> Result<(FiledBook, Vec<Wrong>), Refused> {
     let left_out = |field, why: &str| Err(Refused::LeftOut((field, why.to_owned())));
     // List 1.
     let is_update = match record.says("NotificationType") {

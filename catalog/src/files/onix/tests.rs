@@ -296,7 +296,7 @@ fn a_huge_field_is_shortened_or_rejected_without_filling_the_memory() {
 #[test]
 fn other_formats_and_releases_are_rejected_with_a_clear_message() {
     for (file, words) in [
-        ("<html><body/></html>", "no ONIX message"),
+        ("<html><body/></html>", "not an ONIX message"),
         ("<ONIXMessage release=\"2.1\"></ONIXMessage>", "ONIX 2.1"),
         ("<", "after 0 bytes"),
         ("<?xml version=\"1.0\"?>", "no ONIX message"),

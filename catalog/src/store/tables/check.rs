@@ -144,7 +144,7 @@ impl Fold {
                 self.compare_book(&book);
             }
         }
-        if whole::found_by_nothing(with)? > 0 {
+        if whole::orphaned_isbn_rows(with)? > 0 {
             self.differences.push("the table of ISBNs names books that do not exist".into());
         }
         for topic in whole::miscounted_topics(with)? {

@@ -44,7 +44,7 @@ pub(crate) fn items(from: &dyn Data, after: Option<ItemId>, limit: u32) -> sql::
 }
 
 /// The number of rows with an ISBN but without a book.
-pub(crate) fn found_by_nothing(from: &dyn Data) -> sql::Result<u64> {
+pub(crate) fn orphaned_isbn_rows(from: &dyn Data) -> sql::Result<u64> {
     only(from, FOUND_BY, (), |row| row.get("rows"))
 }
 

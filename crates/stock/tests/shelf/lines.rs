@@ -5,7 +5,7 @@ use domain::{Buyer, ItemId, OrderId, Quantity, Shortfall};
 use journal::ActorId;
 use std::time::Duration;
 use stock::command::{Holder, Lack, NotSold, TransferAnswer};
-use stock::help::{Ask, Helped, Step};
+use stock::help::{Ask, SaleWithPeers, Step};
 use stock::{Fields, Granted, Missing, Numbers, Op, Shelf, Sold, TransferMode};
 use uuid::Uuid;
 
@@ -94,7 +94,7 @@ fn lines_whose_units_are_spread_over_two_catalogs_are_gathered_one_after_the_oth
         let holders = vec![Holder { actor: B, units: 1, given: 0 }];
         Lack { item: ItemId(item), held, wanted, holders }
     };
-    let mut helped = Helped::new(purchase.clone());
+    let mut helped = SaleWithPeers::new(purchase.clone());
     let mut step = helped.decided(Err(NotSold::Short(vec![lack(2, 1, 2), lack(3, 0, 1)])), AT_ONCE);
     for item in [2, 3] {
         // To the last unit: what is left at the holder is of no use to a sale that is made here.

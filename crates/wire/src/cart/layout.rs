@@ -176,7 +176,7 @@ impl Layouts {
     }
 
     /// Whether the process with this number was running when the first layout was created, and no other layout exists yet.
-    pub fn saw_born(&self, birth: &str) -> bool {
+    pub fn is_founder(&self, birth: &str) -> bool {
         self.next.is_none() && self.births.contains(birth)
     }
 

@@ -1,6 +1,6 @@
 //! The classic cart APIs: `/api/insert`, `/api/delete`, `/api/list_all`, `/api/list_category` and `/addtocart`.
 
-use super::whose::{Whose, whose};
+use super::whose::{CartOwner, whose};
 use crate::http::headers::NOT_KEPT;
 use crate::shop::Shop;
 use crate::shop::cart::CartError;
@@ -76,7 +76,7 @@ async fn book_of_cart(
     shop: &Shop,
     request: &HttpRequest,
     body: &Bytes,
-) -> Result<(Whose, Arc<Book>), actix_web::Error> {
+) -> Result<(CartOwner, Arc<Book>), actix_web::Error> {
     let params = asked(request, body, &["userid", "item_name"])?;
     let (user, title) = (needed(&params, "userid")?, needed(&params, "item_name")?);
     let whose = whose(shop, request, user).await?;

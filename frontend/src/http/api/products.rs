@@ -5,7 +5,7 @@ use crate::http::cursor::Cursor;
 use crate::session::Seen;
 use crate::session::visitor;
 use crate::shop::Shop;
-use crate::tiers::cache::{Book, News};
+use crate::tiers::cache::{Book, BookUpdate};
 use crate::tiers::catalogs::stocking::NewBook;
 use actix_web::http::StatusCode;
 use actix_web::http::header::LINK;
@@ -85,7 +85,7 @@ pub(super) async fn add(
     };
     let answer = found(StatusCode::CREATED, &state);
     // The next request to this frontend then sees the new stock.
-    shop.browse.cache().absorb(News { state, asked_at: Some(asked_at) });
+    shop.browse.cache().absorb(BookUpdate { state, asked_at: Some(asked_at) });
     Ok(answer)
 }
 

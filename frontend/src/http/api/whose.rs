@@ -14,14 +14,14 @@ use domain::{Buyer, NotValid, Problem};
 use serve::{ClassicRefusal, Operator, intent};
 
 /// The owner of a cart that this request may access.
-pub(super) struct Whose {
+pub(super) struct CartOwner {
     /// The buyer by whom the cart is stored.
     pub(super) owner: Buyer,
     /// The visitor's session; `None` if the operator asks.
     session: Option<Session>,
 }
 
-impl Whose {
+impl CartOwner {
     /// Returns the versions that the visitor has seen.
     pub(super) fn seen(&self) -> Seen {
         self.session.as_ref().map(|session| session.seen.clone()).unwrap_or_default()
@@ -61,14 +61,14 @@ pub(super) async fn is_operator(request: &HttpRequest) -> Result<bool, actix_web
 ///
 /// # Errors
 /// 401 if the caller has no session, 403 if it belongs to another user. The text does not reveal whether `user` exists.
-pub(super) async fn whose(shop: &Shop, request: &HttpRequest, user: &str) -> Result<Whose, actix_web::Error> {
+pub(super) async fn whose(shop: &Shop, request: &HttpRequest, user: &str) -> Result<CartOwner, actix_web::Error> {
     if is_operator(request).await? {
-        return Ok(Whose { owner: named(shop, user).await.map_err(ClassicRefusal)?, session: None });
+        return Ok(CartOwner { owner: named(shop, user).await.map_err(ClassicRefusal)?, session: None });
     }
     Ok(own(shop, request, user).await.map_err(ClassicRefusal)?)
 }
 
-async fn own(shop: &Shop, request: &HttpRequest, user: &str) -> Result<Whose, Problem> {
+async fn own(shop: &Shop, request: &HttpRequest, user: &str) -> Result<CartOwner, Problem> {
     intent::reject_cross_site(request)?;
     let no_session = || Problem::definite(401, "no-session", "Send the session cookie of this cart.");
     let session = visitor::owner(request, shop).await.ok_or_else(no_session)?;
@@ -82,7 +82,7 @@ async fn own(shop: &Shop, request: &HttpRequest, user: &str) -> Result<Whose, Pr
         }
     };
     if is_own {
-        return Ok(Whose { owner, session: Some(session) });
+        return Ok(CartOwner { owner, session: Some(session) });
     }
     Err(Problem::definite(403, "not-yours", "The session cookie belongs to another user."))
 }

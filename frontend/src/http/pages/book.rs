@@ -5,7 +5,7 @@
 
 use super::card::{Card, cover_href};
 use super::edition::{self, Fact, Property};
-use super::failure::{Harmless, PageRefusal, Retry, of_purchase};
+use super::failure::{PageRefusal, Retry, RetrySafety, of_purchase};
 use super::form::{Visit, admitted, signed_out};
 use super::live::Offer;
 use super::price::NewPrice;
@@ -90,7 +90,7 @@ struct Notice {
 /// The fields of the purchase form. `price` is the price of one copy, in cents, that the customer has seen.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(super) struct Order {
+pub(super) struct PurchaseForm {
     token: Option<String>,
     key: Option<String>,
     quantity: Option<String>,
@@ -129,7 +129,7 @@ pub(super) async fn back(id: Path<String>) -> Result<HttpResponse, PageRefusal> 
 pub(super) async fn buy(
     shop: Data<Shop>,
     id: Path<String>,
-    form: Form<Order>,
+    form: Form<PurchaseForm>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
     let item = number(&id)?;
@@ -141,7 +141,7 @@ pub(super) async fn buy(
     let back = |problem: Problem| PageRefusal::from(problem).with_way_back(format!("/books/{item}"));
     let line = line(item, &order).map_err(back)?;
     let purchase = purchase(line, &order, &session).map_err(back)?;
-    let outcome = match NewPrice::since(&shop, &request, item, order.price, FORM).await {
+    let outcome = match NewPrice::if_changed(&shop, &request, item, order.price, FORM).await {
         None => shop.checkout.buy(&purchase, &mut session.seen).await,
         Some(new_price) => match shop.checkout.has_order(&purchase).await {
             Ok(false) => {
@@ -162,13 +162,13 @@ pub(super) async fn buy(
     Ok(visitor::with_session(&shop, &request, &session, answer))
 }
 
-fn line(item: ItemId, order: &Order) -> Result<Line, Problem> {
+fn line(item: ItemId, order: &PurchaseForm) -> Result<Line, Problem> {
     let quantity = order.quantity.as_deref().map_or(Ok(Quantity::ONE), str::parse);
     let quantity = quantity.map_err(|why| Problem::invalid("quantity", format!("The number of copies: {why}.")))?;
     Ok(Line { item, quantity })
 }
 
-fn purchase(line: Line, order: &Order, session: &Session) -> Result<KeyedPurchase, Problem> {
+fn purchase(line: Line, order: &PurchaseForm, session: &Session) -> Result<KeyedPurchase, Problem> {
     let key: Result<IdempotencyKey, _> = order.key.as_deref().unwrap_or_default().parse();
     Ok(KeyedPurchase {
         basket: Basket::single(line.item, line.quantity),
@@ -219,7 +219,7 @@ async fn refused(
             ];
             // The purchase may have succeeded. Then the retry must return the order, whatever the book costs now.
             fields.extend(price.filter(|_| problem.definite).map(|cents| ("price", cents.to_string())));
-            let retry = Retry { action: format!("/books/{item}/buy"), fields, hint: Harmless::BuysOnce };
+            let retry = Retry { action: format!("/books/{item}/buy"), fields, hint: RetrySafety::BuysOnce };
             return Err(PageRefusal::from(problem).with_retry(retry).with_way_back(format!("/books/{item}")));
         }
     };

@@ -4,7 +4,7 @@
 mod numbers;
 mod toast;
 
-use super::failure::{Harmless, PageRefusal, Retry};
+use super::failure::{PageRefusal, Retry, RetrySafety};
 use super::form::{self, LocalPath};
 use super::line::{CartWords, MergeWords};
 use super::{Frame, number, own_page, see_other, title_of};
@@ -99,13 +99,13 @@ pub(super) struct Change {
 pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
     let done: Done = parse_pairs(request.query_string().as_bytes())?;
     let mut session = visitor::owner_or_new(&request, &shop).await;
-    let cart = looked_at(&shop, &session, "/cart").await?;
+    let cart = load_cart(&shop, &session, "/cart").await?;
     let notice = notice(&shop, visitor::say(&request), &done).await;
-    Ok(shown(&shop, &request, &mut session, StatusCode::OK, &cart, notice).await)
+    Ok(render_page(&shop, &request, &mut session, StatusCode::OK, &cart, notice).await)
 }
 
 /// Returns the cart of this session, for the page at `href`.
-pub(super) async fn looked_at(shop: &Shop, session: &Session, href: &'static str) -> Result<Cart, PageRefusal> {
+pub(super) async fn load_cart(shop: &Shop, session: &Session, href: &'static str) -> Result<Cart, PageRefusal> {
     let cart = shop.carts.show(&session.buyer(), &session.seen).await;
     cart.map_err(|why| PageRefusal::from(in_words(why)).of_page(href))
 }
@@ -149,7 +149,7 @@ pub(super) async fn add(
         ("item", item.to_string()),
         ("quantity", quantity.units().to_string()),
     ];
-    let retry = Retry { action: "/cart/items".into(), fields, hint: Harmless::NothingChanged };
+    let retry = Retry { action: "/cart/items".into(), fields, hint: RetrySafety::NothingChanged };
     if let Err(why) = visitor::newcomer_with_cart(&request, &shop, &session) {
         return Err(PageRefusal::from(Problem::from(why)).with_retry(retry));
     }
@@ -181,7 +181,7 @@ pub(super) async fn change(
     let wanted: Vec<_> = changes.iter().map(|change| (change.item, change.quantity)).collect();
     let cart = shop.carts.set_all(&session.buyer(), &wanted, &session.seen).await;
     let fields = vec![("token", shop.signer.form_token(&session)), form.again()];
-    let retry = Retry { action: "/cart".into(), fields, hint: Harmless::NothingChanged };
+    let retry = Retry { action: "/cart".into(), fields, hint: RetrySafety::NothingChanged };
     let about = match &cart {
         Err(CartError::NotInIt(item)) => *item,
         _ => changes[0].item,
@@ -217,7 +217,7 @@ pub(super) async fn set(
     };
     let cart = shop.carts.set(&session.buyer(), item, Some(quantity), &session.seen).await;
     let fields = vec![("token", shop.signer.form_token(&session)), ("quantity", quantity.units().to_string())];
-    let retry = Retry { action: format!("/cart/items/{item}"), fields, hint: Harmless::NothingChanged };
+    let retry = Retry { action: format!("/cart/items/{item}"), fields, hint: RetrySafety::NothingChanged };
     let was = given.was.as_deref().and_then(|was| was.parse::<Quantity>().ok()).filter(|was| *was != quantity);
     let undo = was.map(|was| format!("/cart?changed={item}&copies={}", was.units()));
     let to = undo.as_deref().filter(|_| next(&given) == "/cart").unwrap_or(next(&given));
@@ -235,7 +235,7 @@ pub(super) async fn remove(
     let cart = shop.carts.set(&session.buyer(), item, None, &session.seen).await;
     let was: Quantity = given.was.as_deref().and_then(|was| was.parse().ok()).unwrap_or(Quantity::ONE);
     let fields = vec![("token", shop.signer.form_token(&session)), ("was", was.units().to_string())];
-    let retry = Retry { action: format!("/cart/items/{item}/remove"), fields, hint: Harmless::NothingChanged };
+    let retry = Retry { action: format!("/cart/items/{item}/remove"), fields, hint: RetrySafety::NothingChanged };
     let undo = format!("/cart?removed={item}&copies={}", was.units());
     let to = if next(&given) == "/cart" { &undo } else { next(&given) };
     changed(&shop, &request, session, item, cart, to, retry).await
@@ -302,10 +302,10 @@ async fn refused(
     status: StatusCode,
     text: &'static str,
 ) -> Result<HttpResponse, PageRefusal> {
-    let cart = looked_at(shop, session, "/cart").await?;
+    let cart = load_cart(shop, session, "/cart").await?;
     let notice =
         Notice { title: title_of(shop, visitor::say(request), item).await, text, alert: true, ..Notice::default() };
-    Ok(shown(shop, request, session, status, &cart, Some(notice)).await)
+    Ok(render_page(shop, request, session, status, &cart, Some(notice)).await)
 }
 
 /// Shows the cart with an error message about all of it.
@@ -318,10 +318,10 @@ pub(super) async fn with_alert(
     text: &'static str,
 ) -> HttpResponse {
     let notice = Notice { text, alert: true, ..Notice::default() };
-    shown(shop, request, session, status, cart, Some(notice)).await
+    render_page(shop, request, session, status, cart, Some(notice)).await
 }
 
-async fn shown(
+async fn render_page(
     shop: &Shop,
     request: &HttpRequest,
     session: &mut Session,

@@ -5,8 +5,8 @@
 
 mod form;
 
-use super::cart::{in_words, looked_at, with_alert};
-use super::failure::{Harmless, PageRefusal, Retry, of_purchase};
+use super::cart::{in_words, load_cart, with_alert};
+use super::failure::{PageRefusal, Retry, RetrySafety, of_purchase};
 use super::form::owner;
 use super::line::{CartWords, MergeWords};
 use super::sign_in::Error;
@@ -50,7 +50,7 @@ struct CheckoutPage {
     /// Heading about lines with too little stock: `2 books fall short`; empty if there are none.
     trouble: String,
     /// The cart as shown here, which the form sends back; and whether its lines have changed since the customer last looked.
-    sight: CartSnapshot,
+    snapshot: CartSnapshot,
     other_lines: bool,
     /// The former total, if it has changed since the customer last saw it, and the new one.
     before: Option<(String, String)>,
@@ -121,14 +121,14 @@ struct CheckoutProblem<'a> {
 
 pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
     let mut session = visitor::owner_or_new(&request, &shop).await;
-    let cart = looked_at(&shop, &session, "/checkout").await?;
+    let cart = load_cart(&shop, &session, "/checkout").await?;
     session.saw_in_cart(cart.units());
     if cart.lines.is_empty() {
         return Ok(visitor::with_session(&shop, &request, &session, see_other("/cart")));
     }
     let before = timeout(MAX_LOOK, shop.checkout.last_recipient(session.buyer())).await.ok().flatten();
     let form = CheckoutForm::of(before);
-    Ok(shown(&shop, &request, &session, StatusCode::OK, &cart, &form, CheckoutProblem::default()).await)
+    Ok(render_page(&shop, &request, &session, StatusCode::OK, &cart, &form, CheckoutProblem::default()).await)
 }
 
 /// Buys the cart and redirects to the order, so that a reload buys nothing.
@@ -143,7 +143,7 @@ pub(super) async fn check_out(
         |_| Problem::missing("key", "The form has no key: open the checkout again and press the button there.");
     let key = key.map_err(missing)?;
     if let Some((item, quantity)) = sent.change()? {
-        return mend(&shop, &request, session, &sent, (item, quantity)).await;
+        return change_line(&shop, &request, session, &sent, (item, quantity)).await;
     }
     let say = visitor::say(&request);
     let settings = match shop.settings.loaded().await {
@@ -154,12 +154,14 @@ pub(super) async fn check_out(
     let (email, recipient) = match read {
         Ok(read) => read,
         Err(errors) => {
-            let cart = looked_at(&shop, &session, "/checkout").await?;
+            let cart = load_cart(&shop, &session, "/checkout").await?;
             let wrong = CheckoutProblem { errors, ..CheckoutProblem::default() };
-            return Ok(shown(&shop, &request, &session, StatusCode::UNPROCESSABLE_ENTITY, &cart, &sent, wrong).await);
+            return Ok(
+                render_page(&shop, &request, &session, StatusCode::UNPROCESSABLE_ENTITY, &cart, &sent, wrong).await
+            );
         }
     };
-    let asked = CartPurchase { key, snapshot: sent.sight(), recipient };
+    let asked = CartPurchase { key, snapshot: sent.snapshot(), recipient };
     match shop.carts.checkout(&session.buyer(), &asked, &mut session.seen).await {
         Ok(receipt) => {
             session.bought_of_cart(&receipt.order);
@@ -175,7 +177,7 @@ pub(super) async fn check_out(
 }
 
 /// Changes a line of the cart, and shows the checkout again with everything that was typed.
-async fn mend(
+async fn change_line(
     shop: &Shop,
     request: &HttpRequest,
     mut session: Session,
@@ -185,11 +187,11 @@ async fn mend(
     let cart = match shop.carts.set(&session.buyer(), item, quantity, &session.seen).await {
         Ok(cart) => cart,
         // Another tab has removed it.
-        Err(CartError::NotInIt(_)) => looked_at(shop, &session, "/checkout").await?,
+        Err(CartError::NotInIt(_)) => load_cart(shop, &session, "/checkout").await?,
         Err(why) => {
             let mut fields = vec![("token", shop.signer.form_token(&session)), ("mend", sent.mend.clone())];
             fields.extend(sent.key.iter().map(|key| ("key", key.clone())).chain(sent.again()));
-            let retry = Retry { action: "/checkout".into(), fields, hint: Harmless::NothingChanged };
+            let retry = Retry { action: "/checkout".into(), fields, hint: RetrySafety::NothingChanged };
             return Err(PageRefusal::from(in_words(why)).with_retry(retry));
         }
     };
@@ -198,7 +200,7 @@ async fn mend(
         return Ok(visitor::with_session(shop, request, &session, see_other("/cart")));
     }
     let mended = CheckoutProblem { mended: true, ..CheckoutProblem::default() };
-    Ok(shown(shop, request, &session, StatusCode::OK, &cart, sent, mended).await)
+    Ok(render_page(shop, request, &session, StatusCode::OK, &cart, sent, mended).await)
 }
 
 /// Returns the customer with the terms that the page has shown.
@@ -222,27 +224,27 @@ async fn not_bought(
     match why {
         CheckoutError::Empty => Ok(visitor::with_session(shop, request, session, see_other("/cart"))),
         CheckoutError::NotAsSeen => {
-            let cart = looked_at(shop, session, "/checkout").await?;
+            let cart = load_cart(shop, session, "/checkout").await?;
             if cart.lines.is_empty() {
                 return Ok(visitor::with_session(shop, request, session, see_other("/cart")));
             }
-            let (was, now) = (sent.sight(), CartSnapshot::from(&cart));
+            let (was, now) = (sent.snapshot(), CartSnapshot::from(&cart));
             let before = was.total.filter(|_| was.has_other_total(&now));
             // The cart may look the same again by now, but it was different during the checkout.
             let other_lines = was.has_other_lines(&now) || before.is_none();
             let cart_problem = CheckoutProblem { other_lines, before, ..CheckoutProblem::default() };
-            Ok(shown(shop, request, session, StatusCode::CONFLICT, &cart, sent, cart_problem).await)
+            Ok(render_page(shop, request, session, StatusCode::CONFLICT, &cart, sent, cart_problem).await)
         }
         CheckoutError::Cart(CartError::TooMuch(_)) => {
-            let cart = looked_at(shop, session, "/checkout").await?;
+            let cart = load_cart(shop, session, "/checkout").await?;
             let text = visitor::say(request).carts.too_much;
             Ok(with_alert(shop, request, session, StatusCode::CONFLICT, &cart, text).await)
         }
         CheckoutError::Purchase(PurchaseError::Refused(Refused::Short { lines })) => {
             join_all(lines.iter().map(|line| shop.browse.refill(line.item))).await;
-            let cart = looked_at(shop, session, "/checkout").await?;
+            let cart = load_cart(shop, session, "/checkout").await?;
             let cart_problem = CheckoutProblem { refused: &lines, ..CheckoutProblem::default() };
-            Ok(shown(shop, request, session, StatusCode::CONFLICT, &cart, sent, cart_problem).await)
+            Ok(render_page(shop, request, session, StatusCode::CONFLICT, &cart, sent, cart_problem).await)
         }
         why => Err(retry_page(why, shop, session, key, sent)),
     }
@@ -264,11 +266,11 @@ fn retry_page(
     };
     let mut fields = vec![("token", shop.signer.form_token(session)), ("key", key.to_string())];
     fields.extend(sent.again());
-    let retry = Retry { action: "/checkout".into(), fields, hint: Harmless::BuysOnce };
+    let retry = Retry { action: "/checkout".into(), fields, hint: RetrySafety::BuysOnce };
     PageRefusal::from(problem).with_retry(retry).with_way_back("/cart".into())
 }
 
-async fn shown(
+async fn render_page(
     shop: &Shop,
     request: &HttpRequest,
     session: &Session,
@@ -280,9 +282,9 @@ async fn shown(
     let say = visitor::say(request);
     let joined = request.query_string().split('&').find_map(|pair| pair.strip_prefix("joined="));
     let words = CartWords::of(shop, say, cart, cart_problem.refused).await;
-    let (met, sight, cart) = (words.met(say, cart, joined.unwrap_or_default()), CartSnapshot::from(cart), words);
+    let (met, snapshot, cart) = (words.met(say, cart, joined.unwrap_or_default()), CartSnapshot::from(cart), words);
     let settings = shop.settings.current();
-    let choice = |cost| Choice::of(shop, say, cost, sight.total, &form.country);
+    let choice = |cost| Choice::of(shop, say, cost, snapshot.total, &form.country);
     let short = cart.short().count() as u64;
     let falls = if status == StatusCode::OK { &say.checkout.short } else { &say.checkout.not_bought };
     let trouble = if short == 0 { String::new() } else { say.counted(falls, short) };
@@ -306,7 +308,7 @@ async fn shown(
             key: Uuid::new_v4().to_string(),
             trouble,
             countries: settings.delivery().all().iter().map(choice).collect(),
-            sight,
+            snapshot,
             other_lines,
             form: form.clone(),
             errors,

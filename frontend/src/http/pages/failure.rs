@@ -50,12 +50,12 @@ pub struct Retry {
     /// The hidden fields of the form.
     pub fields: Vec<(&'static str, String)>,
     /// Why a retry is safe.
-    pub hint: Harmless,
+    pub hint: RetrySafety,
 }
 
 /// Why a retry is safe.
 #[derive(Clone, Copy, Debug)]
-pub enum Harmless {
+pub enum RetrySafety {
     /// The same key never creates a second order.
     BuysOnce,
     /// The failed request has certainly changed nothing.
@@ -127,8 +127,8 @@ impl PageRefusal {
                 detail: self.detail(request, say),
                 retry: self.retry.as_deref(),
                 hint: self.retry.as_ref().map(|retry| match retry.hint {
-                    Harmless::BuysOnce => say.failures.buys_once,
-                    Harmless::NothingChanged => say.failures.nothing_changed,
+                    RetrySafety::BuysOnce => say.failures.buys_once,
+                    RetrySafety::NothingChanged => say.failures.nothing_changed,
                 }),
                 lists: self.is_of_orders() && has_lists(request),
                 reload: self.reload,

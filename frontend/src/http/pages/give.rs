@@ -29,7 +29,7 @@ const MAX_ASKED: usize = 60;
 
 /// An action of a form on this page.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Deed {
+pub(super) enum FormAction {
     /// Shows the summary before a gift is bought.
     Review,
     /// Buys a gift.
@@ -40,7 +40,7 @@ pub(super) enum Deed {
     TakeBack,
 }
 
-impl Deed {
+impl FormAction {
     /// Parses the action in a form.
     pub(super) fn named(name: &str) -> Option<Self> {
         match name {
@@ -121,7 +121,7 @@ pub(super) async fn give(
     shop: &Shop,
     list: Uuid,
     address: &str,
-    (deed, sent): (Deed, &Sent),
+    (deed, sent): (FormAction, &Sent),
     request: &HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
     let mut session = admitted_to_list(shop, request, sent.token.as_deref(), address)?;
@@ -155,17 +155,19 @@ fn gift(say: &Lists, list: Uuid, sheet: &Sheet, item: Option<&str>) -> Result<Gi
 async fn perform(
     shop: &Shop,
     request: &HttpRequest,
-    deed: Deed,
+    deed: FormAction,
     gift: &Gift,
     price: Option<u64>,
     session: &mut Session,
 ) -> Result<Option<HttpResponse>, Refused> {
     let (say, buyer) = (visitor::say(request), session.buyer());
     let done = match deed {
-        Deed::Buy => return buy_gift(shop, request, gift, price, session).await.map(|order| Some(see_other(&order))),
-        Deed::Review => return summary(shop, request, gift, session).await.map(Some),
-        Deed::Mark => gift.mark(&shop.checkout, &shop.marks, &buyer).await,
-        Deed::TakeBack => shop.marks.take_back(gift, &buyer).await.map_err(GiftError::from),
+        FormAction::Buy => {
+            return buy_gift(shop, request, gift, price, session).await.map(|order| Some(see_other(&order)));
+        }
+        FormAction::Review => return summary(shop, request, gift, session).await.map(Some),
+        FormAction::Mark => gift.mark(&shop.checkout, &shop.marks, &buyer).await,
+        FormAction::TakeBack => shop.marks.take_back(gift, &buyer).await.map_err(GiftError::from),
     };
     done.map(|()| None).map_err(|why| refused(say, why, say.lists.given_by_other))
 }
@@ -198,7 +200,7 @@ async fn buy_gift(
     let Some(book) = gift.book() else {
         return Err(Refused::Said(StatusCode::UNPROCESSABLE_ENTITY, say.lists.no_book.into()));
     };
-    if let Some(new_price) = NewPrice::since(shop, request, book, price, form_of(book)).await {
+    if let Some(new_price) = NewPrice::if_changed(shop, request, book, price, form_of(book)).await {
         // A repeated purchase returns the existing order, whatever the book costs now.
         let is_bought = gift.is_bought_by(&shop.checkout, &buyer).await.map_err(|why| no(why.into()))?;
         if !is_bought {

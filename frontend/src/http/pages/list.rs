@@ -7,7 +7,7 @@
 use super::code::Code;
 use super::failure::{PageRefusal, wrong};
 use super::form::{Visit, admitted_to_list};
-use super::give::{self, Deed, Given};
+use super::give::{self, FormAction, Given};
 use super::price::NewPrice;
 use super::{Frame, own_page, page, see_other, status_of};
 use crate::http::static_files::{IMPORTED_HREFS, LIST_SCRIPT_HREF};
@@ -160,7 +160,7 @@ pub(super) async fn edit(
 ) -> Result<HttpResponse, PageRefusal> {
     let Form(sent) = sent;
     let link = linked(&shop, &id)?;
-    let list = match (link, sent.r#do.as_deref().and_then(Deed::named)) {
+    let list = match (link, sent.r#do.as_deref().and_then(FormAction::named)) {
         (Link::Write(list), _) => list,
         (Link::Read(list), Some(deed)) => return give::give(&shop, list, &id, (deed, &sent), &request).await,
         (Link::Read(_), None) => {

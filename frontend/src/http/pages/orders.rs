@@ -40,7 +40,7 @@ struct OrdersPage {
     /// Whether the visitor is signed in.
     member: bool,
     /// The content of the form that finds an order; `None` if the shop does not offer it.
-    sought: Option<Sought>,
+    sought: Option<LookupForm>,
     /// Why the form found no order.
     errors: Vec<Error>,
 }
@@ -48,7 +48,7 @@ struct OrdersPage {
 /// The fields of the form that finds an order.
 #[derive(Default, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(super) struct Sought {
+pub(super) struct LookupForm {
     #[serde(default)]
     number: String,
     #[serde(default)]
@@ -76,13 +76,13 @@ struct Place {
 }
 
 pub(super) async fn list(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
-    shown(&shop, &request, StatusCode::OK, Sought::default(), Vec::new()).await
+    shown(&shop, &request, StatusCode::OK, LookupForm::default(), Vec::new()).await
 }
 
 /// Redirects to the order with this number, if its buyer left this e-mail address.
 pub(super) async fn find(
     shop: Data<Shop>,
-    Form(sought): Form<Sought>,
+    Form(sought): Form<LookupForm>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
     serve::intent::reject_cross_site(&request)?;
@@ -110,7 +110,7 @@ async fn shown(
     shop: &Data<Shop>,
     request: &HttpRequest,
     status: StatusCode,
-    sought: Sought,
+    sought: LookupForm,
     errors: Vec<Error>,
 ) -> Result<HttpResponse, PageRefusal> {
     let place: Place = parse_pairs(request.query_string().as_bytes())?;

@@ -24,23 +24,23 @@ impl NewPrice {
         if new_price.is_some() { (visitor::say(request).around.look_again_at)(title) } else { title.to_owned() }
     }
 
-    /// Returns the new price if the book no longer costs `seen` cents. Returns `None` if the price is unchanged,
+    /// Returns the new price if the book no longer costs `shown_cents` cents. Returns `None` if the price is unchanged,
     /// or if no catalog answers; the purchase then shows the error.
-    pub(super) async fn since(
+    pub(super) async fn if_changed(
         shop: &Shop,
         request: &HttpRequest,
         item: ItemId,
-        seen: Option<u64>,
+        shown_cents: Option<u64>,
         form: impl Into<String>,
     ) -> Option<Self> {
-        let seen = seen?;
+        let shown_cents = shown_cents?;
         let known = shop.browse.book(item, &visitor::seen(request, &shop.signer)).await.ok()?;
         let (state, say) = (known.value.state(), visitor::say(request));
         let now = u64::from(state.cost.value.cents());
         let money = |cents| say.money(cents, &shop.currency);
-        (now != seen).then(|| Self {
+        (now != shown_cents).then(|| Self {
             form: form.into(),
-            before: (say.checkout.one_cost)(&state.title.value, &money(seen)),
+            before: (say.checkout.one_cost)(&state.title.value, &money(shown_cents)),
             now: (say.checkout.when_you_looked)(Some(&money(now))),
         })
     }

@@ -29,7 +29,7 @@ pub(super) struct Busy;
 
 /// A stored password.
 #[derive(Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
-pub(super) struct Kept {
+pub(super) struct StoredPassword {
     /// The hash of the password as it was typed. Frontends of the first release compare with it.
     pub(super) hash: String,
     /// The hash of its normalised form, if that differs. It is valid only with the same salt as `hash`: the first release
@@ -37,7 +37,7 @@ pub(super) struct Kept {
     pub(super) normalised: Option<String>,
 }
 
-impl Kept {
+impl StoredPassword {
     /// Returns the hash to compare with.
     fn to_compare(&self) -> Result<PasswordHash<'_>, Error> {
         let hash = PasswordHash::new(&self.hash)?;
@@ -57,7 +57,7 @@ impl Default for Passwords {
 
 impl Passwords {
     /// Hashes a password with a new salt.
-    pub(super) async fn hash(&self, password: Password) -> Result<Kept, Busy> {
+    pub(super) async fn hash(&self, password: Password) -> Result<StoredPassword, Busy> {
         self.work(move || hash(&password)).await?.map_err(|error| {
             tracing::error!(%error, "a password could not be hashed");
             Busy
@@ -65,8 +65,8 @@ impl Passwords {
     }
 
     /// Returns whether the password matches `kept`. `None` never matches, and takes the same time.
-    pub(super) async fn is_right(&self, password: Password, kept: Option<Kept>) -> Result<bool, Busy> {
-        let kept = kept.unwrap_or_else(|| Kept { hash: DUMMY_HASH.into(), normalised: None });
+    pub(super) async fn is_right(&self, password: Password, kept: Option<StoredPassword>) -> Result<bool, Busy> {
+        let kept = kept.unwrap_or_else(|| StoredPassword { hash: DUMMY_HASH.into(), normalised: None });
         let is_right = move || is_right(&password, &kept);
         self.work(is_right).await?.map_err(|error| {
             tracing::error!(%error, "a stored password hash could not be compared");
@@ -86,15 +86,15 @@ impl Passwords {
     }
 }
 
-fn hash(password: &Password) -> Result<Kept, Error> {
+fn hash(password: &Password) -> Result<StoredPassword, Error> {
     let salt = SaltString::encode_b64(Uuid::new_v4().as_bytes())?;
     let hash = |text: &str| Ok::<_, Error>(Argon2::default().hash_password(text.as_bytes(), &salt)?.to_string());
     let (typed, normalised) = (password.expose(), normalised(password.expose()));
     let differs = normalised != typed;
-    Ok(Kept { hash: hash(typed)?, normalised: differs.then(|| hash(&normalised)).transpose()? })
+    Ok(StoredPassword { hash: hash(typed)?, normalised: differs.then(|| hash(&normalised)).transpose()? })
 }
 
-fn is_right(password: &Password, kept: &Kept) -> Result<bool, Error> {
+fn is_right(password: &Password, kept: &StoredPassword) -> Result<bool, Error> {
     let kept = kept.to_compare()?;
     for form in forms(password.expose()) {
         // The parameters come from the stored hash, so that later releases can raise the cost.
@@ -117,10 +117,10 @@ mod tests {
     }
 
     /// Hashes a password as the first release did.
-    fn kept_before(text: &str) -> Kept {
+    fn kept_before(text: &str) -> StoredPassword {
         let salt = SaltString::encode_b64(b"a salt for tests").expect("a salt");
         let hash = Argon2::default().hash_password(text.as_bytes(), &salt).expect("hashed");
-        Kept { hash: hash.to_string(), normalised: None }
+        StoredPassword { hash: hash.to_string(), normalised: None }
     }
 
     #[test]
@@ -136,7 +136,7 @@ mod tests {
     fn the_dummy_hash_has_the_parameters_of_real_ones_and_never_matches() {
         let parameters = |kept: &str| PasswordHash::new(kept).expect("a hash").params.to_string();
         assert_eq!(parameters(DUMMY_HASH), parameters(&hash(&password("correct horse")).expect("hashed").hash));
-        let dummy = Kept { hash: DUMMY_HASH.into(), normalised: None };
+        let dummy = StoredPassword { hash: DUMMY_HASH.into(), normalised: None };
         assert_eq!(is_right(&password("correct horse"), &dummy), Ok(false));
     }
 
@@ -162,7 +162,7 @@ mod tests {
         let kept = hash(&password(MIXED)).expect("hashed");
         let compares = PasswordHash::new(&kept.hash).expect("a hash");
         assert_eq!(Argon2::default().verify_password(MIXED.as_bytes(), &compares), Ok(()));
-        let replaced = Kept { normalised: kept.normalised, ..kept_before("battery staple") };
+        let replaced = StoredPassword { normalised: kept.normalised, ..kept_before("battery staple") };
         assert_eq!(is_right(&password("battery staple"), &replaced), Ok(true));
         assert_eq!(is_right(&password(MIXED), &replaced), Ok(false), "the earlier password opens nothing");
     }

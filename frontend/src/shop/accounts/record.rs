@@ -3,7 +3,7 @@
 //!
 //! An attempt becomes the account when it is marked as `sure`; `claim` decides when. This module does not wait or hash.
 
-use super::password::Kept;
+use super::password::StoredPassword;
 use crate::shop::claim::Attempt;
 use crdt::{Actor, Content, Context, CounterMap, EditError, Line, Object};
 use domain::account::Email;
@@ -24,7 +24,7 @@ pub(super) struct Record {
     /// The address as [`Email`] parsed it.
     pub(super) email: Email,
     /// The hashed password; `None` if none has been set.
-    pub(super) password: Option<Kept>,
+    pub(super) password: Option<StoredPassword>,
     /// When the attempt began, in Unix milliseconds.
     pub(super) created_ms: u64,
     /// Whether it is the account.
@@ -39,7 +39,7 @@ impl Record {
             email: field(EMAIL)?.parse().ok()?,
             password: field(PASSWORD)
                 .cloned()
-                .map(|hash| Kept { hash, normalised: field(NORMALISED_PASSWORD).cloned() }),
+                .map(|hash| StoredPassword { hash, normalised: field(NORMALISED_PASSWORD).cloned() }),
             created_ms: field(CREATED)?.parse().ok()?,
             sure: field(SURE).is_some(),
         })
@@ -50,7 +50,7 @@ impl Record {
             (EMAIL.to_owned(), self.email.as_str().to_owned()),
             (CREATED.to_owned(), self.created_ms.to_string()),
         ]);
-        if let Some(Kept { hash, normalised }) = self.password.clone() {
+        if let Some(StoredPassword { hash, normalised }) = self.password.clone() {
             fields.insert(PASSWORD.to_owned(), hash);
             fields.extend(normalised.map(|hash| (NORMALISED_PASSWORD.to_owned(), hash)));
         }
@@ -101,7 +101,7 @@ pub(super) fn set_password(
     actor: Actor,
     stamp: u64,
     id: Uuid,
-    kept: &Kept,
+    kept: &StoredPassword,
 ) -> Result<(), EditError> {
     // The normalised hash of an earlier password may remain. It has another salt than the new hash, so it is ignored.
     if let Some(normalised) = &kept.normalised {
@@ -132,8 +132,8 @@ mod tests {
 
     const ACTOR: Actor = Actor::from_bits(1);
 
-    fn kept(hash: &str) -> Kept {
-        Kept { hash: hash.into(), normalised: None }
+    fn kept(hash: &str) -> StoredPassword {
+        StoredPassword { hash: hash.into(), normalised: None }
     }
 
     /// Returns the first account of an object.

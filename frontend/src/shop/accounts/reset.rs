@@ -3,7 +3,7 @@
 use super::record::Record;
 use super::{AccountError, Accounts};
 use crate::session::Member;
-use crate::session::rate_limiter::{Address, Guesses};
+use crate::session::rate_limiter::{Address, GuessLimiter};
 use blake3::Hash;
 use domain::account::{Email, Password};
 use serve::clock;
@@ -13,8 +13,8 @@ use std::time::Duration;
 const LIFETIME_MS: u64 = 60 * 60 * 1000;
 
 /// The rate limits of mails with a code: from one network address, from there to one account, and to one account in total.
-pub(super) fn mail_limits() -> Guesses {
-    Guesses::new((20, Duration::from_mins(1)), (3, Duration::from_mins(10)), (10, Duration::from_mins(10)))
+pub(super) fn mail_limits() -> GuessLimiter {
+    GuessLimiter::new((20, Duration::from_mins(1)), (3, Duration::from_mins(10)), (10, Duration::from_mins(10)))
 }
 
 impl Accounts {

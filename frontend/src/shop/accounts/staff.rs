@@ -2,7 +2,7 @@
 //! and a removed account is signed out as soon as a frontend reads the settings.
 
 use super::AccountError;
-use super::password::Kept;
+use super::password::StoredPassword;
 use crate::shop::Shop;
 use crate::tiers::objects::Author;
 use crdt::CounterMap;
@@ -31,7 +31,7 @@ pub(crate) struct StaffAccount {
     pub(crate) role: Role,
     /// New with every change, which ends the account's sessions.
     pub(crate) version: Uuid,
-    password: Kept,
+    password: StoredPassword,
 }
 
 /// The item of a name in any letter case.

@@ -43,7 +43,7 @@ impl Browse {
     /// [`CatalogsError`](super::BrowseError::Catalogs).
     pub async fn topic_body(&self, topic: &str, seen: &Seen) -> Answer<Found<Bytes>> {
         let known = self.cache().topic(topic).map(|list| (Arc::clone(&list), list.asked_at()));
-        let found = match self.at_hand(known.as_ref(), || self.fetch_topic(topic)) {
+        let found = match self.fresh_cached(known.as_ref(), || self.fetch_topic(topic)) {
             Some(found) => found,
             None => Box::pin(self.fetched(known, self.fetch_topic(topic))).await?,
         };

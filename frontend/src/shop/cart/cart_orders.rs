@@ -180,7 +180,7 @@ impl CartOrders {
     ///
     /// # Errors
     /// [`EditError`] if the cart has no room for another edit.
-    pub(super) fn be_adopted(&self, cart: &mut CounterMap, author: Author) -> Result<(), EditError> {
+    pub(super) fn mark_adopted(&self, cart: &mut CounterMap, author: Author) -> Result<(), EditError> {
         if self.is_known(cart) {
             return Ok(());
         }

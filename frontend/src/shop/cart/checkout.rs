@@ -1,7 +1,7 @@
 //! Buys a cart: executes the steps that `purchase.rs` decides, and settles orders that an interrupted checkout left behind.
 
 use super::cart_orders::{CartOrders, Slot};
-use super::purchase::{Purchase, Step, Stopped};
+use super::purchase::{CartCheckout, Step, Stopped};
 use super::{CartError, CartSnapshot, Carts};
 use crate::session::Seen;
 use crate::shop::settings::Recipient;
@@ -128,7 +128,8 @@ impl Carts {
         let CartPurchase { key, snapshot, recipient } = asked;
         let cart = super::key(buyer);
         let cart_orders = self.cart_orders(&cart);
-        let (mut purchase, mut step) = Purchase::begin(cart_orders, key.clone(), *snapshot != CartSnapshot::default());
+        let (mut purchase, mut step) =
+            CartCheckout::begin(cart_orders, key.clone(), *snapshot != CartSnapshot::default());
         let mut written = None;
         loop {
             step = match step {
@@ -141,7 +142,7 @@ impl Carts {
                     let is_as_seen = self.is_as_seen(&basket, snapshot, seen).await;
                     purchase.compared(basket, is_as_seen)
                 }
-                Step::Look(order) => purchase.looked(self.checkout.found(order, seen).await),
+                Step::Look(order) => purchase.looked(self.checkout.load_and_remember_order(order, seen).await),
                 Step::Buy(order, basket) => {
                     let asked = domain::order::Purchase::new(order, buyer.clone(), basket);
                     purchase.handle_result(self.checkout.buy_with_id(asked, recipient.as_ref(), seen).await)
@@ -173,7 +174,7 @@ impl Carts {
     }
 
     /// Returns the next step, and the cart if an attempt was recorded in it.
-    async fn decide(&self, key: &Key, purchase: &mut Purchase) -> Result<(Step, Option<Changed>), CheckoutError> {
+    async fn decide(&self, key: &Key, purchase: &mut CartCheckout) -> Result<(Step, Option<Changed>), CheckoutError> {
         let mut next = None;
         let edit = |object: &mut Object, author: Author| {
             let (step, write) = purchase.decide(counters(object)?, author)?;
@@ -234,7 +235,7 @@ impl Carts {
         }
         let next = cart_orders.next(cart);
         // The session's state of the books does not matter here.
-        let receipt = self.checkout.found(next.order, &mut Seen::default()).await.ok()?;
+        let receipt = self.checkout.load_and_remember_order(next.order, &mut Seen::default()).await.ok()?;
         self.settle(key, None, &next, &receipt).await
     }
 }

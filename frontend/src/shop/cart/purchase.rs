@@ -41,9 +41,9 @@ pub(super) enum Stopped {
 /// The next step of a checkout.
 #[derive(Debug)]
 pub(super) enum Step {
-    /// Read the cart and call [`Purchase::decide`], which may change it.
+    /// Read the cart and call [`CartCheckout::decide`], which may change it.
     Decide,
-    /// Compare the basket with what the customer saw, and call [`Purchase::compared`].
+    /// Compare the basket with what the customer saw, and call [`CartCheckout::compared`].
     Compare(Basket),
     /// Look up an order.
     Look(OrderId),
@@ -84,7 +84,7 @@ enum State {
 
 /// One checkout.
 #[derive(Clone, Debug)]
-pub(super) struct Purchase {
+pub(super) struct CartCheckout {
     cart_orders: CartOrders,
     key: IdempotencyKey,
     /// The order that this checkout asks for.
@@ -96,7 +96,7 @@ pub(super) struct Purchase {
     state: State,
 }
 
-impl Purchase {
+impl CartCheckout {
     /// Begins a checkout with the caller's key. `compares`: whether the customer sent what they saw of the cart.
     pub(super) fn begin(cart_orders: CartOrders, key: IdempotencyKey, compares: bool) -> (Self, Step) {
         let next = cart_orders.slot(1);

@@ -17,7 +17,7 @@ pub struct Census {
 
 /// A replica and its state.
 #[derive(Clone, Debug)]
-pub struct Seat {
+pub struct ReplicaStatus {
     /// The state of the replica.
     pub seen: Seen,
     /// Whether this frontend sends requests to it. It does not know replicas that were added to env.cfg after it started.
@@ -26,7 +26,7 @@ pub struct Seat {
     pub written: bool,
 }
 
-impl Seat {
+impl ReplicaStatus {
     /// Returns the replica's name.
     pub fn name(&self) -> &str {
         self.seen.member.name.as_str()
@@ -50,15 +50,16 @@ impl Census {
     }
 
     /// Returns all replicas of a tier by name: those of `fleet`, and those that are new in env.cfg.
-    pub async fn of(&self, tier: Tier, fleet: &Fleet) -> Vec<Seat> {
+    pub async fn of(&self, tier: Tier, fleet: &Fleet) -> Vec<ReplicaStatus> {
         let written = self.written().await.ok();
         // If env.cfg can't be read, treat no replica as removed.
         let is_named = |of: &Member| written.as_ref().is_none_or(|all| all.iter().any(|one| one.name == of.name));
-        let known = fleet.view().into_iter().map(|seen| Seat { written: is_named(&seen.member), known: true, seen });
-        let mut seats: Vec<Seat> = known.collect();
+        let known =
+            fleet.view().into_iter().map(|seen| ReplicaStatus { written: is_named(&seen.member), known: true, seen });
+        let mut seats: Vec<ReplicaStatus> = known.collect();
         let is_new = |one: &&Member| one.tier == tier && fleet.members().iter().all(|known| known.name != one.name);
         let new = written.iter().flatten().filter(is_new).map(|one| Fleet::look_at(&self.caller, one));
-        seats.extend(join_all(new).await.into_iter().map(|seen| Seat { seen, known: false, written: true }));
+        seats.extend(join_all(new).await.into_iter().map(|seen| ReplicaStatus { seen, known: false, written: true }));
         seats.sort_by(|one, other| one.seen.member.name.cmp(&other.seen.member.name));
         seats
     }

@@ -12,7 +12,7 @@ mod testing;
 pub use joining::{checks, is_settled, next_name, steps};
 pub use leaving::{cart_act, leaving_cart, leaving_catalog, leaving_order, left_cart, retired_already};
 
-use crate::shop::desk::Seat;
+use crate::shop::desk::ReplicaStatus;
 use domain::NotValid;
 use placement::Moves;
 use serve::State;
@@ -160,17 +160,17 @@ impl Plan {
 }
 
 /// Returns the replica with this name.
-fn find<'s>(seats: &'s [Seat], name: &str) -> Option<&'s Seat> {
+fn find<'s>(seats: &'s [ReplicaStatus], name: &str) -> Option<&'s ReplicaStatus> {
     seats.iter().find(|seat| seat.name() == name)
 }
 
 /// Returns the other replicas that stay. Those that were removed from env.cfg are leaving too.
-fn others<'s>(seats: &'s [Seat], name: &'s str) -> impl Iterator<Item = &'s Seat> + Clone {
+fn others<'s>(seats: &'s [ReplicaStatus], name: &'s str) -> impl Iterator<Item = &'s ReplicaStatus> + Clone {
     seats.iter().filter(move |seat| seat.name() != name && seat.written)
 }
 
 /// Returns whether the replica itself answers, not another process at its address.
-pub fn answers(seat: &Seat) -> bool {
+pub fn answers(seat: &ReplicaStatus) -> bool {
     match &seat.seen.state {
         State::Ready => true,
         // Another process at this address reports no details.
@@ -181,7 +181,7 @@ pub fn answers(seat: &Seat) -> bool {
 
 /// Returns how many entries of `seat` the replica `name` lacks, as `seat` reports it; `None` if `seat` does not know the
 /// replica.
-fn lag(seat: &Seat, name: &str) -> Option<u64> {
+fn lag(seat: &ReplicaStatus, name: &str) -> Option<u64> {
     seat.seen.detail.get("lag")?.get(name)?.as_u64()
 }
 

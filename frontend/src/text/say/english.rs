@@ -4,8 +4,8 @@ mod failures;
 mod figures;
 
 use super::{
-    Accounts, Around, Book, Carts, Checkout, Counted, Doing, Find, Home, Kinds, Lists, Offline, Orders, Say, Scripts,
-    ShopPages, Stock, Topic,
+    Accounts, Around, Book, Carts, Checkout, Counted, Find, Home, Kinds, Lists, Offline, Orders, Say, Scripts,
+    ShopPages, StatusTexts, Stock, Topic,
 };
 use crate::text::language::Language;
 
@@ -376,7 +376,7 @@ pub(crate) static ENGLISH: Say = Say {
         help: "This page is not on your device, and the shop does not answer. You can still open your lists and the pages you have seen. Changes to your lists are saved here and sent when the shop is back.",
         lists: "Your lists",
     },
-    doing: Doing {
+    doing: StatusTexts {
         title: "About the shop",
         promise: "Two bookends hold up a shelf; pairs of replicas hold up this shop. It keeps selling when half of it is down, and never sells the same copy twice.",
         stock: "Stock",

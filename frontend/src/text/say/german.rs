@@ -4,8 +4,8 @@ mod failures;
 mod figures;
 
 use super::{
-    Accounts, Around, Book, Carts, Checkout, Counted, Doing, Find, Home, Kinds, Lists, Offline, Orders, Say, Scripts,
-    ShopPages, Stock, Topic,
+    Accounts, Around, Book, Carts, Checkout, Counted, Find, Home, Kinds, Lists, Offline, Orders, Say, Scripts,
+    ShopPages, StatusTexts, Stock, Topic,
 };
 use crate::text::language::Language;
 
@@ -388,7 +388,7 @@ pub(crate) static GERMAN: Say = Say {
         help: "Diese Seite ist nicht auf Ihrem Gerät, und der Laden antwortet nicht. Ihre Listen und Seiten, die Sie schon gesehen haben, können Sie trotzdem öffnen. Änderungen an Ihren Listen werden hier gespeichert und gesendet, sobald der Laden wieder da ist.",
         lists: "Ihre Listen",
     },
-    doing: Doing {
+    doing: StatusTexts {
         title: "Über den Laden",
         promise: "Zwei Buchstützen halten ein Regal; Paare von Replikaten halten diesen Laden. Er verkauft weiter, wenn die Hälfte ausfällt, und verkauft kein Exemplar zweimal.",
         stock: "Bestand",

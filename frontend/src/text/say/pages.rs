@@ -331,7 +331,7 @@ pub(crate) struct Offline {
 }
 
 /// The page with the state of the shop.
-pub(crate) struct Doing {
+pub(crate) struct StatusTexts {
     pub(crate) title: &'static str,
     pub(crate) promise: &'static str,
     pub(crate) stock: &'static str,

@@ -53,7 +53,7 @@ pub struct Known {
 
 /// A state of a book that arrived from a catalog.
 #[derive(Clone, Debug)]
-pub struct News {
+pub struct BookUpdate {
     /// The state of the book.
     pub state: ItemState,
     /// Time of the request; `None` if a catalog pushed the state. The delay of a push is unknown, so it adds to the book but
@@ -73,7 +73,7 @@ pub enum Joined {
 }
 
 /// Merges a new state into the cached book. All states enter the cache through this function.
-pub fn join(old: Option<Known>, news: News) -> Joined {
+pub fn join(old: Option<Known>, news: BookUpdate) -> Joined {
     let Some(old) = old else {
         return match news.asked_at {
             Some(asked_at) => Joined::Changed(Known { book: Arc::new(Book::new(news.state)), asked_at }),
@@ -106,7 +106,7 @@ mod tests {
         state(1, &[(1, a, net(a)), (2, b, net(b))])
     }
 
-    fn merged(old: Option<Known>, news: News) -> Option<Known> {
+    fn merged(old: Option<Known>, news: BookUpdate) -> Option<Known> {
         match join(old.clone(), news) {
             Joined::NotWanted => old,
             Joined::Same(known) | Joined::Changed(known) => Some(known),
@@ -114,8 +114,8 @@ mod tests {
     }
 
     prop_compose! {
-        fn news(base: Instant)(a in 1_u64..6, b in 1_u64..6, asked in prop::option::of(0_u64..2000)) -> News {
-            News { state: at(a, b), asked_at: asked.map(|ms| base + Duration::from_millis(ms)) }
+        fn news(base: Instant)(a in 1_u64..6, b in 1_u64..6, asked in prop::option::of(0_u64..2000)) -> BookUpdate {
+            BookUpdate { state: at(a, b), asked_at: asked.map(|ms| base + Duration::from_millis(ms)) }
         }
     }
 
@@ -135,7 +135,7 @@ mod tests {
 
         #[test]
         fn the_order_of_answers_makes_no_difference(first in news(Instant::now()), second in news(Instant::now()), filled in news(Instant::now())) {
-            let start = merged(None, News { asked_at: Some(Instant::now()), ..filled });
+            let start = merged(None, BookUpdate { asked_at: Some(Instant::now()), ..filled });
             let one = merged(merged(start.clone(), first.clone()), second.clone()).expect("filled");
             let other = merged(merged(start, second), first).expect("filled");
             prop_assert_eq!(one.book.state(), other.book.state());
@@ -146,31 +146,31 @@ mod tests {
     #[test]
     fn a_late_outdated_answer_is_harmless() {
         let start = Instant::now();
-        let filled = merged(None, News { state: at(1, 1), asked_at: Some(start) });
-        let pushed = merged(filled, News { state: at(3, 1), asked_at: None });
-        let late = merged(pushed, News { state: at(2, 2), asked_at: Some(start) }).expect("known");
+        let filled = merged(None, BookUpdate { state: at(1, 1), asked_at: Some(start) });
+        let pushed = merged(filled, BookUpdate { state: at(3, 1), asked_at: None });
+        let late = merged(pushed, BookUpdate { state: at(2, 2), asked_at: Some(start) }).expect("known");
         assert_eq!(*late.book.state(), at(3, 2));
     }
 
     #[test]
     fn a_push_updates_a_book_but_does_not_make_it_fresher() {
         let start = Instant::now();
-        let filled = merged(None, News { state: at(1, 1), asked_at: Some(start) });
-        let pushed = merged(filled, News { state: at(2, 1), asked_at: None }).expect("known");
+        let filled = merged(None, BookUpdate { state: at(1, 1), asked_at: Some(start) });
+        let pushed = merged(filled, BookUpdate { state: at(2, 1), asked_at: None }).expect("known");
         assert_eq!(pushed.asked_at, start);
         assert_eq!(*pushed.book.state(), at(2, 1));
     }
 
     #[test]
     fn a_push_of_an_uncached_book_is_dropped() {
-        assert!(matches!(join(None, News { state: at(1, 1), asked_at: None }), Joined::NotWanted));
+        assert!(matches!(join(None, BookUpdate { state: at(1, 1), asked_at: None }), Joined::NotWanted));
     }
 
     #[test]
     fn the_same_state_again_keeps_the_rendered_body() {
         let start = Instant::now();
-        let filled = merged(None, News { state: at(1, 1), asked_at: Some(start) }).expect("filled");
-        let again = join(Some(filled.clone()), News { state: at(1, 1), asked_at: Some(start + TTL) });
+        let filled = merged(None, BookUpdate { state: at(1, 1), asked_at: Some(start) }).expect("filled");
+        let again = join(Some(filled.clone()), BookUpdate { state: at(1, 1), asked_at: Some(start + TTL) });
         let Joined::Same(known) = again else { panic!("nothing has changed: {again:?}") };
         assert!(Arc::ptr_eq(&known.book, &filled.book));
         assert_eq!(known.asked_at, start + TTL);

@@ -1,6 +1,6 @@
 //! Reads and changes the cover pictures of books.
 
-use super::{Catalogs, CatalogsError, Said};
+use super::{CatalogAnswer, Catalogs, CatalogsError};
 use bytes::Bytes;
 use cluster::Member;
 use domain::{ItemId, ItemState, OperatorName, Problem};
@@ -21,9 +21,9 @@ impl Catalogs {
     pub async fn cover(&self, hash: Hash) -> Result<Option<Vec<u8>>, CatalogsError> {
         let ask = |member: Member| async move {
             match self.replicas.caller().get_bytes(&member, &format!("/internal/covers/{hash}"), DEADLINE).await {
-                Ok(bytes) => Ok(Said::Answer(Some(bytes))),
+                Ok(bytes) => Ok(CatalogAnswer::Answer(Some(bytes))),
                 // The catalog may know of a new cover and not have copied it yet.
-                Err(CallError::Refused { problem, .. }) if problem.status == 404 => Ok(Said::Perhaps(None)),
+                Err(CallError::Refused { problem, .. }) if problem.status == 404 => Ok(CatalogAnswer::Perhaps(None)),
                 Err(error) => Err(error),
             }
         };

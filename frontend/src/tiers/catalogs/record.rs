@@ -1,6 +1,6 @@
 //! Reads and extends the record of changes, which the catalogs keep in their journals.
 
-use super::{Catalogs, CatalogsError, Said};
+use super::{CatalogAnswer, Catalogs, CatalogsError};
 use cluster::Member;
 use domain::change::{Change, ChangePlace};
 use domain::{Cause, ItemId, Problem};
@@ -26,7 +26,7 @@ impl Catalogs {
         let asked = &json!({"item": item, "before": before, "limit": limit});
         let ask = |member: Member| async move {
             let told = self.replicas.caller().post(&member, "/internal/changes/read", asked, DEADLINE).await;
-            told.map(Said::Answer)
+            told.map(CatalogAnswer::Answer)
         };
         self.first_answer(ask).await
     }

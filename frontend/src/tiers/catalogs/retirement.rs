@@ -1,6 +1,6 @@
 //! Retires catalogs, like `catalog retire`. Each call asks the catalog that takes over to work for up to two seconds.
 
-use super::{Catalogs, Said};
+use super::{CatalogAnswer, Catalogs};
 use cluster::Member;
 use domain::{OperatorName, Problem};
 use serve::CallError;
@@ -53,7 +53,11 @@ impl Catalogs {
     /// 503 if no catalog answers.
     pub async fn stranded(&self) -> Result<Vec<Stranded>, Problem> {
         let ask = |member: Member| async move {
-            self.replicas.caller().get(&member, "/internal/stranded", STRANDED_DEADLINE).await.map(Said::Answer)
+            self.replicas
+                .caller()
+                .get(&member, "/internal/stranded", STRANDED_DEADLINE)
+                .await
+                .map(CatalogAnswer::Answer)
         };
         Ok(self.first_answer(ask).await?)
     }

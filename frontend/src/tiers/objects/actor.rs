@@ -76,7 +76,7 @@ fn seen(object: &Object, actor: Actor) -> u64 {
 
 impl Actors {
     /// Returns the actor for the next write to this key, whose current state is `object`.
-    pub(super) fn who_writes(&self, key: &Key, object: &Object) -> Actor {
+    pub(super) fn actor_for_write(&self, key: &Key, object: &Object) -> Actor {
         match self.last.get(key) {
             Some((actor, last)) if seen(object, actor) >= last => actor,
             Some(_) => Seed::random().actor_of(key),
@@ -112,33 +112,33 @@ mod tests {
     fn an_actor_continues_only_if_its_last_edit_was_read() {
         let (actors, key) = (Actors::default(), Key::of("cart", "c").expect("a key"));
         let empty = Object::Counters(CounterMap::new());
-        let first = actors.who_writes(&key, &empty);
+        let first = actors.actor_for_write(&key, &empty);
         let mut cart = CounterMap::new();
         cart.add(first, "1", 1).expect("an edit");
         let written = Object::Counters(cart);
         actors.wrote(&key, first, &written);
-        assert_eq!(actors.who_writes(&key, &written), first);
+        assert_eq!(actors.actor_for_write(&key, &written), first);
         assert!(actors.has_last_edit(&key, &written) && !actors.has_last_edit(&key, &empty));
-        assert_ne!(actors.who_writes(&key, &empty), first, "what was read has missed the first edit");
+        assert_ne!(actors.actor_for_write(&key, &empty), first, "what was read has missed the first edit");
         let other = Key::of("cart", "d").expect("a key");
-        assert_ne!(actors.who_writes(&other, &empty), first, "an actor writes to one object only");
+        assert_ne!(actors.actor_for_write(&other, &empty), first, "an actor writes to one object only");
     }
 
     #[test]
     fn each_key_of_each_process_has_its_own_actor() {
         let key = |name: &str| Key::of("cart", name).expect("a key");
         let (one, other, empty) = (Actors::default(), Actors::default(), Object::Counters(CounterMap::new()));
-        let writer = one.who_writes(&key("c"), &empty);
-        assert_eq!(one.who_writes(&key("c"), &empty), writer);
-        assert_ne!(one.who_writes(&key("d"), &empty), writer);
-        assert_ne!(other.who_writes(&key("c"), &empty), writer);
+        let writer = one.actor_for_write(&key("c"), &empty);
+        assert_eq!(one.actor_for_write(&key("c"), &empty), writer);
+        assert_ne!(one.actor_for_write(&key("d"), &empty), writer);
+        assert_ne!(other.actor_for_write(&key("c"), &empty), writer);
     }
 
     #[test]
     fn two_objects_of_one_process_merge_without_loss_and_repeatedly() {
         let (actors, empty) = (Actors::default(), Object::Counters(CounterMap::new()));
         let cart = |name: &str, items: &[(&str, i64)]| {
-            let actor = actors.who_writes(&Key::of("cart", name).expect("a key"), &empty);
+            let actor = actors.actor_for_write(&Key::of("cart", name).expect("a key"), &empty);
             let mut cart = CounterMap::new();
             for (item, count) in items {
                 cart.add(actor, item, *count).expect("an edit");

@@ -3,7 +3,7 @@
 //! Each replica may lack recent orders that another one has. So all are asked at once, and their pages are merged. The newest
 //! orders overall are among the newest orders of the replicas that have them.
 
-use super::{LOOK, OrderLookupError, Orders};
+use super::{OrderLookupError, Orders, READ_TIMEOUT};
 use cluster::Member;
 use domain::order::{Latest, OrdersOf, Place, Receipt};
 use futures::future::join_all;
@@ -43,7 +43,7 @@ impl Orders {
 
     async fn part<Q: Serialize>(&self, path: &str, one_more: &Q, limit: usize) -> Result<OrdersPart, OrderLookupError> {
         let mut ready = self.fleet().ready();
-        if ready.is_empty() && self.fleet().until_any_ready(LOOK).await {
+        if ready.is_empty() && self.fleet().until_any_ready(READ_TIMEOUT).await {
             ready = self.fleet().ready();
         }
         let mut pages = self.pages(&ready, path, one_more).await;
@@ -67,7 +67,7 @@ impl Orders {
 
     /// Returns the page of one replica; `None` if it does not answer.
     async fn page<Q: Serialize>(&self, member: &Member, path: &str, asked: &Q) -> Option<Vec<Receipt>> {
-        match self.replicas.caller().post(member, path, asked, LOOK).await {
+        match self.replicas.caller().post(member, path, asked, READ_TIMEOUT).await {
             Ok(page) => {
                 self.replicas.answered(&member.name);
                 Some(page)

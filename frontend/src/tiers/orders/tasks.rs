@@ -3,7 +3,7 @@
 //! All replicas have the same tasks, so frontends take new ones from the first replica only. But that replica may have a full disk or
 //! no link to its peers. So they also take older tasks from the others, and skip a task that any replica knows to be done.
 
-use super::{FAST, Orders};
+use super::{Orders, QUICK_TIMEOUT};
 use cluster::Member;
 use domain::order::{Order, Receipt};
 use futures::future::join_all;
@@ -20,8 +20,12 @@ impl Orders {
     pub(crate) async fn lease_tasks(&self) -> Vec<(Order, Task)> {
         let (members, mut leased) = (self.ranked(b""), BTreeMap::new());
         for (rank, member) in members.iter().enumerate() {
-            let due: Vec<(Order, Task)> =
-                self.replicas.caller().post(member, "/internal/tasks/lease", &(), FAST).await.unwrap_or_default();
+            let due: Vec<(Order, Task)> = self
+                .replicas
+                .caller()
+                .post(member, "/internal/tasks/lease", &(), QUICK_TIMEOUT)
+                .await
+                .unwrap_or_default();
             let taken = due
                 .into_iter()
                 .filter(|(order, _)| rank == 0 || clock::now_ms().abs_diff(last_activity_ms(order)) > HEAD_START_MS);
@@ -35,7 +39,7 @@ impl Orders {
     async fn if_open(&self, members: &[Member], mut order: Order, task: Task) -> Option<(Order, Task)> {
         let path = format!("/internal/orders/{}", order.id);
         for member in members {
-            if let Ok(Receipt { order: known, .. }) = self.replicas.caller().get(member, &path, FAST).await {
+            if let Ok(Receipt { order: known, .. }) = self.replicas.caller().get(member, &path, QUICK_TIMEOUT).await {
                 order = join(order, known);
             }
         }

@@ -117,8 +117,8 @@ fn two_first_layouts_that_are_created_at_once_join_their_births() {
     let layout = first(&["A", "B"]).now().clone();
     let mut one = Layouts::first(layout.clone(), BTreeSet::from(["a".into(), "b".into()]));
     assert!(one.join(&Layouts::first(layout, BTreeSet::from(["c".into()]))));
-    assert!(["a", "b", "c"].iter().all(|birth| one.saw_born(birth)) && !one.saw_born("d"));
-    assert!(!changed(&one, &["A", "B", "C"]).saw_born("a"));
+    assert!(["a", "b", "c"].iter().all(|birth| one.is_founder(birth)) && !one.is_founder("d"));
+    assert!(!changed(&one, &["A", "B", "C"]).is_founder("a"));
 }
 
 #[test]

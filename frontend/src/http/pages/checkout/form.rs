@@ -89,7 +89,7 @@ impl CheckoutForm {
     }
 
     /// What the customer saw of the cart.
-    pub(super) fn sight(&self) -> CartSnapshot {
+    pub(super) fn snapshot(&self) -> CartSnapshot {
         CartSnapshot { lines: self.lines.clone(), total: self.total }
     }
 

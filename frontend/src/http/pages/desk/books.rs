@@ -10,7 +10,7 @@ use crate::session::{Seen, visitor};
 use crate::shop::Shop;
 use crate::shop::desk::OperatorSession;
 use crate::text::desk::DeskText;
-use crate::tiers::cache::News;
+use crate::tiers::cache::BookUpdate;
 use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
@@ -190,7 +190,7 @@ pub(super) async fn change(
     match changed {
         Ok((change, state)) => {
             tracing::info!(operator = session.name(), who = %session.who(), item = %id, ?change, "changed at the desk");
-            shop.browse.cache().absorb(News { state, asked_at: Some(asked_at) });
+            shop.browse.cache().absorb(BookUpdate { state, asked_at: Some(asked_at) });
             Ok(see_other(&format!("/desk/books/{id}?done={}", change.word())))
         }
         Err(problem) if problem.kind == "other-use" => {

@@ -7,7 +7,7 @@ use super::{form_session, session};
 use crate::http::pages::failure::PageRefusal;
 use crate::http::pages::{number, see_other};
 use crate::shop::Shop;
-use crate::tiers::cache::News;
+use crate::tiers::cache::BookUpdate;
 use actix_multipart::Multipart;
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
@@ -51,7 +51,7 @@ pub(super) async fn change(
     match changed {
         Ok(state) => {
             tracing::info!(operator = session.name(), who = %session.who(), %item, remove, "the cover was changed at the desk");
-            shop.browse.cache().absorb(News { state, asked_at: Some(asked_at) });
+            shop.browse.cache().absorb(BookUpdate { state, asked_at: Some(asked_at) });
             Ok(see_other(&format!("/desk/books/{item}?done={}", if remove { "no-cover" } else { "cover" })))
         }
         Err(problem) => refused(&shop, &request, &session, item, problem).await,

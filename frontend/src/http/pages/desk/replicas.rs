@@ -12,7 +12,7 @@ use crate::http::static_files::{DESK_SCRIPT_HREF, DESK_STYLE_HREF};
 use crate::session::visitor;
 use crate::shop::Shop;
 use crate::shop::about::{MachineText, Replica, describe_machines, for_operators};
-use crate::shop::desk::Seat;
+use crate::shop::desk::ReplicaStatus;
 use crate::shop::desk::plan::{Check, Step, checks, is_settled, next_name, steps};
 use crate::text::say::ENGLISH;
 use actix_web::http::StatusCode;
@@ -100,7 +100,7 @@ fn fleet(shop: &Shop, tier: Tier) -> Fleet {
     }
 }
 
-async fn seats(shop: &Shop, tier: Tier) -> Vec<Seat> {
+async fn seats(shop: &Shop, tier: Tier) -> Vec<ReplicaStatus> {
     shop.desk.census.of(tier, &fleet(shop, tier)).await
 }
 
@@ -111,7 +111,7 @@ fn named(text: &str) -> Result<ReplicaName, Problem> {
     name.ok_or_else(|| Problem::definite(404, "no-such-replica", none))
 }
 
-fn describe(seat: &Seat) -> Replica {
+fn describe(seat: &ReplicaStatus) -> Replica {
     let mut replica = for_operators(&seat.seen, None, clock::now_ms());
     if !seat.known {
         replica.facts.push("new in env.cfg: this frontend does not ask it yet".into());
@@ -154,7 +154,7 @@ async fn layouts(shop: &Shop, name: &ReplicaName) -> Option<Layouts> {
 }
 
 impl Live {
-    fn of(name: &ReplicaName, seats: &[Seat], layouts: Option<&Layouts>) -> Self {
+    fn of(name: &ReplicaName, seats: &[ReplicaStatus], layouts: Option<&Layouts>) -> Self {
         let checks = checks(name, seats, layouts);
         let seat = seats.iter().find(|seat| seat.name() == name.as_str());
         Self { replica: seat.map(describe), settled: is_settled(&checks), checks }

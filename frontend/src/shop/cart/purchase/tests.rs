@@ -74,7 +74,7 @@ impl Desk {
 /// A frontend that checks out a cart.
 struct Gateway {
     author: Author,
-    purchase: Purchase,
+    purchase: CartCheckout,
     /// What the customer says they saw.
     sees: Option<Basket>,
     step: Option<Step>,
@@ -91,7 +91,7 @@ impl Gateway {
     }
 
     fn who_sees(sees: Option<Basket>, cart: &str, actor: u128, called: &str) -> Self {
-        let (purchase, step) = Purchase::begin(example::cart_orders(cart), key(called), sees.is_some());
+        let (purchase, step) = CartCheckout::begin(example::cart_orders(cart), key(called), sees.is_some());
         Self { author: example::author(actor), purchase, sees, step: Some(step), done: None }
     }
 
@@ -246,7 +246,7 @@ fn a_guests_unfinished_checkout_buys_once_after_the_cart_is_merged_into_a_member
         }
         let joined = |members: &mut CounterMap, guests: &CounterMap| {
             members.merge(guests);
-            of.be_adopted(members, example::author(5)).expect("room");
+            of.mark_adopted(members, example::author(5)).expect("room");
             assert!(of.is_known(members));
         };
         joined(&mut members, &guests);
@@ -280,7 +280,7 @@ fn books_removed_after_a_guests_unfinished_checkout_are_bought_only_if_they_were
         }
         let was_bought = !desk.orders.is_empty();
         let mut members = guests.clone();
-        of.be_adopted(&mut members, example::author(5)).expect("room");
+        of.mark_adopted(&mut members, example::author(5)).expect("room");
         if members.count("3") > 0 {
             members.add(Actor::from_bits(2), "3", -1).expect("small numbers");
         }

@@ -1,13 +1,13 @@
 //! Adding a replica: the commands to enter, and its progress.
 
 use super::{Check, Sign, Step, answers, find, lag, others};
-use crate::shop::desk::Seat;
+use crate::shop::desk::ReplicaStatus;
 use cluster::{Member, ReplicaName, Tier};
 use serve::State;
 use wire::cart::Layouts;
 
 /// Returns the first free name for another replica of this tier.
-pub fn next_name(tier: Tier, seats: &[Seat]) -> Option<ReplicaName> {
+pub fn next_name(tier: Tier, seats: &[ReplicaStatus]) -> Option<ReplicaName> {
     let names = ('A'..='Z').filter_map(|letter| format!("{tier}{letter}").parse::<ReplicaName>().ok());
     names.into_iter().find(|name| find(seats, name.as_str()).is_none())
 }
@@ -35,7 +35,7 @@ pub fn steps(name: &ReplicaName, written: &[Member]) -> Vec<Step> {
 }
 
 /// Returns the progress of the replica `name`. `seats` are the replicas of its tier, and `layouts` those of the cart tier.
-pub fn checks(name: &ReplicaName, seats: &[Seat], layouts: Option<&Layouts>) -> Vec<Check> {
+pub fn checks(name: &ReplicaName, seats: &[ReplicaStatus], layouts: Option<&Layouts>) -> Vec<Check> {
     let Some(seat) = find(seats, name.as_str()) else {
         return vec![Check::when(false, format!("env.cfg names {name}"))];
     };
@@ -57,7 +57,7 @@ pub fn is_settled(checks: &[Check]) -> bool {
     checks.iter().all(|check| check.sign == Sign::Holds)
 }
 
-fn written(seat: &Seat) -> Check {
+fn written(seat: &ReplicaStatus) -> Check {
     let address = seat.seen.member.address();
     if seat.written {
         return Check::when(true, format!("env.cfg names it, at {address}"));
@@ -65,7 +65,7 @@ fn written(seat: &Seat) -> Check {
     Check::new(Sign::Wrong, "env.cfg names it: it was removed, and replicas that restart no longer know it")
 }
 
-fn reachable(seat: &Seat) -> Check {
+fn reachable(seat: &ReplicaStatus) -> Check {
     match &seat.seen.state {
         State::Unknown => Check::when(false, "It answers: it was not asked yet"),
         State::Down(why) => Check::when(false, format!("It answers: {why}")),
@@ -75,7 +75,7 @@ fn reachable(seat: &Seat) -> Check {
 }
 
 /// Checks whether another replica of the tier knows this one, and whether this one has read the other's journal.
-fn meets(other: &Seat, seat: &Seat) -> Check {
+fn meets(other: &ReplicaStatus, seat: &ReplicaStatus) -> Check {
     let (them, name) = (other.name(), seat.name());
     if seat.seen.member.tier == Tier::Cart {
         let present = other.seen.detail.get("present").and_then(|present| present.as_array());
@@ -90,7 +90,7 @@ fn meets(other: &Seat, seat: &Seat) -> Check {
 }
 
 /// Checks whether the replica has units to sell, or its part of the carts.
-fn share(seat: &Seat, layouts: Option<&Layouts>) -> Option<Check> {
+fn share(seat: &ReplicaStatus, layouts: Option<&Layouts>) -> Option<Check> {
     match seat.seen.member.tier {
         Tier::Catalog => {
             let units = seat.seen.detail.get("units_held").and_then(serde_json::Value::as_u64).unwrap_or(0);

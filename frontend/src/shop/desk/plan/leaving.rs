@@ -1,7 +1,7 @@
 //! Removing a replica, for good or because its disk is lost.
 
 use super::{Act, Check, Plan, Sign, Step, answers, find, lag, moved, others, taken_out};
-use crate::shop::desk::Seat;
+use crate::shop::desk::ReplicaStatus;
 use crate::text::words::counted;
 use domain::Problem;
 use placement::Moves;
@@ -12,13 +12,13 @@ use wire::retirement::Done;
 /// Returns the plan to retire the catalog `name`. `planned` is the answer of the catalog that would take over, with its name.
 pub fn leaving_catalog(
     name: &str,
-    catalogs: &[Seat],
-    orders: &[Seat],
+    catalogs: &[ReplicaStatus],
+    orders: &[ReplicaStatus],
     planned: &Result<(String, Done), Problem>,
 ) -> Plan {
     let meant = planned.as_ref().map(|(_, done)| done.actors.as_slice()).unwrap_or_default();
     // The last poll may still show the actor that is to be retired as running.
-    let is_meant = |seat: &Seat| {
+    let is_meant = |seat: &ReplicaStatus| {
         let actor = seat.seen.detail.get("actor").and_then(serde_json::Value::as_str);
         actor.is_some_and(|actor| meant.iter().any(|ended| ended.actor.to_string() == actor))
     };
@@ -58,7 +58,7 @@ pub fn leaving_catalog(
 }
 
 /// Returns how many units a running catalog holds, which another would take over.
-fn units_to_take_over(name: &str, catalogs: &[Seat]) -> Option<String> {
+fn units_to_take_over(name: &str, catalogs: &[ReplicaStatus]) -> Option<String> {
     let units = find(catalogs, name).filter(|seat| answers(seat))?.seen.detail.get("units_held")?.as_u64()?;
     let units = counted(units, "unit", "units");
     Some(format!("{name} may sell {units} alone now. Another catalog would take over what is left of them."))
@@ -128,7 +128,7 @@ fn remedy(name: &str, problem: &Problem) -> String {
 }
 
 /// Returns the plan to remove the order replica `name`. The desk itself makes no change, because order replicas own nothing.
-pub fn leaving_order(name: &str, orders: &[Seat]) -> Plan {
+pub fn leaving_order(name: &str, orders: &[ReplicaStatus]) -> Plan {
     let mut plan = Plan::default();
     plan.would.push("An order replica owns nothing: the others have every order that it has told them of.".into());
     let Some(seat) = find(orders, name).filter(|seat| answers(seat)) else {
@@ -170,12 +170,12 @@ pub fn leaving_order(name: &str, orders: &[Seat]) -> Plan {
 }
 
 /// Returns the change that removes the cart replica `name`. If it answers, it passes its data on; otherwise it is given up.
-pub fn cart_act(name: &str, carts: &[Seat]) -> Act {
+pub fn cart_act(name: &str, carts: &[ReplicaStatus]) -> Act {
     if find(carts, name).is_some_and(answers) { Act::Remove } else { Act::GiveUp }
 }
 
 /// Returns the plan for a change of the cart replica `name`. `change` has the current layouts and what would move.
-pub fn leaving_cart(name: &str, act: Act, carts: &[Seat], change: &Result<(Layouts, Moves), Problem>) -> Plan {
+pub fn leaving_cart(name: &str, act: Act, carts: &[ReplicaStatus], change: &Result<(Layouts, Moves), Problem>) -> Plan {
     let mut plan = Plan { act: Some(act), ..Plan::default() };
     match change {
         Ok((now, moves)) => {
@@ -242,7 +242,7 @@ mod tests {
         Done { actors: vec![ended], titles: 2, units, sales: 1, ..Done::default() }
     }
 
-    fn up(name: &str) -> Seat {
+    fn up(name: &str) -> ReplicaStatus {
         seat(name, json!({"actor": "x", "lag": {}}))
     }
 

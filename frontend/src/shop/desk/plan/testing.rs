@@ -1,6 +1,6 @@
 //! Replicas for the tests of plans.
 
-use crate::shop::desk::Seat;
+use crate::shop::desk::ReplicaStatus;
 use cluster::{Member, ReplicaName};
 use serde_json::{Value, json};
 use serve::{Seen, State};
@@ -24,21 +24,21 @@ pub(super) fn written(names: &[&str]) -> Vec<Member> {
 }
 
 /// Creates a ready replica that reports `detail`.
-pub(super) fn seat(name: &str, detail: Value) -> Seat {
+pub(super) fn seat(name: &str, detail: Value) -> ReplicaStatus {
     let seen = Seen { member: member(name, 8011), state: State::Ready, since_ms: 0, detail, rtt_us: None };
-    Seat { seen, known: true, written: true }
+    ReplicaStatus { seen, known: true, written: true }
 }
 
 /// Creates a replica that does not answer.
-pub(super) fn silent(name: &str) -> Seat {
+pub(super) fn silent(name: &str) -> ReplicaStatus {
     let mut seat = seat(name, json!({}));
     seat.seen.state = State::Down("connection refused".into());
     seat
 }
 
 /// Marks a replica as new in env.cfg.
-pub(super) fn new(seat: Seat) -> Seat {
-    Seat { known: false, ..seat }
+pub(super) fn new(seat: ReplicaStatus) -> ReplicaStatus {
+    ReplicaStatus { known: false, ..seat }
 }
 
 pub(super) fn layouts(names: &[&str]) -> Layouts {

@@ -13,29 +13,29 @@ use wire::cart::{DeleteRequest, Digest, Key, Merged};
 const INTERVAL: Duration = Duration::from_secs(1);
 
 /// Runs as long as the process.
-pub(crate) async fn bring_home(peers: Peers) {
+pub(crate) async fn move_misplaced_objects(peers: Peers) {
     loop {
         tokio::time::sleep(INTERVAL).await;
-        let tier = &peers.tier;
-        let Some(standing) = tier.objects.standing() else { continue };
-        let here = tier.objects.digests().counts().into_keys();
-        for bucket in here.filter(|bucket| !standing.places().holds(*bucket, tier.me.name.as_str())) {
-            if let Err(error) = move_to_holders(&peers, &standing, bucket).await {
+        let app = &peers.app;
+        let Some(layout_status) = app.objects.layout_status() else { continue };
+        let here = app.objects.digests().counts().into_keys();
+        for bucket in here.filter(|bucket| !layout_status.places().holds(*bucket, app.me.name.as_str())) {
+            if let Err(error) = move_to_holders(&peers, &layout_status, bucket).await {
                 tracing::debug!(bucket, %error, "can't move misplaced objects; will retry");
             }
         }
     }
 }
 
-async fn move_to_holders(peers: &Peers, standing: &LayoutStatus, bucket: u16) -> Result<(), HealError> {
-    let tier = &peers.tier;
-    let holders = standing.places().holders(bucket).into_iter().map(|holder| peers.member(holder));
+async fn move_to_holders(peers: &Peers, layout_status: &LayoutStatus, bucket: u16) -> Result<(), HealError> {
+    let app = &peers.app;
+    let holders = layout_status.places().holders(bucket).into_iter().map(|holder| peers.member(holder));
     // A holder that is down or not in env.cfg can't confirm.
     let Some(holders) = holders.collect::<Option<Vec<_>>>() else { return Ok(()) };
     if holders.iter().any(|holder| peers.fleet.is_down(&holder.name)) {
         return Ok(());
     }
-    let states = tier.objects.bucket(bucket).await?;
+    let states = app.objects.bucket(bucket).await?;
     let keys: Vec<Key> = states.into_keys().collect();
     for keys in keys.chunks(PORTION) {
         let merges = peers.states(keys.to_vec()).await?;
@@ -50,7 +50,7 @@ async fn move_to_holders(peers: &Peers, standing: &LayoutStatus, bucket: u16) ->
             home.map(|(_, merge)| DeleteRequest { key: merge.key.clone(), digest: Digest(merge.object.digest()) });
         let home: Vec<_> = home.collect();
         tracing::info!(bucket, objects = home.len(), "sent misplaced objects to their holders");
-        tier.objects.forget(home, Some(standing.epoch())).await?;
+        app.objects.forget(home, Some(layout_status.epoch())).await?;
     }
     Ok(())
 }

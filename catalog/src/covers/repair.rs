@@ -24,7 +24,7 @@ const UPDATE_DELAY: Duration = Duration::from_millis(50);
 const RETRY_DELAY: (Duration, Duration) = (Duration::from_millis(500), Duration::from_mins(1));
 
 /// Fetches missing covers as long as the replica runs.
-pub(crate) async fn mend(peers: Peers) {
+pub(crate) async fn repair_covers(peers: Peers) {
     let mut news = peers.replica.follow();
     // The covers that no peer had, the delay, and the time of the next request. Journal updates do not make that sooner.
     let (mut in_vain, mut rest, mut due) = (BTreeSet::new(), RETRY_DELAY.0, Instant::now());
@@ -34,7 +34,7 @@ pub(crate) async fn mend(peers: Peers) {
         if again {
             in_vain.clear();
         }
-        match mend_once(&peers.replica, &peers.caller, &ready(&peers), &in_vain).await {
+        match fetch_missing_covers(&peers.replica, &peers.caller, &ready(&peers), &in_vain).await {
             Ok(FetchResult { found, left }) => {
                 in_vain.extend(left);
                 if again {
@@ -73,7 +73,7 @@ pub(crate) struct FetchResult {
 ///
 /// # Errors
 /// The reason why this replica can't read its data or accept the covers.
-pub(crate) async fn mend_once(
+pub(crate) async fn fetch_missing_covers(
     replica: &Replica<Catalog>,
     caller: &Caller,
     peers: &[Member],

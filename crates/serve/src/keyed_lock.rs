@@ -7,19 +7,19 @@ type KeyLocks<K> = BTreeMap<K, Arc<tokio::sync::Mutex<()>>>;
 
 /// The keys with operations in progress. Clones share them.
 #[derive(Clone, Debug)]
-pub struct SingleFlight<K>(Arc<Mutex<KeyLocks<K>>>);
+pub struct KeyedLock<K>(Arc<Mutex<KeyLocks<K>>>);
 
-impl<K> Default for SingleFlight<K> {
+impl<K> Default for KeyedLock<K> {
     fn default() -> Self {
         Self(Arc::default())
     }
 }
 
-impl<K: Ord + Clone> SingleFlight<K> {
+impl<K: Ord + Clone> KeyedLock<K> {
     /// Runs `work` when no other operation with `key` is running.
-    pub async fn once<T>(&self, key: K, work: impl Future<Output = T>) -> T {
+    pub async fn run_locked<T>(&self, key: K, work: impl Future<Output = T>) -> T {
         let key_lock = self.key_locks().entry(key.clone()).or_default().clone();
-        let _place = QueuePlace { flights: self, key };
+        let _place = QueuePlace { locks: self, key };
         let _guard = key_lock.lock_owned().await;
         work.await
     }
@@ -34,7 +34,7 @@ impl<K: Ord + Clone> SingleFlight<K> {
         let under_way: Vec<K> = self.key_locks().keys().cloned().collect();
         for key in under_way {
             // The lock is fair: all earlier operations with this key finish first.
-            self.once(key, std::future::ready(())).await;
+            self.run_locked(key, std::future::ready(())).await;
         }
     }
 
@@ -45,14 +45,14 @@ impl<K: Ord + Clone> SingleFlight<K> {
 
 /// A place in the queue of a key. Removes the unused key when dropped, also if the caller was cancelled.
 struct QueuePlace<'a, K: Ord + Clone> {
-    flights: &'a SingleFlight<K>,
+    locks: &'a KeyedLock<K>,
     key: K,
 }
 
 impl<K: Ord + Clone> Drop for QueuePlace<'_, K> {
     fn drop(&mut self) {
         // The lock guard is dropped first, so if no other operation waits, only the map has a reference.
-        let mut key_locks = self.flights.key_locks();
+        let mut key_locks = self.locks.key_locks();
         if key_locks.get(&self.key).is_some_and(|key_lock| Arc::strong_count(key_lock) == 1) {
             key_locks.remove(&self.key);
         }
@@ -66,54 +66,55 @@ mod tests {
 
     #[tokio::test]
     async fn operations_with_equal_keys_run_one_after_the_other_and_the_key_is_removed() {
-        let flights = SingleFlight::default();
+        let locks = KeyedLock::default();
         let at_once = AtomicUsize::new(0);
         let work = |key: u32| {
-            flights.once(key, async {
+            locks.run_locked(key, async {
                 assert_eq!(at_once.fetch_add(1, Ordering::SeqCst), 0, "two at once");
                 tokio::task::yield_now().await;
                 at_once.fetch_sub(1, Ordering::SeqCst);
             })
         };
         futures::future::join_all((0..20).map(|_| work(7))).await;
-        assert!(!flights.is_under_way(&7));
+        assert!(!locks.is_under_way(&7));
     }
 
     #[tokio::test]
     async fn settled_waits_for_running_operations_but_not_for_later_ones() {
-        let flights = SingleFlight::default();
+        let locks = KeyedLock::default();
         let (end, ended) = tokio::sync::oneshot::channel::<()>();
         let first = tokio::spawn({
-            let flights = flights.clone();
-            async move { flights.once(1, ended).await }
+            let locks = locks.clone();
+            async move { locks.run_locked(1, ended).await }
         });
-        while !flights.is_under_way(&1) {
+        while !locks.is_under_way(&1) {
             tokio::task::yield_now().await;
         }
         let settled = tokio::spawn({
-            let flights = flights.clone();
-            async move { flights.settled().await }
+            let locks = locks.clone();
+            async move { locks.settled().await }
         });
         tokio::task::yield_now().await;
         let later = tokio::spawn({
-            let flights = flights.clone();
-            async move { flights.once(2, std::future::pending::<()>()).await }
+            let locks = locks.clone();
+            async move { locks.run_locked(2, std::future::pending::<()>()).await }
         });
         tokio::task::yield_now().await;
         assert!(!settled.is_finished());
         end.send(()).expect("the first operation waits");
         settled.await.expect("no panic");
-        assert!(!flights.is_under_way(&1), "nothing is left behind");
+        assert!(!locks.is_under_way(&1), "nothing is left behind");
         first.await.expect("no panic").expect("sent");
         later.abort();
     }
 
     #[tokio::test]
     async fn a_cancelled_operation_does_not_block_the_next_one() {
-        let flights = SingleFlight::default();
-        let gone = tokio::time::timeout(std::time::Duration::ZERO, flights.once(1, std::future::pending::<()>())).await;
+        let locks = KeyedLock::default();
+        let gone =
+            tokio::time::timeout(std::time::Duration::ZERO, locks.run_locked(1, std::future::pending::<()>())).await;
         assert!(gone.is_err());
-        assert!(!flights.is_under_way(&1));
-        assert_eq!(flights.once(1, async { 5 }).await, 5);
+        assert!(!locks.is_under_way(&1));
+        assert_eq!(locks.run_locked(1, async { 5 }).await, 5);
     }
 }

@@ -1,6 +1,7 @@
 //! Imports the books of a file into the running shop: finds or assigns their ids, and sends them to their home replicas.
 //!
-//! `matching` finds the known books. This module assigns an id to each new one. Only a book's home replica adds it. If another book has taken the id meanwhile, the home reports that, and the book gets another one.
+//! `matching` finds the known books. This module assigns an id to each new one. Only a book's home replica adds it.
+//! If another book has taken the id meanwhile, the home reports that, and the book gets another one.
 
 use super::matching::{Fleet, Match};
 use super::{AGAIN, Ticket};
@@ -83,7 +84,7 @@ fn named(book: &FiledBook) -> String {
 }
 
 /// The running shop, with all its catalog replicas. All are needed, because only the home of a new book adds its units.
-pub(crate) struct Shelving {
+pub(crate) struct Importer {
     fleet: Fleet,
     by: OperatorName,
     /// Whether the file is a stock count, to which the units of known books are set.
@@ -124,13 +125,13 @@ struct Answer {
     shelved: Result<Shelved, CallError>,
 }
 
-impl Shelving {
+impl Importer {
     /// Checks that all `members`, the catalog replicas of the shop, are ready. New ids will be above `named`, the highest id in
     /// the file. If it is a stock count, the units of known books are set to those in the file.
     ///
     /// # Errors
     /// If one of them is not ready.
-    pub(crate) async fn reach(
+    pub(crate) async fn connect(
         members: Vec<Member>,
         caller: Caller,
         named: Option<ItemId>,
@@ -194,47 +195,47 @@ impl Shelving {
     }
 
     /// Starts to import the next books of a file. They are imported and counted in the tally at the latest after
-    /// [`Self::done`].
+    /// [`Self::finish`].
     ///
     /// # Errors
     /// If a replica does not answer or rejects books of this batch or an earlier one.
-    pub(crate) async fn shelve(&mut self, books: Vec<FiledBook>) -> Result<(), Stopped> {
+    pub(crate) async fn import(&mut self, books: Vec<FiledBook>) -> Result<(), Stopped> {
         let isbns: HashSet<Isbn> = books.iter().filter_map(|book| book.fields.isbn).collect();
         // A batch in flight may contain a book with the same ISBN.
         if self.in_flight.iter().any(|part| !part.isbns.is_disjoint(&isbns)) {
-            self.settle(0).await?;
+            self.wait_for_batches(0).await?;
         }
         let books = self.with_ids(books).await?;
         // If a book occurs twice in a file, the last row must win.
         if self.in_flight.iter().any(|part| books.iter().any(|(book, _)| part.ids.contains_key(&book.id))) {
-            self.settle(0).await?;
+            self.wait_for_batches(0).await?;
         }
         self.send(books);
-        self.settle(MAX_IN_FLIGHT - 1).await
+        self.wait_for_batches(MAX_IN_FLIGHT - 1).await
     }
 
     /// Waits until all books are imported, and then, for a limited time, until every replica has read and shows them.
     ///
     /// # Errors
-    /// As [`Self::shelve`].
-    pub(crate) async fn done(&mut self) -> Result<(), Stopped> {
-        self.settle(0).await?;
+    /// As [`Self::import`].
+    pub(crate) async fn finish(&mut self) -> Result<(), Stopped> {
+        self.wait_for_batches(0).await?;
         self.wait_until_synced().await;
         Ok(())
     }
 
     /// Waits until at most `most` batches are in flight.
-    async fn settle(&mut self, most: usize) -> Result<(), Stopped> {
+    async fn wait_for_batches(&mut self, most: usize) -> Result<(), Stopped> {
         let mut draws = 1;
         while self.in_flight.len() > most
             && let Some(part) = self.in_flight.pop_front()
         {
-            let lost = match self.answered(part).await {
+            let lost = match self.record_answers(part).await {
                 Ok(lost) => lost,
                 Err(why) => {
                     // The other batches in flight are imported anyway, and belong into the tally.
                     while let Some(part) = self.in_flight.pop_front() {
-                        drop(self.answered(part).await);
+                        drop(self.record_answers(part).await);
                     }
                     return Err(self.stopped(&why));
                 }
@@ -280,7 +281,7 @@ impl Shelving {
                     self.tally.leave_out(&book.at, &incomplete(&book));
                     continue;
                 }
-                Match::None => (self.draw().await.map_err(|error| self.stopped(&error))?, true),
+                Match::None => (self.next_id().await.map_err(|error| self.stopped(&error))?, true),
             };
             if book.withdrawn {
                 self.tally.leave_out(&book.at, &format!("book {id} is taken off sale: its units are set to 0"));
@@ -293,7 +294,7 @@ impl Shelving {
     }
 
     /// Returns a new id above all existing ones.
-    async fn draw(&mut self) -> Result<ItemId, CallError> {
+    async fn next_id(&mut self) -> Result<ItemId, CallError> {
         let next = match self.next {
             Some(next) => next,
             None => self.highest().await?.max(self.named).map_or(1, |highest| u64::from(highest.0) + 1),
@@ -333,7 +334,7 @@ impl Shelving {
     }
 
     /// Processes the answers for a batch. Returns the books whose new ids are taken, without those ids.
-    async fn answered(&mut self, part: Part) -> Result<Vec<FiledBook>, String> {
+    async fn record_answers(&mut self, part: Part) -> Result<Vec<FiledBook>, String> {
         let answers = part.answers.await.map_err(|error| error.to_string())?;
         let (mut covers, mut recounts, mut lost, mut failed) = (part.covers, Vec::new(), Vec::new(), None);
         for Answer { home, batch, shelved } in answers {
@@ -427,12 +428,12 @@ async fn send_to_home(caller: Caller, home: Member, path: String, batch: Vec<New
         let again = |book: &NewBook| NewBook { again: true, ..book.clone() };
         from.post(to, address, &books.iter().map(again).collect::<Vec<_>>(), DEADLINE).await
     };
-    let shelved = again(ask).await;
+    let shelved = with_retries(ask).await;
     Answer { home, batch, shelved }
 }
 
 /// Sends a request, with retries after connection errors. `send` is told whether an earlier attempt may have succeeded.
-pub(super) async fn again<T, F: Future<Output = Result<T, CallError>>>(
+pub(super) async fn with_retries<T, F: Future<Output = Result<T, CallError>>>(
     send: impl Fn(bool) -> F,
 ) -> Result<T, CallError> {
     let (mut answer, mut may_be_done) = (send(false).await, false);

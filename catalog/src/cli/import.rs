@@ -5,7 +5,7 @@
 use super::covers::Covers;
 use super::progress::Progress;
 use crate::files::{self, BadRow, Books, File, FiledBook, LeftOut, Reading, Repeated};
-use crate::imports::{AGAIN, BATCH, Shelving, Stopped, Tally, part};
+use crate::imports::{AGAIN, BATCH, Importer, Stopped, Tally, part};
 use domain::{ItemId, OperatorName};
 use serve::Caller;
 use serve::command_line::{Fatal, Place};
@@ -83,18 +83,18 @@ pub(crate) async fn import(places: &[Place], file: &Path, reading: &Reading, cho
     let caller = Caller::new(&first.secrets, &first.member.name);
     let members = places.iter().map(|place| place.member.clone()).collect();
     let books = || Ok::<_, Fatal>(open(file, reading)?.flatten().map(|book| checked.repeated.add_to(book)));
-    let shelving = Shelving::reach(members, caller, checked.highest, choices.by, choices.is_count).await;
+    let importer = Importer::connect(members, caller, checked.highest, choices.by, choices.is_count).await;
     if choices.task == Task::Check {
-        return preview(&checked, file, shelving, books()?).await;
+        return preview(&checked, file, importer, books()?).await;
     }
-    let mut shelving = shelving?;
+    let mut importer = importer?;
     let mut covers = (choices.task == Task::ImportWithCovers).then(|| Covers::of(file, checked.covers));
-    let ticket = shelving.ticket();
-    ticket.comes_up(waiting_message()).await?;
-    let brought = Box::pin(bring(books()?, good, &mut shelving, covers.as_mut()));
-    let done = ticket.keeps_during(unless_interrupted(brought)).await;
+    let ticket = importer.ticket();
+    ticket.wait_for_turn(waiting_message()).await?;
+    let brought = Box::pin(bring(books()?, good, &mut importer, covers.as_mut()));
+    let done = ticket.hold_during(unless_interrupted(brought)).await;
     // An import that fails also prints what it has imported.
-    let tally = shelving.tally();
+    let tally = importer.tally();
     let (added, changed, recounted) = (tally.added, tally.changed, tally.recounted);
     println!("{added} books added, {changed} changed, {recounted} counted anew, {bad} bad rows skipped.");
     checked.list(file);
@@ -135,13 +135,13 @@ fn list_rest(file: &Path, tally: &Tally) {
 async fn preview(
     checked: &Checked,
     file: &Path,
-    shelving: Result<Shelving, Stopped>,
+    importer: Result<Importer, Stopped>,
     mut books: impl Iterator<Item = FiledBook>,
 ) -> Result<(), Fatal> {
     println!("{} good rows, {} bad ones. Nothing was imported.", checked.good, checked.bad);
-    match shelving {
+    match importer {
         Err(why) => eprintln!("The file was not compared with the shop: {why}"),
-        Ok(shelving) => {
+        Ok(importer) => {
             let mut preview = Preview::default();
             let mut progress = Progress::new("comparing", "books", checked.good);
             loop {
@@ -149,7 +149,7 @@ async fn preview(
                 if part.is_empty() {
                     break;
                 }
-                shelving.preview(&part, &mut preview).await?;
+                importer.preview(&part, &mut preview).await?;
                 progress.add(part.len() as u64);
             }
             progress.done();
@@ -205,24 +205,24 @@ async fn unless_interrupted(work: impl Future<Output = Result<(), Fatal>>) -> Re
 async fn bring(
     books: impl Iterator<Item = FiledBook>,
     number: u64,
-    shelving: &mut Shelving,
+    importer: &mut Importer,
     mut covers: Option<&mut Covers>,
 ) -> Result<(), Fatal> {
     let mut progress = Progress::new("importing", "books", number);
     let mut brought = 0;
     let mut books = books.peekable();
     loop {
-        let part = part(&mut books, BATCH * shelving.replicas());
+        let part = part(&mut books, BATCH * importer.replicas());
         let (size, is_last) = (part.len() as u64, books.peek().is_none());
-        shelving.shelve(part).await?;
+        importer.import(part).await?;
         if is_last {
-            shelving.done().await?;
+            importer.finish().await?;
         }
         progress.add(size);
         brought += size;
-        let places = shelving.covers();
+        let places = importer.covers();
         if let Some(covers) = &mut covers {
-            covers.bring(shelving, places).await;
+            covers.bring(importer, places).await;
         }
         if is_last {
             break;
