@@ -2,14 +2,14 @@
 
 use super::books::{states, texts};
 use domain::{Isbn, ItemId, ItemState};
-use sql::{Data, each, first};
+use sql::{Data, each, of_each, parsed};
 use std::collections::BTreeMap;
 use stock::Book;
 
 const SET: &str = "insert into found_by (item, isbn, sku) values (?1, ?2, ?3)
     on conflict (item) do update set isbn = excluded.isbn, sku = excluded.sku";
-const BY_ISBN: &str = "select min(item) as item from found_by where isbn = ?1 and isbn <> ''";
-const BY_SKU: &str = "select min(item) as item from found_by where sku = ?1 and sku <> ''";
+const BY_ISBN: &str = "select isbn, item from found_by where isbn = ?1 and isbn <> ''";
+const BY_SKU: &str = "select sku, item from found_by where sku = ?1 and sku <> ''";
 // Together a ring, so that each book of a large topic has other neighbours.
 const AFTER: &str = "select state from item where topic = ?1 and id > ?2 and words <> '' order by id limit ?3";
 const BEFORE: &str = "select state from item where topic = ?1 and id < ?2 and words <> '' order by id limit ?3";
@@ -31,22 +31,22 @@ pub(super) fn write(to: &dyn Data, described: &[&Book]) -> sql::Result<()> {
 
 /// The book with each of these ISBNs; the one with the lowest id if there are several. Unknown ISBNs are omitted.
 pub(crate) fn by_isbn(from: &dyn Data, isbns: &[Isbn]) -> sql::Result<BTreeMap<Isbn, ItemId>> {
-    let mut found = BTreeMap::new();
-    for isbn in isbns {
-        let item: Option<Option<u32>> = first(from, BY_ISBN, [isbn.to_string()], |row| row.get("item"))?;
-        found.extend(item.flatten().map(|item| (*isbn, ItemId(item))));
-    }
-    Ok(found)
+    let keys: Vec<String> = isbns.iter().map(Isbn::to_string).collect();
+    of_each(from, BY_ISBN, &keys, |row| Ok((parsed(row, "isbn")?, ItemId(row.get("item")?)))).map(lowest_ids)
 }
 
 /// The book with each of these numbers of the shop's own; the one with the lowest id if there are several.
 pub(crate) fn by_sku(from: &dyn Data, skus: &[String]) -> sql::Result<BTreeMap<String, ItemId>> {
-    let mut found = BTreeMap::new();
-    for sku in skus {
-        let item: Option<Option<u32>> = first(from, BY_SKU, [sku], |row| row.get("item"))?;
-        found.extend(item.flatten().map(|item| (sku.clone(), ItemId(item))));
+    of_each(from, BY_SKU, skus, |row| Ok((row.get("sku")?, ItemId(row.get("item")?)))).map(lowest_ids)
+}
+
+/// Returns the lowest id of each key.
+fn lowest_ids<K: Ord>(rows: Vec<(K, ItemId)>) -> BTreeMap<K, ItemId> {
+    let mut lowest: BTreeMap<K, ItemId> = BTreeMap::new();
+    for (key, item) in rows {
+        lowest.entry(key).and_modify(|known| *known = item.min(*known)).or_insert(item);
     }
-    Ok(found)
+    lowest
 }
 
 /// The states, as JSON, of at most `limit` books related to `book`: first those by the same first author, then those of the
