@@ -176,12 +176,9 @@ async fn a_cart_replica_gets_its_part_and_another_gives_its_own_away_at_the_desk
     assert_eq!(removed.status, 303, "{removed}");
     let left = wait_for_page(&ann, "/desk/replicas/cartB/leave", "holds nothing under layout 3").await;
     assert!(left.text.contains("bookend down cartB"), "{left}");
-    // The desk shows the first replica that knows the end of the change. The others learn it a moment later.
-    awaits(KNOWN, "the remaining replicas have layout 3", async || {
-        let known = [layouts(&shop, "cartA").await, layouts(&shop, "cartD").await];
-        if known.iter().all(|known| known.next().is_none()) { Ok(()) } else { Err(format!("{known:?}")) }
-    })
-    .await;
+    for name in ["cartA", "cartC", "cartD"] {
+        assert!(layouts(&shop, name).await.next().is_none(), "{name} knows that the change has ended");
+    }
     shop.kill("cartB").await;
     shop.get("frontend", &format!("/api/v1/lists/{list}")).await.has_status(200);
     // A replica that does not answer can only be given up, and the page says so.

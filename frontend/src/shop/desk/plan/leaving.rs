@@ -209,14 +209,21 @@ pub fn leaving_cart(name: &str, act: Act, carts: &[ReplicaStatus], change: &Resu
 }
 
 /// Returns the remaining steps for the cart replica `name`, which is not in the latest layout; `None` if there is more to do.
-pub fn left_cart(name: &str, act: Act, layouts: &Layouts) -> Option<Plan> {
+pub fn left_cart(name: &str, act: Act, layouts: &Layouts, carts: &[ReplicaStatus]) -> Option<Plan> {
     let holds = layouts.latest().holders.contains_key(name);
     // If the replica fails before the others have all data, it may still have to be given up.
     if holds || act == Act::Add || (act == Act::GiveUp && layouts.now().holders.contains_key(name)) {
         return None;
     }
     let epoch = layouts.epoch();
-    let lacking: Vec<&str> = layouts.lacking().map(String::as_str).collect();
+    let mut lacking: Vec<&str> = layouts.lacking().map(String::as_str).collect();
+    if lacking.is_empty() {
+        // A replica that has not learnt the end of the change still counts on `name`.
+        let is_behind = |other: &&ReplicaStatus| {
+            answers(other) && other.seen.detail["layout"].as_str().is_some_and(|known| known != epoch.to_string())
+        };
+        lacking.extend(others(carts, name).filter(is_behind).map(ReplicaStatus::name));
+    }
     if lacking.is_empty() {
         let would = vec![format!("{name} holds nothing under layout {epoch}: it may go.")];
         return Some(Plan { would, steps: taken_out(name).into(), ..Plan::default() });
@@ -310,16 +317,20 @@ mod tests {
     #[test]
     fn a_cart_replica_that_is_in_no_layout_may_leave_once_the_others_have_all_data() {
         let now = layouts(&["cartA", "cartB"]);
-        assert!(left_cart("cartB", Act::Remove, &now).is_none());
+        assert!(left_cart("cartB", Act::Remove, &now, &[]).is_none());
         let wanted = now.differing(&wire::cart::LayoutDiff { remove: vec!["cartB"], ..Default::default() });
         let mut coming = now.change(wanted.expect("a layout")).expect("a change");
-        let waits = left_cart("cartB", Act::Remove, &coming).expect("nothing to be done");
+        let waits = left_cart("cartB", Act::Remove, &coming, &[]).expect("nothing to be done");
         assert!(waits.refused.is_some_and(|why| why.contains("must run")) && waits.must.len() == 1);
-        assert!(left_cart("cartB", Act::GiveUp, &coming).is_none(), "it died meanwhile");
+        assert!(left_cart("cartB", Act::GiveUp, &coming, &[]).is_none(), "it died meanwhile");
         coming.note_whole("cartA");
-        let left = left_cart("cartB", Act::GiveUp, &coming).expect("nothing to be done");
+        for (known, may_leave) in [("1 to 2", false), ("2", true)] {
+            let plan = left_cart("cartB", Act::Remove, &coming, &[seat("cartA", json!({"layout": known}))]);
+            assert_eq!(plan.expect("nothing to be done").refused.is_none(), may_leave, "cartA knows layout {known}");
+        }
+        let left = left_cart("cartB", Act::GiveUp, &coming, &[]).expect("nothing to be done");
         assert!(left.refused.is_none() && left.steps.len() == 2 && left.act.is_none(), "{left:?}");
-        assert!(left_cart("cartB", Act::Add, &coming).is_none());
+        assert!(left_cart("cartB", Act::Add, &coming, &[]).is_none());
     }
 
     #[test]

@@ -122,7 +122,7 @@ async fn plan<'a>(
             let host = seat.map(|seat| seat.seen.member.ip.to_string()).unwrap_or_default();
             let difference = difference(act, name.as_str(), host);
             let layouts = layouts(shop, name).await;
-            if let Some(plan) = layouts.and_then(|layouts| left_cart(name.as_str(), act, &layouts)) {
+            if let Some(plan) = layouts.and_then(|layouts| left_cart(name.as_str(), act, &layouts, &of_tier)) {
                 return Ok((plan, LayoutDiff::default()));
             }
             let change = shop.objects.would_move(&difference).await;
