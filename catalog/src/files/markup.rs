@@ -46,11 +46,14 @@ pub(super) fn close(text: &mut String, name: &str) {
 
 /// Returns the text as one line: white space becomes single blanks, and control characters are removed.
 pub(super) fn line(text: &str) -> String {
-    text.split_whitespace().map(letters).filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ")
-}
-
-fn letters(word: &str) -> String {
-    word.chars().filter(|letter| !letter.is_control()).collect()
+    let mut line = String::with_capacity(text.len());
+    for word in text.split_whitespace().filter(|word| !word.chars().all(char::is_control)) {
+        if !line.is_empty() {
+            line.push(' ');
+        }
+        line.extend(word.split(char::is_control));
+    }
+    line
 }
 
 /// Returns the text without markup, one line for each paragraph.

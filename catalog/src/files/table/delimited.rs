@@ -43,6 +43,19 @@ struct Open {
 }
 
 impl Open {
+    /// Appends the leading bytes that change neither the state nor the line, and returns their number. This is faster than
+    /// [`step`] for each of them.
+    fn copy_text(&mut self, bytes: &[u8], delimiter: u8) -> usize {
+        let end = match self.state {
+            State::Plain => delimiter,
+            State::Quoted => b'"',
+            State::Start | State::Closed => return 0,
+        };
+        let length = memchr::memchr3(end, b'\n', b'\r', bytes).unwrap_or(bytes.len());
+        self.cell.extend_from_slice(&bytes[..length]);
+        length
+    }
+
     fn end_cell(&mut self) {
         // The input is UTF-8, and is divided at ASCII characters only.
         let text = String::from_utf8_lossy(&self.cell).into_owned();
@@ -72,7 +85,13 @@ impl<R: BufRead> Delimited<R> {
                 return end(open);
             }
             let (mut used, mut is_over) = (0, false);
-            for byte in buffer {
+            while let Some(byte) = buffer.get(used) {
+                let copied = open.copy_text(&buffer[used..], self.delimiter);
+                if copied > 0 {
+                    used += copied;
+                    self.returned = false;
+                    continue;
+                }
                 used += 1;
                 let behind_return = std::mem::replace(&mut self.returned, *byte == b'\r');
                 if *byte == b'\n' && behind_return {
@@ -151,7 +170,15 @@ mod tests {
     use proptest::prelude::*;
 
     fn read(text: &str) -> Result<Vec<(u64, Vec<String>)>, Broken> {
-        let mut rows = Delimited::new(text.as_bytes(), b',');
+        let whole = read_from(text.as_bytes());
+        for size in 1..4 {
+            assert_eq!(read_from(std::io::BufReader::with_capacity(size, text.as_bytes())), whole, "buffer of {size}");
+        }
+        whole
+    }
+
+    fn read_from(input: impl BufRead) -> Result<Vec<(u64, Vec<String>)>, Broken> {
+        let mut rows = Delimited::new(input, b',');
         std::iter::from_fn(|| rows.next().transpose()).map(|row| row.map(|row| (row.line, row.cells))).collect()
     }
 

@@ -112,6 +112,9 @@ fn filled(text: String) -> Option<String> {
 
 /// Removes control characters. Those that are white space become blanks.
 fn shown(text: &str) -> String {
+    if !text.contains(char::is_control) {
+        return text.to_owned();
+    }
     let letter = |letter: char| match letter {
         _ if !letter.is_control() => Some(letter),
         _ if letter.is_whitespace() => Some(' '),
