@@ -23,10 +23,10 @@ pub(crate) async fn compare(peers: Peers, with: Member) {
         match compare_once(&peers, &with).await {
             Ok(0) => (),
             Ok(fetched) => {
-                tracing::info!(from = %with.name, fetched, "fetched missing or different objects from a peer")
+                tracing::info!(from = %with.name, fetched, "fetched missing or different objects from a peer");
             }
             Err(error @ HealError::Refused { .. }) => {
-                tracing::warn!(with = %with.name, %error, "can't merge a peer's object; the replicas still differ")
+                tracing::warn!(with = %with.name, %error, "can't merge a peer's object; the replicas still differ");
             }
             Err(error) => tracing::debug!(with = %with.name, %error, "can't compare objects with a peer; will retry"),
         }
