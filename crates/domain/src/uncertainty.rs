@@ -43,10 +43,10 @@ mod tests {
     fn after_a_missing_answer_only_a_reported_sale_is_certain() {
         let mut doubt = Uncertainty::default();
         let sold_out = || Err(Refused::short(ItemId(1), Quantity::ONE, Some(0)));
-        assert_eq!(doubt.over::<()>(sold_out()), sold_out());
+        assert_eq!(doubt.apply_to::<()>(sold_out()), sold_out());
         doubt.note("catalogA broke off".into());
         assert_eq!(doubt.apply_to(Ok(7)), Ok(7));
         let unsure = Err(Refused::Unsure { why: "catalogA broke off".into() });
-        assert_eq!(doubt.over::<()>(sold_out()), unsure);
+        assert_eq!(doubt.apply_to::<()>(sold_out()), unsure);
     }
 }
