@@ -171,7 +171,7 @@ fn wrong_media_type(wanted: &str) -> Problem {
 }
 
 pub(crate) fn too_large() -> Problem {
-    Problem::definite(413, "too-large", "The body is too large for this route.")
+    Problem::definite(413, "too-large", "The body is larger than this route allows.")
 }
 
 pub(crate) fn unreadable(error: Option<&PayloadError>) -> Problem {

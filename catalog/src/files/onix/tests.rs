@@ -167,7 +167,7 @@ fn a_bad_record_is_reported_and_the_next_one_is_read() {
     let wrong = SAMPLE.replace("978-0-306-40615-7", "978-0-306-40615-8");
     let rows = read(&wrong);
     let told = rows[0].as_ref().expect_err("a wrong check digit");
-    assert!(told.starts_with("record 1 (org.example.1), ISBN: \"978-0-306-40615-8\": the last digit"), "{told}");
+    assert!(told.starts_with("record 1 (org.example.1), ISBN: \"978-0-306-40615-8\": the check digit"), "{told}");
     assert!(rows[1].is_ok());
     let price = "<Price><PriceAmount>5</PriceAmount><CurrencyCode>EUR</CurrencyCode></Price>";
     let numbered = |kind: &str, number: &str| {

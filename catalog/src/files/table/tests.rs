@@ -100,7 +100,7 @@ fn each_error_names_its_line_and_column() {
         ("1,T,,,,t,1.005,1,,,,,", "line 3, column 7 (price)"),
         ("1,T,,,,t,,1,,,,,", "line 3, column 7 (price): is empty"),
         ("1,T,,,,t,1,-1,,,,,", "line 3, column 8 (units)"),
-        ("1,T,,,,t,1,1,9780306406158,,,,", "line 3, column 9 (isbn): \"9780306406158\": the last digit"),
+        ("1,T,,,,t,1,1,9780306406158,,,,", "line 3, column 9 (isbn): \"9780306406158\": the check digit"),
         ("1,T\u{7},,,,t,1,1,,,,,", "line 3, column 2 (title): has a control"),
         (",T,,,,t,1,1,,,,,", "line 3, column 9 (isbn): a book needs"),
     ] {

@@ -178,7 +178,11 @@ impl Fold {
             self.differences.push(found);
         }
         if folded.gives != stored.gives {
-            self.differences.push(differs(&format!("gifts of item {item}"), Some(&stored.gives), Some(&folded.gives)));
+            self.differences.push(differs(
+                &format!("transfers of item {item}"),
+                Some(&stored.gives),
+                Some(&folded.gives),
+            ));
         }
     }
 

@@ -212,7 +212,7 @@ fn an_address_for_many_receivers_is_refused() {
     for ip in ["224.0.0.1", "255.255.255.255", "ff02::1"] {
         let message = mistakes_in(&SMALLEST.replace("catalogA_ip=127.0.0.1", &format!("catalogA_ip={ip}")));
         assert!(
-            message.contains(&format!("line 3: `catalogA_ip` is {ip}, an address for many receivers")),
+            message.contains(&format!("line 3: `catalogA_ip` is {ip}, a multicast or broadcast address")),
             "{message}"
         );
     }

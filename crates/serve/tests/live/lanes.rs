@@ -182,7 +182,7 @@ async fn an_error_of_a_call_is_returned_to_all_its_callers_and_the_queue_continu
         assert!(matches!(&answer, Err(CallError::Refused { problem, .. }) if problem.kind == "unlucky"), "{answer:?}");
     }
     for answer in short.await {
-        assert!(matches!(&answer, Err(CallError::Malformed { why, .. }) if why == "2 answers to 3 questions"));
+        assert!(matches!(&answer, Err(CallError::Malformed { why, .. }) if why == "2 answers to 3 requests"));
     }
     assert_eq!((first.await, batch_queue.ask(5).await), (Ok(1), Ok(25)));
     running.stop().await;

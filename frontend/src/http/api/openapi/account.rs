@@ -10,7 +10,7 @@ const WRONG: (u16, &str, &str) = (401, "wrong-password", "No account has this e-
 const OTHER_SITE: (u16, &str, &str) =
     (403, "not-meant", "This request was made by another site; buying starts on a page of this shop.");
 const NO_ACCOUNTS: (u16, &str, &str) = (404, "no-accounts", "This shop has no accounts; customers buy as guests.");
-const TOO_LARGE: (u16, &str, &str) = (413, "too-large", "The body is too large for this route.");
+const TOO_LARGE: (u16, &str, &str) = (413, "too-large", "The body is larger than this route allows.");
 const UNREADABLE: (u16, &str, &str) =
     (415, "wrong-media-type", "The body must be sent as Content-Type: application/json.");
 const INVALID: (u16, &str, &str) = (422, "invalid", "password: a password has 8 to 200 characters.");

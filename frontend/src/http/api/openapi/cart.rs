@@ -27,7 +27,7 @@ fn with_quantity(quantity: impl Into<RefOr<Schema>>) -> ObjectBuilder {
 
 const CART_ACCESS: &str = "The cart belongs to the session. The first change sets the session's cookie.";
 const NO_ITEM: (u16, &str, &str) = (404, "not-in-the-cart", "Item 44 is not in the cart.");
-const TOO_LARGE: (u16, &str, &str) = (413, "too-large", "The body is too large for this route.");
+const TOO_LARGE: (u16, &str, &str) = (413, "too-large", "The body is larger than this route allows.");
 const UNREADABLE: (u16, &str, &str) =
     (415, "wrong-media-type", "Send the body as application/json or application/x-www-form-urlencoded.");
 const BROKEN: (u16, &str, &str) = (400, "broken-json", "The body is not JSON.");

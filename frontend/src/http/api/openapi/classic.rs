@@ -10,7 +10,7 @@ use utoipa::openapi::schema::{AdditionalProperties, ObjectBuilder, Schema, Type}
 use uuid::Uuid;
 
 /// Errors that any endpoint may return.
-const TOO_LARGE: (u16, &str) = (413, "The body is too large for this route.");
+const TOO_LARGE: (u16, &str) = (413, "The body is larger than this route allows.");
 const UNREADABLE: (u16, &str) = (415, "Send the body as application/json or application/x-www-form-urlencoded.");
 const UNAVAILABLE: (u16, &str) = (503, "No catalog answers at the moment; try again in a moment.");
 

@@ -89,7 +89,7 @@ pub(in crate::http::api) fn create() -> Described {
     ])
     .refuses_as(not_enough(&[short(1, Some(0)), short(44, Some(1)), short(4_294_967_000, None)]))
     .refuses(&[
-        (413, "too-large", "The body is too large for this route."),
+        (413, "too-large", "The body is larger than this route allows."),
         (415, "wrong-media-type", "The body must be sent as Content-Type: application/json."),
         (422, "invalid", "lines: an order names each item once."),
         (503, "held-elsewhere", "The item with id 1 is held by catalogB, which does not answer; try again in a moment"),
@@ -114,7 +114,7 @@ pub(in crate::http::api) fn list() -> Described {
     ])
     .answers(200, "The orders.", &Orders { orders: vec![order()], next: Some(next.clone()) })
     .refuses(&[
-        (413, "too-large", "The body is too large for this route."),
+        (413, "too-large", "The body is larger than this route allows."),
         (422, "invalid", "limit is wrong: a limit is a whole number from 1 to 1000."),
         (503, "order-out-of-reach", "Orders can't be shown at the moment. Yours is safe; try again in a moment."),
     ])

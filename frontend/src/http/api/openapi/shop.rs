@@ -20,5 +20,5 @@ pub(in crate::http::api) fn show() -> Described {
     };
     Described::new(V1, "shop", "Show the shop", "Its address and hours, and the countries to which it delivers.")
         .answers(200, "The shop.", &shop)
-        .refuses(&[(413, "too-large", "The body is too large for this route.")])
+        .refuses(&[(413, "too-large", "The body is larger than this route allows.")])
 }

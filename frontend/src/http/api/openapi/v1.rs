@@ -58,7 +58,7 @@ pub(in crate::http::api) fn suggestions() -> Described {
 
 const SEARCH_REFUSALS: [(u16, &str, &str); 5] = [
     (400, "missing", "Give q, the search text."),
-    (413, "too-large", "The body is too large for this route."),
+    (413, "too-large", "The body is larger than this route allows."),
     (415, "wrong-media-type", "Send the body as application/json or application/x-www-form-urlencoded."),
     (422, "invalid", "q is wrong: that is more than 32 words: try a few of them."),
     (503, "search-building", "the search index is not ready: 42 % of the books are in it; try again in a moment"),
@@ -104,7 +104,7 @@ pub(in crate::http::api) fn books() -> Described {
     .answers(200, "The books.", &found())
     .refuses(&[
         (400, "broken-json", "The body is not JSON."),
-        (413, "too-large", "The body is too large for this route."),
+        (413, "too-large", "The body is larger than this route allows."),
         (415, "wrong-media-type", "Send the body as application/json or application/x-www-form-urlencoded."),
         (422, "invalid", "limit is wrong: a limit is a whole number from 1 to 1000."),
         (503, "no-catalog", "No catalog answers at the moment; try again in a moment."),
@@ -117,7 +117,7 @@ pub(in crate::http::api) fn book() -> Described {
         .answers(200, "The book.", &novel())
         .refuses(&[
             (404, "no-such-item", "Item with id 99 not found in the catalog server."),
-            (413, "too-large", "The body is too large for this route."),
+            (413, "too-large", "The body is larger than this route allows."),
             (422, "invalid", "id is wrong: an item's id is a whole number from 0 to 4294967295."),
             (503, "no-catalog", "No catalog answers at the moment; try again in a moment."),
         ])
@@ -166,7 +166,7 @@ pub(in crate::http::api) fn make_list() -> Described {
     .answers(201, "The list.", &written())
     .refuses(&[
         (404, "no-carts", "This shop has no carts and no lists."),
-        (413, "too-large", "The body is too large for this route."),
+        (413, "too-large", "The body is larger than this route allows."),
         TOO_OFTEN,
         NO_CARTS,
     ])
@@ -178,7 +178,7 @@ pub(in crate::http::api) fn show_list() -> Described {
         .answers(200, "The list.", &List { object: on_the_list(), context: seen() })
         .refuses(&[
             (404, "no-such-list", "There is no such list, or its replicas do not answer."),
-            (413, "too-large", "The body is too large for this route."),
+            (413, "too-large", "The body is larger than this route allows."),
             (422, "invalid", "id is wrong: a list's id is a UUID."),
             NO_CARTS,
         ])
@@ -200,7 +200,7 @@ pub(in crate::http::api) fn put_list() -> Described {
     .refuses(&[
         (400, "broken-json", "The body is not JSON."),
         (404, "no-carts", "This shop has no carts and no lists."),
-        (413, "too-large", "The body is too large for this route."),
+        (413, "too-large", "The body is larger than this route allows."),
         (415, "wrong-media-type", "Send the body as application/json."),
         (422, "invalid", "count: a whole number from 1 to 100"),
         TOO_OFTEN,
@@ -227,7 +227,7 @@ pub(in crate::http::api) fn sync_list() -> Described {
     .refuses(&[
         (400, "broken-json", "The body is not JSON."),
         (404, "no-such-list", "There is no such list, or its replicas do not answer."),
-        (413, "too-large", "The body is too large for this route."),
+        (413, "too-large", "The body is larger than this route allows."),
         (415, "wrong-media-type", "The body must be sent as Content-Type: application/json."),
         (422, "invalid", "delta: it has edits of others than the actor"),
         TOO_OFTEN,
