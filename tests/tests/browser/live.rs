@@ -41,7 +41,7 @@ async fn the_page_of_a_replica_says_by_itself_that_it_went_and_leads_to_what_is_
     browser.says("#live", "Live.").await;
     browser.says("#picture h2", "It takes part").await;
     shop.kill("catalogB").await;
-    browser.says("#picture h2", "How far it is").await;
+    browser.says("#picture h2", "Progress").await;
     browser.opens(&format!("{desk}/replicas/catalogB/leave")).await;
     browser.types("input[name=confirm]", "catalogB").await;
     browser.clicks("main .change button").await;
