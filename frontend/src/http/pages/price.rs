@@ -24,7 +24,7 @@ impl NewPrice {
         if new_price.is_some() { (visitor::say(request).around.look_again_at)(title) } else { title.to_owned() }
     }
 
-    /// Returns the new price if the book no longer costs `shown_cents` cents. Returns `None` if the price is unchanged,
+    /// Returns the new price if the book no longer costs `shown_cents`. Returns `None` if the price is unchanged,
     /// or if no catalog answers; the purchase then shows the error.
     pub(super) async fn if_changed(
         shop: &Shop,

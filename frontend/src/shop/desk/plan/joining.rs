@@ -118,7 +118,7 @@ fn part(name: &str, layouts: Option<&Layouts>) -> Check {
     if lacking.is_empty() {
         return Check::when(true, format!("It has its part of layout {epoch}"));
     }
-    Check::when(false, format!("Layout {epoch} is complete: still waiting for {}", lacking.join(", ")))
+    Check::when(false, format!("Layout change {epoch}: still waiting for {}", lacking.join(", ")))
 }
 
 #[cfg(test)]
