@@ -146,9 +146,14 @@ impl Order {
         self.valid_document(document.index).filter(|valid| *valid != document)
     }
 
+    fn needs_invoice(&self) -> bool {
+        matches!(self.fulfilment(), Fulfilment::Packed | Fulfilment::Shipped) || self.payment().is_some()
+    }
+
     /// The position and the charges of the next document, if one is due.
     ///
     /// An order with a customer gets its invoice when it is packed or paid. A credit note follows when it costs less afterwards.
+    /// An outage can delay the invoice, so it ignores returns and a cancellation: those get their credit note.
     pub fn document_due(&self) -> Option<(usize, Charges)> {
         self.terms.as_ref()?;
         let valid: Vec<&Document> = (0..self.events.len()).map_while(|index| self.valid_document(index)).collect();
@@ -157,8 +162,8 @@ impl Order {
                 let billed = credits.iter().fold(invoice.charges.clone(), |rest, credit| rest.without(&credit.charges));
                 billed.without(&self.payable())
             }
-            None if self.fulfilment() == Fulfilment::Placed && self.payment().is_none() => return None,
-            None => self.payable(),
+            None if self.needs_invoice() => self.ordered(),
+            None => return None,
         };
         (!charges.lines.is_empty()).then_some((valid.len(), charges))
     }

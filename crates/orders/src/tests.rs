@@ -7,7 +7,7 @@ use crate::tasks::{DAY_MS, Task, ToDo, mails, tasks};
 use domain::billing::Letterhead;
 use domain::event::{Disposal, Event, EventKind, MailOutcome, Return};
 use domain::order::Order;
-use domain::{ItemId, OperatorName, Quantity};
+use domain::{Fulfilment, ItemId, OperatorName, Quantity};
 use journal::ActorId;
 use serde_json::json;
 
@@ -125,4 +125,29 @@ fn a_withdrawal_waits_for_all_copies_and_an_invoice_can_be_paid_after_a_return()
     assert!(record(&mut order, one_back(0, true)) && ToDo::Withdrawal.applies_to(&order));
     assert!(record(&mut order, EventKind::Paid(3400)) && !record(&mut order, EventKind::Paid(2400)));
     assert_eq!(order.refund_due_cents(), 1000);
+}
+
+/// Issues all documents that are due, and returns the amounts of the order's documents.
+fn issue_all(order: &mut Order) -> Vec<u64> {
+    while issue(order, "A") {}
+    order.documents().map(|(_, document)| document.charges.total_cents()).collect()
+}
+
+#[test]
+fn an_invoice_that_is_delayed_until_after_a_return_charges_all_shipped_books() {
+    for (returned, credit) in [(1, 1000), (3, 3400)] {
+        let mut order = shipped();
+        assert!((0..returned).all(|before| record(&mut order, one_back(before, true))));
+        assert_eq!(issue_all(&mut order), [3400, credit]);
+    }
+}
+
+#[test]
+fn a_cancelled_order_gets_a_delayed_invoice_only_if_it_was_paid() {
+    for (is_paid, amounts) in [(true, vec![3400, 3400]), (false, vec![])] {
+        let mut order = shipped();
+        assert!(!is_paid || record(&mut order, EventKind::Paid(3400)));
+        order.advances[0].to = Fulfilment::Cancelled;
+        assert_eq!(issue_all(&mut order), amounts);
+    }
 }
