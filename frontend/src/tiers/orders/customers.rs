@@ -40,8 +40,11 @@ impl Orders {
     /// [`OrderLookupError::Unreachable`] if a replica that may have them does not answer.
     pub async fn customer(&self, id: CustomerId) -> Result<Option<Vec<u8>>, OrderLookupError> {
         let (path, mut without) = (format!("/internal/customers/{id}"), 0);
-        for member in self.ranked(id.0.as_bytes()) {
-            match self.replicas.caller().get_bytes(&member, &path, TIMEOUT).await {
+        let ready = self.ranked(id.0.as_bytes());
+        // The only copy may be on a replica that has returned since the last probe.
+        let others = self.others(&ready);
+        for member in ready.iter().chain(&others) {
+            match self.fleet().while_up(member, self.replicas.caller().get_bytes(member, &path, TIMEOUT)).await {
                 Ok(sealed) => return Ok(Some(sealed)),
                 Err(CallError::Refused { problem, .. }) if problem.status == 404 => without += 1,
                 Err(error) => tracing::debug!(replica = %member.name, %error, "a customer's data can't be read"),
