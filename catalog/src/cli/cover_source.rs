@@ -3,7 +3,7 @@
 //!
 //! The addresses come from other people's files, so they must not lead into the operator's own network. This module resolves
 //! the host name, requires every address of it to be public, and connects to the address that it checked, even if the name
-//! resolves to another one later. The same holds for redirects. `curl` does the TLS; the build of the shop needs it anyway.
+//! resolves to another one later. The same holds for redirects. `curl` makes the requests.
 
 use domain::Cover;
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
