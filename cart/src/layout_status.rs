@@ -1,10 +1,11 @@
 //! The layouts that a replica knows, and whether it has all data that it should have under them. No clock, no disk.
 //!
-//! A replica's data is *complete* if it has every write that it confirmed. After a restart it may lack writes that other holders
-//! confirmed meanwhile: each quorum of readers includes one of those. A replica with an empty disk or a new bucket has to compare
-//! with enough of the previous holders first: so many that the remaining ones could not have formed a quorum without them. Until then its answers count towards no quorum, and the previous layout is not dropped. A
-//! comparison counts only under the epoch that this replica knows. From then on the replica rejects writers with an older
-//! epoch, so no write can bypass the comparison.
+//! A replica's data is *complete* if it has every write that it confirmed. After a restart it may lack writes that
+//! other holders confirmed meanwhile: each quorum of readers includes one of those. A replica with an empty disk or a
+//! new bucket has to compare with enough of the previous holders first: so many that the remaining ones could not have
+//! formed a quorum without them. Until then its answers count towards no quorum, and the previous layout is not
+//! dropped. A comparison counts only under the epoch that this replica knows. From then on the replica rejects writers
+//! with an older epoch, so no write can bypass the comparison.
 
 use cluster::{ReplicaName, Tier};
 use std::collections::BTreeMap;

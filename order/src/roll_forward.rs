@@ -77,8 +77,8 @@ async fn compare(
         if made > 0 {
             tracing::info!(orders = made, "orders rolled forward from the catalog's journals");
         }
-        // A sale after the end of a retired actor's journal is never stored, so it counts as compared. A sale of an actor that is only being retired is compared
-        // again.
+        // A sale after the end of a retired actor's journal is never stored, so it counts as compared. A sale of an
+        // actor that is only being retired is compared again.
         let too_late = |placed: &Result<Option<_>, _>| matches!(placed, Ok(None)) && retired;
         if !complete || !placed.iter().all(|placed| matches!(placed, Ok(Some(_))) || too_late(placed)) {
             return Ok(());

@@ -1,5 +1,5 @@
-//! Makes replicas equal again after failures. Hinted handoff does it quickly, anti-entropy comparisons find the rest, and misplaced objects move to
-//! their holders. The replicas exchange their layouts on the way.
+//! Makes replicas equal again after failures. Hinted handoff does it quickly, anti-entropy comparisons find the rest,
+//! and misplaced objects move to their holders. The replicas exchange their layouts on the way.
 
 mod compare;
 mod garbage;

@@ -128,7 +128,7 @@ impl UnusedActors {
             let mine = published.held.head(*actor);
             let differs = |report: &HeadsReport| report.held.heads.get(actor).is_some_and(|head| *head != mine);
             if forked && answers.reports.iter().any(differs) {
-                let why = "has two histories, and the catalogs do not all hold the same one: count its books anew";
+                let why = "has two histories, and the catalogs do not all hold the same one: count its books again";
                 return Err(refused(format!("the journal of actor {actor} ({}) {why}", self.replica_of(*actor))));
             }
         }

@@ -1,7 +1,8 @@
 //! Validates a list that was read from ZooKeeper.
 //!
-//! Any program can write to ZooKeeper. A node is valid if it is ephemeral, and [`Known`] accepts its name and address. Other nodes are ignored and logged once. Of several nodes of a replica, the newest is used: the
-//! others belong to earlier starts whose sessions have not expired yet.
+//! Any program can write to ZooKeeper. A node is valid if it is ephemeral, and [`Known`] accepts its name and address.
+//! Other nodes are ignored and logged once. Of several nodes of a replica, the newest is used: the others belong to
+//! earlier starts whose sessions have not expired yet.
 
 use crate::known::Known;
 use crate::node::{Address, MAX_DATA, NodeName};

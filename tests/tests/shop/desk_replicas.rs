@@ -88,7 +88,7 @@ async fn a_lost_catalog_is_retired_when_its_name_was_typed_and_all_it_had_is_sol
         "something else than the page said"
     );
     assert!(list_of_stranded(&shop).await.contains("not retired"), "nothing was done");
-    assert!(wait_for_page(&ann, "/desk/replicas", "not retired").await.text.contains("Copies that nobody sells"));
+    assert!(wait_for_page(&ann, "/desk/replicas", "not retired").await.text.contains("Stranded copies"));
 
     let done = confirm_action(&ann, leave, "retire", "catalogB").await;
     assert!(done.has_status(200).text.contains("Done: catalogA took over"), "{done}");
@@ -118,7 +118,7 @@ async fn a_retirement_is_refused_at_the_desk_while_somebody_is_missing_who_may_k
     shop.kill("catalogA").await;
     let away = wait_for_page(&ann, leave, "runs retirements, and does not answer").await;
     assert!(!away.text.contains("name=\"confirm\""), "{away}");
-    assert!(wait_for_page(&ann, "/desk/replicas", "No catalog tells").await.text.contains("Down"));
+    assert!(wait_for_page(&ann, "/desk/replicas", "No catalog answers").await.text.contains("Down"));
 }
 
 #[tokio::test]

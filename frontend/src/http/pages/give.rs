@@ -121,7 +121,7 @@ pub(super) async fn give(
     shop: &Shop,
     list: Uuid,
     address: &str,
-    (deed, sent): (FormAction, &Sent),
+    (action, sent): (FormAction, &Sent),
     request: &HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
     let mut session = admitted_to_list(shop, request, sent.token.as_deref(), address)?;
@@ -130,7 +130,7 @@ pub(super) async fn give(
     }
     let sheet = Sheet::of(&shop.lists.state(list).await.map_err(Problem::from)?);
     let done = match gift(&visitor::say(request).lists, list, &sheet, sent.item.as_deref()) {
-        Ok(gift) => perform(shop, request, deed, &gift, sent.price, &mut session).await,
+        Ok(gift) => perform(shop, request, action, &gift, sent.price, &mut session).await,
         Err(why) => Err(Refused::Said(StatusCode::UNPROCESSABLE_ENTITY, why.into())),
     };
     let answer = match done {
@@ -155,13 +155,13 @@ fn gift(say: &Lists, list: Uuid, sheet: &Sheet, item: Option<&str>) -> Result<Gi
 async fn perform(
     shop: &Shop,
     request: &HttpRequest,
-    deed: FormAction,
+    action: FormAction,
     gift: &Gift,
     price: Option<u64>,
     session: &mut Session,
 ) -> Result<Option<HttpResponse>, Refused> {
     let (say, buyer) = (visitor::say(request), session.buyer());
-    let done = match deed {
+    let done = match action {
         FormAction::Buy => {
             return buy_gift(shop, request, gift, price, session).await.map(|order| Some(see_other(&order)));
         }

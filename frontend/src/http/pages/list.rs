@@ -162,7 +162,7 @@ pub(super) async fn edit(
     let link = linked(&shop, &id)?;
     let list = match (link, sent.r#do.as_deref().and_then(FormAction::named)) {
         (Link::Write(list), _) => list,
-        (Link::Read(list), Some(deed)) => return give::give(&shop, list, &id, (deed, &sent), &request).await,
+        (Link::Read(list), Some(action)) => return give::give(&shop, list, &id, (action, &sent), &request).await,
         (Link::Read(_), None) => {
             let why = "With this link the list can only be read.";
             return Err(PageRefusal::from(Problem::definite(403, "read-only", why)).with_way_back_to_list(&id));

@@ -40,7 +40,7 @@ struct OrdersPage {
     /// Whether the visitor is signed in.
     member: bool,
     /// The content of the form that finds an order; `None` if the shop does not offer it.
-    sought: Option<LookupForm>,
+    lookup: Option<LookupForm>,
     /// Why the form found no order.
     errors: Vec<Error>,
 }
@@ -82,13 +82,13 @@ pub(super) async fn list(shop: Data<Shop>, request: HttpRequest) -> Result<HttpR
 /// Redirects to the order with this number, if its buyer left this e-mail address.
 pub(super) async fn find(
     shop: Data<Shop>,
-    Form(sought): Form<LookupForm>,
+    Form(lookup): Form<LookupForm>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
     serve::intent::reject_cross_site(&request)?;
     let say = visitor::say(&request);
-    let number: Result<OrderNumber, _> = sought.number.parse();
-    let email: Result<Email, _> = sought.email.parse();
+    let number: Result<OrderNumber, _> = lookup.number.parse();
+    let email: Result<Email, _> = lookup.email.parse();
     let (status, errors) = match (number, email) {
         (Ok(number), Ok(email)) => {
             let from = visitor::address(&request);
@@ -103,14 +103,14 @@ pub(super) async fn find(
             (StatusCode::UNPROCESSABLE_ENTITY, number.into_iter().chain(email).collect())
         }
     };
-    shown(&shop, &request, status, sought, errors).await
+    shown(&shop, &request, status, lookup, errors).await
 }
 
 async fn shown(
     shop: &Data<Shop>,
     request: &HttpRequest,
     status: StatusCode,
-    sought: LookupForm,
+    lookup: LookupForm,
     errors: Vec<Error>,
 ) -> Result<HttpResponse, PageRefusal> {
     let place: Place = parse_pairs(request.query_string().as_bytes())?;
@@ -138,7 +138,7 @@ async fn shown(
         notice: (request.path() == "/withdraw").then(|| say.service().withdraw_start()),
         stale,
         member: session.as_ref().and_then(Session::member).is_some(),
-        sought: Some(sought).filter(|_| !shop.objects.is_none()),
+        lookup: Some(lookup).filter(|_| !shop.objects.is_none()),
         errors,
     };
     let answer = own_page(status, &page);

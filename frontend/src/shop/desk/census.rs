@@ -56,12 +56,16 @@ impl Census {
         let is_named = |of: &Member| written.as_ref().is_none_or(|all| all.iter().any(|one| one.name == of.name));
         let known =
             fleet.view().into_iter().map(|seen| ReplicaStatus { written: is_named(&seen.member), known: true, seen });
-        let mut seats: Vec<ReplicaStatus> = known.collect();
+        let mut statuses: Vec<ReplicaStatus> = known.collect();
         let is_new = |one: &&Member| one.tier == tier && fleet.members().iter().all(|known| known.name != one.name);
         let new = written.iter().flatten().filter(is_new).map(|one| Fleet::look_at(&self.caller, one));
-        seats.extend(join_all(new).await.into_iter().map(|seen| ReplicaStatus { seen, known: false, written: true }));
-        seats.sort_by(|one, other| one.seen.member.name.cmp(&other.seen.member.name));
-        seats
+        statuses.extend(join_all(new).await.into_iter().map(|seen| ReplicaStatus {
+            seen,
+            known: false,
+            written: true,
+        }));
+        statuses.sort_by(|one, other| one.seen.member.name.cmp(&other.seen.member.name));
+        statuses
     }
 }
 
@@ -88,17 +92,17 @@ mod tests {
         let fleet = Fleet::watch(caller, known);
         // No process listens at these ports.
         fs::write(&path, format!("{CFG}catalogB_ip=127.0.0.1\ncatalogB_port=4\n")).expect("written");
-        let seats = census.of(Tier::Catalog, &fleet).await;
-        let seen: Vec<_> = seats.iter().map(|seat| (seat.name(), seat.known, seat.written)).collect();
+        let statuses = census.of(Tier::Catalog, &fleet).await;
+        let seen: Vec<_> = statuses.iter().map(|status| (status.name(), status.known, status.written)).collect();
         assert_eq!(seen, [("catalogA", true, true), ("catalogB", false, true)]);
-        assert!(matches!(seats[1].seen.state, State::Down(_)), "{seats:?}");
+        assert!(matches!(statuses[1].seen.state, State::Down(_)), "{statuses:?}");
         fs::write(&path, CFG.replace("catalogA", "catalogC")).expect("written");
-        let seats = census.of(Tier::Catalog, &fleet).await;
-        let seen: Vec<_> = seats.iter().map(|seat| (seat.name(), seat.known, seat.written)).collect();
+        let statuses = census.of(Tier::Catalog, &fleet).await;
+        let seen: Vec<_> = statuses.iter().map(|status| (status.name(), status.known, status.written)).collect();
         assert_eq!(seen, [("catalogA", true, false), ("catalogC", false, true)]);
         // An unreadable file removes no replica, and its mistakes are reported.
         fs::write(&path, CFG.replace("orderA_port", "orderA_prot")).expect("written");
         assert!(census.written().await.expect_err("mistakes").contains("orderA_prot"));
-        assert!(census.of(Tier::Catalog, &fleet).await.iter().all(|seat| seat.written));
+        assert!(census.of(Tier::Catalog, &fleet).await.iter().all(|status| status.written));
     }
 }

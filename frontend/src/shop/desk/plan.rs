@@ -160,29 +160,29 @@ impl Plan {
 }
 
 /// Returns the replica with this name.
-fn find<'s>(seats: &'s [ReplicaStatus], name: &str) -> Option<&'s ReplicaStatus> {
-    seats.iter().find(|seat| seat.name() == name)
+fn find<'s>(statuses: &'s [ReplicaStatus], name: &str) -> Option<&'s ReplicaStatus> {
+    statuses.iter().find(|status| status.name() == name)
 }
 
 /// Returns the other replicas that stay. Those that were removed from env.cfg are leaving too.
-fn others<'s>(seats: &'s [ReplicaStatus], name: &'s str) -> impl Iterator<Item = &'s ReplicaStatus> + Clone {
-    seats.iter().filter(move |seat| seat.name() != name && seat.written)
+fn others<'s>(statuses: &'s [ReplicaStatus], name: &'s str) -> impl Iterator<Item = &'s ReplicaStatus> + Clone {
+    statuses.iter().filter(move |status| status.name() != name && status.written)
 }
 
 /// Returns whether the replica itself answers, not another process at its address.
-pub fn answers(seat: &ReplicaStatus) -> bool {
-    match &seat.seen.state {
+pub fn answers(status: &ReplicaStatus) -> bool {
+    match &status.seen.state {
         State::Ready => true,
         // Another process at this address reports no details.
-        State::NotReady(_) => seat.seen.detail.as_object().is_some_and(|told| !told.is_empty()),
+        State::NotReady(_) => status.seen.detail.as_object().is_some_and(|told| !told.is_empty()),
         State::Down(_) | State::Unknown => false,
     }
 }
 
-/// Returns how many entries of `seat` the replica `name` lacks, as `seat` reports it; `None` if `seat` does not know the
+/// Returns how many entries of `status` the replica `name` lacks, as `status` reports it; `None` if `status` does not know the
 /// replica.
-fn lag(seat: &ReplicaStatus, name: &str) -> Option<u64> {
-    seat.seen.detail.get("lag")?.get(name)?.as_u64()
+fn lag(status: &ReplicaStatus, name: &str) -> Option<u64> {
+    status.seen.detail.get("lag")?.get(name)?.as_u64()
 }
 
 /// Describes how much data would move.

@@ -145,7 +145,7 @@ impl Progress {
             ("Bad rows", status.bad),
             ("Books added", status.added),
             ("Books changed", status.changed),
-            ("Counted anew", status.recounted),
+            ("Recounted", status.recounted),
         ];
         let only_checks = status.wanted.check_only;
         Self {

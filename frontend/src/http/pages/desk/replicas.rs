@@ -100,7 +100,7 @@ fn fleet(shop: &Shop, tier: Tier) -> Fleet {
     }
 }
 
-async fn seats(shop: &Shop, tier: Tier) -> Vec<ReplicaStatus> {
+async fn load_statuses(shop: &Shop, tier: Tier) -> Vec<ReplicaStatus> {
     shop.desk.census.of(tier, &fleet(shop, tier)).await
 }
 
@@ -111,12 +111,12 @@ fn named(text: &str) -> Result<ReplicaName, Problem> {
     name.ok_or_else(|| Problem::definite(404, "no-such-replica", none))
 }
 
-fn describe(seat: &ReplicaStatus) -> Replica {
-    let mut replica = for_operators(&seat.seen, None, clock::now_ms());
-    if !seat.known {
+fn describe(status: &ReplicaStatus) -> Replica {
+    let mut replica = for_operators(&status.seen, None, clock::now_ms());
+    if !status.known {
         replica.facts.push("new in env.cfg: this frontend does not ask it yet".into());
     }
-    if !seat.written {
+    if !status.written {
         replica.facts.push("taken out of env.cfg".into());
     }
     replica
@@ -126,12 +126,12 @@ pub(super) async fn list(shop: Data<Shop>, request: HttpRequest) -> Result<HttpR
     let Some(session) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
     let mut tiers = Vec::new();
     for (tier, name, one) in TIERS {
-        let seats = seats(&shop, tier).await;
+        let statuses = load_statuses(&shop, tier).await;
         tiers.push(TierSeen {
             name,
             one,
-            replicas: seats.iter().map(describe).collect(),
-            next: next_name(tier, &seats),
+            replicas: statuses.iter().map(describe).collect(),
+            next: next_name(tier, &statuses),
         });
     }
     let written = shop.desk.census.written().await;
@@ -154,10 +154,10 @@ async fn layouts(shop: &Shop, name: &ReplicaName) -> Option<Layouts> {
 }
 
 impl Live {
-    fn of(name: &ReplicaName, seats: &[ReplicaStatus], layouts: Option<&Layouts>) -> Self {
-        let checks = checks(name, seats, layouts);
-        let seat = seats.iter().find(|seat| seat.name() == name.as_str());
-        Self { replica: seat.map(describe), settled: is_settled(&checks), checks }
+    fn of(name: &ReplicaName, statuses: &[ReplicaStatus], layouts: Option<&Layouts>) -> Self {
+        let checks = checks(name, statuses, layouts);
+        let status = statuses.iter().find(|status| status.name() == name.as_str());
+        Self { replica: status.map(describe), settled: is_settled(&checks), checks }
     }
 }
 
@@ -169,11 +169,11 @@ pub(super) async fn show(
     let Some(session) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
     let asked: Asked = parse_pairs(request.query_string().as_bytes())?;
     let name = named(&name)?;
-    let (seats, layouts) = futures::join!(seats(&shop, name.tier()), layouts(&shop, &name));
-    let live = Live::of(&name, &seats, layouts.as_ref());
+    let (statuses, layouts) = futures::join!(load_statuses(&shop, name.tier()), layouts(&shop, &name));
+    let live = Live::of(&name, &statuses, layouts.as_ref());
     let written = shop.desk.census.written().await;
-    let seat = seats.iter().find(|seat| seat.name() == name.as_str());
-    let (is_there, is_in) = (seat.is_some(), seat.is_some_and(|seat| seat.known && seat.written));
+    let status = statuses.iter().find(|status| status.name() == name.as_str());
+    let (is_there, is_in) = (status.is_some(), status.is_some_and(|status| status.known && status.written));
     let mut links = Vec::new();
     if layouts.as_ref().is_some_and(|layouts| is_there && !layouts.latest().holders.contains_key(name.as_str())) {
         links.push((format!("/desk/replicas/{name}/join"), "Add it to the cart layout"));
@@ -210,8 +210,8 @@ pub(super) async fn events(
         if session.has_ended(clock::now_ms() / 1000) {
             return Told::Over;
         }
-        let (seats, layouts) = futures::join!(seats(&shop, name.tier()), layouts(&shop, &name));
-        let live = Live::of(&name, &seats, layouts.as_ref());
+        let (statuses, layouts) = futures::join!(load_statuses(&shop, name.tier()), layouts(&shop, &name));
+        let live = Live::of(&name, &statuses, layouts.as_ref());
         live.render().map_or(Told::Over, |html| Told::Event(event("picture", &html)))
     }))
 }

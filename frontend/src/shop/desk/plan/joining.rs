@@ -7,9 +7,9 @@ use serve::State;
 use wire::cart::Layouts;
 
 /// Returns the first free name for another replica of this tier.
-pub fn next_name(tier: Tier, seats: &[ReplicaStatus]) -> Option<ReplicaName> {
+pub fn next_name(tier: Tier, statuses: &[ReplicaStatus]) -> Option<ReplicaName> {
     let names = ('A'..='Z').filter_map(|letter| format!("{tier}{letter}").parse::<ReplicaName>().ok());
-    names.into_iter().find(|name| find(seats, name.as_str()).is_none())
+    names.into_iter().find(|name| find(statuses, name.as_str()).is_none())
 }
 
 /// Returns the steps to add a replica. `written` has the members that env.cfg names, if known.
@@ -34,21 +34,21 @@ pub fn steps(name: &ReplicaName, written: &[Member]) -> Vec<Step> {
     steps
 }
 
-/// Returns the progress of the replica `name`. `seats` are the replicas of its tier, and `layouts` those of the cart tier.
-pub fn checks(name: &ReplicaName, seats: &[ReplicaStatus], layouts: Option<&Layouts>) -> Vec<Check> {
-    let Some(seat) = find(seats, name.as_str()) else {
+/// Returns the progress of the replica `name`. `statuses` are the replicas of its tier, and `layouts` those of the cart tier.
+pub fn checks(name: &ReplicaName, statuses: &[ReplicaStatus], layouts: Option<&Layouts>) -> Vec<Check> {
+    let Some(status) = find(statuses, name.as_str()) else {
         return vec![Check::when(false, format!("env.cfg names {name}"))];
     };
-    let mut checks = vec![written(seat), reachable(seat)];
-    if answers(seat) {
-        checks.extend(others(seats, name.as_str()).filter(|other| answers(other)).map(|other| meets(other, seat)));
-        checks.push(match &seat.seen.state {
+    let mut checks = vec![written(status), reachable(status)];
+    if answers(status) {
+        checks.extend(others(statuses, name.as_str()).filter(|other| answers(other)).map(|other| meets(other, status)));
+        checks.push(match &status.seen.state {
             State::NotReady(why) => Check::when(false, format!("It takes part: {why}")),
-            _ => Check::when(true, "It has read what the others wrote, and takes part"),
+            _ => Check::when(true, "It has caught up and is ready"),
         });
-        checks.extend(share(seat, layouts));
+        checks.extend(share(status, layouts));
     }
-    checks.push(Check::when(seat.known, "This frontend knows of it and asks it"));
+    checks.push(Check::when(status.known, "This frontend knows of it and asks it"));
     checks
 }
 
@@ -57,27 +57,27 @@ pub fn is_settled(checks: &[Check]) -> bool {
     checks.iter().all(|check| check.sign == Sign::Holds)
 }
 
-fn written(seat: &ReplicaStatus) -> Check {
-    let address = seat.seen.member.address();
-    if seat.written {
+fn written(status: &ReplicaStatus) -> Check {
+    let address = status.seen.member.address();
+    if status.written {
         return Check::when(true, format!("env.cfg names it, at {address}"));
     }
     Check::new(Sign::Wrong, "env.cfg names it: it was removed, and replicas that restart no longer know it")
 }
 
-fn reachable(seat: &ReplicaStatus) -> Check {
-    match &seat.seen.state {
+fn reachable(status: &ReplicaStatus) -> Check {
+    match &status.seen.state {
         State::Unknown => Check::when(false, "It answers: it was not asked yet"),
         State::Down(why) => Check::when(false, format!("It answers: {why}")),
-        State::NotReady(why) if !answers(seat) => Check::new(Sign::Wrong, format!("It answers: {why}")),
+        State::NotReady(why) if !answers(status) => Check::new(Sign::Wrong, format!("It answers: {why}")),
         State::Ready | State::NotReady(_) => Check::when(true, "It answers, and is of this cluster"),
     }
 }
 
 /// Checks whether another replica of the tier knows this one, and whether this one has read the other's journal.
-fn meets(other: &ReplicaStatus, seat: &ReplicaStatus) -> Check {
-    let (them, name) = (other.name(), seat.name());
-    if seat.seen.member.tier == Tier::Cart {
+fn meets(other: &ReplicaStatus, status: &ReplicaStatus) -> Check {
+    let (them, name) = (other.name(), status.name());
+    if status.seen.member.tier == Tier::Cart {
         let present = other.seen.detail.get("present").and_then(|present| present.as_array());
         let knows = present.is_some_and(|all| all.iter().any(|one| one.as_str() == Some(name)));
         return Check::when(knows, format!("{them} knows of it"));
@@ -90,10 +90,10 @@ fn meets(other: &ReplicaStatus, seat: &ReplicaStatus) -> Check {
 }
 
 /// Checks whether the replica has units to sell, or its part of the carts.
-fn share(seat: &ReplicaStatus, layouts: Option<&Layouts>) -> Option<Check> {
-    match seat.seen.member.tier {
+fn share(status: &ReplicaStatus, layouts: Option<&Layouts>) -> Option<Check> {
+    match status.seen.member.tier {
         Tier::Catalog => {
-            let units = seat.seen.detail.get("units_held").and_then(serde_json::Value::as_u64).unwrap_or(0);
+            let units = status.seen.detail.get("units_held").and_then(serde_json::Value::as_u64).unwrap_or(0);
             let says = if units > 0 {
                 format!("It was given its share: it may sell {units} units alone")
             } else {
@@ -101,7 +101,7 @@ fn share(seat: &ReplicaStatus, layouts: Option<&Layouts>) -> Option<Check> {
             };
             Some(Check::when(units > 0, says))
         }
-        Tier::Cart => Some(part(seat.name(), layouts)),
+        Tier::Cart => Some(part(status.name(), layouts)),
         Tier::Order | Tier::Frontend => None,
     }
 }
@@ -123,7 +123,7 @@ fn part(name: &str, layouts: Option<&Layouts>) -> Check {
 
 #[cfg(test)]
 mod tests {
-    use super::super::testing::{layouts, name, new, seat, silent, written};
+    use super::super::testing::{layouts, name, new, silent, status, written};
     use super::*;
     use serde_json::json;
 
@@ -133,8 +133,8 @@ mod tests {
 
     #[test]
     fn a_catalog_on_its_way_is_followed_from_the_file_to_its_share() {
-        let known = |lag| seat("catalogA", json!({"actor": "a", "lag": {"catalogB": 0, "catalogC": lag}}));
-        let before = seat("catalogA", json!({"actor": "a", "lag": {"catalogB": 0}}));
+        let known = |lag| status("catalogA", json!({"actor": "a", "lag": {"catalogB": 0, "catalogC": lag}}));
+        let before = status("catalogA", json!({"actor": "a", "lag": {"catalogB": 0}}));
         let wanted = name("catalogC");
         assert_eq!(
             says(&checks(&wanted, std::slice::from_ref(&before), None)),
@@ -143,38 +143,39 @@ mod tests {
         let silent = new(silent("catalogC"));
         let told = checks(&wanted, &[before.clone(), silent], None);
         assert_eq!(told.iter().map(Check::word).collect::<Vec<_>>(), ["Yes", "Not yet", "Not yet"]);
-        let runs = new(seat("catalogC", json!({"actor": "c", "units_held": 0, "lag": {}})));
+        let runs = new(status("catalogC", json!({"actor": "c", "units_held": 0, "lag": {}})));
         let told = checks(&wanted, &[before, runs.clone()], None);
         assert!(told[2].says.contains("read an older env.cfg"), "{told:?}");
         let told = checks(&wanted, &[known(12), runs], None);
         assert_eq!(told[2].says, "It has all that catalogA wrote: 12 entries are missing");
-        let done = seat("catalogC", json!({"actor": "c", "units_held": 7, "lag": {"catalogA": 0}}));
+        let done = status("catalogC", json!({"actor": "c", "units_held": 7, "lag": {"catalogA": 0}}));
         let told = checks(&wanted, &[known(0), done], None);
         assert!(is_settled(&told) && told[4].says.contains("7 units"), "{told:?}");
     }
 
     #[test]
     fn another_clusters_replica_at_its_address_is_wrong_and_its_details_are_ignored() {
-        let mut stranger = new(seat("orderC", json!({})));
+        let mut stranger = new(status("orderC", json!({})));
         stranger.seen.state = State::NotReady("a replica of another cluster answers at its address".into());
-        let told = checks(&name("orderC"), &[seat("orderA", json!({"lag": {"orderC": 0}})), stranger], None);
+        let told = checks(&name("orderC"), &[status("orderA", json!({"lag": {"orderC": 0}})), stranger], None);
         assert_eq!((told.len(), told[1].word()), (3, "No"));
         assert!(told[1].says.contains("another cluster"), "{told:?}");
     }
 
     #[test]
     fn a_cart_replica_holds_nothing_before_the_layout_says_so() {
-        let seats = [seat("cartA", json!({"present": ["cartA", "cartD"]})), seat("cartD", json!({"objects": 0}))];
-        let told = checks(&name("cartD"), &seats, Some(&layouts(&["cartA"])));
+        let statuses =
+            [status("cartA", json!({"present": ["cartA", "cartD"]})), status("cartD", json!({"objects": 0}))];
+        let told = checks(&name("cartD"), &statuses, Some(&layouts(&["cartA"])));
         assert!(told[4].word() == "Not yet" && told[4].says.contains("not in layout 1"), "{told:?}");
-        assert!(is_settled(&checks(&name("cartD"), &seats, Some(&layouts(&["cartA", "cartD"])))));
-        assert!(!is_settled(&checks(&name("cartD"), &seats, None)));
+        assert!(is_settled(&checks(&name("cartD"), &statuses, Some(&layouts(&["cartA", "cartD"])))));
+        assert!(!is_settled(&checks(&name("cartD"), &statuses, None)));
     }
 
     #[test]
     fn a_new_replica_gets_a_free_name_and_port_and_reads_the_journals_before_the_others_know_it() {
-        let seats = [seat("catalogA", json!({})), seat("catalogC", json!({}))];
-        let next = next_name(Tier::Catalog, &seats).expect("a name");
+        let statuses = [status("catalogA", json!({})), status("catalogC", json!({}))];
+        let next = next_name(Tier::Catalog, &statuses).expect("a name");
         assert_eq!(next.as_str(), "catalogB");
         let lines: Vec<String> =
             steps(&next, &written(&["catalogA", "orderA"])).into_iter().flat_map(|step| step.lines).collect();

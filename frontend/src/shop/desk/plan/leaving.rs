@@ -18,11 +18,11 @@ pub fn leaving_catalog(
 ) -> Plan {
     let meant = planned.as_ref().map(|(_, done)| done.actors.as_slice()).unwrap_or_default();
     // The last poll may still show the actor that is to be retired as running.
-    let is_meant = |seat: &ReplicaStatus| {
-        let actor = seat.seen.detail.get("actor").and_then(serde_json::Value::as_str);
+    let is_meant = |status: &ReplicaStatus| {
+        let actor = status.seen.detail.get("actor").and_then(serde_json::Value::as_str);
         actor.is_some_and(|actor| meant.iter().any(|ended| ended.actor.to_string() == actor))
     };
-    let runs = find(catalogs, name).is_some_and(|seat| answers(seat) && !is_meant(seat));
+    let runs = find(catalogs, name).is_some_and(|status| answers(status) && !is_meant(status));
     let mut plan = Plan { act: Some(Act::Retire), ..Plan::default() };
     plan.must.push(match (runs, planned) {
         (false, _) => Check::when(true, format!("{name} does not answer")),
@@ -36,7 +36,7 @@ pub fn leaving_catalog(
     for order in orders.iter().filter(|order| order.written) {
         plan.must.push(Check::when(answers(order), format!("{} answers: it may know the last sales", order.name())));
     }
-    let told = catalogs.iter().filter_map(|seat| seat.seen.detail.get("retired")?.as_array()).flatten();
+    let told = catalogs.iter().filter_map(|status| status.seen.detail.get("retired")?.as_array()).flatten();
     let retired: BTreeSet<&str> = told.filter_map(serde_json::Value::as_str).collect();
     match planned {
         Ok((_, done)) if is_complete(done, &retired) => return retired_already(name, runs),
@@ -59,7 +59,7 @@ pub fn leaving_catalog(
 
 /// Returns how many units a running catalog holds, which another would take over.
 fn units_to_take_over(name: &str, catalogs: &[ReplicaStatus]) -> Option<String> {
-    let units = find(catalogs, name).filter(|seat| answers(seat))?.seen.detail.get("units_held")?.as_u64()?;
+    let units = find(catalogs, name).filter(|status| answers(status))?.seen.detail.get("units_held")?.as_u64()?;
     let units = counted(units, "unit", "units");
     Some(format!("{name} may sell {units} alone now. Another catalog would take over what is left of them."))
 }
@@ -115,14 +115,14 @@ fn sentence(detail: &str) -> String {
 /// Returns what to do if a retirement is refused.
 fn remedy(name: &str, problem: &Problem) -> String {
     match problem.kind.as_str() {
-        "it-answers" => format!("Type bookend down {name}, and look here again."),
+        "it-answers" => format!("Type bookend down {name}, and reload this page."),
         "member-missing" => format!(
             "Type bookend up. If it is lost too, both are retired in one call: bookend catalog retire {name} and its name."
         ),
-        "order-missing" => "Type bookend up, and look here again.".into(),
+        "order-missing" => "Type bookend up, and reload this page.".into(),
         "not-here" => "This frontend has read another env.cfg than the catalogs: bookend reload frontend".into(),
         "never-there" => "There is nothing to retire.".into(),
-        "taker-away" | "starting" => "Start it, and look here again.".into(),
+        "taker-away" | "starting" => "Start it, and reload this page.".into(),
         _ => "Nothing was changed.".into(),
     }
 }
@@ -130,8 +130,8 @@ fn remedy(name: &str, problem: &Problem) -> String {
 /// Returns the plan to remove the order replica `name`. The desk itself makes no change, because order replicas own nothing.
 pub fn leaving_order(name: &str, orders: &[ReplicaStatus]) -> Plan {
     let mut plan = Plan::default();
-    plan.would.push("An order replica owns nothing: the others have every order that it has told them of.".into());
-    let Some(seat) = find(orders, name).filter(|seat| answers(seat)) else {
+    plan.would.push("An order replica holds no stock, and copies its orders to the others.".into());
+    let Some(status) = find(orders, name).filter(|status| answers(status)) else {
         plan.warnings.push(format!(
             "{name} does not answer. The others restore orders that only it had from the catalogs' journals, with the \
              same ids and numbers."
@@ -144,7 +144,7 @@ pub fn leaving_order(name: &str, orders: &[ReplicaStatus]) -> Plan {
         return plan;
     };
     for other in others(orders, name) {
-        let lacks = lag(seat, other.name());
+        let lacks = lag(status, other.name());
         let says = match lacks {
             Some(0) => format!("{} has every order that {name} took", other.name()),
             Some(lacks) => format!("{} has every order that {name} took: {lacks} entries are missing", other.name()),
@@ -156,7 +156,7 @@ pub fn leaving_order(name: &str, orders: &[ReplicaStatus]) -> Plan {
         let only = "It is the only order replica: without it nothing is sold.";
         plan.refused = Some(format!("{only} Add another one first."));
     } else if plan.must.iter().any(|check| check.sign != Sign::Holds) {
-        plan.refused = Some("Wait until another replica has everything, and look here again.".into());
+        plan.refused = Some("Wait until another replica has everything, and reload this page.".into());
     } else {
         plan.steps.extend(taken_out(name));
     }
@@ -230,14 +230,15 @@ pub fn left_cart(name: &str, act: Act, layouts: &Layouts, carts: &[ReplicaStatus
     }
     let must =
         lacking.iter().map(|other| Check::when(false, format!("{other} has its part of layout {epoch}"))).collect();
-    let refused =
-        format!("The layout is changing already. {name} must run until the others have everything; look here again.");
+    let refused = format!(
+        "The layout is changing already. {name} must run until the others have everything; reload this page later."
+    );
     Some(Plan { must, refused: Some(refused), ..Plan::default() })
 }
 
 #[cfg(test)]
 mod tests {
-    use super::super::testing::{layouts, seat, silent};
+    use super::super::testing::{layouts, silent, status};
     use super::*;
     use serde_json::json;
     use wire::retirement::Ended;
@@ -250,7 +251,7 @@ mod tests {
     }
 
     fn up(name: &str) -> ReplicaStatus {
-        seat(name, json!({"actor": "x", "lag": {}}))
+        status(name, json!({"actor": "x", "lag": {}}))
     }
 
     fn refusal(kind: &str) -> Result<(String, Done), Problem> {
@@ -274,28 +275,28 @@ mod tests {
 
     #[test]
     fn a_refused_retirement_tells_what_to_do_instead() {
-        let seats = [up("catalogA"), seat("catalogB", json!({"actor": "x", "units_held": 9}))];
-        let plan = leaving_catalog("catalogB", &seats, &[], &refusal("it-answers"));
+        let statuses = [up("catalogA"), status("catalogB", json!({"actor": "x", "units_held": 9}))];
+        let plan = leaving_catalog("catalogB", &statuses, &[], &refusal("it-answers"));
         assert!(plan.would[0].starts_with("catalogB may sell 9 units alone now."), "{plan:?}");
         assert!(plan.allowed().is_none() && plan.steps.is_empty(), "{plan:?}");
-        assert_eq!(plan.refused.as_deref(), Some("it is so. Type bookend down catalogB, and look here again."));
+        assert_eq!(plan.refused.as_deref(), Some("it is so. Type bookend down catalogB, and reload this page."));
         assert_eq!(plan.must[0].sign, Sign::Wrong);
         for kind in ["member-missing", "order-missing", "not-here", "never-there", "starting", "anything"] {
-            assert!(leaving_catalog("catalogB", &seats, &[], &refusal(kind)).allowed().is_none(), "{kind}");
+            assert!(leaving_catalog("catalogB", &statuses, &[], &refusal(kind)).allowed().is_none(), "{kind}");
         }
     }
 
     #[test]
     fn a_catalog_that_is_back_as_a_new_actor_stays_and_its_earlier_actor_is_reported_as_ended() {
         let planned = Ok(("catalogA".to_owned(), done(0)));
-        let knows = seat("catalogA", json!({"retired": [ACTOR]}));
-        let seems_up = [up("catalogA"), seat("catalogB", json!({"actor": ACTOR}))];
+        let knows = status("catalogA", json!({"retired": [ACTOR]}));
+        let seems_up = [up("catalogA"), status("catalogB", json!({"actor": ACTOR}))];
         let plan = leaving_catalog("catalogB", &seems_up, &[], &planned);
         assert!(!plan.warnings.is_empty(), "what was seen is older than what is planned: {plan:?}");
         let plan = leaving_catalog("catalogB", &[knows, up("catalogB")], &[], &planned);
         assert!(plan.would[0].contains("ended at entry 7") && plan.warnings.is_empty(), "{plan:?}");
         assert!(plan.steps.is_empty(), "it goes on");
-        let knows = seat("catalogA", json!({"retired": [ACTOR]}));
+        let knows = status("catalogA", json!({"retired": [ACTOR]}));
         let over = Ok(("catalogA".to_owned(), Done { sales: 0, ..done(0) }));
         let plan = leaving_catalog("catalogB", &[knows, silent("catalogB")], &[], &over);
         assert!(plan.act.is_none() && plan.steps.len() == 2, "{plan:?}");
@@ -305,7 +306,7 @@ mod tests {
 
     #[test]
     fn an_order_replica_may_leave_once_the_others_have_all_its_orders() {
-        let of = |lag| [seat("orderA", json!({"lag": {"orderB": lag}})), up("orderB")];
+        let of = |lag| [status("orderA", json!({"lag": {"orderB": lag}})), up("orderB")];
         let plan = leaving_order("orderA", &of(0));
         assert!(plan.refused.is_none() && plan.steps.len() == 2 && plan.warnings.len() == 1, "{plan:?}");
         assert!(leaving_order("orderA", &of(3)).refused.is_some_and(|why| why.contains("Wait")));
@@ -325,7 +326,7 @@ mod tests {
         assert!(left_cart("cartB", Act::GiveUp, &coming, &[]).is_none(), "it died meanwhile");
         coming.note_whole("cartA");
         for (known, may_leave) in [("1 to 2", false), ("2", true)] {
-            let plan = left_cart("cartB", Act::Remove, &coming, &[seat("cartA", json!({"layout": known}))]);
+            let plan = left_cart("cartB", Act::Remove, &coming, &[status("cartA", json!({"layout": known}))]);
             assert_eq!(plan.expect("nothing to be done").refused.is_none(), may_leave, "cartA knows layout {known}");
         }
         let left = left_cart("cartB", Act::GiveUp, &coming, &[]).expect("nothing to be done");
@@ -335,18 +336,18 @@ mod tests {
 
     #[test]
     fn a_cart_replica_that_answers_passes_its_data_on_and_one_that_does_not_is_given_up() {
-        let seats = [up("cartA"), up("cartB"), up("cartC"), silent("cartD")];
-        assert_eq!((cart_act("cartA", &seats), cart_act("cartD", &seats)), (Act::Remove, Act::GiveUp));
+        let statuses = [up("cartA"), up("cartB"), up("cartC"), silent("cartD")];
+        assert_eq!((cart_act("cartA", &statuses), cart_act("cartD", &statuses)), (Act::Remove, Act::GiveUp));
         let moves = Moves { copies: 3072, moved: 1024, share: 1.0 / 3.0, least_share: 0.25 };
         let change = Ok((layouts(&["cartA", "cartB", "cartC"]), moves));
-        let plan = leaving_cart("cartC", Act::Remove, &seats, &change);
+        let plan = leaving_cart("cartC", Act::Remove, &statuses, &change);
         assert!(plan.would[0].contains("1024 of 3072") && plan.would[0].contains("33 %"), "{plan:?}");
         assert!(plan.warnings[0].contains("on 2 replicas only"), "{plan:?}");
-        let lost = leaving_cart("cartD", Act::GiveUp, &seats, &change);
+        let lost = leaving_cart("cartD", Act::GiveUp, &statuses, &change);
         assert!(lost.warnings.iter().any(|text| text.contains("gives up all data")), "{lost:?}");
         let refused = Err(Problem::invalid("remove", "cartX holds nothing"));
-        assert!(leaving_cart("cartX", Act::Remove, &seats, &refused).allowed().is_none());
-        let added = leaving_cart("cartD", Act::Add, &seats, &change);
+        assert!(leaving_cart("cartX", Act::Remove, &statuses, &refused).allowed().is_none());
+        let added = leaving_cart("cartD", Act::Add, &statuses, &change);
         assert!(added.steps.is_empty() && added.allowed() == Some(Act::Add));
     }
 }

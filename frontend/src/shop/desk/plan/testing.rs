@@ -24,21 +24,21 @@ pub(super) fn written(names: &[&str]) -> Vec<Member> {
 }
 
 /// Creates a ready replica that reports `detail`.
-pub(super) fn seat(name: &str, detail: Value) -> ReplicaStatus {
+pub(super) fn status(name: &str, detail: Value) -> ReplicaStatus {
     let seen = Seen { member: member(name, 8011), state: State::Ready, since_ms: 0, detail, rtt_us: None };
     ReplicaStatus { seen, known: true, written: true }
 }
 
 /// Creates a replica that does not answer.
 pub(super) fn silent(name: &str) -> ReplicaStatus {
-    let mut seat = seat(name, json!({}));
-    seat.seen.state = State::Down("connection refused".into());
-    seat
+    let mut status = status(name, json!({}));
+    status.seen.state = State::Down("connection refused".into());
+    status
 }
 
 /// Marks a replica as new in env.cfg.
-pub(super) fn new(seat: ReplicaStatus) -> ReplicaStatus {
-    ReplicaStatus { known: false, ..seat }
+pub(super) fn new(status: ReplicaStatus) -> ReplicaStatus {
+    ReplicaStatus { known: false, ..status }
 }
 
 pub(super) fn layouts(names: &[&str]) -> Layouts {

@@ -5,7 +5,7 @@
 //! next form continues. The frontend stores nothing in between, so any frontend can continue.
 
 use super::super::Notice;
-use super::{Around, layouts, named, seats};
+use super::{Around, layouts, load_statuses, named};
 use crate::http::pages::desk::{form_session, redirect_to_sign_in, session};
 use crate::http::pages::failure::PageRefusal;
 use crate::http::pages::{Frame, own_page, see_other, status_of};
@@ -108,18 +108,18 @@ async fn plan<'a>(
         // A catalog that is no longer in `env.cfg` may also have left units. The call takes a moment, so the replicas are asked
         // after it.
         let planned = shop.browse.catalogs().retire(name.as_str(), true, by).await;
-        let (catalogs, orders) = futures::join!(seats(shop, Tier::Catalog), seats(shop, Tier::Order));
+        let (catalogs, orders) = futures::join!(load_statuses(shop, Tier::Catalog), load_statuses(shop, Tier::Order));
         return Ok((leaving_catalog(name.as_str(), &catalogs, &orders, &planned), LayoutDiff::default()));
     }
-    let of_tier = seats(shop, name.tier()).await;
-    let seat = of_tier.iter().find(|seat| seat.name() == name.as_str());
+    let of_tier = load_statuses(shop, name.tier()).await;
+    let status = of_tier.iter().find(|status| status.name() == name.as_str());
     match (name.tier(), direction) {
-        (Tier::Order, Direction::Out) if seat.is_some() => {
+        (Tier::Order, Direction::Out) if status.is_some() => {
             Ok((leaving_order(name.as_str(), &of_tier), LayoutDiff::default()))
         }
-        (Tier::Cart, _) if seat.is_some() => {
+        (Tier::Cart, _) if status.is_some() => {
             let act = if direction == Direction::In { Act::Add } else { cart_act(name.as_str(), &of_tier) };
-            let host = seat.map(|seat| seat.seen.member.ip.to_string()).unwrap_or_default();
+            let host = status.map(|status| status.seen.member.ip.to_string()).unwrap_or_default();
             let difference = difference(act, name.as_str(), host);
             let layouts = layouts(shop, name).await;
             if let Some(plan) = layouts.and_then(|layouts| left_cart(name.as_str(), act, &layouts, &of_tier)) {
@@ -245,7 +245,8 @@ async fn retire(
     let (taker, done) = shop.browse.catalogs().retire(name.as_str(), false, session.who()).await?;
     let done = sent.so_far().and(done);
     tracing::info!(operator = session.name(), who = %session.who(), %name, %taker, ?done, "a catalog was retired at the desk");
-    let runs = seats(shop, Tier::Catalog).await.iter().any(|seat| seat.name() == name.as_str() && answers(seat));
+    let runs =
+        load_statuses(shop, Tier::Catalog).await.iter().any(|status| status.name() == name.as_str() && answers(status));
     let page = page(shop, session, name, Direction::Out, retired_already(name.as_str(), runs));
     let text = taken_over(&taker, &done);
     let so_far = done.unfinished.then_some(done);
