@@ -4,8 +4,16 @@ use rustix::process::{Pid, kill_process, test_kill_process};
 use std::fs;
 use std::path::Path;
 use std::process::Command;
+use std::time::{Duration, Instant};
 
 pub use rustix::process::Signal;
+
+/// Maximum wait for a process that is in the middle of an `exec`.
+const EXEC_TIMEOUT: Duration = Duration::from_secs(2);
+/// Delay before the arguments of a process are read again.
+const RETRY_DELAY: Duration = Duration::from_millis(5);
+/// Failed checks after which a process counts as another program.
+const MAX_MISMATCHES: u32 = 4;
 
 /// Sends a signal to a process; returns false when there is none with this id.
 pub fn send_signal(pid: u32, signal: Signal) -> bool {
@@ -21,8 +29,28 @@ fn pid_of(pid: u32) -> Option<Pid> {
     Pid::from_raw(i32::try_from(pid).ok()?)
 }
 
+/// Whether a process runs, and `check` accepts its arguments.
+///
+/// During an `exec`, Linux shows empty or truncated arguments and variables. So a failed check of a running process is repeated.
+pub(crate) fn check_arguments(pid: u32, check: impl Fn(&[String]) -> bool) -> bool {
+    let (began, mut mismatches) = (Instant::now(), 0);
+    loop {
+        let arguments = arguments(pid);
+        if check(&arguments) {
+            return true;
+        }
+        mismatches += u32::from(!arguments.is_empty());
+        // Zombies and kernel threads have no arguments either, but they also have no program.
+        let has_program = fs::read_link(format!("/proc/{pid}/exe")).is_ok();
+        if !has_program || mismatches == MAX_MISMATCHES || began.elapsed() > EXEC_TIMEOUT {
+            return false;
+        }
+        std::thread::sleep(RETRY_DELAY);
+    }
+}
+
 /// Returns the arguments of a process; none when it does not exist any more.
-pub(crate) fn arguments(pid: u32) -> Vec<String> {
+fn arguments(pid: u32) -> Vec<String> {
     if has_proc() {
         return zero_terminated(&format!("/proc/{pid}/cmdline"));
     }

@@ -3,7 +3,7 @@
 //! A process id in a file is believed only if the process has the right arguments and was started for this data directory:
 //! the system uses ids again, and no other process may be stopped.
 
-use crate::process::{arguments, has_variable};
+use crate::process::{check_arguments, has_variable};
 use cluster::{Member, Paths, ReplicaName, Tier};
 use std::fs::{self, File};
 use std::io;
@@ -60,14 +60,12 @@ impl RunDir {
 
     /// Returns the process id of a running replica.
     pub fn replica(&self, name: &ReplicaName) -> Option<u32> {
-        let file = format!("{name}.pid");
-        let starting = || self.process(&file, &[ALONE, name.as_str()]);
-        self.process(&file, &["serve", "--name", name.as_str()]).or_else(starting)
+        self.process(&format!("{name}.pid"), &[&["serve", "--name", name.as_str()], &[ALONE, name.as_str()]])
     }
 
     /// Returns the process id of a replica's supervisor.
     pub fn supervisor(&self, name: &ReplicaName) -> Option<u32> {
-        self.process(&format!("{name}.supervisor.pid"), &[SUPERVISE, name.as_str()])
+        self.process(&format!("{name}.supervisor.pid"), &[&[SUPERVISE, name.as_str()]])
     }
 
     /// Whether the replica or its supervisor runs.
@@ -134,11 +132,14 @@ impl RunDir {
         names
     }
 
-    fn process(&self, file: &str, wanted: &[&str]) -> Option<u32> {
+    /// Returns the id in `file` if that process belongs to this shop and has one of these sequences of arguments.
+    fn process(&self, file: &str, commands: &[&[&str]]) -> Option<u32> {
         let pid = fs::read_to_string(self.directory.join(file)).ok()?.trim().parse().ok()?;
-        let arguments = arguments(pid);
-        let is_ours = arguments.windows(wanted.len()).any(|some| some == wanted);
-        (is_ours && has_variable(pid, "DATA_DIR", &self.data)).then_some(pid)
+        let is_ours = |arguments: &[String]| {
+            commands.iter().any(|command| arguments.windows(command.len()).any(|some| some == *command))
+                && has_variable(pid, "DATA_DIR", &self.data)
+        };
+        check_arguments(pid, is_ours).then_some(pid)
     }
 }
 
@@ -159,7 +160,6 @@ mod tests {
     use super::RunDir;
     use cluster::Paths;
     use std::process::{Command, Stdio};
-    use std::time::Duration;
 
     #[test]
     fn a_process_id_is_believed_only_of_the_right_process() {
@@ -177,20 +177,33 @@ mod tests {
         assert!(!cfg!(target_os = "linux") || run.replica(&name).is_none(), "it serves another shop");
         let mut ours = command.env("DATA_DIR", data.path()).spawn().expect("sh can be run");
         run.write_replica(&name, ours.id()).expect("written");
-        // The system shows the arguments of a new process a moment after it has started.
-        let seen = (0..500).find_map(|_| {
-            run.replica(&name).or_else(|| {
-                std::thread::sleep(Duration::from_millis(10));
-                None
-            })
-        });
-        assert_eq!(seen, Some(ours.id()));
+        assert_eq!(run.replica(&name), Some(ours.id()));
         assert_eq!(run.replicas(), std::slice::from_ref(&name));
         for child in [&mut other, &mut ours] {
             drop(child.stdin.take());
             child.wait().expect("it ends");
         }
         assert!(!run.is_running(&name));
+    }
+
+    #[test]
+    #[cfg(target_os = "linux")]
+    fn a_replica_is_found_while_its_process_changes_the_program() {
+        let data = tempfile::tempdir().expect("a directory");
+        let run = RunDir::new(&Paths::new(data.path()));
+        run.create().expect("it can be written");
+        let name = "orderB".parse().expect("a name");
+        let mut command = Command::new("sh");
+        command.args(["-c", "exec sh -c 'read line' serve --name orderB", super::ALONE, "orderB"]);
+        command.env("DATA_DIR", data.path()).stdin(Stdio::piped());
+        for _ in 0..20 {
+            let mut child = command.spawn().expect("sh can be run");
+            run.write_replica(&name, child.id()).expect("written");
+            let misses = (0..100).filter(|_| run.replica(&name).is_none()).count();
+            drop(child.stdin.take());
+            child.wait().expect("it ends");
+            assert_eq!(misses, 0);
+        }
     }
 
     #[test]
