@@ -1,4 +1,4 @@
-//! Which replicas share a machine, and what a shop loses with it.
+//! Groups replicas by machine, and finds the tiers that stop when a machine fails.
 
 use crate::name::Tier;
 use crate::roster::Member;

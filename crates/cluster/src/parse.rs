@@ -15,8 +15,7 @@ use crate::nearest;
 use crate::roster::{Member, Roster, is_address_here};
 use crate::settings;
 
-/// Returns what the text of an `env.cfg` says. The members are in start order: catalogs, orders, carts, frontends, each by
-/// letter.
+/// Parses the text of an `env.cfg`. The members are in start order: catalogs, orders, carts, frontends, each by letter.
 ///
 /// # Errors
 /// [`EnvCfgErrors`] with all mistakes.

@@ -92,12 +92,12 @@ impl Roster {
         parse::roster(&bytes, path)
     }
 
-    /// A replica outside `env.cfg`, which learns of the others from this source.
+    /// Creates the roster of a replica outside `env.cfg`, which discovers the other replicas through `membership`.
     pub fn alone(member: Member, membership: MembershipSetting) -> Self {
         Self { members: vec![member], membership, settings: Settings::default() }
     }
 
-    /// The same shop with its data in this database, or in files.
+    /// Sets the shared database of the shop; `None` selects a file for each replica.
     #[must_use]
     pub fn stored_in(mut self, store: Option<StoreAddress>) -> Self {
         self.settings.store = store;
@@ -160,7 +160,7 @@ impl Roster {
         self.settings.store.as_ref()
     }
 
-    /// Returns a hash of what a running replica has to know, as 16 hexadecimal digits.
+    /// Returns a hash of the members, the membership source, the use of HTTPS and the store, as 16 hexadecimal digits.
     pub fn digest(&self) -> String {
         let lines = self.members.iter().map(|Member { name, ip, port, .. }| format!("{name} {ip} {port}\n"));
         // The default adds nothing, so that the digest is the same as in versions without this setting.

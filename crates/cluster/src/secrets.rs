@@ -1,7 +1,7 @@
 //! The id and the secrets of a cluster, which only its processes know.
 //!
-//! There is one token for each purpose, so that each can be replaced alone. The first release had `cluster.token` for all:
-//! where the file of another purpose is missing, the value follows from that one.
+//! There is one token for each purpose, so that each can be replaced alone. Where the file of a purpose is missing, its value
+//! is derived from `cluster.token`, the only token in data of the first release.
 //!
 //! All processes of a new cluster start at the same time, and each may find both files missing. So each writes a complete file
 //! under a unique name and then *links* it to the final name, which succeeds for only one. All then read the final file. The
@@ -37,7 +37,7 @@ pub struct Secrets {
     pub operator: Token,
     /// Signs cookies and forms.
     pub signing: Token,
-    /// The ids of orders, and the names under which accounts and lists are stored, follow from it. It is never replaced.
+    /// The secret from which order ids and the storage keys of accounts and lists are derived. It is never replaced.
     pub names: Token,
     /// Whether calls between replicas are encrypted, because they are on several machines.
     pub encrypt: bool,
@@ -136,7 +136,7 @@ pub enum Replaceable {
     Signing,
 }
 
-/// The operator's token of a cluster that has not replaced it. The token of the replicas does not follow from it.
+/// Derives the default operator token. The derivation is one-way, so it does not reveal the token of the replicas.
 fn derived_token(token: &Token) -> String {
     blake3::Hash::from_bytes(blake3::derive_key("bookend operator token v1", token.0.as_bytes())).to_hex().to_string()
 }

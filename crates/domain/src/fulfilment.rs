@@ -114,7 +114,7 @@ mod tests {
         for done in [Fulfilment::Shipped, Fulfilment::Cancelled] {
             assert!(done.next().is_empty());
         }
-        assert!(!Fulfilment::Placed.next().contains(&Fulfilment::Shipped), "what is not packed can't be shipped");
+        assert!(!Fulfilment::Placed.next().contains(&Fulfilment::Shipped), "only a packed order can be shipped");
     }
 
     #[test]

@@ -88,7 +88,7 @@ pub fn shop_namespace(token: &str) -> Uuid {
 pub struct OrderId(pub Uuid);
 
 impl OrderId {
-    /// The id with its second half cleared. It still tells orders apart, but opens none.
+    /// Returns the id with its second half cleared. The result still identifies the order, but gives no access to it.
     #[must_use]
     pub fn without_secret(self) -> Self {
         Self(Uuid::from_u128(self.0.as_u128() & !u128::from(u64::MAX)))

@@ -235,7 +235,7 @@ mod tests {
 
     #[test]
     fn a_book_is_written_with_the_common_stamp_once_and_the_old_form_can_still_be_read() {
-        let old: ItemState = serde_json::from_str(OLD_FORM).expect("a state of old");
+        let old: ItemState = serde_json::from_str(OLD_FORM).expect("the old format parses");
         let written = r#"{"id":1,"t":[5,"00000000000000000000000000000001"],"title":["Emma"],"topic":["novels"],"cost":[12.5],"parts":{}}"#;
         assert_eq!(serde_json::to_string(&old).expect("JSON"), written);
         let isbn = register("9780306406157".parse().ok(), 1, 2);

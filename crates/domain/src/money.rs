@@ -33,15 +33,15 @@ impl Money {
         self.0
     }
 
-    /// Whether it is nothing.
+    /// Whether the amount is zero.
     pub const fn is_zero(&self) -> bool {
         self.0 == 0
     }
 
-    /// Reads an amount as people type it: `12.50` or `12,50`.
+    /// Parses an amount as people type it: `12.50` or `12,50`.
     ///
     /// # Errors
-    /// If it is none.
+    /// If the text is not a valid amount.
     pub fn typed(text: &str) -> Result<Self, NotValid> {
         text.trim().replacen(',', ".", 1).parse()
     }

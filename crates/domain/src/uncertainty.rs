@@ -14,7 +14,7 @@ impl Uncertainty {
         self.0 = Some(why);
     }
 
-    /// Whether there is a doubt.
+    /// Whether a replica may have sold without answering.
     pub fn is_there(&self) -> bool {
         self.0.is_some()
     }

@@ -1,7 +1,7 @@
-//! What one entry costs the thread that writes a journal, and what the same entry costs each of its readers.
+//! Benchmarks of a journal: the cost of an entry for the writer, and for each replica that receives it.
 //!
-//! A replica has one writer, so every buy waits for these steps of all buys before it in its batch. Bodies are as long
-//! as that of a sale of one book. Nothing here stores or sends.
+//! A replica has one writer, so a purchase waits for these steps of all earlier purchases in its batch. Bodies have the size of
+//! a sale of one book. Storage and network are not measured.
 
 use divan::counter::ItemsCount;
 use divan::{Bencher, black_box};
@@ -9,10 +9,10 @@ use journal::{Absorbed, ActorId, Body, Entry, Head, Run, Tail, absorb};
 use serde::Serialize;
 
 const ACTOR: ActorId = ActorId::from_bits(0x0123_4567_89ab_cdef_0011_2233_4455_6677);
-/// As many entries as a replica keeps in memory for peers that keep up.
+/// Number of entries that a replica keeps in memory for peers that are nearly up to date.
 const KEPT: usize = 4096;
 
-/// A body as long as that of a sale.
+/// An entry body with the size of a sale.
 #[derive(Serialize)]
 struct Sell {
     op: &'static str,
@@ -44,7 +44,7 @@ fn body(number: u64) -> Body {
     Body::write(&sell(number)).expect("a sale has a JSON form")
 }
 
-/// The first `length` entries of a journal, as they travel.
+/// Returns the first `length` entries of a journal as a run, the form that replicas exchange.
 fn run(length: u64) -> Run {
     Run::following(ACTOR, Head::genesis(ACTOR), (1..=length).map(body).collect())
 }
@@ -56,14 +56,14 @@ fn entries(length: u64) -> Vec<Entry> {
     }
 }
 
-/// The hash of one entry: the part of an append that grows with the body.
+/// Hashes one entry. This part of an append grows with the size of the body.
 #[divan::bench]
 fn hash_an_entry(bencher: Bencher<'_, '_>) {
     let head = Head::genesis(ACTOR);
     bencher.counter(ItemsCount::new(1_u32)).with_inputs(|| body(1)).bench_refs(|body| black_box(head).next(body));
 }
 
-/// A whole append: the operation is written down as JSON, hashed, and made an entry. Once for each sale, in the writer.
+/// Appends an entry: serialises the operation to JSON and hashes it. The writer does this once for each sale.
 #[divan::bench]
 fn append_an_entry(bencher: Bencher<'_, '_>) {
     let head = Head::genesis(ACTOR);
@@ -73,7 +73,7 @@ fn append_an_entry(bencher: Bencher<'_, '_>) {
     });
 }
 
-/// A run of another replica is checked and taken: its writer does this between the batches of its own buyers.
+/// Validates and accepts a run from another replica. The receiver's writer does this in addition to its own purchases.
 #[divan::bench(args = [1, 100, 1000])]
 fn absorb_a_run(bencher: Bencher<'_, '_>, length: u64) {
     let run = run(length);
@@ -81,7 +81,7 @@ fn absorb_a_run(bencher: Bencher<'_, '_>, length: u64) {
     bencher.counter(ItemsCount::new(length)).bench(|| absorb(black_box(&run), black_box(mine), None));
 }
 
-/// What a peer lacks is cut from the end of the journal in memory, once for each push; the writer waits for the lock.
+/// Reads the entries that a peer lacks from the in-memory tail, as each push does. The writer waits for the lock meanwhile.
 #[divan::bench(args = [1, 100, 1000])]
 fn cut_from_the_tail(bencher: Bencher<'_, '_>, lacking: u64) {
     let mut tail = Tail::new(ACTOR, Head::genesis(ACTOR), KEPT);

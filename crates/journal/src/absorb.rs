@@ -7,7 +7,7 @@ use crate::{Entry, Hash, Head, Run};
 pub enum Absorbed {
     /// The entries that are new here, in order; none if all were known. Repetition is harmless.
     New(Vec<Entry>),
-    /// The run begins after the end of what is held here: ask for what lies between.
+    /// The run begins after the end of the local copy: request the entries in between.
     Gap,
     /// This replica holds another entry under this number: the actor was written twice and must be frozen.
     Fork {
@@ -29,7 +29,7 @@ pub fn absorb(run: &Run, mine: Head, held: Option<Hash>) -> Absorbed {
         end = end.next(body);
         chain.push(end);
     }
-    // Beyond the last number there is no next one, whatever the hashes say.
+    // Rejects a run whose entry numbers overflow, even if its hashes match.
     let counted = u64::try_from(run.bodies.len()).ok().and_then(|count| run.after.seq.checked_add(count));
     if end != run.head || counted != Some(end.seq) {
         return Absorbed::Corrupt;
@@ -68,7 +68,7 @@ mod tests {
         values.into_iter().map(|value| Body::write(&value).expect("a number is JSON")).collect()
     }
 
-    /// The heads of a journal: the one before the first entry, then one an entry.
+    /// Returns the genesis head, followed by the head after each entry.
     fn heads(bodies: &[Body]) -> Vec<Head> {
         let mut heads = vec![Head::genesis(ACTOR)];
         for body in bodies {
@@ -118,7 +118,7 @@ mod tests {
             let (held, from) = (held.min(length), from.min(length));
             let verdict = absorb(&run(&theirs, from, length), heads(&ours)[held], (length < held).then(|| heads(&ours)[length].hash));
             if from == length {
-                prop_assert_eq!(verdict, Absorbed::New(Vec::new()), "a run of nothing proves nothing");
+                prop_assert_eq!(verdict, Absorbed::New(Vec::new()), "an empty run proves nothing");
             } else if from > held {
                 prop_assert_eq!(verdict, Absorbed::Gap);
             } else if held as u64 > parts {

@@ -139,7 +139,7 @@ mod tests {
     use crate::{Body, Head};
     use serde::{Deserialize, Serialize};
 
-    /// A number, or the end of the other actor after so many entries.
+    /// A test operation: a number, or the retirement of the other actor at `end`.
     #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
     #[serde(untagged)]
     enum Note {

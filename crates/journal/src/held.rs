@@ -51,7 +51,7 @@ impl Held {
         actors.map(|actor| (*actor, self.read_up_to(*actor))).collect()
     }
 
-    /// Retired actors that wrote on after their end, as another replica's heads show, with the reason to freeze them.
+    /// Returns the retired actors that have entries after their end in a peer's heads, each with the reason to freeze it.
     pub fn written_after_retirement(&self, theirs: &Heads) -> Frozen {
         let beyond = |(actor, end): (&ActorId, &Head)| {
             let seq = theirs.get(actor)?.seq;
@@ -91,7 +91,7 @@ pub(crate) fn went_on(end: u64, seq: u64) -> String {
     )
 }
 
-/// What the journal itself has to know about an operation.
+/// An operation in a journal. The journal only needs to know whether it retires an actor.
 pub trait Operation: Serialize + DeserializeOwned {
     /// The actor that this operation retires, and the end of its journal.
     fn retires(&self) -> Option<(ActorId, Head)> {

@@ -1,6 +1,6 @@
-//! The decoder against whatever may arrive: bytes that mean nothing, and runs of entries that were changed on their way.
+//! Property tests of the decoder with random bytes, and with runs of entries that were corrupted in transit.
 //!
-//! What is taken is compared with a chain that is computed here, by the rule in the documentation, not by the crate.
+//! Accepted entries are compared with a hash chain that this file computes by the documented rule, without the crate.
 
 use journal::{Absorbed, ActorId, Body, Hash, Head, Heads, Run, absorb};
 use proptest::prelude::*;
@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 
 const ACTOR: ActorId = ActorId::from_bits(7);
 
-/// The hashes of the chain over these texts, the one before the first of them included.
+/// Computes the hash chain of these texts, starting with the genesis hash.
 fn chain(actor: ActorId, texts: &[&str]) -> Vec<String> {
     let mut hashes = vec![blake3::hash(actor.bytes())];
     for text in texts {
@@ -18,7 +18,7 @@ fn chain(actor: ActorId, texts: &[&str]) -> Vec<String> {
     hashes.iter().map(ToString::to_string).collect()
 }
 
-/// A text that is about JSON: values, near misses, deep and huge ones.
+/// Generates JSON-like texts: valid and almost valid values, deep nesting and huge numbers.
 fn jsonish() -> impl Strategy<Value = String> {
     let leaf = prop_oneof![
         any::<u64>().prop_map(|number| number.to_string()),
@@ -42,7 +42,7 @@ fn jsonish() -> impl Strategy<Value = String> {
     })
 }
 
-/// The text of a run of `count` entries after the first `from` of a journal.
+/// Returns the JSON of a run of `count` entries that follows entry `from` of a journal.
 fn run_text(from: usize, count: usize) -> String {
     let bodies: Vec<Value> = (0..from + count).map(|number| json!({"op": "mint", "n": number})).collect();
     let texts: Vec<String> = bodies.iter().map(Value::to_string).collect();
@@ -52,7 +52,7 @@ fn run_text(from: usize, count: usize) -> String {
     format!(r#"{{"actor":"{ACTOR}","after":{after},"bodies":[{}],"head":{end}}}"#, texts[from..].join(","))
 }
 
-/// What may happen to a text on its way.
+/// A corruption of a text in transit.
 #[derive(Clone, Debug)]
 enum Damage {
     Flip(usize, u8),
@@ -92,7 +92,7 @@ fn damaged(text: &str, damage: &Damage) -> Vec<u8> {
             bytes.splice(to..to, piece);
         }
         Damage::Number(at, number) => {
-            // The nearest number after that place becomes this one.
+            // Replaces the first number at or after that position.
             if let Some(from) = (at % length..length).find(|at| bytes[*at].is_ascii_digit()) {
                 let to = (from..length).find(|at| !bytes[*at].is_ascii_digit()).unwrap_or(length);
                 bytes.splice(from..to, number.bytes());
@@ -102,8 +102,8 @@ fn damaged(text: &str, damage: &Damage) -> Vec<u8> {
     bytes
 }
 
-/// Absorbs `run` where `mine` entries of the journal are held, and checks whatever is taken against the chain.
-fn takes_only_what_chains(run: &Run, mine: Head) -> Result<Vec<String>, TestCaseError> {
+/// Absorbs `run` into a journal that ends at `mine`, checks the hash chain of the accepted entries, and returns their bodies.
+fn absorb_and_check_chain(run: &Run, mine: Head) -> Result<Vec<String>, TestCaseError> {
     let Absorbed::New(entries) = absorb(run, mine, None) else { return Ok(Vec::new()) };
     let mut last = mine;
     for entry in &entries {
@@ -126,7 +126,7 @@ proptest! {
         let (actor, hash) = (text.parse::<ActorId>(), text.parse::<Hash>());
         prop_assert!(actor.is_err() || text.len() == 32);
         prop_assert!(hash.is_err() || text.len() == 64);
-        prop_assert!(serde_json::from_slice::<Run>(&bytes).is_err(), "noise is no run");
+        prop_assert!(serde_json::from_slice::<Run>(&bytes).is_err(), "random bytes are not a run");
         drop(serde_json::from_slice::<Heads>(&bytes));
         if let Ok(body) = Body::from_text(text.clone()) {
             prop_assert_eq!(body.text(), text.trim_matches([' ', '\t', '\n', '\r']));
@@ -139,7 +139,7 @@ proptest! {
         match Body::from_text(text.clone()) {
             Ok(body) => {
                 prop_assert_eq!(body.text(), &text);
-                // Too deep or too large for a value is an error, never the end of the process.
+                // JSON that is too deep or too large for a `Value` must be an error, not a crash.
                 drop(body.read::<Value>());
                 let head = Head::genesis(ACTOR).next(&body);
                 prop_assert_eq!(head.hash.to_string(), chain(ACTOR, &[&text])[1].clone());
@@ -155,12 +155,12 @@ proptest! {
         let bodies: Vec<Body> = texts.into_iter().filter_map(|text| Body::from_text(text).ok()).collect();
         let mine = bodies.iter().take(held).fold(Head::genesis(ACTOR), |head, body| head.next(body));
         let honest = Run::following(ACTOR, Head::genesis(ACTOR), bodies.clone());
-        takes_only_what_chains(&honest, mine)?;
+        absorb_and_check_chain(&honest, mine)?;
         for seq in [after, u64::MAX, u64::MAX - 1, after % 8] {
             for end in [head, u64::MAX, head % 8, seq.wrapping_add(bodies.len() as u64)] {
                 let mut forged = honest.clone();
                 (forged.after.seq, forged.head.seq) = (seq, end);
-                takes_only_what_chains(&forged, mine)?;
+                absorb_and_check_chain(&forged, mine)?;
             }
         }
     }
@@ -180,8 +180,8 @@ proptest! {
             }
         }
         let Ok(run) = serde_json::from_slice::<Run>(&bytes) else { return Ok(()) };
-        let taken = takes_only_what_chains(&run, mine)?;
-        // Enough damage is another history, which only the hashes tell apart; they are 256 bits, and not guessed here.
+        let taken = absorb_and_check_chain(&run, mine)?;
+        // A corrupted run could only pass as another history with matching 256-bit hashes, which random damage can't produce.
         let written: Vec<&str> = whole.bodies.iter().skip(held).map(Body::text).collect();
         prop_assert!(taken.iter().zip(&written).all(|(taken, written)| taken == written), "{:?}", taken);
         prop_assert!(taken.len() <= written.len());
@@ -193,7 +193,7 @@ fn a_run_as_it_was_written_is_taken_from_wherever_its_reader_stands() {
     for held in 0..5 {
         let whole: Run = serde_json::from_str(&run_text(0, 5)).expect("a run");
         let mine = whole.bodies.iter().take(held).fold(Head::genesis(ACTOR), |head, body| head.next(body));
-        let Absorbed::New(entries) = absorb(&whole, mine, None) else { panic!("it chains") };
+        let Absorbed::New(entries) = absorb(&whole, mine, None) else { panic!("the run is valid") };
         assert_eq!(entries.len(), 5 - held);
     }
 }

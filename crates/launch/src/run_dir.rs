@@ -73,7 +73,7 @@ impl RunDir {
         self.replica(name).or_else(|| self.supervisor(name)).is_some()
     }
 
-    /// Whether a replica was started whose process and supervisor have ended since, by themselves or by a signal.
+    /// Whether a replica was started, and both its process and its supervisor have since exited or been killed.
     pub fn has_ended(&self, name: &ReplicaName) -> bool {
         let files = [format!("{name}.supervisor.pid"), format!("{name}.pid")];
         let started = files.iter().any(|file| self.directory.join(file).exists());
@@ -104,7 +104,7 @@ impl RunDir {
         write_whole(&self.directory.join(format!("{}.address", member.name)), &address(member))
     }
 
-    /// Returns the address at which a replica was started, if that is another one than its `env.cfg` names now.
+    /// Returns the address at which a replica was started, if it differs from the one in `env.cfg`.
     pub fn other_address(&self, member: &Member) -> Option<String> {
         let started = fs::read_to_string(self.directory.join(format!("{}.address", member.name))).ok()?;
         (started.trim() != address(member)).then(|| started.trim().replace(' ', " port "))
@@ -113,7 +113,7 @@ impl RunDir {
     /// Deletes the process ids of a replica that has ended.
     pub fn forget(&self, name: &ReplicaName) {
         for file in ["pid", "supervisor.pid", "address"] {
-            // It may not have had one.
+            // The file may not exist.
             drop(fs::remove_file(self.directory.join(format!("{name}.{file}"))));
         }
     }

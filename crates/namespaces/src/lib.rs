@@ -126,7 +126,8 @@ impl Machines {
         true
     }
 
-    /// Loses a machine: cuts it off, and kills its processes, except for the SSH server, which starts with the machine.
+    /// Simulates the loss of a machine: disconnects it and kills its processes, except for the SSH server, which starts with
+    /// the machine.
     ///
     /// # Panics
     /// If its processes can't be listed.

@@ -93,7 +93,7 @@ impl<R: Ord + Clone> PurchaseRequests<'_, R> {
             // A replica handles the requests for an order one by one, so earlier ones are done.
             Err(Refused::Short { .. }) => drop(self.silent.replicas.remove(&replica)),
             Err(Refused::Unsure { .. } | Refused::NeedsPatience { unsure: true, .. }) => self.note(replica),
-            // It has not looked for the order everywhere.
+            // The replica has not searched everywhere for the order, so earlier requests stay unanswered.
             Err(Refused::HeldElsewhere { .. } | Refused::NeedsPatience { .. } | Refused::NotNow { .. }) => (),
         }
     }

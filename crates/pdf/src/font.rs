@@ -107,7 +107,7 @@ impl<'a> Font<'a> {
             .stem_v(0.0)
             .font_file2(file);
         let mut encoder = ZlibEncoder::new(Vec::new(), Compression::fast());
-        let packed = encoder.write_all(self.file).and_then(|()| encoder.finish()).expect("a vector takes everything");
+        let packed = encoder.write_all(self.file).and_then(|()| encoder.finish()).expect("a Vec never fails");
         let length = i32::try_from(self.file.len()).unwrap_or(i32::MAX);
         pdf.stream(file, &packed).filter(Filter::FlateDecode).pair(Name(b"Length1"), length);
     }

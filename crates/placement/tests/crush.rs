@@ -3,7 +3,7 @@
     clippy::cast_possible_truncation,
     clippy::cast_sign_loss,
     clippy::cast_possible_wrap,
-    reason = "the oracle counts in whatever is wide enough"
+    reason = "the oracle uses integers that are wide enough"
 )]
 
 mod oracle;

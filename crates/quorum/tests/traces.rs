@@ -43,7 +43,7 @@ struct Trace {
 
 impl Trace {
     fn execute(&mut self, line: &str) {
-        writeln!(self.out, "{line}").expect("a text takes lines");
+        writeln!(self.out, "{line}").expect("a String never fails");
         let words: Vec<&str> = line.split_whitespace().collect();
         let names = |words: &[&str]| words.iter().map(|&word| word.to_owned()).collect::<Vec<_>>();
         match words.as_slice() {
@@ -102,7 +102,7 @@ impl Trace {
                 }
                 ReadStep::Repair(replica, value) => format!("repair {replica} with {}", Letters::shown(Some(&value))),
             };
-            writeln!(self.out, "  {step}").expect("a text takes lines");
+            writeln!(self.out, "  {step}").expect("a String never fails");
         }
     }
 
@@ -121,7 +121,7 @@ impl Trace {
                 WriteStep::Tell(Err(not)) if not.definite => "tell that it is not stored".to_owned(),
                 WriteStep::Tell(Err(_)) => "tell that it may be stored".to_owned(),
             };
-            writeln!(self.out, "  {step}").expect("a text takes lines");
+            writeln!(self.out, "  {step}").expect("a String never fails");
         }
     }
 }

@@ -18,7 +18,8 @@ const LOOK: &str = "select 'head' as kind, actor, seq, hash, '' as why from head
 /// Reads which journals have ended.
 const ENDS: &str = "select 'retired' as kind, actor, seq, hash, '' as why from retired;
     select 'frozen' as kind, actor, 0::bigint as seq, '' as hash, why from frozen; ";
-/// Lists the synchronous standbys. Of those of a quorum, one is sure to have each commit. This takes longer than the rest.
+/// Lists the synchronous standbys. A quorum counts as one, because only one of its standbys is certain to have each commit.
+/// This query is slower than the others.
 const STANDBYS: &str = "select 'standby' as kind from pg_stat_replication where sync_state = 'sync';
     select 'standby' as kind from pg_stat_replication where sync_state = 'quorum' limit 1";
 /// Maximum wait for a server during a batch. Its callers have left by then.
@@ -55,12 +56,12 @@ pub struct Shared {
 pub(crate) struct Shown {
     /// How far the journals go.
     pub(crate) held: Held,
-    /// The synchronous standbys, as far as the server tells this user.
+    /// Number of synchronous standbys that this database user can see.
     pub(crate) standbys: usize,
 }
 
-/// The transaction of a batch. If it is dropped, a file rolls it back. With shared tables, [`Engine::refusal`] does, by closing
-/// the connection.
+/// The transaction of a batch. A SQLite transaction is rolled back when it is dropped. With shared tables, [`Engine::refusal`]
+/// rolls it back by closing the connection.
 pub(crate) enum Transaction<'e> {
     Own(rusqlite::Transaction<'e>),
     Shared(&'e mut Option<Postgres>),

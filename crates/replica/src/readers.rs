@@ -102,7 +102,7 @@ impl Reader {
         match self {
             // Statements of a `Transaction` are not cached, and compiling one takes as long as reading a few rows.
             Self::File(file) => Ok(file.prepare_cached("begin")?.execute(()).map(drop)?),
-            // A reader holds no lock, and may compute between two pages.
+            // Disables the idle timeout: a reader holds no lock, and may compute between two pages.
             Self::Shared(shared) => {
                 let begin = "begin isolation level repeatable read read only; set local idle_in_transaction_session_timeout = 0";
                 shared.script(begin).map(drop)

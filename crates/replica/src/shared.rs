@@ -16,8 +16,8 @@ use std::sync::{Arc, Mutex};
 use std::time::Duration;
 use tokio::sync::{mpsc, oneshot, watch};
 
-/// Time between two looks at what the other replicas have written.
-const LOOK_INTERVAL: Duration = Duration::from_millis(250);
+/// Interval between polls for the writes of other replicas.
+const POLL_INTERVAL: Duration = Duration::from_millis(250);
 
 const IDENTIFY: &str = "insert into identity (only_one, actor) values (1, ?1) on conflict (only_one) do nothing";
 const BEGIN_JOURNAL: &str = "insert into head (actor, seq, hash) values (?1, 0, ?2) on conflict (actor) do nothing";
@@ -30,7 +30,8 @@ pub(crate) fn start<M: Stored>(
     queue: (mpsc::Sender<Work<M>>, mpsc::Receiver<Work<M>>),
 ) -> Result<(Replica<M>, WriterThread), OpenError> {
     let readers = shared.readers();
-    let (me, Shown { held, standbys }) = apart(|| shared.connect().and_then(identify)).map_err(OpenError::Shared)?;
+    let (me, Shown { held, standbys }) =
+        on_blocking_thread(|| shared.connect().and_then(identify)).map_err(OpenError::Shared)?;
     tracing::info!(actor = %me, "this replica writes to PostgreSQL");
     let (published, follow) = watch::channel(Arc::new(Published { me: Some(me), held, standbys }));
     let (queue, work) = queue;
@@ -55,12 +56,12 @@ pub(crate) fn start<M: Stored>(
 }
 
 /// Runs `work` on a thread that may wait for the database.
-fn apart<T: Send>(work: impl FnOnce() -> T + Send) -> T {
+fn on_blocking_thread<T: Send>(work: impl FnOnce() -> T + Send) -> T {
     std::thread::scope(|scope| scope.spawn(work).join().expect("it does not panic"))
 }
 
-/// The actor of the tables, and their state. The first replica chooses the actor, and another one if the shop has moved
-/// away and back since, because that ends it.
+/// Returns the actor of the shared tables, and their state. The first replica chooses the actor. It is replaced if it has
+/// ended, which happens when the shop moves to another store and back.
 fn identify(connection: &Postgres) -> sql::Result<(ActorId, Shown)> {
     let actor = crate::identity::random_actor();
     connection.begin("begin; lock table identity in exclusive mode")?;
@@ -75,10 +76,10 @@ fn identify(connection: &Postgres) -> sql::Result<(ActorId, Shown)> {
     Ok((me, engine::look(connection)?))
 }
 
-/// Publishes from time to time what the other replicas have written. An empty batch reads it.
+/// Periodically publishes the writes of other replicas, by queueing an empty batch that reads them.
 async fn poll_other_writers<M: Stored>(queue: mpsc::Sender<Work<M>>) {
     loop {
-        tokio::time::sleep(LOOK_INTERVAL).await;
+        tokio::time::sleep(POLL_INTERVAL).await;
         let (answer, answered) = oneshot::channel();
         if queue.send(Work::Absorb(Vec::new(), answer)).await.is_err() {
             return;

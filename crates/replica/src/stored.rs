@@ -29,7 +29,7 @@ pub trait Stored: Send + 'static {
     /// Called when the batch is on disk.
     fn committed(&mut self, batch: Self::Machine);
 
-    /// Called when another replica has written to the same tables. What was remembered of them may be outdated.
+    /// Called when another replica has written to the same tables. Cached rows may be outdated.
     fn forget(&mut self) {}
 
     /// The first entry in the journal of a new actor.

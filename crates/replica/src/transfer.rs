@@ -55,7 +55,7 @@ impl StoreCopy {
             let Reader::Shared(tables) = Reader::shared(address, kind)? else { return Ok(Vec::new()) };
             vec![Source { name: first.member.name.clone(), data: SourceData::Shared(Box::new(tables)) }]
         } else {
-            // Replicas that env.cfg does not name, or no longer, may have the only copy of something.
+            // A replica that is not in env.cfg, or no longer, may have the only copy of some data.
             let paths = &first.paths;
             let names = ReplicaName::of(kind.tier).filter(|name| paths.replica_dir(name).join(kind.file).exists());
             names.map(|name| Source::file(paths, name, kind)).collect::<Result<_, _>>()?
@@ -128,7 +128,7 @@ impl Source {
         }
     }
 
-    /// The actor that wrote last, with all its entries.
+    /// Returns the actor that wrote last. Fails if the witness shows that the data lacks some of its entries.
     fn actor(&self, copy: &StoreCopy, held: &Held) -> Result<Option<ActorId>, Fatal> {
         let actor = store::identity(self.data()).map_err(ReadError::from)?;
         if let (Some(actor), SourceData::File(_)) = (actor, &self.data) {
@@ -190,10 +190,10 @@ pub fn copy_journals<S: Stored>(
         complete.extend(source.actor(copy, &held)?);
         read.push((source, held));
     }
-    // Entries after the end of a retired actor count nowhere.
+    // Entries after the end of a retired actor are ignored.
     let ends: BTreeMap<ActorId, u64> =
         read.iter().flat_map(|(_, held)| &held.retired).map(|(actor, end)| (*actor, end.seq)).collect();
-    // Orders that are missing in one history follow from the sales of the catalogs.
+    // Only a fork of a catalog is an error: missing orders are rebuilt from the sales of the catalogs.
     let is_forked = |actor: &&ActorId| data.kind.tier == Tier::Catalog && !ends.contains_key(actor);
     if let Some(actor) = read.iter().flat_map(|(_, held)| held.frozen.keys()).find(is_forked) {
         return Err(Fatal::Failed(format!(
@@ -218,7 +218,7 @@ pub fn copy_journals<S: Stored>(
         copied.close();
         if is_retired { Ok(Err(error)) } else { Err(error) }
     };
-    // A target from which the shop has moved away learns here that its actor is retired. It continues as a new one.
+    // If the shop used this target before, the first attempt finds its actor retired. The second runs as a new actor.
     match attempt()? {
         Ok(copied) => Ok(copied),
         Err(_) => attempt()?,
@@ -240,7 +240,7 @@ impl<S: Stored> Copied<S> {
         Err(Fatal::Usage("the target has data of another shop: empty it, or name another one".into()))
     }
 
-    /// Takes the entries of one source that are missing here.
+    /// Copies the entries of one source that the target lacks.
     fn take(
         &self,
         source: &Source,

@@ -84,8 +84,8 @@ impl<M: Stored> Writer<M> {
     fn commit(&mut self, batch: &mut Batch<M>) -> sql::Result<Answers<M>> {
         let mut before = self.published.borrow().clone();
         // The first batch of a new journal writes its first entry.
-        let is_look = batch.is_empty() && before.seq(self.me) > 0;
-        if let Some(Shown { held, standbys }) = if is_look { self.database.look()? } else { None } {
+        let is_poll = batch.is_empty() && before.seq(self.me) > 0;
+        if let Some(Shown { held, standbys }) = if is_poll { self.database.look()? } else { None } {
             if held != before.held {
                 self.tables.forget();
             }
@@ -213,7 +213,7 @@ impl<M: Stored> Batch<M> {
         self.commands.is_empty() && self.freezes.is_empty() && self.runs.iter().all(Vec::is_empty)
     }
 
-    /// A caller that has left misses its reply; the decision counts.
+    /// Sends the replies. A caller that has gone away misses its reply, but its command stays committed.
     fn answer(self, answers: Answers<M>) {
         for (asker, reply) in self.askers.into_iter().zip(answers.replies) {
             drop(asker.send(reply));

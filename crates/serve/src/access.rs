@@ -192,8 +192,8 @@ impl Meter {
 }
 
 thread_local! {
-    /// The meters of requested routes without parameters: a dozen at most, the most frequent mostly first. A lookup by labels
-    /// would take longer than the rest of this middleware.
+    /// The meters of requested routes without parameters: at most a dozen, and frequent routes tend to come first. A lookup by
+    /// labels would take longer than the rest of this middleware.
     static METERS: RefCell<Vec<(String, [Option<Meter>; 5])>> = RefCell::default();
 }
 
@@ -240,7 +240,7 @@ mod tests {
     use serde_json::Value;
     use std::time::Duration;
 
-    /// Refuses as a replica that got no answer from others, or for an invalid request.
+    /// A handler that fails with 422 for the query `wrong`, and otherwise with 503, as if no catalog had answered.
     async fn refused(request: HttpRequest) -> Result<String, Refusal> {
         Err(Refusal(match request.query_string() {
             "wrong" => Problem::invalid("email", "email: swordfish is none."),

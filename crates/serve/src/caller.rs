@@ -260,5 +260,5 @@ fn json_body<B: Serialize + ?Sized>(to: &Member, body: &B) -> Result<Bytes, Call
 
 /// Converts an id, token or name, which consist of letters and digits.
 fn header_value(value: &str) -> HeaderValue {
-    HeaderValue::from_str(value).expect("letters and digits stand in a header as they are")
+    HeaderValue::from_str(value).expect("letters and digits are valid in a header value")
 }

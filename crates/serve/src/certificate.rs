@@ -17,7 +17,7 @@ use web_client::cryptography;
 /// The inode of a file and the time of its last change, which together differ after each change.
 type Change = (u64, i64, i64);
 
-/// Time between two looks at the files.
+/// Interval between checks for changed files.
 const INTERVAL: Duration = Duration::from_secs(5);
 
 /// A certificate and its files.
@@ -52,7 +52,7 @@ impl Certificate {
         Ok(Self { files, current: Mutex::new(Current { key, changed, looked_at: Instant::now() }) })
     }
 
-    /// The configuration of a server that shows this certificate to everybody.
+    /// Returns the TLS configuration of a server that presents this certificate to all clients.
     pub(crate) fn server(self: Arc<Self>) -> ServerConfig {
         let builder = ServerConfig::builder_with_provider(cryptography()).with_safe_default_protocol_versions();
         let builder = builder.expect("the provider knows the default versions").with_no_client_auth();
@@ -82,7 +82,7 @@ impl Certificate {
                         tracing::info!("the certificate of the shop was read again");
                         current.key = key;
                     }
-                    // Perhaps only one of the files is new yet.
+                    // During a renewal, only one of the two files may have been replaced yet.
                     Err(error) => tracing::warn!(%error, "the new certificate can't be used: the old one stays"),
                 }
             }
@@ -91,7 +91,7 @@ impl Certificate {
     }
 }
 
-/// When each file was changed.
+/// Returns the inode and the time of the last change of each file.
 fn changes(files: &CertificateFiles) -> [Option<Change>; 2] {
     let change = |file: fs::Metadata| (file.ino(), file.mtime(), file.mtime_nsec());
     [&files.certificate, &files.key].map(|file| fs::metadata(file).map(change).ok())
@@ -133,7 +133,7 @@ mod tests {
         let shown = || {
             let mut current = opened.current.lock().expect("no panic");
             current.looked_at = Instant::now().checked_sub(2 * INTERVAL).expect("the machine has run for a while");
-            // A file may get the same time twice in a moment.
+            // Forces a reload, because two quick writes may get the same timestamp.
             current.changed = [None; 2];
             drop(current);
             opened.current().cert[0].clone()

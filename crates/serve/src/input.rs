@@ -259,7 +259,7 @@ mod tests {
 
     #[derive(Debug, Deserialize)]
     #[serde(deny_unknown_fields)]
-    #[expect(dead_code, reason = "only what is refused matters here")]
+    #[expect(dead_code, reason = "the tests only check the errors")]
     struct Basket {
         item: u32,
         #[serde(default)]
@@ -268,7 +268,7 @@ mod tests {
 
     #[derive(Debug, Deserialize)]
     #[serde(deny_unknown_fields)]
-    #[expect(dead_code, reason = "only what is refused matters here")]
+    #[expect(dead_code, reason = "the tests only check the errors")]
     struct Line {
         quantity: u32,
     }

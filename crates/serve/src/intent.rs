@@ -64,14 +64,14 @@ pub fn reject_cross_site(request: &HttpRequest) -> Result<(), Problem> {
     };
     may_buy(signs).map_err(|why| {
         if site.is_none() && why == IntentError::OtherSite {
-            tell_operator(page.unwrap_or_default());
+            log_rejected_origin(page.unwrap_or_default());
         }
         Problem::definite(403, "not-meant", format!("{why}."))
     })
 }
 
 /// Logs the address that was taken for another site. Behind a proxy that hides the shop's address, it may be the shop itself.
-fn tell_operator(page: &str) {
+fn log_rejected_origin(page: &str) {
     // Logs only the origin of a `Referer`: the rest may be a secret of that site.
     let origin: String = page.split('/').take(3).collect::<Vec<_>>().join("/").chars().take(100).collect();
     tracing::warn!(origin, "refused a request that a page of another site sent; if that is this shop, set SHOP_URL");

@@ -109,7 +109,7 @@ impl Server {
         F: Fn(&mut ServiceConfig) + Clone + Send + 'static,
     {
         let Self { member, secrets, certificate, readiness, limits } = self;
-        // An address that no interface has can only be a translated one if the shop has several machines.
+        // Only a shop on several machines can have a translated (NAT) address, which no local interface has.
         let listens_at = if secrets.encrypt { member.listen_address() } else { member.address() };
         let encryption = Encryption {
             cluster: Arc::new(tls::server(&secrets, member.ip)),
@@ -140,7 +140,7 @@ impl Server {
     }
 }
 
-/// Listens at an address. The standard library lets fewer clients wait.
+/// Listens at `address` with a backlog of [`BACKLOG`]. The standard library uses a smaller one.
 fn listen(address: SocketAddr) -> std::io::Result<TcpListener> {
     let socket = Socket::new(Domain::for_address(address), Type::STREAM, None)?;
     socket.set_reuse_address(true)?;

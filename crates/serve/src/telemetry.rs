@@ -202,7 +202,7 @@ pub(crate) mod tests {
     #[test]
     #[cfg(target_os = "linux")]
     fn resident_memory_is_available_on_linux() {
-        let kilobytes = resident_kilobytes().expect("Linux tells");
+        let kilobytes = resident_kilobytes().expect("Linux reports it");
         assert!(kilobytes > 500, "{kilobytes} kB");
     }
 }

@@ -90,7 +90,7 @@ fn postgres_cell<'r>(row: &'r PgRow, column: &str) -> Result<Cell<'r>> {
     }
 }
 
-/// What a column can be read as.
+/// A type that can be read from a column.
 pub trait Column: Sized {
     /// Converts the value; `None` if it is of another type or out of range.
     fn read(cell: Cell<'_>) -> Option<Self>;

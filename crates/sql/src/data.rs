@@ -127,7 +127,7 @@ pub fn each<P: Params>(to: &dyn Data, statement: &'static str, rows: impl IntoIt
 
 /// Converts a value to the JSON text of a column.
 pub fn json(value: &impl Serialize) -> String {
-    serde_json::to_string(value).expect("what is stored as JSON has string keys only")
+    serde_json::to_string(value).expect("stored values have string keys only")
 }
 
 /// Converts a number to a signed one. Larger ones become the maximum.

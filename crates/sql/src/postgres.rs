@@ -14,13 +14,13 @@ use std::time::Duration;
 use tokio::runtime::{Builder, Runtime};
 
 /// Maximum duration of a statement. The longest reads a page of a list.
-const ANSWERS_WITHIN: Duration = Duration::from_secs(10);
-/// Time between two looks for another primary while a commit has no answer.
-const LOOK_INTERVAL: Duration = Duration::from_secs(1);
+const STATEMENT_TIMEOUT: Duration = Duration::from_secs(10);
+/// Interval between checks for a new primary while a commit has no answer.
+const FAILOVER_CHECK_INTERVAL: Duration = Duration::from_secs(1);
 
 /// A connection to PostgreSQL. Its methods wait for the server, so they must not be called by asynchronous code.
 pub struct Postgres {
-    /// Drives the connection on the thread that asks. `None` only while this is dropped.
+    /// Drives the connection on the calling thread. `None` only during `drop`.
     runtime: Option<Runtime>,
     connection: RefCell<PgConnection>,
     servers: Servers,
@@ -169,7 +169,7 @@ impl Postgres {
             loop {
                 tokio::select! {
                     committed = &mut committed => return Ok(committed.map(drop)?),
-                    () = tokio::time::sleep(LOOK_INTERVAL) => {
+                    () = tokio::time::sleep(FAILOVER_CHECK_INTERVAL) => {
                         if self.servers.have_moved(&self.started).await {
                             return Err(Error::NoServer("another server has become the primary".into()));
                         }
@@ -185,9 +185,12 @@ impl Postgres {
 
     fn wait<T>(&self, work: impl AsyncFnOnce(&mut PgConnection) -> sqlx::Result<T>) -> Result<T> {
         let mut connection = self.connection.borrow_mut();
-        let done = self.runtime().block_on(async { tokio::time::timeout(ANSWERS_WITHIN, work(&mut connection)).await });
-        done.map_err(|_| Error::NoServer(format!("PostgreSQL did not answer within {} s", ANSWERS_WITHIN.as_secs())))?
-            .map_err(Error::from)
+        let done =
+            self.runtime().block_on(async { tokio::time::timeout(STATEMENT_TIMEOUT, work(&mut connection)).await });
+        done.map_err(|_| {
+            Error::NoServer(format!("PostgreSQL did not answer within {} s", STATEMENT_TIMEOUT.as_secs()))
+        })?
+        .map_err(Error::from)
     }
 
     /// Runs a query, after the changes that were made before.

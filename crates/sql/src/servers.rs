@@ -8,7 +8,7 @@ use std::str::FromStr;
 use std::time::Duration;
 
 /// Maximum time to connect to one server.
-const CONNECTS_WITHIN: Duration = Duration::from_secs(3);
+const CONNECT_TIMEOUT: Duration = Duration::from_secs(3);
 /// Limits of the server, so that a replica that hangs or vanishes during a batch, which takes milliseconds, stops the others for a
 /// second at most. The time of a statement has no limit: it would end the wait for a standby, and the commit would count as successful.
 const LIMITS: [(&str, &str); 2] = [("idle_in_transaction_session_timeout", "1s"), ("lock_timeout", "8s")];
@@ -77,7 +77,7 @@ fn place(server: &PgConnectOptions) -> String {
 /// A connection to the server that accepts writes.
 pub(crate) struct Primary {
     pub(crate) connection: PgConnection,
-    /// When the server started, which tells it from all others.
+    /// The start time of the server, which identifies it.
     pub(crate) started: String,
 }
 
@@ -98,7 +98,7 @@ impl Servers {
         Err(Error::NoServer(format!("no PostgreSQL server accepts writes ({})", reasons.join("; "))))
     }
 
-    /// Whether another server than the one that started then accepts writes now.
+    /// Whether a failover has happened: the current primary has another start time than `started`.
     pub(crate) async fn have_moved(&self, started: &str) -> bool {
         self.connect().await.is_ok_and(|primary| primary.started != started)
     }
@@ -106,7 +106,7 @@ impl Servers {
 
 /// Connects to a server; `None` if it is a standby.
 async fn connect(server: &PgConnectOptions) -> Result<Option<Primary>> {
-    let connected = tokio::time::timeout(CONNECTS_WITHIN, async {
+    let connected = tokio::time::timeout(CONNECT_TIMEOUT, async {
         let mut connection = server.connect().await?;
         let look = "select pg_is_in_recovery() as standby, pg_postmaster_start_time()::text as started";
         let row = sqlx::raw_sql(look).fetch_one(&mut connection).await?;
@@ -119,7 +119,7 @@ async fn connect(server: &PgConnectOptions) -> Result<Option<Primary>> {
     });
     match connected.await {
         Ok(connected) => Ok(connected?),
-        Err(_) => Err(Error::NoServer(format!("no answer within {} s", CONNECTS_WITHIN.as_secs()))),
+        Err(_) => Err(Error::NoServer(format!("no answer within {} s", CONNECT_TIMEOUT.as_secs()))),
     }
 }
 

@@ -2,22 +2,22 @@
 
 use std::fmt::Write as _;
 
-/// What a statement is run for.
+/// The shape of a statement's parameters.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) enum Shape {
     /// One set of parameters.
     Once,
     /// Many keys, as an array.
     Keys,
-    /// Many rows with so many parameters, as an array for each parameter.
+    /// Many rows with this number of parameters, as an array for each parameter.
     Rows(usize),
 }
 
-/// A statement, and what it is run for.
+/// A statement with the shape of its parameters.
 pub(crate) type Statement = (Shape, &'static str);
 
-/// Returns a statement for PostgreSQL that does what all of these do. Several have to be changes of different tables: each sees
-/// the tables as they were before.
+/// Combines these statements into one for PostgreSQL. If there are several, they must change different tables, because none
+/// sees the changes of the others.
 pub(crate) fn combined(statements: &[Statement]) -> String {
     if let [(shape, statement)] = statements {
         return translated(statement, *shape, 0);
@@ -38,8 +38,8 @@ pub(crate) fn changed_table(statement: &str) -> &str {
     words.nth(usize::from(verb != "update")).unwrap_or_default()
 }
 
-/// Returns the statement for PostgreSQL. Parameters like `?1` become `$1`, an array, or a column of the rows that are given, which
-/// come after `before` other parameters.
+/// Translates a statement for PostgreSQL. Depending on `shape`, a parameter like `?1` becomes `$1`, an array, or a column of
+/// the given rows. The arrays of those rows are numbered after `before` other parameters.
 fn translated(statement: &str, shape: Shape, before: usize) -> String {
     match shape {
         Shape::Once => with_parameters(statement, "$"),
@@ -65,7 +65,7 @@ fn with_parameters(statement: &str, mark: &str) -> String {
     let mut parts = statement.split('?');
     let mut translated = parts.next().unwrap_or_default().to_owned();
     for part in parts {
-        write!(translated, "{mark}{part}").expect("a text takes everything");
+        write!(translated, "{mark}{part}").expect("a String never fails");
     }
     translated
 }

@@ -2,7 +2,7 @@
 
 use std::borrow::Cow;
 
-/// A parameter. `None` is `null`; its kind matters to PostgreSQL.
+/// A parameter. `None` is `null`, which needs a type in PostgreSQL.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Value<'v> {
     /// A number.
@@ -15,9 +15,9 @@ pub enum Value<'v> {
     Bytes(Option<Cow<'v, [u8]>>),
 }
 
-/// What can be a parameter.
+/// A type that can be passed as a parameter.
 pub trait Valued {
-    /// The `null` of this kind.
+    /// The `null` of this type.
     const NULL: Value<'static>;
 
     /// The parameter.

@@ -8,7 +8,7 @@ const FIRST: &str = "create table book (id bigint primary key, title text not nu
 const OLD: SharedTables = SharedTables { schema: "shop", steps: &[FIRST], works_since: 1 };
 const NEW: SharedTables =
     SharedTables { schema: "shop", steps: &[FIRST, "alter table book add column pages bigint"], works_since: 1 };
-/// The versions before it can't use these tables.
+/// A schema version that programs of earlier versions can't use.
 const BREAKING: SharedTables = SharedTables {
     schema: "shop",
     steps: &[FIRST, "alter table book add column pages bigint", "alter table book rename title to name"],

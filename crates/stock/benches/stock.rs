@@ -1,7 +1,8 @@
-//! What the rules of the stock cost in one batch of a catalog: deciding a sale, folding a sale of others, handing rights
-//! over, and the check before the commit.
+//! Benchmarks of the stock logic in one batch of a catalog: deciding a sale, applying sales of other replicas, transferring
+//! units, and the check before the commit.
 //!
-//! The one writer of a catalog does this for every buy, while the next batch waits. Loading and storing are not in here.
+//! The single writer of a catalog does this for every purchase, while the next batch waits. Loading and storing are not
+//! measured.
 
 use divan::counter::ItemsCount;
 use divan::{Bencher, black_box};
@@ -15,14 +16,14 @@ const ME: ActorId = ActorId::from_bits(2);
 const OTHER: ActorId = ActorId::from_bits(1);
 const AT_MS: u64 = 1_767_225_600_000;
 const UNITS: u64 = 1_000_000;
-/// Buys in one batch: one alone, as many as 64 clients make, and the most that a batch takes.
+/// Purchases per batch: a single one, the load of 64 clients, and the maximum.
 const BATCHES: [u32; 3] = [1, 64, 1024];
 
 fn main() {
     divan::main();
 }
 
-/// A working set with so many books, half of whose units another actor has; nothing of it counts as changed.
+/// Returns a shelf with `titles` unchanged books. Another actor holds half of the units of each.
 fn shelf(titles: u32) -> Shelf {
     let mut before = Shelf::new(ME, Numbers::new('A', 0, false));
     for index in 0..titles {
@@ -54,7 +55,7 @@ fn order(index: u32) -> OrderId {
     OrderId(Uuid::new_v5(&Uuid::NAMESPACE_OID, &index.to_be_bytes()))
 }
 
-/// Returns `count` purchases of one unit each. The titles take turns.
+/// Returns `count` purchases of one unit each, cycling through the titles.
 fn purchases(count: u32, titles: u32) -> Vec<Purchase> {
     let purchase = |index: u32| {
         Purchase::new(order(index), Buyer::default(), Basket::single(ItemId(index % titles), Quantity::ONE))
@@ -62,7 +63,7 @@ fn purchases(count: u32, titles: u32) -> Vec<Purchase> {
     (0..count).map(purchase).collect()
 }
 
-/// Sells each purchase and folds the entry, as the catalog does.
+/// Sells each purchase and applies its entry, as the catalog does.
 fn sell_all(mut shelf: Shelf, purchases: &[Purchase]) -> Shelf {
     for (seq, purchase) in (4..).zip(purchases) {
         match shelf.sell(purchase, AT_MS) {
@@ -89,7 +90,7 @@ fn sell_many_titles(bencher: Bencher<'_, '_>, buys: u32) {
     batch.bench_values(|shelf| sell_all(shelf, black_box(&purchases)));
 }
 
-/// Sales of another replica, each of another title, are folded in: every catalog does this for every sale of the others.
+/// Applies sales of another replica, each of a different title. Every catalog does this for every sale of its peers.
 #[divan::bench(args = BATCHES)]
 fn fold_sales_of_another(bencher: Bencher<'_, '_>, sales: u32) {
     let shelf = shelf(sales);
@@ -113,7 +114,7 @@ fn fold_sales_of_another(bencher: Bencher<'_, '_>, sales: u32) {
     });
 }
 
-/// A request for rights is decided: what a buyer at another replica waits for when that one has run out.
+/// Decides a transfer request. A customer waits for this when another replica has run out of units.
 #[divan::bench]
 fn grant_rights(bencher: Bencher<'_, '_>) {
     let shelf = shelf(1);
@@ -122,7 +123,7 @@ fn grant_rights(bencher: Bencher<'_, '_>) {
     bencher.counter(ItemsCount::new(1_u32)).bench(|| black_box(&shelf).grant(black_box(&request)));
 }
 
-/// No own rights are below zero: looked at for every book of a batch before each commit, in production too.
+/// Checks that no own units are below zero. This runs for every book of a batch before each commit, in production too.
 #[divan::bench(args = BATCHES)]
 fn check_before_a_commit(bencher: Bencher<'_, '_>, books: u32) {
     let shelf = shelf(books);

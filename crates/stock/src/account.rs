@@ -1,4 +1,4 @@
-//! The account of one actor for one book: how it got its units, and what became of them.
+//! The account of one actor for one book: the units that it added, removed, sold, received and gave.
 
 use journal::ActorId;
 use std::collections::BTreeMap;

@@ -118,7 +118,7 @@ impl Batch {
         seq
     }
 
-    /// Adds the cause to `op`, with the values before.
+    /// Adds the cause and the previous values to `op`.
     fn sign(&self, op: &mut Op) {
         let Some(cause) = &self.cause else { return };
         let mut reason = Why { cause: cause.clone(), at_ms: self.now_ms.min(LAST_MS), units: None, fields: None };
@@ -192,7 +192,7 @@ impl Batch {
         Ok(RecordedSale { sale, at, advances: self.shelf.advances(order) })
     }
 
-    /// All of these books or none.
+    /// Takes over the units that `from` has left of all these books, or of none. Returns the number of units.
     fn inherit(
         &mut self,
         from: ActorId,
@@ -211,7 +211,7 @@ impl Batch {
         Ok(held(self) - before)
     }
 
-    /// One by one: sales that were adopted before one that fails stay adopted.
+    /// Adopts the sales one by one and returns how many were new. If one fails, the earlier ones stay adopted.
     fn adopt(
         &mut self,
         from: &[ActorId],

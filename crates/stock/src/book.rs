@@ -7,7 +7,7 @@ use journal::ActorId;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Maximum characters of a long text in the record of a change. The entry that wrote it has the whole text.
-const SHORT: usize = 200;
+const MAX_RECORDED_CHARS: usize = 200;
 
 /// A book, as computed from all journal entries that were read.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -20,7 +20,7 @@ pub struct Book {
     pub gives: BTreeMap<(ActorId, ActorId), u64>,
     /// The accounts that changed since the book was loaded.
     pub changed_accounts: BTreeSet<ActorId>,
-    /// The gifts that changed since the book was loaded.
+    /// The transfer totals that changed since the book was loaded.
     pub changed_gives: BTreeSet<(ActorId, ActorId)>,
     /// The actors whose entries changed the shown state since the book was loaded.
     pub changed_by: BTreeSet<ActorId>,
@@ -158,7 +158,7 @@ impl Book {
             publisher: had(&state.publisher, fields.publisher.is_some()),
             published: had(&state.published, fields.published.is_some()).flatten(),
             format: had(&state.format, fields.format.is_some()).flatten(),
-            description: description.map(|text| text.chars().take(SHORT).collect()),
+            description: description.map(|text| text.chars().take(MAX_RECORDED_CHARS).collect()),
             cover: had(&state.cover, fields.cover.is_some()),
             sku: had(&state.sku, fields.sku.is_some()),
         }

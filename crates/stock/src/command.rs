@@ -321,7 +321,7 @@ impl Reply {
     pub fn sold(self) -> Result<CommittedSale, NotSold> {
         match self {
             Self::Sold(reply) => reply,
-            other => unreachable!("the writer answers a sale with a sale, not {other:?}"),
+            other => unreachable!("expected Reply::Sold, got {other:?}"),
         }
     }
 
@@ -332,7 +332,7 @@ impl Reply {
     pub fn given(self) -> TransferAnswer {
         match self {
             Self::Given(reply) => reply,
-            other => unreachable!("the writer answers a transfer with a transfer, not {other:?}"),
+            other => unreachable!("expected Reply::Given, got {other:?}"),
         }
     }
 
@@ -346,7 +346,7 @@ impl Reply {
     pub fn adjusted(self) -> Result<(), AdjustError> {
         match self {
             Self::Adjusted(reply) => reply,
-            other => unreachable!("the writer answers an adjustment with an adjustment, not {other:?}"),
+            other => unreachable!("expected Reply::Adjusted, got {other:?}"),
         }
     }
 
@@ -360,7 +360,7 @@ impl Reply {
     pub fn advanced(self) -> Result<RecordedSale, AdvanceError> {
         match self {
             Self::Advanced(reply) => reply,
-            other => unreachable!("the writer answers a step of an order with how it stands, not {other:?}"),
+            other => unreachable!("expected Reply::Advanced, got {other:?}"),
         }
     }
 
@@ -374,7 +374,7 @@ impl Reply {
     pub fn taken_over(self) -> Result<u64, ConservationError> {
         match self {
             Self::TakenOver(reply) => reply,
-            other => unreachable!("the writer answers a retirement with what was taken over, not {other:?}"),
+            other => unreachable!("expected Reply::TakenOver, got {other:?}"),
         }
     }
 
@@ -385,7 +385,7 @@ impl Reply {
     pub fn shelved(self) -> Shelved {
         match self {
             Self::Shelved(reply) => reply,
-            other => unreachable!("the writer answers an import with an import, not {other:?}"),
+            other => unreachable!("expected Reply::Shelved, got {other:?}"),
         }
     }
 }

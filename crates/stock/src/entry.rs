@@ -285,7 +285,7 @@ mod tests {
     #[test]
     fn an_entry_of_before_is_read_and_is_written_again_as_it_was() {
         let old = r#"{"op":"set","item":1,"hlc":7,"fields":{"title":"Emma","topic":"novels","cost":12.5}}"#;
-        let op: Op = serde_json::from_str(old).expect("an entry of old");
+        let op: Op = serde_json::from_str(old).expect("the old format parses");
         assert_eq!(serde_json::to_string(&op).expect("JSON"), old);
         let Op::Set { fields, .. } = op else { panic!("a Set: {op:?}") };
         assert_eq!((fields.isbn, fields.format, fields.description), (None, None, None));
@@ -301,7 +301,7 @@ mod tests {
     #[test]
     fn an_entry_says_who_wanted_it_and_what_was_before_and_one_from_before_says_nothing() {
         let old = r#"{"op":"mint","item":1,"n":2,"ref":"key-x"}"#;
-        let op: Op = serde_json::from_str(old).expect("an entry of old");
+        let op: Op = serde_json::from_str(old).expect("the old format parses");
         assert_eq!((op.why(), serde_json::to_string(&op).expect("JSON").as_str()), (None, old));
         let new = r#"{"op":"set","item":1,"hlc":7,"fields":{"cost":12.5},"why":{"by":"Ann","way":"edit","at":9,"fields":{"cost":10}}}"#;
         let op: Op = serde_json::from_str(new).expect("an entry");

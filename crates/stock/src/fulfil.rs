@@ -23,7 +23,7 @@ pub enum AdvanceError {
     /// The order can't take this step from its current state.
     #[error("an order that is {now} can't become {to}")]
     NoSuchStep {
-        /// How far it has come.
+        /// Its current state.
         now: Fulfilment,
         /// The requested state.
         to: Fulfilment,
@@ -76,24 +76,25 @@ impl Shelf {
         self.live_sales(order).first().copied().or_else(cancelled)
     }
 
-    /// The entries that cancel this replica's own sales of `orders` that are not valid, and what was cancelled elsewhere.
+    /// Returns the entries that cancel this replica's invalid sales of `orders`, and the lines that other replicas cancelled.
     ///
     /// This needs no message: both sides see all entries sooner or later, and decide the same.
     pub fn voids(&self, orders: impl IntoIterator<Item = OrderId>) -> Vec<Op> {
-        let falls = |order: &OrderId| {
+        let must_void = |order: &OrderId| {
             let live = self.live_sales(*order);
             let mine = live.iter().any(|sale| sale.at.actor == self.me);
             let stands = live.first().is_some_and(|sale| sale.at.actor == self.me);
             let cancelled = || self.steps(*order).any(|step| step.to == Fulfilment::Cancelled);
-            // Both sides have shipped it: two copies are gone.
+            // A sale that was shipped here is never cancelled: if both replicas shipped, two copies have left the shop.
             mine && !self.shipped_by(*order, self.me) && (!stands || cancelled())
         };
         let entries =
-            |order| if falls(&order) { vec![Op::Void { order }] } else { self.follow_line_cancellations(order) };
+            |order| if must_void(&order) { vec![Op::Void { order }] } else { self.follow_line_cancellations(order) };
         orders.into_iter().flat_map(entries).collect()
     }
 
-    /// Repeats for the own sale what was cancelled of another sale of the order. Books that are packed here stay sold.
+    /// Cancels the lines of the own sale that were cancelled in another sale of the order. Books that are packed here stay
+    /// sold.
     fn follow_line_cancellations(&self, order: OrderId) -> Vec<Op> {
         if self.steps(order).any(|step| step.at.actor == self.me && step.to != Fulfilment::Placed) {
             return Vec::new();

@@ -13,8 +13,8 @@ use std::time::Duration;
 
 /// Maximum duration of a sale that needs others.
 const PATIENCE: Duration = Duration::from_millis(1800);
-/// Maximum attempts when units have moved between two looks.
-const TRIES: u32 = 6;
+/// Maximum attempts of a sale whose units keep moving between replicas.
+const MAX_ATTEMPTS: u32 = 6;
 
 /// Asks the actors that hold a book for missing units, the one with most units first.
 #[derive(Clone, Debug)]
@@ -178,7 +178,7 @@ impl SaleWithPeers {
         match decided {
             Ok(sale) => Step::Done(Ok(Box::new(sale))),
             Err(NotSold::Refused(refused)) => Step::Done(self.doubt.apply_to(Err(refused))),
-            Err(NotSold::Short(_)) if self.tries > TRIES || elapsed > PATIENCE => {
+            Err(NotSold::Short(_)) if self.tries > MAX_ATTEMPTS || elapsed > PATIENCE => {
                 let why = "the last units are moving between replicas; try again in a moment".into();
                 Step::Done(self.doubt.apply_to(Err(Refused::NotNow { status: 503, why })))
             }

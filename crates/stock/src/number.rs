@@ -4,11 +4,11 @@
 //! that it has seen.
 
 /// Numbers that a new incarnation skips, because its predecessor may have used them unseen.
-const LEAP: u64 = 1000;
+const RESTART_GAP: u64 = 1000;
 
-/// The highest foreign number that is continued from. The rest of the range stays free, so a wrong number can't lead to one
-/// that others refuse.
-const FOLLOWED: u64 = domain::range::MAX / 2;
+/// Maximum order number of another replica that this generator continues from. The rest of the range stays free, so a wrong
+/// number can't lead to one that other replicas refuse.
+const MAX_FOLLOWED: u64 = domain::range::MAX / 2;
 
 /// The generator of order numbers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -36,14 +36,14 @@ impl Numbers {
 
     /// The next number.
     pub fn draw(&mut self) -> u64 {
-        let leap = if std::mem::take(&mut self.leap) { LEAP } else { 1 };
+        let leap = if std::mem::take(&mut self.leap) { RESTART_GAP } else { 1 };
         self.highest = (self.highest / Self::LANES + leap) * Self::LANES + self.lane;
         self.highest
     }
 
     /// Records a number of another replica.
     pub fn seen(&mut self, number: u64) {
-        if number <= FOLLOWED {
+        if number <= MAX_FOLLOWED {
             self.highest = self.highest.max(number);
         }
     }
@@ -76,7 +76,7 @@ mod tests {
     #[test]
     fn no_number_seen_leads_to_one_beyond_the_range() {
         let mut b = Numbers::new('B', 0, true);
-        for seen in [FOLLOWED, FOLLOWED + 1, domain::range::MAX, u64::MAX] {
+        for seen in [MAX_FOLLOWED, MAX_FOLLOWED + 1, domain::range::MAX, u64::MAX] {
             b.seen(seen);
             assert!(b.draw() < domain::range::MAX, "after {seen}");
         }

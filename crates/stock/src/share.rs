@@ -17,13 +17,13 @@ pub struct ShareRequest {
     pub keep: u64,
 }
 
-/// The share of `actor` in `total` units over `members` replicas: an even part, and the rest at home.
+/// Returns one replica's share of `total` units among `members` replicas: an equal part, plus the remainder at the home.
 pub fn share(total: u64, members: u64, at_home: bool) -> u64 {
     let members = members.max(1);
     total / members + if at_home { total % members } else { 0 }
 }
 
-/// What `me` should request of a book with these accounts, and from which actor: the one of `members` with most units above its
+/// Returns the units of a book that `me` should request, and from which actor: the one of `members` with most units above its
 /// share.
 ///
 /// `members` are the actors that can give, this one included, each with whether it is the book's home. Small differences are

@@ -160,7 +160,7 @@ impl Shelf {
             Op::Give { item, to, cum } => self.touch(item).give(actor, to, cum),
             Op::Inherit { item, from, cum } => self.touch(item).give(from, actor, cum),
             Op::Sell(sale) => self.apply_sale(at, sale),
-            Op::Void { order } => self.take_back(at, order),
+            Op::Void { order } => self.cancel_sale(at, order),
             Op::Advance { order, to, at_ms, .. } => {
                 self.apply_step(order, FulfilmentStep { at, to, at_ms, cancelled_line: None });
             }
@@ -214,12 +214,12 @@ impl Shelf {
         self.load_advance(order, step);
         self.new_advances.push((order, at));
         if step.to == Fulfilment::Cancelled {
-            self.take_back(at, order);
+            self.cancel_sale(at, order);
         }
     }
 
     /// Cancels the sale that the writer of the entry `at` made of `order`. Its units are in stock again.
-    fn take_back(&mut self, at: SaleRef, order: OrderId) {
+    fn cancel_sale(&mut self, at: SaleRef, order: OrderId) {
         for line in self.sold_lines(order, at.actor) {
             self.restock(at, &line);
         }

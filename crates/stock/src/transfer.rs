@@ -39,7 +39,7 @@ pub struct TransferRequest {
 
 /// The giver's decision.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[expect(clippy::large_enum_variant, reason = "it is looked at once, where it was made")]
+#[expect(clippy::large_enum_variant, reason = "the caller matches on it at once and never stores it")]
 pub enum Granted {
     /// Given. This entry has to be written next.
     Now(Op),

@@ -202,8 +202,8 @@ pub struct LayoutKnowledge {
     pub layouts: Option<Layouts>,
     /// The version of the latest layout for which its data is complete; 0 for none.
     pub whole: u32,
-    /// The random number of its process. Until a process knows a layout, it accepts no writes, and the data on its disk is not
-    /// counted on.
+    /// The random id of its process. Until a process knows a layout, it accepts no writes, and the data on its disk is not
+    /// trusted.
     pub birth: String,
 }
 

@@ -49,7 +49,7 @@ pub struct FileColumn {
     pub ours: String,
 }
 
-/// What an import of the file would do to the shop.
+/// The effect that an import of the file would have on the shop.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Preview {
     /// New books.
@@ -58,11 +58,11 @@ pub struct Preview {
     pub changed: u64,
     /// Known books with another number of units.
     pub recounted: u64,
-    /// Rows that bring no book: unknown ones without a title or a price, and rows with the numbers of two books.
+    /// Rows that can't be imported: unknown books without a title or a price, and rows whose numbers belong to two books.
     pub unusable: u64,
     /// Known books with another title.
     pub retitled: u64,
-    /// The first ones: the position, the old and the new title.
+    /// The first retitled books: the position, the old and the new title.
     pub titles: Vec<String>,
 }
 
@@ -133,16 +133,16 @@ pub struct Status {
     pub uncounted: u64,
     /// The first reasons why books could not be counted.
     pub not_counted: Vec<String>,
-    /// Known books with other units in the file, which is no stock count.
+    /// Known books whose units differ in the file but were not changed, because the file is not a stock count.
     #[serde(default)]
     pub not_recounted: u64,
-    /// Valid rows that brought no book.
+    /// Valid rows that were not imported.
     #[serde(default)]
     pub skipped: u64,
-    /// The first ones, with the reasons.
+    /// The first skipped rows, with the reasons.
     #[serde(default)]
     pub skipped_rows: Vec<String>,
-    /// What there is to say of the whole file.
+    /// Notes about the file as a whole.
     #[serde(default)]
     pub notes: Vec<String>,
     /// The columns of the file, while the operator has to choose them.

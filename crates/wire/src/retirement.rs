@@ -61,7 +61,7 @@ impl Done {
 /// A retired actor.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Ended {
-    /// Its name.
+    /// The actor's id.
     pub actor: ActorId,
     /// Its replica.
     pub replica: String,
@@ -72,7 +72,7 @@ pub struct Ended {
 /// The remaining units of an actor that may never write again.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Stranded {
-    /// Its name.
+    /// The actor's id.
     pub actor: ActorId,
     /// Its replica.
     pub replica: String,

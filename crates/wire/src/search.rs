@@ -27,7 +27,7 @@ pub struct SearchRequest {
     pub cursor: Option<String>,
 }
 
-/// A search result. `B` is a book: its state, or what a frontend makes of it.
+/// A search result. `B` is a book: its state, or a frontend's view of it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SearchResult<B = ItemState> {
     /// The books of this page.

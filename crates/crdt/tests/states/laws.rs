@@ -102,7 +102,7 @@ fn three_objects() -> impl Strategy<Value = Vec<Object>> {
 fn join(a: &Object, b: &Object) -> Object {
     let mut joined = a.clone();
     let changed = joined.merge(b).expect("of one type");
-    assert_eq!(changed, joined != *a, "it is said whether a merge changed anything");
+    assert_eq!(changed, joined != *a, "a merge reports whether it changed the state");
     joined
 }
 

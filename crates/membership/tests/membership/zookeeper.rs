@@ -147,7 +147,7 @@ async fn nodes_of_earlier_starts_are_ignored() {
             tokio::task::yield_now().await;
         }
     };
-    timeout(PATIENCE, gone).await.expect("the earlier session ends, and only what is its own goes with it");
+    timeout(PATIENCE, gone).await.expect("the earlier session ends and deletes only its own nodes");
     assert_eq!(there(&a.view()), ["orderA 01"]);
     assert_eq!(there(&watching.view()), ["orderA 01"]);
 }

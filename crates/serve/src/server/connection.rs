@@ -1,7 +1,7 @@
-//! The connections of a server. One port takes plain HTTP, encrypted calls of replicas, and customers' HTTPS.
+//! The connections of a server. One port accepts plain HTTP, encrypted calls of replicas, and customers' HTTPS.
 //!
 //! A replica names the protocol of the cluster in its handshake, and needs a certificate of the cluster. In a shop on several
-//! machines, all others can only read what is public: [`crate::guard`] refuses them, also with the right token.
+//! machines, other remote clients can only use public endpoints: [`crate::guard`] refuses them even with the right token.
 
 use super::Limits;
 use crate::tls;
@@ -56,7 +56,7 @@ enum Connection {
     Encrypted(Box<TlsStream<TcpStream>>),
 }
 
-/// A connection with what is known of it.
+/// An accepted connection and its properties.
 struct Accepted {
     connection: Connection,
     link: Link,
@@ -134,7 +134,7 @@ impl Encryption {
         let length = timeout(limit, stream.peek(&mut first)).await??;
         let accepted = if length == 1 && first[0] == HANDSHAKE {
             // Without the box, every plain connection would reserve the memory of a handshake as long as it is open.
-            timeout(limit, Box::pin(self.shake_hands(stream))).await?.inspect_err(|error| {
+            timeout(limit, Box::pin(self.tls_handshake(stream))).await?.inspect_err(|error| {
                 tracing::info!(?peer, %error, "an encrypted connection was refused");
             })?
         } else {
@@ -144,7 +144,7 @@ impl Encryption {
         Ok((accepted, Protocol::Http1, peer))
     }
 
-    async fn shake_hands(self, stream: TcpStream) -> io::Result<Accepted> {
+    async fn tls_handshake(self, stream: TcpStream) -> io::Result<Accepted> {
         let begun = LazyConfigAcceptor::new(rustls::server::Acceptor::default(), stream).await?;
         let is_replica = begun.client_hello().alpn().is_some_and(|mut names| names.any(|name| name == tls::PROTOCOL));
         let takes_tokens = is_replica || !self.is_required;

@@ -78,7 +78,7 @@ async fn each_request_gets_its_own_answer_and_requests_are_sent_in_batches() {
     let batches = squarer.batches();
     let mut seen: Vec<u64> = batches.iter().flatten().copied().collect();
     seen.sort_unstable();
-    assert_eq!(seen, (1_000..3_000).collect::<Vec<_>>(), "each question travels once");
+    assert_eq!(seen, (1_000..3_000).collect::<Vec<_>>(), "each request is sent once");
     assert!(batches.len() < 1_000, "{} calls for 2000 questions", batches.len());
     assert!(batches.iter().all(|batch| batch.len() <= 512));
     running.stop().await;

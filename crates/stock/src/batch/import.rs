@@ -13,7 +13,7 @@ impl Batch {
         let mut shelved = Shelved::default();
         for NewBook { id, mut fields, units, drawn, again } in books {
             let there = self.shelf.book(id).filter(|book| book.exists());
-            // The same number means that the request is repeated, because its answer was lost.
+            // The same SKU or ISBN means that the request is a retry after a lost answer.
             let is_same = |book: &Book| match &fields.sku {
                 Some(sku) => book.state.sku.value == *sku,
                 None => book.state.isbn.value == fields.isbn,
@@ -50,7 +50,7 @@ impl Batch {
                 && self.shelf.book(id).is_none_or(|book| book.total() != units)
             {
                 // A recount would bring back the units that were sold since the first request.
-                if again && self.has_come_with(id, units) {
+                if again && self.was_added_with_units(id, units) {
                     shelved.unsure.push(id);
                 } else {
                     shelved.recount.push((id, units));
@@ -61,7 +61,7 @@ impl Batch {
     }
 
     /// Whether the book was added with this number of units.
-    fn has_come_with(&self, item: ItemId, units: u64) -> bool {
+    fn was_added_with_units(&self, item: ItemId, units: u64) -> bool {
         let opened = self.shelf.references.get(&opening_reference(item));
         opened.is_some_and(|opened| u64::try_from(opened.delta) == Ok(units))
     }

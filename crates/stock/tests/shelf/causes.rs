@@ -1,4 +1,4 @@
-//! Who wanted a change stands in the entry that makes it, with what was before.
+//! Tests that an entry records the operator who made a change, and the previous values.
 
 use crate::no_rows::NoRows;
 use domain::{Cause, ChangeKind, ItemId, Money};
@@ -23,13 +23,13 @@ fn shelved() -> Command {
     Command::Shelve(vec![NewBook::counted(BOOK, fields, 5)])
 }
 
-/// The entries that these commands lead to, in one batch on empty tables, and the batch.
+/// Runs these commands in one batch on empty tables. Returns the written entries and the batch.
 fn written(commands: Vec<Command>) -> (Vec<Op>, Batch) {
     let draft = Draft::new(ME, Held::default());
     let numbers = Numbers::new('A', 0, false);
     let Ok(mut batch) = Batch::load(&NoRows, ME, numbers, NOW_MS, &commands, &[]);
     let decided = journal::decide(&mut batch, draft, || Op::Open { replica: "catalogA".into() }, commands);
-    let ops = decided.entries.iter().map(|entry| entry.body.read().expect("the product wrote it")).collect();
+    let ops = decided.entries.iter().map(|entry| entry.body.read().expect("a written entry parses")).collect();
     (ops, batch)
 }
 

@@ -1,7 +1,7 @@
-//! Entries with numbers at and beyond every end, from others who may have written anything.
+//! Property tests with entries of other replicas whose numbers are at or beyond their limits.
 //!
-//! What is read folds without a panic, leaves the own account exact, and never leads this replica to write an entry that
-//! others would refuse to read.
+//! An entry that parses must apply without a panic, keep this replica's account exact, and never make this replica write an
+//! entry that others would reject.
 
 use domain::sale::{Basket, Line, Purchase};
 use domain::{Buyer, ItemId, Money, OrderId, range};
@@ -13,7 +13,7 @@ use uuid::Uuid;
 
 const ME: ActorId = ActorId::from_bits(10);
 
-/// A number that another replica may have written: the ends of every type on the way, and some between.
+/// Generates a number in another replica's entry: the limits of every type involved, and some values in between.
 fn number() -> impl Strategy<Value = Value> {
     prop_oneof![
         prop::sample::select(vec![
@@ -54,7 +54,7 @@ fn line() -> impl Strategy<Value = Value> {
         .prop_map(|(item, quantity, cost)| json!({"item": item, "quantity": quantity, "cost": cost}))
 }
 
-/// The text of an operation, right or not.
+/// Generates the JSON of an operation, valid or not.
 fn operation() -> impl Strategy<Value = Value> {
     let item = || prop_oneof![4 => (0_u32..3).prop_map(|item| json!(item)), 1 => number()];
     let unit = || (item(), number(), ".{0,8}");
@@ -83,7 +83,7 @@ fn read(text: &Value) -> Option<Op> {
     Body::from_text(text.to_string()).expect("JSON").read().ok()
 }
 
-/// What the own account must say, from the own entries and the gifts of others alone.
+/// The expected balance of this replica, computed only from its own entries and the transfers to it.
 #[derive(Default)]
 struct Own {
     mine: i128,
@@ -133,10 +133,10 @@ proptest! {
             prop_assert_eq!(shelf.check(), Ok(()));
             let book = shelf.book(ItemId(1)).expect("it was made");
             prop_assert_eq!(book.accounts[&ME].rights(), own.rights());
-            // Nor is anything that is shown of it out of range.
+            // The visible total never exceeds the units that were added.
             prop_assert!(book.total() <= book.accounts.values().map(|account| account.minted).sum());
         }
-        // And it goes on trading.
+        // The replica can still sell, edit and transfer.
         if let Sold::Now(op) = shelf.sell(&purchase(77), range::LAST_MS) {
             write(&mut shelf, &mut seq, op)?;
             own.mine -= 1;
@@ -151,7 +151,7 @@ proptest! {
             for at_least in [before + 1, u64::MAX] {
                 let request = TransferRequest { item: ItemId(1), to: other, at_least, mode };
                 if let Granted::Now(op) = shelf.grant(&request) {
-                    let Op::Give { cum, .. } = op else { panic!("a grant is a gift: {op:?}") };
+                    let Op::Give { cum, .. } = op else { panic!("expected Op::Give, got {op:?}") };
                     own.mine -= i128::from(cum - before);
                     write(&mut shelf, &mut seq, op)?;
                     break;
@@ -177,7 +177,7 @@ proptest! {
             Op::Advance { at_ms, .. } | Op::CancelLine { at_ms, .. } => vec![*at_ms],
         };
         prop_assert!(numbers.iter().all(|number| *number <= range::MAX), "{:?}", op);
-        // What was read is written, and read again, as the same.
+        // A parsed operation survives a JSON round trip.
         prop_assert_eq!(read(&json!(op)), Some(op));
     }
 }

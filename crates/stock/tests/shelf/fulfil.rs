@@ -1,4 +1,4 @@
-//! What becomes of an order after its sale: steps, units given back, and two replicas that could not talk.
+//! Tests the fulfilment of an order: its steps, restocked units, and sales by two disconnected replicas.
 
 use domain::Fulfilment::{Cancelled, Packed, Placed, Shipped};
 use domain::sale::{Basket, Line, Purchase, Sale};
@@ -19,7 +19,7 @@ struct Replica {
 }
 
 impl Replica {
-    /// With two copies of a book.
+    /// Creates a replica with two copies of a book.
     fn new(me: ActorId) -> Self {
         let mut replica = Self { shelf: Shelf::new(me, Numbers::new('A', 0, false)), written: Vec::new() };
         let fields = Fields { title: Some("Emma".into()), cost: Money::from_cents(100).ok(), ..Fields::default() };
@@ -31,7 +31,7 @@ impl Replica {
     fn write(&mut self, op: Op) {
         self.written.push(op.clone());
         self.shelf.apply(self.shelf.me(), self.written.len() as u64, op);
-        self.shelf.check().expect("own rights are never below zero");
+        self.shelf.check().expect("own units are never below zero");
     }
 
     fn sell(&mut self) -> Option<Sale> {
@@ -40,7 +40,7 @@ impl Replica {
         match self.shelf.sell(&purchase, 0) {
             Sold::Now(op) => self.write(op),
             Sold::Before(known) => return Some(known.sale),
-            other => panic!("it is there: {other:?}"),
+            other => panic!("expected a sale, got {other:?}"),
         }
         None
     }
@@ -58,7 +58,7 @@ impl Replica {
         Ok(written)
     }
 
-    /// Reads all that the other wrote, and takes back what has to be.
+    /// Applies all entries of `other`, then cancels the own sale or its lines where those entries require it.
     fn read(&mut self, other: &Self) {
         for (seq, op) in (1..).zip(&other.written) {
             self.shelf.apply(other.shelf.me(), seq, op.clone());

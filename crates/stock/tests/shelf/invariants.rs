@@ -1,7 +1,7 @@
-//! The promises of the stock protocol, over random histories of two and three replicas.
+//! Property tests of the invariants of the stock protocol, over random histories of two and three replicas.
 //!
-//! Replicas sell, adjust, ask each other for rights and read each other's journals late, in part, or not at all; the
-//! invariants are recomputed from the union of the journals after every step, not from what any replica believes.
+//! Replicas sell, adjust, request units from each other, and read each other's journals late, in part, or not at all. After
+//! every step, the invariants are computed from the union of the journals, not from the state of any replica.
 
 use domain::sale::{Basket, Line, Purchase, Refused, Sale};
 use domain::{Buyer, Fulfilment, ItemId, Money, OrderId, Shortfall};
@@ -38,7 +38,7 @@ fn steps() -> impl Strategy<Value = Vec<Step>> {
 
 struct Replica {
     shelf: Shelf,
-    /// What this replica holds of every actor's journal, its own included.
+    /// This replica's copy of every journal, its own included.
     held: BTreeMap<ActorId, Vec<Op>>,
     confirmed: BTreeMap<OrderId, u64>,
 }
@@ -68,7 +68,7 @@ impl Replica {
         for void in self.shelf.voids(order) {
             self.write(void);
         }
-        self.shelf.check().expect("own rights are never below zero");
+        self.shelf.check().expect("own units are never below zero");
     }
 
     fn sell(&mut self, order: u8, lines: &[(u8, u64)]) {
@@ -100,7 +100,7 @@ impl Replica {
         }
     }
 
-    /// The lines of which all replicas together hold too few, as far as this one knows.
+    /// Returns the lines for which all replicas together have too few units, as far as this replica knows.
     fn short_everywhere(&self, basket: &Basket) -> Vec<Shortfall> {
         let short = |line: &Line| {
             let book = self.shelf.book(line.item).expect("the opening stock is known");
@@ -163,7 +163,7 @@ impl Shop {
             }
             Step::Adjust { at, item, delta, reference } => {
                 let replica = &mut self.0[at % replicas];
-                // Names are each replica's own here; the tier sends equal ones to one place.
+                // References are unique per replica here. In production, equal references go to the same replica.
                 let reference = format!("{at}-{reference}");
                 if let Ok(Adjusted::Now(ops)) = replica.shelf.adjust(ItemId((*item).into()), *delta, &reference) {
                     for op in ops {
@@ -189,13 +189,13 @@ impl Shop {
         }
     }
 
-    /// Every journal, from its owner.
+    /// Returns every journal, as its writer holds it.
     fn union(&self) -> BTreeMap<ActorId, Vec<Op>> {
         self.0.iter().map(|r| (r.shelf.me(), r.held.get(&r.shelf.me()).cloned().unwrap_or_default())).collect()
     }
 
-    /// Whose sales of each order leave the house, or will: the smallest actor's, unless the order was cancelled; and of
-    /// those who have shipped it all, for two that could not talk may both have done so.
+    /// Returns the sales of each order whose books leave the shop. These are all shipped sales, because two disconnected
+    /// replicas may both have shipped. If there is none, it is the sale of the smallest actor, unless the order was cancelled.
     fn leaving(&self) -> BTreeMap<OrderId, Vec<Sale>> {
         let (mut sales, mut shipped, mut cancelled) = (BTreeMap::new(), BTreeSet::new(), BTreeSet::new());
         for (actor, op) in self.union().into_iter().flat_map(|(actor, ops)| ops.into_iter().map(move |op| (actor, op)))
@@ -220,7 +220,7 @@ impl Shop {
         sales.into_iter().map(of_order).collect()
     }
 
-    /// Units that came in, and neither left nor will.
+    /// Returns the expected stock of each book: the added units, minus those that were removed or are in a valid sale.
     fn left(&self) -> BTreeMap<ItemId, i128> {
         let mut left: BTreeMap<ItemId, i128> = BTreeMap::new();
         for op in self.union().into_values().flatten() {
@@ -236,7 +236,7 @@ impl Shop {
         left
     }
 
-    fn nothing_is_oversold(&self) {
+    fn assert_not_oversold(&self) {
         for (item, left) in self.left() {
             assert!(left >= 0, "item {item} is oversold by {}", -left);
         }
@@ -247,7 +247,7 @@ impl Shop {
     }
 
     fn settle(&mut self) {
-        // Reading may make voids, which are to be read in turn.
+        // Reading a journal can write `Void` entries, which the other replicas have to read in turn.
         for _ in 0..4 {
             for from in 0..self.0.len() {
                 for to in 0..self.0.len() {
@@ -257,7 +257,7 @@ impl Shop {
         }
     }
 
-    fn all_agree(&self) {
+    fn assert_converged(&self) {
         for replica in &self.0[1..] {
             assert_eq!(replica.held, self.0[0].held);
             for item in (0..3).map(ItemId) {
@@ -278,7 +278,7 @@ impl Shop {
         }
         for (item, left) in self.left() {
             let total = self.0[0].shelf.book(item).map_or(0, stock::Book::total);
-            assert_eq!(i128::from(total), left, "item {item}: what did not leave is on the shelf");
+            assert_eq!(i128::from(total), left, "item {item}: all unsold units are in stock");
         }
     }
 
@@ -288,19 +288,19 @@ impl Shop {
             Op::Void { order: of } | Op::Advance { order: of, to: Fulfilment::Cancelled, .. } if *of == order => -1,
             _ => 0,
         };
-        self.union().values().flatten().map(count).sum::<i32>().try_into().expect("nothing is taken back twice")
+        self.union().values().flatten().map(count).sum::<i32>().try_into().expect("no sale is cancelled twice")
     }
 }
 
-fn the_promises_hold(replicas: usize, steps: &[Step]) {
+fn check_invariants(replicas: usize, steps: &[Step]) {
     let mut shop = Shop::open(replicas);
     for step in steps {
         shop.play(step);
-        shop.nothing_is_oversold();
+        shop.assert_not_oversold();
     }
     shop.settle();
-    shop.nothing_is_oversold();
-    shop.all_agree();
+    shop.assert_not_oversold();
+    shop.assert_converged();
 }
 
 proptest! {
@@ -308,11 +308,11 @@ proptest! {
 
     #[test]
     fn two_replicas_never_oversell_and_agree_once_they_have_read_each_other(steps in steps()) {
-        the_promises_hold(2, &steps);
+        check_invariants(2, &steps);
     }
 
     #[test]
     fn three_replicas_never_oversell_and_agree_once_they_have_read_each_other(steps in steps()) {
-        the_promises_hold(3, &steps);
+        check_invariants(3, &steps);
     }
 }

@@ -1,4 +1,4 @@
-//! A basket of several lines: sold whole or not at all, wherever its units are, and refused with all that it lacks.
+//! Tests baskets with several lines: all are sold or none, wherever the units are, and a refusal names every short line.
 
 use domain::sale::{Basket, Line, Purchase, Refused};
 use domain::{Buyer, ItemId, OrderId, Quantity, Shortfall};
@@ -34,7 +34,7 @@ struct Shop {
 }
 
 impl Shop {
-    /// With so many units of each book at A and at B.
+    /// Creates a shop from tuples of a book, its units at A, and its units at B.
     fn with(stock: &[(u32, u64, u64)]) -> Self {
         let mut shop = Self {
             a: Shelf::new(A, Numbers::new('A', 0, false)),
@@ -58,7 +58,7 @@ impl Shop {
         self.seq += 1;
         for shelf in [&mut self.a, &mut self.b] {
             shelf.apply(by, self.seq, op.clone());
-            shelf.check().expect("own rights are never below zero");
+            shelf.check().expect("own units are never below zero");
         }
     }
 
@@ -97,7 +97,7 @@ fn lines_whose_units_are_spread_over_two_catalogs_are_gathered_one_after_the_oth
     let mut helped = SaleWithPeers::new(purchase.clone());
     let mut step = helped.decided(Err(NotSold::Short(vec![lack(2, 1, 2), lack(3, 0, 1)])), AT_ONCE);
     for item in [2, 3] {
-        // To the last unit: what is left at the holder is of no use to a sale that is made here.
+        // `Gather` takes even the last unit, because the sale is made here and can't use units at the holder.
         let request = Ask { item: ItemId(item), at_least: 1, mode: TransferMode::Gather };
         assert_eq!(step, Step::Ask { from: B, request });
         let Granted::Now(give) = shop.b.grant(&request.by(A)) else { panic!("B has one") };

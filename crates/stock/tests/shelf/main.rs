@@ -1,4 +1,4 @@
-//! Tests of the shelf through its public API: what a batch decides, and what holds after any sequence of entries.
+//! Tests of the shelf through its public API: the decisions of a batch, and the invariants after any sequence of entries.
 
 mod causes;
 mod extremes;

@@ -1,4 +1,4 @@
-//! Taking over from an actor that is gone: its last sales first, with the units for them, then what is left.
+//! Tests the takeover from a retired actor: first its last sales with their units, then its remaining units.
 
 use domain::sale::{RecordedSale, Sale, SaleRef, SoldLine};
 use domain::{Buyer, ItemId, Money, OrderId, OrderNumber};
@@ -11,7 +11,7 @@ const LOST: ActorId = ActorId::from_bits(2);
 const ALSO_LOST: ActorId = ActorId::from_bits(3);
 const BOOK: ItemId = ItemId(7);
 
-/// A shelf on which each of these actors has minted so many units of the one book.
+/// Returns a shelf with one book, of which each actor has added the given number of units.
 fn shelf(units: &[(ActorId, u64)]) -> Shelf {
     let mut shelf = Shelf::new(ME, Numbers::new('A', 0, false));
     for (actor, n) in units {

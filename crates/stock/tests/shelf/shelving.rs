@@ -1,4 +1,4 @@
-//! Books that are imported: new ones, known ones, and those whose id was drawn for them.
+//! Tests imports of new books, known books, and books whose id the import chose.
 
 use crate::no_rows::NoRows;
 use domain::cover::{Media, hash_of};
@@ -19,11 +19,11 @@ fn book(id: u32, nth: u64) -> NewBook {
     NewBook::counted(ItemId(id), fields, 2)
 }
 
-/// A book's number, its ISBN and its units.
-type OnTheShelf = (u32, Option<Isbn>, u64);
+/// A book's id, ISBN and units.
+type BookSummary = (u32, Option<Isbn>, u64);
 
-/// What each batch led to, one after the other, and the books afterwards.
-fn shelved(batches: Vec<Vec<NewBook>>) -> (Vec<Shelved>, Vec<OnTheShelf>) {
+/// Runs these imports in order. Returns the result of each, and the books afterwards.
+fn shelved(batches: Vec<Vec<NewBook>>) -> (Vec<Shelved>, Vec<BookSummary>) {
     let commands: Vec<_> = batches.into_iter().map(Command::Shelve).collect();
     let numbers = Numbers::new('A', 0, false);
     let loaded = Batch::load(&NoRows, ME, numbers, 7, &commands, &[]);
@@ -34,7 +34,8 @@ fn shelved(batches: Vec<Vec<NewBook>>) -> (Vec<Shelved>, Vec<OnTheShelf>) {
     (decided.replies.into_iter().map(Reply::shelved).collect(), books.collect())
 }
 
-/// What is told after these commands of book 5, which is there, and how many images are to be stored.
+/// Imports book 5, then runs these commands. Returns their replies, the cover of the book, the number of images to store, and
+/// the number of entries.
 fn covered(commands: Vec<Command>) -> (Vec<Reply>, Option<Cover>, usize, usize) {
     let commands: Vec<_> = [Command::Shelve(vec![book(5, 1)])].into_iter().chain(commands).collect();
     let loaded = Batch::load(&NoRows, ME, Numbers::new('A', 0, false), 7, &commands, &[]);
@@ -54,17 +55,17 @@ fn a_cover_is_named_by_one_entry_its_bytes_are_stored_and_it_can_be_taken_away()
     let (item, one) = (ItemId(5), image(b"one"));
     let give = |item, image| Command::Cover { item, image };
     let entries = covered(Vec::new()).3;
-    let (told, cover, stored, written) = covered(vec![give(item, Some(one.clone())), give(item, Some(one.clone()))]);
-    assert!(told.into_iter().all(|reply| reply.adjusted().is_ok()));
-    // Handed in again, it changes nothing; its bytes may be missing, so they are stored.
+    let (replies, cover, stored, written) = covered(vec![give(item, Some(one.clone())), give(item, Some(one.clone()))]);
+    assert!(replies.into_iter().all(|reply| reply.adjusted().is_ok()));
+    // Setting the same cover again writes no entry. Its image is stored again, because the replica may lack it.
     assert_eq!((cover, stored, written - entries), (Some(one.cover), 2, 1));
     let (_, cover, stored, written) = covered(vec![give(item, Some(one.clone())), give(item, None), give(item, None)]);
     assert_eq!((cover, stored, written - entries), (None, 1, 2));
-    let (told, _, stored, written) = covered(vec![give(ItemId(6), Some(one.clone()))]);
-    assert!(told.into_iter().all(|reply| reply.adjusted().is_err()), "there is no such book");
-    assert_eq!((stored, written), (0, entries), "what is refused changes nothing");
+    let (replies, _, stored, written) = covered(vec![give(ItemId(6), Some(one.clone()))]);
+    assert!(replies.into_iter().all(|reply| reply.adjusted().is_err()), "there is no such book");
+    assert_eq!((stored, written), (0, entries), "a refused command changes nothing");
     let (_, cover, stored, written) = covered(vec![Command::Keep(one)]);
-    assert_eq!((cover, stored, written), (None, 1, entries), "what is fetched is in no journal");
+    assert_eq!((cover, stored, written), (None, 1, entries), "a fetched image writes no entry");
 }
 
 #[test]
@@ -78,41 +79,44 @@ fn a_cover_does_not_come_in_without_its_bytes() {
 #[test]
 fn an_id_that_was_drawn_is_refused_where_it_is_another_books_and_the_same_question_again_changes_nothing() {
     let drawn = |id, nth| NewBook { drawn: true, ..book(id, nth) };
-    let (told, books) = shelved(vec![vec![drawn(5, 1)], vec![drawn(5, 2), drawn(6, 3)], vec![drawn(5, 1)]]);
-    assert_eq!(told[0], Shelved { added: 1, ..Shelved::default() });
-    assert_eq!(told[1], Shelved { added: 1, taken: vec![ItemId(5)], ..Shelved::default() });
-    assert_eq!(told[2], Shelved::default());
+    let (replies, books) = shelved(vec![vec![drawn(5, 1)], vec![drawn(5, 2), drawn(6, 3)], vec![drawn(5, 1)]]);
+    assert_eq!(replies[0], Shelved { added: 1, ..Shelved::default() });
+    assert_eq!(replies[1], Shelved { added: 1, taken: vec![ItemId(5)], ..Shelved::default() });
+    assert_eq!(replies[2], Shelved::default());
     assert_eq!(books, [(5, isbn(1), 2), (6, isbn(3), 2)]);
 }
 
 #[test]
 fn what_was_sold_since_a_book_came_is_not_back_when_the_same_question_is_asked_again() {
     let sold = Command::Adjust { item: ItemId(5), delta: -1, reference: "one is gone".into() };
-    let told = |first: NewBook, then: NewBook| {
+    let import_twice = |first: NewBook, then: NewBook| {
         let commands = vec![Command::Shelve(vec![first]), sold.clone(), Command::Shelve(vec![then])];
         let loaded = Batch::load(&NoRows, ME, Numbers::new('A', 0, false), 7, &commands, &[]);
         let mut batch = loaded.unwrap_or_else(|never| match never {});
         let opening = || Op::Open { replica: "catalogA".into() };
         let decided = decide(&mut batch, Draft::new(ME, Held::default()), opening, commands);
-        let told = decided.replies.into_iter().next_back().expect("an answer").shelved();
-        (told.recount, told.unsure)
+        let reply = decided.replies.into_iter().next_back().expect("an answer").shelved();
+        (reply.recount, reply.unsure)
     };
     let drawn = NewBook { drawn: true, ..book(5, 1) };
     let (nothing, five) = ((vec![], vec![]), ItemId(5));
-    assert_eq!(told(drawn.clone(), drawn), nothing);
-    // It may have come long ago as well: that is told.
-    assert_eq!(told(book(5, 1), NewBook { again: true, ..book(5, 1) }), (vec![], vec![five]));
-    assert_eq!(told(book(5, 1), NewBook { again: true, units: Some(7), ..book(5, 1) }), (vec![(five, 7)], vec![]));
-    // A file that comes later says what was counted.
-    assert_eq!(told(book(5, 1), book(5, 1)), (vec![(five, 2)], vec![]));
+    assert_eq!(import_twice(drawn.clone(), drawn), nothing);
+    // The book may also come from an earlier import, so it is reported as unsure.
+    assert_eq!(import_twice(book(5, 1), NewBook { again: true, ..book(5, 1) }), (vec![], vec![five]));
+    assert_eq!(
+        import_twice(book(5, 1), NewBook { again: true, units: Some(7), ..book(5, 1) }),
+        (vec![(five, 7)], vec![])
+    );
+    // A later import is no retry, so its count leads to a stock-take.
+    assert_eq!(import_twice(book(5, 1), book(5, 1)), (vec![(five, 2)], vec![]));
 }
 
 #[test]
 fn a_known_book_without_a_count_keeps_its_units_and_a_new_one_has_none() {
     let uncounted = |id, nth| NewBook { units: None, ..book(id, nth) };
-    let (told, books) = shelved(vec![vec![book(5, 1), uncounted(6, 2)], vec![uncounted(5, 3), uncounted(6, 2)]]);
-    assert_eq!(told[0].added, 2);
-    assert_eq!(told[1], Shelved { changed: 1, ..Shelved::default() });
+    let (replies, books) = shelved(vec![vec![book(5, 1), uncounted(6, 2)], vec![uncounted(5, 3), uncounted(6, 2)]]);
+    assert_eq!(replies[0].added, 2);
+    assert_eq!(replies[1], Shelved { changed: 1, ..Shelved::default() });
     assert_eq!(books, [(5, isbn(3), 2), (6, isbn(2), 0)]);
 }
 
@@ -120,8 +124,8 @@ fn a_known_book_without_a_count_keeps_its_units_and_a_new_one_has_none() {
 fn an_update_changes_what_it_has_and_adds_no_incomplete_book() {
     let update =
         |id| NewBook::counted(ItemId(id), Fields { cost: Money::from_cents(200).ok(), ..Fields::default() }, 2);
-    let (told, books) = shelved(vec![vec![book(5, 1)], vec![update(5), update(6)]]);
-    assert_eq!(told[1], Shelved { changed: 1, incomplete: vec![ItemId(6)], ..Shelved::default() });
+    let (replies, books) = shelved(vec![vec![book(5, 1)], vec![update(5), update(6)]]);
+    assert_eq!(replies[1], Shelved { changed: 1, incomplete: vec![ItemId(6)], ..Shelved::default() });
     assert_eq!(books, [(5, isbn(1), 2)]);
 }
 

@@ -1,4 +1,4 @@
-//! Spreading and handing over: units go where they should be, and none is lost or made on the way.
+//! Tests rebalancing and transfers: units reach the right replica, and none is lost or created.
 
 use domain::ItemId;
 use journal::ActorId;
@@ -33,7 +33,7 @@ impl Shop {
         self.seqs[by] += 1;
         for shelf in &mut self.shelves {
             shelf.apply(actor(by), self.seqs[by], op.clone());
-            shelf.check().expect("own rights are never below zero");
+            shelf.check().expect("own units are never below zero");
         }
     }
 
@@ -65,7 +65,7 @@ impl Shop {
             };
             match self.shelves[giver].grant(&request) {
                 Granted::Now(op) => self.write(giver, &op),
-                other => panic!("what was wished for can be given, not {other:?}"),
+                other => panic!("expected a granted transfer, got {other:?}"),
             }
         }
         asked

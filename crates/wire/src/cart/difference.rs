@@ -52,7 +52,7 @@ impl Layouts {
                 return Err(LayoutDiffError::Holds((*name).to_owned()));
             }
         }
-        // Replicas that an unfinished change gave up stay given up, unless they are added again.
+        // Replicas that an unfinished change declared lost stay lost, unless they are added again.
         let given_up = self.next().into_iter().flat_map(|next| &next.lost).map(String::as_str);
         let lost = given_up.chain(difference.lost.iter().copied());
         let lost = lost.filter(|name| !holders.contains_key(*name)).map(str::to_owned).collect();
@@ -81,7 +81,7 @@ mod tests {
         let difference = LayoutDiff { add: vec![("cartD", "host".into())], remove: vec!["cartA"], lost: vec!["cartB"] };
         let wanted = now.differing(&difference).expect("a layout");
         assert_eq!((names(&wanted), wanted.lost.len()), (vec!["cartC", "cartD"], 1));
-        // A change that replaces an unfinished one still gives up the same replica.
+        // A change that replaces an unfinished one keeps its lost replica.
         let coming = now.change(wanted).expect("a change");
         let wanted = coming.differing(&LayoutDiff { add: vec![("cartA", "a".into())], ..LayoutDiff::default() });
         let wanted = wanted.expect("a layout");

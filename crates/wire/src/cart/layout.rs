@@ -245,7 +245,7 @@ impl Layouts {
         }
     }
 
-    /// Merges what another process knows, and returns whether anything was new.
+    /// Merges the layouts that another process knows. Returns whether anything changed.
     pub fn join(&mut self, other: &Self) -> bool {
         let before = self.clone();
         if other.epoch() > self.epoch() {
