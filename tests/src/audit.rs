@@ -197,7 +197,10 @@ impl Cluster {
                 |row: &OrderRow| kept.iter().filter(|other| other.uuid == row.uuid).cloned().collect::<Vec<_>>();
             let lost: Vec<_> = told.difference(&kept).map(|row| (row, listed(row))).collect();
             let (missing, all) = (lost.len(), told.len());
-            assert!(lost.is_empty(), "{name} lacks {missing} of {all} orders; told, and listed instead: {lost:#?}");
+            assert!(
+                lost.is_empty(),
+                "{name} lacks {missing} of {all} orders; confirmed, and listed instead: {lost:#?}"
+            );
         }
     }
 

@@ -84,7 +84,8 @@ impl Builder {
         Self { store: Some(address.into()), ..self }
     }
 
-    /// Keeps the data in files also if `TEST_STORE=postgres`, for a test about the files or about replicas with data of their own.
+    /// Keeps the data in files even if `TEST_STORE=postgres`, for tests of the files or of replicas with their own
+    /// data.
     #[must_use]
     pub fn in_files(self) -> Self {
         Self { only_files: true, ..self }
@@ -118,7 +119,7 @@ impl Builder {
         shop.keeps_open(database);
         let taken =
             shop.command("catalog", &["init", "--name", "catalogA", "--seed", &shop.seed().to_string_lossy()]).await;
-        assert!(taken.status.success(), "the opening stock was not taken in: {taken:?}");
+        assert!(taken.status.success(), "the import of the opening stock failed: {taken:?}");
         shop
     }
 
@@ -162,10 +163,10 @@ impl Builder {
         let mut text =
             launch::env_cfg("The shop of one test.", names.enumerate().map(|(index, name)| (name, ports.port(index))));
         if let Some(address) = &self.zookeeper {
-            writeln!(text, "membership=zookeeper\nzookeeper={address}").expect("a text takes everything");
+            writeln!(text, "membership=zookeeper\nzookeeper={address}").expect("writing to a String can't fail");
         }
         if let Some(address) = &self.store {
-            writeln!(text, "store={address}").expect("a text takes everything");
+            writeln!(text, "store={address}").expect("writing to a String can't fail");
         }
         text
     }

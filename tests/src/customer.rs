@@ -159,7 +159,7 @@ impl Bought {
             return Err(answer);
         }
         let (number, copies) = (answer.integer("/order/id"), answer.integer("/order/copies"));
-        let uuid: Uuid = answer.string("/order/uuid").parse().expect("an order's uuid is one");
+        let uuid: Uuid = answer.string("/order/uuid").parse().expect("the order's uuid is valid");
         let published = format!(
             r#"{{"message":"Item with id {item} bought successfully.","order":{{"id":{number},"uuid":"{uuid}","copies":{copies}}},"status":"Success","validation_code":200}}"#
         );

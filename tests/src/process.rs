@@ -34,7 +34,7 @@ impl Process {
 
     /// Returns the exit status if the process has ended.
     pub(crate) fn ended(&mut self) -> Option<ExitStatus> {
-        self.child.try_wait().expect("a child can be asked")
+        self.child.try_wait().expect("the child's status can be read")
     }
 
     /// Sends SIGKILL and waits until the process has ended.

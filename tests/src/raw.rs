@@ -10,7 +10,7 @@ use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::TcpStream;
 
 /// Time limit for an answer.
-const PATIENCE: Duration = Duration::from_secs(20);
+const ANSWER_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// Returns the bytes of a request, with `Connection: close` and the length of the body.
 pub fn request(method: &str, target: &[u8], headers: &[(&str, &[u8])], body: &[u8]) -> Vec<u8> {
@@ -45,14 +45,14 @@ pub async fn exchange(address: SocketAddr, request: &[u8], then: Then) -> Result
     let (mut reader, mut writer) = stream.into_split();
     let mut received = Vec::new();
     // A server that refuses early need not read the whole request, so writing may fail.
-    let (read, ()) = tokio::join!(tokio::time::timeout(PATIENCE, reader.read_to_end(&mut received)), async {
-        drop(tokio::time::timeout(PATIENCE, writer.write_all(request)).await);
+    let (read, ()) = tokio::join!(tokio::time::timeout(ANSWER_TIMEOUT, reader.read_to_end(&mut received)), async {
+        drop(tokio::time::timeout(ANSWER_TIMEOUT, writer.write_all(request)).await);
         if then == Then::Ends {
             drop(writer.shutdown().await);
         }
     });
     match read {
-        Err(_) => return Err(format!("nothing more after {PATIENCE:?}; came: {}", shown(&received))),
+        Err(_) => return Err(format!("nothing more after {ANSWER_TIMEOUT:?}; came: {}", shown(&received))),
         // The answer may be complete even if the connection was reset afterwards.
         Ok(_) if received.is_empty() => return Err("closed without an answer".into()),
         Ok(_) => (),

@@ -92,13 +92,13 @@ pub async fn until_status(status: u16, request: impl AsyncFn() -> Answer) -> Ans
     awaits(TASK_TIMEOUT, "the shop answers", attempt).await.has_status(status).clone()
 }
 
-/// A customer of a delivery, for the API.
+/// Returns the API's JSON for a customer with a delivery address.
 pub fn ada(email: &str) -> Value {
     let address = json!({"street": "Rechenweg 12", "postal_code": "80331", "city": "München", "country": "DE"});
     json!({"name": "Ada Lovelace", "email": email, "address": address, "payment": "invoice", "note": "Ring twice"})
 }
 
-/// Orders two copies of book 1 and one of book 2 for [`ada`]. The address is also the idempotency key.
+/// Orders two copies of book 1 and one of book 2 for [`ada`]. The e-mail address is also the idempotency key.
 pub async fn orders(customer: &Customer, email: &str) -> Answer {
     let body = json!({"lines": [{"item": 1, "quantity": 2}, {"item": 2, "quantity": 1}], "customer": ada(email)});
     let request = || customer.request(Method::POST, "/api/v1/orders").header("Idempotency-Key", email).json(&body);

@@ -125,7 +125,7 @@ impl Cluster {
         let mut text = fs::read_to_string(&self.config).expect("env.cfg is there");
         for (index, name) in (self.roster.members().len()..).zip(names) {
             let port = self.ports.port(index);
-            writeln!(text, "{name}_ip=127.0.0.1\n{name}_port={port}").expect("a text takes everything");
+            writeln!(text, "{name}_ip=127.0.0.1\n{name}_port={port}").expect("writing to a String can't fail");
         }
         fs::write(&self.config, text).expect("env.cfg can be written");
         self.roster = Roster::load(&self.config).expect("the harness writes a correct env.cfg");
@@ -191,7 +191,7 @@ impl Cluster {
         let mut command = bookend().serve(&member.name);
         command.env("ENV_CFG", &self.config).env("DATA_DIR", self.paths.root()).env_remove("MOST_DATA_MIB");
         further(&mut command);
-        let process = Process::start(&mut command, &self.log(&member.name)).expect("a program that is there starts");
+        let process = Process::start(&mut command, &self.log(&member.name)).expect("the program starts");
         let before = self.processes().insert(name.to_owned(), process);
         assert!(before.is_none(), "{name} is running already");
     }
@@ -275,7 +275,7 @@ impl Cluster {
         let mut command = tokio::process::Command::from(bookend().command());
         command.args(arguments).env("ENV_CFG", &self.config).env("DATA_DIR", self.paths.root()).kill_on_drop(true);
         let output = tokio::time::timeout(Duration::from_mins(1), command.output());
-        output.await.expect("a command ends within a minute").expect("a program that is there starts")
+        output.await.expect("a command ends within a minute").expect("the program starts")
     }
 
     /// Runs a subcommand of a tier, such as `catalog export`, and returns its output.
@@ -289,7 +289,7 @@ impl Cluster {
         let mut command = tokio::process::Command::from(bookend().tier_command(tier));
         command.args(arguments).env("ENV_CFG", config).env("DATA_DIR", self.paths.root()).kill_on_drop(true);
         let output = tokio::time::timeout(Duration::from_mins(1), command.output());
-        output.await.expect("a subcommand ends within a minute").expect("a program that is there starts")
+        output.await.expect("a subcommand ends within a minute").expect("the program starts")
     }
 
     // ---- clients
@@ -372,5 +372,5 @@ pub(crate) fn client() -> Client {
         .tcp_nodelay(true)
         .http1_only()
         .build()
-        .expect("this client needs nothing from its surroundings")
+        .expect("the HTTP client can be built")
 }

@@ -19,7 +19,7 @@ pub async fn awaits<T>(deadline: Duration, what: &str, mut probe: impl AsyncFnMu
         let in_time = began.elapsed() <= deadline;
         match probe().await {
             Ok(found) if in_time => return found,
-            Ok(_) => panic!("{what}: it came, but later than {deadline:?}"),
+            Ok(_) => panic!("{what}: succeeded, but later than {deadline:?}"),
             Err(why) if !in_time => panic!("{what}: not within {deadline:?}. {why}"),
             Err(_) => tokio::time::sleep((began.elapsed() / 10).clamp(MIN_PAUSE, MAX_PAUSE)).await,
         }

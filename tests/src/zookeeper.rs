@@ -85,7 +85,9 @@ impl ZooKeeper {
     async fn serves(&self) {
         awaits(SERVES_WITHIN, "ZooKeeper serves", async || {
             let socket = self.socket();
-            let said = tokio::task::spawn_blocking(move || read_status(socket)).await.expect("asking does not panic");
+            let said = tokio::task::spawn_blocking(move || read_status(socket))
+                .await
+                .expect("the status request does not panic");
             let log = || fs::read_to_string(self.directory.path().join("log")).unwrap_or_default();
             if said.contains("Mode: standalone") {
                 Ok(())

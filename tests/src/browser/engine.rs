@@ -120,7 +120,8 @@ impl Engine {
     }
 }
 
-/// Returns a command that can't raise its priority. As root, Chromium does, and the shops of other tests miss their timeouts.
+/// Returns a command that can't raise its priority. As root, Chromium raises it, which causes timeouts in the shops of
+/// other tests.
 fn at_normal_priority(program: &str) -> Command {
     let limited = |program: &str| {
         let mut command = Command::new("setpriv");

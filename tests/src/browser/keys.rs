@@ -4,7 +4,7 @@ use super::Browser;
 use super::engine::Engine;
 use serde_json::{Value, json};
 
-/// Maximum key presses on one page. No page has as many places to stop.
+/// Maximum key presses on one page. No page has this many tab stops.
 const MAX_PRESSES: usize = 400;
 
 /// Returns the focused element and whether its focus is visible, or null if no element has the focus. The element needs an

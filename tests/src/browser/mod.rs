@@ -94,7 +94,7 @@ impl Browser<'_> {
         let asks = json!({"script": "return [performance.timeOrigin, document.readyState]", "args": []});
         let before = self.post("/execute/sync", asks.clone()).await;
         does().await;
-        awaits(SHOWN_WITHIN, "another page is there", async || {
+        awaits(SHOWN_WITHIN, "the next page has loaded", async || {
             let now = self.session.tried("POST", "/execute/sync", Some(&asks)).await?;
             if now[0] != before[0] && now[1] == "complete" { Ok(()) } else { Err(self.address().await) }
         })
@@ -182,8 +182,8 @@ impl Browser<'_> {
         self.does(selector, "value", &json!({"text": file.to_string_lossy()})).await;
     }
 
-    /// Saves a screenshot under `target/browser/`, or `target/browser/firefox/` for Firefox, if `PICTURES` is set: they take a
-    /// tenth of the time of these tests.
+    /// Saves a screenshot under `target/browser/`, or `target/browser/firefox/` for Firefox. Does so only if `PICTURES`
+    /// is set, because screenshots take a tenth of the run time of these tests.
     ///
     /// # Panics
     /// If the file can't be written.

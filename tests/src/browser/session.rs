@@ -42,7 +42,7 @@ impl Session {
         let port = ports.port(0);
         let home = log.parent().expect("a log is in a directory");
         let mut command = engine.driver([port, ports.port(1)], home);
-        let process = Process::start(&mut command, log).expect("a program that is there starts");
+        let process = Process::start(&mut command, log).expect("the program starts");
         let http = web_client::plain().timeout(COMMAND_TIMEOUT).build().expect("a client");
         let log = log.to_owned();
         let mut session = Self { id: String::new(), browser: None, port, http, log, _process: process, _ports: ports };

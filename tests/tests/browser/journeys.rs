@@ -51,7 +51,7 @@ pub(crate) async fn told_to_owner(owner: &Browser<'_>, path: &str) -> Vec<String
     let asks = "
         const [path] = given;
         const page = await (await fetch(path)).text();
-        // Without the state that it came with, which may be from before the last line: that of now is in the page as it comes.
+        // Omits `data-state`, which may predate the last line. The fetched `page` has the current state.
         const shown = document.querySelector('main').innerHTML.replace(/ data-state=\"[^\"]*\"/, '');
         const list = await (await fetch(`/api/v1${path}`)).json();
         const body = JSON.stringify({ actor: 'f'.repeat(32), since: {} });
@@ -187,7 +187,7 @@ async fn two_carts_become_one_where_their_owner_signs_in_and_all_of_it_is_bought
         elsewhere.shows(".receipt tbody th", &titles).await;
         browser.opens(&format!("{at_home}/cart")).await;
         browser.says("h1", "Your cart").await;
-        assert_eq!(browser.texts(".row").await, [""; 0], "what was bought is in the cart no more");
+        assert_eq!(browser.texts(".row").await, [""; 0], "the purchased items have left the cart");
     })
     .await;
 }
@@ -229,7 +229,7 @@ async fn of_two_who_give_the_same_gift_the_second_is_told_in_time_and_the_owner_
         assert_eq!(owner.texts(".given").await, [""; 0], "the owner sees nothing of it");
         let after = told_to_owner(&owner, &path).await;
         let new: Vec<&String> = after.iter().filter(|line| !before.contains(line)).collect();
-        assert!(new.is_empty() && after.len() == before.len(), "the owner's browser is told of it: {new:#?}");
+        assert!(new.is_empty() && after.len() == before.len(), "the gift is revealed to the owner's browser: {new:#?}");
     })
     .await;
     shop.wait_for_complete_carts(TIMEOUT).await;
@@ -298,7 +298,7 @@ async fn the_link_of_an_order_opens_it_anywhere_and_another_link_opens_nothing(e
         let answer = shop.customer().opens(&wrong.replace(&shop.url("frontendB"), "")).await;
         answer.has_status(404);
         for what in [heading.as_str(), secret.as_str(), "RPCs", "10.00", "Sold"] {
-            assert!(!answer.text.contains(what), "{what} is in what somebody sees who has not the link: {answer}");
+            assert!(!answer.text.contains(what), "{what} is visible without the order's link: {answer}");
             assert!(!anywhere.texts("html").await.concat().contains(what), "{what}");
         }
     })

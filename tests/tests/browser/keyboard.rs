@@ -253,7 +253,7 @@ async fn the_focus_gets_to_everything_on_a_page_and_out_of_it_both_ways(engine: 
         assert!(places.is_sorted(), "{path}: the focus jumps: {there:#?}");
         let missed: Vec<&u64> = wanted.iter().filter(|place| !places.contains(place)).collect();
         assert!(missed.is_empty(), "{path}: the focus does not get to {missed:?}, only to {there:#?}");
-        // Moves back from the last control, without leaving the page before.
+        // Reloads and tabs only as far as the last control, so that the focus stays in the page. Then tabs backwards.
         browser.reloads().await;
         browser.is_ready().await;
         for _ in &places {
@@ -261,6 +261,6 @@ async fn the_focus_gets_to_everything_on_a_page_and_out_of_it_both_ways(engine: 
         }
         let back: Vec<u64> = browser.stops(Key::TabBack).await.iter().map(|stop| stop.place).collect();
         let others: Vec<u64> = places.iter().rev().skip(1).copied().collect();
-        assert_eq!(back, others, "{path}: the way back is another one");
+        assert_eq!(back, others, "{path}: the backward tab order differs");
     }
 }

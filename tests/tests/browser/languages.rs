@@ -84,7 +84,11 @@ async fn what_a_browser_has_at_hand_offline_is_in_the_language_that_was_chosen(e
         const language = async (path) => (await caches.match(path))?.headers.get('content-language');
         while (Date.now() < until && (await language('/lists/shell')) !== 'de') await new Promise((on) => setTimeout(on, 50));
         return [await language('/lists/shell'), await language('/offline'), await language('/about')];";
-    assert_eq!(browser.runs(at_hand, &[]).await, json!(["de", "de", Value::Null]), "a page of before is forgotten");
+    assert_eq!(
+        browser.runs(at_hand, &[]).await,
+        json!(["de", "de", Value::Null]),
+        "pages cached in the old language are dropped"
+    );
     shop.kill("frontend").await;
     puts(&browser, "Momo").await;
     browser.says("#status", "Offline: auf diesem Gerät gespeichert").await;

@@ -128,7 +128,7 @@ async fn without_a_script_a_list_is_made_edited_and_passed_on_by_forms(engine: E
     browser.keeps_picture("list-without-script").await;
     browser.clicks("section:has(#share) a").await;
     browser.says(".times", "× 3").await;
-    assert!(browser.texts("main form").await.is_empty(), "a link to read has no forms");
+    assert!(browser.texts("main form").await.is_empty(), "a read-only page has no forms");
     browser.keeps_picture("list-to-read").await;
     // The shop remembers the list for this browser.
     browser.opens(&format!("{url}/lists")).await;

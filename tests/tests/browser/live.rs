@@ -24,7 +24,7 @@ async fn the_last_copy_that_is_bought_in_another_window_is_sold_out_here_and_a_r
     let disabled = browser.runs("return document.querySelector('form.buy button').disabled", &[]).await;
     assert_eq!(disabled, Value::Bool(true));
     browser.reloads().await;
-    assert_eq!(browser.texts("form.buy").await, [""; 0], "what is sold out has no form");
+    assert_eq!(browser.texts("form.buy").await, [""; 0], "a sold-out book has no form");
     shop.operator().puts("catalogB", 4, &json!({"delta": 20})).await.has_status(201);
     browser.says("#offer .stock", "In stock").await;
     browser.clicks("form.buy button").await;

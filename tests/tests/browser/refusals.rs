@@ -8,7 +8,7 @@ use reqwest::Method;
 use std::time::Duration;
 use tests::{Answer, Engine, awaits};
 
-/// Time limit until there are so many requests that the next one must wait.
+/// Time limit until the rate limiter refuses a request.
 const TIMEOUT: Duration = Duration::from_secs(20);
 
 /// The heading of the page for a visitor with too many requests.
@@ -48,7 +48,7 @@ async fn no_page_that_says_what_went_wrong_breaks_a_rule_of_accessibility() {
         }
     };
     let slowed = async {
-        awaits(TIMEOUT, "too many come at once", async || match comes().await.status {
+        awaits(TIMEOUT, "the rate limiter refuses a request", async || match comes().await.status {
             429 => Ok(()),
             status => Err(status.to_string()),
         })
@@ -59,7 +59,7 @@ async fn no_page_that_says_what_went_wrong_breaks_a_rule_of_accessibility() {
             form.append(Object.assign(document.createElement('input'), { type: 'hidden', name, value }));
             form.action = formAction;
             form.submit();";
-        // The browser may be the first that is allowed again, so it tries until it is refused.
+        // The browser's request may get the next free slot of the rate limiter, so it retries until it is refused.
         loop {
             browser.opens(&format!("{url}/books/1")).await;
             browser.runs(puts, &[]).await;

@@ -10,7 +10,7 @@ struct Journey<'a> {
     service: Service,
     browser: Browser<'a>,
     way: Way,
-    /// The index in pairs of an English and a German text.
+    /// The index into `[English, German]` pairs of texts.
     language: usize,
 }
 

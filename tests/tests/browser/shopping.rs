@@ -12,7 +12,7 @@ in_each_browser! {
     whoever_put_a_title_aside_here_and_at_home_is_told_so_in_words_without_a_script,
 }
 
-/// Fills in who orders.
+/// Fills in the customer's details at the checkout.
 pub(crate) async fn fills_in(browser: &Browser<'_>) {
     browser.types("#name", "Ada Lovelace").await;
     browser.types("#email", "ada@example.org").await;
@@ -62,13 +62,13 @@ async fn without_a_script_a_guest_finds_puts_aside_checks_out_and_sees_the_order
     browser.says(".top .count", "3 in it").await;
     browser.clicks(".row:first-child .quiet").await;
     browser.says(".top .count", "1 in it").await;
-    assert!(browser.is_at(".notice").await, "the focus is where the change is told");
+    assert!(browser.is_at(".notice").await, "the focus is on the message about the change");
     browser.clicks(".notice button").await;
     browser.says(".total span", "Total for 3 copies").await;
     browser.types("#quantity-1", "1").await;
     browser.clicks(".row:first-child .small").await;
     browser.says(".total span", "Total for 2 copies").await;
-    assert!(browser.is_at(".notice").await, "the focus is where the change is told");
+    assert!(browser.is_at(".notice").await, "the focus is on the message about the change");
     browser.types("#quantity-1", "3").await;
     browser.clicks("main [name=next]").await;
     browser.says("h1", "Checkout").await;

@@ -45,7 +45,7 @@ async fn a_page_that_is_refused_its_news_asks_again(engine: Engine) {
         });
         document.dispatchEvent(new Event('visibilitychange'));
         return refused;";
-    assert_eq!(browser.runs(refused, &[]).await, json!(2), "it is closed for good");
+    assert_eq!(browser.runs(refused, &[]).await, json!(2), "the refused event stream is closed");
     shop.customer().buys(6, 1).await.expect("sold");
     browser.says("#offer .stock", "Sold out").await;
 }

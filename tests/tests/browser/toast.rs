@@ -102,6 +102,6 @@ async fn neither_a_toast_nor_open_suggestions_break_a_rule_of_accessibility() {
     browser.presses(Key::Down).await;
     wrong.extend(wrongs(&browser, "suggestions-open").await);
     let open = browser.runs("return !document.querySelector('#suggestions').hidden", &[]).await;
-    assert_eq!(open, Value::Bool(true), "they have closed meanwhile");
+    assert_eq!(open, Value::Bool(true), "the suggestions closed during the check");
     assert!(wrong.is_empty(), "{} violations\n{}", wrong.len(), wrong.join("\n"));
 }

@@ -61,7 +61,7 @@ async fn a_backup_of_a_busy_shop_is_restored_as_somebody_new_and_no_unit_is_lost
     // The units of the replaced data can be sold without any further action of the operator.
     wait_for_stranded(&shop, "catalogB", 0).await;
     bought.extend(buys_the_rest(&shop, "orderA").await);
-    assert_eq!(shop.sold().await, stock(60), "every unit, and none twice");
+    assert_eq!(shop.sold().await, stock(60), "every unit is sold exactly once");
     shop.assert_only_orders(&bought).await;
     shop.conserves(&stock(60)).await;
     shop.closes().await;
@@ -95,7 +95,7 @@ async fn a_cart_replica_that_is_restored_lacks_something_until_the_others_have_f
     done(&shop, "cart", &["restore", "--name", "cartC", &format!("{directory}/cartC.db"), "--replace"]).await;
     shop.pause("cartB");
     shop.restart("cartC").await;
-    assert_eq!(readyz(&shop, "cartC").await["detail"]["whole"], false, "cartB may know what nobody else does");
+    assert_eq!(readyz(&shop, "cartC").await["detail"]["whole"], false, "cartB may have data that no other replica has");
     shop.resume("cartB");
     holds(2).await;
     let told = done(&shop, "cart", &["check", "--name", "cartC"]).await;
@@ -122,7 +122,7 @@ async fn when_every_catalog_is_lost_a_backup_and_the_orders_bring_the_shop_back_
     for name in ["catalogA", "catalogB"] {
         shop.restart(name).await;
     }
-    let early = shop.operator().buys("orderA", 1, 1, "early").await.expect_err("nobody owns anything yet");
+    let early = shop.operator().buys("orderA", 1, 1, "early").await.expect_err("no catalog owns units yet");
     assert!(early.status == 503 && early.text.contains("catalog retire"), "{early}");
     // The backup has 60 units less the 8 sold before it.
     let alarm = wait_for_stranded(&shop, "catalogA", 52).await;
@@ -140,7 +140,7 @@ async fn when_every_catalog_is_lost_a_backup_and_the_orders_bring_the_shop_back_
     assert!(told.contains("and 20 sales that only orders knew"), "{told}");
     wait_for_stranded(&shop, "catalogA", 0).await;
     bought.extend(buys_the_rest(&shop, "orderA").await);
-    assert_eq!(shop.sold().await, stock(15), "every unit, and none twice");
+    assert_eq!(shop.sold().await, stock(15), "every unit is sold exactly once");
     shop.assert_only_orders(&bought).await;
     shop.conserves(&stock(15)).await;
     shop.closes().await;
@@ -174,7 +174,7 @@ async fn data_and_witness_put_back_together_sell_at_most_what_they_held_and_ever
     buys_the_rest(&shop, "orderA").await;
     assert_eq!(shop.sold().await, stock(8));
     shop.wait_for_agreement(AGREEMENT).await;
-    // Restores data and witness together, while no other catalog can answer that they are old.
+    // Restores data and witness together, while no other catalog runs that could report them as outdated.
     shop.stop("catalogA").await;
     shop.stop("catalogB").await;
     shop.wipe("catalogA");
@@ -190,17 +190,17 @@ async fn data_and_witness_put_back_together_sell_at_most_what_they_held_and_ever
         if ready["reasons"].to_string().contains("\"ended\"") { Ok(()) } else { Err(ready.to_string()) }
     })
     .await;
-    awaits(AGREEMENT, "catalogB believes nothing new of it", async || {
+    awaits(AGREEMENT, "catalogB rejects new entries of catalogA", async || {
         let ready = readyz(&shop, "catalogB").await;
         if ready["detail"]["frozen"][&actor].is_string() { Ok(()) } else { Err(ready.to_string()) }
     })
     .await;
     let (stocked, sold): (u64, u64) = (stock(8).values().sum(), shop.sold().await.values().sum());
-    assert!(sold > stocked, "the boundary was reached: {sold} sold of {stocked}");
+    assert!(sold > stocked, "the scenario must oversell: {sold} sold of {stocked}");
     assert!(sold - stocked <= held, "{sold} sold of {stocked}, and it held {held}");
     assert_eq!(metric(&shop, "catalogA", "journal_own_actor_ended").await, 1);
     assert_eq!(metric(&shop, "catalogB", "journal_frozen_actors").await, 1);
-    // The way out: discard its history and let another catalog take over its units.
+    // Recovery: discard the history of catalogA and let another catalog take over its units.
     shop.stop("catalogA").await;
     shop.restart("catalogA").await;
     let forked = refused(&shop, "catalog", &["retire", "catalogA"]).await;

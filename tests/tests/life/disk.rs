@@ -83,14 +83,14 @@ async fn what_is_confirmed_after_a_failed_fsync_survives_a_power_cut() {
     disk.start_replica().await;
     shop.opens().await;
     let customer = shop.customer();
-    let mut bought = vec![customer.buys(1, 1).await.expect("there is enough")];
+    let mut bought = vec![customer.buys(1, 1).await.expect("enough units are in stock")];
     disk.fails_next("-wal");
     customer.buys_with_key(2, 1, "unanswered").await.expect_err("the catalog ends before it answers");
     disk.wait_for_end("the database can't be used any more").await;
     disk.start_replica().await;
-    bought.push(customer.buys_with_key(2, 1, "unanswered").await.expect("there is enough"));
+    bought.push(customer.buys_with_key(2, 1, "unanswered").await.expect("enough units are in stock"));
     for item in TITLES {
-        bought.push(customer.buys(item, 1).await.expect("there is enough"));
+        bought.push(customer.buys(item, 1).await.expect("enough units are in stock"));
     }
     let actor = actor_of(&shop, "catalogA").await;
     disk.kill_all().await;
@@ -99,7 +99,7 @@ async fn what_is_confirmed_after_a_failed_fsync_survives_a_power_cut() {
     shop.assert_only_orders(&bought).await;
     shop.conserves(&stock(1_000)).await;
     // The next start copies the write-ahead log into the database. A failure there must be noticed too.
-    customer.buys(1, 1).await.expect("there is enough");
+    customer.buys(1, 1).await.expect("enough units are in stock");
     shop.kill("catalogA").await;
     disk.fails_next(".db");
     disk.launch_replica();

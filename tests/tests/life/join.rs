@@ -25,7 +25,7 @@ async fn a_shop_gets_a_third_catalog_and_a_third_order_replica_and_no_purchase_f
     }
     let joined = |dump: &str| dump.lines().count();
     let read = joined(&done(&shop, "catalog", &["dump", "--name", "catalogC"]).await);
-    assert!(read > 2 * TITLES.len(), "it has read the books before anybody knows of it: {read} entries");
+    assert!(read > 2 * TITLES.len(), "catalogC read the books before its peers know it: {read} entries");
     for name in ["catalogA", "catalogB", "orderA", "orderB"] {
         shop.stop(name).await;
         shop.restart(name).await;

@@ -14,14 +14,14 @@ use std::time::Duration;
 use tempfile::TempDir;
 use tests::{Answer, Crowd, Customer, Machines, awaits, bookend, seed};
 
-/// Time in which a machine that returns has to be in step.
-const IN_STEP: Duration = Duration::from_secs(10);
+/// Time limit until a reconnected machine has caught up.
+const CATCH_UP_TIMEOUT: Duration = Duration::from_secs(10);
 const CUSTOMERS: u8 = 4;
 
 /// The replicas of a shop on two machines.
 const TWO: [(&str, u8); 6] =
     [("frontend", 1), ("catalogA", 1), ("orderA", 1), ("frontendB", 2), ("catalogB", 2), ("orderB", 2)];
-/// A third machine, so that accounts survive the loss of any.
+/// The replicas of a shop on three machines, so that accounts survive the loss of any one machine.
 const THREE: [(&str, u8); 9] = {
     let [a, b, c, d, e, f] = TWO;
     [a, b, c, d, e, f, ("cartA", 1), ("cartB", 2), ("cartC", 3)]
@@ -84,7 +84,7 @@ impl Shop {
     /// Waits until an order replica has this many orders.
     fn has_orders(&self, replica: &str, count: usize) {
         self.machines.run(CUSTOMERS, async || {
-            awaits(IN_STEP, &format!("{replica} has all orders"), async || {
+            awaits(CATCH_UP_TIMEOUT, &format!("{replica} has all orders"), async || {
                 let client = web_client::plain().timeout(Duration::from_secs(2)).build().expect("a client");
                 let answer = client.get(format!("{}/orders", self.url(replica))).send().await;
                 let text = answer.map_err(|error| error.to_string())?.text().await.unwrap_or_default();
@@ -116,7 +116,7 @@ impl Shop {
             let customers = scope.spawn(customers);
             is_begun.recv().expect("customers buy");
             let ended = panic::catch_unwind(AssertUnwindSafe(task));
-            // The customers go home also after a failure.
+            // Stops the customers even if the task failed.
             is_over.store(true, Ordering::Relaxed);
             if let Err(failure) = ended {
                 panic::resume_unwind(failure);
@@ -188,7 +188,7 @@ fn a_shop_on_three_machines_is_run_from_one_and_sells_while_any_other_is_lost() 
     assert!(status == Some(0) && says.contains("All 9 replicas are ready"), "{says}");
     assert!(says.contains("10.77.0.3  cartC      started"), "each machine is named: {says}");
 
-    // What crosses the network is encrypted.
+    // Secrets are encrypted on the network.
     let password = "correct horse battery";
     let traffic = shop.machines.record(3, || {
         let customer = Customer::of(shop.url("frontend"));
@@ -200,14 +200,14 @@ fn a_shop_on_three_machines_is_run_from_one_and_sells_while_any_other_is_lost() 
         shop.bookend(1, &["status"]);
     });
     let shows = |text: &str| traffic.windows(text.len()).any(|bytes| bytes == text.as_bytes());
-    assert!(shows("GET /readyz"), "public questions are not encrypted, and were recorded");
+    assert!(shows("GET /readyz"), "the capture contains the unencrypted public requests");
     let secrets = ["cluster.token", "operator.token"].map(|name| fs::read_to_string(shop.data(1).join(name)));
     let secrets = secrets.map(|secret| secret.expect("a token").trim().to_owned());
     for secret in [secrets[0].as_str(), secrets[1].as_str(), "ada@example.org", password, "uuid", "Set-Cookie"] {
         assert!(!shows(secret), "{secret} was sent unencrypted");
     }
 
-    // The machine with the first replicas is no better than the others.
+    // The shop survives the loss of machine 1, which has the first replicas, like that of another machine.
     let mut orders = 1;
     for (lost, left) in [(2, "frontend"), (1, "frontendB")] {
         orders += shop.sells_during(left, || shop.machines.lose(lost));
@@ -217,7 +217,7 @@ fn a_shop_on_three_machines_is_run_from_one_and_sells_while_any_other_is_lost() 
         shop.has_orders(if lost == 1 { "orderA" } else { "orderB" }, orders);
     }
 
-    // Machine 1 hears machine 2, but gets no answer through.
+    // One-way partition: machine 1 receives from machine 2, but its packets to machine 2 are dropped.
     orders += shop.sells_during("frontendB", || {
         shop.machines.block(1, 2);
         orders += shop.sells_during("frontend", || {});

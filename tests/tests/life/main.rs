@@ -64,7 +64,7 @@ async fn readyz(shop: &Cluster, name: &str) -> Value {
 }
 
 async fn actor_of(shop: &Cluster, name: &str) -> String {
-    readyz(shop, name).await["detail"]["actor"].as_str().expect("it knows who it is").to_owned()
+    readyz(shop, name).await["detail"]["actor"].as_str().expect("the replica reports its actor").to_owned()
 }
 
 /// Returns the value of a metric that has no labels of its own.

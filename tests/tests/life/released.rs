@@ -67,7 +67,7 @@ async fn data_of_a_released_version_opens_whole() {
     let items = wanted["list"]["items"].as_object().expect("items");
     let counts: Value = items.iter().map(|(item, count)| (item.clone(), json!({"count": count}))).collect();
     assert!(has(&list.has_status(200).json()["object"]["items"], &counts), "{list}");
-    shop.customer().buys(1, 1).await.expect("it sells on");
+    shop.customer().buys(1, 1).await.expect("the shop still sells");
     shop.closes().await;
     for tier in [Tier::Catalog, Tier::Order, Tier::Cart] {
         for name in shop.names(tier) {

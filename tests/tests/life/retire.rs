@@ -24,7 +24,7 @@ async fn what_a_lost_replica_had_left_can_be_sold_to_the_last_unit_once_it_is_re
     let before = done(&shop, "catalog", &["retire", "--list"]).await;
     assert!(before.contains("catalogB was actor") && before.contains("not retired"), "nothing was changed: {before}");
     let told = done(&shop, "catalog", &["retire", "catalogB"]).await;
-    assert_eq!(told.replace("took over", "would take over"), plan, "what was said before is what was done");
+    assert_eq!(told.replace("took over", "would take over"), plan, "the retirement matches its dry run");
     let after = done(&shop, "catalog", &["retire", "--list"]).await;
     assert!(after.contains(": 0 units") && after.contains("retired at entry"), "{after}");
     let late = serde_json::json!([{"item": 1, "to": lost, "at_least": 100, "mode": {"balance": {"keep": 0}}}]);
@@ -32,7 +32,7 @@ async fn what_a_lost_replica_had_left_can_be_sold_to_the_last_unit_once_it_is_re
     assert_eq!(tests::Answer::to(late).await.has_status(200).json()[0], "few", "a retired actor gets no units");
 
     bought.extend(buys_the_rest(&shop, "orderA").await);
-    assert_eq!(shop.sold().await, stock(20), "every unit, and none twice");
+    assert_eq!(shop.sold().await, stock(20), "every unit is sold exactly once");
     shop.restart("catalogB").await;
     shop.conserves(&stock(20)).await;
     shop.assert_only_orders(&bought).await;
@@ -55,11 +55,11 @@ async fn sales_of_a_lost_replica_that_no_catalog_had_read_are_kept_once_with_the
     let told = done(&shop, "catalog", &["retire", "catalogA"]).await;
     assert!(told.contains("and 16 sales that only orders knew"), "{told}");
     let key = "after";
-    let once = shop.operator().buys("orderB", 1, 1, key).await.expect("there is enough");
+    let once = shop.operator().buys("orderB", 1, 1, key).await.expect("enough units are in stock");
     bought.extend(unread);
     bought.push(once);
     bought.extend(buys_the_rest(&shop, "orderA").await);
-    assert_eq!(shop.sold().await, stock(20), "every unit, and none twice");
+    assert_eq!(shop.sold().await, stock(20), "every unit is sold exactly once");
     shop.restart("catalogA").await;
     shop.conserves(&stock(20)).await;
     shop.assert_only_orders(&bought).await;
@@ -98,7 +98,10 @@ async fn a_retirement_is_refused_while_anybody_is_missing_who_may_know_more() {
     let elsewhere = shop.operator().request(Method::POST, taker[1], "/internal/retire");
     let wanted = serde_json::json!({"replicas": ["catalogC"], "dry_run": true, "although_it_answers": false});
     let elsewhere = tests::Answer::to(elsewhere.json(&wanted)).await;
-    assert!(elsewhere.status == 409 && elsewhere.text.contains(taker[0]), "it names who does it: {elsewhere}");
+    assert!(
+        elsewhere.status == 409 && elsewhere.text.contains(taker[0]),
+        "the refusal names the responsible catalog: {elsewhere}"
+    );
     shop.restart("catalogC").await;
     shop.conserves(&stock(12)).await;
 }
@@ -120,8 +123,8 @@ async fn a_living_replica_that_is_retired_sells_at_most_what_it_held_and_everybo
     let late =
         shop.operator().buys("orderA", 1, 1, "late").await.expect_err("the order replicas know that it is retired");
     assert!(late.text.contains("is being retired"), "{late}");
-    assert_eq!(shop.sold().await, stock(8), "none twice");
-    // Order replicas that restart forget the retirement. This is the limit of the promise.
+    assert_eq!(shop.sold().await, stock(8), "no unit is sold twice");
+    // Order replicas forget the retirement when they restart. From then on, the guarantee no longer applies.
     for order in ["orderA", "orderB"] {
         shop.stop(order).await;
         shop.restart(order).await;
@@ -134,13 +137,13 @@ async fn a_living_replica_that_is_retired_sells_at_most_what_it_held_and_everybo
         if reasons.contains("it was retired at entry") { Ok(()) } else { Err(ready.to_string()) }
     })
     .await;
-    awaits(AGREEMENT, "catalogB sees that it went on", async || {
+    awaits(AGREEMENT, "catalogB detects writes after the retirement", async || {
         let frozen = readyz(&shop, "catalogB").await["detail"]["frozen"][&actor].to_string();
         if frozen.contains("went on to entry") { Ok(()) } else { Err(frozen) }
     })
     .await;
     let (stocked, sold): (u64, u64) = (stock(8).values().sum(), shop.sold().await.values().sum());
-    assert!(sold > stocked, "the boundary was reached: {sold} sold of {stocked}");
+    assert!(sold > stocked, "the scenario must oversell: {sold} sold of {stocked}");
     assert!(sold - stocked <= held, "{sold} sold of {stocked}, and it held {held}");
     assert_eq!(metric(&shop, "catalogA", "journal_own_actor_ended").await, 1);
     assert_eq!(metric(&shop, "catalogB", "journal_own_actor_ended").await, 0);
@@ -155,7 +158,7 @@ async fn a_living_replica_that_is_retired_sells_at_most_what_it_held_and_everybo
     .await;
     shop.stop("catalogA").await;
     shop.restart("catalogA").await;
-    assert_ne!(actor_of(&shop, "catalogA").await, actor, "it comes back as somebody else");
+    assert_ne!(actor_of(&shop, "catalogA").await, actor, "catalogA restarts as a new actor");
     awaits(
         AGREEMENT,
         "it has counted its units",
@@ -165,7 +168,7 @@ async fn a_living_replica_that_is_retired_sells_at_most_what_it_held_and_everybo
         },
     )
     .await;
-    assert!(buys_the_rest(&shop, "orderA").await.is_empty(), "and owns nothing");
+    assert!(buys_the_rest(&shop, "orderA").await.is_empty(), "the new actor owns no units");
 }
 
 #[tokio::test]
@@ -189,10 +192,10 @@ async fn a_replica_that_was_only_paused_ends_as_soon_as_it_goes_on() {
     // An actor in use is retired only with an explicit option.
     let actor = actor_of(&shop, "catalogA").await;
     done(&shop, "catalog", &["retire", "catalogA"]).await;
-    assert_eq!(actor_of(&shop, "catalogA").await, actor, "its old journals were meant");
-    assert!(readyz(&shop, "catalogA").await["ready"].as_bool().unwrap_or(false), "and it goes on");
+    assert_eq!(actor_of(&shop, "catalogA").await, actor, "only former actors are retired");
+    assert!(readyz(&shop, "catalogA").await["ready"].as_bool().unwrap_or(false), "catalogA stays ready");
     done(&shop, "catalog", &retire).await;
-    awaits(AGREEMENT, "now it is ended too", async || {
+    awaits(AGREEMENT, "the current actor is retired too", async || {
         let reasons = readyz(&shop, "catalogA").await["reasons"].to_string();
         if reasons.contains("it was retired at entry") { Ok(()) } else { Err(reasons) }
     })
@@ -247,7 +250,7 @@ async fn a_sale_that_a_lost_replica_should_have_taken_back_leaves_no_unit_missin
     shop.restart(lost).await;
     shop.conserves(&stock(30)).await;
     buys_the_rest(&shop, "orderA").await;
-    assert_eq!(shop.sold().await, stock(30), "every unit, and none twice");
+    assert_eq!(shop.sold().await, stock(30), "every unit is sold exactly once");
     shop.closes().await;
     passes_its_checks(&shop).await;
 }
@@ -261,13 +264,13 @@ async fn a_retirement_that_breaks_off_is_finished_by_the_next_one_and_does_nothi
         if held == 6000 { Ok(()) } else { Err(held.to_string()) }
     })
     .await;
-    let sold = shop.operator().buys("orderA", 1, 1, "before").await.expect("there is enough");
+    let sold = shop.operator().buys("orderA", 1, 1, "before").await.expect("enough units are in stock");
     shop.wait_for_agreement(AGREEMENT).await;
     shop.kill("catalogA").await;
     shop.wipe("catalogA");
     let retire = shop.command("catalog", &["retire", "catalogA"]);
     let crash = async {
-        awaits(Duration::from_secs(30), "something is taken over", async || {
+        awaits(Duration::from_secs(30), "the takeover has begun", async || {
             let journal = done(&shop, "catalog", &["dump", "--name", "catalogB"]).await;
             if journal.contains(r#""op":"inherit""#) { Ok(()) } else { Err("nothing yet".into()) }
         })

@@ -70,7 +70,7 @@ async fn of_many_who_sign_up_with_one_address_at_once_exactly_one_has_it_and_get
             sign_in(&at(place + 1), &name, password).await.has_status(status);
         }
     }
-    assert!(conflicts > 0, "nobody met anybody");
+    assert!(conflicts > 0, "no sign-ups conflicted");
     println!("{conflicts} were told that the address is taken");
 }
 
@@ -123,7 +123,7 @@ async fn with_two_replicas_dead_guests_buy_and_nobody_is_signed_up_in_or_told_th
     sign_up(&shop.customer(), "bob", PASSWORD).await.is_problem(503, "no-quorum");
     shop.customer().buys(1, 1).await.expect("it sells");
     add_to_cart(&home, 1).await.has_status(200);
-    assert_eq!(cart(&home).await, [(1, 1)].into(), "who is signed in stays so");
+    assert_eq!(cart(&home).await, [(1, 1)].into(), "a signed-in member stays signed in");
     shop.restart("cartA").await;
     shop.restart("cartC").await;
     tests::awaits(AGREEMENT, "Ada gets in", async || {

@@ -151,7 +151,7 @@ async fn only_the_token_of_this_shop_opens_a_write() {
     let reserve = shop.request(Method::POST, "catalogA", "/internal/reserve").json(&json!([]));
     assert_eq!(Answer::to(reserve).await.status, 401);
     let heads = shop.get("catalogA", "/internal/journal/heads").await;
-    assert_eq!(heads.status, 401, "what replicas say to each other is for them: {heads}");
+    assert_eq!(heads.status, 401, "internal endpoints need credentials: {heads}");
     assert_eq!(shop.shelf("catalogA").await.expect("listed"), before);
 }
 
@@ -187,5 +187,5 @@ async fn propagate_takes_entries_of_a_journal_and_nothing_that_could_mean_two_th
     let heads = Answer::to(operator.as_replica(Method::GET, "catalogA", "/internal/journal/heads")).await;
     assert_eq!(heads.status, 200, "{heads}");
     assert_eq!(shop.shelf("catalogA").await.expect("listed"), before);
-    shop.customer().buys(1, 1).await.expect("it sells on");
+    shop.customer().buys(1, 1).await.expect("the shop still sells");
 }

@@ -74,7 +74,7 @@ async fn a_search_by_words_looks_in_titles_and_authors_and_goes_on_page_by_page(
             collected.extend(found);
             let link = part.header("link");
             next = link.strip_suffix(">; rel=\"next\"").and_then(|link| link.strip_prefix('<')).map(str::to_owned);
-            assert_eq!(next.is_none(), link.is_empty(), "a link that leads on: {link}");
+            assert_eq!(next.is_none(), link.is_empty(), "not a link to the next page: {link}");
         }
         assert_eq!(collected, ids(&whole), "all parts together are the whole of {parameter}");
     }
@@ -140,12 +140,12 @@ async fn a_buy_by_get_form_json_or_query_answers_the_published_body_and_takes_a_
     let mut keys = BTreeSet::new();
     for (quantity, answer) in answers {
         assert!(keys.insert(answer.header("idempotency-key").to_owned()), "a key of its own: {answer}");
-        let bought = Bought::of(1, quantity, answer).expect("there is enough");
+        let bought = Bought::of(1, quantity, answer).expect("enough units are in stock");
         assert_eq!(bought.copies, 2, "both order replicas have it: {}", bought.answer);
         numbers.push(bought.number);
         orders.push(bought);
     }
-    assert!(!keys.contains(""), "the key that was made is told");
+    assert!(!keys.contains(""), "the answer has the generated key");
     assert!(numbers.is_sorted_by(|one, next| one < next), "numbers rise with time: {numbers:?}");
     assert_eq!(customer.looks_up(1).await.expect("it is there").count, 15 - 11);
     shop.assert_only_orders(&orders).await;
@@ -233,7 +233,7 @@ async fn looking_ahead_another_site_and_a_head_never_buy() {
     assert_eq!(customer.looks_up(1).await.expect("it is there").count, 20);
     for site in ["same-origin", "none"] {
         let answer = customer.send(customer.request(Method::GET, "/buy?id=1").header("Sec-Fetch-Site", site)).await;
-        Bought::of(1, 1, answer).expect("the visitor meant it");
+        Bought::of(1, 1, answer).expect("the request is not cross-site");
     }
     assert_eq!(customer.looks_up(1).await.expect("it is there").count, 18);
 }
@@ -244,7 +244,7 @@ async fn a_key_said_again_gets_the_same_answer_and_never_another_order() {
     let shop = Cluster::builder().frontends(2).stock(stock).start().await;
     shop.connect_order_replicas(3).await;
     let customer = shop.customer();
-    let first = customer.buys_with_key(1, 2, "my-key").await.expect("there is enough");
+    let first = customer.buys_with_key(1, 2, "my-key").await.expect("enough units are in stock");
     assert_eq!(first.answer.header("idempotency-key"), "my-key");
     for frontend in ["frontend", "frontendB"] {
         let again = shop.customer_at(frontend).buys_with_key(1, 2, "my-key").await.expect("the same answer");
@@ -269,7 +269,7 @@ async fn a_key_said_again_gets_the_same_answer_and_never_another_order() {
 #[tokio::test]
 async fn every_server_tells_its_health_its_readiness_and_its_figures() {
     let shop = Cluster::start().await;
-    shop.customer().buys(1, 1).await.expect("there is enough");
+    shop.customer().buys(1, 1).await.expect("enough units are in stock");
     for member in shop.roster().members() {
         let name = member.name.as_str();
         shop.get(name, "/healthz").await.has_status(200);

@@ -13,8 +13,10 @@ async fn an_order_replica_sells_by_get_and_post_as_the_frontend_does() {
     let operator = shop.operator();
     let by_get = Answer::to(operator.request(Method::GET, "orderA", "/buy/1")).await;
     let by_post = Answer::to(operator.request(Method::POST, "orderB", "/buy/1")).await;
-    let orders =
-        [Bought::of(1, 1, by_get).expect("there is enough"), Bought::of(1, 1, by_post).expect("there is enough")];
+    let orders = [
+        Bought::of(1, 1, by_get).expect("enough units are in stock"),
+        Bought::of(1, 1, by_post).expect("enough units are in stock"),
+    ];
     shop.assert_only_orders(&orders).await;
 
     operator.buys("orderB", 2, 1, "last").await.expect("the last copy");
@@ -39,7 +41,7 @@ async fn orders_are_listed_in_full_and_page_by_page_and_found_by_number_and_by_u
     let customer = shop.customer();
     let mut bought = Vec::new();
     for quantity in [1, 2, 1, 3, 1] {
-        bought.push(customer.buys(1, quantity).await.expect("there is enough"));
+        bought.push(customer.buys(1, quantity).await.expect("enough units are in stock"));
     }
     for order in ["orderA", "orderB"] {
         let all = shop.get(order, "/orders").await;
@@ -92,7 +94,7 @@ fn classic(row: &Value, order: &Bought) -> String {
 #[tokio::test]
 async fn an_order_that_both_replicas_have_is_settled() {
     let shop = Cluster::start().await;
-    let bought = shop.customer().buys(1, 1).await.expect("there is enough");
+    let bought = shop.customer().buys(1, 1).await.expect("enough units are in stock");
     for order in ["orderA", "orderB"] {
         tests::awaits(Duration::from_secs(5), "the order is settled", async || {
             let found = shop.get(order, &format!("/orders/{}", bought.uuid)).await;

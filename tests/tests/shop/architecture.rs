@@ -223,7 +223,7 @@ fn the_time_of_day_is_read_in_one_place() {
         .filter(|(_, text)| text.contains("SystemTime") || text.contains("now_utc("))
         .map(|(path, _)| path.strip_prefix(repository()).expect("in the repository").to_owned())
         .collect();
-    // The first reader only records when a run began.
+    // The load client reads the clock only to record when a run began.
     let readers: BTreeSet<PathBuf> = readers.into_iter().collect();
     assert_eq!(readers, ["client/src/run.rs", "crates/serve/src/clock.rs"].map(PathBuf::from).into());
 }
@@ -232,7 +232,7 @@ fn the_time_of_day_is_read_in_one_place() {
 fn no_crate_or_file_has_a_name_that_says_nothing() {
     const EMPTY: [&str; 6] = ["common", "util", "utils", "helper", "helpers", "manager"];
     for (name, member) in crates() {
-        assert!(!EMPTY.contains(&name.as_str()), "the crate {name}: what is missing has a name");
+        assert!(!EMPTY.contains(&name.as_str()), "the crate {name} needs a more specific name");
         for (path, _) in sources(&member.directory) {
             let stem = path.file_stem().and_then(|stem| stem.to_str()).unwrap_or_default();
             assert!(!EMPTY.contains(&stem), "{}: what is missing has a name", path.display());

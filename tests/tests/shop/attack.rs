@@ -170,7 +170,7 @@ async fn a_form_with_a_forged_cookie_another_sessions_token_or_from_another_site
     let (cookie, token, key) = page(&shop).await;
     let (stranger, strangers_token, _) = page(&shop).await;
     let (foreign, foreign_token, _) = page(&other).await;
-    assert!(cookie.starts_with("bookend=") && cookie != stranger, "each browser is another: {cookie}");
+    assert!(cookie.starts_with("bookend=") && cookie != stranger, "each browser gets its own cookie: {cookie}");
     let value = cookie.split_once('=').expect("a cookie").1.to_owned();
     let mut forged = vec![
         (String::new(), token.clone()),

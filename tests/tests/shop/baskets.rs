@@ -167,7 +167,7 @@ async fn a_basket_whose_units_are_out_of_reach_is_refused_whole_and_sold_under_t
     assert_eq!(shop.sold().await, basket);
 }
 
-/// Asks again with the same key while the answer is 503, as the API's description says. A busy machine may need it.
+/// Retries with the same key while the answer is 503, as the API documents. This can happen on a busy machine.
 async fn order_patiently(customer: &Customer, basket: &Basket, key: &str) -> Answer {
     for _ in 0..10 {
         let answer = orders(customer, basket, key).await;

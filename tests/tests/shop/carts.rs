@@ -288,7 +288,7 @@ async fn a_cart_that_is_empty_for_long_is_forgotten_when_every_replica_agrees_an
     assert_eq!((objects(&shop, "cartA").await, objects(&shop, "cartB").await), (2, 2));
     shop.launch_with("cartC", &["--forget-after", "1"]);
     shop.is_ready("cartC").await;
-    awaits(TIMEOUT, "everybody has forgotten the cart and kept the list", async || {
+    awaits(TIMEOUT, "all replicas deleted the cart and kept the list", async || {
         let mut left = Vec::new();
         for name in NAMES {
             left.push(objects(&shop, name).await);

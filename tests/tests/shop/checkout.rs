@@ -264,7 +264,7 @@ async fn many_carts_that_want_the_same_last_units_are_bought_whole_or_stay_whole
     let bought: u64 = join_all((0..16).map(buys)).await.into_iter().sum();
     let made = orders_since(&shop, &before).await;
     assert_eq!(sold(&made), Units::from([(1, bought), (2, 2 * bought)]));
-    assert!((1..=6).contains(&bought), "of thirteen units two at a time: {bought}");
+    assert!((1..=6).contains(&bought), "13 units allow 1 to 6 purchases of two: {bought}");
     shop.conserves(&Units::from([(1, 13), (2, 13)])).await;
 }
 

@@ -91,7 +91,7 @@ async fn the_operator_lists_all_users_and_reads_and_fills_any_cart() {
     let [(title, _), _] = titles(&shop).await;
     let (_, ada_id) = user(&shop, "ada").await;
     let made = operator(&shop, Method::POST, "/createuser", Some(json!({"email": "eve@example.org"}))).await;
-    assert_eq!((made.status, made.header("set-cookie")), (201, ""), "the operator is nobody's visitor: {made}");
+    assert_eq!((made.status, made.header("set-cookie")), (201, ""), "the operator gets no session cookie: {made}");
     user(&shop, "bob").await;
     let wanted: BTreeSet<String> = ["ada", "bob", "eve"].map(|name| format!("{name}@example.org")).into();
     for name in CARTS {

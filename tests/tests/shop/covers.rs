@@ -196,7 +196,7 @@ async fn the_drawing_stands_in_for_a_cover_that_nobody_who_answers_has() {
     shop.launch("catalogB");
     shop.is_ready("catalogB").await;
     let cover = format!("/covers/{hash}.png?of=1");
-    awaits(TIMEOUT, "the drawing stands in", async || {
+    awaits(TIMEOUT, "the generated cover is the fallback", async || {
         let answer = shop.get("frontend", &cover).await;
         let stands_in = answer.status == 200 && answer.header("content-type") == "image/svg+xml";
         if stands_in && answer.header("cache-control") == "no-store" { Ok(()) } else { Err(answer.text) }
@@ -240,7 +240,7 @@ async fn an_import_brings_covers_in_when_it_is_told_to_and_lists_those_that_it_c
         books["books"].as_array().expect("books").iter().filter_map(|book| book["id"].as_u64()).collect();
     assert_eq!(ids.len(), 6, "the books were imported");
     let first = u32::try_from(ids[0]).expect("an id");
-    assert!(cover_address(&shop, first).await.contains(".svg"), "covers come in when it is said");
+    assert!(cover_address(&shop, first).await.contains(".svg"), "covers are imported only on request");
     let output = shop.command("catalog", &["import", &file, "--covers"]).await;
     let said = format!("{}{}", String::from_utf8_lossy(&output.stdout), String::from_utf8_lossy(&output.stderr));
     assert_eq!(output.status.code(), Some(1), "{said}");

@@ -107,7 +107,7 @@ async fn the_dashboard_asks_for_what_the_tiers_tell_and_for_all_of_it() {
     new_list(&shop, "frontend").await;
     shop.customer().opens("/").await.has_status(200);
     // This metric exists only after a retry, which happens if a replica has just died and its failure is not yet known.
-    awaits(Duration::from_secs(30), "a question is asked again", async || {
+    awaits(Duration::from_secs(30), "a request is retried", async || {
         shop.kill("orderA").await;
         let customers: Vec<_> = (0..12).map(|_| shop.customer()).collect();
         join_all(customers.iter().map(|customer| customer.buys(1, 1))).await;
@@ -141,7 +141,7 @@ async fn the_dashboard_asks_for_what_the_tiers_tell_and_for_all_of_it() {
     let hidden: BTreeSet<String> = told.keys().map(|name| stem(name)).filter(|name| !shown.contains(name)).collect();
     assert!(asked.len() > 15, "{asked:?}");
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
-    assert!(hidden.is_empty(), "nobody sees {hidden:?}");
+    assert!(hidden.is_empty(), "the dashboard does not show {hidden:?}");
 }
 
 #[test]

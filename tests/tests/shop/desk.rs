@@ -80,7 +80,7 @@ async fn an_operator_changes_price_and_stock_and_a_form_sent_twice_adds_once() {
     for (what, value) in [("price", "cheap"), ("count", "-1"), ("difference", "-4")] {
         let refused = send_form(&browser, 1, &page, &[("what", what), ("value", value)]).await;
         assert!((400..500).contains(&refused.status) && refused.text.contains("role=\"alert\""), "{what}: {refused}");
-        assert!(refused.text.contains(&format!("value=\"{value}\"")), "what was typed is there again: {refused}");
+        assert!(refused.text.contains(&format!("value=\"{value}\"")), "the form keeps its input: {refused}");
     }
     assert_eq!(count().await, 3);
 }
@@ -173,12 +173,13 @@ async fn the_picture_shows_when_each_catalog_had_what_one_of_them_wrote() {
         if words.contains(wanted) { Ok(()) } else { Err(format!("{wanted}: {words}")) }
     };
     shop.operator().puts("catalogA", 4, &serde_json::json!({"cost": 3.5})).await.has_status(201);
-    awaits(KNOWN, "a write is everywhere", async || tells("catalogA, ").await.and(tells(": everywhere ").await)).await;
+    awaits(KNOWN, "the write is at all catalogs", async || tells("catalogA, ").await.and(tells(": everywhere ").await))
+        .await;
     shop.kill("catalogC").await;
     shop.operator().puts("catalogA", 4, &serde_json::json!({"cost": 4.5})).await.has_status(201);
-    awaits(KNOWN, "it is not where nobody answers", async || tells(" s ago: not at catalogC").await).await;
+    awaits(KNOWN, "the write is missing at catalogC", async || tells(" s ago: not at catalogC").await).await;
     shop.restart("catalogC").await;
-    awaits(KNOWN, "it is there later", async || tells(": everywhere after ").await).await;
+    awaits(KNOWN, "the write reaches catalogC", async || tells(": everywhere after ").await).await;
 }
 
 #[tokio::test]

@@ -41,13 +41,13 @@ async fn start_at_desk(browser: &Customer, fields: &[(&str, &str)], file: &str) 
     sent.has_status(303).header("location").to_owned()
 }
 
-/// Returns the first words on the page of an import.
+/// Returns the status text on the page of an import.
 fn state(page: &Answer) -> &str {
     let state = page.text.split("<div id=\"picture\"").nth(1).and_then(|rest| rest.split("<p class=\"").nth(1));
     state.and_then(|rest| rest.split_once('>')?.1.split('<').next()).unwrap_or_else(|| panic!("no state: {page}"))
 }
 
-/// Waits until the page of an import starts with these words.
+/// Waits until the status text of an import starts with these words.
 async fn wait_for_state(browser: &Customer, path: &str, words: &str) -> Answer {
     awaits(TIMEOUT, words, async || {
         let page = browser.opens(path).await;
@@ -153,7 +153,7 @@ async fn a_file_with_bad_rows_changes_nothing_unless_the_good_ones_are_wanted_an
     ] {
         assert!(page.text.contains(told), "{told}: {page}");
     }
-    assert!(!page.text.contains("<b>Loud"), "what a file says is text: {page}");
+    assert!(!page.text.contains("<b>Loud"), "HTML in a file is escaped: {page}");
     let table = browser.opens(&format!("{path}/bad.csv")).await;
     let lines: Vec<&str> = table.has_status(200).text.lines().collect();
     assert_eq!((lines.len(), lines[0]), (4, "\u{feff}place,field,why"), "{table}");
@@ -263,7 +263,7 @@ async fn an_import_needs_every_catalog_and_ends_with_the_one_that_has_its_file()
     wait_for_state(&browser, &path, "catalogB").await;
     assert_eq!(books_of(&shop, "catalogA").await, books);
     let changes = browser.opens("/desk/changes").await;
-    assert!(!changes.text.contains("Import of"), "what has not begun is in no record: {changes}");
+    assert!(!changes.text.contains("Import of"), "an import that never began is not recorded: {changes}");
     shop.restart("catalogB").await;
     shop.kill("catalogA").await;
     let asked = browser.opens(&path).await;
@@ -310,7 +310,7 @@ fn start_on_command_line(shop: &Cluster, text: &str, more: &[&str]) -> Child {
     let mut command = Command::from(bookend().tier_command(Tier::Catalog));
     command.arg("import").arg(&file).args(more);
     command.env("ENV_CFG", data.with_file_name("env.cfg")).env("DATA_DIR", data);
-    command.stderr(Stdio::piped()).kill_on_drop(true).spawn().expect("a program that is there starts")
+    command.stderr(Stdio::piped()).kill_on_drop(true).spawn().expect("the program starts")
 }
 
 #[tokio::test]

@@ -47,7 +47,7 @@ async fn everyone_is_shown_with_what_they_hold_and_leads_to_a_page_of_their_own(
     for words in ["in step with its peers", "0 orders", "/desk/replicas/catalogC", "/desk/replicas/cartB"] {
         assert!(page.contains(words), "{words}: {page}");
     }
-    assert!(ann.opens("/desk").await.text.contains("href=\"/desk/replicas/orderB\""), "the picture leads there");
+    assert!(ann.opens("/desk").await.text.contains("href=\"/desk/replicas/orderB\""), "the map links to the replica");
     for none in
         ["/desk/replicas/frontend", "/desk/replicas/x", "/desk/replicas/orderZ/leave", "/desk/replicas/orderA/join"]
     {
@@ -62,7 +62,7 @@ async fn a_lost_catalog_is_retired_when_its_name_was_typed_and_all_it_had_is_sol
     let leave = "/desk/replicas/catalogB/leave";
     let alive = ann.opens(leave).await;
     assert!(alive.has_status(200).text.contains("stop it first"), "{alive}");
-    assert!(!alive.text.contains("name=\"confirm\""), "what the plan forbids, the desk does: {alive}");
+    assert!(!alive.text.contains("name=\"confirm\""), "the desk offers an action that the plan forbids: {alive}");
     assert!(alive.text.contains("bookend down catalogB"), "{alive}");
     assert_eq!(confirm_action(&ann, leave, "retire", "catalogB").await.status, 409);
     shop.wait_for_agreement(KNOWN).await;

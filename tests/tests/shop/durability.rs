@@ -41,7 +41,7 @@ async fn run_checks(shop: &Cluster) {
 async fn everything_is_there_after_a_stop_and_a_start() {
     let shop = shop_with(1_000).await;
     let mut bought = bought_in(&shop, 60).await;
-    let once = shop.customer().buys_with_key(1, 1, "before").await.expect("there is enough");
+    let once = shop.customer().buys_with_key(1, 1, "before").await.expect("enough units are in stock");
     bought.push(once.clone());
     let shelf = shop.shelf("catalogA").await;
     shop.closes().await;
@@ -51,7 +51,7 @@ async fn everything_is_there_after_a_stop_and_a_start() {
     shop.conserves(&stock(1_000)).await;
     assert_eq!(shop.customer().buys_with_key(1, 1, "before").await.expect("known").row(), once.row());
     assert_eq!(shop.shelf("catalogB").await.map(|items| items.len()), shelf.map(|items| items.len()));
-    shop.customer().buys(1, 1).await.expect("it sells on");
+    shop.customer().buys(1, 1).await.expect("the shop still sells");
 }
 
 #[tokio::test]
@@ -273,7 +273,7 @@ async fn data_that_is_in_use_and_a_port_that_is_in_use_are_refused_in_a_clear_se
     assert!(matches!(second.status.code(), Some(1 | 2)), "{second:?}");
     assert!(said.contains(&port) && said.contains("in use"), "it names the port: {said}");
     // The running replicas are not affected.
-    shop.customer().buys(1, 1).await.expect("it sells on");
+    shop.customer().buys(1, 1).await.expect("the shop still sells");
 }
 
 #[tokio::test]
@@ -303,7 +303,7 @@ async fn stock_is_opened_once_and_an_empty_directory_never_opens_it_by_itself() 
     shop.closes().await;
 
     let shop = shop_with(5).await;
-    let bought = shop.customer().buys(1, 2).await.expect("there is enough");
+    let bought = shop.customer().buys(1, 2).await.expect("enough units are in stock");
     let changed = shop.operator().puts("catalogB", 2, &serde_json::json!({"cost": 99, "delta": -1})).await;
     changed.has_status(201);
     shop.wait_for_agreement(AGREEMENT).await;

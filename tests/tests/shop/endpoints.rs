@@ -68,7 +68,7 @@ async fn every_address_of_the_table_answers_to_its_methods_and_to_no_others_and_
             if endpoint.guard != Guard::Open && endpoint.methods.iter().any(|own| own == method) {
                 assert_eq!(answer.status, 401, "without credentials: {what}");
             }
-            assert!(!answer.header("cache-control").is_empty(), "a cache may keep it as long as it likes: {what}");
+            assert!(!answer.header("cache-control").is_empty(), "Cache-Control is missing: {what}");
         }
     }
     assert_stock_revalidated(&shop).await;

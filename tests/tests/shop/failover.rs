@@ -146,7 +146,7 @@ async fn an_order_taken_by_one_replica_is_answered_by_the_other_under_the_same_n
 }
 
 fn assert_in_time(answer: &Answer) {
-    assert!(answer.took < SECOND, "an outage is told within a second: {answer}");
+    assert!(answer.took < SECOND, "an outage is reported within a second: {answer}");
 }
 
 fn assert_error_page(page: &Answer) {
@@ -165,12 +165,12 @@ fn assert_error_page(page: &Answer) {
 async fn assert_quick_refusals(shop: &Cluster) {
     let customer = shop.customer();
     for nth in 0..5 {
-        let refused = customer.buys(1, 1).await.expect_err("nobody can sell");
+        let refused = customer.buys(1, 1).await.expect_err("a whole tier is down");
         refused.fails(503, "");
         assert!(refused.took < SECOND, "purchase {nth}: {refused}");
     }
     for refused in join_all((0..48).map(|_| customer.buys(1, 1))).await {
-        refused.expect_err("nobody can sell").fails(503, "");
+        refused.expect_err("a whole tier is down").fails(503, "");
     }
 }
 
@@ -219,7 +219,7 @@ async fn without_catalogs_a_buy_is_503_within_a_second_and_one_that_is_back_sell
     shop.kill("catalogB").await;
     assert_quick_refusals(&shop).await;
     // Only cached books can be shown.
-    let unknown = customer.looks_up(7).await.expect_err("nobody knows");
+    let unknown = customer.looks_up(7).await.expect_err("no catalog is up");
     unknown.fails(503, "");
     assert_in_time(&unknown);
     assert_error_page(&customer.opens("/books/8").await);

@@ -43,7 +43,7 @@ async fn robots_find_every_book_and_every_topic_by_the_map_that_they_are_told_of
     assert!(topics > 0 && pages.contains(&format!("{origin}/")), "{pages:?}");
     assert!(shop.get("frontend", "/sitemaps/85899.xml").await.has_status(404).text.contains("no-such-part"));
     shop.kill("catalogA").await;
-    awaits(Duration::from_secs(5), "the other catalog tells it too", async || {
+    awaits(Duration::from_secs(5), "the other catalog serves the sitemap too", async || {
         let index = shop.get("frontend", "/sitemap.xml").await;
         if index.status == 200 && places(&index.text).len() > 1 { Ok(()) } else { Err(index.text) }
     })

@@ -17,7 +17,7 @@ fn own_memory_kb(pid: u32) -> u64 {
 #[tokio::test]
 async fn every_replica_is_ready_within_a_second_of_its_start() {
     let shop = Cluster::start().await;
-    shop.customer().buys(1, 1).await.expect("there is enough");
+    shop.customer().buys(1, 1).await.expect("enough units are in stock");
     for member in shop.roster().members() {
         let name = member.name.as_str();
         shop.stop(name).await;
@@ -34,7 +34,7 @@ async fn an_idle_replica_has_less_than_fifteen_megabytes_and_a_catalog_with_its_
     let shop = Cluster::start().await;
     let customer = shop.customer();
     customer.searches("novels").await.expect("found");
-    customer.buys(1, 1).await.expect("there is enough");
+    customer.buys(1, 1).await.expect("enough units are in stock");
     for member in shop.roster().members() {
         let most_mb = if member.tier == Tier::Catalog { 40 } else { 15 };
         let name = member.name.as_str();

@@ -62,7 +62,7 @@ async fn a_sale_at_one_frontend_shows_to_strangers_at_the_other_within_two_secon
     for name in ["frontend", "frontendB"] {
         shop.get(name, "/lookup?id=1").await.has_status(200);
     }
-    shop.customer().buys(1, 7).await.expect("there is enough");
+    shop.customer().buys(1, 7).await.expect("enough units are in stock");
     assert_shown_soon(&shop, 1, "12.5", 13).await;
 }
 
@@ -86,10 +86,10 @@ async fn after_ones_own_purchase_the_old_count_is_never_seen_at_any_frontend() {
     assert_count_seen(&here, 1, 60).await;
     assert_count_seen(&there, 1, 60).await;
     for left in (1..60).rev().step_by(2) {
-        here.buys(1, 1).await.expect("there is enough");
+        here.buys(1, 1).await.expect("enough units are in stock");
         assert_count_seen(&here, 1, left).await;
         assert_count_seen(&there, 1, left).await;
-        there.buys(1, 1).await.expect("there is enough");
+        there.buys(1, 1).await.expect("enough units are in stock");
         assert_count_seen(&here, 1, left - 1).await;
         assert_count_seen(&there, 1, left - 1).await;
     }

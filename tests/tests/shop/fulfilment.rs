@@ -123,7 +123,7 @@ async fn a_step_survives_the_order_replica_that_wrote_it_down_and_waits_for_the_
         assert!(matches!(answer.status, 303 | 503), "{down} is down: {answer}");
         shop.restart(down).await;
     }
-    awaits(KNOWN, "who decides is asked again", async || {
+    awaits(KNOWN, "the catalog that sold the order is reachable again", async || {
         let answer = advance_order(&desk, order.number, "shipped").await;
         if answer.status == 303 { Ok(()) } else { Err(answer.text) }
     })

@@ -82,7 +82,7 @@ async fn of_many_who_give_the_same_copy_at_once_one_buys_it_and_the_owner_sees_n
     let left = shop.customer().looks_up(4).await.expect("a book").count;
     assert_eq!(left, stock - 1, "one copy is sold");
     assert!(shop.customer().opens(&to_give).await.text.contains("Given already"));
-    assert_eq!(told_to_owner(&owner, &own).await, before, "the owner is told what they were");
+    assert_eq!(told_to_owner(&owner, &own).await, before, "the owner's view is unchanged");
 }
 
 #[tokio::test]
@@ -107,7 +107,7 @@ async fn of_many_who_mark_the_same_gift_from_elsewhere_at_once_one_gives_it_and_
         seen[0].text.contains("You are giving this, from elsewhere") && seen[1].text.contains("Given already"),
         "{seen:?}"
     );
-    assert_eq!(told_to_owner(&owner, &own).await, before, "the owner is told what they were");
+    assert_eq!(told_to_owner(&owner, &own).await, before, "the owner's view is unchanged");
     // A giver marks an item only once, and only that giver can undo it.
     mark_item(first, &to_give, first_page, "A red kite").await.has_status(303);
     let (second, second_page) = (&givers[(given[0] + 1) % 8], &pages[(given[0] + 1) % 8]);
@@ -115,7 +115,7 @@ async fn of_many_who_mark_the_same_gift_from_elsewhere_at_once_one_gives_it_and_
     mark_item(second, &to_give, second_page, "A red kite").await.has_status(409);
     unmark_item(first, &to_give, first_page, "A red kite").await.has_status(303);
     mark_item(second, &to_give, second_page, "A red kite").await.has_status(303);
-    assert_eq!(told_to_owner(&owner, &own).await, before, "the owner is told what they were");
+    assert_eq!(told_to_owner(&owner, &own).await, before, "the owner's view is unchanged");
     let page = owner.opens(&own).await;
     send_form(&owner, &own, &page, &[("do", "mark"), ("item", "A red kite")]).await.has_status(422);
 }
@@ -135,7 +135,7 @@ async fn a_book_is_either_bought_or_marked_and_never_given_twice() {
     give_item(&ben, &to_give, &pages[1], "4").await.has_status(303);
     let late = mark_item(&ada, &to_give, &pages[0], "4").await;
     assert!(late.status == 409 && late.text.contains("Someone is already giving this"), "{late}");
-    assert!(!late.text.contains("You are giving this"), "what was not marked has to be taken back: {late}");
+    assert!(!late.text.contains("You are giving this"), "a refused mark must not be shown as accepted: {late}");
     // With two copies wanted, one is left for the next giver.
     let page = owner.opens(&own).await;
     send_form(&owner, &own, &page, &[("do", "count"), ("item", "4"), ("count", "2")]).await.has_status(303);

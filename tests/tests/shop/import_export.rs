@@ -99,7 +99,7 @@ async fn an_import_brings_new_books_and_changed_ones_to_the_frontend() {
     assert_eq!(customer.searches("öffentlich").await.expect("found").len(), 1);
     shop.wait_for_agreement(Duration::from_secs(5)).await;
     assert_eq!(rows(&export(&shop, "catalogB").await), rows(&csv));
-    customer.buys(3, 2).await.expect("what came in is sold");
+    customer.buys(3, 2).await.expect("imported units can be sold");
     customer.buys(3, 1).await.expect_err("no more came in").fails(404, "no longer present");
 }
 
@@ -243,7 +243,7 @@ async fn an_onix_message_updates_the_books_that_it_names_and_a_bad_record_of_it_
     shop.wait_for_agreement(Duration::from_secs(5)).await;
 }
 
-/// The price and the units of the book with this title, and the printed text of an import.
+/// Imports `csv`. Returns the price and the units of the book with this title, and the output of the import.
 async fn after_import(shop: &Cluster, csv: &str, more: &[&str], title: &str) -> (String, String, String) {
     let imported = import(shop, csv, more).await;
     assert!(imported.status.success(), "{imported:?}");

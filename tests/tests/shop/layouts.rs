@@ -38,7 +38,7 @@ async fn has_object(shop: &Cluster, name: &str, key: &Key) -> bool {
 
 pub(crate) async fn layouts(shop: &Cluster, name: &str) -> Layouts {
     let answer = Answer::to(shop.operator().request(Method::GET, name, "/layout")).await.has_status(200).json();
-    serde_json::from_value::<LayoutReport>(answer).expect("where it stands").layouts
+    serde_json::from_value::<LayoutReport>(answer).expect("a valid layout report").layouts
 }
 
 /// Adds a fourth cart replica and restarts the others so that they know it.
@@ -53,7 +53,7 @@ async fn add_fourth_replica(shop: &mut Cluster) {
 
 /// Waits until every list is on exactly the replicas that the layout names.
 async fn wait_for_layout(shop: &Cluster, lists: &[String]) {
-    awaits(TIMEOUT, "every list lies where it should", async || {
+    awaits(TIMEOUT, "every list is on its assigned replicas", async || {
         // The end of a change reaches this replica a moment later.
         let places = Places::under(&layouts(shop, "cartA").await).expect("places");
         for list in lists {
@@ -128,7 +128,7 @@ async fn a_change_waits_for_a_replica_that_died_and_nothing_else_does() {
     shop.kill("cartD").await;
     let change = async { shop.command("cart", &["layout", "--add", "cartD", "--by", "ring"]).await };
     let meanwhile = async {
-        awaits(TIMEOUT, "everyone knows of the change", async || {
+        awaits(TIMEOUT, "all replicas know of the change", async || {
             let known = [layouts(&shop, "cartA").await, layouts(&shop, "cartB").await, layouts(&shop, "cartC").await];
             if known.iter().all(|known| known.next().is_some()) { Ok(()) } else { Err(format!("{known:?}")) }
         })

@@ -89,7 +89,7 @@ async fn logs_state_why_a_request_failed_and_never_the_id_that_opens_an_order_or
     for name in CATALOGS.into_iter().chain(NEEDED) {
         shop.restart(name).await;
     }
-    let second = awaits(BACK, "what was asked for in vain is bought", async || {
+    let second = awaits(BACK, "the failed purchase succeeds on retry", async || {
         let answer = buys(&customer, "second").await;
         if answer.status == 201 { Ok(answer.string("/uuid")) } else { Err(answer.to_string()) }
     })
@@ -106,6 +106,6 @@ async fn logs_state_why_a_request_failed_and_never_the_id_that_opens_an_order_or
     }
     let log = shop.log_of("frontend");
     for needed in ["/api/v1/lists/{id}", "/orders/{id}", "an order replica did not answer", "\"status\":503"] {
-        assert!(log.contains(needed), "what went wrong can be seen, {needed}: {log}");
+        assert!(log.contains(needed), "the log lacks {needed}: {log}");
     }
 }

@@ -138,7 +138,7 @@ async fn up_and_down_can_be_said_twice_and_the_data_survives_both() {
     let number = bought.has_status(200).integer("/order/id");
     site.runs(&["down"], &[]).ended_with(0).says(5, "stopped");
     site.runs(&["down"], &[]).ended_with(0).says(1, "Nothing is running.");
-    assert_eq!(site.get(FRONTEND, "/healthz").await.status, 0, "nobody answers any more");
+    assert_eq!(site.get(FRONTEND, "/healthz").await.status, 0, "the frontend no longer answers");
 
     site.runs(&["up"], &[]).ended_with(0).says(5, "started (pid").says(0, "opening stock");
     for order in [2, 3] {
@@ -206,7 +206,7 @@ async fn what_keeps_the_shop_from_starting_is_told_in_a_sentence_and_nothing_is_
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn reload_restarts_one_after_the_other_who_has_not_read_env_cfg_and_starts_what_is_new_while_the_shop_sells() {
     let site = Site::new();
-    // There are enough units for every customer: "sold out" is uncertain while a restarting replica owes an answer.
+    // The stock must not run out: while a replica restarts, the shop can't give a definite "sold out".
     let stock = site.directory.path().join("plenty.csv");
     fs::write(&stock, seed::books((1..=7).map(|id| (id, 100_000)))).expect("it can be written");
     site.runs(&["up"], &[("SEED", &stock.to_string_lossy())]).ended_with(0);
@@ -215,7 +215,7 @@ async fn reload_restarts_one_after_the_other_who_has_not_read_env_cfg_and_starts
     let mut config = fs::read_to_string(site.config()).expect("it is there");
     for (name, nth) in [("catalogC", 5), ("orderC", 6)] {
         let port = site.ports.port(nth);
-        writeln!(config, "{name}_ip=127.0.0.1\n{name}_port={port}").expect("a text takes everything");
+        writeln!(config, "{name}_ip=127.0.0.1\n{name}_port={port}").expect("writing to a String can't fail");
     }
     fs::write(site.config(), config).expect("it can be written");
     let over = std::sync::atomic::AtomicBool::new(false);
@@ -233,10 +233,10 @@ async fn reload_restarts_one_after_the_other_who_has_not_read_env_cfg_and_starts
         let buyer = scope.spawn(move || runtime.block_on(buying));
         let said = tokio::task::block_in_place(|| site.runs(&["reload"], &[]));
         over.store(true, std::sync::atomic::Ordering::Relaxed);
-        (buyer.join().expect("nobody was refused"), said)
+        (buyer.join().expect("no purchase was refused"), said)
     });
     said.ended_with(0).says(4, "restarted (pid").says(2, " started (pid").says(1, "is the only frontend");
-    assert!(bought > 0, "somebody bought meanwhile");
+    assert!(bought > 0, "purchases succeeded during the reload");
     let after = NAMES.map(|name| site.pid(name));
     let same: Vec<_> =
         NAMES.iter().zip(before.iter().zip(&after)).filter(|(_, (a, b))| a == b).map(|(n, _)| *n).collect();

@@ -14,7 +14,8 @@ use tests::{Answer, Cluster, Ports, awaits, new_list, shown};
 /// Time limit until replicas are equal again after a failure.
 const TIMEOUT: Duration = Duration::from_secs(10);
 
-const EVERYBODY: [Replica; 5] = [Replica::CartA, Replica::CartB, Replica::CartC, Replica::Frontend, Replica::FrontendB];
+const ALL_REPLICAS: [Replica; 5] =
+    [Replica::CartA, Replica::CartB, Replica::CartC, Replica::Frontend, Replica::FrontendB];
 
 /// A shop with three cart replicas and two frontends, connected by proxies that can cut the links.
 struct Parted {
@@ -25,7 +26,7 @@ struct Parted {
 }
 
 fn links() -> Vec<Link> {
-    let pairs = EVERYBODY.into_iter().flat_map(|from| Replica::CARTS.map(|to| (from, to)));
+    let pairs = ALL_REPLICAS.into_iter().flat_map(|from| Replica::CARTS.map(|to| (from, to)));
     pairs.filter(|(from, to)| from != to).map(|(from, to)| Link::between(from, to)).collect()
 }
 
@@ -48,7 +49,7 @@ impl Parted {
         let route = |(at, link): (usize, Link)| (link, ports.port(at), ([127, 0, 0, 1], port(link.to.as_str())).into());
         let routes: Vec<_> = links().into_iter().enumerate().map(route).collect();
         let proxies = Proxies::open(&routes).await.expect("the links can be listened for");
-        for me in EVERYBODY {
+        for me in ALL_REPLICAS {
             let mut seen = String::from("# The carts are behind links.\n");
             for member in shop.roster().members() {
                 let behind =
@@ -82,7 +83,7 @@ impl Parted {
     /// Waits until both frontends and all replicas show exactly these items.
     async fn all_show(&self, id: &str, wanted: &[&str]) {
         let wanted: BTreeSet<String> = wanted.iter().map(|&item| item.to_owned()).collect();
-        awaits(TIMEOUT, "everybody shows the same list", async || {
+        awaits(TIMEOUT, "all frontends and replicas show the same list", async || {
             let mut seen = Vec::new();
             for frontend in self.shop.names(Tier::Frontend) {
                 let mut list = self.list(frontend, id).await;

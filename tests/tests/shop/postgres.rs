@@ -37,7 +37,7 @@ async fn every_unit_is_sold_once_and_no_order_is_missing_after_the_primary_is_lo
 
     assert_replica_with_files_is_refused(&shop).await;
 
-    // One cart replica is enough, whichever it is.
+    // Any single cart replica is enough to serve lists.
     let mut lists = Vec::new();
     for dead in [["cartA", "cartB"], ["cartB", "cartC"]] {
         for name in dead {

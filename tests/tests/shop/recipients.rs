@@ -38,7 +38,7 @@ async fn every_order_replica_has_the_customer_until_the_desk_erases_the_data() {
 
     for path in ["/orders".to_owned(), format!("/orders/{number}")] {
         let public = shop.get("orderA", &path).await;
-        assert!(!public.has_status(200).text.contains(&order), "the public list opens the customer's address");
+        assert!(!public.has_status(200).text.contains(&order), "the public list reveals the order's secret id");
     }
     let path = format!("/desk/orders/{number}");
     let shown = desk.opens(&path).await;

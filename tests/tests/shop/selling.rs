@@ -163,7 +163,7 @@ async fn several_units_in_one_order_are_sold_all_or_none() {
     // The remaining units are fewer than the last customers wanted. Smaller orders can still buy them.
     shop.wait_for_agreement(AGREEMENT).await;
     let left = shop.customer().looks_up(1).await.expect("it is there").count;
-    assert!(left < 7, "{left} are left, although somebody wanted no more than 7");
+    assert!(left < 7, "{left} are left, although no customer wanted more than 7");
     for _ in 0..left {
         bought.push(shop.customer().buys(1, 1).await.expect("one is left"));
     }

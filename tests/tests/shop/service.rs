@@ -75,7 +75,7 @@ async fn each_order_replica_is_killed_at_every_step_and_no_mail_or_number_is_mis
         *last += 1;
         assert_eq!(serial.parse(), Ok(*last), "{table}");
     }
-    // A number that was used twice would hide one of these.
+    // A document number that was used twice would hide one of these rows.
     assert_eq!(
         [",7,23.64,1.66,25.30,", ",7,-23.64,-1.66,-25.30,"].map(|amount| table.matches(amount).count()),
         [4, 4],

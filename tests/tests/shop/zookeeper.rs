@@ -163,8 +163,8 @@ async fn no_request_about_lists_fails_while_zookeeper_dies_hangs_and_believes_th
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_shop_opens_and_keeps_lists_where_the_zookeeper_of_its_env_cfg_never_answers() {
-    let nobody = tests::Ports::reserve(1).expect("free ports");
-    let address = format!("127.0.0.1:{}", nobody.port(0));
+    let unused_ports = tests::Ports::reserve(1).expect("free ports");
+    let address = format!("127.0.0.1:{}", unused_ports.port(0));
     let builder = Cluster::builder().catalogs(1).orders(1).carts(3).zookeeper(address);
     let shop = Arc::new(builder.start().await);
     let mut load = Load::begins(&shop);
@@ -209,7 +209,7 @@ async fn cart_replicas_that_only_zookeeper_knows_get_their_share_and_are_asked()
     })
     .await;
 
-    // With a list on two of the replicas that are left, one more failure changes nothing.
+    // The list is stored on two of the remaining replicas, so it survives one more failure.
     let id = new_list(&shop, "frontend").await;
     shop.kill("cartA").await;
     shop.get("frontend", &format!("/api/v1/lists/{id}")).await.has_status(200);
