@@ -36,7 +36,7 @@ async fn a_new_member_has_an_account_page_and_can_sign_out_and_in_again() {
     let out = browser.posts("/sign-out", &account, &[]).await;
     let page = browser.follows(&out).await;
     assert!(page.body.contains("You are signed out") && page.body.contains("autocomplete=\"current-password\""));
-    assert!(browser.cookie != member && browser.cookie != guest, "every change comes with another session");
+    assert!(browser.cookie != member && browser.cookie != guest, "each sign-in or sign-out starts a new session");
     let signed_in = browser.enters("/sign-in", &GOOD).await;
     assert_eq!((signed_in.status, signed_in.header("location")), (303, "/account"));
 }
@@ -86,10 +86,10 @@ async fn a_guests_cart_is_merged_into_the_members_and_the_page_says_so() {
     let met = "You had 1 here and 2 in your account: 3 now.";
     assert!(checkout.body.contains(met) && checkout.body.contains("href=\"/cart#quantity-1\""), "{}", checkout.body);
     let cart = guest.opens("/cart?joined=1-1-2.3-1-1.nonsense").await;
-    assert!(!cart.body.contains(" in your account: "), "an address that is none of ours tells nothing");
+    assert!(!cart.body.contains(" in your account: "), "a malformed query shows no merge notice");
     let cart = guest.opens("/cart?joined=1-1-2.3-1-1").await;
     assert!(cart.body.contains(met) && cart.body.contains("href=\"#quantity-1\""), "{}", cart.body);
-    assert_eq!(cart.body.matches(" in your account: ").count(), 1, "what is not so is not said");
+    assert_eq!(cart.body.matches(" in your account: ").count(), 1, "only notices that match the cart are shown");
     assert_eq!(quantities(&guest.opens("/cart").await), [(1, 3), (2, 1), (3, 1)]);
     assert_eq!(quantities(&home.opens("/cart").await), [(1, 3), (2, 1), (3, 1)]);
     let fields = [("key", checkout.field("key")), ("total", checkout.field("total"))];
@@ -97,7 +97,10 @@ async fn a_guests_cart_is_merged_into_the_members_and_the_page_says_so() {
     let bought = guest.posts("/checkout", &checkout, &fields).await;
     assert_eq!((bought.status, stage.world.orders()), (303, 1));
     assert_eq!(quantities(&home.opens("/cart").await), []);
-    assert!(home.opens("/orders").await.body.contains(bought.header("location")), "it is the member's everywhere");
+    assert!(
+        home.opens("/orders").await.body.contains(bought.header("location")),
+        "the member sees the order on every device"
+    );
 }
 
 #[actix_web::test]
@@ -174,7 +177,7 @@ async fn errors_are_in_a_focused_summary_with_links_to_the_fields() {
         assert!(answer.body.contains(words), "{path} {fields:?}: {}", answer.body);
         assert!(answer.body.contains("<title>Please look again") && answer.body.contains("tabindex=\"-1\" autofocus"));
         assert!(!answer.body.contains(fields[1].1) || fields[1].1.is_empty(), "a password is never shown again");
-        assert_eq!(answer.cookie(), "", "nobody was let in");
+        assert_eq!(answer.cookie(), "", "no session was started");
     }
 }
 

@@ -75,7 +75,7 @@ async fn a_new_member_is_signed_in_at_every_frontend_until_they_sign_out() {
     assert!(browser.cookie != member && browser.is().await == Value::Null);
     let before = browser.cookie.clone();
     assert_eq!(browser.signs_in("correct horse").await.status, 200);
-    assert!(browser.cookie != before && browser.cookie != member, "every change comes with another session");
+    assert!(browser.cookie != before && browser.cookie != member, "each sign-in or sign-out starts a new session");
     assert_eq!(browser.is().await, "ada@example.org");
 }
 
@@ -152,8 +152,8 @@ async fn a_wrong_password_and_an_unknown_address_get_the_same_answer() {
     let stage = Stage::open().await;
     Browser::new(&stage).signs_up("correct horse").await;
     let wrong = Browser::new(&stage).signs_in("battery staple").await;
-    let nobody = json!({"email": "bob@example.org", "password": "battery staple"});
-    let unknown = Browser::new(&stage).calls(Method::POST, SESSION, Some(nobody)).await;
+    let unregistered = json!({"email": "bob@example.org", "password": "battery staple"});
+    let unknown = Browser::new(&stage).calls(Method::POST, SESSION, Some(unregistered)).await;
     let said = |answer: &Answer| {
         let mut body = body(answer);
         body.as_object_mut().expect("a problem").remove("request_id");
@@ -244,7 +244,7 @@ async fn a_replica_that_is_back_counts_from_its_first_moment_when_another_one_fa
     Browser::new(&stage).signs_up("correct horse").await;
     for (back, fails) in [("cartA", "cartB"), ("cartB", "cartC"), ("cartC", "cartA")] {
         stage.stop(back).await;
-        // The frontend now knows that the replica is down, and continues to until the next probe after the restart.
+        // The frontend now marks the replica as down, and keeps it so until the first probe after its restart.
         assert_eq!(Browser::new(&stage).signs_in("correct horse").await.status, 200);
         stage.restart(back);
         stage.world.set_mood(fails, Mood::Refuses);
@@ -294,9 +294,13 @@ async fn a_guests_cart_is_merged_once_even_if_they_sign_in_repeatedly() {
     }
     assert_eq!(home.cart().await, [(1, 5), (2, 1)].into());
     home.takes_out(2).await;
-    assert_eq!((phone.cart().await, home.cart().await), ([(1, 5)].into(), [(1, 5)].into()), "it stays out");
-    let mut somebody = Browser::with_cookie(&stage, &guest);
-    assert_eq!(somebody.cart().await, [(1, 3), (2, 1)].into(), "the guest's own is as it was");
+    assert_eq!(
+        (phone.cart().await, home.cart().await),
+        ([(1, 5)].into(), [(1, 5)].into()),
+        "the removed item stays removed"
+    );
+    let mut old_guest = Browser::with_cookie(&stage, &guest);
+    assert_eq!(old_guest.cart().await, [(1, 3), (2, 1)].into(), "the guest's cart is unchanged");
     phone.calls(Method::DELETE, SESSION, None).await;
     assert_eq!(phone.cart().await, BTreeMap::new(), "nothing of the member stays behind");
 }
@@ -315,8 +319,12 @@ async fn an_order_with_a_lost_answer_is_made_once_even_if_its_buyer_signs_in_mea
     let checkout = "/api/v1/cart/checkout";
     assert_eq!(phone.calls(Method::POST, checkout, None).await.status, 503);
     phone.signs_in("correct horse").await;
-    assert_eq!((stage.world.sold(1), phone.cart().await), (2, [(1, 2), (3, 1)].into()), "nobody can tell");
-    assert_eq!(home.calls(Method::POST, checkout, None).await.status, 503, "nor anywhere else");
+    assert_eq!(
+        (stage.world.sold(1), phone.cart().await),
+        (2, [(1, 2), (3, 1)].into()),
+        "the outcome is unknown, so the cart is kept"
+    );
+    assert_eq!(home.calls(Method::POST, checkout, None).await.status, 503, "the other device gets no result either");
     for name in ["orderA", "orderB"] {
         stage.world.set_mood(name, Mood::Well);
         stage.until(name, "ready").await;
@@ -350,7 +358,7 @@ async fn books_that_only_one_replica_has_in_a_guests_cart_are_merged_when_it_is_
         })
         .await;
     phone.signs_in("correct horse").await;
-    assert_eq!(phone.cart().await, BTreeMap::new(), "nobody who answers knows of it");
+    assert_eq!(phone.cart().await, BTreeMap::new(), "no reachable replica has the cart");
     stage.world.set_mood("cartA", Mood::Well);
     let cookie = phone.cookie.clone();
     stage.eventually(async || Browser::with_cookie(&stage, &cookie).cart().await == [(3, 1)].into()).await;

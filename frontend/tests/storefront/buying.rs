@@ -114,7 +114,7 @@ async fn a_bad_purchase_names_what_is_wrong_and_buys_nothing() {
     let two = stage.request(Method::POST, "/buy?id=1").header("Idempotency-Key", "a").header("Idempotency-Key", "b");
     assert_eq!(Stage::send(two).await.status, 422);
     assert_eq!(stage.world.sold(1), 0);
-    assert!(stage.world.purchases.lock().expect("no panic").is_empty(), "nobody was even asked");
+    assert!(stage.world.purchases.lock().expect("no panic").is_empty(), "no purchase reached an order replica");
 }
 
 #[actix_web::test]
@@ -126,7 +126,7 @@ async fn prefetches_and_requests_from_other_sites_buy_nothing() {
         ("Sec-Fetch-Site", "cross-site"),
         ("Sec-Fetch-Site", "same-site"),
         ("Origin", "https://elsewhere.example"),
-        // The only hint from an image tag to a shop without HTTPS.
+        // Without HTTPS, this is the only header that shows that a request comes from an image tag of another site.
         ("Referer", "http://elsewhere.example/"),
     ] {
         for method in [Method::GET, Method::POST] {

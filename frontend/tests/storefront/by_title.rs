@@ -110,7 +110,7 @@ async fn an_address_or_a_userid_gives_no_access_to_a_cart() {
     bob.is_created("bob@example.org").await;
     let mut guest = Browser::new(&stage);
     guest.calls(Method::POST, "/api/v1/cart/items", Some(json!({"item": 2}))).await;
-    let mut nobody = Browser::new(&stage);
+    let mut anonymous = Browser::new(&stage);
     let before = ada.lists(&id).await;
     for user in [id.as_str(), "ada@example.org", "carol@example.org", "u1"] {
         let cart = json!({"email": "ada@example.org", "cart": {FIRST: 1}});
@@ -121,7 +121,7 @@ async fn an_address_or_a_userid_gives_no_access_to_a_cart() {
             (Method::GET, format!("/user?email={}@example.org", user.split('@').next().unwrap_or_default()), None),
             (Method::POST, "/addtocart".to_owned(), Some(cart)),
         ] {
-            for (browser, status) in [(&mut bob, 403), (&mut guest, 403), (&mut nobody, 401)] {
+            for (browser, status) in [(&mut bob, 403), (&mut guest, 403), (&mut anonymous, 401)] {
                 let answer = browser.calls(method.clone(), &path, given.clone()).await;
                 assert_eq!(refused(&answer).0, status, "{path} {user}: {}", answer.body);
                 assert!(!answer.body.contains(FIRST));

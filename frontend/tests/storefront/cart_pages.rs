@@ -138,7 +138,7 @@ async fn every_list_of_books_offers_to_put_them_into_the_cart_and_leads_back_to_
         assert!(cart.body.contains(&format!("href=\"{path}\">Continue shopping")), "{path}: {}", cart.body);
     }
     assert_eq!(quantities(&browser.opens("/cart").await), [(3, 3)]);
-    assert!(!browser.opens("/").await.body.contains("value=\"5\">Add"), "what is sold out is not offered");
+    assert!(!browser.opens("/").await.body.contains("value=\"5\">Add"), "a sold-out book is not offered");
 }
 
 #[actix_web::test]

@@ -138,7 +138,11 @@ async fn a_purchase_whose_answer_was_lost_is_finished_when_the_cart_is_next_read
         stage.world.set_mood(name, Mood::DiesMidway);
     }
     assert_eq!(problem(&visitor.check_out("k").await), (503, "no-answer".into(), false));
-    assert_eq!((stage.world.sold(1), visitor.cart().await), (2, vec![(1, 2)]), "nobody can tell");
+    assert_eq!(
+        (stage.world.sold(1), visitor.cart().await),
+        (2, vec![(1, 2)]),
+        "the outcome is unknown, so the cart is kept"
+    );
     for name in ["orderA", "orderB"] {
         stage.world.set_mood(name, Mood::Well);
         stage.until(name, "ready").await;
@@ -165,7 +169,7 @@ async fn books_that_are_added_after_a_lost_answer_are_not_part_of_that_order() {
         stage.until(name, "ready").await;
     }
     let next = visitor.check_out("another").await;
-    assert_eq!((next.status, lines(&next.json())), (201, vec![(1, 2)]), "the order from before is the answer");
+    assert_eq!((next.status, lines(&next.json())), (201, vec![(1, 2)]), "the earlier order is returned");
     assert_eq!(visitor.cart().await, [(1, 1), (2, 1)]);
     assert_eq!(lines(&visitor.check_out("third").await.json()), [(1, 1), (2, 1)]);
     assert_eq!((stage.world.sold(1), stage.world.sold(2)), (3, 1));
@@ -223,11 +227,11 @@ async fn guests_can_create_many_carts_but_not_any_number_and_can_always_fill_the
             break answer;
         }
         begun += 1;
-        assert!(begun < 1000, "nobody is stopped");
+        assert!(begun < 1000, "the rate limit never applied");
     };
     assert_eq!(problem(&stopped), (429, "too-often".into(), true));
     assert!(begun >= 290, "after {begun}");
-    // The page has the same limit. One more cart is allowed from time to time.
+    // The page has the same rate limit. Retries, because the limiter allows another cart from time to time.
     let is_slowed = async || {
         let mut late = Browser::new(&stage);
         let page = late.opens("/books/1").await;

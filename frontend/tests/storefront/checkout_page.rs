@@ -136,14 +136,14 @@ async fn every_line_without_enough_stock_is_named_with_a_remedy_and_nothing_is_b
         assert!(refused.body.contains(words), "{words}: {}", refused.body);
     }
     assert!(!refused.body.contains("#mend-2"));
-    assert_ne!(refused.field("key"), page.field("key"), "what is mended is another order");
+    assert_ne!(refused.field("key"), page.field("key"), "a corrected basket gets a new key");
     stage.world.refusals.lock().expect("no panic").clear();
     let key = refused.field("key");
     let typed = [("key", key.as_str()), ("handover", "collection"), ("name", "Ada Lovelace")];
     let mends = |change| [typed[0], typed[1], typed[2], ("mend", change)];
     browser.posts("/checkout", &refused, &mends("1 2")).await;
     let page = browser.posts("/checkout", &refused, &mends("3 0")).await;
-    assert!(page.status == 200 && page.body.contains("value=\"Ada Lovelace\""), "nothing is typed twice: {page:?}");
+    assert!(page.status == 200 && page.body.contains("value=\"Ada Lovelace\""), "the form keeps its input: {page:?}");
     assert!(page.body.contains("class=\"total\" tabindex=\"-1\" autofocus"), "{}", page.body);
     assert_eq!(presses(&mut browser, &page).await.status, 303);
     assert_eq!((stage.world.sold(1), stage.world.sold(2), stage.world.sold(3)), (2, 3, 0));

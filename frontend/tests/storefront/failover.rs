@@ -143,7 +143,7 @@ async fn both_order_replicas_silent_is_503_that_says_to_ask_again_with_the_same_
     stage.world.set_mood("orderA", Mood::Well);
     stage.world.set_mood("orderB", Mood::Well);
     stage.eventually(async || stage.buy(1, "k").await.status == 200).await;
-    assert_eq!(stage.world.sold(1), 1, "it had been bought, and once");
+    assert_eq!(stage.world.sold(1), 1, "the purchase happened exactly once");
 }
 
 #[actix_web::test]

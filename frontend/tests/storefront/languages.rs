@@ -185,7 +185,7 @@ async fn errors_are_in_german_too() {
     }
     let stranger = browser.posts_as_it_is("/books/1/buy", &[("token", "x"), ("key", "k")]).await;
     assert_eq!(stranger.status, 403);
-    speaks_german("a form of nobody", &stranger);
+    speaks_german("a form with an invalid token", &stranger);
     let cookie = browser.cookie.clone();
     for name in ["catalogA", "catalogB", "orderA", "orderB", "cartA", "cartB", "cartC"] {
         stage.stop(name).await;
@@ -242,7 +242,7 @@ async fn a_choice_redirects_only_within_the_shop_and_other_sites_can_not_make_it
         assert_eq!((answer.status, answer.header("location")), (303, "/"), "{next}");
     }
     let from = chooses(&[("language", "de")]).header("Referer", format!("http://{}/about", stage.host()));
-    assert_eq!(Stage::send(from).await.header("location"), "/about", "where it was sent from");
+    assert_eq!(Stage::send(from).await.header("location"), "/about", "redirects to the referring page");
     let forged = chooses(&[("language", "de")]).header("Sec-Fetch-Site", "cross-site");
     let forged = Stage::send(forged).await;
     assert_eq!((forged.status, forged.header("set-cookie")), (403, ""));

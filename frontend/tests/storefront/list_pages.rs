@@ -94,7 +94,7 @@ async fn an_invalid_change_is_explained_on_the_page_and_changes_nothing() {
     let form = [("do", "add"), ("what", "@list"), ("by", "Ann")];
     let refused = sends(&stage, &mut browser, &path, &page, &form).await;
     assert!(refused.body.contains("value=\"@list\"") && refused.body.contains("value=\"Ann\""), "{}", refused.body);
-    assert_eq!(browser.opens(&path).await.body.matches("class=\"line\"").count(), 2, "one line, and the one to copy");
+    assert_eq!(browser.opens(&path).await.body.matches("class=\"line\"").count(), 2, "one line and the template line");
 }
 
 #[actix_web::test]
@@ -107,7 +107,7 @@ async fn a_read_only_link_shows_the_list_but_can_not_change_it_or_reveal_its_add
     let mut other = Browser::new(&stage);
     let read = other.opens(&to_read).await;
     let codes = [&page, &read].map(|page| page.body.matches("class=\"qr\"").count());
-    assert_eq!(codes, [2, 0], "only whoever writes has links to pass on");
+    assert_eq!(codes, [2, 0], "only the writable page has links to share");
     assert_eq!(read.status, 200);
     assert!(read.body.contains("Cooking for the Impatient"), "{}", read.body);
     // It is a gift list, so the only actions are those for giving.

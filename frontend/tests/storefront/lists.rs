@@ -86,7 +86,7 @@ impl Copy {
     async fn syncs(&mut self, stage: &Stage, list: &str) -> ListSynced {
         let synced: ListSynced = read(&sync(stage, list, &self.asks()).await, 200);
         if let Some(delta) = &synced.delta {
-            self.map.merge_delta(delta).expect("what the copy can take");
+            self.map.merge_delta(delta).expect("a delta that the copy can merge");
         }
         if let Some(object) = &synced.object {
             self.map.merge(object);
@@ -130,7 +130,7 @@ async fn two_browsers_have_the_same_list_after_they_sync_and_a_removal_stays() {
     }
     assert_eq!(phone.map.count("ulysses"), 1);
     let over = json!({"object": with("kim"), "context": phone.syncs(&stage, &list).await.context});
-    assert_eq!(put(&stage, 0, &list, &over).await.status, 200, "the context of a sync is as good as that of a look");
+    assert_eq!(put(&stage, 0, &list, &over).await.status, 200, "a sync's context works like a read's");
 }
 
 #[actix_web::test]
@@ -175,7 +175,7 @@ async fn the_first_sync_of_a_new_list_creates_it_but_a_later_one_does_not() {
     let stage = Stage::open().await;
     let list = Uuid::new_v4().to_string();
     let mut copy = Copy::new(1);
-    assert_eq!(sync(&stage, &list, &copy.asks()).await.status, 404, "nothing was done to it yet");
+    assert_eq!(sync(&stage, &list, &copy.asks()).await.status, 404, "the copy has no edits yet");
     copy.adds("momo", 2);
     assert!(copy.syncs(&stage, &list).await.taken);
     let content = shown(&stage, &list).await.object;
@@ -228,12 +228,13 @@ async fn a_guest_can_create_many_lists_but_not_any_number() {
             break answer;
         }
         made.push(list);
-        assert!(made.len() < 1000, "nobody is stopped");
+        assert!(made.len() < 1000, "the rate limit never applied");
     };
     assert_eq!((stopped.status, stopped.header("retry-after")), (429, "1"), "{}", stopped.body);
     assert!(made.len() >= 300, "after {}", made.len());
-    assert_eq!(put(made[0]).await.status, 200, "a list that there is can be written as ever");
-    // Addresses that the client itself claims don't count. One more list is allowed from time to time.
+    assert_eq!(put(made[0]).await.status, 200, "an existing list can still be written");
+    // Addresses that the client puts into the header are ignored. Retries, because the rate limiter allows another list
+    // from time to time.
     stage.eventually(async || make("192.0.2.2, 198.51.100.7").await.status == 429).await;
-    assert_eq!(make("192.0.2.1, 198.51.100.8").await.status, 201, "others are not concerned");
+    assert_eq!(make("192.0.2.1, 198.51.100.8").await.status, 201, "other addresses are not limited");
 }

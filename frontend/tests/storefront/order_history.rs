@@ -33,7 +33,7 @@ impl Browser<'_> {
 async fn orders_are_listed_newest_first_in_parts() {
     let stage = Stage::open().await;
     let mut browser = Browser::new(&stage);
-    assert_eq!(browser.numbers("").await, (vec![], Value::Null), "who has no session has bought nothing");
+    assert_eq!(browser.numbers("").await, (vec![], Value::Null), "no session, no orders");
     let mut places = Vec::new();
     for item in [1, 2, 3] {
         places.push(browser.buys_one(item).await);
@@ -152,7 +152,7 @@ async fn without_a_quorum_of_cart_replicas_a_member_can_buy_but_not_list_orders(
     assert_eq!((listed.status, &listed.json()["type"]), (503, &json!("order-out-of-reach")));
     let page = member.opens("/orders").await;
     assert!(page.status == 503 && page.body.contains("Orders are unavailable right now"), "{page:?}");
-    assert_eq!(guest.numbers("").await.0, [196], "a guest has no password that could be another one");
+    assert_eq!(guest.numbers("").await.0, [196], "a guest's orders need no account check");
     for name in ["cartA", "cartB"] {
         stage.world.set_mood(name, Mood::Well);
     }

@@ -45,7 +45,7 @@ async fn several_lines_are_one_order_and_its_replay_and_its_address_show_the_sam
     let place = first.header("location").to_owned();
     assert_eq!(place, format!("/api/v1/orders/{uuid}"));
     assert_eq!((first.header("idempotency-key"), first.header("cache-control")), ("basket-1", "no-store"));
-    assert_eq!(first.header("set-cookie"), "", "a session would make the next question another one");
+    assert_eq!(first.header("set-cookie"), "", "a new session would turn a retry into another order");
     // The same lines in another order are the same purchase.
     let again = stage.order(&[(1, 2), (3, 1)], "basket-1").await;
     assert_eq!((again.status, again.body), (201, first.body.clone()));
@@ -154,7 +154,7 @@ async fn a_key_is_for_one_basket_also_when_only_a_line_differs() {
     for other in [&[(1, 1)][..], &[(1, 1), (2, 2)], &[(1, 1), (2, 1), (3, 1)]] {
         let answer = stage.order(other, "k").await;
         assert_eq!(problem(&answer), (422, "other-basket".into(), Some("Idempotency-Key".into())), "{other:?}");
-        assert!(!answer.body.contains(&id), "whoever hits upon a key is not told what opens its order: {answer:?}");
+        assert!(!answer.body.contains(&id), "a guessed key must not reveal the order's id: {answer:?}");
     }
     assert_eq!((stage.world.sold(1), stage.world.sold(2), stage.world.sold(3)), (1, 1, 0));
 }
@@ -167,7 +167,7 @@ async fn an_order_without_a_key_gets_one_that_finds_it_again() {
     let key = first.header("idempotency-key");
     assert_eq!(key.len(), 36, "{first:?}");
     assert_eq!(stage.order(&[(1, 1)], key).await.body, first.body);
-    assert_ne!(post(&stage, &body).await.body, first.body, "another question is another order");
+    assert_ne!(post(&stage, &body).await.body, first.body, "a request without a key is a new order");
 }
 
 #[actix_web::test]
@@ -180,7 +180,7 @@ async fn a_session_has_keys_of_its_own_and_sees_what_it_bought() {
         Stage::send(request.json(&json!({"lines": [{"item": 1, "quantity": 1}, {"item": 2, "quantity": 1}]}))).await
     };
     let mine = order(&cookie).await;
-    assert_ne!(order("").await.json()["uuid"], mine.json()["uuid"], "the same key of somebody else");
+    assert_ne!(order("").await.json()["uuid"], mine.json()["uuid"], "keys are scoped to the session");
     // Repeat the request, with the old cookie and with the new one.
     assert_eq!(order(&cookie).await.body, mine.body);
     assert_eq!(order(&mine.cookie()).await.body, mine.body);

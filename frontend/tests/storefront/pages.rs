@@ -62,7 +62,7 @@ async fn stock_and_prices_are_shown_as_text() {
     {
         let page = browser.opens(&format!("/books/{id}")).await;
         assert!(page.body.contains(stock) && page.body.contains(price), "{id}: {}", page.body);
-        assert_eq!(page.body.contains("name=\"key\""), id != 5, "what is sold out has no form");
+        assert_eq!(page.body.contains("name=\"key\""), id != 5, "a sold-out book has no form");
     }
     assert!(browser.opens("/topics/graduate%20school").await.body.contains("Last copy"));
     assert!(browser.opens("/").await.body.contains("2 titles"));
@@ -103,7 +103,7 @@ async fn an_order_is_found_by_its_secret_link_alone() {
     let mut browser = Browser::new(&stage);
     let page = browser.opens("/books/1").await;
     let link = browser.buys(1, &page).await.header("location").to_owned();
-    assert_eq!(Browser::new(&stage).opens(&link).await.status, 200, "whoever has the link may look");
+    assert_eq!(Browser::new(&stage).opens(&link).await.status, 200, "the link alone opens the order");
     for path in ["/orders/196", "/orders/", "/orders/00000000-0000-4000-8000-000000000000", &link.to_uppercase()] {
         let page = Browser::new(&stage).opens(path).await;
         assert_eq!(page.status, 404, "{path}");
@@ -228,7 +228,7 @@ async fn a_long_topic_is_shown_a_shelf_at_a_time() {
         let link = page.body.split("rel=\"next\" href=\"").nth(1).and_then(|rest| rest.split('"').next());
         next = link.unwrap_or_default().to_owned();
     }
-    assert_eq!(next, "", "the last shelf leads nowhere");
+    assert_eq!(next, "", "the last page has no next link");
     assert_eq!(browser.opens("/topics/novels?cursor=7").await.status, 422);
 }
 
@@ -308,5 +308,5 @@ async fn the_session_cookie_is_secure_where_the_browser_came_by_https() {
     let https = Stage::send(stage.request(Method::GET, "/books/1").header("X-Forwarded-Proto", "https")).await;
     assert!(https.header("set-cookie").contains("Secure"));
     let again = Stage::send(stage.request(Method::GET, "/books/1").header("Cookie", plain.cookie())).await;
-    assert_eq!(again.header("set-cookie"), "", "who has a session keeps it");
+    assert_eq!(again.header("set-cookie"), "", "an existing session is kept");
 }

@@ -22,7 +22,7 @@ async fn buys(stage: &Stage, frontend: usize, origin: &str, forwarded: &[(&str, 
 async fn a_shop_sells_behind_a_proxy_that_hides_its_address_if_that_is_configured() {
     let mut stage = Stage::open().await;
     let shop = "http://shop.example:8080";
-    assert_eq!(buys(&stage, 0, shop, &[]).await.status, 403, "it can't be told from another site");
+    assert_eq!(buys(&stage, 0, shop, &[]).await.status, 403, "the request looks cross-site");
     let url = Some(shop.parse().expect("an address"));
     stage
         .add_frontend_with(

@@ -37,7 +37,10 @@ async fn a_retirement_that_one_form_does_not_finish_goes_on_with_the_next_and_ad
     for so_far in [5, 10] {
         let words = format!("So far catalogA took over {so_far} units");
         assert!(page.status == 200 && page.body.contains(&words), "{words}: {}", page.body);
-        assert!(page.body.contains("data-goes-on") && page.body.contains(">Go on<"), "by a script, or by its button");
+        assert!(
+            page.body.contains("data-goes-on") && page.body.contains(">Go on<"),
+            "a script or the button continues"
+        );
         page = sends(&mut browser, &page, None).await;
     }
     assert!(page.body.contains("Done: catalogA took over 12 units"), "{}", page.body);

@@ -40,7 +40,11 @@ async fn a_topic_has_the_same_books_however_they_are_sorted() {
 async fn v1_filters_sorts_counts_and_suggests_corrections() {
     let stage = Stage::open_with(shelf()).await;
     let all = json(&stage, "/api/v1/books?q=war").await;
-    assert_eq!((ids(&all, "books"), all["total"].as_u64()), (vec![1, 3, 4], Some(3)), "little else in the title first");
+    assert_eq!(
+        (ids(&all, "books"), all["total"].as_u64()),
+        (vec![1, 3, 4], Some(3)),
+        "the closest title match comes first"
+    );
     assert_eq!(all["facets"]["topics"].as_array().map(Vec::len), Some(3));
     for (query, wanted) in [
         ("q=war&sort=-price", vec![3, 4, 1]),
@@ -79,7 +83,7 @@ async fn the_invalid_part_of_a_search_is_named() {
         let problem: Value = serde_json::from_str(&answer.body).expect("JSON");
         assert_eq!(problem["field"].as_str(), Some(field), "{query}");
     }
-    assert_eq!(stage.get(&format!("/api/v1/books?q={many}")).await.status, 200, "one word often is one word");
+    assert_eq!(stage.get(&format!("/api/v1/books?q={many}")).await.status, 200, "a repeated word counts once");
     for path in ["/find?q=war&sort=x", "/find?q=war&cursor=5", "/find?min_price=x", "/find?min_price=2&max_price=1"] {
         assert_eq!(Browser::new(&stage).opens(path).await.status, 422, "{path}");
     }
@@ -182,7 +186,7 @@ async fn while_a_catalog_builds_its_index_another_one_searches() {
     assert!(answer.body.contains("search-building"), "{answer:?}");
     let page = Browser::new(&stage).opens("/find?q=peace").await;
     assert!(page.status == 503 && page.body.contains("The search is being set up"), "{page:?}");
-    assert_eq!(stage.get("/lookup?id=1").await.status, 200, "all else is well");
+    assert_eq!(stage.get("/lookup?id=1").await.status, 200, "lookups still work");
 }
 
 #[actix_web::test]

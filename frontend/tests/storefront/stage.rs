@@ -175,7 +175,7 @@ impl Stage {
                 tokio::time::sleep(Duration::from_millis(10)).await;
             }
         };
-        tokio::time::timeout(PATIENCE, asking).await.expect("it comes true in time");
+        tokio::time::timeout(PATIENCE, asking).await.expect("the condition holds in time");
     }
 
     /// Stops a replica. Its port refuses connections from then on.

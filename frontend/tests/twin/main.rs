@@ -142,6 +142,6 @@ fn each_inserted_mistake_is_detected() {
     for (right, wrong) in MUTANTS {
         assert_eq!(TWIN.matches(right).count(), 1, "{right} is not in the twin");
         let (_, differences) = run_vectors(&TWIN.replace(right, wrong));
-        assert!(!differences.is_empty(), "nobody notices {wrong:?} in the place of {right:?}");
+        assert!(!differences.is_empty(), "no vector detects {wrong:?} in place of {right:?}");
     }
 }
