@@ -56,7 +56,7 @@ mod tests {
         let path = directory.path().join("figures.md");
         fs::write(&path, "# Figures\n<!-- figures: reads -->\n<!-- end -->\n<!-- figures: sale -->\n<!-- end -->\n")
             .expect("writes");
-        let page = Page::open(&path, &[Name::Reads, Name::Sale]).expect("both have their place");
+        let page = Page::open(&path, &[Name::Reads, Name::Sale]).expect("the page has marks for both parts");
         page.take(part("reads")).expect("writes");
         page.take(part("sale")).expect("writes");
         let text = fs::read_to_string(&path).expect("reads");
@@ -64,6 +64,6 @@ mod tests {
         let values: BTreeMap<String, Part> =
             serde_json::from_slice(&fs::read(directory.path().join("figures.json")).expect("reads")).expect("JSON");
         assert_eq!(values.keys().collect::<Vec<_>>(), ["reads", "sale"]);
-        assert!(Page::open(&path, &[Name::Cache]).is_err(), "the page has no place for it");
+        assert!(Page::open(&path, &[Name::Cache]).is_err(), "the page has no marks for the part");
     }
 }

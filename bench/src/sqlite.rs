@@ -147,7 +147,7 @@ mod tests {
 
     fn texts(of: &Connection, question: &str) -> Vec<String> {
         let mut statement = of.prepare(question).expect("SQLite knows its tables");
-        let rows = statement.query_map((), |row| row.get(0)).expect("it can be asked");
+        let rows = statement.query_map((), |row| row.get(0)).expect("the query runs");
         rows.collect::<Result<_, _>>().expect("the first column is a text")
     }
 

@@ -54,7 +54,7 @@ mod tests {
     #[test]
     fn each_round_is_compared_with_the_reference_of_the_same_round() {
         let found = ratios(&[10.0, 30.0, 5.0], &[5.0, 10.0, 0.0]);
-        assert_eq!(found.len(), 2, "a reference that measured nothing is no reference");
+        assert_eq!(found.len(), 2, "a reference of zero gives no ratio");
         assert!(close(found.first().copied(), 2.0) && close(found.last().copied(), 3.0));
     }
 }

@@ -13,11 +13,11 @@ const END: &str = "<!-- end -->";
 pub(crate) fn table(part: &Part) -> String {
     let mut text = String::from("| | ratio | range | goal | shop | reference |\n|---|--:|:-:|:-:|--:|---|\n");
     for figure in &part.figures {
-        writeln!(text, "{}", row(figure)).expect("a text takes everything");
+        writeln!(text, "{}", row(figure)).expect("writing to a String can't fail");
     }
     let Part { rounds, seconds, machine, .. } = part;
     let medians = if *rounds == 1 { "One round".to_owned() } else { format!("Medians of {rounds} rounds") };
-    writeln!(text, "\n{medians}, {seconds} s a measurement, on {machine}.").expect("a text takes everything");
+    writeln!(text, "\n{medians}, {seconds} s a measurement, on {machine}.").expect("writing to a String can't fail");
     text
 }
 

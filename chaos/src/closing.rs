@@ -30,7 +30,7 @@ const AGREEMENT_TIMEOUT: Duration = Duration::from_secs(30);
 /// Timeout of a request for a replica's state.
 const PATIENCE: Duration = Duration::from_secs(20);
 /// Books per request.
-const PAGE: usize = 1_000;
+const PAGE_SIZE: usize = 1_000;
 /// Maximum differences in a message.
 const SHOWN: usize = 4;
 
@@ -171,9 +171,9 @@ impl Shop {
         let mut books: Vec<ItemState> = Vec::new();
         loop {
             let after = books.last().map(|book| format!("&after={}", book.id)).unwrap_or_default();
-            let text = self.get(replica, &format!("/internal/books?limit={PAGE}{after}")).await?;
+            let text = self.get(replica, &format!("/internal/books?limit={PAGE_SIZE}{after}")).await?;
             let page: Vec<ItemState> = serde_json::from_str(&text).during(format!("reading the books of {replica}"))?;
-            let is_last = page.len() < PAGE;
+            let is_last = page.len() < PAGE_SIZE;
             books.extend(page);
             if is_last {
                 return Ok(books);
@@ -210,7 +210,8 @@ impl Shop {
     /// Waits until all replicas of each tier are equal. `now_ms` is the clock of the run, and `mended_ms` the time to count
     /// from.
     ///
-    /// Reading all orders takes longer the more there are. That is not a delay of the shop, so the time before it counts.
+    /// The time of agreement is taken before all orders are read: reading them is slow after a long run, but is no
+    /// delay of the shop.
     pub(crate) async fn agreement(&self, mended_ms: u64, now_ms: impl Fn() -> u64) -> Agreement {
         let began = Instant::now();
         let mut differs = String::new();

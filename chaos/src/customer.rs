@@ -131,7 +131,7 @@ impl Customer {
     }
 
     async fn pause(&mut self, range: Range<u64>) {
-        // This does not wait for an event: customers pause between requests.
+        // Simulates the customer's think time; it does not wait for an event.
         tokio::time::sleep(Duration::from_millis(self.random.random_range(range))).await;
     }
 }

@@ -146,7 +146,8 @@ impl Asker {
             Ok(text) => text,
             Err(error) => return Answer::Silence { says: cause(&error) },
         };
-        // Only after the whole answer was read: a browser keeps no cookie of an answer that it did not get.
+        // Stores the cookie only after the whole answer was read: a browser keeps no cookie from an answer that it did
+        // not get.
         if cookie.is_some() {
             self.cookie = cookie;
         }

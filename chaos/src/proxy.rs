@@ -1,8 +1,8 @@
 //! TCP proxies that can cause network faults: one listener for each link.
 //!
-//! All connections between two processes of the shop go through them. Bytes that don't get through fare as in a real
-//! network: they arrive late, as after a TCP retransmission, or their connection ends. The caller decides on the faults and
-//! their times.
+//! All connections between two processes of the shop go through them. Blocked bytes behave as in a real network: they
+//! arrive late, as after a TCP retransmission, or their connection ends. The caller decides on the faults and their
+//! times.
 
 mod pump;
 

@@ -14,8 +14,8 @@ const POLL_INTERVAL: Duration = Duration::from_millis(100);
 const RECOVERY_TIMEOUT: Duration = Duration::from_secs(30);
 
 impl Faults {
-    /// Checks that the script runs and that all replicas are ready. This happens before the load, because a run without its
-    /// faults would show a shop that tolerates them.
+    /// Checks that the script runs and that all replicas are ready. This happens before the load, because a run whose
+    /// faults never happen would wrongly suggest that the shop tolerates them.
     pub(crate) async fn check(&self) -> Result<(), ClientError> {
         let status = self.says(&["status"]).await?;
         let text = String::from_utf8_lossy(&status.stdout).into_owned();

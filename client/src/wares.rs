@@ -11,7 +11,7 @@ use rand_distr::{Distribution, Zipf};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// Exponent of Zipf's law: 1 is the value that was found for words.
+/// Exponent of Zipf's law. 1 is the classic value, observed for word frequencies.
 const EXPONENT: f64 = 1.0;
 
 /// Units left by title.

@@ -22,7 +22,7 @@ fn a_thousand_lives_keep_every_promise_and_reach_every_state_worth_reaching() {
         let told = live(life.seed, Fault::None, true).trace;
         println!("{}", told[told.len().saturating_sub(40)..].join("\n"));
     }
-    assert!(lived.broken.is_empty(), "something did not hold");
+    assert!(lived.broken.is_empty(), "a simulation failed a check");
     assert!(lived.unreached().is_empty(), "never reached: {:?}", lived.unreached());
 }
 

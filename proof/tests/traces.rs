@@ -39,7 +39,7 @@ fn order(name: &str) -> OrderId {
 
 impl Stage {
     fn say(&mut self, line: &str) {
-        writeln!(self.out, "  {line}").expect("a text takes lines");
+        writeln!(self.out, "  {line}").expect("writing to a String can't fail");
     }
 
     fn name(&self, actor: ActorId) -> &str {
@@ -199,7 +199,7 @@ impl Stage {
     }
 
     fn play(&mut self, line: &str) {
-        writeln!(self.out, "{line}").expect("a text takes lines");
+        writeln!(self.out, "{line}").expect("writing to a String can't fail");
         let words: Vec<&str> = line.split_whitespace().collect();
         match words.as_slice() {
             ["replicas", names @ ..] => {
@@ -254,7 +254,7 @@ fn every_trace_leads_to_what_stands_below_it() {
     assert!(files.len() >= 9, "the named cases of the protocol");
     for file in files {
         let text = fs::read_to_string(&file).expect("a trace");
-        let (commands, expected) = text.split_once("---\n").expect("commands, a line ---, what follows");
+        let (commands, expected) = text.split_once("---\n").expect("a line --- separates commands and output");
         let mut stage = Stage::default();
         for line in commands.lines().filter(|line| !line.is_empty() && !line.starts_with('#')) {
             stage.play(line);

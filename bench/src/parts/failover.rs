@@ -61,12 +61,12 @@ async fn run_with_kill(shop: &Shop, victim: &str, rate: u32) -> Result<(Outcome,
 struct Aftermath {
     /// The highest 99th percentile in the second of the kill and the next one, in which its late answers arrive.
     p99_ms: f64,
-    /// Seconds from the kill until the shop is as before.
+    /// Seconds from the kill until the shop has recovered.
     seconds: f64,
 }
 
-/// Returns the effect of a kill in second `at`. A second is as before if nothing failed in it, and its p99 is at most twice
-/// the usual one, or 10 ms.
+/// Returns the effect of a kill in second `at`. A second counts as recovered if it has answers and no failures, and its
+/// p99 is at most twice the usual one, or 10 ms.
 fn aftermath(timeline: &[Second], at: u32) -> Aftermath {
     let p99 = |second: &Second| load::ms(second.p99);
     // The first second and that of the kill are incomplete.

@@ -39,7 +39,7 @@ impl Spread {
         fs::write(shop.path("env.cfg"), env_cfg).during("writing env.cfg")?;
         write_stock(&shop.path("books.csv"))?;
         for machine in 1..=3 {
-            // The shop begins on the first machine, and its secrets are there.
+            // The first machine creates the secrets; the others need a copy.
             if machine > 1 {
                 copy_secrets(&shop.data(1), &shop.data(machine))?;
             }

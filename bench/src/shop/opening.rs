@@ -10,7 +10,8 @@ pub(super) const REPLICAS: [&str; 5] = ["frontend", "catalogA", "catalogB", "ord
 pub(super) fn csv(titles: u32, units: u64) -> String {
     let mut text = String::from("id,title,authors,year,language,topic,price,units\n");
     for id in 1..=titles {
-        writeln!(text, "{id},\"{}\",,,en,{},12.5,{units}", title(id), topic(id)).expect("a text takes everything");
+        writeln!(text, "{id},\"{}\",,,en,{},12.5,{units}", title(id), topic(id))
+            .expect("writing to a String can't fail");
     }
     text
 }

@@ -210,5 +210,5 @@ fn order(RecordedSale { sale, at, .. }: RecordedSale, placed: (ActorId, u64)) ->
 }
 
 fn json(value: &impl Serialize) -> String {
-    serde_json::to_string(value).expect("what a row holds has a JSON form")
+    serde_json::to_string(value).expect("a row's content serializes to JSON")
 }

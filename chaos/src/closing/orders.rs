@@ -10,7 +10,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use uuid::Uuid;
 
 /// Orders per request.
-const PAGE: usize = 1_000;
+const PAGE_SIZE: usize = 1_000;
 
 /// One line of an order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Deserialize)]
@@ -61,7 +61,7 @@ impl Shop {
     }
 
     async fn page(&self, replica: Replica, after: u64) -> Result<Vec<OrderRow>, ChaosError> {
-        let text = self.get(replica, &format!("/orders?limit={PAGE}&after={after}")).await?;
+        let text = self.get(replica, &format!("/orders?limit={PAGE_SIZE}&after={after}")).await?;
         let page: Page = serde_json::from_str(&text).during(format!("reading the orders of {replica}"))?;
         Ok(page.order)
     }

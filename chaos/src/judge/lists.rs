@@ -149,8 +149,8 @@ impl List<'_> {
         let sure = self.writes.iter().filter(|write| write.lasts);
         sure.flat_map(move |write| {
             let absent = write.put.items.iter().filter(move |item| !shown.contains(*item));
-            // A write that replaced a replacement has seen the item too. So one write that left it out is necessary and
-            // sufficient.
+            // Replacement is transitive: a write that replaced a later write has seen this item too. So the item may be
+            // absent exactly if some write replaced this one and left the item out.
             let wrongly = absent.filter(move |item| {
                 !self.writes.iter().any(|other| !other.put.items.contains(*item) && other.has_replaced(write))
             });

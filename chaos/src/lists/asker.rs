@@ -65,7 +65,7 @@ async fn read(ask: &ListAsk, response: reqwest::Response) -> ListAnswer {
     }
 }
 
-/// Parses an answer. Only an answer that says so itself is a definite refusal. After an invalid answer the request may have
+/// Parses an answer. A refusal is definite only if the answer states it. After an invalid answer the request may have
 /// succeeded.
 fn parse_answer(ask: &ListAsk, status: u16, text: &str) -> ListAnswer {
     let body: Value = serde_json::from_str(text).unwrap_or_default();

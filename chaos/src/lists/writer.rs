@@ -95,7 +95,7 @@ async fn writes(floor: Floor, shared: SharedLists, number: u32, seed: u64) -> Re
     let mut writer = Writer { asker, shared, number, at, written: 0, last: None, random };
     while !floor.is_closing() {
         writer.visit_list().await;
-        // This does not wait for an event: customers pause between requests.
+        // Simulates the writer's think time; it does not wait for an event.
         tokio::time::sleep(Duration::from_millis(writer.random.random_range(VISIT_PAUSE_MS))).await;
     }
     Ok(())

@@ -64,7 +64,7 @@ async fn answers(stream: &mut TcpStream, byte: u8) {
 }
 
 async fn hears_nothing(stream: &mut TcpStream) {
-    assert!(tokio::time::timeout(SILENCE_TIME, stream.read_u8()).await.is_err(), "something was heard");
+    assert!(tokio::time::timeout(SILENCE_TIME, stream.read_u8()).await.is_err(), "unexpected data arrived");
 }
 
 async fn ends_by_reset(stream: &mut TcpStream) {
@@ -79,7 +79,7 @@ async fn a_whole_link_carries_both_ways_and_counts() {
     answers(&mut stream, 1).await;
     assert_eq!(stage.got().await, Some(1));
     drop(stream);
-    assert_eq!(stage.got().await, None, "the end is carried too");
+    assert_eq!(stage.got().await, None, "the close is forwarded too");
     assert_eq!(stage.proxies.carried(LINK), 2);
 }
 
@@ -170,8 +170,8 @@ async fn a_slow_link_is_as_slow_as_it_was_told_in_each_direction() {
 #[tokio::test]
 async fn who_is_called_and_not_there_shows_as_a_reset() {
     let port = TcpListener::bind("127.0.0.1:0").await.and_then(|free| free.local_addr()).expect("a port").port();
-    let nobody = "127.0.0.1:1".parse().expect("an address");
-    let proxies = Proxies::open(&[(LINK, port, nobody)]).await.expect("it listens");
+    let closed_port = "127.0.0.1:1".parse().expect("an address");
+    let proxies = Proxies::open(&[(LINK, port, closed_port)]).await.expect("it listens");
     let mut stream = TcpStream::connect(("127.0.0.1", proxies.port(LINK).expect("a link"))).await.expect("connects");
     ends_by_reset(&mut stream).await;
 }

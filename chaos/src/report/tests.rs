@@ -47,7 +47,7 @@ fn the_page_shows_verdict_faults_and_numbers_and_loads_nothing() {
     ] {
         assert!(page.contains(words), "{words}");
     }
-    assert!(page.contains("skipped: &#60;no&#62; library"), "what comes from outside is escaped");
+    assert!(page.contains("skipped: &#60;no&#62; library"), "external text is escaped");
     assert!(!page.contains("http:") && !page.contains("https:") && !page.contains("<script"), "one file");
 }
 

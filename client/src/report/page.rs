@@ -10,7 +10,7 @@ use askama::Template;
 
 /// Maximum faults, findings, reasons and checks in the lists; the JSON file has all of them.
 const MAX_LINES: usize = 50;
-/// Maximum characters of a text from outside.
+/// Maximum characters of an external text, such as an error message.
 const MAX_CHARACTERS: usize = 200;
 
 /// The data for the template, as text or numbers. The template escapes it.

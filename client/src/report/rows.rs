@@ -78,7 +78,7 @@ fn merge_histograms<'a>(buckets: impl Iterator<Item = &'a Bucket>) -> Vec<Bucket
     counts.into_iter().map(|(upto, count)| Bucket { upto, count }).collect()
 }
 
-/// Returns the smallest bound that this many in a thousand do not exceed; 0 for an empty histogram.
+/// Returns the bucket bound at the quantile `of_thousand` / 1000; 0 for an empty histogram.
 pub(super) fn percentile(histogram: &[Bucket], of_thousand: u128) -> u64 {
     let all: u128 = histogram.iter().map(|bucket| u128::from(bucket.count)).sum();
     let rank = (all * of_thousand).div_ceil(1000);

@@ -41,7 +41,7 @@ impl CatalogNode {
     }
 
     async fn decide(&self, world: &Rc<World>, command: Command) -> Result<Reply, NotWritten> {
-        Ok(self.replica.commit(world, Vec::new(), vec![command]).await?.pop().expect("an answer a command"))
+        Ok(self.replica.commit(world, Vec::new(), vec![command]).await?.pop().expect("one reply for each command"))
     }
 
     async fn ask_writer(&self, world: &Rc<World>, purchase: Purchase) -> Result<CommittedSale, NotSold> {

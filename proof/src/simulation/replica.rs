@@ -12,8 +12,8 @@ use std::pin::Pin;
 use std::rc::Rc;
 use std::time::Duration;
 
-/// Maximum entries in one message. It is small so that replicas often have gaps and much to catch up on.
-const MAX: usize = 5;
+/// Maximum entries in one message. It is small so that replicas often have gaps and must catch up.
+const MAX_ENTRIES_PER_MESSAGE: usize = 5;
 const REQUEST_TIMEOUT: Duration = Duration::from_millis(600);
 const IDENTITY_TIMEOUT: Duration = Duration::from_secs(10);
 /// Interval between two comparisons with a peer.
@@ -325,7 +325,7 @@ impl<M: Tables + 'static> Replica<M> {
             if held >= mine.head(me).seq || mine.has_ended(me) {
                 continue;
             }
-            let run = self.disk.borrow().run_after(me, held, MAX);
+            let run = self.disk.borrow().run_after(me, held, MAX_ENTRIES_PER_MESSAGE);
             let Some(run) = run else { continue };
             match world.call(self.node, peer, Ask::Push(vec![run]), REQUEST_TIMEOUT).await {
                 Ok(Answer::Heads(_, theirs)) => self.report(peer, None, &theirs),
@@ -344,7 +344,7 @@ impl<M: Tables + 'static> Replica<M> {
             Ask::Pull(asked) => {
                 let runs = self.shown().heads.into_iter().filter_map(|(actor, head)| {
                     let held = asked.get(&actor).copied().unwrap_or(0);
-                    let most = usize::try_from(head.seq.checked_sub(held)?).unwrap_or(0).min(MAX);
+                    let most = usize::try_from(head.seq.checked_sub(held)?).unwrap_or(0).min(MAX_ENTRIES_PER_MESSAGE);
                     if most == 0 { None } else { self.disk.borrow().run_after(actor, held, most) }
                 });
                 Some(Answer::Runs(runs.collect()))

@@ -10,12 +10,12 @@ const BARS: u32 = 60;
 /// Minimum height of a non-empty bar, so that the tail is visible.
 const MIN_HEIGHT: f64 = 0.015;
 /// Maximum number of histograms; the table has all series.
-const MAX: usize = 16;
+const MAX_HISTOGRAMS: usize = 16;
 
 /// Returns a histogram for each series with answers.
 pub(in super::super) fn histograms(outcome: &Outcome) -> Vec<Chart> {
     let drawn: Vec<&Series> =
-        outcome.series.iter().filter(|series| filled(series).next().is_some()).take(MAX).collect();
+        outcome.series.iter().filter(|series| filled(series).next().is_some()).take(MAX_HISTOGRAMS).collect();
     let bounds = || drawn.iter().flat_map(|series| filled(series)).map(|bucket| bucket.upto);
     let Some((least, most)) = bounds().min().zip(bounds().max()) else { return Vec::new() };
     let scale = Scale::durations(least, most);
@@ -136,6 +136,6 @@ mod tests {
     fn very_many_series_do_not_make_a_very_long_page() {
         let mut outcome = failover();
         outcome.series = (0..100).map(|at| series(&format!("kind {at}"), 10_000, 0, 500, &[])).collect();
-        assert_eq!(histograms(&outcome).len(), MAX);
+        assert_eq!(histograms(&outcome).len(), MAX_HISTOGRAMS);
     }
 }

@@ -148,7 +148,7 @@ impl Path {
     }
 
     fn step(&mut self, step: char, x: f64, y: f64) {
-        write!(self.0, "{step}{:.1} {:.1}", x * 1000.0, (1.0 - y) * 1000.0).expect("a string takes everything");
+        write!(self.0, "{step}{:.1} {:.1}", x * 1000.0, (1.0 - y) * 1000.0).expect("writing to a String can't fail");
     }
 }
 

@@ -5,7 +5,7 @@ use crate::outcome::{Bucket, Second};
 use crate::report::testing::{BROKEN_CHECK, broken, check, emptiness, failover, fault, series, silence};
 
 fn page(outcome: &Outcome) -> String {
-    render(outcome, "run.json").expect("a string takes everything")
+    render(outcome, "run.json").expect("writing to a String can't fail")
 }
 
 /// Returns the position of `part`, and fails if it is missing.
@@ -38,7 +38,7 @@ fn the_page_asks_nobody_for_anything() {
     for part in ["http:", "https:", "//", "src=", "href=", "url(", "@import", "<script", "<link", "<iframe"] {
         assert!(!page.contains(part), "{part} is on the page");
     }
-    assert!(page.contains("default-src 'none'"), "and a browser holds it to that");
+    assert!(page.contains("default-src 'none'"), "the content security policy enforces it");
 }
 
 #[test]
@@ -61,7 +61,7 @@ fn a_ledger_that_holds_is_said_to_hold_and_none_to_be_unchecked() {
 fn a_run_without_a_single_answer_still_has_a_report() {
     for outcome in [silence(), emptiness()] {
         let page = page(&outcome);
-        assert!(page.contains("No request was answered"), "it is said, not drawn");
+        assert!(page.contains("No request was answered"), "a text replaces the charts");
         for part in ["NaN", "inf", "–%"] {
             assert!(!page.contains(part), "{part} is on the page");
         }
@@ -101,7 +101,7 @@ fn the_longest_run_is_no_more_than_half_a_megabyte() {
     outcome.audit.checks = (0..500).map(|_| check(&long, false, &long)).collect();
     let page = page(&outcome);
     assert!(page.len() < 500_000, "{} bytes", page.len());
-    assert!(page.contains("Lists end after"), "what is left out is said to be");
+    assert!(page.contains("Lists end after"), "the page mentions the truncation");
 }
 
 #[test]
