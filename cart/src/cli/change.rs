@@ -23,7 +23,7 @@ pub(super) struct Change {
     lost: Vec<String>,
     /// The share of objects that a replica holds, relative to weight 1; 0 empties it.
     #[arg(long, value_name = "NAME=WEIGHT")]
-    weight: Vec<Weighed>,
+    weight: Vec<ReplicaWeight>,
     /// How to choose the holders of a bucket.
     #[arg(long, value_enum)]
     by: Option<By>,
@@ -44,12 +44,12 @@ enum By {
 }
 
 #[derive(Clone, Debug)]
-struct Weighed {
+struct ReplicaWeight {
     name: String,
     weight: Weight,
 }
 
-impl FromStr for Weighed {
+impl FromStr for ReplicaWeight {
     type Err = String;
     fn from_str(text: &str) -> Result<Self, String> {
         let (name, weight) = text.split_once('=').ok_or("a name and a weight, such as cartA=1.5")?;
@@ -62,7 +62,7 @@ impl FromStr for Weighed {
 
 impl Change {
     /// Whether no option is set.
-    pub(super) fn is_none(&self) -> bool {
+    pub(super) fn is_empty(&self) -> bool {
         self.add.is_empty()
             && self.remove.is_empty()
             && self.lost.is_empty()
@@ -75,7 +75,7 @@ impl Change {
     ///
     /// # Errors
     /// [`Fatal::Usage`] for an unknown or duplicate replica, or an unreadable map.
-    pub(super) fn of<'s>(&'s self, layouts: &Layouts, members: &[&Member]) -> Result<LayoutRequest, Fatal> {
+    pub(super) fn to_request<'s>(&'s self, layouts: &Layouts, members: &[&Member]) -> Result<LayoutRequest, Fatal> {
         let added = |name: &'s String| {
             let member = members.iter().find(|member| member.name.as_str() == name);
             let member = member.ok_or_else(|| Fatal::Usage(format!("--add: {name} is no cart replica of env.cfg")))?;
@@ -85,7 +85,7 @@ impl Change {
         let add = self.add.iter().map(added).collect::<Result<_, Fatal>>()?;
         let difference = LayoutDiff { add, remove: names(&self.remove), lost: names(&self.lost) };
         let mut wanted = layouts.differing(&difference).map_err(|error| Fatal::Usage(format!("--{error}")))?;
-        for Weighed { name, weight } in &self.weight {
+        for ReplicaWeight { name, weight } in &self.weight {
             let holder = wanted.holders.get_mut(name);
             let holder = holder.ok_or_else(|| Fatal::Usage(format!("--weight: {name} is not in this layout")))?;
             holder.weight = weight.fixed();

@@ -1,8 +1,8 @@
 //! `cart layout`: changes the layout of the tier, and waits until the previous one is dropped.
 
 use super::change::Change;
-use super::look::{CartReplicas, DEADLINE};
-use super::map::{bad, map, moves, print_moves};
+use super::map::{invalid_layout, map, moves, print_moves};
+use super::replicas::{CartReplicas, TIMEOUT};
 use serve::command_line::{Fatal, Place};
 use std::time::{Duration, Instant};
 use wire::cart::{BucketCounts, LayoutReport, Places};
@@ -13,23 +13,23 @@ const POLL_INTERVAL: Duration = Duration::from_millis(250);
 const REPORT_INTERVAL: Duration = Duration::from_secs(2);
 
 pub(super) async fn layout(places: &[Place], change: &Change, dry_run: bool) -> Result<(), Fatal> {
-    if change.is_none() || dry_run {
+    if change.is_empty() || dry_run {
         return map(places, change).await;
     }
-    let everyone = CartReplicas::of(places)?;
-    let (layouts, knows) = everyone.layouts().await?;
-    let wanted = change.of(&layouts, &everyone.members)?;
-    let would = layouts.change(wanted.clone()).map_err(bad)?;
+    let replicas = CartReplicas::of(places)?;
+    let (layouts, source) = replicas.layouts().await?;
+    let wanted = change.to_request(&layouts, &replicas.members)?;
+    let planned = layouts.change(wanted.clone()).map_err(invalid_layout)?;
     if let Some(next) = layouts.next() {
         eprintln!("Layout {} is not complete yet, and this one replaces it.", next.version);
     }
-    print_moves(&moves(layouts.now(), would.latest())?, "will move");
-    let before = everyone.held().await;
-    let stands: Result<LayoutReport, _> = everyone.caller.put(knows, "/layout", &wanted, DEADLINE).await;
-    let version = stands.map_err(|error| Fatal::Failed(error.to_string()))?.layouts.latest().version;
-    until_settled(&everyone, version).await?;
-    let places = Places::under(&everyone.layouts().await?.0).map_err(bad)?;
-    let (moved, copies) = count_moved(&places, &before, &everyone.held().await);
+    print_moves(&moves(layouts.now(), planned.latest())?, "will move");
+    let before = replicas.bucket_counts().await;
+    let report: Result<LayoutReport, _> = replicas.caller.put(source, "/layout", &wanted, TIMEOUT).await;
+    let version = report.map_err(|error| Fatal::Failed(error.to_string()))?.layouts.latest().version;
+    wait_until_settled(&replicas, version).await?;
+    let places = Places::under(&replicas.layouts().await?.0).map_err(invalid_layout)?;
+    let (moved, copies) = count_moved(&places, &before, &replicas.bucket_counts().await);
     #[expect(clippy::cast_precision_loss, reason = "a figure for people")]
     let share = 100.0 * moved as f64 / copies.max(1) as f64;
     println!("Layout {version} is complete. {moved} of {copies} copies of objects were moved: {share:.1} %.");
@@ -37,11 +37,11 @@ pub(super) async fn layout(places: &[Place], change: &Change, dry_run: bool) -> 
 }
 
 /// Waits until this layout is the only active one.
-async fn until_settled(everyone: &CartReplicas<'_>, version: u32) -> Result<(), Fatal> {
-    let mut told = Instant::now();
+async fn wait_until_settled(replicas: &CartReplicas<'_>, version: u32) -> Result<(), Fatal> {
+    let mut last_report = Instant::now();
     loop {
         tokio::time::sleep(POLL_INTERVAL).await;
-        let (layouts, _) = everyone.layouts().await?;
+        let (layouts, _) = replicas.layouts().await?;
         if layouts.latest().version > version {
             let epoch = layouts.epoch();
             return Err(Fatal::Failed(format!("another change replaced this one: the layout is {epoch} now")));
@@ -49,8 +49,8 @@ async fn until_settled(everyone: &CartReplicas<'_>, version: u32) -> Result<(), 
         if layouts.now().version == version {
             return Ok(());
         }
-        if told.elapsed() > REPORT_INTERVAL {
-            told = Instant::now();
+        if last_report.elapsed() > REPORT_INTERVAL {
+            last_report = Instant::now();
             let lacking: Vec<&str> = layouts.lacking().map(String::as_str).collect();
             eprintln!("still waiting for {}", lacking.join(", "));
         }

@@ -3,16 +3,17 @@
 mod change;
 mod check;
 mod layout;
-mod look;
+mod locate;
 mod map;
 mod newcomer;
-mod whereabouts;
+mod replicas;
 
 use crate::serve::Origin;
 use crate::store::KIND;
 use change::Change;
 use clap::{Parser, Subcommand};
 use cluster::{Ensemble, Tier};
+use locate::InputRange;
 use newcomer::{AUTO, Newcomer};
 use replica::{BackupCommand, Serving};
 use serve::command_line::{self, Fatal, ShopArgs};
@@ -20,7 +21,6 @@ use std::ffi::OsString;
 use std::net::SocketAddr;
 use std::process::ExitCode;
 use std::time::Duration;
-use whereabouts::Input;
 use wire::cart::Key;
 
 /// The cart tier of a Bookend shop: carts, lists and accounts.
@@ -37,8 +37,8 @@ struct Cli {
 enum Command {
     /// Run one replica.
     ///
-    /// `--name auto` adds a replica to a shop whose env.cfg has ZooKeeper: it takes the first free name, and gets its share of carts,
-    /// lists and accounts.
+    /// `--name auto` adds a replica to a shop whose env.cfg has ZooKeeper: it takes the first free name, and gets its share of
+    /// carts, lists and accounts.
     Serve {
         #[command(flatten)]
         serving: Serving,
@@ -92,7 +92,7 @@ enum Command {
         replicas: u16,
         /// A number, or a range: 0..999.
         #[arg(long, requires = "map")]
-        input: Option<Input>,
+        input: Option<InputRange>,
     },
 }
 
@@ -128,9 +128,9 @@ async fn command(cli: Cli) -> Result<(), Fatal> {
         Command::Map { change } => map::map(&places()?, &change).await,
         Command::Layout { change, dry_run } => layout::layout(&places()?, &change, dry_run).await,
         Command::Where { map: Some(file), rule: Some(rule), replicas, input: Some(input), .. } => {
-            whereabouts::of_numbers(&file, &rule, replicas, input)
+            locate::print_placements(&file, &rule, replicas, input)
         }
-        Command::Where { key: Some(key), .. } => whereabouts::of_key(&places()?, &key).await,
+        Command::Where { key: Some(key), .. } => locate::print_holders(&places()?, &key).await,
         Command::Where { .. } => Err(Fatal::Usage("name an object, or a map, a rule and an input".into())),
     }
 }

@@ -8,7 +8,7 @@ use std::time::Duration;
 use wire::cart::{BucketCounts, LayoutReport, Layouts};
 
 /// Maximum time for a replica's answer.
-pub(super) const DEADLINE: Duration = Duration::from_secs(5);
+pub(super) const TIMEOUT: Duration = Duration::from_secs(5);
 
 /// All cart replicas in env.cfg.
 pub(super) struct CartReplicas<'a> {
@@ -25,23 +25,23 @@ impl<'a> CartReplicas<'a> {
 
     /// Returns the latest layouts that any answering replica knows, and that replica.
     pub(super) async fn layouts(&self) -> Result<(Layouts, &'a Member), Fatal> {
-        let asked = self.members.iter().map(|member| self.caller.get::<LayoutReport>(member, "/layout", DEADLINE));
-        let answers = join_all(asked).await;
-        let why: Vec<String> =
+        let requests = self.members.iter().map(|member| self.caller.get::<LayoutReport>(member, "/layout", TIMEOUT));
+        let answers = join_all(requests).await;
+        let errors: Vec<String> =
             answers.iter().filter_map(|answer| answer.as_ref().err()).map(CallError::to_string).collect();
         let known =
             self.members.iter().zip(answers).filter_map(|(member, answer)| Some((answer.ok()?.layouts, *member)));
         known
             .max_by_key(|(layouts, _)| layouts.epoch())
-            .ok_or_else(|| Fatal::Failed(format!("no cart replica knows a layout: {}", why.join("; "))))
+            .ok_or_else(|| Fatal::Failed(format!("no cart replica knows a layout: {}", errors.join("; "))))
     }
 
     /// The objects per bucket of each replica, by name; `None` if it did not answer.
-    pub(super) async fn held(&self) -> Vec<(&'a str, Option<BucketCounts>)> {
-        let asked = self.members.iter().map(async |member| {
-            let held = self.caller.get(member, "/layout/objects", DEADLINE).await;
-            (member.name.as_str(), held.ok())
+    pub(super) async fn bucket_counts(&self) -> Vec<(&'a str, Option<BucketCounts>)> {
+        let requests = self.members.iter().map(async |member| {
+            let counts = self.caller.get(member, "/layout/objects", TIMEOUT).await;
+            (member.name.as_str(), counts.ok())
         });
-        join_all(asked).await
+        join_all(requests).await
     }
 }

@@ -1,7 +1,7 @@
 //! `cart where`: shows the holders of an object, or where a CRUSH map places numbers.
 
-use super::look::{CartReplicas, DEADLINE};
-use super::map::bad;
+use super::map::invalid_layout;
+use super::replicas::{CartReplicas, TIMEOUT};
 use cluster::Member;
 use futures::future::join_all;
 use placement::{Map, Scratch};
@@ -14,12 +14,12 @@ use wire::cart::{Digest, Key, Places, ReadReply, ReadRequest};
 
 /// An inclusive range of numbers.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Input {
+pub(super) struct InputRange {
     first: u32,
     last: u32,
 }
 
-impl FromStr for Input {
+impl FromStr for InputRange {
     type Err = String;
     fn from_str(text: &str) -> Result<Self, String> {
         let (first, last) = text.split_once("..").unwrap_or((text, text));
@@ -30,11 +30,11 @@ impl FromStr for Input {
 }
 
 /// Prints the devices of each number, one line each.
-pub(super) fn of_numbers(file: &Path, rule: &str, replicas: u16, input: Input) -> Result<(), Fatal> {
+pub(super) fn print_placements(file: &Path, rule: &str, replicas: u16, input: InputRange) -> Result<(), Fatal> {
     let text = fs::read_to_string(file).map_err(|error| Fatal::Usage(format!("--map: {}: {error}", file.display())))?;
-    let wrong = |error: placement::BadMap| Fatal::Usage(format!("{}: {error}", file.display()));
-    let map = Map::parse(&text).map_err(wrong)?;
-    let rule = map.rule(rule).map_err(wrong)?;
+    let invalid_map = |error: placement::BadMap| Fatal::Usage(format!("{}: {error}", file.display()));
+    let map = Map::parse(&text).map_err(invalid_map)?;
+    let rule = map.rule(rule).map_err(invalid_map)?;
     let mut out = BufWriter::new(std::io::stdout().lock());
     let mut scratch = Scratch::default();
     for number in input.first..=input.last {
@@ -46,27 +46,30 @@ pub(super) fn of_numbers(file: &Path, rule: &str, replicas: u16, input: Input) -
 }
 
 /// Prints the holders of an object under each active layout, and the state that each replica has.
-pub(super) async fn of_key(places: &[Place], key: &Key) -> Result<(), Fatal> {
-    let everyone = CartReplicas::of(places)?;
-    let (layouts, _) = everyone.layouts().await?;
+pub(super) async fn print_holders(places: &[Place], key: &Key) -> Result<(), Fatal> {
+    let replicas = CartReplicas::of(places)?;
+    let (layouts, _) = replicas.layouts().await?;
     let bucket = Places::bucket_of(key);
     println!("{key} is in bucket {bucket}.");
-    let under = Places::under(&layouts).map_err(bad)?;
-    let alive = [Some(layouts.now()), layouts.next()].into_iter().flatten();
-    for (layout, holders) in alive.zip(under.sets(bucket)) {
+    let under = Places::under(&layouts).map_err(invalid_layout)?;
+    let active = [Some(layouts.now()), layouts.next()].into_iter().flatten();
+    for (layout, holders) in active.zip(under.sets(bucket)) {
         println!("Layout {}, by {}: {}.", layout.version, layout.by, holders.join(", "));
     }
-    for (name, what) in join_all(everyone.members.iter().map(|member| had(&everyone, member, key))).await {
-        println!("{name:<10} {what}");
+    for (name, description) in
+        join_all(replicas.members.iter().map(|member| describe_copy(&replicas, member, key))).await
+    {
+        println!("{name:<10} {description}");
     }
     Ok(())
 }
 
-async fn had<'a>(everyone: &CartReplicas<'_>, member: &'a Member, key: &Key) -> (&'a str, String) {
-    let asks = [ReadRequest { key: key.clone(), epoch: None }];
+/// Returns the replica's name and a description of its copy of the object.
+async fn describe_copy<'a>(replicas: &CartReplicas<'_>, member: &'a Member, key: &Key) -> (&'a str, String) {
+    let requests = [ReadRequest { key: key.clone(), epoch: None }];
     let answer: Result<Vec<ReadReply>, _> =
-        everyone.caller.post(member, "/internal/objects/read", &asks, DEADLINE).await;
-    let what = match answer.map(|had| had.into_iter().next()) {
+        replicas.caller.post(member, "/internal/objects/read", &requests, TIMEOUT).await;
+    let description = match answer.map(|replies| replies.into_iter().next()) {
         Ok(Some(ReadReply::Copy { object: Some(object), counts })) => {
             let digest = Digest(object.digest()).to_string();
             let filled = if counts { "" } else { ", and is still being filled" };
@@ -76,5 +79,5 @@ async fn had<'a>(everyone: &CartReplicas<'_>, member: &'a Member, key: &Key) -> 
         Ok(Some(ReadReply::Behind(_)) | None) => "sent an invalid answer".to_owned(),
         Err(error) => error.to_string(),
     };
-    (member.name.as_str(), what)
+    (member.name.as_str(), description)
 }
