@@ -1,4 +1,4 @@
--- What this replica holds. An object is what `crdt` reads and writes; its digest is the one that replicas compare.
+-- The objects of this replica. `body` is the state in the format of the crate `crdt`; replicas compare the `digest`.
 create table object (
     key text primary key,
     bucket integer not null,
@@ -7,7 +7,7 @@ create table object (
 ) strict, without rowid;
 create index object_by_bucket on object (bucket);
 
--- Which carts have a book of which category. It follows from the objects, and is written in their transactions.
+-- An index of carts by the categories of their books. It is derived from the objects, and written in the same transactions.
 create table category (
     category text not null,
     key text not null,

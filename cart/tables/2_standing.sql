@@ -1,5 +1,5 @@
--- What this replica knows of the layouts, and up to which of them it has all that it should have: one row, or none on a
--- disk that nobody has told of a layout yet.
+-- The layout status: the layouts that this replica knows, and the latest version for which its data is complete (`whole`). One
+-- row, or none while the replica knows no layout.
 create table standing (
     one integer primary key check (one = 1),
     layouts text not null,

@@ -1,18 +1,18 @@
--- The fold of the catalog journals. Everything here can be rebuilt from `journal` (`catalog check` compares).
+-- The state derived from the catalog journals. Everything here can be rebuilt from `journal`; `catalog check` compares them.
 
 create table item (
     id    integer primary key,
-    topic text not null,      -- empty while only units of it are known
-    words text not null,      -- title and authors in lower case, for finding
-    state text not null       -- JSON as it is told to others: fields with their stamps, and what each actor did
+    topic text not null,      -- empty while only the book's units are known
+    words text not null,      -- title and authors in lower case, for searches
+    state text not null       -- JSON, as it is sent to other processes: fields with their stamps, and each actor's part
 );
 create index item_by_topic on item (topic, id);
 
--- Whose units they are: one row an actor and book.
+-- The units that each actor owns: one row per actor and book.
 create table stock (
     item   integer not null,
     actor  text not null,
-    seq    integer not null,  -- the actor's last entry that changed what is shown of the book
+    seq    integer not null,  -- the actor's last entry that changed the book's visible state
     minted integer not null,
     burned integer not null,
     sold   integer not null,
@@ -21,7 +21,7 @@ create table stock (
     primary key (item, actor)
 ) without rowid;
 
--- All units that one actor ever gave to another.
+-- The running total of the units of a book that one actor has transferred to another.
 create table give (
     item  integer not null,
     giver text not null,
@@ -30,7 +30,7 @@ create table give (
     primary key (item, giver, taker)
 ) without rowid;
 
--- Where the sales of an order stand; the sale itself is the body of that journal entry.
+-- The journal positions of each order's sales. The sale itself is the body of that entry.
 create table sale (
     actor    text not null,
     seq      integer not null,
@@ -40,14 +40,14 @@ create table sale (
 ) without rowid;
 create index sale_by_order on sale (order_id);
 
--- Adjustments by name, so that a repeated question changes nothing.
+-- Stock adjustments by reference, so that a repeated request changes nothing.
 create table reference (
     name  text primary key,
     item  integer not null,
     delta integer not null
 ) without rowid;
 
--- Which replica an actor is an incarnation of.
+-- The replica of each actor.
 create table incarnation (
     actor   text primary key,
     replica text not null

@@ -1,4 +1,4 @@
--- Where the steps stand that orders took after their sale; the step itself is the body of that journal entry.
+-- The journal positions of each order's fulfilment steps. The step itself is the body of that entry.
 create table advance (
     actor    text not null,
     seq      integer not null,

@@ -1,4 +1,4 @@
--- Other books of an author are found by the search index: of a million authors each new book touched another page here, which
--- was more than half of what an import wrote to the disk.
+-- The search index finds other books of an author. With a million authors, an index here costs one more page write per new
+-- book, which is more than half of an import's disk writes.
 drop index found_by_author;
 alter table found_by drop column author;

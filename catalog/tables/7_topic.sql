@@ -1,5 +1,5 @@
--- How many titles each topic has, which the first page of the shop shows. Kept here with each book that comes or moves: counting a
--- million titles holds a core for longer than somebody who opens a page should wait. No book is ever deleted.
+-- The number of titles in each topic, for the home page. Triggers update it when a book is added or changes its topic, because
+-- counting a million titles takes too long for a page request. Books are never deleted.
 create table topic (
     name   text primary key,
     titles integer not null

@@ -1,5 +1,5 @@
--- A number leads to one order, unless somebody forged a sale with a number that another has: then each of the two keeps
--- it, so that no replica lists one of them only because it heard of it first.
+-- Allows several orders per number, which happens only if a forged sale reuses a number. Both orders then keep it, so that the
+-- list of orders does not depend on which one a replica received first.
 create table numbers (
     number   integer not null,
     order_id text not null,

@@ -1,5 +1,5 @@
--- The order of each sale or fulfilment step of a catalog. A retirement asks for the orders of an actor's last sales.
--- If two processes wrote as one actor, two orders can stand on entries with the same number.
+-- The order of each sale or fulfilment step of a catalog. A retirement asks for the orders of an actor's last sales. If two
+-- processes wrote as one actor, two orders can refer to entries with the same number.
 create table entry (
     actor    text not null,
     seq      integer not null,
@@ -12,5 +12,5 @@ insert into entry
     order by actor, seq;
 drop table sale;
 alter table entry rename to sale;
--- All sales are compared once more: earlier versions could skip one that a catalog had not read yet.
+-- Compare all sales again: a database of an earlier version may have skipped a sale that a catalog had not read yet.
 delete from compared;

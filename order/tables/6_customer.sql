@@ -2,7 +2,7 @@
 create table customer (
     id        text not null primary key,  -- random; the terms of the order name it
     order_id  text,                       -- null until the order is known here
-    sealed    blob,                       -- null where it is missing or erased
+    sealed    blob,                       -- null if it is missing or erased
     is_erased integer not null,
     kept_ms   integer not null
 );

@@ -1,7 +1,7 @@
 -- The address on an invoice outlives the other data of its customer.
 alter table customer add column for_invoice integer not null default false;
 
--- The open work of orders: the outbox, and the to-do lists of the desk. It follows from the orders.
+-- The open work of orders: the outbox, and the to-do lists of the desk. It is derived from the orders.
 create table task (
     order_id text not null,
     queue    text not null,

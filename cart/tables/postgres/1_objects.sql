@@ -1,4 +1,4 @@
--- The tables of the cart replicas. What the columns mean is in the files for SQLite.
+-- The tables of the cart replicas. The SQLite migrations describe the columns.
 
 create table object (
     key         text collate "C" primary key,

@@ -1,5 +1,5 @@
--- The tables of the catalogs. What the columns mean is in the files for SQLite. Rows that many sales change have room for their
--- next versions, so that no index changes.
+-- The tables of the catalogs. The SQLite migrations describe the columns. Tables that many sales update have a low fillfactor:
+-- a new row version then fits on the same page, and no index changes.
 
 create table item (
     id    bigint primary key,

@@ -1,4 +1,4 @@
--- The tables of the order replicas. What the columns mean is in the files for SQLite.
+-- The tables of the order replicas. The SQLite migrations describe the columns.
 
 create table orders (
     id         text collate "C" primary key,

@@ -1,4 +1,4 @@
--- The data of customers. What the columns mean is in the files for SQLite.
+-- The data of customers. The SQLite migrations describe the columns.
 
 create table customer (
     id        text collate "C" primary key,

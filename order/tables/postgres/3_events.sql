@@ -1,4 +1,4 @@
--- Tasks, documents and events of orders. What the columns mean is in the files for SQLite.
+-- Tasks, documents and events of orders. The SQLite migrations describe the columns.
 
 alter table customer add column for_invoice boolean not null default false;
 
