@@ -13,8 +13,8 @@ const SETTLES_WITHIN: Duration = Duration::from_secs(15);
 const POLL: Duration = Duration::from_millis(200);
 
 impl Shop {
-    /// Returns the highest count of stranded units that any catalog reports: each counts for itself, and the highest is the
-    /// latest.
+    /// Returns the highest count of stranded units that any catalog reports. Each catalog counts on its own, and the highest
+    /// count is the latest.
     pub(crate) async fn stranded(&self, roster: &Roster) -> StrandedAlarm {
         let (mut worst, mut settling) = (StrandedAlarm::default(), false);
         for catalog in roster.of(Tier::Catalog) {

@@ -6,17 +6,17 @@ use serve::command_line::Fatal;
 use std::fs;
 use std::net::{Ipv4Addr, TcpListener};
 
-/// The default, with the ports from [`FIRST_PORT`].
+/// The default `env.cfg`, with ports from [`FIRST_PORT`] upwards.
 const DEFAULT: &str = include_str!("../../env.cfg");
 const FIRST_PORT: u16 = 8010;
-/// Ports in the default.
+/// Number of ports in the default `env.cfg`.
 const PORTS: u16 = 8;
 /// Distance between the ports of two shops on one machine.
 const STEP: u16 = 10;
 const LAST_PORT: u16 = 8990;
 
 impl Shop {
-    /// Writes an `env.cfg` for a new shop where there is neither that file nor data.
+    /// Writes an `env.cfg` for a new shop, if neither that file nor any data exists.
     pub(crate) fn create_env_cfg(&self) -> Result<(), Fatal> {
         let has_data = fs::read_dir(self.paths.root()).is_ok_and(|mut entries| entries.next().is_some());
         if self.env_cfg.exists() || has_data {
@@ -34,7 +34,7 @@ impl Shop {
     }
 }
 
-/// The default with other ports.
+/// Returns the default `env.cfg` with other ports.
 fn with_ports_from(first: u16) -> String {
     let shifted = |line: &str| {
         let (key, port) = line.split_once("_port=")?;

@@ -1,4 +1,4 @@
-//! A shop on several machines: which replicas run here, where the shop begins, and the other machines.
+//! A shop on several machines: which replicas run here, which machine creates the shop, and the other machines.
 //!
 //! Each machine has the same `env.cfg` and secrets, and runs its own replicas. Commands reach the others over SSH, unless they
 //! are told to act here only.
@@ -15,7 +15,7 @@ use std::fs;
 use std::net::IpAddr;
 use std::time::{Duration, Instant};
 
-/// Time between two looks at replicas that are starting.
+/// Interval for polling replicas that are starting.
 const POLL: Duration = Duration::from_millis(100);
 
 impl Shop {
@@ -58,11 +58,11 @@ impl Shop {
     /// Whether the shop may need an opening stock. Always true on one machine, where [`Self::take_opening_stock`] looks for
     /// existing data.
     ///
-    /// On several machines, a shop begins where its secrets are created. A machine that lost its disk has lost them too, and
-    /// gets them from another machine: its catalog must not open with a new stock.
+    /// On several machines, the machine that creates the secrets creates the shop. A machine that lost its disk has lost the
+    /// secrets too, and gets them from another machine: its catalog must not start with a new opening stock.
     ///
     /// # Errors
-    /// If the secrets are missing, but this can't be the beginning.
+    /// If the secrets are missing, but the shop exists on another machine or must be created there.
     pub(crate) async fn begins(&self, roster: &Roster, here: &[Member]) -> Result<bool, Fatal> {
         if !roster.spans_machines() || self.unfinished_stock().exists() {
             return Ok(true);
@@ -104,8 +104,8 @@ impl Shop {
         }
     }
 
-    /// Copies the program and the shop's files to other machines. Returns those that could be reached; the reasons for the
-    /// others are on the terminal. `is_new`: whether the shop begins, so that no machine has data yet.
+    /// Copies the program and the shop's files to other machines. Returns the machines that could be reached, and prints the
+    /// errors of the others. `is_new`: whether the shop is being created, so that no machine has data yet.
     pub(crate) async fn install(
         &self,
         roster: &Roster,
@@ -121,8 +121,9 @@ impl Shop {
         Ok(reached(machines, installed))
     }
 
-    /// Waits until the replicas that were `started` are ready. If others do not answer, it is enough that they run: some tiers
-    /// need replicas on several machines. Returns `None` if a replica is not ready, else whether all are.
+    /// Waits until the replicas that were `started` are ready. If other replicas do not answer, the started ones only have to
+    /// be running: some tiers need replicas on several machines. Returns `None` if a replica is not ready, else whether all
+    /// are.
     pub(crate) async fn until_open(&self, roster: &Roster, started: &[Member]) -> Option<bool> {
         let mut silent = Vec::new();
         for member in roster.members().iter().filter(|member| !started.contains(member)) {
@@ -149,7 +150,7 @@ impl Shop {
         Some(false)
     }
 
-    /// Copies what is new in the logs of other machines to the logs of this one.
+    /// Appends the new log lines of other machines to their copies on this machine.
     pub(crate) async fn fetch_logs(&self, roster: &Roster) {
         let fetch = async |machine: Machine| {
             for member in roster.members().iter().filter(|member| member.ip == machine.ip) {
@@ -175,7 +176,7 @@ pub(crate) fn reached(machines: Vec<Machine>, done: Vec<Result<(), Fatal>>) -> V
     machines.into_iter().zip(done).filter_map(is_reached).collect()
 }
 
-/// Warns of machines that the shop can't do without, although it has several.
+/// Warns of each machine that is a single point of failure, if the shop has several machines.
 pub(crate) fn warn_of_needed_machines(roster: &Roster) {
     for machine in machines(roster.members()).iter().filter(|_| roster.spans_machines()) {
         let lost = match machine.stops.as_slice() {

@@ -1,4 +1,4 @@
-//! The opening stock: taken in once, before the first replica of a new shop starts.
+//! The opening stock: imported once, before the first replica of a new shop starts.
 
 use crate::out::say_of;
 use crate::shop::{Shop, failed};
@@ -9,14 +9,14 @@ use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
 impl Shop {
-    /// The file that exists from the beginning of the shop until its first catalog has the opening stock.
+    /// The marker file that exists from the creation of the shop until its first catalog has the opening stock.
     pub(crate) fn unfinished_stock(&self) -> PathBuf {
         self.paths.root().join("opening-stock.unfinished")
     }
 
     /// Gives the opening stock to the first catalog if no catalog or order replica has data.
     ///
-    /// A file beside the data exists while this is going on, so that it is repeated after a crash.
+    /// A marker file exists during the import, so that the import is repeated after a crash.
     pub(crate) fn take_opening_stock(&self, roster: &Roster, stock: Option<&Path>) -> Result<(), Fatal> {
         let Some(first) = roster.of(Tier::Catalog).next() else { return Ok(()) };
         let unfinished = self.unfinished_stock();
@@ -41,7 +41,7 @@ impl Shop {
         self.finish_stock()
     }
 
-    /// Notes that the first catalog has the opening stock.
+    /// Removes the marker file: the first catalog has the opening stock.
     pub(crate) fn finish_stock(&self) -> Result<(), Fatal> {
         match fs::remove_file(self.unfinished_stock()) {
             Err(why) if why.kind() != ErrorKind::NotFound => Err(failed(why)),

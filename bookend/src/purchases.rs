@@ -8,7 +8,7 @@ use std::time::Instant;
 const PURCHASES: usize = 10;
 const TOPICS: [&str; 2] = ["distributed systems", "graduate school"];
 
-/// What became of a purchase.
+/// The outcome of a purchase.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Outcome {
     Bought,

@@ -1,4 +1,4 @@
-//! What replicas report about themselves in `/readyz`.
+//! Reads the states of replicas from `/readyz`.
 
 use crate::out::warn;
 use crate::shop::Shop;
@@ -8,7 +8,7 @@ use serve::health::Ready;
 use std::fs;
 use std::time::{Duration, Instant};
 
-/// Time between two questions to a replica that is starting.
+/// Interval for polling a replica that is starting.
 const POLL: Duration = Duration::from_millis(50);
 /// Lines of a log that are shown for a replica that does not start.
 const LOG_LINES: usize = 8;
@@ -17,7 +17,7 @@ impl Shop {
     /// Asks a replica for its state.
     ///
     /// # Errors
-    /// Why there is no answer.
+    /// A message if the replica does not answer, or another program answers at its address.
     pub(crate) async fn state(&self, member: &Member) -> Result<Ready, String> {
         let url = member.url();
         let answer =
@@ -36,8 +36,8 @@ impl Shop {
         }
     }
 
-    /// Waits until all these replicas accept requests. Returns false, with the reasons on the terminal, when one has ended or
-    /// needs longer.
+    /// Waits until all these replicas accept requests. Prints the reasons and returns false if one exits or exceeds the
+    /// timeout.
     pub(crate) async fn until_ready(&self, members: &[Member], timeout: Duration) -> bool {
         let began = Instant::now();
         let mut waiting: Vec<&Member> = members.iter().collect();

@@ -1,8 +1,8 @@
 //! `bookend reload`: applies a changed `env.cfg` while the shop stays open.
 //!
-//! A process reads `env.cfg` once, when it starts. So each replica that has read another one is restarted, and the next only
-//! when the last is ready again. New replicas start after the catalogs, order and cart replicas, which know a new catalog before
-//! it holds any units. Frontends are restarted last.
+//! A process reads `env.cfg` once, when it starts. So each replica with an outdated `env.cfg` is restarted, the next one only
+//! when the previous one is ready again. New replicas start after the catalog, order and cart replicas have restarted, so that
+//! these know a new catalog before it holds any units. Frontends are restarted last.
 
 use crate::cli::{Start, Supervision};
 use crate::out::{say, say_of};
@@ -35,7 +35,7 @@ impl Step {
     }
 }
 
-/// Restarts the replicas that have read another `env.cfg`, and those that are named, on all machines.
+/// Restarts the replicas that have read an outdated `env.cfg`, and those that are named, on all machines.
 pub(crate) async fn reload(shop: &mut Shop, named: &[ReplicaName]) -> Result<(), Fatal> {
     let roster = shop.roster()?;
     if let Some(stranger) = named.iter().find(|name| roster.member(name.as_str()).is_none()) {

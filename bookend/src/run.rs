@@ -11,7 +11,7 @@ use serve::command_line::Fatal;
 use std::process::ExitCode;
 use std::time::Duration;
 
-/// Time between two looks at whether the shop was stopped by another command.
+/// Interval for checking whether another command has stopped the shop.
 const POLL: Duration = Duration::from_secs(1);
 
 /// Opens the shop, waits for a signal, and closes the shop.
@@ -55,8 +55,8 @@ async fn open(shop: &mut Shop, how: &Start, sample_purchases: bool) -> Result<()
     Ok(())
 }
 
-/// Stops the replicas of this machine after a start that did not succeed. Replicas that ran before this command go on, and so do
-/// other machines, which may be selling.
+/// Stops the replicas of this machine after a failed start. Replicas that ran before this command keep running, and so do other
+/// machines, which may be selling.
 async fn stop_what_was_started(shop: &mut Shop, was_running: bool) {
     if !was_running {
         shop.only_here = true;

@@ -1,6 +1,6 @@
-//! Texts for a shell.
+//! Shell quoting.
 
-/// Returns a text as one word of a shell command.
+/// Quotes a text as one word of a shell command.
 pub(crate) fn quoted(text: &str) -> String {
     let is_plain = |byte: u8| byte.is_ascii_alphanumeric() || b"/._-+,:@%".contains(&byte);
     if !text.is_empty() && text.bytes().all(is_plain) {

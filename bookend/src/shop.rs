@@ -73,7 +73,7 @@ impl Shop {
         self.run_dir.lock(on_wait).map_err(failed)
     }
 
-    /// As [`Self::lock`]. No replica may run.
+    /// Like [`Self::lock`], but fails if any replica is running.
     pub(crate) async fn lock_closed(&self, roster: &Roster) -> Result<RunLock, Fatal> {
         let lock = self.lock()?;
         for member in roster.members() {
@@ -101,7 +101,7 @@ impl Shop {
     }
 }
 
-/// An error of the system.
+/// Converts an error to [`Fatal::Failed`].
 #[expect(clippy::needless_pass_by_value, reason = "for `map_err(failed)`")]
 pub(crate) fn failed(why: impl ToString) -> Fatal {
     Fatal::Failed(why.to_string())

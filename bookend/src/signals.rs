@@ -5,7 +5,7 @@ use serve::command_line::Fatal;
 use std::process::ExitCode;
 use tokio::signal::unix::{Signal, SignalKind, signal};
 
-/// SIGINT, SIGTERM and SIGHUP, which no longer end the process by themselves.
+/// Listeners for SIGINT, SIGTERM and SIGHUP. They replace the default action, which ends the process.
 pub(crate) struct Signals {
     interrupt: Signal,
     terminate: Signal,
@@ -26,7 +26,7 @@ impl Signals {
         })
     }
 
-    /// Waits for the next one.
+    /// Waits for the next signal.
     pub(crate) async fn next(&mut self) -> Number {
         tokio::select! {
             _ = self.interrupt.recv() => Number(2),

@@ -51,7 +51,7 @@ impl ProgramCopy {
 }
 
 impl Machine {
-    /// A machine of the shop with this id. Before the shop has an id, only [`Self::knows`] is of use.
+    /// Creates the handle for a machine of the shop with this id. Without an id, only [`Self::knows`] is useful.
     pub(crate) fn new(ip: IpAddr, ssh: Ssh, cluster: Option<ClusterId>) -> Self {
         let cluster = cluster.map_or_else(|| "new".to_owned(), |id| id.to_string()[..8].to_owned());
         let directory = format!("{SHOPS}/{cluster}-{ip}");
@@ -66,7 +66,7 @@ impl Machine {
             "ConnectTimeout=5",
             "ServerAliveInterval=5",
             "ServerAliveCountMax=3",
-            // The first connection decides which key belongs to a machine.
+            // Trust the machine's host key on first use.
             "StrictHostKeyChecking=accept-new",
             "LogLevel=ERROR",
         ] {
@@ -131,7 +131,7 @@ impl Machine {
         let (stdin, errors) = (child.stdin.take(), child.stderr.take());
         let send = async move {
             if let Some(mut stdin) = stdin {
-                // If the other end closes it, the status of the command tells why.
+                // If the remote command closes its input, its exit status reports the reason.
                 drop(stdin.write_all(input).await);
             }
         };
@@ -155,8 +155,8 @@ impl Machine {
     /// Copies the program and the files of the shop, as JSON, to the machine.
     ///
     /// # Errors
-    /// Also if the machine is not `is_new` and has no data here. They may be elsewhere, and the units of a catalog
-    /// that starts without its data can't be sold.
+    /// Also if `is_new` is false and the machine has no data in the shop's directory. The data may be elsewhere, and the units
+    /// of a catalog that starts without its data can't be sold.
     pub(crate) async fn install(&self, program: &ProgramCopy, files: &[u8], is_new: bool) -> Result<(), Fatal> {
         if is_new {
             self.add().await?;
@@ -197,7 +197,7 @@ impl Machine {
         self.run(&format!("cd {} && cat >{}", quoted(&self.directory), quoted(name)), &bytes).await.map(drop)
     }
 
-    /// Appends what is new in the log of a replica to `log`, the copy on this machine.
+    /// Appends the new part of a replica's log to `log`, the copy on this machine.
     pub(crate) async fn fetch_log(&self, name: &str, log: &Path) -> Result<(), Fatal> {
         loop {
             let copy = File::options().create(true).append(true).open(log).map_err(failed)?;

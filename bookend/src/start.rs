@@ -1,4 +1,4 @@
-//! `bookend up`: starts what is not running, and waits until the shop is open.
+//! `bookend up`: starts the replicas that are not running, and waits until the shop is open.
 //!
 //! Everything that could keep a replica from starting is checked before the first one starts. Then all start at once.
 
@@ -18,10 +18,10 @@ use std::time::{Duration, Instant};
 
 /// Maximum time until all replicas are ready.
 pub(crate) const READY_WITHIN: Duration = Duration::from_secs(30);
-/// Time between two looks at a process that is starting.
+/// Interval for polling a process that is starting.
 const POLL: Duration = Duration::from_millis(20);
 
-/// The process of a replica, before a command starts what is missing.
+/// The state of a replica's process before a command starts the missing replicas.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Before {
     Running,
@@ -81,7 +81,7 @@ async fn start_others(shop: &Shop, roster: &Roster, how: &Start, begins: bool) -
     let mut stopped = Vec::new();
     for machine in shop.other_machines(roster) {
         let members = roster.members().iter().filter(|member| member.ip == machine.ip);
-        // One after the other would take long if a machine is off.
+        // Concurrently: sequential requests would take long if a machine is off.
         let answers = join_all(members.map(|member| shop.state(member))).await;
         if answers.iter().any(Result::is_err) {
             stopped.push(machine);
@@ -122,7 +122,7 @@ async fn start_others(shop: &Shop, roster: &Roster, how: &Start, begins: bool) -
 }
 
 impl Shop {
-    /// Returns the process of each of these replicas.
+    /// Returns the process state of each of these replicas.
     pub(crate) fn processes(&self, members: &[Member], supervise: Supervision) -> Vec<Before> {
         let state = |member: &Member| {
             let is_supervised = self.run_dir.supervisor(&member.name).is_some();
@@ -136,7 +136,7 @@ impl Shop {
         members.iter().map(state).collect()
     }
 
-    /// Checks that each replica can listen, and that those that run do it where `env.cfg` says.
+    /// Checks that the port of each stopped replica is free, and that running replicas listen at their addresses in `env.cfg`.
     pub(crate) fn check_addresses(&self, members: &[Member], before: &[Before]) -> Result<(), Fatal> {
         let mut problems = Vec::new();
         for (member, before) in members.iter().zip(before) {
@@ -159,7 +159,7 @@ impl Shop {
         if problems.is_empty() { Ok(()) } else { Err(Fatal::Failed(problems.join("\n"))) }
     }
 
-    /// Starts the replicas that are not running, and says for each replica what was done.
+    /// Starts the replicas that are not running, and prints the result for each replica.
     pub(crate) async fn start_missing(
         &self,
         members: &[Member],

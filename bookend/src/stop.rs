@@ -76,7 +76,7 @@ pub(crate) async fn kill(shop: &Shop, replica: &ReplicaName) -> Result<(), Fatal
 }
 
 impl Shop {
-    /// Stops all replicas, frontends first: a tier stops before those that it asks. Returns how many ran.
+    /// Stops all replicas, frontends first: a tier stops before the tiers that it calls. Returns how many ran.
     pub(crate) async fn stop_all(&self) -> usize {
         let mut stopped = 0;
         for tier in Tier::START_ORDER.into_iter().rev() {

@@ -12,7 +12,7 @@ use std::str::FromStr;
 pub(crate) enum Location {
     /// A file of each replica in the data directory.
     Files,
-    /// A PostgreSQL.
+    /// A PostgreSQL database.
     Postgres(StoreAddress),
 }
 
@@ -52,7 +52,7 @@ pub(crate) async fn copy(shop: &Shop, from: Option<Location>, to: Location) -> R
         None => "remove the line store=… from env.cfg".into(),
     };
     let copy = StoreCopy { shop: arguments, from, to };
-    // It waits for databases.
+    // The copy blocks on database calls.
     let copied = tokio::task::spawn_blocking(move || {
         let orders = order::copy_store(&copy)?;
         let titles = catalog::copy_store(&copy, &orders.last_sales)?;

@@ -13,10 +13,10 @@ use std::time::{Duration, Instant, UNIX_EPOCH};
 use tokio::process::Child;
 use tokio::signal::unix::{Signal as Signals, SignalKind, signal};
 
-/// Time between two looks at a replica that another process started.
+/// Interval for polling a replica that another process started.
 const POLL: Duration = Duration::from_millis(200);
 
-/// Becomes the replica.
+/// Replaces this process with the replica (`exec`).
 pub(crate) fn run_alone(shop: &Shop, name: &ReplicaName) -> Result<(), Fatal> {
     detach();
     shop.run_dir.write_replica(name, std::process::id()).map_err(failed)?;
@@ -37,7 +37,7 @@ pub(crate) async fn supervise(shop: &Shop, name: &ReplicaName) -> Result<(), Fat
     Ok(())
 }
 
-/// Starts the replica again and again. Returns true after SIGTERM, false where a restart is of no use.
+/// Restarts the replica whenever it exits. Returns true after SIGTERM, and false after exit status 2.
 async fn keep_running(
     shop: &Shop,
     name: &ReplicaName,
@@ -94,9 +94,9 @@ async fn adopt(shop: &Shop, name: &ReplicaName, terminate: &mut Signals) -> bool
     is_stopping
 }
 
-/// Leaves the terminal, whose end must not end the shop.
+/// Detaches from the terminal, so that closing it does not stop the shop.
 fn detach() {
-    // It fails for a process that leads its group already, which a terminal does not end either.
+    // This fails if the process is already a group leader. Closing the terminal does not end such a process either.
     let _ = rustix::process::setsid();
 }
 

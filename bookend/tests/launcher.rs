@@ -1,5 +1,5 @@
-//! The program as a user has it after an installation: alone, in an empty folder. What it does for a shop that exists is tested
-//! in `tests/tests/shop/operator.rs`.
+//! Tests of a fresh installation: only the program, in an empty folder. `tests/tests/shop/operator.rs` tests the commands on an
+//! existing shop.
 
 use std::fs;
 use std::path::Path;
@@ -16,7 +16,7 @@ fn bookend(folder: &Path) -> Command {
     command
 }
 
-/// What a command printed; it has to succeed.
+/// Runs a command, asserts that it succeeds, and returns its output.
 fn said(command: &mut Command) -> String {
     let Output { status, stdout, stderr } = command.output().expect("the program can be run");
     let text = format!("{}{}", String::from_utf8_lossy(&stdout), String::from_utf8_lossy(&stderr));
@@ -45,7 +45,7 @@ async fn a_new_shop_opens_in_an_empty_folder_and_sells() {
     assert_eq!(said(bookend(folder.0.path()).arg("status")).matches(" ready").count(), 8);
     said(bookend(folder.0.path()).args(["down"]));
 
-    // Without its env.cfg, the data belong to a shop that only its owner knows.
+    // If data exists but env.cfg is missing, `up` must not guess the configuration.
     fs::remove_file(folder.0.path().join("env.cfg")).expect("it was written");
     let up = bookend(folder.0.path()).arg("up").output().expect("the program can be run");
     assert_eq!(up.status.code(), Some(2));

@@ -38,7 +38,7 @@ impl Change {
         (after != self.listed_in).then_some(after)
     }
 
-    /// Whether this change empties a stored account. Its e-mail address then has to leave the files.
+    /// Whether this change empties a stored account. Its e-mail address then has to be erased from the database files.
     pub(crate) fn deletes_account(&self) -> bool {
         self.key.kind() == "account"
             && self.before.is_some()
@@ -91,8 +91,8 @@ impl Batch {
                 }
             }
         };
-        // Two valid states may merge into one that exceeds the limits. Frontends stay far below them, so this means a bug in a
-        // frontend, and replicas do not stay different for good.
+        // Two valid states may merge into one that exceeds the limits. Frontends stay far below them, so only a frontend bug
+        // causes this. In normal operation, the refusal never keeps replicas from converging.
         if let Err(error) = joined.fits(&Limits::default()) {
             return Merged::Refused(error.to_string());
         }
@@ -148,7 +148,7 @@ impl Batch {
         }
     }
 
-    /// Applies news about layouts, and returns the resulting status.
+    /// Applies a layout event, and returns the resulting status.
     pub(crate) fn learn(&mut self, news: LayoutEvent, me: &Identity) -> Result<Option<Arc<LayoutStatus>>, LayoutError> {
         if let Some(after) = LayoutStatus::after(self.layout_status.as_deref(), news, me)? {
             self.layout_status = Some(Arc::new(after));

@@ -47,7 +47,7 @@ pub(crate) async fn serve(
         None => Store::open(&directory, room, me.clone(), actor)?,
     };
 
-    // The others may be anywhere.
+    // Replicas that ZooKeeper lists may be on other machines, so encrypt the calls.
     secrets.encrypt |= origin == Origin::ZooKeeper;
     let membership = join(&roster, &member, &secrets, directory.join("membership.json"))?;
     let caller = Caller::new(&secrets, &member.name);
@@ -98,7 +98,8 @@ struct Healer {
     app: AppState,
     caller: Caller,
     origin: Origin,
-    /// The file that exists when a replica outside env.cfg has taken its share. It takes it once: an operator may take it away.
+    /// The marker file that exists once a replica outside env.cfg has added itself to the layout. It does so only once, because
+    /// an operator may remove it later.
     share: PathBuf,
     readiness: Readiness,
     forget_after: Duration,

@@ -16,11 +16,11 @@ use wire::cart::{Merge, Merged, shop_actor};
 pub fn copy_store(copy: &StoreCopy) -> Result<usize, Fatal> {
     let sources = copy.sources(KIND)?;
     reject_missing_holders(&sources)?;
-    // Every replica gets all objects. It gives those away that others hold.
+    // Every replica gets all objects, and later moves those that it should not hold to their holders.
     copy.targets(KIND)?.iter().try_fold(0, |_, place| copy_to(&sources, place))
 }
 
-/// Rejects data that lack a replica of the layout. Two replicas confirm a write, so the others may not have it.
+/// Rejects sources that lack a replica of the layout. Only two replicas confirm a write, so the others may not have it.
 fn reject_missing_holders(sources: &[Source]) -> Result<(), Fatal> {
     let names: BTreeSet<&str> = sources.iter().map(|source| source.name().as_str()).collect();
     for source in sources.iter().filter(|source| !source.is_shared()) {

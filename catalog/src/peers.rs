@@ -66,7 +66,7 @@ impl Peers {
     /// answered since this process started may still be `actor`.
     fn is_replaced(&self, actor: ActorId, name: &str) -> bool {
         if self.replica.published().me == Some(actor) {
-            // With shared tables, it is the actor of all replicas.
+            // With shared tables, all replicas use this actor.
             return false;
         }
         if name == self.me.name.as_str() {

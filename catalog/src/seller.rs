@@ -66,8 +66,8 @@ impl Seller {
         }
     }
 
-    /// Sells with the help of others. The time since `began`, with the wait for its turn, is limited: the caller does not wait
-    /// longer.
+    /// Sells with units of the peers. The time limit counts from `began`, so it includes the wait for the turn, because the
+    /// caller does not wait longer.
     async fn get_help_and_sell(&self, purchase: Purchase, began: Instant) -> Result<CommittedSale, Refused> {
         let mut helped = SaleWithPeers::new(purchase);
         let mut step = Step::Decide;
@@ -261,8 +261,8 @@ impl Seller {
     }
 }
 
-/// The problem that another replica decides. It does not contain the order's id, because that opens the order, and the desk
-/// shows refusals.
+/// Returns the error for an order that another replica decides. It omits the order's id, because the id gives access to the
+/// order and the desk shows refusals.
 fn elsewhere(who: &str) -> Problem {
     let detail = format!("only {who}, which sold the order, can change its state");
     Problem::definite(421, DECIDED_ELSEWHERE, detail)

@@ -146,7 +146,7 @@ impl Catalogs {
     ) -> Result<Result<CommittedSale, Refused>, CallError> {
         requests.record_request(catalog.name.clone());
         let purchase = Purchase { repeated: false, ..purchase.clone() };
-        // A catalog that is only busy would be given up too soon if its probes counted here.
+        // Probes are ignored here: they would make the request give up too soon on a catalog that is only busy.
         let answer = match (pace, self.lanes.get(&catalog.name)) {
             (Pace::Quick, Some(lane)) => lane.ask(purchase).await,
             _ => self.caller.post(catalog, "/internal/reserve/alone", &purchase, PATIENT_TIMEOUT).await,

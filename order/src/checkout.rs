@@ -117,7 +117,7 @@ impl Checkout {
         let order = stored.order.id;
         let recorded =
             self.catalogs.advance_order(AdvanceOrder { order, from: stored.order.fulfilment(), to, by, lines }).await?;
-        // It is in the catalog's journal. An order replica will find it there.
+        // The step is in the catalog's journal, where an order replica will find it.
         let unsure = |why: String| Problem::uncertain(503, "not-kept", format!("{why}; look at the order again"));
         let stored = self.store_order(recorded, false).await.map_err(|error| unsure(error.to_string()))?;
         let stored = stored.ok_or_else(|| unsure("the catalog replica that decided is being retired".into()))?;
@@ -155,7 +155,8 @@ impl Checkout {
         stored.ok_or_else(|| Refused::Unsure { why: "the catalog replica that sold it is being retired".into() })
     }
 
-    /// Stores the order of a sale, with its steps; `None` if the catalog that wrote them is being retired, so that they may not count.
+    /// Stores the order of a sale, with its steps; `None` if the catalog that wrote them is being retired, because they may not
+    /// count then.
     ///
     /// # Errors
     /// See [`WriteError`].

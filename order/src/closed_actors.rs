@@ -28,7 +28,7 @@ impl ClosedActors {
     /// Refuses sales of `actor` after entry `after`. Returns when none is being written any more.
     pub(crate) async fn close(&self, actor: ActorId, after: u64) {
         let mut closed = self.0.write().await;
-        // A repeated call may know more: a sale that any catalog holds is not too late.
+        // A repeated call may raise the limit: a sale that any catalog holds is not too late.
         let before = closed.get(&actor).map_or(0, |(before, _)| *before);
         closed.insert(actor, (after.max(before), Instant::now()));
     }
@@ -53,7 +53,7 @@ impl ClosedActors {
         closed.extend(retired.iter().map(|(actor, end)| (*actor, (end.seq, Instant::now()))));
     }
 
-    /// To be called before a sale is written.
+    /// Takes the lock that must be held while a sale is written.
     pub(crate) async fn writing(&self) -> Writing<'_> {
         Writing(self.0.read().await)
     }

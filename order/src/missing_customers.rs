@@ -1,15 +1,15 @@
 //! Fetches the data of customers that orders name and this replica does not have, from one peer after another.
 //!
-//! Frontends send the data to all order replicas, so only a replica that was away lacks some.
+//! Frontends send the data to all order replicas, so only a replica that was down lacks some.
 
 use crate::checkout::Checkout;
 use domain::customer::CustomerId;
 use orders::{Command, SealedCustomer};
 use std::time::{Duration, Instant};
 
-/// Missing data per read.
+/// Missing customer records per read.
 const PART: u32 = 64;
-/// Delay between two looks for missing data.
+/// Delay between two checks for missing data.
 const INTERVAL: Duration = Duration::from_secs(1);
 /// Time between two deletions of data whose purchases made no order.
 const CLEANING_INTERVAL: Duration = Duration::from_hours(1);
@@ -31,7 +31,7 @@ pub(crate) async fn keep_fetching(checkout: Checkout) {
     }
 }
 
-/// Fetches what the peers that are ready have.
+/// Fetches the missing data from the peers that are ready.
 pub(crate) async fn fetch_missing(checkout: &Checkout) {
     if let Err(error) = fetch(checkout).await {
         tracing::warn!(%error, "missing data of customers can't be fetched for now");

@@ -63,7 +63,7 @@ async fn compare(
     (actor, retired): (ActorId, bool),
     listed: &[ListedSale],
 ) -> Result<(), CallError> {
-    // By number, as they were listed.
+    // The list is sorted by entry number.
     let (Some(first), Some(last)) = (listed.first(), listed.last()) else { return Ok(()) };
     let (first, last) = (first.seq, last.seq);
     let Ok(seen) = checkout.store.sales_between(actor, first, last).await else { return Ok(()) };

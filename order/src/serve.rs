@@ -54,8 +54,8 @@ pub(crate) async fn serve(place: Place, room: Option<SizeLimit>) -> Result<(), F
     Ok(())
 }
 
-/// Rejoins the tier: reports this replica ready once it has read the entries that it missed. If no peer answers, its own data is enough: the
-/// catalogs answer repeated sales.
+/// Rejoins the tier: reports this replica ready once it has read the entries that it missed. If no peer answers, its own data
+/// is enough, because the catalogs answer repeated sales.
 async fn return_to_service(checkout: Checkout, peers: Vec<Member>, readiness: Readiness) {
     readiness.hold("catching-up", "reading what the other replicas wrote meanwhile");
     readiness.release("starting");

@@ -4,8 +4,8 @@
 //! every holder must confirm the same state, and every other replica the same state or none. If a replica does not answer,
 //! nothing is deleted. The first holder of each bucket does this.
 //!
-//! A frontend writes back a state that it read within a minute or not at all (`frontend/src/objects.rs`). That is far less than
-//! the default of `serve --forget-after`.
+//! A frontend writes back a state that it read within a minute or not at all (`frontend/src/tiers/objects.rs`). That is far
+//! less than the default of `serve --forget-after`.
 
 use super::{DEADLINE, HealError, PORTION, Peers};
 use crate::layout_status::LayoutStatus;
@@ -22,7 +22,7 @@ pub(crate) async fn forget_empty(peers: Peers, after: Duration) {
     loop {
         tokio::time::sleep(after.min(MAX_INTERVAL)).await;
         let layout_status = peers.app.objects.layout_status();
-        // Not during a change of layout, which causes enough work.
+        // Skip the round during a layout change, which causes enough load already.
         let Some(layout_status) =
             layout_status.filter(|layout_status| layout_status.layouts().next().is_none() && layout_status.is_whole())
         else {

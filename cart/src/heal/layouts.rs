@@ -77,7 +77,7 @@ pub(crate) async fn init_shared_layout(peers: &Peers, members: &[Member]) {
 }
 
 /// Waits until this replica knows a layout. If more than half of `members`, all replicas of the tier, know none, the shop is
-/// new: each replica creates the same first layout from them, unless it `may_create` none.
+/// new: each replica creates the same first layout from them, provided that `may_create` is set.
 ///
 /// # Errors
 /// [`OtherStore`] if the other replicas keep their data in PostgreSQL.
@@ -118,8 +118,8 @@ fn is_from_shared_store(error: &HealError) -> bool {
     matches!(error, HealError::ReplicaError(CallError::Refused { problem, .. }) if problem.kind == SHARED_STORE)
 }
 
-/// Adds this replica to the layout, and waits until the change is complete. Another change at the same time may leave it out; then
-/// it is added again.
+/// Adds this replica to the layout, and waits until the change is complete. A concurrent change may leave it out; then it is
+/// added again.
 pub(crate) async fn join_layout(peers: &Peers, members: &[Member]) {
     let me = &peers.app.me.name;
     let Some(host) = members.iter().find(|member| member.name == *me).map(|member| member.ip.to_string()) else {

@@ -1,5 +1,5 @@
-//! Moves objects to their holders that this replica does not hold itself. It kept them for a replica that was down, or held
-//! them under an earlier layout.
+//! Moves objects to their holders if this replica is not one of them. It kept them for a replica that was down, or held them
+//! under an earlier layout.
 //!
 //! An object is deleted here only after every holder has confirmed that it is on its disk.
 

@@ -12,15 +12,15 @@ use serve::endpoint::{self, Endpoint, at, internal};
 use std::sync::Arc;
 use wire::cart::LayoutKnowledge;
 
-/// Maximum body with many objects.
+/// Maximum size of a request body with many objects.
 const OBJECTS_BYTES: usize = 16 << 20;
-/// Maximum body with one object.
+/// Maximum size of a request body with one object.
 const OBJECT_BYTES: usize = 1 << 20;
 
 /// The problem type with which replicas in PostgreSQL refuse layouts.
 pub(crate) const SHARED_STORE: &str = "shared";
 
-/// The data of the handlers.
+/// The shared state of the handlers.
 #[derive(Clone)]
 pub(crate) struct AppState {
     pub(crate) me: Identity,
@@ -28,7 +28,7 @@ pub(crate) struct AppState {
 }
 
 impl AppState {
-    /// What this replica tells other replicas about itself.
+    /// The information that this replica sends to its peers about itself.
     pub(crate) fn known(&self, layout_status: Option<&LayoutStatus>) -> LayoutKnowledge {
         LayoutKnowledge {
             layouts: layout_status.map(|layout_status| layout_status.layouts().clone()),

@@ -9,7 +9,7 @@ use sql::{Data, Row, SharedTables, all, damaged, first, json, of_each, parsed, r
 use std::collections::BTreeMap;
 use wire::cart::{DeleteRequest, Digest, Key, ObjectDigests, Places};
 
-/// The tables that all cart replicas share in a PostgreSQL.
+/// The tables that all cart replicas share in PostgreSQL.
 pub(crate) const SHARED: SharedTables = SharedTables {
     schema: "bookend_cart",
     steps: &[include_str!("../../tables/postgres/1_objects.sql")],

@@ -47,7 +47,7 @@ struct Put {
     stamp: u64,
 }
 
-/// The layout status after news.
+/// The layout status after a layout event.
 type Learnt = Result<Option<Arc<LayoutStatus>>, LayoutError>;
 
 /// The hints: which keys other replicas still have to get, by replica name.
@@ -153,7 +153,7 @@ impl Store {
         self.ask(|answer| Work::Forget(states, epoch, answer)).await
     }
 
-    /// Applies news about layouts, and returns the resulting status.
+    /// Applies a layout event, and returns the resulting status.
     ///
     /// # Errors
     /// See [`WriteError`].
@@ -265,7 +265,7 @@ impl Writer {
                 }
             }
             Err(error) => {
-                // After a failed read, nothing is decided yet.
+                // After a failed read, some requests were not executed yet.
                 for work in work {
                     work.refuse(&error);
                 }
@@ -298,7 +298,7 @@ impl Writer {
     }
 }
 
-/// Executes a request, and returns its answer. `owed` gets what other replicas lack.
+/// Executes a request, and returns its answer. Adds the hints for other replicas to `owed`.
 fn decide(
     batch: &mut Batch,
     work: Work,

@@ -33,7 +33,7 @@ struct Checked {
     highest: Option<ItemId>,
     left_out: LeftOut,
     repeated: Repeated,
-    /// What there is to say of the whole file.
+    /// Notes about the file as a whole.
     notes: Vec<String>,
     /// Why the rest of the file could not be read.
     broken: Option<BadRow>,
@@ -194,7 +194,7 @@ fn waiting_message() -> impl FnMut() -> bool {
 /// can begin at once.
 async fn unless_interrupted(work: impl Future<Output = Result<(), Fatal>>) -> Result<(), Fatal> {
     tokio::select! {
-        // Ctrl-C is caught from the first poll on, so that comes before the work.
+        // The Ctrl-C handler is installed at the first poll, so poll it before the work.
         biased;
         _ = ctrl_c() => Err(Fatal::Failed(format!("broken off. {AGAIN}"))),
         done = work => done,

@@ -27,7 +27,7 @@ pub(crate) async fn init(place: &Place, seed: Option<&Path>) -> Result<(), Fatal
     let (replica, writer) = Replica::start(Setup::new(place, JOURNALLED, None), tables, caller, readiness)?;
     let mut total = Shelved::default();
     let is_open = replica.is_shared() && !Store::of(&replica).newest(1).await?.is_empty();
-    // In shared tables, the opening stock comes at once or not at all: existing books may come from another machine.
+    // Shared tables get the whole opening stock in one batch, or none of it: another machine may have added the existing books.
     let size = if replica.is_shared() { books.len().max(1) } else { BATCH };
     for batch in books.chunks(size).filter(|_| !is_open) {
         // Existing books stay unchanged: an operator may have edited them.

@@ -1,10 +1,10 @@
-//! Remembers which books of a file were read, so that none is taken for two.
+//! Remembers which books of a file were read, to detect duplicates.
 
 use super::{At, FiledBook};
 use domain::{Isbn, ItemId};
 use std::collections::{BTreeMap, HashMap, HashSet};
 
-/// The numbers of the books that were read.
+/// The identifiers of the books that were read.
 #[derive(Debug, Default)]
 pub(super) struct Known {
     ids: HashSet<ItemId>,
@@ -32,9 +32,9 @@ impl Repeated {
 /// Whether a book was read before.
 pub(super) enum Occurrence {
     New,
-    /// It is part of an earlier row, as this message says.
+    /// The row was merged into an earlier one; contains the message.
     Merged(String),
-    /// The field by which it is the same as another one, and the message.
+    /// The book duplicates another one; contains the matching field and the message.
     Bad(&'static str, String),
 }
 

@@ -191,7 +191,7 @@ impl LeftOut {
     }
 }
 
-/// Any file that was opened.
+/// An open file of any kind.
 pub(crate) type File = Box<dyn BufRead + Send>;
 
 /// Opens a file of books: CSV, Excel or ONIX, also packed.
@@ -212,7 +212,7 @@ pub(crate) fn open(path: &Path, reading: &Reading) -> Result<Books<File>, String
     Ok(books)
 }
 
-/// The columns of a table; `None` if the file is none.
+/// The columns of a table; `None` if the file is not a table.
 pub(crate) fn columns(path: &Path) -> Option<Vec<FileColumn>> {
     let mapping = Mapping::default();
     let opened = match source::open(path).ok()?.content {
@@ -259,7 +259,7 @@ impl<R: BufRead> Books<R> {
         self.known.repeated()
     }
 
-    /// What a reader of the summary should know about the file as a whole.
+    /// Returns notes about the file as a whole, for the summary.
     pub(crate) fn notes(&mut self) -> Vec<String> {
         let (mut notes, repaired) = match &mut self.format {
             Format::Table(table) => (table.notes(), table.repaired()),
@@ -319,7 +319,7 @@ fn country_of_shop() -> Option<String> {
     std::env::var("SHOP_COUNTRY").ok().filter(|country| !country.is_empty())
 }
 
-/// The day of a time in Unix milliseconds, in the time zone of Greenwich.
+/// Returns the UTC day of a time in Unix milliseconds.
 pub(crate) fn day_of(now_ms: u64) -> Option<Published> {
     let day = time::OffsetDateTime::from_unix_timestamp(i64::try_from(now_ms / 1000).ok()?).ok()?.date();
     Published::new(u16::try_from(day.year()).ok()?, day.month().into(), day.day()).ok()
@@ -334,7 +334,7 @@ pub(crate) fn country(text: &str) -> Result<String, String> {
     if is_code { Ok(text.to_uppercase()) } else { Err("a country has two letters, such as DE or GB".into()) }
 }
 
-/// Checks that prices can be stored in the shop's currency, and that its country is one.
+/// Checks that prices can be stored in the shop's currency, and that its country code is valid.
 ///
 /// # Errors
 /// The reason.

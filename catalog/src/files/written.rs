@@ -62,7 +62,7 @@ impl<W: Write> Writer<W> {
     }
 }
 
-/// The columns of a file without ids and numbers of a shop's own.
+/// The columns of a file without ids and SKUs.
 fn columns() -> [&'static str; COLUMNS.len() - 2] {
     std::array::from_fn(|place| COLUMNS[place + 1])
 }

@@ -25,7 +25,7 @@ use tokio::sync::watch;
 const PAGE_SIZE: u32 = 2_000;
 /// The shortest and the longest pause after an update. All changes in between become one commit.
 const PAUSE: (Duration, Duration) = (Duration::from_millis(100), Duration::from_mins(2));
-/// More entries than this in that time mean an import. The index is updated after its end.
+/// More than this number of entries within this duration indicates an import. The index is updated when the import ends.
 const IMPORT_RATE: (u64, Duration) = (1_000, Duration::from_secs(1));
 /// Maximum entries read without a commit. They are read again after a crash.
 const MAX_UNSAVED: u64 = 20_000;
@@ -195,7 +195,7 @@ impl Keeper {
                 unsaved = 0;
             }
             if !shown {
-                // Only now, because an index from before a crash has to catch up first.
+                // The index becomes ready only now, because after a crash it has to catch up first.
                 self.finder.set(State::Ready(index.clone()));
                 shown = true;
             }

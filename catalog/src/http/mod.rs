@@ -19,10 +19,10 @@ use actix_web::web::{Data, ServiceConfig};
 use replica::Replica;
 use serve::endpoint::{self, Endpoint, classic, internal};
 
-/// Maximum body with many books or sales: a full batch with room to spare.
+/// Maximum size of a request body with many books or sales: a full batch with room to spare.
 const BATCH_BYTES: usize = 8 << 20;
 
-/// The data of the handlers.
+/// The shared state of the handlers.
 #[derive(Clone)]
 pub(crate) struct AppState {
     pub(crate) seller: Seller,
@@ -49,7 +49,7 @@ pub(crate) fn endpoints() -> Vec<Endpoint> {
         internal("/internal/search")
             .post(search::search)
             .example(r#"{"q":"war -peace \"and","limit":3,"sort":"title","min_price":1}"#),
-        // These sell at once. Their addresses are from the first release.
+        // Despite its name, `reserve` sells at once. The path stays compatible with the first release.
         internal("/internal/reserve").body_up_to(BATCH_BYTES).post(sales::sell).example(examples::SALES),
     ];
     let journal = replica::endpoints::<Catalog>(&["/item/propagate", "/item/propagate/{id}"]);

@@ -95,7 +95,7 @@ pub(super) async fn by_isbn(
     Ok(Json(app.store.by_isbn(isbns.0).await?))
 }
 
-/// Returns the book of each number of the shop's own. Unknown numbers are omitted.
+/// Returns the book of each SKU. Unknown SKUs are omitted.
 pub(super) async fn by_sku(
     _: Insider,
     app: Data<AppState>,

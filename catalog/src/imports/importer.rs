@@ -103,7 +103,7 @@ pub(crate) struct Importer {
 struct Part {
     /// The books, with their positions in the file.
     ids: HashMap<ItemId, At>,
-    /// Those that the file takes off sale.
+    /// The books that the file takes off sale.
     withdrawn: HashSet<ItemId>,
     isbns: HashSet<Isbn>,
     /// The sources of their covers.

@@ -295,7 +295,7 @@ impl Job {
         status.not_recounted = tally.not_recounted;
     }
 
-    /// Adds rows that brought no book, and what there is to say of the whole file.
+    /// Adds rows that brought no book, and notes about the file as a whole.
     pub(super) fn skipped(&self, number: u64, rows: impl Iterator<Item = String>, notes: Vec<String>) {
         let status = &mut self.state().status;
         status.skipped += number;

@@ -31,7 +31,7 @@ pub(super) enum Match {
     Conflict(ItemId),
 }
 
-/// What the shop has of some rows.
+/// The books of the shop that match some rows.
 #[derive(Debug, Default)]
 pub(super) struct Matches {
     isbns: BTreeMap<Isbn, ItemId>,
@@ -110,7 +110,7 @@ impl Matches {
                 None => Match::Known(id),
             },
             (None, Some(sku)) => {
-                // A book that came without a number of the shop's own gets this one.
+                // A known book without an SKU gets the row's SKU.
                 let without =
                     by_isbn.filter(|item| self.states.get(item).is_some_and(|state| state.sku.value.is_empty()));
                 self.skus.get(sku).copied().or(without).map_or(Match::None, Match::Known)

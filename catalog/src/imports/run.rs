@@ -16,7 +16,7 @@ const CHECK_EVERY: u64 = 200;
 /// Checks the file and imports it as requested. The job has the progress and the result.
 pub(super) async fn run(job: &Arc<Job>, peers: &Peers) {
     if let Some(columns) = unknown_columns(job).await {
-        // Kept first, because the page of the import ends its updates with the phase.
+        // Keep the file before setting the phase, because the import's page stops updating at that phase.
         job.keep();
         job.update(|status| (status.columns, status.phase) = (columns, Phase::Columns));
         return;
@@ -139,7 +139,7 @@ fn read_error(error: JoinError) -> Stopped {
     Stopped("The file could not be read.".into())
 }
 
-/// What the import needs of the check.
+/// The results of the check that the import needs.
 #[derive(Default)]
 struct Checked {
     /// The highest id in the file.

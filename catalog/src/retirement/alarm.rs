@@ -14,9 +14,9 @@ use wire::retirement::StrandedAlarm;
 
 /// Number of books per query, so that a reader is free again soon.
 const PAGE: usize = 5_000;
-/// Time between two counts, at least.
+/// Minimum time between two counts.
 const PAUSE: Duration = Duration::from_secs(1);
-/// The pause after a count is this many times as long as the count: a shop with a million titles needs its processor.
+/// The pause after a count, as a multiple of its duration. It leaves the CPU to requests in a shop with a million titles.
 const PAUSE_FACTOR: u32 = 50;
 
 /// The latest count of stranded units. Clones share it.

@@ -54,9 +54,10 @@ impl ReplacedData {
     }
 }
 
-/// Has the actors of replaced data retired. Tries again until that is done, since other replicas may still be starting.
+/// Requests the retirement of the actors of replaced data. Retries until it succeeds, since other replicas may still be
+/// starting.
 pub(crate) async fn retire_replaced(replaced: ReplacedData, peers: Peers) {
-    // Two restored replicas retire each other's actors. At the same moment both would be refused.
+    // Stagger the start: if two restored replicas requested their retirements at the same moment, both would be refused.
     let before_me = peers.fleet.members().iter().filter(|peer| peer.name < peers.me.name).count();
     tokio::time::sleep(PAUSE.0 * u32::try_from(before_me).unwrap_or(0)).await;
     let mut pause = PAUSE.0;

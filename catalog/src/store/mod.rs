@@ -117,7 +117,7 @@ impl Store {
         self.0.read(move |data| found_by::by_isbn(data, &isbns)).await
     }
 
-    /// The books with these numbers of the shop's own. Unknown ones are omitted.
+    /// The books with these SKUs. Unknown ones are omitted.
     pub(crate) async fn by_sku(&self, skus: Vec<String>) -> Result<BTreeMap<String, ItemId>, ReadError> {
         self.0.read(move |data| found_by::by_sku(data, &skus)).await
     }

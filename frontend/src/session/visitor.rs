@@ -86,7 +86,7 @@ pub(crate) fn say(request: &HttpRequest) -> &'static Say {
     language(request).say()
 }
 
-/// Counts a new object that an unknown visitor creates and that stays. Without a limit, strangers could fill the disk.
+/// Applies the rate limit for permanent objects that unknown visitors create. Without it, they could fill the disk.
 ///
 /// # Errors
 /// [`RateLimited`].

@@ -43,7 +43,7 @@ pub struct Replica {
     pub state: String,
     /// How long it has been in this state: `4 min`.
     pub since: String,
-    /// What it reports: `210 titles`, `in step with its peers`.
+    /// Its reported details: `210 titles`, `in step with its peers`.
     pub facts: Vec<String>,
     /// Whether it is the replica of its tier that answered last.
     pub answered_last: bool,

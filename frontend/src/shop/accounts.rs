@@ -36,7 +36,7 @@ const GUESSES_PER_ADDRESS: (u32, Duration) = (60, Duration::from_secs(1));
 const GUESSES_PER_ACCOUNT_AND_ADDRESS: (u32, Duration) = (10, Duration::from_secs(10));
 /// Rate limit of guesses at one account from all addresses. To lock a member out, an attacker needs more than five addresses.
 const GUESSES_PER_ACCOUNT: (u32, Duration) = (100, Duration::from_secs(2));
-/// How long a session is valid without another look at its account. Old sessions end this long after a password change at the
+/// How long a session is valid without reading its account again. Old sessions end this long after a password change at the
 /// latest.
 const SESSION_CACHE_TTL: Duration = Duration::from_secs(30);
 /// Maximum sessions in the cache of valid sessions.
@@ -193,7 +193,7 @@ impl Accounts {
         self.directory.account_at(key, object).map(|account| (account.email, account.id))
     }
 
-    /// Returns the visitor that this member is.
+    /// Returns the member as a visitor.
     ///
     /// # Errors
     /// [`AccountError::NotSignedIn`] if the password has changed since the member signed in; [`AccountError::Objects`].
@@ -320,6 +320,6 @@ impl Accounts {
 
 fn key(name: [u8; 32]) -> Key {
     let name = blake3::Hash::from_bytes(name).to_hex();
-    // A kind and 64 hexadecimal digits are a key.
+    // A kind and 64 hexadecimal digits always form a valid key.
     Key::of("account", name).unwrap_or_else(|_| unreachable!("a hash is short and visible"))
 }

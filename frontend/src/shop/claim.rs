@@ -44,9 +44,9 @@ pub(crate) enum Step {
     Wait,
     /// Remove this attempt: the claimant's own, or an abandoned one.
     Remove(Uuid),
-    /// The claimant has it.
+    /// The claim has succeeded.
     Done,
-    /// Another claimant has it.
+    /// Another claimant has succeeded.
     Taken,
 }
 

@@ -88,7 +88,7 @@ pub struct Lists {
 }
 
 fn key(id: Uuid) -> Key {
-    // A kind and 36 visible characters are a key.
+    // A kind and 36 visible characters always form a valid key.
     Key::of("list", id).unwrap_or_else(|_| unreachable!("a UUID is short and visible"))
 }
 

@@ -114,7 +114,7 @@ impl Lookups {
     }
 
     fn key(&self, number: OrderNumber) -> Key {
-        // A kind and 64 hexadecimal digits are a key.
+        // A kind and 64 hexadecimal digits always form a valid key.
         Key::of("lookup", self.hash(&number.to_string()))
             .unwrap_or_else(|_| unreachable!("a hash is short and visible"))
     }

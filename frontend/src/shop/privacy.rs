@@ -21,7 +21,7 @@ pub(crate) enum Deletion {
     OpenOrder(OrderNumber),
 }
 
-/// Fails while an order replica is away, because it may be the only one with an order.
+/// Fails while an order replica is down, because it may be the only one with an order.
 async fn all_orders(shop: &Shop, buyer: &Buyer) -> Result<Vec<Receipt>, Problem> {
     let (mut all, mut after) = (Vec::new(), None);
     loop {

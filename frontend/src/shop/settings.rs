@@ -1,4 +1,4 @@
-//! The settings of the shop that staff change at the desk: who runs it, what a delivery costs, and its legal texts.
+//! The settings of the shop that staff change at the desk: its contact details, delivery prices and legal texts.
 //!
 //! They are one object in the cart tier. Each frontend reads it every few seconds and keeps the last state, so no page waits for
 //! it. A shop without carts has no settings.
@@ -61,9 +61,9 @@ pub enum Setting {
     Imprint,
     /// The terms of sale.
     Terms,
-    /// What happens to the data of customers.
+    /// The privacy policy.
     Privacy,
-    /// About deliveries.
+    /// The shipping information.
     Shipping,
     /// How to withdraw from a purchase.
     Withdrawal,
@@ -152,7 +152,7 @@ impl Setting {
 pub struct SettingError {
     /// The setting.
     pub setting: Setting,
-    /// A sentence.
+    /// The error message.
     pub why: String,
 }
 
@@ -170,7 +170,7 @@ impl ShopSettings {
     /// Reads settings as staff type them. Empty ones are omitted.
     ///
     /// # Errors
-    /// Everything that is wrong.
+    /// The errors of all invalid settings.
     pub fn read(texts: BTreeMap<Setting, String>) -> Result<Self, Vec<SettingError>> {
         let mut texts = texts;
         for text in texts.values_mut() {

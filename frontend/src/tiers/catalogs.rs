@@ -194,7 +194,7 @@ impl Catalogs {
         self.find_id("/internal/isbns/read", &isbn.to_string()).await
     }
 
-    /// Returns the book with this number of the shop's own.
+    /// Returns the book with this SKU.
     pub(crate) async fn by_sku(&self, sku: &str) -> Result<Option<ItemId>, CatalogsError> {
         self.find_id("/internal/skus/read", sku).await
     }

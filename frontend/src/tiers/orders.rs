@@ -1,7 +1,7 @@
 //! The client of the order tier. A purchase goes to the order's home first, then to the other replicas.
 //!
-//! Executes the steps of `orders::buying`. An order's id grants access to the order, so it is never logged; the id of the request links
-//! the logs of the tiers.
+//! Executes the steps of `orders::buying`. An order's id grants access to the order, so it is never logged; the request id
+//! links the logs of the tiers.
 
 mod customers;
 mod events;
@@ -181,7 +181,7 @@ impl Orders {
         candidates
     }
 
-    /// Returns the same for a purchase: replicas with unanswered requests first, those with a full disk last.
+    /// Returns the ready replicas for a purchase: replicas with unanswered requests first, those with a full disk last.
     fn ranked_for(&self, purchase: &Purchase, requests: &PurchaseRequests<'_, ReplicaName>) -> Vec<Member> {
         let mut candidates = self.ranked(purchase.order.0.as_bytes());
         self.full.put_last(&mut candidates, Instant::now());
@@ -267,7 +267,7 @@ impl Orders {
                     self.replicas.answered(&member.name);
                     return Ok(receipt);
                 }
-                // It may be in transit from the replica that stored it.
+                // The order may still be in transit from the replica that stored it.
                 Err(CallError::Refused { problem, .. }) if problem.status == 404 => {
                     self.replicas.answered(&member.name);
                     why = OrderLookupError::Unknown;

@@ -16,10 +16,10 @@ use replica::Replica;
 use serve::endpoint::{self, Endpoint, classic, internal};
 use uuid::Uuid;
 
-/// Maximum body with many purchases: a full batch with room to spare.
+/// Maximum size of a request body with many purchases: a full batch with room to spare.
 const BATCH_BYTES: usize = 8 << 20;
 
-/// The data of the handlers.
+/// The shared state of the handlers.
 #[derive(Clone)]
 pub(crate) struct AppState {
     pub(crate) checkout: Checkout,

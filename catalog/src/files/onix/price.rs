@@ -140,7 +140,7 @@ pub(super) fn price(record: &Element, taking: &RecordOptions) -> Result<Option<M
         let first = types.iter().find(|kind| current.iter().any(|price| price.says("PriceType") == **kind));
         let is_of_first = |price: &&Element| first.is_some_and(|kind| price.says("PriceType") == *kind);
         let mut found: Vec<&Element> = current.iter().copied().filter(is_of_first).collect();
-        // A price for a time replaces the usual one, and a later one an earlier one.
+        // A temporary price overrides the regular one, and a later start date overrides an earlier one.
         found.sort_by_cached_key(|price| {
             let (first, last) = days(price);
             Reverse((first.is_some() || last.is_some(), first))

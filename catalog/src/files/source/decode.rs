@@ -89,7 +89,7 @@ impl<R: BufRead> Utf8<R> {
         Ok(())
     }
 
-    /// Decodes a letter that is not UTF-8, or that goes on behind the inner buffer.
+    /// Decodes a character that is not UTF-8, or that continues past the end of the inner buffer.
     fn letter(&mut self) -> io::Result<()> {
         let mut bytes = Vec::with_capacity(4);
         while let Some(byte) = self.inner.fill_buf()?.first().copied() {
@@ -106,7 +106,7 @@ impl<R: BufRead> Utf8<R> {
                     self.inner.consume(1);
                     break;
                 }
-                // The last byte begins something else.
+                // The last byte starts the next character.
                 Err(_) => {
                     bytes.pop();
                     break;
@@ -131,7 +131,7 @@ fn declared(begins: &[u8]) -> io::Result<&'static Encoding> {
     let label = value.trim_start().trim_start_matches('=').trim_start();
     let label = label.split(['"', '\'']).nth(1).unwrap_or_default();
     match Encoding::for_label(label.as_bytes()) {
-        // The declaration was read byte by byte, so this is wrong.
+        // The declaration was readable as single bytes, so the file is not UTF-16.
         Some(encoding) if encoding == UTF_16LE || encoding == UTF_16BE => Ok(UTF_8),
         Some(encoding) => Ok(encoding),
         None => Err(io::Error::new(ErrorKind::InvalidData, format!("its encoding {label:?} is not known"))),

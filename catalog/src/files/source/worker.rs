@@ -1,4 +1,5 @@
-//! Values that a thread produces: some libraries lend their readers, so the thread that owns a file reads it to its end.
+//! Streams values from a worker thread. The readers of some libraries borrow the file, so the thread that owns it reads it to
+//! its end.
 
 use std::io::{self, BufRead, Read, Write};
 use std::sync::mpsc::{Receiver, SyncSender, sync_channel};
@@ -15,7 +16,7 @@ enum Produced<T> {
 /// The values that a thread produces.
 pub(in super::super) struct Worker<T>(Option<Receiver<Produced<T>>>);
 
-/// Takes the values of a thread.
+/// The sending side, used by the worker thread.
 pub(super) struct Outlet<T>(SyncSender<Produced<T>>);
 
 /// The reader does not want more values.
@@ -90,7 +91,7 @@ impl Read for Bytes {
 
 impl Write for &Outlet<Vec<u8>> {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
-        // An empty chunk would be the end.
+        // The reader would treat an empty chunk as the end of the file.
         if !bytes.is_empty() {
             self.send(bytes.to_vec()).map_err(|Closed| io::ErrorKind::BrokenPipe)?;
         }

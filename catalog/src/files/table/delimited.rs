@@ -29,7 +29,7 @@ enum State {
     Start,
     Plain,
     Quoted,
-    /// Behind a quote within quotes: the end of the text, or the first half of a quote in it.
+    /// After a quote within quotes: the end of the text, or the first half of a quote in it.
     Closed,
 }
 

@@ -27,7 +27,7 @@ pub(super) fn in_text(head: &[u8], mapping: &Mapping) -> Option<(u8, Header)> {
         let (recognised, header) = best(&rows, mapping)?;
         Some(((recognised, header.row.cells.len()), (delimiter, header)))
     });
-    // The first of several equal ones.
+    // On a tie, the first delimiter wins.
     found.reduce(|best, other| if other.0 > best.0 { other } else { best }).map(|(_, found)| found)
 }
 
@@ -40,7 +40,7 @@ pub(super) fn in_rows(rows: &[Row], mapping: &Mapping) -> Option<Header> {
 fn best(rows: &[Row], mapping: &Mapping) -> Option<(usize, Header)> {
     let filled = rows.iter().enumerate().filter(|(_, row)| row.cells.iter().any(|cell| !cell.trim().is_empty()));
     let rated = filled.map(|(above, row)| (mapping.recognised(&row.cells), above, row));
-    // One known word may stand in a title, too.
+    // A single known name is not enough: it may also occur in a title row.
     let rated = rated.map(|(recognised, above, row)| (if recognised < 2 { 0 } else { recognised }, above, row));
     let best = rated.reduce(|best, other| if other.0 > best.0 { other } else { best });
     best.map(|(recognised, above, row)| (recognised, Header { above, row: row.clone() }))

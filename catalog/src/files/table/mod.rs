@@ -140,7 +140,7 @@ impl<R: BufRead> Table<R> {
         Ok(Self { rows, columns, names, price, product: None, is_over: false })
     }
 
-    /// What the file is, and which columns are not imported; empty if there is nothing to say.
+    /// Returns notes on the system that exported the file and on ignored columns; empty if there are none.
     pub(super) fn notes(&self) -> Vec<String> {
         let system = self.columns.system.map(|system| format!("Read as an export of {}", system.name));
         let ignored = &self.columns.ignored;
@@ -161,7 +161,7 @@ impl<R: BufRead> Table<R> {
         self.columns.places(ours).first().map(|place| format!("column {} ({ours})", place + 1))
     }
 
-    /// Fills missing cells at the end of a row, and removes empty ones behind the last column.
+    /// Fills missing cells at the end of a row, and removes empty ones after the last column.
     fn fitted(&self, mut row: Row) -> Result<Row, Found> {
         let (cells, width) = (row.cells.len(), self.names.len());
         if cells < width && !row.whole {

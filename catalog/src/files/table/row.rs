@@ -108,7 +108,7 @@ impl<'a> Row<'a> {
         id.map(Some).map_err(|error: NotValid| self.bad("id", format!("{text:.100?}: {error}")))
     }
 
-    /// The ISBN, and the shop's own number. Some shops have the ISBN in its place.
+    /// Parses the ISBN and the SKU, the shop's own number. Some shops put the ISBN into the SKU column.
     fn numbers(&self) -> Result<(Option<Isbn>, Option<String>), Wrong> {
         let isbn = match self.get("isbn") {
             text if values::is_nothing(text) => None,

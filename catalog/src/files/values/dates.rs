@@ -19,7 +19,7 @@ const MONTHS: [&[&str]; 12] = [
 ];
 
 /// Parses `24.12.2025`, `20251224`, `2025/12/24`, `12/24/2025`, `24 December 2025`, `May 2024` and `05/2024`. A date whose day
-/// and month could be exchanged, `05/06/2025`, is none.
+/// and month could be swapped, such as `05/06/2025`, is rejected.
 pub(super) fn written(text: &str) -> Option<Published> {
     let text = text.split('T').next().filter(|day| day.len() >= 8).unwrap_or(text);
     let parts: Vec<&str> =

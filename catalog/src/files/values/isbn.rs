@@ -39,14 +39,14 @@ pub(in super::super) fn isbn(text: &str) -> Result<Isbn, String> {
     restored.ok_or_else(|| format!("{:?}: {error}", shown()))
 }
 
-/// The digits of `9.780306406157E+12`, which has all of them.
+/// Returns the digits of a number in scientific notation that has all 13 of them, such as `9.780306406157E+12`.
 fn all_digits(number: &str) -> Option<String> {
     let (digits, power) = number.split_once(['e', 'E'])?;
     let digits = digits.replace(['.', ','], "");
     (digits.len() == 13 && power.trim_start_matches('+') == "12").then_some(digits)
 }
 
-/// Whether the number is written as a power of ten.
+/// Whether the number is in scientific notation.
 fn is_shortened(number: &str) -> bool {
     let Some((digits, power)) = number.split_once(['e', 'E']) else { return false };
     let is_number = |text: &str| !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());

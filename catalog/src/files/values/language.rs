@@ -48,7 +48,7 @@ pub(in super::super) fn language(text: &str) -> Taken<String> {
     if let Some((code, _)) = NAMES.iter().find(|(_, names)| names.contains(&small.as_str())) {
         return (Some((*code).to_owned()), None);
     }
-    // A country behind the language: `en-GB`, `en_GB`.
+    // A country code after the language: `en-GB`, `en_GB`.
     languages::of_onix(small.split(['-', '_']).next().filter(|code| code.len() <= 3).unwrap_or(first))
 }
 

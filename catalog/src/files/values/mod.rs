@@ -1,5 +1,5 @@
-//! Reads values as people and spreadsheets write them. Each is read in one way or refused: a guess could sell a book at a
-//! hundredth of its price.
+//! Reads values as people and spreadsheets write them. Ambiguous values are rejected: a guess could sell a book at a hundredth
+//! of its price.
 
 mod dates;
 mod isbn;
@@ -16,7 +16,7 @@ use stock::command::MAX_UNITS;
 /// Characters with which a spreadsheet begins a formula.
 const FORMULA: [char; 6] = ['=', '+', '-', '@', '\t', '\r'];
 
-/// What databases and spreadsheets write for an empty field.
+/// Placeholders that databases and spreadsheets write for an empty field.
 const NOTHING: [&str; 9] = ["null", "nan", "n/a", "#n/a", "\\n", "nil", "none", "(null)", "<null>"];
 
 /// Returns a cell without blanks around it, and without the signs by which a spreadsheet keeps it a text: `="0306"`, `'=1+1`.
@@ -33,7 +33,7 @@ fn is_guarded(text: &str) -> bool {
     text.starts_with('\'') && text.trim_start_matches('\'').starts_with(FORMULA)
 }
 
-/// Returns a text that no spreadsheet calculates. [`bare`] restores it.
+/// Escapes a text so that spreadsheets do not run it as a formula. [`bare`] restores it.
 pub(super) fn guarded(text: &str) -> String {
     let guard = if text.starts_with(FORMULA) || is_guarded(text) { "'" } else { "" };
     format!("{guard}{text}")
@@ -47,7 +47,7 @@ pub(super) fn is_nothing(cell: &str) -> bool {
 /// Parses a number of units, also with decimals that are zeros.
 pub(super) fn units(text: &str) -> Result<u64, String> {
     let whole = match text.split_once(['.', ',']) {
-        // Three zeros are decimals or thousands.
+        // `000` is rejected, because it could be decimals or thousands.
         Some((whole, "0" | "00" | "0000")) => whole,
         _ => text,
     };

@@ -12,7 +12,7 @@ const GROUPS: [char; 7] = ['\'', '’', ' ', '\u{a0}', '\u{2009}', '\u{202f}', '
 /// Parses a price: `9,50 €`, `EUR 9.50`, `1.249,99`, `1'249.99`.
 ///
 /// # Errors
-/// The reason, also for `1.249`, which is a thousand or one.
+/// The reason, also for the ambiguous `1.249`, whose point may separate thousands or decimals.
 pub(in super::super) fn price(text: &str) -> Result<Money, String> {
     let shown = || text.chars().take(40).collect::<String>();
     let other = || format!("{:?}: a price is a number from 0 to 10000000 with at most two decimals", shown());
@@ -21,7 +21,7 @@ pub(in super::super) fn price(text: &str) -> Result<Money, String> {
     }
     let begin = text.find(|letter: char| letter.is_ascii_digit()).ok_or_else(other)?;
     let end = text.rfind(|letter: char| letter.is_ascii_digit()).map_or(text.len(), |end| end + 1);
-    // `.50`
+    // Include a leading decimal separator, as in `.50`.
     let begin = if text[..begin].ends_with(['.', ',']) && !text[..begin].ends_with("s.") { begin - 1 } else { begin };
     let behind = text[end..].trim_start_matches([',', '.', '-', '–', '—']);
     if !is_currency(&text[..begin]) || !is_currency(behind) {

@@ -10,7 +10,7 @@ const SET: &str = "insert into found_by (item, isbn, sku) values (?1, ?2, ?3)
     on conflict (item) do update set isbn = excluded.isbn, sku = excluded.sku";
 const BY_ISBN: &str = "select isbn, item from found_by where isbn = ?1 and isbn <> ''";
 const BY_SKU: &str = "select sku, item from found_by where sku = ?1 and sku <> ''";
-// Together a ring, so that each book of a large topic has other neighbours.
+// The two queries wrap around the topic, so that each book of a large topic gets different related books.
 const AFTER: &str = "select state from item where topic = ?1 and id > ?2 and words <> '' order by id limit ?3";
 const BEFORE: &str = "select state from item where topic = ?1 and id < ?2 and words <> '' order by id limit ?3";
 
@@ -35,7 +35,7 @@ pub(crate) fn by_isbn(from: &dyn Data, isbns: &[Isbn]) -> sql::Result<BTreeMap<I
     of_each(from, BY_ISBN, &keys, |row| Ok((parsed(row, "isbn")?, ItemId(row.get("item")?)))).map(lowest_ids)
 }
 
-/// The book with each of these numbers of the shop's own; the one with the lowest id if there are several.
+/// The book with each of these SKUs; the one with the lowest id if there are several.
 pub(crate) fn by_sku(from: &dyn Data, skus: &[String]) -> sql::Result<BTreeMap<String, ItemId>> {
     of_each(from, BY_SKU, skus, |row| Ok((row.get("sku")?, ItemId(row.get("item")?)))).map(lowest_ids)
 }

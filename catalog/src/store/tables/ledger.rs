@@ -104,7 +104,7 @@ pub(crate) fn incarnations(from: &dyn Data) -> sql::Result<BTreeMap<ActorId, Str
 pub(crate) fn numbers(from: &dyn Data, me: ActorId, letter: char) -> sql::Result<(u64, bool)> {
     let highest = first(from, HIGHEST, (), |row| row.get("highest"))?.unwrap_or(0);
     if from.is_shared() {
-        // No number is lost with a replica.
+        // With shared tables, losing a replica loses no order number.
         return Ok((highest, true));
     }
     let asked = (me.to_string(), Numbers::LANES, Numbers::lane(letter));

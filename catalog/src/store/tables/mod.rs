@@ -76,7 +76,7 @@ pub(crate) const KIND: Kind = Kind {
 /// The journal of a catalog.
 pub(crate) const JOURNALLED: Journalled = Journalled {
     kind: KIND,
-    // Orders refer to their sales.
+    // Orders refer to the sales in this journal.
     evidence: Some(Tier::Order),
     // No customer waits for another catalog's copy.
     pushes: Pushes { path: "/item/propagate", pace: Duration::from_millis(10) },

@@ -35,7 +35,7 @@ use uuid::Uuid;
 
 pub(super) use form::CheckoutForm;
 
-/// Maximum time to look for what the customer has filled in before. Without it, the form is empty.
+/// Timeout for loading the customer's earlier details. After it, the form is shown empty.
 const MAX_LOOK: Duration = Duration::from_millis(300);
 /// Query in the address of an order that can be found by its number and an e-mail address.
 pub(super) const FOUND: &str = "?found=1";
@@ -54,7 +54,7 @@ struct CheckoutPage {
     other_lines: bool,
     /// The former total, if it has changed since the customer last saw it, and the new one.
     before: Option<(String, String)>,
-    /// What was typed, and what is wrong with it.
+    /// The form's values and their validation errors.
     form: CheckoutForm,
     errors: Vec<Error>,
     /// The lines of the shop's address.

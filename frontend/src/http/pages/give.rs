@@ -68,7 +68,7 @@ pub(super) struct Given {
 
 /// Returns what this visitor may know about each line.
 pub(super) async fn given(shop: &Shop, say: &Say, list: Uuid, sheet: &Sheet, session: &Session) -> Vec<Given> {
-    // If the marks are not available, the page says less. Marking and buying still check them.
+    // If the marks are not available, the page omits them. Marking and buying still check them.
     let marked = &shop.marks.of(list).await.unwrap_or_default();
     let told = async |(at, line): (usize, &SheetLine)| {
         let gift = gift_of(list, line);

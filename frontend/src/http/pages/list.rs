@@ -39,7 +39,7 @@ struct ListPage {
     id: String,
     /// The state as JSON, for the script; empty if the list is read-only.
     state: String,
-    /// Identifies the visitor's copies in the browser: see [`owner`]. `None` on the page that fits every list.
+    /// Identifies the visitor's copies in the browser: see [`owner`]. `None` on the generic page for offline use.
     owner: Option<String>,
     name: String,
     /// The name that a visitor gave to the list; empty if it has none.
@@ -82,7 +82,7 @@ struct Row {
     note: String,
     /// The name of the visitor who added the line; empty if not given.
     by: String,
-    /// What others give of it and what is left, on the page for givers.
+    /// How much of the line is given and how much is left, on the page for givers.
     given: Given,
 }
 
@@ -110,11 +110,11 @@ pub(super) struct Typed {
     by: String,
 }
 
-/// Why nothing was done.
+/// Why a form was rejected.
 pub(super) enum Notice {
-    /// A sentence.
+    /// A message.
     Words(&'static str),
-    /// A sentence about a new line, and its content to correct.
+    /// A message about a new line, with the typed content for correction.
     NoLine(&'static str, Typed),
     /// The price has changed since the page was opened.
     NewPrice(NewPrice),

@@ -49,7 +49,7 @@ struct SignInPage {
 pub(super) struct Error {
     /// The id of the field; empty if the error is not about one.
     pub(super) field: &'static str,
-    /// A sentence.
+    /// The error message.
     pub(super) text: String,
 }
 

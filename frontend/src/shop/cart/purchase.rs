@@ -57,7 +57,7 @@ pub(super) enum Step {
     Done(Result<Box<Receipt>, Stopped>),
 }
 
-/// What the checkout is waiting for.
+/// The result that the checkout is waiting for.
 #[derive(Clone, Debug)]
 enum State {
     Deciding,

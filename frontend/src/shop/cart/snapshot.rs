@@ -1,4 +1,4 @@
-//! What a customer saw of a cart before the checkout. The checkout buys exactly that, or nothing.
+//! A snapshot of the cart as the customer saw it before the checkout. The checkout buys exactly that, or nothing.
 
 use domain::ItemId;
 use public_api::v1::Cart;

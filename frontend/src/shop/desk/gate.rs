@@ -1,6 +1,5 @@
-//! Signs operators in to the desk. An operator needs the operators' token or a staff account,
-//! and signs in again when the session expires or the
-//! token is replaced. The token of the replicas is accepted too: the first release had only that one.
+//! Signs operators in to the desk. An operator needs the operators' token or a staff account, and signs in again when the
+//! session expires or the token is replaced. The token of the replicas is accepted too: the first release has only that one.
 //!
 //! The token itself is in no cookie. A session is signed and has its own expiry time, so every frontend accepts it and none
 //! stores it. Pure, except for the rate limiter.

@@ -205,7 +205,7 @@ impl Marks {
     }
 
     fn key(&self, list: Uuid) -> Key {
-        // A kind and 64 hexadecimal digits are a key.
+        // A kind and 64 hexadecimal digits always form a valid key.
         Key::of("gift", blake3::keyed_hash(&self.name_key, list.as_bytes()))
             .unwrap_or_else(|_| unreachable!("a hash is short and visible"))
     }

@@ -12,7 +12,7 @@ use wire::cart::Key;
 const ADDED: &str = "added";
 
 fn key(account: Uuid) -> Key {
-    // A kind and 36 visible characters are a key.
+    // A kind and 36 visible characters always form a valid key.
     Key::of("lists", account).unwrap_or_else(|_| unreachable!("a UUID is short and visible"))
 }
 

@@ -38,7 +38,7 @@ impl From<ChangeError> for Problem {
 /// The settings as this frontend knows them.
 pub struct SettingsStore {
     objects: Objects,
-    /// The merge of all states that were read, so that an outdated replica takes nothing back. `None` before the first read.
+    /// The merge of all states that were read, so that an outdated replica can't undo a change. `None` before the first read.
     known: watch::Sender<Option<(Object, Arc<ShopSettings>)>>,
 }
 
@@ -65,7 +65,7 @@ impl SettingsStore {
         if is_loaded() { Ok(self.current()) } else { Err(ObjectsError::Unreachable) }
     }
 
-    /// Reads the settings again and again. Does not return, unless the shop has no carts.
+    /// Reads the settings periodically. Never returns, unless the shop has no carts.
     pub async fn keep_current(&self) {
         while !self.objects.is_none() {
             tokio::time::sleep(REFRESH_INTERVAL).await;
@@ -100,7 +100,7 @@ impl SettingsStore {
     /// Changes settings. Only those whose text differs are written, so that concurrent changes of others remain.
     ///
     /// # Errors
-    /// [`ChangeError`] if they may not be stored.
+    /// [`ChangeError`] if the change was not stored, or the result is unknown.
     pub async fn change(&self, wanted: &ShopSettings) -> Result<(), ChangeError> {
         let before = self.current();
         let mut changed = Setting::ALL.into_iter().filter(|setting| wanted.text(*setting) != before.text(*setting));
@@ -110,7 +110,7 @@ impl SettingsStore {
         .await
     }
 
-    /// Looks at the last known object.
+    /// Calls `look` with the last known object.
     pub(crate) fn inspect<T>(&self, look: impl FnOnce(&CounterMap) -> Option<T>) -> Option<T> {
         match &*self.known.borrow() {
             Some((Object::Counters(map), _)) => look(map),

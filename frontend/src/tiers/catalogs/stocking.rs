@@ -1,6 +1,6 @@
 //! Sends an operator's changes of books and stock to the catalogs.
 //!
-//! A change of the stock by a difference has an idempotency key, and only the book's home makes it, which detects repetitions. A
+//! A relative stock change has an idempotency key. Only the book's home applies it, because the home detects repetitions. A
 //! price has no key: another catalog may set it if the home is down or full.
 
 use super::Catalogs;

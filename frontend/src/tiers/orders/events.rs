@@ -57,7 +57,7 @@ impl Orders {
             let problem = match self.replicas.caller().post(&member, path, &body, timeout).await {
                 Ok(answer) => return Ok(answer),
                 Err(CallError::Refused { problem, .. }) if problem.status == 404 => OrderLookupError::Unknown.into(),
-                // Its disk may be full, or it may not reach the deciding catalog.
+                // The replica's disk may be full, or it may not reach the deciding catalog.
                 Err(CallError::Refused { problem, .. }) if problem.status >= 500 => *problem,
                 Err(CallError::Refused { problem, .. }) => return Err(*problem),
                 // Probes decide whether it is down: background work must not take a replica away from purchases.
@@ -67,7 +67,7 @@ impl Orders {
                     Problem::uncertain(503, "no-answer", detail).because(error.to_string())
                 }
             };
-            // An uncertain step outweighs later refusals.
+            // An uncertain result takes precedence over later refusals.
             if why.definite {
                 why = problem;
             }

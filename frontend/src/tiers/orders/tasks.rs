@@ -1,7 +1,8 @@
 //! Leases the tasks of orders.
 //!
-//! All replicas have the same tasks, so frontends take new ones from the first replica only. But that replica may have a full disk or
-//! no link to its peers. So they also take older tasks from the others, and skip a task that any replica knows to be done.
+//! All replicas have the same tasks, so frontends take new ones from the first replica only. But that replica may have a full
+//! disk or no link to its peers. So they also take older tasks from the others, and skip a task that any replica knows to be
+//! done.
 
 use super::{Orders, QUICK_TIMEOUT};
 use cluster::Member;

@@ -31,7 +31,7 @@ pub(super) const STATEMENTS: &[&str] =
 
 /// Saves the changes of a batch.
 pub(super) fn save(to: &dyn Data, ledger: &Ledger) -> sql::Result<()> {
-    // An anonymous purchase costs nothing here.
+    // Anonymous orders without events are skipped, so they cause no writes here.
     let orders = || {
         ledger
             .changed_orders()

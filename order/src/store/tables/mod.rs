@@ -47,10 +47,10 @@ pub(crate) const KIND: Kind = Kind {
     whose: "identity",
 };
 
-/// Its journal.
+/// The journal of an order replica.
 pub(crate) const JOURNALLED: Journalled = Journalled {
     kind: KIND,
-    // No other tier knows entries of this journal. The peers do.
+    // No other tier refers to entries of this journal; only the peers know them.
     evidence: None,
     // Immediately, because customers wait for the copies.
     pushes: Pushes { path: "/update", pace: Duration::ZERO },
@@ -69,7 +69,7 @@ const HIGHEST_SEEN: &str = "select coalesce(max(seq), 0) as seq from sale where 
 const COMPARED: &str = "select actor, seq from compared";
 const SET_COMPARED: &str =
     "insert into compared (actor, seq) values (?1, ?2) on conflict (actor) do update set seq = excluded.seq";
-// An order has one row, at its own number.
+// Lists each order once, at its main number.
 const PAGE: &str = "select id, body, placed, sales from number join orders on id = order_id
     where number.number > ?1 and number.number = orders.number order by number.number, order_id limit ?2";
 const NUMBERS: &str = "select number, order_id from number";
@@ -135,7 +135,7 @@ impl orders::Rows for Tables<'_> {
     }
 }
 
-/// The stored ones of these orders.
+/// Loads these orders. Unknown orders are omitted.
 fn load<'a>(from: &dyn Data, orders: impl IntoIterator<Item = &'a OrderId>) -> sql::Result<Vec<StoredOrder>> {
     let ids: Vec<String> = orders.into_iter().map(ToString::to_string).collect();
     of_each(from, LOAD, &ids, known)
@@ -226,8 +226,8 @@ pub(crate) fn last_sales(from: &dyn Data) -> sql::Result<BTreeMap<ActorId, u64>>
     Ok(all(from, LAST_SALES, (), |row| Ok((parsed(row, "actor")?, row.get("seq")?)))?.into_iter().collect())
 }
 
-/// The orders with a sale or fulfilment step of this catalog actor after its entry `after`, and up to which entry: that of the
-/// sale or step number `limit`, or `None` if there are fewer.
+/// Returns the orders with a sale or fulfilment step of this catalog actor after its entry `after`, for at most `limit` such
+/// entries. Also returns the last of these entries, or `None` if there are fewer than `limit`.
 pub(crate) fn sold_by(
     from: &dyn Data,
     actor: ActorId,
@@ -267,7 +267,7 @@ pub(crate) fn latest(
 
 /// The time and id before which a list continues; without a place, a value after all orders.
 fn before_of(place: Option<Place>) -> (i64, String) {
-    // No id is as high as this text.
+    // This text sorts after every id.
     place.map_or((i64::MAX, "~".to_owned()), |Place(ms, id)| (signed(ms), id.to_string()))
 }
 

@@ -1,4 +1,4 @@
-//! What the tables of orders keep, list and notice.
+//! Tests of the order tables: storing, listing and checking.
 
 use super::{
     KIND, LATEST, LATEST_THAT_CAME, OF_BUYER, STATEMENTS, by_number, compared, customers, every_order, every_sale,

@@ -46,7 +46,7 @@ pub(in crate::http::pages) struct CheckoutForm {
 }
 
 impl CheckoutForm {
-    /// The form that a customer has filled in before, without wishes about that order.
+    /// Prefills the form with a customer's earlier details, except those that applied to that order only.
     pub(super) fn of(customer: Option<Customer>) -> Self {
         let empty = Self { handover: COLLECTION.into(), ..Self::default() };
         let Some(Customer { name, email, phone, company, vat_number, address, payment, .. }) = customer else {
@@ -117,7 +117,7 @@ impl CheckoutForm {
     /// Returns the customer; `None` for a form of the first release.
     ///
     /// # Errors
-    /// Everything that is wrong.
+    /// All validation errors.
     pub(super) fn customer(&self, say: &Say) -> Result<Option<Customer>, Vec<Error>> {
         if self.handover.is_empty() {
             return Ok(None);
@@ -169,7 +169,7 @@ impl CheckoutForm {
     }
 }
 
-/// Reads fields, and collects what is wrong with them.
+/// Reads fields, and collects their validation errors.
 struct Reader<'a> {
     say: &'a Say,
     errors: Vec<Error>,

@@ -24,7 +24,7 @@ use wire::import::{ImportOptions, Phase};
 
 /// Maximum size of the form, in bytes.
 pub(super) const FORM_BYTES: usize = 64 * 1024;
-/// The pause between two looks at the import, and the maximum number of looks.
+/// The interval for polling the import, and the maximum number of polls.
 const POLL_INTERVAL: Duration = Duration::from_millis(50);
 const MAX_POLLS: usize = 100;
 
@@ -72,7 +72,7 @@ fn page(shop: &Shop, request: &HttpRequest, session: &OperatorSession, is_new: b
     };
     let mut page =
         FormPage::new(shop, request, session, "books", if is_new { text.new_book() } else { text.edit_book() });
-    // The page of a known book has forms for these two.
+    // Price and units of a known book have their own forms on its page.
     page.fields =
         all.into_iter().filter(|(name, ..)| is_new || !["price", "units"].contains(name)).map(field).collect();
     page

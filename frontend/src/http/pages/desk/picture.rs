@@ -70,7 +70,7 @@ struct Copies {
 struct Tier {
     name: &'static str,
     replicas: Vec<Replica>,
-    /// The most entries that each replica lacks from the journal of another one.
+    /// The largest lag of each replica behind the journal of a peer, in entries.
     behind: BTreeMap<String, u64>,
 }
 

@@ -72,7 +72,7 @@ pub(in crate::http::pages::desk) async fn advance_order(
     if to == Fulfilment::Cancelled && sent.sure.is_none() {
         return Ok(see_other(&format!("{}/cancel", href(&order))));
     }
-    // The customer no longer wants a book that may be in the parcel by now.
+    // Reject the step if the lines have changed: the parcel may contain a book that the customer no longer wants.
     let changed = if sent.lines.is_some_and(|lines| lines != detail::wanted_lines(&order)) {
         Err(Problem::definite(409, "order-changed", ""))
     } else {
