@@ -63,7 +63,7 @@ impl Shop {
     ///
     /// # Errors
     /// If the secrets are missing, but the shop exists on another machine or must be created there.
-    pub(crate) async fn begins(&self, roster: &Roster, here: &[Member]) -> Result<bool, Fatal> {
+    pub(crate) async fn may_need_opening_stock(&self, roster: &Roster, here: &[Member]) -> Result<bool, Fatal> {
         if !roster.spans_machines() || self.unfinished_stock().exists() {
             return Ok(true);
         }
@@ -85,7 +85,7 @@ impl Shop {
         let env_cfg = fs::read_to_string(&self.env_cfg).map_err(failed)?;
         for machine in self.other_machines(roster) {
             // A machine that can't be reached is reported when its replicas are started.
-            if machine.knows(&env_cfg).await.unwrap_or(false) {
+            if machine.has_shop_with_config(&env_cfg).await.unwrap_or(false) {
                 return Err(Fatal::Usage(format!(
                     "{} has data of a shop with this env.cfg, in {SHOPS} of the user: copy cluster.id and all .token files from \
                      its data directory to {}, or remove that shop to begin a new one",

@@ -142,7 +142,7 @@ impl Machine {
     }
 
     /// Returns whether the machine has data of a shop with this `env.cfg`, whose secrets this machine does not have.
-    pub(crate) async fn knows(&self, env_cfg: &str) -> Result<bool, Fatal> {
+    pub(crate) async fn has_shop_with_config(&self, env_cfg: &str) -> Result<bool, Fatal> {
         let files = self.run(&format!("cat {SHOPS}/*/env.cfg 2>/dev/null; exit 0"), &[]).await?;
         Ok(files.contains(env_cfg))
     }

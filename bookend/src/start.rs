@@ -39,11 +39,14 @@ pub(crate) async fn up(shop: &mut Shop, how: &Start) -> Result<(), Fatal> {
     shop.create_directories()?;
     let began = Instant::now();
     let here = shop.members_here(&roster)?;
-    let begins = shop.begins(&roster, &here).await?;
-    if begins && roster.spans_machines() {
+    let may_need_opening_stock = shop.may_need_opening_stock(&roster, &here).await?;
+    if may_need_opening_stock && roster.spans_machines() {
         fs::write(shop.unfinished_stock(), "").map_err(failed)?;
     }
-    let (others, done) = tokio::join!(start_others(shop, &roster, how, begins), start_here(shop, &roster, how, begins));
+    let (others, done) = tokio::join!(
+        start_others(shop, &roster, how, may_need_opening_stock),
+        start_here(shop, &roster, how, may_need_opening_stock)
+    );
     done?;
     let started = [here, others?].concat();
     let Some(is_complete) = shop.until_open(&roster, &started).await else {
@@ -61,20 +64,30 @@ pub(crate) async fn up(shop: &mut Shop, how: &Start) -> Result<(), Fatal> {
     Ok(())
 }
 
-/// Starts the replicas of this machine that are not running. `begins`: whether the shop needs its opening stock.
-pub(crate) async fn start_here(shop: &Shop, roster: &Roster, how: &Start, begins: bool) -> Result<(), Fatal> {
+/// Starts the replicas of this machine that are not running. `may_need_opening_stock`: whether the shop needs its opening stock.
+pub(crate) async fn start_here(
+    shop: &Shop,
+    roster: &Roster,
+    how: &Start,
+    may_need_opening_stock: bool,
+) -> Result<(), Fatal> {
     let here = shop.members_here(roster)?;
     let _lock = shop.lock()?;
     let before = shop.processes(&here, how.supervise);
     shop.check_addresses(&here, &before)?;
-    if begins && roster.of(Tier::Catalog).next().is_some_and(|first| here.contains(first)) {
+    if may_need_opening_stock && roster.of(Tier::Catalog).next().is_some_and(|first| here.contains(first)) {
         shop.take_opening_stock(roster, how.opening_stock.as_deref())?;
     }
     shop.start_missing(&here, &before, how.supervise).await
 }
 
 /// Starts the replicas of the other machines, and returns those of the machines that could be reached.
-async fn start_others(shop: &Shop, roster: &Roster, how: &Start, begins: bool) -> Result<Vec<Member>, Fatal> {
+async fn start_others(
+    shop: &Shop,
+    roster: &Roster,
+    how: &Start,
+    may_need_opening_stock: bool,
+) -> Result<Vec<Member>, Fatal> {
     if shop.only_here {
         return Ok(Vec::new());
     }
@@ -96,24 +109,24 @@ async fn start_others(shop: &Shop, roster: &Roster, how: &Start, begins: bool) -
     // This creates the secrets of a new shop. The directory on the other machines is named after its id.
     Secrets::open(shop.paths.root()).map_err(|error| Fatal::Usage(error.to_string()))?;
     let named = shop.other_machines(roster).into_iter().filter(|one| stopped.iter().any(|other| other.ip == one.ip));
-    let installed = shop.install(roster, named.collect(), begins).await?;
+    let installed = shop.install(roster, named.collect(), may_need_opening_stock).await?;
     let first = roster.of(Tier::Catalog).next().map(|first| first.ip);
     let start = async |machine: &Machine| {
         let mut arguments = vec!["__start", "--supervise", how.supervise.as_str()];
-        let stock = how.opening_stock.as_deref().filter(|_| begins && Some(machine.ip) == first);
+        let stock = how.opening_stock.as_deref().filter(|_| may_need_opening_stock && Some(machine.ip) == first);
         let name = stock.and_then(|stock| stock.file_name()).map(|name| format!("stock-{}", name.to_string_lossy()));
         if let (Some(stock), Some(name)) = (stock, &name) {
             machine.copy(stock, name).await?;
             arguments.extend(["--stock", name]);
         }
-        if begins {
+        if may_need_opening_stock {
             arguments.push("--begins");
         }
         machine.bookend(&arguments).await
     };
     let done = join_all(installed.iter().map(start)).await;
     let reached = reached(installed, done);
-    if begins && reached.iter().any(|machine| Some(machine.ip) == first) {
+    if may_need_opening_stock && reached.iter().any(|machine| Some(machine.ip) == first) {
         shop.finish_stock()?;
     }
     let is_started = |member: &&Member| reached.iter().any(|machine| machine.ip == member.ip);

@@ -8,7 +8,7 @@ use cluster::{Member, Roster, Secrets};
 use membership::{BootId, Membership, Settings, View};
 use replica::SizeLimit;
 use serde_json::json;
-use serve::command_line::{Fatal, Place};
+use serve::command_line::{Fatal, ReplicaConfig};
 use serve::{Caller, Fleet, Limits, Readiness, Server, clock};
 use std::path::PathBuf;
 use std::sync::Arc;
@@ -30,12 +30,12 @@ pub(crate) enum Origin {
 /// Serves until the process is told to stop. All accepted writes are on disk when it returns. Carts that have been empty for
 /// `forget_after` are deleted.
 pub(crate) async fn serve(
-    place: Place,
+    config: ReplicaConfig,
     origin: Origin,
     room: Option<SizeLimit>,
     forget_after: Duration,
 ) -> Result<(), Fatal> {
-    let Place { roster, mut secrets, member, paths } = place;
+    let ReplicaConfig { roster, mut secrets, member, paths } = config;
     serve::telemetry::start(member.name.as_str());
     let readiness = Readiness::new(&member.name);
     readiness.set_roster(&roster);
@@ -70,8 +70,8 @@ pub(crate) async fn serve(
     let members: Vec<Member> = roster.of(member.tier).cloned().collect();
     let server = Server { member, secrets, certificate: None, readiness: readiness.clone(), limits: Limits::default() };
     let bound = server.bind(http::routes(&app))?;
-    let share = directory.join("share-taken");
-    let healer = Healer { app, caller, origin, share, readiness, forget_after };
+    let joined_marker = directory.join("share-taken");
+    let healer = Healer { app, caller, origin, joined_marker, readiness, forget_after };
     let (stop, stopped) = oneshot::channel();
     let healing = tokio::spawn(healer.rejoin_and_heal(members, membership.views(), stopped));
     bound.run().await?;
@@ -100,14 +100,14 @@ struct Healer {
     origin: Origin,
     /// The marker file that exists once a replica outside env.cfg has added itself to the layout. It does so only once, because
     /// an operator may remove it later.
-    share: PathBuf,
+    joined_marker: PathBuf,
     readiness: Readiness,
     forget_after: Duration,
 }
 
 impl Healer {
-    /// Rejoins the other replicas after a start, and catches up with them until `stopped`. Answers of this replica count at once if
-    /// its data is complete. All tasks start again when a replica is listed that is not among `members`.
+    /// Rejoins the tier: finds the layout, reports this replica ready, and runs the repair tasks until `stopped`. Restarts the
+    /// tasks when ZooKeeper lists a replica that is not among `members`.
     async fn rejoin_and_heal(
         self,
         mut members: Vec<Member>,
@@ -166,7 +166,8 @@ impl Healer {
         }
         tasks.spawn(heal::forget_empty(peers.clone(), self.forget_after));
         tasks.spawn(heal::mark_complete_when_synced(peers.clone()));
-        let (readiness, members, share) = (self.readiness.clone(), members.to_vec(), self.share.clone());
+        let (readiness, members, joined_marker) =
+            (self.readiness.clone(), members.to_vec(), self.joined_marker.clone());
         let is_named = self.origin == Origin::EnvCfg;
         tasks.spawn(async move {
             if let Err(error) = heal::find_layout(&peers, &members, is_named).await {
@@ -176,14 +177,14 @@ impl Healer {
                 return;
             }
             readiness.release("layout");
-            if !is_named && share.exists() {
+            if !is_named && joined_marker.exists() {
                 let name = peers.app.me.name.as_str();
                 tracing::info!(
                     "joined the layout before. If it was removed, add it with `bookend cart layout --add {name}`"
                 );
             } else if !is_named {
                 heal::join_layout(&peers, &members).await;
-                if let Err(error) = std::fs::write(&share, "") {
+                if let Err(error) = std::fs::write(&joined_marker, "") {
                     tracing::warn!(%error, "can't record the join: a restart joins the layout again");
                 }
             }

@@ -2,7 +2,7 @@
 
 use crate::layout_status::Identity;
 use crate::store::{self, KIND, Store};
-use ::serve::command_line::{Fatal, Place};
+use ::serve::command_line::{Fatal, ReplicaConfig};
 use replica::{Source, StoreCopy};
 use std::collections::BTreeSet;
 use tokio::runtime::Handle;
@@ -17,7 +17,7 @@ pub fn copy_store(copy: &StoreCopy) -> Result<usize, Fatal> {
     let sources = copy.sources(KIND)?;
     reject_missing_holders(&sources)?;
     // Every replica gets all objects, and later moves those that it should not hold to their holders.
-    copy.targets(KIND)?.iter().try_fold(0, |_, place| copy_to(&sources, place))
+    copy.targets(KIND)?.iter().try_fold(0, |_, config| copy_to(&sources, config))
 }
 
 /// Rejects sources that lack a replica of the layout. Only two replicas confirm a write, so the others may not have it.
@@ -35,13 +35,13 @@ fn reject_missing_holders(sources: &[Source]) -> Result<(), Fatal> {
     Ok(())
 }
 
-fn copy_to(sources: &[Source], place: &Place) -> Result<usize, Fatal> {
-    let (runtime, name) = (Handle::current(), &place.member.name);
+fn copy_to(sources: &[Source], config: &ReplicaConfig) -> Result<usize, Fatal> {
+    let (runtime, name) = (Handle::current(), &config.member.name);
     let me = Identity { name: name.clone(), birth: Uuid::new_v4().to_string() };
     let actor = shop_actor(Uuid::new_v4().as_u128());
-    let (store, writer) = match place.roster.store() {
+    let (store, writer) = match config.roster.store() {
         Some(address) => Store::open_shared(address, me, actor)?,
-        None => Store::open(&place.paths.replica_dir(name), None, me, actor)?,
+        None => Store::open(&config.paths.replica_dir(name), None, me, actor)?,
     };
     let merge = |merges: Vec<Merge>| {
         let merged = runtime.block_on(store.merge(merges)).map_err(|error| Fatal::Failed(error.to_string()))?;

@@ -8,7 +8,7 @@ use domain::ItemState;
 use serve::{Caller, Fleet};
 use std::time::Duration;
 
-const DEADLINE: Duration = Duration::from_millis(500);
+const REQUEST_TIMEOUT: Duration = Duration::from_millis(500);
 /// Maximum time that changes are kept for a frontend that is down. Its cached states are too old by then.
 const MAX_DOWNTIME: Duration = Duration::from_secs(1);
 /// Time between two requests. A popular title is reported a hundred times a second, not for each batch.
@@ -31,7 +31,7 @@ pub(crate) async fn push_to_frontend(follower: Follower<ItemState>, frontend: Me
                 while !follower.take(MAX_BOOKS).is_empty() {}
                 break;
             }
-            let told: Result<(), _> = caller.post(&frontend, "/internal/items", &news, DEADLINE).await;
+            let told: Result<(), _> = caller.post(&frontend, "/internal/items", &news, REQUEST_TIMEOUT).await;
             if let Err(error) = told {
                 tracing::debug!(frontend = %frontend.name, %error, "can't push a change to a frontend");
             }

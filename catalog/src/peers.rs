@@ -1,6 +1,6 @@
 //! The other catalogs: which can be asked for units, and the requests to them.
 
-use crate::store::{Catalog, Store};
+use crate::store::{CatalogTables, Store};
 use cluster::Member;
 use domain::ItemId;
 use journal::ActorId;
@@ -14,7 +14,7 @@ use stock::TransferRequest;
 use stock::command::TransferAnswer;
 
 /// Timeout of a request to a peer.
-pub(crate) const DEADLINE: Duration = Duration::from_millis(600);
+pub(crate) const REQUEST_TIMEOUT: Duration = Duration::from_millis(600);
 
 /// The peers of this replica. Cheap to clone.
 #[derive(Clone)]
@@ -22,9 +22,9 @@ pub(crate) struct Peers {
     pub(crate) me: Member,
     /// All catalogs in env.cfg, also those that share their data with this one.
     pub(crate) catalogs: Vec<Member>,
-    pub(crate) replica: Replica<Catalog>,
+    pub(crate) replica: Replica<CatalogTables>,
     pub(crate) store: Store,
-    pub(crate) links: Links<Catalog>,
+    pub(crate) links: Links<CatalogTables>,
     pub(crate) fleet: Fleet,
     pub(crate) caller: Caller,
 }
@@ -119,7 +119,7 @@ impl Peers {
         path: &str,
         body: &B,
     ) -> Result<T, CallError> {
-        let answer = self.caller.post(to, path, body, DEADLINE).await;
+        let answer = self.caller.post(to, path, body, REQUEST_TIMEOUT).await;
         if let Err(error) = &answer {
             self.fleet.failed(&to.name, error);
         }

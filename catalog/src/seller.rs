@@ -1,4 +1,4 @@
-//! Sales and stock changes that need units of other replicas.
+//! Executes sales, stock changes and fulfilment steps. Fetches units from peers when this replica has too few.
 //!
 //! Executes the steps of `stock::help`.
 
@@ -82,7 +82,7 @@ impl Seller {
                     helped.answered(from, answer)
                 }
                 Step::Send(holder) => {
-                    let (sent, seen) = self.send(helped.purchase(), holder).await;
+                    let (sent, seen) = self.forward_sale(helped.purchase(), holder).await;
                     helped.sent(holder, sent, seen)
                 }
                 Step::Done(sold) => return sold.map(|sale| *sale),
@@ -100,8 +100,8 @@ impl Seller {
     }
 
     /// Forwards the sale to the replica of actor `holder`, then reads its journal, so that a repeated request here gets the
-    /// same answer.
-    async fn send(&self, purchase: &Purchase, holder: ActorId) -> (Sent, bool) {
+    /// same answer. The flag says whether the journal was read.
+    async fn forward_sale(&self, purchase: &Purchase, holder: ActorId) -> (Sent, bool) {
         let Some(member) = self.peers.peer_by_actor(holder).await else { return (Sent::Unsent, false) };
         let sent: Result<Vec<Result<CommittedSale, Refused>>, _> =
             self.peers.post(&member, "/internal/reserve", &[purchase]).await;

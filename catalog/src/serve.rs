@@ -10,19 +10,19 @@ use crate::peers::Peers;
 use crate::retirement::{ReplacedData, Retirements, StrandedUnits, retire_replaced};
 use crate::seller::Seller;
 use crate::spread::spread;
-use crate::store::{Catalog, JOURNALLED, Store};
+use crate::store::{CatalogTables, JOURNALLED, Store};
 use crate::totals::Totals;
 use cluster::{Member, Tier};
 use replica::{Links, Replica, Setup, SizeLimit};
-use serve::command_line::{Fatal, Place};
+use serve::command_line::{Fatal, ReplicaConfig};
 use serve::{Caller, Fleet, Limits, Readiness, Server, clock};
 use std::sync::Arc;
 use std::time::Duration;
 
 /// Serves until the process is told to stop. All accepted requests are on disk when it returns.
-pub(crate) async fn serve(place: Place, room: Option<SizeLimit>) -> Result<(), Fatal> {
-    let setup = Setup::new(&place, JOURNALLED, room);
-    let Place { roster, paths, secrets, member, .. } = place;
+pub(crate) async fn serve(config: ReplicaConfig, room: Option<SizeLimit>) -> Result<(), Fatal> {
+    let setup = Setup::new(&config, JOURNALLED, room);
+    let ReplicaConfig { roster, paths, secrets, member, .. } = config;
     serve::telemetry::start(member.name.as_str());
     let readiness = Readiness::new(&member.name);
     readiness.set_roster(&roster);
@@ -33,7 +33,7 @@ pub(crate) async fn serve(place: Place, room: Option<SizeLimit>) -> Result<(), F
     let mut changes = ChangedBooks::default();
     let frontends: Vec<_> = of(Tier::Frontend).into_iter().map(|frontend| (changes.for_cache(), frontend)).collect();
     let to_spread = changes.for_spreading();
-    let tables = Catalog::new(member.name.clone(), changes, clock::now_ms);
+    let tables = CatalogTables::new(member.name.clone(), changes, clock::now_ms);
     let (replica, writer) = Replica::start(setup, tables, caller.clone(), readiness.clone())?;
 
     let fleet = Fleet::watch(caller.clone(), peers);
@@ -84,8 +84,8 @@ pub(crate) async fn serve(place: Place, room: Option<SizeLimit>) -> Result<(), F
 
 /// Rejoins the tier: returns this replica to service after it has tried to read what it missed from each peer.
 ///
-/// Its own books are enough if no peer answers. Without any books it stays unready until it has read all peers, because it would
-/// answer "no such book" to every request.
+/// Its own books are enough if no peer answers. Without any books it stays unready until it has a book or has read all peers,
+/// because it would answer "no such book" to every request.
 async fn return_to_service(peers: Peers, stranded: StrandedUnits, readiness: Readiness) {
     readiness.hold("catching-up", "reading what the other replicas wrote meanwhile");
     readiness.release("starting");

@@ -18,7 +18,7 @@ const MAX: usize = 1000;
 /// Pause between two rounds, which leaves the processor to the shop.
 const PAUSE: Duration = Duration::from_millis(250);
 /// Time after which a new peer is noticed, and for which a silent one is not asked.
-const PATIENCE: Duration = Duration::from_secs(1);
+const PEER_RECHECK_INTERVAL: Duration = Duration::from_secs(1);
 
 /// Runs as long as the process.
 pub(crate) async fn spread(peers: Peers, follower: Follower<()>) {
@@ -37,7 +37,7 @@ pub(crate) async fn spread(peers: Peers, follower: Follower<()>) {
             items.extend(read(&peers, &mut sweep, page).await);
         } else if items.is_empty() {
             // A peer may return without any change of a book.
-            drop(tokio::time::timeout(PATIENCE, follower.wait()).await);
+            drop(tokio::time::timeout(PEER_RECHECK_INTERVAL, follower.wait()).await);
             continue;
         }
         let unanswered = look_at(&peers, &others, &items).await.unwrap_or_else(|error| {
@@ -45,7 +45,7 @@ pub(crate) async fn spread(peers: Peers, follower: Follower<()>) {
             items
         });
         // A peer that did not answer is not asked for a while.
-        let pause = if unanswered.is_empty() { PAUSE } else { PATIENCE };
+        let pause = if unanswered.is_empty() { PAUSE } else { PEER_RECHECK_INTERVAL };
         again.extend(unanswered);
         tokio::time::sleep(pause).await;
     }

@@ -3,7 +3,7 @@
 use crate::covers::examined;
 use crate::followers::ChangedBooks;
 use crate::retirement::Takeover;
-use crate::store::{self, Catalog, JOURNALLED, KIND, Store};
+use crate::store::{self, CatalogTables, JOURNALLED, KIND, Store};
 use ::serve::clock;
 use ::serve::command_line::Fatal;
 use domain::{OperatorName, Problem};
@@ -24,7 +24,7 @@ const PART: u32 = 64;
 pub fn copy_store(copy: &StoreCopy, last_sales: &BTreeMap<ActorId, u64>) -> Result<String, Fatal> {
     let sources = copy.sources(KIND)?;
     let place = copy.target(KIND)?;
-    let tables = || Catalog::new(place.member.name.clone(), ChangedBooks::default(), clock::now_ms);
+    let tables = || CatalogTables::new(place.member.name.clone(), ChangedBooks::default(), clock::now_ms);
     let copied = copy_journals(copy, &sources, &place, (JOURNALLED, tables))?;
     let store = Store::of(&copied.replica);
     let done = reject_missing_entries(&copied, &store, last_sales)
@@ -37,7 +37,7 @@ pub fn copy_store(copy: &StoreCopy, last_sales: &BTreeMap<ActorId, u64>) -> Resu
 
 /// Rejects data that lack the last entries of a catalog, whose units may be sold already.
 fn reject_missing_entries(
-    copied: &Copied<Catalog>,
+    copied: &Copied<CatalogTables>,
     store: &Store,
     last_sales: &BTreeMap<ActorId, u64>,
 ) -> Result<(), Fatal> {
@@ -59,7 +59,7 @@ fn reject_missing_entries(
     }
 }
 
-fn copy_covers(copied: &Copied<Catalog>, store: &Store, sources: &[Source]) -> Result<(), Fatal> {
+fn copy_covers(copied: &Copied<CatalogTables>, store: &Store, sources: &[Source]) -> Result<(), Fatal> {
     let mut after = None;
     loop {
         let missing = copied.wait(store.missing_covers(after, PART))?;
@@ -80,7 +80,7 @@ fn copy_covers(copied: &Copied<Catalog>, store: &Store, sources: &[Source]) -> R
     }
 }
 
-fn take_over(copied: &Copied<Catalog>, store: &Store) -> Result<(), Fatal> {
+fn take_over(copied: &Copied<CatalogTables>, store: &Store) -> Result<(), Fatal> {
     let published = copied.replica.published();
     let others = published.held.heads.iter().filter(|(actor, _)| Some(**actor) != published.me);
     let ends = others.map(|(actor, end)| (*actor, *end)).collect();
@@ -95,7 +95,7 @@ fn take_over(copied: &Copied<Catalog>, store: &Store) -> Result<(), Fatal> {
     }
 }
 
-fn check(copied: &Copied<Catalog>, store: &Store) -> Result<String, Fatal> {
+fn check(copied: &Copied<CatalogTables>, store: &Store) -> Result<String, Fatal> {
     let report = copied.wait(store.check())?;
     if let Some(difference) = report.differences.first() {
         return Err(Fatal::Failed(format!("the copied catalog differs from its journals: {difference}")));

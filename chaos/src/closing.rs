@@ -28,7 +28,7 @@ const POLL_INTERVAL: Duration = Duration::from_millis(200);
 /// Maximum time to wait for agreement. The promise is broken long before.
 const AGREEMENT_TIMEOUT: Duration = Duration::from_secs(30);
 /// Timeout of a request for a replica's state.
-const PATIENCE: Duration = Duration::from_secs(20);
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(20);
 /// Books per request.
 const PAGE_SIZE: usize = 1_000;
 /// Maximum differences in a message.
@@ -36,7 +36,7 @@ const SHOWN: usize = 4;
 
 /// Everything that the replicas store at the end.
 #[derive(Clone, Debug, Default)]
-pub struct Closing {
+pub struct FinalState {
     /// Units of each title in the opening stock.
     pub stock: BTreeMap<u32, u64>,
     /// The catalogs.
@@ -156,7 +156,7 @@ impl Shop {
 
     pub(crate) async fn get(&self, replica: Replica, path: &str) -> Result<String, ChaosError> {
         let doing = || format!("asking {replica} for {path}");
-        let request = self.http.get(format!("{}{path}", self.url(replica))).timeout(PATIENCE);
+        let request = self.http.get(format!("{}{path}", self.url(replica))).timeout(REQUEST_TIMEOUT);
         let answer = self.with_replica_credentials(request).send().await;
         answer.during(doing())?.error_for_status().during(doing())?.text().await.during(doing())
     }
@@ -194,7 +194,7 @@ impl Shop {
     /// Returns how the replicas of a tier differ, if they do, as far as this can be checked without reading every order.
     async fn find_difference(&self) -> Result<Option<String>, ChaosError> {
         let [one, two] = Replica::CATALOGS;
-        let reports = futures::future::join_all(Replica::CATALOGS.map(|at| self.report(at, PATIENCE))).await;
+        let reports = futures::future::join_all(Replica::CATALOGS.map(|at| self.report(at, REQUEST_TIMEOUT))).await;
         let frozen: BTreeSet<ActorId> = reports.into_iter().flatten().flat_map(|report| report.frozen).collect();
         let (ours, theirs) = futures::try_join!(self.books(one), self.books(two))?;
         let books = |books: Vec<ItemState>| books.into_iter().map(|book| without_frozen_parts(book, &frozen)).collect();
@@ -238,7 +238,7 @@ impl Shop {
         told: &BTreeMap<u64, Uuid>,
         lists: &BTreeSet<Uuid>,
         service: ServiceView,
-    ) -> Result<Closing, ChaosError> {
+    ) -> Result<FinalState, ChaosError> {
         let (mut catalogs, mut orders, mut checks) = (Vec::new(), Vec::new(), Vec::new());
         for replica in Replica::CATALOGS {
             let report = self.require_report(replica).await?;
@@ -261,11 +261,11 @@ impl Shop {
             checks.push((replica, check.status.success(), said.join(" ").trim().to_owned()));
         }
         let carts = self.carts(lists).await?;
-        Ok(Closing { stock, catalogs, orders, carts, service, agreement, checks })
+        Ok(FinalState { stock, catalogs, orders, carts, service, agreement, checks })
     }
 
     async fn require_report(&self, replica: Replica) -> Result<Report, ChaosError> {
-        let report = self.report(replica, PATIENCE).await;
+        let report = self.report(replica, REQUEST_TIMEOUT).await;
         report.ok_or_else(|| ChaosError::new(format!("{replica} does not answer after the last fault")))
     }
 

@@ -6,8 +6,8 @@
 
 use crate::error::ChaosError;
 use crate::fault::Replica;
-use crate::floor::{Asker, Floor};
 use crate::ledger::{Answer, Who};
+use crate::run_context::{Asker, RunContext};
 use crate::wares;
 use rand::rngs::StdRng;
 use rand::{RngExt as _, SeedableRng as _};
@@ -38,7 +38,7 @@ struct PendingPurchase {
 }
 
 struct Customer {
-    floor: Floor,
+    run_context: RunContext,
     asker: Asker,
     number: u32,
     at: Replica,
@@ -47,13 +47,13 @@ struct Customer {
 }
 
 /// Runs customer `number` of the run with this seed until the shop closes.
-pub(crate) async fn shops(floor: Floor, number: u32, seed: u64) -> Result<(), ChaosError> {
-    let asker = Asker::new(floor.clone(), Who::Customer(number))?;
+pub(crate) async fn shops(run_context: RunContext, number: u32, seed: u64) -> Result<(), ChaosError> {
+    let asker = Asker::new(run_context.clone(), Who::Customer(number))?;
     let random = StdRng::seed_from_u64(seed ^ (u64::from(number) << 32));
     let at = Replica::FRONTENDS[(number % 2) as usize];
-    let mut customer = Customer { floor, asker, number, at, roams: !wares::is_a_regular(number), random };
+    let mut customer = Customer { run_context, asker, number, at, roams: !wares::is_a_regular(number), random };
     let mut open = Vec::new();
-    while !customer.floor.is_closing() {
+    while !customer.run_context.is_closing() {
         if let Some(left) = customer.make_purchase().await {
             open.push(left);
         }
@@ -90,7 +90,7 @@ impl Customer {
             Some(Answer::No { status: 404, .. }) => {
                 if wares::is_delivered(item) {
                     // Sending fails only when the operator's task has ended; then there are no deliveries.
-                    let _ = self.floor.sold_out.send(item);
+                    let _ = self.run_context.sold_out.send(item);
                 }
                 None
             }
@@ -98,7 +98,7 @@ impl Customer {
             None => {
                 if wares::is_delivered(item) {
                     // The remaining units may be on a replica that is out of reach.
-                    let _ = self.floor.sold_out.send(item);
+                    let _ = self.run_context.sold_out.send(item);
                 }
                 Some(wish)
             }
@@ -115,7 +115,7 @@ impl Customer {
                 Answer::NotNow { .. } => not_now += 1,
                 _ => {}
             }
-            if self.floor.is_closing() {
+            if self.run_context.is_closing() {
                 // Before the run ends, the customer asks any frontend for the result.
                 self.roams = true;
                 closes.get_or_insert_with(|| Instant::now() + FINISHES);

@@ -178,7 +178,7 @@ impl fmt::Display for Link {
 /// A fault of a link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Trouble {
+pub enum LinkFault {
     /// New connections are refused, open ones are reset.
     Cut,
     /// Connections are accepted, but no data passes. Held data arrives late, when the fault ends.
@@ -198,7 +198,7 @@ pub enum Trouble {
     HalfOpen,
 }
 
-impl Trouble {
+impl LinkFault {
     /// Whether a caller with the timeouts of a replica can still work over the link.
     pub const fn is_bearable(self) -> bool {
         match self {
@@ -209,7 +209,7 @@ impl Trouble {
     }
 }
 
-impl fmt::Display for Trouble {
+impl fmt::Display for LinkFault {
     fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Cut => to.write_str("cut"),
@@ -231,7 +231,7 @@ pub enum Fault {
         /// The links.
         links: Vec<Link>,
         /// Their fault.
-        trouble: Trouble,
+        trouble: LinkFault,
     },
     /// `kill -9`; the supervisor restarts the replica.
     Kill(Replica),
@@ -300,7 +300,7 @@ impl fmt::Display for Fault {
 
 /// A fault and its time, planned or actual, in milliseconds since the run began.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Spell {
+pub struct TimedFault {
     /// The fault.
     pub fault: Fault,
     /// When it begins.

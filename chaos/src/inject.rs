@@ -1,9 +1,9 @@
 //! Carries out the planned faults at their times, and records what was done and with which result.
 
 use crate::error::{ChaosError, While as _};
-use crate::fault::{Fault, Replica, Spell};
-use crate::floor::Floor;
+use crate::fault::{Fault, Replica, TimedFault};
 use crate::ledger::{Answer, Ask, Entry, Who};
+use crate::run_context::RunContext;
 use crate::shop::{Shop, files, name};
 use crate::wares;
 use journal::ActorId;
@@ -41,10 +41,10 @@ const FAKETIME_PATHS: [&str; 4] = [
 
 /// A fault that was carried out.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Deed {
+pub struct InjectedFault {
     /// The fault, and when it happened.
     #[serde(flatten)]
-    pub spell: Spell,
+    pub spell: TimedFault,
     /// The result.
     pub result: Outcome,
 }
@@ -66,30 +66,35 @@ pub enum Outcome {
 }
 
 /// Carries out one fault of the plan and its preparation, and returns what was done. Stops if the run ends before.
-pub(crate) async fn does(shop: &Shop, floor: &Floor, spell: Spell, stopping: watch::Receiver<bool>) -> Vec<Deed> {
+pub(crate) async fn does(
+    shop: &Shop,
+    run_context: &RunContext,
+    spell: TimedFault,
+    stopping: watch::Receiver<bool>,
+) -> Vec<InjectedFault> {
     let is_over = || *stopping.borrow();
     let mut deeds = Vec::new();
     if let Fault::OldData { replica, age_ms } = spell.fault {
-        floor.until(spell.from_ms.saturating_sub(age_ms), &stopping).await;
+        run_context.until(spell.from_ms.saturating_sub(age_ms), &stopping).await;
         if is_over() {
             return deeds;
         }
-        let from_ms = floor.now_ms();
+        let from_ms = run_context.now_ms();
         if let Err(why) = copy_paused_data(shop, replica, &snapshot_directory(shop, replica)).await {
-            return vec![Deed { spell, result: Outcome::Skipped(why.to_string()) }];
+            return vec![InjectedFault { spell, result: Outcome::Skipped(why.to_string()) }];
         }
         // Copying the data of a long run takes a while, during which the replica is paused.
-        let pause = Spell { fault: Fault::Pause(replica), from_ms, to_ms: floor.now_ms() };
+        let pause = TimedFault { fault: Fault::Pause(replica), from_ms, to_ms: run_context.now_ms() };
         if pause.to_ms - pause.from_ms > MAX_UNNOTICED_PAUSE_MS {
-            deeds.push(Deed { spell: pause, result: Outcome::Done });
+            deeds.push(InjectedFault { spell: pause, result: Outcome::Done });
         }
     }
-    floor.until(spell.from_ms, &stopping).await;
+    run_context.until(spell.from_ms, &stopping).await;
     if is_over() {
         return deeds;
     }
-    let from_ms = floor.now_ms();
-    let lasts = floor.until(spell.to_ms, &stopping);
+    let from_ms = run_context.now_ms();
+    let lasts = run_context.until(spell.to_ms, &stopping);
     let result = match &spell.fault {
         Fault::Links { links, trouble } => {
             shop.proxies.trouble(links, Some(*trouble));
@@ -109,12 +114,13 @@ pub(crate) async fn does(shop: &Shop, floor: &Floor, spell: Spell, stopping: wat
         }
         Fault::OldData { replica, .. } => restore_old_data(shop, *replica).await,
         Fault::Twice(replica) => start_second_process(shop, *replica).await,
-        Fault::Copied(replica) => start_copy(shop, floor, *replica).await,
+        Fault::Copied(replica) => start_copy(shop, run_context, *replica).await,
         Fault::FullDisk(replica) => fill_disk(shop, *replica, lasts).await,
         Fault::Clock(replica) => run_with_wrong_clock(shop, *replica, lasts).await,
     };
     let result = result.unwrap_or_else(|why: ChaosError| Outcome::Failed(why.to_string()));
-    deeds.push(Deed { spell: Spell { fault: spell.fault, from_ms, to_ms: floor.now_ms() }, result });
+    deeds
+        .push(InjectedFault { spell: TimedFault { fault: spell.fault, from_ms, to_ms: run_context.now_ms() }, result });
     deeds
 }
 
@@ -176,7 +182,7 @@ fn config_with_spare_port(shop: &Shop, replica: Replica) -> Result<PathBuf, Chao
 
 /// Starts a copy of the whole data directory at another port and lets it write one entry as the same actor. One of the two
 /// must notice and stop. If it is the original, it is restarted when the copy is gone.
-async fn start_copy(shop: &Shop, floor: &Floor, replica: Replica) -> Result<Outcome, ChaosError> {
+async fn start_copy(shop: &Shop, run_context: &RunContext, replica: Replica) -> Result<Outcome, ChaosError> {
     let Some(before) = shop.report(replica, REQUEST_TIMEOUT).await.and_then(|report| report.actor) else {
         return Ok(Outcome::Skipped(format!("{replica} was not running")));
     };
@@ -192,7 +198,7 @@ async fn start_copy(shop: &Shop, floor: &Floor, replica: Replica) -> Result<Outc
     start.data = place;
     start.log = start.log.with_file_name(format!("{replica}-copied.log"));
     let mut copy = start.command(replica, &[])?.spawn().during("starting the copy")?;
-    let wrote = write_at_copy(shop, floor, replica).await;
+    let wrote = write_at_copy(shop, run_context, replica).await;
     let noticed = if wrote.is_ok() { noticed(shop, replica, before).await } else { None };
     drop(copy.kill().await);
     if noticed.as_ref().is_none_or(|(stopped, _)| *stopped == Stopped::Original) {
@@ -280,7 +286,7 @@ fn copy_everything(shop: &Shop, replica: Replica, to: &Path) -> Result<(), Chaos
 ///
 /// At a catalog the entry is a price, because units that the copy sold would also be the original's. At an order replica it
 /// is an order, because order replicas sell nothing themselves.
-async fn write_at_copy(shop: &Shop, floor: &Floor, replica: Replica) -> Result<(), ChaosError> {
+async fn write_at_copy(shop: &Shop, run_context: &RunContext, replica: Replica) -> Result<(), ChaosError> {
     let url = format!("http://127.0.0.1:{}", shop.spare_port());
     let began = Instant::now();
     loop {
@@ -302,12 +308,12 @@ async fn write_at_copy(shop: &Shop, floor: &Floor, replica: Replica) -> Result<(
         let answer = request.timeout(REQUEST_TIMEOUT).send().await.and_then(reqwest::Response::error_for_status);
         return answer.map(drop).during("changing a price at the copy");
     }
-    let (item, key, at_ms) = (wares::OF_COPIES, Uuid::new_v4(), floor.now_ms());
+    let (item, key, at_ms) = (wares::OF_COPIES, Uuid::new_v4(), run_context.now_ms());
     let request = shop.http.post(format!("{url}/buy/{item}")).header("Idempotency-Key", key.to_string());
     let answer = request.bearer_auth(token).timeout(REQUEST_TIMEOUT).send().await;
     let says = "the purchase at the copy may have succeeded".to_owned();
     let (ask, answer_is) = (Ask::Buy { item, quantity: 1, key }, Answer::Silence { says });
-    floor.ledger.write(Entry { who: Who::Operator, of: replica, at_ms, took_ms: 0, ask, answer: answer_is });
+    run_context.ledger.write(Entry { who: Who::Operator, of: replica, at_ms, took_ms: 0, ask, answer: answer_is });
     answer.and_then(reqwest::Response::error_for_status).map(drop).during("buying at the copy")
 }
 

@@ -15,9 +15,9 @@ mod stock;
 #[cfg(test)]
 mod testing;
 
-use crate::closing::Closing;
-use crate::fault::{Replica, Spell};
-use crate::inject::Deed;
+use crate::closing::FinalState;
+use crate::fault::{Replica, TimedFault};
+use crate::inject::InjectedFault;
 use crate::ledger::{Answer, Ask, Entry};
 use crate::lists::ListEntry;
 use crate::operator::Retirement;
@@ -36,11 +36,11 @@ pub struct Case {
     /// All requests about lists, in the order of the answers.
     pub lists: Vec<ListEntry>,
     /// The faults that were carried out.
-    pub deeds: Vec<Deed>,
+    pub deeds: Vec<InjectedFault>,
     /// The runs of `catalog retire`, in order of time.
     pub retirements: Vec<Retirement>,
     /// The data of the replicas at the end.
-    pub closing: Closing,
+    pub closing: FinalState,
     /// The namespace of the shop's order ids.
     pub namespace: Uuid,
     /// Length of the run, in whole seconds.
@@ -176,7 +176,7 @@ impl Case {
     }
 
     /// Returns the losses of data of the replicas for which `of` holds, in order of time.
-    fn losses(&self, of: impl Fn(Replica) -> bool) -> impl Iterator<Item = (Replica, &Spell)> {
+    fn losses(&self, of: impl Fn(Replica) -> bool) -> impl Iterator<Item = (Replica, &TimedFault)> {
         let spells = self.deeds.iter().map(|deed| &deed.spell).filter(|spell| spell.fault.loses_data());
         spells.filter_map(move |spell| spell.fault.replica().filter(|replica| of(*replica)).map(|at| (at, spell)))
     }

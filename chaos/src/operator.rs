@@ -6,8 +6,8 @@
 use crate::customer::{FINISHES, INSISTS, PAUSES_MS};
 use crate::error::ChaosError;
 use crate::fault::Replica;
-use crate::floor::{Asker, Floor};
 use crate::ledger::{Answer, Who};
+use crate::run_context::{Asker, RunContext};
 use crate::shop::Shop;
 use crate::wares;
 use journal::ActorId;
@@ -59,29 +59,29 @@ impl<'a> Retirer<'a> {
     }
 
     /// Retires lost actors in each of these quiet times, until the run is `over`.
-    pub(crate) async fn works(&mut self, floor: &Floor, quiet: &[Range<u64>], over: &watch::Receiver<bool>) {
+    pub(crate) async fn works(&mut self, run_context: &RunContext, quiet: &[Range<u64>], over: &watch::Receiver<bool>) {
         for time in quiet {
-            floor.until(time.start, over).await;
+            run_context.until(time.start, over).await;
             if *over.borrow() {
                 return;
             }
-            let left = Duration::from_millis(time.end.saturating_sub(floor.now_ms()));
+            let left = Duration::from_millis(time.end.saturating_sub(run_context.now_ms()));
             if left > MIN_QUIET_TIME {
-                self.retires(floor, left).await;
+                self.retires(run_context, left).await;
             }
         }
     }
 
     /// Retires the former actors of all catalogs that have a new one. The command is aborted after the time `within`; the
     /// next run continues its work.
-    pub(crate) async fn retires(&mut self, floor: &Floor, within: Duration) {
+    pub(crate) async fn retires(&mut self, run_context: &RunContext, within: Duration) {
         let Some(now) = identities(self.shop).await else { return };
         let lost = now.iter().filter(|(catalog, actor)| self.settled.get(catalog) != Some(actor));
         let replicas: BTreeSet<Replica> = lost.map(|(catalog, _)| *catalog).collect();
         if replicas.is_empty() {
             return;
         }
-        let from_ms = floor.now_ms();
+        let from_ms = run_context.now_ms();
         let names = replicas.iter().map(|replica| replica.as_str());
         let arguments: Vec<&str> = ["retire", "--by", "operator"].into_iter().chain(names).collect();
         let ended = tokio::time::timeout(within, self.shop.operate("catalog", &arguments)).await;
@@ -93,7 +93,7 @@ impl<'a> Retirer<'a> {
         if done {
             self.settled.extend(now);
         }
-        self.record.push(Retirement { replicas, from_ms, to_ms: floor.now_ms(), done, says });
+        self.record.push(Retirement { replicas, from_ms, to_ms: run_context.now_ms(), done, says });
     }
 
     /// Returns all runs of the command.
@@ -119,13 +119,13 @@ fn output_text(output: &std::process::Output) -> String {
 
 /// Delivers units of titles that customers found sold out, one title after the other, until the shop closes.
 pub(crate) async fn restocks(
-    floor: Floor,
+    run_context: RunContext,
     mut sold_out: mpsc::UnboundedReceiver<u32>,
     seed: u64,
 ) -> Result<(), ChaosError> {
-    let mut asker = Asker::new(floor.clone(), Who::Operator)?;
+    let mut asker = Asker::new(run_context.clone(), Who::Operator)?;
     let mut random = StdRng::seed_from_u64(!seed);
-    let mut closing = floor.closing.clone();
+    let mut closing = run_context.closing.clone();
     let (mut wanted, mut last) = (BTreeSet::new(), 0);
     loop {
         if wanted.is_empty() {
@@ -137,8 +137,8 @@ pub(crate) async fn restocks(
         wanted.extend(std::iter::from_fn(|| sold_out.try_recv().ok()));
         // Titles take turns, so that none waits behind one that is always sold out.
         let next = wanted.range(last + 1..).next().or_else(|| wanted.first()).copied();
-        let Some(item) = next.filter(|_| !floor.is_closing()) else { return Ok(()) };
-        delivers(&floor, &mut asker, &mut random, item).await;
+        let Some(item) = next.filter(|_| !run_context.is_closing()) else { return Ok(()) };
+        delivers(&run_context, &mut asker, &mut random, item).await;
         last = item;
         // This delivery also settles reports that were sent before it.
         wanted.extend(std::iter::from_fn(|| sold_out.try_recv().ok()));
@@ -149,7 +149,7 @@ pub(crate) async fn restocks(
 }
 
 /// Makes one delivery, and repeats the request until a catalog gives a definite answer.
-async fn delivers(floor: &Floor, asker: &mut Asker, random: &mut StdRng, item: u32) {
+async fn delivers(run_context: &RunContext, asker: &mut Asker, random: &mut StdRng, item: u32) {
     let (key, mut at) = (Uuid::from_u128(random.random()), Replica::CATALOGS[usize::from(random.random_bool(0.5))]);
     let mut until = Instant::now() + INSISTS;
     while Instant::now() < until {
@@ -157,7 +157,7 @@ async fn delivers(floor: &Floor, asker: &mut Asker, random: &mut StdRng, item: u
         if matches!(answer, Answer::Delivered | Answer::No { .. }) {
             return;
         }
-        if floor.is_closing() {
+        if run_context.is_closing() {
             until = until.min(Instant::now() + FINISHES);
         }
         at = at.peer();

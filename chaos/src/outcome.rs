@@ -2,7 +2,7 @@
 
 use crate::closing::Agreement;
 use crate::fault::Replica;
-use crate::inject::Deed;
+use crate::inject::InjectedFault;
 use crate::judge::Verdict;
 use crate::ledger::{Answer, Ask, Entry};
 use crate::lists::{ListAnswer, ListEntry};
@@ -27,7 +27,7 @@ pub struct Outcome {
     /// The customers' purchases in each second.
     pub timeline: Vec<Second>,
     /// The faults that were carried out.
-    pub deeds: Vec<Deed>,
+    pub deeds: Vec<InjectedFault>,
     /// The runs of `catalog retire`.
     pub retirements: Vec<Retirement>,
     /// The times in which replicas were not ready.

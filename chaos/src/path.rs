@@ -10,7 +10,7 @@ mod carts;
 
 pub(crate) use carts::carts_in_reach;
 
-use crate::fault::{Caller, Fault, Link, Replica, Spell};
+use crate::fault::{Caller, Fault, Link, Replica, TimedFault};
 use std::collections::BTreeMap;
 
 /// Length of a slot, in milliseconds.
@@ -41,7 +41,7 @@ struct Picture {
 }
 
 impl Picture {
-    fn of(spells: &[Spell], seconds: usize) -> Self {
+    fn of(spells: &[TimedFault], seconds: usize) -> Self {
         let slots = seconds * SECOND;
         let mut picture = Self { slots, down: BTreeMap::new(), broken: BTreeMap::new(), emptied: BTreeMap::new() };
         for spell in spells {
@@ -50,8 +50,8 @@ impl Picture {
         picture
     }
 
-    fn add(&mut self, spell: &Spell) {
-        let Spell { fault, from_ms, to_ms } = spell;
+    fn add(&mut self, spell: &TimedFault) {
+        let TimedFault { fault, from_ms, to_ms } = spell;
         let (from, to) = (*from_ms, *to_ms);
         match fault {
             Fault::Links { trouble, .. } if trouble.is_bearable() => {}
@@ -128,7 +128,7 @@ impl Picture {
 }
 
 /// Returns for each of the first `seconds` seconds whether there was a path.
-pub(crate) fn seconds_with_a_path(spells: &[Spell], seconds: usize) -> Vec<bool> {
+pub(crate) fn seconds_with_a_path(spells: &[TimedFault], seconds: usize) -> Vec<bool> {
     let picture = Picture::of(spells, seconds);
     let mut found = vec![false; seconds];
     for catalog in Replica::CATALOGS {
@@ -162,17 +162,17 @@ fn is_marked(slots: Option<&Vec<bool>>, slot: usize) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::fault::Trouble;
+    use crate::fault::LinkFault;
 
-    fn spell(fault: Fault, from_s: u64, to_s: u64) -> Spell {
-        Spell { fault, from_ms: from_s * 1000, to_ms: to_s * 1000 }
+    fn spell(fault: Fault, from_s: u64, to_s: u64) -> TimedFault {
+        TimedFault { fault, from_ms: from_s * 1000, to_ms: to_s * 1000 }
     }
 
-    fn cut(links: &[Link], from_s: u64, to_s: u64) -> Spell {
-        spell(Fault::Links { links: links.to_vec(), trouble: Trouble::Cut }, from_s, to_s)
+    fn cut(links: &[Link], from_s: u64, to_s: u64) -> TimedFault {
+        spell(Fault::Links { links: links.to_vec(), trouble: LinkFault::Cut }, from_s, to_s)
     }
 
-    fn without(spells: &[Spell]) -> Vec<usize> {
+    fn without(spells: &[TimedFault]) -> Vec<usize> {
         let path = seconds_with_a_path(spells, 30);
         (0..30).filter(|second| !path[*second]).collect()
     }
@@ -205,10 +205,10 @@ mod tests {
     #[test]
     fn a_link_that_only_answers_travel_late_on_is_broken_and_one_that_is_a_little_slow_is_not() {
         let to_frontends = Replica::FRONTENDS.map(|to| Link { from: Caller::Customers, to });
-        let slow = |ms| Fault::Links { links: to_frontends.to_vec(), trouble: Trouble::Slow { ms, jitter_ms: 20 } };
+        let slow = |ms| Fault::Links { links: to_frontends.to_vec(), trouble: LinkFault::Slow { ms, jitter_ms: 20 } };
         assert!(without(&[spell(slow(80), 5, 9)]).is_empty());
         assert!(!without(&[spell(slow(400), 5, 9)]).is_empty());
-        let held = Fault::Links { links: to_frontends.to_vec(), trouble: Trouble::AnswersHeld };
+        let held = Fault::Links { links: to_frontends.to_vec(), trouble: LinkFault::AnswersHeld };
         assert!(!without(&[spell(held, 5, 9)]).is_empty());
     }
 

@@ -6,7 +6,7 @@
 
 mod pump;
 
-use crate::fault::{Link, Trouble};
+use crate::fault::{Link, LinkFault};
 use pump::{carry, reset};
 use std::collections::BTreeMap;
 use std::io;
@@ -22,7 +22,7 @@ use tokio::task::JoinSet;
 const BIND_RETRY_DELAY: Duration = Duration::from_millis(20);
 
 /// The current fault of a link.
-type Weather = watch::Receiver<Option<Trouble>>;
+type LinkFaultReceiver = watch::Receiver<Option<LinkFault>>;
 
 /// The proxies of all links of a shop. Dropping this ends them.
 #[derive(Debug)]
@@ -34,7 +34,7 @@ pub struct Proxies {
 #[derive(Debug)]
 struct Proxy {
     port: u16,
-    trouble: watch::Sender<Option<Trouble>>,
+    trouble: watch::Sender<Option<LinkFault>>,
     carried: Arc<AtomicU64>,
 }
 
@@ -47,9 +47,9 @@ impl Proxies {
         let (mut links, mut tasks) = (BTreeMap::new(), JoinSet::new());
         for (link, port, to) in routes {
             let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, *port)).await?;
-            let (trouble, weather) = watch::channel(None);
+            let (trouble, link_fault) = watch::channel(None);
             let carried = Arc::new(AtomicU64::new(0));
-            tasks.spawn(listen(listener, *port, *to, weather, carried.clone()));
+            tasks.spawn(listen(listener, *port, *to, link_fault, carried.clone()));
             links.insert(*link, Proxy { port: *port, trouble, carried });
         }
         Ok(Self { links, _tasks: tasks })
@@ -61,7 +61,7 @@ impl Proxies {
     }
 
     /// Sets the fault of links; `None` ends it.
-    pub fn trouble(&self, links: &[Link], trouble: Option<Trouble>) {
+    pub fn trouble(&self, links: &[Link], trouble: Option<LinkFault>) {
         for proxy in links.iter().filter_map(|link| self.links.get(link)) {
             proxy.trouble.send_replace(trouble);
         }
@@ -81,11 +81,17 @@ impl Proxies {
 }
 
 /// Accepts the connections of one link until the proxies are dropped.
-async fn listen(first: TcpListener, port: u16, to: SocketAddr, mut weather: Weather, carried: Arc<AtomicU64>) {
+async fn listen(
+    first: TcpListener,
+    port: u16,
+    to: SocketAddr,
+    mut link_fault: LinkFaultReceiver,
+    carried: Arc<AtomicU64>,
+) {
     let mut listener = Some(first);
     let mut open = JoinSet::new();
     loop {
-        if *weather.borrow_and_update() == Some(Trouble::Cut) {
+        if *link_fault.borrow_and_update() == Some(LinkFault::Cut) {
             // Without a listener the system refuses connections, as it does for a process that is not running.
             listener = None;
         } else if listener.is_none() {
@@ -102,9 +108,9 @@ async fn listen(first: TcpListener, port: u16, to: SocketAddr, mut weather: Weat
             }
         };
         tokio::select! {
-            changed = weather.changed() => if changed.is_err() { return },
+            changed = link_fault.changed() => if changed.is_err() { return },
             accepted = accepted => if let Ok((caller, _)) = accepted {
-                open.spawn(handle_connection(caller, to, weather.clone(), carried.clone()));
+                open.spawn(handle_connection(caller, to, link_fault.clone(), carried.clone()));
             },
             Some(_) = open.join_next(), if !open.is_empty() => {}
         }
@@ -112,17 +118,17 @@ async fn listen(first: TcpListener, port: u16, to: SocketAddr, mut weather: Weat
 }
 
 /// Handles one connection until it ends.
-async fn handle_connection(caller: TcpStream, to: SocketAddr, weather: Weather, carried: Arc<AtomicU64>) {
+async fn handle_connection(caller: TcpStream, to: SocketAddr, link_fault: LinkFaultReceiver, carried: Arc<AtomicU64>) {
     // The proxy must not delay small packets, since a direct connection would not.
     let _ = caller.set_nodelay(true);
-    if *weather.borrow() == Some(Trouble::HalfOpen) {
-        return pump::swallow(caller, weather).await;
+    if *link_fault.borrow() == Some(LinkFault::HalfOpen) {
+        return pump::swallow(caller, link_fault).await;
     }
     // The caller's connection is already accepted. If the target refuses, the caller sees a reset.
     match TcpStream::connect(to).await {
         Ok(server) => {
             let _ = server.set_nodelay(true);
-            carry(caller, server, weather, &carried).await;
+            carry(caller, server, link_fault, &carried).await;
         }
         Err(_) => reset(caller),
     }

@@ -4,7 +4,7 @@
 
 use crate::error::{ChaosError, While as _};
 use crate::fault::{Fault, Replica};
-use crate::inject::{Deed, Outcome as Became};
+use crate::inject::{InjectedFault, Outcome as Became};
 use crate::operator::Retirement;
 use crate::outcome::Outcome;
 use askama::Template;
@@ -82,7 +82,7 @@ fn render(outcome: &Outcome) -> Result<String, askama::Error> {
 /// Returns the faults and the operator's retirements, in order of time.
 fn rows(outcome: &Outcome) -> Vec<Row> {
     let is_long = outcome.deeds.len() > MAX_ROWS;
-    let is_told = |deed: &&Deed| !is_long || matches!(deed.result, Became::Failed(_) | Became::Unnoticed(_));
+    let is_told = |deed: &&InjectedFault| !is_long || matches!(deed.result, Became::Failed(_) | Became::Unnoticed(_));
     let done = outcome.deeds.iter().filter(is_told).map(|deed| (deed.spell.from_ms, row(deed)));
     let retired = outcome.retirements.iter().map(|retirement| (retirement.from_ms, retirement_row(retirement)));
     let mut rows: Vec<(u64, Row)> = done.chain(retired).collect();
@@ -209,11 +209,11 @@ fn merged_bars(bars: Vec<Bar>, seconds: f64) -> Vec<Bar> {
     merged_bars
 }
 
-fn is_skipped(deed: &Deed) -> bool {
+fn is_skipped(deed: &InjectedFault) -> bool {
     matches!(deed.result, Became::Skipped(_))
 }
 
-fn row(deed: &Deed) -> Row {
+fn row(deed: &InjectedFault) -> Row {
     let (result, style) = match &deed.result {
         Became::Done => (String::new(), ""),
         Became::Skipped(why) => (format!("skipped: {why}"), "skipped"),

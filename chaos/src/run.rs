@@ -1,16 +1,16 @@
 //! Runs a plan from the start of the shop to the outcome.
 
-use crate::closing::{Agreement, Closing};
+use crate::closing::{Agreement, FinalState};
 use crate::customer::{CUSTOMERS, shops};
 use crate::error::{ChaosError, While as _};
-use crate::fault::{Replica, Spell};
-use crate::floor::Floor;
-use crate::inject::{Deed, does};
+use crate::fault::{Replica, TimedFault};
+use crate::inject::{InjectedFault, does};
 use crate::judge::{Case, Verdict, judge};
 use crate::ledger::{Answer, Ask, Entry, Ledger};
 use crate::lists::{ListAnswer, ListEntry, writer};
 use crate::operator::{Retirement, Retirer, restocks};
 use crate::outcome::{ListTally, Outcome, Tally, absences, timeline};
+use crate::run_context::RunContext;
 use crate::service::Service;
 use crate::shop::Shop;
 use crate::watch::{Looks, Progress, detect_stalls, says, tells, watches};
@@ -101,11 +101,11 @@ async fn wait_until_open(shop: &Shop) -> Result<(), ChaosError> {
 
 /// Everything that was recorded while customers used the shop.
 struct Recording {
-    floor: Floor,
+    run_context: RunContext,
     service: Arc<Service>,
     entries: Vec<Entry>,
     lists: Vec<ListEntry>,
-    deeds: Vec<Deed>,
+    deeds: Vec<InjectedFault>,
     looks: Vec<(u64, BTreeSet<Replica>)>,
     stalled: BTreeSet<usize>,
     lasted_ms: u64,
@@ -117,26 +117,26 @@ async fn acts(
     plan: &Plan,
     progress: Progress,
     ledgers: (Arc<Ledger<Entry>>, Arc<Ledger<ListEntry>>),
-    spells: &[Spell],
+    spells: &[TimedFault],
     retirer: &mut Retirer<'_>,
     interrupted: impl Future<Output = ()>,
 ) -> Result<Recording, ChaosError> {
     let ((close, closing), (sold_out, empty)) = (watch::channel(false), mpsc::unbounded_channel());
     let service = Arc::new(Service::open(shop).await?);
-    let floor = Floor::new(shop, ledgers, closing, sold_out);
+    let run_context = RunContext::new(shop, ledgers, closing, sold_out);
     let (looks, stalled, deeds) = (Looks::default(), Mutex::default(), Mutex::new(Vec::new()));
     let (break_off, over) = watch::channel(false);
     let mut people = JoinSet::new();
     for number in 0..CUSTOMERS {
-        people.spawn(shops(floor.clone(), number, plan.seed));
+        people.spawn(shops(run_context.clone(), number, plan.seed));
     }
-    people.spawn(service.clone().serve(floor.clone(), plan.seed));
-    people.spawn(restocks(floor.clone(), empty, plan.seed));
-    for writer in writer::all(&floor, plan.seed) {
+    people.spawn(service.clone().serve(run_context.clone(), plan.seed));
+    people.spawn(restocks(run_context.clone(), empty, plan.seed));
+    for writer in writer::all(&run_context, plan.seed) {
         people.spawn(writer);
     }
     let faults = async {
-        let doing = futures::stream::iter(spells).map(|spell| does(shop, &floor, spell.clone(), over.clone()));
+        let doing = futures::stream::iter(spells).map(|spell| does(shop, &run_context, spell.clone(), over.clone()));
         let mut doing = doing.buffer_unordered(MAX_PENDING_FAULTS);
         while let Some(done) = doing.next().await {
             deeds.lock().unwrap_or_else(PoisonError::into_inner).extend(done);
@@ -147,13 +147,13 @@ async fn acts(
         let ends = async {
             tokio::select! {
                 () = interrupted => {}
-                () = tokio::time::sleep_until((floor.began + plan.length).into()) => {}
+                () = tokio::time::sleep_until((run_context.began + plan.length).into()) => {}
             }
-            let lasted_ms = floor.now_ms();
+            let lasted_ms = run_context.now_ms();
             break_off.send_replace(true);
             lasted_ms
         };
-        let (lasted_ms, (), ()) = tokio::join!(ends, faults, retirer.works(&floor, &quiet, &over));
+        let (lasted_ms, (), ()) = tokio::join!(ends, faults, retirer.works(&run_context, &quiet, &over));
         shop.proxies.mend();
         close.send_replace(true);
         while let Some(done) = people.join_next().await {
@@ -163,16 +163,16 @@ async fn acts(
     };
     let lasted_ms = tokio::select! {
         lasted_ms = acts => lasted_ms?,
-        () = watches(shop, &floor, &looks) => unreachable!("this task never ends"),
-        () = detect_stalls(&floor, shop.directory(), &stalled) => unreachable!("this task never ends"),
-        () = tells(progress, &floor, spells, &looks) => unreachable!("this task never ends"),
+        () = watches(shop, &run_context, &looks) => unreachable!("this task never ends"),
+        () = detect_stalls(&run_context, shop.directory(), &stalled) => unreachable!("this task never ends"),
+        () = tells(progress, &run_context, spells, &looks) => unreachable!("this task never ends"),
     };
     let mut deeds = deeds.into_inner().unwrap_or_else(PoisonError::into_inner);
-    deeds.sort_by_key(|deed: &Deed| deed.spell.from_ms);
-    let (entries, lists, mended_ms) = (floor.ledger.close(), floor.lists.close(), floor.now_ms());
+    deeds.sort_by_key(|deed: &InjectedFault| deed.spell.from_ms);
+    let (entries, lists, mended_ms) = (run_context.ledger.close(), run_context.lists.close(), run_context.now_ms());
     let looks = looks.into_inner().unwrap_or_else(PoisonError::into_inner);
     let stalled = stalled.into_inner().unwrap_or_else(PoisonError::into_inner);
-    Ok(Recording { floor, service, entries, lists, deeds, looks, stalled, lasted_ms, mended_ms })
+    Ok(Recording { run_context, service, entries, lists, deeds, looks, stalled, lasted_ms, mended_ms })
 }
 
 async fn evaluate(
@@ -183,11 +183,11 @@ async fn evaluate(
     stock: BTreeMap<u32, u64>,
     began_ms: u64,
 ) -> Outcome {
-    let Recording { floor, service, entries, lists, deeds, looks, stalled, lasted_ms, mended_ms } = recording;
-    let agreement = shop.agreement(mended_ms, || floor.now_ms()).await;
-    retirer.retires(&floor, RETIREMENT_TIMEOUT).await;
+    let Recording { run_context, service, entries, lists, deeds, looks, stalled, lasted_ms, mended_ms } = recording;
+    let agreement = shop.agreement(mended_ms, || run_context.now_ms()).await;
+    retirer.retires(&run_context, RETIREMENT_TIMEOUT).await;
     // All replicas must know the last retirement before their data is read.
-    shop.agreement(mended_ms, || floor.now_ms()).await;
+    shop.agreement(mended_ms, || run_context.now_ms()).await;
     let retirements = retirer.record();
     let closing = match service.view(shop).await {
         Ok(service) => {
@@ -239,9 +239,9 @@ async fn evaluate(
 
 fn verdict(
     shop: &Shop,
-    closing: Closing,
+    closing: FinalState,
     (entries, lists): (Vec<Entry>, Vec<ListEntry>),
-    (deeds, retirements): (&[Deed], &[Retirement]),
+    (deeds, retirements): (&[InjectedFault], &[Retirement]),
     seconds: usize,
     stalled: BTreeSet<usize>,
 ) -> Verdict {

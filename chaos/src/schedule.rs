@@ -5,7 +5,7 @@
 
 mod carts;
 
-use crate::fault::{Caller, Fault, Link, Replica, Spell, Trouble};
+use crate::fault::{Caller, Fault, Link, LinkFault, Replica, TimedFault};
 use crate::path::{KILL_BACK_MS, OLD_DATA_BACK_MS, longest_without, seconds_with_a_path};
 use rand::rngs::StdRng;
 use rand::seq::{IndexedRandom as _, SliceRandom as _};
@@ -85,7 +85,7 @@ const DECK: [Card; 20] = [
 ];
 
 /// Returns the plan of a run of `length_ms` milliseconds, in the order in which the faults begin.
-pub fn plan(seed: u64, length_ms: u64) -> Vec<Spell> {
+pub fn plan(seed: u64, length_ms: u64) -> Vec<TimedFault> {
     let mut spells = sales(seed, length_ms);
     spells.extend(carts::plan(seed, length_ms, &spells));
     spells.sort_by_key(|spell| spell.from_ms);
@@ -94,8 +94,8 @@ pub fn plan(seed: u64, length_ms: u64) -> Vec<Spell> {
 
 /// Returns the times in which a plan has no faults at the catalogs and at the links between them. Only then can an operator
 /// tell a lost actor from a catalog that is unreachable.
-pub(crate) fn quiet_for_catalogs(plan: &[Spell], length_ms: u64) -> Vec<Range<u64>> {
-    let touches = |spell: &&Spell| match &spell.fault {
+pub(crate) fn quiet_for_catalogs(plan: &[TimedFault], length_ms: u64) -> Vec<Range<u64>> {
+    let touches = |spell: &&TimedFault| match &spell.fault {
         Fault::Links { links, .. } => links.iter().any(|link| is_between_catalogs(*link)),
         fault => fault.replica().is_some_and(|replica| Replica::CATALOGS.contains(&replica)),
     };
@@ -119,7 +119,7 @@ fn is_between_catalogs(link: Link) -> bool {
 }
 
 /// Returns the faults of the replicas that take part in a sale, and of their links.
-fn sales(seed: u64, length_ms: u64) -> Vec<Spell> {
+fn sales(seed: u64, length_ms: u64) -> Vec<TimedFault> {
     Planner::begin(seed, length_ms).deal(&DECK, 1_200..3_600, Planner::spell_of_sales, Planner::leaves_a_path)
 }
 
@@ -127,7 +127,7 @@ fn sales(seed: u64, length_ms: u64) -> Vec<Spell> {
 struct Planner {
     random: StdRng,
     length_ms: u64,
-    spells: Vec<Spell>,
+    spells: Vec<TimedFault>,
 }
 
 impl Planner {
@@ -142,9 +142,9 @@ impl Planner {
         mut self,
         deck: &[Card],
         pace: Range<u64>,
-        spell: impl Fn(&mut Self, Card, u64) -> Spell,
-        may: impl Fn(&Self, &Spell) -> bool,
-    ) -> Vec<Spell> {
+        spell: impl Fn(&mut Self, Card, u64) -> TimedFault,
+        may: impl Fn(&Self, &TimedFault) -> bool,
+    ) -> Vec<TimedFault> {
         let mut hand: Vec<Card> = Vec::new();
         let mut at = CALM_MS;
         while at + QUIET_END_MS < self.length_ms {
@@ -174,7 +174,7 @@ impl Planner {
     }
 
     /// Whether there is time for the fault, and no planned one conflicts with it.
-    fn fits(&self, spell: &Spell) -> bool {
+    fn fits(&self, spell: &TimedFault) -> bool {
         if after(spell) + QUIET_END_MS > self.length_ms && spell.fault.loses_data() {
             return false;
         }
@@ -188,20 +188,20 @@ impl Planner {
 
     /// Whether buyers soon have a path again. Checks only the time around the fault, so that planning takes time linear in
     /// the length of the run.
-    fn leaves_a_path(&self, spell: &Spell) -> bool {
+    fn leaves_a_path(&self, spell: &TimedFault) -> bool {
         let begin_s = spell.from_ms.saturating_sub(REACH_MS) / 1000;
         let end_s = (self.length_ms / 1000).min(spell.from_ms.saturating_add(REACH_MS) / 1000);
-        let shifted = |spell: &Spell| Spell {
+        let shifted = |spell: &TimedFault| TimedFault {
             fault: spell.fault.clone(),
             from_ms: spell.from_ms - begin_s * 1000,
             to_ms: spell.to_ms - begin_s * 1000,
         };
-        let with: Vec<Spell> = near(&self.spells, spell.from_ms).iter().chain([spell]).map(shifted).collect();
+        let with: Vec<TimedFault> = near(&self.spells, spell.from_ms).iter().chain([spell]).map(shifted).collect();
         let seconds = usize::try_from(end_s.saturating_sub(begin_s)).unwrap_or(usize::MAX);
         longest_without(&seconds_with_a_path(&with, seconds)) <= MAX_SECONDS_WITHOUT_PATH
     }
 
-    fn spell_of_sales(&mut self, card: Card, at: u64) -> Spell {
+    fn spell_of_sales(&mut self, card: Card, at: u64) -> TimedFault {
         let keeper = *Replica::KEEPERS.choose(&mut self.random).expect("not empty");
         let anyone = *Replica::SELLERS.choose(&mut self.random).expect("not empty");
         let (fault, lasts_ms) = match card {
@@ -231,7 +231,7 @@ impl Planner {
             Card::FullDisk => (Fault::FullDisk(keeper), self.random.random_range(3_000..6_000)),
             Card::Clock => (Fault::Clock(keeper), self.random.random_range(4_000..9_000)),
         };
-        Spell { fault, from_ms: at, to_ms: at + lasts_ms }
+        TimedFault { fault, from_ms: at, to_ms: at + lasts_ms }
     }
 
     fn links(&mut self, links: Vec<Link>, kind: Kind) -> Fault {
@@ -263,27 +263,27 @@ impl Planner {
 }
 
 /// Returns a link fault of this kind.
-fn trouble(random: &mut StdRng, kind: Kind) -> Trouble {
+fn trouble(random: &mut StdRng, kind: Kind) -> LinkFault {
     match kind {
-        Kind::Cut => Trouble::Cut,
-        Kind::Blackhole => Trouble::Blackhole,
-        Kind::ALittleSlow => Trouble::Slow { ms: random.random_range(10..60), jitter_ms: 40 },
-        Kind::VerySlow => Trouble::Slow { ms: random.random_range(200..600), jitter_ms: 300 },
-        Kind::AnswersHeld => Trouble::AnswersHeld,
-        Kind::RequestsHeld => Trouble::RequestsHeld,
-        Kind::HalfOpen => Trouble::HalfOpen,
+        Kind::Cut => LinkFault::Cut,
+        Kind::Blackhole => LinkFault::Blackhole,
+        Kind::ALittleSlow => LinkFault::Slow { ms: random.random_range(10..60), jitter_ms: 40 },
+        Kind::VerySlow => LinkFault::Slow { ms: random.random_range(200..600), jitter_ms: 300 },
+        Kind::AnswersHeld => LinkFault::AnswersHeld,
+        Kind::RequestsHeld => LinkFault::RequestsHeld,
+        Kind::HalfOpen => LinkFault::HalfOpen,
     }
 }
 
 /// Returns the faults that can affect one that begins at `at_ms`. `spells` must be sorted by beginning.
-fn near(spells: &[Spell], at_ms: u64) -> &[Spell] {
+fn near(spells: &[TimedFault], at_ms: u64) -> &[TimedFault] {
     let from = spells.partition_point(|spell| spell.from_ms + REACH_MS < at_ms);
     let to = spells.partition_point(|spell| spell.from_ms <= at_ms + REACH_MS);
     &spells[from..to]
 }
 
 /// Whether two faults conflict.
-fn meets(spell: &Spell, other: &Spell) -> bool {
+fn meets(spell: &TimedFault, other: &TimedFault) -> bool {
     let (one, two) = (&spell.fault, &other.fault);
     let both_lose = one.loses_data() && two.loses_data() && is_of_carts(one) == is_of_carts(two);
     if both_lose && spell.from_ms < other.from_ms + MIN_LOSS_INTERVAL_MS {
@@ -310,7 +310,7 @@ fn is_of_carts(fault: &Fault) -> bool {
 }
 
 /// Whether the other fault could hide a copy of a replica: its peer must notice the copy.
-fn could_hide_copy(copied: &Spell, other: &Spell) -> bool {
+fn could_hide_copy(copied: &TimedFault, other: &TimedFault) -> bool {
     let Fault::Copied(replica) = copied.fault else { return false };
     let at_once = before(copied) < after(other) + MIN_GAP_MS && before(other) < after(copied) + MIN_GAP_MS;
     let peer = replica.peer();
@@ -324,7 +324,7 @@ fn could_hide_copy(copied: &Spell, other: &Spell) -> bool {
 }
 
 /// Returns when a fault first affects its replica.
-fn before(spell: &Spell) -> u64 {
+fn before(spell: &TimedFault) -> u64 {
     match spell.fault {
         Fault::OldData { age_ms, .. } => spell.from_ms.saturating_sub(age_ms),
         _ => spell.from_ms,
@@ -332,7 +332,7 @@ fn before(spell: &Spell) -> u64 {
 }
 
 /// Returns when its replica has recovered.
-fn after(spell: &Spell) -> u64 {
+fn after(spell: &TimedFault) -> u64 {
     match spell.fault {
         Fault::Links { .. } | Fault::Twice(_) | Fault::Pause(_) => spell.to_ms,
         Fault::Kill(_) | Fault::Copied(_) | Fault::FullDisk(_) | Fault::Clock(_) => spell.to_ms + KILL_BACK_MS,

@@ -4,8 +4,8 @@
 use crate::customer::CUSTOMERS;
 use crate::error::{ChaosError, While as _};
 use crate::fault::Replica;
-use crate::floor::{Asker, Floor, PATIENCE};
 use crate::ledger::{Answer, Who};
+use crate::run_context::{Asker, REQUEST_TIMEOUT, RunContext};
 use crate::shop::{Shop, client};
 use crate::wares;
 use domain::order::{Order, Receipt};
@@ -121,27 +121,27 @@ impl Service {
     async fn submit(&self, url: String, fields: &[(&str, &str)]) -> bool {
         let request =
             self.http.post(url).header(COOKIE, &self.cookie).form(&[fields, &[("token", &self.token)]].concat());
-        request.timeout(PATIENCE).send().await.is_ok_and(|answer| answer.status() == 303)
+        request.timeout(REQUEST_TIMEOUT).send().await.is_ok_and(|answer| answer.status() == 303)
     }
 
     /// Places and serves orders until the shop closes.
-    pub(crate) async fn serve(self: Arc<Self>, floor: Floor, seed: u64) -> Result<(), ChaosError> {
-        let mut asker = Asker::new(floor.clone(), Who::Customer(CUSTOMERS))?;
+    pub(crate) async fn serve(self: Arc<Self>, run_context: RunContext, seed: u64) -> Result<(), ChaosError> {
+        let mut asker = Asker::new(run_context.clone(), Who::Customer(CUSTOMERS))?;
         let (item, mut frontend, mut nth) =
             (wares::own(CUSTOMERS).next().unwrap_or_default(), Replica::FRONTENDS[0], 0);
-        let mut at_ms = floor.now_ms();
-        while !floor.is_closing() {
+        let mut at_ms = run_context.now_ms();
+        while !run_context.is_closing() {
             let email = format!("{MARK}{nth}@example.org");
             let answer = asker
                 .orders(frontend, item, Uuid::from_u64_pair(seed, nth), &json!({"name": MARK, "email": email}))
                 .await;
             if let Answer::Bought { uuid: id, number, .. } = answer {
-                let url = floor.frontend(frontend);
+                let url = run_context.frontend(frontend);
                 let is_paid = self.pay(url, id, number).await.unwrap_or(false);
                 let erase = format!("{url}/desk/orders/{number}/erase");
                 let is_erased = if nth % ERASED_SHARE == 0 { Some(self.submit(erase, &[]).await) } else { None };
                 self.orders.lock().await.push(Served { id, email, at_ms, is_paid, is_erased, ..Served::default() });
-                (nth, at_ms) = (nth + 1, floor.now_ms());
+                (nth, at_ms) = (nth + 1, run_context.now_ms());
             }
             frontend = frontend.peer();
             tokio::time::sleep(PAUSE).await;
@@ -151,7 +151,7 @@ impl Service {
 
     async fn pay(&self, url: &str, id: Uuid, number: u64) -> reqwest::Result<bool> {
         let order: Value =
-            self.http.get(format!("{url}/api/v1/orders/{id}")).timeout(PATIENCE).send().await?.json().await?;
+            self.http.get(format!("{url}/api/v1/orders/{id}")).timeout(REQUEST_TIMEOUT).send().await?.json().await?;
         Ok(self
             .submit(
                 format!("{url}/desk/orders/{number}/record"),

@@ -1,9 +1,9 @@
 //! Monitoring of a run: which replicas are ready, whether this machine or its disk stalls, and the progress output.
 
 use crate::closing::Report;
-use crate::fault::{Replica, Spell};
-use crate::floor::Floor;
+use crate::fault::{Replica, TimedFault};
 use crate::outcome::Tally;
+use crate::run_context::RunContext;
 use crate::shop::Shop;
 use indicatif::{ProgressBar, ProgressStyle};
 use std::collections::BTreeSet;
@@ -41,9 +41,9 @@ pub enum Progress {
 pub(crate) type Looks = Mutex<Vec<(u64, BTreeSet<Replica>)>>;
 
 /// Records which replicas are ready, until it is dropped.
-pub(crate) async fn watches(shop: &Shop, floor: &Floor, looks: &Looks) {
+pub(crate) async fn watches(shop: &Shop, run_context: &RunContext, looks: &Looks) {
     loop {
-        let at_ms = floor.now_ms();
+        let at_ms = run_context.now_ms();
         let reports = futures::future::join_all(Replica::ALL.map(|replica| shop.report(replica, STATUS_TIMEOUT))).await;
         let is_ready = |report: Option<Report>| report.is_some_and(|report| report.ready);
         let ready = Replica::ALL.into_iter().zip(reports).filter_map(|(at, report)| is_ready(report).then_some(at));
@@ -53,15 +53,15 @@ pub(crate) async fn watches(shop: &Shop, floor: &Floor, looks: &Looks) {
 }
 
 /// Records the seconds in which this machine or the disk of `directory` stalled, until it is dropped.
-pub(crate) async fn detect_stalls(floor: &Floor, directory: &Path, stalled: &Mutex<BTreeSet<usize>>) {
+pub(crate) async fn detect_stalls(run_context: &RunContext, directory: &Path, stalled: &Mutex<BTreeSet<usize>>) {
     let record = |from_ms: u64| {
-        let seconds = from_ms / 1000..=floor.now_ms() / 1000;
+        let seconds = from_ms / 1000..=run_context.now_ms() / 1000;
         let mut stalled = stalled.lock().unwrap_or_else(PoisonError::into_inner);
         stalled.extend(seconds.filter_map(|second| usize::try_from(second).ok()));
     };
     let machine = async {
         loop {
-            let (began, from_ms) = (Instant::now(), floor.now_ms());
+            let (began, from_ms) = (Instant::now(), run_context.now_ms());
             tokio::time::sleep(STALL_CHECK_INTERVAL).await;
             if began.elapsed() > MIN_STALL {
                 record(from_ms);
@@ -70,7 +70,7 @@ pub(crate) async fn detect_stalls(floor: &Floor, directory: &Path, stalled: &Mut
     };
     let disk = async {
         loop {
-            let (began, from_ms, file) = (Instant::now(), floor.now_ms(), directory.join("disk-check"));
+            let (began, from_ms, file) = (Instant::now(), run_context.now_ms(), directory.join("disk-check"));
             // A write that fails says nothing about the speed.
             drop(tokio::task::spawn_blocking(move || write_to_disk(&file)).await);
             if began.elapsed() > MIN_DISK_STALL {
@@ -96,7 +96,7 @@ pub(crate) fn says(progress: Progress, words: &str) {
 }
 
 /// Prints the progress every second. `plan` has the planned faults.
-pub(crate) async fn tells(progress: Progress, floor: &Floor, plan: &[Spell], looks: &Looks) {
+pub(crate) async fn tells(progress: Progress, run_context: &RunContext, plan: &[TimedFault], looks: &Looks) {
     if progress == Progress::Silent {
         return std::future::pending().await;
     }
@@ -107,15 +107,15 @@ pub(crate) async fn tells(progress: Progress, floor: &Floor, plan: &[Spell], loo
     });
     let (mut read, mut all) = (0, Tally::default());
     for second in 1.. {
-        tokio::time::sleep_until((floor.began + Duration::from_secs(second)).into()).await;
+        tokio::time::sleep_until((run_context.began + Duration::from_secs(second)).into()).await;
         let before = all;
-        floor.ledger.since(read, |entries| {
+        run_context.ledger.since(read, |entries| {
             read += entries.len();
             for entry in entries {
                 all.add(entry);
             }
         });
-        let words = words(floor, plan, looks, all, all.bought - before.bought);
+        let words = words(run_context, plan, looks, all, all.bought - before.bought);
         match &line {
             Some(line) => line.set_message(words),
             None if second % PLAIN_INTERVAL_S == 0 => eprintln!("{words}"),
@@ -124,14 +124,14 @@ pub(crate) async fn tells(progress: Progress, floor: &Floor, plan: &[Spell], loo
     }
 }
 
-fn words(floor: &Floor, plan: &[Spell], looks: &Looks, all: Tally, bought: u64) -> String {
-    let now = floor.now_ms();
+fn words(run_context: &RunContext, plan: &[TimedFault], looks: &Looks, all: Tally, bought: u64) -> String {
+    let now = run_context.now_ms();
     let looks = looks.lock().unwrap_or_else(PoisonError::into_inner);
     let ready = looks.last().map(|(_, ready)| ready.clone()).unwrap_or_default();
     drop(looks);
     let away: Vec<&str> = Replica::ALL.iter().filter(|at| !ready.contains(at)).map(|at| at.as_str()).collect();
     let up = if away.is_empty() { "all ready".to_owned() } else { format!("not ready: {}", away.join(" ")) };
-    let lately = |spell: &&Spell| spell.from_ms <= now && now < spell.to_ms.max(spell.from_ms + 1_000);
+    let lately = |spell: &&TimedFault| spell.from_ms <= now && now < spell.to_ms.max(spell.from_ms + 1_000);
     let faults: Vec<String> = plan.iter().filter(lately).map(|spell| spell.fault.to_string()).collect();
     let faults = if faults.is_empty() { "no fault".to_owned() } else { faults.join("; ") };
     format!("{:4} s  {bought:4} purchases/s  {:5} failed  {up}  |  {faults}", now / 1000, all.failed())

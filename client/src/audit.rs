@@ -1,12 +1,12 @@
 //! The audit after a run: requests the data that `ledger` checks.
 
-use crate::drive::Floor;
+use crate::drive::RunContext;
 use crate::error::ClientError;
 use crate::ledger::Replay;
 use crate::outcome::Audit;
 use crate::question::{Failed, Question};
 use crate::shop::Connection;
-use crate::wares::{Stock, stock};
+use crate::title_picker::{Stock, stock};
 use std::time::{Duration, Instant};
 
 /// Maximum time until every purchase has a definite answer, and until the displayed stock has all sales.
@@ -17,11 +17,11 @@ const POLL_INTERVAL: Duration = Duration::from_millis(200);
 const MAX_REPLAYS: usize = 200;
 
 /// Checks the shop's promises. `before` is the stock of its first `most` titles before the run.
-pub(crate) async fn audit(floor: &Floor, before: &Stock, most: usize) -> Result<Audit, ClientError> {
-    let mut connection = Connection::new(&floor.shop);
-    settle(floor, &mut connection).await;
+pub(crate) async fn audit(run_context: &RunContext, before: &Stock, most: usize) -> Result<Audit, ClientError> {
+    let mut connection = Connection::new(&run_context.shop);
+    settle(run_context, &mut connection).await;
     let mut replays: Vec<Replay> = Vec::new();
-    let sample = floor.ledger().sample(MAX_REPLAYS);
+    let sample = run_context.ledger().sample(MAX_REPLAYS);
     let began = Instant::now();
     let wanted = sample.len();
     for bought in sample {
@@ -38,29 +38,31 @@ pub(crate) async fn audit(floor: &Floor, before: &Stock, most: usize) -> Result<
     let after = loop {
         let after = stock(&connection.books(most).await?);
         // The displayed stock may be out of date for a moment.
-        if floor.ledger().has_left(before, &after) || began.elapsed() > SETTLE_TIMEOUT {
+        if run_context.ledger().has_left(before, &after) || began.elapsed() > SETTLE_TIMEOUT {
             break after;
         }
         tokio::time::sleep(POLL_INTERVAL).await;
     };
-    Ok(floor.ledger().audit(before, &after, &replays, wanted))
+    Ok(run_context.ledger().audit(before, &after, &replays, wanted))
 }
 
 /// Repeats purchases without a definite answer, with the same keys.
-async fn settle(floor: &Floor, connection: &mut Connection) {
+async fn settle(run_context: &RunContext, connection: &mut Connection) {
     let began = Instant::now();
     loop {
-        let unsure = floor.ledger().take_unsure();
+        let unsure = run_context.ledger().take_unsure();
         if unsure.is_empty() {
             return;
         }
         for (at, purchase) in unsure.iter().enumerate() {
             if began.elapsed() > SETTLE_TIMEOUT {
                 let unknown = Failed { why: String::new(), definite: false };
-                unsure[at..].iter().for_each(|purchase| floor.ledger().note(purchase.clone(), &Err(unknown.clone())));
+                unsure[at..]
+                    .iter()
+                    .for_each(|purchase| run_context.ledger().note(purchase.clone(), &Err(unknown.clone())));
                 return;
             }
-            floor.ask(connection, &Question::Buy(purchase.clone())).await;
+            run_context.ask(connection, &Question::Buy(purchase.clone())).await;
         }
         tokio::time::sleep(POLL_INTERVAL).await;
     }

@@ -9,8 +9,8 @@ use crate::outcome::Load;
 use crate::question::{Answer, Failed, Purchase, Question, Said};
 use crate::recorder::{Done, Recorder};
 use crate::script::{Crowd, Customer};
-use crate::shop::{Connection, PATIENCE, Shop};
-use crate::wares::Wares;
+use crate::shop::{Connection, REQUEST_TIMEOUT, Shop};
+use crate::title_picker::TitlePicker;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
@@ -21,9 +21,9 @@ use tokio::task::JoinSet;
 const MAX_CONCURRENT_REQUESTS: usize = 4096;
 
 /// The data that all customers of a run share.
-pub(crate) struct Floor {
+pub(crate) struct RunContext {
     pub(crate) shop: Arc<Shop>,
-    pub(crate) wares: Wares,
+    pub(crate) title_picker: TitlePicker,
     pub(crate) crowd: Crowd,
     /// Beginning and end of the measurement.
     pub(crate) starts: Instant,
@@ -40,12 +40,18 @@ pub(crate) struct Visitor {
     pub(crate) connection: Connection,
 }
 
-impl Floor {
-    pub(crate) fn new(shop: Arc<Shop>, wares: Wares, crowd: Crowd, warm_up: Duration, span: Duration) -> Self {
+impl RunContext {
+    pub(crate) fn new(
+        shop: Arc<Shop>,
+        title_picker: TitlePicker,
+        crowd: Crowd,
+        warm_up: Duration,
+        span: Duration,
+    ) -> Self {
         let starts = Instant::now() + warm_up;
         Self {
             shop,
-            wares,
+            title_picker,
             crowd,
             starts,
             ends: starts + span,
@@ -130,14 +136,14 @@ impl Floor {
     async fn closed_loop(self: &Arc<Self>, clients: u32) {
         let mut customers = JoinSet::new();
         for _ in 0..clients {
-            let (floor, mut visitor) = (Arc::clone(self), self.visitor());
+            let (run_context, mut visitor) = (Arc::clone(self), self.visitor());
             customers.spawn(async move {
-                while !floor.is_over() {
-                    let (question, due) = (visitor.customer.next(&floor.wares), Instant::now());
-                    let answer = floor.ask(&mut visitor.connection, &question).await;
+                while !run_context.is_over() {
+                    let (question, due) = (visitor.customer.next(&run_context.title_picker), Instant::now());
+                    let answer = run_context.ask(&mut visitor.connection, &question).await;
                     // Every request that began before the end counts, but only answers before the end count for the rate.
-                    if Instant::now() >= floor.starts {
-                        floor.count(question.kind(), due, &answer);
+                    if Instant::now() >= run_context.starts {
+                        run_context.count(question.kind(), due, &answer);
                     }
                     if answer.said.is_err() {
                         // Limits the request rate while the shop refuses requests at once.
@@ -158,21 +164,21 @@ impl Floor {
             if self.is_stopped() {
                 break;
             }
-            if Instant::now() > self.ends + PATIENCE {
+            if Instant::now() > self.ends + REQUEST_TIMEOUT {
                 // Gives up on the arrivals that are left when the shop is this far behind.
                 self.count_given_up(due);
                 continue;
             }
             let Ok(slot) = Arc::clone(&slots).acquire_owned().await else { break };
-            let (floor, idle) = (Arc::clone(self), Arc::clone(&idle));
+            let (run_context, idle) = (Arc::clone(self), Arc::clone(&idle));
             let visitor = idle.lock().unwrap_or_else(PoisonError::into_inner).pop();
             let mut visitor = visitor.unwrap_or_else(|| self.visitor());
             under_way.spawn(async move {
-                let question = visitor.customer.next(&floor.wares);
-                let answer = floor.ask(&mut visitor.connection, &question).await;
+                let question = visitor.customer.next(&run_context.title_picker);
+                let answer = run_context.ask(&mut visitor.connection, &question).await;
                 // Every arrival that was planned within the measurement counts, however late its answer is.
-                if due >= floor.starts {
-                    floor.count(question.kind(), due, &answer);
+                if due >= run_context.starts {
+                    run_context.count(question.kind(), due, &answer);
                 }
                 idle.lock().unwrap_or_else(PoisonError::into_inner).push(visitor);
                 drop(slot);
@@ -194,13 +200,13 @@ impl Floor {
     /// Returns the planned arrivals, each when it is due. A separate thread sleeps more precisely than the runtime's timer.
     fn arrivals(self: &Arc<Self>, rate: u32) -> mpsc::UnboundedReceiver<Instant> {
         let (sender, receiver) = mpsc::unbounded_channel();
-        let floor = Arc::clone(self);
+        let run_context = Arc::clone(self);
         let begin = Instant::now();
         std::thread::spawn(move || {
             for number in 0_u64.. {
                 let due = begin + Duration::from_nanos(number.saturating_mul(1_000_000_000) / u64::from(rate.max(1)));
                 std::thread::sleep(due.saturating_duration_since(Instant::now()));
-                if due >= floor.ends || floor.is_over() || sender.send(due).is_err() {
+                if due >= run_context.ends || run_context.is_over() || sender.send(due).is_err() {
                     return;
                 }
             }

@@ -3,11 +3,11 @@
 //! Each client uses its own titles, so that no client warms the cache for another. Whether an answer came from the cache is
 //! read from the frontend's `X-Served-By` header.
 
-use crate::drive::{Floor, Visitor};
+use crate::drive::{RunContext, Visitor};
 use crate::outcome::{Finding, Series};
 use crate::plan::Scenario;
 use crate::question::Question;
-use crate::wares::Title;
+use crate::title_picker::Title;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 use tokio::task::JoinSet;
@@ -32,23 +32,23 @@ mod phase {
 }
 
 /// Runs the experiment with a number of clients until the run is over.
-pub(crate) async fn goes(floor: &Arc<Floor>, scenario: Scenario, clients: u32) {
+pub(crate) async fn goes(run_context: &Arc<RunContext>, scenario: Scenario, clients: u32) {
     let mut customers = JoinSet::new();
     for number in 0..clients {
-        let (floor, mut visitor) = (Arc::clone(floor), floor.visitor());
+        let (run_context, mut visitor) = (Arc::clone(run_context), run_context.visitor());
         customers.spawn(async move {
-            let titles = floor.wares.titles();
+            let titles = run_context.title_picker.titles();
             let mine = titles.iter().skip(number as usize).step_by(clients as usize);
             let mut mine = mine.cycle();
-            while !floor.is_over() {
+            while !run_context.is_over() {
                 let round: Vec<&Title> = mine.by_ref().take(MAX_TITLES_PER_ROUND.min(titles.len())).collect();
                 if round.is_empty() {
                     // There are fewer titles than clients.
                     return;
                 }
                 match scenario {
-                    Scenario::Invalidation => measure_invalidation(&floor, &mut visitor, &round).await,
-                    _ => measure_cache(&floor, &mut visitor, &round).await,
+                    Scenario::Invalidation => measure_invalidation(&run_context, &mut visitor, &round).await,
+                    _ => measure_cache(&run_context, &mut visitor, &round).await,
                 }
             }
         });
@@ -57,13 +57,13 @@ pub(crate) async fn goes(floor: &Arc<Floor>, scenario: Scenario, clients: u32) {
 }
 
 /// Waits until the cache has expired, then requests each title twice.
-async fn measure_cache(floor: &Floor, visitor: &mut Visitor, titles: &[&Title]) {
-    let wait = CACHE_LIFETIME.min(floor.ends.saturating_duration_since(Instant::now()));
+async fn measure_cache(run_context: &RunContext, visitor: &mut Visitor, titles: &[&Title]) {
+    let wait = CACHE_LIFETIME.min(run_context.ends.saturating_duration_since(Instant::now()));
     tokio::time::sleep(wait).await;
     for title in titles {
         for _ in 0..2 {
             let [cold, warm] = [phase::LOOKUP_COLD, phase::LOOKUP_WARM];
-            measure_request(floor, visitor, &Question::Lookup(title.id), cold, warm).await;
+            measure_request(run_context, visitor, &Question::Lookup(title.id), cold, warm).await;
         }
     }
     let mut topics: Vec<_> = titles.iter().filter_map(|title| title.topic.clone()).collect();
@@ -72,46 +72,46 @@ async fn measure_cache(floor: &Floor, visitor: &mut Visitor, titles: &[&Title]) 
     for topic in topics {
         for _ in 0..2 {
             let [cold, warm] = [phase::SEARCH_COLD, phase::SEARCH_WARM];
-            measure_request(floor, visitor, &Question::Search(topic.clone()), cold, warm).await;
+            measure_request(run_context, visitor, &Question::Search(topic.clone()), cold, warm).await;
         }
     }
 }
 
 /// Warms the cache with each title and its topic, buys it, and requests both again.
-async fn measure_invalidation(floor: &Floor, visitor: &mut Visitor, titles: &[&Title]) {
+async fn measure_invalidation(run_context: &RunContext, visitor: &mut Visitor, titles: &[&Title]) {
     for title in titles {
         let lookup = Question::Lookup(title.id);
         let search = title.topic.clone().map(Question::Search);
         for _ in 0..2 {
-            measure_request(floor, visitor, &lookup, phase::LOOKUP_COLD, phase::LOOKUP_WARM).await;
+            measure_request(run_context, visitor, &lookup, phase::LOOKUP_COLD, phase::LOOKUP_WARM).await;
             if let Some(search) = &search {
-                measure_request(floor, visitor, search, phase::SEARCH_COLD, phase::SEARCH_WARM).await;
+                measure_request(run_context, visitor, search, phase::SEARCH_COLD, phase::SEARCH_WARM).await;
             }
         }
         let buy = visitor.customer.buy(title.id);
-        measure_request(floor, visitor, &buy, phase::BUY, phase::BUY).await;
-        measure_request(floor, visitor, &lookup, phase::LOOKUP_AFTER_COLD, phase::LOOKUP_AFTER).await;
+        measure_request(run_context, visitor, &buy, phase::BUY, phase::BUY).await;
+        measure_request(run_context, visitor, &lookup, phase::LOOKUP_AFTER_COLD, phase::LOOKUP_AFTER).await;
         if let Some(search) = &search {
-            measure_request(floor, visitor, search, phase::SEARCH_AFTER_COLD, phase::SEARCH_AFTER).await;
+            measure_request(run_context, visitor, search, phase::SEARCH_AFTER_COLD, phase::SEARCH_AFTER).await;
         }
     }
 }
 
 /// Sends a request, and counts the answer as a cache hit or miss.
 async fn measure_request(
-    floor: &Floor,
+    run_context: &RunContext,
     visitor: &mut Visitor,
     question: &Question,
     passed_on: &'static str,
     hit: &'static str,
 ) {
-    if floor.is_over() {
+    if run_context.is_over() {
         return;
     }
     let due = Instant::now();
-    let answer = floor.ask(&mut visitor.connection, question).await;
-    if due >= floor.starts {
-        floor.count(if answer.cached { hit } else { passed_on }, due, &answer);
+    let answer = run_context.ask(&mut visitor.connection, question).await;
+    if due >= run_context.starts {
+        run_context.count(if answer.cached { hit } else { passed_on }, due, &answer);
     }
 }
 

@@ -1,6 +1,6 @@
 //! Faults during a load test: kills replicas with `runme.sh kill`, and waits until all are ready again.
 
-use crate::drive::Floor;
+use crate::drive::RunContext;
 use crate::error::ClientError;
 use crate::outcome::{Fault, Finding, Second};
 use crate::plan::Faults;
@@ -36,16 +36,16 @@ impl Faults {
     }
 
     /// Kills the replicas one after the other, spread evenly over the measurement, and records when all were ready again.
-    pub(crate) async fn happen(&self, floor: &Floor) -> Result<Vec<Fault>, ClientError> {
+    pub(crate) async fn happen(&self, run_context: &RunContext) -> Result<Vec<Fault>, ClientError> {
         let mut faults = Vec::new();
         let parts = u32::try_from(self.victims.len() + 1).unwrap_or(u32::MAX);
-        let pause = floor.ends.saturating_duration_since(floor.starts) / parts;
+        let pause = run_context.ends.saturating_duration_since(run_context.starts) / parts;
         for (number, victim) in (1_u32..).zip(&self.victims) {
-            floor.until(floor.starts + pause * number).await;
-            if floor.is_over() {
+            run_context.until(run_context.starts + pause * number).await;
+            if run_context.is_over() {
                 break;
             }
-            let since = || floor.starts.elapsed().as_secs_f64();
+            let since = || run_context.starts.elapsed().as_secs_f64();
             let at = since();
             let killed = self.says(&["kill", victim]).await?;
             if !killed.status.success() {
@@ -54,13 +54,13 @@ impl Faults {
             faults.push(Fault { at, what: format!("{victim} killed") });
             let began = Instant::now();
             let mut back = false;
-            while !back && began.elapsed() < RECOVERY_TIMEOUT && !floor.is_over() {
+            while !back && began.elapsed() < RECOVERY_TIMEOUT && !run_context.is_over() {
                 tokio::time::sleep(POLL_INTERVAL).await;
                 back = self.says(&["status"]).await?.status.success();
             }
             if back {
                 faults.push(Fault { at: since(), what: format!("{victim} back") });
-            } else if !floor.is_over() {
+            } else if !run_context.is_over() {
                 // Killing another replica now would leave the shop without two, which is a different experiment.
                 faults.push(Fault { at: since(), what: format!("{victim} not back; no other replica is killed") });
                 break;

@@ -2,7 +2,7 @@
 
 use crate::outcome::{Audit, Check, NOT_OVERSOLD, SAME_ORDER_AGAIN, STOCK_DECREASED, UNIQUE_ORDERS};
 use crate::question::{Failed, Purchase, Said};
-use crate::wares::Stock;
+use crate::title_picker::Stock;
 use domain::ItemId;
 use public_api::classic::BoughtOrder;
 use std::collections::{BTreeMap, HashSet};

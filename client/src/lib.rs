@@ -21,7 +21,7 @@ pub mod report;
 mod run;
 mod script;
 mod shop;
-mod wares;
+mod title_picker;
 
 pub use cli::main;
 pub use error::ClientError;

@@ -1,6 +1,6 @@
 //! The progress output of a run: one changing line on a terminal, plain lines elsewhere.
 
-use crate::drive::Floor;
+use crate::drive::RunContext;
 use crate::outcome::Second;
 use indicatif::{ProgressBar, ProgressStyle};
 use std::io::IsTerminal;
@@ -28,26 +28,26 @@ impl Progress {
     }
 
     /// Prints the progress until the run is over.
-    pub(crate) async fn follow(self, floor: &Arc<Floor>) {
+    pub(crate) async fn follow(self, run_context: &Arc<RunContext>) {
         if self == Self::Silent {
             return;
         }
         let terminal = std::io::stderr().is_terminal();
-        let span = floor.ends.saturating_duration_since(floor.starts);
+        let span = run_context.ends.saturating_duration_since(run_context.starts);
         let bar = if terminal { bar(span) } else { ProgressBar::hidden() };
         let mut last_printed = Instant::now();
-        if floor.starts > Instant::now() {
+        if run_context.starts > Instant::now() {
             bar.set_message("warming up");
-            floor.until(floor.starts).await;
+            run_context.until(run_context.starts).await;
         }
         for at in 0_u32.. {
             // Waits slightly longer than a second, so that the last answers are recorded.
-            let next = floor.starts + Duration::from_secs(u64::from(at) + 1) + Duration::from_millis(20);
-            if floor.is_over() || next > floor.ends + Duration::from_secs(1) {
+            let next = run_context.starts + Duration::from_secs(u64::from(at) + 1) + Duration::from_millis(20);
+            if run_context.is_over() || next > run_context.ends + Duration::from_secs(1) {
                 break;
             }
-            floor.until(next).await;
-            let line = line(floor.recorder().of_second(at));
+            run_context.until(next).await;
+            let line = line(run_context.recorder().of_second(at));
             bar.set_position(u64::from(at) + 1);
             if !terminal && (at == 0 || last_printed.elapsed() >= PLAIN_INTERVAL) {
                 last_printed = Instant::now();

@@ -1,13 +1,13 @@
 //! Runs a plan from the first request to the outcome.
 
-use crate::drive::Floor;
+use crate::drive::RunContext;
 use crate::error::ClientError;
 use crate::outcome::{Audit, Check, Load, Outcome};
 use crate::plan::Plan;
 use crate::progress::Progress;
 use crate::script::Crowd;
 use crate::shop::{Connection, Shop};
-use crate::wares::{Wares, stock};
+use crate::title_picker::{TitlePicker, stock};
 use crate::{audit, experiment, faults};
 use domain::ItemId;
 use public_api::v1::Book;
@@ -34,38 +34,38 @@ pub async fn run(
     if let Some(topic) = &plan.topic {
         books.retain(|book| book.topic.as_deref() == Some(topic));
     }
-    let wares = Wares::of(&books, plan.seed)
+    let title_picker = TitlePicker::of(&books, plan.seed)
         .ok_or_else(|| ClientError::new("the shop has no books, or none with this topic"))?;
-    let crowd = crowd(plan, &wares, &books)?;
+    let crowd = crowd(plan, &title_picker, &books)?;
     let began_ms = now_ms() + u64::try_from(plan.warm_up.as_millis()).unwrap_or(u64::MAX);
-    let floor = Arc::new(Floor::new(shop, wares, crowd, plan.warm_up, plan.span));
+    let run_context = Arc::new(RunContext::new(shop, title_picker, crowd, plan.warm_up, plan.span));
     let customers = async {
         match plan.load {
             Load::Clients(clients) if plan.scenario.is_experiment() => {
-                experiment::goes(&floor, plan.scenario, clients).await;
+                experiment::goes(&run_context, plan.scenario, clients).await;
             }
-            load => floor.fills(load).await,
+            load => run_context.fills(load).await,
         }
     };
     let faults = async {
         match &plan.faults {
-            Some(faults) => faults.happen(&floor).await,
+            Some(faults) => faults.happen(&run_context).await,
             None => Ok(Vec::new()),
         }
     };
     let stopped = async {
         tokio::select! {
-            () = interrupted => floor.stop(),
-            () = tokio::time::sleep_until(floor.ends.into()) => {}
+            () = interrupted => run_context.stop(),
+            () = tokio::time::sleep_until(run_context.ends.into()) => {}
         }
         Instant::now()
     };
-    let ((), faults, (), ended) = tokio::join!(customers, faults, progress.follow(&floor), stopped);
+    let ((), faults, (), ended) = tokio::join!(customers, faults, progress.follow(&run_context), stopped);
     let faults = faults?;
     progress.says("auditing the orders");
-    let audit = audit::audit(&floor, &before, plan.titles).await.unwrap_or_else(|why| failed_audit(&why));
-    let counted = ended.saturating_duration_since(floor.starts).min(plan.span);
-    let recorder = floor.recorder();
+    let audit = audit::audit(&run_context, &before, plan.titles).await.unwrap_or_else(|why| failed_audit(&why));
+    let counted = ended.saturating_duration_since(run_context.starts).min(plan.span);
+    let recorder = run_context.recorder();
     let (series, timeline) = (recorder.series(counted), recorder.timeline());
     let mut findings = experiment::findings(&series);
     findings.extend(faults::findings(&faults, &timeline));
@@ -97,14 +97,14 @@ fn failed_audit(why: &ClientError) -> Audit {
 }
 
 /// Creates the customers of the plan, with the title and topic that the scenario needs.
-fn crowd(plan: &Plan, wares: &Wares, books: &[Book]) -> Result<Crowd, ClientError> {
+fn crowd(plan: &Plan, title_picker: &TitlePicker, books: &[Book]) -> Result<Crowd, ClientError> {
     let title = match plan.title {
         Some(id) => {
             books.iter().find(|book| book.id.0 == id).map(|book| (book.id, book.topic.clone())).ok_or_else(|| {
                 ClientError::new(format!("title {id}: it is not among the first {} titles of the shop", plan.titles))
             })?
         }
-        None => (wares.fullest().id, wares.fullest().topic.as_deref().map(str::to_owned)),
+        None => (title_picker.fullest().id, title_picker.fullest().topic.as_deref().map(str::to_owned)),
     };
     let (title, topic): (ItemId, Option<String>) = title;
     let topic = plan.topic.clone().or(topic).unwrap_or_default();

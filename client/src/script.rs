@@ -2,7 +2,7 @@
 
 use crate::plan::Scenario;
 use crate::question::{Purchase, Question};
-use crate::wares::{Title, Wares};
+use crate::title_picker::{Title, TitlePicker};
 use domain::ItemId;
 use rand::rngs::SmallRng;
 use rand::{RngExt, SeedableRng};
@@ -78,11 +78,11 @@ impl Crowd {
 
 impl Customer {
     /// Returns the next request of this customer.
-    pub(crate) fn next(&mut self, wares: &Wares) -> Question {
+    pub(crate) fn next(&mut self, title_picker: &TitlePicker) -> Question {
         match &mut self.behaviour {
             Behaviour::Always(question) => question.clone(),
             Behaviour::Browse => {
-                let title = wares.popular(&mut self.choices);
+                let title = title_picker.popular(&mut self.choices);
                 let searches = self.choices.random_ratio(1, SEARCHES_ONE_IN);
                 match title {
                     Title { topic: Some(topic), .. } if searches => Question::Search(topic.clone()),
@@ -91,7 +91,7 @@ impl Customer {
             }
             Behaviour::Mixed(at) => match at.take() {
                 None => {
-                    let title = wares.popular(&mut self.choices);
+                    let title = title_picker.popular(&mut self.choices);
                     *at = Some((title.id, if title.topic.is_some() { Step::Lookup } else { Step::Buy }));
                     title.topic.clone().map_or(Question::Lookup(title.id), Question::Search)
                 }
@@ -106,11 +106,11 @@ impl Customer {
                 self.buy(id)
             }
             Behaviour::BuyAny => {
-                let id = wares.any(&mut self.choices).id;
+                let id = title_picker.any(&mut self.choices).id;
                 self.buy(id)
             }
             Behaviour::CheckOutAny => {
-                let id = wares.any(&mut self.choices).id;
+                let id = title_picker.any(&mut self.choices).id;
                 Question::FillCart(self.purchase(id))
             }
             Behaviour::Lists(list, reads) => {
@@ -136,12 +136,12 @@ impl Customer {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::wares::tests::book;
+    use crate::title_picker::tests::book;
     use std::collections::BTreeSet;
 
-    fn wares() -> Wares {
+    fn title_picker() -> TitlePicker {
         let books: Vec<_> = (1..=20).map(|id| book(id, if id == 20 { None } else { Some("measuring") }, 5)).collect();
-        Wares::of(&books, 3).expect("there are books")
+        TitlePicker::of(&books, 3).expect("there are books")
     }
 
     fn crowd(scenario: Scenario, nonce: u64) -> Crowd {
@@ -149,8 +149,8 @@ mod tests {
     }
 
     fn questions(scenario: Scenario, number: u64, nonce: u64) -> Vec<Question> {
-        let (wares, mut customer) = (wares(), crowd(scenario, nonce).customer(number));
-        (0..600).map(|_| customer.next(&wares)).collect()
+        let (title_picker, mut customer) = (title_picker(), crowd(scenario, nonce).customer(number));
+        (0..600).map(|_| customer.next(&title_picker)).collect()
     }
 
     fn keys(questions: &[Question]) -> BTreeSet<Uuid> {

@@ -18,7 +18,7 @@ use std::time::Duration;
 use tokio::net::TcpStream;
 
 /// Timeout of a request.
-pub(crate) const PATIENCE: Duration = Duration::from_secs(10);
+pub(crate) const REQUEST_TIMEOUT: Duration = Duration::from_secs(10);
 /// Books in one page of a listing: the maximum that the shop returns.
 const PAGE_SIZE: usize = 1000;
 
@@ -76,7 +76,7 @@ impl Connection {
     /// Sends a request and reads the whole answer.
     pub(crate) async fn ask(&mut self, question: &Question) -> Answer {
         let asked = self.send(reading::request(question));
-        match tokio::time::timeout(PATIENCE, asked).await {
+        match tokio::time::timeout(REQUEST_TIMEOUT, asked).await {
             Ok(Ok(raw)) => {
                 Answer { said: reading::read(question, raw.status, &raw.body), cached: raw.cached, cookie: raw.cookie }
             }
@@ -87,7 +87,7 @@ impl Connection {
             Err(_) => {
                 // The rest of this answer must not be taken for that of the next request.
                 self.sender = None;
-                let why = format!("no answer within {} s", PATIENCE.as_secs());
+                let why = format!("no answer within {} s", REQUEST_TIMEOUT.as_secs());
                 Failed { why, definite: false }.into()
             }
         }
@@ -103,7 +103,7 @@ impl Connection {
         while books.len() < most {
             let limit = PAGE_SIZE.min(most - books.len());
             let path = format!("/api/v1/books?limit={limit}{cursor}");
-            let sent = tokio::time::timeout(PATIENCE, self.send(reading::Line::get(path))).await;
+            let sent = tokio::time::timeout(REQUEST_TIMEOUT, self.send(reading::Line::get(path))).await;
             let raw = sent.map_err(|_| ClientError::during(doing, "no answer"))?;
             let raw = raw.map_err(|why| ClientError::during(doing, why))?;
             if raw.status != StatusCode::OK {

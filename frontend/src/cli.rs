@@ -53,9 +53,9 @@ pub fn run(arguments: Vec<OsString>) -> ExitCode {
     let cli = Cli::parse_from(arguments);
     let Cli { shop, command: Command::Serve(Serve { name, cache, currency, url }) } = cli;
     command_line::run("frontend", async move {
-        let place = shop.place(Tier::Frontend, &name)?;
-        let certificate = place.roster.certificate().cloned().map(Certificate::open).transpose();
+        let replica = shop.config(Tier::Frontend, &name)?;
+        let certificate = replica.roster.certificate().cloned().map(Certificate::open).transpose();
         let certificate = certificate.map_err(|error| Fatal::Usage(error.to_string()))?.map(Arc::new);
-        start::run(place, Settings { cache, currency, url, certificate }, shop.env).await
+        start::run(replica, Settings { cache, currency, url, certificate }, shop.env).await
     })
 }

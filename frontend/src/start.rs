@@ -30,7 +30,7 @@ use actix_web::web::{self, Data, ServiceConfig};
 use cluster::{Member, MembershipSetting, Roster, Secrets, Tier};
 use membership::{Membership, View};
 use placement::home::Homes;
-use serve::command_line::{Fatal, Place};
+use serve::command_line::{Fatal, ReplicaConfig};
 use serve::endpoint::{self, Endpoint, Listed};
 use serve::server::Bound;
 use serve::{Caller, Certificate, ErrorStyle, Limits, Readiness, ServeError, Server, ShopUrl, clock, telemetry};
@@ -75,8 +75,8 @@ pub struct Settings {
 ///
 /// # Errors
 /// If the frontend can't listen, or fails while running.
-pub async fn run(place: Place, settings: Settings, env_cfg: PathBuf) -> Result<(), Fatal> {
-    let Place { roster, secrets, member, paths } = place;
+pub async fn run(replica: ReplicaConfig, settings: Settings, env_cfg: PathBuf) -> Result<(), Fatal> {
+    let ReplicaConfig { roster, secrets, member, paths } = replica;
     telemetry::start(member.name.as_str());
     let members = |tier| roster.of(tier).cloned().collect();
     let tiers = Tiers {

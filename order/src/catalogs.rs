@@ -26,7 +26,7 @@ pub(crate) struct Catalogs {
     fleet: Fleet,
     homes: Homes,
     caller: Caller,
-    lanes: BTreeMap<ReplicaName, BatchQueue<Purchase, Result<CommittedSale, Refused>>>,
+    queues: BTreeMap<ReplicaName, BatchQueue<Purchase, Result<CommittedSale, Refused>>>,
     unanswered: Arc<Unanswered<ReplicaName>>,
     started: Instant,
 }
@@ -34,12 +34,12 @@ pub(crate) struct Catalogs {
 impl Catalogs {
     pub(crate) fn new(caller: Caller, members: Vec<Member>, homes: Homes) -> Self {
         let limits = BatchLimits { deadline: QUICK_TIMEOUT, ..BatchLimits::default() };
-        let lane = |member: &Member| {
+        let queue = |member: &Member| {
             (member.name.clone(), BatchQueue::new(caller.clone(), member.clone(), "/internal/reserve", limits))
         };
-        let lanes = members.iter().map(lane).collect();
+        let queues = members.iter().map(queue).collect();
         let fleet = Fleet::watch(caller.clone(), members);
-        Self { fleet, homes, caller, lanes, unanswered: Arc::default(), started: Instant::now() }
+        Self { fleet, homes, caller, queues, unanswered: Arc::default(), started: Instant::now() }
     }
 
     /// The ready catalogs.
@@ -63,7 +63,7 @@ impl Catalogs {
     pub(crate) async fn sell(&self, purchase: &Purchase, pace: Pace) -> Result<CommittedSale, Refused> {
         let mut requests = self.unanswered.begin(purchase.order, self.started.elapsed());
         if purchase.repeated && !requests.has_unanswered() {
-            requests.may_have_asked(self.lanes.keys().cloned());
+            requests.may_have_asked(self.queues.keys().cloned());
         }
         let mut sold = self.sell_anywhere(purchase, pace, &mut requests).await;
         // Sold out is final only when each catalog that may have sold the order before says so.
@@ -80,7 +80,7 @@ impl Catalogs {
 
     /// Records that a catalog sold `order`, but this replica could not store the sale.
     pub(crate) fn not_stored(&self, order: OrderId) {
-        self.unanswered.not_stored(order, self.lanes.keys().cloned(), self.started.elapsed());
+        self.unanswered.not_stored(order, self.queues.keys().cloned(), self.started.elapsed());
     }
 
     async fn sell_anywhere(
@@ -146,9 +146,9 @@ impl Catalogs {
     ) -> Result<Result<CommittedSale, Refused>, CallError> {
         requests.record_request(catalog.name.clone());
         let purchase = Purchase { repeated: false, ..purchase.clone() };
-        // Probes are ignored here: they would make the request give up too soon on a catalog that is only busy.
-        let answer = match (pace, self.lanes.get(&catalog.name)) {
-            (Pace::Quick, Some(lane)) => lane.ask(purchase).await,
+        // No `Fleet::while_up` here: a busy catalog can miss its health probes, and the request would be abandoned too early.
+        let answer = match (pace, self.queues.get(&catalog.name)) {
+            (Pace::Quick, Some(queue)) => queue.ask(purchase).await,
             _ => self.caller.post(catalog, "/internal/reserve/alone", &purchase, PATIENT_TIMEOUT).await,
         };
         match &answer {

@@ -3,7 +3,7 @@
 use crate::catalogs::Catalogs;
 use crate::closed_actors::ClosedActors;
 use crate::full_disk::FullDisk;
-use crate::store::{Orders, Store};
+use crate::store::{OrderTables, Store};
 use domain::fulfilment::{AdvanceOrder, Fulfilment};
 use domain::order::{OrderState, Outcome, Purchase, Receipt};
 use domain::sale::{CommittedSale, RecordedSale, Refused, SaleRef};
@@ -22,9 +22,9 @@ const REPLICATION_WAIT: Duration = Duration::from_millis(250);
 /// The purchases of this replica. Cheap to clone.
 #[derive(Clone)]
 pub(crate) struct Checkout {
-    pub(crate) replica: Replica<Orders>,
+    pub(crate) replica: Replica<OrderTables>,
     pub(crate) store: Store,
-    pub(crate) links: Links<Orders>,
+    pub(crate) links: Links<OrderTables>,
     pub(crate) catalogs: Catalogs,
     /// Catalog actors whose sales are refused.
     pub(crate) closed_actors: ClosedActors,
@@ -34,7 +34,7 @@ pub(crate) struct Checkout {
 }
 
 impl Checkout {
-    pub(crate) fn new(replica: Replica<Orders>, links: Links<Orders>, catalogs: Catalogs) -> Self {
+    pub(crate) fn new(replica: Replica<OrderTables>, links: Links<OrderTables>, catalogs: Catalogs) -> Self {
         let (closed_actors, locks, full_disk) = (ClosedActors::default(), KeyedLock::default(), FullDisk::default());
         let store = Store::of(&replica);
         Self { replica, store, links, catalogs, closed_actors, locks, full_disk }
@@ -44,8 +44,7 @@ impl Checkout {
     /// [`Refused::NeedsPatience`]. The results are in the order of the purchases.
     pub(crate) async fn buy_batch(&self, purchases: Vec<Purchase>) -> Vec<Outcome> {
         let ids: Vec<OrderId> = purchases.iter().map(|purchase| purchase.order).collect();
-        // One query for all. If an order is stored a moment later, the catalogs have sold it before, and answer with the same
-        // sale.
+        // One query for the batch. It is safe to miss an order that is stored just afterwards: the catalog returns the same sale.
         let stored = self.load_orders(&ids).await;
         let buy = |purchase: Purchase| {
             let stored = stored.as_ref().map(|stored| stored.get(&purchase.order).cloned()).map_err(Clone::clone);
@@ -54,7 +53,7 @@ impl Checkout {
                     // The first request may have to wait for other replicas, and a batch must not wait with it.
                     return Err(Refused::NeedsPatience { item: purchase.basket.first(), unsure: false });
                 }
-                self.locks.run_locked(purchase.order, self.show_or_sell(purchase, stored?, Pace::Quick)).await
+                self.locks.run_locked(purchase.order, self.replay_or_sell(purchase, stored?, Pace::Quick)).await
             }
         };
         join_all(purchases.into_iter().map(buy)).await
@@ -65,7 +64,7 @@ impl Checkout {
         let order = purchase.order;
         let bought = async {
             let stored = self.load_orders(&[order]).await?.remove(&order);
-            self.show_or_sell(purchase, stored, Pace::Patient).await
+            self.replay_or_sell(purchase, stored, Pace::Patient).await
         };
         self.locks.run_locked(order, bought).await
     }
@@ -84,7 +83,7 @@ impl Checkout {
     }
 
     /// Answers with the stored order, or sells and stores it.
-    async fn show_or_sell(&self, purchase: Purchase, stored: Option<StoredOrder>, pace: Pace) -> Outcome {
+    async fn replay_or_sell(&self, purchase: Purchase, stored: Option<StoredOrder>, pace: Pace) -> Outcome {
         let purchase = match purchase_step(purchase, stored) {
             PurchaseStep::Refuse(refused) => return Err(refused),
             PurchaseStep::Show(stored) => return Ok(self.receipt_after_replication(*stored, Vec::new()).await),
@@ -165,9 +164,9 @@ impl Checkout {
         recorded: RecordedSale,
         confirmed: bool,
     ) -> Result<Option<StoredOrder>, WriteError> {
-        let writing = self.closed_actors.writing().await;
+        let guard = self.closed_actors.lock_for_sale().await;
         for at in recorded.advances.iter().map(|step| step.at).chain([recorded.at]) {
-            if writing.too_late(at) && !self.has_stored_entry(at).await {
+            if guard.is_after_cutoff(at) && !self.has_stored_entry(at).await {
                 return Ok(None);
             }
         }

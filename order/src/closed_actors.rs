@@ -13,7 +13,7 @@ use std::time::{Duration, Instant};
 use tokio::sync::{RwLock, RwLockReadGuard};
 
 /// After this time without a retirement, an actor is accepted again: the retirement was given up.
-const PATIENCE: Duration = Duration::from_mins(1);
+const REOPEN_AFTER: Duration = Duration::from_mins(1);
 
 type Closed = BTreeMap<ActorId, (u64, Instant)>;
 
@@ -22,7 +22,7 @@ type Closed = BTreeMap<ActorId, (u64, Instant)>;
 pub(crate) struct ClosedActors(Arc<RwLock<Closed>>);
 
 /// Held while a sale is written, so that closing an actor waits for it.
-pub(crate) struct Writing<'a>(RwLockReadGuard<'a, Closed>);
+pub(crate) struct SaleGuard<'a>(RwLockReadGuard<'a, Closed>);
 
 impl ClosedActors {
     /// Refuses sales of `actor` after entry `after`. Returns when none is being written any more.
@@ -49,19 +49,19 @@ impl ClosedActors {
             return;
         }
         let mut closed = self.0.write().await;
-        closed.retain(|actor, (_, since)| retired.contains_key(actor) || since.elapsed() < PATIENCE);
+        closed.retain(|actor, (_, since)| retired.contains_key(actor) || since.elapsed() < REOPEN_AFTER);
         closed.extend(retired.iter().map(|(actor, end)| (*actor, (end.seq, Instant::now()))));
     }
 
-    /// Takes the lock that must be held while a sale is written.
-    pub(crate) async fn writing(&self) -> Writing<'_> {
-        Writing(self.0.read().await)
+    /// Returns a guard that keeps actors from being closed while a sale is stored.
+    pub(crate) async fn lock_for_sale(&self) -> SaleGuard<'_> {
+        SaleGuard(self.0.read().await)
     }
 }
 
-impl Writing<'_> {
-    /// Whether this sale comes too late, unless it is stored already.
-    pub(crate) fn too_late(&self, at: SaleRef) -> bool {
+impl SaleGuard<'_> {
+    /// Whether the sale's actor is closed, and the sale comes after its last accepted entry.
+    pub(crate) fn is_after_cutoff(&self, at: SaleRef) -> bool {
         self.0.get(&at.actor).is_some_and(|(after, _)| at.seq > *after)
     }
 }
@@ -77,7 +77,7 @@ mod tests {
     #[tokio::test]
     async fn a_sale_after_the_end_comes_too_late_until_the_actor_is_open_again() {
         let closed_actors = ClosedActors::default();
-        let late = async |seq| closed_actors.writing().await.too_late(SaleRef { actor: ACTOR, seq });
+        let late = async |seq| closed_actors.lock_for_sale().await.is_after_cutoff(SaleRef { actor: ACTOR, seq });
         assert!(!late(8).await);
         closed_actors.close(ACTOR, 7).await;
         assert_eq!((late(7).await, late(8).await), (false, true));
@@ -92,11 +92,11 @@ mod tests {
     #[tokio::test]
     async fn a_closing_waits_for_the_sale_that_is_being_written() {
         let closed_actors = ClosedActors::default();
-        let writing = closed_actors.writing().await;
+        let guard = closed_actors.lock_for_sale().await;
         let closing = closed_actors.close(ACTOR, 7);
         tokio::pin!(closing);
         assert!(futures::poll!(&mut closing).is_pending());
-        drop(writing);
+        drop(guard);
         closing.await;
     }
 }

@@ -14,7 +14,7 @@ const INTERVAL: Duration = Duration::from_secs(1);
 /// Time between two deletions of data whose purchases made no order.
 const CLEANING_INTERVAL: Duration = Duration::from_hours(1);
 /// Maximum time for a peer to answer.
-const DEADLINE: Duration = Duration::from_secs(2);
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// Fetches missing data, and deletes what no order needs, as long as the replica runs.
 pub(crate) async fn keep_fetching(checkout: Checkout) {
@@ -55,7 +55,8 @@ async fn fetch(checkout: &Checkout) -> Result<(), String> {
 
 async fn ask_peers(checkout: &Checkout, id: CustomerId) -> Option<Vec<u8>> {
     for peer in checkout.links.ready_peers() {
-        let answer = checkout.catalogs.caller().get_bytes(&peer, &format!("/internal/customers/{id}"), DEADLINE).await;
+        let answer =
+            checkout.catalogs.caller().get_bytes(&peer, &format!("/internal/customers/{id}"), REQUEST_TIMEOUT).await;
         match answer {
             Ok(sealed) => return Some(sealed),
             Err(error) => tracing::debug!(%id, %error, "a peer does not send the data of a customer"),

@@ -15,7 +15,7 @@ use replica::HeadsReport;
 use serve::CallError;
 use std::time::Duration;
 
-const DEADLINE: Duration = Duration::from_secs(2);
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(2);
 /// Time between two rounds.
 const EVERY: Duration = Duration::from_secs(1);
 /// Maximum sales per request.
@@ -42,7 +42,7 @@ async fn look(
     catalog: &Member,
 ) -> Result<(), CallError> {
     let caller = checkout.catalogs.caller();
-    let heads: HeadsReport = caller.get(catalog, "/internal/journal/heads", DEADLINE).await?;
+    let heads: HeadsReport = caller.get(catalog, "/internal/journal/heads", REQUEST_TIMEOUT).await?;
     checkout.closed_actors.apply_retirements(&heads.held.retired).await;
     for (actor, head) in heads.held.heads {
         let listed = comparison.due(&catalog.name, actor);
@@ -50,7 +50,7 @@ async fn look(
         compare(comparison, checkout, catalog, (actor, retired), &listed).await?;
         if let Some(after) = comparison.list_after(actor, head.seq) {
             let path = format!("/internal/sales?actor={actor}&after={after}");
-            comparison.list(&catalog.name, actor, caller.get(catalog, &path, DEADLINE).await?);
+            comparison.list(&catalog.name, actor, caller.get(catalog, &path, REQUEST_TIMEOUT).await?);
         }
     }
     Ok(())
@@ -69,7 +69,7 @@ async fn compare(
     let Ok(seen) = checkout.store.sales_between(actor, first, last).await else { return Ok(()) };
     for orders in missing(listed, &seen).chunks(MAX) {
         let sales: Vec<RecordedSale> =
-            checkout.catalogs.caller().post(catalog, "/internal/sales/read", orders, DEADLINE).await?;
+            checkout.catalogs.caller().post(catalog, "/internal/sales/read", orders, REQUEST_TIMEOUT).await?;
         let complete = is_complete(orders, &sales);
         let placed = sales.into_iter().map(|recorded| checkout.store_order(recorded, false));
         let placed = futures::future::join_all(placed).await;

@@ -6,11 +6,11 @@ use crate::events::Events;
 use crate::http::{self, AppState};
 use crate::missing_customers::{fetch_missing, keep_fetching};
 use crate::roll_forward::roll_forward;
-use crate::store::{JOURNALLED, Orders};
+use crate::store::{JOURNALLED, OrderTables};
 use cluster::{Member, Tier};
 use placement::home::Homes;
 use replica::{Links, Replica, Setup, SizeLimit};
-use serve::command_line::{Fatal, Place};
+use serve::command_line::{Fatal, ReplicaConfig};
 use serve::{Caller, Fleet, Limits, Readiness, Server};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicI64, Ordering};
@@ -20,9 +20,9 @@ use std::time::{Duration, Instant};
 const PEER_STARTUP_WAIT: Duration = Duration::from_millis(400);
 
 /// Serves until the process is told to stop. All accepted requests are on disk when it returns.
-pub(crate) async fn serve(place: Place, room: Option<SizeLimit>) -> Result<(), Fatal> {
-    let setup = Setup::new(&place, JOURNALLED, room);
-    let Place { roster, secrets, member, .. } = place;
+pub(crate) async fn serve(config: ReplicaConfig, room: Option<SizeLimit>) -> Result<(), Fatal> {
+    let setup = Setup::new(&config, JOURNALLED, room);
+    let ReplicaConfig { roster, secrets, member, .. } = config;
     serve::telemetry::start(member.name.as_str());
     let readiness = Readiness::new(&member.name);
     readiness.set_roster(&roster);
@@ -31,7 +31,7 @@ pub(crate) async fn serve(place: Place, room: Option<SizeLimit>) -> Result<(), F
     let catalogs: Vec<Member> = roster.of(Tier::Catalog).cloned().collect();
     let homes = Homes::of(roster.store().is_some());
 
-    let tables = Orders::new(member.name.clone());
+    let tables = OrderTables::new(member.name.clone());
     let (replica, writer) = Replica::start(setup, tables, caller.clone(), readiness.clone())?;
 
     let links =
@@ -55,7 +55,7 @@ pub(crate) async fn serve(place: Place, room: Option<SizeLimit>) -> Result<(), F
 }
 
 /// Rejoins the tier: reports this replica ready once it has read the entries that it missed. If no peer answers, its own data
-/// is enough, because the catalogs answer repeated sales.
+/// is enough, because a catalog returns the existing sale for a repeated purchase: a missing order is not sold again.
 async fn return_to_service(checkout: Checkout, peers: Vec<Member>, readiness: Readiness) {
     readiness.hold("catching-up", "reading what the other replicas wrote meanwhile");
     readiness.release("starting");

@@ -1,6 +1,6 @@
 //! The order replicas' part of `bookend store copy`.
 
-use crate::store::{JOURNALLED, KIND, Orders, Store, customers_page};
+use crate::store::{JOURNALLED, KIND, OrderTables, Store, customers_page};
 use ::serve::command_line::Fatal;
 use futures::future::try_join_all;
 use journal::ActorId;
@@ -26,15 +26,15 @@ pub struct CopiedOrders {
 /// If the data can't be copied.
 pub fn copy_store(copy: &StoreCopy) -> Result<CopiedOrders, Fatal> {
     let sources = copy.sources(KIND)?;
-    let place = copy.target(KIND)?;
-    let copied = copy_journals(copy, &sources, &place, (JOURNALLED, || Orders::new(place.member.name.clone())))?;
+    let config = copy.target(KIND)?;
+    let copied = copy_journals(copy, &sources, &config, (JOURNALLED, || OrderTables::new(config.member.name.clone())))?;
     let done = copy_customers(&copied, &sources).and_then(|()| check(&copied));
     copied.close();
     done
 }
 
 /// Copies the data of customers, which is in no journal. Their orders may still be missing here.
-fn copy_customers(copied: &Copied<Orders>, sources: &[Source]) -> Result<(), Fatal> {
+fn copy_customers(copied: &Copied<OrderTables>, sources: &[Source]) -> Result<(), Fatal> {
     for source in sources {
         let mut after = None;
         loop {
@@ -48,7 +48,7 @@ fn copy_customers(copied: &Copied<Orders>, sources: &[Source]) -> Result<(), Fat
     Ok(())
 }
 
-fn check(copied: &Copied<Orders>) -> Result<CopiedOrders, Fatal> {
+fn check(copied: &Copied<OrderTables>) -> Result<CopiedOrders, Fatal> {
     let store = Store::of(&copied.replica);
     let report = copied.wait(store.check())?;
     if let Some(difference) = report.differences.first() {

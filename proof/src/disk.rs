@@ -113,8 +113,8 @@ impl<M: Tables> Disk<M> {
         let me = self.identity.ok_or("a replica without a name was asked to write")?;
         let mut draft = Draft::new(me, self.held.clone());
         for run in arrived {
-            let held = draft.compares(run).and_then(|(actor, seq)| self.hash_at(actor, seq));
-            draft.take(run, held).map_err(|error| error.to_string())?;
+            let held = draft.entry_to_compare(run).and_then(|(actor, seq)| self.hash_at(actor, seq));
+            draft.accept_run(run, held).map_err(|error| error.to_string())?;
         }
         if let Some((why, held)) = draft.end(&self.held) {
             self.held = held;

@@ -1,6 +1,6 @@
 //! Audits of a whole shop: all replicas agree, no unit is lost or sold twice, and no order disappears.
 
-use crate::{Bought, Cluster, awaits};
+use crate::{Bought, Cluster, wait_until};
 use ::cluster::Tier;
 use public_api::classic::{Item, Items};
 use std::collections::{BTreeMap, BTreeSet};
@@ -70,7 +70,7 @@ impl Cluster {
     /// If a replica is still incomplete after `deadline`.
     pub async fn wait_for_complete_carts(&self, deadline: Duration) {
         for name in self.names(Tier::Cart) {
-            awaits(deadline, &format!("nothing is lacking at {name}"), async || {
+            wait_until(deadline, &format!("nothing is lacking at {name}"), async || {
                 let ready = self.get(name, "/readyz").await;
                 if ready.json()["detail"]["whole"] == true { Ok(()) } else { Err(ready.text) }
             })
@@ -83,7 +83,7 @@ impl Cluster {
     /// # Panics
     /// If an index is still incomplete after `deadline`.
     pub async fn wait_for_search_index(&self, deadline: Duration) {
-        awaits(deadline, "every catalog finds all books", async || {
+        wait_until(deadline, "every catalog finds all books", async || {
             let mut found = Vec::new();
             for name in self.names(Tier::Catalog) {
                 let detail = self.get(name, "/readyz").await.json()["detail"].clone();
@@ -101,7 +101,7 @@ impl Cluster {
     /// # Panics
     /// With the differences, if they still differ after `deadline`.
     pub async fn wait_for_agreement(&self, deadline: Duration) {
-        awaits(deadline, "all replicas agree", async || {
+        wait_until(deadline, "all replicas agree", async || {
             let mut shelves = Vec::new();
             for name in self.names(Tier::Catalog) {
                 let items = self.shelf(name).await?.into_iter().map(|item| format!("{item:?}"));
@@ -131,7 +131,7 @@ impl Cluster {
         let wanted = if self.roster().store().is_some() { 1 } else { desks.len() as u64 };
         let mut bought = Vec::new();
         for desk in &desks {
-            awaits(SETTLES_WITHIN, "an order has a copy at every order replica", async || {
+            wait_until(SETTLES_WITHIN, "an order has a copy at every order replica", async || {
                 let key = Uuid::new_v4().to_string();
                 let order = self.operator().buys(desk, item, 1, &key).await.map_err(|answer| answer.to_string())?;
                 let copies = order.copies;
@@ -164,7 +164,7 @@ impl Cluster {
     /// With each book of which units are missing or were sold twice.
     pub async fn conserves(&self, stocked: &BTreeMap<u32, u64>) {
         let first = self.names(Tier::Catalog)[0];
-        awaits(SETTLES_WITHIN, "all units are sold or left", async || {
+        wait_until(SETTLES_WITHIN, "all units are sold or left", async || {
             let sold = self.sold().await;
             let left = self.shelf(first).await?;
             let left: BTreeMap<u32, u64> = left.iter().map(|item| (item.id.0, item.count)).collect();

@@ -1,12 +1,12 @@
 //! Many concurrent customers, who record every answer.
 
-use crate::{Answer, Bought, Cluster, Customer, awaits};
+use crate::{Answer, Bought, Cluster, Customer, wait_until};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::time::Duration;
 use tokio::task::JoinSet;
 
-/// Customers who buy until [`Crowd::goes_home`] is called.
+/// Customers who buy until [`Crowd::stop`] is called.
 #[derive(Debug)]
 pub struct Crowd {
     customers: JoinSet<Ledger>,
@@ -25,11 +25,11 @@ pub struct Ledger {
 
 impl Crowd {
     /// Starts `customers`, who buy single units of `items` in turn, each starting at a different one.
-    pub fn enters(shop: &Cluster, customers: usize, items: &[u32]) -> Self {
+    pub fn start(shop: &Cluster, customers: usize, items: &[u32]) -> Self {
         Self::of((0..customers).map(|_| shop.customer()), items)
     }
 
-    /// Like [`Self::enters`], with these customers.
+    /// Like [`Self::start`], with these customers.
     pub fn of(customers: impl IntoIterator<Item = Customer>, items: &[u32]) -> Self {
         let (bought, closing) = (Arc::<AtomicUsize>::default(), Arc::<AtomicBool>::default());
         let mut set = JoinSet::new();
@@ -44,7 +44,7 @@ impl Crowd {
     /// Waits until `more` further orders have been confirmed.
     pub async fn buys(&self, more: usize) {
         let wanted = self.bought.load(Ordering::Relaxed) + more;
-        awaits(Duration::from_secs(30), &format!("{more} more orders"), async || {
+        wait_until(Duration::from_secs(30), &format!("{more} more orders"), async || {
             let bought = self.bought.load(Ordering::Relaxed);
             if bought >= wanted { Ok(()) } else { Err(format!("{} are missing", wanted - bought)) }
         })
@@ -52,7 +52,7 @@ impl Crowd {
     }
 
     /// Waits until all customers have finished their current purchase, and returns their answers.
-    pub async fn goes_home(self) -> Ledger {
+    pub async fn stop(self) -> Ledger {
         self.closing.store(true, Ordering::Relaxed);
         let mut all = Ledger::default();
         for ledger in self.customers.join_all().await {

@@ -1,7 +1,7 @@
 //! A shop that delivers, writes invoices and sends mail, with its desk and its mail server.
 
 use crate::desk::{at_desk, sends_from};
-use crate::{Answer, Cluster, Customer, awaits};
+use crate::{Answer, Cluster, Customer, wait_until};
 use reqwest::Method;
 use serde_json::{Value, json};
 use smtp_sink::{Received, SmtpSink};
@@ -59,7 +59,7 @@ impl Service {
 
     /// Waits for a mail to this address that contains these words.
     pub async fn mail(&self, to: &str, words: &str) -> Received {
-        awaits(TASK_TIMEOUT, &format!("a mail to {to} with {words:?}"), async || {
+        wait_until(TASK_TIMEOUT, &format!("a mail to {to} with {words:?}"), async || {
             let mails = self.smtp.mails();
             let found = mails.iter().find(|mail| mail.to == to && mail.text.contains(words)).cloned();
             found.ok_or_else(|| format!("{} other mails", mails.len()))
@@ -75,7 +75,7 @@ impl Service {
 
     /// Waits until a page of the desk contains these words.
     pub async fn shows(&self, path: &str, words: &str) -> Answer {
-        awaits(TASK_TIMEOUT, &format!("{path} shows {words:?}"), async || {
+        wait_until(TASK_TIMEOUT, &format!("{path} shows {words:?}"), async || {
             let page = self.desk.opens(path).await;
             if page.text.contains(words) { Ok(page) } else { Err(page.to_string()) }
         })
@@ -89,7 +89,7 @@ pub async fn until_status(status: u16, request: impl AsyncFn() -> Answer) -> Ans
         let answer = request().await;
         if answer.status == 503 { Err(answer.to_string()) } else { Ok(answer) }
     };
-    awaits(TASK_TIMEOUT, "the shop answers", attempt).await.has_status(status).clone()
+    wait_until(TASK_TIMEOUT, "the shop answers", attempt).await.has_status(status).clone()
 }
 
 /// Returns the API's JSON for a customer with a delivery address.

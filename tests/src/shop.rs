@@ -4,7 +4,7 @@
 
 use crate::builder::Database;
 use crate::process::{Process, tail};
-use crate::{Answer, Builder, Customer, Operator, Ports, awaits, bookend};
+use crate::{Answer, Builder, Customer, Operator, Ports, bookend, wait_until};
 use ::cluster::{Member, Paths, ReplicaName, Roster, Secrets, Tier};
 use reqwest::{Client, Method, RequestBuilder};
 use std::collections::BTreeMap;
@@ -154,7 +154,7 @@ impl Cluster {
     pub async fn stop(&self, name: &str) {
         let mut process = self.take(name);
         process.signal("TERM");
-        let status = awaits(STOPS_WITHIN, &format!("{name} stops"), async || {
+        let status = wait_until(STOPS_WITHIN, &format!("{name} stops"), async || {
             process.ended().ok_or_else(|| format!("it runs on\n{}", self.tail_of(name)))
         })
         .await;
@@ -250,7 +250,7 @@ impl Cluster {
 
     /// Waits until a replica is ready for requests.
     pub async fn is_ready(&self, name: &str) {
-        awaits(READY_WITHIN, &format!("{name} is ready"), async || {
+        wait_until(READY_WITHIN, &format!("{name} is ready"), async || {
             if let Some(status) = self.with(name, Process::ended) {
                 panic!("{name} ended with {status} instead of serving\n{}", self.tail_of(name));
             }

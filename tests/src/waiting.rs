@@ -12,7 +12,7 @@ const MAX_PAUSE: Duration = Duration::from_millis(100);
 ///
 /// # Panics
 /// With `what` and the last error, if `probe` does not succeed within `deadline`.
-pub async fn awaits<T>(deadline: Duration, what: &str, mut probe: impl AsyncFnMut() -> Result<T, String>) -> T {
+pub async fn wait_until<T>(deadline: Duration, what: &str, mut probe: impl AsyncFnMut() -> Result<T, String>) -> T {
     let began = Instant::now();
     loop {
         // A probe that starts in time may end after the deadline.

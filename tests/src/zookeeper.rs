@@ -3,7 +3,7 @@
 //! This module only starts and stops the server. Tests that read its nodes need their own client.
 
 use crate::process::Process;
-use crate::{Ports, awaits};
+use crate::{Ports, wait_until};
 use std::fs;
 use std::io::{Read as _, Write as _};
 use std::net::{Ipv4Addr, SocketAddr, TcpStream};
@@ -83,7 +83,7 @@ impl ZooKeeper {
     }
 
     async fn serves(&self) {
-        awaits(SERVES_WITHIN, "ZooKeeper serves", async || {
+        wait_until(SERVES_WITHIN, "ZooKeeper serves", async || {
             let socket = self.socket();
             let said = tokio::task::spawn_blocking(move || read_status(socket))
                 .await

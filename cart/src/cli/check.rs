@@ -1,12 +1,12 @@
 //! `cart check`: compares every object of a replica with its stored digest, its bucket and the category index.
 
 use crate::store::check_offline;
-use serve::command_line::{Fatal, Place};
+use serve::command_line::{Fatal, ReplicaConfig};
 
-pub(super) fn check(place: &Place) -> Result<(), Fatal> {
-    let name = &place.member.name;
-    let (objects, differences) = check_offline(place)?;
-    place.report_differences(&differences, &format!("in {objects} objects"))?;
+pub(super) fn check(config: &ReplicaConfig) -> Result<(), Fatal> {
+    let name = &config.member.name;
+    let (objects, differences) = check_offline(config)?;
+    config.report_differences(&differences, &format!("in {objects} objects"))?;
     println!("{name}: {objects} objects match their digests and indexes");
     Ok(())
 }

@@ -3,7 +3,7 @@
 use super::change::Change;
 use super::map::{invalid_layout, map, moves, print_moves};
 use super::replicas::{CartReplicas, TIMEOUT};
-use serve::command_line::{Fatal, Place};
+use serve::command_line::{Fatal, ReplicaConfig};
 use std::time::{Duration, Instant};
 use wire::cart::{BucketCounts, LayoutReport, Places};
 
@@ -12,11 +12,11 @@ const POLL_INTERVAL: Duration = Duration::from_millis(250);
 /// Time between two progress messages.
 const REPORT_INTERVAL: Duration = Duration::from_secs(2);
 
-pub(super) async fn layout(places: &[Place], change: &Change, dry_run: bool) -> Result<(), Fatal> {
+pub(super) async fn layout(configs: &[ReplicaConfig], change: &Change, dry_run: bool) -> Result<(), Fatal> {
     if change.is_empty() || dry_run {
-        return map(places, change).await;
+        return map(configs, change).await;
     }
-    let replicas = CartReplicas::of(places)?;
+    let replicas = CartReplicas::of(configs)?;
     let (layouts, source) = replicas.layouts().await?;
     let wanted = change.to_request(&layouts, &replicas.members)?;
     let planned = layouts.change(wanted.clone()).map_err(invalid_layout)?;

@@ -5,7 +5,7 @@ use super::replicas::{CartReplicas, TIMEOUT};
 use cluster::Member;
 use futures::future::join_all;
 use placement::{Map, Scratch};
-use serve::command_line::{Fatal, Place};
+use serve::command_line::{Fatal, ReplicaConfig};
 use std::fs;
 use std::io::{BufWriter, Write as _};
 use std::path::Path;
@@ -46,8 +46,8 @@ pub(super) fn print_placements(file: &Path, rule: &str, replicas: u16, input: In
 }
 
 /// Prints the holders of an object under each active layout, and the state that each replica has.
-pub(super) async fn print_holders(places: &[Place], key: &Key) -> Result<(), Fatal> {
-    let replicas = CartReplicas::of(places)?;
+pub(super) async fn print_holders(configs: &[ReplicaConfig], key: &Key) -> Result<(), Fatal> {
+    let replicas = CartReplicas::of(configs)?;
     let (layouts, _) = replicas.layouts().await?;
     let bucket = Places::bucket_of(key);
     println!("{key} is in bucket {bucket}.");

@@ -3,12 +3,12 @@
 use super::change::Change;
 use super::replicas::CartReplicas;
 use placement::{Balance, Load, Moves, balance, movement};
-use serve::command_line::{Fatal, Place};
+use serve::command_line::{Fatal, ReplicaConfig};
 use std::collections::BTreeMap;
 use wire::cart::{BucketCounts, COPIES, Layout, LayoutChangeError};
 
-pub(super) async fn map(places: &[Place], change: &Change) -> Result<(), Fatal> {
-    let replicas = CartReplicas::of(places)?;
+pub(super) async fn map(configs: &[ReplicaConfig], change: &Change) -> Result<(), Fatal> {
+    let replicas = CartReplicas::of(configs)?;
     let (layouts, _) = replicas.layouts().await?;
     let counts = replicas.bucket_counts().await;
     print_layout(layouts.now(), &counts)?;

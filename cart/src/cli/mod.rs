@@ -103,7 +103,7 @@ pub fn run(arguments: Vec<OsString>) -> ExitCode {
 
 async fn command(cli: Cli) -> Result<(), Fatal> {
     let shop = cli.shop;
-    let places = || shop.places(Tier::Cart, None);
+    let configs = || shop.configs(Tier::Cart, None);
     match cli.command {
         Command::Serve { serving: Serving { name, most_data_mib }, forget_after, address, zookeeper } => {
             let newcomer = match (address, zookeeper) {
@@ -114,23 +114,23 @@ async fn command(cli: Cli) -> Result<(), Fatal> {
             };
             let forget_after = Duration::from_secs(forget_after);
             match newcomer {
-                Some(Newcomer { place, name: _taken }) => {
-                    crate::serve::serve(place, Origin::ZooKeeper, most_data_mib, forget_after).await
+                Some(Newcomer { config, name: _taken }) => {
+                    crate::serve::serve(config, Origin::ZooKeeper, most_data_mib, forget_after).await
                 }
                 None => {
-                    crate::serve::serve(shop.place(Tier::Cart, &name)?, Origin::EnvCfg, most_data_mib, forget_after)
+                    crate::serve::serve(shop.config(Tier::Cart, &name)?, Origin::EnvCfg, most_data_mib, forget_after)
                         .await
                 }
             }
         }
-        Command::Check { name } => check::check(&shop.place(Tier::Cart, &name)?),
+        Command::Check { name } => check::check(&shop.config(Tier::Cart, &name)?),
         Command::Copies(copies) => copies.run(&shop, KIND),
-        Command::Map { change } => map::map(&places()?, &change).await,
-        Command::Layout { change, dry_run } => layout::layout(&places()?, &change, dry_run).await,
+        Command::Map { change } => map::map(&configs()?, &change).await,
+        Command::Layout { change, dry_run } => layout::layout(&configs()?, &change, dry_run).await,
         Command::Where { map: Some(file), rule: Some(rule), replicas, input: Some(input), .. } => {
             locate::print_placements(&file, &rule, replicas, input)
         }
-        Command::Where { key: Some(key), .. } => locate::print_holders(&places()?, &key).await,
+        Command::Where { key: Some(key), .. } => locate::print_holders(&configs()?, &key).await,
         Command::Where { .. } => Err(Fatal::Usage("name an object, or a map, a rule and an input".into())),
     }
 }

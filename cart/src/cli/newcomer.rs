@@ -1,7 +1,7 @@
 //! A cart replica that env.cfg does not name. It registers in ZooKeeper, where the others find it.
 
 use cluster::{Ensemble, Member, MembershipSetting, Paths, ReplicaName, Roster, Secrets, Tier};
-use serve::command_line::{Fatal, Place, ShopArgs};
+use serve::command_line::{Fatal, ReplicaConfig, ShopArgs};
 use std::fs::{self, File};
 use std::io;
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr, TcpListener, UdpSocket};
@@ -11,7 +11,7 @@ pub(super) const AUTO: &str = "auto";
 
 /// A replica outside env.cfg.
 pub(super) struct Newcomer {
-    pub(super) place: Place,
+    pub(super) config: ReplicaConfig,
     /// While this file is open, no other replica with the same data directory gets the name.
     pub(super) name: File,
 }
@@ -35,7 +35,7 @@ impl Newcomer {
             Ok(others) if others.store().is_some() => others.with(member.clone()),
             _ => Roster::alone(member.clone(), MembershipSetting::ZooKeeper(zookeeper)),
         };
-        Ok(Self { place: Place { roster, paths, secrets, member }, name: file })
+        Ok(Self { config: ReplicaConfig { roster, paths, secrets, member }, name: file })
     }
 
     /// Returns a replica with the first name that neither env.cfg nor another process uses. By default, it listens at a free
@@ -58,7 +58,7 @@ impl Newcomer {
         let address = address.map_or_else(|| free_address(&roster), Ok).map_err(no_address)?;
         let member = member(name, address);
         let roster = roster.with(member.clone());
-        Ok(Self { place: Place { roster, paths, secrets, member }, name: file })
+        Ok(Self { config: ReplicaConfig { roster, paths, secrets, member }, name: file })
     }
 }
 
@@ -123,12 +123,12 @@ mod tests {
         Secrets::open(&shop.data).expect("created");
         let start = || Newcomer::auto(&shop, None).map_err(|error| error.to_string()).expect("a name is free");
         let (first, second) = (start(), start());
-        assert_eq!([&first, &second].map(|one| one.place.member.name.as_str()), ["cartB", "cartD"]);
-        assert_ne!(first.place.member.port, second.place.member.port);
-        assert!(first.place.member.ip.is_loopback(), "the others are on this machine");
-        assert_eq!(first.place.roster.of(Tier::Cart).map(|one| one.letter).collect::<String>(), "ABC");
+        assert_eq!([&first, &second].map(|one| one.config.member.name.as_str()), ["cartB", "cartD"]);
+        assert_ne!(first.config.member.port, second.config.member.port);
+        assert!(first.config.member.ip.is_loopback(), "the others are on this machine");
+        assert_eq!(first.config.roster.of(Tier::Cart).map(|one| one.letter).collect::<String>(), "ABC");
         drop(first);
-        assert_eq!(start().place.member.name.as_str(), "cartB");
+        assert_eq!(start().config.member.name.as_str(), "cartB");
 
         let zookeeper = "127.0.0.1:2181".parse().expect("an address");
         let again = Newcomer::named(&shop, "cartD", "127.0.0.1:8099".parse().expect("an address"), zookeeper);

@@ -2,7 +2,7 @@
 
 use cluster::Member;
 use futures::future::join_all;
-use serve::command_line::{Fatal, Place};
+use serve::command_line::{Fatal, ReplicaConfig};
 use serve::{CallError, Caller};
 use std::time::Duration;
 use wire::cart::{BucketCounts, LayoutReport, Layouts};
@@ -17,10 +17,10 @@ pub(super) struct CartReplicas<'a> {
 }
 
 impl<'a> CartReplicas<'a> {
-    pub(super) fn of(places: &'a [Place]) -> Result<Self, Fatal> {
-        let first = places.first().ok_or_else(|| Fatal::Usage("env.cfg has no cart replica".into()))?;
+    pub(super) fn of(configs: &'a [ReplicaConfig]) -> Result<Self, Fatal> {
+        let first = configs.first().ok_or_else(|| Fatal::Usage("env.cfg has no cart replica".into()))?;
         let caller = Caller::new(&first.secrets, &first.member.name);
-        Ok(Self { caller, members: places.iter().map(|place| &place.member).collect() })
+        Ok(Self { caller, members: configs.iter().map(|config| &config.member).collect() })
     }
 
     /// Returns the latest layouts that any answering replica knows, and that replica.

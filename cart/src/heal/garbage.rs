@@ -7,7 +7,7 @@
 //! A frontend writes back a state that it read within a minute or not at all (`frontend/src/tiers/objects.rs`). That is far
 //! less than the default of `serve --forget-after`.
 
-use super::{DEADLINE, HealError, PORTION, Peers};
+use super::{HealError, PORTION, Peers, REQUEST_TIMEOUT};
 use crate::layout_status::LayoutStatus;
 use futures::future::try_join_all;
 use serve::clock;
@@ -49,7 +49,8 @@ async fn forget_once(peers: &Peers, layout_status: &LayoutStatus, after: Duratio
         let confirmed = confirmed(peers, layout_status, candidates).await?;
         forgotten += confirmed.len();
         let others = peers.fleet.members().iter();
-        let told = others.map(|to| peers.caller.post::<_, ()>(to, "/internal/objects/forget", &confirmed, DEADLINE));
+        let told =
+            others.map(|to| peers.caller.post::<_, ()>(to, "/internal/objects/forget", &confirmed, REQUEST_TIMEOUT));
         try_join_all(told).await?;
         peers.app.objects.forget(confirmed, None).await?;
     }
@@ -67,7 +68,7 @@ async fn confirmed(
     let others = peers.fleet.members();
     let asked = others
         .iter()
-        .map(|other| peers.caller.post::<_, Vec<ReadReply>>(other, "/internal/objects/read", &asks, DEADLINE));
+        .map(|other| peers.caller.post::<_, Vec<ReadReply>>(other, "/internal/objects/read", &asks, REQUEST_TIMEOUT));
     let answers = try_join_all(asked).await?;
     let agrees = |at: usize, forget: &DeleteRequest| {
         others.iter().zip(&answers).all(|(other, had)| match had.get(at) {

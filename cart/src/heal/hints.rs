@@ -1,6 +1,6 @@
 //! Sends objects to replicas that were down when the objects were written.
 
-use super::{DEADLINE, HealError, PORTION, Peers};
+use super::{HealError, PORTION, Peers, REQUEST_TIMEOUT};
 use cluster::ReplicaName;
 use quorum::Due;
 use std::time::Duration;
@@ -42,7 +42,7 @@ pub(crate) async fn deliver(peers: Peers) {
 async fn send(peers: &Peers, due: &Due<String, Key>) -> Result<(), HealError> {
     let Some(to) = peers.member(&due.to) else { return Ok(()) };
     let merges = peers.states(due.keys.iter().map(|(key, _)| key.clone()).collect()).await?;
-    let answers: Vec<Merged> = peers.caller.post(to, "/internal/objects/merge", &merges, DEADLINE).await?;
+    let answers: Vec<Merged> = peers.caller.post(to, "/internal/objects/merge", &merges, REQUEST_TIMEOUT).await?;
     for (merge, answer) in merges.iter().zip(&answers) {
         if let Merged::Refused(why) = answer {
             let (kind, bucket) = (merge.key.kind(), Places::bucket_of(&merge.key));

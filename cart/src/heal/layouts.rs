@@ -3,7 +3,7 @@
 //! The exchanged knowledge only grows, and each comparison of data begins with the exchange. `layout_status` decides what a
 //! layout means for this replica.
 
-use super::{DEADLINE, HealError, Peers};
+use super::{HealError, Peers, REQUEST_TIMEOUT};
 use crate::http::SHARED_STORE;
 use crate::layout_status::{LayoutEvent, LayoutStatus};
 use cluster::{Member, ReplicaName};
@@ -49,7 +49,7 @@ impl Compared {
 /// Exchanges the known layouts with another replica.
 async fn ask(peers: &Peers, with: &Member) -> Result<LayoutKnowledge, HealError> {
     let known = peers.app.known(peers.app.objects.layout_status().as_deref());
-    Ok(peers.caller.post(with, "/internal/layouts", &known, DEADLINE).await?)
+    Ok(peers.caller.post(with, "/internal/layouts", &known, REQUEST_TIMEOUT).await?)
 }
 
 /// Exchanges layouts, so that both replicas know the same ones. Returns `None` if neither knows any, otherwise also whether the

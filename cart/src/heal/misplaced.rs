@@ -3,7 +3,7 @@
 //!
 //! An object is deleted here only after every holder has confirmed that it is on its disk.
 
-use super::{DEADLINE, HealError, PORTION, Peers};
+use super::{HealError, PORTION, Peers, REQUEST_TIMEOUT};
 use crate::layout_status::LayoutStatus;
 use futures::future::try_join_all;
 use std::time::Duration;
@@ -41,7 +41,7 @@ async fn move_to_holders(peers: &Peers, layout_status: &LayoutStatus, bucket: u1
         let merges = peers.states(keys.to_vec()).await?;
         let sent = holders
             .iter()
-            .map(|to| peers.caller.post::<_, Vec<Merged>>(to, "/internal/objects/merge", &merges, DEADLINE));
+            .map(|to| peers.caller.post::<_, Vec<Merged>>(to, "/internal/objects/merge", &merges, REQUEST_TIMEOUT));
         let answers = try_join_all(sent).await?;
         let everywhere = |at: usize| answers.iter().all(|merged| merged.get(at) == Some(&Merged::Stored));
         // Compare with the sent state, not the current one: an object that changed meanwhile stays until the next round.

@@ -22,7 +22,7 @@ pub(crate) use layouts::{Compared, find_layout, init_shared_layout, join_layout,
 pub(crate) use misplaced::move_misplaced_objects;
 
 /// Maximum time for another replica's answer.
-const DEADLINE: Duration = Duration::from_secs(2);
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(2);
 /// Maximum objects in one request.
 const PORTION: usize = 200;
 

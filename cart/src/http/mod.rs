@@ -72,12 +72,12 @@ pub(crate) fn endpoints() -> Vec<Endpoint> {
         internal("/internal/layouts").post(layout::exchange).example(r#"{"layouts":null,"birth":"x"}"#),
         internal("/internal/objects/read")
             .body_up_to(OBJECTS_BYTES)
-            .everyday()
+            .log_only_failures()
             .post(objects::read)
             .example(r#"[{"key":"cart/x"}]"#),
         internal("/internal/objects/merge")
             .body_up_to(OBJECTS_BYTES)
-            .everyday()
+            .log_only_failures()
             .post(objects::merge)
             .example(r#"[{"key":"fuzz/x","object":{"type":"counters","vv":[["00000000000000000000000000000001",1]],"items":{"4294967000":[[0,1,1]]}}}]"#),
         internal("/internal/objects/forget").post(objects::forget).example(

@@ -13,7 +13,7 @@ mod writer;
 use crate::layout_status::LayoutStatus;
 use crdt::Object;
 use replica::ReadError;
-use serve::command_line::{Fatal, Place};
+use serve::command_line::{Fatal, ReplicaConfig};
 use std::collections::BTreeSet;
 use wire::cart::{DeleteRequest, Digest, Key, Merge, ObjectDigests};
 
@@ -77,6 +77,6 @@ pub(crate) fn each_part(from: &dyn sql::Data, merge: impl FnMut(Vec<Merge>) -> R
 }
 
 /// Checks the objects of a replica on this machine, whether it runs or not: their number, and the differences.
-pub(crate) fn check_offline(place: &Place) -> Result<(usize, Vec<String>), Fatal> {
-    Ok(KIND.read_only(place)?.snapshot(check::compare)?)
+pub(crate) fn check_offline(config: &ReplicaConfig) -> Result<(usize, Vec<String>), Fatal> {
+    Ok(KIND.read_only(config)?.snapshot(check::compare)?)
 }

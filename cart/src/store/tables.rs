@@ -28,7 +28,7 @@ pub(crate) const KIND: Kind = Kind {
     shared: Some(SHARED),
     own_table: "object",
     // A replica that starts from a copy may lack later writes.
-    whose: "standing",
+    identity_table: "standing",
 };
 
 const LOAD: &str = "select key, body, digest from object where key = ?1";

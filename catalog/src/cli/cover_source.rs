@@ -18,7 +18,7 @@ use url::{Host, Url};
 /// Maximum redirects.
 const MAX_REDIRECTS: usize = 3;
 /// Maximum seconds for one answer, and for its connection.
-const DEADLINE_S: &str = "20";
+const TIMEOUT_S: &str = "20";
 const CONNECT_S: &str = "5";
 /// Maximum time to resolve a host name.
 const LOOKUP_TIMEOUT: Duration = Duration::from_secs(5);
@@ -130,7 +130,7 @@ async fn asked(url: &Url, address: IpAddr) -> Result<Response, String> {
     let mut curl = Command::new("curl");
     // `-q` has to be the first argument: it ignores the operator's own configuration file.
     curl.args(["-q", "--silent", "--show-error", "--proto", "=https", "--noproxy", "*", "--globoff"])
-        .args(["--max-time", DEADLINE_S, "--connect-timeout", CONNECT_S, "--max-filesize", &most])
+        .args(["--max-time", TIMEOUT_S, "--connect-timeout", CONNECT_S, "--max-filesize", &most])
         .args(["--user-agent", "bookend"])
         .args(["--header", "Accept: image/webp, image/png, image/jpeg"])
         .args(["--write-out", "%{stderr}%{http_code} %{redirect_url}"]);

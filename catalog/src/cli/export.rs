@@ -3,7 +3,7 @@
 use crate::files::{Exported, Spreadsheet};
 use crate::store::OfflineData;
 use domain::ItemState;
-use serve::command_line::{Fatal, Place};
+use serve::command_line::{Fatal, ReplicaConfig};
 use std::fs::File;
 use std::io::{self, BufWriter, Write};
 use std::path::Path;
@@ -11,10 +11,10 @@ use std::path::Path;
 /// Books per read.
 const PAGE_SIZE: u32 = 1000;
 
-pub(crate) fn export(places: &[Place], file: Option<&Path>, form: Spreadsheet) -> Result<(), Fatal> {
+pub(crate) fn export(configs: &[ReplicaConfig], file: Option<&Path>, form: Spreadsheet) -> Result<(), Fatal> {
     let missing = || Fatal::Failed("no catalog replica has data here yet; start the shop with `bookend up`".into());
-    let place = places.iter().find(|place| OfflineData::exists(place)).ok_or_else(missing)?;
-    let data = OfflineData::open(place)?;
+    let config = configs.iter().find(|config| OfflineData::exists(config)).ok_or_else(missing)?;
+    let data = OfflineData::open(config)?;
     let failed = |error: io::Error| Fatal::Failed(format!("can't write the file: {error}"));
     let to: Box<dyn Write> = match file {
         Some(path) => {
@@ -37,6 +37,6 @@ pub(crate) fn export(places: &[Place], file: Option<&Path>, form: Spreadsheet) -
         }
     }
     csv.end().map_err(failed)?;
-    eprintln!("{titles} titles exported from {}", place.member.name);
+    eprintln!("{titles} titles exported from {}", config.member.name);
     Ok(())
 }

@@ -8,7 +8,7 @@ use crate::files::{self, BadRow, Books, File, FiledBook, LeftOut, Reading, Repea
 use crate::imports::{AGAIN, BATCH, Importer, Stopped, Tally, part};
 use domain::{ItemId, OperatorName};
 use serve::Caller;
-use serve::command_line::{Fatal, Place};
+use serve::command_line::{Fatal, ReplicaConfig};
 use std::path::Path;
 use tokio::signal::ctrl_c;
 use wire::import::Preview;
@@ -61,7 +61,12 @@ pub(crate) struct Choices {
     pub(crate) by: OperatorName,
 }
 
-pub(crate) async fn import(places: &[Place], file: &Path, reading: &Reading, choices: Choices) -> Result<(), Fatal> {
+pub(crate) async fn import(
+    configs: &[ReplicaConfig],
+    file: &Path,
+    reading: &Reading,
+    choices: Choices,
+) -> Result<(), Fatal> {
     files::check_settings().map_err(Fatal::Usage)?;
     let checked = check(file, reading)?;
     let Checked { good, bad, .. } = checked;
@@ -79,9 +84,9 @@ pub(crate) async fn import(places: &[Place], file: &Path, reading: &Reading, cho
         );
         return Err(Fatal::Failed(message));
     }
-    let first = places.first().ok_or_else(|| Fatal::Usage("there is no catalog replica".into()))?;
+    let first = configs.first().ok_or_else(|| Fatal::Usage("there is no catalog replica".into()))?;
     let caller = Caller::new(&first.secrets, &first.member.name);
-    let members = places.iter().map(|place| place.member.clone()).collect();
+    let members = configs.iter().map(|config| config.member.clone()).collect();
     let books = || Ok::<_, Fatal>(open(file, reading)?.flatten().map(|book| checked.repeated.add_to(book)));
     let importer = Importer::connect(members, caller, checked.highest, choices.by, choices.is_count).await;
     if choices.task == Task::Check {
@@ -220,9 +225,9 @@ async fn bring(
         }
         progress.add(size);
         brought += size;
-        let places = importer.covers();
+        let configs = importer.covers();
         if let Some(covers) = &mut covers {
-            covers.bring(importer, places).await;
+            covers.bring(importer, configs).await;
         }
         if is_last {
             break;

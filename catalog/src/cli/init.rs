@@ -5,10 +5,10 @@
 
 use crate::files::{self, Books, FiledBook, Reading};
 use crate::followers::ChangedBooks;
-use crate::store::{Catalog, JOURNALLED, Store};
+use crate::store::{CatalogTables, JOURNALLED, Store};
 use domain::ItemId;
 use replica::{Replica, Setup};
-use serve::command_line::{Fatal, Place};
+use serve::command_line::{Fatal, ReplicaConfig};
 use serve::{Caller, Readiness, clock};
 use std::io::BufRead;
 use std::path::Path;
@@ -18,13 +18,13 @@ const BATCH: usize = 1000;
 /// The default opening stock.
 const CLASSICS: &[u8] = include_bytes!("../../seed/books.csv");
 
-pub(crate) async fn init(place: &Place, seed: Option<&Path>) -> Result<(), Fatal> {
-    let (books, name) = (read(seed)?, &place.member.name);
-    let caller = Caller::new(&place.secrets, name);
+pub(crate) async fn init(config: &ReplicaConfig, seed: Option<&Path>) -> Result<(), Fatal> {
+    let (books, name) = (read(seed)?, &config.member.name);
+    let caller = Caller::new(&config.secrets, name);
     let readiness = Readiness::new(name);
-    let tables = Catalog::new(name.clone(), ChangedBooks::default(), clock::now_ms);
+    let tables = CatalogTables::new(name.clone(), ChangedBooks::default(), clock::now_ms);
     // Existing data needs the same checks as at any other start.
-    let (replica, writer) = Replica::start(Setup::new(place, JOURNALLED, None), tables, caller, readiness)?;
+    let (replica, writer) = Replica::start(Setup::new(config, JOURNALLED, None), tables, caller, readiness)?;
     let mut total = Shelved::default();
     let is_open = replica.is_shared() && !Store::of(&replica).newest(1).await?.is_empty();
     // Shared tables get the whole opening stock in one batch, or none of it: another machine may have added the existing books.

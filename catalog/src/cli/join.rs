@@ -2,19 +2,19 @@
 
 use crate::covers::{FetchResult, fetch_missing_covers};
 use crate::followers::ChangedBooks;
-use crate::store::{Catalog, JOURNALLED};
+use crate::store::{CatalogTables, JOURNALLED};
 use cluster::Member;
 use replica::{Replica, Setup};
-use serve::command_line::{Fatal, Place};
+use serve::command_line::{Fatal, ReplicaConfig};
 use serve::{Caller, Readiness, clock};
 use std::collections::BTreeSet;
 
-pub(super) async fn covers(place: &Place) -> Result<(), Fatal> {
-    let name = &place.member.name;
-    let caller = Caller::new(&place.secrets, name);
-    let tables = Catalog::new(name.clone(), ChangedBooks::default(), clock::now_ms);
-    let setup = Setup::new(place, JOURNALLED, None);
-    let peers: Vec<Member> = place.roster.peers_of(name).into_iter().cloned().collect();
+pub(super) async fn covers(config: &ReplicaConfig) -> Result<(), Fatal> {
+    let name = &config.member.name;
+    let caller = Caller::new(&config.secrets, name);
+    let tables = CatalogTables::new(name.clone(), ChangedBooks::default(), clock::now_ms);
+    let setup = Setup::new(config, JOURNALLED, None);
+    let peers: Vec<Member> = config.roster.peers_of(name).into_iter().cloned().collect();
     let (replica, writer) = Replica::start(setup, tables, caller.clone(), Readiness::new(name))?;
     let mended = fetch_missing_covers(&replica, &caller, &peers, &BTreeSet::new()).await;
     replica.stop().await;

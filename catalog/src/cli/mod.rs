@@ -14,7 +14,7 @@ mod retire;
 
 use crate::files::{self, Mapping, Reading, Spreadsheet};
 use crate::followers::ChangedBooks;
-use crate::store::{Catalog, JOURNALLED};
+use crate::store::{CatalogTables, JOURNALLED};
 use clap::{Parser, Subcommand};
 use cluster::Tier;
 use domain::{Money, OperatorName};
@@ -172,9 +172,9 @@ async fn command(cli: Cli) -> Result<(), Fatal> {
     let shop = cli.shop;
     match cli.command {
         Command::Serve(Serving { name, most_data_mib }) => {
-            crate::serve::serve(shop.place(Tier::Catalog, &name)?, most_data_mib).await
+            crate::serve::serve(shop.config(Tier::Catalog, &name)?, most_data_mib).await
         }
-        Command::Init { name, seed } => init::init(&shop.place(Tier::Catalog, &name)?, seed.as_deref()).await,
+        Command::Init { name, seed } => init::init(&shop.config(Tier::Catalog, &name)?, seed.as_deref()).await,
         Command::Import {
             file,
             check,
@@ -196,28 +196,30 @@ async fn command(cli: Cli) -> Result<(), Fatal> {
                 (false, false) => Task::Import,
             };
             let choices = import::Choices { task, is_count: count || with_stock, skip_bad, by };
-            import::import(&shop.places(Tier::Catalog, None)?, &file, &reading, choices).await
+            import::import(&shop.configs(Tier::Catalog, None)?, &file, &reading, choices).await
         }
         Command::Generate(wanted) => generate::generate(&wanted),
         Command::Export { file, units, semicolons, name } => {
-            let places = shop.places(Tier::Catalog, name.as_deref())?;
-            export::export(&places, file.as_deref(), Spreadsheet { units, semicolons })
+            let configs = shop.configs(Tier::Catalog, name.as_deref())?;
+            export::export(&configs, file.as_deref(), Spreadsheet { units, semicolons })
         }
-        Command::Check { name } => check::check(&shop.place(Tier::Catalog, &name)?),
+        Command::Check { name } => check::check(&shop.config(Tier::Catalog, &name)?),
         Command::Upkeep(DataCommand::Backups(copies @ BackupCommand::Restore { .. })) => {
             restore::restore(&shop, copies)
         }
         Command::Upkeep(upkeep) => {
             let joins = if let DataCommand::Join { name } = &upkeep { Some(name.clone()) } else { None };
-            upkeep.run(&shop, JOURNALLED, |name| Catalog::new(name, ChangedBooks::default(), clock::now_ms)).await?;
+            upkeep
+                .run(&shop, JOURNALLED, |name| CatalogTables::new(name, ChangedBooks::default(), clock::now_ms))
+                .await?;
             match joins {
-                Some(name) => join::covers(&shop.place(Tier::Catalog, &name)?).await,
+                Some(name) => join::covers(&shop.config(Tier::Catalog, &name)?).await,
                 None => Ok(()),
             }
         }
         Command::Retire { replicas, list, dry_run, although_it_answers, by } => {
             let wanted = retire::Retire { replicas, list, dry_run, although_it_answers, by };
-            retire::retire(&shop.places(Tier::Catalog, None)?, wanted).await
+            retire::retire(&shop.configs(Tier::Catalog, None)?, wanted).await
         }
         Command::Roster { digest: true } => {
             println!("{}", shop.roster()?.digest());

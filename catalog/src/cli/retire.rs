@@ -4,13 +4,13 @@ use crate::retirement::named;
 use cluster::Member;
 use domain::OperatorName;
 use serve::Caller;
-use serve::command_line::{Fatal, Place};
+use serve::command_line::{Fatal, ReplicaConfig};
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::{Duration, Instant};
 use wire::retirement::{Done, RetirementRequest, Stranded, taker};
 
 /// Maximum time for one call: the replica works for two seconds, and queries all others before.
-const DEADLINE: Duration = Duration::from_mins(2);
+const REQUEST_TIMEOUT: Duration = Duration::from_mins(2);
 /// Time before the first progress message.
 const REPORT_AFTER: Duration = Duration::from_secs(2);
 
@@ -23,10 +23,10 @@ pub(super) struct Retire {
     pub(super) by: OperatorName,
 }
 
-pub(super) async fn retire(places: &[Place], retire: Retire) -> Result<(), Fatal> {
-    let first = places.first().ok_or_else(|| Fatal::Usage("there is no catalog replica".into()))?;
+pub(super) async fn retire(configs: &[ReplicaConfig], retire: Retire) -> Result<(), Fatal> {
+    let first = configs.first().ok_or_else(|| Fatal::Usage("there is no catalog replica".into()))?;
     let caller = Caller::new(&first.secrets, &first.member.name);
-    let members: Vec<&Member> = places.iter().map(|place| &place.member).collect();
+    let members: Vec<&Member> = configs.iter().map(|config| &config.member).collect();
     if retire.list {
         return list(&members, &caller).await;
     }
@@ -45,7 +45,7 @@ async fn until_finished(taker: &Member, caller: &Caller, wanted: &RetirementRequ
     let began = Instant::now();
     let mut total = Done::default();
     loop {
-        let done: Result<Done, _> = caller.post(taker, "/internal/retire", wanted, DEADLINE).await;
+        let done: Result<Done, _> = caller.post(taker, "/internal/retire", wanted, REQUEST_TIMEOUT).await;
         total = total.and(done.map_err(|error| Fatal::Failed(error.to_string()))?);
         if !total.unfinished {
             return Ok(total);
@@ -74,7 +74,7 @@ fn tell(total: &Done, taker: &Member, dry_run: bool) {
 async fn list(members: &[&Member], caller: &Caller) -> Result<(), Fatal> {
     let mut silent = Vec::new();
     for member in members {
-        let stranded: Result<Vec<Stranded>, _> = caller.get(member, "/internal/stranded", DEADLINE).await;
+        let stranded: Result<Vec<Stranded>, _> = caller.get(member, "/internal/stranded", REQUEST_TIMEOUT).await;
         match stranded {
             Ok(stranded) => {
                 show(&stranded);

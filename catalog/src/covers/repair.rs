@@ -5,7 +5,7 @@
 
 use super::examined;
 use crate::peers::Peers;
-use crate::store::{Catalog, Store};
+use crate::store::{CatalogTables, Store};
 use cluster::Member;
 use journal::Hash;
 use replica::Replica;
@@ -17,7 +17,7 @@ use stock::command::{Command, Image};
 /// Missing covers per read.
 const PART: u32 = 64;
 /// Maximum time for a peer to send one cover.
-const DEADLINE: Duration = Duration::from_secs(5);
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(5);
 /// Delay after a journal update before the check for missing covers, because updates come in bursts.
 const UPDATE_DELAY: Duration = Duration::from_millis(50);
 /// The first and the longest delay before the next request for covers that no peer had.
@@ -74,7 +74,7 @@ pub(crate) struct FetchResult {
 /// # Errors
 /// The reason why this replica can't read its data or accept the covers.
 pub(crate) async fn fetch_missing_covers(
-    replica: &Replica<Catalog>,
+    replica: &Replica<CatalogTables>,
     caller: &Caller,
     peers: &[Member],
     unasked: &BTreeSet<Hash>,
@@ -102,7 +102,7 @@ pub(crate) async fn fetch_missing_covers(
 
 async fn ask(hash: Hash, caller: &Caller, peers: &[Member]) -> Option<Image> {
     for peer in peers {
-        match caller.get_bytes(peer, &format!("/internal/covers/{hash}"), DEADLINE).await {
+        match caller.get_bytes(peer, &format!("/internal/covers/{hash}"), REQUEST_TIMEOUT).await {
             Ok(bytes) => {
                 if let Some(image) = examined(bytes).ok().filter(|image| image.cover.hash == hash) {
                     return Some(image);

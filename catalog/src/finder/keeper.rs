@@ -7,7 +7,7 @@
 
 use super::document::document;
 use super::{Finder, Progress, State};
-use crate::store::{BookChanges, Catalog, Store};
+use crate::store::{BookChanges, CatalogTables, Store};
 use domain::{ItemId, ItemState};
 use futures::future::OptionFuture;
 use journal::Heads;
@@ -91,7 +91,7 @@ impl Keeper {
     /// If the thread can't be started.
     pub(crate) fn start(
         finder: Finder,
-        replica: &Replica<Catalog>,
+        replica: &Replica<CatalogTables>,
         directory: PathBuf,
     ) -> Result<KeeperThread, std::io::Error> {
         let (published, runtime) = (replica.follow(), Handle::current());

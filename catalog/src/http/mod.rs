@@ -14,7 +14,7 @@ use crate::imports::Imports;
 use crate::peers::Peers;
 use crate::retirement::Retirements;
 use crate::seller::Seller;
-use crate::store::{Catalog, Store};
+use crate::store::{CatalogTables, Store};
 use actix_web::web::{Data, ServiceConfig};
 use replica::Replica;
 use serve::endpoint::{self, Endpoint, classic, internal};
@@ -36,7 +36,7 @@ pub(crate) struct AppState {
 pub(crate) fn routes(app: &AppState) -> impl Fn(&mut ServiceConfig) + Clone + Send + 'static {
     let app = app.clone();
     move |config| {
-        let replica: Replica<Catalog> = app.peers.replica.clone();
+        let replica: Replica<CatalogTables> = app.peers.replica.clone();
         config.app_data(Data::new(app.clone())).app_data(Data::new(replica));
         endpoint::register(config, endpoints(), |resource| resource);
     }
@@ -52,7 +52,7 @@ pub(crate) fn endpoints() -> Vec<Endpoint> {
         // Despite its name, `reserve` sells at once. The path stays compatible with the first release.
         internal("/internal/reserve").body_up_to(BATCH_BYTES).post(sales::sell).example(examples::SALES),
     ];
-    let journal = replica::endpoints::<Catalog>(&["/item/propagate", "/item/propagate/{id}"]);
+    let journal = replica::endpoints::<CatalogTables>(&["/item/propagate", "/item/propagate/{id}"]);
     [frequent, journal, books(), sales(), imports(), operators()].into_iter().flatten().collect()
 }
 

@@ -16,7 +16,8 @@ use stock::{KnownSale, TransferRequest};
 /// Maximum sales of a list.
 const MAX_LISTED: u32 = 5000;
 
-/// Sells a batch. One commit decides all purchases, and none waits for other replicas.
+/// `POST /internal/reserve`: sells a batch. One commit decides all purchases, and none waits for other replicas. Despite the
+/// route's name, each sale is final.
 pub(super) async fn sell(
     _: Insider,
     app: Data<AppState>,
@@ -25,6 +26,7 @@ pub(super) async fn sell(
     Json(join_all(purchases.into_inner().into_iter().map(|purchase| app.seller.sell(purchase))).await)
 }
 
+/// `POST /internal/reserve/alone`: sells one basket, and may fetch units from peers or forward the sale.
 pub(super) async fn sell_patiently(
     _: Insider,
     app: Data<AppState>,
@@ -33,6 +35,7 @@ pub(super) async fn sell_patiently(
     Json(app.seller.sell_patiently(purchase.into_inner()).await)
 }
 
+/// `POST /internal/transfers`: gives units to a peer that asks for them.
 pub(super) async fn transfers(
     _: Insider,
     app: Data<AppState>,

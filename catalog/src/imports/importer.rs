@@ -20,7 +20,7 @@ use stock::command::{NewBook, Shelved};
 use tokio::task::JoinHandle;
 use wire::import::Preview;
 
-const DEADLINE: Duration = Duration::from_secs(20);
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(20);
 /// Maximum retries for a replica that does not answer, and the delay between them.
 const RETRIES: usize = 3;
 const RETRY_AFTER: Duration = Duration::from_millis(500);
@@ -191,7 +191,7 @@ impl Importer {
     /// If the home does not answer, or rejects the cover.
     pub(crate) async fn cover(&self, item: ItemId, bytes: Vec<u8>) -> Result<(), CallError> {
         let (home, path) = (self.fleet.home_of(item), format!("/internal/items/{item}/cover"));
-        self.fleet.caller.put_bytes::<serde_json::Value>(home, &path, bytes.into(), DEADLINE).await.map(drop)
+        self.fleet.caller.put_bytes::<serde_json::Value>(home, &path, bytes.into(), REQUEST_TIMEOUT).await.map(drop)
     }
 
     /// Starts to import the next books of a file. They are imported and counted in the tally at the latest after
@@ -307,7 +307,7 @@ impl Importer {
     async fn highest(&self) -> Result<Option<ItemId>, CallError> {
         let asked = self.fleet.members.iter().map(|member| async move {
             let newest: Result<Vec<ItemState>, _> =
-                self.fleet.caller.get(member, "/internal/newest?limit=1", DEADLINE).await;
+                self.fleet.caller.get(member, "/internal/newest?limit=1", REQUEST_TIMEOUT).await;
             newest
         });
         let newest = try_join_all(asked).await?;
@@ -409,12 +409,12 @@ impl Importer {
     }
 
     async fn heads(&self, of: &Member) -> Result<HeadsReport, CallError> {
-        self.fleet.caller.get(of, "/internal/journal/heads", DEADLINE).await
+        self.fleet.caller.get(of, "/internal/journal/heads", REQUEST_TIMEOUT).await
     }
 
     async fn count(&self, to: &Member, item: ItemId, units: u64) -> Result<(), CallError> {
         let take = serde_json::json!({"item": item, "count": units, "force": false, "by": self.by, "import": true});
-        self.fleet.caller.post(to, "/internal/stock-take", &take, DEADLINE).await
+        self.fleet.caller.post(to, "/internal/stock-take", &take, REQUEST_TIMEOUT).await
     }
 }
 
@@ -423,10 +423,10 @@ async fn send_to_home(caller: Caller, home: Member, path: String, batch: Vec<New
     let (from, to, address, books) = (&caller, &home, &path, &batch);
     let ask = |may_be_done: bool| async move {
         if !may_be_done {
-            return from.post(to, address, books, DEADLINE).await;
+            return from.post(to, address, books, REQUEST_TIMEOUT).await;
         }
         let again = |book: &NewBook| NewBook { again: true, ..book.clone() };
-        from.post(to, address, &books.iter().map(again).collect::<Vec<_>>(), DEADLINE).await
+        from.post(to, address, &books.iter().map(again).collect::<Vec<_>>(), REQUEST_TIMEOUT).await
     };
     let shelved = with_retries(ask).await;
     Answer { home, batch, shelved }

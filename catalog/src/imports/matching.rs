@@ -10,7 +10,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::hash::Hash;
 use std::time::Duration;
 
-const DEADLINE: Duration = Duration::from_secs(20);
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// All catalog replicas of the shop.
 #[derive(Clone)]
@@ -58,7 +58,7 @@ impl Fleet {
             return Ok(found);
         }
         let asked = self.members.iter().map(|member| async move {
-            let found: Result<BTreeMap<K, ItemId>, _> = self.caller.post(member, path, keys, DEADLINE).await;
+            let found: Result<BTreeMap<K, ItemId>, _> = self.caller.post(member, path, keys, REQUEST_TIMEOUT).await;
             found
         });
         for (key, item) in try_join_all(asked).await?.into_iter().flatten() {
@@ -76,7 +76,7 @@ impl Fleet {
         }
         let asked = homes.into_values().map(|(home, items)| async move {
             let states: Result<Vec<Option<ItemState>>, _> =
-                self.caller.post(home, "/internal/items/read", &items, DEADLINE).await;
+                self.caller.post(home, "/internal/items/read", &items, REQUEST_TIMEOUT).await;
             states
         });
         let states = try_join_all(asked).await?.into_iter().flatten().flatten();

@@ -8,7 +8,7 @@ use std::pin::pin;
 use std::time::Duration;
 use uuid::Uuid;
 
-const DEADLINE: Duration = Duration::from_secs(2);
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(2);
 /// Time between two requests of a waiting import.
 const POLL_INTERVAL: Duration = Duration::from_millis(300);
 /// Time between two renewals by the running import.
@@ -71,12 +71,12 @@ impl Ticket {
     async fn ask(&self) -> Result<bool, Stopped> {
         let path = self.path();
         let answer: Result<bool, CallError> =
-            with_retries(|_| self.caller.put(&self.keeper, &path, &(), DEADLINE)).await;
+            with_retries(|_| self.caller.put(&self.keeper, &path, &(), REQUEST_TIMEOUT)).await;
         answer.map_err(|error| Stopped(format!("{error}; this replica keeps the queue of imports")))
     }
 
     async fn give_back(&self) {
-        let given: Result<(), CallError> = self.caller.delete(&self.keeper, &self.path(), DEADLINE).await;
+        let given: Result<(), CallError> = self.caller.delete(&self.keeper, &self.path(), REQUEST_TIMEOUT).await;
         if let Err(error) = given {
             tracing::debug!(%error, "the turn to import could not be returned; it expires soon");
         }

@@ -13,9 +13,9 @@ use wire::evidence::{LastSales, LastSalesRequest};
 use wire::retirement::{RetirementRequest, Stranded};
 
 /// Maximum time for one answer.
-const DEADLINE: Duration = Duration::from_millis(600);
+const REQUEST_TIMEOUT: Duration = Duration::from_millis(600);
 /// Maximum time for one page of an order replica's sales.
-const PAGE_DEADLINE: Duration = Duration::from_secs(5);
+const PAGE_TIMEOUT: Duration = Duration::from_secs(5);
 /// Maximum attempts to reach a replica that is to be retired. A replica that crashed is back within a second.
 const MAX_ATTEMPTS: u32 = 5;
 const PAUSE: Duration = Duration::from_millis(400);
@@ -40,7 +40,7 @@ impl Answers {
                 Ok(report) => {
                     // Each replica sets its own flag before it asks the others, so of two concurrent retirements at most one
                     // continues.
-                    let under_way = peers.caller.get::<bool>(peer, "/internal/retire/turn", DEADLINE).await;
+                    let under_way = peers.caller.get::<bool>(peer, "/internal/retire/turn", REQUEST_TIMEOUT).await;
                     if under_way.map_err(|why| missing(peer, &why.to_string()))? {
                         return Err(refused(format!("another retirement is under way at {}; wait for it", peer.name)));
                     }
@@ -59,7 +59,7 @@ impl Answers {
 async fn read(peers: &Peers, peer: &Member, most: u32) -> Result<HeadsReport, String> {
     let mut attempt = 1;
     loop {
-        let report: Result<HeadsReport, _> = peers.caller.get(peer, "/internal/journal/heads", DEADLINE).await;
+        let report: Result<HeadsReport, _> = peers.caller.get(peer, "/internal/journal/heads", REQUEST_TIMEOUT).await;
         match report {
             Ok(report) => {
                 peers.links.catch_up_with(peer).await.map_err(|error| error.to_string())?;
@@ -165,7 +165,7 @@ pub(super) async fn last_sales(
     while let Some(row) = from {
         let which = LastSalesRequest { actor, after: end.seq, from: row, close };
         let page: Result<LastSales, _> =
-            peers.caller.post(order, "/internal/evidence/sales", &which, PAGE_DEADLINE).await;
+            peers.caller.post(order, "/internal/evidence/sales", &which, PAGE_TIMEOUT).await;
         let page = page.map_err(|error| {
             let detail =
                 format!("{} may know last sales that no other replica knows: {error}. Start it first", order.name);
@@ -179,7 +179,7 @@ pub(super) async fn last_sales(
 
 /// Tells an order replica to accept sales of `actor` again.
 pub(super) async fn reopen(peers: &Peers, order: &Member, actor: ActorId) {
-    let done: Result<(), _> = peers.caller.post(order, "/internal/evidence/reopen", &actor, DEADLINE).await;
+    let done: Result<(), _> = peers.caller.post(order, "/internal/evidence/reopen", &actor, REQUEST_TIMEOUT).await;
     if let Err(error) = done {
         tracing::warn!(order = %order.name, %error, "can't tell the replica to accept sales again; it resumes in a minute");
     }

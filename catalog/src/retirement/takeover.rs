@@ -1,7 +1,7 @@
 //! Executes a retirement: ends the journals, adopts the sales that only orders name, and inherits the remaining units.
 
 use super::refused;
-use crate::store::{Catalog, Store};
+use crate::store::{CatalogTables, Store};
 use domain::sale::RecordedSale;
 use domain::{Cause, ChangeKind, OperatorName, Problem};
 use journal::{ActorId, Head};
@@ -21,7 +21,7 @@ const SALES: usize = 200;
 
 /// The replica that takes over.
 pub(crate) struct Takeover<'a> {
-    pub(crate) replica: &'a Replica<Catalog>,
+    pub(crate) replica: &'a Replica<CatalogTables>,
     pub(crate) store: &'a Store,
 }
 

@@ -1,7 +1,7 @@
 //! The tests that every storage engine of the catalog must pass. They use only commands and [`Store`]. To test another engine,
 //! add it to [`engines`].
 
-use super::{Catalog, JOURNALLED, Store};
+use super::{CatalogTables, JOURNALLED, Store};
 use crate::followers::ChangedBooks;
 use cluster::Tier;
 use domain::sale::{Basket, Purchase};
@@ -16,7 +16,7 @@ use stock::command::{Command, NewBook, Reply};
 
 /// An open catalog.
 struct Opened {
-    replica: Replica<Catalog>,
+    replica: Replica<CatalogTables>,
     store: Store,
     writer: WriterThread,
 }
@@ -27,11 +27,11 @@ fn open(engine: &Engine, directory: &Path) -> Opened {
     // Nothing listens there: only the data is opened.
     let text = launch::env_cfg("A shop that does not run.", [("catalogA", 1), ("orderA", 2), ("frontend", 3)]);
     std::fs::write(&env, text + &engine.settings).expect("it can be written");
-    let place = ShopArgs { env, data: directory.join("data") }.place(Tier::Catalog, "catalogA").expect("a replica");
-    let name = &place.member.name;
-    let tables = Catalog::new(name.clone(), ChangedBooks::default(), || 1_000);
-    let setup = Setup::new(&place, JOURNALLED, None);
-    let caller = Caller::new(&place.secrets, name);
+    let config = ShopArgs { env, data: directory.join("data") }.config(Tier::Catalog, "catalogA").expect("a replica");
+    let name = &config.member.name;
+    let tables = CatalogTables::new(name.clone(), ChangedBooks::default(), || 1_000);
+    let setup = Setup::new(&config, JOURNALLED, None);
+    let caller = Caller::new(&config.secrets, name);
     let (replica, writer) = Replica::start(setup, tables, caller, Readiness::new(name)).expect("it starts");
     Opened { store: Store::of(&replica), replica, writer }
 }

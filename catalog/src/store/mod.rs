@@ -1,4 +1,4 @@
-//! A catalog's data: [`Store`] reads it, and the batches of [`Catalog`] write it.
+//! A catalog's data: [`Store`] reads it, and the batches of [`CatalogTables`] write it.
 //!
 //! No other module of the tier knows the database, whose SQL is in [`tables`]. Another engine has to pass the tests in
 //! `conformance`.
@@ -26,7 +26,7 @@ pub(crate) use tables::check::CheckReport;
 pub(crate) use tables::covers::cover;
 pub(crate) use tables::news::BookChanges;
 pub(crate) use tables::stranded::Rights;
-pub(crate) use tables::{Catalog, JOURNALLED, KIND};
+pub(crate) use tables::{CatalogTables, JOURNALLED, KIND};
 
 /// Reads committed data. Each method sees one snapshot. Cheap to clone.
 ///
@@ -37,7 +37,7 @@ pub(crate) struct Store(Readers);
 /// Every method fails with [`ReadError`] if the data can't be read.
 impl Store {
     /// The data of this replica.
-    pub(crate) fn of(replica: &Replica<Catalog>) -> Self {
+    pub(crate) fn of(replica: &Replica<CatalogTables>) -> Self {
         Self(replica.readers().clone())
     }
 

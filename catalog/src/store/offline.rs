@@ -6,23 +6,23 @@ use super::tables::{books, stranded};
 use domain::ItemId;
 use journal::ActorId;
 use replica::{OfflineReader, ReadError};
-use serve::command_line::{Fatal, Place};
+use serve::command_line::{Fatal, ReplicaConfig};
 
 /// The data of a replica, whether it runs or not. Nothing can be written.
 pub(crate) struct OfflineData(OfflineReader);
 
 impl OfflineData {
     /// Whether there is any data.
-    pub(crate) fn exists(place: &Place) -> bool {
-        place.roster.store().is_some() || KIND.path(place).exists()
+    pub(crate) fn exists(config: &ReplicaConfig) -> bool {
+        config.roster.store().is_some() || KIND.path(config).exists()
     }
 
     /// Opens the data.
     ///
     /// # Errors
     /// [`Fatal::Failed`] if it can't be read, or does not exist.
-    pub(crate) fn open(place: &Place) -> Result<Self, Fatal> {
-        Ok(Self(KIND.read_only(place)?))
+    pub(crate) fn open(config: &ReplicaConfig) -> Result<Self, Fatal> {
+        Ok(Self(KIND.read_only(config)?))
     }
 
     /// The states of at most `limit` books with ids above `after`, by id.

@@ -1,6 +1,6 @@
 //! The data of the cart replicas: whether it is identical, and the items of each list.
 
-use super::PATIENCE;
+use super::REQUEST_TIMEOUT;
 use crate::error::{ChaosError, While as _};
 use crate::fault::Replica;
 use crate::shop::Shop;
@@ -63,7 +63,7 @@ impl Shop {
         let ask = |list| Ok(ReadRequest { key: key(list)?, epoch: None });
         let asks: Vec<ReadRequest> = lists.iter().map(ask).collect::<Result<_, ChaosError>>()?;
         let request = self.http.post(format!("{}/internal/objects/read", self.url(replica))).json(&asks);
-        let answer = self.with_replica_credentials(request).timeout(PATIENCE).send().await.during(doing())?;
+        let answer = self.with_replica_credentials(request).timeout(REQUEST_TIMEOUT).send().await.during(doing())?;
         let had: Vec<ReadReply> = answer.error_for_status().during(doing())?.json().await.during(doing())?;
         let copy = |had| match had {
             ReadReply::Copy { object, .. } => Ok(object),

@@ -41,12 +41,12 @@ pub(super) fn judge(case: &Case, verdict: &mut Verdict) {
 #[cfg(test)]
 mod tests {
     use super::SOLD_EACH_SECOND;
-    use crate::fault::{Fault, Replica, Spell};
-    use crate::inject::{Deed, Outcome};
+    use crate::fault::{Fault, Replica, TimedFault};
+    use crate::inject::{InjectedFault, Outcome};
     use crate::judge::testing::{Story, breaks, holds};
 
-    fn pause(replica: Replica, from_ms: u64, to_ms: u64) -> Deed {
-        Deed { spell: Spell { fault: Fault::Pause(replica), from_ms, to_ms }, result: Outcome::Done }
+    fn pause(replica: Replica, from_ms: u64, to_ms: u64) -> InjectedFault {
+        InjectedFault { spell: TimedFault { fault: Fault::Pause(replica), from_ms, to_ms }, result: Outcome::Done }
     }
 
     #[test]
@@ -57,8 +57,10 @@ mod tests {
         breaks(&case, SOLD_EACH_SECOND, "in second 4,");
         case.deeds = vec![pause(Replica::OrderA, 3_000, 6_000)];
         breaks(&case, SOLD_EACH_SECOND, "in second 4,");
-        case.deeds
-            .push(Deed { result: Outcome::Skipped("not here".to_owned()), ..pause(Replica::OrderB, 3_500, 5_500) });
+        case.deeds.push(InjectedFault {
+            result: Outcome::Skipped("not here".to_owned()),
+            ..pause(Replica::OrderB, 3_500, 5_500)
+        });
         breaks(&case, SOLD_EACH_SECOND, "in second 4,");
         case.deeds[1].result = Outcome::Done;
         assert!(crate::judge::judge(&case).checks.iter().any(|check| check.says == SOLD_EACH_SECOND && check.held));

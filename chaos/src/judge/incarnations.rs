@@ -4,7 +4,7 @@
 use super::{Case, Verdict};
 use crate::closing::OrderOp;
 use crate::fault::{Fault, Replica};
-use crate::inject::{Deed, Outcome};
+use crate::inject::{InjectedFault, Outcome};
 use journal::ActorId;
 use std::collections::{BTreeMap, BTreeSet};
 use stock::Op;
@@ -17,7 +17,7 @@ pub(super) fn judge(case: &Case, verdict: &mut Verdict) {
     let actors_by_replica = actors_by_replica(case);
     let mut strangers = Vec::new();
     for replica in Replica::KEEPERS {
-        let lost = |deed: &&Deed| deed.spell.fault.loses_data() && deed.spell.fault.replica() == Some(replica);
+        let lost = |deed: &&InjectedFault| deed.spell.fault.loses_data() && deed.spell.fault.replica() == Some(replica);
         let losses = case.deeds.iter().filter(lost).count();
         let lives = actors_by_replica.get(replica.as_str()).map_or(0, BTreeSet::len);
         if lives > losses + 1 {
@@ -61,11 +61,11 @@ fn actors_by_replica(case: &Case) -> BTreeMap<&str, BTreeSet<ActorId>> {
 mod tests {
     use super::*;
     use crate::closing::Entry;
-    use crate::fault::Spell;
+    use crate::fault::TimedFault;
     use crate::judge::testing::{Story, breaks, holds};
 
-    fn deed(fault: Fault, result: Outcome) -> Deed {
-        Deed { spell: Spell { fault, from_ms: 0, to_ms: 0 }, result }
+    fn deed(fault: Fault, result: Outcome) -> InjectedFault {
+        InjectedFault { spell: TimedFault { fault, from_ms: 0, to_ms: 0 }, result }
     }
 
     #[test]

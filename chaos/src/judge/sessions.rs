@@ -156,8 +156,8 @@ fn describe(customer: u32, entry: &Entry, item: u32, why: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::OLD;
-    use crate::fault::{Fault, Replica, Spell};
-    use crate::inject::{Deed, Outcome};
+    use crate::fault::{Fault, Replica, TimedFault};
+    use crate::inject::{InjectedFault, Outcome};
     use crate::judge::Case;
     use crate::judge::testing::{Story, breaks, holds};
     use crate::operator::Retirement;
@@ -169,7 +169,8 @@ mod tests {
         /// Lets catalog A lose its last sale, which a retirement makes again.
         fn lose_last_sale(&mut self) {
             let fault = Fault::OldData { replica: Replica::CatalogA, age_ms: 1 };
-            self.deeds = vec![Deed { spell: Spell { fault, from_ms: 250, to_ms: 260 }, result: Outcome::Done }];
+            self.deeds =
+                vec![InjectedFault { spell: TimedFault { fault, from_ms: 250, to_ms: 260 }, result: Outcome::Done }];
             for view in &mut self.closing.catalogs {
                 view.journal.last_mut().expect("a sale").actor = journal::ActorId::from_bits(2);
             }
@@ -265,8 +266,8 @@ mod tests {
         .case();
         let bought = case.entries[1].at_ms;
         let mut loss = |replica: Replica, from_ms: u64| {
-            let spell = Spell { fault: Fault::OldData { replica, age_ms: 1 }, from_ms, to_ms: from_ms + 50 };
-            case.deeds = vec![Deed { spell, result: Outcome::Done }];
+            let spell = TimedFault { fault: Fault::OldData { replica, age_ms: 1 }, from_ms, to_ms: from_ms + 50 };
+            case.deeds = vec![InjectedFault { spell, result: Outcome::Done }];
             let checks = crate::judge::judge(&case).checks;
             checks.into_iter().find(|check| check.says == OLD).expect("it is judged").held
         };

@@ -1,7 +1,7 @@
 //! Histories of a shop that keeps every promise, for tests that break one of them.
 
 use super::{Case, Verdict, judge};
-use crate::closing::{Agreement, CatalogView, Closing, Entry as JournalEntry, OrderOp, OrderRow, OrderView};
+use crate::closing::{Agreement, CatalogView, Entry as JournalEntry, FinalState, OrderOp, OrderRow, OrderView};
 use crate::fault::Replica;
 use crate::ledger::{Answer, Ask, Entry, Who};
 use domain::item::{Part, Register, Stamp};
@@ -91,7 +91,7 @@ impl Story {
         let stock = BTreeMap::from([(1, self.units), (1_001, self.units)]);
         let catalogs = [(Replica::CatalogA, SELLER), (Replica::CatalogB, OTHER)];
         let orders = [(Replica::OrderA, ORDER_ACTORS[0]), (Replica::OrderB, ORDER_ACTORS[1])];
-        let closing = Closing {
+        let closing = FinalState {
             catalogs: catalogs.map(|(replica, actor)| self.catalog(replica, actor, &stock)).into(),
             orders: orders.map(|(replica, actor)| self.order_replica(replica, actor)).into(),
             carts: Vec::new(),

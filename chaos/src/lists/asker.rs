@@ -3,7 +3,7 @@
 use super::{ListAnswer, ListAsk, ListEntry, Put, Seen};
 use crate::error::ChaosError;
 use crate::fault::Replica;
-use crate::floor::{Floor, LETTERS, PATIENCE, cause};
+use crate::run_context::{LETTERS, REQUEST_TIMEOUT, RunContext, cause};
 use crate::shop::client;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
@@ -11,26 +11,26 @@ use uuid::Uuid;
 
 /// A client for lists, with its own connections.
 pub(super) struct Asker {
-    floor: Floor,
+    run_context: RunContext,
     writer: u32,
     http: reqwest::Client,
 }
 
 impl Asker {
     /// Creates a client.
-    pub(super) fn new(floor: Floor, writer: u32) -> Result<Self, ChaosError> {
-        Ok(Self { floor, writer, http: client()? })
+    pub(super) fn new(run_context: RunContext, writer: u32) -> Result<Self, ChaosError> {
+        Ok(Self { run_context, writer, http: client()? })
     }
 
     /// Creates a list.
     pub(super) async fn makes(&self, of: Replica) -> ListAnswer {
-        let request = self.http.post(format!("{}/api/v1/lists", self.floor.frontend(of)));
+        let request = self.http.post(format!("{}/api/v1/lists", self.run_context.frontend(of)));
         self.ask(of, ListAsk::Make, request).await
     }
 
     /// Reads a list.
     pub(super) async fn reads(&self, of: Replica, list: Uuid) -> ListAnswer {
-        let request = self.http.get(format!("{}/api/v1/lists/{list}", self.floor.frontend(of)));
+        let request = self.http.get(format!("{}/api/v1/lists/{list}", self.run_context.frontend(of)));
         self.ask(of, ListAsk::Read { list }, request).await
     }
 
@@ -41,18 +41,25 @@ impl Asker {
         if let Some(saw) = &put.saw {
             body["context"] = format!("{}.{}", saw.context, saw.signature).into();
         }
-        let request = self.http.put(format!("{}/api/v1/lists/{}", self.floor.frontend(of), put.list)).json(&body);
+        let request = self.http.put(format!("{}/api/v1/lists/{}", self.run_context.frontend(of), put.list)).json(&body);
         self.ask(of, ListAsk::Put(put), request).await
     }
 
     async fn ask(&self, of: Replica, ask: ListAsk, request: reqwest::RequestBuilder) -> ListAnswer {
-        let at_ms = self.floor.now_ms();
-        let answer = match request.timeout(PATIENCE).send().await {
+        let at_ms = self.run_context.now_ms();
+        let answer = match request.timeout(REQUEST_TIMEOUT).send().await {
             Ok(response) => read(&ask, response).await,
             Err(error) => ListAnswer::Unknown { says: cause(&error) },
         };
-        let took_ms = self.floor.now_ms() - at_ms;
-        self.floor.lists.write(ListEntry { writer: self.writer, of, at_ms, took_ms, ask, answer: answer.clone() });
+        let took_ms = self.run_context.now_ms() - at_ms;
+        self.run_context.lists.write(ListEntry {
+            writer: self.writer,
+            of,
+            at_ms,
+            took_ms,
+            ask,
+            answer: answer.clone(),
+        });
         answer
     }
 }

@@ -9,7 +9,7 @@ use super::asker::Asker;
 use super::{ListAnswer, Put, Seen};
 use crate::error::ChaosError;
 use crate::fault::Replica;
-use crate::floor::Floor;
+use crate::run_context::RunContext;
 use rand::rngs::StdRng;
 use rand::seq::IndexedRandom as _;
 use rand::{RngExt as _, SeedableRng as _};
@@ -82,18 +82,18 @@ struct Writer {
 }
 
 /// Returns the tasks of all writers of the run with this seed. Each ends when the shop closes.
-pub(crate) fn all(floor: &Floor, seed: u64) -> Vec<impl Future<Output = Result<(), ChaosError>> + use<>> {
+pub(crate) fn all(run_context: &RunContext, seed: u64) -> Vec<impl Future<Output = Result<(), ChaosError>> + use<>> {
     let boards: Vec<SharedLists> = (0..WRITERS.div_ceil(WRITERS_PER_LIST)).map(|_| SharedLists::default()).collect();
     let of = |number: u32| boards[(number / WRITERS_PER_LIST) as usize].clone();
-    (0..WRITERS).map(|number| writes(floor.clone(), of(number), number, seed)).collect()
+    (0..WRITERS).map(|number| writes(run_context.clone(), of(number), number, seed)).collect()
 }
 
-async fn writes(floor: Floor, shared: SharedLists, number: u32, seed: u64) -> Result<(), ChaosError> {
-    let asker = Asker::new(floor.clone(), number)?;
+async fn writes(run_context: RunContext, shared: SharedLists, number: u32, seed: u64) -> Result<(), ChaosError> {
+    let asker = Asker::new(run_context.clone(), number)?;
     let random = StdRng::seed_from_u64(seed ^ (u64::from(number) << 40));
     let at = Replica::FRONTENDS[(number % 2) as usize];
     let mut writer = Writer { asker, shared, number, at, written: 0, last: None, random };
-    while !floor.is_closing() {
+    while !run_context.is_closing() {
         writer.visit_list().await;
         // Simulates the writer's think time; it does not wait for an event.
         tokio::time::sleep(Duration::from_millis(writer.random.random_range(VISIT_PAUSE_MS))).await;

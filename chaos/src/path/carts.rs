@@ -1,12 +1,12 @@
 //! The number of cart replicas that a list writer could reach through each frontend.
 
 use super::{Picture, SECOND};
-use crate::fault::{Caller, Link, Replica, Spell};
+use crate::fault::{Caller, Link, Replica, TimedFault};
 use std::collections::BTreeMap;
 
 /// Returns how many cart replicas were up and connected, for each frontend and each slot of the first `seconds` seconds. It
 /// is 0 while customers could not reach the frontend.
-pub(crate) fn carts_in_reach(spells: &[Spell], seconds: usize) -> BTreeMap<Replica, Vec<usize>> {
+pub(crate) fn carts_in_reach(spells: &[TimedFault], seconds: usize) -> BTreeMap<Replica, Vec<usize>> {
     let picture = Picture::of(spells, seconds);
     let reached = |frontend: Replica, slot: usize| {
         let open = picture.up(frontend, slot) && picture.whole(Link { from: Caller::Customers, to: frontend }, slot);
@@ -22,12 +22,12 @@ pub(crate) fn carts_in_reach(spells: &[Spell], seconds: usize) -> BTreeMap<Repli
 #[cfg(test)]
 mod tests {
     use super::carts_in_reach;
-    use crate::fault::{Caller, Fault, Link, Replica, Spell, Trouble};
+    use crate::fault::{Caller, Fault, Link, LinkFault, Replica, TimedFault};
 
     #[test]
     fn what_is_down_or_behind_a_broken_link_is_out_of_reach_until_it_had_the_time_to_come_back() {
-        let cut = |links: &[Link]| Fault::Links { links: links.to_vec(), trouble: Trouble::Cut };
-        let spell = |fault, from_s: u64, to_s: u64| Spell { fault, from_ms: from_s * 1000, to_ms: to_s * 1000 };
+        let cut = |links: &[Link]| Fault::Links { links: links.to_vec(), trouble: LinkFault::Cut };
+        let spell = |fault, from_s: u64, to_s: u64| TimedFault { fault, from_ms: from_s * 1000, to_ms: to_s * 1000 };
         let reach = carts_in_reach(
             &[
                 spell(Fault::Kill(Replica::CartA), 2, 2),

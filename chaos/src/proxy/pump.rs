@@ -1,7 +1,7 @@
 //! Carries one connection in both directions, subject to the current fault of its link.
 
-use super::Weather;
-use crate::fault::Trouble;
+use super::LinkFaultReceiver;
+use crate::fault::LinkFault;
 use std::io;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
@@ -28,42 +28,47 @@ enum Broken {
 }
 
 /// Carries both directions until both end or the link breaks.
-pub(super) async fn carry(mut caller: TcpStream, mut server: TcpStream, weather: Weather, carried: &AtomicU64) {
+pub(super) async fn carry(
+    mut caller: TcpStream,
+    mut server: TcpStream,
+    link_fault: LinkFaultReceiver,
+    carried: &AtomicU64,
+) {
     let broken = {
         let ((asked, answer), (answered, ask)) = (caller.split(), server.split());
-        let requests = pump(asked, ask, Direction::Requests, weather.clone(), carried);
-        let answers = pump(answered, answer, Direction::Answers, weather.clone(), carried);
+        let requests = pump(asked, ask, Direction::Requests, link_fault.clone(), carried);
+        let answers = pump(answered, answer, Direction::Answers, link_fault.clone(), carried);
         tokio::select! {
             // The end of one direction is passed on, and the other continues. An error ends both.
             both = async { tokio::try_join!(requests, answers) } => match both {
                 Ok(_) => return,
                 Err(_) => Broken::Cut,
             },
-            broken = wait_for_break(weather.clone()) => broken,
+            broken = wait_for_break(link_fault.clone()) => broken,
         }
     };
     reset(server);
     match broken {
         Broken::Cut => reset(caller),
-        Broken::HalfOpen => swallow(caller, weather).await,
+        Broken::HalfOpen => swallow(caller, link_fault).await,
     }
 }
 
 /// Waits for a fault that ends connections.
-async fn wait_for_break(mut weather: Weather) -> Broken {
-    let ends = |trouble: &Option<Trouble>| matches!(trouble, Some(Trouble::Cut | Trouble::HalfOpen));
-    match weather.wait_for(ends).await.map(|trouble| *trouble) {
-        Ok(Some(Trouble::HalfOpen)) => Broken::HalfOpen,
+async fn wait_for_break(mut link_fault: LinkFaultReceiver) -> Broken {
+    let ends = |trouble: &Option<LinkFault>| matches!(trouble, Some(LinkFault::Cut | LinkFault::HalfOpen));
+    match link_fault.wait_for(ends).await.map(|trouble| *trouble) {
+        Ok(Some(LinkFault::HalfOpen)) => Broken::HalfOpen,
         _ => Broken::Cut,
     }
 }
 
 /// Reads and discards data until the fault ends. Then the caller sees a reset.
-pub(super) async fn swallow(mut caller: TcpStream, mut weather: Weather) {
+pub(super) async fn swallow(mut caller: TcpStream, mut link_fault: LinkFaultReceiver) {
     let mut discarded = vec![0; BUFFER];
     loop {
         tokio::select! {
-            over = weather.wait_for(|trouble| *trouble != Some(Trouble::HalfOpen)) => {
+            over = link_fault.wait_for(|trouble| *trouble != Some(LinkFault::HalfOpen)) => {
                 drop(over);
                 return reset(caller);
             }
@@ -83,13 +88,13 @@ async fn pump(
     mut from: ReadHalf<'_>,
     mut to: WriteHalf<'_>,
     direction: Direction,
-    mut weather: Weather,
+    mut link_fault: LinkFaultReceiver,
     carried: &AtomicU64,
 ) -> io::Result<()> {
     let mut buffer = vec![0; BUFFER];
     loop {
         let read = from.read(&mut buffer).await?;
-        let passes = weather.wait_for(|trouble| passes(*trouble, direction)).await;
+        let passes = link_fault.wait_for(|trouble| passes(*trouble, direction)).await;
         let delay = passes.map_or(Duration::ZERO, |trouble| delay(*trouble));
         if !delay.is_zero() {
             tokio::time::sleep(delay).await;
@@ -102,19 +107,19 @@ async fn pump(
     }
 }
 
-fn passes(trouble: Option<Trouble>, direction: Direction) -> bool {
+fn passes(trouble: Option<LinkFault>, direction: Direction) -> bool {
     match trouble {
-        None | Some(Trouble::Slow { .. }) => true,
+        None | Some(LinkFault::Slow { .. }) => true,
         // Data that is read from now on belongs to a connection that is about to end.
-        Some(Trouble::Blackhole | Trouble::Cut | Trouble::HalfOpen) => false,
-        Some(Trouble::AnswersHeld) => direction == Direction::Requests,
-        Some(Trouble::RequestsHeld) => direction == Direction::Answers,
+        Some(LinkFault::Blackhole | LinkFault::Cut | LinkFault::HalfOpen) => false,
+        Some(LinkFault::AnswersHeld) => direction == Direction::Requests,
+        Some(LinkFault::RequestsHeld) => direction == Direction::Answers,
     }
 }
 
-fn delay(trouble: Option<Trouble>) -> Duration {
+fn delay(trouble: Option<LinkFault>) -> Duration {
     match trouble {
-        Some(Trouble::Slow { ms, jitter_ms }) => {
+        Some(LinkFault::Slow { ms, jitter_ms }) => {
             Duration::from_millis(u64::from(ms) + u64::from(rand::random::<u16>() % (jitter_ms + 1)))
         }
         _ => Duration::ZERO,

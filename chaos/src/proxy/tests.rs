@@ -1,7 +1,7 @@
 //! The effect of each fault on the two sides of a connection.
 
 use super::Proxies;
-use crate::fault::{Link, Replica, Trouble};
+use crate::fault::{Link, LinkFault, Replica};
 use std::io::ErrorKind;
 use std::time::{Duration, Instant};
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
@@ -44,7 +44,7 @@ impl Stage {
         TcpStream::connect(("127.0.0.1", self.proxies.port(LINK).expect("a link"))).await
     }
 
-    fn set_fault(&self, trouble: Trouble) {
+    fn set_fault(&self, trouble: LinkFault) {
         self.proxies.trouble(&[LINK], Some(trouble));
     }
 
@@ -88,7 +88,7 @@ async fn a_cut_resets_what_is_open_and_refuses_what_is_new_until_it_is_mended() 
     let stage = stage().await;
     let mut stream = stage.connects().await.expect("connects");
     answers(&mut stream, 1).await;
-    stage.set_fault(Trouble::Cut);
+    stage.set_fault(LinkFault::Cut);
     ends_by_reset(&mut stream).await;
     let refused = async {
         while stage.connects().await.is_ok() {
@@ -116,7 +116,7 @@ async fn a_blackhole_holds_everything_and_lets_it_go_late() {
     let mut stream = stage.connects().await.expect("connects");
     answers(&mut stream, 1).await;
     assert_eq!(stage.got().await, Some(1));
-    stage.set_fault(Trouble::Blackhole);
+    stage.set_fault(LinkFault::Blackhole);
     stream.write_u8(5).await.expect("it can be sent");
     stage.gets_nothing().await;
     stage.proxies.mend();
@@ -127,11 +127,11 @@ async fn a_blackhole_holds_everything_and_lets_it_go_late() {
 async fn one_way_requests_pass_and_answers_come_late_and_the_other_way_round() {
     let mut stage = stage().await;
     let mut stream = stage.connects().await.expect("connects");
-    stage.set_fault(Trouble::AnswersHeld);
+    stage.set_fault(LinkFault::AnswersHeld);
     stream.write_u8(5).await.expect("it can be sent");
     assert_eq!(stage.got().await, Some(5));
     hears_nothing(&mut stream).await;
-    stage.set_fault(Trouble::RequestsHeld);
+    stage.set_fault(LinkFault::RequestsHeld);
     assert_eq!(stream.read_u8().await.expect("late"), 6);
     stream.write_u8(8).await.expect("it can be sent");
     stage.gets_nothing().await;
@@ -145,7 +145,7 @@ async fn half_open_the_called_side_is_told_and_the_caller_is_not() {
     let mut stream = stage.connects().await.expect("connects");
     answers(&mut stream, 1).await;
     assert_eq!(stage.got().await, Some(1));
-    stage.set_fault(Trouble::HalfOpen);
+    stage.set_fault(LinkFault::HalfOpen);
     assert_eq!(stage.got().await, None, "the called side sees the end");
     stream.write_u8(5).await.expect("the caller can go on sending");
     hears_nothing(&mut stream).await;
@@ -161,7 +161,7 @@ async fn half_open_the_called_side_is_told_and_the_caller_is_not() {
 async fn a_slow_link_is_as_slow_as_it_was_told_in_each_direction() {
     let stage = stage().await;
     let mut stream = stage.connects().await.expect("connects");
-    stage.set_fault(Trouble::Slow { ms: 60, jitter_ms: 10 });
+    stage.set_fault(LinkFault::Slow { ms: 60, jitter_ms: 10 });
     let began = Instant::now();
     answers(&mut stream, 1).await;
     assert!(began.elapsed() >= Duration::from_millis(120), "{:?}", began.elapsed());

@@ -2,15 +2,15 @@
 
 use super::{render, write};
 use crate::closing::Agreement;
-use crate::fault::{Fault, Link, Replica, Spell, Trouble};
-use crate::inject::{Deed, Outcome as Became};
+use crate::fault::{Fault, Link, LinkFault, Replica, TimedFault};
+use crate::inject::{InjectedFault, Outcome as Became};
 use crate::judge::{Count, Verdict};
 use crate::outcome::{Absence, ListTally, Outcome, Tally};
 use client::outcome::{Check, Second};
 
 fn outcome() -> Outcome {
-    let cut = Fault::Links { links: vec![Link::between(Replica::OrderA, Replica::CatalogB)], trouble: Trouble::Cut };
-    let deed = |fault, from_ms, to_ms, result| Deed { spell: Spell { fault, from_ms, to_ms }, result };
+    let cut = Fault::Links { links: vec![Link::between(Replica::OrderA, Replica::CatalogB)], trouble: LinkFault::Cut };
+    let deed = |fault, from_ms, to_ms, result| InjectedFault { spell: TimedFault { fault, from_ms, to_ms }, result };
     Outcome {
         seed: 77,
         began_ms: 1_764_000_000_000,

@@ -5,7 +5,7 @@
 //! the shop is partitioned into halves that both accept writes.
 
 use super::{Kind, Planner, meets, near};
-use crate::fault::{Caller, Fault, Link, Replica, Spell};
+use crate::fault::{Caller, Fault, Link, Replica, TimedFault};
 use rand::RngExt as _;
 use rand::seq::IndexedRandom as _;
 use std::ops::Range;
@@ -52,14 +52,14 @@ const DECK: [Card; 14] = [
 ];
 
 /// Returns the faults of the carts in a run whose `sales` have these faults.
-pub(super) fn plan(seed: u64, length_ms: u64, sales: &[Spell]) -> Vec<Spell> {
+pub(super) fn plan(seed: u64, length_ms: u64, sales: &[TimedFault]) -> Vec<TimedFault> {
     let meets_no_sales =
-        |_: &Planner, spell: &Spell| !near(sales, spell.from_ms).iter().any(|other| meets(spell, other));
+        |_: &Planner, spell: &TimedFault| !near(sales, spell.from_ms).iter().any(|other| meets(spell, other));
     Planner::begin(seed ^ SEED_MASK, length_ms).deal(&DECK, FAULT_INTERVAL_MS, Planner::spell_of_carts, meets_no_sales)
 }
 
 impl Planner {
-    fn spell_of_carts(&mut self, card: Card, at: u64) -> Spell {
+    fn spell_of_carts(&mut self, card: Card, at: u64) -> TimedFault {
         let replica = self.one_of(&Replica::CARTS);
         let (fault, lasts_ms) = match card {
             Card::OneLink(kind) => {
@@ -87,7 +87,7 @@ impl Planner {
             Card::FullDisk => (Fault::FullDisk(replica), self.random.random_range(2_000..5_000)),
             Card::Clock => (Fault::Clock(replica), self.random.random_range(3_000..6_000)),
         };
-        Spell { fault, from_ms: at, to_ms: at + lasts_ms }
+        TimedFault { fault, from_ms: at, to_ms: at + lasts_ms }
     }
 
     fn links_for(&mut self, links: Vec<Link>, kind: Kind, lasts_ms: Range<u64>) -> (Fault, u64) {

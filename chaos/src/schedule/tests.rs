@@ -26,7 +26,7 @@ fn no_plan_leaves_buyers_without_a_path_for_long_and_most_leave_one_nearly_alway
 fn three_minutes_have_every_kind_of_fault_and_one_every_few_seconds() {
     for seed in 0..6 {
         let spells = plan(seed, MINUTES);
-        let kind = |spell: &Spell| match &spell.fault {
+        let kind = |spell: &TimedFault| match &spell.fault {
             Fault::Links { trouble, .. } => format!("{trouble:?}").split(' ').next().map(str::to_owned),
             other => format!("{other:?}").split(['(', ' ']).next().map(str::to_owned),
         };
@@ -61,8 +61,9 @@ fn an_operator_finds_a_quiet_time_every_few_minutes_in_which_no_fault_touches_a_
         assert!(quiet.len() >= 4, "seed {seed}: {quiet:?}");
         for time in quiet {
             assert!(time.end - time.start >= QUIET_MS, "seed {seed}: {time:?}");
-            let meets = |spell: &&Spell| before(spell) < time.end && time.start < after(spell);
-            let of_catalogs = |spell: &Spell| Replica::CATALOGS.iter().any(|at| spell.fault.replica() == Some(*at));
+            let meets = |spell: &&TimedFault| before(spell) < time.end && time.start < after(spell);
+            let of_catalogs =
+                |spell: &TimedFault| Replica::CATALOGS.iter().any(|at| spell.fault.replica() == Some(*at));
             assert!(!spells.iter().filter(meets).any(of_catalogs), "seed {seed}: {time:?}");
         }
     }
@@ -80,7 +81,7 @@ fn a_short_run_is_a_plan_too() {
 
 #[test]
 fn a_machine_is_cut_off_with_all_its_replicas() {
-    let is_machine = |spell: &&Spell| {
+    let is_machine = |spell: &&TimedFault| {
         let Fault::Links { links, .. } = &spell.fault else { return false };
         [1, 2].iter().any(|machine| *links == around(*machine))
     };

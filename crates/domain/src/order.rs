@@ -111,9 +111,9 @@ pub struct Receipt {
 
 /// A position in a list of orders, latest first: the time (Unix milliseconds) and id of an order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub struct Place(pub u64, pub OrderId);
+pub struct ListPosition(pub u64, pub OrderId);
 
-impl Place {
+impl ListPosition {
     /// The position of this order.
     pub fn of(order: &Order) -> Self {
         Self(order.created_ms, order.id)
@@ -127,7 +127,7 @@ pub struct OrdersOf {
     /// The customer. Purchases without a customer are in no such list.
     pub buyer: Buyer,
     /// Only orders after this position; all if it is `None`.
-    pub after: Option<Place>,
+    pub after: Option<ListPosition>,
     /// Maximum orders of the answer.
     pub limit: u32,
 }
@@ -139,7 +139,7 @@ pub struct Latest {
     /// Only orders in this state; all if it is `None`.
     pub fulfilment: Option<Fulfilment>,
     /// Only orders after this position; all if it is `None`.
-    pub after: Option<Place>,
+    pub after: Option<ListPosition>,
     /// Maximum orders of the answer.
     pub limit: u32,
 }

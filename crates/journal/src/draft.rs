@@ -62,16 +62,16 @@ impl<O: Operation> Draft<O> {
         Some((why, Held { heads: before.heads.clone(), frozen, retired }))
     }
 
-    /// The stored entry whose hash [`Self::take`] needs for `run`; `None` if it needs none.
-    pub fn compares(&self, run: &Run) -> Option<(ActorId, u64)> {
+    /// The stored entry whose hash [`Self::accept_run`] needs for `run`; `None` if it needs none.
+    pub fn entry_to_compare(&self, run: &Run) -> Option<(ActorId, u64)> {
         (run.head.seq < self.held.head(run.actor).seq).then_some((run.actor, run.head.seq))
     }
 
-    /// Accepts the new entries of `run`. `held` is the stored hash of the entry that [`Self::compares`] names.
+    /// Accepts the new entries of `run`. `held` is the stored hash of the entry that [`Self::entry_to_compare`] names.
     ///
     /// # Errors
     /// [`RunError`]. Entries of earlier runs stay accepted.
-    pub fn take(&mut self, run: &Run, held: Option<Hash>) -> Result<(), RunError> {
+    pub fn accept_run(&mut self, run: &Run, held: Option<Hash>) -> Result<(), RunError> {
         if self.held.frozen.contains_key(&run.actor) {
             return Ok(());
         }
@@ -177,8 +177,8 @@ mod tests {
     #[test]
     fn runs_of_one_batch_follow_each_other() {
         let mut draft = draft();
-        assert_eq!(draft.take(&run(OTHER, &[1, 2]), None), Ok(()));
-        assert_eq!(draft.take(&run(OTHER, &[1, 2, 3]), None), Ok(()));
+        assert_eq!(draft.accept_run(&run(OTHER, &[1, 2]), None), Ok(()));
+        assert_eq!(draft.accept_run(&run(OTHER, &[1, 2, 3]), None), Ok(()));
         assert_eq!(draft.arrived().iter().map(|entry| entry.op).collect::<Vec<_>>(), [1, 2, 3].map(Note::Number));
         assert_eq!(draft.held.heads[&OTHER], run(OTHER, &[1, 2, 3]).head);
     }
@@ -186,18 +186,18 @@ mod tests {
     #[test]
     fn two_histories_of_one_actor_in_one_batch_freeze_only_that_actor() {
         let mut draft = draft();
-        assert_eq!(draft.take(&run(OTHER, &[1, 2]), None), Ok(()));
-        assert_eq!(draft.take(&run(OTHER, &[1, 9]), None), Ok(()));
+        assert_eq!(draft.accept_run(&run(OTHER, &[1, 2]), None), Ok(()));
+        assert_eq!(draft.accept_run(&run(OTHER, &[1, 9]), None), Ok(()));
         assert_eq!(draft.held().frozen.keys().collect::<Vec<_>>(), [&OTHER]);
         assert!(!draft.held().has_ended(ME));
-        assert_eq!(draft.take(&run(OTHER, &[1, 2, 3]), None), Ok(()));
+        assert_eq!(draft.accept_run(&run(OTHER, &[1, 2, 3]), None), Ok(()));
         assert_eq!(draft.arrived().len(), 2, "nothing more of it is believed");
     }
 
     #[test]
     fn entries_under_the_own_name_that_were_not_written_here_freeze_this_replica() {
         let mut draft = draft();
-        assert_eq!(draft.take(&run(ME, &[1]), None), Ok(()));
+        assert_eq!(draft.accept_run(&run(ME, &[1]), None), Ok(()));
         assert!(draft.held().has_ended(ME));
         assert!(draft.arrived().is_empty());
     }
@@ -207,8 +207,8 @@ mod tests {
         let mut draft = draft();
         let body = Body::write(&"no number").expect("a text is JSON");
         let unreadable = Run::following(OTHER, Head::genesis(OTHER), vec![body]);
-        assert!(matches!(draft.take(&unreadable, None), Err(RunError::Unreadable { seq: 1, .. })));
-        assert_eq!(draft.take(&run(ActorId::from_bits(3), &[7]), None), Ok(()));
+        assert!(matches!(draft.accept_run(&unreadable, None), Err(RunError::Unreadable { seq: 1, .. })));
+        assert_eq!(draft.accept_run(&run(ActorId::from_bits(3), &[7]), None), Ok(()));
         assert_eq!(draft.arrived().len(), 1);
         assert!(!draft.held.heads.contains_key(&OTHER));
     }
@@ -216,8 +216,8 @@ mod tests {
     #[test]
     fn a_retired_actor_is_read_up_to_its_end_whatever_arrives_first() {
         let mut draft = draft();
-        assert_eq!(draft.take(&retirement(&[1, 2]), None), Ok(()));
-        assert_eq!(draft.take(&run(OTHER, &[1, 2]), None), Ok(()));
+        assert_eq!(draft.accept_run(&retirement(&[1, 2]), None), Ok(()));
+        assert_eq!(draft.accept_run(&run(OTHER, &[1, 2]), None), Ok(()));
         assert_eq!(draft.held().head(OTHER), run(OTHER, &[1, 2]).head);
         assert!(draft.held().frozen.is_empty() && draft.held().has_ended(OTHER));
     }
@@ -225,8 +225,8 @@ mod tests {
     #[test]
     fn a_retired_actor_that_went_on_is_frozen_and_nothing_after_its_end_is_taken() {
         let mut draft = draft();
-        assert_eq!(draft.take(&retirement(&[1]), None), Ok(()));
-        assert_eq!(draft.take(&run(OTHER, &[1, 2]), None), Ok(()));
+        assert_eq!(draft.accept_run(&retirement(&[1]), None), Ok(()));
+        assert_eq!(draft.accept_run(&run(OTHER, &[1, 2]), None), Ok(()));
         assert_eq!(draft.held().head(OTHER).seq, 1);
         assert!(draft.held().frozen[&OTHER].contains("went on to entry 2"));
     }
@@ -234,7 +234,7 @@ mod tests {
     #[test]
     fn a_replica_that_learns_that_it_was_retired_decides_nothing_more() {
         let mut draft: Draft<Note> = Draft::new(OTHER, Held::default());
-        assert_eq!(draft.take(&retirement(&[]), None), Ok(()));
+        assert_eq!(draft.accept_run(&retirement(&[]), None), Ok(()));
         assert!(draft.held().has_ended(OTHER));
     }
 }

@@ -28,10 +28,10 @@ pub trait Machine {
     type Reply: Send + 'static;
 
     /// Applies entries in their order.
-    fn absorb(&mut self, arrived: Vec<Arrived<Self::Op>>, pen: &mut EntryWriter<Self::Op>);
+    fn absorb(&mut self, arrived: Vec<Arrived<Self::Op>>, entry_writer: &mut EntryWriter<Self::Op>);
 
     /// Executes a command. The entries that it writes belong to the batch.
-    fn decide(&mut self, command: Self::Command, pen: &mut EntryWriter<Self::Op>) -> Self::Reply;
+    fn decide(&mut self, command: Self::Command, entry_writer: &mut EntryWriter<Self::Op>) -> Self::Reply;
 }
 
 /// Appends entries to the replica's own journal.
@@ -93,22 +93,22 @@ pub fn decide<M: Machine>(
     let me = draft.me();
     let Draft { mut held, mut entries, arrived, .. } = draft;
     let head = held.head(me);
-    let mut pen = EntryWriter::new(me, head);
-    machine.absorb(arrived, &mut pen);
+    let mut entry_writer = EntryWriter::new(me, head);
+    machine.absorb(arrived, &mut entry_writer);
     if head.seq == 0 {
         let op = opening();
-        let seq = pen.write(&op);
-        machine.absorb(vec![Arrived { actor: me, seq, op }], &mut pen);
+        let seq = entry_writer.write(&op);
+        machine.absorb(vec![Arrived { actor: me, seq, op }], &mut entry_writer);
     }
-    let replies = commands.into_iter().map(|command| machine.decide(command, &mut pen)).collect();
-    let own = pen.written.len();
-    let witness = pen.written.last().map(|entry| Witness { actor: me, head: entry.head });
+    let replies = commands.into_iter().map(|command| machine.decide(command, &mut entry_writer)).collect();
+    let own = entry_writer.written.len();
+    let witness = entry_writer.written.last().map(|entry| Witness { actor: me, head: entry.head });
     if own > 0 {
-        held.heads.insert(me, pen.head);
+        held.heads.insert(me, entry_writer.head);
     }
-    for (actor, end) in pen.retired {
+    for (actor, end) in entry_writer.retired {
         held.retire(actor, end);
     }
-    entries.extend(pen.written);
+    entries.extend(entry_writer.written);
     Decided { replies, entries, own, held, witness }
 }

@@ -149,7 +149,7 @@ impl Machine for Batch {
         }
     }
 
-    fn decide(&mut self, command: Command, pen: &mut EntryWriter<Op>) -> Option<StoredOrder> {
+    fn decide(&mut self, command: Command, entry_writer: &mut EntryWriter<Op>) -> Option<StoredOrder> {
         let (recorded, confirmed) = match command {
             Command::Place { recorded, confirmed } => (recorded, confirmed),
             Command::Compared(actor, seq) => {
@@ -166,8 +166,8 @@ impl Machine for Batch {
             }
             Command::Event { order, request, series, now_ms } => {
                 if let Some(op) = self.decide_event(order, request, &series, now_ms) {
-                    let seq = pen.write(&op);
-                    self.ledger.apply(pen.actor(), seq, op);
+                    let seq = entry_writer.write(&op);
+                    self.ledger.apply(entry_writer.actor(), seq, op);
                 }
                 return self.ledger.orders.get(&order).cloned();
             }
@@ -175,8 +175,8 @@ impl Machine for Batch {
         let id = recorded.sale.order;
         if !self.ledger.knows(&recorded, confirmed) {
             let op = Op::Place { recorded, confirmed };
-            let seq = pen.write(&op);
-            self.ledger.apply(pen.actor(), seq, op);
+            let seq = entry_writer.write(&op);
+            self.ledger.apply(entry_writer.actor(), seq, op);
         }
         self.ledger.orders.get(&id).cloned()
     }

@@ -14,7 +14,7 @@ use std::collections::VecDeque;
 use std::time::Duration;
 
 /// Maximum time after the start at which a purchase still waits for a replica.
-const PATIENCE: Duration = Duration::from_millis(800);
+const MAX_WAIT: Duration = Duration::from_millis(800);
 /// Maximum time after the start at which another replica is asked. A frontend that was suspended must not buy for customers who
 /// have left, and who may have been refused elsewhere.
 const MAX_AGE: Duration = Duration::from_secs(10);
@@ -189,7 +189,7 @@ impl<R: Clone> Buying<R> {
         }
         // A replica that refused would refuse again. After a request without an answer, another round is useful: the same
         // purchase ends the doubt as soon as a replica shows the order.
-        let left = PATIENCE.saturating_sub(elapsed);
+        let left = MAX_WAIT.saturating_sub(elapsed);
         if self.rounds > 0 || refused.is_some() || left.is_zero() {
             return self.give_up();
         }
@@ -269,8 +269,8 @@ mod tests {
     #[test]
     fn a_shop_that_can_not_be_reached_has_sold_nothing() {
         let (mut buying, _) = Buying::begin(vec!["A"]);
-        assert_eq!(buying.unanswered(true, true, "A is gone".into(), AT_ONCE), Step::Wait(PATIENCE));
-        let Step::Done(Err(why)) = buying.waited(false, vec![], PATIENCE) else { panic!("no replica came") };
+        assert_eq!(buying.unanswered(true, true, "A is gone".into(), AT_ONCE), Step::Wait(MAX_WAIT));
+        let Step::Done(Err(why)) = buying.waited(false, vec![], MAX_WAIT) else { panic!("no replica came") };
         let problem = Problem::from(&why);
         assert_eq!((problem.status, problem.definite), (503, true));
     }
@@ -278,7 +278,7 @@ mod tests {
     #[test]
     fn a_buyer_whose_only_replica_went_silent_waits_for_another_rather_than_be_left_in_doubt() {
         let (mut buying, _) = Buying::begin(vec!["A"]);
-        assert_eq!(buying.unanswered(false, true, "A broke off".into(), AT_ONCE), Step::Wait(PATIENCE));
+        assert_eq!(buying.unanswered(false, true, "A broke off".into(), AT_ONCE), Step::Wait(MAX_WAIT));
         assert_eq!(buying.waited(true, vec!["B"], AT_ONCE), quickly("B", true));
         let step = buying.unanswered(true, true, "B is gone".into(), AT_ONCE);
         assert_eq!(
@@ -291,7 +291,7 @@ mod tests {
     #[test]
     fn a_silence_that_took_all_the_patience_is_the_end() {
         let (mut buying, _) = Buying::begin(vec!["A"]);
-        let step = buying.unanswered(false, true, "A is silent".into(), PATIENCE);
+        let step = buying.unanswered(false, true, "A is silent".into(), MAX_WAIT);
         assert_eq!(step, Step::Done(Err(PurchaseError::Uncertain("A is silent".into()))));
     }
 
@@ -323,11 +323,11 @@ mod tests {
         let full = || Err(Refused::NotNow { status: NO_ROOM, why: "A is full".into() });
         let (mut buying, _) = Buying::begin(vec!["A", "B"]);
         assert_eq!(buying.answered(full(), AT_ONCE), quickly("B", false));
-        assert_eq!(buying.unanswered(true, true, "B is gone".into(), AT_ONCE), Step::Wait(PATIENCE));
+        assert_eq!(buying.unanswered(true, true, "B is gone".into(), AT_ONCE), Step::Wait(MAX_WAIT));
         assert_eq!(buying.waited(true, vec!["B", "A"], AT_ONCE), quickly("B", true));
         let (mut buying, _) = Buying::begin(vec!["A"]);
-        assert_eq!(buying.answered(full(), AT_ONCE), Step::Wait(PATIENCE));
-        let Step::Done(Err(why)) = buying.waited(false, vec![], PATIENCE) else { panic!("no other replica came") };
+        assert_eq!(buying.answered(full(), AT_ONCE), Step::Wait(MAX_WAIT));
+        let Step::Done(Err(why)) = buying.waited(false, vec![], MAX_WAIT) else { panic!("no other replica came") };
         assert_eq!(why, PurchaseError::Unreachable("A is full".into()));
         let problem = Problem::from(&why);
         assert_eq!((problem.status, problem.definite), (503, true));

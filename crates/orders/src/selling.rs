@@ -9,7 +9,7 @@ use std::collections::VecDeque;
 use std::time::Duration;
 
 /// Maximum time that a purchase waits for the replica that holds the units. A supervisor restarts a failed one within a second.
-const PATIENCE: Duration = Duration::from_millis(3200);
+const MAX_WAIT: Duration = Duration::from_millis(3200);
 /// Maximum wait if no catalog is up. The frontend may have to ask two order replicas, and gets an answer within a second.
 const MAX_CATALOG_WAIT: Duration = Duration::from_millis(250);
 /// Delay between two rounds of a sale that may wait.
@@ -110,7 +110,7 @@ impl<R> Selling<R> {
         if let Some(catalog) = self.to_ask.pop_front() {
             return Step::Ask(catalog);
         }
-        let left = PATIENCE.saturating_sub(elapsed);
+        let left = MAX_WAIT.saturating_sub(elapsed);
         let more = match self.pace {
             Pace::Quick => self.rounds == 0,
             Pace::Patient => !left.is_zero(),
@@ -168,10 +168,10 @@ mod tests {
         let (mut selling, _) = Selling::begin(Pace::Patient, vec!["A"]);
         let away = || Err(Refused::HeldElsewhere { item: ItemId(1), holder: "catalogB".into() });
         let step = selling.answered(away(), AT_ONCE);
-        let wait = Wait { holder: Some("catalogB".into()), most: PATIENCE, pause: PAUSE };
+        let wait = Wait { holder: Some("catalogB".into()), most: MAX_WAIT, pause: PAUSE };
         assert_eq!(step, Step::Wait(wait));
-        assert_eq!(selling.waited(false, vec!["A"], PATIENCE), Step::Ask("A"));
-        assert_eq!(selling.answered(away(), PATIENCE), Step::Done(away()));
+        assert_eq!(selling.waited(false, vec!["A"], MAX_WAIT), Step::Ask("A"));
+        assert_eq!(selling.answered(away(), MAX_WAIT), Step::Done(away()));
     }
 
     #[test]

@@ -190,8 +190,8 @@ fn remove_identity(copy: &Path, kind: Kind) -> Result<(), CopyError> {
         let known = kind.tables.len();
         return Err(unfit(format!("it has tables of version {version}, this program knows up to {known}")));
     }
-    // `kind.whose` is a constant of this program, so this is no SQL injection.
-    database.execute(&format!("delete from {}", kind.whose), ()).map_err(broken)?;
+    // `kind.identity_table` is a constant of this program, so this is no SQL injection.
+    database.execute(&format!("delete from {}", kind.identity_table), ()).map_err(broken)?;
     // Apply a copied log here, where errors are reported. Closing the database would ignore them.
     database.query_row(ONE_FILE, (), |row| row.get::<_, String>(0)).map_err(broken)?;
     database.close().map_err(|(_, why)| broken(why))
@@ -274,7 +274,7 @@ mod tests {
         tables: TABLES,
         shared: None,
         own_table: "retired",
-        whose: "identity",
+        identity_table: "identity",
     };
 
     #[test]

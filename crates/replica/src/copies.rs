@@ -3,7 +3,7 @@
 use crate::Kind;
 use crate::backup::{back_up, restore};
 use clap::Subcommand;
-use serve::command_line::{Fatal, Place, ShopArgs};
+use serve::command_line::{Fatal, ReplicaConfig, ShopArgs};
 use std::path::{Path, PathBuf};
 
 /// The subcommands of every tier with data.
@@ -39,32 +39,32 @@ impl BackupCommand {
     /// # Errors
     /// The failure, and what the operator can do.
     pub fn run(self, shop: &ShopArgs, kind: Kind) -> Result<(), Fatal> {
-        let place = |name: &str| {
-            let place = shop.place(kind.tier, name)?;
-            kind.has_file(&place)?;
-            Ok::<_, Fatal>(place)
+        let config = |name: &str| {
+            let config = shop.config(kind.tier, name)?;
+            kind.has_file(&config)?;
+            Ok::<_, Fatal>(config)
         };
         match self {
-            Self::Backup { name, directory } => copy(&place(&name)?, kind, &directory),
-            Self::Restore { name, file, replace } => restore_replica(&place(&name)?, kind, &file, replace),
+            Self::Backup { name, directory } => copy(&config(&name)?, kind, &directory),
+            Self::Restore { name, file, replace } => restore_replica(&config(&name)?, kind, &file, replace),
         }
     }
 }
 
 /// Backs the replica up into `directory`, to a file with its name.
-fn copy(place: &Place, kind: Kind, directory: &Path) -> Result<(), Fatal> {
-    let name = &place.member.name;
+fn copy(config: &ReplicaConfig, kind: Kind, directory: &Path) -> Result<(), Fatal> {
+    let name = &config.member.name;
     let to = directory.join(format!("{name}.db"));
     let mib = |bytes: u64| bytes >> 20;
     let progress = |done, most| eprintln!("{name}: {} of at most {} MiB", mib(done), mib(most));
-    back_up(&place.paths.replica_dir(name), kind, &to, progress)?;
+    back_up(&config.paths.replica_dir(name), kind, &to, progress)?;
     println!("{name} is in {}, checked. A replica that is restored from it starts with a new identity.", to.display());
     Ok(())
 }
 
-fn restore_replica(place: &Place, kind: Kind, from: &Path, replace: bool) -> Result<(), Fatal> {
-    let name = &place.member.name;
-    let aside = restore(&place.paths.replica_dir(name), kind, from, replace)?;
+fn restore_replica(config: &ReplicaConfig, kind: Kind, from: &Path, replace: bool) -> Result<(), Fatal> {
+    let name = &config.member.name;
+    let aside = restore(&config.paths.replica_dir(name), kind, from, replace)?;
     if let Some(aside) = aside {
         println!("The data that {name} had is in {} now.", aside.display());
     }

@@ -53,14 +53,14 @@ pub struct Shared {
 }
 
 /// The state of shared tables.
-pub(crate) struct Shown {
+pub(crate) struct SharedState {
     /// How far the journals go.
     pub(crate) held: Held,
     /// Number of synchronous standbys that this database user can see.
     pub(crate) standbys: usize,
 }
 
-/// The transaction of a batch. A SQLite transaction is rolled back when it is dropped. With shared tables, [`Engine::refusal`]
+/// The transaction of a batch. A SQLite transaction is rolled back when it is dropped. With shared tables, [`Engine::handle_batch_error`]
 /// rolls it back by closing the connection.
 pub(crate) enum Transaction<'e> {
     Own(rusqlite::Transaction<'e>),
@@ -81,10 +81,10 @@ impl Engine {
     }
 
     /// Reads the state of shared tables; `None` for a file, which only this replica changes.
-    pub(crate) fn look(&mut self) -> sql::Result<Option<Shown>> {
+    pub(crate) fn read_shared_state(&mut self) -> sql::Result<Option<SharedState>> {
         match self {
             Self::Own(_) => Ok(None),
-            Self::Shared(shared) => shared.begin(look).map(Some),
+            Self::Shared(shared) => shared.begin(read_shared_state).map(Some),
         }
     }
 
@@ -133,8 +133,9 @@ impl Engine {
         }
     }
 
-    /// The refusal for the callers of a batch that was not committed.
-    pub(crate) fn refusal(&mut self, error: &sql::Error) -> WriteError {
+    /// Handles a batch that was not committed, and returns the error for its callers. With SQLite, it ends the process unless the
+    /// disk is full. With PostgreSQL, it closes the connection, which rolls the batch back.
+    pub(crate) fn handle_batch_error(&mut self, error: &sql::Error) -> WriteError {
         match self {
             Self::Own(own) => WriteError::of_disk(error, &own.database),
             Self::Shared(shared) => {
@@ -265,12 +266,12 @@ impl Transaction<'_> {
 }
 
 /// Reads the state of shared tables without a lock.
-pub(crate) fn look(connection: &Postgres) -> sql::Result<Shown> {
+pub(crate) fn read_shared_state(connection: &Postgres) -> sql::Result<SharedState> {
     shown(&connection.script(&[LOOK, ENDS, STANDBYS].concat())?)
 }
 
 /// Reads the state from the rows of these statements.
-fn shown(rows: &[sql::PgRow]) -> sql::Result<Shown> {
+fn shown(rows: &[sql::PgRow]) -> sql::Result<SharedState> {
     let (mut held, mut standbys) = (Held::default(), 0);
     for row in rows {
         let row = sql::Row::from(row);
@@ -287,5 +288,5 @@ fn shown(rows: &[sql::PgRow]) -> sql::Result<Shown> {
             _ => drop(held.frozen.insert(actor, row.get("why")?)),
         }
     }
-    Ok(Shown { held, standbys })
+    Ok(SharedState { held, standbys })
 }

@@ -71,7 +71,8 @@ pub fn endpoints<M: Stored>(push_paths: &[&'static str]) -> Vec<Endpoint> {
             .post(pull::<M>)
             .example(r#"{"held":{"00000000000000000000000000000001":0}}"#),
     ];
-    let push = |path: &&'static str| internal(path).body_up_to(MAX_BYTES).everyday().put(push::<M>).example(PUSH);
+    let push =
+        |path: &&'static str| internal(path).body_up_to(MAX_BYTES).log_only_failures().put(push::<M>).example(PUSH);
     push_paths.iter().map(push).chain(journal).collect()
 }
 

@@ -5,7 +5,7 @@ use crate::database::{OpenError, Tables, read_only};
 use crate::link::Pushes;
 use crate::readers::Reader;
 use cluster::Tier;
-use serve::command_line::Place;
+use serve::command_line::ReplicaConfig;
 use sql::SharedTables;
 use std::path::PathBuf;
 
@@ -23,7 +23,7 @@ pub struct Kind {
     /// A table that only this tier has.
     pub own_table: &'static str,
     /// The table with the replica's identity or layout status. Backups have an empty one.
-    pub whose: &'static str,
+    pub identity_table: &'static str,
 }
 
 /// Data with a journal.
@@ -42,24 +42,24 @@ impl Kind {
     ///
     /// # Errors
     /// [`OpenError::InPostgres`].
-    pub(crate) fn has_file(&self, place: &Place) -> Result<(), OpenError> {
-        let is_shared = self.shared.is_some() && place.roster.store().is_some();
-        if is_shared { Err(OpenError::InPostgres(place.member.name.clone())) } else { Ok(()) }
+    pub(crate) fn has_file(&self, config: &ReplicaConfig) -> Result<(), OpenError> {
+        let is_shared = self.shared.is_some() && config.roster.store().is_some();
+        if is_shared { Err(OpenError::InPostgres(config.member.name.clone())) } else { Ok(()) }
     }
 
     /// The path of a replica's database.
-    pub fn path(&self, place: &Place) -> PathBuf {
-        place.paths.replica_dir(&place.member.name).join(self.file)
+    pub fn path(&self, config: &ReplicaConfig) -> PathBuf {
+        config.paths.replica_dir(&config.member.name).join(self.file)
     }
 
     /// Opens the data of a replica, running or not, for reading.
     ///
     /// # Errors
     /// [`OpenError::Database`] or [`OpenError::Shared`], also if there is no data yet.
-    pub fn read_only(&self, place: &Place) -> Result<OfflineReader, OpenError> {
-        Ok(OfflineReader(match place.roster.store() {
+    pub fn read_only(&self, config: &ReplicaConfig) -> Result<OfflineReader, OpenError> {
+        Ok(OfflineReader(match config.roster.store() {
             Some(address) if self.shared.is_some() => Reader::shared(address, *self)?,
-            _ => Reader::File(read_only(&place.paths.replica_dir(&place.member.name), self.file)?),
+            _ => Reader::File(read_only(&config.paths.replica_dir(&config.member.name), self.file)?),
         }))
     }
 }

@@ -13,7 +13,7 @@ use std::time::Duration;
 
 /// Time between two comparisons of heads.
 const INTERVAL: Duration = Duration::from_secs(1);
-const DEADLINE: Duration = Duration::from_secs(2);
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(2);
 /// A peer with this many missing entries is catching up, and no purchase waits for its copy.
 const FAR_BEHIND: u64 = 2000;
 
@@ -35,13 +35,13 @@ pub enum CatchUpError {
 const PAUSE: Duration = Duration::from_millis(200);
 
 /// The result of a push.
-enum Pushing {
+enum PushResult {
     /// The peer has new entries.
-    Went,
+    Accepted,
     /// There was nothing to push.
     Nothing,
-    /// The peer answered but has nothing new: it lacks an earlier entry, or has frozen this actor.
-    Rejected,
+    /// The peer accepted nothing, because it lacks an earlier entry or has frozen this actor; or the entries can't be read here.
+    NoProgress,
 }
 
 /// How entries are pushed.
@@ -51,7 +51,7 @@ pub struct Pushes {
     pub path: &'static str,
     /// Minimum time between two pushes; zero if a customer waits for the copy. Entries that are written meanwhile travel
     /// together and are stored in one commit.
-    pub pace: Duration,
+    pub min_interval: Duration,
 }
 
 /// The links of one replica to its peers.
@@ -126,16 +126,17 @@ impl<M: Stored> Links<M> {
     /// # Errors
     /// When the peer does not answer, or its entries can't be accepted. Then entries are still missing.
     pub async fn catch_up_with(&self, peer: &Member) -> Result<(), CatchUpError> {
-        let report: HeadsReport = self.caller.get(peer, "/internal/journal/heads", DEADLINE).await?;
+        let report: HeadsReport = self.caller.get(peer, "/internal/journal/heads", REQUEST_TIMEOUT).await?;
         // The peer may be back although the fleet has not noticed yet.
         self.fleet.worked(&peer.name);
         let theirs = &report.held.heads;
         self.replica.report(peer.name.as_str(), report.me, theirs);
         let Held { frozen, .. } = &report.held;
+        // Retired actors that wrote after their end.
         self.replica.freeze(self.replica.published().held.written_after_retirement(theirs));
-        // Entries of a frozen actor are rejected, so read those that the peer has before freezing the actor here.
+        // Entries of a frozen actor are ignored, so an actor whose entries are still missing is frozen only after the pull.
         self.replica.freeze(self.ready_to_freeze(frozen, theirs));
-        self.read(peer, theirs).await?;
+        self.pull_until(peer, theirs).await?;
         self.replica.freeze(frozen.clone());
         Ok(())
     }
@@ -150,14 +151,14 @@ impl<M: Stored> Links<M> {
     }
 
     /// Pulls until this replica has everything up to the peer's heads `theirs`.
-    async fn read(&self, peer: &Member, theirs: &Heads) -> Result<(), CatchUpError> {
+    async fn pull_until(&self, peer: &Member, theirs: &Heads) -> Result<(), CatchUpError> {
         loop {
             let before = self.replica.published();
             if !before.held.lacks(theirs) {
                 return Ok(());
             }
             let pull = Pull { held: before.held.pull_positions() };
-            let runs: Vec<Run> = self.caller.post(peer, "/internal/journal/pull", &pull, DEADLINE).await?;
+            let runs: Vec<Run> = self.caller.post(peer, "/internal/journal/pull", &pull, REQUEST_TIMEOUT).await?;
             if let Err(error) = self.replica.absorb(runs).await {
                 tracing::warn!(peer = %peer.name, %error, "can't store the peer's journal entries");
                 return Err(error.into());
@@ -187,14 +188,14 @@ impl<M: Stored> Links<M> {
         loop {
             match self.push_once(&peer).await {
                 // A sleep of zero would wait for the timer's next millisecond.
-                Ok(Pushing::Went) if self.pushes.pace.is_zero() => (),
-                Ok(Pushing::Went) => tokio::time::sleep(self.pushes.pace).await,
-                Ok(Pushing::Nothing) => {
+                Ok(PushResult::Accepted) if self.pushes.min_interval.is_zero() => (),
+                Ok(PushResult::Accepted) => tokio::time::sleep(self.pushes.min_interval).await,
+                Ok(PushResult::Nothing) => {
                     if follow.changed().await.is_err() {
                         return;
                     }
                 }
-                Ok(Pushing::Rejected) => tokio::time::sleep(PAUSE).await,
+                Ok(PushResult::NoProgress) => tokio::time::sleep(PAUSE).await,
                 Err(error) => {
                     tracing::debug!(peer = %peer.name, %error, "a push failed; it is tried again");
                     self.fleet.failed(&peer.name, &error);
@@ -207,23 +208,26 @@ impl<M: Stored> Links<M> {
     }
 
     /// Pushes the entries that `peer` is not known to hold.
-    async fn push_once(&self, peer: &Member) -> Result<Pushing, CallError> {
+    async fn push_once(&self, peer: &Member) -> Result<PushResult, CallError> {
         let published = self.replica.published();
         let name = peer.name.as_str();
-        let Some(me) = published.me else { return Ok(Pushing::Nothing) };
+        let Some(me) = published.me else { return Ok(PushResult::Nothing) };
         let held = self.replica.held_by(name, me);
         if held >= published.seq(me) || published.held.has_ended(me) {
-            return Ok(Pushing::Nothing);
+            return Ok(PushResult::Nothing);
         }
         // There are more entries. If they can't be read now, the push is retried.
-        let Some(run) = self.after(me, held, published.seq(me)).await else { return Ok(Pushing::Rejected) };
-        let pushed: Pushed = self.caller.put(peer, self.pushes.path, &Push { runs: vec![run] }, DEADLINE).await?;
+        let Some(run) = self.own_entries_after(me, held, published.seq(me)).await else {
+            return Ok(PushResult::NoProgress);
+        };
+        let pushed: Pushed =
+            self.caller.put(peer, self.pushes.path, &Push { runs: vec![run] }, REQUEST_TIMEOUT).await?;
         self.replica.report(name, None, &pushed.heads);
-        Ok(if self.replica.held_by(name, me) > held { Pushing::Went } else { Pushing::Rejected })
+        Ok(if self.replica.held_by(name, me) > held { PushResult::Accepted } else { PushResult::NoProgress })
     }
 
-    /// The own entries after `held`: from memory for a peer that keeps up.
-    async fn after(&self, me: ActorId, held: u64, upto: u64) -> Option<Run> {
+    /// Returns the own entries after `held`: from memory for a peer that keeps up.
+    async fn own_entries_after(&self, me: ActorId, held: u64, upto: u64) -> Option<Run> {
         let recent = self.replica.tail().as_ref().and_then(|tail| tail.after(held, MAX_ENTRIES as usize));
         if recent.is_some() {
             return recent;

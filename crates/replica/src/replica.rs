@@ -31,7 +31,7 @@ impl Published {
     }
 }
 
-/// Why nothing was written.
+/// Why a write failed. Nothing was written, except possibly with [`Self::Unsure`].
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum WriteError {
     /// The disk is full.

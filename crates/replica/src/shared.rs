@@ -3,7 +3,7 @@
 //! All of them write one journal as one actor, one after the other, so every unit can be sold by each of them. The database
 //! copies the data, and decides which server has the latest.
 
-use crate::engine::{self, Engine, Shared, Shown};
+use crate::engine::{self, Engine, Shared, SharedState};
 use crate::replica::{Peers, Published, Replica};
 use crate::store;
 use crate::stored::Stored;
@@ -30,7 +30,7 @@ pub(crate) fn start<M: Stored>(
     queue: (mpsc::Sender<Work<M>>, mpsc::Receiver<Work<M>>),
 ) -> Result<(Replica<M>, WriterThread), OpenError> {
     let readers = shared.readers();
-    let (me, Shown { held, standbys }) =
+    let (me, SharedState { held, standbys }) =
         on_blocking_thread(|| shared.connect().and_then(identify)).map_err(OpenError::Shared)?;
     tracing::info!(actor = %me, "this replica writes to PostgreSQL");
     let (published, follow) = watch::channel(Arc::new(Published { me: Some(me), held, standbys }));
@@ -62,8 +62,8 @@ fn on_blocking_thread<T: Send>(work: impl FnOnce() -> T + Send) -> T {
 
 /// Returns the actor of the shared tables, and their state. The first replica chooses the actor. It is replaced if it has
 /// ended, which happens when the shop moves to another store and back.
-fn identify(connection: &Postgres) -> sql::Result<(ActorId, Shown)> {
-    let actor = crate::identity::random_actor();
+fn identify(connection: &Postgres) -> sql::Result<(ActorId, SharedState)> {
+    let actor = crate::start::random_actor();
     connection.begin("begin; lock table identity in exclusive mode")?;
     each(connection, IDENTIFY, [[actor.to_string()]])?;
     let mut me = store::identity(connection)?.ok_or(sql::Error::NoRow)?;
@@ -73,7 +73,7 @@ fn identify(connection: &Postgres) -> sql::Result<(ActorId, Shown)> {
     }
     each(connection, BEGIN_JOURNAL, [(me.to_string(), Head::genesis(me).hash.to_string())])?;
     connection.commit()?;
-    Ok((me, engine::look(connection)?))
+    Ok((me, engine::read_shared_state(connection)?))
 }
 
 /// Periodically publishes the writes of other replicas, by queueing an empty batch that reads them.

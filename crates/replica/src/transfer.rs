@@ -9,7 +9,7 @@ use crate::witness::WitnessFile;
 use crate::{Database, Journalled, Kind, ReadError, Replica, Setup, Stored, WriterThread, store};
 use cluster::{MembershipSetting, Paths, ReplicaName, Roster, StoreAddress, Tier};
 use journal::{ActorId, Held};
-use serve::command_line::{Fatal, Place, ShopArgs};
+use serve::command_line::{Fatal, ReplicaConfig, ShopArgs};
 use serve::{Caller, Readiness};
 use sql::{Data, Postgres};
 use std::collections::{BTreeMap, BTreeSet};
@@ -49,8 +49,8 @@ impl StoreCopy {
     /// # Errors
     /// If there is none, or it can't be opened.
     pub fn sources(&self, kind: Kind) -> Result<Vec<Source>, Fatal> {
-        let places = self.shop.places(kind.tier, None)?;
-        let Some(first) = places.first() else { return Ok(Vec::new()) };
+        let configs = self.shop.configs(kind.tier, None)?;
+        let Some(first) = configs.first() else { return Ok(Vec::new()) };
         let sources = if let Some(address) = &self.from {
             let Reader::Shared(tables) = Reader::shared(address, kind)? else { return Ok(Vec::new()) };
             vec![Source { name: first.member.name.clone(), data: SourceData::Shared(Box::new(tables)) }]
@@ -71,34 +71,34 @@ impl StoreCopy {
     ///
     /// # Errors
     /// [`Fatal::Usage`] if one of them has data already, or is on another machine.
-    pub fn targets(&self, kind: Kind) -> Result<Vec<Place>, Fatal> {
-        let mut places = self.shop.places(kind.tier, None)?;
+    pub fn targets(&self, kind: Kind) -> Result<Vec<ReplicaConfig>, Fatal> {
+        let mut configs = self.shop.configs(kind.tier, None)?;
         if self.to.is_some() {
-            places.truncate(1);
+            configs.truncate(1);
         } else {
-            if let Some(away) = places.iter().find(|place| !place.member.is_here()) {
+            if let Some(away) = configs.iter().find(|config| !config.member.is_here()) {
                 return Err(Fatal::Usage(format!(
                     "{} is on another machine: copy to files with an env.cfg for this machine only, and add the others afterwards",
                     away.member.name
                 )));
             }
-            if let Some(place) = places.iter().find(|place| kind.path(place).exists()) {
-                let directory = place.paths.replica_dir(&place.member.name);
+            if let Some(config) = configs.iter().find(|config| kind.path(config).exists()) {
+                let directory = config.paths.replica_dir(&config.member.name);
                 let directory = directory.display();
                 return Err(Fatal::Usage(format!("{directory} has data already: move it away first")));
             }
         }
-        for place in &mut places {
-            place.roster = Roster::alone(place.member.clone(), MembershipSetting::Static).stored_in(self.to.clone());
+        for config in &mut configs {
+            config.roster = Roster::alone(config.member.clone(), MembershipSetting::Static).stored_in(self.to.clone());
         }
-        Ok(places)
+        Ok(configs)
     }
 
     /// The first of [`Self::targets`]. The others read its journals when they start.
     ///
     /// # Errors
     /// Also if no replica of the tier is on this machine.
-    pub fn target(&self, kind: Kind) -> Result<Place, Fatal> {
+    pub fn target(&self, kind: Kind) -> Result<ReplicaConfig, Fatal> {
         let missing = |tier: Tier| Fatal::Usage(format!("env.cfg has no {tier} replica on this machine"));
         self.targets(kind)?.into_iter().next().ok_or_else(|| missing(kind.tier))
     }
@@ -170,19 +170,19 @@ impl<S: Stored> Copied<S> {
     }
 }
 
-/// Copies all journals to the replica at `place`, which has no others. If the command was interrupted, it continues.
+/// Copies all journals to the replica at `config`, which has no others. If the command was interrupted, it continues.
 ///
 /// # Errors
 /// If the target has data of another shop, or the journals can't be copied as a whole.
 pub fn copy_journals<S: Stored>(
     copy: &StoreCopy,
     sources: &[Source],
-    place: &Place,
+    config: &ReplicaConfig,
     (data, tables): (Journalled, impl Fn() -> S),
 ) -> Result<Copied<S>, Fatal> {
     let runtime = Handle::current();
-    let name = &place.member.name;
-    let caller = Caller::new(&place.secrets, name);
+    let name = &config.member.name;
+    let caller = Caller::new(&config.secrets, name);
     let mut read = Vec::with_capacity(sources.len());
     let mut complete = BTreeSet::new();
     for source in sources {
@@ -204,7 +204,7 @@ pub fn copy_journals<S: Stored>(
     let attempt = || {
         let (replica, writer) = {
             let _context = runtime.enter();
-            Replica::start(Setup::new(place, data, None), tables(), caller.clone(), Readiness::new(name))?
+            Replica::start(Setup::new(config, data, None), tables(), caller.clone(), Readiness::new(name))?
         };
         let copied = Copied { replica, complete: complete.clone(), writer, runtime: runtime.clone() };
         copied.wait(copied.replica.settled()).map_err(failed)?;

@@ -6,7 +6,7 @@ use crate::{BackupCommand, Journalled, Setup, Stored};
 use clap::Subcommand;
 use cluster::ReplicaName;
 use serve::Caller;
-use serve::command_line::{Fatal, Place, ShopArgs};
+use serve::command_line::{Fatal, ReplicaConfig, ShopArgs};
 
 /// The subcommands of every tier with a journal.
 #[derive(Debug, Subcommand)]
@@ -43,16 +43,16 @@ impl DataCommand {
         tables: impl Fn(ReplicaName) -> S,
     ) -> Result<(), Fatal> {
         let kind = data.kind;
-        let place = |name: &str| shop.place(kind.tier, name);
+        let config = |name: &str| shop.config(kind.tier, name);
         match self {
             Self::Backups(copies) => copies.run(shop, kind),
             Self::Join { name } => {
-                let place = place(&name)?;
-                kind.has_file(&place)?;
-                read_everything(&place, data, tables).await
+                let config = config(&name)?;
+                kind.has_file(&config)?;
+                read_everything(&config, data, tables).await
             }
             Self::Dump { name } => {
-                let data = kind.read_only(&place(&name)?)?;
+                let data = kind.read_only(&config(&name)?)?;
                 let dumped = data.read(|data| dump(data, &mut std::io::stdout().lock()));
                 dumped.map_err(|error| Fatal::Failed(error.to_string()))
             }
@@ -61,15 +61,15 @@ impl DataCommand {
 }
 
 async fn read_everything<S: Stored>(
-    place: &Place,
+    config: &ReplicaConfig,
     data: Journalled,
     tables: impl Fn(ReplicaName) -> S,
 ) -> Result<(), Fatal> {
-    let strangers = place.replicas_with_other_env_cfg().await;
-    let name = &place.member.name;
-    let caller = Caller::new(&place.secrets, name);
+    let strangers = config.replicas_with_other_env_cfg().await;
+    let name = &config.member.name;
+    let caller = Caller::new(&config.secrets, name);
     let progress = |entries| eprintln!("{name}: {entries} entries so far");
-    let read = async || join(Setup::new(place, data, None), tables(name.clone()), caller.clone(), progress).await;
+    let read = async || join(Setup::new(config, data, None), tables(name.clone()), caller.clone(), progress).await;
     let joined = match read().await {
         // The data are those of an earlier replica with this name, which was retired.
         Err(JoinError::Retired) => read().await?,

@@ -3,7 +3,7 @@
 //! A batch accepts entries, loads rows and executes commands; stores rows and entries in one transaction; then writes the
 //! witness; then sends the replies. A batch that can't be committed has changed nothing, and all its callers are told.
 
-use crate::engine::{Engine, Shown};
+use crate::engine::{Engine, SharedState};
 use crate::replica::{Published, WriteError};
 use crate::store;
 use crate::stored::{Command, Reply, Stored};
@@ -34,7 +34,7 @@ pub(crate) enum Work<M: Stored> {
 /// The queued work, and the callers that wait.
 struct Batch<M: Stored> {
     commands: Vec<Command<M>>,
-    askers: Vec<Answer<Reply<M>>>,
+    callers: Vec<Answer<Reply<M>>>,
     runs: Vec<Vec<Run>>,
     senders: Vec<Answer<()>>,
     freezes: BTreeMap<ActorId, String>,
@@ -44,7 +44,7 @@ struct Batch<M: Stored> {
 /// The replies of a committed batch.
 struct Answers<M: Stored> {
     replies: Vec<Result<Reply<M>, WriteError>>,
-    taken: Vec<Result<(), WriteError>>,
+    accepted: Vec<Result<(), WriteError>>,
 }
 
 pub(crate) struct Writer<M: Stored> {
@@ -62,7 +62,7 @@ impl<M: Stored> Writer<M> {
         let mut work = Vec::with_capacity(MAX_BATCH);
         // An empty batch writes the first entry of a new actor before any command arrives.
         if let Err(error) = self.commit(&mut Batch::of(std::iter::empty())) {
-            self.database.refusal(&error);
+            self.database.handle_batch_error(&error);
         }
         while queue.blocking_recv_many(&mut work, MAX_BATCH) > 0 {
             let started = Instant::now();
@@ -73,7 +73,7 @@ impl<M: Stored> Writer<M> {
             }
             match self.commit(&mut batch) {
                 Ok(answers) => batch.answer(answers),
-                Err(error) => batch.refuse(&self.database.refusal(&error)),
+                Err(error) => batch.refuse(&self.database.handle_batch_error(&error)),
             }
             metrics::histogram!("journal_commit_seconds").record(started.elapsed());
             self.database.after_commit();
@@ -81,16 +81,18 @@ impl<M: Stored> Writer<M> {
         self.database.close();
     }
 
+    /// Executes one batch in one transaction, writes the witness, and publishes the new state.
     fn commit(&mut self, batch: &mut Batch<M>) -> sql::Result<Answers<M>> {
         let mut before = self.published.borrow().clone();
-        // The first batch of a new journal writes its first entry.
+        // With shared tables, an empty batch only reads what other replicas wrote. A new journal still needs a transaction for
+        // its first entry.
         let is_poll = batch.is_empty() && before.seq(self.me) > 0;
-        if let Some(Shown { held, standbys }) = if is_poll { self.database.look()? } else { None } {
+        if let Some(SharedState { held, standbys }) = if is_poll { self.database.read_shared_state()? } else { None } {
             if held != before.held {
                 self.tables.forget();
             }
             self.publish(held, standbys);
-            return Ok(Answers { replies: Vec::new(), taken: vec![Ok(()); batch.runs.len()] });
+            return Ok(Answers { replies: Vec::new(), accepted: vec![Ok(()); batch.runs.len()] });
         }
         // If the transaction is dropped, it is rolled back.
         let (transaction, held) = self.database.begin()?;
@@ -104,16 +106,16 @@ impl<M: Stored> Writer<M> {
         for (actor, why) in std::mem::take(&mut batch.freezes) {
             draft.freeze(actor, why);
         }
-        let mut taken = Vec::with_capacity(batch.runs.len());
+        let mut accepted = Vec::with_capacity(batch.runs.len());
         for runs in batch.runs.drain(..) {
-            taken.push(take(&mut draft, data, &runs)?);
+            accepted.push(accept_runs(&mut draft, data, &runs)?);
         }
         let commands = std::mem::take(&mut batch.commands);
         if let Some((why, held)) = draft.end(&before.held) {
             store::save_ends(data, &before.held, &held)?;
             transaction.commit()?;
             self.publish(held, standbys);
-            return Ok(Answers::ended(&why, commands.len(), taken.len()));
+            return Ok(Answers::ended(&why, commands.len(), accepted.len()));
         }
         let mut machine = self.tables.load(data, self.me, &commands, draft.arrived())?;
         let decided = journal::decide(&mut machine, draft, || self.tables.opening(), commands);
@@ -136,20 +138,20 @@ impl<M: Stored> Writer<M> {
         }
         self.publish(decided.held, standbys);
         self.tables.committed(machine);
-        Ok(Answers { replies: decided.replies.into_iter().map(Ok).collect(), taken })
+        Ok(Answers { replies: decided.replies.into_iter().map(Ok).collect(), accepted })
     }
 
     fn publish(&self, held: Held, standbys: usize) {
         let shown = self.published.borrow().clone();
         if shown.me.is_none() || (&shown.held.frozen, &shown.held.retired) != (&held.frozen, &held.retired) {
-            show_ends(self.me, &held);
+            export_ended_journals(self.me, &held);
         }
         self.published.send_replace(Arc::new(Published { me: Some(self.me), held, standbys }));
     }
 }
 
-/// The ended journals, for Prometheus. Any value above zero needs an operator.
-fn show_ends(me: ActorId, held: &Held) {
+/// Sets the Prometheus gauges of ended journals. Any value above zero needs an operator.
+fn export_ended_journals(me: ActorId, held: &Held) {
     let count = |actors: usize| f64::from(u32::try_from(actors).unwrap_or(u32::MAX));
     metrics::gauge!("journal_frozen_actors").set(count(held.frozen.len()));
     metrics::gauge!("journal_retired_actors").set(count(held.retired.len()));
@@ -157,14 +159,18 @@ fn show_ends(me: ActorId, held: &Held) {
 }
 
 /// Accepts the new entries of `runs`. A run that can't be accepted does not affect the others.
-fn take<O: Operation>(draft: &mut Draft<O>, database: &dyn Data, runs: &[Run]) -> sql::Result<Result<(), WriteError>> {
+fn accept_runs<O: Operation>(
+    draft: &mut Draft<O>,
+    database: &dyn Data,
+    runs: &[Run],
+) -> sql::Result<Result<(), WriteError>> {
     let mut verdict = Ok(());
     for run in runs {
-        let held = match draft.compares(run) {
+        let held = match draft.entry_to_compare(run) {
             Some((actor, seq)) => store::hash_at(database, actor, seq)?,
             None => None,
         };
-        if let Err(error) = draft.take(run, held) {
+        if let Err(error) = draft.accept_run(run, held) {
             verdict = Err(WriteError::Rejected(error.to_string()));
         }
     }
@@ -172,10 +178,10 @@ fn take<O: Operation>(draft: &mut Draft<O>, database: &dyn Data, runs: &[Run]) -
 }
 
 impl<M: Stored> Answers<M> {
-    fn ended(why: &str, replies: usize, taken: usize) -> Self {
+    fn ended(why: &str, replies: usize, accepted: usize) -> Self {
         let ended = WriteError::Ended(why.to_owned());
         let replies = (0..replies).map(|_| Err(ended.clone())).collect();
-        Self { replies, taken: vec![Err(ended); taken] }
+        Self { replies, accepted: vec![Err(ended); accepted] }
     }
 }
 
@@ -183,7 +189,7 @@ impl<M: Stored> Batch<M> {
     fn of(work: impl Iterator<Item = Work<M>>) -> Self {
         let mut batch = Self {
             commands: Vec::new(),
-            askers: Vec::new(),
+            callers: Vec::new(),
             runs: Vec::new(),
             senders: Vec::new(),
             freezes: BTreeMap::new(),
@@ -191,9 +197,9 @@ impl<M: Stored> Batch<M> {
         };
         for work in work {
             match work {
-                Work::Command(command, asker) => {
+                Work::Command(command, caller) => {
                     batch.commands.push(command);
-                    batch.askers.push(asker);
+                    batch.callers.push(caller);
                 }
                 Work::Absorb(runs, sender) => {
                     batch.runs.push(runs);
@@ -215,17 +221,17 @@ impl<M: Stored> Batch<M> {
 
     /// Sends the replies. A caller that has gone away misses its reply, but its command stays committed.
     fn answer(self, answers: Answers<M>) {
-        for (asker, reply) in self.askers.into_iter().zip(answers.replies) {
-            drop(asker.send(reply));
+        for (caller, reply) in self.callers.into_iter().zip(answers.replies) {
+            drop(caller.send(reply));
         }
-        for (sender, taken) in self.senders.into_iter().zip(answers.taken) {
-            drop(sender.send(taken));
+        for (sender, accepted) in self.senders.into_iter().zip(answers.accepted) {
+            drop(sender.send(accepted));
         }
     }
 
     fn refuse(self, error: &WriteError) {
-        for asker in self.askers {
-            drop(asker.send(Err(error.clone())));
+        for caller in self.callers {
+            drop(caller.send(Err(error.clone())));
         }
         for sender in self.senders {
             drop(sender.send(Err(error.clone())));

@@ -24,7 +24,7 @@ pub struct ShopArgs {
 
 /// A replica and its shop.
 #[derive(Debug)]
-pub struct Place {
+pub struct ReplicaConfig {
     /// All replicas.
     pub roster: Roster,
     /// The layout of the data directory.
@@ -38,7 +38,7 @@ pub struct Place {
 /// Maximum differences that a check prints; the others are only counted.
 const MAX_DIFFERENCES: usize = 50;
 
-impl Place {
+impl ReplicaConfig {
     /// Prints the differences that a check of this replica has found.
     ///
     /// # Errors
@@ -98,7 +98,7 @@ impl ShopArgs {
     ///
     /// # Errors
     /// [`Fatal::Usage`] if there is none, or the secrets can't be read.
-    pub fn place(&self, tier: Tier, name: &str) -> Result<Place, Fatal> {
+    pub fn config(&self, tier: Tier, name: &str) -> Result<ReplicaConfig, Fatal> {
         let roster = self.roster()?;
         let name: ReplicaName =
             name.parse().map_err(|error: cluster::InvalidReplicaName| Fatal::Usage(error.to_string()))?;
@@ -107,17 +107,17 @@ impl ShopArgs {
         let member = member.ok_or_else(missing)?;
         let mut secrets = Secrets::open(&self.data).map_err(|error| Fatal::Usage(error.to_string()))?;
         secrets.encrypt = roster.spans_machines();
-        Ok(Place { roster, paths: Paths::new(&self.data), secrets, member })
+        Ok(ReplicaConfig { roster, paths: Paths::new(&self.data), secrets, member })
     }
 
     /// Returns the replica `name`, or all of `tier`.
     ///
     /// # Errors
-    /// As [`Self::place`].
-    pub fn places(&self, tier: Tier, name: Option<&str>) -> Result<Vec<Place>, Fatal> {
+    /// As [`Self::config`].
+    pub fn configs(&self, tier: Tier, name: Option<&str>) -> Result<Vec<ReplicaConfig>, Fatal> {
         match name {
-            Some(name) => Ok(vec![self.place(tier, name)?]),
-            None => self.roster()?.of(tier).map(|member| self.place(tier, member.name.as_str())).collect(),
+            Some(name) => Ok(vec![self.config(tier, name)?]),
+            None => self.roster()?.of(tier).map(|member| self.config(tier, member.name.as_str())).collect(),
         }
     }
 }

@@ -105,7 +105,7 @@ impl Endpoint {
 
     /// Logs its requests only when they fail or take long.
     #[must_use]
-    pub fn everyday(mut self) -> Self {
+    pub fn log_only_failures(mut self) -> Self {
         self.is_everyday = true;
         self
     }

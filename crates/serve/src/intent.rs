@@ -10,7 +10,7 @@ use domain::Problem;
 
 /// The headers about the origin of a request; `None` if one is missing.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Signs<'a> {
+pub struct OriginHeaders<'a> {
     /// `Sec-Fetch-Site`. Browsers send it to `https:` addresses and to their own machine only.
     pub site: Option<&'a str>,
     /// `Sec-Purpose`, or `Purpose` from older browsers.
@@ -34,11 +34,11 @@ pub enum IntentError {
 ///
 /// # Errors
 /// [`IntentError`].
-pub fn may_buy(signs: Signs<'_>) -> Result<(), IntentError> {
-    if signs.purpose.is_some_and(|purpose| purpose.to_ascii_lowercase().contains("prefetch")) {
+pub fn check_origin(origin: OriginHeaders<'_>) -> Result<(), IntentError> {
+    if origin.purpose.is_some_and(|purpose| purpose.to_ascii_lowercase().contains("prefetch")) {
         return Err(IntentError::Prefetch);
     }
-    match (signs.site, signs.is_from_shop) {
+    match (origin.site, origin.is_from_shop) {
         (Some("same-origin" | "none"), _) | (None, None | Some(true)) => Ok(()),
         (Some(_), _) | (None, Some(false)) => Err(IntentError::OtherSite),
     }
@@ -57,12 +57,12 @@ pub fn reject_cross_site(request: &HttpRequest) -> Result<(), Problem> {
     let text = |name: HeaderName| request.headers().get(name).map(|value| value.to_str().unwrap_or("unreadable"));
     let site = text(SEC_FETCH_SITE);
     let page = text(ORIGIN).or_else(|| text(REFERER));
-    let signs = Signs {
+    let origin = OriginHeaders {
         site,
         purpose: text(SEC_PURPOSE).or_else(|| text(PURPOSE)),
         is_from_shop: page.map(|page| path_in_shop(request, page).is_some()),
     };
-    may_buy(signs).map_err(|why| {
+    check_origin(origin).map_err(|why| {
         if site.is_none() && why == IntentError::OtherSite {
             log_rejected_origin(page.unwrap_or_default());
         }
@@ -84,24 +84,27 @@ mod tests {
 
     #[test]
     fn a_program_other_than_a_browser_may_buy() {
-        assert_eq!(may_buy(Signs::default()), Ok(()));
+        assert_eq!(check_origin(OriginHeaders::default()), Ok(()));
     }
 
     #[test]
     fn a_browser_on_our_own_page_may_buy() {
         for site in ["same-origin", "none"] {
-            assert_eq!(may_buy(Signs { site: Some(site), ..Signs::default() }), Ok(()), "{site}");
+            assert_eq!(check_origin(OriginHeaders { site: Some(site), ..OriginHeaders::default() }), Ok(()), "{site}");
         }
-        assert_eq!(may_buy(Signs { is_from_shop: Some(true), ..Signs::default() }), Ok(()));
+        assert_eq!(check_origin(OriginHeaders { is_from_shop: Some(true), ..OriginHeaders::default() }), Ok(()));
     }
 
     #[test]
     fn another_site_may_not_buy() {
         for site in ["cross-site", "same-site", "something new"] {
-            let signs = Signs { site: Some(site), is_from_shop: Some(true), ..Signs::default() };
-            assert_eq!(may_buy(signs), Err(IntentError::OtherSite), "{site}");
+            let origin = OriginHeaders { site: Some(site), is_from_shop: Some(true), ..OriginHeaders::default() };
+            assert_eq!(check_origin(origin), Err(IntentError::OtherSite), "{site}");
         }
-        assert_eq!(may_buy(Signs { is_from_shop: Some(false), ..Signs::default() }), Err(IntentError::OtherSite));
+        assert_eq!(
+            check_origin(OriginHeaders { is_from_shop: Some(false), ..OriginHeaders::default() }),
+            Err(IntentError::OtherSite)
+        );
     }
 
     #[test]
@@ -120,8 +123,9 @@ mod tests {
     #[test]
     fn a_prefetch_may_not_buy() {
         for purpose in ["prefetch", "prefetch;prerender", "Prefetch"] {
-            let signs = Signs { purpose: Some(purpose), site: Some("same-origin"), ..Signs::default() };
-            assert_eq!(may_buy(signs), Err(IntentError::Prefetch), "{purpose}");
+            let origin =
+                OriginHeaders { purpose: Some(purpose), site: Some("same-origin"), ..OriginHeaders::default() };
+            assert_eq!(check_origin(origin), Err(IntentError::Prefetch), "{purpose}");
         }
     }
 }

@@ -111,15 +111,15 @@ impl Batch {
         &self.images
     }
 
-    fn write(&mut self, pen: &mut EntryWriter<Op>, mut op: Op) -> u64 {
-        self.sign(&mut op);
-        let seq = pen.write(&op);
-        self.shelf.apply(pen.actor(), seq, op);
+    fn write(&mut self, entry_writer: &mut EntryWriter<Op>, mut op: Op) -> u64 {
+        self.add_cause(&mut op);
+        let seq = entry_writer.write(&op);
+        self.shelf.apply(entry_writer.actor(), seq, op);
         seq
     }
 
     /// Adds the cause and the previous values to `op`.
-    fn sign(&self, op: &mut Op) {
+    fn add_cause(&self, op: &mut Op) {
         let Some(cause) = &self.cause else { return };
         let mut reason = Why { cause: cause.clone(), at_ms: self.now_ms.min(LAST_MS), units: None, fields: None };
         match op {
@@ -146,23 +146,23 @@ impl Batch {
 
     fn write_all(
         &mut self,
-        pen: &mut EntryWriter<Op>,
+        entry_writer: &mut EntryWriter<Op>,
         adjusted: Result<Adjusted, AdjustError>,
     ) -> Result<(), AdjustError> {
         if let Adjusted::Now(ops) = adjusted? {
             for op in ops {
-                self.write(pen, op);
+                self.write(entry_writer, op);
             }
         }
         Ok(())
     }
 
-    fn sell(&mut self, purchase: &Purchase, pen: &mut EntryWriter<Op>) -> Result<CommittedSale, NotSold> {
+    fn sell(&mut self, purchase: &Purchase, entry_writer: &mut EntryWriter<Op>) -> Result<CommittedSale, NotSold> {
         let (at, sale) = match self.shelf.sell(purchase, self.now_ms) {
             Sold::Before(known) => (known.at, known.sale),
             Sold::Now(op) => {
                 let Op::Sell(sale) = op.clone() else { unreachable!("a sale is committed by a Sell") };
-                (SaleRef { actor: pen.actor(), seq: self.write(pen, op) }, sale)
+                (SaleRef { actor: entry_writer.actor(), seq: self.write(entry_writer, op) }, sale)
             }
             Sold::Refused(refused) => return Err(NotSold::Refused(refused)),
             Sold::NeedsUnits(missing) => return Err(NotSold::Short(self.lacks(&missing))),
@@ -183,12 +183,12 @@ impl Batch {
         &mut self,
         order: OrderId,
         steps: Result<Vec<Op>, AdvanceError>,
-        pen: &mut EntryWriter<Op>,
+        entry_writer: &mut EntryWriter<Op>,
     ) -> Result<RecordedSale, AdvanceError> {
         for op in steps? {
-            self.write(pen, op);
+            self.write(entry_writer, op);
         }
-        let KnownSale { sale, at, .. } = self.shelf.standing_sale(order).ok_or(AdvanceError::Unknown)?.clone();
+        let KnownSale { sale, at, .. } = self.shelf.sale_for_replay(order).ok_or(AdvanceError::Unknown)?.clone();
         Ok(RecordedSale { sale, at, advances: self.shelf.advances(order) })
     }
 
@@ -197,7 +197,7 @@ impl Batch {
         &mut self,
         from: ActorId,
         items: &[ItemId],
-        pen: &mut EntryWriter<Op>,
+        entry_writer: &mut EntryWriter<Op>,
     ) -> Result<u64, ConservationError> {
         let ops = items.iter().filter_map(|item| self.shelf.inherit(*item, from).transpose());
         let ops = ops.collect::<Result<Vec<_>, _>>()?;
@@ -206,7 +206,7 @@ impl Batch {
             |batch: &Self| -> u64 { items.iter().filter_map(|i| batch.shelf.book(*i)).map(|b| b.units_of(me)).sum() };
         let before = held(self);
         for op in ops {
-            self.write(pen, op);
+            self.write(entry_writer, op);
         }
         Ok(held(self) - before)
     }
@@ -216,24 +216,29 @@ impl Batch {
         &mut self,
         from: &[ActorId],
         sales: &[RecordedSale],
-        pen: &mut EntryWriter<Op>,
+        entry_writer: &mut EntryWriter<Op>,
     ) -> Result<u64, ConservationError> {
         let mut adopted = 0;
         for placed in sales {
             let ops = self.shelf.adopt(placed, from)?;
             adopted += u64::from(!ops.is_empty());
             for op in ops {
-                self.write(pen, op);
+                self.write(entry_writer, op);
             }
         }
         Ok(adopted)
     }
 
     /// The image is stored even if the book has this cover already: this replica may lack the image.
-    fn cover(&mut self, item: ItemId, image: Option<Image>, pen: &mut EntryWriter<Op>) -> Result<(), AdjustError> {
+    fn cover(
+        &mut self,
+        item: ItemId,
+        image: Option<Image>,
+        entry_writer: &mut EntryWriter<Op>,
+    ) -> Result<(), AdjustError> {
         let fields = Fields { cover: Some(image.as_ref().map(|image| image.cover)), ..Fields::default() };
         let adjusted = self.shelf.set(item, &fields, self.now_ms);
-        self.write_all(pen, adjusted)?;
+        self.write_all(entry_writer, adjusted)?;
         self.images.extend(image);
         Ok(())
     }
@@ -245,7 +250,7 @@ impl Machine for Batch {
     type Reply = Reply;
 
     /// Applies the entries, then cancels own sales that are no longer valid.
-    fn absorb(&mut self, arrived: Vec<Arrived<Op>>, pen: &mut EntryWriter<Op>) {
+    fn absorb(&mut self, arrived: Vec<Arrived<Op>>, entry_writer: &mut EntryWriter<Op>) {
         let mut sold = BTreeSet::new();
         for Arrived { actor, seq, op } in arrived {
             if let Op::Open { replica } = &op {
@@ -255,16 +260,16 @@ impl Machine for Batch {
             self.shelf.apply(actor, seq, op);
         }
         for void in self.shelf.voids(sold) {
-            self.write(pen, void);
+            self.write(entry_writer, void);
         }
     }
 
-    fn decide(&mut self, command: Command, pen: &mut EntryWriter<Op>) -> Reply {
+    fn decide(&mut self, command: Command, entry_writer: &mut EntryWriter<Op>) -> Reply {
         match command {
-            Command::Sell(purchase) => Reply::Sold(self.sell(&purchase, pen)),
+            Command::Sell(purchase) => Reply::Sold(self.sell(&purchase, entry_writer)),
             Command::Give(request) => Reply::Given(match self.shelf.grant(&request) {
                 Granted::Now(op) => {
-                    self.write(pen, op);
+                    self.write(entry_writer, op);
                     TransferAnswer::Given
                 }
                 Granted::Before => TransferAnswer::Given,
@@ -273,45 +278,45 @@ impl Machine for Batch {
             }),
             Command::Adjust { item, delta, reference } => {
                 let adjusted = self.shelf.adjust(item, delta, &reference);
-                Reply::Adjusted(self.write_all(pen, adjusted))
+                Reply::Adjusted(self.write_all(entry_writer, adjusted))
             }
             Command::TakeStock { item, count, reference } => {
                 let adjusted = self.shelf.take_stock(item, count, &reference);
-                Reply::Adjusted(self.write_all(pen, adjusted))
+                Reply::Adjusted(self.write_all(entry_writer, adjusted))
             }
             Command::Set { item, fields } => {
                 let adjusted = self.shelf.set(item, &fields, self.now_ms);
-                Reply::Adjusted(self.write_all(pen, adjusted))
+                Reply::Adjusted(self.write_all(entry_writer, adjusted))
             }
             Command::Advance { order, from, to, instead_of } => {
                 let steps = self.shelf.advance(order, (from, to), instead_of, self.now_ms);
-                Reply::Advanced(self.write_steps(order, steps, pen))
+                Reply::Advanced(self.write_steps(order, steps, entry_writer))
             }
             Command::CancelLines { order, from, items, instead_of } => {
                 let steps = self.shelf.cancel_lines(order, (from, &items), instead_of, self.now_ms);
-                Reply::Advanced(self.write_steps(order, steps, pen))
+                Reply::Advanced(self.write_steps(order, steps, entry_writer))
             }
-            Command::Cover { item, image } => Reply::Adjusted(self.cover(item, image, pen)),
+            Command::Cover { item, image } => Reply::Adjusted(self.cover(item, image, entry_writer)),
             Command::Keep(image) => {
                 self.images.push(image);
                 Reply::Adjusted(Ok(()))
             }
-            Command::Shelve(books) => Reply::Shelved(self.shelve(books, pen)),
+            Command::Shelve(books) => Reply::Shelved(self.shelve(books, entry_writer)),
             Command::Retire { actor, end } => {
-                self.write(pen, Op::Retire { actor, end, why: None });
+                self.write(entry_writer, Op::Retire { actor, end, why: None });
                 Reply::TakenOver(Ok(0))
             }
-            Command::Inherit { from, items } => Reply::TakenOver(self.inherit(from, &items, pen)),
-            Command::Adopt { from, sales } => Reply::TakenOver(self.adopt(&from, &sales, pen)),
+            Command::Inherit { from, items } => Reply::TakenOver(self.inherit(from, &items, entry_writer)),
+            Command::Adopt { from, sales } => Reply::TakenOver(self.adopt(&from, &sales, entry_writer)),
             Command::Note { item, text } => {
                 let cause = self.cause.clone().unwrap_or(Cause { by: OperatorName::default(), way: ChangeKind::Other });
                 let why = Why { cause, at_ms: self.now_ms.min(LAST_MS), units: None, fields: None };
-                self.write(pen, Op::Note { item, text, why: Box::new(why) });
+                self.write(entry_writer, Op::Note { item, text, why: Box::new(why) });
                 Reply::Adjusted(Ok(()))
             }
             Command::Caused { cause, command } => {
                 self.cause = Some(cause);
-                let reply = self.decide(*command, pen);
+                let reply = self.decide(*command, entry_writer);
                 self.cause = None;
                 reply
             }

@@ -66,9 +66,9 @@ impl Shelf {
         live
     }
 
-    /// The valid sale of `order`, which answers a repeated purchase. For a cancelled order it is the cancelled sale: the order
-    /// is not sold again.
-    pub fn standing_sale(&self, order: OrderId) -> Option<&KnownSale> {
+    /// Returns the sale that answers a repeated purchase of `order`: the valid one, or the cancelled one of a cancelled order,
+    /// which is not sold again.
+    pub fn sale_for_replay(&self, order: OrderId) -> Option<&KnownSale> {
         let cancelled = || {
             let sales = self.sales.get(&order).filter(|_| self.fulfilment(order) == Fulfilment::Cancelled)?;
             sales.iter().min_by_key(|sale| sale.at)
@@ -119,7 +119,7 @@ impl Shelf {
         instead_of: Option<ActorId>,
         now_ms: u64,
     ) -> Result<Vec<Op>, AdvanceError> {
-        let stands = self.standing_sale(order).ok_or(AdvanceError::Unknown)?;
+        let stands = self.sale_for_replay(order).ok_or(AdvanceError::Unknown)?;
         let now = self.fulfilment(order).max(from);
         if now == to {
             return Ok(Vec::new());
@@ -147,7 +147,7 @@ impl Shelf {
         instead_of: Option<ActorId>,
         now_ms: u64,
     ) -> Result<Vec<Op>, AdvanceError> {
-        let stands = self.standing_sale(order).ok_or(AdvanceError::Unknown)?;
+        let stands = self.sale_for_replay(order).ok_or(AdvanceError::Unknown)?;
         let (now, to) = (self.fulfilment(order).max(from), Fulfilment::Cancelled);
         let (chosen, rest): (Vec<&SoldLine>, Vec<_>) =
             self.open_lines(stands).partition(|line| items.contains(&line.item));

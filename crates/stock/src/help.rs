@@ -12,7 +12,7 @@ use std::collections::VecDeque;
 use std::time::Duration;
 
 /// Maximum duration of a sale that needs others.
-const PATIENCE: Duration = Duration::from_millis(1800);
+const MAX_SALE_DURATION: Duration = Duration::from_millis(1800);
 /// Maximum attempts of a sale whose units keep moving between replicas.
 const MAX_ATTEMPTS: u32 = 6;
 
@@ -178,7 +178,7 @@ impl SaleWithPeers {
         match decided {
             Ok(sale) => Step::Done(Ok(Box::new(sale))),
             Err(NotSold::Refused(refused)) => Step::Done(self.doubt.apply_to(Err(refused))),
-            Err(NotSold::Short(_)) if self.tries > MAX_ATTEMPTS || elapsed > PATIENCE => {
+            Err(NotSold::Short(_)) if self.tries > MAX_ATTEMPTS || elapsed > MAX_SALE_DURATION => {
                 let why = "the last units are moving between replicas; try again in a moment".into();
                 Step::Done(self.doubt.apply_to(Err(Refused::NotNow { status: 503, why })))
             }

@@ -62,7 +62,7 @@ impl Shelf {
     /// [`ConservationError::Oversold`] if all of them together have too few units.
     pub fn adopt(&self, placed: &RecordedSale, from: &[ActorId]) -> Result<Vec<Op>, ConservationError> {
         let Sale { order, lines, .. } = &placed.sale;
-        if self.standing_sale(*order).is_some() {
+        if self.sale_for_replay(*order).is_some() {
             return Ok(Vec::new());
         }
         let mut ops = Vec::new();

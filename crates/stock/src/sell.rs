@@ -36,16 +36,16 @@ pub enum Sold {
     Now(Op),
     /// Other replicas have the missing units. Contains each line that is short here.
     NeedsUnits(Vec<Missing>),
-    /// Refused. Every replica would refuse it.
+    /// Refused: the order exists with another basket, or the whole shop has too few units as far as this replica knows.
     Refused(Refused),
 }
 
 impl Shelf {
     /// Sells all lines of `purchase` from this replica's own units, or none. A purchase that was sold before gets the same answer.
     ///
-    /// `now_ms` is Unix milliseconds, and only shown to people.
+    /// `now_ms` becomes the time of the order, in Unix milliseconds. It does not affect whether the sale is made.
     pub fn sell(&mut self, purchase: &Purchase, now_ms: u64) -> Sold {
-        if let Some(known) = self.standing_sale(purchase.order) {
+        if let Some(known) = self.sale_for_replay(purchase.order) {
             return if known.sale.matches_basket(&purchase.basket) {
                 Sold::Before(known.clone())
             } else {

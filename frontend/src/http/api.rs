@@ -56,7 +56,7 @@ fn classic_endpoints() -> Vec<Endpoint> {
         classic("/search").read(search::search).described(docs::search),
         // No HEAD: it must never buy.
         classic("/buy")
-            .everyday()
+            .log_only_failures()
             .get(buy::get)
             .described(docs::buy_by_get)
             .post(buy::post)

@@ -4,7 +4,7 @@
 //! instead of showing an arbitrary page.
 
 use domain::change::ChangePlace;
-use domain::order::Place;
+use domain::order::ListPosition;
 use domain::{ItemId, NotValid, OrderId, range};
 use std::{fmt, str::FromStr};
 use uuid::Uuid;
@@ -41,11 +41,11 @@ impl FromStr for Cursor {
 
 /// The position after an order, in the list of its buyer's orders: 12 hexadecimal digits of its time, then its id.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct OrderCursor(pub Place);
+pub struct OrderCursor(pub ListPosition);
 
 impl fmt::Display for OrderCursor {
     fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Place(ms, OrderId(id)) = self.0;
+        let ListPosition(ms, OrderId(id)) = self.0;
         write!(to, "{ms:012x}{}", id.simple())
     }
 }
@@ -56,7 +56,7 @@ impl FromStr for OrderCursor {
     fn from_str(text: &str) -> Result<Self, NotValid> {
         let (ms, id) = text.split_at_checked(12).ok_or(WRONG)?;
         let ms = u64::from_str_radix(ms, 16).map_err(|_| WRONG)?;
-        let cursor = Self(Place(ms, OrderId(Uuid::try_parse(id).map_err(|_| WRONG)?)));
+        let cursor = Self(ListPosition(ms, OrderId(Uuid::try_parse(id).map_err(|_| WRONG)?)));
         if cursor.to_string() == text { Ok(cursor) } else { Err(WRONG) }
     }
 }
@@ -105,7 +105,7 @@ mod tests {
 
     #[test]
     fn a_cursor_of_orders_parses_to_its_place_and_other_texts_are_rejected() {
-        let cursor = OrderCursor(Place(1_763_695_929_123, OrderId(Uuid::from_u128(0x5e1f))));
+        let cursor = OrderCursor(ListPosition(1_763_695_929_123, OrderId(Uuid::from_u128(0x5e1f))));
         let text = cursor.to_string();
         assert_eq!((text.parse(), text.len()), (Ok(cursor), 44));
         for wrong in ["", "é", &text[1..], &text.to_uppercase(), &format!("{text}0"), &text.replace('0', "-")] {

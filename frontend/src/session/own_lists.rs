@@ -82,7 +82,7 @@ pub async fn join(shop: &Shop, request: &HttpRequest, member: &Member, answer: H
 async fn member(shop: &Shop, request: &HttpRequest) -> Result<Option<Member>, ListError> {
     let session = visitor::session(request, &shop.signer);
     let member = session.and_then(|session| session.member().copied());
-    Ok(if shop.accounts.holds(member.as_ref()).await? { member } else { None })
+    Ok(if shop.accounts.session_is_valid(member.as_ref()).await? { member } else { None })
 }
 
 fn in_cookie(shop: &Shop, request: &HttpRequest) -> ListCookie {

@@ -44,7 +44,7 @@ pub async fn owner(request: &HttpRequest, shop: &Shop) -> Option<Session> {
 /// [`ObjectsError`] if no quorum can tell whether a member's session is still valid.
 pub async fn certain_owner(request: &HttpRequest, shop: &Shop) -> Result<Option<Session>, ObjectsError> {
     let Some(session) = session(request, &shop.signer) else { return Ok(None) };
-    let holds = shop.accounts.holds(session.member()).await?;
+    let holds = shop.accounts.session_is_valid(session.member()).await?;
     Ok(Some(owned(shop, session, holds).await))
 }
 
@@ -90,18 +90,18 @@ pub(crate) fn say(request: &HttpRequest) -> &'static Say {
 ///
 /// # Errors
 /// [`RateLimited`].
-pub fn newcomer(request: &HttpRequest, shop: &Shop) -> Result<(), RateLimited> {
+pub fn limit_new_objects(request: &HttpRequest, shop: &Shop) -> Result<(), RateLimited> {
     shop.newcomers.take(&address(request), clock::now_ms())
 }
 
-/// Like [`newcomer`], for a visitor who puts a book into a cart. A member and a guest with books in the cart create no new
+/// Like [`limit_new_objects`], for a visitor who puts a book into a cart. A member and a guest with books in the cart create no new
 /// object, so they are not counted.
 ///
 /// # Errors
 /// [`RateLimited`].
 pub fn newcomer_with_cart(request: &HttpRequest, shop: &Shop, session: &Session) -> Result<(), RateLimited> {
     let has_one = session.member().is_some() || session.in_cart().is_some_and(|units| units > 0);
-    if has_one { Ok(()) } else { newcomer(request, shop) }
+    if has_one { Ok(()) } else { limit_new_objects(request, shop) }
 }
 
 /// Returns the visitor's address: the other end of the connection. If that is a proxy on this machine, the address that the

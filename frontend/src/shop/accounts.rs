@@ -212,7 +212,7 @@ impl Accounts {
     ///
     /// # Errors
     /// [`ObjectsError`] if no quorum answers.
-    pub async fn holds(&self, member: Option<&Member>) -> Result<bool, ObjectsError> {
+    pub async fn session_is_valid(&self, member: Option<&Member>) -> Result<bool, ObjectsError> {
         let Some(member) = member else { return Ok(true) };
         let known = (member.account, member.fingerprint);
         if self.valid_sessions.get(&member.name) == Some(known) {
@@ -230,7 +230,7 @@ impl Accounts {
     /// are as unavailable as the accounts then, and for purchases, which must go on. Never use it to show what a member has
     /// bought.
     pub async fn session_is_valid_or_unknown(&self, member: Option<&Member>) -> bool {
-        self.holds(member).await.unwrap_or(true)
+        self.session_is_valid(member).await.unwrap_or(true)
     }
 
     /// Sets a new password, or the first one. Other sessions of the account end within `SESSION_CACHE_TTL`.

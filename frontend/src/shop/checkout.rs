@@ -11,7 +11,7 @@ use crate::shop::settings::Recipient;
 use crate::tiers::cache::{Book, BookUpdate};
 use crate::tiers::orders::{OrderLookupError, Orders, OrdersPart, PurchaseError};
 use domain::customer::{CustomerId, Terms};
-use domain::order::{Order, OrdersOf, Place, Purchase, Receipt};
+use domain::order::{ListPosition, Order, OrdersOf, Purchase, Receipt};
 use domain::sale::{Basket, Line, Refused, SoldLine};
 use domain::{Buyer, IdempotencyKey, OrderId, shortfall};
 use futures::future::join_all;
@@ -88,15 +88,17 @@ impl Checkout {
         recipient: &Recipient,
         seen: &Seen,
     ) -> Result<Terms, PurchaseError> {
-        let not_asked = |why: String| self.orders.not_asked(purchase.order, why);
+        let unsent_purchase_error = |why: String| self.orders.unsent_purchase_error(purchase.order, why);
         // Only a delivery has a price that depends on the books.
         let books_cents = match recipient.cost {
-            Some(_) => {
-                self.price(&purchase.basket, seen).await.ok_or_else(|| not_asked("a price is not known".into()))?
-            }
+            Some(_) => self
+                .price(&purchase.basket, seen)
+                .await
+                .ok_or_else(|| unsent_purchase_error("a price is not known".into()))?,
             None => 0,
         };
-        let id = self.store_personal(&recipient.customer).await.map_err(|why| not_asked(why.to_string()))?;
+        let id =
+            self.store_personal(&recipient.customer).await.map_err(|why| unsent_purchase_error(why.to_string()))?;
         Ok(recipient.terms(id, books_cents))
     }
 
@@ -217,7 +219,7 @@ impl Checkout {
     pub async fn made_by(
         &self,
         buyer: Buyer,
-        after: Option<Place>,
+        after: Option<ListPosition>,
         limit: u32,
     ) -> Result<OrdersPart, OrderLookupError> {
         self.orders.of_buyer(&OrdersOf { buyer, after, limit }).await

@@ -8,7 +8,7 @@ mod trail;
 
 pub use census::{Census, ReplicaStatus};
 pub use gate::{COOKIE, DeskSignInError, Gate, OperatorSession};
-pub use pulse::{Counts, Pulse};
+pub use pulse::{Counts, RecentCounters};
 pub use trail::{Trail, Trails};
 
 use crate::http::watchers::{Most, Watchers};
@@ -26,7 +26,7 @@ pub struct Desk {
     /// The replicas of the shop, from the current env.cfg.
     pub census: Census,
     /// Purchases and cache use in each of the last seconds.
-    pub pulse: Pulse,
+    pub pulse: RecentCounters,
     /// The latest writes, and which catalogs have them.
     pub trails: Trails,
     /// The desk pages that are kept up to date.
@@ -40,7 +40,7 @@ impl Desk {
         Self {
             gate: Gate::new(secrets.operator.expose(), secrets.token.expose()),
             census,
-            pulse: Pulse::default(),
+            pulse: RecentCounters::default(),
             trails: Trails::default(),
             watchers,
         }

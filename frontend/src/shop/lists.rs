@@ -98,7 +98,7 @@ impl Lists {
         Self { objects, contexts, presence: Presence::new(), links }
     }
 
-    /// Creates an empty list. `id` must be random, because it gives write access. `newcomer` checks whether the caller may
+    /// Creates an empty list. `id` must be random, because it gives write access. `limit_new_objects` checks whether the caller may
     /// create a list.
     ///
     /// # Errors
@@ -106,9 +106,9 @@ impl Lists {
     pub async fn make(
         &self,
         id: Uuid,
-        newcomer: impl FnOnce() -> Result<(), RateLimited>,
+        limit_new_objects: impl FnOnce() -> Result<(), RateLimited>,
     ) -> Result<ListWritten, ListError> {
-        self.put(id, &ListPut { context: None, object: empty_map().content() }, newcomer).await
+        self.put(id, &ListPut { context: None, object: empty_map().content() }, limit_new_objects).await
     }
 
     /// Returns the list in its current state.
@@ -146,7 +146,7 @@ impl Lists {
         self.objects.change(&key(id), empty_map, make).await.map(|_| ())
     }
 
-    /// Replaces exactly the state that the writer had seen. Creates the list if no replica that answers has it and `newcomer`
+    /// Replaces exactly the state that the writer had seen. Creates the list if no replica that answers has it and `limit_new_objects`
     /// allows it.
     ///
     /// # Errors
@@ -155,7 +155,7 @@ impl Lists {
         &self,
         id: Uuid,
         put: &ListPut,
-        newcomer: impl FnOnce() -> Result<(), RateLimited>,
+        limit_new_objects: impl FnOnce() -> Result<(), RateLimited>,
     ) -> Result<ListWritten, ListError> {
         let Content::Counters { items } = &put.object else {
             return Err(ListError::Wrong("type: a list is of the type counters".into()));
@@ -169,7 +169,7 @@ impl Lists {
         };
         let edit = |object: &mut Object, author: Author| {
             if counters(object)?.version().is_empty() {
-                newcomer()?;
+                limit_new_objects()?;
             }
             object
                 .put(author.actor, &context, &put.object, author.stamp)
@@ -182,7 +182,7 @@ impl Lists {
     }
 
     /// Merges the edits that a browser made to its own copy, and returns what the copy lacks. If earlier edits are missing
-    /// here, merges nothing and returns the whole list. Creates a list that began in this browser if `newcomer` allows it.
+    /// here, merges nothing and returns the whole list. Creates a list that began in this browser if `limit_new_objects` allows it.
     ///
     /// # Errors
     /// [`ListError`].
@@ -190,7 +190,7 @@ impl Lists {
         &self,
         id: Uuid,
         asked: &ListSync,
-        newcomer: impl FnOnce() -> Result<(), RateLimited>,
+        limit_new_objects: impl FnOnce() -> Result<(), RateLimited>,
     ) -> Result<ListSynced, ListError> {
         let now_ms = clock::now_ms();
         sync::check(asked, now_ms)?;
@@ -201,7 +201,7 @@ impl Lists {
             Some(delta) => {
                 let edit = |object: &mut Object, _: Author| {
                     if counters(object)?.version().is_empty() {
-                        newcomer()?;
+                        limit_new_objects()?;
                     }
                     sync::take(counters(object)?, delta)?;
                     object.fits(&LIST_LIMITS).map_err(|error| ListError::Wrong(error.to_string()))

@@ -21,11 +21,11 @@ use std::time::Duration;
 use wire::search::{SearchRequest, SearchResult};
 
 /// Timeout of a request.
-const DEADLINE: Duration = Duration::from_millis(400);
+const REQUEST_TIMEOUT: Duration = Duration::from_millis(400);
 /// Timeout of a search, which may have to read parts of the index from disk.
-const SEARCH_DEADLINE: Duration = Duration::from_secs(1);
+const SEARCH_TIMEOUT: Duration = Duration::from_secs(1);
 /// Timeout of a list of ids.
-const RANGE_DEADLINE: Duration = Duration::from_secs(2);
+const RANGE_TIMEOUT: Duration = Duration::from_secs(2);
 /// Maximum wait if no catalog is ready: a restarted one is noticed within this time.
 const READY_TIMEOUT: Duration = Duration::from_millis(250);
 
@@ -60,7 +60,7 @@ impl Catalogs {
     /// # Panics
     /// Outside a tokio runtime.
     pub fn watch(caller: &Caller, members: Vec<Member>) -> Self {
-        Self { replicas: Replicas::watch(Tier::Catalog, caller, members, "/internal/items/read", DEADLINE) }
+        Self { replicas: Replicas::watch(Tier::Catalog, caller, members, "/internal/items/read", REQUEST_TIMEOUT) }
     }
 
     /// Returns the replicas and their states.
@@ -156,7 +156,7 @@ impl Catalogs {
     /// # Errors
     /// [`CatalogsError`].
     pub async fn ids(&self, from: u64, below: u64) -> Result<Vec<ItemId>, CatalogsError> {
-        self.get_within(&format!("/internal/ids?from={from}&below={below}"), RANGE_DEADLINE).await
+        self.get_within(&format!("/internal/ids?from={from}&below={below}"), RANGE_TIMEOUT).await
     }
 
     /// Returns the numbers of the ranges of `size` ids (at least 1,000) that contain a book, in ascending order. Range 0 has
@@ -165,7 +165,7 @@ impl Catalogs {
     /// # Errors
     /// [`CatalogsError`].
     pub async fn id_ranges(&self, size: u32) -> Result<Vec<u32>, CatalogsError> {
-        self.get_within(&format!("/internal/ids/ranges?size={size}"), RANGE_DEADLINE).await
+        self.get_within(&format!("/internal/ids/ranges?size={size}"), RANGE_TIMEOUT).await
     }
 
     /// Returns the `limit` newest titles, newest first.
@@ -202,7 +202,7 @@ impl Catalogs {
     async fn find_id(&self, path: &str, number: &str) -> Result<Option<ItemId>, CatalogsError> {
         let ask = |member: Member| async move {
             let found: BTreeMap<String, ItemId> =
-                self.replicas.caller().post(&member, path, &[number], DEADLINE).await?;
+                self.replicas.caller().post(&member, path, &[number], REQUEST_TIMEOUT).await?;
             // Another catalog may have got the book a moment ago.
             Ok(found.into_values().next().map_or(CatalogAnswer::Perhaps(None), |id| CatalogAnswer::Answer(Some(id))))
         };
@@ -217,7 +217,7 @@ impl Catalogs {
     /// [`CatalogsError`].
     pub async fn search(&self, wanted: &SearchRequest) -> Result<Result<SearchResult, Problem>, CatalogsError> {
         let ask = |member: Member| async move {
-            let answer = self.replicas.caller().post(&member, "/internal/search", wanted, SEARCH_DEADLINE).await;
+            let answer = self.replicas.caller().post(&member, "/internal/search", wanted, SEARCH_TIMEOUT).await;
             match answer {
                 Ok(found) => Ok(CatalogAnswer::Answer(Ok(found))),
                 Err(CallError::Refused { problem, .. }) if problem.status < 500 => {
@@ -233,7 +233,7 @@ impl Catalogs {
     }
 
     async fn get<T: DeserializeOwned>(&self, path: &str) -> Result<T, CatalogsError> {
-        self.get_within(path, DEADLINE).await
+        self.get_within(path, REQUEST_TIMEOUT).await
     }
 
     async fn get_within<T: DeserializeOwned>(&self, path: &str, deadline: Duration) -> Result<T, CatalogsError> {

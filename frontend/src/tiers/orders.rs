@@ -121,7 +121,7 @@ impl Orders {
     }
 
     /// The result of a purchase that no replica could be asked for: uncertain if an earlier request for the order has no answer.
-    pub fn not_asked(&self, order: OrderId, why: String) -> PurchaseError {
+    pub fn unsent_purchase_error(&self, order: OrderId, why: String) -> PurchaseError {
         PurchaseError::Unreachable(why).uncertain_if_unanswered(&self.unanswered.begin(order, self.started.elapsed()))
     }
 

@@ -2,7 +2,7 @@
 
 use crate::browser::Browser;
 use crate::cart_pages::quantities;
-use crate::fakes::Mood;
+use crate::fakes::ReplicaBehaviour;
 use crate::stage::{Answer, Stage};
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use reqwest::Method;
@@ -252,7 +252,7 @@ async fn without_the_cart_tier_the_sign_in_page_explains_and_shopping_works() {
     let mut browser = Browser::new(&stage);
     let page = browser.opens("/sign-in").await;
     for name in ["cartA", "cartB", "cartC"] {
-        stage.world.set_mood(name, Mood::Refuses);
+        stage.world.set_mood(name, ReplicaBehaviour::Refuses);
     }
     let answer = browser.posts("/sign-in", &page, &GOOD).await;
     assert_eq!((answer.status, answer.body.contains("Accounts are unavailable")), (503, true), "{answer:?}");

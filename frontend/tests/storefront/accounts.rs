@@ -1,7 +1,7 @@
 //! The accounts API: signing up, in and out, merging carts, and protection against strangers.
 
 use crate::browser::Browser;
-use crate::fakes::Mood;
+use crate::fakes::ReplicaBehaviour;
 use crate::stage::{Answer, Stage};
 use crdt::Content;
 use frontend::tiers::cache::CacheMode;
@@ -220,10 +220,10 @@ async fn another_site_can_not_sign_visitors_up_in_or_out() {
 #[actix_web::test]
 async fn accounts_work_with_one_replica_down_and_answer_neither_yes_nor_no_with_two_down() {
     let stage = Stage::open().await;
-    stage.world.set_mood("cartB", Mood::DiesMidway);
+    stage.world.set_mood("cartB", ReplicaBehaviour::DiesMidway);
     let mut browser = Browser::new(&stage);
     assert_eq!(browser.signs_up("correct horse").await.status, 201);
-    stage.world.set_mood("cartC", Mood::Refuses);
+    stage.world.set_mood("cartC", ReplicaBehaviour::Refuses);
     let mut other = Browser::new(&stage);
     let bob = json!({"email": "bob@example.org", "password": "correct horse"});
     for (path, given) in [("/api/v1/accounts", bob.clone()), (SESSION, bob.clone()), (SESSION, ada("correct horse"))] {
@@ -231,7 +231,7 @@ async fn accounts_work_with_one_replica_down_and_answer_neither_yes_nor_no_with_
         assert_eq!((answer.status, &body(&answer)["definite"]), (503, &json!(true)), "{path}: {}", answer.body);
     }
     for name in ["cartB", "cartC"] {
-        stage.world.set_mood(name, Mood::Well);
+        stage.world.set_mood(name, ReplicaBehaviour::Well);
     }
     stage.eventually(async || Browser::new(&stage).signs_in("correct horse").await.status == 200).await;
     assert_eq!(other.calls(Method::POST, SESSION, Some(bob.clone())).await.status, 401, "nothing was made");
@@ -247,12 +247,12 @@ async fn a_replica_that_is_back_counts_from_its_first_moment_when_another_one_fa
         // The frontend now marks the replica as down, and keeps it so until the first probe after its restart.
         assert_eq!(Browser::new(&stage).signs_in("correct horse").await.status, 200);
         stage.restart(back);
-        stage.world.set_mood(fails, Mood::Refuses);
+        stage.world.set_mood(fails, ReplicaBehaviour::Refuses);
         assert_eq!(Browser::new(&stage).signs_in("correct horse").await.status, 200, "{back} is back, {fails} fails");
         let bob = json!({"email": format!("{back}@example.org"), "password": "correct horse"});
         let made = Browser::new(&stage).calls(Method::POST, "/api/v1/accounts", Some(bob)).await;
         assert_eq!(made.status, 201, "{}", made.body);
-        stage.world.set_mood(fails, Mood::Well);
+        stage.world.set_mood(fails, ReplicaBehaviour::Well);
     }
 }
 
@@ -314,7 +314,7 @@ async fn an_order_with_a_lost_answer_is_made_once_even_if_its_buyer_signs_in_mea
     let mut phone = Browser::new(&stage);
     phone.puts_aside(1, 2).await;
     for name in ["orderA", "orderB"] {
-        stage.world.set_mood(name, Mood::DiesMidway);
+        stage.world.set_mood(name, ReplicaBehaviour::DiesMidway);
     }
     let checkout = "/api/v1/cart/checkout";
     assert_eq!(phone.calls(Method::POST, checkout, None).await.status, 503);
@@ -326,7 +326,7 @@ async fn an_order_with_a_lost_answer_is_made_once_even_if_its_buyer_signs_in_mea
     );
     assert_eq!(home.calls(Method::POST, checkout, None).await.status, 503, "the other device gets no result either");
     for name in ["orderA", "orderB"] {
-        stage.world.set_mood(name, Mood::Well);
+        stage.world.set_mood(name, ReplicaBehaviour::Well);
         stage.until(name, "ready").await;
     }
     let found = home.calls(Method::POST, checkout, None).await;
@@ -343,12 +343,12 @@ async fn books_that_only_one_replica_has_in_a_guests_cart_are_merged_when_it_is_
     home.signs_up("correct horse").await;
     let mut phone = Browser::new(&stage);
     for name in ["cartB", "cartC"] {
-        stage.world.set_mood(name, Mood::Refuses);
+        stage.world.set_mood(name, ReplicaBehaviour::Refuses);
     }
     phone.puts_aside(3, 1).await;
-    stage.world.set_mood("cartA", Mood::Refuses);
+    stage.world.set_mood("cartA", ReplicaBehaviour::Refuses);
     for name in ["cartB", "cartC"] {
-        stage.world.set_mood(name, Mood::Well);
+        stage.world.set_mood(name, ReplicaBehaviour::Well);
     }
     stage
         .eventually(async || {
@@ -359,7 +359,7 @@ async fn books_that_only_one_replica_has_in_a_guests_cart_are_merged_when_it_is_
         .await;
     phone.signs_in("correct horse").await;
     assert_eq!(phone.cart().await, BTreeMap::new(), "no reachable replica has the cart");
-    stage.world.set_mood("cartA", Mood::Well);
+    stage.world.set_mood("cartA", ReplicaBehaviour::Well);
     let cookie = phone.cookie.clone();
     stage.eventually(async || Browser::with_cookie(&stage, &cookie).cart().await == [(3, 1)].into()).await;
 }

@@ -1,7 +1,7 @@
 //! The cart and its forms in a browser without JavaScript.
 
 use crate::browser::Browser;
-use crate::fakes::{Mood, book};
+use crate::fakes::{ReplicaBehaviour, book};
 use crate::stage::{Answer, Stage, books};
 use domain::ItemId;
 use reqwest::Method;
@@ -75,12 +75,12 @@ async fn changed_quantities_are_saved_by_the_checkout_and_every_other_button() {
     let wrong = browser.posts("/cart", &cart, &[("was-3", "2"), ("quantity-3", "0"), ("next", "/checkout")]).await;
     assert_eq!((wrong.status, wrong.body.contains("a whole number from 1 to 100")), (422, true), "{wrong:?}");
     for name in CARTS {
-        stage.world.set_mood(name, Mood::DiesMidway);
+        stage.world.set_mood(name, ReplicaBehaviour::DiesMidway);
     }
     let lost = browser.posts("/cart", &cart, &[("was-3", "2"), ("quantity-3", "3"), ("update", "3")]).await;
     assert_eq!(lost.status, 503, "{lost:?}");
     for name in CARTS {
-        stage.world.set_mood(name, Mood::Well);
+        stage.world.set_mood(name, ReplicaBehaviour::Well);
         stage.until(name, "ready").await;
     }
     let again = browser.posts("/cart", &lost, &[("again", &lost.field("again").replace("&#38;", "&"))]).await;
@@ -210,7 +210,7 @@ async fn without_the_cart_tier_all_other_pages_work_and_the_cart_explains() {
     let mut browser = Browser::new(&stage);
     let page = browser.puts_in(1, 3).await;
     for name in CARTS {
-        stage.world.set_mood(name, Mood::Silent);
+        stage.world.set_mood(name, ReplicaBehaviour::Silent);
     }
     for path in ["/", "/books/1", "/topics/novels", "/find?q=xen", "/about", "/orders"] {
         let began = std::time::Instant::now();

@@ -1,7 +1,7 @@
 //! `/api/v1/cart`: a session's cart and its checkout.
 
 use crate::browser::Browser;
-use crate::fakes::Mood;
+use crate::fakes::ReplicaBehaviour;
 use crate::stage::{Answer, Stage};
 use domain::sale::Refused;
 use domain::{ItemId, Problem};
@@ -135,7 +135,7 @@ async fn a_purchase_whose_answer_was_lost_is_finished_when_the_cart_is_next_read
     let visitor = Visitor::new(&stage);
     visitor.add(1, 2).await;
     for name in ["orderA", "orderB"] {
-        stage.world.set_mood(name, Mood::DiesMidway);
+        stage.world.set_mood(name, ReplicaBehaviour::DiesMidway);
     }
     assert_eq!(problem(&visitor.check_out("k").await), (503, "no-answer".into(), false));
     assert_eq!(
@@ -144,7 +144,7 @@ async fn a_purchase_whose_answer_was_lost_is_finished_when_the_cart_is_next_read
         "the outcome is unknown, so the cart is kept"
     );
     for name in ["orderA", "orderB"] {
-        stage.world.set_mood(name, Mood::Well);
+        stage.world.set_mood(name, ReplicaBehaviour::Well);
         stage.until(name, "ready").await;
     }
     assert_eq!(visitor.cart().await, []);
@@ -159,13 +159,13 @@ async fn books_that_are_added_after_a_lost_answer_are_not_part_of_that_order() {
     let visitor = Visitor::new(&stage);
     visitor.add(1, 2).await;
     for name in ["orderA", "orderB"] {
-        stage.world.set_mood(name, Mood::DiesMidway);
+        stage.world.set_mood(name, ReplicaBehaviour::DiesMidway);
     }
     assert_eq!(visitor.check_out("k").await.status, 503);
     assert_eq!(visitor.add(1, 1).await.status, 200, "a cart can be filled whatever the order tier does");
     assert_eq!(visitor.add(2, 1).await.status, 200);
     for name in ["orderA", "orderB"] {
-        stage.world.set_mood(name, Mood::Well);
+        stage.world.set_mood(name, ReplicaBehaviour::Well);
         stage.until(name, "ready").await;
     }
     let next = visitor.check_out("another").await;

@@ -2,7 +2,7 @@
 
 use crate::browser::Browser;
 use crate::cart_pages::quantities;
-use crate::fakes::{Mood, book};
+use crate::fakes::{ReplicaBehaviour, book};
 use crate::stage::{Answer, Stage};
 use domain::sale::Refused;
 use domain::{ItemId, Quantity, Shortfall};
@@ -202,14 +202,14 @@ async fn an_order_whose_answer_was_lost_is_found_by_a_retry_even_if_prices_have_
     browser.puts_in(1, 2).await;
     let page = browser.opens("/checkout").await;
     for name in ["orderA", "orderB"] {
-        stage.world.set_mood(name, Mood::DiesMidway);
+        stage.world.set_mood(name, ReplicaBehaviour::DiesMidway);
     }
     let lost = presses(&mut browser, &page).await;
     assert_eq!((lost.status, lost.header("retry-after")), (503, "1"), "{lost:?}");
     assert!(lost.body.contains("you will not buy twice"), "{}", lost.body);
     assert_eq!((lost.field("key"), lost.field("token")), (page.field("key"), page.field("token")));
     for name in ["orderA", "orderB"] {
-        stage.world.set_mood(name, Mood::Well);
+        stage.world.set_mood(name, ReplicaBehaviour::Well);
         stage.until(name, "ready").await;
     }
     becomes_dearer(&stage).await;

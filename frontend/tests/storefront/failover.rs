@@ -1,7 +1,7 @@
 //! Replicas fail: one of each tier, or all of them.
 
 use crate::browser::Browser;
-use crate::fakes::{Mood, book};
+use crate::fakes::{ReplicaBehaviour, book};
 use crate::stage::Stage;
 use domain::sale::Refused;
 use domain::{ItemId, OrderId};
@@ -24,15 +24,15 @@ impl Stage {
 
 #[actix_web::test]
 async fn an_order_replica_that_dies_midway_sells_no_book_twice() {
-    for mood in [Mood::DiesMidway, Mood::Silent, Mood::Refuses] {
+    for behaviour in [ReplicaBehaviour::DiesMidway, ReplicaBehaviour::Silent, ReplicaBehaviour::Refuses] {
         for bad in ["orderA", "orderB"] {
             let stage = Stage::open().await;
-            stage.world.set_mood(bad, mood);
+            stage.world.set_mood(bad, behaviour);
             for key in ["a", "b", "c", "d"] {
                 let answer = stage.buy(1, key).await;
-                assert_eq!(answer.status, 200, "{bad} {mood:?} {answer:?}");
+                assert_eq!(answer.status, 200, "{bad} {behaviour:?} {answer:?}");
             }
-            assert_eq!(stage.world.sold(1), 4, "{bad} {mood:?}");
+            assert_eq!(stage.world.sold(1), 4, "{bad} {behaviour:?}");
             assert_eq!(stage.orders_asked_for().len(), 4, "the order's id stays the same wherever it is asked for");
         }
     }
@@ -74,13 +74,13 @@ async fn customers_do_not_notice_that_one_replica_of_each_tier_restarts() {
 
 #[actix_web::test]
 async fn customers_do_not_notice_a_catalog_that_dies_midway_or_goes_silent() {
-    for mood in [Mood::DiesMidway, Mood::Silent, Mood::Refuses] {
+    for behaviour in [ReplicaBehaviour::DiesMidway, ReplicaBehaviour::Silent, ReplicaBehaviour::Refuses] {
         let stage = Stage::open().await;
-        stage.world.set_mood("catalogA", mood);
+        stage.world.set_mood("catalogA", behaviour);
         for path in
             ["/lookup?id=1", "/lookup?id=2", "/search?topic=novels", "/search?q=xen", "/", "/topics/novels", "/books/3"]
         {
-            assert_eq!(stage.get(path).await.status, 200, "{mood:?} {path}");
+            assert_eq!(stage.get(path).await.status, 200, "{behaviour:?} {path}");
         }
     }
 }
@@ -107,11 +107,11 @@ async fn both_order_replicas_down_is_503_within_a_second_and_works_again_with_on
 #[actix_web::test]
 async fn an_order_replica_whose_disk_is_full_costs_no_customer_a_purchase() {
     let stage = Stage::open_with(vec![book(1, "Plenty", "novels", 1000, 1000)]).await;
-    stage.world.set_mood("orderA", Mood::Full);
+    stage.world.set_mood("orderA", ReplicaBehaviour::Full);
     // More concurrent purchases than the retry budget covers.
     let answers = join_all((0..200).map(async |key| stage.buy(1, &format!("key-{key}")).await.status)).await;
     assert!(answers.iter().all(|status| *status == 200), "{answers:?}");
-    stage.world.set_mood("orderB", Mood::Full);
+    stage.world.set_mood("orderB", ReplicaBehaviour::Full);
     let answer = stage.buy(1, "one-more").await;
     assert_eq!((answer.status, answer.header("retry-after")), (503, "1"), "{answer:?}");
     assert!(answer.body.contains("nothing was bought"), "{}", answer.body);
@@ -120,7 +120,7 @@ async fn an_order_replica_whose_disk_is_full_costs_no_customer_a_purchase() {
 #[actix_web::test]
 async fn sold_out_is_uncertain_until_the_order_replica_that_was_silent_says_so_too() {
     let stage = Stage::open().await;
-    stage.world.set_mood("orderA", Mood::Silent);
+    stage.world.set_mood("orderA", ReplicaBehaviour::Silent);
     let keys: Vec<String> = (0..8).map(|key| format!("key-{key}")).collect();
     let told = async || join_all(keys.iter().map(async |key| stage.buy(5, key).await.status)).await;
     let first = told().await;
@@ -128,20 +128,20 @@ async fn sold_out_is_uncertain_until_the_order_replica_that_was_silent_says_so_t
     let again = told().await;
     let stays_uncertain = |(first, again): (&u16, &u16)| *first != 503 || *again == 503;
     assert!(first.iter().zip(&again).all(stays_uncertain), "asked again, while orderA is silent: {first:?} {again:?}");
-    stage.world.set_mood("orderA", Mood::Well);
+    stage.world.set_mood("orderA", ReplicaBehaviour::Well);
     stage.eventually(async || told().await.iter().all(|status| *status == 404)).await;
 }
 
 #[actix_web::test]
 async fn both_order_replicas_silent_is_503_that_says_to_ask_again_with_the_same_key() {
     let stage = Stage::open().await;
-    stage.world.set_mood("orderA", Mood::Silent);
-    stage.world.set_mood("orderB", Mood::Silent);
+    stage.world.set_mood("orderA", ReplicaBehaviour::Silent);
+    stage.world.set_mood("orderB", ReplicaBehaviour::Silent);
     let answer = stage.buy(1, "k").await;
     assert_eq!(answer.status, 503, "{answer:?}");
     assert!(answer.body.contains("same Idempotency-Key"), "{}", answer.body);
-    stage.world.set_mood("orderA", Mood::Well);
-    stage.world.set_mood("orderB", Mood::Well);
+    stage.world.set_mood("orderA", ReplicaBehaviour::Well);
+    stage.world.set_mood("orderB", ReplicaBehaviour::Well);
     stage.eventually(async || stage.buy(1, "k").await.status == 200).await;
     assert_eq!(stage.world.sold(1), 1, "the purchase happened exactly once");
 }
@@ -232,13 +232,13 @@ async fn the_page_promises_no_quick_return_of_units_that_only_an_operator_can_ma
 async fn a_purchase_waits_for_a_full_replica_that_restarts_with_room() {
     let mut stage = Stage::open().await;
     for name in ["orderA", "orderB"] {
-        stage.world.set_mood(name, Mood::Full);
+        stage.world.set_mood(name, ReplicaBehaviour::Full);
     }
     assert_eq!(stage.buy(1, "k").await.status, 503);
     for name in ["orderA", "orderB"] {
         stage.stop(name).await;
         stage.until(name, "down").await;
-        stage.world.set_mood(name, Mood::Well);
+        stage.world.set_mood(name, ReplicaBehaviour::Well);
     }
     stage.restart("orderA");
     assert_eq!(stage.buy(1, "k").await.status, 200);

@@ -9,7 +9,7 @@ pub(crate) use carts::cart;
 use actix_web::web::{Bytes, Data, Json, Path, Query, ServiceConfig};
 use actix_web::{HttpResponse, web};
 use domain::item::TopicCount;
-use domain::order::{Order, OrderState, OrdersOf, Outcome, Place, Purchase, Receipt};
+use domain::order::{ListPosition, Order, OrderState, OrdersOf, Outcome, Purchase, Receipt};
 use domain::sale::{Line, Refused, SaleRef, SoldLine};
 use domain::{ItemId, ItemState, Money, OrderId, OrderNumber, Part, Problem, Register, Shortfall, Stamp};
 use journal::ActorId;
@@ -44,7 +44,7 @@ pub(crate) fn book(id: u32, title: &str, topic: &str, cents: u64, units: i64) ->
 
 /// The behaviour of a replica.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Mood {
+pub(crate) enum ReplicaBehaviour {
     /// Works normally.
     Well,
     /// Executes the request, but closes the connection before the answer.
@@ -66,7 +66,7 @@ pub(crate) struct World {
     pub(crate) books: Mutex<BTreeMap<ItemId, ItemState>>,
     opening: Mutex<BTreeMap<ItemId, ItemState>>,
     orders: Mutex<BTreeMap<OrderId, Receipt>>,
-    moods: Mutex<BTreeMap<String, Mood>>,
+    behaviours: Mutex<BTreeMap<String, ReplicaBehaviour>>,
     /// The refusals of purchases, by book.
     pub(crate) refusals: Mutex<BTreeMap<ItemId, Refused>>,
     /// Books that can only be sold with the help of other replicas.
@@ -94,7 +94,7 @@ impl World {
             opening: Mutex::new(books.clone()),
             books: Mutex::new(books),
             orders: Mutex::default(),
-            moods: Mutex::default(),
+            behaviours: Mutex::default(),
             refusals: Mutex::default(),
             alone: Mutex::default(),
             purchases: Mutex::default(),
@@ -107,12 +107,12 @@ impl World {
         }
     }
 
-    pub(crate) fn set_mood(&self, replica: &str, mood: Mood) {
-        self.moods.lock().expect("no panic").insert(replica.into(), mood);
+    pub(crate) fn set_mood(&self, replica: &str, behaviour: ReplicaBehaviour) {
+        self.behaviours.lock().expect("no panic").insert(replica.into(), behaviour);
     }
 
-    fn mood(&self, replica: &str) -> Mood {
-        self.moods.lock().expect("no panic").get(replica).copied().unwrap_or(Mood::Well)
+    fn behaviour(&self, replica: &str) -> ReplicaBehaviour {
+        self.behaviours.lock().expect("no panic").get(replica).copied().unwrap_or(ReplicaBehaviour::Well)
     }
 
     pub(crate) fn refuse(&self, refused: Refused) {
@@ -136,7 +136,7 @@ impl World {
     }
 
     fn shown(&self, replica: &str) -> BTreeMap<ItemId, ItemState> {
-        let books = if self.mood(replica) == Mood::Lags { &self.opening } else { &self.books };
+        let books = if self.behaviour(replica) == ReplicaBehaviour::Lags { &self.opening } else { &self.books };
         books.lock().expect("no panic").clone()
     }
 
@@ -204,11 +204,11 @@ struct Replica {
 impl Replica {
     /// Sends the answer, or fails in the way that the replica was told.
     async fn answer(&self, body: HttpResponse) -> HttpResponse {
-        match self.world.mood(&self.name) {
-            Mood::Well | Mood::Lags | Mood::Builds | Mood::Full => body,
-            Mood::DiesMidway => panic!("told to die midway"),
-            Mood::Silent => std::future::pending().await,
-            Mood::Refuses => {
+        match self.world.behaviour(&self.name) {
+            ReplicaBehaviour::Well | ReplicaBehaviour::Lags | ReplicaBehaviour::Builds | ReplicaBehaviour::Full => body,
+            ReplicaBehaviour::DiesMidway => panic!("told to die midway"),
+            ReplicaBehaviour::Silent => std::future::pending().await,
+            ReplicaBehaviour::Refuses => {
                 HttpResponse::ServiceUnavailable().json(Problem::definite(503, "not-now", "told to refuse"))
             }
         }
@@ -216,7 +216,10 @@ impl Replica {
 
     /// Whether the replica executes a request, even if its answer fails.
     fn stores(&self) -> bool {
-        matches!(self.world.mood(&self.name), Mood::Well | Mood::DiesMidway | Mood::Lags | Mood::Builds)
+        matches!(
+            self.world.behaviour(&self.name),
+            ReplicaBehaviour::Well | ReplicaBehaviour::DiesMidway | ReplicaBehaviour::Lags | ReplicaBehaviour::Builds
+        )
     }
 }
 
@@ -328,12 +331,12 @@ async fn buy(replica: Data<Replica>, _: Insider, purchases: Json<Vec<Purchase>>)
     let noted = purchases.iter().map(|purchase| (replica.name.clone(), purchase.order));
     world.purchases.lock().expect("no panic").extend(noted);
     // A replica that refuses does nothing. One that dies midway has bought.
-    if world.mood(&replica.name) == Mood::Refuses {
+    if world.behaviour(&replica.name) == ReplicaBehaviour::Refuses {
         return replica.answer(HttpResponse::Ok().finish()).await;
     }
     let outcome = |purchase: &Purchase| -> Outcome {
         let item = purchase.basket.first();
-        if world.mood(&replica.name) == Mood::Full {
+        if world.behaviour(&replica.name) == ReplicaBehaviour::Full {
             return Err(Refused::NotNow { status: 507, why: "the disk is full; nothing was bought".into() });
         }
         if world.alone.lock().expect("no panic").contains(&item) {
@@ -352,7 +355,7 @@ async fn buy_patiently(replica: Data<Replica>, _: Insider, purchase: Json<Purcha
 
 async fn of_buyer(replica: Data<Replica>, _: Insider, asked: Json<OrdersOf>) -> HttpResponse {
     let mut listed: Vec<Receipt> = replica.world.orders.lock().expect("no panic").values().cloned().collect();
-    let place = |receipt: &Receipt| Place::of(&receipt.order);
+    let place = |receipt: &Receipt| ListPosition::of(&receipt.order);
     listed
         .retain(|receipt| receipt.order.buyer == asked.buyer && asked.after.is_none_or(|after| place(receipt) < after));
     listed.sort_by_key(|receipt| std::cmp::Reverse(place(receipt)));

@@ -1,7 +1,7 @@
 //! The pages of lists: forms that work without JavaScript, read-only links, and the secrecy of a list's address.
 
 use crate::browser::Browser;
-use crate::fakes::Mood;
+use crate::fakes::ReplicaBehaviour;
 use crate::stage::{Answer, Stage};
 use reqwest::Method;
 use serde_json::json;
@@ -252,12 +252,12 @@ async fn a_members_lists_are_in_the_account_and_a_guests_are_added_on_signing_in
     assert!(!is_known(&mut phone, &members).await, "nothing of the member stays behind");
     // If the account can't be reached, the browser remembers the list until it can.
     for name in ["cartB", "cartC"] {
-        stage.world.set_mood(name, Mood::Refuses);
+        stage.world.set_mood(name, ReplicaBehaviour::Refuses);
     }
     let mut late = Browser::with_cookie(&stage, &home.cookie);
     late.opens(&phones).await;
     for name in ["cartB", "cartC"] {
-        stage.world.set_mood(name, Mood::Well);
+        stage.world.set_mood(name, ReplicaBehaviour::Well);
     }
     assert!(is_known(&mut late, &phones).await);
 }

@@ -1,6 +1,6 @@
 //! The lists API: which contexts are accepted, how a browser's copy is synchronised, and how many lists a guest may create.
 
-use crate::fakes::Mood;
+use crate::fakes::ReplicaBehaviour;
 use crate::stage::{Answer, Stage};
 use crdt::{Actor, CounterMap, VersionVector};
 use frontend::tiers::cache::CacheMode;
@@ -192,13 +192,13 @@ async fn a_browser_whose_edits_were_lost_gets_the_whole_list_and_sends_them_agai
     let mut copy = Copy::new(1);
     // Only one replica stored the first edit, and now it is down.
     for name in ["cartB", "cartC"] {
-        stage.world.set_mood(name, Mood::Refuses);
+        stage.world.set_mood(name, ReplicaBehaviour::Refuses);
     }
     copy.adds("momo", 1);
     assert_eq!(copy.syncs(&stage, &list).await.acks, 1);
-    stage.world.set_mood("cartA", Mood::Refuses);
+    stage.world.set_mood("cartA", ReplicaBehaviour::Refuses);
     for name in ["cartB", "cartC"] {
-        stage.world.set_mood(name, Mood::Well);
+        stage.world.set_mood(name, ReplicaBehaviour::Well);
     }
     stage.eventually(async || stage.get(&format!("/api/v1/lists/{list}")).await.status == 200).await;
     copy.adds("emma", 1);

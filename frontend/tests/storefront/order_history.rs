@@ -1,7 +1,7 @@
 //! A visitor's own orders, on the page and in the API. Other visitors can't see them.
 
 use crate::browser::Browser;
-use crate::fakes::Mood;
+use crate::fakes::ReplicaBehaviour;
 use crate::stage::{Answer, Stage};
 use reqwest::Method;
 use serde_json::{Value, json};
@@ -145,7 +145,7 @@ async fn without_a_quorum_of_cart_replicas_a_member_can_buy_but_not_list_orders(
     member.calls(Method::POST, "/api/v1/accounts", Some(who("ada"))).await;
     guest.buys_one(1).await;
     for name in ["cartA", "cartB"] {
-        stage.world.set_mood(name, Mood::Refuses);
+        stage.world.set_mood(name, ReplicaBehaviour::Refuses);
     }
     assert!(member.buys_one(1).await.starts_with("/orders/"));
     let listed = member.calls(Method::GET, ORDERS, None).await;
@@ -154,7 +154,7 @@ async fn without_a_quorum_of_cart_replicas_a_member_can_buy_but_not_list_orders(
     assert!(page.status == 503 && page.body.contains("Orders are unavailable right now"), "{page:?}");
     assert_eq!(guest.numbers("").await.0, [196], "a guest's orders need no account check");
     for name in ["cartA", "cartB"] {
-        stage.world.set_mood(name, Mood::Well);
+        stage.world.set_mood(name, ReplicaBehaviour::Well);
     }
     assert_eq!(member.numbers("").await.0, [197]);
 }
@@ -176,7 +176,7 @@ async fn with_an_order_replica_down_orders_are_listed_and_the_page_says_that_the
         (200, "1", json!(196))
     );
     assert!(browser.opens("/orders").await.body.contains("An order desk does not answer"));
-    stage.world.set_mood("orderB", Mood::Silent);
+    stage.world.set_mood("orderB", ReplicaBehaviour::Silent);
     let none = browser.calls(Method::GET, ORDERS, None).await;
     assert_eq!((none.status, none.json()["type"].clone()), (503, json!("order-out-of-reach")));
     assert_eq!(browser.opens("/orders").await.status, 503);

@@ -1,6 +1,6 @@
 //! `/api/v1/orders`: orders with several lines, and reading an order by its id.
 
-use crate::fakes::Mood;
+use crate::fakes::ReplicaBehaviour;
 use crate::stage::{Answer, Stage};
 use domain::ItemId;
 use domain::sale::Refused;
@@ -185,8 +185,8 @@ async fn a_session_has_keys_of_its_own_and_sees_what_it_bought() {
     assert_eq!(order(&cookie).await.body, mine.body);
     assert_eq!(order(&mine.cookie()).await.body, mine.body);
     // From now on, this session sees both books with that sale, even if a catalog does not know it yet.
-    stage.world.set_mood("catalogA", Mood::Lags);
-    stage.world.set_mood("catalogB", Mood::Lags);
+    stage.world.set_mood("catalogA", ReplicaBehaviour::Lags);
+    stage.world.set_mood("catalogB", ReplicaBehaviour::Lags);
     for item in [1, 2] {
         let look = stage.request(Method::GET, &format!("/lookup?id={item}")).header("Cookie", mine.cookie());
         assert!(Stage::send(look).await.json()["item"][0]["count"].as_u64().is_some_and(|count| count < 15));
@@ -237,14 +237,14 @@ async fn an_order_that_no_replica_can_show_is_not_reported_as_unknown() {
 async fn a_purchase_without_an_answer_is_uncertain_and_the_same_key_finds_it() {
     let stage = Stage::open().await;
     for name in ["orderA", "orderB"] {
-        stage.world.set_mood(name, Mood::DiesMidway);
+        stage.world.set_mood(name, ReplicaBehaviour::DiesMidway);
     }
     let answer = stage.order(&[(1, 1), (4, 1)], "k").await;
     assert_eq!(problem(&answer), (503, "no-answer".into(), None));
     assert_eq!(answer.json()["definite"], false);
     assert_eq!(answer.header("idempotency-key"), "k");
     for name in ["orderA", "orderB"] {
-        stage.world.set_mood(name, Mood::Well);
+        stage.world.set_mood(name, ReplicaBehaviour::Well);
         stage.until(name, "ready").await;
     }
     assert_eq!(stage.order(&[(1, 1), (4, 1)], "k").await.status, 201);

@@ -1,7 +1,7 @@
 //! Reading books: caching, freshness, and what a session has seen.
 
-use crate::fakes::{Mood, book};
-use crate::stage::{PATIENCE, Stage};
+use crate::fakes::{ReplicaBehaviour, book};
+use crate::stage::{Stage, WAIT_TIMEOUT};
 use domain::{ItemId, Part};
 use frontend::tiers::cache::CacheMode;
 use reqwest::Method;
@@ -112,7 +112,7 @@ async fn after_my_purchase_i_never_see_the_old_count_on_any_frontend_in_any_mode
         stage.get_from(frontend, "/search?topic=distributed%20systems").await;
     }
     // One catalog does not know the purchase yet.
-    stage.world.set_mood("catalogA", Mood::Lags);
+    stage.world.set_mood("catalogA", ReplicaBehaviour::Lags);
     let bought = stage.buy(1, "k").await;
     let cookie = bought.cookie();
     assert!(cookie.starts_with("bookend="), "{bought:?}");
@@ -137,12 +137,12 @@ async fn if_no_replica_has_the_versions_i_have_seen_the_best_is_shown_in_time_an
     let mut stage = Stage::open().await;
     stage.add_frontend("frontendB", CacheMode::Join).await;
     let cookie = stage.buy(1, "k").await.cookie();
-    stage.world.set_mood("catalogA", Mood::Lags);
-    stage.world.set_mood("catalogB", Mood::Lags);
+    stage.world.set_mood("catalogA", ReplicaBehaviour::Lags);
+    stage.world.set_mood("catalogB", ReplicaBehaviour::Lags);
     let asked = Instant::now();
     let answer = Stage::send(stage.request_to(1, Method::GET, "/lookup?id=1").header("Cookie", &cookie)).await;
     assert_eq!((answer.status, count(&answer.body), answer.header("x-stale")), (200, 15, "1"));
-    assert!(asked.elapsed().as_millis() >= 300 && asked.elapsed() < PATIENCE, "{:?}", asked.elapsed());
+    assert!(asked.elapsed().as_millis() >= 300 && asked.elapsed() < WAIT_TIMEOUT, "{:?}", asked.elapsed());
 }
 
 #[actix_web::test]

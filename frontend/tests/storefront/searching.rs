@@ -1,7 +1,7 @@
 //! Search at the frontend: the page, the APIs, suggestions, and catalogs that can't search.
 
 use crate::browser::Browser;
-use crate::fakes::{Mood, book};
+use crate::fakes::{ReplicaBehaviour, book};
 use crate::stage::Stage;
 use domain::ItemState;
 use serde_json::Value;
@@ -176,11 +176,11 @@ async fn hostile_words_find_nothing_and_break_nothing() {
 #[actix_web::test]
 async fn while_a_catalog_builds_its_index_another_one_searches() {
     let stage = Stage::open_with(shelf()).await;
-    stage.world.set_mood("catalogA", Mood::Builds);
+    stage.world.set_mood("catalogA", ReplicaBehaviour::Builds);
     for _ in 0..6 {
         assert_eq!(ids(&json(&stage, "/api/v1/books?q=peace").await, "books"), [1]);
     }
-    stage.world.set_mood("catalogB", Mood::Builds);
+    stage.world.set_mood("catalogB", ReplicaBehaviour::Builds);
     let answer = stage.get("/api/v1/books?q=peace").await;
     assert_eq!((answer.status, answer.header("retry-after")), (503, "1"), "{answer:?}");
     assert!(answer.body.contains("search-building"), "{answer:?}");

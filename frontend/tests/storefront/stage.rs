@@ -17,7 +17,7 @@ use tempfile::TempDir;
 use tokio::task::JoinHandle;
 
 /// Timeout for anything that a test waits for, even on a busy machine.
-pub(crate) const PATIENCE: Duration = Duration::from_secs(20);
+pub(crate) const WAIT_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// A running shop.
 pub(crate) struct Stage {
@@ -175,7 +175,7 @@ impl Stage {
                 tokio::time::sleep(Duration::from_millis(10)).await;
             }
         };
-        tokio::time::timeout(PATIENCE, asking).await.expect("the condition holds in time");
+        tokio::time::timeout(WAIT_TIMEOUT, asking).await.expect("the condition holds in time");
     }
 
     /// Stops a replica. Its port refuses connections from then on.

@@ -2,7 +2,7 @@
 
 mod check;
 
-use crate::store::{JOURNALLED, Orders};
+use crate::store::{JOURNALLED, OrderTables};
 use clap::{Parser, Subcommand};
 use cluster::Tier;
 use replica::{DataCommand, Serving};
@@ -44,9 +44,9 @@ async fn command(cli: Cli) -> Result<(), Fatal> {
     let shop = cli.shop;
     match cli.command {
         Command::Serve(Serving { name, most_data_mib }) => {
-            crate::serve::serve(shop.place(Tier::Order, &name)?, most_data_mib).await
+            crate::serve::serve(shop.config(Tier::Order, &name)?, most_data_mib).await
         }
-        Command::Check { name } => check::check(&shop.place(Tier::Order, &name)?),
-        Command::Upkeep(upkeep) => upkeep.run(&shop, JOURNALLED, Orders::new).await,
+        Command::Check { name } => check::check(&shop.config(Tier::Order, &name)?),
+        Command::Upkeep(upkeep) => upkeep.run(&shop, JOURNALLED, OrderTables::new).await,
     }
 }

@@ -9,7 +9,7 @@ mod purchases;
 
 use crate::checkout::Checkout;
 use crate::events::Events;
-use crate::store::Orders;
+use crate::store::OrderTables;
 use actix_web::web::{Data, ServiceConfig};
 use cluster::Secrets;
 use replica::Replica;
@@ -37,7 +37,7 @@ impl AppState {
 pub(crate) fn routes(app: &AppState) -> impl Fn(&mut ServiceConfig) + Clone + Send + 'static {
     let app = app.clone();
     move |config| {
-        let replica: Replica<Orders> = app.checkout.replica.clone();
+        let replica: Replica<OrderTables> = app.checkout.replica.clone();
         config.app_data(Data::new(app.clone())).app_data(Data::new(replica));
         endpoint::register(config, endpoints(), |resource| resource);
     }
@@ -72,7 +72,7 @@ pub(crate) fn endpoints() -> Vec<Endpoint> {
         internal("/internal/evidence/reopen").post(evidence::reopen).example(r#""00000000000000000000000000000001""#),
         internal("/internal/evidence/{actor}").get(evidence::highest),
     ];
-    replica::endpoints::<Orders>(&["/update"]).into_iter().chain(orders).collect()
+    replica::endpoints::<OrderTables>(&["/update"]).into_iter().chain(orders).collect()
 }
 
 const PURCHASE: &str = r#"{"order":"00000000-0000-4000-8000-000000000001","buyer":"","basket":[{"item":4294967000,"quantity":1}],"request_id":"r"}"#;

@@ -1,7 +1,7 @@
 //! The tests that every storage engine of the order tier must pass. They use only commands and [`Store`]. To test another
 //! engine, add it to [`engines`].
 
-use super::{JOURNALLED, Orders, Store};
+use super::{JOURNALLED, OrderTables, Store};
 use cluster::Tier;
 use domain::billing::Letterhead;
 use domain::customer::{CustomerId, Handover, Payment, Terms};
@@ -21,7 +21,7 @@ use std::path::Path;
 
 /// An open order replica.
 struct Opened {
-    replica: Replica<Orders>,
+    replica: Replica<OrderTables>,
     store: Store,
     writer: WriterThread,
 }
@@ -64,11 +64,11 @@ fn open(engine: &Engine, directory: &Path) -> Opened {
     // Nothing listens there: only the data is opened.
     let text = launch::env_cfg("A shop that does not run.", [("catalogA", 1), ("orderA", 2), ("frontend", 3)]);
     std::fs::write(&env, text + &engine.settings).expect("it can be written");
-    let place = ShopArgs { env, data: directory.join("data") }.place(Tier::Order, "orderA").expect("a replica");
-    let name = &place.member.name;
-    let setup = Setup::new(&place, JOURNALLED, None);
-    let caller = Caller::new(&place.secrets, name);
-    let started = Replica::start(setup, Orders::new(name.clone()), caller, Readiness::new(name));
+    let config = ShopArgs { env, data: directory.join("data") }.config(Tier::Order, "orderA").expect("a replica");
+    let name = &config.member.name;
+    let setup = Setup::new(&config, JOURNALLED, None);
+    let caller = Caller::new(&config.secrets, name);
+    let started = Replica::start(setup, OrderTables::new(name.clone()), caller, Readiness::new(name));
     let (replica, writer) = started.expect("it starts");
     Opened { store: Store::of(&replica), replica, writer }
 }

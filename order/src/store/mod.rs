@@ -1,4 +1,4 @@
-//! The data of an order replica: [`Store`] reads it, and the batches of [`Orders`] write it.
+//! The data of an order replica: [`Store`] reads it, and the batches of [`OrderTables`] write it.
 //!
 //! No other module of the tier knows the database, whose SQL is in [`tables`]. Another engine has to pass the tests in
 //! `conformance`.
@@ -8,20 +8,20 @@ mod conformance;
 mod tables;
 
 use domain::customer::CustomerId;
-use domain::order::Place as ListPosition;
+use domain::order::ListPosition;
 use domain::{Buyer, Fulfilment, OrderId, OrderNumber};
 use journal::ActorId;
 use orders::StoredOrder;
 use orders::report::{Period, Report};
 use orders::tasks::{Task, ToDo};
 use replica::{ReadError, Readers, Replica};
-use serve::command_line::{Fatal, Place};
+use serve::command_line::{Fatal, ListPosition};
 use std::collections::{BTreeMap, BTreeSet};
 use tables::check::{self, CheckReport};
 use tables::{customers, events};
 
 pub(crate) use tables::customers::page as customers_page;
-pub(crate) use tables::{JOURNALLED, KIND, Orders};
+pub(crate) use tables::{JOURNALLED, KIND, OrderTables};
 
 /// Reads committed data. Each method sees one snapshot. Cheap to clone.
 #[derive(Clone, Debug)]
@@ -39,7 +39,7 @@ pub(crate) struct SoldBy {
 /// Every method fails with [`ReadError`] if the data can't be read.
 impl Store {
     /// The data of this replica.
-    pub(crate) fn of(replica: &Replica<Orders>) -> Self {
+    pub(crate) fn of(replica: &Replica<OrderTables>) -> Self {
         Self(replica.readers().clone())
     }
 
@@ -156,6 +156,6 @@ impl Store {
 }
 
 /// Compares the tables of a replica on this machine with its journals, whether it runs or not.
-pub(crate) fn check_offline(place: &Place) -> Result<CheckReport, Fatal> {
+pub(crate) fn check_offline(place: &ListPosition) -> Result<CheckReport, Fatal> {
     Ok(KIND.read_only(place)?.snapshot(check::check)?)
 }

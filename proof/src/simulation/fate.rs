@@ -3,7 +3,7 @@
 use super::catalog::CatalogNode;
 use super::customer::BOOKS;
 use super::executor::Node;
-use super::network::Weather;
+use super::network::NetworkConditions;
 use super::replica::Phase;
 use super::world::World;
 use crate::catalog::Catalog;
@@ -14,7 +14,7 @@ use std::rc::Rc;
 use std::time::Duration;
 
 /// A network without faults.
-const CALM: Weather = Weather { lost: 0, doubled: 0, slowest_ms: 5 };
+const CALM: NetworkConditions = NetworkConditions { lost: 0, doubled: 0, slowest_ms: 5 };
 
 /// Injects faults until `end`, then repairs everything.
 pub(super) async fn strike(world: Rc<World>, end: Duration) {
@@ -53,7 +53,7 @@ fn one(world: &Rc<World>, what: u64) {
             let lost = u32::try_from(world.pick(200)).unwrap_or(0);
             let doubled = u32::try_from(world.pick(200)).unwrap_or(0);
             let deadly = u32::try_from(world.pick(40)).unwrap_or(0);
-            world.turn(Weather { lost, doubled, slowest_ms }, deadly);
+            world.turn(NetworkConditions { lost, doubled, slowest_ms }, deadly);
         }
         8 => world.turn(CALM, 10),
         9..=12 => change_data(world),

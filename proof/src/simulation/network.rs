@@ -107,7 +107,7 @@ impl Silence {
 
 /// The state of the network.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Weather {
+pub(super) struct NetworkConditions {
     /// Lost messages per thousand.
     pub(super) lost: u32,
     /// Duplicated requests per thousand.
@@ -135,13 +135,13 @@ impl World {
         patience: Duration,
     ) -> Result<Answer, Silence> {
         let slot: Slot<Result<Answer, Silence>> = Slot::default();
-        let arrivals = 1 + u32::from(self.chance(self.weather().doubled));
+        let arrivals = 1 + u32::from(self.chance(self.conditions().doubled));
         if let Some(order) = ask.sells().filter(|_| arrivals > 1) {
             self.auditor.borrow_mut().repeated(order);
         }
         for _ in 0..arrivals {
             let (world, ask, slot, travel) = (self.clone(), ask.clone(), slot.clone(), self.travel());
-            let lost = self.is_cut(from, to) || self.chance(self.weather().lost);
+            let lost = self.is_cut(from, to) || self.chance(self.conditions().lost);
             // This task does not belong to the sender: the message arrives even if the sender has died.
             self.executor.spawn(Self::WIRE, async move {
                 world.executor.sleep(travel).await;
@@ -168,7 +168,7 @@ impl World {
         let world = self.clone();
         self.executor.spawn(to, async move {
             let answer = answerer.answer(world.clone(), ask).await;
-            let (travel, lost) = (world.travel(), world.is_cut(to, from) || world.chance(world.weather().lost));
+            let (travel, lost) = (world.travel(), world.is_cut(to, from) || world.chance(world.conditions().lost));
             let executor = world.executor.clone();
             world.executor.spawn(Self::WIRE, async move {
                 executor.sleep(travel).await;

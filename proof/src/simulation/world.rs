@@ -4,7 +4,7 @@ use super::auditor::Auditor;
 use super::catalog::CatalogNode;
 use super::executor::{Executor, Node};
 use super::frontend::FrontendNode;
-use super::network::{Answers, Weather};
+use super::network::{Answers, NetworkConditions};
 use super::order::OrderNode;
 use super::replica::{Dies, Phase};
 use crate::catalog::Fault;
@@ -32,7 +32,7 @@ pub(super) struct World {
     pub(super) fault: Fault,
     reached: RefCell<BTreeSet<&'static str>>,
     chance: RefCell<SmallRng>,
-    weather: Cell<Weather>,
+    conditions: Cell<NetworkConditions>,
     cut: RefCell<BTreeSet<(Node, Node)>>,
     /// Commits per thousand that kill their process.
     kills_per_thousand: Cell<u32>,
@@ -59,7 +59,7 @@ impl World {
             fault,
             reached: RefCell::default(),
             chance: RefCell::new(SmallRng::seed_from_u64(seed)),
-            weather: Cell::new(Weather { lost: 0, doubled: 0, slowest_ms: 5 }),
+            conditions: Cell::new(NetworkConditions { lost: 0, doubled: 0, slowest_ms: 5 }),
             cut: RefCell::default(),
             kills_per_thousand: Cell::default(),
             actors: Cell::default(),
@@ -101,18 +101,18 @@ impl World {
     // ---- the network
 
     /// Returns the state of the network.
-    pub(super) fn weather(&self) -> Weather {
-        self.weather.get()
+    pub(super) fn conditions(&self) -> NetworkConditions {
+        self.conditions.get()
     }
 
     /// Returns a random delay of a message.
     pub(super) fn travel(&self) -> Duration {
-        Duration::from_micros(100 + self.pick(1000 * self.weather().slowest_ms))
+        Duration::from_micros(100 + self.pick(1000 * self.conditions().slowest_ms))
     }
 
     /// Sets the state of the network and how many commits per thousand kill their process.
-    pub(super) fn turn(&self, weather: Weather, kills_per_thousand: u32) {
-        self.weather.set(weather);
+    pub(super) fn turn(&self, conditions: NetworkConditions, kills_per_thousand: u32) {
+        self.conditions.set(conditions);
         self.kills_per_thousand.set(kills_per_thousand);
     }
 

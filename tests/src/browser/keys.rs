@@ -108,7 +108,7 @@ impl Browser<'_> {
 
     /// Waits until an element that matches has the focus, and checks that the focus is visible.
     pub async fn has_focus(&self, selector: &str) {
-        crate::awaits(super::SHOWN_WITHIN, &format!("{selector} has the focus"), async || {
+        crate::wait_until(super::SHOWN_WITHIN, &format!("{selector} has the focus"), async || {
             if self.is_at(selector).await { Ok(()) } else { Err(self.address().await) }
         })
         .await;
@@ -140,7 +140,7 @@ impl Browser<'_> {
             const to = document.querySelector(arguments[0]);
             const at = document.activeElement ?? document.body;
             return to && { there: to === at, behind: Boolean(at.compareDocumentPosition(to) & Node.DOCUMENT_POSITION_PRECEDING) };";
-        let said = crate::awaits(super::SHOWN_WITHIN, &format!("{selector} is there"), async || {
+        let said = crate::wait_until(super::SHOWN_WITHIN, &format!("{selector} is there"), async || {
             let said = self.at_once(asks, &[json!(selector)]).await;
             if said.is_null() { Err(self.address().await) } else { Ok(said) }
         })

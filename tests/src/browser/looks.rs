@@ -59,7 +59,7 @@ impl Browser<'_> {
             }
             Engine::Firefox => {
                 self.within(SET_SIZE, json!([width, height])).await;
-                crate::awaits(super::SHOWN_WITHIN, &format!("the page is {width} x {height} px"), async || {
+                crate::wait_until(super::SHOWN_WITHIN, &format!("the page is {width} x {height} px"), async || {
                     let now = self.at_once("return [innerWidth, innerHeight]", &[]).await;
                     if now == json!([width, height]) { Ok(()) } else { Err(format!("it is {now}")) }
                 })

@@ -13,7 +13,7 @@ pub use driver::Driver;
 pub use engine::Engine;
 pub use keys::{Focus, Key};
 
-use crate::awaits;
+use crate::wait_until;
 use base64::Engine as _;
 use serde_json::{Value, json};
 use session::Session;
@@ -94,7 +94,7 @@ impl Browser<'_> {
         let asks = json!({"script": "return [performance.timeOrigin, document.readyState]", "args": []});
         let before = self.post("/execute/sync", asks.clone()).await;
         does().await;
-        awaits(SHOWN_WITHIN, "the next page has loaded", async || {
+        wait_until(SHOWN_WITHIN, "the next page has loaded", async || {
             let now = self.session.tried("POST", "/execute/sync", Some(&asks)).await?;
             if now[0] != before[0] && now[1] == "complete" { Ok(()) } else { Err(self.address().await) }
         })
@@ -114,7 +114,7 @@ impl Browser<'_> {
 
     /// Returns the text of each matching element, including hidden ones, with single spaces.
     pub async fn texts(&self, selector: &str) -> Vec<String> {
-        awaits(SHOWN_WITHIN, &format!("{selector} can be read"), async || self.try_texts(selector).await).await
+        wait_until(SHOWN_WITHIN, &format!("{selector} can be read"), async || self.try_texts(selector).await).await
     }
 
     /// Like [`Browser::texts`], but returns an error if the page is just being replaced.
@@ -146,7 +146,7 @@ impl Browser<'_> {
     }
 
     async fn shows_where(&self, selector: &str, is_it: impl Fn(&[String]) -> bool, what: &str) {
-        awaits(SHOWN_WITHIN, &format!("{selector} shows {what}"), async || {
+        wait_until(SHOWN_WITHIN, &format!("{selector} shows {what}"), async || {
             let texts = self.try_texts(selector).await?;
             if is_it(&texts) { Ok(()) } else { Err(format!("{texts:?} at {}", self.address().await)) }
         })
@@ -155,7 +155,7 @@ impl Browser<'_> {
 
     /// Sends a command to the first matching element. Repeats it until it succeeds, because the page may be about to change.
     async fn does(&self, selector: &str, command: &str, body: &Value) {
-        awaits(SHOWN_WITHIN, &format!("{selector} is there"), async || {
+        wait_until(SHOWN_WITHIN, &format!("{selector} is there"), async || {
             let wanted = json!({"using": "css selector", "value": selector});
             let found = self.session.tried("POST", "/element", Some(&wanted)).await?;
             let element = found[ELEMENT].as_str().ok_or("it has no name")?;

@@ -2,7 +2,7 @@
 
 use super::engine::Engine;
 use crate::process::{Process, tail};
-use crate::{Ports, awaits};
+use crate::{Ports, wait_until};
 use reqwest::Client;
 use serde_json::Value;
 use std::io::{Read as _, Write as _};
@@ -46,7 +46,7 @@ impl Session {
         let http = web_client::plain().timeout(COMMAND_TIMEOUT).build().expect("a client");
         let log = log.to_owned();
         let mut session = Self { id: String::new(), browser: None, port, http, log, _process: process, _ports: ports };
-        awaits(LISTENS_WITHIN, &format!("the driver of {engine:?} listens"), async || {
+        wait_until(LISTENS_WITHIN, &format!("the driver of {engine:?} listens"), async || {
             let answer = session.http.get(format!("http://127.0.0.1:{port}/status")).send().await;
             answer.map(|_| ()).map_err(|error| format!("{error}\n{}", tail(&session.log)))
         })

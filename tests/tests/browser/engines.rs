@@ -3,7 +3,7 @@
 use crate::shop;
 use serde_json::json;
 use std::time::Duration;
-use tests::{Browser, Driver, Engine, awaits};
+use tests::{Browser, Driver, Engine, wait_until};
 
 in_each_browser! {
     a_browser_that_a_test_is_done_with_leaves_no_process_behind,
@@ -17,7 +17,7 @@ async fn a_browser_that_a_test_is_done_with_leaves_no_process_behind(engine: Eng
     let there = driver.processes();
     assert!(there.len() >= 2, "{there:?}");
     drop((one, other));
-    awaits(Duration::from_secs(10), "all of them end", async || {
+    wait_until(Duration::from_secs(10), "all of them end", async || {
         let left = driver.processes();
         if left.is_empty() { Ok(()) } else { Err(left.join("\n")) }
     })
@@ -51,7 +51,7 @@ async fn what_is_wrong_on_purpose_is_an_error_in_the_console(engine: Engine) {
 
 /// Waits until the console has exactly one message, which contains `what`.
 async fn wait_for_console_message(browser: &Browser<'_>, what: &str) {
-    awaits(Duration::from_secs(10), "it is in the console", async || match &browser.errors().await[..] {
+    wait_until(Duration::from_secs(10), "it is in the console", async || match &browser.errors().await[..] {
         [] => Err("nothing yet".to_owned()),
         [one] if one.contains(what) => Ok(()),
         other => panic!("{other:?}"),

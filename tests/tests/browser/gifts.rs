@@ -6,7 +6,7 @@ use crate::shopping::{wrong_summary, wrongs};
 use crate::{both_ways, shop};
 use serde_json::json;
 use std::time::Duration;
-use tests::{Cluster, Engine, awaits};
+use tests::{Cluster, Engine, wait_until};
 
 in_each_browser! {
     a_gift_from_elsewhere_is_marked_and_taken_back_by_who_has_it_and_the_owner_sees_nothing,
@@ -47,7 +47,7 @@ async fn a_gift_from_elsewhere_is_marked_and_taken_back_by_who_has_it_and_the_ow
 /// Changes the price of Dubliners, and waits until the frontend shows it.
 async fn set_price(shop: &Cluster, euros: f64, shown: &str) {
     shop.operator().puts("catalogA", 11, &json!({ "cost": euros })).await.has_status(201);
-    awaits(TIMEOUT, "the frontend knows the price", async || {
+    wait_until(TIMEOUT, "the frontend knows the price", async || {
         let page = shop.get("frontend", "/books/11").await;
         if page.text.contains(shown) { Ok(()) } else { Err(page.to_string()) }
     })

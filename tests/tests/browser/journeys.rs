@@ -7,7 +7,7 @@ use ::cluster::Tier;
 use serde_json::json;
 use std::collections::BTreeMap;
 use std::time::Duration;
-use tests::{Browser, Cluster, Doorstep, Engine, awaits};
+use tests::{Browser, Cluster, Engine, HoldingProxy, wait_until};
 use uuid::Uuid;
 
 in_each_browser! {
@@ -91,7 +91,7 @@ pub(crate) async fn opens_again(owner: &Browser<'_>, shop: &Cluster, path: &str)
 
 /// Kills a replica of this tier during a checkout, and returns its name. The order replicas are paused until then, so that
 /// the purchase can't complete earlier. For the order tier, kills the replica that got the purchase.
-async fn kill_during_checkout(shop: &Cluster, door: &Doorstep, tier: Tier) -> String {
+async fn kill_during_checkout(shop: &Cluster, door: &HoldingProxy, tier: Tier) -> String {
     let checkout = door.comes().await;
     let before = asked(shop).await;
     let desks = shop.names(Tier::Order);
@@ -99,7 +99,7 @@ async fn kill_during_checkout(shop: &Cluster, door: &Doorstep, tier: Tier) -> St
         shop.pause(desk);
     }
     let checkout = checkout.goes_in();
-    let is_asked = awaits(TIMEOUT, "an order replica is asked", async || {
+    let is_asked = wait_until(TIMEOUT, "an order replica is asked", async || {
         let now = asked(shop).await;
         let new = now.iter().find(|(to, times)| before.get(*to) != Some(*times));
         new.map(|(to, _)| to.clone()).ok_or_else(|| format!("{now:?}"))
@@ -255,7 +255,7 @@ async fn what_an_operator_puts_on_the_shelf_is_on_the_open_page_of_the_book_by_i
 async fn nobody_who_checks_out_notices_that_a_replica_dies(engine: Engine) {
     let Some((shop, driver)) = shop(engine).await else { return };
     shop.wait_for_agreement(TIMEOUT).await;
-    let door = Doorstep::of(&shop.url("frontend"), "POST /checkout ").await;
+    let door = HoldingProxy::of(&shop.url("frontend"), "POST /checkout ").await;
     for tier in [Tier::Catalog, Tier::Order, Tier::Cart] {
         both_ways(&driver, async |browser, way| {
             let (left, known) = (left(&shop, 1).await, shop.orders("orderA").await.expect("an answer"));

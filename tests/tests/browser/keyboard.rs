@@ -3,7 +3,7 @@
 use crate::{SAVED, Way, both_ways, goes_to_the_desk, makes_list, puts, shop};
 use serde_json::{Value, json};
 use std::time::Duration;
-use tests::{Browser, Engine, Key, awaits};
+use tests::{Browser, Engine, Key, wait_until};
 
 in_each_browser! {
     a_guest_skips_to_the_page_searches_and_orders_and_is_led_to_what_falls_short,
@@ -38,7 +38,7 @@ async fn sends(browser: &Browser<'_>, way: Way, key: Key) {
 
 /// Waits until the property `name` of the first matching element has this value.
 async fn wait_for_property(browser: &Browser<'_>, selector: &str, name: &str, value: Value) {
-    awaits(TIMEOUT, &format!("{name} of {selector} is {value}"), async || {
+    wait_until(TIMEOUT, &format!("{name} of {selector} is {value}"), async || {
         let script = "return document.querySelector(arguments[0])?.[arguments[1]] ?? null";
         let now = browser.at_once(script, &[json!(selector), json!(name)]).await;
         if now == value { Ok(()) } else { Err(now.to_string()) }

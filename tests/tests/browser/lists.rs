@@ -306,7 +306,7 @@ async fn lists_come_back_when_the_browser_has_deleted_its_copies_or_closed_its_d
     let copies = "
         const { allKept } = await import(document.querySelector('link[href*=\"/store.\"]').href);
         return (await allKept()).filter(({ read }) => read).length;";
-    tests::awaits(std::time::Duration::from_secs(20), "a copy", async || {
+    tests::wait_until(std::time::Duration::from_secs(20), "a copy", async || {
         let copies = browser.runs(copies, &[]).await;
         if copies == json!(1) { Ok(()) } else { Err(copies.to_string()) }
     })
@@ -340,7 +340,7 @@ async fn a_members_lists_are_on_each_device_until_they_sign_out_there(engine: En
     let copies = "
         const { allKept } = await import(document.querySelector('script[src*=\"/store.\"]').src);
         return (await allKept()).length;";
-    tests::awaits(std::time::Duration::from_secs(20), "no copy is left", async || {
+    tests::wait_until(std::time::Duration::from_secs(20), "no copy is left", async || {
         let copies = phone.runs(copies, &[]).await;
         if copies == json!(0) { Ok(()) } else { Err(copies.to_string()) }
     })

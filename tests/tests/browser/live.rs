@@ -3,7 +3,7 @@
 use crate::{goes_to_the_desk, shop};
 use serde_json::{Value, json};
 use std::time::Duration;
-use tests::{Engine, awaits};
+use tests::{Engine, wait_until};
 
 in_each_browser! {
     the_last_copy_that_is_bought_in_another_window_is_sold_out_here_and_a_restock_brings_the_form_back,
@@ -45,7 +45,7 @@ async fn the_page_of_a_replica_says_by_itself_that_it_went_and_leads_to_what_is_
     browser.opens(&format!("{desk}/replicas/catalogB/leave")).await;
     browser.types("input[name=confirm]", "catalogB").await;
     browser.clicks("main .change button").await;
-    awaits(Duration::from_secs(20), "it is retired", async || {
+    wait_until(Duration::from_secs(20), "it is retired", async || {
         let said = browser.texts("#why").await;
         if said.first().is_some_and(|said| said.starts_with("Done: catalogA took over")) {
             Ok(())
@@ -71,12 +71,12 @@ async fn the_desk_draws_by_itself_who_lacks_what_was_written_and_that_they_have_
     let soon = Duration::from_secs(20);
     shop.kill("catalogB").await;
     shop.operator().puts("catalogA", 4, &json!({"cost": 3.5})).await.has_status(201);
-    awaits(soon, "catalogB lacks it", async || lines(" s ago: not at catalogB").await).await;
+    wait_until(soon, "catalogB lacks it", async || lines(" s ago: not at catalogB").await).await;
     shop.restart("catalogB").await;
-    awaits(soon, "catalogB has it", async || lines(": everywhere after ").await).await;
+    wait_until(soon, "catalogB has it", async || lines(": everywhere after ").await).await;
     shop.kill("catalogB").await;
     shop.operator().puts("catalogA", 4, &json!({"cost": 4.5})).await.has_status(201);
-    awaits(soon, "catalogB lacks the next", async || lines(" s ago: not at catalogB").await).await;
+    wait_until(soon, "catalogB lacks the next", async || lines(" s ago: not at catalogB").await).await;
     browser.runs("document.querySelector('.spread').scrollIntoView({block: 'center'}); return 1", &[]).await;
     browser.keeps_picture("desk-spread").await;
     assert_eq!(browser.errors().await, [""; 0]);

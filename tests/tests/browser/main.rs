@@ -109,7 +109,7 @@ async fn makes_list(browser: &Browser<'_>, shop: &Cluster, name: &str) -> String
     browser.says("h1", name).await;
     browser.is_ready().await;
     // On a busy machine, the page may open before the shop has stored the list.
-    let address = tests::awaits(Duration::from_secs(20), "the shop has the list", async || {
+    let address = tests::wait_until(Duration::from_secs(20), "the shop has the list", async || {
         let address = browser.address().await;
         if address.contains("shell") { Err(address) } else { Ok(address) }
     });

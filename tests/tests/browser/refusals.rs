@@ -6,7 +6,7 @@ use ::cluster::Tier;
 use futures::future::join_all;
 use reqwest::Method;
 use std::time::Duration;
-use tests::{Answer, Engine, awaits};
+use tests::{Answer, Engine, wait_until};
 
 /// Time limit until the rate limiter refuses a request.
 const TIMEOUT: Duration = Duration::from_secs(20);
@@ -48,7 +48,7 @@ async fn no_page_that_says_what_went_wrong_breaks_a_rule_of_accessibility() {
         }
     };
     let slowed = async {
-        awaits(TIMEOUT, "the rate limiter refuses a request", async || match comes().await.status {
+        wait_until(TIMEOUT, "the rate limiter refuses a request", async || match comes().await.status {
             429 => Ok(()),
             status => Err(status.to_string()),
         })
@@ -63,7 +63,7 @@ async fn no_page_that_says_what_went_wrong_breaks_a_rule_of_accessibility() {
         loop {
             browser.opens(&format!("{url}/books/1")).await;
             browser.runs(puts, &[]).await;
-            let heading = awaits(TIMEOUT, "an answer", async || {
+            let heading = wait_until(TIMEOUT, "an answer", async || {
                 let shown = browser.texts("h1").await;
                 let answers = |text: &String| [SLOWER, "Your cart"].contains(&text.as_str());
                 shown.iter().find(|text| answers(text)).cloned().ok_or(format!("{shown:?}"))

@@ -4,7 +4,7 @@ use crate::pages::violations;
 use crate::{Way, goes_to_the_desk};
 use serde_json::json;
 use tests::service::{Service, TASK_TIMEOUT};
-use tests::{Browser, Driver, Engine, awaits};
+use tests::{Browser, Driver, Engine, wait_until};
 
 struct Journey<'a> {
     service: Service,
@@ -21,7 +21,7 @@ impl Journey<'_> {
 
     /// Waits until the page contains a text.
     async fn reads(&self, text: [&str; 2]) {
-        awaits(TASK_TIMEOUT, text[self.language], async || {
+        wait_until(TASK_TIMEOUT, text[self.language], async || {
             let page = self.browser.texts("main").await.concat();
             if page.contains(text[self.language]) { Ok(()) } else { Err(page) }
         })
@@ -54,7 +54,7 @@ impl Journey<'_> {
         for book in books {
             self.opens(&format!("/books/{book}")).await;
             self.browser.clicks(".buy .quiet").await;
-            awaits(TASK_TIMEOUT, "the book is in the cart", async || {
+            wait_until(TASK_TIMEOUT, "the book is in the cart", async || {
                 self.browser.texts(".toast a, form[action='/cart']").await.pop().ok_or_else(String::new)
             })
             .await;
@@ -160,7 +160,7 @@ impl Journey<'_> {
             .await;
         self.opens("/account").await;
         self.browser.clicks("a[href='/account/export']").await;
-        awaits(TASK_TIMEOUT, "the export", async || {
+        wait_until(TASK_TIMEOUT, "the export", async || {
             let file = std::fs::read_to_string(downloads.path().join("account.json")).unwrap_or_default();
             if file.contains("Ada Lovelace") { Ok(()) } else { Err(file) }
         })

@@ -149,20 +149,20 @@ async fn whoever_put_a_title_aside_here_and_at_home_is_told_so_in_words_without_
         browser.clicks(".buy .quiet").await;
         browser.says("h1", "Your cart").await;
     };
-    let enters = async |page: &str| {
+    let start = async |page: &str| {
         browser.opens(&format!("{url}{page}")).await;
         browser.types("#email", "ada@example.org").await;
         browser.types("#password", "correct horse").await;
         browser.clicks(".ask button").await;
     };
-    enters("/sign-up").await;
+    start("/sign-up").await;
     browser.says("h1", "Your account").await;
     puts_in("3").await;
     browser.opens(&format!("{url}/account")).await;
     browser.clicks("form[action='/sign-out'] button").await;
     browser.says("h1", "Sign in").await;
     puts_in("2").await;
-    enters("/sign-in").await;
+    start("/sign-in").await;
     browser.says("h1", "Your cart").await;
     let title = "How to get a good grade in 677 in 20 minutes a day.";
     let met = format!("{title}: You had 2 here and 3 in your account: 5 now.");

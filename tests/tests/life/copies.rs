@@ -9,11 +9,11 @@ use serde_json::Value;
 use std::fs;
 use std::path::Path;
 use tests::desk::at_desk;
-use tests::{Answer, Cluster, Crowd, awaits};
+use tests::{Answer, Cluster, Crowd, wait_until};
 
 /// Waits until a catalog reports this number of stranded units, and returns its alarm.
 async fn wait_for_stranded(shop: &Cluster, catalog: &str, units: u64) -> Value {
-    awaits(AGREEMENT, &format!("{catalog} counts {units} stranded units"), async || {
+    wait_until(AGREEMENT, &format!("{catalog} counts {units} stranded units"), async || {
         let alarm = readyz(shop, catalog).await["detail"]["stranded"].take();
         if alarm["units"] == units && alarm["settling"] == false { Ok(alarm) } else { Err(alarm.to_string()) }
     })
@@ -27,7 +27,7 @@ fn path(shop: &Cluster, file: &str) -> String {
 #[tokio::test]
 async fn a_backup_of_a_busy_shop_is_restored_as_somebody_new_and_no_unit_is_lost_or_sold_twice() {
     let shop = shop_with(60).await;
-    let crowd = Crowd::enters(&shop, 4, &TITLES);
+    let crowd = Crowd::start(&shop, 4, &TITLES);
     crowd.buys(20).await;
     let directory = path(&shop, "backup");
     for (tier, name) in [("catalog", "catalogB"), ("order", "orderB")] {
@@ -37,7 +37,7 @@ async fn a_backup_of_a_busy_shop_is_restored_as_somebody_new_and_no_unit_is_lost
         assert!(again.contains("is there already"), "{again}");
     }
     crowd.buys(20).await;
-    let ledger = crowd.goes_home().await;
+    let ledger = crowd.stop().await;
     ledger.has_no_refusals();
     let mut bought = ledger.bought;
     shop.wait_for_agreement(AGREEMENT).await;
@@ -77,7 +77,7 @@ async fn a_cart_replica_that_is_restored_lacks_something_until_the_others_have_f
         Answer::to(shop.operator().request(Method::PUT, "cartA", &path).json(&body)).await.has_status(200);
     };
     let holds = async |objects: u64| {
-        awaits(AGREEMENT, &format!("cartC has {objects} lists and lacks none"), async || {
+        wait_until(AGREEMENT, &format!("cartC has {objects} lists and lacks none"), async || {
             let detail = &readyz(&shop, "cartC").await["detail"];
             let there = detail["objects"] == objects && detail["whole"] == true;
             if there { Ok(()) } else { Err(detail.to_string()) }
@@ -129,7 +129,7 @@ async fn when_every_catalog_is_lost_a_backup_and_the_orders_bring_the_shop_back_
     assert_eq!(alarm["command"], "bookend catalog retire catalogA catalogB");
     assert_eq!(metric(&shop, "catalogA", "catalog_stranded_units").await, 52);
     let desk = at_desk(&shop, "Ann").await;
-    awaits(AGREEMENT, "the desk shows the alarm", async || {
+    wait_until(AGREEMENT, "the desk shows the alarm", async || {
         let page = desk.opens("/desk").await.text;
         let shown = page.contains("52 units can’t be sold") && page.contains("catalog retire catalogA catalogB");
         if shown { Ok(()) } else { Err(page) }
@@ -185,12 +185,12 @@ async fn data_and_witness_put_back_together_sell_at_most_what_they_held_and_ever
     assert_eq!(actor_of(&shop, "catalogA").await, actor, "its files agree with each other");
     buys(&shop, "orderA", 2).await;
     shop.restart("catalogB").await;
-    awaits(AGREEMENT, "catalogA stops", async || {
+    wait_until(AGREEMENT, "catalogA stops", async || {
         let ready = readyz(&shop, "catalogA").await;
         if ready["reasons"].to_string().contains("\"ended\"") { Ok(()) } else { Err(ready.to_string()) }
     })
     .await;
-    awaits(AGREEMENT, "catalogB rejects new entries of catalogA", async || {
+    wait_until(AGREEMENT, "catalogB rejects new entries of catalogA", async || {
         let ready = readyz(&shop, "catalogB").await;
         if ready["detail"]["frozen"][&actor].is_string() { Ok(()) } else { Err(ready.to_string()) }
     })

@@ -6,7 +6,7 @@ use std::fs;
 use std::path::PathBuf;
 use std::process::Command;
 use std::time::Duration;
-use tests::{Cluster, awaits, seed};
+use tests::{Cluster, seed, wait_until};
 
 const ENDS_WITHIN: Duration = Duration::from_secs(10);
 
@@ -56,7 +56,7 @@ impl<'s> Disk<'s> {
 
     /// Waits until the replica has ended by itself and logged the reason.
     async fn wait_for_end(&self, why: &str) {
-        awaits(ENDS_WITHIN, &format!("{} ends", self.name), async || {
+        wait_until(ENDS_WITHIN, &format!("{} ends", self.name), async || {
             let log = self.shop.log_of(self.name);
             if log.contains(why) && self.shop.has_ended(self.name) { Ok(()) } else { Err(self.shop.tail_of(self.name)) }
         })

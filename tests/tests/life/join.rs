@@ -3,7 +3,7 @@
 use super::{AGREEMENT, actor_of, done, passes_its_checks, readyz};
 use std::collections::BTreeMap;
 use std::time::Duration;
-use tests::{Cluster, Crowd, awaits, seed};
+use tests::{Cluster, Crowd, seed, wait_until};
 
 const TITLES: [u32; 8] = [1, 2, 3, 4, 5, 6, 7, 8];
 
@@ -14,7 +14,7 @@ fn stock() -> BTreeMap<u32, u64> {
 #[tokio::test]
 async fn a_shop_gets_a_third_catalog_and_a_third_order_replica_and_no_purchase_fails() {
     let mut shop = Cluster::builder().stock(seed::books(stock())).start().await;
-    let crowd = Crowd::enters(&shop, 6, &TITLES);
+    let crowd = Crowd::start(&shop, 6, &TITLES);
     crowd.buys(30).await;
     shop.env_cfg_gains(&["catalogC", "orderC"]);
     for (tier, name) in [("catalog", "catalogC"), ("order", "orderC")] {
@@ -37,18 +37,18 @@ async fn a_shop_gets_a_third_catalog_and_a_third_order_replica_and_no_purchase_f
         shop.restart(name).await;
     }
     let actor = actor_of(&shop, "catalogC").await;
-    awaits(Duration::from_secs(20), "catalogC has its share", async || {
+    wait_until(Duration::from_secs(20), "catalogC has its share", async || {
         let detail = readyz(&shop, "catalogC").await["detail"].clone();
         if detail["units_held"].as_u64().unwrap_or(0) > 1000 { Ok(()) } else { Err(detail.to_string()) }
     })
     .await;
-    awaits(Duration::from_secs(20), "catalogC sells", async || {
+    wait_until(Duration::from_secs(20), "catalogC sells", async || {
         let journal = done(&shop, "catalog", &["dump", "--name", "catalogA"]).await;
         let sold = journal.lines().filter(|line| line.contains(&actor) && line.contains(r#""op":"sell""#)).count();
         if sold > 0 { Ok(()) } else { Err("nothing yet".into()) }
     })
     .await;
-    let ledger = crowd.goes_home().await;
+    let ledger = crowd.stop().await;
     ledger.has_no_refusals();
     let mut bought = ledger.bought;
     let there = shop.operator().buys("orderC", 1, 1, "there").await.expect("it sells too");

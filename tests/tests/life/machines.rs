@@ -12,7 +12,7 @@ use std::sync::mpsc;
 use std::thread;
 use std::time::Duration;
 use tempfile::TempDir;
-use tests::{Answer, Crowd, Customer, Machines, awaits, bookend, seed};
+use tests::{Answer, Crowd, Customer, Machines, bookend, seed, wait_until};
 
 /// Time limit until a reconnected machine has caught up.
 const CATCH_UP_TIMEOUT: Duration = Duration::from_secs(10);
@@ -84,7 +84,7 @@ impl Shop {
     /// Waits until an order replica has this many orders.
     fn has_orders(&self, replica: &str, count: usize) {
         self.machines.run(CUSTOMERS, async || {
-            awaits(CATCH_UP_TIMEOUT, &format!("{replica} has all orders"), async || {
+            wait_until(CATCH_UP_TIMEOUT, &format!("{replica} has all orders"), async || {
                 let client = web_client::plain().timeout(Duration::from_secs(2)).build().expect("a client");
                 let answer = client.get(format!("{}/orders", self.url(replica))).send().await;
                 let text = answer.map_err(|error| error.to_string())?.text().await.unwrap_or_default();
@@ -109,7 +109,7 @@ impl Shop {
                     crowd.buys(1).await;
                 }
                 crowd.buys(20).await;
-                crowd.goes_home().await
+                crowd.stop().await
             })
         };
         let ledger = thread::scope(|scope| {

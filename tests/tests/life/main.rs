@@ -16,7 +16,7 @@ use serde_json::Value;
 use std::collections::BTreeMap;
 use std::process::Output;
 use std::time::Duration;
-use tests::{Bought, Cluster, awaits, seed};
+use tests::{Bought, Cluster, seed, wait_until};
 
 const AGREEMENT: Duration = Duration::from_secs(10);
 const TITLES: [u32; 4] = [1, 2, 3, 4];
@@ -31,7 +31,7 @@ async fn shop_with(units: u64) -> Cluster {
 
 /// Waits until catalogA, which had the whole stock, has given half of every title to catalogB, and both know it.
 async fn shares(shop: &Cluster) {
-    awaits(AGREEMENT, "the stock is spread", async || {
+    wait_until(AGREEMENT, "the stock is spread", async || {
         let journal = done(shop, "catalog", &["dump", "--name", "catalogB"]).await;
         let given = journal.matches(r#""op":"give""#).count();
         if given == TITLES.len() { Ok(()) } else { Err(format!("{given} titles are given")) }
@@ -87,11 +87,12 @@ async fn buys_the_rest(shop: &Cluster, at: &str) -> Vec<Bought> {
             let key = uuid::Uuid::new_v4().to_string();
             // After "not now", the purchase is repeated with the same key.
             let what = format!("{at} sells {item} or has none left");
-            let answer =
-                awaits(Duration::from_secs(20), &what, async || match shop.operator().buys(at, item, 1, &key).await {
+            let answer = wait_until(Duration::from_secs(20), &what, async || {
+                match shop.operator().buys(at, item, 1, &key).await {
                     Err(answer) if ![404, 409].contains(&answer.status) => Err(answer.to_string()),
                     answer => Ok(answer),
-                });
+                }
+            });
             match answer.await {
                 Ok(order) => bought.push(order),
                 Err(_) => break,
@@ -107,7 +108,7 @@ async fn buys(shop: &Cluster, at: &str, each: usize) -> Vec<Bought> {
     for (nth, item) in TITLES.into_iter().cycle().take(TITLES.len() * each).enumerate() {
         let key = format!("{at}-{nth}-{}", uuid::Uuid::new_v4());
         let what = format!("{at} sells {item}");
-        let order = awaits(Duration::from_secs(20), &what, async || {
+        let order = wait_until(Duration::from_secs(20), &what, async || {
             shop.operator().buys(at, item, 1, &key).await.map_err(|answer| answer.to_string())
         });
         bought.push(order.await);

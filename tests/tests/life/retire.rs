@@ -9,7 +9,7 @@ use domain::{Buyer, ItemId, OrderId, Quantity};
 use reqwest::Method;
 use std::time::Duration;
 use tests::desk::at_desk;
-use tests::{Cluster, awaits, seed};
+use tests::{Cluster, seed, wait_until};
 
 #[tokio::test]
 async fn what_a_lost_replica_had_left_can_be_sold_to_the_last_unit_once_it_is_retired() {
@@ -131,13 +131,13 @@ async fn a_living_replica_that_is_retired_sells_at_most_what_it_held_and_everybo
     }
     buys(&shop, "orderA", 1).await;
     shop.restart("catalogB").await;
-    awaits(AGREEMENT, "catalogA reads that it was retired", async || {
+    wait_until(AGREEMENT, "catalogA reads that it was retired", async || {
         let ready = readyz(&shop, "catalogA").await;
         let reasons = ready["reasons"].to_string();
         if reasons.contains("it was retired at entry") { Ok(()) } else { Err(ready.to_string()) }
     })
     .await;
-    awaits(AGREEMENT, "catalogB detects writes after the retirement", async || {
+    wait_until(AGREEMENT, "catalogB detects writes after the retirement", async || {
         let frozen = readyz(&shop, "catalogB").await["detail"]["frozen"][&actor].to_string();
         if frozen.contains("went on to entry") { Ok(()) } else { Err(frozen) }
     })
@@ -150,7 +150,7 @@ async fn a_living_replica_that_is_retired_sells_at_most_what_it_held_and_everybo
     assert_eq!(metric(&shop, "catalogB", "journal_frozen_actors").await, 1);
     assert_eq!(metric(&shop, "catalogB", "journal_retired_actors").await, 1);
     let browser = at_desk(&shop, "Ann").await;
-    awaits(AGREEMENT, "the desk says so", async || {
+    wait_until(AGREEMENT, "the desk says so", async || {
         let page = browser.opens("/desk").await.text;
         let told = page.contains("it was retired at entry") && page.contains("went on to entry");
         if told { Ok(()) } else { Err(page) }
@@ -159,7 +159,7 @@ async fn a_living_replica_that_is_retired_sells_at_most_what_it_held_and_everybo
     shop.stop("catalogA").await;
     shop.restart("catalogA").await;
     assert_ne!(actor_of(&shop, "catalogA").await, actor, "catalogA restarts as a new actor");
-    awaits(
+    wait_until(
         AGREEMENT,
         "it has counted its units",
         async || match readyz(&shop, "catalogA").await["detail"]["units_held"] {
@@ -179,7 +179,7 @@ async fn a_replica_that_was_only_paused_ends_as_soon_as_it_goes_on() {
     shop.pause("catalogA");
     done(&shop, "catalog", &retire).await;
     let (rest, ()) = tokio::join!(buys_the_rest(&shop, "orderA"), async { shop.resume("catalogA") });
-    awaits(AGREEMENT, "catalogA reads that it was retired", async || {
+    wait_until(AGREEMENT, "catalogA reads that it was retired", async || {
         let reasons = readyz(&shop, "catalogA").await["reasons"].to_string();
         if reasons.contains("it was retired at entry") { Ok(()) } else { Err(reasons) }
     })
@@ -195,7 +195,7 @@ async fn a_replica_that_was_only_paused_ends_as_soon_as_it_goes_on() {
     assert_eq!(actor_of(&shop, "catalogA").await, actor, "only former actors are retired");
     assert!(readyz(&shop, "catalogA").await["ready"].as_bool().unwrap_or(false), "catalogA stays ready");
     done(&shop, "catalog", &retire).await;
-    awaits(AGREEMENT, "the current actor is retired too", async || {
+    wait_until(AGREEMENT, "the current actor is retired too", async || {
         let reasons = readyz(&shop, "catalogA").await["reasons"].to_string();
         if reasons.contains("it was retired at entry") { Ok(()) } else { Err(reasons) }
     })
@@ -214,7 +214,7 @@ async fn sell_at(shop: &Cluster, catalog: &str, order: OrderId) {
 #[tokio::test]
 async fn a_sale_that_a_lost_replica_should_have_taken_back_leaves_no_unit_missing() {
     let shop = Cluster::builder().catalogs(3).stock(seed::books(stock(30))).start().await;
-    awaits(Duration::from_secs(20), "all have a share", async || {
+    wait_until(Duration::from_secs(20), "all have a share", async || {
         let journal = done(&shop, "catalog", &["dump", "--name", "catalogC"]).await;
         let given = journal.matches(r#""op":"give""#).count();
         if given >= 8 { Ok(()) } else { Err(format!("{given} gifts")) }
@@ -227,7 +227,7 @@ async fn a_sale_that_a_lost_replica_should_have_taken_back_leaves_no_unit_missin
     // One catalog sells the order, and only catalogC reads the sale. Then the other catalog sells the same order.
     shop.kill(other).await;
     sell_at(&shop, lost, order).await;
-    awaits(AGREEMENT, "catalogC has read it", async || {
+    wait_until(AGREEMENT, "catalogC has read it", async || {
         let journal = done(&shop, "catalog", &["dump", "--name", "catalogC"]).await;
         if journal.contains(&order.to_string()) { Ok(()) } else { Err("not yet".into()) }
     })
@@ -236,7 +236,7 @@ async fn a_sale_that_a_lost_replica_should_have_taken_back_leaves_no_unit_missin
     shop.kill("catalogC").await;
     shop.wipe(lost);
     shop.launch(other);
-    awaits(AGREEMENT, "it sells", async || {
+    wait_until(AGREEMENT, "it sells", async || {
         let answer = shop.get(other, "/readyz").await;
         if answer.status == 200 { Ok(()) } else { Err(answer.to_string()) }
     })
@@ -259,7 +259,7 @@ async fn a_sale_that_a_lost_replica_should_have_taken_back_leaves_no_unit_missin
 async fn a_retirement_that_breaks_off_is_finished_by_the_next_one_and_does_nothing_twice() {
     let titles = 1..=3000;
     let shop = Cluster::builder().stock(seed::books(titles.clone().map(|item| (item, 4)))).start().await;
-    awaits(Duration::from_mins(1), "catalogB has its share", async || {
+    wait_until(Duration::from_mins(1), "catalogB has its share", async || {
         let held = readyz(&shop, "catalogB").await["detail"]["units_held"].as_u64().unwrap_or(0);
         if held == 6000 { Ok(()) } else { Err(held.to_string()) }
     })
@@ -270,7 +270,7 @@ async fn a_retirement_that_breaks_off_is_finished_by_the_next_one_and_does_nothi
     shop.wipe("catalogA");
     let retire = shop.command("catalog", &["retire", "catalogA"]);
     let crash = async {
-        awaits(Duration::from_secs(30), "the takeover has begun", async || {
+        wait_until(Duration::from_secs(30), "the takeover has begun", async || {
             let journal = done(&shop, "catalog", &["dump", "--name", "catalogB"]).await;
             if journal.contains(r#""op":"inherit""#) { Ok(()) } else { Err("nothing yet".into()) }
         })

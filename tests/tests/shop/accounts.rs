@@ -126,7 +126,7 @@ async fn with_two_replicas_dead_guests_buy_and_nobody_is_signed_up_in_or_told_th
     assert_eq!(cart(&home).await, [(1, 1)].into(), "a signed-in member stays signed in");
     shop.restart("cartA").await;
     shop.restart("cartC").await;
-    tests::awaits(AGREEMENT, "Ada gets in", async || {
+    tests::wait_until(AGREEMENT, "Ada gets in", async || {
         let answer = sign_in(&shop.customer(), "ada", PASSWORD).await;
         if answer.status == 200 { Ok(()) } else { Err(answer.to_string()) }
     })

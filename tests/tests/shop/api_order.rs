@@ -96,7 +96,7 @@ async fn an_order_that_both_replicas_have_is_settled() {
     let shop = Cluster::start().await;
     let bought = shop.customer().buys(1, 1).await.expect("enough units are in stock");
     for order in ["orderA", "orderB"] {
-        tests::awaits(Duration::from_secs(5), "the order is settled", async || {
+        tests::wait_until(Duration::from_secs(5), "the order is settled", async || {
             let found = shop.get(order, &format!("/orders/{}", bought.uuid)).await;
             if found.text.contains(r#""state":"settled""#) { Ok(()) } else { Err(found.to_string()) }
         })

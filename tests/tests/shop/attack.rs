@@ -10,7 +10,7 @@ use std::fs;
 use std::time::Duration;
 use tests::endpoints::{Endpoint, Guard, Style, endpoints, sound};
 use tests::raw::{self, Then};
-use tests::{Answer, Bought, Cluster, awaits, seed};
+use tests::{Answer, Bought, Cluster, seed, wait_until};
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::TcpStream;
 use tokio::task::JoinSet;
@@ -322,7 +322,7 @@ async fn more_connections_than_there_are_places_delay_others_and_do_not_shut_the
     }
     println!("{} idle connections", idle.len());
     assert_small_memory(&shop);
-    awaits(CUT_WITHIN, "a customer is served beside them", async || {
+    wait_until(CUT_WITHIN, "a customer is served beside them", async || {
         shop.customer().looks_up(BOOK).await.map_err(|answer| answer.to_string())
     })
     .await;

@@ -2,7 +2,7 @@
 
 use futures::future::join_all;
 use std::time::Duration;
-use tests::{Cluster, awaits, seed};
+use tests::{Cluster, seed, wait_until};
 
 /// Number of titles with one copy each. Each catalog holds some of them.
 const TITLES: u32 = 16;
@@ -11,7 +11,7 @@ const TITLES: u32 = 16;
 async fn a_page_says_of_a_book_that_the_other_branch_has_it_exactly_while_it_can_not_be_sold() {
     let shop = Cluster::builder().in_files().stock(seed::books((1..=TITLES).map(|item| (item, 1)))).start().await;
     let customer = shop.customer();
-    awaits(Duration::from_secs(10), "each branch has its share", async || {
+    wait_until(Duration::from_secs(10), "each branch has its share", async || {
         let mut held = Vec::new();
         for catalog in ["catalogA", "catalogB"] {
             let ready = shop.get(catalog, "/readyz").await.json();
@@ -23,7 +23,7 @@ async fn a_page_says_of_a_book_that_the_other_branch_has_it_exactly_while_it_can
     .await;
     shop.wait_for_agreement(Duration::from_secs(5)).await;
     shop.kill("catalogB").await;
-    awaits(Duration::from_secs(5), "the frontend notices", async || {
+    wait_until(Duration::from_secs(5), "the frontend notices", async || {
         let page = customer.opens("/about").await;
         if page.text.contains("catalogB") && page.text.contains("down") { Ok(()) } else { Err(page.text) }
     })
@@ -44,7 +44,7 @@ async fn a_page_says_of_a_book_that_the_other_branch_has_it_exactly_while_it_can
         customer.buys(*item, 1).await.expect("it is sold here");
     }
     shop.restart("catalogB").await;
-    awaits(Duration::from_secs(10), "it is the last copy again", async || {
+    wait_until(Duration::from_secs(10), "it is the last copy again", async || {
         let page = customer.opens(&format!("/books/{}", there[0])).await;
         if page.text.contains("Held at") { Err(page.text) } else { Ok(()) }
     })

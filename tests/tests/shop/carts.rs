@@ -4,7 +4,7 @@ use reqwest::Method;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use std::time::Duration;
-use tests::{Answer, Cluster, awaits, new_list, shown};
+use tests::{Answer, Cluster, new_list, shown, wait_until};
 
 /// Time limit until replicas are equal again after a failure.
 const TIMEOUT: Duration = Duration::from_secs(10);
@@ -38,7 +38,7 @@ fn names(of: &[&str]) -> BTreeSet<String> {
 /// Waits until these replicas show exactly these items with equal versions.
 async fn all_show(shop: &Cluster, replicas: &[&str], key: &str, wanted: &[&str]) {
     let wanted = names(wanted);
-    awaits(TIMEOUT, "the replicas are equal", async || {
+    wait_until(TIMEOUT, "the replicas are equal", async || {
         let mut seen = Vec::new();
         for name in replicas {
             seen.push(get(shop, name, key).await);
@@ -288,7 +288,7 @@ async fn a_cart_that_is_empty_for_long_is_forgotten_when_every_replica_agrees_an
     assert_eq!((objects(&shop, "cartA").await, objects(&shop, "cartB").await), (2, 2));
     shop.launch_with("cartC", &["--forget-after", "1"]);
     shop.is_ready("cartC").await;
-    awaits(TIMEOUT, "all replicas deleted the cart and kept the list", async || {
+    wait_until(TIMEOUT, "all replicas deleted the cart and kept the list", async || {
         let mut left = Vec::new();
         for name in NAMES {
             left.push(objects(&shop, name).await);

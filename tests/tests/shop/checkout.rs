@@ -11,7 +11,7 @@ use reqwest::Method;
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
-use tests::{Answer, Cluster, Customer, OrderRow, awaits, seed};
+use tests::{Answer, Cluster, Customer, OrderRow, seed, wait_until};
 use uuid::Uuid;
 
 const AGREEMENT: Duration = Duration::from_secs(10);
@@ -223,7 +223,7 @@ async fn a_frontend_that_is_killed_during_a_checkout_leaves_one_order_and_a_cart
             add_to_cart(&living, item, 1).await.has_status(200);
             put(&mut put_in, &Units::from([(item, 1)]));
         }
-        let again = awaits(AGREEMENT, "the other frontend ends the checkout", async || {
+        let again = wait_until(AGREEMENT, "the other frontend ends the checkout", async || {
             let answer = check_out(&living, &key).await;
             if answer.status == 503 { Err(answer.to_string()) } else { Ok(answer) }
         })
@@ -282,7 +282,7 @@ async fn a_cart_of_which_an_order_was_made_outlives_empty_ones_and_the_same_book
     add_to_cart(&other, 1, 1).await.has_status(200);
     other.send(other.request(Method::DELETE, "/api/v1/cart/items/1")).await.has_status(200);
     // Both carts are empty now, and one of them is deleted.
-    awaits(AGREEMENT, "the cart that was only emptied is forgotten", async || {
+    wait_until(AGREEMENT, "the cart that was only emptied is forgotten", async || {
         let ready = shop.get("cartA", "/readyz").await.json();
         let objects = ready["detail"]["objects"].as_u64();
         if objects == Some(1) { Ok(()) } else { Err(ready.to_string()) }

@@ -4,7 +4,7 @@ use reqwest::Method;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use std::time::Duration;
-use tests::{Answer, Cluster, Customer, awaits};
+use tests::{Answer, Cluster, Customer, wait_until};
 
 const AGREEMENT: Duration = Duration::from_secs(10);
 const CARTS: [&str; 3] = ["cartA", "cartB", "cartC"];
@@ -139,7 +139,7 @@ async fn the_operator_adds_units_once_for_each_key_and_a_book_that_is_new() {
     operator(&shop, Method::POST, "/product", Some(missing)).await.fails(400, "id is missing");
     let made = operator(&shop, Method::POST, "/product", Some(new.clone())).await;
     assert_eq!(made.has_status(201).integer("/product/quantity"), 3);
-    awaits(Duration::from_secs(10), "every catalog has heard of it", async || {
+    wait_until(Duration::from_secs(10), "every catalog has heard of it", async || {
         let answer =
             Answer::to(shop.request(Method::GET, "frontend", "/product").query(&[("name", "a new book")])).await;
         if answer.status == 200 && answer.integer("/product/quantity") == 3 { Ok(()) } else { Err(answer.to_string()) }
@@ -157,7 +157,7 @@ async fn the_operator_adds_units_once_for_each_key_and_a_book_that_is_new() {
     }
     Answer::to(shop.request(Method::POST, "frontend", "/product").json(&new)).await.fails(401, "token");
     shop.wait_for_agreement(Duration::from_secs(10)).await;
-    awaits(Duration::from_secs(10), "both catalogs show it", async || {
+    wait_until(Duration::from_secs(10), "both catalogs show it", async || {
         for name in ["catalogA", "catalogB"] {
             let answer = shop.get(name, "/item/60001").await;
             if answer.status != 200 || answer.integer("/item/0/count") != 2 {

@@ -5,7 +5,7 @@ use rusqlite::Connection;
 use std::fs;
 use std::time::Duration;
 use tests::desk::{at_desk, sends_file, with_file};
-use tests::{Answer, Cluster, Customer, awaits, hidden, repository};
+use tests::{Answer, Cluster, Customer, hidden, repository, wait_until};
 
 /// Time limit until a replica has a cover from another one.
 const TIMEOUT: Duration = Duration::from_secs(15);
@@ -37,7 +37,7 @@ async fn put_cover(shop: &Cluster, catalog: &str, item: u32, picture: Vec<u8>) -
 }
 
 async fn wait_for_cover(shop: &Cluster, catalog: &str, hash: &str) {
-    awaits(TIMEOUT, &format!("{catalog} has the cover {hash}"), async || {
+    wait_until(TIMEOUT, &format!("{catalog} has the cover {hash}"), async || {
         let asked = shop.operator().as_replica(Method::GET, catalog, &format!("/internal/covers/{hash}"));
         let answer = Answer::to(asked).await;
         if answer.status == 200 { Ok(()) } else { Err(answer.text) }
@@ -196,7 +196,7 @@ async fn the_drawing_stands_in_for_a_cover_that_nobody_who_answers_has() {
     shop.launch("catalogB");
     shop.is_ready("catalogB").await;
     let cover = format!("/covers/{hash}.png?of=1");
-    awaits(TIMEOUT, "the generated cover is the fallback", async || {
+    wait_until(TIMEOUT, "the generated cover is the fallback", async || {
         let answer = shop.get("frontend", &cover).await;
         let stands_in = answer.status == 200 && answer.header("content-type") == "image/svg+xml";
         if stands_in && answer.header("cache-control") == "no-store" { Ok(()) } else { Err(answer.text) }
@@ -253,7 +253,7 @@ async fn an_import_brings_covers_in_when_it_is_told_to_and_lists_those_that_it_c
     ] {
         assert!(said.contains(why), "{why}: {said}");
     }
-    awaits(TIMEOUT, "the page has the cover", async || {
+    wait_until(TIMEOUT, "the page has the cover", async || {
         let cover = cover_address(&shop, first).await;
         if cover.contains(".png?of=") { Ok(()) } else { Err(cover) }
     })

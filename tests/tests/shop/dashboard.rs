@@ -6,7 +6,7 @@ use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::time::Duration;
-use tests::{Cluster, awaits, new_list, repository};
+use tests::{Cluster, new_list, repository, wait_until};
 
 /// The labels of each metric.
 type Told = BTreeMap<String, BTreeSet<String>>;
@@ -107,7 +107,7 @@ async fn the_dashboard_asks_for_what_the_tiers_tell_and_for_all_of_it() {
     new_list(&shop, "frontend").await;
     shop.customer().opens("/").await.has_status(200);
     // This metric exists only after a retry, which happens if a replica has just died and its failure is not yet known.
-    awaits(Duration::from_secs(30), "a request is retried", async || {
+    wait_until(Duration::from_secs(30), "a request is retried", async || {
         shop.kill("orderA").await;
         let customers: Vec<_> = (0..12).map(|_| shop.customer()).collect();
         join_all(customers.iter().map(|customer| customer.buys(1, 1))).await;

@@ -7,7 +7,7 @@ use reqwest::Method;
 use reqwest::header::ACCEPT;
 use std::time::Duration;
 use tests::desk::{at_desk, signs_in_as};
-use tests::{Answer, Cluster, Customer, awaits, hidden};
+use tests::{Answer, Cluster, Customer, hidden, wait_until};
 
 const KNOWN: Duration = Duration::from_secs(5);
 
@@ -101,7 +101,7 @@ async fn units_whose_arrival_nobody_confirmed_are_asked_for_again_under_the_same
     // A further mistake in the form keeps the key.
     let unsure = send_form(&browser, 1, &unsure, &[("what", "difference"), ("value", "5x")]).await;
     assert_eq!((unsure.status, hidden(&unsure.text, "key")), (422, hidden(&page.text, "key")), "{unsure}");
-    awaits(KNOWN, "the units are there once", async || {
+    wait_until(KNOWN, "the units are there once", async || {
         let again = send_form(&browser, 1, &unsure, &more).await;
         if again.status == 303 { Ok(()) } else { Err(again.to_string()) }
     })
@@ -122,7 +122,7 @@ async fn the_desk_finds_books_and_tells_which_catalog_holds_how_many() {
     // The page shows the same data in its map, and updates it.
     let picture = browser.opens("/desk?book=1").await;
     assert!(picture.has_status(200).text.contains("data-events=\"/desk/events?book=1\""), "{picture}");
-    awaits(KNOWN, "the map shows that the catalogs are in step", async || {
+    wait_until(KNOWN, "the map shows that the catalogs are in step", async || {
         let picture = browser.opens("/desk?book=1").await.text;
         if picture.contains("class=\"map shares\"") && picture.contains("in step") { Ok(()) } else { Err(picture) }
     })
@@ -130,7 +130,7 @@ async fn the_desk_finds_books_and_tells_which_catalog_holds_how_many() {
     assert_eq!(browser.opens("/desk?book=one").await.status, 422);
     assert_eq!(browser.opens("/desk/books/4294967000").await.status, 404);
     shop.kill("catalogB").await;
-    awaits(KNOWN, "the frontend knows", async || {
+    wait_until(KNOWN, "the frontend knows", async || {
         let book = browser.opens("/desk/books/1").await;
         if book.has_status(200).text.contains("does not answer") { Ok(()) } else { Err(book.text) }
     })
@@ -173,13 +173,15 @@ async fn the_picture_shows_when_each_catalog_had_what_one_of_them_wrote() {
         if words.contains(wanted) { Ok(()) } else { Err(format!("{wanted}: {words}")) }
     };
     shop.operator().puts("catalogA", 4, &serde_json::json!({"cost": 3.5})).await.has_status(201);
-    awaits(KNOWN, "the write is at all catalogs", async || tells("catalogA, ").await.and(tells(": everywhere ").await))
-        .await;
+    wait_until(KNOWN, "the write is at all catalogs", async || {
+        tells("catalogA, ").await.and(tells(": everywhere ").await)
+    })
+    .await;
     shop.kill("catalogC").await;
     shop.operator().puts("catalogA", 4, &serde_json::json!({"cost": 4.5})).await.has_status(201);
-    awaits(KNOWN, "the write is missing at catalogC", async || tells(" s ago: not at catalogC").await).await;
+    wait_until(KNOWN, "the write is missing at catalogC", async || tells(" s ago: not at catalogC").await).await;
     shop.restart("catalogC").await;
-    awaits(KNOWN, "the write reaches catalogC", async || tells(": everywhere after ").await).await;
+    wait_until(KNOWN, "the write reaches catalogC", async || tells(": everywhere after ").await).await;
 }
 
 #[tokio::test]

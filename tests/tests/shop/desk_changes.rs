@@ -4,7 +4,7 @@ use reqwest::Method;
 use serde_json::json;
 use std::time::Duration;
 use tests::desk::{at_desk, sends_from, signs_in_as};
-use tests::{Answer, Cluster, Customer, awaits};
+use tests::{Answer, Cluster, Customer, wait_until};
 
 const KNOWN: Duration = Duration::from_secs(10);
 
@@ -16,7 +16,7 @@ async fn change_book(browser: &Customer, item: u32, what: &str, value: &str) {
 
 /// Waits until a page contains these words, and returns it.
 async fn wait_for_page(browser: &Customer, path: &str, words: &str) -> Answer {
-    awaits(KNOWN, words, async || {
+    wait_until(KNOWN, words, async || {
         let page = browser.opens(path).await;
         if page.status == 200 && page.text.contains(words) { Ok(page) } else { Err(page.to_string()) }
     })

@@ -9,7 +9,7 @@ use std::fs;
 use std::process::Stdio;
 use std::time::Duration;
 use tests::desk::{at_desk, sends_file, sends_from, with_file};
-use tests::{Answer, Cluster, Customer, awaits, bookend, hidden};
+use tests::{Answer, Cluster, Customer, bookend, hidden, wait_until};
 use tokio::io::{AsyncBufReadExt as _, BufReader};
 use tokio::process::{Child, Command};
 
@@ -49,7 +49,7 @@ fn state(page: &Answer) -> &str {
 
 /// Waits until the status text of an import starts with these words.
 async fn wait_for_state(browser: &Customer, path: &str, words: &str) -> Answer {
-    awaits(TIMEOUT, words, async || {
+    wait_until(TIMEOUT, words, async || {
         let page = browser.opens(path).await;
         if page.status != 200 || !state(&page).starts_with(words) { Err(page.to_string()) } else { Ok(page) }
     })
@@ -58,7 +58,7 @@ async fn wait_for_state(browser: &Customer, path: &str, words: &str) -> Answer {
 
 /// Waits until the record of changes contains these words.
 async fn wait_for_record(browser: &Customer, words: &str) {
-    awaits(TIMEOUT, words, async || {
+    wait_until(TIMEOUT, words, async || {
         let changes = browser.opens("/desk/changes").await;
         if changes.text.contains(words) { Ok(()) } else { Err(changes.to_string()) }
     })
@@ -67,7 +67,7 @@ async fn wait_for_record(browser: &Customer, words: &str) {
 
 /// Waits until the shop shows exactly these titles for a topic.
 async fn wait_for_titles(shop: &Cluster, topic: &str, wanted: &[&str]) {
-    awaits(TIMEOUT, &format!("{wanted:?}"), async || {
+    wait_until(TIMEOUT, &format!("{wanted:?}"), async || {
         let books = shop.get("frontend", &format!("/api/v1/books?topic={topic}")).await.has_status(200).json();
         let books = books["books"].as_array().expect("books").iter();
         let mut titles: Vec<&str> = books.map(|book| book["title"].as_str().expect("a title")).collect();
@@ -352,7 +352,7 @@ async fn an_import_that_is_broken_off_at_its_command_line_lets_the_next_one_begi
     let shop = Cluster::start().await;
     let books = books_of(&shop, "catalogA").await;
     let mut import = start_on_command_line(&shop, &many_books(), &[]);
-    awaits(TIMEOUT, "some books are in", async || {
+    wait_until(TIMEOUT, "some books are in", async || {
         let there = books_of(&shop, "catalogA").await;
         if there > books { Ok(()) } else { Err(format!("{there} books")) }
     })

@@ -6,7 +6,7 @@ use reqwest::header::ACCEPT;
 use std::collections::BTreeMap;
 use std::time::Duration;
 use tests::desk::{at_desk, sends_from};
-use tests::{Answer, Cluster, Customer, awaits, hidden, new_list, seed};
+use tests::{Answer, Cluster, Customer, hidden, new_list, seed, wait_until};
 
 const KNOWN: Duration = Duration::from_secs(20);
 
@@ -21,7 +21,7 @@ async fn confirm_action(browser: &Customer, page: &str, act: &str, name: &str) -
 
 /// Waits until a page contains these words, and returns it.
 async fn wait_for_page(browser: &Customer, path: &str, words: &str) -> Answer {
-    awaits(KNOWN, words, async || {
+    wait_until(KNOWN, words, async || {
         let page = browser.opens(path).await;
         if page.status == 200 && page.text.contains(words) { Ok(page) } else { Err(page.to_string()) }
     })

@@ -20,9 +20,9 @@ async fn shop_with(units: u64) -> Cluster {
 }
 
 async fn bought_in(shop: &Cluster, orders: usize) -> Vec<Bought> {
-    let crowd = Crowd::enters(shop, 8, &TITLES);
+    let crowd = Crowd::start(shop, 8, &TITLES);
     crowd.buys(orders).await;
-    let ledger = crowd.goes_home().await;
+    let ledger = crowd.stop().await;
     ledger.has_no_refusals();
     ledger.bought
 }
@@ -59,10 +59,10 @@ async fn confirmed_orders_survive_the_loss_of_power_of_the_whole_machine() {
     let shop = shop_with(100_000).await;
     let mut confirmed = Vec::new();
     for _ in 0..2 {
-        let crowd = Crowd::enters(&shop, 16, &TITLES);
+        let crowd = Crowd::start(&shop, 16, &TITLES);
         crowd.buys(80).await;
         shop.kill_all().await;
-        let ledger = crowd.goes_home().await;
+        let ledger = crowd.stop().await;
         confirmed.extend(ledger.bought);
         shop.opens().await;
         shop.conserves(&stock(100_000)).await;
@@ -120,12 +120,12 @@ async fn a_catalog_that_lost_its_data_comes_back_as_somebody_else_and_sells_noth
 async fn a_catalog_whose_data_is_lost_in_the_midst_of_selling_sells_nothing_twice() {
     for name in ["catalogA", "catalogB"] {
         let shop = shop_with(200).await;
-        let crowd = Crowd::enters(&shop, 8, &TITLES);
+        let crowd = Crowd::start(&shop, 8, &TITLES);
         crowd.buys(40).await;
         shop.kill(name).await;
         shop.wipe(name);
         shop.restart(name).await;
-        let ledger = crowd.goes_home().await;
+        let ledger = crowd.stop().await;
         let mut bought = ledger.bought;
         bought.extend(buy_rest(&shop).await);
         // The last sales may only be in the orders. Until the lost replica is retired, the shown count is too high, but no

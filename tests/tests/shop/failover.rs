@@ -3,7 +3,7 @@
 use futures::future::join_all;
 use std::collections::BTreeMap;
 use std::time::Duration;
-use tests::{Answer, Cluster, Crowd, Customer, awaits, seed};
+use tests::{Answer, Cluster, Crowd, Customer, seed, wait_until};
 
 /// Time until a supervisor restarts a replica.
 const OUTAGE: Duration = Duration::from_secs(1);
@@ -23,11 +23,11 @@ async fn shop_with_plenty() -> Cluster {
 /// Kills and restarts a replica while 16 customers buy. No purchase may fail.
 async fn assert_crash_unnoticed(name: &str) {
     let shop = shop_with_plenty().await;
-    let crowd = Crowd::enters(&shop, 16, &TITLES);
+    let crowd = Crowd::start(&shop, 16, &TITLES);
     crowd.buys(100).await;
     shop.crashes(name, OUTAGE).await;
     crowd.buys(100).await;
-    let ledger = crowd.goes_home().await;
+    let ledger = crowd.stop().await;
     ledger.has_no_refusals();
     shop.wait_for_agreement(AGREEMENT).await;
     shop.conserves(&plenty()).await;
@@ -57,14 +57,14 @@ async fn nobody_notices_the_crash_of_order_b() {
 #[tokio::test]
 async fn nobody_notices_when_every_inner_replica_is_restarted_in_turn() {
     let shop = shop_with_plenty().await;
-    let crowd = Crowd::enters(&shop, 8, &TITLES);
+    let crowd = Crowd::start(&shop, 8, &TITLES);
     for name in ["catalogA", "orderA", "catalogB", "orderB"] {
         crowd.buys(20).await;
         shop.stop(name).await;
         shop.restart(name).await;
     }
     crowd.buys(20).await;
-    let ledger = crowd.goes_home().await;
+    let ledger = crowd.stop().await;
     ledger.has_no_refusals();
     shop.wait_for_agreement(AGREEMENT).await;
     shop.conserves(&plenty()).await;
@@ -100,7 +100,7 @@ async fn assert_pair_catches_up(pair: [&str; 2], first_back: usize) {
 
 async fn sold(customer: &Customer, item: u32, key: &str) -> tests::Bought {
     // A purchase during the crash may be refused for now. The retry has the same key, so it is the same order.
-    awaits(Duration::from_secs(10), "the shop sells", async || {
+    wait_until(Duration::from_secs(10), "the shop sells", async || {
         customer.buys_with_key(item, 1, key).await.map_err(|answer| answer.to_string())
     })
     .await
@@ -177,7 +177,7 @@ async fn assert_quick_refusals(shop: &Cluster) {
 /// Checks that 48 concurrent purchases succeed: the outage has left no blocked threads, locks or connections.
 async fn assert_sells_to_many(shop: &Cluster) {
     let customer = shop.customer();
-    awaits(Duration::from_secs(3), "it sells again", async || {
+    wait_until(Duration::from_secs(3), "it sells again", async || {
         customer.buys(2, 1).await.map_err(|answer| answer.to_string())
     })
     .await;
@@ -237,13 +237,13 @@ async fn without_catalogs_a_buy_is_503_within_a_second_and_one_that_is_back_sell
 /// Checks that the shop sells while a replica accepts connections but does not answer.
 async fn sell_while_replica_hangs(name: &str) -> tests::Ledger {
     let shop = shop_with_plenty().await;
-    let crowd = Crowd::enters(&shop, 16, &TITLES);
+    let crowd = Crowd::start(&shop, 16, &TITLES);
     crowd.buys(100).await;
     shop.pause(name);
     crowd.buys(50).await;
     shop.resume(name);
     crowd.buys(50).await;
-    let ledger = crowd.goes_home().await;
+    let ledger = crowd.stop().await;
     shop.wait_for_agreement(AGREEMENT).await;
     shop.conserves(&plenty()).await;
     // An order may have a number from each order replica, and both lead to it. A purchase refused for now may have
@@ -317,9 +317,9 @@ async fn an_order_replica_whose_disk_is_full_sends_no_customer_away() {
             break;
         }
     }
-    let crowd = Crowd::enters(&shop, 16, &TITLES);
+    let crowd = Crowd::start(&shop, 16, &TITLES);
     crowd.buys(500).await;
-    let ledger = crowd.goes_home().await;
+    let ledger = crowd.stop().await;
     ledger.has_no_refusals();
     bought.extend(ledger.bought);
     shop.stop("orderB").await;

@@ -3,7 +3,7 @@
 use serde_json::Value;
 use std::collections::BTreeSet;
 use std::time::Duration;
-use tests::{Cluster, awaits};
+use tests::{Cluster, wait_until};
 
 /// Returns the addresses in a sitemap.
 fn places(map: &str) -> Vec<String> {
@@ -43,7 +43,7 @@ async fn robots_find_every_book_and_every_topic_by_the_map_that_they_are_told_of
     assert!(topics > 0 && pages.contains(&format!("{origin}/")), "{pages:?}");
     assert!(shop.get("frontend", "/sitemaps/85899.xml").await.has_status(404).text.contains("no-such-part"));
     shop.kill("catalogA").await;
-    awaits(Duration::from_secs(5), "the other catalog serves the sitemap too", async || {
+    wait_until(Duration::from_secs(5), "the other catalog serves the sitemap too", async || {
         let index = shop.get("frontend", "/sitemap.xml").await;
         if index.status == 200 && places(&index.text).len() > 1 { Ok(()) } else { Err(index.text) }
     })
@@ -96,7 +96,7 @@ async fn a_reading_system_walks_the_catalogue_from_its_start_to_every_book_and_t
     let title = book["metadata"]["title"].as_str().expect("a title").to_owned();
     let search = link(&start, "search").expect("a search").replace("{?query}", "?query=");
     let words = title.split_whitespace().next().expect("a word").to_lowercase();
-    awaits(Duration::from_secs(10), "the index finds it", async || {
+    wait_until(Duration::from_secs(10), "the index finds it", async || {
         let found = shop.get("frontend", &format!("{}{words}", &search[origin.len()..])).await;
         if found.text.contains(&title) { Ok(()) } else { Err(found.text) }
     })

@@ -5,7 +5,7 @@ use cluster::Tier;
 use reqwest::Method;
 use serde_json::json;
 use std::time::Duration;
-use tests::{Cluster, Customer, awaits, seed};
+use tests::{Cluster, Customer, seed, wait_until};
 
 const SECOND: Duration = Duration::from_secs(1);
 /// Time limit until the search of a new shop finds its books.
@@ -19,14 +19,14 @@ async fn assert_shown_soon(shop: &Cluster, item: u32, cost: &str, count: u64) {
         let answer = shop.get(name, path).await;
         if answer.text.contains(&wanted) { Ok(()) } else { Err(format!("{name} shows {answer}")) }
     };
-    awaits(SECOND, "every catalog shows the change", async || {
+    wait_until(SECOND, "every catalog shows the change", async || {
         for name in shop.names(Tier::Catalog) {
             shown_by(name, &format!("/item/{item}")).await?;
         }
         Ok(())
     })
     .await;
-    awaits(SECOND, "every frontend shows the change", async || {
+    wait_until(SECOND, "every frontend shows the change", async || {
         for name in shop.names(Tier::Frontend) {
             shown_by(name, &format!("/lookup?id={item}")).await?;
             shown_by(name, &format!("/search?topic=topic%20{}", item % 10)).await?;

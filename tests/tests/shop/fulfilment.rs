@@ -3,7 +3,7 @@
 use reqwest::Method;
 use std::time::Duration;
 use tests::desk::{at_desk, sends_from};
-use tests::{Answer, Bought, Cluster, Customer, awaits};
+use tests::{Answer, Bought, Cluster, Customer, wait_until};
 
 const KNOWN: Duration = Duration::from_secs(10);
 
@@ -15,7 +15,7 @@ async fn advance_order(browser: &Customer, number: u64, to: &str) -> Answer {
 
 /// Waits until every order replica lists the order with this fulfilment state.
 async fn wait_for_state(shop: &Cluster, order: &Bought, state: &str) {
-    awaits(KNOWN, "every order replica knows", async || {
+    wait_until(KNOWN, "every order replica knows", async || {
         for name in ["orderA", "orderB"] {
             let request = shop.operator().as_replica(Method::POST, name, "/internal/orders/latest");
             let asked = serde_json::json!({ "fulfilment": state, "after": null, "limit": 1000 });
@@ -72,7 +72,7 @@ async fn an_order_is_packed_and_shipped_and_one_that_is_cancelled_gives_its_copi
     assert_eq!(shop.customer().opens(&ask).await.header("location"), "/desk/sign-in");
     wait_for_state(&shop, &kept, "shipped").await;
     wait_for_state(&shop, &cancelled, "cancelled").await;
-    awaits(KNOWN, "the copies are on the shelf", async || match count(&shop).await {
+    wait_until(KNOWN, "the copies are on the shelf", async || match count(&shop).await {
         left if left == before - 1 => Ok(()),
         left => Err(format!("{left} of {before}")),
     })
@@ -84,7 +84,7 @@ async fn an_order_is_packed_and_shipped_and_one_that_is_cancelled_gives_its_copi
     assert!(order.has_status(200).text.contains("\"fulfilment\":\"shipped\""), "{order}");
     // The record names the operator and the order's number.
     let said = format!("Order {} is cancelled.", domain::OrderNumber(cancelled.number).short());
-    let record = awaits(KNOWN, "it is on record", async || {
+    let record = wait_until(KNOWN, "it is on record", async || {
         let record = desk.opens("/desk/changes").await;
         if record.text.contains(&said) && record.text.contains("Ann") { Ok(record) } else { Err(record.text) }
     })
@@ -111,7 +111,7 @@ async fn a_step_survives_the_order_replica_that_wrote_it_down_and_waits_for_the_
     shop.kill("orderB").await;
     shop.restart("orderA").await;
     // orderA finds the step in the catalog's journal.
-    awaits(KNOWN, "the step is found", async || {
+    wait_until(KNOWN, "the step is found", async || {
         let page = desk.opens(&format!("/desk/orders/{}", order.number)).await;
         if page.text.contains(": Packed") { Ok(()) } else { Err(page.text) }
     })
@@ -123,7 +123,7 @@ async fn a_step_survives_the_order_replica_that_wrote_it_down_and_waits_for_the_
         assert!(matches!(answer.status, 303 | 503), "{down} is down: {answer}");
         shop.restart(down).await;
     }
-    awaits(KNOWN, "the catalog that sold the order is reachable again", async || {
+    wait_until(KNOWN, "the catalog that sold the order is reachable again", async || {
         let answer = advance_order(&desk, order.number, "shipped").await;
         if answer.status == 303 { Ok(()) } else { Err(answer.text) }
     })

@@ -4,7 +4,7 @@ use futures::future::join_all;
 use reqwest::Method;
 use serde_json::json;
 use std::time::Duration;
-use tests::{Answer, Cluster, Customer, awaits};
+use tests::{Answer, Cluster, Customer, wait_until};
 
 /// Time limit until restarted replicas work again.
 const TIMEOUT: Duration = Duration::from_secs(20);
@@ -161,7 +161,7 @@ async fn while_two_of_three_cart_replicas_are_dead_nobody_is_told_that_they_give
     for replica in ["cartA", "cartB"] {
         shop.restart(replica).await;
     }
-    awaits(TIMEOUT, "it can be marked", async || {
+    wait_until(TIMEOUT, "it can be marked", async || {
         let answer = mark_item(&ada, &to_give, &page, "A red kite").await;
         if answer.status == 303 { Ok(()) } else { Err(answer.to_string()) }
     })

@@ -5,7 +5,7 @@ use std::fs;
 use std::process::Output;
 use std::time::Duration;
 use tests::desk::at_desk;
-use tests::{Cluster, awaits, seed};
+use tests::{Cluster, seed, wait_until};
 
 /// The columns of an export in addition to [`seed::HEADER`].
 const MORE: &str = "isbn,publisher,published,format,description,sku";
@@ -85,7 +85,7 @@ async fn an_import_brings_new_books_and_changed_ones_to_the_frontend() {
     );
     let imported = import(&shop, &csv, &["--count"]).await;
     assert!(imported.status.success(), "{imported:?}");
-    awaits(Duration::from_secs(2), "the frontend shows what was imported", async || {
+    wait_until(Duration::from_secs(2), "the frontend shows what was imported", async || {
         let third = customer.looks_up(3).await.map_err(|answer| answer.to_string())?;
         let (first, second) = (customer.looks_up(1).await, customer.looks_up(2).await);
         let (first, second) = (first.expect("it is there"), second.expect("it is there"));
@@ -200,7 +200,7 @@ async fn books_of_a_large_shop_are_found_by_their_words_and_come_by_their_number
     let imported = import(&shop, &(file + "90,The Rare Orchid,novels,5,1\n80,Orchid,novels,5,1\n"), &[]).await;
     assert!(output_text(&imported).contains("20002 books added"), "{imported:?}");
     let browser = at_desk(&shop, "Ann").await;
-    awaits(INDEXED, "the index has them", async || {
+    wait_until(INDEXED, "the index has them", async || {
         let page = browser.opens("/desk/books?q=orchid").await.text;
         let places = ["/desk/books/80", "/desk/books/90"].map(|link| page.find(link));
         if places[0].is_some() && places[0] < places[1] { Ok(()) } else { Err(page) }

@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use std::process::Output;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
-use tests::{Answer, Cluster, awaits, new_list, shown};
+use tests::{Answer, Cluster, new_list, shown, wait_until};
 use wire::cart::{COPIES, Key, LayoutReport, Layouts, Places};
 
 /// Time limit until all objects are on their replicas.
@@ -53,7 +53,7 @@ async fn add_fourth_replica(shop: &mut Cluster) {
 
 /// Waits until every list is on exactly the replicas that the layout names.
 async fn wait_for_layout(shop: &Cluster, lists: &[String]) {
-    awaits(TIMEOUT, "every list is on its assigned replicas", async || {
+    wait_until(TIMEOUT, "every list is on its assigned replicas", async || {
         // The end of a change reaches this replica a moment later.
         let places = Places::under(&layouts(shop, "cartA").await).expect("places");
         for list in lists {
@@ -128,7 +128,7 @@ async fn a_change_waits_for_a_replica_that_died_and_nothing_else_does() {
     shop.kill("cartD").await;
     let change = async { shop.command("cart", &["layout", "--add", "cartD", "--by", "ring"]).await };
     let meanwhile = async {
-        awaits(TIMEOUT, "all replicas know of the change", async || {
+        wait_until(TIMEOUT, "all replicas know of the change", async || {
             let known = [layouts(&shop, "cartA").await, layouts(&shop, "cartB").await, layouts(&shop, "cartC").await];
             if known.iter().all(|known| known.next().is_some()) { Ok(()) } else { Err(format!("{known:?}")) }
         })
@@ -190,7 +190,7 @@ async fn an_operator_is_shown_who_holds_an_object_and_is_told_what_is_wrong_with
     let shop = shop().await;
     let list = new_list(&shop, "frontend").await;
     // The write was confirmed by a quorum; the third replica gets it a moment later.
-    awaits(TIMEOUT, "all three have it", async || {
+    wait_until(TIMEOUT, "all three have it", async || {
         let shown = text(&shop.command("cart", &["where", &format!("list/{list}")]).await);
         assert!(shown.contains("Layout 1, by crush"), "{shown}");
         if shown.matches("has state").count() == 3 { Ok(()) } else { Err(shown) }

@@ -3,7 +3,7 @@
 use reqwest::Method;
 use serde_json::{Value, json};
 use std::time::Duration;
-use tests::{Answer, Cluster, Customer, awaits, hidden, new_list, seed};
+use tests::{Answer, Cluster, Customer, hidden, new_list, seed, wait_until};
 
 const BACK: Duration = Duration::from_secs(10);
 /// Replicas without which the shop can't sell or show orders and lists.
@@ -89,7 +89,7 @@ async fn logs_state_why_a_request_failed_and_never_the_id_that_opens_an_order_or
     for name in CATALOGS.into_iter().chain(NEEDED) {
         shop.restart(name).await;
     }
-    let second = awaits(BACK, "the failed purchase succeeds on retry", async || {
+    let second = wait_until(BACK, "the failed purchase succeeds on retry", async || {
         let answer = buys(&customer, "second").await;
         if answer.status == 201 { Ok(answer.string("/uuid")) } else { Err(answer.to_string()) }
     })

@@ -8,7 +8,7 @@ use std::path::PathBuf;
 use std::process::{Command, Output};
 use std::time::Duration;
 use tempfile::TempDir;
-use tests::{Answer, Builder, Cluster, Ports, awaits, bookend, programs, repository, seed};
+use tests::{Answer, Builder, Cluster, Ports, bookend, programs, repository, seed, wait_until};
 
 /// A shop run by `runme.sh`. Dropping it stops the shop.
 struct Site {
@@ -110,7 +110,7 @@ impl Said {
 /// Waits until the two catalogs together hold the whole opening stock, and each holds some units.
 async fn can_sell_all(site: &Site) {
     let stocked = seed::opening_units().values().sum::<u64>();
-    awaits(Duration::from_secs(20), &format!("{stocked} units can be sold"), async || {
+    wait_until(Duration::from_secs(20), &format!("{stocked} units can be sold"), async || {
         let mut held = [0; 2];
         for (catalog, held) in held.iter_mut().enumerate() {
             *held = site.get(catalog, "/readyz").await.integer("/detail/units_held");
@@ -154,13 +154,13 @@ async fn a_killed_replica_is_started_again_by_itself_within_a_second() {
     site.runs(&["up"], &[]).ended_with(0);
     for (nth, name) in NAMES.iter().enumerate() {
         let killed = site.kills(name);
-        awaits(Duration::from_secs(1), &format!("{name} runs again"), async || match site.pid(name) {
+        wait_until(Duration::from_secs(1), &format!("{name} runs again"), async || match site.pid(name) {
             Some(pid) if pid != killed && site.get(nth, "/healthz").await.status == 200 => Ok(()),
             pid => Err(format!("its process is {pid:?}, killed was {killed}")),
         })
         .await;
     }
-    awaits(Duration::from_secs(10), "everything is ready", async || {
+    wait_until(Duration::from_secs(10), "everything is ready", async || {
         let status = site.runs(&["status"], &[]);
         if status.code == Some(0) { Ok(()) } else { Err(status.text) }
     })
@@ -175,7 +175,7 @@ async fn without_supervision_a_killed_replica_stays_dead_until_the_next_up() {
     site.runs(&["up"], &alone).ended_with(0);
     site.runs(&["status"], &[]).ended_with(0).says(5, "unsupervised");
     site.kills("orderB");
-    awaits(Duration::from_secs(5), "the status says so", async || {
+    wait_until(Duration::from_secs(5), "the status says so", async || {
         let status = site.runs(&["status"], &[]);
         if status.code == Some(1) && status.text.contains("stopped") { Ok(()) } else { Err(status.text) }
     })
@@ -256,7 +256,7 @@ async fn a_catalog_is_taken_away_and_nothing_of_the_stock_goes_with_it() {
     let frontend = FRONTEND + 1;
     site.runs(&["up"], &[]).ended_with(0);
     site.get(frontend, "/buy?id=1").await.has_status(200);
-    awaits(Duration::from_secs(30), "catalogC has its share", async || {
+    wait_until(Duration::from_secs(30), "catalogC has its share", async || {
         let ready = site.get(2, "/readyz").await;
         if ready.integer("/detail/units_held") > 200 { Ok(()) } else { Err(ready.to_string()) }
     })
@@ -306,7 +306,7 @@ async fn after_the_documented_restore_all_units_can_be_sold_and_lost_data_raise_
     let pasted = Command::new("bash").args(["-c", command]).output().expect("bash can be run");
     assert!(pasted.status.success(), "{command}: {pasted:?}");
     can_sell_all(&site).await;
-    awaits(Duration::from_secs(10), "the alarm is over", async || {
+    wait_until(Duration::from_secs(10), "the alarm is over", async || {
         let status = site.runs(&["status"], &[]);
         if status.text.contains("ALARM") { Err(status.text) } else { Ok(()) }
     })

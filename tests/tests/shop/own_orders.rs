@@ -6,7 +6,7 @@ use reqwest::Method;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use std::time::Duration;
-use tests::{Cluster, Customer, awaits, seed};
+use tests::{Cluster, Customer, seed, wait_until};
 use uuid::Uuid;
 
 const AGREEMENT: Duration = Duration::from_secs(10);
@@ -53,7 +53,7 @@ async fn list_orders(customer: &Customer) -> Vec<Uuid> {
 
 /// Waits until these orders are listed. Orders taken by a dead replica may have to come from the catalogs.
 async fn wait_for_orders(customer: &Customer, wanted: &[Uuid]) {
-    awaits(AGREEMENT, "every order is listed, latest first", async || {
+    wait_until(AGREEMENT, "every order is listed, latest first", async || {
         let there = list_orders(customer).await;
         if there == wanted { Ok(()) } else { Err(format!("{there:?} instead of {wanted:?}")) }
     })

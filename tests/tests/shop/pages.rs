@@ -3,7 +3,7 @@
 
 use reqwest::Method;
 use std::time::Duration;
-use tests::{Answer, Cluster, Customer, awaits};
+use tests::{Answer, Cluster, Customer, wait_until};
 
 /// Time limit until both catalogs have units.
 const TIMEOUT: Duration = Duration::from_secs(10);
@@ -46,7 +46,7 @@ async fn a_guest_buys_by_forms_alone_while_a_replica_of_each_tier_is_dead() {
     let shop = Cluster::builder().carts(3).frontends(2).start().await;
     shop.connect_order_replicas(1).await;
     // Units of a dead catalog can't be sold, so the other one needs some.
-    awaits(TIMEOUT, "the other catalog holds some of book 1", async || {
+    wait_until(TIMEOUT, "the other catalog holds some of book 1", async || {
         let asked = shop.operator().as_replica(Method::GET, "catalogB", "/internal/items/1/holders");
         let holders = Answer::to(asked).await;
         if holders.json()["catalogB"].as_u64() > Some(0) { Ok(()) } else { Err(holders.text) }

@@ -1,6 +1,6 @@
 //! Both sides of a network partition write lists: each frontend reaches only the cart replicas of its side.
 
-use chaos::fault::{Link, Replica, Trouble};
+use chaos::fault::{Link, LinkFault, Replica};
 use chaos::proxy::Proxies;
 use cluster::Tier;
 use reqwest::Method;
@@ -9,7 +9,7 @@ use std::collections::BTreeSet;
 use std::fmt::Write as _;
 use std::fs;
 use std::time::Duration;
-use tests::{Answer, Cluster, Ports, awaits, new_list, shown};
+use tests::{Answer, Cluster, Ports, new_list, shown, wait_until};
 
 /// Time limit until replicas are equal again after a failure.
 const TIMEOUT: Duration = Duration::from_secs(10);
@@ -83,7 +83,7 @@ impl Parted {
     /// Waits until both frontends and all replicas show exactly these items.
     async fn all_show(&self, id: &str, wanted: &[&str]) {
         let wanted: BTreeSet<String> = wanted.iter().map(|&item| item.to_owned()).collect();
-        awaits(TIMEOUT, "all frontends and replicas show the same list", async || {
+        wait_until(TIMEOUT, "all frontends and replicas show the same list", async || {
             let mut seen = Vec::new();
             for frontend in self.shop.names(Tier::Frontend) {
                 let mut list = self.list(frontend, id).await;
@@ -104,7 +104,7 @@ impl Parted {
 }
 
 /// Separates one frontend and one cart replica from the others. Both sides write, and no write may be lost afterwards.
-async fn write_on_both_sides(trouble: Trouble) {
+async fn write_on_both_sides(trouble: LinkFault) {
     let parted = Parted::opens().await;
     let id = new_list(&parted.shop, "frontend").await;
     parted.puts("frontend", &id, &["momo", "emma"], None).await;
@@ -132,10 +132,10 @@ async fn write_on_both_sides(trouble: Trouble) {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_frontend_cut_off_with_one_replica_and_the_other_with_two_both_write_and_nothing_is_missing_after_it() {
-    write_on_both_sides(Trouble::Cut).await;
+    write_on_both_sides(LinkFault::Cut).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn both_sides_write_where_the_other_one_is_silent_instead_of_refusing() {
-    write_on_both_sides(Trouble::Blackhole).await;
+    write_on_both_sides(LinkFault::Blackhole).await;
 }

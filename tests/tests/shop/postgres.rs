@@ -4,7 +4,7 @@ use cluster::Tier;
 use pg_cluster::Cluster as Database;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::{Duration, Instant};
-use tests::{Cluster, Crowd, Ports, Process, awaits, bookend, new_list, seed};
+use tests::{Cluster, Crowd, Ports, Process, bookend, new_list, seed, wait_until};
 
 #[tokio::test]
 async fn every_unit_is_sold_once_and_no_order_is_missing_after_the_primary_is_lost() {
@@ -22,7 +22,7 @@ async fn every_unit_is_sold_once_and_no_order_is_missing_after_the_primary_is_lo
     }
 
     let items: Vec<u32> = stock.keys().copied().collect();
-    let crowd = Crowd::enters(&shop, 24, &[&[1; 100][..], &items].concat());
+    let crowd = Crowd::start(&shop, 24, &[&[1; 100][..], &items].concat());
     crowd.buys(200).await;
     database.fail_over().await.expect("the standby takes over");
     let promoted = Instant::now();
@@ -33,7 +33,7 @@ async fn every_unit_is_sold_once_and_no_order_is_missing_after_the_primary_is_lo
     crowd.buys(100).await;
     shop.launch("catalogA");
     shop.is_ready("catalogA").await;
-    let ledger = crowd.goes_home().await;
+    let ledger = crowd.stop().await;
 
     assert_replica_with_files_is_refused(&shop).await;
 
@@ -67,7 +67,7 @@ async fn assert_replica_with_files_is_refused(shop: &Cluster) {
     let mut command = bookend().tier_command(Tier::Cart);
     command.args(["serve", "--name", "cartC"]).env("DATA_DIR", &data).env("ENV_CFG", wrong);
     let mut replica = Process::of(&mut command).expect("started");
-    awaits(Duration::from_secs(20), "the replica says why it is not ready", async || {
+    wait_until(Duration::from_secs(20), "the replica says why it is not ready", async || {
         let answer =
             shop.request(reqwest::Method::GET, "cartC", "/readyz").send().await.map_err(|error| error.to_string())?;
         let (status, text) = (answer.status(), answer.text().await.unwrap_or_default());

@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 use tests::desk::{at_desk, sends_file, sends_from, with_file};
 use tests::endpoints::{Endpoint, endpoints};
-use tests::{Answer, Cluster, Customer, awaits, hidden, seed};
+use tests::{Answer, Cluster, Customer, hidden, seed, wait_until};
 use uuid::Uuid;
 
 const KNOWN: Duration = Duration::from_secs(10);
@@ -151,7 +151,7 @@ async fn the_desk_shows_nothing_of_a_member_their_list_and_their_cart_and_of_an_
     let order = format!("/desk/orders/{number}");
     sends_from(&ann, &order, &order, &[("to", "packed")]).await.has_status(303);
     sends_from(&ann, "/desk/books/1", "/desk/books/1", &[("what", "price"), ("value", "9.50")]).await.has_status(303);
-    awaits(KNOWN, "the order is in the record", async || {
+    wait_until(KNOWN, "the order is in the record", async || {
         let record = ann.opens("/desk/changes").await;
         if record.text.contains(&format!("Order {} is packed", domain::OrderNumber(number).short())) {
             Ok(())
@@ -359,7 +359,7 @@ async fn nobody_reads_changes_or_buys_the_cart_of_another_nor_sees_what_they_bou
     let (hers, eves) = (buys(&zerlina.browser).await, buys(&eve).await);
     assert_ne!(hers, eves, "the same key of two buyers are two orders");
     for path in ["/orders", "/api/v1/orders"] {
-        awaits(KNOWN, "each sees their own", async || {
+        wait_until(KNOWN, "each sees their own", async || {
             let (one, other) = (zerlina.browser.get(path).await, eve.get(path).await);
             if one.text.contains(&hers) && other.text.contains(&eves) { Ok(()) } else { Err(format!("{one} {other}")) }
         })

@@ -4,7 +4,7 @@ use serde_json::Value;
 use std::time::Duration;
 use tests::desk::sends_from;
 use tests::service::{Service, ada, files_with, orders};
-use tests::{Cluster, awaits};
+use tests::{Cluster, wait_until};
 
 const KNOWN: Duration = Duration::from_secs(10);
 
@@ -12,7 +12,7 @@ const KNOWN: Duration = Duration::from_secs(10);
 async fn is_shown(shop: &Cluster, order: &str, customer: &Value, replica: &str) {
     let other = if replica == "orderA" { "orderB" } else { "orderA" };
     shop.kill(other).await;
-    awaits(KNOWN, &format!("{replica} knows: {customer}"), async || {
+    wait_until(KNOWN, &format!("{replica} knows: {customer}"), async || {
         let answer = shop.customer().get(&format!("/api/v1/orders/{order}")).await;
         if answer.status == 200 && answer.json()["customer"] == *customer { Ok(()) } else { Err(answer.to_string()) }
     })

@@ -4,7 +4,7 @@ use cluster::Tier;
 use serde_json::{Value, json};
 use std::path::PathBuf;
 use std::time::Duration;
-use tests::{Cluster, awaits, seed};
+use tests::{Cluster, seed, wait_until};
 
 /// Time limit until a change is found, on a busy machine with debug builds.
 const TIMEOUT: Duration = Duration::from_secs(10);
@@ -36,7 +36,7 @@ fn ids(found: &Value, list: &str) -> Vec<u64> {
 
 /// Waits until this catalog finds exactly these books.
 async fn wait_for_results(shop: &Cluster, catalog: &str, wanted: Value, books: &[u64]) {
-    awaits(TIMEOUT, &format!("{catalog} finds {books:?} for {wanted}"), async || {
+    wait_until(TIMEOUT, &format!("{catalog} finds {books:?} for {wanted}"), async || {
         let found = ids(&asked(shop, catalog, wanted.clone()).await?, "books");
         if found == books { Ok(()) } else { Err(format!("it finds {found:?}")) }
     })

@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 use tests::desk::sends_from;
 use tests::service::{Service, TASK_TIMEOUT, ada, files_with, orders, until_status};
-use tests::{Answer, awaits};
+use tests::{Answer, wait_until};
 
 /// Sends a form of an order's page, without a session.
 async fn by_link(service: &Service, path: &str, item: &str) -> Answer {
@@ -103,9 +103,10 @@ async fn an_unconfirmed_mail_is_repeated_with_its_id_after_all_crashed_and_a_ref
     service.shop.opens().await;
     orders(&service.shop.customer(), "unknown@example.org").await;
     service.shows("/desk/today", "Orders whose e-mail address was refused").await;
-    let repeated =
-        awaits(TASK_TIMEOUT, "the repetition", async || service.smtp.mails().get(1).cloned().ok_or_else(String::new))
-            .await;
+    let repeated = wait_until(TASK_TIMEOUT, "the repetition", async || {
+        service.smtp.mails().get(1).cloned().ok_or_else(String::new)
+    })
+    .await;
     assert_eq!(repeated.id, first.id);
     assert!(files_with(service.shop.paths().root(), "unknown@").is_empty(), "a log has the address");
 }
@@ -175,8 +176,10 @@ async fn a_member_resets_the_password_exports_the_account_and_leaves_no_trace() 
     let traces = || {
         ["countess", "lovelace", "rechenweg"].iter().flat_map(|text| files_with(root, text)).collect::<BTreeSet<_>>()
     };
-    awaits(TASK_TIMEOUT, "no trace", async || traces().first().map_or(Ok(()), |file| Err(file.display().to_string())))
-        .await;
+    wait_until(TASK_TIMEOUT, "no trace", async || {
+        traces().first().map_or(Ok(()), |file| Err(file.display().to_string()))
+    })
+    .await;
     if shop.roster().store().is_none() {
         for name in ["cartA", "cartB", "cartC", "orderA", "orderB", "catalogA", "catalogB"] {
             let to = root.join(format!("backup-{name}"));

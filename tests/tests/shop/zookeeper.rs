@@ -12,7 +12,7 @@ use std::process::Stdio;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::time::Duration;
-use tests::{Answer, Cluster, Process, ZooKeeper, awaits, bookend, new_list, shown};
+use tests::{Answer, Cluster, Process, ZooKeeper, bookend, new_list, shown, wait_until};
 use tokio::task::JoinSet;
 
 /// Time limit until replicas have current data from ZooKeeper. It is more than the longest pause between two attempts to
@@ -53,7 +53,7 @@ impl Load {
     /// Waits until `MIN_REQUESTS` more requests have succeeded. A writer ends if a request fails.
     async fn wait_for_requests(&mut self) {
         let before = self.answered.load(Ordering::Relaxed);
-        awaits(TIMEOUT, "requests are answered", async || {
+        wait_until(TIMEOUT, "requests are answered", async || {
             if let Some(ended) = self.writers.try_join_next() {
                 panic!("a writer stopped: {ended:?}");
             }
@@ -70,7 +70,7 @@ impl Load {
         while let Some(written) = self.writers.join_next().await {
             lists.extend(written.expect("no request failed"));
         }
-        awaits(TIMEOUT, "every replica has every item of every list", async || {
+        wait_until(TIMEOUT, "every replica has every item of every list", async || {
             for (id, items) in &lists {
                 for cart in CARTS {
                     let request = self.shop.operator().request(Method::GET, cart, &format!("/objects/list/{id}"));
@@ -113,7 +113,7 @@ async fn write_lists(shop: Arc<Cluster>, answered: Arc<AtomicUsize>, over: Arc<A
 
 /// Waits until this replica has exactly these members from ZooKeeper, and reports whether its list is fresh.
 async fn wait_for_members(shop: &Cluster, at: &str, fresh: bool, present: &[&str]) {
-    awaits(MEMBERSHIP_TIMEOUT, &format!("{at} hears of {present:?}, fresh: {fresh}"), async || {
+    wait_until(MEMBERSHIP_TIMEOUT, &format!("{at} hears of {present:?}, fresh: {fresh}"), async || {
         let detail = shop.get(at, "/readyz").await.json()["detail"].clone();
         let wanted = detail["present"] == json!(present) && detail["present_fresh"] == json!(fresh);
         if wanted && detail["present_by"] == "zoo_keeper" { Ok(()) } else { Err(detail.to_string()) }
@@ -200,7 +200,7 @@ async fn cart_replicas_that_only_zookeeper_knows_get_their_share_and_are_asked()
             answer.map_err(|error| error.to_string())?.json().await.map_err(|error| error.to_string())?;
         Ok::<_, String>(state["detail"].clone())
     };
-    awaits(MEMBERSHIP_TIMEOUT, "cartE has its share, and both are asked", async || {
+    wait_until(MEMBERSHIP_TIMEOUT, "cartE has its share, and both are asked", async || {
         let own = detail(format!("http://{address}")).await?;
         let has_share = own["whole"] == true && own["objects"].as_u64() > Some(0);
         let carts = detail(shop.url("frontend")).await?["carts"].clone();

@@ -12,7 +12,7 @@ use stock::command::Command;
 use stock::{Batch, Numbers, Op};
 
 /// The catalog's tables, for the writer.
-pub(crate) struct Catalog {
+pub(crate) struct CatalogTables {
     replica: ReplicaName,
     changes: ChangedBooks,
     /// Loaded with the first batch, and updated with each one.
@@ -27,17 +27,17 @@ struct Known {
     /// The highest known order number.
     highest: u64,
     /// Whether this actor has used an order number yet.
-    drawn: bool,
+    has_issued_number: bool,
 }
 
-impl Catalog {
+impl CatalogTables {
     /// Creates the tables of `replica`, which reports changed books to `changes`.
     pub(crate) fn new(replica: ReplicaName, changes: ChangedBooks, now_ms: fn() -> u64) -> Self {
         Self { replica, changes, known: None, now_ms }
     }
 }
 
-impl Stored for Catalog {
+impl Stored for CatalogTables {
     type Machine = Batch;
 
     fn load(
@@ -50,13 +50,13 @@ impl Stored for Catalog {
         let known = if let Some(known) = &self.known {
             known
         } else {
-            let (highest, drawn) = ledger::numbers(database, me, self.replica.letter())?;
+            let (highest, has_issued_number) = ledger::numbers(database, me, self.replica.letter())?;
             let incarnations = ledger::incarnations(database)?;
-            self.known.insert(Known { incarnations, highest, drawn })
+            self.known.insert(Known { incarnations, highest, has_issued_number })
         };
         let before = |(actor, replica): (&ActorId, &String)| *actor != me && replica == self.replica.as_str();
-        let reborn = !known.drawn && known.incarnations.iter().any(before);
-        let numbers = Numbers::new(self.replica.letter(), known.highest, reborn);
+        let may_have_unseen_numbers = !known.has_issued_number && known.incarnations.iter().any(before);
+        let numbers = Numbers::new(self.replica.letter(), known.highest, may_have_unseen_numbers);
         Batch::load(&Tables(database), me, numbers, (self.now_ms)(), commands, arrived)
     }
 
@@ -81,8 +81,9 @@ impl Stored for Catalog {
         known.incarnations.extend(batch.opened().iter().cloned());
         known.highest = known.highest.max(books.highest_number());
         let lane = Numbers::lane(self.replica.letter());
-        let drawn = |sale: &stock::KnownSale| sale.at.actor == me && sale.sale.number.0 % Numbers::LANES == lane;
-        known.drawn |= books.new_sales().any(drawn);
+        let is_issued_here =
+            |sale: &stock::KnownSale| sale.at.actor == me && sale.sale.number.0 % Numbers::LANES == lane;
+        known.has_issued_number |= books.new_sales().any(is_issued_here);
         self.changes.note(me, books.changed_books().filter(|book| book.exists()));
     }
 

@@ -23,7 +23,7 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 use stock::{Book, KnownSale, Reference};
 
-pub(crate) use machine::Catalog;
+pub(crate) use machine::CatalogTables;
 
 /// The tables, for the decisions of `stock`.
 struct Tables<'a>(&'a dyn Data);
@@ -70,7 +70,7 @@ pub(crate) const KIND: Kind = Kind {
         works_since: 2,
     }),
     own_table: "item",
-    whose: "identity",
+    identity_table: "identity",
 };
 
 /// The journal of a catalog.
@@ -79,7 +79,7 @@ pub(crate) const JOURNALLED: Journalled = Journalled {
     // Orders refer to the sales in this journal.
     evidence: Some(Tier::Order),
     // No customer waits for another catalog's copy.
-    pushes: Pushes { path: "/item/propagate", pace: Duration::from_millis(10) },
+    pushes: Pushes { path: "/item/propagate", min_interval: Duration::from_millis(10) },
 };
 
 #[cfg(test)]

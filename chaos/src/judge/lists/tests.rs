@@ -3,8 +3,8 @@
 use super::served::SERVED;
 use super::{OFF, PUT};
 use crate::closing::CartView;
-use crate::fault::{Caller, Fault, Link, Replica, Spell, Trouble};
-use crate::inject::{Deed, Outcome};
+use crate::fault::{Caller, Fault, Link, LinkFault, Replica, TimedFault};
+use crate::inject::{InjectedFault, Outcome};
 use crate::judge::Case;
 use crate::judge::testing::{Story, breaks, holds};
 use crate::lists::{ListAnswer, ListAsk, ListEntry, Put, Seen};
@@ -167,7 +167,7 @@ fn an_item_that_comes_back_is_found_out_unless_it_was_put_on_again_meanwhile() {
 /// Adds a fault that cuts customers off, so that missing answers break no promise.
 fn with_customers_cut_off(mut case: Case) -> Case {
     let links = vec![Link { from: Caller::Customers, to: Replica::Frontend }];
-    case.deeds = vec![done(Fault::Links { links, trouble: Trouble::Blackhole }, 0, 1_000)];
+    case.deeds = vec![done(Fault::Links { links, trouble: LinkFault::Blackhole }, 0, 1_000)];
     case
 }
 
@@ -212,8 +212,8 @@ fn what_nobody_put_is_found_out_at_the_end_and_when_it_is_shown() {
     breaks(&history.case_with(&["0-0"]), OFF, "0-0, which no writer added");
 }
 
-fn done(fault: Fault, from_ms: u64, to_ms: u64) -> Deed {
-    Deed { spell: Spell { fault, from_ms, to_ms }, result: Outcome::Done }
+fn done(fault: Fault, from_ms: u64, to_ms: u64) -> InjectedFault {
+    InjectedFault { spell: TimedFault { fault, from_ms, to_ms }, result: Outcome::Done }
 }
 
 #[test]
@@ -235,7 +235,7 @@ fn what_one_replica_alone_had_stored_may_go_with_its_data_and_what_two_had_may_n
 
 #[test]
 fn each_question_is_answered_while_one_replica_is_at_fault_and_each_write_while_two_are() {
-    let case = |ask: fn(&mut History), deeds: &[Deed]| {
+    let case = |ask: fn(&mut History), deeds: &[InjectedFault]| {
         let mut history = History::begins();
         for _ in 0..20 {
             history.puts(None, &["0-0"], 3);
@@ -249,10 +249,10 @@ fn each_question_is_answered_while_one_replica_is_at_fault_and_each_write_while_
     let reads: fn(&mut History) = |history| drop(history.reads());
     let puts: fn(&mut History) = |history| drop(history.puts(None, &["0-0"], 3));
     let paused = done(Fault::Pause(Replica::CartA), 1_000, 3_000);
-    let cut = Fault::Links { links: vec![Link::between(Replica::Frontend, Replica::CartB)], trouble: Trouble::Cut };
+    let cut = Fault::Links { links: vec![Link::between(Replica::Frontend, Replica::CartB)], trouble: LinkFault::Cut };
     let two = [paused.clone(), done(cut, 1_500, 3_000)];
     let away = Link { from: Caller::Customers, to: Replica::Frontend };
-    let away = [done(Fault::Links { links: vec![away], trouble: Trouble::Blackhole }, 1_500, 3_000)];
+    let away = [done(Fault::Links { links: vec![away], trouble: LinkFault::Blackhole }, 1_500, 3_000)];
     breaks(&case(reads, &[paused]), SERVED, "reading");
     holds(&case(reads, &two));
     breaks(&case(puts, &two), SERVED, "adding 0-0");

@@ -2,8 +2,8 @@
 
 use super::{ADDS_UP, OVER, SELLABLE};
 use crate::closing::Entry;
-use crate::fault::{Fault, Replica, Spell};
-use crate::inject::{Deed, Outcome};
+use crate::fault::{Fault, Replica, TimedFault};
+use crate::inject::{InjectedFault, Outcome};
 use crate::judge::Case;
 use crate::judge::testing::{SELLER, Story, breaks, holds};
 use crate::ledger::{Answer, Ask};
@@ -123,7 +123,7 @@ fn a_sale_that_was_lost_is_a_breach_unless_its_seller_lost_its_data_and_then_it_
     lose_sale(&mut case);
     breaks(&case, ADDS_UP, "has no sale, although no sale was lost");
     let fault = Fault::OldData { replica: Replica::CatalogA, age_ms: 1 };
-    case.deeds.push(Deed { spell: Spell { fault, from_ms: 0, to_ms: 0 }, result: Outcome::Done });
+    case.deeds.push(InjectedFault { spell: TimedFault { fault, from_ms: 0, to_ms: 0 }, result: Outcome::Done });
     // The actor is still in use, so it has lost nothing.
     breaks(&case, ADDS_UP, "has no sale, although no sale was lost");
     case.closing.catalogs[0].actor = ActorId::from_bits(9);

@@ -3,7 +3,7 @@
 //! In all cases only updates are missing: the view stays, no caller waits, and the connection is retried. `zookeeper.rs` tests
 //! a real server.
 
-use crate::server::PATIENCE;
+use crate::server::WAIT_TIMEOUT;
 use crate::tier::{self, CLUSTER, member, there};
 use membership::{Membership, Source, View};
 use std::io;
@@ -78,7 +78,7 @@ impl FakeServer {
                 ticks.tick().await;
             }
         };
-        timeout(PATIENCE, tried).await.expect("it is tried again in time");
+        timeout(WAIT_TIMEOUT, tried).await.expect("it is tried again in time");
     }
 }
 

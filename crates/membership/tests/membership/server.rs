@@ -7,7 +7,7 @@ use tokio::time::timeout;
 use zookeeper_client::Client;
 
 /// Timeout of the tests, much longer than needed on an idle machine.
-pub(crate) const PATIENCE: Duration = Duration::from_secs(40);
+pub(crate) const WAIT_TIMEOUT: Duration = Duration::from_secs(40);
 
 /// A session timeout that is short enough to expire within a test.
 pub(crate) const SESSION: Duration = Duration::from_secs(3);
@@ -16,7 +16,7 @@ pub(crate) const SESSION: Duration = Duration::from_secs(3);
 pub(crate) async fn stranger(zookeeper: &ZooKeeper) -> Client {
     let address = zookeeper.address();
     let connected = Client::connector().with_session_timeout(4 * SESSION).connect(&address);
-    timeout(PATIENCE, connected).await.expect("in time").expect("a session")
+    timeout(WAIT_TIMEOUT, connected).await.expect("in time").expect("a session")
 }
 
 /// Returns a port without a listener.

@@ -1,6 +1,6 @@
 //! The members of the tested tier, and functions that wait for their views.
 
-use crate::server::PATIENCE;
+use crate::server::WAIT_TIMEOUT;
 use cluster::{ClusterId, ReplicaName, Roster, Tier};
 use membership::{BootId, Membership, Settings, Timing, View};
 use std::path::Path;
@@ -73,6 +73,6 @@ pub(crate) async fn until_old(of: &Membership) -> View {
 /// Waits for a view that `wanted` accepts. `what` describes it in the error message.
 pub(crate) async fn until(views: &mut watch::Receiver<View>, what: &str, wanted: impl Fn(&View) -> bool) -> View {
     let found = async { views.wait_for(wanted).await.expect("the membership lives").clone() };
-    let found = timeout(PATIENCE, found).await.ok();
+    let found = timeout(WAIT_TIMEOUT, found).await.ok();
     found.unwrap_or_else(|| panic!("not {what} in time, but {:?}", *views.borrow()))
 }

@@ -3,7 +3,7 @@
 //! Each test has its own server. Without an installed ZooKeeper it is skipped, with a message on stderr. `liar.rs` tests fake
 //! servers.
 
-use crate::server::{self, PATIENCE, SESSION, stranger};
+use crate::server::{self, SESSION, WAIT_TIMEOUT, stranger};
 use crate::tier::{self, DIRECTORY, member, observer, there, until_old, until_there};
 use membership::{Membership, Source};
 use std::time::{Duration, Instant};
@@ -96,7 +96,7 @@ async fn a_member_registers_in_a_new_session_after_zookeeper_has_hung_too_long()
     until_there(&a, &["orderA 01", "orderB 02"]).await;
     until_there(&b, &["orderA 01", "orderB 02"]).await;
     let stranger = stranger(&zookeeper).await;
-    let again = timeout(PATIENCE, async {
+    let again = timeout(WAIT_TIMEOUT, async {
         // The old node may still exist until the server has noticed the end of its session.
         loop {
             match owner(&stranger).await {
@@ -147,7 +147,7 @@ async fn nodes_of_earlier_starts_are_ignored() {
             tokio::task::yield_now().await;
         }
     };
-    timeout(PATIENCE, gone).await.expect("the earlier session ends and deletes only its own nodes");
+    timeout(WAIT_TIMEOUT, gone).await.expect("the earlier session ends and deletes only its own nodes");
     assert_eq!(there(&a.view()), ["orderA 01"]);
     assert_eq!(there(&watching.view()), ["orderA 01"]);
 }
@@ -216,7 +216,7 @@ async fn a_deleted_node_and_directory_are_created_again() {
                 tokio::task::yield_now().await;
             }
         };
-        timeout(PATIENCE, back).await.expect("it is made again");
+        timeout(WAIT_TIMEOUT, back).await.expect("it is made again");
     }
     until_there(&a, &["orderA 01"]).await;
     let mut both = stranger.new_multi_writer();
@@ -228,7 +228,7 @@ async fn a_deleted_node_and_directory_are_created_again() {
             tokio::task::yield_now().await;
         }
     };
-    timeout(PATIENCE, back).await.expect("both are made again");
+    timeout(WAIT_TIMEOUT, back).await.expect("both are made again");
     until_there(&a, &["orderA 01"]).await;
 }
 

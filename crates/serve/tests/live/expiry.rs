@@ -1,6 +1,6 @@
 //! Tests requests that the network delivers after their caller has stopped waiting.
 
-use crate::stage::{PATIENCE, caller, listener, member, secrets, start};
+use crate::stage::{WAIT_TIMEOUT, caller, listener, member, secrets, start};
 use actix_web::web::{self, ServiceConfig};
 use serve::{CallError, Fleet, Insider, input};
 use std::time::Duration;
@@ -28,7 +28,7 @@ async fn network(listener: TcpListener, shop: std::net::SocketAddr, held: mpsc::
             let length = from.read(&mut first).await.unwrap();
             if first.starts_with(b"POST") {
                 held.send(first[..length].to_vec()).unwrap();
-                return sleep(PATIENCE).await;
+                return sleep(WAIT_TIMEOUT).await;
             }
             let mut to = TcpStream::connect(shop).await.unwrap();
             // A connection that stays open would carry the next POST past the check above.
@@ -43,7 +43,7 @@ async fn deliver(request: &[u8], shop: std::net::SocketAddr) -> String {
     let mut stream = TcpStream::connect(shop).await.unwrap();
     stream.write_all(request).await.unwrap();
     let mut answer = vec![0; 4096];
-    let length = timeout(PATIENCE, stream.read(&mut answer)).await.unwrap().unwrap();
+    let length = timeout(WAIT_TIMEOUT, stream.read(&mut answer)).await.unwrap().unwrap();
     String::from_utf8(answer[..length].to_vec()).unwrap()
 }
 
@@ -56,7 +56,7 @@ async fn a_request_that_arrives_after_the_timeout_of_its_caller_is_refused() {
     let relay = tokio::spawn(network(listener, shop.member.address(), holds));
     let (through, caller) = (member("catalogA", port), caller(&secrets));
     let fleet = Fleet::watch(caller.clone(), vec![through.clone()]);
-    assert!(fleet.until_ready(&through.name, PATIENCE).await);
+    assert!(fleet.until_ready(&through.name, WAIT_TIMEOUT).await);
 
     let outcome = caller.post::<_, u32>(&through, "/buy", &7, DEADLINE).await;
     assert!(matches!(outcome, Err(CallError::TimedOut { .. })), "{outcome:?}");
@@ -65,7 +65,7 @@ async fn a_request_that_arrives_after_the_timeout_of_its_caller_is_refused() {
     let answer = deliver(&request, shop.member.address()).await;
     assert!(answer.starts_with("HTTP/1.1 503") && answer.contains("expired"), "{answer}");
 
-    let outcome = tokio::spawn(async move { caller.post::<_, u32>(&through, "/buy", &7, PATIENCE).await });
+    let outcome = tokio::spawn(async move { caller.post::<_, u32>(&through, "/buy", &7, WAIT_TIMEOUT).await });
     let request = held.recv().await.unwrap();
     let answer = deliver(&request, shop.member.address()).await;
     assert!(answer.starts_with("HTTP/1.1 200"), "{answer}");

@@ -1,6 +1,6 @@
 //! Tests how [`Fleet`] tracks the state of replicas by probes and failed calls.
 
-use crate::stage::{PATIENCE, caller, free_port, listener, member, secrets, start};
+use crate::stage::{WAIT_TIMEOUT, caller, free_port, listener, member, secrets, start};
 use actix_web::web::ServiceConfig;
 use cluster::{Member, Secrets};
 use serde_json::{Value, json};
@@ -28,7 +28,7 @@ async fn wait_for_state(fleet: &Fleet, wanted: impl Fn(&State) -> bool) -> State
             tokio::task::yield_now().await;
         }
     };
-    timeout(PATIENCE, seen).await.unwrap()
+    timeout(WAIT_TIMEOUT, seen).await.unwrap()
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -37,7 +37,7 @@ async fn a_member_is_down_after_the_first_failed_call_and_ready_after_its_restar
     let shop = start(member("catalogA", 0), &secrets, no_routes);
     let replica = shop.member.clone();
     let fleet = watch(&secrets, &[&replica]);
-    assert!(fleet.until_ready(&replica.name, PATIENCE).await);
+    assert!(fleet.until_ready(&replica.name, WAIT_TIMEOUT).await);
     assert!(fleet.view()[0].rtt_us.is_some());
 
     shop.stop().await;
@@ -48,7 +48,7 @@ async fn a_member_is_down_after_the_first_failed_call_and_ready_after_its_restar
     assert!(!fleet.until_any_ready(Duration::from_millis(1)).await);
 
     let again = start(replica.clone(), &secrets, no_routes);
-    assert!(fleet.until_ready(&replica.name, PATIENCE).await);
+    assert!(fleet.until_ready(&replica.name, WAIT_TIMEOUT).await);
     assert_eq!(fleet.ready(), [replica]);
     again.stop().await;
 }
@@ -58,7 +58,7 @@ async fn a_refused_call_does_not_mark_its_replica_down() {
     let secrets = secrets();
     let shop = start(member("catalogA", 0), &secrets, no_routes);
     let fleet = watch(&secrets, &[&shop.member]);
-    assert!(fleet.until_any_ready(PATIENCE).await);
+    assert!(fleet.until_any_ready(WAIT_TIMEOUT).await);
     let refused = caller(&secrets).get::<Value>(&shop.member, "/nowhere", Duration::from_secs(5)).await.unwrap_err();
     fleet.failed(&shop.member.name, &refused);
     fleet.failed(&shop.member.name, &CallError::Busy { to: shop.member.name.clone() });
@@ -72,9 +72,9 @@ async fn a_member_that_is_alive_is_ready_again_after_one_probe() {
     let shop = start(member("catalogA", 0), &secrets, no_routes);
     let name = &shop.member.name;
     let fleet = watch(&secrets, &[&shop.member]);
-    assert!(fleet.until_ready(name, PATIENCE).await);
+    assert!(fleet.until_ready(name, WAIT_TIMEOUT).await);
     fleet.failed(name, &CallError::TimedOut { to: name.clone(), after_ms: 5 });
-    assert!(fleet.until_ready(name, PATIENCE).await);
+    assert!(fleet.until_ready(name, WAIT_TIMEOUT).await);
     shop.stop().await;
 }
 
@@ -91,7 +91,7 @@ async fn a_member_is_not_ready_with_a_reason_until_it_reports_that_it_is() {
     assert!(fleet.ready().is_empty());
 
     shop.readiness.release("catching-up");
-    assert!(fleet.until_any_ready(PATIENCE).await);
+    assert!(fleet.until_any_ready(WAIT_TIMEOUT).await);
     shop.stop().await;
 }
 
@@ -126,7 +126,7 @@ async fn ready_lists_all_members_and_starts_with_each_in_turn() {
     let shops = ["catalogA", "catalogB"].map(|name| start(member(name, 0), &secrets, no_routes));
     let fleet = watch(&secrets, &[&shops[0].member, &shops[1].member]);
     for shop in &shops {
-        assert!(fleet.until_ready(&shop.member.name, PATIENCE).await);
+        assert!(fleet.until_ready(&shop.member.name, WAIT_TIMEOUT).await);
     }
     let rounds: Vec<Vec<Member>> = (0..4).map(|_| fleet.ready()).collect();
     assert!(rounds.iter().all(|round| round.len() == 2));
@@ -144,13 +144,13 @@ async fn probes_end_when_the_last_handle_is_dropped() {
     let (listener, port) = listener().await;
     let fleet = watch(&secrets(), &[&member("catalogA", port)]);
     let second = fleet.clone();
-    let (mut probe, _) = timeout(PATIENCE, listener.accept()).await.unwrap().unwrap();
+    let (mut probe, _) = timeout(WAIT_TIMEOUT, listener.accept()).await.unwrap().unwrap();
     drop(fleet);
-    let (_later, _) = timeout(PATIENCE, listener.accept()).await.unwrap().unwrap();
+    let (_later, _) = timeout(WAIT_TIMEOUT, listener.accept()).await.unwrap().unwrap();
     drop(second);
     let mut request = Vec::new();
     // The end of the stream shows that the prober has closed the connection.
-    timeout(PATIENCE, probe.read_to_end(&mut request)).await.unwrap().unwrap();
+    timeout(WAIT_TIMEOUT, probe.read_to_end(&mut request)).await.unwrap().unwrap();
     assert!(String::from_utf8(request).unwrap().starts_with("GET /readyz "));
     // Probes that were running when the last handle was dropped may still connect. After them no connection may arrive.
     let connections = async { while listener.accept().await.is_ok() {} };

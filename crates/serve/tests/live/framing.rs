@@ -1,6 +1,6 @@
 //! Tests the end of responses for clients of HTTP/1.0.
 
-use crate::stage::{PATIENCE, member, secrets, start_within};
+use crate::stage::{WAIT_TIMEOUT, member, secrets, start_within};
 use actix_web::web::{self, Bytes, ServiceConfig};
 use actix_web::{Error, HttpResponse};
 use futures::stream;
@@ -22,7 +22,10 @@ async fn a_client_of_http_1_0_gets_no_chunks() {
     let mut stream = TcpStream::connect(shop.member.address()).await.unwrap();
     stream.write_all(b"GET /words HTTP/1.0\r\nConnection: keep-alive\r\n\r\n").await.unwrap();
     let mut response = String::new();
-    tokio::time::timeout(PATIENCE, stream.read_to_string(&mut response)).await.expect("the connection ends").unwrap();
+    tokio::time::timeout(WAIT_TIMEOUT, stream.read_to_string(&mut response))
+        .await
+        .expect("the connection ends")
+        .unwrap();
     let (head, body) = response.split_once("\r\n\r\n").expect("a head");
     assert_eq!(body, "one two");
     assert!(!head.contains("transfer-encoding") && !head.contains("keep-alive"), "{head}");

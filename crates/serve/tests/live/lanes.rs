@@ -1,6 +1,6 @@
 //! Tests [`BatchQueue`]: each request gets its own answer or an error, in few calls.
 
-use crate::stage::{PATIENCE, Running, caller, free_port, member, secrets, start};
+use crate::stage::{Running, WAIT_TIMEOUT, caller, free_port, member, secrets, start};
 use actix_web::web::{self, Data, ServiceConfig};
 use domain::Problem;
 use futures::future::join_all;
@@ -28,7 +28,7 @@ impl Squarer {
     }
 
     fn start(&self) -> (Running, BatchQueue<u64, u64>) {
-        self.start_with(BatchLimits { deadline: PATIENCE, ..BatchLimits::default() })
+        self.start_with(BatchLimits { deadline: WAIT_TIMEOUT, ..BatchLimits::default() })
     }
 
     fn start_with(&self, limits: BatchLimits) -> (Running, BatchQueue<u64, u64>) {
@@ -42,7 +42,7 @@ impl Squarer {
     }
 
     async fn batch_arrives(&self) {
-        timeout(PATIENCE, self.arrived.acquire()).await.unwrap().unwrap().forget();
+        timeout(WAIT_TIMEOUT, self.arrived.acquire()).await.unwrap().unwrap().forget();
     }
 
     fn batches(&self) -> Vec<Vec<u64>> {
@@ -102,7 +102,7 @@ async fn requests_that_wait_for_a_slot_are_sent_as_one_batch_in_order() {
     let mut rest = Box::pin(rest);
     assert!(futures::poll!(&mut rest).is_pending());
     squarer.open.add_permits(3);
-    assert_eq!(timeout(PATIENCE, rest).await.unwrap(), [9, 16, 25, 36, 49].map(Ok));
+    assert_eq!(timeout(WAIT_TIMEOUT, rest).await.unwrap(), [9, 16, 25, 36, 49].map(Ok));
     for (asked, square) in asked.into_iter().zip([1, 4]) {
         assert_eq!(asked.await.unwrap(), Ok(square));
     }
@@ -114,7 +114,7 @@ async fn requests_that_wait_for_a_slot_are_sent_as_one_batch_in_order() {
 async fn a_request_is_busy_at_once_if_the_queue_is_full() {
     let squarer = Squarer::new(0);
     let (running, batch_queue) =
-        squarer.start_with(BatchLimits { batch: 8, in_flight: 1, queue: 3, deadline: PATIENCE });
+        squarer.start_with(BatchLimits { batch: 8, in_flight: 1, queue: 3, deadline: WAIT_TIMEOUT });
     let first = tokio::spawn({
         let batch_queue = batch_queue.clone();
         async move { batch_queue.ask(1).await }
@@ -125,7 +125,7 @@ async fn a_request_is_busy_at_once_if_the_queue_is_full() {
     let busy = batch_queue.ask(5).await.unwrap_err();
     assert_eq!(busy, CallError::Busy { to: running.member.name.clone() });
     squarer.open.add_permits(2);
-    assert_eq!(timeout(PATIENCE, queued).await.unwrap(), [4, 9, 16].map(Ok));
+    assert_eq!(timeout(WAIT_TIMEOUT, queued).await.unwrap(), [4, 9, 16].map(Ok));
     assert_eq!(first.await.unwrap(), Ok(1));
     running.stop().await;
 }
@@ -135,7 +135,7 @@ async fn a_timeout_of_a_call_is_returned_to_all_its_callers() {
     let squarer = Squarer::new(0);
     let deadline = Duration::from_millis(100);
     let (running, batch_queue) = squarer.start_with(BatchLimits { deadline, ..BatchLimits::default() });
-    for answer in timeout(PATIENCE, join_all((1..=3).map(|number| batch_queue.ask(number)))).await.unwrap() {
+    for answer in timeout(WAIT_TIMEOUT, join_all((1..=3).map(|number| batch_queue.ask(number)))).await.unwrap() {
         assert_eq!(answer, Err(CallError::TimedOut { to: running.member.name.clone(), after_ms: 100 }));
     }
     squarer.open.add_permits(3);
@@ -146,7 +146,7 @@ async fn a_timeout_of_a_call_is_returned_to_all_its_callers() {
 async fn a_queued_request_is_not_sent_if_its_future_was_dropped() {
     let squarer = Squarer::new(0);
     let (running, batch_queue) =
-        squarer.start_with(BatchLimits { batch: 8, in_flight: 1, queue: 8, deadline: PATIENCE });
+        squarer.start_with(BatchLimits { batch: 8, in_flight: 1, queue: 8, deadline: WAIT_TIMEOUT });
     let mut first = Box::pin(batch_queue.ask(1));
     assert!(futures::poll!(&mut first).is_pending());
     squarer.batch_arrives().await;
@@ -156,7 +156,7 @@ async fn a_queued_request_is_not_sent_if_its_future_was_dropped() {
     assert!(futures::poll!(&mut third).is_pending());
     drop(gone);
     squarer.open.add_permits(2);
-    assert_eq!(timeout(PATIENCE, futures::future::join(first, third)).await.unwrap(), (Ok(1), Ok(9)));
+    assert_eq!(timeout(WAIT_TIMEOUT, futures::future::join(first, third)).await.unwrap(), (Ok(1), Ok(9)));
     assert_eq!(squarer.batches(), [[1], [3]]);
     running.stop().await;
 }
@@ -165,7 +165,7 @@ async fn a_queued_request_is_not_sent_if_its_future_was_dropped() {
 async fn an_error_of_a_call_is_returned_to_all_its_callers_and_the_queue_continues() {
     let squarer = Squarer::new(0);
     let (running, batch_queue) =
-        squarer.start_with(BatchLimits { in_flight: 1, deadline: PATIENCE, ..BatchLimits::default() });
+        squarer.start_with(BatchLimits { in_flight: 1, deadline: WAIT_TIMEOUT, ..BatchLimits::default() });
     // Requests that arrive while the slot is taken are one batch.
     let mut first = Box::pin(batch_queue.ask(1));
     assert!(futures::poll!(&mut first).is_pending());

@@ -9,7 +9,7 @@ use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::TcpStream;
 
 /// Longer than all timeouts of these servers, and much shorter than a slow body takes.
-const PATIENCE: Duration = Duration::from_secs(10);
+const WAIT_TIMEOUT: Duration = Duration::from_secs(10);
 /// The timeout for heads and bodies. actix-web reads its clock twice a second, so it may apply it half a second early.
 const LIMIT: Duration = Duration::from_millis(1200);
 
@@ -45,7 +45,7 @@ async fn send_slow_request(shop: &Running, head: &str, rest: &str) -> String {
     tokio::select! {
         () = read => (),
         () = send_slowly => (),
-        () = tokio::time::sleep(PATIENCE) => panic!("still open: {head:?}"),
+        () = tokio::time::sleep(WAIT_TIMEOUT) => panic!("still open: {head:?}"),
     }
     String::from_utf8(response).unwrap()
 }
@@ -103,7 +103,7 @@ async fn an_offered_upgrade_is_ignored_and_the_body_has_its_stated_length() {
         let head = format!("POST /length HTTP/1.1\r\nHost: x\r\n{upgrade}Content-Length: 4\r\n\r\nabcd");
         stream.write_all(head.as_bytes()).await.unwrap();
         let mut response = [0; 12];
-        tokio::time::timeout(PATIENCE, stream.read_exact(&mut response)).await.expect("an answer").unwrap();
+        tokio::time::timeout(WAIT_TIMEOUT, stream.read_exact(&mut response)).await.expect("an answer").unwrap();
         assert_eq!(&response, b"HTTP/1.1 200", "{upgrade:?}");
     }
     shop.stop().await;
@@ -116,12 +116,12 @@ async fn clients_that_send_slowly_after_a_first_request_cannot_use_up_all_connec
     let mut holders = Vec::new();
     let began = Instant::now();
     // Each client gets a response, and then starts another request that it never completes.
-    while holders.len() < 3 * MAX_CONNECTIONS && began.elapsed() < PATIENCE {
+    while holders.len() < 3 * MAX_CONNECTIONS && began.elapsed() < WAIT_TIMEOUT {
         let mut stream = TcpStream::connect(shop.member.address()).await.unwrap();
         stream.write_all(b"GET /healthz HTTP/1.1\r\nHost: x\r\n\r\n").await.unwrap();
         let mut response = vec![0; 4096];
         let read =
-            tokio::time::timeout(PATIENCE, stream.read(&mut response)).await.expect("the next one is answered too");
+            tokio::time::timeout(WAIT_TIMEOUT, stream.read(&mut response)).await.expect("the next one is answered too");
         assert!(read.unwrap() > 0);
         drop(stream.write_all(b"GET /healthz HTTP/1.1\r\nX-Slow: ").await);
         holders.push(stream);

@@ -10,7 +10,7 @@ use tokio::net::{TcpListener, TcpStream};
 use tokio::task::JoinHandle;
 
 /// Timeout of the tests, long enough for a busy machine.
-pub(crate) const PATIENCE: Duration = Duration::from_secs(20);
+pub(crate) const WAIT_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// The secrets of a new cluster.
 pub(crate) fn secrets() -> Secrets {
@@ -115,7 +115,7 @@ impl Running {
     /// Stops the server and waits for its end.
     pub(crate) async fn stop(self) {
         self.stopper.stop();
-        tokio::time::timeout(PATIENCE, self.ended).await.unwrap().unwrap().unwrap();
+        tokio::time::timeout(WAIT_TIMEOUT, self.ended).await.unwrap().unwrap().unwrap();
     }
 }
 
@@ -138,5 +138,5 @@ pub(crate) async fn refused(address: SocketAddr) {
             tokio::task::yield_now().await;
         }
     };
-    tokio::time::timeout(PATIENCE, refused).await.unwrap();
+    tokio::time::timeout(WAIT_TIMEOUT, refused).await.unwrap();
 }

@@ -1,6 +1,6 @@
 //! Tests errors at the start of a server, graceful shutdown, and the health endpoints.
 
-use crate::stage::{PATIENCE, bind, client, member, refused, secrets, start};
+use crate::stage::{WAIT_TIMEOUT, bind, client, member, refused, secrets, start};
 use actix_web::web::{self, Data, ServiceConfig};
 use serde_json::Value;
 use serve::ServeError;
@@ -39,7 +39,7 @@ async fn a_server_that_is_stopping_finishes_accepted_requests_and_accepts_no_oth
     let gate = Gate::closed();
     let shop = start(member("orderA", 0), &secrets(), gate.routes());
     let asked = tokio::spawn(client().get(shop.url("/slow")).send());
-    timeout(PATIENCE, gate.begun.acquire()).await.unwrap().unwrap().forget();
+    timeout(WAIT_TIMEOUT, gate.begun.acquire()).await.unwrap().unwrap().forget();
 
     shop.stopper.stop();
     refused(shop.member.address()).await;
@@ -47,9 +47,9 @@ async fn a_server_that_is_stopping_finishes_accepted_requests_and_accepts_no_oth
     assert!(!shop.ended.is_finished());
 
     gate.open.add_permits(1);
-    let answer = timeout(PATIENCE, asked).await.unwrap().unwrap().unwrap();
+    let answer = timeout(WAIT_TIMEOUT, asked).await.unwrap().unwrap().unwrap();
     assert_eq!(answer.text().await.unwrap(), "done");
-    timeout(PATIENCE, shop.ended).await.unwrap().unwrap().unwrap();
+    timeout(WAIT_TIMEOUT, shop.ended).await.unwrap().unwrap().unwrap();
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -57,13 +57,13 @@ async fn a_second_stop_signal_ends_a_server_at_once() {
     let gate = Gate::closed();
     let shop = start(member("orderA", 0), &secrets(), gate.routes());
     let asked = tokio::spawn(client().get(shop.url("/slow")).send());
-    timeout(PATIENCE, gate.begun.acquire()).await.unwrap().unwrap().forget();
+    timeout(WAIT_TIMEOUT, gate.begun.acquire()).await.unwrap().unwrap().forget();
 
     shop.stopper.stop();
     refused(shop.member.address()).await;
     shop.stopper.stop();
-    timeout(PATIENCE, shop.ended).await.unwrap().unwrap().unwrap();
-    assert!(timeout(PATIENCE, asked).await.unwrap().unwrap().is_err(), "its request was cut off");
+    timeout(WAIT_TIMEOUT, shop.ended).await.unwrap().unwrap().unwrap();
+    assert!(timeout(WAIT_TIMEOUT, asked).await.unwrap().unwrap().is_err(), "its request was cut off");
 }
 
 #[tokio::test(flavor = "multi_thread")]

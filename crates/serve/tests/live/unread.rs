@@ -1,6 +1,6 @@
 //! Tests clients that do not read their responses.
 
-use crate::stage::{PATIENCE, member, secrets, start_within};
+use crate::stage::{WAIT_TIMEOUT, member, secrets, start_within};
 use actix_web::web::{self, Bytes, ServiceConfig};
 use actix_web::{Error, HttpResponse};
 use futures::stream;
@@ -31,7 +31,8 @@ async fn send_get(stream: &mut TcpStream, path: &str) -> String {
 
 async fn read_part(stream: &mut TcpStream) -> String {
     let mut received = vec![0; 4096];
-    let read = tokio::time::timeout(PATIENCE, stream.read(&mut received)).await.expect("something is said").unwrap();
+    let read =
+        tokio::time::timeout(WAIT_TIMEOUT, stream.read(&mut received)).await.expect("something is said").unwrap();
     String::from_utf8(received[..read].to_vec()).unwrap()
 }
 
@@ -63,7 +64,7 @@ async fn a_connection_is_closed_if_the_client_does_not_read_but_not_if_the_strea
     assert!(send_get(&mut reader, "/events").await.starts_with("HTTP/1.1 200"));
     let mut idler = TcpStream::connect(shop.member.address()).await.unwrap();
     assert!(send_get(&mut idler, "/endless").await.starts_with("HTTP/1.1 200"));
-    tokio::time::timeout(PATIENCE, left.notified()).await.expect("the server stops writing");
+    tokio::time::timeout(WAIT_TIMEOUT, left.notified()).await.expect("the server stops writing");
     // This took longer than the limit, and the stream of events was idle all the time.
     speak.notify_one();
     while !read_part(&mut reader).await.contains("a word") {}

@@ -9,7 +9,7 @@ use journal::EntryWriter;
 impl Batch {
     /// Adds new books, and changes the fields of known ones. Counted units of a known book are returned, for a stock-take at the
     /// book's home.
-    pub(super) fn shelve(&mut self, books: Vec<NewBook>, pen: &mut EntryWriter<Op>) -> Shelved {
+    pub(super) fn shelve(&mut self, books: Vec<NewBook>, entry_writer: &mut EntryWriter<Op>) -> Shelved {
         let mut shelved = Shelved::default();
         for NewBook { id, mut fields, units, drawn, again } in books {
             let there = self.shelf.book(id).filter(|book| book.exists());
@@ -37,13 +37,13 @@ impl Batch {
             };
             shelved.changed += u64::from(known && !ops.is_empty());
             for op in ops {
-                self.write(pen, op);
+                self.write(entry_writer, op);
             }
             if !known {
                 shelved.added += 1;
                 let delta = i64::try_from(units.unwrap_or(0)).unwrap_or(i64::MAX);
                 let minted = self.shelf.adjust(id, delta, &opening_reference(id));
-                let opened = self.write_all(pen, minted);
+                let opened = self.write_all(entry_writer, minted);
                 debug_assert!(opened.is_ok(), "a new book's units can be minted: {opened:?}");
             } else if let Some(units) = units
                 && !drawn

@@ -39,7 +39,7 @@ pub(super) async fn create(
     let (email, operator) = (email(&params)?, is_operator(&request).await?);
     if !operator {
         intent::reject_cross_site(&request).map_err(ClassicRefusal)?;
-        visitor::newcomer(&request, &shop).map_err(|why| ClassicRefusal(why.into()))?;
+        visitor::limit_new_objects(&request, &shop).map_err(|why| ClassicRefusal(why.into()))?;
     }
     let member = shop.accounts.sign_up(email.clone(), None).await.map_err(ClassicRefusal::from)?;
     let session = match visitor::session(&request, &shop.signer).filter(|_| !operator) {

@@ -36,7 +36,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .described(account::set_password)
             .example(r#"{"old":"correct horse","new":"battery staple"}"#),
         at("/orders")
-            .everyday()
+            .log_only_failures()
             .read(orders::list)
             .described(docs::orders::list)
             .post(orders::create)
@@ -50,8 +50,8 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
 fn carts_and_lists() -> [Endpoint; 7] {
     [
         at("/cart").read(cart::show).described(docs::cart::show),
-        at("/cart/checkout").everyday().post(cart::check_out).described(docs::cart::check_out),
-        at("/cart/items").everyday()
+        at("/cart/checkout").log_only_failures().post(cart::check_out).described(docs::cart::check_out),
+        at("/cart/items").log_only_failures()
             .post(cart::add)
             .described(docs::cart::add)
             .example(r#"{"item":4294967000,"quantity":1}"#),

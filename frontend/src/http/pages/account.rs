@@ -1,7 +1,7 @@
 //! `/account`: the signed-in member, password changes and signing out. Guests are redirected to the sign-in page.
 
 use super::failure::PageRefusal;
-use super::form::{self, admitted};
+use super::form::{self, verify_form_session};
 use super::sign_in::{Error, said};
 use super::{Frame, own_page, see_other};
 use crate::session::visitor;
@@ -106,7 +106,7 @@ pub(super) async fn sign_out(
     Form(out): Form<Out>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    let session = admitted(&shop, &request, out.token.as_deref(), "/account")?;
+    let session = verify_form_session(&shop, &request, out.token.as_deref(), "/account")?;
     let to = see_other("/sign-in?out=1");
     if session.member().is_none() {
         return Ok(to);
@@ -119,7 +119,7 @@ pub(super) async fn set_password(
     Form(given): Form<Passwords>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    let session = admitted(&shop, &request, given.token.as_deref(), "/account")?;
+    let session = verify_form_session(&shop, &request, given.token.as_deref(), "/account")?;
     let Some(member) = session.member().copied() else {
         return Ok(see_other("/sign-in?next=%2Faccount"));
     };

@@ -2,7 +2,7 @@
 
 use super::dialog::{Choices, Dialog, Input};
 use super::failure::PageRefusal;
-use super::form::admitted;
+use super::form::verify_form_session;
 use super::sign_in::{Error, said};
 use super::{not_kept, see_other, status_of};
 use crate::session::{Session, visitor};
@@ -72,7 +72,7 @@ pub(super) async fn delete(
     Form(sent): Form<Sent>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    let session = admitted(&shop, &request, sent.token.as_deref(), "/account")?;
+    let session = verify_form_session(&shop, &request, sent.token.as_deref(), "/account")?;
     let Some(member) = session.member() else { return Ok(to_sign_in()) };
     let (say, form) = (visitor::say(&request), delete_form(&shop, &request, &session));
     if let Err(why) = shop.accounts.confirm(member, sent.password.try_into().ok(), visitor::address(&request)).await {

@@ -6,7 +6,7 @@
 use super::card::{Card, cover_href};
 use super::edition::{self, Fact, Property};
 use super::failure::{PageRefusal, Retry, RetrySafety, of_purchase};
-use super::form::{Visit, admitted, signed_out};
+use super::form::{Visit, signed_out, verify_form_session};
 use super::live::Offer;
 use super::price::NewPrice;
 use super::{Frame, TopicLink, number, page, see_other};
@@ -134,7 +134,7 @@ pub(super) async fn buy(
 ) -> Result<HttpResponse, PageRefusal> {
     let item = number(&id)?;
     let Form(order) = form;
-    let mut session = admitted(&shop, &request, order.token.as_deref(), &format!("/books/{item}"))?;
+    let mut session = verify_form_session(&shop, &request, order.token.as_deref(), &format!("/books/{item}"))?;
     if !shop.accounts.session_is_valid_or_unknown(session.member()).await {
         return Ok(signed_out(&shop, &request, session, &format!("/books/{item}")));
     }

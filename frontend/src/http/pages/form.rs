@@ -49,7 +49,7 @@ pub(super) fn signed_out(shop: &Shop, request: &HttpRequest, session: Session, n
 ///
 /// # Errors
 /// 403 for a request from another site, and for a form that does not belong to this session.
-pub(super) fn admitted(
+pub(super) fn verify_form_session(
     shop: &Shop,
     request: &HttpRequest,
     token: Option<&str>,
@@ -61,10 +61,10 @@ pub(super) fn admitted(
     })
 }
 
-/// Like [`admitted`], for a form of a list, or of all lists if `list` is empty.
+/// Like [`verify_form_session`], for a form of a list, or of all lists if `list` is empty.
 ///
 /// # Errors
-/// As [`admitted`], with texts about lists.
+/// As [`verify_form_session`], with texts about lists.
 pub(super) fn admitted_to_list(
     shop: &Shop,
     request: &HttpRequest,
@@ -84,17 +84,17 @@ fn meant(shop: &Shop, request: &HttpRequest, token: Option<&str>, kind: &str) ->
     })
 }
 
-/// Like [`admitted`], for data that only its user may see or change: see [`visitor::owner`].
+/// Like [`verify_form_session`], for data that only its user may see or change: see [`visitor::owner`].
 ///
 /// # Errors
-/// As [`admitted`].
+/// As [`verify_form_session`].
 pub(super) async fn owner(
     shop: &Shop,
     request: &HttpRequest,
     token: Option<&str>,
     page: &str,
 ) -> Result<Session, PageRefusal> {
-    let session = admitted(shop, request, token, page)?;
+    let session = verify_form_session(shop, request, token, page)?;
     Ok(visitor::owner(request, shop).await.unwrap_or(session))
 }
 

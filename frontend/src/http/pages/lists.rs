@@ -155,7 +155,7 @@ async fn make(shop: &Shop, request: &HttpRequest, session: &Session, sent: &Sent
         edits.push(add(shop, &session.seen, what, "").await?);
     }
     let id = Uuid::new_v4();
-    shop.lists.make(id, || visitor::newcomer(request, shop)).await?;
+    shop.lists.make(id, || visitor::limit_new_objects(request, shop)).await?;
     shop.lists.edit(id, &edits).await?;
     Ok(format!("/lists/{id}"))
 }

@@ -2,7 +2,7 @@
 
 use super::dialog::{Dialog, Input};
 use super::failure::PageRefusal;
-use super::form::{Visit, admitted};
+use super::form::{Visit, verify_form_session};
 use super::sign_in::{Error, redirect_member, said};
 use crate::session::{Session, visitor};
 use crate::shop::Shop;
@@ -55,7 +55,7 @@ pub(super) async fn send_link(
     Form(sent): Form<Sent>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    let session = admitted(&shop, &request, sent.token.as_deref(), "/password")?;
+    let session = verify_form_session(&shop, &request, sent.token.as_deref(), "/password")?;
     let (say, settings, form) =
         (visitor::say(&request), shop.settings.current(), forgot_form(&shop, &request, &session, sent.email.clone()));
     if settings.sender().is_none() {
@@ -111,7 +111,7 @@ pub(super) async fn reset(
     Form(sent): Form<Sent>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    let session = admitted(&shop, &request, sent.token.as_deref(), "/password")?;
+    let session = verify_form_session(&shop, &request, sent.token.as_deref(), "/password")?;
     let (say, form) = (visitor::say(&request), reset_form(&shop, &request, &session));
     let Ok(password) = Password::try_from(sent.password) else {
         return Ok(form.refuse(StatusCode::UNPROCESSABLE_ENTITY, Error::of("password", say.accounts.short)));

@@ -2,7 +2,7 @@
 //! guest's cart in the member's cart.
 
 use super::failure::PageRefusal;
-use super::form::{LocalPath, Visit, admitted};
+use super::form::{LocalPath, Visit, verify_form_session};
 use super::{Frame, own_page, see_other, status_of};
 use crate::http::static_files::STORE_SCRIPT_HREF;
 use crate::session::Session;
@@ -104,7 +104,7 @@ pub(super) async fn sign_in(
     Form(given): Form<Given>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    let session = admitted(&shop, &request, given.token.as_deref(), "/sign-in")?;
+    let session = verify_form_session(&shop, &request, given.token.as_deref(), "/sign-in")?;
     let credentials = match credentials(visitor::say(&request), &given) {
         Ok(credentials) => credentials,
         Err(errors) => {
@@ -123,14 +123,14 @@ pub(super) async fn sign_up(
     Form(given): Form<Given>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    let session = admitted(&shop, &request, given.token.as_deref(), "/sign-up")?;
+    let session = verify_form_session(&shop, &request, given.token.as_deref(), "/sign-up")?;
     let Credentials { email, password } = match credentials(visitor::say(&request), &given) {
         Ok(credentials) => credentials,
         Err(errors) => {
             return Ok(again(&shop, &request, &session, true, &given, (StatusCode::UNPROCESSABLE_ENTITY, errors)));
         }
     };
-    if let Err(why) = visitor::newcomer(&request, &shop) {
+    if let Err(why) = visitor::limit_new_objects(&request, &shop) {
         return refused(&shop, &request, &session, true, &given, why.into());
     }
     match shop.accounts.sign_up(email, Some(password)).await {

@@ -142,10 +142,12 @@ impl Carts {
                     let is_as_seen = self.is_as_seen(&basket, snapshot, seen).await;
                     purchase.compared(basket, is_as_seen)
                 }
-                Step::Look(order) => purchase.looked(self.checkout.load_and_remember_order(order, seen).await),
+                Step::LoadOrder(order) => {
+                    purchase.handle_loaded_order(self.checkout.load_and_remember_order(order, seen).await)
+                }
                 Step::Buy(order, basket) => {
                     let asked = domain::order::Purchase::new(order, buyer.clone(), basket);
-                    purchase.handle_result(self.checkout.buy_with_id(asked, recipient.as_ref(), seen).await)
+                    purchase.handle_purchase_result(self.checkout.buy_with_id(asked, recipient.as_ref(), seen).await)
                 }
                 Step::Settle(slot, receipt) => {
                     self.settle(&cart, written.take(), &slot, &receipt).await;

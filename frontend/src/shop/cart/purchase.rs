@@ -46,7 +46,7 @@ pub(super) enum Step {
     /// Compare the basket with what the customer saw, and call [`CartCheckout::compared`].
     Compare(Basket),
     /// Look up an order.
-    Look(OrderId),
+    LoadOrder(OrderId),
     /// Buy the basket under this id.
     Buy(OrderId, Basket),
     /// Record in the cart that this order was made from it. Continue even if that fails: the next checkout does it.
@@ -111,7 +111,7 @@ impl CartCheckout {
         let before = std::mem::replace(&mut self.next, self.cart_orders.next(cart));
         if let Some(asked) = self.cart_orders.asked_for(cart, &self.key).filter(|slot| slot.is_settled(cart)) {
             self.state = State::Showing;
-            return Ok((Step::Look(asked.order), false));
+            return Ok((Step::LoadOrder(asked.order), false));
         }
         let wanted = basket(cart);
         if let Ok(Some(basket)) = &wanted
@@ -125,14 +125,14 @@ impl CartCheckout {
         if let Some(attempt) = CartOrders::attempts(cart, &self.next).into_iter().find(|attempt| !is_wanted(attempt)) {
             let covered = covers(cart, &attempt.basket);
             self.state = State::Resolving { attempt, covered };
-            return Ok((Step::Look(self.next.order), false));
+            return Ok((Step::LoadOrder(self.next.order), false));
         }
         let basket = match wanted {
             Ok(Some(basket)) => basket,
             // Another checkout has bought the cart since the comparison.
             Ok(None) if self.seen.is_some() && before.is_settled(cart) => {
                 self.state = State::Showing;
-                return Ok((Step::Look(before.order), false));
+                return Ok((Step::LoadOrder(before.order), false));
             }
             Ok(None) => return Ok((stop(Stopped::Empty), false)),
             Err(why) => return Ok((stop(Stopped::TooMuch(why)), false)),
@@ -142,8 +142,8 @@ impl CartCheckout {
         Ok((Step::Buy(self.next.order, basket), true))
     }
 
-    /// Takes the result of [`Step::Look`].
-    pub(super) fn looked(&mut self, found: Result<Receipt, OrderLookupError>) -> Step {
+    /// Takes the result of [`Step::LoadOrder`].
+    pub(super) fn handle_loaded_order(&mut self, found: Result<Receipt, OrderLookupError>) -> Step {
         match (self.state.clone(), found) {
             (State::Showing, Ok(receipt)) => Step::Done(Ok(Box::new(receipt))),
             (_, Ok(receipt)) => self.settle(receipt),
@@ -165,15 +165,15 @@ impl CartCheckout {
         }
         // Another checkout may have bought what the customer saw.
         let begun = matches!(self.state, State::Comparing { begun: true });
-        if begun { Step::Look(self.next.order) } else { stop(Stopped::NotAsSeen) }
+        if begun { Step::LoadOrder(self.next.order) } else { stop(Stopped::NotAsSeen) }
     }
 
     /// Takes the result of [`Step::Buy`].
-    pub(super) fn handle_result(&mut self, outcome: Result<Receipt, PurchaseError>) -> Step {
+    pub(super) fn handle_purchase_result(&mut self, outcome: Result<Receipt, PurchaseError>) -> Step {
         let why = match outcome {
             Ok(receipt) => return self.settle(receipt),
             // Show the order that was made instead.
-            Err(PurchaseError::Refused(Refused::OtherBasket { order })) => return Step::Look(order),
+            Err(PurchaseError::Refused(Refused::OtherBasket { order })) => return Step::LoadOrder(order),
             Err(why) => why,
         };
         match self.state.clone() {

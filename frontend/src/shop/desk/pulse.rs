@@ -30,7 +30,7 @@ impl Counts {
 
 /// The counters of this frontend for each of the last seconds.
 #[derive(Debug, Default)]
-pub struct Pulse(Mutex<Beats>);
+pub struct RecentCounters(Mutex<Beats>);
 
 #[derive(Debug, Default)]
 struct Beats {
@@ -38,7 +38,7 @@ struct Beats {
     beats: VecDeque<Counts>,
 }
 
-impl Pulse {
+impl RecentCounters {
     /// Records the current counters. Called once a second.
     pub fn beat(&self, now: Counts) {
         let mut inner = self.0.lock().unwrap_or_else(PoisonError::into_inner);
@@ -62,7 +62,7 @@ mod tests {
 
     #[test]
     fn each_second_has_its_own_counts_and_only_the_last_minute_is_kept() {
-        let pulse = Pulse::default();
+        let pulse = RecentCounters::default();
         for second in 0..100 {
             pulse.beat(Counts { buys: second * 3, hits: second * 10, misses: second });
         }

@@ -11,7 +11,7 @@ use serve::CallError;
 use std::time::Duration;
 
 /// Timeout of one catalog for sending or storing a picture.
-const DEADLINE: Duration = Duration::from_secs(2);
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(2);
 
 impl Catalogs {
     /// Returns the bytes of a cover; `None` if two catalogs, or the only one that answers, do not have them.
@@ -20,7 +20,8 @@ impl Catalogs {
     /// [`CatalogsError`].
     pub async fn cover(&self, hash: Hash) -> Result<Option<Vec<u8>>, CatalogsError> {
         let ask = |member: Member| async move {
-            match self.replicas.caller().get_bytes(&member, &format!("/internal/covers/{hash}"), DEADLINE).await {
+            match self.replicas.caller().get_bytes(&member, &format!("/internal/covers/{hash}"), REQUEST_TIMEOUT).await
+            {
                 Ok(bytes) => Ok(CatalogAnswer::Answer(Some(bytes))),
                 // The catalog may know of a new cover and not have copied it yet.
                 Err(CallError::Refused { problem, .. }) if problem.status == 404 => Ok(CatalogAnswer::Perhaps(None)),
@@ -36,8 +37,9 @@ impl Catalogs {
     /// The catalog's refusal, or 503.
     pub async fn set_cover(&self, item: ItemId, picture: Bytes, by: &OperatorName) -> Result<ItemState, Problem> {
         let (caller, path) = (self.replicas.caller(), cover_path(item, by));
-        let put =
-            async |member: Member| caller.put_bytes::<Value>(&member, &path, picture.clone(), DEADLINE).await.map(drop);
+        let put = async |member: Member| {
+            caller.put_bytes::<Value>(&member, &path, picture.clone(), REQUEST_TIMEOUT).await.map(drop)
+        };
         self.change_at_home(item, true, put).await
     }
 
@@ -47,8 +49,10 @@ impl Catalogs {
     /// The catalog's refusal, or 503.
     pub async fn take_cover_away(&self, item: ItemId, by: &OperatorName) -> Result<ItemState, Problem> {
         let (caller, path) = (self.replicas.caller(), cover_path(item, by));
-        self.change_at_home(item, true, async |member| caller.delete::<Value>(&member, &path, DEADLINE).await.map(drop))
-            .await
+        self.change_at_home(item, true, async |member| {
+            caller.delete::<Value>(&member, &path, REQUEST_TIMEOUT).await.map(drop)
+        })
+        .await
     }
 }
 

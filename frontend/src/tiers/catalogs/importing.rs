@@ -12,7 +12,7 @@ use uuid::Uuid;
 use wire::import::{BEGUN, BadRow, ImportOptions, PART_BYTES, Status};
 
 /// Timeout of a catalog for storing a part of a file or reporting progress.
-const DEADLINE: Duration = Duration::from_secs(5);
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// A file that is being uploaded to a catalog.
 pub struct Sending<'a> {
@@ -33,7 +33,7 @@ impl Catalogs {
     pub async fn begin_upload(&self, wanted: &ImportOptions) -> Result<Sending<'_>, Problem> {
         let mut answer = Err(Problem::from(CatalogsError("none is ready".into())));
         for to in self.fleet().ready() {
-            match self.replicas.caller().post(&to, "/internal/imports", wanted, DEADLINE).await {
+            match self.replicas.caller().post(&to, "/internal/imports", wanted, REQUEST_TIMEOUT).await {
                 Ok(id) => return Ok(Sending { catalogs: self, to, id, sent: 0, rest: BytesMut::new() }),
                 Err(CallError::Refused { problem, .. }) if problem.status == 422 => return Err(*problem),
                 Err(error) => answer = Err(to_problem(error)),
@@ -65,7 +65,7 @@ impl Catalogs {
     pub async fn import_again(&self, catalog: &str, id: Uuid, wanted: &ImportOptions) -> Result<(), Problem> {
         let member = self.named(catalog)?;
         let path = format!("/internal/imports/{id}/again");
-        self.replicas.caller().post(member, &path, wanted, DEADLINE).await.map_err(to_problem)
+        self.replicas.caller().post(member, &path, wanted, REQUEST_TIMEOUT).await.map_err(to_problem)
     }
 
     /// Stops an import.
@@ -75,14 +75,15 @@ impl Catalogs {
     pub async fn cancel_import(&self, catalog: &str, id: Uuid) -> Result<(), Problem> {
         let member = self.named(catalog)?;
         let path = format!("/internal/imports/{id}/cancel");
-        self.replicas.caller().post(member, &path, &(), DEADLINE).await.map_err(to_problem)
+        self.replicas.caller().post(member, &path, &(), REQUEST_TIMEOUT).await.map_err(to_problem)
     }
 
     /// Returns the imports that the ready catalogs remember, each with the catalog's name, newest first.
     pub async fn imports(&self) -> Vec<(String, Status)> {
         let ready = self.fleet().ready();
         let asked = ready.iter().map(|member| async move {
-            let all: Result<Vec<Status>, _> = self.replicas.caller().get(member, "/internal/imports", DEADLINE).await;
+            let all: Result<Vec<Status>, _> =
+                self.replicas.caller().get(member, "/internal/imports", REQUEST_TIMEOUT).await;
             all.unwrap_or_default().into_iter().map(|status| (member.name.to_string(), status)).collect::<Vec<_>>()
         });
         let mut all: Vec<_> = futures::future::join_all(asked).await.into_iter().flatten().collect();
@@ -92,7 +93,7 @@ impl Catalogs {
 
     async fn ask_of_import<T: DeserializeOwned>(&self, catalog: &str, path: &str) -> Result<T, Problem> {
         let member = self.named(catalog)?;
-        self.replicas.caller().get(member, path, DEADLINE).await.map_err(to_problem)
+        self.replicas.caller().get(member, path, REQUEST_TIMEOUT).await.map_err(to_problem)
     }
 
     /// Returns the catalog with this name.
@@ -135,7 +136,7 @@ impl Sending<'_> {
             self.put(rest).await?;
         }
         let path = format!("/internal/imports/{}/begin", self.id);
-        begin_import(async || self.catalogs.replicas.caller().post(&self.to, &path, &(), DEADLINE).await).await
+        begin_import(async || self.catalogs.replicas.caller().post(&self.to, &path, &(), REQUEST_TIMEOUT).await).await
     }
 
     /// Cancels the upload.
@@ -150,10 +151,10 @@ impl Sending<'_> {
         let path = format!("/internal/imports/{}/parts?from={}", self.id, self.sent);
         let size = part.len() as u64;
         let caller = self.catalogs.replicas.caller();
-        let mut put: Result<(), CallError> = caller.put_bytes(&self.to, &path, part.clone(), DEADLINE).await;
+        let mut put: Result<(), CallError> = caller.put_bytes(&self.to, &path, part.clone(), REQUEST_TIMEOUT).await;
         if put.as_ref().is_err_and(CallError::worth_another_replica) {
             // Sending the same bytes at the same offset again is safe.
-            put = caller.put_bytes(&self.to, &path, part, DEADLINE).await;
+            put = caller.put_bytes(&self.to, &path, part, REQUEST_TIMEOUT).await;
         }
         put.map_err(to_problem)?;
         self.sent += size;

@@ -9,7 +9,7 @@ use serve::CallError;
 use std::time::Duration;
 
 /// Timeout of one catalog for a part of the record.
-const DEADLINE: Duration = Duration::from_secs(2);
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(2);
 
 impl Catalogs {
     /// Returns at most `limit` changes before `before`, newest first: those of one book, or all that are listed. A catalog
@@ -25,7 +25,7 @@ impl Catalogs {
     ) -> Result<Vec<Change>, CatalogsError> {
         let asked = &json!({"item": item, "before": before, "limit": limit});
         let ask = |member: Member| async move {
-            let told = self.replicas.caller().post(&member, "/internal/changes/read", asked, DEADLINE).await;
+            let told = self.replicas.caller().post(&member, "/internal/changes/read", asked, REQUEST_TIMEOUT).await;
             told.map(CatalogAnswer::Answer)
         };
         self.first_answer(ask).await
@@ -40,7 +40,8 @@ impl Catalogs {
         let note = json!({"cause": cause, "item": item, "text": text});
         let mut answer = Err(Problem::from(CatalogsError(self.fleet().summary())));
         for member in self.fleet().ready() {
-            let noted: Result<(), _> = self.replicas.caller().post(&member, "/internal/changes", &note, DEADLINE).await;
+            let noted: Result<(), _> =
+                self.replicas.caller().post(&member, "/internal/changes", &note, REQUEST_TIMEOUT).await;
             answer = match noted {
                 Ok(()) => return Ok(()),
                 Err(CallError::Refused { problem, .. }) => Err(*problem),

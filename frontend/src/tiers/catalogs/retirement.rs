@@ -9,9 +9,9 @@ use std::time::Duration;
 use wire::retirement::{Done, RetirementRequest, Stranded, taker};
 
 /// Timeout of one call: the catalog asks all others first, and then works for two seconds.
-const DEADLINE: Duration = Duration::from_mins(1);
+const REQUEST_TIMEOUT: Duration = Duration::from_mins(1);
 /// Timeout for listing stranded units: the catalog asks the others for their actors.
-const STRANDED_DEADLINE: Duration = Duration::from_secs(10);
+const STRANDED_TIMEOUT: Duration = Duration::from_secs(10);
 
 impl Catalogs {
     /// Retires the catalog `name` for up to two seconds, or only reports what would be done. Returns the name of the catalog
@@ -31,7 +31,7 @@ impl Catalogs {
             by: by.clone(),
             actors: BTreeSet::new(),
         };
-        let done: Result<Done, _> = self.replicas.caller().post(at, "/internal/retire", &wanted, DEADLINE).await;
+        let done: Result<Done, _> = self.replicas.caller().post(at, "/internal/retire", &wanted, REQUEST_TIMEOUT).await;
         match done {
             Ok(done) => Ok((at.name.to_string(), done)),
             Err(CallError::Refused { problem, .. }) => Err(*problem),
@@ -53,11 +53,7 @@ impl Catalogs {
     /// 503 if no catalog answers.
     pub async fn stranded(&self) -> Result<Vec<Stranded>, Problem> {
         let ask = |member: Member| async move {
-            self.replicas
-                .caller()
-                .get(&member, "/internal/stranded", STRANDED_DEADLINE)
-                .await
-                .map(CatalogAnswer::Answer)
+            self.replicas.caller().get(&member, "/internal/stranded", STRANDED_TIMEOUT).await.map(CatalogAnswer::Answer)
         };
         Ok(self.first_answer(ask).await?)
     }

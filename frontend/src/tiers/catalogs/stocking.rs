@@ -13,7 +13,7 @@ use serve::CallError;
 use std::time::Duration;
 
 /// Timeout of a catalog, which may have to ask others.
-const DEADLINE: Duration = Duration::from_secs(5);
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// A book to add to the shop.
 #[derive(Clone, Debug, Serialize)]
@@ -47,7 +47,7 @@ impl Catalogs {
         let adjust = json!({"item": item, "delta": units, "reference": reference, "by": by});
         let caller = self.replicas.caller();
         self.change_at_home(item, key.is_none(), async |member| {
-            caller.post(&member, "/internal/adjust", &adjust, DEADLINE).await
+            caller.post(&member, "/internal/adjust", &adjust, REQUEST_TIMEOUT).await
         })
         .await
     }
@@ -60,8 +60,8 @@ impl Catalogs {
         self.put(item, &format!("/item/{item}"), &json!({"cost": price, "by": by})).await
     }
 
-    /// Sets the number of units of a book and returns the changed book. The catalog refuses if the book's home or a holder of
-    /// its units can't be reached, unless `force` is set.
+    /// Sets the number of units of a book and returns the changed book. The catalog refuses if any catalog replica can't be
+    /// reached, unless `force` is set.
     ///
     /// # Errors
     /// The catalog's refusal, or 503.
@@ -77,7 +77,7 @@ impl Catalogs {
 
     async fn put(&self, item: ItemId, path: &str, change: &Value) -> Result<ItemState, Problem> {
         let caller = self.replicas.caller();
-        let put = async |member| caller.put::<_, Value>(&member, path, change, DEADLINE).await.map(|_| ());
+        let put = async |member| caller.put::<_, Value>(&member, path, change, REQUEST_TIMEOUT).await.map(|_| ());
         self.change_at_home(item, true, put).await
     }
 
@@ -111,7 +111,8 @@ impl Catalogs {
         let at = self.ranked(*id).into_iter().next().ok_or_else(none)?;
         let fields = json!({"title": title, "topic": topic, "cost": price});
         let books = json!([{"id": id, "fields": fields, "units": units}]);
-        let shelved: Result<Value, _> = self.replicas.caller().post(&at, "/internal/import", &books, DEADLINE).await;
+        let shelved: Result<Value, _> =
+            self.replicas.caller().post(&at, "/internal/import", &books, REQUEST_TIMEOUT).await;
         shelved.map_err(|error| to_problem(&at, error))?;
         self.read_from(&at, *id).await
     }
@@ -119,10 +120,9 @@ impl Catalogs {
     /// Returns the book from the catalog that has just changed it, because others may not know the change yet.
     async fn read_from(&self, member: &Member, item: ItemId) -> Result<ItemState, Problem> {
         let read: Result<Vec<Option<ItemState>>, _> =
-            self.replicas.caller().post(member, "/internal/items/read", &[item], DEADLINE).await;
+            self.replicas.caller().post(member, "/internal/items/read", &[item], REQUEST_TIMEOUT).await;
         let unseen = |reason: String| {
-            let why =
-                "The change was saved, but the book can't be read now. A retry with the same Idempotency-Key is safe.";
+            let why = "The change was saved, but the book can't be read now. If the request had an Idempotency-Key, a retry with it is safe.";
             Problem::uncertain(503, "done-unseen", why).because(reason)
         };
         let state = read.map_err(|error| unseen(error.to_string()))?.into_iter().flatten().next();

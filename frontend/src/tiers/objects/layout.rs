@@ -9,9 +9,9 @@ use std::time::Duration;
 use wire::cart::{COPIES, Layout, LayoutChangeError, LayoutDiff, LayoutReport, Layouts};
 
 /// Timeout of a replica for reporting its layouts.
-const READ_DEADLINE: Duration = Duration::from_secs(1);
+const READ_TIMEOUT: Duration = Duration::from_secs(1);
 /// Timeout of a replica for storing a new layout.
-const DEADLINE: Duration = Duration::from_secs(5);
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(5);
 
 fn placement_of(layout: &Layout) -> Result<placement::Placement, Problem> {
     layout.placement().map_err(|error| Problem::invalid("layout", LayoutChangeError::from(error).to_string()))
@@ -31,7 +31,7 @@ impl Objects {
         let fleet = self.fleet();
         let members = fleet.members();
         let caller = self.replicas.caller();
-        let asked = members.iter().map(|member| caller.get::<LayoutReport>(member, "/layout", READ_DEADLINE));
+        let asked = members.iter().map(|member| caller.get::<LayoutReport>(member, "/layout", READ_TIMEOUT));
         let told = members.iter().zip(join_all(asked).await);
         let told = told.filter_map(|(member, stands)| Some((stands.ok()?.layouts, member.clone())));
         let none = || {
@@ -60,7 +60,8 @@ impl Objects {
     pub async fn lay_out(&self, difference: &LayoutDiff<'_>) -> Result<Layouts, Problem> {
         let (now, at) = self.latest().await?;
         let wanted = now.differing(difference).map_err(|error| Problem::invalid("layout", error.to_string()))?;
-        let stands: Result<LayoutReport, _> = self.replicas.caller().put(&at, "/layout", &wanted, DEADLINE).await;
+        let stands: Result<LayoutReport, _> =
+            self.replicas.caller().put(&at, "/layout", &wanted, REQUEST_TIMEOUT).await;
         match stands {
             Ok(stands) => Ok(stands.layouts),
             Err(CallError::Refused { problem, .. }) => Err(*problem),

@@ -15,7 +15,7 @@ use std::time::Duration;
 use wire::cart::{Epoch, Key, KeyPage, Layout, Layouts, Merge, Merged, Places, ReadReply, ReadRequest};
 
 /// Timeout of a request.
-const DEADLINE: Duration = Duration::from_millis(400);
+const REQUEST_TIMEOUT: Duration = Duration::from_millis(400);
 
 /// The cart replicas.
 pub struct Replicas {
@@ -97,7 +97,7 @@ fn names(names: &[String]) -> Vec<ReplicaName> {
 impl Connected {
     fn to(caller: &Caller, members: Vec<Member>) -> Self {
         // One call at a time makes batches larger. A call costs more than the objects in it.
-        let limits = BatchLimits { deadline: DEADLINE, in_flight: 1, ..BatchLimits::default() };
+        let limits = BatchLimits { deadline: REQUEST_TIMEOUT, in_flight: 1, ..BatchLimits::default() };
         let queues = |to: &Member| Queues {
             reads: BatchQueue::new(caller.clone(), to.clone(), "/internal/objects/read", limits),
             merges: BatchQueue::new(caller.clone(), to.clone(), "/internal/objects/merge", limits),
@@ -228,7 +228,7 @@ impl Replicas {
     pub(super) async fn listed(&self, path: &str) -> Option<Vec<Vec<Key>>> {
         let Connected { caller, fleet, .. } = &*self.connected();
         let asked = fleet.members().iter().map(async |member| {
-            let answer = caller.get::<KeyPage>(member, path, DEADLINE).await;
+            let answer = caller.get::<KeyPage>(member, path, REQUEST_TIMEOUT).await;
             answer
                 .inspect_err(|error| tracing::warn!(%error, "a cart replica did not list its keys"))
                 .ok()

@@ -5,7 +5,7 @@
 
 use super::{OrderLookupError, Orders, READ_TIMEOUT};
 use cluster::Member;
-use domain::order::{Latest, OrdersOf, Place, Receipt};
+use domain::order::{Latest, ListPosition, OrdersOf, Receipt};
 use futures::future::join_all;
 use serde::Serialize;
 use std::collections::BTreeMap;
@@ -16,7 +16,7 @@ pub struct OrdersPart {
     /// The orders.
     pub receipts: Vec<Receipt>,
     /// Where the next part begins; `None` at the end.
-    pub next: Option<Place>,
+    pub next: Option<ListPosition>,
     /// Whether an order replica did not answer, so that the latest orders may be missing.
     pub stale: bool,
 }
@@ -82,7 +82,7 @@ impl Orders {
 }
 
 /// Returns the newest `limit` orders of all pages, and where the next part begins.
-fn merged(pages: Vec<Vec<Receipt>>, limit: usize) -> (Vec<Receipt>, Option<Place>) {
+fn merged(pages: Vec<Vec<Receipt>>, limit: usize) -> (Vec<Receipt>, Option<ListPosition>) {
     let mut all = BTreeMap::<_, Receipt>::new();
     for receipt in pages.into_iter().flatten() {
         // Replicas may know different steps of an order, or different sales. The receipt with more steps wins, then the one
@@ -93,10 +93,10 @@ fn merged(pages: Vec<Vec<Receipt>>, limit: usize) -> (Vec<Receipt>, Option<Place
         }
     }
     let mut receipts: Vec<Receipt> = all.into_values().collect();
-    receipts.sort_by_key(|receipt| std::cmp::Reverse(Place::of(&receipt.order)));
+    receipts.sort_by_key(|receipt| std::cmp::Reverse(ListPosition::of(&receipt.order)));
     let more = receipts.len() > limit;
     receipts.truncate(limit);
-    let next = receipts.last().filter(|_| more).map(|last| Place::of(&last.order));
+    let next = receipts.last().filter(|_| more).map(|last| ListPosition::of(&last.order));
     (receipts, next)
 }
 
@@ -115,7 +115,7 @@ mod tests {
         let other = vec![receipt_of(3, 30, 1), receipt_of(2, 20, 2), receipt_of(1, 10, 2)];
         let (first, next) = merged(vec![one.clone(), other.clone()], 3);
         assert_eq!(numbers(&first), [(4, 1), (3, 1), (2, 2)]);
-        assert_eq!(next, Some(Place::of(&receipt_of(2, 20, 1).order)));
+        assert_eq!(next, Some(ListPosition::of(&receipt_of(2, 20, 1).order)));
         let (whole, next) = merged(vec![one, other], 4);
         assert_eq!((whole.len(), next), (4, None));
     }

@@ -1,6 +1,6 @@
 //! The search of a fake catalog, which compares every book.
 
-use super::{Mood, Replica, json};
+use super::{Replica, ReplicaBehaviour, json};
 use actix_web::HttpResponse;
 use actix_web::web::{Data, Json};
 use domain::{ItemState, Problem};
@@ -27,7 +27,7 @@ pub(super) async fn search(
     _: Insider,
     wanted: Json<SearchRequest>,
 ) -> Result<HttpResponse, Refusal> {
-    if replica.world.mood(&replica.name) == Mood::Builds {
+    if replica.world.behaviour(&replica.name) == ReplicaBehaviour::Builds {
         return Err(Refusal(Problem::definite(503, "search-building", "the search index is not ready")));
     }
     let ask = IndexRequest::try_from(&*wanted).map_err(Refusal)?;

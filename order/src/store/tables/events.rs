@@ -1,7 +1,7 @@
 //! The tables that follow from the events of orders: open tasks, used document numbers, and the days with events.
 
 use super::{latest, load};
-use domain::order::{Order, Place};
+use domain::order::{ListPosition, Order};
 use domain::{OrderId, OrderNumber};
 use orders::Ledger;
 use orders::report::{Period, Report, day_of};
@@ -79,12 +79,12 @@ pub(crate) fn to_do(from: &dyn Data, to_do: ToDo, limit: u32) -> sql::Result<Vec
 /// The report of a period, from the orders that were placed or had events in it.
 pub(crate) fn report(from: &dyn Data, period: Period) -> sql::Result<Report> {
     let (mut report, times) = (Report::default(), period.times());
-    let mut before = Some(Place(times.end, OrderId(Uuid::nil())));
+    let mut before = Some(ListPosition(times.end, OrderId(Uuid::nil())));
     while before.is_some() {
         let page = latest(from, None, before.take(), PAGE)?;
         for stored in page.iter().take_while(|stored| stored.order.created_ms >= times.start) {
             report.add(&stored.order, period);
-            before = Some(Place::of(&stored.order));
+            before = Some(ListPosition::of(&stored.order));
         }
     }
     let asked = (period.first, period.last, signed(times.start), signed(times.end));

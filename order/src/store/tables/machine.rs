@@ -9,17 +9,17 @@ use serve::clock;
 use sql::{Data, signed};
 
 /// The order tables, for the writer.
-pub(crate) struct Orders {
+pub(crate) struct OrderTables {
     replica: ReplicaName,
 }
 
-impl Orders {
+impl OrderTables {
     pub(crate) fn new(replica: ReplicaName) -> Self {
         Self { replica }
     }
 }
 
-impl Stored for Orders {
+impl Stored for OrderTables {
     type Machine = Batch;
 
     fn load(

@@ -6,7 +6,7 @@ pub(super) mod events;
 mod machine;
 
 use cluster::Tier;
-use domain::order::Place;
+use domain::order::ListPosition;
 use domain::sale::SaleRef;
 use domain::{Buyer, Fulfilment, OrderId, OrderNumber};
 use journal::ActorId;
@@ -16,7 +16,7 @@ use sql::{Data, Row, SharedTables, all, each, first, json, of_each, only, parsed
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-pub(crate) use machine::Orders;
+pub(crate) use machine::OrderTables;
 
 /// An order replica's data.
 pub(crate) const KIND: Kind = Kind {
@@ -44,7 +44,7 @@ pub(crate) const KIND: Kind = Kind {
         works_since: 2,
     }),
     own_table: "orders",
-    whose: "identity",
+    identity_table: "identity",
 };
 
 /// The journal of an order replica.
@@ -53,7 +53,7 @@ pub(crate) const JOURNALLED: Journalled = Journalled {
     // No other tier refers to entries of this journal; only the peers know them.
     evidence: None,
     // Immediately, because customers wait for the copies.
-    pushes: Pushes { path: "/update", pace: Duration::ZERO },
+    pushes: Pushes { path: "/update", min_interval: Duration::ZERO },
 };
 
 const LOAD: &str = "select body, placed, sales from orders where id = ?1";
@@ -244,7 +244,7 @@ pub(crate) fn sold_by(
 pub(crate) fn of_buyer(
     from: &dyn Data,
     buyer: &Buyer,
-    before: Option<Place>,
+    before: Option<ListPosition>,
     limit: u32,
 ) -> sql::Result<Vec<StoredOrder>> {
     let (ms, id) = before_of(before);
@@ -255,7 +255,7 @@ pub(crate) fn of_buyer(
 pub(crate) fn latest(
     from: &dyn Data,
     fulfilment: Option<Fulfilment>,
-    before: Option<Place>,
+    before: Option<ListPosition>,
     limit: u32,
 ) -> sql::Result<Vec<StoredOrder>> {
     let (ms, id) = before_of(before);
@@ -266,9 +266,9 @@ pub(crate) fn latest(
 }
 
 /// The time and id before which a list continues; without a place, a value after all orders.
-fn before_of(place: Option<Place>) -> (i64, String) {
+fn before_of(place: Option<ListPosition>) -> (i64, String) {
     // This text sorts after every id.
-    place.map_or((i64::MAX, "~".to_owned()), |Place(ms, id)| (signed(ms), id.to_string()))
+    place.map_or((i64::MAX, "~".to_owned()), |ListPosition(ms, id)| (signed(ms), id.to_string()))
 }
 
 /// The number of orders.

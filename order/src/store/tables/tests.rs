@@ -4,7 +4,7 @@ use super::{
     KIND, LATEST, LATEST_THAT_CAME, OF_BUYER, STATEMENTS, by_number, compared, customers, every_order, every_sale,
     latest, of_buyer, page, save, sold_by,
 };
-use domain::order::{Order, Place};
+use domain::order::{ListPosition, Order};
 use domain::sale::{RecordedSale, Sale, SaleRef, SoldLine};
 use domain::{Buyer, Fulfilment, FulfilmentStep, ItemId, Money, OrderId, OrderNumber, Quantity};
 use journal::ActorId;
@@ -68,7 +68,7 @@ fn a_buyers_orders_come_latest_first_a_page_at_a_time_without_those_of_others() 
     let (mut before, mut pages) = (None, Vec::new());
     for _ in 0..3 {
         let page = of(&ada, before, 2);
-        before = page.last().map(|(_, order)| Place::of(order));
+        before = page.last().map(|(_, order)| ListPosition::of(order));
         pages.push(ids(&page));
     }
     assert_eq!(pages, [vec![4, 3], vec![1, 6], vec![]]);
@@ -130,7 +130,7 @@ fn an_order_is_listed_by_how_far_it_has_come_and_check_notices_where_it_is_not()
     assert_eq!(listed(Some(Fulfilment::Packed), None, 10), [2]);
     assert_eq!(listed(Some(Fulfilment::Cancelled), None, 10), [3]);
     let second = latest(&database.writer, None, None, 2).expect("read").pop().expect("two").order;
-    assert_eq!(listed(None, Some(Place::of(&second)), 1), [2]);
+    assert_eq!(listed(None, Some(ListPosition::of(&second)), 1), [2]);
     let mislisted = || {
         let orders = every_order(&database.writer, "", 9).expect("read");
         orders.iter().filter(|listed| !listed.is_found_by_its_columns()).count()

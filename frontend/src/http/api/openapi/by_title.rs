@@ -264,7 +264,7 @@ pub(in crate::http::api) fn create_user() -> Described {
         CLASSIC,
         "createUser",
         "Create a user",
-        "Creates an account without a password and signs in. Nobody else can sign in to it before `PUT \
+        "Creates an account without a password and signs in. No other client can sign in to it before `PUT \
          /api/v1/session/password` sets a password.",
     )
     .takes_body(fields(&[("email", reference::<Email>())], &json!({"email": EMAIL}), "The account."))

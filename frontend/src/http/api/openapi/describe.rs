@@ -188,7 +188,7 @@ fn parameter(
 /// The header `Idempotency-Key`.
 pub(super) fn key() -> Parameter {
     let description = "Identifies a purchase, so that repeating it buys nothing more. Without it, the shop makes a key and \
-     returns it. Use a random value such as a UUID and keep it secret: without a session's cookie, everyone \
+     returns it. Use a random value such as a UUID and keep it secret: without a session's cookie, any client \
      with the key and the same basket gets the order.";
     let (schema, example) = (reference::<IdempotencyKey>(), "3f6d2f0e-7c1b-4e55-9a38-2b0d6a4f9c11");
     parameter("Idempotency-Key", ParameterIn::Header, schema, description, example).required(Required::False).build()

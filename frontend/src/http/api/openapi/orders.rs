@@ -2,7 +2,7 @@
 
 use super::describe::{Described, V1, id, json_body, key, query, whole};
 use crate::http::cursor::OrderCursor;
-use domain::order::{OrderState, Place};
+use domain::order::{ListPosition, OrderState};
 use domain::sale::{Basket, Line};
 use domain::shortfall::{Shortfall, not_enough};
 use domain::{Fulfilment, ItemId, OrderId, OrderNumber, Quantity};
@@ -97,7 +97,7 @@ pub(in crate::http::api) fn create() -> Described {
 }
 
 pub(in crate::http::api) fn list() -> Described {
-    let place = Place(order().created_ms, order().uuid);
+    let place = ListPosition(order().created_ms, order().uuid);
     let next = OrderCursor(place).to_string();
     let cursor = ObjectBuilder::new().schema_type(Type::String).pattern(Some("^[0-9a-f]{44}$"));
     Described::new(

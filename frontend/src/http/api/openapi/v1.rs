@@ -191,7 +191,7 @@ pub(in crate::http::api) fn put_list() -> Described {
         "Write a list",
         "Replaces what the client had read, as `context` says. Changes that others made since are merged; \
          without `context`, everything is merged. It is stored when one replica has it (`acks`). A list that \
-         does not exist is created: choose a random id, because everyone who knows it can write. `object` is \
+         does not exist is created: choose a random id, because any client that knows it can write. `object` is \
          the merged list, and `context` belongs to it.",
     )
     .takes([id("The list.", LIST)])

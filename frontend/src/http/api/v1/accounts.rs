@@ -17,7 +17,7 @@ pub(super) async fn make(
 ) -> Result<HttpResponse, Refusal> {
     serve::intent::reject_cross_site(&request)?;
     let Credentials { email, password } = given.into_inner();
-    visitor::newcomer(&request, &shop).map_err(Problem::from)?;
+    visitor::limit_new_objects(&request, &shop).map_err(Problem::from)?;
     let member = shop.accounts.sign_up(email.clone(), Some(password)).await.map_err(Problem::from)?;
     Ok(sign_in_session(&shop, &request, StatusCode::CREATED, member, email).await)
 }

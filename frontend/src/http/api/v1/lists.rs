@@ -12,7 +12,8 @@ use serve::{Refusal, input};
 use uuid::Uuid;
 
 pub(super) async fn make(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, Refusal> {
-    let made = shop.lists.make(Uuid::new_v4(), || visitor::newcomer(&request, &shop)).await.map_err(Problem::from)?;
+    let made =
+        shop.lists.make(Uuid::new_v4(), || visitor::limit_new_objects(&request, &shop)).await.map_err(Problem::from)?;
     let mut answer = HttpResponse::Created();
     answer.insert_header(NOT_KEPT).insert_header((LOCATION, format!("/api/v1/lists/{}", made.id)));
     Ok(answer.json(made))
@@ -30,8 +31,8 @@ pub(super) async fn put(
     id: Path<String>,
     put: input::Json<ListPut>,
 ) -> Result<HttpResponse, Refusal> {
-    let newcomer = || visitor::newcomer(&request, &shop);
-    let written = shop.lists.put(uuid(&id)?, &put.into_inner(), newcomer).await.map_err(Problem::from)?;
+    let limit_new_objects = || visitor::limit_new_objects(&request, &shop);
+    let written = shop.lists.put(uuid(&id)?, &put.into_inner(), limit_new_objects).await.map_err(Problem::from)?;
     Ok(HttpResponse::Ok().insert_header(NOT_KEPT).json(written))
 }
 
@@ -43,8 +44,8 @@ pub(super) async fn sync(
     id: Path<String>,
     asked: input::Json<ListSync>,
 ) -> Result<HttpResponse, Refusal> {
-    let newcomer = || visitor::newcomer(&request, &shop);
-    let synced = shop.lists.sync(uuid(&id)?, &asked.into_inner(), newcomer).await.map_err(Problem::from)?;
+    let limit_new_objects = || visitor::limit_new_objects(&request, &shop);
+    let synced = shop.lists.sync(uuid(&id)?, &asked.into_inner(), limit_new_objects).await.map_err(Problem::from)?;
     Ok(HttpResponse::Ok().insert_header(NOT_KEPT).json(synced))
 }
 

@@ -22,7 +22,7 @@ use actix_web::http::StatusCode;
 use actix_web::web::{Bytes, Data};
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
-use domain::order::{Latest, Order, Place};
+use domain::order::{Latest, ListPosition, Order};
 use domain::{Fulfilment, OrderNumber, Problem};
 use futures::future::join_all;
 use futures::stream;
@@ -92,8 +92,8 @@ fn parse_state(state: &str) -> Result<Option<Fulfilment>, Problem> {
 }
 
 /// Clears half of the order's id, so that the address does not give access to the order.
-fn without_secret(Place(ms, id): Place) -> Place {
-    Place(ms, id.without_secret())
+fn without_secret(ListPosition(ms, id): ListPosition) -> ListPosition {
+    ListPosition(ms, id.without_secret())
 }
 
 /// Loads the order whose number is in an address.
@@ -213,7 +213,7 @@ mod tests {
     #[test]
     fn a_cursor_does_not_contain_the_id_of_an_order() {
         let id = Uuid::from_u128(0x1234_5678_9abc_def0_1234_5678_9abc_def0);
-        let Place(ms, OrderId(without_secret)) = without_secret(Place(7, OrderId(id)));
+        let ListPosition(ms, OrderId(without_secret)) = without_secret(ListPosition(7, OrderId(id)));
         assert_eq!((ms, without_secret.as_u128()), (7, 0x1234_5678_9abc_def0_u128 << 64));
     }
 

@@ -109,8 +109,8 @@ impl Gateway {
                 let is_as_seen = self.sees.as_ref() == Some(&basket);
                 self.purchase.compared(basket, is_as_seen)
             }
-            Step::Look(order) => self.purchase.looked(desk.look(order)),
-            Step::Buy(order, basket) => self.purchase.handle_result(desk.buy(order, &basket)),
+            Step::LoadOrder(order) => self.purchase.handle_loaded_order(desk.look(order)),
+            Step::Buy(order, basket) => self.purchase.handle_purchase_result(desk.buy(order, &basket)),
             Step::Settle(slot, receipt) => {
                 CartOrders::settle(cart, self.author, &slot, &receipt.order.lines).expect("in range");
                 self.purchase.written()

@@ -13,7 +13,7 @@ const MAX_PIECE: usize = 64 * 1024;
 
 /// A proxy in front of a frontend.
 #[derive(Debug)]
-pub struct Doorstep {
+pub struct HoldingProxy {
     url: String,
     waiting: Mutex<mpsc::UnboundedReceiver<Held>>,
 }
@@ -31,7 +31,7 @@ pub struct Inside {
     answered: Arc<AtomicBool>,
 }
 
-impl Doorstep {
+impl HoldingProxy {
     /// Starts a proxy for the frontend at this address. It holds requests that start with `begin`, for example with
     /// `POST /checkout `.
     ///

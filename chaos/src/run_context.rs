@@ -14,13 +14,13 @@ use tokio::sync::{mpsc, watch};
 use uuid::Uuid;
 
 /// Timeout of a request. The shop itself may take longer for one request in a thousand.
-pub(crate) const PATIENCE: Duration = Duration::from_millis(2_500);
+pub(crate) const REQUEST_TIMEOUT: Duration = Duration::from_millis(2_500);
 /// Maximum characters of a refusal that are recorded.
 pub(crate) const LETTERS: usize = 160;
 
 /// The data that all customers, list writers and the operator share.
 #[derive(Clone)]
-pub(crate) struct Floor {
+pub(crate) struct RunContext {
     pub(crate) began: Instant,
     pub(crate) ledger: Arc<Ledger<Entry>>,
     pub(crate) lists: Arc<Ledger<ListEntry>>,
@@ -34,13 +34,13 @@ pub(crate) struct Floor {
 
 /// A client of the shop: a browser with its cookies, or the operator.
 pub(crate) struct Asker {
-    floor: Floor,
+    run_context: RunContext,
     who: Who,
     http: reqwest::Client,
     cookie: Option<String>,
 }
 
-impl Floor {
+impl RunContext {
     /// Creates the shared data of a run against `shop`. All clients finish when `closing` becomes true.
     pub(crate) fn new(
         shop: &Shop,
@@ -88,13 +88,13 @@ impl Floor {
 
 impl Asker {
     /// Creates a client with its own connections.
-    pub(crate) fn new(floor: Floor, who: Who) -> Result<Self, ChaosError> {
-        Ok(Self { floor, who, http: client()?, cookie: None })
+    pub(crate) fn new(run_context: RunContext, who: Who) -> Result<Self, ChaosError> {
+        Ok(Self { run_context, who, http: client()?, cookie: None })
     }
 
     /// Buys at frontend `of`.
     pub(crate) async fn buys(&mut self, of: Replica, item: u32, quantity: u32, key: Uuid) -> Answer {
-        let request = self.http.post(format!("{}/buy", self.floor.frontend(of)));
+        let request = self.http.post(format!("{}/buy", self.run_context.frontend(of)));
         let request = request.header("Idempotency-Key", key.to_string());
         let request = request.json(&json!({"id": item, "quantity": quantity}));
         self.ask(of, Ask::Buy { item, quantity, key }, request).await
@@ -102,7 +102,7 @@ impl Asker {
 
     /// Orders one unit at frontend `of`, for this customer.
     pub(crate) async fn orders(&mut self, of: Replica, item: u32, key: Uuid, customer: &Value) -> Answer {
-        let request = self.http.post(format!("{}/api/v1/orders", self.floor.frontend(of)));
+        let request = self.http.post(format!("{}/api/v1/orders", self.run_context.frontend(of)));
         let request = request.header("Idempotency-Key", key.to_string());
         let request = request.json(&json!({"lines": [{"item": item, "quantity": 1}], "customer": customer}));
         self.ask(of, Ask::Buy { item, quantity: 1, key }, request).await
@@ -110,14 +110,14 @@ impl Asker {
 
     /// Looks a title up at frontend `of`.
     pub(crate) async fn looks_up(&mut self, of: Replica, item: u32) -> Answer {
-        let request = self.http.get(format!("{}/lookup?id={item}", self.floor.frontend(of)));
+        let request = self.http.get(format!("{}/lookup?id={item}", self.run_context.frontend(of)));
         self.ask(of, Ask::Lookup { item }, request).await
     }
 
     /// Delivers units to catalog `of`.
     pub(crate) async fn delivers(&mut self, of: Replica, item: u32, units: u64, key: Uuid) -> Answer {
-        let request = self.http.put(format!("{}/item/{item}", self.floor.catalogs[&of]));
-        let request = request.header("Idempotency-Key", key.to_string()).bearer_auth(&self.floor.token);
+        let request = self.http.put(format!("{}/item/{item}", self.run_context.catalogs[&of]));
+        let request = request.header("Idempotency-Key", key.to_string()).bearer_auth(&self.run_context.token);
         let request = request.json(&json!({"delta": units}));
         self.ask(of, Ask::Deliver { item, units, key }, request).await
     }
@@ -127,13 +127,13 @@ impl Asker {
             Some(cookie) => request.header(COOKIE, cookie),
             None => request,
         };
-        let at_ms = self.floor.now_ms();
-        let answer = match request.timeout(PATIENCE).send().await {
+        let at_ms = self.run_context.now_ms();
+        let answer = match request.timeout(REQUEST_TIMEOUT).send().await {
             Ok(response) => self.read(&ask, response).await,
             Err(error) => Answer::Silence { says: cause(&error) },
         };
-        let took_ms = self.floor.now_ms() - at_ms;
-        self.floor.ledger.write(Entry { who: self.who, of, at_ms, took_ms, ask, answer: answer.clone() });
+        let took_ms = self.run_context.now_ms() - at_ms;
+        self.run_context.ledger.write(Entry { who: self.who, of, at_ms, took_ms, ask, answer: answer.clone() });
         answer
     }
 

@@ -9,7 +9,7 @@ use cluster::{Member, Paths, StoreAddress};
 use futures::future::join_all;
 use journal::{ActorId, Claim, Rejoin, Tail, Verdict, Witness, judge, rejoin};
 use rusqlite::Connection;
-use serve::command_line::Place;
+use serve::command_line::ReplicaConfig;
 use serve::{Caller, Readiness};
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex};
@@ -22,9 +22,9 @@ const QUEUE_LENGTH: usize = 16_384;
 const TAIL_LENGTH: usize = 4096;
 /// Maximum wait for all members, if the files do not prove which actor this is.
 const MAX_WAIT: Duration = Duration::from_secs(15);
-const DEADLINE: Duration = Duration::from_millis(800);
+const REQUEST_TIMEOUT: Duration = Duration::from_millis(800);
 /// Timeout of an order replica's report. It first finishes current purchases, and some of those may wait for this replica.
-const EVIDENCE_DEADLINE: Duration = Duration::from_secs(7);
+const EVIDENCE_TIMEOUT: Duration = Duration::from_secs(7);
 
 /// The parameters of a start.
 pub struct Setup {
@@ -41,9 +41,9 @@ pub struct Setup {
 }
 
 impl Setup {
-    /// The replica at `place`, with `data` of this kind, limited to `room`; without a limit if that is `None`.
-    pub fn new(place: &Place, data: Journalled, room: Option<SizeLimit>) -> Self {
-        let Place { roster, paths, member, .. } = place;
+    /// The replica at `config`, with `data` of this kind, limited to `room`; without a limit if that is `None`.
+    pub fn new(config: &ReplicaConfig, data: Journalled, room: Option<SizeLimit>) -> Self {
+        let ReplicaConfig { roster, paths, member, .. } = config;
         let evidence = data.evidence.map(|tier| roster.of(tier).cloned().collect());
         Self {
             member: member.clone(),
@@ -147,7 +147,7 @@ impl<M: Stored> Replica<M> {
         // It waits for the disk, so it has its own thread.
         let thread = std::thread::Builder::new().name("writer".into()).spawn(move || {
             let _guard = ExitOnWriterPanic;
-            let writer = runtime.block_on(identify(files, &setup, tables, &caller, published));
+            let writer = runtime.block_on(choose_actor(files, &setup, tables, &caller, published));
             tracing::info!(actor = %writer.me, ?rejoin, "chose this replica's actor");
             readiness.release("identity");
             writer.run(work);
@@ -172,7 +172,8 @@ async fn hold_readiness_when_actor_ends(mut follow: watch::Receiver<Arc<Publishe
     }
 }
 
-async fn identify<M: Stored>(
+/// Chooses this replica's actor, and returns its writer. Without a witness, it asks all members whether the data is current.
+async fn choose_actor<M: Stored>(
     mut files: Files,
     setup: &Setup,
     tables: M,
@@ -236,7 +237,7 @@ async fn all_members_agree(
     let member_count = setup.peers.len() + setup.evidence.len();
     while answers.len() < member_count && began.elapsed() < MAX_WAIT {
         for peer in &setup.peers {
-            if let Ok(report) = caller.get::<HeadsReport>(peer, "/internal/journal/heads", DEADLINE).await {
+            if let Ok(report) = caller.get::<HeadsReport>(peer, "/internal/journal/heads", REQUEST_TIMEOUT).await {
                 let claim = claim(database, actor, &report);
                 answers.insert(peer.name.to_string(), claim);
             }
@@ -244,7 +245,7 @@ async fn all_members_agree(
         let silent = setup.evidence.iter().filter(|member| !answers.contains_key(member.name.as_str()));
         let ask = |member| async move {
             let path = format!("/internal/evidence/{actor}");
-            (member, caller.get::<Evidence>(member, &path, EVIDENCE_DEADLINE).await)
+            (member, caller.get::<Evidence>(member, &path, EVIDENCE_TIMEOUT).await)
         };
         for (member, answer) in join_all(silent.map(ask).collect::<Vec<_>>()).await {
             if let Ok(evidence) = answer {

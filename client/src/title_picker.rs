@@ -33,12 +33,12 @@ pub(crate) struct Title {
 
 /// The titles of a shop; at least one.
 #[derive(Clone, Debug)]
-pub(crate) struct Wares {
+pub(crate) struct TitlePicker {
     titles: Vec<Title>,
     ranks: Zipf<f64>,
 }
 
-impl Wares {
+impl TitlePicker {
     /// Creates the titles from these books; `None` if there are none.
     pub(crate) fn of(books: &[Book], seed: u64) -> Option<Self> {
         let mut topics: BTreeMap<&str, Arc<str>> = BTreeMap::new();
@@ -101,7 +101,7 @@ pub(crate) mod tests {
 
     #[test]
     fn the_same_seed_wants_the_same_books_and_another_seed_others() {
-        let order = |seed| Wares::of(&shelf(), seed).expect("there are books").titles().to_vec();
+        let order = |seed| TitlePicker::of(&shelf(), seed).expect("there are books").titles().to_vec();
         assert_eq!(order(1), order(1));
         assert_ne!(order(1), order(2));
         assert_eq!(order(2).len(), 100);
@@ -109,13 +109,13 @@ pub(crate) mod tests {
 
     #[test]
     fn the_most_popular_title_is_wanted_about_twice_as_often_as_the_next() {
-        let wares = Wares::of(&shelf(), 1).expect("there are books");
+        let title_picker = TitlePicker::of(&shelf(), 1).expect("there are books");
         let mut rng = SmallRng::seed_from_u64(1);
         let mut wanted = BTreeMap::<ItemId, u32>::new();
         for _ in 0..20_000 {
-            *wanted.entry(wares.popular(&mut rng).id).or_default() += 1;
+            *wanted.entry(title_picker.popular(&mut rng).id).or_default() += 1;
         }
-        let of = |rank: usize| f64::from(wanted.get(&wares.titles()[rank].id).copied().unwrap_or(0));
+        let of = |rank: usize| f64::from(wanted.get(&title_picker.titles()[rank].id).copied().unwrap_or(0));
         let ratio = of(0) / of(1);
         assert!((1.7..2.4).contains(&ratio), "{ratio}");
         assert!(of(0) > 20.0 * of(90), "{} {}", of(0), of(90));
@@ -123,7 +123,7 @@ pub(crate) mod tests {
 
     #[test]
     fn the_fullest_title_has_the_most_units_and_no_books_are_no_wares() {
-        assert_eq!(Wares::of(&shelf(), 1).expect("there are books").fullest().available, 6);
-        assert!(Wares::of(&[], 1).is_none());
+        assert_eq!(TitlePicker::of(&shelf(), 1).expect("there are books").fullest().available, 6);
+        assert!(TitlePicker::of(&[], 1).is_none());
     }
 }
