@@ -51,7 +51,7 @@ impl ProgramCopy {
 }
 
 impl Machine {
-    /// Creates the handle for a machine of the shop with this id. Without an id, only [`Self::knows`] is useful.
+    /// Creates the handle for a machine of the shop with this id. Without an id, only [`Self::has_shop_with_config`] is useful.
     pub(crate) fn new(ip: IpAddr, ssh: Ssh, cluster: Option<ClusterId>) -> Self {
         let cluster = cluster.map_or_else(|| "new".to_owned(), |id| id.to_string()[..8].to_owned());
         let directory = format!("{SHOPS}/{cluster}-{ip}");

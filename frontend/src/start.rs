@@ -182,7 +182,7 @@ pub fn bind(
         }
         routes(config, &routed);
     })?;
-    tokio::spawn(update_pulse(shop.clone()));
+    tokio::spawn(update_counters(shop.clone()));
     tokio::spawn(update_trails(shop.clone()));
     let with_settings = shop.clone();
     tokio::spawn(async move { with_settings.settings.keep_current().await });
@@ -192,12 +192,16 @@ pub fn bind(
 }
 
 /// Updates the desk's counters every second.
-async fn update_pulse(shop: Data<Shop>) {
+async fn update_counters(shop: Data<Shop>) {
     let mut seconds = tokio::time::interval(Duration::from_secs(1));
     loop {
         seconds.tick().await;
         let tally = shop.browse.cache().tally();
-        shop.desk.pulse.beat(Counts { buys: shop.checkout.purchase_count(), hits: tally.hits, misses: tally.misses });
+        shop.desk.counters.record(Counts {
+            buys: shop.checkout.purchase_count(),
+            hits: tally.hits,
+            misses: tally.misses,
+        });
     }
 }
 

@@ -7,3 +7,7 @@ pub mod catalog;
 pub mod disk;
 pub mod explore;
 pub mod simulation;
+
+/// The explorer copies a whole shop for each state. With the C library's allocator, allocations take half of its time.
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;

@@ -44,7 +44,7 @@ impl AppState {
     }
 }
 
-pub(crate) fn routes(app: &AppState) -> impl Fn(&mut ServiceConfig) + Clone + Send + 'static {
+pub(crate) fn routes(app: &AppState) -> impl Fn(&mut ServiceConfig) + Send + Sync + 'static {
     let app = app.clone();
     move |config| {
         config.app_data(Data::new(app.clone()));

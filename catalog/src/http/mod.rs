@@ -33,7 +33,7 @@ pub(crate) struct AppState {
     pub(crate) imports: Imports,
 }
 
-pub(crate) fn routes(app: &AppState) -> impl Fn(&mut ServiceConfig) + Clone + Send + 'static {
+pub(crate) fn routes(app: &AppState) -> impl Fn(&mut ServiceConfig) + Send + Sync + 'static {
     let app = app.clone();
     move |config| {
         let replica: Replica<CatalogTables> = app.peers.replica.clone();

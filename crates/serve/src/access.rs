@@ -49,14 +49,14 @@ pub(crate) struct Access {
     /// Timeout for the body of a request.
     pub(crate) body: Duration,
     /// Decides whether connections are kept open.
-    pub(crate) crowd: ConnectionSlots,
+    pub(crate) slots: ConnectionSlots,
 }
 
 /// The middleware of one app.
 pub(crate) struct Around<S> {
     inner: S,
     body: Duration,
-    crowd: ConnectionSlots,
+    slots: ConnectionSlots,
 }
 
 impl<S, B> Transform<S, ServiceRequest> for Access
@@ -72,7 +72,7 @@ where
     type Future = Ready<Result<Around<S>, ()>>;
 
     fn new_transform(&self, inner: S) -> Self::Future {
-        ready(Ok(Around { inner, body: self.body, crowd: self.crowd.clone() }))
+        ready(Ok(Around { inner, body: self.body, slots: self.slots.clone() }))
     }
 }
 
@@ -91,7 +91,7 @@ where
     fn call(&self, mut request: ServiceRequest) -> Self::Future {
         let started = Instant::now();
         let body = arriving::bound(&mut request, self.body);
-        let is_crowded = self.crowd.is_nearly_full();
+        let is_crowded = self.slots.is_nearly_full();
         let id = RequestId::choose(request.headers().get(request_id::HEADER));
         let address = https_address(request.request()).filter(|_| !PROBES.contains(&request.path()));
         let answer = match address {
@@ -259,7 +259,7 @@ mod tests {
             .service(web::resource("/buy").app_data(LogOnlyFailures).route(web::post().to(answer(StatusCode::OK))))
             .route("/refused", web::get().to(refused))
             .route("/internal/fail", web::post().to(answer(StatusCode::INTERNAL_SERVER_ERROR)))
-            .wrap(Access { body: Duration::from_secs(1), crowd: ConnectionSlots::new(100) });
+            .wrap(Access { body: Duration::from_secs(1), slots: ConnectionSlots::new(100) });
         let app = init_service(app).await;
         let captured = Captured::start();
         let request = TestRequest::default()

@@ -172,7 +172,12 @@ impl Caller {
     }
 
     /// Sends a GET for `path` to `to` and returns any response, including errors.
-    pub(crate) async fn look(&self, to: &Member, path: &str, deadline: Duration) -> Result<Answer, CallError> {
+    pub(crate) async fn get_any_status(
+        &self,
+        to: &Member,
+        path: &str,
+        deadline: Duration,
+    ) -> Result<Answer, CallError> {
         self.exchange(to, self.http.get(self.url(to, path)), deadline).await
     }
 

@@ -26,7 +26,7 @@ impl ConnectionSlots {
     }
 
     /// Counts a connection until its data is dropped.
-    pub(crate) fn enters(&self, connection: &mut Extensions) {
+    pub(crate) fn occupy(&self, connection: &mut Extensions) {
         self.open.fetch_add(1, Ordering::Relaxed);
         connection.insert(OpenConnection(self.open.clone()));
     }

@@ -40,7 +40,7 @@ pub struct Endpoint {
     errors: Errors,
     access: Access,
     body_bytes: Option<usize>,
-    is_everyday: bool,
+    logs_only_failures: bool,
     operations: Vec<Operation>,
 }
 
@@ -75,7 +75,7 @@ pub fn at(path: &'static str) -> Endpoint {
         errors: Errors::Problem,
         access: Access::Open,
         body_bytes: None,
-        is_everyday: false,
+        logs_only_failures: false,
         operations: Vec::new(),
     }
 }
@@ -106,7 +106,7 @@ impl Endpoint {
     /// Logs its requests only when they fail or take long.
     #[must_use]
     pub fn log_only_failures(mut self) -> Self {
-        self.is_everyday = true;
+        self.logs_only_failures = true;
         self
     }
 
@@ -212,7 +212,7 @@ impl Endpoint {
         if let Some(bytes) = self.body_bytes {
             resource = resource.app_data(PayloadConfig::new(bytes));
         }
-        if self.is_everyday {
+        if self.logs_only_failures {
             resource = resource.app_data(LogOnlyFailures);
         }
         self.operations.into_iter().fold(resource, |resource, operation| resource.route(operation.route))

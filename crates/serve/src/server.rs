@@ -95,7 +95,7 @@ impl Server {
     /// [`ServeError`] if it cannot listen, or fails later.
     pub async fn run<F>(self, configure: F) -> Result<(), ServeError>
     where
-        F: Fn(&mut ServiceConfig) + Clone + Send + 'static,
+        F: Fn(&mut ServiceConfig) + Send + Sync + 'static,
     {
         self.bind(configure)?.run().await
     }
@@ -106,8 +106,13 @@ impl Server {
     /// [`ServeError`] if it cannot listen, with the cause and the remedy.
     pub fn bind<F>(self, configure: F) -> Result<Bound, ServeError>
     where
-        F: Fn(&mut ServiceConfig) + Clone + Send + 'static,
+        F: Fn(&mut ServiceConfig) + Send + Sync + 'static,
     {
+        self.bind_routes(Arc::new(configure))
+    }
+
+    /// Not generic, so that the HTTP server is compiled once, with the optimisations of this crate, and not again in each tier.
+    fn bind_routes(self, configure: Arc<dyn Fn(&mut ServiceConfig) + Send + Sync>) -> Result<Bound, ServeError> {
         let Self { member, secrets, certificate, readiness, limits } = self;
         // Only a shop on several machines can have a translated (NAT) address, which no local interface has.
         let listens_at = if secrets.encrypt { member.listen_address() } else { member.address() };
@@ -117,20 +122,20 @@ impl Server {
             is_required: secrets.encrypt,
         };
         let (secrets, shown) = (Data::new(secrets), Data::new(readiness.clone()));
-        let crowd = ConnectionSlots::new(limits.connections);
-        let slots = crowd.clone();
+        let slots = ConnectionSlots::new(limits.connections);
+        let app_slots = slots.clone();
         let app = move || {
             App::new()
                 .app_data(secrets.clone())
                 .app_data(shown.clone())
                 .configure(extractor_config_sized(ErrorStyle::Problem, limits.body_bytes))
                 .configure(|config| endpoint::register(config, health::endpoints(), |resource| resource))
-                .configure(&configure)
-                .wrap(Access { body: limits.body, crowd: crowd.clone() })
+                .configure(&*configure)
+                .wrap(Access { body: limits.body, slots: app_slots.clone() })
         };
         let connected = move |connection: &TcpStream, kept: &mut Extensions| {
             unread::bound(connection, limits.unread);
-            slots.enters(kept);
+            slots.occupy(kept);
         };
         let listening = |why| ServeError::listening(&member, why);
         let listener = listen(listens_at).map_err(listening)?;

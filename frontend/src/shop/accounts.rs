@@ -226,7 +226,7 @@ impl Accounts {
         Ok(holds)
     }
 
-    /// Like [`holds`](Self::holds), but a member's session counts as valid if no quorum answers. That is right for carts, which
+    /// Like [`Self::session_is_valid`], but a member's session counts as valid if no quorum answers. That is right for carts, which
     /// are as unavailable as the accounts then, and for purchases, which must go on. Never use it to show what a member has
     /// bought.
     pub async fn session_is_valid_or_unknown(&self, member: Option<&Member>) -> bool {

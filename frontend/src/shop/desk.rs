@@ -3,12 +3,12 @@
 mod census;
 mod gate;
 pub mod plan;
-mod pulse;
+mod recent_counters;
 mod trail;
 
 pub use census::{Census, ReplicaStatus};
 pub use gate::{COOKIE, DeskSignInError, Gate, OperatorSession};
-pub use pulse::{Counts, RecentCounters};
+pub use recent_counters::{Counts, RecentCounters};
 pub use trail::{Trail, Trails};
 
 use crate::http::watchers::{Most, Watchers};
@@ -26,7 +26,7 @@ pub struct Desk {
     /// The replicas of the shop, from the current env.cfg.
     pub census: Census,
     /// Purchases and cache use in each of the last seconds.
-    pub pulse: RecentCounters,
+    pub counters: RecentCounters,
     /// The latest writes, and which catalogs have them.
     pub trails: Trails,
     /// The desk pages that are kept up to date.
@@ -40,7 +40,7 @@ impl Desk {
         Self {
             gate: Gate::new(secrets.operator.expose(), secrets.token.expose()),
             census,
-            pulse: RecentCounters::default(),
+            counters: RecentCounters::default(),
             trails: Trails::default(),
             watchers,
         }

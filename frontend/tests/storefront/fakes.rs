@@ -228,7 +228,7 @@ fn json(value: &impl serde::Serialize) -> HttpResponse {
 }
 
 /// Registers the routes of a catalog.
-pub(crate) fn catalog(name: &str, world: &Data<World>) -> impl Fn(&mut ServiceConfig) + Clone + Send + 'static {
+pub(crate) fn catalog(name: &str, world: &Data<World>) -> impl Fn(&mut ServiceConfig) + Send + Sync + 'static {
     let (name, world) = (name.to_owned(), world.clone());
     move |config| {
         config
@@ -312,7 +312,7 @@ async fn newest(replica: Data<Replica>, _: Insider, asked: Query<Asked>) -> Http
 }
 
 /// Registers the routes of an order replica.
-pub(crate) fn order(name: &str, world: &Data<World>) -> impl Fn(&mut ServiceConfig) + Clone + Send + 'static {
+pub(crate) fn order(name: &str, world: &Data<World>) -> impl Fn(&mut ServiceConfig) + Send + Sync + 'static {
     let (name, world) = (name.to_owned(), world.clone());
     move |config| {
         config

@@ -82,7 +82,7 @@ fn member(name: &str) -> Member {
 fn start(
     mut member: Member,
     secrets: &Secrets,
-    configure: impl Fn(&mut ServiceConfig) + Clone + Send + 'static,
+    configure: impl Fn(&mut ServiceConfig) + Send + Sync + 'static,
 ) -> Running {
     let readiness = Readiness::new(&member.name);
     readiness.release("starting");

@@ -34,7 +34,7 @@ impl AppState {
     }
 }
 
-pub(crate) fn routes(app: &AppState) -> impl Fn(&mut ServiceConfig) + Clone + Send + 'static {
+pub(crate) fn routes(app: &AppState) -> impl Fn(&mut ServiceConfig) + Send + Sync + 'static {
     let app = app.clone();
     move |config| {
         let replica: Replica<OrderTables> = app.checkout.replica.clone();

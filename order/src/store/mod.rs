@@ -15,7 +15,7 @@ use orders::StoredOrder;
 use orders::report::{Period, Report};
 use orders::tasks::{Task, ToDo};
 use replica::{ReadError, Readers, Replica};
-use serve::command_line::{Fatal, ListPosition};
+use serve::command_line::{Fatal, ReplicaConfig};
 use std::collections::{BTreeMap, BTreeSet};
 use tables::check::{self, CheckReport};
 use tables::{customers, events};
@@ -156,6 +156,6 @@ impl Store {
 }
 
 /// Compares the tables of a replica on this machine with its journals, whether it runs or not.
-pub(crate) fn check_offline(place: &ListPosition) -> Result<CheckReport, Fatal> {
-    Ok(KIND.read_only(place)?.snapshot(check::check)?)
+pub(crate) fn check_offline(config: &ReplicaConfig) -> Result<CheckReport, Fatal> {
+    Ok(KIND.read_only(config)?.snapshot(check::check)?)
 }

@@ -34,7 +34,7 @@ pub(super) async fn forever(table: Arc<Table>, at: usize, caller: Caller, member
 
 pub(super) async fn probe(caller: &Caller, member: &Member) -> Finding {
     let started = Instant::now();
-    let answer = match caller.look(member, "/readyz", PROBE_TIMEOUT).await {
+    let answer = match caller.get_any_status(member, "/readyz", PROBE_TIMEOUT).await {
         Ok(answer) => answer,
         Err(error) => return Finding::Down { why: error.to_string() },
     };

@@ -46,7 +46,7 @@ pub(crate) struct Running {
 /// Binds a server without serving.
 pub(crate) fn bind<F>(member: &Member, secrets: &Secrets, configure: F) -> Result<(Bound, Readiness), ServeError>
 where
-    F: Fn(&mut ServiceConfig) + Clone + Send + 'static,
+    F: Fn(&mut ServiceConfig) + Send + Sync + 'static,
 {
     bind_within(Limits { workers: 2, ..Limits::default() }, member, secrets, configure)
 }
@@ -58,7 +58,7 @@ fn bind_within<F>(
     configure: F,
 ) -> Result<(Bound, Readiness), ServeError>
 where
-    F: Fn(&mut ServiceConfig) + Clone + Send + 'static,
+    F: Fn(&mut ServiceConfig) + Send + Sync + 'static,
 {
     let readiness = Readiness::new(&member.name);
     let (member, secrets) = (member.clone(), secrets.clone());
@@ -69,7 +69,7 @@ where
 /// Starts a server and makes it ready. With port 0, the system chooses the port.
 pub(crate) fn start<F>(member: Member, secrets: &Secrets, configure: F) -> Running
 where
-    F: Fn(&mut ServiceConfig) + Clone + Send + 'static,
+    F: Fn(&mut ServiceConfig) + Send + Sync + 'static,
 {
     start_within(Limits { workers: 2, ..Limits::default() }, member, secrets, configure)
 }
@@ -77,7 +77,7 @@ where
 /// Like [`start`], with other limits.
 pub(crate) fn start_within<F>(limits: Limits, member: Member, secrets: &Secrets, configure: F) -> Running
 where
-    F: Fn(&mut ServiceConfig) + Clone + Send + 'static,
+    F: Fn(&mut ServiceConfig) + Send + Sync + 'static,
 {
     let (bound, readiness) = bind_within(limits, &member, secrets, configure).unwrap();
     run(bound, readiness, member)
@@ -91,7 +91,7 @@ pub(crate) fn start_with<F>(
     configure: F,
 ) -> Running
 where
-    F: Fn(&mut ServiceConfig) + Clone + Send + 'static,
+    F: Fn(&mut ServiceConfig) + Send + Sync + 'static,
 {
     let readiness = Readiness::new(&member.name);
     let limits = Limits { workers: 2, ..Limits::default() };

@@ -20,7 +20,7 @@ impl Gate {
         Self { begun: Arc::new(Semaphore::new(0)), open: Arc::new(Semaphore::new(0)) }
     }
 
-    fn routes(&self) -> impl Fn(&mut ServiceConfig) + Clone + Send + 'static {
+    fn routes(&self) -> impl Fn(&mut ServiceConfig) + Send + Sync + 'static {
         let gate = Data::new(self.clone());
         move |config| {
             config.app_data(gate.clone()).route("/slow", web::get().to(slow));

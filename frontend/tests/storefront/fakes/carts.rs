@@ -13,7 +13,7 @@ use wire::cart::{Key, KeyPage, Layout, Layouts, Merge, Merged, ReadReply, ReadRe
 pub(crate) type Held = BTreeMap<Key, Object>;
 
 /// Registers the routes of a cart replica.
-pub(crate) fn cart(name: &str, world: &Data<World>) -> impl Fn(&mut ServiceConfig) + Clone + Send + 'static {
+pub(crate) fn cart(name: &str, world: &Data<World>) -> impl Fn(&mut ServiceConfig) + Send + Sync + 'static {
     let (name, world) = (name.to_owned(), world.clone());
     move |config| {
         config

@@ -105,7 +105,7 @@ impl Picture {
         let tiers: Vec<Tier> =
             tiers.into_iter().filter(|(_, fleet, _)| !fleet.members().is_empty()).map(tier).collect();
         let names: Vec<String> = catalogs.fleet().members().iter().map(|member| member.name.to_string()).collect();
-        let beats = shop.desk.pulse.beats();
+        let beats = shop.desk.counters.per_second();
         let share = |beat: &Counts| (beat.hits * 100).checked_div(beat.hits + beat.misses);
         Self {
             stranded: stranded(catalogs.fleet()),

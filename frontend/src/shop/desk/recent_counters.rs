@@ -30,29 +30,29 @@ impl Counts {
 
 /// The counters of this frontend for each of the last seconds.
 #[derive(Debug, Default)]
-pub struct RecentCounters(Mutex<Beats>);
+pub struct RecentCounters(Mutex<History>);
 
 #[derive(Debug, Default)]
-struct Beats {
+struct History {
     last: Option<Counts>,
-    beats: VecDeque<Counts>,
+    seconds: VecDeque<Counts>,
 }
 
 impl RecentCounters {
     /// Records the current counters. Called once a second.
-    pub fn beat(&self, now: Counts) {
+    pub fn record(&self, now: Counts) {
         let mut inner = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         if let Some(last) = inner.last.replace(now) {
-            inner.beats.push_back(now.since(last));
+            inner.seconds.push_back(now.since(last));
         }
-        while inner.beats.len() > KEPT_SECONDS {
-            inner.beats.pop_front();
+        while inner.seconds.len() > KEPT_SECONDS {
+            inner.seconds.pop_front();
         }
     }
 
     /// Returns the last seconds, the latest at the end.
-    pub fn beats(&self) -> Vec<Counts> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner).beats.iter().copied().collect()
+    pub fn per_second(&self) -> Vec<Counts> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner).seconds.iter().copied().collect()
     }
 }
 
@@ -62,13 +62,16 @@ mod tests {
 
     #[test]
     fn each_second_has_its_own_counts_and_only_the_last_minute_is_kept() {
-        let pulse = RecentCounters::default();
+        let counters = RecentCounters::default();
         for second in 0..100 {
-            pulse.beat(Counts { buys: second * 3, hits: second * 10, misses: second });
+            counters.record(Counts { buys: second * 3, hits: second * 10, misses: second });
         }
-        let beats = pulse.beats();
-        assert_eq!((beats.len(), beats[0], beats[59]), (60, beats[59], Counts { buys: 3, hits: 10, misses: 1 }));
-        pulse.beat(Counts { buys: 303, ..Counts::default() });
-        assert_eq!(pulse.beats()[59], Counts { buys: 6, hits: 0, misses: 0 });
+        let seconds = counters.per_second();
+        assert_eq!(
+            (seconds.len(), seconds[0], seconds[59]),
+            (60, seconds[59], Counts { buys: 3, hits: 10, misses: 1 })
+        );
+        counters.record(Counts { buys: 303, ..Counts::default() });
+        assert_eq!(counters.per_second()[59], Counts { buys: 6, hits: 0, misses: 0 });
     }
 }
