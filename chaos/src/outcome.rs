@@ -178,7 +178,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_absence_lasts_from_the_first_look_that_misses_somebody_to_the_first_that_finds_them() {
+    fn an_absence_lasts_from_the_first_failed_probe_to_the_first_successful_one() {
         let all: BTreeSet<_> = Replica::ALL.into();
         let but = |replica| all.iter().copied().filter(|other| *other != replica).collect();
         let looks = [

@@ -77,7 +77,7 @@ mod tests {
     use rand::SeedableRng as _;
 
     #[test]
-    fn everybody_wants_what_is_in_stock_and_nobody_what_belongs_to_another() {
+    fn customers_choose_titles_in_stock_and_never_those_of_another_customer() {
         let (stock, mut random) = (stock(5), StdRng::seed_from_u64(1));
         for _ in 0..500 {
             let (item, quantity) = wish(3, &mut random);

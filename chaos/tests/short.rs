@@ -39,11 +39,11 @@ fn assert_enough_activity(outcome: &Outcome) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_shop_keeps_its_word_under_one_plan_of_faults() {
+async fn a_shop_keeps_its_promises_under_one_plan_of_faults() {
     run_and_check(2).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_shop_keeps_its_word_under_another_plan_of_faults() {
+async fn a_shop_keeps_its_promises_under_another_plan_of_faults() {
     run_and_check(4).await;
 }

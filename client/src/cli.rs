@@ -188,7 +188,7 @@ mod tests {
     }
 
     #[test]
-    fn only_a_failover_kills_anybody() {
+    fn only_a_failover_kills_replicas() {
         let victims = |line: &str| plan(line).faults.map(|faults| faults.victims);
         assert_eq!(victims("mixed"), None);
         assert_eq!(victims("failover"), Some(vec!["catalogA".to_owned(), "orderA".to_owned()]));

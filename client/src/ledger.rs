@@ -252,7 +252,7 @@ mod tests {
     }
 
     #[test]
-    fn what_nobody_knows_is_asked_for_again_and_counted_until_it_is_known() {
+    fn an_uncertain_purchase_is_repeated_and_counted_until_its_outcome_is_known() {
         let mut ledger = Ledger::default();
         ledger.note(purchase(1, 1), &unclear());
         ledger.note(purchase(2, 1), &unclear());

@@ -5,13 +5,13 @@
 import { follow } from './live.js';
 
 /** Minimum time between two reloads of the page, in milliseconds. Another frontend may still report the old stock. */
-const PATIENCE = 10_000;
+const MIN_RELOAD_INTERVAL_MS = 10_000;
 const offer = /** @type {HTMLElement} */ (document.getElementById('offer'));
 
 /** Reloads a page that was opened while the book was sold out, because it has no form. */
-function opensAgain() {
+function reloadPage() {
   const name = `reloaded ${location.pathname}`;
-  if (Date.now() - Number(sessionStorage.getItem(name)) < PATIENCE) return;
+  if (Date.now() - Number(sessionStorage.getItem(name)) < MIN_RELOAD_INTERVAL_MS) return;
   sessionStorage.setItem(name, String(Date.now()));
   location.reload();
 }
@@ -23,5 +23,5 @@ follow(offer.dataset.events ?? '', ['offer'], ({ data }) => {
   if (told.innerHTML !== offer.innerHTML.trim()) offer.replaceChildren(told.content);
   const soldOut = offer.querySelector('.stock.out') !== null;
   for (const button of /** @type {NodeListOf<HTMLButtonElement>} */ (document.querySelectorAll('.buy button'))) button.disabled = soldOut;
-  if (!soldOut && !document.querySelector('.buy')) opensAgain();
+  if (!soldOut && !document.querySelector('.buy')) reloadPage();
 });

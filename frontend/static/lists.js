@@ -11,7 +11,7 @@ import { exchange, now, remember } from './sync.js';
 /** Maximum wait for the shop before a new list is opened, in milliseconds. */
 const SHOWN_AFTER_MS = 2_000;
 /** Timeout of a request to forget a list, in milliseconds. */
-const PATIENCE_MS = 8_000;
+const TIMEOUT_MS = 8_000;
 
 const section = /** @type {HTMLElement} */ (document.querySelector('#known'));
 const list = /** @type {HTMLElement} */ (section.querySelector('.known'));
@@ -78,7 +78,7 @@ async function forget(id, data, row) {
   // Send this browser's edits first, so that others get them.
   if (kept && isPending(kept)) await exchange(id, () => {}).catch(() => {});
   const body = new URLSearchParams(/** @type {any} */ (data));
-  const answer = await fetch('/lists', { method: 'POST', body, signal: AbortSignal.timeout(PATIENCE_MS) });
+  const answer = await fetch('/lists', { method: 'POST', body, signal: AbortSignal.timeout(TIMEOUT_MS) });
   if (!answer.ok) throw answer;
   await remove(id);
   here.delete(id);

@@ -9,7 +9,7 @@ const FILES = 'bookend-files-VERSION';
 const PAGES = 'bookend-pages-VERSION';
 const MOST_PAGES = 60;
 const MOST_FILES = 300;
-const PATIENCE_MS = 3_000;
+const TIMEOUT_MS = 3_000;
 
 /** The generic page of a list, the page with all lists, and the page that is shown offline. */
 const [SHELL, LISTS, OFFLINE] = ['/lists/shell', '/lists', '/offline'];
@@ -125,7 +125,7 @@ async function haveAtHand(paths) {
 
 /** Returns the answer if it arrives before the timeout. @param {Promise<Response>} asked */
 function inTime(asked) {
-  const late = new Promise((resolve) => setTimeout(resolve, PATIENCE_MS));
+  const late = new Promise((resolve) => setTimeout(resolve, TIMEOUT_MS));
   return Promise.race([asked.catch(() => undefined), late]);
 }
 

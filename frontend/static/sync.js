@@ -5,7 +5,7 @@
 import { deltaFromJson, deltaSince, deltaToJson, fromJson, merge, mergeDelta } from './crdt.js';
 import { change, isPending, keptOf, owner } from './store.js';
 
-const PATIENCE_MS = 8_000;
+const TIMEOUT_MS = 8_000;
 const FIRST_PAUSE_MS = 1_000;
 const LONGEST_PAUSE_MS = 60_000;
 /** Time between two checks for edits of others. */
@@ -101,7 +101,7 @@ export async function exchange(id, news, again) {
   const delta = own > sent ? deltaToJson(deltaSince(state, new Map([...state.vv, [actor, sent]]))) : undefined;
   const body = JSON.stringify({ actor, since: Object.fromEntries(state.vv), delta });
   const headers = { 'content-type': 'application/json' };
-  const signal = AbortSignal.timeout(PATIENCE_MS);
+  const signal = AbortSignal.timeout(TIMEOUT_MS);
   const answer = await fetch(`/api/v1/lists/${id}/sync`, { method: 'POST', headers, body, signal });
   const ahead = Date.now() - Date.parse(answer.headers.get('date') ?? '');
   localStorage.ahead = Math.abs(ahead) > WRONG_MS ? ahead : 0;
@@ -139,7 +139,7 @@ export async function remember(ids) {
   const mark = owner();
   // One after the other, because all lists are in one cookie.
   for (const id of ids) {
-    const answer = await fetch(`/lists/${id}`, { signal: AbortSignal.timeout(PATIENCE_MS) });
+    const answer = await fetch(`/lists/${id}`, { signal: AbortSignal.timeout(TIMEOUT_MS) });
     if (answer.ok) await change(id, (kept) => (kept.owner = mark));
   }
 }

@@ -150,7 +150,7 @@ mod tests {
     }
 
     #[test]
-    fn a_failure_that_nobody_noticed_was_over_at_once() {
+    fn a_failure_without_effect_on_requests_ends_at_once() {
         let line: Vec<Second> = (0..6).map(|at| second(at, 5, 0)).collect();
         assert_eq!(aftermath(&line, 3), Aftermath { p99_ms: 5.0, seconds: 0.0 });
     }

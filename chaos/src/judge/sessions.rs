@@ -203,7 +203,7 @@ mod tests {
     }
 
     #[test]
-    fn a_purchase_of_which_nobody_knows_may_or_may_not_show_but_must_not_come_and_go() {
+    fn an_uncertain_purchase_may_be_visible_or_not_but_must_not_disappear_again() {
         let case = Story::of(10, |story| {
             story.sells(OWN, 1);
             story.hears_nothing();

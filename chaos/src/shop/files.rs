@@ -73,7 +73,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn each_sees_itself_where_it_is_and_everyone_else_behind_a_link_of_its_own() {
+    fn each_replica_has_its_real_address_and_a_proxy_for_each_other_replica() {
         let links: BTreeMap<Link, u16> = Link::all().into_iter().zip(20_000..).collect();
         let mut seen = std::collections::BTreeSet::new();
         for me in Replica::ALL {

@@ -1,4 +1,4 @@
--- What every replica with a journal keeps, whatever its tier.
+-- The tables of every replica with a journal, in any tier.
 
 create table journal (
     actor text not null,      -- 32 hexadecimal digits
@@ -14,13 +14,13 @@ create table head (
     hash  text not null
 ) without rowid;
 
--- Actors that were written by two processes: nothing of theirs is taken any more.
+-- Actors that were written by two processes: their entries are no longer accepted.
 create table frozen (
     actor text primary key,
     why   text not null
 ) without rowid;
 
--- One row: who writes here.
+-- One row: the actor of this replica.
 create table identity (
     only_one integer primary key check (only_one = 1),
     actor    text not null

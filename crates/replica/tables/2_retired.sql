@@ -1,4 +1,4 @@
--- Actors that were declared finished: their journals are read up to here.
+-- Retired actors, with the last valid entry of their journals.
 create table retired (
     actor text primary key,
     seq   integer not null,

@@ -70,7 +70,7 @@ async fn a_guest_sees_and_pays_the_delivery_and_types_the_address_once() {
 }
 
 #[actix_web::test]
-async fn nobody_pays_a_delivery_that_the_page_did_not_show() {
+async fn a_delivery_cost_that_the_page_did_not_show_is_not_charged() {
     let stage = Stage::open().await;
     let (mut operator, mut guest) = (Browser::new(&stage), Browser::new(&stage));
     sets(&mut operator, &stage, &[("delivery", "DE 3.90")]).await;

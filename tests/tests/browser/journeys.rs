@@ -16,7 +16,7 @@ in_each_browser! {
     who_presses_for_the_last_copy_too_late_is_told_so_without_a_script_as_well,
     of_two_who_give_the_same_gift_the_second_is_told_in_time_and_the_owner_sees_nothing,
     what_an_operator_puts_on_the_shelf_is_on_the_open_page_of_the_book_by_itself,
-    nobody_who_checks_out_notices_that_a_replica_dies,
+    a_checkout_succeeds_while_a_replica_is_killed,
     the_link_of_an_order_opens_it_anywhere_and_another_link_opens_nothing,
 }
 
@@ -252,7 +252,7 @@ async fn what_an_operator_puts_on_the_shelf_is_on_the_open_page_of_the_book_by_i
     assert_eq!(browser.errors().await, [""; 0]);
 }
 
-async fn nobody_who_checks_out_notices_that_a_replica_dies(engine: Engine) {
+async fn a_checkout_succeeds_while_a_replica_is_killed(engine: Engine) {
     let Some((shop, driver)) = shop(engine).await else { return };
     shop.wait_for_agreement(TIMEOUT).await;
     let door = HoldingProxy::of(&shop.url("frontend"), "POST /checkout ").await;

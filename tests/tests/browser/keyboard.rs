@@ -7,7 +7,7 @@ use tests::{Browser, Engine, Key, wait_until};
 
 in_each_browser! {
     a_guest_skips_to_the_page_searches_and_orders_and_is_led_to_what_falls_short,
-    a_list_is_made_filled_named_and_cleared_and_nobody_loses_their_place,
+    a_list_is_created_filled_renamed_and_cleared_without_losing_the_focus,
     an_operator_signs_in_sets_a_price_ticks_a_box_and_signs_out,
     who_is_on_a_link_of_a_picture_that_changes_stays_there,
     the_focus_gets_to_everything_on_a_page_and_out_of_it_both_ways,
@@ -118,7 +118,7 @@ async fn a_guest_skips_to_the_page_searches_and_orders_and_is_led_to_what_falls_
     .await;
 }
 
-async fn a_list_is_made_filled_named_and_cleared_and_nobody_loses_their_place(engine: Engine) {
+async fn a_list_is_created_filled_renamed_and_cleared_without_losing_the_focus(engine: Engine) {
     let Some((shop, driver)) = shop(engine).await else { return };
     both_ways(&driver, async |browser, way| {
         let is_ready = async || {

@@ -6,9 +6,9 @@ use tests::Engine;
 
 in_each_browser! {
     pages_that_were_seen_open_without_the_shop_and_others_say_what_can_be_done,
-    where_the_shop_is_out_of_reach_links_to_what_is_somebodys_own_say_so,
+    links_to_private_pages_say_that_the_shop_is_offline,
     a_shop_that_hangs_is_answered_for_from_what_was_seen,
-    nothing_that_is_somebodys_own_is_kept,
+    private_pages_are_not_cached,
 }
 
 async fn pages_that_were_seen_open_without_the_shop_and_others_say_what_can_be_done(engine: Engine) {
@@ -34,7 +34,7 @@ async fn pages_that_were_seen_open_without_the_shop_and_others_say_what_can_be_d
     assert_ne!(browser.texts("h1").await, ["The shop can’t be reached"]);
 }
 
-async fn where_the_shop_is_out_of_reach_links_to_what_is_somebodys_own_say_so(engine: Engine) {
+async fn links_to_private_pages_say_that_the_shop_is_offline(engine: Engine) {
     let Some((shop, driver)) = shop(engine).await else { return };
     let browser = driver.browser().await;
     let url = shop.url("frontend");
@@ -74,7 +74,7 @@ async fn a_shop_that_hangs_is_answered_for_from_what_was_seen(engine: Engine) {
     assert!(took.as_secs() < 10, "{took:?}");
 }
 
-async fn nothing_that_is_somebodys_own_is_kept(engine: Engine) {
+async fn private_pages_are_not_cached(engine: Engine) {
     let Some((shop, driver)) = shop(engine).await else { return };
     let browser = driver.browser().await;
     let url = shop.url("frontend");

@@ -7,7 +7,7 @@ use tests::Engine;
 in_each_browser! {
     a_book_opens_in_an_eighth_tab_too_and_the_first_one_says_what_happened_meanwhile,
     a_page_that_is_refused_its_news_asks_again,
-    whoever_is_signed_out_elsewhere_is_told_at_the_open_desk_to_sign_in_again,
+    an_open_desk_asks_to_sign_in_again_after_a_sign_out_elsewhere,
 }
 
 async fn a_book_opens_in_an_eighth_tab_too_and_the_first_one_says_what_happened_meanwhile(engine: Engine) {
@@ -50,7 +50,7 @@ async fn a_page_that_is_refused_its_news_asks_again(engine: Engine) {
     browser.says("#offer .stock", "Sold out").await;
 }
 
-async fn whoever_is_signed_out_elsewhere_is_told_at_the_open_desk_to_sign_in_again(engine: Engine) {
+async fn an_open_desk_asks_to_sign_in_again_after_a_sign_out_elsewhere(engine: Engine) {
     let Some((shop, driver)) = shop(engine).await else { return };
     let browser = driver.browser().await;
     goes_to_the_desk(&browser, &shop).await;

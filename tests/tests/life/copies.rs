@@ -25,7 +25,7 @@ fn path(shop: &Cluster, file: &str) -> String {
 }
 
 #[tokio::test]
-async fn a_backup_of_a_busy_shop_is_restored_as_somebody_new_and_no_unit_is_lost_or_sold_twice() {
+async fn a_backup_of_a_busy_shop_is_restored_as_a_new_actor_and_no_unit_is_lost_or_sold_twice() {
     let shop = shop_with(60).await;
     let crowd = Crowd::start(&shop, 4, &TITLES);
     crowd.buys(20).await;
@@ -160,7 +160,7 @@ fn copy_files(from: &Path, to: &Path) {
 }
 
 #[tokio::test]
-async fn data_and_witness_put_back_together_sell_at_most_what_they_held_and_everybody_is_told() {
+async fn data_and_witness_restored_together_sell_at_most_their_units_and_raise_an_alarm() {
     let shop = shop_with(8).await;
     shares(&shop).await;
     let (data, old) = (shop.data_of("catalogA"), shop.paths().root().join("old"));

@@ -68,7 +68,7 @@ async fn sales_of_a_lost_replica_that_no_catalog_had_read_are_kept_once_with_the
 }
 
 #[tokio::test]
-async fn a_retirement_is_refused_while_anybody_is_missing_who_may_know_more() {
+async fn a_retirement_is_refused_while_a_replica_that_may_know_more_is_down() {
     let shop = Cluster::builder().catalogs(3).stock(seed::books(stock(12))).start().await;
     let retire = &["retire", "catalogC"];
     let stranger = refused(&shop, "catalog", &["retire", "catalogQ"]).await;
@@ -107,7 +107,7 @@ async fn a_retirement_is_refused_while_anybody_is_missing_who_may_know_more() {
 }
 
 #[tokio::test]
-async fn a_living_replica_that_is_retired_sells_at_most_what_it_held_and_everybody_is_told() {
+async fn a_running_replica_that_is_retired_sells_at_most_its_units_and_raises_an_alarm() {
     let shop = shop_with(8).await;
     shares(&shop).await;
     let actor = actor_of(&shop, "catalogA").await;

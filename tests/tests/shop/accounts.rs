@@ -110,7 +110,7 @@ async fn members_sign_up_and_in_and_have_their_carts_while_any_one_replica_is_de
 }
 
 #[tokio::test]
-async fn with_two_replicas_dead_guests_buy_and_nobody_is_signed_up_in_or_told_that_they_are_wrong() {
+async fn with_two_replicas_down_guests_buy_and_sign_up_and_sign_in_are_unavailable() {
     let shop = Cluster::builder().in_files().catalogs(1).orders(1).carts(3).start().await;
     let home = shop.customer();
     sign_up(&home, "ada", PASSWORD).await.has_status(201);
@@ -135,7 +135,7 @@ async fn with_two_replicas_dead_guests_buy_and_nobody_is_signed_up_in_or_told_th
 }
 
 #[tokio::test]
-async fn nobody_gets_at_the_cart_of_another_by_trying() {
+async fn guessing_gives_no_access_to_the_cart_of_another_customer() {
     let shop = shop(1).await;
     let ada = shop.customer();
     add_to_cart(&ada, 1).await.has_status(200);

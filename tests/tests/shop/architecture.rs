@@ -56,7 +56,7 @@ fn sources(directory: &Path) -> Vec<(PathBuf, String)> {
 }
 
 #[test]
-fn no_tier_depends_on_a_tier_and_no_idea_on_a_process() {
+fn no_crate_but_the_program_depends_on_a_tier() {
     for (name, member) in crates() {
         // `bookend` contains all tiers, and `tests` starts it.
         if ["bookend", "tests"].contains(&name.as_str()) {
@@ -69,7 +69,7 @@ fn no_tier_depends_on_a_tier_and_no_idea_on_a_process() {
 }
 
 #[test]
-fn every_tier_and_every_idea_is_there() {
+fn every_tier_and_every_pure_crate_exists() {
     let names: BTreeSet<String> = crates().into_keys().collect();
     for name in TIERS.iter().chain(&PURE).chain(&["bookend", "cluster", "launch", "membership", "serve", "tests"]) {
         assert!(names.contains(*name), "{name} is not in {names:?}");

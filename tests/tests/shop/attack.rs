@@ -94,7 +94,7 @@ async fn call_endpoint(shop: &Cluster, replica: &str, endpoint: &Endpoint, heade
 }
 
 #[tokio::test]
-async fn whoever_lacks_the_token_or_brings_that_of_another_cluster_is_refused_everywhere() {
+async fn a_caller_without_the_token_of_this_cluster_is_refused_everywhere() {
     let (shop, other) = (shop().await, Cluster::builder().bare());
     shop.wait_for_agreement(SERVICE_TIMEOUT).await;
     let before = contents(&shop).await;
@@ -246,7 +246,7 @@ async fn send_slowly(address: std::net::SocketAddr, begin: &'static str) -> bool
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn callers_who_send_a_byte_a_second_are_cut_and_everybody_else_is_served_meanwhile() {
+async fn callers_that_send_a_byte_a_second_are_disconnected_while_others_are_served() {
     const CALLERS: usize = 100;
     let shop = shop().await;
     let mut slow = JoinSet::new();

@@ -77,7 +77,7 @@ async fn shop_with_units_at_both(stock: &Basket, items: &[u32]) -> Cluster {
 }
 
 #[tokio::test]
-async fn several_lines_are_one_order_under_one_key_and_whoever_has_its_id_sees_it() {
+async fn several_lines_are_one_order_under_one_key_and_its_id_opens_it() {
     let shop = Cluster::builder().in_files().frontends(2).stock(seed::books([(1, 9), (2, 9), (3, 9)])).start().await;
     shop.connect_order_replicas(3).await;
     let customer = shop.customer();

@@ -171,7 +171,7 @@ async fn a_list_is_read_and_written_by_its_id_and_a_blind_write_takes_nothing_aw
 }
 
 #[tokio::test]
-async fn whoever_goes_on_with_the_context_of_a_write_was_shown_what_others_had_put_meanwhile() {
+async fn the_answer_to_a_write_shows_all_items_that_its_context_covers() {
     let shop = shop().await;
     let id = new_list(&shop, "frontend").await;
     let before = list(&shop, &id).await.has_status(200).json();
@@ -225,7 +225,7 @@ fn in_the_cart(cart: &Answer) -> Vec<(u64, u64)> {
 }
 
 #[tokio::test]
-async fn a_cart_keeps_what_is_put_into_it_while_any_one_replica_is_dead_and_shows_it_to_nobody_else() {
+async fn a_cart_keeps_its_items_and_stays_private_while_any_one_replica_is_down() {
     let shop = shop().await;
     let (customer, other) = (shop.customer(), shop.customer());
     let add = async |item: u32, quantity: u32| {

@@ -180,7 +180,7 @@ async fn a_replica_that_was_away_lost_its_disk_or_is_restored_has_the_covers_tha
 }
 
 #[tokio::test]
-async fn the_drawing_stands_in_for_a_cover_that_nobody_who_answers_has() {
+async fn the_drawing_replaces_a_cover_that_no_reachable_catalog_has() {
     let shop = Cluster::builder().in_files().start().await;
     let hash = put_cover(&shop, "catalogA", 1, picture("icon-192.png")).await;
     wait_for_cover(&shop, "catalogB", &hash).await;

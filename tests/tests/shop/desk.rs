@@ -31,7 +31,7 @@ async fn send_form(browser: &Customer, item: u32, page: &Answer, fields: &[(&str
 }
 
 #[tokio::test]
-async fn whoever_has_no_session_sees_nothing_of_the_desk_and_changes_nothing() {
+async fn a_visitor_without_a_session_sees_nothing_of_the_desk_and_changes_nothing() {
     let shop = Cluster::start().await;
     let browser = shop.customer();
     for path in ["/desk", "/desk/books", "/desk/books/1"] {
@@ -86,7 +86,7 @@ async fn an_operator_changes_price_and_stock_and_a_form_sent_twice_adds_once() {
 }
 
 #[tokio::test]
-async fn units_whose_arrival_nobody_confirmed_are_asked_for_again_under_the_same_key() {
+async fn an_unconfirmed_restock_is_repeated_with_the_same_key() {
     let shop = Cluster::start().await;
     let browser = operator(&shop).await;
     let home = home(&ItemId(1).key(), shop.names(Tier::Catalog)).expect("a catalog");

@@ -94,7 +94,7 @@ async fn pages_of_the_record_lead_on_and_the_file_has_all_of_it() {
 }
 
 #[tokio::test]
-async fn nobody_is_let_in_without_a_name_and_nobody_sees_the_record_who_is_not_let_in() {
+async fn signing_in_needs_a_name_and_the_change_log_needs_a_session() {
     let shop = Cluster::start().await;
     let browser = shop.customer();
     let token = shop.secrets().token.expose();

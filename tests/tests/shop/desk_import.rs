@@ -179,7 +179,7 @@ async fn more_bad_rows_than_a_page_shows_are_counted_and_in_the_file() {
 }
 
 #[tokio::test]
-async fn nobody_imports_who_is_not_at_the_desk_and_what_is_no_form_is_told_so() {
+async fn an_import_needs_a_desk_session_and_a_valid_form() {
     let shop = Cluster::start().await;
     let browser = at_desk(&shop, "Ann").await;
     let stranger = shop.customer();

@@ -34,7 +34,7 @@ async fn list_of_stranded(shop: &Cluster) -> String {
 }
 
 #[tokio::test]
-async fn everyone_is_shown_with_what_they_hold_and_leads_to_a_page_of_their_own() {
+async fn every_replica_is_listed_with_its_data_and_links_to_its_page() {
     let shop = Cluster::builder().carts(1).start().await;
     let ann = at_desk(&shop, "Ann").await;
     wait_for_page(&ann, "/desk/replicas", "layout 1").await;
@@ -104,7 +104,7 @@ async fn a_lost_catalog_is_retired_when_its_name_was_typed_and_all_it_had_is_sol
 }
 
 #[tokio::test]
-async fn a_retirement_is_refused_at_the_desk_while_somebody_is_missing_who_may_know_more() {
+async fn the_desk_refuses_a_retirement_while_a_replica_that_may_know_more_is_down() {
     let shop = Cluster::builder().in_files().stock(seed::books(stock())).start().await;
     let ann = at_desk(&shop, "Ann").await;
     shop.kill("catalogB").await;

@@ -100,7 +100,7 @@ async fn assert_not_oversold(shop: &Cluster, bought: &[Bought], units: u64) {
 }
 
 #[tokio::test]
-async fn a_catalog_that_lost_its_data_comes_back_as_somebody_else_and_sells_nothing_twice() {
+async fn a_catalog_that_lost_its_data_returns_as_a_new_actor_and_sells_nothing_twice() {
     for name in ["catalogA", "catalogB"] {
         let shop = shop_with(30).await;
         let mut bought = bought_in(&shop, 30).await;

@@ -35,27 +35,27 @@ async fn assert_crash_unnoticed(name: &str) {
 }
 
 #[tokio::test]
-async fn nobody_notices_the_crash_of_catalog_a() {
+async fn no_customer_notices_the_crash_of_catalog_a() {
     assert_crash_unnoticed("catalogA").await;
 }
 
 #[tokio::test]
-async fn nobody_notices_the_crash_of_catalog_b() {
+async fn no_customer_notices_the_crash_of_catalog_b() {
     assert_crash_unnoticed("catalogB").await;
 }
 
 #[tokio::test]
-async fn nobody_notices_the_crash_of_order_a() {
+async fn no_customer_notices_the_crash_of_order_a() {
     assert_crash_unnoticed("orderA").await;
 }
 
 #[tokio::test]
-async fn nobody_notices_the_crash_of_order_b() {
+async fn no_customer_notices_the_crash_of_order_b() {
     assert_crash_unnoticed("orderB").await;
 }
 
 #[tokio::test]
-async fn nobody_notices_when_every_inner_replica_is_restarted_in_turn() {
+async fn no_customer_notices_when_every_inner_replica_is_restarted_in_turn() {
     let shop = shop_with_plenty().await;
     let crowd = Crowd::start(&shop, 8, &TITLES);
     for name in ["catalogA", "orderA", "catalogB", "orderB"] {

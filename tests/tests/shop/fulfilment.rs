@@ -133,7 +133,7 @@ async fn a_step_survives_the_order_replica_that_wrote_it_down_and_waits_for_the_
 }
 
 #[tokio::test]
-async fn the_table_of_orders_has_a_row_a_line_and_tells_nobodys_secrets() {
+async fn the_table_of_orders_has_a_row_for_each_line_and_no_secrets() {
     let shop = Cluster::builder().orders(2).start().await;
     let (desk, customer) = (at_desk(&shop, "Ann").await, shop.customer());
     let order = customer.buys(1, 2).await.expect("it is bought");

@@ -187,7 +187,7 @@ async fn survives(shop: &Cluster, source: &mut Source, rounds: usize, seed: u64)
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn nonsense_of_strangers_is_refused_in_the_style_of_its_address_and_changes_nothing() {
+async fn random_requests_without_secrets_are_refused_in_the_style_of_their_route_and_change_nothing() {
     let seed = setting("FUZZ_SEED", 677);
     println!("FUZZ_SEED={seed}");
     let shop = Cluster::builder().carts(1).stock(seed::books(STOCK)).start().await;
@@ -197,7 +197,7 @@ async fn nonsense_of_strangers_is_refused_in_the_style_of_its_address_and_change
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn nonsense_of_somebody_with_the_secrets_breaks_nothing_and_replicas_still_agree() {
+async fn random_requests_with_the_secrets_break_nothing_and_replicas_still_agree() {
     let seed = setting("FUZZ_SEED", 677);
     println!("FUZZ_SEED={seed}");
     let shop = Cluster::builder().carts(1).stock(seed::books(STOCK)).start().await;

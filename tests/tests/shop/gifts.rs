@@ -149,7 +149,7 @@ async fn a_book_is_either_bought_or_marked_and_never_given_twice() {
 }
 
 #[tokio::test]
-async fn while_two_of_three_cart_replicas_are_dead_nobody_is_told_that_they_give_something_alone() {
+async fn while_two_of_three_cart_replicas_are_down_no_giver_is_told_to_be_the_only_one() {
     let shop = Cluster::builder().in_files().carts(3).start().await;
     let (owner, ada) = (shop.customer(), shop.customer());
     let (_, to_give) = list(&owner, "A red kite").await;

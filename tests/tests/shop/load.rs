@@ -23,7 +23,7 @@ async fn customers_of_the_classic_mix_notice_no_crash_and_find_that_the_shop_kee
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn whoever_writes_lists_reads_what_they_wrote_and_notices_no_crash_of_a_cart_replica() {
+async fn list_writers_read_their_own_writes_and_notice_no_crash_of_a_cart_replica() {
     let shop = Cluster::builder().catalogs(1).orders(1).carts(3).start().await;
     let plan = plan(&shop, Scenario::Lists, Load::Rate(40));
     let customers = client::run(&plan, Progress::Silent, std::future::pending());

@@ -61,7 +61,7 @@ async fn wait_for_orders(customer: &Customer, wanted: &[Uuid]) {
 }
 
 #[tokio::test]
-async fn whoever_bought_sees_every_order_while_any_one_order_replica_is_dead_and_nobody_elses() {
+async fn a_buyer_sees_exactly_the_own_orders_while_any_one_order_replica_is_down() {
     let shop = shop().await;
     let (ada, bob, guest) = (member(&shop, "ada").await, member(&shop, "bob").await, shop.customer());
     guest.opens("/books/1").await.has_status(200);

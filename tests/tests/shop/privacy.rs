@@ -219,7 +219,7 @@ fn assert_refused_without(what: &str, answer: &Answer, secrets: &[&str]) {
 }
 
 #[tokio::test]
-async fn nobody_opens_the_list_or_the_order_of_another_by_changing_a_link() {
+async fn a_changed_link_opens_no_list_or_order_of_another_customer() {
     let shop = shop().await;
     let zerlina = Member::signs_up(&shop).await;
     let eve = shop.customer();
@@ -303,7 +303,7 @@ async fn in_cart(browser: &Customer) -> usize {
 }
 
 #[tokio::test]
-async fn nobody_reads_changes_or_buys_the_cart_of_another_nor_sees_what_they_bought() {
+async fn the_cart_and_the_orders_of_another_customer_are_not_accessible() {
     let shop = shop().await;
     let zerlina = Member::signs_up(&shop).await;
     let eve = shop.customer();

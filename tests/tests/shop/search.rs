@@ -76,7 +76,7 @@ async fn a_customer_finds_books_misspelt_unaccented_unfinished_and_by_topic() {
 }
 
 #[tokio::test]
-async fn a_changed_price_title_and_stock_is_found_soon_at_every_catalog_whoever_made_it() {
+async fn a_changed_price_title_and_stock_is_soon_found_at_every_catalog() {
     let shop = Cluster::builder().stock(stock()).start().await;
     let operator = shop.operator();
     let dear = json!({"q": "war", "min_price": 70, "limit": 10});

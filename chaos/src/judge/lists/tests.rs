@@ -195,7 +195,7 @@ fn a_write_without_an_answer_may_have_happened_or_not_until_it_is_seen() {
 }
 
 #[test]
-fn what_nobody_put_is_found_out_at_the_end_and_when_it_is_shown() {
+fn an_item_that_was_never_written_is_reported_at_the_end_and_when_it_is_shown() {
     let mut history = History::begins();
     history.puts(None, &["0-0"], 3);
     breaks(&history.case_with(&["0-0", "9-9"]), OFF, "9-9, which no writer added");

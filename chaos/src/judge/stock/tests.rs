@@ -91,7 +91,7 @@ fn a_delivery_that_came_in_twice_is_found_out() {
 }
 
 #[test]
-fn a_delivery_of_which_nobody_heard_counts_if_it_is_there_and_does_not_if_it_is_not() {
+fn an_unconfirmed_delivery_counts_only_if_it_was_stored() {
     let mut case = Story::of(10, |story| story.takes_in(1, 5)).case();
     case.entries[0].answer = Answer::Silence { says: String::new() };
     holds(&case);

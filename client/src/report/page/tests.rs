@@ -32,7 +32,7 @@ fn everything_from_outside_is_escaped() {
 }
 
 #[test]
-fn the_page_asks_nobody_for_anything() {
+fn the_page_loads_no_other_resource() {
     let outcome = failover();
     let page = page(&outcome).replace(&outcome.target, "");
     for part in ["http:", "https:", "//", "src=", "href=", "url(", "@import", "<script", "<link", "<iframe"] {
@@ -105,7 +105,7 @@ fn the_longest_run_is_no_more_than_half_a_megabyte() {
 }
 
 #[test]
-fn every_chart_is_described_for_whoever_cannot_see_it() {
+fn every_chart_has_a_description_for_screen_readers() {
     let page = page(&failover());
     let charts = page.matches("role=\"img\"").count();
     assert_eq!(charts, 5);
