@@ -21,7 +21,7 @@ const TRIES: u32 = 6;
 #[derive(Clone)]
 pub(crate) struct Seller {
     pub(crate) peers: Peers,
-    /// Equal requests take turns. The second gets the answer of the first.
+    /// Patient sales of one order run one at a time. A quick sale of that order gets `NeedsPatience` meanwhile.
     locks: KeyedLock<OrderId>,
     /// Sales that need units of peers run one at a time if their baskets start with the same book.
     gathering: KeyedLock<ItemId>,
@@ -43,7 +43,7 @@ impl Seller {
         match self.sell_here(purchase).await? {
             Ok(sale) => Ok(sale),
             Err(NotSold::Refused(refused)) => Err(refused),
-            Err(NotSold::Short(lacks)) => {
+            Err(NotSold::NeedsUnits(lacks)) => {
                 let item = lacks.first().map_or(item, |lack| lack.item);
                 Err(Refused::NeedsPatience { item, unsure: false })
             }
@@ -60,7 +60,7 @@ impl Seller {
         match self.sell_here(purchase.clone()).await? {
             Ok(sale) => Ok(sale),
             Err(NotSold::Refused(refused)) => Err(refused),
-            Err(NotSold::Short(_)) => {
+            Err(NotSold::NeedsUnits(_)) => {
                 self.gathering.run_locked(purchase.basket.first(), self.get_help_and_sell(purchase, began)).await
             }
         }

@@ -28,7 +28,7 @@ pub(crate) async fn roll_forward(checkout: Checkout) {
     loop {
         tokio::time::sleep(EVERY).await;
         for catalog in checkout.catalogs.ready() {
-            if let Err(error) = look(&mut comparison, &checkout, &catalog).await {
+            if let Err(error) = compare_and_list_sales(&mut comparison, &checkout, &catalog).await {
                 tracing::debug!(catalog = %catalog.name, %error, "can't compare a catalog's sales; will retry");
             }
         }
@@ -36,7 +36,7 @@ pub(crate) async fn roll_forward(checkout: Checkout) {
 }
 
 /// Compares the sales that the last round listed, then lists new ones of `catalog`.
-async fn look(
+async fn compare_and_list_sales(
     comparison: &mut Comparison<ReplicaName>,
     checkout: &Checkout,
     catalog: &Member,

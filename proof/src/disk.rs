@@ -116,7 +116,7 @@ impl<M: Tables> Disk<M> {
             let held = draft.entry_to_compare(run).and_then(|(actor, seq)| self.hash_at(actor, seq));
             draft.accept_run(run, held).map_err(|error| error.to_string())?;
         }
-        if let Some((why, held)) = draft.end(&self.held) {
+        if let Some((why, held)) = draft.state_if_actor_ended(&self.held) {
             self.held = held;
             return Ok(Committed::Ended(why));
         }

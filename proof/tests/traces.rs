@@ -110,7 +110,7 @@ impl Stage {
                 self.say(&line);
             }
             Err(NotSold::Refused(refused)) => self.say(&format!("{at} refuses {name}: {}", refused.problem().kind)),
-            Err(NotSold::Short(lacks)) => {
+            Err(NotSold::NeedsUnits(lacks)) => {
                 let holders: Vec<_> =
                     lacks[0].holders.iter().map(|h| format!("{} has {}", self.name(h.actor), h.units)).collect();
                 self.say(&format!("{at} is short for {name}: {}", holders.join(", ")));

@@ -197,7 +197,7 @@ pub(super) async fn stranded(peers: &Peers) -> Result<Vec<Stranded>, Problem> {
     let gone = peers.store.left_by_others(living).await?;
     let held = &peers.replica.published().held;
     let row = |(actor, replica, (titles, units)): (ActorId, String, _)| {
-        let end = held.end(actor).unwrap_or_default();
+        let end = held.end_reason(actor).unwrap_or_default();
         Stranded { actor, replica, end, titles, units }
     };
     Ok(gone.into_iter().map(row).collect())

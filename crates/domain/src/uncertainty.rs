@@ -15,11 +15,11 @@ impl Uncertainty {
     }
 
     /// Whether a replica may have sold without answering.
-    pub fn is_there(&self) -> bool {
+    pub fn may_have_sold(&self) -> bool {
         self.0.is_some()
     }
 
-    /// Returns the certain result: a refusal that claims that nothing happened becomes [`Refused::Unsure`].
+    /// Turns a refusal into [`Refused::Unsure`] if a replica may have sold.
     ///
     /// # Errors
     /// The refusal.

@@ -56,8 +56,8 @@ impl<O: Operation> Draft<O> {
 
     /// Returns `None` while this replica's actor may write. Otherwise the reason, and the state to store: the heads of `before`,
     /// and all actors that are frozen or retired now. The rest of the batch is discarded.
-    pub fn end(&self, before: &Held) -> Option<(String, Held)> {
-        let why = self.held.end(self.me)?;
+    pub fn state_if_actor_ended(&self, before: &Held) -> Option<(String, Held)> {
+        let why = self.held.end_reason(self.me)?;
         let Held { frozen, retired, .. } = self.held.clone();
         Some((why, Held { heads: before.heads.clone(), frozen, retired }))
     }

@@ -34,7 +34,7 @@ impl Held {
     }
 
     /// The reason why `actor` must not write, as a sentence; `None` if it may.
-    pub fn end(&self, actor: ActorId) -> Option<String> {
+    pub fn end_reason(&self, actor: ActorId) -> Option<String> {
         let retired = || self.retired.get(&actor).map(|end| format!("it was retired at entry {}", end.seq));
         self.frozen.get(&actor).cloned().or_else(retired)
     }

@@ -60,8 +60,8 @@ pub(crate) struct SharedState {
     pub(crate) standbys: usize,
 }
 
-/// The transaction of a batch. A SQLite transaction is rolled back when it is dropped. With shared tables, [`Engine::handle_batch_error`]
-/// rolls it back by closing the connection.
+/// The transaction of a batch. A SQLite transaction is rolled back when it is dropped. With shared tables,
+/// [`Engine::handle_batch_error`] rolls it back by closing the connection.
 pub(crate) enum Transaction<'e> {
     Own(rusqlite::Transaction<'e>),
     Shared(&'e mut Option<Postgres>),
@@ -97,7 +97,8 @@ impl Engine {
         }
     }
 
-    /// Whether the batch that ends with entry `last` of `actor` is committed, although its commit returned an error.
+    /// Whether the batch that ends with entry `last` of `actor` is committed, although its commit returned an error. Waits
+    /// without a time limit until PostgreSQL answers. Always false with SQLite.
     pub(crate) fn has_committed(&mut self, actor: ActorId, last: Head) -> bool {
         let Self::Shared(shared) = self else { return false };
         loop {

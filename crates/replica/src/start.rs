@@ -161,7 +161,7 @@ impl<M: Stored> Replica<M> {
 
 /// A replica whose actor is frozen or retired is not ready, and sells nothing, until it restarts as a new actor.
 async fn hold_readiness_when_actor_ends(mut follow: watch::Receiver<Arc<Published>>, readiness: Readiness) {
-    let end = |published: &Arc<Published>| published.me.and_then(|me| published.held.end(me));
+    let end = |published: &Arc<Published>| published.me.and_then(|me| published.held.end_reason(me));
     if let Ok(published) = follow.wait_for(|published| end(published).is_some()).await
         && let Some(why) = end(&published)
     {
@@ -222,7 +222,7 @@ pub(crate) fn random_actor() -> ActorId {
     ActorId::from_bits(u128::from_be_bytes(bits))
 }
 
-/// Asks all members until each has answered. Without an answer from all of them, the replica starts as a new actor.
+/// Whether all members confirm that this replica's data is current. False if one does not answer within [`MAX_WAIT`].
 async fn all_members_agree(
     database: &Connection,
     setup: &Setup,

@@ -94,7 +94,7 @@ impl<M: Stored> Writer<M> {
             self.publish(held, standbys);
             return Ok(Answers { replies: Vec::new(), accepted: vec![Ok(()); batch.runs.len()] });
         }
-        // If the transaction is dropped, it is rolled back.
+        // After an error, SQLite rolls back on drop. With shared tables, `handle_batch_error` closes the connection.
         let (transaction, held) = self.database.begin()?;
         let (data, standbys) = (transaction.data(), before.standbys);
         if let Some(held) = held.filter(|held| *held != before.held) {
@@ -111,7 +111,7 @@ impl<M: Stored> Writer<M> {
             accepted.push(accept_runs(&mut draft, data, &runs)?);
         }
         let commands = std::mem::take(&mut batch.commands);
-        if let Some((why, held)) = draft.end(&before.held) {
+        if let Some((why, held)) = draft.state_if_actor_ended(&before.held) {
             store::save_ends(data, &before.held, &held)?;
             transaction.commit()?;
             self.publish(held, standbys);
@@ -124,6 +124,7 @@ impl<M: Stored> Writer<M> {
         store::save_ends(data, &before.held, &decided.held)?;
         transaction.send_changes()?;
         if let Err(error) = transaction.commit() {
+            // PostgreSQL may have committed although its answer was lost. The batch's last own entry shows whether it did.
             let last = decided.witness.as_ref().map(|witness| witness.head);
             if !last.is_some_and(|last| self.database.has_committed(self.me, last)) {
                 return Err(error);

@@ -1,4 +1,4 @@
-//! Stock changes other than sales: deliveries, losses, stock-takes and new books.
+//! Changes other than sales: deliveries, losses, stock-takes, new books, and a book's fields, such as its price.
 
 use crate::{Fields, Op, Shelf};
 use domain::{ItemId, range};
@@ -78,7 +78,8 @@ impl Shelf {
         self.adjust(item, i64::try_from(delta).unwrap_or(i64::MAX), reference)
     }
 
-    /// Returns the entry that changes fields of a book. Unchanged values are omitted, and without any change there is no entry.
+    /// Returns the entry that changes fields of a book, such as its price (`cost`). Unchanged values are omitted, and without any
+    /// change there is no entry.
     ///
     /// `now_ms` is Unix milliseconds. The new stamp is later than every stamp of the book, whatever the clock says, up to the
     /// end of the range.

@@ -165,7 +165,7 @@ impl Batch {
                 (SaleRef { actor: entry_writer.actor(), seq: self.write(entry_writer, op) }, sale)
             }
             Sold::Refused(refused) => return Err(NotSold::Refused(refused)),
-            Sold::NeedsUnits(missing) => return Err(NotSold::Short(self.lacks(&missing))),
+            Sold::NeedsUnits(missing) => return Err(NotSold::NeedsUnits(self.lacks(&missing))),
         };
         Ok(CommittedSale { sale, at, items: self.shelf.states(&purchase.basket) })
     }

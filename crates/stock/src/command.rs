@@ -247,10 +247,10 @@ pub enum Reply {
 /// Why this replica did not sell.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum NotSold {
-    /// Refused. Every replica would refuse it.
+    /// Refused; units of other actors would not help.
     Refused(Refused),
     /// Other actors hold the missing units.
-    Short(Vec<Lack>),
+    NeedsUnits(Vec<Lack>),
 }
 
 /// Missing units of one book, and which actors hold some.

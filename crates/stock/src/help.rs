@@ -178,11 +178,11 @@ impl SaleWithPeers {
         match decided {
             Ok(sale) => Step::Done(Ok(Box::new(sale))),
             Err(NotSold::Refused(refused)) => Step::Done(self.doubt.apply_to(Err(refused))),
-            Err(NotSold::Short(_)) if self.tries > MAX_ATTEMPTS || elapsed > MAX_SALE_DURATION => {
+            Err(NotSold::NeedsUnits(_)) if self.tries > MAX_ATTEMPTS || elapsed > MAX_SALE_DURATION => {
                 let why = "the last units are moving between replicas; try again in a moment".into();
                 Step::Done(self.doubt.apply_to(Err(Refused::NotNow { status: 503, why })))
             }
-            Err(NotSold::Short(lacks)) => {
+            Err(NotSold::NeedsUnits(lacks)) => {
                 self.lacks = lacks.into();
                 self.next_lack()
             }
@@ -244,7 +244,7 @@ impl SaleWithPeers {
     }
 
     fn away(&self, item: ItemId, holder: ActorId) -> Step {
-        if self.doubt.is_there() {
+        if self.doubt.may_have_sold() {
             let refusal = Refused::NotNow { status: 503, why: String::new() };
             return Step::Done(self.doubt.apply_to(Err(refusal)));
         }

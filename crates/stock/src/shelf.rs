@@ -177,7 +177,7 @@ impl Shelf {
     /// Checks the central invariant: the replica's own units are never below zero.
     ///
     /// # Errors
-    /// The first book that violates it. The batch must not be committed, and the process has to end: only a bug leads here.
+    /// The first book that violates it. Only a bug leads here, and the batch must not be committed.
     pub fn check(&self) -> Result<(), Overdrawn> {
         let overdrawn = |book: &&Book| book.accounts.get(&self.me).is_some_and(|account| account.rights() < 0);
         self.books.values().find(overdrawn).map_or(Ok(()), |book| Err(Overdrawn { item: book.state.id }))

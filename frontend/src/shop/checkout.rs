@@ -30,11 +30,11 @@ use uuid::Uuid;
 pub struct KeyedPurchase {
     /// The books and quantities. All of it is sold or nothing.
     pub basket: Basket,
-    /// The customer.
+    /// The session or account that the key belongs to; empty without a session.
     pub buyer: Buyer,
     /// The idempotency key.
     pub key: IdempotencyKey,
-    /// The customer with the shop's terms; `None` for an anonymous order.
+    /// The customer's personal data, with the shop's terms; `None` for an anonymous order.
     pub recipient: Option<Recipient>,
 }
 
@@ -114,7 +114,7 @@ impl Checkout {
         join_all(basket.lines().iter().map(price)).await.into_iter().sum()
     }
 
-    /// Returns the customer of the buyer's latest order, if it has one. It fills in the form of the next order.
+    /// Returns the personal data of the buyer's latest order, if it has any. They fill in the form of the next order.
     pub async fn last_recipient(&self, buyer: Buyer) -> Option<Customer> {
         let latest = self.made_by(buyer, None, 1).await.ok()?;
         self.recipient(&latest.receipts.first()?.order).await

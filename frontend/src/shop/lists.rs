@@ -146,8 +146,8 @@ impl Lists {
         self.objects.change(&key(id), empty_map, make).await.map(|_| ())
     }
 
-    /// Replaces exactly the state that the writer had seen. Creates the list if no replica that answers has it and `limit_new_objects`
-    /// allows it.
+    /// Replaces exactly the state that the writer had seen. Creates the list if no replica that answers has it and
+    /// `limit_new_objects` allows it.
     ///
     /// # Errors
     /// [`ListError`].

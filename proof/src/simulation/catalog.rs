@@ -60,7 +60,7 @@ impl CatalogNode {
         match self.ask_writer(world, purchase).await {
             Ok(reserved) => Ok(reserved),
             Err(NotSold::Refused(refused)) => Err(refused),
-            Err(NotSold::Short(_)) => Err(Refused::NeedsPatience { item, unsure: false }),
+            Err(NotSold::NeedsUnits(_)) => Err(Refused::NeedsPatience { item, unsure: false }),
         }
     }
 
@@ -70,7 +70,7 @@ impl CatalogNode {
         match self.ask_writer(world, purchase.clone()).await {
             Ok(reserved) => return Ok(reserved),
             Err(NotSold::Refused(refused)) => return Err(refused),
-            Err(NotSold::Short(lacks)) => {
+            Err(NotSold::NeedsUnits(lacks)) => {
                 world.reach("a sale needed help");
                 if lacks.len() > 1 {
                     world.reach("a basket of several lines needed help with more than one");

@@ -20,7 +20,7 @@ impl Driver {
     /// # Panics
     /// If `REQUIRE_BROWSER=1` and Chromium is missing.
     pub fn of(engine: Engine) -> Option<Self> {
-        if !engine.is_there() {
+        if !engine.is_installed() {
             return None;
         }
         let directory = TempDir::with_prefix("bookend-browser-").expect("a directory");

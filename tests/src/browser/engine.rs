@@ -45,7 +45,7 @@ impl Engine {
     ///
     /// # Panics
     /// If `REQUIRE_BROWSER=1` and Chromium is missing.
-    pub(super) fn is_there(self) -> bool {
+    pub(super) fn is_installed(self) -> bool {
         let Some(missing) = self.missing() else { return true };
         let required = std::env::var_os("REQUIRE_BROWSER").is_some_and(|value| value == "1");
         assert!(!required || self != Self::Chromium, "REQUIRE_BROWSER=1, and {missing} is missing");

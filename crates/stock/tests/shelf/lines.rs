@@ -95,7 +95,7 @@ fn lines_whose_units_are_spread_over_two_catalogs_are_gathered_one_after_the_oth
         Lack { item: ItemId(item), held, wanted, holders }
     };
     let mut helped = SaleWithPeers::new(purchase.clone());
-    let mut step = helped.decided(Err(NotSold::Short(vec![lack(2, 1, 2), lack(3, 0, 1)])), AT_ONCE);
+    let mut step = helped.decided(Err(NotSold::NeedsUnits(vec![lack(2, 1, 2), lack(3, 0, 1)])), AT_ONCE);
     for item in [2, 3] {
         // `Gather` takes even the last unit, because the sale is made here and can't use units at the holder.
         let request = Ask { item: ItemId(item), at_least: 1, mode: TransferMode::Gather };
