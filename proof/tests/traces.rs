@@ -8,7 +8,7 @@ use domain::{Buyer, ItemId, Money, OrderId, Quantity};
 use journal::{ActorId, Claim, Rejoin, Run, Verdict, Witness, judge, rejoin};
 use proof::catalog::{Catalog, Fault};
 use proof::disk::{Committed, Disk};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 use std::fs;
 use stock::command::{Command, NewBook, NotSold, Reply};
@@ -188,7 +188,7 @@ impl Stage {
         let sales: Vec<_> = last.cloned().collect();
         let all = vec![
             Command::Retire { actor, end },
-            Command::Adopt { from: vec![actor], sales },
+            Command::Adopt { from: vec![actor], sales, lost_deliveries: BTreeSet::new() },
             Command::Inherit { from: actor, items: vec![BOOK] },
         ];
         for reply in self.commit(at, &[], all) {

@@ -69,6 +69,9 @@ fn tell(total: &Done, taker: &Member, dry_run: bool) {
             total.twice
         );
     }
+    if let Some(advice) = total.recount_advice() {
+        println!("{advice}");
+    }
 }
 
 async fn list(members: &[&Member], caller: &Caller) -> Result<(), Fatal> {

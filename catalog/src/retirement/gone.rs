@@ -10,7 +10,7 @@ use replica::{HeadsReport, Published};
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 use wire::evidence::{LastSales, LastSalesRequest};
-use wire::retirement::{RetirementRequest, Stranded};
+use wire::retirement::{Ended, RetirementRequest, Stranded};
 
 /// Maximum time for one answer.
 const REQUEST_TIMEOUT: Duration = Duration::from_millis(600);
@@ -115,7 +115,17 @@ impl UnusedActors {
         Ok(gone)
     }
 
-    pub(super) fn replica_of(&self, actor: ActorId) -> String {
+    /// The actors to retire, with their replicas and last entries.
+    pub(super) fn ended(&self) -> Vec<Ended> {
+        let ended = |actor: &ActorId| Ended {
+            actor: *actor,
+            replica: self.replica_of(*actor),
+            end: self.ends.get(actor).map_or(0, |end| end.seq),
+        };
+        self.group.iter().map(ended).collect()
+    }
+
+    fn replica_of(&self, actor: ActorId) -> String {
         self.incarnations.get(&actor).cloned().unwrap_or_default()
     }
 

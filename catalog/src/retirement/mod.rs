@@ -18,16 +18,16 @@ pub(crate) use takeover::Takeover;
 
 use crate::peers::Peers;
 use cluster::Member;
-use domain::Problem;
 use domain::sale::RecordedSale;
+use domain::{Fulfilment, Problem};
 use gone::{Answers, UnusedActors};
 use journal::ActorId;
-use plan::{Known, plan};
+use plan::{Known, Plan, plan};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::sync::Mutex;
-use wire::retirement::{Done, Ended, RetirementRequest, Stranded, taker};
+use wire::retirement::{Done, RetirementRequest, Stranded, taker};
 
 /// Maximum wait for another retirement at this replica: one call takes about two seconds.
 const TURN: Duration = Duration::from_secs(10);
@@ -67,12 +67,18 @@ impl Retirements {
             return Err(refused("no replica is left to take over the units: start another catalog replica first"));
         }
         let known = self.last_sales(&gone, false).await?;
-        let planned = self.planned(&gone, &known).await?;
+        let Plan { titles, units, sales, lost_deliveries } = self.planned(&gone, &known).await?;
+        let actors = gone.ended();
         if wanted.dry_run || gone.group.is_empty() {
-            return Ok(planned);
+            return Ok(Done { actors, titles, units, sales, lost_deliveries, ..Done::default() });
         }
-        let mut done = Done { actors: planned.actors, ..Done::default() };
-        let last = self.final_sales(&gone).await?;
+        let (last, Plan { lost_deliveries, .. }) = self.final_sales(&gone).await?;
+        if !lost_deliveries.is_empty() {
+            // After a restore, no operator sees the result of the call.
+            let books = lost_deliveries.iter().map(ToString::to_string).collect::<Vec<_>>().join(", ");
+            tracing::warn!(books, "deliveries of these books were lost with a catalog's data; count them");
+        }
+        let mut done = Done { actors, lost_deliveries, ..Done::default() };
         let ends = gone.ends.iter().filter(|(actor, _)| gone.group.contains(actor));
         let ends = ends.map(|(actor, end)| (*actor, *end)).collect();
         let last = last.into_iter().filter(|placed| gone.group.contains(&placed.at.actor)).collect();
@@ -82,11 +88,11 @@ impl Retirements {
         Ok(done)
     }
 
-    /// Reads the last sales again after the order replicas have stopped accepting sales of these actors.
-    async fn final_sales(&self, gone: &UnusedActors) -> Result<Vec<RecordedSale>, Problem> {
+    /// Reads the last sales again after the order replicas have stopped accepting sales of these actors, and plans with them.
+    async fn final_sales(&self, gone: &UnusedActors) -> Result<(Vec<RecordedSale>, Plan), Problem> {
         let last = async {
             let last = self.last_sales(gone, true).await?;
-            self.planned(gone, &last).await.map(|_| last)
+            self.planned(gone, &last).await.map(|plan| (last, plan))
         };
         match last.await {
             Ok(last) => Ok(last),
@@ -110,20 +116,13 @@ impl Retirements {
         gone::stranded(&self.peers).await
     }
 
-    async fn planned(&self, gone: &UnusedActors, last: &[RecordedSale]) -> Result<Done, Problem> {
+    async fn planned(&self, gone: &UnusedActors, last: &[RecordedSale]) -> Result<Plan, Problem> {
         let me = self.peers.replica.published().me.ok_or_else(starting)?;
         let unused: BTreeSet<ActorId> = gone.ends.keys().copied().collect();
         let items: BTreeSet<_> = last.iter().flat_map(|placed| &placed.sale.lines).map(|line| line.item).collect();
         let (rights, own) = self.peers.store.rights(unused, items, me).await?;
         let known = Known { group: &gone.group, rights: &rights, sales: last, own: &own };
-        let plan = plan(&known).map_err(|why| refused(format!("nothing was taken over: {why}")))?;
-        let end = |actor: &ActorId| Ended {
-            actor: *actor,
-            replica: gone.replica_of(*actor),
-            end: gone.ends.get(actor).map_or(0, |end| end.seq),
-        };
-        let actors = gone.group.iter().map(end).collect();
-        Ok(Done { actors, titles: plan.titles, units: plan.units, sales: plan.sales, ..Done::default() })
+        plan(&known).map_err(|why| refused(format!("nothing was taken over: {why}")))
     }
 
     /// The sales of all unused actors that orders name but no catalog holds, without those already adopted.
@@ -139,8 +138,11 @@ impl Retirements {
         for placed in answers.into_iter().flatten() {
             found.entry(placed.sale.order).or_insert(placed);
         }
-        let orders: Vec<_> = found.keys().copied().collect();
-        for sale in self.peers.store.sales(orders).await?.into_iter().filter(|sale| sale.live) {
+        let (sales, steps) = self.peers.store.sales_and_steps(found.keys().copied().collect()).await?;
+        // A cancelled order is not sold again, so it needs no units.
+        let cancelled = steps.iter().filter(|(_, step)| step.to == Fulfilment::Cancelled);
+        let cancelled: BTreeSet<_> = cancelled.map(|(order, _)| *order).collect();
+        for sale in sales.iter().filter(|known| known.live || cancelled.contains(&known.sale.order)) {
             found.remove(&sale.sale.order);
         }
         Ok(found.into_values().collect())

@@ -3,6 +3,9 @@
 //! A lost actor may have given units to another one in entries that no replica holds. Then the giver seems to have too many
 //! units and the receiver too few. If only the giver's units were taken over, they would be sold twice. So the check covers all
 //! unused actors, with their last sales that orders name, even if only some of them are retired.
+//!
+//! A lost actor may also have sold from a delivery that no replica has read. Then its last sales need more units than it seems to
+//! have had. Such a book must not block the takeover of all others: the missing units are added, and the operator counts it.
 
 use crate::store::Rights;
 use domain::ItemId;
@@ -25,7 +28,7 @@ pub(super) struct Known<'a> {
 }
 
 /// The result of a takeover.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Plan {
     /// The number of titles with remaining units, after the sales.
     pub(super) titles: u64,
@@ -33,6 +36,8 @@ pub(super) struct Plan {
     pub(super) units: u64,
     /// The number of adopted sales.
     pub(super) sales: u64,
+    /// The books of which the retired actors sold more units than any known entry explains.
+    pub(super) lost_deliveries: BTreeSet<ItemId>,
 }
 
 /// Why nothing can be taken over.
@@ -49,6 +54,16 @@ pub(super) enum PlanError {
         /// The book.
         item: ItemId,
         /// The other actor. Its replica must be retired in the same call.
+        actor: ActorId,
+    },
+    /// The last sales need units that another lost actor may have given to the retired actors.
+    #[error(
+        "item {item}: the last sales need more units than are known, and actor {actor}, which is gone too, may have given them; retire its replica in the same call"
+    )]
+    UnitsElsewhere {
+        /// The book.
+        item: ItemId,
+        /// The other actor, which seems to have units of the book.
         actor: ActorId,
     },
 }
@@ -68,6 +83,18 @@ impl Sums {
 
     fn sold(&self, of: impl Fn(&ActorId) -> bool) -> i128 {
         self.sold.iter().filter(|(actor, _)| of(actor)).map(|(_, units)| *units).sum()
+    }
+
+    /// An actor outside `group` that has units left.
+    fn holder_outside(&self, group: &BTreeSet<ActorId>) -> Option<ActorId> {
+        self.left.iter().find(|(actor, units)| !group.contains(actor) && **units > 0).map(|(actor, _)| *actor)
+    }
+
+    /// Whether `group` sold more units than it had, and can't have received them from another lost actor. Transfers from running
+    /// replicas are all known.
+    fn lacks_a_delivery(&self, group: &BTreeSet<ActorId>) -> bool {
+        let in_group = |actor: &ActorId| group.contains(actor);
+        self.sold(in_group) > self.left(in_group) && self.holder_outside(group).is_none()
     }
 }
 
@@ -92,6 +119,9 @@ pub(super) fn plan(known: &Known<'_>) -> Result<Plan, PlanError> {
         let units = remaining_units(known, *item, sums)?;
         plan.titles += u64::from(units > 0);
         plan.units += units;
+        if sums.lacks_a_delivery(known.group) {
+            plan.lost_deliveries.insert(*item);
+        }
     }
     Ok(plan)
 }
@@ -112,8 +142,10 @@ fn remaining_units(known: &Known<'_>, item: ItemId, sums: &Sums) -> Result<u64, 
         }
     }
     let own = i128::from(known.own.get(&item).copied().unwrap_or(0));
-    if sold > left + own {
-        return Err(ConservationError::Oversold { item, wanted: units(sold), held: units(left + own) }.into());
+    if sold > left + own
+        && let Some(actor) = sums.holder_outside(known.group)
+    {
+        return Err(PlanError::UnitsElsewhere { item, actor });
     }
     Ok(units(left - sold))
 }
@@ -153,7 +185,7 @@ mod tests {
     #[test]
     fn the_last_sales_are_subtracted_from_the_remaining_units() {
         let found = planned(&[LOST], &[left(LOST, 9)], &[sold(LOST, 2), sold(LOST, 3)], 0);
-        assert_eq!(found, Ok(Plan { titles: 1, units: 4, sales: 2 }));
+        assert_eq!(found, Ok(Plan { titles: 1, units: 4, sales: 2, ..Plan::default() }));
     }
 
     #[test]
@@ -163,15 +195,26 @@ mod tests {
         let sold_more = planned(&[LOST], &[left(LOST, 9), left(OTHER, 1)], &[sold(OTHER, 2)], 0);
         assert_eq!(sold_more, Err(PlanError::OthersFirst { item: BOOK, actor: OTHER }));
         let together = planned(&[LOST, OTHER], &[left(LOST, 9), left(OTHER, 1)], &[sold(OTHER, 2)], 0);
-        assert_eq!(together, Ok(Plan { titles: 1, units: 8, sales: 1 }));
+        assert_eq!(together, Ok(Plan { titles: 1, units: 8, sales: 1, ..Plan::default() }));
     }
 
     #[test]
-    fn last_sales_may_use_own_units_but_not_exceed_the_total() {
-        let short = planned(&[LOST], &[left(LOST, 1)], &[sold(LOST, 4)], 2);
-        assert_eq!(short, Err(ConservationError::Oversold { item: BOOK, wanted: 4, held: 3 }.into()));
-        let enough = planned(&[LOST], &[left(LOST, 1)], &[sold(LOST, 4)], 3);
-        assert_eq!(enough, Ok(Plan { titles: 0, units: 0, sales: 1 }));
+    fn last_sales_beyond_the_known_units_mean_a_lost_delivery_whatever_the_taker_has() {
+        for own in [0, 2, 3, 50] {
+            let found = planned(&[LOST], &[left(LOST, 1)], &[sold(LOST, 4)], own);
+            assert_eq!(found, Ok(Plan { titles: 0, units: 0, sales: 1, lost_deliveries: [BOOK].into() }));
+        }
+        let exact = planned(&[LOST], &[left(LOST, 4)], &[sold(LOST, 4)], 0);
+        assert_eq!(exact, Ok(Plan { sales: 1, ..Plan::default() }));
+    }
+
+    #[test]
+    fn no_units_are_added_while_another_lost_actor_may_have_given_them() {
+        let (rights, sales) = ([left(LOST, 1), left(OTHER, 3)], [sold(LOST, 4)]);
+        assert_eq!(planned(&[LOST], &rights, &sales, 2), Err(PlanError::UnitsElsewhere { item: BOOK, actor: OTHER }));
+        let without_new_units = Ok(Plan { sales: 1, ..Plan::default() });
+        assert_eq!(planned(&[LOST], &rights, &sales, 3), without_new_units, "the taker's own units cover the sale");
+        assert_eq!(planned(&[LOST, OTHER], &rights, &sales, 0), without_new_units);
     }
 
     #[test]

@@ -26,8 +26,8 @@ pub(crate) struct Takeover<'a> {
 }
 
 impl Takeover<'_> {
-    /// Takes over from these actors, whose journals end there. `last` are their sales that no journal has. Sets
-    /// [`Done::unfinished`] if the time was not enough.
+    /// Takes over from these actors, whose journals end there. `last` are their sales that no journal has. Adds the
+    /// units that they lack of the books in [`Done::lost_deliveries`]. Sets [`Done::unfinished`] if the time was not enough.
     ///
     /// # Errors
     /// The step that failed. The others stay.
@@ -49,7 +49,9 @@ impl Takeover<'_> {
                 done.unfinished = true;
                 return Ok(());
             }
-            done.sales += self.ask(Command::Adopt { from: from.clone(), sales: sales.to_vec() }).await?;
+            let lost_deliveries = done.lost_deliveries.clone();
+            let adopt = Command::Adopt { from: from.clone(), sales: sales.to_vec(), lost_deliveries };
+            done.sales += self.ask(adopt.caused(cause.clone())).await?;
         }
         for from in from {
             let mut after = None;

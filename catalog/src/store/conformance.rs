@@ -109,7 +109,7 @@ async fn the_last_copy_is_sold_once_and_stays_sold_after_a_restart() {
         assert_eq!(catalog.buy(10, 1).await.sold().expect("the same sale").at, sold.at);
         assert!(catalog.buy(12, 1).await.sold().is_err());
         assert_eq!(catalog.units(1).await, 0);
-        let sales = catalog.store.sales(vec![sold.sale.order]).await.expect("read");
+        let (sales, _) = catalog.store.sales_and_steps(vec![sold.sale.order]).await.expect("read");
         assert_eq!(sales.iter().map(|known| (known.at, known.live)).collect::<Vec<_>>(), [(sold.at, true)]);
         let after = catalog.store.sales_after(sold.at.actor, 0, 9).await.expect("read");
         assert_eq!(after.iter().map(|listed| listed.seq).collect::<Vec<_>>(), [sold.at.seq]);

@@ -157,11 +157,6 @@ impl Store {
         self.0.read(move |data| covers::missing_covers(data, after, limit)).await
     }
 
-    /// The sales of these orders.
-    pub(crate) async fn sales(&self, orders: Vec<OrderId>) -> Result<Vec<KnownSale>, ReadError> {
-        self.0.read(move |data| ledger::sales(data, &orders)).await
-    }
-
     /// The sales of these orders, and their fulfilment steps.
     pub(crate) async fn sales_and_steps(
         &self,

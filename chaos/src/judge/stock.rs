@@ -1,7 +1,8 @@
 //! Stock: no title sells more units than the shop received, and the units sold and left add up to those received.
 //!
 //! One exception: if a catalog lost data that no other replica had read, sales may exist only in the orders, and deliveries
-//! nowhere. The units are counted. This is allowed only for actors whose data was lost.
+//! nowhere. The units are counted. This is allowed only for actors whose data was lost. A retirement may add the units that such
+//! sales need, up to the lost deliveries of the title.
 
 use super::{Case, Verdict};
 use crate::closing::CatalogView;
@@ -11,7 +12,7 @@ use domain::Fulfilment;
 use domain::sale::Sale;
 use journal::ActorId;
 use std::collections::{BTreeMap, BTreeSet};
-use stock::Op;
+use stock::{LOST_DELIVERY_PREFIX, Op};
 use uuid::Uuid;
 
 const OVER: &str = "no title sold more units than the shop received";
@@ -86,6 +87,15 @@ impl<'a> Folded<'a> {
             *sold.entry(*order).or_default() += 1;
         }
         sold
+    }
+
+    /// Returns the units of each title that retirements added for the sales that they adopted.
+    fn added_for_lost_deliveries(&self) -> BTreeMap<u32, u64> {
+        let mut added = BTreeMap::new();
+        for (_, (item, units, times)) in self.minted.iter().filter(|(name, _)| name.starts_with(LOST_DELIVERY_PREFIX)) {
+            *added.entry(*item).or_default() += units * u64::from(*times);
+        }
+        added
     }
 }
 
@@ -217,15 +227,27 @@ impl StockAudit {
         expected: &mut BTreeMap<u32, i64>,
     ) {
         let (at, mut unseen) = (view.replica, 0);
+        let mut possibly_lost: BTreeMap<u32, u64> = BTreeMap::new();
         for (key, delivery) in deliveries {
             match folded.minted.get(format!("key-{key}").as_str()) {
                 Some((item, units, 1)) if (*item, *units) == (delivery.item, delivery.units) => {
                     *expected.entry(*item).or_default() += signed(*units);
                 }
                 Some((_, _, times)) => self.breaches.push(format!("{at}: delivery {key} was recorded {times} times")),
+                None if data_were_lost => {
+                    *possibly_lost.entry(delivery.item).or_default() += delivery.units;
+                    unseen += if delivery.done { delivery.units } else { 0 };
+                }
                 None if !delivery.done => {}
-                None if data_were_lost => unseen += delivery.units,
                 None => self.breaches.push(format!("{at}: delivery {key} was confirmed, but is missing")),
+            }
+        }
+        for (item, added) in folded.added_for_lost_deliveries() {
+            *expected.entry(item).or_default() += signed(added);
+            let lost = possibly_lost.get(&item).copied().unwrap_or(0);
+            if added > lost {
+                self.breaches
+                    .push(format!("{at}: title {item}: a retirement added {added} units, but {lost} were lost"));
             }
         }
         self.delivered_unseen = self.delivered_unseen.max(unseen);

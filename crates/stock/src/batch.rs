@@ -216,11 +216,12 @@ impl Batch {
         &mut self,
         from: &[ActorId],
         sales: &[RecordedSale],
+        lost_deliveries: &BTreeSet<ItemId>,
         entry_writer: &mut EntryWriter<Op>,
     ) -> Result<u64, ConservationError> {
         let mut adopted = 0;
         for placed in sales {
-            let ops = self.shelf.adopt(placed, from)?;
+            let ops = self.shelf.adopt(placed, from, lost_deliveries)?;
             adopted += u64::from(!ops.is_empty());
             for op in ops {
                 self.write(entry_writer, op);
@@ -307,7 +308,9 @@ impl Machine for Batch {
                 Reply::TakenOver(Ok(0))
             }
             Command::Inherit { from, items } => Reply::TakenOver(self.inherit(from, &items, entry_writer)),
-            Command::Adopt { from, sales } => Reply::TakenOver(self.adopt(&from, &sales, entry_writer)),
+            Command::Adopt { from, sales, lost_deliveries } => {
+                Reply::TakenOver(self.adopt(&from, &sales, &lost_deliveries, entry_writer))
+            }
             Command::Note { item, text } => {
                 let cause = self.cause.clone().unwrap_or(Cause { by: OperatorName::default(), way: ChangeKind::Other });
                 let why = Why { cause, at_ms: self.now_ms.min(LAST_MS), units: None, fields: None };

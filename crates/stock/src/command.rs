@@ -4,6 +4,7 @@ use domain::sale::{CommittedSale, Purchase, RecordedSale, Refused};
 use domain::{Cause, Cover, Fulfilment, ItemId, OrderId};
 use journal::{ActorId, Head};
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
 use std::fmt;
 use std::sync::Arc;
 
@@ -95,6 +96,8 @@ pub enum Command {
         from: Vec<ActorId>,
         /// The sales.
         sales: Vec<RecordedSale>,
+        /// The books whose missing units may be added for these sales, because only a lost delivery explains them.
+        lost_deliveries: BTreeSet<ItemId>,
     },
     /// Record an action that no other entry shows.
     Note {

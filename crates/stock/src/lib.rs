@@ -30,7 +30,7 @@ pub use book::Book;
 pub use entry::{Fields, Op, Text, Why};
 pub use fulfil::AdvanceError;
 pub use number::Numbers;
-pub use retire::ConservationError;
+pub use retire::{ConservationError, LOST_DELIVERY_PREFIX};
 pub use sell::{KnownSale, Missing, Sold};
 pub use share::{ShareRequest, share, share_request};
 pub use shelf::{ChangeRow, Overdrawn, Shelf};

@@ -7,6 +7,10 @@ use crate::{Op, Shelf};
 use domain::ItemId;
 use domain::sale::{RecordedSale, Sale};
 use journal::ActorId;
+use std::collections::BTreeSet;
+
+/// The start of the reference of units that an adopted sale needed, because their delivery is in no journal.
+pub const LOST_DELIVERY_PREFIX: &str = "lost-delivery-";
 
 /// Why units can't be taken over: this replica lacks entries about them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
@@ -21,16 +25,14 @@ pub enum ConservationError {
         /// The number of missing units.
         short: u64,
     },
-    /// Orders contain sales that need more units than it had left.
-    #[error(
-        "item {item}: confirmed orders name sales of {wanted} units that were made last, and there are {held} to take them from; a transfer is not known here"
-    )]
+    /// An order contains a sale that needs more units than are left.
+    #[error("item {item}: a confirmed order needs {wanted} units, but only {held} are left to take over")]
     Oversold {
         /// The book.
         item: ItemId,
-        /// The number of units in those sales.
+        /// The number of units in that sale.
         wanted: u64,
-        /// The number of units that it had left.
+        /// The number of units that the retired actors and this replica have left.
         held: u64,
     },
 }
@@ -58,9 +60,17 @@ impl Shelf {
     /// The units come from the retired actors `from`, first from the one that sold, and then from this replica. They are taken
     /// over together with the sale: units that were taken over before could have been sold in between.
     ///
+    /// For the books in `lost_deliveries`, units that are still missing are added. The sale uses them at once, so no further unit
+    /// can be sold.
+    ///
     /// # Errors
-    /// [`ConservationError::Oversold`] if all of them together have too few units.
-    pub fn adopt(&self, placed: &RecordedSale, from: &[ActorId]) -> Result<Vec<Op>, ConservationError> {
+    /// [`ConservationError::Oversold`] if units of another book are missing.
+    pub fn adopt(
+        &self,
+        placed: &RecordedSale,
+        from: &[ActorId],
+        lost_deliveries: &BTreeSet<ItemId>,
+    ) -> Result<Vec<Op>, ConservationError> {
         let Sale { order, lines, .. } = &placed.sale;
         if self.sale_for_replay(*order).is_some() {
             return Ok(Vec::new());
@@ -85,7 +95,11 @@ impl Shelf {
             }
             let own = self.book(item).map_or(0, |book| book.units_of(self.me));
             if own < missing {
-                return Err(ConservationError::Oversold { item, wanted, held: wanted - missing + own });
+                if !lost_deliveries.contains(&item) {
+                    return Err(ConservationError::Oversold { item, wanted, held: wanted - missing + own });
+                }
+                let reference = format!("{LOST_DELIVERY_PREFIX}{order}-{item}");
+                ops.push(Op::Mint { item, n: missing - own, reference, why: None });
             }
         }
         ops.push(Op::Sell(placed.sale.clone()));

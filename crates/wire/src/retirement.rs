@@ -1,6 +1,6 @@
 //! Retirement of catalog replicas: the request, the result, and which catalog executes it.
 
-use domain::OperatorName;
+use domain::{ItemId, OperatorName};
 use journal::ActorId;
 use placement::home;
 use serde::{Deserialize, Serialize};
@@ -8,6 +8,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// All retirements have one home, so that two can't take over the same units.
 const KEY: &[u8] = b"retirement";
+/// Maximum books in [`Done::recount_advice`].
+pub const MAX_NAMED_BOOKS: usize = 200;
 
 /// A request to retire replicas that will not come back.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -40,6 +42,9 @@ pub struct Done {
     pub sales: u64,
     /// The number of sales that were cancelled, because another replica had sold the same order.
     pub twice: u64,
+    /// The books whose adopted sales need more units than the journals show. Their stock is unknown until they are counted.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    pub lost_deliveries: BTreeSet<ItemId>,
     /// Whether another call is needed.
     pub unfinished: bool,
 }
@@ -53,8 +58,21 @@ impl Done {
             units: self.units.saturating_add(now.units),
             sales: self.sales.saturating_add(now.sales),
             twice: self.twice.saturating_add(now.twice),
+            lost_deliveries: &self.lost_deliveries | &now.lost_deliveries,
             ..now
         }
+    }
+
+    /// Tells the operator which books to count, if any.
+    pub fn recount_advice(&self) -> Option<String> {
+        let named: Vec<String> = self.lost_deliveries.iter().take(MAX_NAMED_BOOKS).map(ItemId::to_string).collect();
+        let more = if self.lost_deliveries.len() > named.len() {
+            ", and more; the catalog logs all of them when it takes over"
+        } else {
+            ""
+        };
+        let why = "Orders contain more copies of them than the journals show, so deliveries were lost.";
+        (!named.is_empty()).then(|| format!("Count these books: {}{more}. {why}", named.join(", ")))
     }
 }
 
@@ -144,5 +162,15 @@ mod tests {
         let all = step(3, true).and(step(4, false));
         assert_eq!((all.titles, all.units, all.unfinished), (2, 7, false));
         assert_eq!(step(u64::MAX, true).and(step(1, true)).units, u64::MAX);
+    }
+
+    #[test]
+    fn the_advice_names_the_books_of_all_calls_up_to_a_limit() {
+        let lost = |ids: std::ops::Range<u32>| Done { lost_deliveries: ids.map(ItemId).collect(), ..Done::default() };
+        assert_eq!(lost(0..0).recount_advice(), None);
+        let few = lost(1..3).and(lost(2..4)).recount_advice().expect("advice");
+        assert!(few.starts_with("Count these books: 1, 2, 3. "), "{few}");
+        let many = lost(1..5_000).recount_advice().expect("advice");
+        assert!(many.contains("199, 200, and more; "), "{many}");
     }
 }

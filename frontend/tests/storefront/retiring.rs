@@ -44,5 +44,6 @@ async fn a_retirement_that_one_form_does_not_finish_goes_on_with_the_next_and_ad
         page = sends(&mut browser, &page, None).await;
     }
     assert!(page.body.contains("Done: catalogA took over 12 units"), "{}", page.body);
+    assert!(page.body.contains("Count these books: 2, 7."), "{}", page.body);
     assert!(!page.body.contains("data-goes-on") && page.body.contains("bookend down catalogB"), "{}", page.body);
 }

@@ -204,7 +204,7 @@ impl Model {
             world.bounded += units;
         }
         // The product refuses if a sale or transfer is unknown. Then nothing has changed.
-        let adopt = Command::Adopt { from: vec![actor], sales: last };
+        let adopt = Command::Adopt { from: vec![actor], sales: last, lost_deliveries: BTreeSet::new() };
         let adopted = self.commit(world, at, vec![Command::Retire { actor, end }, adopt])?.pop()?.taken_over().ok()?;
         let taken =
             self.commit(world, at, vec![Command::Inherit { from: actor, items: vec![BOOK] }])?.pop()?.taken_over();

@@ -190,7 +190,7 @@ impl CatalogNode {
         let failed = |_: NotWritten| "not written";
         let items = self.replica.disk.borrow().fold.books.keys().copied().collect();
         let retire = Command::Retire { actor, end };
-        let adopt = Command::Adopt { from: vec![actor], sales: last.clone() };
+        let adopt = Command::Adopt { from: vec![actor], sales: last.clone(), lost_deliveries: BTreeSet::new() };
         let inherit = Command::Inherit { from: actor, items };
         // Tries all commands on a copy before it writes anything.
         let mut copy = self.replica.disk.borrow().clone();

@@ -109,8 +109,12 @@ async fn when_every_catalog_is_lost_a_backup_and_the_orders_bring_the_shop_back_
     shop.wait_for_agreement(AGREEMENT).await;
     let directory = path(&shop, "backup");
     done(&shop, "catalog", &["backup", "--name", "catalogA", &directory]).await;
-    // These purchases are not in the backup.
+    // These purchases are not in the backup, and neither is book 5.
     bought.extend(buys(&shop, "orderB", 5).await);
+    fs::write(path(&shop, "new.csv"), "id,title,topic,price,units\n5,Momo,fiction,9.50,1\n").expect("written");
+    done(&shop, "catalog", &["import", &path(&shop, "new.csv")]).await;
+    let buy = async || shop.operator().buys("orderA", 5, 1, "new").await.map_err(|answer| answer.to_string());
+    bought.push(wait_until(AGREEMENT, "the new book is sold", buy).await);
     shop.wait_for_agreement(AGREEMENT).await;
     for name in ["catalogA", "catalogB"] {
         shop.kill(name).await;
@@ -137,12 +141,14 @@ async fn when_every_catalog_is_lost_a_backup_and_the_orders_bring_the_shop_back_
     .await;
     assert_eq!(readyz(&shop, "frontend").await["detail"]["stranded"], alarm);
     let told = done(&shop, "catalog", &["retire", "catalogA", "catalogB"]).await;
-    assert!(told.contains("and 20 sales that only orders knew"), "{told}");
+    assert!(told.contains("and 21 sales that only orders knew") && told.contains("Count these books: 5."), "{told}");
     wait_for_stranded(&shop, "catalogA", 0).await;
     bought.extend(buys_the_rest(&shop, "orderA").await);
-    assert_eq!(shop.sold().await, stock(15), "every unit is sold exactly once");
+    let mut stocked = stock(15);
+    stocked.insert(5, 1);
+    assert_eq!(shop.sold().await, stocked, "every unit is sold exactly once");
     shop.assert_only_orders(&bought).await;
-    shop.conserves(&stock(15)).await;
+    shop.conserves(&stocked).await;
     shop.closes().await;
     passes_its_checks(&shop).await;
 }

@@ -68,6 +68,47 @@ async fn sales_of_a_lost_replica_that_no_catalog_had_read_are_kept_once_with_the
 }
 
 #[tokio::test]
+async fn sales_from_deliveries_that_were_lost_with_the_disk_are_kept_and_their_books_are_named_for_a_recount() {
+    let shop = shop_with(4).await;
+    shares(&shop).await;
+    shop.kill("catalogB").await;
+    // Only catalogA learns of ten more units of book 1.
+    shop.operator().puts("catalogA", 1, &serde_json::json!({"delta": 10})).await.has_status(201);
+    let mut bought = Vec::new();
+    for (item, units) in [(1, 7), (2, 1)] {
+        let key = format!("lost-{item}");
+        let buy = async || shop.operator().buys("orderA", item, units, &key).await.map_err(|answer| answer.to_string());
+        bought.push(wait_until(AGREEMENT, "catalogA sells", buy).await);
+    }
+    shop.kill("catalogA").await;
+    shop.wipe("catalogA");
+    shop.restart("catalogB").await;
+
+    let page = at_desk(&shop, "Ann").await.opens("/desk/replicas/catalogA/leave").await.text;
+    assert!(page.contains("Count these books: 1."), "{page}");
+    let told = done(&shop, "catalog", &["retire", "catalogA"]).await;
+    assert!(told.contains("and 2 sales that only orders knew") && told.contains("Count these books: 1."), "{told}");
+
+    shop.restart("catalogA").await;
+    bought.extend(buys_the_rest(&shop, "orderA").await);
+    let mut expected = stock(4);
+    expected.insert(1, 7);
+    assert_eq!(shop.sold().await, expected, "the other books sell out, and no unit of a lost delivery is guessed");
+    shop.conserves(&expected).await;
+    shop.assert_only_orders(&bought).await;
+
+    // The copies of a cancelled order return, and a later retirement does not take its sale for a lost one.
+    let step = format!("/internal/orders/{}/step", bought[0].uuid);
+    let cancel = shop.operator().as_replica(Method::POST, "orderA", &step);
+    tests::Answer::to(cancel.json(&serde_json::json!({"to": "cancelled"}))).await.has_status(200);
+    assert_eq!(shop.get("catalogB", "/item/1").await.integer("/item/0/count"), 7);
+    let again = done(&shop, "catalog", &["retire", "catalogA", "--dry-run"]).await;
+    assert!(again.contains("0 units of 0 titles, and 0 sales") && !again.contains("Count"), "{again}");
+    shop.closes().await;
+    passes_its_checks(&shop).await;
+}
+
+#[tokio::test]
 async fn a_retirement_is_refused_while_a_replica_that_may_know_more_is_down() {
     let shop = Cluster::builder().catalogs(3).stock(seed::books(stock(12))).start().await;
     let retire = &["retire", "catalogC"];

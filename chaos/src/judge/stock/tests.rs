@@ -109,6 +109,30 @@ fn a_confirmed_delivery_that_is_not_there_is_found_out() {
     breaks(&case, ADDS_UP, "was confirmed, but is missing");
 }
 
+#[test]
+fn a_retirement_may_add_units_for_its_sales_only_up_to_the_lost_deliveries() {
+    let with_added = |n: u64| {
+        let story = Story::of(1, |story| {
+            story.takes_in(1, 5);
+            story.sells(1, 3);
+        });
+        let mut case = story.case();
+        let fault = Fault::OldData { replica: Replica::CatalogA, age_ms: 1 };
+        case.deeds.push(InjectedFault { spell: TimedFault { fault, from_ms: 0, to_ms: 0 }, result: Outcome::Done });
+        case.closing.catalogs[0].actor = ActorId::from_bits(9);
+        for view in &mut case.closing.catalogs {
+            let is_delivery = |op: &Op| matches!(op, Op::Mint { reference, .. } if reference.starts_with("key-"));
+            let delivery = view.journal.iter_mut().find(|entry| is_delivery(&entry.body)).expect("a delivery");
+            let reference = format!("{}order-1", stock::LOST_DELIVERY_PREFIX);
+            delivery.body = Op::Mint { item: domain::ItemId(1), n, reference, why: None };
+            view.books[0].parts.get_mut(&SELLER).expect("a part").net += i64::try_from(n).expect("small") - 5;
+        }
+        case
+    };
+    holds(&with_added(2));
+    breaks(&with_added(6), ADDS_UP, "title 1: a retirement added 6 units, but 5 were lost");
+}
+
 /// Removes the seller's last sale from all catalogs, which then show its unit as left. It remains in the orders.
 fn lose_sale(case: &mut Case) {
     for view in &mut case.closing.catalogs {

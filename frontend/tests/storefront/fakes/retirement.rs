@@ -1,7 +1,8 @@
-//! A fake catalog that takes over five units in each call.
+//! A fake catalog that takes over five units in each call, and reports a lost delivery in all calls but the last.
 
 use super::{Replica, actor};
 use actix_web::web::{Data, Json};
+use domain::ItemId;
 use serve::Operator;
 use wire::retirement::{Done, Ended, RetirementRequest};
 
@@ -16,5 +17,6 @@ pub(super) async fn retire(_: Operator, at: Data<Replica>, wanted: Json<Retireme
         *left -= units;
     }
     let unfinished = !wanted.dry_run && *left > 0;
-    Json(Done { actors, titles: 1, units, unfinished, ..Done::default() })
+    let lost_deliveries = unfinished.then(|| ItemId(u32::try_from(*left).expect("few"))).into_iter().collect();
+    Json(Done { actors, titles: 1, units, lost_deliveries, unfinished, ..Done::default() })
 }

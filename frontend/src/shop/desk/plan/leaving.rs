@@ -83,6 +83,7 @@ fn would(plan: &mut Plan, taker: &str, done: &Done, retired: &BTreeSet<&str>) {
         let sales = counted(done.sales, "sale", "sales");
         plan.would.push(format!("{taker} would take over {sales} that only order replicas know: their numbers stay."));
     }
+    plan.warnings.extend(done.recount_advice());
 }
 
 /// Returns whether the retirement is complete.

@@ -21,11 +21,11 @@ use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use cluster::{ReplicaName, Tier};
-use domain::{Cause, ChangeKind, OperatorName, Problem};
+use domain::{Cause, ChangeKind, ItemId, OperatorName, Problem};
 use serde::Deserialize;
 use serve::input::Form;
 use wire::cart::LayoutDiff;
-use wire::retirement::Done;
+use wire::retirement::{Done, MAX_NAMED_BOOKS};
 
 #[derive(Template)]
 #[template(path = "pages/desk/change.html")]
@@ -62,14 +62,23 @@ pub(in crate::http::pages::desk) struct Sent {
     sales: u64,
     #[serde(default)]
     twice: u64,
+    /// Ids of books, separated by spaces.
+    #[serde(default)]
+    lost_deliveries: String,
 }
 
 impl Sent {
     /// Returns the result of the earlier forms, which is only displayed.
     fn so_far(&self) -> Done {
         let Self { titles, units, sales, twice, .. } = *self;
-        Done { titles, units, sales, twice, ..Done::default() }
+        let lost_deliveries = self.lost_deliveries.split(' ').filter_map(|id| id.parse().ok().map(ItemId)).collect();
+        Done { titles, units, sales, twice, lost_deliveries, ..Done::default() }
     }
+}
+
+/// Returns the value of [`Sent::lost_deliveries`]: the books that the result names, and one more if it omits some.
+fn lost_deliveries_field(done: &Done) -> String {
+    done.lost_deliveries.iter().take(MAX_NAMED_BOOKS + 1).map(ItemId::to_string).collect::<Vec<_>>().join(" ")
 }
 
 /// Whether the replica joins or leaves.
@@ -258,12 +267,14 @@ fn taken_over(taker: &str, done: &Done) -> String {
     let (units, titles) = (counted(done.units, "unit", "units"), counted(done.titles, "title", "titles"));
     let sales = counted(done.sales, "sale", "sales");
     let begin = if done.unfinished { "So far " } else { "Done: " };
-    let text = format!("{begin}{taker} took over {units} of {titles}, and {sales} that only orders knew.");
-    if done.twice == 0 {
-        return text;
+    let mut sentences =
+        vec![format!("{begin}{taker} took over {units} of {titles}, and {sales} that only orders knew.")];
+    if done.twice > 0 {
+        let orders = counted(done.twice, "order was", "orders were");
+        sentences.push(format!("{orders} sold twice by lost catalogs: the copies are in stock again."));
     }
-    let orders = counted(done.twice, "order was", "orders were");
-    format!("{text} {orders} sold twice by lost catalogs: the copies are in stock again.")
+    sentences.extend(done.recount_advice());
+    sentences.join(" ")
 }
 
 /// Changes the layout of the cart tier, and adds a note to the record of changes.
