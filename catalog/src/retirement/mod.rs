@@ -1,6 +1,6 @@
 //! Takes over the units of actors that will never write again, such as those of a lost disk or a removed replica.
 //!
-//! All replicas are read first, and nothing is written unless every unit is accounted for ([`mod@plan`]). Then the retirement
+//! All replicas are read first, and nothing is written if a unit could be sold twice ([`mod@plan`]). Then the retirement
 //! ends the journals, adopts the sales that only orders name, and inherits the remaining units. The order matters: units can't
 //! be sold before they are inherited. Every step can be repeated without effect, so an interrupted retirement is simply run
 //! again.

@@ -1,4 +1,4 @@
-//! Plans a takeover, and checks that every unit is accounted for. Pure: it gets the data that was read.
+//! Plans a takeover, and checks that no unit could be sold twice. Pure: it gets the data that was read.
 //!
 //! A lost actor may have given units to another one in entries that no replica holds. Then the giver seems to have too many
 //! units and the receiver too few. If only the giver's units were taken over, they would be sold twice. So the check covers all

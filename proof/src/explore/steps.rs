@@ -203,7 +203,7 @@ impl Model {
         if living.contains(&actor) {
             world.bounded += units;
         }
-        // The product refuses if a sale or transfer is unknown. Then nothing has changed.
+        // The model adds no units for lost deliveries, so it refuses if the sales need unknown units. Then nothing has changed.
         let adopt = Command::Adopt { from: vec![actor], sales: last, lost_deliveries: BTreeSet::new() };
         let adopted = self.commit(world, at, vec![Command::Retire { actor, end }, adopt])?.pop()?.taken_over().ok()?;
         let taken =
