@@ -134,7 +134,7 @@ mod tests {
         include_str!("../../crates/replica/src/store.rs"),
         include_str!("../../catalog/src/store/tables/books.rs"),
         include_str!("../../catalog/src/store/tables/ledger.rs"),
-        include_str!("../../order/src/store/tables/mod.rs"),
+        include_str!("../../order/src/store/tables.rs"),
     ];
 
     fn database_with(tables: &[&str]) -> Connection {
