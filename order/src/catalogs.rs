@@ -1,14 +1,14 @@
 //! The client of the catalog tier for sales: asks the basket's home first, then the other catalogs.
 //!
-//! Executes the steps of `orders::selling`.
+//! Executes the steps of `order_rules::selling`.
 
 use cluster::{Member, ReplicaName};
 use domain::fulfilment::{AdvanceOrder, DECIDED_ELSEWHERE};
 use domain::sale::{CommittedSale, Purchase, Refused};
 use domain::{OrderId, Problem, RecordedSale};
-use orders::Pace;
-use orders::selling::{Selling, Step, Wait};
-use orders::{PurchaseRequests, Unanswered};
+use order_rules::Pace;
+use order_rules::selling::{Selling, Step, Wait};
+use order_rules::{PurchaseRequests, Unanswered};
 use placement::home::Homes;
 use serve::{BatchLimits, BatchQueue, CallError, Caller, Fleet};
 use std::collections::BTreeMap;

@@ -1,13 +1,13 @@
-//! Records events of orders, and leases their tasks to frontends. `orders::events` and `orders::tasks` decide.
+//! Records events of orders, and leases their tasks to frontends. `order_rules::events` and `order_rules::tasks` decide.
 
 use crate::checkout::Checkout;
 use cluster::ReplicaName;
 use domain::order::Order;
 use domain::{OrderId, Problem};
-use orders::Command;
-use orders::events::EventRequest;
-use orders::tasks::Task;
-use orders::tasks::leases::{LeaseRequest, Leases};
+use order_rules::Command;
+use order_rules::events::EventRequest;
+use order_rules::tasks::Task;
+use order_rules::tasks::leases::{LeaseRequest, Leases};
 use replica::ReadError;
 use serve::clock;
 use std::sync::Arc;

@@ -4,7 +4,7 @@
 
 use crate::checkout::Checkout;
 use domain::customer::CustomerId;
-use orders::{Command, SealedCustomer};
+use order_rules::{Command, SealedCustomer};
 use std::time::{Duration, Instant};
 
 /// Missing customer records per read.

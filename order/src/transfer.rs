@@ -4,7 +4,7 @@ use crate::store::{JOURNALLED, KIND, OrderTables, Store, customers_page};
 use ::serve::command_line::Fatal;
 use futures::future::try_join_all;
 use journal::ActorId;
-use orders::Command;
+use order_rules::Command;
 use replica::{Copied, ReadError, Source, StoreCopy, copy_journals};
 use std::collections::BTreeMap;
 

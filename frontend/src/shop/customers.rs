@@ -1,7 +1,7 @@
 //! Tidies the data of customers, and encrypts it so that databases, backups and logs contain no name or address.
 
 use domain::customer::{CustomerId, PersonalText};
-use orders::CustomerKey;
+use order_rules::CustomerKey;
 use public_api::customer::Customer;
 use serde::Serialize;
 use serde::de::DeserializeOwned;

@@ -13,7 +13,7 @@ use domain::event::EventKind;
 use domain::order::Order;
 use domain::sale::SoldLine;
 use domain::{Fulfilment, Problem};
-use orders::events::EventRequest;
+use order_rules::events::EventRequest;
 use public_api::customer::Customer;
 
 /// Font sizes and the space between blocks in the PDF file, in points.

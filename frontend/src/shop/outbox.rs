@@ -1,4 +1,4 @@
-//! Does the tasks of orders: mails, documents, restocking and erasure. `orders::tasks` decides which are open.
+//! Does the tasks of orders: mails, documents, restocking and erasure. `order_rules::tasks` decides which are open.
 //!
 //! A task is done first and recorded afterwards. After a crash in between it is done again, with the same Message-ID or
 //! idempotency key.
@@ -12,8 +12,8 @@ use domain::event::{EventKind, Return};
 use domain::order::Order;
 use domain::{OperatorName, Problem};
 use futures::future::join_all;
-use orders::events::EventRequest;
-use orders::tasks::{Task, tasks};
+use order_rules::events::EventRequest;
+use order_rules::tasks::{Task, tasks};
 use std::sync::Arc;
 use std::time::Duration;
 

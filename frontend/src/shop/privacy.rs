@@ -6,8 +6,8 @@ use crate::tiers::orders::OrderLookupError;
 use domain::event::EventKind;
 use domain::order::{Order, Receipt};
 use domain::{Buyer, OperatorName, OrderNumber, Problem};
-use orders::events::EventRequest;
-use orders::tasks::is_completed;
+use order_rules::events::EventRequest;
+use order_rules::tasks::is_completed;
 use serde_json::{Value, json};
 
 /// Orders per request.

@@ -1,6 +1,6 @@
 //! The client of the order tier. A purchase goes to the order's home first, then to the other replicas.
 //!
-//! Executes the steps of `orders::buying`. An order's id grants access to the order, so it is never logged; the request id
+//! Executes the steps of `order_rules::buying`. An order's id grants access to the order, so it is never logged; the request id
 //! links the logs of the tiers.
 
 mod customers;
@@ -16,15 +16,15 @@ use domain::{OrderId, OrderNumber, Problem};
 use full::FullReplicas;
 use futures::future;
 use futures::stream::{FuturesUnordered, StreamExt as _};
-use orders::Pace;
-use orders::buying::{Buying, Step};
-use orders::{PurchaseRequests, Unanswered};
+use order_rules::Pace;
+use order_rules::buying::{Buying, Step};
+use order_rules::{PurchaseRequests, Unanswered};
 use placement::home::Homes;
 use serve::{CallError, Caller, Fleet};
 use std::time::{Duration, Instant};
 
 pub use listing::OrdersPart;
-pub use orders::buying::PurchaseError;
+pub use order_rules::buying::PurchaseError;
 
 /// Maximum time after its start at which an uncertain purchase is tried again, and the pause before that.
 const UNCERTAIN_RETRY_WINDOW: Duration = Duration::from_millis(2_500);

@@ -6,7 +6,7 @@ use actix_web::http::header::ContentType;
 use actix_web::web::{Bytes, Data, Json, Path};
 use domain::Problem;
 use domain::customer::CustomerId;
-use orders::{Command, SealedCustomer};
+use order_rules::{Command, SealedCustomer};
 use serve::{Insider, Refusal};
 
 /// Maximum size of the data of one customer.

@@ -4,10 +4,10 @@ use super::AppState;
 use super::orders::find;
 use actix_web::web::{Data, Json, Path};
 use domain::order::Order;
-use orders::events::EventRequest;
-use orders::report::{Period, Report};
-use orders::tasks::Task;
-use orders::work_list::{WorkPart, WorkQuery};
+use order_rules::events::EventRequest;
+use order_rules::report::{Period, Report};
+use order_rules::tasks::Task;
+use order_rules::work_list::{WorkPart, WorkQuery};
 use serve::{Insider, Refusal, input};
 
 /// Maximum orders of one part of a work list.

@@ -3,8 +3,8 @@
 use super::AppState;
 use actix_web::web::{Data, Json};
 use domain::order::Order;
-use orders::tasks::Task;
-use orders::tasks::leases::LeaseRequest;
+use order_rules::tasks::Task;
+use order_rules::tasks::leases::LeaseRequest;
 use serve::{Insider, Refusal, input};
 
 /// Leases due mails to a frontend.

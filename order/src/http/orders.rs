@@ -1,11 +1,11 @@
 //! Lists and shows orders: in the envelope of the classic API, and as receipts for frontends.
 
 use super::AppState;
-use ::orders::StoredOrder;
 use actix_web::web::{Bytes, Data, Json, Path};
 use actix_web::{HttpRequest, HttpResponse, http::header::ContentType};
 use domain::order::{ClassicOrder, Latest, OrdersOf, Receipt};
 use domain::{Fulfilment, OperatorName, OrderId, OrderNumber, Problem};
+use order_rules::StoredOrder;
 use replica::ReadError;
 use serde::Deserialize;
 use serve::params::Params;

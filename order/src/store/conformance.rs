@@ -9,11 +9,11 @@ use domain::event::{EventKind, Mail};
 use domain::sale::{RecordedSale, Sale, SaleRef, SoldLine};
 use domain::{Buyer, Fulfilment, ItemId, Money, OrderId, OrderNumber, Quantity};
 use journal::ActorId;
-use orders::events::EventRequest;
-use orders::report::Period;
-use orders::tasks::{DAY_MS, Task, ToDo};
-use orders::work_list::{WorkList, WorkPart, WorkQuery};
-use orders::{Command, SealedCustomer};
+use order_rules::events::EventRequest;
+use order_rules::report::Period;
+use order_rules::tasks::{DAY_MS, Task, ToDo};
+use order_rules::work_list::{WorkList, WorkPart, WorkQuery};
+use order_rules::{Command, SealedCustomer};
 use pg_cluster::{Engine, engines};
 use replica::{Replica, Setup, WriterThread};
 use serve::command_line::ShopArgs;
@@ -99,7 +99,7 @@ async fn an_order_is_stored_once_and_listed_after_a_restart() {
         let tier = open(&engine, directory.path());
         let store = &tier.store;
         let numbers =
-            |orders: Vec<orders::StoredOrder>| orders.iter().map(|known| known.order.number.0).collect::<Vec<_>>();
+            |orders: Vec<order_rules::StoredOrder>| orders.iter().map(|known| known.order.number.0).collect::<Vec<_>>();
         assert_eq!(store.count().await.expect("read"), 3);
         assert_eq!(numbers(store.after_number(1, 9).await.expect("read")), [2, 3]);
         assert_eq!(numbers(store.latest(Some(Fulfilment::Placed), None, 2).await.expect("read")), [3, 2]);

@@ -11,7 +11,7 @@ use domain::order::ListPosition;
 use domain::sale::SaleRef;
 use domain::{Buyer, Fulfilment, OrderId, OrderNumber};
 use journal::ActorId;
-use orders::{Ledger, StoredOrder};
+use order_rules::{Ledger, StoredOrder};
 use replica::{Journalled, Kind, Pushes};
 use sql::{Data, Row, SharedTables, all, each, first, json, of_each, only, parsed, read_json, signed};
 use std::collections::{BTreeMap, BTreeSet};
@@ -128,7 +128,7 @@ fn known(row: &Row<'_>) -> sql::Result<StoredOrder> {
 /// The tables, for the decisions of `orders`.
 struct Tables<'a>(&'a dyn Data);
 
-impl orders::Rows for Tables<'_> {
+impl order_rules::Rows for Tables<'_> {
     type Error = sql::Error;
 
     fn orders(&self, orders: &BTreeSet<OrderId>) -> sql::Result<Vec<StoredOrder>> {

@@ -6,7 +6,7 @@ use domain::item::Versions;
 use domain::order::{Purchase, Receipt};
 use domain::sale::{Basket, Line, Refused};
 use domain::{Buyer, ItemId, OrderId, Shortfall};
-use orders::buying::PurchaseError;
+use order_rules::buying::PurchaseError;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 use uuid::Uuid;

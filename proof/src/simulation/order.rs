@@ -11,10 +11,10 @@ use domain::OrderId;
 use domain::order::{OrderState, Outcome, Purchase, Receipt};
 use domain::sale::{CommittedSale, RecordedSale, Refused, SaleRef};
 use journal::{ActorId, Arrived};
-use orders::Pace;
-use orders::comparison::{Comparison, is_complete, missing};
-use orders::selling::{Selling, Step};
-use orders::{Batch, Command, Op, PurchaseRequests, PurchaseStep, Rows, StoredOrder, Unanswered, purchase_step};
+use order_rules::Pace;
+use order_rules::comparison::{Comparison, is_complete, missing};
+use order_rules::selling::{Selling, Step};
+use order_rules::{Batch, Command, Op, PurchaseRequests, PurchaseStep, Rows, StoredOrder, Unanswered, purchase_step};
 use placement::home;
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
@@ -179,7 +179,7 @@ impl OrderNode {
                 let CommittedSale { sale, at, items } = self.sell(world, &purchase, pace).await?;
                 let placed = RecordedSale::new(sale, at);
                 if world.fault == Fault::TellBeforeKeeping {
-                    let order = orders::ledger::order(placed, true);
+                    let order = order_rules::ledger::order(placed, true);
                     return Ok(Receipt { order, copies: 1, state: OrderState::Confirmed, items });
                 }
                 let stored = self.store_sale(world, placed, true).await.inspect_err(|_| {
@@ -330,7 +330,7 @@ impl Tier for OrderNode {
                 let late = |at: &&SaleRef| !living.contains(&at.actor) && !held(at) && world.fault != Fault::NoEvidence;
                 let sales = orders.filter_map(|known| {
                     let at = *known.sales.keys().find(late)?;
-                    let mut placed = orders::ledger::sale_of(&known.order);
+                    let mut placed = order_rules::ledger::sale_of(&known.order);
                     placed.at = at;
                     Some(placed)
                 });

@@ -8,7 +8,8 @@ use std::process::Command;
 use tests::repository;
 
 const TIERS: [&str; 4] = ["catalog", "order", "cart", "frontend"];
-const PURE: [&str; 9] = ["crdt", "domain", "journal", "orders", "placement", "public-api", "quorum", "stock", "wire"];
+const PURE: [&str; 9] =
+    ["crdt", "domain", "journal", "order-rules", "placement", "public-api", "quorum", "stock", "wire"];
 
 /// A crate of this workspace: its directory and its dependencies, without those for tests only.
 struct Crate {

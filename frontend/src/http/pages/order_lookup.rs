@@ -20,7 +20,7 @@ use domain::account::Email;
 use domain::event::EventKind;
 use domain::order::Order;
 use domain::{OperatorName, OrderNumber, Problem};
-use orders::events::{EventRequest, withdrawable};
+use order_rules::events::{EventRequest, withdrawable};
 use serde::Deserialize;
 use serve::clock;
 use serve::input::Form;

@@ -14,7 +14,7 @@ use actix_web::{HttpRequest, HttpResponse};
 use domain::event::EventKind;
 use domain::order::Order;
 use domain::{Fulfilment, ItemId, OperatorName, Problem};
-use orders::events::{EventRequest, withdrawable};
+use order_rules::events::{EventRequest, withdrawable};
 use serve::clock;
 use serve::input::Form;
 

@@ -5,7 +5,7 @@
 use domain::OrderNumber;
 use domain::event::MailOutcome;
 use mail::{SendError, ServerError, Stage};
-use orders::tasks::DAY_MS;
+use order_rules::tasks::DAY_MS;
 use std::collections::BTreeMap;
 
 /// The first and the longest pause after a failure of the server.

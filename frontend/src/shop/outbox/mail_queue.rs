@@ -6,8 +6,8 @@ use crate::shop::mails::{ConnectionPermit, Failure, OrderMail, Verdict, prepare_
 use domain::Problem;
 use domain::event::{EventKind, Mail, MailOutcome};
 use domain::order::Order;
-use orders::tasks::Task;
-use orders::tasks::leases::{Claim, LeaseRequest, RENEWAL_INTERVAL};
+use order_rules::tasks::Task;
+use order_rules::tasks::leases::{Claim, LeaseRequest, RENEWAL_INTERVAL};
 use serve::clock;
 use std::convert::Infallible;
 use std::sync::Arc;

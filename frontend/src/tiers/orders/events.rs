@@ -6,9 +6,9 @@
 use super::{OrderLookupError, Orders, PATIENT_TIMEOUT};
 use domain::order::{Order, Receipt};
 use domain::{Fulfilment, ItemId, OperatorName, OrderNumber, Problem};
-use orders::events::EventRequest;
-use orders::report::{Period, Report};
-use orders::work_list::{WorkPart, WorkQuery};
+use order_rules::events::EventRequest;
+use order_rules::report::{Period, Report};
+use order_rules::work_list::{WorkPart, WorkQuery};
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 use serve::CallError;

@@ -8,7 +8,7 @@ use cluster::Member;
 use domain::Problem;
 use domain::order::{Latest, ListPosition, OrdersOf, Receipt};
 use futures::future::join_all;
-use orders::work_list::{WorkList, WorkPart, WorkQuery};
+use order_rules::work_list::{WorkList, WorkPart, WorkQuery};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use std::collections::BTreeMap;

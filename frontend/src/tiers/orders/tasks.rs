@@ -8,9 +8,9 @@ use super::{Orders, QUICK_TIMEOUT};
 use cluster::Member;
 use domain::order::{Order, Receipt};
 use futures::future::join_all;
-use orders::ledger::join;
-use orders::tasks::leases::{Claim, LeaseRequest};
-use orders::tasks::{Task, is_open, last_activity_ms};
+use order_rules::ledger::join;
+use order_rules::tasks::leases::{Claim, LeaseRequest};
+use order_rules::tasks::{Task, is_open, last_activity_ms};
 use serve::clock;
 use std::collections::BTreeMap;
 

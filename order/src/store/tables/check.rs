@@ -6,7 +6,7 @@
 use super::{ListedOrder, every_order, every_sale, numbers};
 use domain::OrderId;
 use domain::sale::SaleRef;
-use orders::{Ledger, Op};
+use order_rules::{Ledger, Op};
 use replica::ChainCheck;
 use sql::Data;
 use std::collections::{BTreeMap, BTreeSet};
@@ -61,7 +61,7 @@ impl Fold {
         self.differences.extend(self.chain.differences(with)?);
         self.compare_orders(with)?;
         self.compare_numbers(with)?;
-        let heard = |known: &orders::StoredOrder| -> Vec<_> {
+        let heard = |known: &order_rules::StoredOrder| -> Vec<_> {
             known
                 .sales
                 .keys()
@@ -143,7 +143,7 @@ mod tests {
     use domain::sale::{RecordedSale, Sale, SaleRef, SoldLine};
     use domain::{Buyer, ItemId, Money, OrderId, OrderNumber, Quantity};
     use journal::ActorId;
-    use orders::Op;
+    use order_rules::Op;
 
     #[test]
     fn two_orders_under_one_number_are_noticed() {

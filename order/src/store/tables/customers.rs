@@ -3,7 +3,7 @@
 use cluster::Token;
 use domain::customer::CustomerId;
 use domain::event::EventKind;
-use orders::{Batch, CustomerKey, SealedCustomer};
+use order_rules::{Batch, CustomerKey, SealedCustomer};
 use sql::{Data, all, each, first, parsed};
 use std::collections::BTreeMap;
 

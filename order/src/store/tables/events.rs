@@ -3,9 +3,9 @@
 use super::{latest, load};
 use domain::OrderId;
 use domain::order::{ListPosition, Order};
-use orders::Ledger;
-use orders::report::{Period, Report, day_of};
-use orders::tasks::{Task, ToDo, last_activity_ms, tasks};
+use order_rules::Ledger;
+use order_rules::report::{Period, Report, day_of};
+use order_rules::tasks::{Task, ToDo, last_activity_ms, tasks};
 use sql::{Data, all, each, json, only, parsed, read_json, signed};
 use uuid::Uuid;
 

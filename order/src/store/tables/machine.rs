@@ -3,7 +3,7 @@
 use super::{Tables, customers, events, save};
 use cluster::ReplicaName;
 use journal::{ActorId, Arrived};
-use orders::{Batch, Command, Op};
+use order_rules::{Batch, Command, Op};
 use replica::Stored;
 use serve::clock;
 use sql::{Data, signed};

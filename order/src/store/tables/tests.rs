@@ -8,7 +8,7 @@ use domain::order::{ListPosition, Order};
 use domain::sale::{RecordedSale, Sale, SaleRef, SoldLine};
 use domain::{Buyer, Fulfilment, FulfilmentStep, ItemId, Money, OrderId, OrderNumber, Quantity};
 use journal::ActorId;
-use orders::{Ledger, Op};
+use order_rules::{Ledger, Op};
 use std::collections::BTreeMap;
 
 fn forged(order: u128) -> (ActorId, u64, Op) {

@@ -1,7 +1,7 @@
 //! Reads and counts the orders that wait for staff, the oldest first.
 
 use super::known;
-use orders::work_list::{WorkList, WorkPart, WorkQuery};
+use order_rules::work_list::{WorkList, WorkPart, WorkQuery};
 use sql::{Data, all, only, signed};
 
 const IN_STATE: &str = "select body, placed, sales from orders

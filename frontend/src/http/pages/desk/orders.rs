@@ -28,7 +28,7 @@ use domain::order::{Latest, ListPosition, Order};
 use domain::{Fulfilment, OrderNumber, Problem};
 use futures::future::join_all;
 use futures::stream;
-use orders::work_list::{WorkList, WorkQuery};
+use order_rules::work_list::{WorkList, WorkQuery};
 use serde::Deserialize;
 use serve::input::parse_pairs;
 use std::io;

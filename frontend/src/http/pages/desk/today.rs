@@ -17,8 +17,8 @@ use askama::Template;
 use domain::order::Order;
 use domain::{ItemId, OrderNumber, Problem};
 use futures::future::try_join_all;
-use orders::report::{Period, Report};
-use orders::work_list::{WorkList, WorkQuery};
+use order_rules::report::{Period, Report};
+use order_rules::work_list::{WorkList, WorkQuery};
 use serve::fleet::State;
 
 /// Maximum orders that the page shows of a work list.

@@ -13,8 +13,8 @@ use actix_web::{HttpRequest, HttpResponse};
 use domain::event::{Disposal, EventKind, Return};
 use domain::order::Order;
 use domain::{Fulfilment, ItemId, Problem, Quantity};
-use orders::events::EventRequest;
-use orders::tasks::{Task, missed_mails};
+use order_rules::events::EventRequest;
+use order_rules::tasks::{Task, missed_mails};
 use serde::Deserialize;
 use serve::input::Form;
 

@@ -19,8 +19,8 @@ use askama::Template;
 use domain::event::{Disposal, Event, EventKind, MailOutcome};
 use domain::order::Order;
 use domain::{Fulfilment, ItemId};
-use orders::events::{payment_amounts, returnable};
-use orders::tasks::missed_mails;
+use order_rules::events::{payment_amounts, returnable};
+use order_rules::tasks::missed_mails;
 
 #[derive(Template)]
 #[template(path = "pages/desk/order.html")]

@@ -62,7 +62,7 @@ pub(in crate::http::pages::desk) async fn ask(
 ) -> Result<HttpResponse, PageRefusal> {
     let Some(session) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
     let (order, text) = (load(&shop, &number).await?, visitor::say(&request).desk());
-    let warning = (!orders::tasks::is_completed(&order)).then(|| text.erase_open().into());
+    let warning = (!order_rules::tasks::is_completed(&order)).then(|| text.erase_open().into());
     let dialog = Dialog {
         paragraphs: warning.into_iter().chain([text.erase_effect().into()]).collect(),
         hidden: vec![("token", shop.desk.gate.form_token(&session))],

@@ -2,8 +2,8 @@
 
 use crate::text::desk::DeskText;
 use domain::{Fulfilment, OrderNumber, Problem};
-use orders::tasks::ToDo;
-use orders::work_list::{WorkList, WorkPosition};
+use order_rules::tasks::ToDo;
+use order_rules::work_list::{WorkList, WorkPosition};
 
 /// All lists, in the order of the desk.
 pub(in crate::http::pages::desk) fn all() -> impl Iterator<Item = WorkList> {
