@@ -114,7 +114,7 @@ check_api() {
         say "The API against its document: SKIPPED, schemathesis $version can't be installed with python3."
         return 0
     fi
-    export SCHEMATHESIS_HOOKS=$HERE/runme.d/contract_hooks.py NO_PROXY='*'
+    export SCHEMATHESIS_HOOKS=$HERE/tools/scripts/contract_hooks.py NO_PROXY='*'
     # shellcheck disable=SC2016 # the shop's address is known in the sandbox
     "$1/debug/bookend" sandbox -- sh -c 'cd "$DATA_DIR" && "$0" --no-color run "$SHOP_ORIGIN/api/openapi.json" --seed 677 \
         --max-examples 50 --checks all --continue-on-failure --request-timeout 10 --no-shrink' "$venv/bin/st"
@@ -131,7 +131,7 @@ lighthouse() {
     stock=$target/lighthouse-titles.csv
     "$BIN_DIR/bookend" catalog generate 5000 >"$stock"
     # A frontend that the script kills has to stay away.
-    exec "$BIN_DIR/bookend" sandbox --stock "$stock" --supervise off -- node "$HERE/runme.d/lighthouse.mjs" \
+    exec "$BIN_DIR/bookend" sandbox --stock "$stock" --supervise off -- node "$HERE/tools/scripts/lighthouse.mjs" \
         "$target/lighthouse-$version" "$target/lighthouse" "$HERE/docs/figures.md" "$@"
 }
 

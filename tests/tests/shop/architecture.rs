@@ -226,7 +226,7 @@ fn the_time_of_day_is_read_in_one_place() {
         .collect();
     // The load client reads the clock only to record when a run began.
     let readers: BTreeSet<PathBuf> = readers.into_iter().collect();
-    assert_eq!(readers, ["client/src/run.rs", "crates/serve/src/clock.rs"].map(PathBuf::from).into());
+    assert_eq!(readers, ["crates/serve/src/clock.rs", "tools/load/src/run.rs"].map(PathBuf::from).into());
 }
 
 #[test]
@@ -263,21 +263,8 @@ fn every_crate_follows_the_lints_of_the_workspace() {
 
 /// Returns the paths in backquotes that start in a folder of the repository.
 fn paths_in(page: &str) -> impl Iterator<Item = &str> {
-    const FOLDERS: [&str; 13] = [
-        "bench",
-        "bookend",
-        "cart",
-        "catalog",
-        "chaos",
-        "client",
-        "crates",
-        "docs",
-        "frontend",
-        "order",
-        "proof",
-        "templates",
-        "tests",
-    ];
+    const FOLDERS: [&str; 10] =
+        ["bookend", "cart", "catalog", "crates", "docs", "frontend", "order", "templates", "tests", "tools"];
     let is_path = |text: &&str| {
         let is_plain = text.chars().all(|one| one.is_ascii_alphanumeric() || "/._-".contains(one));
         is_plain && text.split_once('/').is_some_and(|(folder, _)| FOLDERS.contains(&folder))

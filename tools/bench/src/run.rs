@@ -72,8 +72,7 @@ pub(crate) async fn wait_for_stop_signal() -> Result<(), BenchError> {
 }
 
 fn repository() -> Result<PathBuf, BenchError> {
-    let here = Path::new(env!("CARGO_MANIFEST_DIR"));
-    absolute(here.parent().unwrap_or(here))
+    absolute(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../.."))
 }
 
 fn absolute(path: &Path) -> Result<PathBuf, BenchError> {

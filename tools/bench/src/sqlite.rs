@@ -115,26 +115,26 @@ mod tests {
     use super::*;
     use rusqlite::types::Value;
 
-    const JOURNAL: &str = include_str!("../../crates/replica/tables/1_journal.sql");
+    const JOURNAL: &str = include_str!("../../../crates/replica/tables/1_journal.sql");
     /// The prefix of a tier's tables in this database, and the tier's own tables.
     const TIERS: [(&str, &str); 2] = [
-        ("catalog_", include_str!("../../catalog/tables/1_catalog.sql")),
+        ("catalog_", include_str!("../../../catalog/tables/1_catalog.sql")),
         (
             "order_",
             concat!(
-                include_str!("../../order/tables/1_order.sql"),
-                include_str!("../../order/tables/2_numbers.sql"),
-                include_str!("../../order/tables/3_buyers.sql"),
-                include_str!("../../order/tables/4_fulfilment.sql"),
-                include_str!("../../order/tables/5_orders_of_sales.sql")
+                include_str!("../../../order/tables/1_order.sql"),
+                include_str!("../../../order/tables/2_numbers.sql"),
+                include_str!("../../../order/tables/3_buyers.sql"),
+                include_str!("../../../order/tables/4_fulfilment.sql"),
+                include_str!("../../../order/tables/5_orders_of_sales.sql")
             ),
         ),
     ];
     const STORES: [&str; 4] = [
-        include_str!("../../crates/replica/src/store.rs"),
-        include_str!("../../catalog/src/store/tables/books.rs"),
-        include_str!("../../catalog/src/store/tables/ledger.rs"),
-        include_str!("../../order/src/store/tables.rs"),
+        include_str!("../../../crates/replica/src/store.rs"),
+        include_str!("../../../catalog/src/store/tables/books.rs"),
+        include_str!("../../../catalog/src/store/tables/ledger.rs"),
+        include_str!("../../../order/src/store/tables.rs"),
     ];
 
     fn database_with(tables: &[&str]) -> Connection {

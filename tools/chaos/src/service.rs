@@ -195,7 +195,7 @@ async fn settled(shop: &Shop, id: Uuid, deadline: Instant) -> Result<Vec<Order>,
             let text = shop.get(replica, &format!("/internal/orders/{id}")).await?;
             copies.push(serde_json::from_str::<Receipt>(&text).during("reading an order")?.order);
         }
-        let is_done = |order| orders::tasks::tasks(order).iter().all(|(_, due_ms)| *due_ms > 0);
+        let is_done = |order| order_rules::tasks::tasks(order).iter().all(|(_, due_ms)| *due_ms > 0);
         if copies.iter().any(is_done) || Instant::now() > deadline {
             return Ok(copies);
         }
