@@ -1,8 +1,8 @@
 //! The command line of the frontend. `start.rs` starts the server.
 
 use crate::start::{self, Settings};
-use crate::tiers::cache::CacheMode;
 use clap::{Args, Parser, Subcommand};
+use clients::cache::CacheMode;
 use cluster::Tier;
 use serve::command_line::{self, Fatal, ShopArgs};
 use serve::{Certificate, ShopUrl};

@@ -208,8 +208,8 @@ mod tests {
     use super::seen::tests::receipt;
     use super::seen::{MAX_BOOKS, REMEMBERED_S};
     use super::*;
-    use crate::testing::state;
     use domain::ItemId;
+    use fixtures::state;
 
     fn signer() -> Signer {
         Signer::new("a token")

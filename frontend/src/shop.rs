@@ -36,8 +36,8 @@ use crate::shop::gifts::Marks;
 use crate::shop::lists::Lists;
 use crate::shop::lookups::Lookups;
 use crate::shop::settings::SettingsStore;
-use crate::tiers::objects::Objects;
 use actix_web::http::header::HeaderValue;
+use clients::objects::Objects;
 use std::sync::Arc;
 use uuid::Uuid;
 

@@ -182,10 +182,10 @@ fn take<'a, const N: usize>(bytes: &mut &'a [u8]) -> Option<&'a [u8; N]> {
 #[cfg(test)]
 pub(super) mod tests {
     use super::*;
-    use crate::testing::state;
     use domain::order::{Order, OrderState};
     use domain::sale::{SaleRef, SoldLine};
     use domain::{Buyer, Money, OrderId, OrderNumber, Quantity};
+    use fixtures::state;
     use proptest::prelude::*;
     use std::ops::RangeInclusive;
     use uuid::Uuid;

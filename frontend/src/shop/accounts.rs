@@ -16,7 +16,7 @@ pub(crate) mod staff;
 
 use crate::session::Member;
 use crate::session::rate_limiter::{Address, GuessLimiter, RateLimited};
-use crate::tiers::objects::{Author, Objects, ObjectsError};
+use clients::objects::{Author, Objects, ObjectsError};
 use crdt::{CounterMap, EditError, Object};
 use directory::Directory;
 use domain::Problem;

@@ -12,8 +12,8 @@ mod search;
 mod titles;
 
 use crate::session::Seen;
-use crate::tiers::cache::{Age, Book, BookList, BookUpdate, Cache, Flight, ListKey, SingleFlight};
-use crate::tiers::catalogs::{Catalogs, CatalogsError};
+use clients::cache::{Age, Book, BookList, BookUpdate, Cache, Flight, ListKey, SingleFlight};
+use clients::catalogs::{Catalogs, CatalogsError};
 use domain::item::TopicCount;
 use domain::{ItemId, ItemState, Problem};
 use futures::StreamExt as _;

@@ -24,7 +24,7 @@ pub use snapshot::CartSnapshot;
 use crate::session::{Seen, Session};
 use crate::shop::browse::{Browse, BrowseError};
 use crate::shop::checkout::Checkout;
-use crate::tiers::objects::{Author, Objects, ObjectsError, counters, empty_map};
+use clients::objects::{Author, Objects, ObjectsError, counters, empty_map};
 use crdt::{CounterMap, EditError, Object};
 use domain::sale::Basket;
 use domain::{Buyer, ItemId, ItemState, Problem, Quantity};

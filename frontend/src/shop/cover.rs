@@ -130,7 +130,7 @@ fn hue(topic: &str, title: u8) -> u16 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::testing::{register, state};
+    use fixtures::{register, state};
 
     #[test]
     fn the_same_book_always_gets_the_same_cover_and_another_title_another_one() {

@@ -10,7 +10,7 @@ use crate::session::Seen;
 use crate::shop::checkout::Checkout;
 use crate::shop::lists::ListError;
 use crate::shop::lists::edit::Item;
-use crate::tiers::orders::{OrderLookupError, PurchaseError};
+use clients::orders::{OrderLookupError, PurchaseError};
 use domain::order::{Purchase, Receipt};
 use domain::sale::Basket;
 use domain::{Buyer, Fulfilment, ItemId, OrderId, Quantity};

@@ -12,7 +12,7 @@ mod sync;
 
 use crate::session::contexts::{Contexts, ForeignContext};
 use crate::session::rate_limiter::RateLimited;
-use crate::tiers::objects::{Author, Changed, Objects, ObjectsError, counters, empty_map};
+use clients::objects::{Author, Changed, Objects, ObjectsError, counters, empty_map};
 use crdt::{Content, Context, CounterMap, Gap, Object};
 use domain::{Problem, Quantity};
 use edit::{Edit, ListEditError};

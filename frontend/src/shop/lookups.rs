@@ -8,8 +8,8 @@
 use crate::session::rate_limiter::{Address, GuessLimiter};
 use crate::shop::accounts::{comparison_form, is_same_address};
 use crate::shop::checkout::Checkout;
-use crate::tiers::objects::{Author, Objects, ObjectsError, counters, empty_map};
-use crate::tiers::orders::OrderLookupError;
+use clients::objects::{Author, Objects, ObjectsError, counters, empty_map};
+use clients::orders::OrderLookupError;
 use crdt::{Line, Object};
 use domain::account::Email;
 use domain::order::Order;

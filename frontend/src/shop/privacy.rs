@@ -2,7 +2,7 @@
 
 use crate::session::{Member, Seen};
 use crate::shop::Shop;
-use crate::tiers::orders::OrderLookupError;
+use clients::orders::OrderLookupError;
 use domain::event::EventKind;
 use domain::order::{Order, Receipt};
 use domain::{Buyer, OperatorName, OrderNumber, Problem};

@@ -3,8 +3,8 @@
 use crate::browser::Browser;
 use crate::fakes::ReplicaBehaviour;
 use crate::stage::{Answer, Stage};
+use clients::cache::CacheMode;
 use crdt::Content;
-use frontend::tiers::cache::CacheMode;
 use reqwest::Method;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;

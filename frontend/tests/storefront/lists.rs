@@ -2,8 +2,8 @@
 
 use crate::fakes::ReplicaBehaviour;
 use crate::stage::{Answer, Stage};
+use clients::cache::CacheMode;
 use crdt::{Actor, CounterMap, VersionVector};
-use frontend::tiers::cache::CacheMode;
 use public_api::v1::{List, ListSync, ListSynced, ListWritten};
 use reqwest::Method;
 use serde_json::{Value, json};

@@ -1,8 +1,8 @@
 //! The shop behind a proxy: the addresses in its answers, and the forms that it accepts.
 
 use crate::stage::{Answer, Stage};
+use clients::cache::CacheMode;
 use frontend::start::Settings;
-use frontend::tiers::cache::CacheMode;
 use reqwest::{Method, RequestBuilder};
 
 /// Buys book 1 like a browser that opened the page at `origin`, through a proxy that adds the headers `forwarded`. Browsers

@@ -2,8 +2,8 @@
 
 use crate::fakes::{ReplicaBehaviour, book};
 use crate::stage::{Stage, WAIT_TIMEOUT};
+use clients::cache::CacheMode;
 use domain::{ItemId, Part};
-use frontend::tiers::cache::CacheMode;
 use reqwest::Method;
 use std::time::Instant;
 

@@ -4,9 +4,9 @@
 use crate::fakes::{self, World, book};
 use actix_web::rt;
 use actix_web::web::{Data, ServiceConfig};
+use clients::cache::CacheMode;
 use cluster::{Member, ReplicaName, Secrets};
 use frontend::start::{Settings, Tiers, bind};
-use frontend::tiers::cache::CacheMode;
 use reqwest::{Client, Method, RequestBuilder, Response, StatusCode};
 use serde_json::{Value, json};
 use serve::{Limits, Readiness, Server, Stopper};

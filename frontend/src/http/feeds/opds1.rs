@@ -6,7 +6,7 @@ use super::shelf::{Feed, Place, Setting, Version, Way, pictures};
 use crate::http::pages::{paragraphs, preview};
 use crate::text::say::ENGLISH;
 use crate::text::words::Moment;
-use crate::tiers::cache::Book;
+use clients::cache::Book;
 use domain::ItemState;
 use quick_xml::escape::escape;
 use std::fmt::{self, Write as _};
@@ -163,7 +163,7 @@ fn href(to: &Place, set: Setting<'_>) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::testing::{register, state};
+    use fixtures::{register, state};
     use quick_xml::Reader;
     use quick_xml::events::Event;
     use std::sync::Arc;

@@ -5,7 +5,7 @@ use super::shelf::{Feed, Picture, Place, Setting, Version, Way, pictures};
 use crate::http::pages::preview;
 use crate::text::say::ENGLISH;
 use crate::text::words::Moment;
-use crate::tiers::cache::Book;
+use clients::cache::Book;
 use domain::ItemState;
 use serde_json::{Map, Value, json};
 
@@ -112,8 +112,8 @@ fn href(to: &Place, set: Setting<'_>) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::testing::{register, state};
     use domain::ItemId;
+    use fixtures::{register, state};
     use std::sync::Arc;
     use uuid::Uuid;
 

@@ -5,7 +5,7 @@
 use crate::http::cursor::Cursor;
 use crate::http::pages::cover_href;
 use crate::shop::cover::{PNG_SIZE, png_href};
-use crate::tiers::cache::Book;
+use clients::cache::Book;
 use domain::ItemId;
 use domain::cover::Media;
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
@@ -136,8 +136,8 @@ pub(super) struct Setting<'a> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::testing::{register, state};
     use domain::cover::Cover;
+    use fixtures::{register, state};
 
     #[test]
     fn paths_escape_topics_and_search_words() {

@@ -3,7 +3,7 @@
 use crate::shop::cover;
 use crate::text::say::Say;
 use crate::text::words::StockWords;
-use crate::tiers::cache::Book;
+use clients::cache::Book;
 
 /// The card of a book.
 #[derive(Debug)]

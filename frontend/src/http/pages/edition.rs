@@ -4,7 +4,7 @@ use super::card::cover_href;
 use crate::shop::cover;
 use crate::text::say::Say;
 use crate::text::words::StockWords;
-use crate::tiers::cache::Book;
+use clients::cache::Book;
 use domain::ItemState;
 use domain::money::currency_code;
 use serde_json::{Value, json};
@@ -136,8 +136,8 @@ fn book_format(format: domain::Format) -> Option<&'static str> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::testing::{register, state};
     use crate::text::say::{ENGLISH, GERMAN};
+    use fixtures::{register, state};
 
     fn complete() -> ItemState {
         ItemState {

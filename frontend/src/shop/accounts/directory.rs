@@ -13,7 +13,7 @@ use super::record::{self, Record};
 use super::spelling::comparison_form;
 use super::{AccountError, key};
 use crate::shop::claim;
-use crate::tiers::objects::{Author, Listing, Objects, ObjectsError, counters, empty_map};
+use clients::objects::{Author, Listing, Objects, ObjectsError, counters, empty_map};
 use crdt::{CounterMap, EditError, Object};
 use domain::account::Email;
 use serve::clock;

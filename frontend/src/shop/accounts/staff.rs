@@ -4,7 +4,7 @@
 use super::AccountError;
 use super::password::StoredPassword;
 use crate::shop::Shop;
-use crate::tiers::objects::Author;
+use clients::objects::Author;
 use crdt::CounterMap;
 use domain::account::Password;
 use domain::{OperatorName, Problem};

@@ -4,8 +4,8 @@
 
 use super::{Answer, Browse, Found, Topics, landed};
 use crate::session::Seen;
-use crate::tiers::cache::{Book, BookList, ListKey};
 use bytes::Bytes;
+use clients::cache::{Book, BookList, ListKey};
 use domain::{ItemId, ItemState};
 use std::collections::HashMap;
 use std::future::Future;
@@ -48,7 +48,7 @@ impl Browse {
             None => Box::pin(self.fetched(known, self.fetch_topic(topic))).await?,
         };
         if let Some(books) = Box::pin(self.newer_books(&found.value, seen)).await {
-            let body = crate::tiers::cache::list_body(books.iter().map(Arc::as_ref));
+            let body = clients::cache::list_body(books.iter().map(Arc::as_ref));
             let stale = found.stale || any_is_older(&books, seen);
             return Ok(Found { value: body, hit: found.hit, stale });
         }

@@ -3,7 +3,7 @@
 use super::lists::any_is_older;
 use super::{Browse, BrowseError, Found};
 use crate::session::Seen;
-use crate::tiers::cache::{Book, BookList};
+use clients::cache::{Book, BookList};
 use domain::Problem;
 use public_api::v1;
 use std::sync::Arc;

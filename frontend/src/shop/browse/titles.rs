@@ -3,7 +3,7 @@
 
 use super::{Answer, Browse};
 use crate::session::Seen;
-use crate::tiers::cache::Book;
+use clients::cache::Book;
 use domain::ItemId;
 use std::sync::Arc;
 

@@ -3,8 +3,8 @@
 use super::{CartError, Carts, key, put_in};
 use crate::session::Seen;
 use crate::session::contexts::Contexts;
-use crate::tiers::cache::Book;
-use crate::tiers::objects::{Author, counters};
+use clients::cache::Book;
+use clients::objects::{Author, counters};
 use crdt::Object;
 use domain::{Buyer, Money, Problem, Quantity};
 use public_api::classic::carts::InCart;

@@ -13,8 +13,8 @@
 //! case, whatever the cart has or costs now.
 
 use super::cart_orders::{Attempt, CartOrders, Slot, basket, covers};
-use crate::tiers::objects::Author;
-use crate::tiers::orders::{OrderLookupError, PurchaseError};
+use clients::objects::Author;
+use clients::orders::{OrderLookupError, PurchaseError};
 use crdt::{CounterMap, EditError};
 use domain::order::Receipt;
 use domain::sale::{Basket, Refused};

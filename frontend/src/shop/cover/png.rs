@@ -68,8 +68,8 @@ impl PngCovers {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::testing::{register, state};
     use domain::cover::Media;
+    use fixtures::{register, state};
 
     #[tokio::test]
     async fn a_cover_is_drawn_once() {

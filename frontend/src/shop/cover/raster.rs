@@ -166,7 +166,7 @@ fn path(svg: &str) -> Option<Path> {
 mod tests {
     use super::super::{Drawing, PATTERNS};
     use super::*;
-    use crate::testing::{register, state};
+    use fixtures::{register, state};
 
     fn drawn(title: &str) -> Pixmap {
         let mut book = state(1, &[]);

@@ -8,7 +8,7 @@ use super::Gift;
 use crate::shop::claim::{self, Attempt, Step};
 use crate::shop::lists::ListError;
 use crate::shop::lists::edit::{Item, ListEditError};
-use crate::tiers::objects::{Author, Objects, ObjectsError, counters, empty_map};
+use clients::objects::{Author, Objects, ObjectsError, counters, empty_map};
 use crdt::{CounterMap, EditError, Line, Object};
 use domain::Buyer;
 use public_api::v1::LIST_LIMITS;

@@ -3,7 +3,7 @@
 use super::edit::ListEditError;
 use super::{ListError, Lists};
 use crate::session::MAX_LISTS;
-use crate::tiers::objects::{Author, counters, empty_map};
+use clients::objects::{Author, counters, empty_map};
 use crdt::{CounterMap, Object};
 use uuid::Uuid;
 use wire::cart::Key;

@@ -5,7 +5,7 @@
 
 use super::cipher::SettingsCipher;
 use super::{Setting, Texts};
-use crate::tiers::objects::Author;
+use clients::objects::Author;
 use crdt::{CounterMap, EditError};
 
 /// Maximum bytes of a part.

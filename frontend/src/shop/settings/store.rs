@@ -2,7 +2,7 @@
 
 use super::cipher::SettingsCipher;
 use super::{Draft, SettingError, SettingsForm, ShopSettings, record};
-use crate::tiers::objects::{Author, Objects, ObjectsError, counters, empty_map};
+use clients::objects::{Author, Objects, ObjectsError, counters, empty_map};
 use crdt::{CounterMap, EditError, Object};
 use domain::Problem;
 use std::sync::Arc;

@@ -19,11 +19,11 @@ use crate::shop::Shop;
 use crate::text::desk::DeskText;
 use crate::text::say::Say;
 use crate::text::words::Moment;
-use crate::tiers::orders::OrdersPart;
 use actix_web::http::StatusCode;
 use actix_web::web::{Bytes, Data};
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
+use clients::orders::OrdersPart;
 use domain::order::{Latest, ListPosition, Order};
 use domain::{Fulfilment, OrderNumber, Problem};
 use futures::future::join_all;
@@ -199,7 +199,7 @@ pub(super) async fn list(shop: Data<Shop>, request: HttpRequest) -> Result<HttpR
     Ok(own_page(StatusCode::OK, &page))
 }
 
-fn title(item: domain::ItemId, book: Option<&std::sync::Arc<crate::tiers::cache::Book>>) -> String {
+fn title(item: domain::ItemId, book: Option<&std::sync::Arc<clients::cache::Book>>) -> String {
     book.map_or_else(|| unnamed(item), |book| book.state().title.value.clone())
 }
 

@@ -4,10 +4,10 @@
 
 use crate::shop::Shop;
 use crate::shop::desk::OperatorSession;
-use crate::tiers::catalogs::importing::Sending;
 use actix_multipart::{Field, Multipart, MultipartError};
 use actix_web::HttpRequest;
 use actix_web::http::header::CONTENT_LENGTH;
+use clients::catalogs::importing::Sending;
 use domain::Problem;
 use futures::TryStreamExt as _;
 use std::time::Duration;

@@ -281,7 +281,7 @@ impl Cache {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::testing::state;
+    use fixtures::state;
 
     fn asked(state: ItemState) -> BookUpdate {
         BookUpdate { state, asked_at: Some(Instant::now()) }

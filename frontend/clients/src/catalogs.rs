@@ -9,7 +9,7 @@ mod record;
 mod retirement;
 pub mod stocking;
 
-use crate::tiers::replicas::Replicas;
+use crate::replicas::Replicas;
 use cluster::{Member, ReplicaName, Tier};
 use domain::item::TopicCount;
 use domain::{ItemId, ItemState, Problem};
@@ -36,7 +36,7 @@ pub struct CatalogsError(String);
 
 impl CatalogsError {
     /// Creates the error for a frontend that is stopping.
-    pub(crate) fn stopping() -> Self {
+    pub fn stopping() -> Self {
         Self("this frontend is stopping".into())
     }
 }
@@ -190,12 +190,12 @@ impl Catalogs {
     }
 
     /// Returns the book with this ISBN.
-    pub(crate) async fn by_isbn(&self, isbn: domain::Isbn) -> Result<Option<ItemId>, CatalogsError> {
+    pub async fn by_isbn(&self, isbn: domain::Isbn) -> Result<Option<ItemId>, CatalogsError> {
         self.find_id("/internal/isbns/read", &isbn.to_string()).await
     }
 
     /// Returns the book with this SKU.
-    pub(crate) async fn by_sku(&self, sku: &str) -> Result<Option<ItemId>, CatalogsError> {
+    pub async fn by_sku(&self, sku: &str) -> Result<Option<ItemId>, CatalogsError> {
         self.find_id("/internal/skus/read", sku).await
     }
 

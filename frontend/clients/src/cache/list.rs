@@ -3,7 +3,7 @@
 //! The states of the books are in the cache of books. A list only counts their changes, and renders its body again at the next
 //! request after one.
 
-use crate::tiers::cache::{Book, Cache, list_body};
+use crate::cache::{Book, Cache, list_body};
 use bytes::Bytes;
 use domain::ItemId;
 use std::sync::atomic::{AtomicU64, Ordering};

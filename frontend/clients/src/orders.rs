@@ -9,7 +9,7 @@ mod full;
 mod listing;
 mod tasks;
 
-use crate::tiers::replicas::Replicas;
+use crate::replicas::Replicas;
 use cluster::{Member, ReplicaName, Tier};
 use domain::order::{Outcome, Purchase, Receipt};
 use domain::{OrderId, OrderNumber, Problem};

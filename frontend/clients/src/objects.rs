@@ -111,7 +111,7 @@ impl Join for Copy {
 }
 
 /// Returns an empty map of counters, the initial state of carts and lists.
-pub(crate) fn empty_map() -> Object {
+pub fn empty_map() -> Object {
     Object::Counters(CounterMap::new())
 }
 
@@ -119,7 +119,7 @@ pub(crate) fn empty_map() -> Object {
 ///
 /// # Errors
 /// [`ObjectsError`] if a replica has stored another type all the same.
-pub(crate) fn counters(object: &mut Object) -> Result<&mut CounterMap, ObjectsError> {
+pub fn counters(object: &mut Object) -> Result<&mut CounterMap, ObjectsError> {
     match object {
         Object::Counters(map) => Ok(map),
         Object::Elements(_) => {

@@ -42,7 +42,7 @@ impl FullReplicas {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::testing::receipt_of;
+    use fixtures::receipt_of;
     use std::net::Ipv4Addr;
 
     fn members() -> Vec<Member> {

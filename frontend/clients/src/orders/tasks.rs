@@ -19,17 +19,17 @@ const HEAD_START_MS: u64 = 10_000;
 
 impl Orders {
     /// Leases due tasks other than mails to this frontend.
-    pub(crate) async fn lease_tasks(&self) -> Vec<(Order, Task)> {
+    pub async fn lease_tasks(&self) -> Vec<(Order, Task)> {
         self.lease("/internal/tasks/lease").await
     }
 
     /// Leases due mails to this frontend. Each has to be claimed before it is sent.
-    pub(crate) async fn lease_mails(&self) -> Vec<(Order, Task)> {
+    pub async fn lease_mails(&self) -> Vec<(Order, Task)> {
         self.lease("/internal/mails/lease").await
     }
 
     /// Claims a mail. Returns the order's latest state; `None` if the mail is done, deferred, or claimed by another attempt.
-    pub(crate) async fn claim_mail(&self, order: Order, claim: Claim) -> Option<Order> {
+    pub async fn claim_mail(&self, order: Order, claim: Claim) -> Option<Order> {
         let members = self.ranked(b"");
         // In turn, so that the first replica decides between two attempts.
         for member in &members {
@@ -41,7 +41,7 @@ impl Orders {
     }
 
     /// Sends a request about the leases of mails to all replicas.
-    pub(crate) async fn change_mail_leases(&self, request: LeaseRequest) {
+    pub async fn change_mail_leases(&self, request: LeaseRequest) {
         let members = self.ranked(b"");
         let calls: Vec<_> = members.iter().map(|member| self.is_refused_by(member, request)).collect();
         join_all(calls).await;

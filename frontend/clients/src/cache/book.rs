@@ -81,7 +81,7 @@ pub fn list_body<'a>(books: impl Iterator<Item = &'a Book> + Clone) -> Bytes {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::testing::{register, state};
+    use fixtures::{register, state};
 
     #[test]
     fn rendered_bodies_equal_the_published_format_byte_for_byte() {

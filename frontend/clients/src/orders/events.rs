@@ -20,7 +20,7 @@ const REPORT_TIMEOUT: Duration = Duration::from_secs(30);
 /// Every call can be repeated. It fails with the refusal of the order tier, or because no replica answered.
 impl Orders {
     /// Advances an order.
-    pub(crate) async fn advance_order(
+    pub async fn advance_order(
         &self,
         number: OrderNumber,
         to: Fulfilment,
@@ -30,13 +30,13 @@ impl Orders {
     }
 
     /// Cancels at least one line of an order that is not packed.
-    pub(crate) async fn cancel_lines(&self, number: OrderNumber, lines: &[ItemId]) -> Result<Receipt, Problem> {
+    pub async fn cancel_lines(&self, number: OrderNumber, lines: &[ItemId]) -> Result<Receipt, Problem> {
         let step = json!({ "to": Fulfilment::Cancelled, "lines": lines, "by": "the customer" });
         self.at_first(&format!("/internal/orders/{number}/step"), step, PATIENT_TIMEOUT).await
     }
 
     /// Adds an event to an order.
-    pub(crate) async fn record(&self, number: OrderNumber, request: EventRequest) -> Result<Order, Problem> {
+    pub async fn record(&self, number: OrderNumber, request: EventRequest) -> Result<Order, Problem> {
         self.at_first(&format!("/internal/orders/{number}/event"), json!(request), PATIENT_TIMEOUT).await
     }
 
@@ -46,7 +46,7 @@ impl Orders {
     }
 
     /// Returns the figures of a period.
-    pub(crate) async fn report(&self, period: Period) -> Result<Report, Problem> {
+    pub async fn report(&self, period: Period) -> Result<Report, Problem> {
         self.at_first("/internal/report", json!(period), REPORT_TIMEOUT).await
     }
 

@@ -45,7 +45,7 @@ impl Orders {
     }
 
     /// Returns a part of a list that staff work off, and whether orders may be missing because a replica did not answer.
-    pub(crate) async fn work_list(&self, query: &WorkQuery) -> Result<(WorkPart, bool), Problem> {
+    pub async fn work_list(&self, query: &WorkQuery) -> Result<(WorkPart, bool), Problem> {
         match query.list {
             WorkList::State(_) => {
                 let (parts, stale) = self.ask_all("/internal/tasks/read", query).await?;
@@ -128,7 +128,7 @@ fn merged(pages: Vec<Vec<Receipt>>, limit: usize) -> (Vec<Receipt>, Option<ListP
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::testing::receipt_of;
+    use fixtures::receipt_of;
 
     fn numbers(receipts: &[Receipt]) -> Vec<(u128, usize)> {
         receipts.iter().map(|receipt| (receipt.order.id.0.as_u128(), receipt.copies)).collect()

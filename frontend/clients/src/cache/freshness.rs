@@ -3,7 +3,7 @@
 //! This module does no I/O, and time is an argument, so tests can play any order of answers, pushes and receipts. States are
 //! merged and never replaced, so a book never returns to an older state. `cache.rs` stores the books.
 
-use crate::tiers::cache::Book;
+use crate::cache::Book;
 use domain::ItemState;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
@@ -97,7 +97,7 @@ pub fn join(old: Option<Known>, news: BookUpdate) -> Joined {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::testing::state;
+    use fixtures::state;
     use proptest::prelude::*;
 
     /// The state of one book after `a` entries of one catalog and `b` of another. Equal numbers mean equal contents.
