@@ -12,13 +12,12 @@ mod progress;
 mod restore;
 mod retire;
 
-use crate::files::{self, Mapping, Reading, Spreadsheet};
 use crate::followers::ChangedBooks;
 use crate::store::{CatalogTables, JOURNALLED};
+use book_files::{Encoding, ExportOptions, Mapping, ReadOptions};
 use clap::{Parser, Subcommand};
 use cluster::Tier;
 use domain::{Money, OperatorName};
-use encoding_rs::Encoding;
 use import::Task;
 use replica::{BackupCommand, DataCommand, Serving};
 use serve::clock;
@@ -82,7 +81,7 @@ enum Command {
         #[arg(long, default_value = "", hide_default_value = true, value_name = "OURS=THEIRS,…")]
         map: Mapping,
         /// The encoding of a text file, such as utf-8, windows-1250, iso-8859-2 or macintosh. Default: it is detected.
-        #[arg(long, value_parser = files::encoding)]
+        #[arg(long, value_parser = book_files::encoding)]
         encoding: Option<&'static Encoding>,
         /// The price of new books in a file without prices, such as the export of a library.
         #[arg(long)]
@@ -92,7 +91,7 @@ enum Command {
         #[arg(long)]
         currency: Option<String>,
         /// The country whose prices to import from an ONIX file, as an ISO 3166 code such as DE. Default: `SHOP_COUNTRY`.
-        #[arg(long, value_parser = files::country)]
+        #[arg(long, value_parser = book_files::country)]
         country: Option<String>,
         /// Use the stock on hand in an ONIX file as the shop's own units. It is the stock of all suppliers of a book. New books
         /// get that many units, and known ones are set to it. Without this option, ONIX files change no units.
@@ -197,10 +196,10 @@ async fn command(cli: Cli) -> Result<(), Fatal> {
             covers,
             by,
         } => {
-            let today = files::day_of(clock::now_ms());
+            let today = book_files::day_of(clock::now_ms());
             let configs = shop.configs(Tier::Catalog, None)?;
             let shop_currency = crate::currency::for_command(&configs).await?;
-            let reading = Reading {
+            let reading = ReadOptions {
                 mapping,
                 encoding,
                 is_typed: false,
@@ -222,7 +221,7 @@ async fn command(cli: Cli) -> Result<(), Fatal> {
         Command::Generate(wanted) => generate::generate(&wanted),
         Command::Export { file, units, shelf, semicolons, name } => {
             let configs = shop.configs(Tier::Catalog, name.as_deref())?;
-            export::export(&configs, file.as_deref(), Spreadsheet { units: units || shelf, semicolons }, shelf)
+            export::export(&configs, file.as_deref(), ExportOptions { units: units || shelf, semicolons }, shelf)
         }
         Command::Check { name } => check::check(&shop.config(Tier::Catalog, &name)?),
         Command::Upkeep(DataCommand::Backups(copies @ BackupCommand::Restore { .. })) => {

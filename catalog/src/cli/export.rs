@@ -1,7 +1,7 @@
 //! `catalog export`: writes the books as CSV, from the data of a replica that may be running or stopped.
 
-use crate::files::{Exported, Spreadsheet};
 use crate::store::{OfflineData, UnpackedOrders};
+use book_files::{ExportOptions, ExportWriter};
 use domain::{ItemId, ItemState};
 use serve::command_line::{Fatal, ReplicaConfig};
 use std::collections::BTreeMap;
@@ -16,7 +16,7 @@ const PAGE_SIZE: u32 = 1000;
 pub(crate) fn export(
     configs: &[ReplicaConfig],
     file: Option<&Path>,
-    form: Spreadsheet,
+    form: ExportOptions,
     shelf: bool,
 ) -> Result<(), Fatal> {
     let missing = || Fatal::Failed("no catalog replica has data here yet; start the shop with `bookend up`".into());
@@ -29,7 +29,7 @@ pub(crate) fn export(
         }
         None => Box::new(io::stdout().lock()),
     };
-    let mut csv = Exported::begin(BufWriter::new(to), form).map_err(failed)?;
+    let mut csv = ExportWriter::begin(BufWriter::new(to), form).map_err(failed)?;
     let (mut after, mut titles) = (None, 0_u64);
     let mut unpacked = UnpackedOrders::default();
     loop {

@@ -1,7 +1,6 @@
 //! `catalog generate`: writes a file of invented books, to try out or measure a shop.
 
-use crate::files::generated::{Generated, MAX};
-use crate::files::{Target, Writer};
+use book_files::{BookGenerator, MAX_GENERATED, Target, Writer};
 use serve::command_line::Fatal;
 use std::fs::File;
 use std::io::{self, BufWriter, Write};
@@ -10,7 +9,7 @@ use std::path::PathBuf;
 #[derive(clap::Args)]
 pub(crate) struct Generate {
     /// The number of books, at most a hundred million.
-    #[arg(value_parser = clap::value_parser!(u64).range(..=MAX))]
+    #[arg(value_parser = clap::value_parser!(u64).range(..=MAX_GENERATED))]
     number: u64,
     /// The seed. The same seed always gives the same file, byte for byte.
     #[arg(long, default_value_t = 1)]
@@ -44,7 +43,7 @@ pub(crate) fn generate(wanted: &Generate) -> Result<(), Fatal> {
 
 fn write(wanted: &Generate, target: Target, to: impl Write) -> io::Result<()> {
     let mut writer = Writer::begin(to, target)?;
-    for book in Generated::new(wanted.number, wanted.seed) {
+    for book in BookGenerator::new(wanted.number, wanted.seed) {
         writer.write(&book)?;
     }
     writer.end()

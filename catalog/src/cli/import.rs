@@ -4,8 +4,8 @@
 
 use super::covers::Covers;
 use super::progress::Progress;
-use crate::files::{self, BadRow, Books, FiledBook, Gaps, LeftOut, Reading, Repeated};
 use crate::imports::{AGAIN, BATCH, Importer, Stopped, Tally, count_key, part};
+use book_files::{BadRow, Books, FiledBook, Gaps, LeftOut, ReadOptions, Repeated};
 use domain::{ItemId, OperatorName};
 use serve::Caller;
 use serve::command_line::{Fatal, ReplicaConfig};
@@ -65,10 +65,10 @@ pub(crate) struct Choices {
 pub(crate) async fn import(
     configs: &[ReplicaConfig],
     file: &Path,
-    reading: &Reading,
+    reading: &ReadOptions,
     choices: Choices,
 ) -> Result<(), Fatal> {
-    files::check_settings().map_err(Fatal::Usage)?;
+    book_files::check_settings().map_err(Fatal::Usage)?;
     let mut checked = check(file, reading)?;
     if let Some(broken) = &checked.broken {
         checked.list(file);
@@ -278,12 +278,12 @@ impl From<Stopped> for Fatal {
     }
 }
 
-fn open(file: &Path, reading: &Reading) -> Result<Books, Fatal> {
-    files::open(file, reading).map_err(Fatal::Failed)
+fn open(file: &Path, reading: &ReadOptions) -> Result<Books, Fatal> {
+    book_files::open(file, reading).map_err(Fatal::Failed)
 }
 
 /// Reads and checks the whole file.
-fn check(file: &Path, reading: &Reading) -> Result<Checked, Fatal> {
+fn check(file: &Path, reading: &ReadOptions) -> Result<Checked, Fatal> {
     let length = std::fs::metadata(file).map_or(0, |metadata| metadata.len());
     let mut progress = Progress::new("checking", "MiB", length >> 20);
     let mut books = open(file, reading)?;

@@ -4,9 +4,9 @@
 //! changes nothing.
 
 use crate::currency::{Currency, check_currency, named_currency};
-use crate::files::{self, Books, FiledBook, Reading};
 use crate::followers::ChangedBooks;
 use crate::store::{CatalogTables, JOURNALLED, KIND, Store};
+use book_files::{Books, FiledBook, ReadOptions};
 use domain::ItemId;
 use replica::{Replica, Setup};
 use serve::command_line::{Fatal, ReplicaConfig};
@@ -59,10 +59,11 @@ pub(crate) async fn init(config: &ReplicaConfig, seed: Option<&Path>) -> Result<
 /// call.
 fn read(seed: Option<&Path>, shop_currency: Option<String>) -> Result<Vec<NewBook>, Fatal> {
     let Some(path) = seed else {
-        let books = Books::read(CLASSICS, &Reading::default()).map_err(|bad| Fatal::Failed(bad.to_string()))?;
+        let books = Books::read(CLASSICS, &ReadOptions::default()).map_err(|bad| Fatal::Failed(bad.to_string()))?;
         return numbered(books, Fatal::Failed);
     };
-    let books = files::open(path, &Reading { shop_currency, ..Reading::default() }).map_err(Fatal::Failed)?;
+    let books =
+        book_files::open(path, &ReadOptions { shop_currency, ..ReadOptions::default() }).map_err(Fatal::Failed)?;
     numbered(books, |why| Fatal::Failed(format!("{}: {why}", path.display())))
 }
 

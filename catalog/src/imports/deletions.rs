@@ -1,7 +1,7 @@
 //! Lists the books whose records a supplier has deleted. That says nothing about the shop's own copies, so they stay for sale,
 //! and the bookseller decides.
 
-use crate::files::At;
+use book_files::Position;
 use domain::ItemState;
 use wire::import::Deletions;
 
@@ -9,7 +9,7 @@ use wire::import::Deletions;
 const MAX_LISTED: usize = 1000;
 
 /// Adds a book of the shop to the list.
-pub(super) fn add(deletions: &mut Deletions, at: &At, book: &ItemState) {
+pub(super) fn add(deletions: &mut Deletions, at: &Position, book: &ItemState) {
     deletions.number += 1;
     if deletions.first.len() < MAX_LISTED {
         deletions.first.push(format!(

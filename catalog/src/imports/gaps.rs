@@ -2,7 +2,7 @@
 
 use super::matching::{Fleet, Match};
 use super::{BATCH, part};
-use crate::files::{FiledBook, Gaps};
+use book_files::{FiledBook, Gaps};
 use serve::CallError;
 
 impl Fleet {

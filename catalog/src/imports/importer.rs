@@ -6,7 +6,7 @@
 use super::matching::{Fleet, Match};
 use super::tally::{Tally, incomplete, named};
 use super::{AGAIN, Ticket, deletions};
-use crate::files::{At, FiledBook, Gaps};
+use book_files::{FiledBook, Gaps, Position};
 use cluster::Member;
 use domain::{Cause, ChangeKind, IdempotencyKey, Isbn, ItemId, ItemState, OperatorName};
 use futures::future::{join_all, try_join_all};
@@ -57,7 +57,7 @@ pub(crate) struct Importer {
 /// A batch of books in flight to their homes.
 struct Part {
     /// The books, with their positions in the file.
-    ids: HashMap<ItemId, At>,
+    ids: HashMap<ItemId, Position>,
     isbns: HashSet<Isbn>,
     /// The sources of their covers.
     covers: BTreeMap<ItemId, String>,
@@ -66,7 +66,7 @@ struct Part {
 
 /// The data of a book in the file that its home does not need.
 struct Row {
-    at: At,
+    at: Position,
     cover: Option<String>,
 }
 

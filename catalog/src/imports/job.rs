@@ -1,6 +1,6 @@
 //! The upload and import of one file from the desk: its data, progress and errors.
 
-use crate::files::{self, Mapping, Reading};
+use book_files::{Mapping, ReadOptions};
 use domain::{IdempotencyKey, Problem};
 use serve::clock;
 use std::fs::{self, OpenOptions};
@@ -28,7 +28,7 @@ pub(super) fn check(wanted: &ImportOptions) -> Result<(), Problem> {
 }
 
 /// Parses the options for reading the file.
-fn reading(wanted: &ImportOptions) -> Result<Reading, (&'static str, String)> {
+fn reading(wanted: &ImportOptions) -> Result<ReadOptions, (&'static str, String)> {
     let mapping: Mapping = wanted.map.parse().map_err(|why| ("map", why))?;
     let currency = wanted.currency.trim();
     let is_code = currency.len() == 3 && currency.bytes().all(|byte| byte.is_ascii_uppercase());
@@ -43,10 +43,10 @@ fn reading(wanted: &ImportOptions) -> Result<Reading, (&'static str, String)> {
         price => Some(price.replace(',', ".").parse().map_err(|error: domain::NotValid| ("price", error.to_string()))?),
     };
     let currency = Some(currency.to_owned()).filter(|code| !code.is_empty());
-    let encoding = Some(wanted.encoding.trim()).filter(|name| !name.is_empty()).map(files::encoding);
+    let encoding = Some(wanted.encoding.trim()).filter(|name| !name.is_empty()).map(book_files::encoding);
     let encoding = encoding.transpose().map_err(|reason| ("encoding", reason))?;
-    let today = files::day_of(clock::now_ms());
-    Ok(Reading {
+    let today = book_files::day_of(clock::now_ms());
+    Ok(ReadOptions {
         mapping,
         encoding,
         is_typed: wanted.is_typed,
@@ -159,13 +159,13 @@ impl Job {
     }
 
     /// Opens the uploaded file from its beginning. Blocks.
-    pub(super) fn books(&self) -> Result<files::Books, String> {
+    pub(super) fn books(&self) -> Result<book_files::Books, String> {
         let reading = reading(&self.status().wanted).map_err(|(_, why)| why)?;
-        let reading = Reading { shop_currency: self.shop_currency.clone(), ..reading };
+        let reading = ReadOptions { shop_currency: self.shop_currency.clone(), ..reading };
         let file = self.file();
-        files::check_settings()?;
+        book_files::check_settings()?;
         let nameless = |why: String| why.strip_prefix(&format!("{}: ", file.display())).unwrap_or(&why).to_owned();
-        files::open(&file, &reading).map_err(nameless)
+        book_files::open(&file, &reading).map_err(nameless)
     }
 
     /// The key of the file, if it is a stock count. Blocks.
@@ -183,7 +183,7 @@ impl Job {
     pub(super) fn columns(&self) -> Option<Vec<FileColumn>> {
         let wanted = self.status().wanted;
         let reading = reading(&wanted).ok().filter(|_| wanted.map.is_empty())?;
-        files::columns(&self.file(), &reading).filter(|columns| columns.len() > 1)
+        book_files::columns(&self.file(), &reading).filter(|columns| columns.len() > 1)
     }
 
     /// Appends a part to the file. Blocks.

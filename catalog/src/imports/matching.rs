@@ -1,6 +1,6 @@
 //! Finds which books of a file the shop has: by id, by the shop's own number, or by ISBN.
 
-use crate::files::FiledBook;
+use book_files::FiledBook;
 use cluster::Member;
 use domain::{Isbn, ItemId, ItemState};
 use futures::future::try_join_all;

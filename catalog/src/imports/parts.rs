@@ -1,6 +1,6 @@
 //! Divides a file of books into batches. Each causes a few commits.
 
-use crate::files::FiledBook;
+use book_files::FiledBook;
 
 /// Maximum books in a batch for each replica: about as many as one call contains, which causes one commit.
 pub(crate) const BATCH: usize = 1000;

@@ -2,7 +2,7 @@
 
 use super::deletions;
 use super::matching::{Fleet, Match};
-use crate::files::FiledBook;
+use book_files::FiledBook;
 use domain::{ItemId, ItemState};
 use serve::CallError;
 use std::collections::{BTreeMap, BTreeSet};
@@ -59,7 +59,7 @@ fn add(preview: &mut Preview, book: &FiledBook, state: Option<&ItemState>, order
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::files::At;
+    use book_files::Position;
     use domain::Money;
     use domain::item::{Register, Stamp};
     use journal::ActorId;
@@ -70,7 +70,7 @@ mod tests {
         let register = |text: &str| Register { value: text.to_owned(), stamp: Stamp(1, ActorId::from_bits(1)) };
         let state = ItemState { title: register("Old"), ..ItemState::unknown(ItemId(1)) };
         let fields = |title: Option<&str>| Fields { title: title.map(str::to_owned), ..Fields::default() };
-        let row = |fields| FiledBook { at: At::Line(7), fields, units: Some(2), ..FiledBook::default() };
+        let row = |fields| FiledBook { at: Position::Line(7), fields, units: Some(2), ..FiledBook::default() };
         let priced = Fields { cost: Money::from_cents(900).ok(), ..fields(Some("New")) };
         let mut preview = Preview::default();
         add(&mut preview, &row(fields(Some("Old"))), Some(&state), 0, false);

@@ -2,8 +2,8 @@
 
 use super::job::Job;
 use super::{BATCH, Importer, Stopped, part};
-use crate::files::{self, FiledBook, Gaps, Repeated};
 use crate::peers::Peers;
+use book_files::{FiledBook, Gaps, Repeated};
 use domain::{Cause, ChangeKind, IdempotencyKey, ItemId};
 use std::sync::Arc;
 use stock::command::Command;
@@ -196,7 +196,7 @@ fn check(job: &Job) -> Result<Checked, String> {
     Ok(Checked { highest: books.highest(), count_key: job.count_key()?, additions })
 }
 
-fn told(row: &files::BadRow) -> BadRow {
+fn told(row: &book_files::BadRow) -> BadRow {
     BadRow { place: row.at.to_string(), field: row.field.clone().unwrap_or_default(), why: row.why.clone() }
 }
 

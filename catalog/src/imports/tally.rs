@@ -1,7 +1,7 @@
 //! The results of an import, and the words for rows that brought no book.
 
 use super::stock_count::CountReport;
-use crate::files::{At, FiledBook};
+use book_files::{FiledBook, Position};
 use wire::import::Deletions;
 
 /// Maximum rows without a book that are listed.
@@ -23,7 +23,7 @@ pub(crate) struct Tally {
 }
 
 impl Tally {
-    pub(super) fn leave_out(&mut self, at: &At, why: &str) {
+    pub(super) fn leave_out(&mut self, at: &Position, why: &str) {
         self.left_out += 1;
         if self.left_out_first.len() < MAX_LEFT_OUT {
             self.left_out_first.push(format!("{at}: {why}"));

@@ -1,0 +1,53 @@
+//! A book as a file describes it, in any format.
+
+use crate::Position;
+use domain::{ItemId, ItemState};
+use stock::Fields;
+
+/// Maximum length of a cover's source.
+pub(crate) const MAX_PLACE: usize = 2000;
+
+/// A book in a file.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct FiledBook {
+    /// Its position in the file.
+    pub at: Position,
+    /// The id, if the file names one. A book without an id has an ISBN or a number of the shop's own.
+    pub id: Option<ItemId>,
+    /// The fields that the file names.
+    pub fields: Fields,
+    /// The number of units, if the file names it.
+    pub units: Option<u64>,
+    /// The source of its cover: an address, or the name of another file.
+    pub cover: Option<String>,
+    /// Whether the supplier has deleted its record of the book.
+    pub withdrawn: bool,
+}
+
+impl FiledBook {
+    /// A book of the shop, as an export has it.
+    pub(crate) fn from_state(state: &ItemState) -> Self {
+        let text = |text: &String| Some(text.clone()).filter(|text| !text.is_empty());
+        let fields = Fields {
+            title: text(&state.title.value),
+            authors: text(&state.authors.value),
+            year: state.year.value,
+            language: text(&state.language.value),
+            topic: text(&state.topic.value),
+            cost: Some(state.cost.value),
+            isbn: state.isbn.value,
+            publisher: text(&state.publisher.value),
+            published: state.published.value,
+            format: state.format.value,
+            description: text(&state.description.value),
+            sku: text(&state.sku.value),
+            cover: None,
+        };
+        Self { id: Some(state.id), fields, units: Some(state.count()), ..Self::default() }
+    }
+
+    /// Whether the shop can add this book if it does not have it.
+    pub fn is_complete(&self) -> bool {
+        self.fields.title.is_some() && self.fields.cost.is_some()
+    }
+}

@@ -1,0 +1,178 @@
+//! Remembers which books of a file were read, to detect duplicates.
+
+use super::{FiledBook, Position};
+use domain::{Isbn, ItemId};
+use std::collections::{BTreeMap, HashMap, HashSet};
+use std::hash::{DefaultHasher, Hash, Hasher};
+use stock::Fields;
+
+/// Maximum books that a later record of the same message changes. These records stay in memory.
+const MAX_REVISED: usize = 10_000;
+
+/// The identifiers of the books that were read.
+#[derive(Debug, Default)]
+pub(super) struct Known {
+    ids: HashSet<ItemId>,
+    skus: HashSet<String>,
+    /// The line or record of each ISBN, and whether its book has an id.
+    isbns: HashMap<u64, (u32, bool)>,
+    /// The hash of the last record with each ISBN.
+    records: HashMap<u64, u64>,
+    repeated: Repeated,
+}
+
+/// What further rows and records say about an ISBN. It belongs to the book of the first one.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Repeated {
+    /// The units of further rows of a table.
+    units: BTreeMap<Isbn, u64>,
+    /// The further records of a message, merged.
+    revisions: BTreeMap<Isbn, FiledBook>,
+}
+
+impl Repeated {
+    /// Adds the further rows or records to a book.
+    pub fn add_to(&self, book: FiledBook) -> FiledBook {
+        let Some(isbn) = book.fields.isbn.filter(|_| book.id.is_none() && book.fields.sku.is_none()) else {
+            return book;
+        };
+        match (self.units.get(&isbn), self.revisions.get(&isbn)) {
+            (Some(more), _) => FiledBook { units: Some(book.units.unwrap_or(0) + more), ..book },
+            (None, Some(revision)) => revise(book, revision.clone()),
+            (None, None) => book,
+        }
+    }
+}
+
+/// Returns a book with the fields of a later record.
+fn revise(book: FiledBook, later: FiledBook) -> FiledBook {
+    let (old, new) = (book.fields, later.fields);
+    let fields = Fields {
+        title: new.title.or(old.title),
+        authors: new.authors.or(old.authors),
+        year: new.year.or(old.year),
+        language: new.language.or(old.language),
+        topic: new.topic.or(old.topic),
+        cost: new.cost.or(old.cost),
+        isbn: old.isbn,
+        publisher: new.publisher.or(old.publisher),
+        published: new.published.or(old.published),
+        format: new.format.or(old.format),
+        description: new.description.or(old.description),
+        cover: old.cover,
+        sku: old.sku,
+    };
+    FiledBook {
+        fields,
+        units: later.units.or(book.units),
+        cover: later.cover.or(book.cover),
+        withdrawn: later.withdrawn,
+        ..book
+    }
+}
+
+/// Returns a hash of what a record says.
+fn content_hash(book: &FiledBook) -> u64 {
+    let Fields {
+        title,
+        authors,
+        year,
+        language,
+        topic,
+        cost,
+        isbn: _,
+        publisher,
+        published,
+        format,
+        description,
+        cover: _,
+        sku: _,
+    } = &book.fields;
+    let mut hasher = DefaultHasher::new();
+    (title, authors, year, language, topic, cost, publisher, description).hash(&mut hasher);
+    (published.map(|date| date.to_string()), format.as_ref().map(std::mem::discriminant)).hash(&mut hasher);
+    (book.units, &book.cover, book.withdrawn).hash(&mut hasher);
+    hasher.finish()
+}
+
+/// Whether a book was read before.
+pub(super) enum Occurrence {
+    New,
+    /// The row was merged into an earlier one; contains the message.
+    Merged(String),
+    /// The book duplicates another one; contains the matching field and the message.
+    Bad(&'static str, String),
+}
+
+impl Known {
+    pub(super) fn repeated(&self) -> &Repeated {
+        &self.repeated
+    }
+
+    pub(super) fn highest(&self) -> Option<ItemId> {
+        self.ids.iter().max().copied()
+    }
+
+    /// Adds a book. In a table, several rows with one ISBN are copies of one book. In a message, a later record updates it.
+    pub(super) fn add(&mut self, book: &FiledBook, at: &Position, is_table: bool) -> Occurrence {
+        let (Position::Line(place) | Position::Record(place, _)) = at;
+        let place = u32::try_from(*place).unwrap_or(u32::MAX);
+        let twice = |what: &dyn std::fmt::Display| format!("{what} is also in an earlier row");
+        match (book.id, &book.fields.sku, book.fields.isbn) {
+            (Some(id), _, _) if !self.ids.insert(id) => Occurrence::Bad("id", twice(&id)),
+            (Some(_), _, Some(isbn)) => match self.isbns.insert(isbn.number(), (place, true)) {
+                Some((other, true)) => {
+                    let why = format!("{isbn} is the ISBN of the book in line {other} too: two books can't share one");
+                    Occurrence::Bad("isbn", why)
+                }
+                _ => Occurrence::New,
+            },
+            (None, Some(sku), _) if !self.skus.insert(sku.clone()) => Occurrence::Bad("sku", twice(sku)),
+            (None, None, Some(isbn)) => match self.isbns.get(&isbn.number()) {
+                None => {
+                    self.isbns.insert(isbn.number(), (place, false));
+                    self.records.extend((!is_table).then(|| (isbn.number(), content_hash(book))));
+                    Occurrence::New
+                }
+                Some((_, true)) => Occurrence::New,
+                Some((other, false)) if is_table => self.merge(isbn, book.units, *other),
+                Some((other, false)) => self.add_revision(isbn, book, *other),
+            },
+            (None, None, None) => Occurrence::Bad(
+                "isbn",
+                "a book needs an ISBN, a number of the shop's own (sku) or an id, by which it is found again".into(),
+            ),
+            (Some(_), ..) | (_, Some(_), _) => Occurrence::New,
+        }
+    }
+
+    fn add_revision(&mut self, isbn: Isbn, book: &FiledBook, first: u32) -> Occurrence {
+        let hash = content_hash(book);
+        if self.records.insert(isbn.number(), hash) == Some(hash) {
+            return Occurrence::Merged(format!("{isbn} is in record {first} too, and nothing has changed"));
+        }
+        let revisions = &mut self.repeated.revisions;
+        let earlier = revisions.remove(&isbn).unwrap_or_default();
+        if revisions.len() >= MAX_REVISED {
+            let reason =
+                format!("{isbn} is in record {first} too, as are more than {MAX_REVISED} others: split the file");
+            return Occurrence::Bad("isbn", reason);
+        }
+        revisions.insert(isbn, revise(earlier, book.clone()));
+        Occurrence::Merged(format!(
+            "{isbn} is in record {first} too: it is imported there, with the changes of this record"
+        ))
+    }
+
+    fn merge(&mut self, isbn: Isbn, units: Option<u64>, first: u32) -> Occurrence {
+        *self.repeated.units.entry(isbn).or_default() += units.unwrap_or(0);
+        let counted = match units {
+            Some(1) => "its unit is added there".to_owned(),
+            Some(units) => format!("its {units} units are added there"),
+            None => "it is not used".to_owned(),
+        };
+        Occurrence::Merged(format!(
+            "{isbn} is in line {first} too: {counted}. To sell copies apart, give each a number in a column sku"
+        ))
+    }
+}

@@ -1,0 +1,41 @@
+//! Reads and writes files of books, CSV, Excel and ONIX, book by book. Each error names its position.
+//!
+//! [`open`] returns the [`Books`] of a file: `source` unpacks and decodes it, `table` and `onix` read its books, and `values` their
+//! fields. [`ExportWriter`] writes a shop's books for spreadsheets, and [`Writer`] those of a [`BookGenerator`]. This crate knows
+//! no store, server or tier.
+
+mod bad_row;
+mod book;
+mod bounded;
+mod entities;
+mod gaps;
+mod generated;
+mod known;
+mod markup;
+mod onix;
+mod options;
+mod reader;
+mod source;
+mod table;
+mod values;
+mod writer;
+
+pub use bad_row::{BadRow, Position};
+pub use book::FiledBook;
+pub use encoding_rs::Encoding;
+pub use gaps::Gaps;
+pub use generated::{BookGenerator, MAX_GENERATED};
+pub use known::Repeated;
+pub use options::{ReadOptions, check_settings, country, day_of};
+pub use reader::{Books, LeftOut, columns, open};
+pub use source::encoding;
+pub use table::{ExportOptions, ExportWriter, Mapping};
+pub use writer::{Target, Writer};
+
+use book::MAX_PLACE;
+use options::{country_of_shop, currency_of_shop};
+use reader::{Found, Wrong};
+use values::optional;
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,66 @@
+//! Tests with what suppliers' feeds have: escaped HTML, imprints, and repeated records.
+
+use crate::{Books, FiledBook, ReadOptions};
+
+/// A record with this notification type and these parts.
+fn record(kind: &str, parts: &[&str]) -> String {
+    let isbn =
+        "<ProductIdentifier><ProductIDType>15</ProductIDType><IDValue>9780306406157</IDValue></ProductIdentifier>";
+    format!("<Product><NotificationType>{kind}</NotificationType>{isbn}{}</Product>", parts.concat())
+}
+
+fn title(text: &str) -> String {
+    let element = format!("<TitleElement><TitleText>{text}</TitleText></TitleElement>");
+    format!("<DescriptiveDetail><TitleDetail>{element}</TitleDetail></DescriptiveDetail>")
+}
+
+fn price(amount: &str) -> String {
+    format!(
+        "<ProductSupply><SupplyDetail><Price><PriceAmount>{amount}</PriceAmount></Price></SupplyDetail></ProductSupply>"
+    )
+}
+
+/// The only book of a message with these records.
+fn book(records: &[&str]) -> FiledBook {
+    let message = format!("<ONIXMessage release=\"3.0\">{}</ONIXMessage>", records.concat());
+    let mut books = Books::read(message.as_bytes(), &ReadOptions::default()).expect("a message");
+    let book = books.next().expect("a record").expect("a good one");
+    assert_eq!(books.next(), None);
+    books.repeated().add_to(book)
+}
+
+#[test]
+fn entities_become_letters_also_if_escaped_twice() {
+    for entity in ["&oelig;", "&amp;oelig;", "&#339;", "&amp;#x153;"] {
+        let text = format!("<Text>s{entity}ur, vector&lt;int&gt;</Text>");
+        let text =
+            format!("<CollateralDetail><TextContent><TextType>03</TextType>{text}</TextContent></CollateralDetail>");
+        let fields = book(&[&record("03", &[&title(&format!("s{entity}ur")), &text, &price("9")])]).fields;
+        assert_eq!((fields.title.as_deref(), fields.description.as_deref()), (Some("sœur"), Some("sœur, vector<int>")));
+    }
+}
+
+#[test]
+fn the_imprint_stands_in_for_a_missing_publisher() {
+    let imprint = "<Imprint><ImprintName>Petite Maison</ImprintName></Imprint>";
+    for (publisher, name) in
+        [("", "Petite Maison"), ("<Publisher><PublisherName>Holt</PublisherName></Publisher>", "Holt")]
+    {
+        let detail = format!("<PublishingDetail>{imprint}{publisher}</PublishingDetail>");
+        assert_eq!(
+            book(&[&record("03", &[&title("T"), &detail, &price("9")])]).fields.publisher.as_deref(),
+            Some(name)
+        );
+    }
+}
+
+#[test]
+fn later_records_of_a_book_update_the_first() {
+    let first = record("03", &[&title("T"), &price("9")]);
+    let update = record("04", &[&price("12")]);
+    let deletion = record("05", &[]);
+    assert_eq!(book(&[&first, &first]), book(&[&first]));
+    assert_eq!(book(&[&first, &update]), book(&[&first.replace(">9<", ">12<")]));
+    assert_eq!(book(&[&first, &update, &deletion, &first]), book(&[&first]));
+    assert!(book(&[&first, &deletion]).withdrawn);
+}

@@ -1,0 +1,284 @@
+//! Converts an ONIX record to a book. Numbers such as `01` are codes of ONIX lists; comments name the list.
+
+use super::price::price;
+use super::{Element, dates, languages, subjects, text};
+use crate::optional::{self, Taken};
+use crate::{FiledBook, MAX_PLACE, ReadOptions, country_of_shop, currency_of_shop};
+use domain::{Format, Isbn, NotValid, Published};
+use stock::Fields;
+use stock::command::{MAX_PUBLISHER, MAX_UNITS};
+
+/// A field, and the reason why it is invalid.
+pub(super) type Wrong = (&'static str, String);
+
+/// Why a record brings no book.
+pub(super) enum Refused {
+    /// It is valid, but says nothing that the shop can use.
+    LeftOut(Wrong),
+    Bad(Wrong),
+}
+
+impl From<Wrong> for Refused {
+    fn from(wrong: Wrong) -> Self {
+        Self::Bad(wrong)
+    }
+}
+
+/// The options for converting the records of a message.
+#[derive(Debug, Default)]
+pub(super) struct RecordOptions {
+    /// The currency of the prices to import, as an ISO 4217 code; `None` if the shop's currency is unknown.
+    pub(super) currency: Option<String>,
+    /// The country in which prices must be valid, as an ISO 3166 code; `None` if it is unknown.
+    pub(super) country: Option<String>,
+    /// The day on which they must be valid, `20261224`.
+    pub(super) today: Option<String>,
+    /// The default currency of the message; empty if it names none.
+    pub(super) usual: String,
+    /// Whether to use the stock on hand at suppliers as the shop's own units.
+    stock: bool,
+}
+
+impl RecordOptions {
+    pub(super) fn new(reading: &ReadOptions) -> Self {
+        Self {
+            currency: reading.currency.clone().or_else(|| currency_of_shop(reading)),
+            country: reading.country.clone().or_else(country_of_shop).map(|code| code.to_uppercase()),
+            today: reading.today.map(|day| day.to_string().replace('-', "")),
+            usual: String::new(),
+            stock: reading.with_stock,
+        }
+    }
+}
+
+/// Converts a record to a book, and returns the fields that were omitted or changed.
+///
+/// # Errors
+/// The invalid or missing field, and the reason.
+pub(super) fn book(record: &Element, taking: &RecordOptions) -> Result<(FiledBook, Vec<Wrong>), Refused> {
+    let left_out = |field, why: &str| Err(Refused::LeftOut((field, why.to_owned())));
+    // List 1.
+    let is_update = match record.says("NotificationType") {
+        "05" => {
+            let fields = Fields { isbn: Some(isbn(record)?), ..Fields::default() };
+            return Ok((FiledBook { fields, withdrawn: true, ..FiledBook::default() }, Vec::new()));
+        }
+        "88" | "89" => return left_out("NotificationType", "this is a test record"),
+        kind => kind == "04",
+    };
+    let detail = record.all("DescriptiveDetail").next();
+    // List 2: products for the trade only, and packs of several copies.
+    if detail.is_some_and(|detail| matches!(detail.says("ProductComposition"), "20" | "30" | "31")) {
+        return left_out("ProductComposition", "this is a pack for the trade");
+    }
+    // An update has only those parts of a record that have changed.
+    let title = if is_update && detail.is_none() { None } else { Some(title(record)?) };
+    let isbn = Some(isbn(record)?);
+    let mut lost = Vec::new();
+    let fields = Fields {
+        isbn,
+        title,
+        authors: noted(&mut lost, "Contributor", optional::names(&authors(record))),
+        year: noted(&mut lost, "PublishingDate", first_published(record)),
+        language: noted(&mut lost, "Language", language(record)),
+        topic: subjects::topic(&record.at(&["DescriptiveDetail", "Subject"])),
+        cost: match price(record, taking)? {
+            None if !is_update => return left_out("price", "there is none"),
+            price => price,
+        },
+        publisher: noted(&mut lost, "Publisher", optional::short(&publisher(record), MAX_PUBLISHER)),
+        published: noted(&mut lost, "PublishingDate", published(record, &["01"])),
+        format: form(record),
+        description: noted(&mut lost, "TextContent", optional::description(&description(record))),
+        ..Fields::default()
+    };
+    fields.check()?;
+    let units = if taking.stock { stock(record)? } else { None };
+    Ok((FiledBook { fields, units, cover: cover(record), ..FiledBook::default() }, lost))
+}
+
+/// Returns the parsed value, and adds the reason to `lost` if the field was omitted or changed.
+fn noted<T>(lost: &mut Vec<Wrong>, field: &'static str, (taken, why): Taken<T>) -> Option<T> {
+    lost.extend(why.map(|why| (field, why)));
+    taken
+}
+
+/// Returns the first of `elements` with a code of `codes` at `name`. Earlier codes are preferred.
+fn by_code<'a>(elements: &[&'a Element], name: &'static str, codes: &[&str]) -> Option<&'a Element> {
+    codes.iter().find_map(|code| elements.iter().find(|element| element.says(name) == *code)).copied()
+}
+
+pub(super) fn wrong(field: &'static str, text: &str, why: &NotValid) -> Wrong {
+    let shown: String = text.chars().take(100).collect();
+    (field, format!("{shown:?}: {why}"))
+}
+
+fn isbn(record: &Element) -> Result<Isbn, Refused> {
+    let named: Vec<_> = record.all("ProductIdentifier").collect();
+    // List 5: ISBN-13; GTIN-13, which may be an ISBN; ISBN-10.
+    for kind in ["15", "03", "02"] {
+        let Some(number) = by_code(&named, "ProductIDType", &[kind]).map(|number| number.says("IDValue")) else {
+            continue;
+        };
+        if kind != "03" || number.starts_with("978") || number.starts_with("979") {
+            return number.parse().map_err(|error| Refused::Bad(wrong("ISBN", number, &error)));
+        }
+    }
+    if let Some(number) = by_code(&named, "ProductIDType", &["03"]).map(|number| number.says("IDValue")) {
+        let why = format!("the number {number:.20} is not that of a book");
+        return Err(Refused::LeftOut(("ProductIdentifier", why)));
+    }
+    Err(Refused::Bad((
+        "ISBN",
+        "there is none (ProductIDType 15, 03 or 02), by which the book could be found again".into(),
+    )))
+}
+
+fn title(record: &Element) -> Result<String, Wrong> {
+    let titles = record.at(&["DescriptiveDetail", "TitleDetail"]);
+    // List 15: the title on the book. List 149: the title of the book itself, not of its series.
+    let title = by_code(&titles, "TitleType", &["01"]).or(titles.first().copied());
+    // How the publisher wants the whole title to be shown.
+    let statement = text::unescaped_line(title.map_or("", |title| title.says("TitleStatement")));
+    if !statement.is_empty() {
+        return Ok(statement);
+    }
+    let parts: Vec<_> = title.iter().flat_map(|title| title.all("TitleElement")).collect();
+    let Some(part) = by_code(&parts, "TitleElementLevel", &["01"]).or(parts.first().copied()) else {
+        return Err(("title", "there is none".into()));
+    };
+    let whole = match name_of(part) {
+        // A volume without a title of its own has that of its series.
+        name if name.is_empty() && !part.says("PartNumber").is_empty() => {
+            parts.iter().map(|part| name_of(part)).find(|name| !name.is_empty()).unwrap_or_default()
+        }
+        name => name,
+    };
+    let number = text::unescaped_line(part.says("PartNumber"));
+    let whole = [whole, number].into_iter().filter(|text| !text.is_empty()).collect::<Vec<_>>().join(". ");
+    if whole.is_empty() {
+        return Err(("title", "is empty".into()));
+    }
+    let more = text::unescaped_line(part.says("Subtitle"));
+    Ok(if more.is_empty() { whole } else { format!("{whole}: {more}") })
+}
+
+/// The text of a title, with its prefix.
+fn name_of(part: &Element) -> String {
+    match text::unescaped_line(part.says("TitleText")) {
+        whole if whole.is_empty() => {
+            text::unescaped_line(&format!("{} {}", part.says("TitlePrefix"), part.says("TitleWithoutPrefix")))
+        }
+        whole => whole,
+    }
+}
+
+/// The names of the authors, or else of the editors, or else of other creators such as illustrators.
+fn authors(record: &Element) -> String {
+    // List 17.
+    let roles: [fn(&str) -> bool; 3] = [|role| role == "A01", |role| role == "B01", |role| role.starts_with('A')];
+    let mut named = roles.into_iter().map(|wanted| contributors(record, wanted));
+    named.find(|named| !named.is_empty()).unwrap_or_default()
+}
+
+/// The names of the contributors with a matching role, sorted by sequence number. A contributor may have several roles.
+fn contributors(record: &Element, wanted: fn(&str) -> bool) -> String {
+    let mut named: Vec<(u32, String)> = record
+        .at(&["DescriptiveDetail", "Contributor"])
+        .into_iter()
+        .filter(|who| who.all("ContributorRole").any(|role| wanted(role.text.trim())))
+        .map(|who| (who.says("SequenceNumber").parse().unwrap_or(u32::MAX), name(who)))
+        .filter(|(_, name)| !name.is_empty())
+        .collect();
+    named.sort_by_key(|(number, _)| *number);
+    named.into_iter().map(|(_, name)| name).collect::<Vec<_>>().join("; ")
+}
+
+fn name(who: &Element) -> String {
+    let turned = || {
+        let inverted = who.says("PersonNameInverted");
+        inverted.split_once(',').map_or_else(|| inverted.to_owned(), |(last, first)| format!("{first} {last}"))
+    };
+    let parts = || {
+        let parts = ["NamesBeforeKey", "PrefixToKey", "KeyNames", "NamesAfterKey", "SuffixToKey"];
+        parts.map(|part| who.says(part)).join(" ")
+    };
+    let ways: [&dyn Fn() -> String; 4] =
+        [&|| who.says("PersonName").to_owned(), &parts, &turned, &|| who.says("CorporateName").to_owned()];
+    // A semicolon separates authors.
+    let named = ways.iter().map(|way| text::unescaped_line(&way()).replace(';', ",")).find(|name| !name.is_empty());
+    named.unwrap_or_default()
+}
+
+fn language(record: &Element) -> Taken<String> {
+    // List 22: the language of the text.
+    let language = by_code(&record.at(&["DescriptiveDetail", "Language"]), "LanguageRole", &["01"]);
+    language.map_or((None, None), |language| languages::of_onix(language.says("LanguageCode")))
+}
+
+fn form(record: &Element) -> Option<Format> {
+    let form = record.at(&["DescriptiveDetail", "ProductForm"]);
+    form.first().map(|form| Format::of_onix(&form.text))
+}
+
+/// The name of the publisher, or else that of its imprint.
+fn publisher(record: &Element) -> String {
+    let publishers = record.at(&["PublishingDetail", "Publisher"]);
+    // List 45: the publisher itself, not another party.
+    let publisher = by_code(&publishers, "PublishingRole", &["01"]).or(publishers.first().copied());
+    let imprints = record.at(&["PublishingDetail", "Imprint"]).into_iter().map(|imprint| imprint.says("ImprintName"));
+    let mut names = publisher.map(|publisher| publisher.says("PublisherName")).into_iter().chain(imprints);
+    names.find(|name| !name.is_empty()).map(text::unescaped_line).unwrap_or_default()
+}
+
+/// The publishing date with the first of these roles of list 163 that the record has.
+fn published(record: &Element, roles: &[&str]) -> Taken<Published> {
+    let dates = record.at(&["PublishingDetail", "PublishingDate"]);
+    let date = by_code(&dates, "PublishingDateRole", roles);
+    date.map_or((None, None), |date| dates::read(date.says("DateFormat"), date.says("Date")))
+}
+
+/// The year of the first publication, in this or the original language, if the record has it.
+fn first_published(record: &Element) -> Taken<i16> {
+    let (date, lost) = published(record, &["20", "11"]);
+    let year = date.and_then(|date| i16::try_from(date.year()).ok());
+    // Only the year is needed, so a shortened date is not worth a message.
+    (year, lost.filter(|_| year.is_none()))
+}
+
+fn description(record: &Element) -> String {
+    let texts = record.at(&["CollateralDetail", "TextContent"]);
+    // List 154: for everyone, and for customers. The others are for the trade, schools or the press.
+    let is_public = |text: &&Element| {
+        let mut audiences = text.all("ContentAudience").peekable();
+        audiences.peek().is_none() || audiences.any(|audience| matches!(audience.text.trim(), "00" | "03"))
+    };
+    let texts: Vec<&Element> = texts.into_iter().filter(is_public).collect();
+    // List 153: the description, or else the short description.
+    let found = by_code(&texts, "TextType", &["03", "02"]);
+    // Not trimmed: a leading blank may precede a tag.
+    let marked = found.and_then(|found| found.all("Text").next()).map_or("", |text| text.text.as_str());
+    text::plain(marked)
+}
+
+/// The address of an image of the front cover.
+fn cover(record: &Element) -> Option<String> {
+    let offered = record.at(&["CollateralDetail", "SupportingResource"]);
+    // List 158: the front cover. List 159: an image.
+    let pictures = offered.into_iter().filter(|one| one.says("ResourceContentType") == "01");
+    let mut pictures = pictures.filter(|one| matches!(one.says("ResourceMode"), "" | "03"));
+    let link = pictures.find_map(|one| one.at(&["ResourceVersion", "ResourceLink"]).into_iter().next())?;
+    Some(text::line(&link.text)).filter(|place| !place.is_empty() && place.len() <= MAX_PLACE)
+}
+
+/// The stock on hand at all suppliers together; `None` if the record has none.
+fn stock(record: &Element) -> Result<Option<u64>, Wrong> {
+    let mut units: Option<u64> = None;
+    for stock in record.at(&["ProductSupply", "SupplyDetail", "Stock", "OnHand"]) {
+        let text = stock.text.trim();
+        let on_hand = text.parse::<u64>().ok().filter(|on_hand| *on_hand <= MAX_UNITS);
+        let on_hand = on_hand.ok_or_else(|| wrong("stock", text, &NotValid("units are a whole number")))?;
+        units = Some((units.unwrap_or(0) + on_hand).min(MAX_UNITS));
+    }
+    Ok(units)
+}

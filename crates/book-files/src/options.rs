@@ -1,0 +1,63 @@
+//! The options for reading a file, and their defaults from the shop's settings.
+
+use crate::Mapping;
+use domain::money::currency_code;
+use domain::{Money, Published};
+use encoding_rs::Encoding;
+
+/// The options for reading a file.
+#[derive(Clone, Debug, Default)]
+pub struct ReadOptions {
+    /// The file's own names of columns.
+    pub mapping: Mapping,
+    /// The encoding of a text; by default it is detected.
+    pub encoding: Option<&'static Encoding>,
+    /// Whether the table has the fields of a form. Its texts stay as they were typed.
+    pub is_typed: bool,
+    /// The price of new books in a table without prices.
+    pub price: Option<Money>,
+    /// The currency of the prices to import, as an ISO 4217 code; by default the shop's. Only ONIX files can have several.
+    pub currency: Option<String>,
+    /// The sign or code of the shop's currency, if it is not the default.
+    pub shop_currency: Option<String>,
+    /// The country of the shop, as an ISO 3166 code, by which an ONIX file has different prices; by default `SHOP_COUNTRY`.
+    pub country: Option<String>,
+    /// The day on which prices of an ONIX file must be valid.
+    pub today: Option<Published>,
+    /// Whether to use the stock on hand in an ONIX file as the shop's own units. This is not the default, because it is the
+    /// suppliers' stock. The units of a table are always the shop's.
+    pub with_stock: bool,
+}
+
+/// The ISO 4217 code of the shop's currency, if it has one. Selects the prices of a file with several currencies.
+pub(crate) fn currency_of_shop(reading: &ReadOptions) -> Option<String> {
+    currency_code(reading.shop_currency.as_deref().unwrap_or(wire::currency::DEFAULT_SIGN)).map(str::to_owned)
+}
+
+/// The country of the shop, if it is set.
+pub(crate) fn country_of_shop() -> Option<String> {
+    std::env::var("SHOP_COUNTRY").ok().filter(|country| !country.is_empty())
+}
+
+/// Returns the UTC day of a time in Unix milliseconds.
+pub fn day_of(now_ms: u64) -> Option<Published> {
+    let day = time::OffsetDateTime::from_unix_timestamp(i64::try_from(now_ms / 1000).ok()?).ok()?.date();
+    Published::new(u16::try_from(day.year()).ok()?, day.month().into(), day.day()).ok()
+}
+
+/// Checks that a country is an ISO 3166 code, such as DE.
+///
+/// # Errors
+/// The reason.
+pub fn country(text: &str) -> Result<String, String> {
+    let is_code = text.len() == 2 && text.bytes().all(|letter| letter.is_ascii_alphabetic());
+    if is_code { Ok(text.to_uppercase()) } else { Err("a country has two letters, such as DE or GB".into()) }
+}
+
+/// Checks that the shop's country code is valid.
+///
+/// # Errors
+/// The reason.
+pub fn check_settings() -> Result<(), String> {
+    country_of_shop().map_or(Ok(()), |code| country(&code).map(drop).map_err(|why| format!("SHOP_COUNTRY: {why}")))
+}

@@ -1,0 +1,216 @@
+//! Detects the format of a file, and iterates over its books.
+
+use crate::known::{Known, Occurrence};
+use crate::source::{Content, Source};
+use crate::table::{Opened, Table};
+use crate::{BadRow, FiledBook, Gaps, Position, ReadOptions, Repeated, onix};
+use domain::ItemId;
+use std::io::BufRead;
+use std::path::Path;
+use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::{Arc, LazyLock};
+use wire::import::FileColumn;
+
+enum Format {
+    Table(Box<Table>),
+    Onix(Box<onix::Records>),
+}
+
+/// Iterates over the books of a file. Only their numbers stay in memory.
+pub struct Books {
+    format: Format,
+    known: Known,
+    gaps: Gaps,
+    /// The fields of the last book that were omitted or changed.
+    lost: Vec<BadRow>,
+    left_out: LeftOut,
+    read: Arc<AtomicU64>,
+}
+
+/// Rows and records that are valid, but bring no book.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct LeftOut {
+    /// How many there are.
+    pub number: u64,
+    /// The first ones.
+    pub first: Vec<BadRow>,
+}
+
+impl LeftOut {
+    /// Maximum rows that are kept.
+    const MAX: usize = 50;
+
+    fn add(&mut self, row: BadRow) {
+        self.number += 1;
+        if self.first.len() < Self::MAX {
+            self.first.push(row);
+        }
+    }
+}
+
+/// Opens a file of books: CSV, Excel or ONIX, also packed.
+///
+/// # Errors
+/// The path and the reason if the file can't be read or has another format.
+pub fn open(path: &Path, reading: &ReadOptions) -> Result<Books, String> {
+    let books = Source::from_path(path).and_then(|source| Books::new(source, reading).map_err(|bad| bad.to_string()));
+    books.map_err(|reason| format!("{}: {reason}", path.display()))
+}
+
+/// The columns of a table; `None` if the file is not a table.
+pub fn columns(path: &Path, reading: &ReadOptions) -> Option<Vec<FileColumn>> {
+    Some(open_table(&Source::from_path(path).ok()?, reading)?.columns())
+}
+
+/// Opens a table for a pass of its own.
+fn open_table(source: &Source, reading: &ReadOptions) -> Option<Opened> {
+    match source.open(reading.encoding, &Arc::default()).ok()? {
+        Content::Text(mut text) => (!is_xml(&mut text).ok()?).then(|| Opened::text(text, &reading.mapping).ok())?,
+        Content::Workbook(workbook) => Opened::workbook(workbook, &reading.mapping).ok(),
+    }
+}
+
+fn is_xml(text: &mut impl BufRead) -> Result<bool, BadRow> {
+    let start = text.fill_buf().map_err(|error| BadRow::of_file(error.to_string()))?;
+    Ok(start.trim_ascii_start().starts_with(b"<"))
+}
+
+impl Books {
+    /// Opens a file that is in memory.
+    ///
+    /// # Errors
+    /// [`BadRow`] if it can't be read, or if the columns of a table are unclear.
+    pub fn read(bytes: &[u8], reading: &ReadOptions) -> Result<Self, BadRow> {
+        Self::new(Source::Memory(bytes.into()), reading)
+    }
+
+    /// Detects the format of a file, and reads its header.
+    fn new(source: Source, reading: &ReadOptions) -> Result<Self, BadRow> {
+        let read = Arc::default();
+        let opened = match source.open(reading.encoding, &read).map_err(BadRow::of_file)? {
+            Content::Text(mut text) => {
+                if is_xml(&mut text)? {
+                    let records = Box::new(onix::Records::new(text, reading));
+                    return Ok(Self::from_format(Format::Onix(records), Gaps::default(), read));
+                }
+                Opened::text(text, &reading.mapping)?
+            }
+            Content::Workbook(workbook) => Opened::workbook(workbook, &reading.mapping)?,
+        };
+        let options = reading.clone();
+        let date_order = move || open_table(&source, &options)?.date_order(&options.mapping);
+        let table = Table::new(opened, reading, LazyLock::new(Box::new(date_order)))?;
+        let gaps = Gaps::new(table.column("title"), table.column("price"), reading.price);
+        Ok(Self::from_format(Format::Table(Box::new(table)), gaps, read))
+    }
+
+    fn from_format(format: Format, gaps: Gaps, read: Arc<AtomicU64>) -> Self {
+        Self { format, known: Known::default(), gaps, lost: Vec::new(), left_out: LeftOut::default(), read }
+    }
+
+    /// The fields of the last book that were omitted or changed. The book is valid without them.
+    pub fn lost(&self) -> &[BadRow] {
+        &self.lost
+    }
+
+    /// The rows so far that brought no book.
+    pub fn left_out(&self) -> &LeftOut {
+        &self.left_out
+    }
+
+    /// What further rows say about the books of earlier ones.
+    pub fn repeated(&self) -> &Repeated {
+        self.known.repeated()
+    }
+
+    /// Returns the rows so far with an empty title or price.
+    pub fn take_gaps(&mut self) -> Gaps {
+        std::mem::take(&mut self.gaps)
+    }
+
+    /// Returns notes about the file as a whole, for the summary.
+    pub fn notes(&mut self) -> Vec<String> {
+        match &mut self.format {
+            Format::Table(table) => table.notes(),
+            Format::Onix(records) => records.note().into_iter().collect(),
+        }
+    }
+
+    /// Whether columns are ignored that an operator could map.
+    pub fn has_unknown_columns(&self) -> bool {
+        matches!(&self.format, Format::Table(table) if table.has_unknown_columns())
+    }
+
+    /// The number of bytes of the file that were read.
+    pub fn bytes(&self) -> u64 {
+        self.read.load(Ordering::Relaxed)
+    }
+
+    /// The highest id so far.
+    pub fn highest(&self) -> Option<ItemId> {
+        self.known.highest()
+    }
+
+    /// Checks that the book is not in an earlier row, and adds its position.
+    fn checked(&mut self, book: FiledBook, at: Position, lost: Vec<Wrong>) -> Option<Result<FiledBook, BadRow>> {
+        let is_table = matches!(self.format, Format::Table(_));
+        match self.known.add(&book, &at, is_table) {
+            Occurrence::New => {
+                self.lost.extend(lost.into_iter().map(|(field, why)| BadRow { field, ..BadRow::at(at.clone(), why) }));
+                let book = FiledBook { at, ..book };
+                self.gaps.add(&book);
+                Some(Ok(book))
+            }
+            Occurrence::Merged(why) => {
+                self.left_out.add(BadRow::at(at, why));
+                None
+            }
+            Occurrence::Bad(name, why) => {
+                let field = match &self.format {
+                    Format::Table(table) => table.column(name),
+                    Format::Onix(_) => Some(name.to_owned()),
+                };
+                Some(Err(BadRow { field, ..BadRow::at(at, why) }))
+            }
+        }
+    }
+}
+
+impl Iterator for Books {
+    type Item = Result<FiledBook, BadRow>;
+
+    fn next(&mut self) -> Option<Self::Item> {
+        self.lost.clear();
+        loop {
+            let (at, found) = match &mut self.format {
+                Format::Table(rows) => rows.next()?,
+                Format::Onix(records) => records.next()?,
+            };
+            let bad = |(field, why): Wrong| BadRow { field, ..BadRow::at(at.clone(), why) };
+            match found {
+                Found::Book(book, lost) => {
+                    if let Some(book) = self.checked(*book, at, lost) {
+                        return Some(book);
+                    }
+                }
+                Found::LeftOut(wrong) => self.left_out.add(bad(wrong)),
+                Found::Bad(wrong) => return Some(Err(bad(wrong))),
+                Found::Broken(why) => return Some(Err(BadRow { ends_file: true, ..bad((None, why)) })),
+            }
+        }
+    }
+}
+
+/// The field with the error, if it is in one, and the reason.
+pub(crate) type Wrong = (Option<String>, String);
+
+/// The content of a row or record.
+pub(crate) enum Found {
+    /// A book, with its omitted fields.
+    Book(Box<FiledBook>, Vec<Wrong>),
+    /// A valid record that brings no book, such as one without a price yet.
+    LeftOut(Wrong),
+    Bad(Wrong),
+    /// The rest of the file can't be read.
+    Broken(String),
+}

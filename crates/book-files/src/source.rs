@@ -1,0 +1,211 @@
+//! Opens a file as people save and send it: text in any encoding, packed in an archive, or a workbook.
+
+mod decode;
+mod encoding;
+mod workbook;
+mod worker;
+
+pub use encoding::encoding;
+pub(super) use workbook::{Rating, Sheet};
+
+use decode::Utf8;
+use encoding_rs::Encoding;
+use flate2::bufread::MultiGzDecoder;
+use std::borrow::Cow;
+use std::fs::{self, File};
+use std::io::{self, BufRead, BufReader, Cursor, Read, Seek, SeekFrom};
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+use std::sync::atomic::{AtomicU64, Ordering};
+use workbook::Kind;
+use worker::{Bytes, Worker};
+use zip::ZipArchive;
+
+const BUFFER: usize = 64 * 1024;
+/// Maximum names of files in an error message.
+const MAX_NAMED: usize = 5;
+
+/// A row of a table.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(super) struct Row {
+    /// The number that an editor or a spreadsheet shows for it.
+    pub(super) line: u64,
+    pub(super) cells: Vec<String>,
+    /// The places of the cells that a workbook stores as numbers. A point in them is always a decimal point.
+    pub(super) numbers: Vec<usize>,
+    /// Whether the row has an end. The last line of a file that was cut off has none.
+    pub(super) whole: bool,
+}
+
+/// The decoded text of a file.
+pub(super) type Text = Utf8<Box<dyn BufRead + Send>>;
+
+/// The content of a file.
+pub(super) enum Content {
+    Text(Text),
+    Workbook(Workbook),
+}
+
+/// A workbook of which nothing was read yet.
+pub(super) struct Workbook {
+    file: Input,
+    kind: Kind,
+}
+
+/// The content of a file before it is decoded.
+enum Unpacked {
+    Bytes(Box<dyn BufRead + Send>),
+    Workbook(Workbook),
+}
+
+/// A file that can be read several times: what holds for the whole file, such as its encoding, is decided before its rows.
+#[derive(Clone)]
+pub(super) enum Source {
+    Path(PathBuf),
+    Memory(Arc<[u8]>),
+}
+
+trait Seekable: Read + Seek + Send {}
+
+impl<T: Read + Seek + Send> Seekable for T {}
+
+type Input = BufReader<Counted>;
+
+/// Counts the bytes that are read.
+struct Counted {
+    inner: Box<dyn Seekable>,
+    read: Arc<AtomicU64>,
+}
+
+impl Read for Counted {
+    fn read(&mut self, into: &mut [u8]) -> io::Result<usize> {
+        let read = self.inner.read(into)?;
+        self.read.fetch_add(read as u64, Ordering::Relaxed);
+        Ok(read)
+    }
+}
+
+impl Seek for Counted {
+    fn seek(&mut self, to: SeekFrom) -> io::Result<u64> {
+        self.inner.seek(to)
+    }
+}
+
+impl Source {
+    /// Returns the file at a path.
+    ///
+    /// # Errors
+    /// The reason, if there is none.
+    pub(super) fn from_path(path: &Path) -> Result<Self, String> {
+        match fs::metadata(path).map_err(|error| error.to_string())? {
+            metadata if metadata.is_dir() => Err("this is a folder: name a file in it".to_owned()),
+            metadata if metadata.is_file() => Ok(Self::Path(path.to_owned())),
+            // A pipe can be read only once.
+            _ => Ok(Self::Memory(fs::read(path).map_err(|error| error.to_string())?.into())),
+        }
+    }
+
+    /// Opens the file. `choice` is the encoding that the operator has named, and `read` counts the bytes.
+    ///
+    /// # Errors
+    /// The reason, if the file can't be read or is of a kind that has no books.
+    pub(super) fn open(&self, choice: Option<&'static Encoding>, read: &Arc<AtomicU64>) -> Result<Content, String> {
+        let bytes = match self.unpack(read.clone())? {
+            Unpacked::Bytes(bytes) => bytes,
+            Unpacked::Workbook(workbook) => return Ok(Content::Workbook(workbook)),
+        };
+        let Unpacked::Bytes(preview) = self.unpack(Arc::default())? else {
+            return Err("this file was replaced while it was read".to_owned());
+        };
+        let encoding = encoding::decide(preview, choice).map_err(|error| error.to_string())?;
+        Ok(Content::Text(Utf8::new(bytes, encoding)))
+    }
+
+    /// Opens the file and detects its kind by its first bytes.
+    fn unpack(&self, read: Arc<AtomicU64>) -> Result<Unpacked, String> {
+        let inner: Box<dyn Seekable> = match self {
+            Self::Path(path) => Box::new(File::open(path).map_err(|error| error.to_string())?),
+            Self::Memory(bytes) => Box::new(Cursor::new(bytes.clone())),
+        };
+        let mut file = BufReader::with_capacity(BUFFER, Counted { inner, read });
+        match file.fill_buf().map_err(|error| error.to_string())? {
+            [] => Err("this file is empty".to_owned()),
+            [b'P', b'K', 3 | 5, ..] => archive(file),
+            [0xd0, 0xcf, 0x11, 0xe0, ..] => Ok(Unpacked::Workbook(Workbook { file, kind: Kind::Xls })),
+            [0x1f, 0x8b, ..] => {
+                Ok(Unpacked::Bytes(Box::new(BufReader::with_capacity(BUFFER, MultiGzDecoder::new(file)))))
+            }
+            [b'%', b'P', b'D', b'F', ..] => {
+                Err("this is a PDF, from which books can't be read: ask for a CSV, Excel or ONIX file".to_owned())
+            }
+            _ => Ok(Unpacked::Bytes(Box::new(file))),
+        }
+    }
+}
+
+/// Opens a zip archive: a workbook, or one packed file.
+fn archive(file: Input) -> Result<Unpacked, String> {
+    let damaged = |error: zip::result::ZipError| format!("this archive can't be read: {error}");
+    let mut archive = ZipArchive::new(file).map_err(damaged)?;
+    let has = |name: &str| archive.index_for_name(name).is_some();
+    let kind = match () {
+        () if has("xl/workbook.xml") => Some(Kind::Xlsx),
+        () if has("xl/workbook.bin") => Some(Kind::Xlsb),
+        () if has("content.xml") && has("mimetype") => Some(Kind::Ods),
+        () => None,
+    };
+    if let Some(kind) = kind {
+        return Ok(Unpacked::Workbook(Workbook { file: archive.into_inner(), kind }));
+    }
+    let names: Result<Vec<_>, _> = archive.file_names().map(|name| name.map(Cow::into_owned)).collect();
+    let names = names.map_err(damaged)?;
+    let name = only_file(names.iter().map(String::as_str))?.to_owned();
+    if archive.by_name(&name).map_err(damaged)?.encrypted() {
+        return Err("this archive has a password: unpack it first".to_owned());
+    }
+    let bytes = Worker::start(move |to| {
+        let mut file = archive.by_name(&name).map_err(damaged)?;
+        let mut to = io::BufWriter::with_capacity(BUFFER, to);
+        match io::copy(&mut file, &mut to).and_then(|_| io::Write::flush(&mut to)) {
+            // The reader has stopped.
+            Err(error) if error.kind() == io::ErrorKind::BrokenPipe => Ok(()),
+            done => done.map_err(|error| format!("the archive is damaged: {error}")),
+        }
+    });
+    Ok(Unpacked::Bytes(Box::new(Bytes::new(bytes))))
+}
+
+/// Returns the only file with data among these names of an archive.
+fn only_file<'a>(names: impl Iterator<Item = &'a str>) -> Result<&'a str, String> {
+    let hidden =
+        |name: &str| name.starts_with("__MACOSX/") || name.rsplit('/').next().is_some_and(|n| n.starts_with('.'));
+    let files: Vec<&str> = names.filter(|name| !name.ends_with('/') && !hidden(name)).collect();
+    match files.as_slice() {
+        [] => Err("this archive has no files".to_owned()),
+        [name] if [".zip", ".xlsx", ".ods"].iter().any(|end| name.to_lowercase().ends_with(end)) => {
+            Err(format!("this archive has another one, {name}: unpack it first"))
+        }
+        [name] => Ok(name),
+        many => {
+            let first = many[..many.len().min(MAX_NAMED)].join(", ");
+            Err(format!("this archive has {} files ({first}): unpack it, and import them one by one", many.len()))
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_archive_must_have_one_file_besides_those_of_the_system() {
+        let only = |names: &[&str]| only_file(names.iter().copied()).map(str::to_owned);
+        assert_eq!(
+            only(&["feed/", "feed/books.csv", "__MACOSX/feed/._books.csv", ".DS_Store"]),
+            Ok("feed/books.csv".into())
+        );
+        assert!(only(&["a.csv", "b.csv"]).expect_err("two").contains("2 files (a.csv, b.csv)"));
+        assert!(only(&["a.xlsx"]).expect_err("packed twice").contains("unpack it first"));
+        let _ = only(&["feed/"]).expect_err("none");
+    }
+}

@@ -1,0 +1,273 @@
+//! Reads the books of a table, row by row: CSV in its many forms, or a workbook. Each error names its line and column.
+
+mod columns;
+mod delimited;
+mod header;
+mod names;
+mod row;
+mod systems;
+mod write;
+
+pub(super) use columns::COLUMNS;
+pub use columns::Mapping;
+pub(super) use write::cell;
+pub use write::{ExportOptions, ExportWriter};
+
+use super::bounded::Bounded;
+use super::source::{self, Row, Sheet, Workbook};
+use super::values::{self, DateOrder};
+use super::{BadRow, Found, Position, ReadOptions};
+use delimited::{Broken, Delimited};
+use header::Header;
+use row::{Layout, LazyOrder};
+use std::collections::VecDeque;
+use std::io::{BufRead, Chain, Cursor, Read};
+use wire::import::FileColumn;
+
+/// Maximum characters of a sample.
+const MAX_SAMPLE: usize = 60;
+
+/// The text of a file. Its beginning was read to find the header.
+type Text = Bounded<Chain<Cursor<Vec<u8>>, source::Text>>;
+
+/// The rows of a file.
+enum Rows {
+    Text(Box<Delimited<Text>>),
+    Workbook { first: VecDeque<Row>, others: Sheet },
+}
+
+impl Rows {
+    fn next(&mut self) -> Result<Option<Row>, Broken> {
+        match self {
+            Self::Text(rows) => {
+                rows.input().next_book();
+                rows.next()
+            }
+            Self::Workbook { first, others } => match first.pop_front() {
+                Some(row) => Ok(Some(row)),
+                None => others.next().map_err(|why| Broken { line: 0, why }),
+            },
+        }
+    }
+
+    /// Returns a note on the encoding of a text, or on the sheets of a workbook.
+    fn note(&mut self) -> Option<String> {
+        match self {
+            Self::Text(rows) => rows.input().inner().get_ref().1.note(),
+            Self::Workbook { others, .. } => others.note(),
+        }
+    }
+}
+
+/// Reads the books of a table.
+pub(super) struct Table {
+    rows: Rows,
+    layout: Layout,
+    /// The names of the columns, as in the file.
+    names: Vec<String>,
+    /// The first row of a workbook with a cell to the right of the named columns.
+    stray_line: Option<u64>,
+    /// The last row of a product that may have more rows.
+    product: Option<Row>,
+    /// Whether the file can't be read any further.
+    is_over: bool,
+}
+
+/// The rows of a file below its header.
+pub(super) struct Opened {
+    header: Header,
+    rows: Rows,
+}
+
+impl Opened {
+    /// Finds the header of a text.
+    ///
+    /// # Errors
+    /// If the file is no table, or can't be read.
+    pub(super) fn text(mut text: source::Text, mapping: &Mapping) -> Result<Self, BadRow> {
+        let mut head = Vec::new();
+        while head.len() < header::MAX_HEAD {
+            let more = text.fill_buf().map_err(|error| BadRow::of_file(error.to_string()))?;
+            let length = more.len();
+            if length == 0 {
+                break;
+            }
+            head.extend_from_slice(more);
+            text.consume(length);
+        }
+        if head.contains(&0) {
+            return Err(BadRow::of_file("this file is no text: CSV, Excel and ONIX files are read"));
+        }
+        let (delimiter, header) =
+            header::in_text(&head, mapping).ok_or_else(|| BadRow::of_file("this file is empty"))?;
+        let mut rows = Delimited::new(Bounded::new(Read::chain(Cursor::new(head), text)), delimiter);
+        for _ in 0..=header.above {
+            rows.next().map_err(BadRow::from)?;
+        }
+        Ok(Self { header, rows: Rows::Text(Box::new(rows)) })
+    }
+
+    /// Finds the sheet with the books, and its header.
+    ///
+    /// # Errors
+    /// As [`Self::text`].
+    pub(super) fn workbook(workbook: Workbook, mapping: &Mapping) -> Result<Self, BadRow> {
+        let own_mapping = mapping.clone();
+        let mut rows = workbook.sheet(header::MAX_ROWS, move |rows| header::rate(rows, &own_mapping));
+        let mut first = VecDeque::new();
+        while first.len() < header::MAX_ROWS
+            && let Some(row) = rows.next().map_err(BadRow::of_file)?
+        {
+            first.push_back(row);
+        }
+        let header = header::in_rows(first.make_contiguous(), mapping);
+        let header = header.ok_or_else(|| BadRow::of_file("the visible sheets of this workbook are empty"))?;
+        first.drain(..=header.above);
+        Ok(Self { header, rows: Rows::Workbook { first, others: rows } })
+    }
+
+    /// The names of the columns, with a sample of each, and ours where the name is known.
+    pub(super) fn columns(mut self) -> Vec<FileColumn> {
+        let next = self.rows.next().ok().flatten().unwrap_or_default();
+        let column = |(place, name): (usize, &String)| FileColumn {
+            name: name.trim().to_owned(),
+            sample: next.cells.get(place).map(|cell| cell.chars().take(MAX_SAMPLE).collect()).unwrap_or_default(),
+            ours: names::usual(name).map(|(ours, _)| ours.to_owned()).filter(|ours| ours != "id").unwrap_or_default(),
+        };
+        let columns = self.header.row.cells.iter().enumerate().map(column);
+        columns.filter(|column| !column.name.is_empty()).collect()
+    }
+
+    /// Reads all dates, and returns their order of day and month if they agree on one.
+    pub(super) fn date_order(mut self, mapping: &Mapping) -> Option<DateOrder> {
+        let place = *mapping.columns(&self.header.names()).ok()?.places("published").first()?;
+        let rows = std::iter::from_fn(|| self.rows.next().ok().flatten());
+        values::common_order(rows.filter_map(|row| row.cells.into_iter().nth(place)))
+    }
+}
+
+impl Table {
+    /// Finds the columns.
+    ///
+    /// # Errors
+    /// If a column is missing, unknown or duplicate.
+    pub(super) fn new(opened: Opened, reading: &ReadOptions, date_order: LazyOrder) -> Result<Self, BadRow> {
+        let Opened { header, mut rows } = opened;
+        let names = header.names();
+        let columns = reading.mapping.columns(&names).map_err(|reason| {
+            let note = rows.note().map(|note| format!(". {note}")).unwrap_or_default();
+            BadRow::at(Position::Line(header.row.line), reason + &note)
+        })?;
+        let layout = Layout { columns, date_order, is_typed: reading.is_typed };
+        Ok(Self { rows, layout, names, stray_line: None, product: None, is_over: false })
+    }
+
+    /// Returns notes on how the file was read, and on what was ignored; empty if there are none.
+    pub(super) fn notes(&mut self) -> Vec<String> {
+        let system = self.layout.columns.system.map(|system| format!("Read as an export of {}", system.name));
+        let ignored = &self.layout.columns.ignored;
+        let ignored = (!ignored.is_empty()).then(|| format!("Columns not imported: {}", ignored.join(", ")));
+        let stray = self
+            .stray_line
+            .map(|line| format!("Cells in columns without a name were not imported; the first is in line {line}"));
+        [system, self.rows.note(), ignored, stray].into_iter().flatten().collect()
+    }
+
+    /// Whether columns are ignored that an operator could map.
+    pub(super) fn has_unknown_columns(&self) -> bool {
+        self.layout.columns.system.is_none() && !self.layout.columns.ignored.is_empty()
+    }
+
+    /// The name of a column in error messages.
+    pub(super) fn column(&self, ours: &str) -> Option<String> {
+        self.layout.columns.places(ours).first().map(|place| format!("column {} ({ours})", place + 1))
+    }
+
+    /// Fills missing cells at the end of a row, and removes empty ones after the last column.
+    fn fitted(&mut self, mut row: Row) -> Result<Row, Found> {
+        let (cells, width) = (row.cells.len(), self.names.len());
+        if cells < width && !row.whole {
+            return Err(Found::Broken("the file ends within this row: it was cut off".to_owned()));
+        }
+        if row.cells.iter().skip(width).any(|cell| !cell.trim().is_empty()) {
+            match self.rows {
+                // A delimiter too many has moved the other cells.
+                Rows::Text(_) => {
+                    return Err(Found::Bad((None, format!("{cells} fields where the first line names {width}"))));
+                }
+                Rows::Workbook { .. } => self.stray_line = self.stray_line.or(Some(row.line)),
+            }
+        }
+        row.cells.resize(width, String::new());
+        Ok(row)
+    }
+
+    /// Completes a row from the previous one, if both are of the same product.
+    fn completed(&mut self, mut row: Row) -> Row {
+        let group = self.layout.columns.system.and_then(|system| system.group);
+        let Some(place) = group.and_then(|name| self.names.iter().position(|other| other.eq_ignore_ascii_case(name)))
+        else {
+            return row;
+        };
+        if let Some(before) = self.product.as_ref().filter(|before| before.cells[place] == row.cells[place]) {
+            for ours in ["title", "authors", "topic", "publisher", "description"] {
+                for place in self.layout.columns.places(ours) {
+                    if row.cells[*place].trim().is_empty() {
+                        row.cells[*place].clone_from(&before.cells[*place]);
+                    }
+                }
+            }
+        }
+        self.product = Some(row.clone());
+        row
+    }
+
+    /// Whether the row says nothing about a book. Further pictures of a product have rows of their own.
+    fn is_empty(&self, row: &Row) -> bool {
+        let places = ["id", "isbn", "sku", "title", "price"].iter().flat_map(|ours| self.layout.columns.places(ours));
+        let is_blank = |place: &usize| row.cells.get(*place).is_none_or(|cell| cell.trim().is_empty());
+        let is_picture = self.layout.columns.system.is_some_and(|system| system.group.is_some());
+        row.cells.iter().all(|cell| cell.trim().is_empty()) || (is_picture && places.into_iter().all(is_blank))
+    }
+}
+
+impl Iterator for Table {
+    type Item = (Position, Found);
+
+    fn next(&mut self) -> Option<Self::Item> {
+        if self.is_over {
+            return None;
+        }
+        loop {
+            let row = match self.rows.next() {
+                Ok(row) => row?,
+                Err(Broken { line, why }) => {
+                    self.is_over = true;
+                    return Some((Position::Line(line), Found::Broken(why)));
+                }
+            };
+            if self.is_empty(&row) {
+                continue;
+            }
+            let at = Position::Line(row.line);
+            let row = match self.fitted(row) {
+                Ok(row) if self.is_empty(&row) => continue,
+                Ok(row) => self.completed(row),
+                Err(found) => {
+                    self.is_over = matches!(found, Found::Broken(_));
+                    return Some((at, found));
+                }
+            };
+            return Some((at, row::book(&row, &self.layout)));
+        }
+    }
+}
+
+impl From<Broken> for BadRow {
+    fn from(Broken { line, why }: Broken) -> Self {
+        Self { ends_file: true, ..Self::at(Position::Line(line), why) }
+    }
+}
+
+#[cfg(test)]
+mod tests;

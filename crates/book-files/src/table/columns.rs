@@ -1,0 +1,357 @@
+//! Which column of a file has which field: by our names, by names in common use, by an operator's mapping, or as another system
+//! exports them.
+
+use super::names::{folded, likely, own, usual};
+use super::systems::{SYSTEMS, System};
+use crate::values;
+use std::collections::BTreeMap;
+use std::str::FromStr;
+
+/// The columns, in output order.
+pub(crate) const COLUMNS: [&str; 14] = [
+    "id",
+    "title",
+    "authors",
+    "year",
+    "language",
+    "topic",
+    "price",
+    "units",
+    "isbn",
+    "publisher",
+    "published",
+    "format",
+    "description",
+    "sku",
+];
+/// The column with the source of a cover. It is read but never written: backups contain the covers.
+pub(super) const COVER: &str = "cover";
+/// The columns by which a book is found again.
+const KEYS: [&str; 3] = ["id", "isbn", "sku"];
+
+/// Maps our column names to those of the file, `title=Titel,price=Preis`, or names the system that wrote the file: `shopify`.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Mapping {
+    names: BTreeMap<&'static str, String>,
+    system: Option<&'static System>,
+}
+
+impl FromStr for Mapping {
+    type Err = String;
+
+    fn from_str(text: &str) -> Result<Self, String> {
+        if let Some(system) = SYSTEMS.iter().find(|system| system.id.eq_ignore_ascii_case(text.trim())) {
+            return Ok(Self { names: BTreeMap::new(), system: Some(system) });
+        }
+        let mut pairs: Vec<(&str, String)> = Vec::new();
+        for part in outside_quotes(text).into_iter().filter(|part| !part.trim().is_empty()) {
+            match (part.split_once('='), pairs.last_mut()) {
+                (Some((ours, theirs)), _) => pairs.push((ours, theirs.to_owned())),
+                // The name in the file has a comma: `price=Preis, brutto`.
+                (None, Some((_, theirs))) => *theirs = format!("{theirs},{part}"),
+                (None, None) => {
+                    let systems = SYSTEMS.iter().map(|system| system.id).collect::<Vec<_>>().join(", ");
+                    return Err(format!("{part:?}: write it as title=Titel,price=Preis, or name a system: {systems}"));
+                }
+            }
+        }
+        let mut names = BTreeMap::new();
+        for (ours, theirs) in pairs {
+            let theirs = theirs.trim();
+            let quoted = theirs.strip_prefix('"').and_then(|inner| inner.strip_suffix('"'));
+            // As in CSV, a quote between quotes is doubled.
+            let theirs = quoted.map_or_else(|| theirs.to_owned(), |name| name.trim().replace("\"\"", "\""));
+            let ours = own(ours).ok_or_else(|| format!("{ours:?} is no column; known are {}", COLUMNS.join(", ")))?;
+            if theirs.is_empty() {
+                return Err(format!("{ours}= is followed by the name that the file has for it"));
+            }
+            if names.insert(ours, theirs).is_some() {
+                return Err(format!("{ours} is mapped twice"));
+            }
+        }
+        Ok(Self { names, system: None })
+    }
+}
+
+/// Divides a text at its commas, except for those between quotes.
+fn outside_quotes(text: &str) -> Vec<&str> {
+    let mut is_quoted = false;
+    text.split(|letter| {
+        is_quoted ^= letter == '"';
+        letter == ',' && !is_quoted
+    })
+    .collect()
+}
+
+/// The columns of a file.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Columns {
+    /// The places of the cells with each field. Only the units of a shop with several branches are in more than one; of the
+    /// others, the first with a value counts.
+    cells: BTreeMap<&'static str, Vec<usize>>,
+    pub(super) system: Option<&'static System>,
+    /// The names of columns that are not imported.
+    pub(crate) ignored: Vec<String>,
+}
+
+impl Columns {
+    pub(super) fn has(&self, ours: &str) -> bool {
+        self.cells.contains_key(ours)
+    }
+
+    pub(super) fn places(&self, ours: &str) -> &[usize] {
+        self.cells.get(ours).map_or(&[], Vec::as_slice)
+    }
+
+    fn add(&mut self, ours: &'static str, place: usize) {
+        self.cells.entry(ours).or_default().push(place);
+    }
+
+    /// Checks that books can be found again, and that there is something to import.
+    fn checked(mut self, header: &[String]) -> Result<Self, String> {
+        let is_used = |place: &usize| self.cells.values().flatten().any(|used| used == place);
+        let unused = (0..header.len()).filter(|place| !is_used(place)).map(|place| header[place].trim());
+        self.ignored = unused.filter(|name| !name.is_empty()).map(str::to_owned).collect();
+        if !KEYS.iter().any(|key| self.has(key)) {
+            return Err("a file needs a column isbn, sku or id, by which its books are found again".into());
+        }
+        if self.cells.keys().all(|ours| KEYS.contains(ours)) {
+            return Err("this file names books, but says nothing about them: it needs a title, a price or units".into());
+        }
+        Ok(self)
+    }
+}
+
+impl Mapping {
+    /// The number of columns that are recognised in a row, if it is the header.
+    pub(super) fn recognised(&self, row: &[String]) -> usize {
+        let is_known = |name: &&String| match self {
+            Self { system: Some(system), .. } => system.field(name).is_some(),
+            Self { names, .. } => names.values().any(|theirs| same(theirs, name)) || usual(name).is_some(),
+        };
+        row.iter().filter(|name| !name.trim().is_empty()).filter(is_known).count()
+    }
+
+    /// Finds the columns of a file by its header.
+    ///
+    /// # Errors
+    /// A sentence about missing, unknown or duplicate columns.
+    pub(super) fn columns(&self, header: &[String]) -> Result<Columns, String> {
+        let system =
+            self.system.or_else(|| SYSTEMS.iter().find(|system| self.names.is_empty() && system.wrote(header)));
+        match system {
+            Some(system) => {
+                let mut columns = Columns { system: Some(system), ..Columns::default() };
+                for (ours, place) in system.columns(header) {
+                    columns.add(ours, place);
+                }
+                columns.checked(header).map_err(|why| format!("as an export of {}: {why}", system.name))
+            }
+            None if self.names.is_empty() => by_usual_names(header)?.checked(header),
+            None => self.mapped(header)?.checked(header),
+        }
+    }
+
+    /// Only the columns that the mapping names are imported, above all no `id` of another system. A mapping without a column by
+    /// which books are found is for a file that has our names, except for a few.
+    fn mapped(&self, header: &[String]) -> Result<Columns, String> {
+        let mut columns = Columns::default();
+        for (ours, theirs) in &self.names {
+            let mut places = (0..header.len()).filter(|place| same(theirs, &header[*place]));
+            let place =
+                places.next().ok_or_else(|| format!("there is no column {theirs:?}, which was to be {ours}"))?;
+            if places.next().is_some() {
+                return Err(format!("column {theirs} stands twice"));
+            }
+            columns.add(ours, place);
+        }
+        if !KEYS.iter().any(|key| self.names.contains_key(key)) {
+            let others = (0..header.len()).filter_map(|place| Some((own(&header[place])?, place)));
+            for (ours, place) in others.filter(|(ours, _)| *ours != "id") {
+                if !columns.has(ours) {
+                    columns.add(ours, place);
+                }
+            }
+            if !KEYS.iter().any(|key| columns.has(key)) && header.iter().any(|name| own(name) == Some("id")) {
+                return Err(
+                    "--map has to say whose numbers the column id has: add id=id if they are this shop's own".into()
+                );
+            }
+        }
+        Ok(columns)
+    }
+}
+
+fn same(one: &str, other: &str) -> bool {
+    one.trim().to_lowercase() == other.trim().to_lowercase()
+}
+
+/// Finds the columns without a mapping. Unknown ones are ignored, unless the file would lack a field without them.
+fn by_usual_names(header: &[String]) -> Result<Columns, String> {
+    let named = || (0..header.len()).filter(|place| !folded(&header[*place]).is_empty());
+    // Only a file with our own names has our ids. Other systems number their books too.
+    let is_export = COLUMNS.iter().all(|ours| *ours == "units" || header.iter().any(|name| own(name) == Some(ours)));
+    let is_ours = is_export || named().all(|place| own(&header[place]).is_some());
+    let mut found: BTreeMap<&'static str, Vec<(usize, usize)>> = BTreeMap::new();
+    let (mut unknown, mut has_foreign_id) = (Vec::new(), false);
+    for place in named() {
+        match usual(&header[place]) {
+            Some(("id", _)) if !is_ours => has_foreign_id = true,
+            Some((ours, rank)) => found.entry(ours).or_default().push((rank, place)),
+            None => unknown.push(header[place].trim()),
+        }
+    }
+    let mut columns = Columns::default();
+    for (ours, mut places) in found {
+        places.sort_unstable();
+        if let [(first, place), (second, _), ..] = places.as_slice()
+            && first == second
+        {
+            return Err(format!("column {} stands twice", header[*place].trim()));
+        }
+        // A file may have ISBNs of both lengths.
+        let all = if ours == "isbn" { places.len() } else { 1 };
+        places.iter().take(all).for_each(|(_, place)| columns.add(ours, *place));
+    }
+    // A header that has lost its line end would hide the first book.
+    let is_price = |name: &&&str| values::decimal_sign(name).is_some() && values::price(name).is_ok();
+    if let Some(value) = unknown.iter().find(is_price) {
+        return Err(format!("the first line has to name the columns, but it has the value {value}"));
+    }
+    question(&columns, header, &unknown, has_foreign_id).map_or(Ok(columns), Err)
+}
+
+/// Returns what the operator has to say about the columns before the file can be imported, with a mapping to copy.
+fn question(columns: &Columns, header: &[String], unknown: &[&str], has_foreign_id: bool) -> Option<String> {
+    let mut pairs: Vec<_> = columns.cells.iter().map(|(ours, places)| (*ours, header[places[0]].trim())).collect();
+    let has_key = KEYS.iter().any(|key| columns.has(key));
+    let has_fields = columns.cells.keys().any(|ours| !KEYS.contains(ours));
+    let mut guesses: Vec<(&str, &str)> = Vec::new();
+    for name in unknown {
+        let ours = likely(name, |ours| !columns.has(ours));
+        let ours = ours.filter(|ours| guesses.iter().all(|(other, _)| other != ours));
+        guesses.extend(ours.map(|ours| (ours, *name)));
+    }
+    let unknown = unknown.join(", ");
+    if pairs.is_empty() && guesses.is_empty() && !unknown.is_empty() {
+        return Some(format!(
+            "the first line has to name the columns; known are {}; it has {unknown}",
+            COLUMNS.join(", ")
+        ));
+    }
+    let finds_key = has_key || guesses.iter().any(|(ours, _)| *ours == "isbn");
+    if !finds_key && has_foreign_id {
+        pairs.insert(0, ("id", "id"));
+        return Some(format!(
+            "are the numbers in column id this shop's own? Then add {}",
+            option(&[pairs, guesses].concat())
+        ));
+    }
+    if !finds_key && !unknown.is_empty() {
+        pairs.insert(0, ("isbn", "…"));
+        let map = option(&[pairs, guesses].concat());
+        return Some(format!("a file needs a column isbn, sku or id. If it is one of {unknown}, name it: {map}"));
+    }
+    if !guesses.is_empty() {
+        let meanings: Vec<_> = guesses.iter().map(|(ours, name)| format!("{name:?} is {ours}")).collect();
+        let without = if has_key && has_fields {
+            format!(". To import only the others: {}", option(&pairs))
+        } else {
+            String::new()
+        };
+        let map = option(&[pairs, guesses].concat());
+        return Some(format!("unknown columns: {unknown}. If {}: {map}{without}", meanings.join(" and ")));
+    }
+    (!has_fields && !unknown.is_empty()).then(|| {
+        pairs.push(("price", "…"));
+        format!("unknown columns: {unknown}. Say which field they have, as in {}", option(&pairs))
+    })
+}
+
+/// Returns a mapping as an option for a shell.
+fn option(pairs: &[(&str, &str)]) -> String {
+    let pair = |(ours, theirs): &(&str, &str)| {
+        if theirs.contains([',', '"']) {
+            format!("{ours}=\"{}\"", theirs.replace('"', "\"\""))
+        } else {
+            format!("{ours}={theirs}")
+        }
+    };
+    format!("--map '{}'", pairs.iter().map(pair).collect::<Vec<_>>().join(",").replace('\'', "'\\''"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn columns(mapping: &str, header: &[&str]) -> Result<Columns, String> {
+        let header: Vec<String> = header.iter().map(|&name| name.to_owned()).collect();
+        mapping.parse::<Mapping>().expect(mapping).columns(&header)
+    }
+
+    fn places(mapping: &str, header: &[&str]) -> BTreeMap<&'static str, Vec<usize>> {
+        columns(mapping, header).expect("all there").cells
+    }
+
+    #[test]
+    fn a_mapping_takes_only_what_it_names() {
+        let header = ["ID", "SKU", "Name", "Price, net", "Stock", "price"];
+        let found = columns("title=name, isbn=SKU,price=Price, net", &header).expect("all there");
+        assert_eq!(found.cells, [("title", vec![2]), ("isbn", vec![1]), ("price", vec![3])].into());
+        assert_eq!(found.ignored, ["ID", "Stock", "price"]);
+        assert_eq!(places("isbn=SKU,price=\"Price, net\"", &header), [("isbn", vec![1]), ("price", vec![3])].into());
+        let quotes = places(r#"title="5"" label",isbn="EAN""#, &["EAN", "5\" label"]);
+        assert_eq!(quotes, [("isbn", vec![0]), ("title", vec![1])].into());
+    }
+
+    #[test]
+    fn a_mapping_without_a_key_only_renames_columns() {
+        let header = ["id", "isbn", "Titel", "price", "Regal"];
+        assert_eq!(places("title=Titel", &header), [("title", vec![2]), ("isbn", vec![1]), ("price", vec![3])].into());
+        assert!(columns("title=Titel", &["id", "Titel"]).expect_err("whose ids").contains("id=id"));
+    }
+
+    #[test]
+    fn usual_names_are_recognised_but_ids_only_in_files_of_ours() {
+        let found = places("", &["ISBN13", "Title", "ISBN10", "List Price", "Qty", ""]);
+        assert_eq!(found, [("isbn", vec![0, 2]), ("title", vec![1]), ("price", vec![3]), ("units", vec![4])].into());
+        assert_eq!(places("", &["id", "title"]), [("id", vec![0]), ("title", vec![1])].into());
+        assert_eq!(places("", &["ID", "SKU", "Name"]), [("sku", vec![1]), ("title", vec![2])].into());
+        assert!(columns("", &["ID", "Name"]).expect_err("whose ids").contains("--map 'id=id,title=Name'"));
+    }
+
+    #[test]
+    fn extra_columns_are_ignored_and_named() {
+        let header = ["Book Title", "Print ISBN", "Electronic ISBN", "Price", "Remarks"];
+        let found = columns("", &header).expect("all there");
+        assert_eq!(found.cells, [("title", vec![0]), ("isbn", vec![1]), ("price", vec![3])].into());
+        assert_eq!(found.ignored, ["Electronic ISBN", "Remarks"]);
+        assert!(columns("", &[&COLUMNS[..], &["Remarks"]].concat()).expect("an export").has("id"));
+    }
+
+    #[test]
+    fn a_column_that_may_have_a_missing_field_is_offered_in_a_mapping() {
+        for (header, map) in [
+            (["ISBN of the set", "Titel", "price"], "price=price,title=Titel,isbn=ISBN of the set"),
+            (["EAN", "Titel", "Preis, netto"], "isbn=EAN,title=Titel,price=\"Preis, netto\""),
+            (["isbn", "price", "unitz"], "isbn=isbn,price=price,units=unitz"),
+        ] {
+            let error = columns("", &header).expect_err(map);
+            assert!(error.contains(&format!("--map '{map}'")), "{error}");
+            assert_eq!(places(map, &header).len(), 3);
+        }
+        assert!(columns("", &["Code", "title"]).expect_err("no key").contains("--map 'isbn=…,title=title'"));
+        assert!(columns("", &["a", "b"]).expect_err("no header").contains("has to name the columns"));
+    }
+
+    #[test]
+    fn wrong_mappings_and_headers_are_refused() {
+        for wrong in ["title", "colour=Farbe", "title=", "title=A,title=B"] {
+            let _ = wrong.parse::<Mapping>().expect_err(wrong);
+        }
+        assert!(columns("price=Preis,isbn=isbn", &["isbn", "price"]).expect_err("missing").contains("\"Preis\""));
+        assert!(columns("", &["title", "price"]).expect_err("no key").contains("isbn, sku or id"));
+        assert!(columns("", &["isbn", "id"]).expect_err("nothing else").contains("says nothing"));
+        assert!(columns("", &["isbn", "price", "Price"]).expect_err("twice").contains("stands twice"));
+    }
+}

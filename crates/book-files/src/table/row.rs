@@ -1,0 +1,223 @@
+//! Converts the cells of a row to a book.
+
+use super::columns::Columns;
+use super::systems::Authors;
+use crate::optional::{self, Taken};
+use crate::values::DateOrder;
+use crate::{FiledBook, Found, MAX_PLACE, Wrong, markup, source, values};
+use domain::{Isbn, ItemId, Money, NotValid, topic};
+use std::sync::LazyLock;
+use stock::Fields;
+use stock::command::{MAX_PUBLISHER, MAX_SKU, MAX_TITLE, MAX_TOPIC};
+
+/// The order of day and month in a file. Finding it reads the whole file, so that waits until a date needs it.
+pub(crate) type LazyOrder = LazyLock<Option<DateOrder>, Box<dyn FnOnce() -> Option<DateOrder> + Send>>;
+
+/// What holds for all rows of a table.
+pub(super) struct Layout {
+    pub(super) columns: Columns,
+    pub(super) date_order: LazyOrder,
+    /// Whether a person has typed the cells into a form, so that they have no markup and no signs of spreadsheets.
+    pub(super) is_typed: bool,
+}
+
+/// Converts a row.
+pub(super) fn book(row: &source::Row, layout: &Layout) -> Found {
+    let mut row = Row { cells: &row.cells, numbers: &row.numbers, columns: &layout.columns, layout, lost: Vec::new() };
+    match row.book() {
+        Ok(book) => Found::Book(Box::new(book), row.lost),
+        Err(wrong) => Found::Bad(wrong),
+    }
+}
+
+/// A row during parsing.
+struct Row<'a> {
+    cells: &'a [String],
+    /// The places of the cells that a workbook stores as numbers.
+    numbers: &'a [usize],
+    columns: &'a Columns,
+    layout: &'a Layout,
+    /// The fields that were omitted or changed.
+    lost: Vec<Wrong>,
+}
+
+impl<'a> Row<'a> {
+    fn book(&mut self) -> Result<FiledBook, Wrong> {
+        let (isbn, sku) = self.numbers()?;
+        let id = self.id()?;
+        let layout = self.layout;
+        let separator = if layout.is_typed { topic::SEPARATOR } else { " > " };
+        let year =
+            |text: &str| if layout.is_typed { optional::year(text) } else { optional::filed_year(text, id.is_some()) };
+        let system = self.columns.system;
+        let authors = system.map_or(Authors::Plain, |system| system.authors);
+        let fields = Fields {
+            title: self.title()?,
+            authors: self.optional("authors", |text| optional::names(&written(text, authors))),
+            year: self.optional("year", year),
+            language: self.optional("language", values::language),
+            topic: self.optional("topic", |text| path(text, system.is_some(), separator)),
+            cost: self.price()?,
+            isbn,
+            publisher: self.optional("publisher", |text| optional::short(text, MAX_PUBLISHER)),
+            published: self.optional("published", |text| optional::date(text, || *layout.date_order)),
+            format: self.optional("format", optional::format),
+            description: self.optional("description", optional::description),
+            sku,
+            cover: None,
+        };
+        let cover = self.optional("cover", |text| optional::short(text, MAX_PLACE));
+        Ok(FiledBook { id, fields, units: self.units()?, cover, ..FiledBook::default() })
+    }
+
+    fn bad(&self, name: &'static str, why: impl Into<String>) -> Wrong {
+        let number = self.columns.places(name).first().map_or(0, |place| place + 1);
+        (Some(format!("column {number} ({name})")), why.into())
+    }
+
+    /// The first value of a field; empty if there is none.
+    fn get(&self, name: &str) -> &'a str {
+        let cells = self.columns.places(name).iter().filter_map(|place| self.cells.get(*place));
+        let bare = |cell: &'a String| if self.layout.is_typed { cell.trim() } else { values::bare(cell) };
+        cells.map(bare).find(|cell| !cell.is_empty()).unwrap_or("")
+    }
+
+    fn is_nothing(&self, text: &str) -> bool {
+        if self.layout.is_typed { text.is_empty() } else { values::is_nothing(text) }
+    }
+
+    /// Returns a text as one line without markup.
+    fn line(&self, text: &str) -> String {
+        if self.layout.is_typed { markup::line(text) } else { markup::line_of(text) }
+    }
+
+    /// Returns the parsed value, and records the message about it.
+    fn noted<T>(&mut self, name: &'static str, (value, message): Taken<T>) -> Option<T> {
+        let wrong = message.map(|message| self.bad(name, message));
+        self.lost.extend(wrong);
+        value
+    }
+
+    /// Parses an optional field as far as possible. An empty field returns `None`, which leaves a known book's value unchanged.
+    fn optional<T>(&mut self, name: &'static str, read: impl FnOnce(&str) -> Taken<T>) -> Option<T> {
+        let text = Some(self.get(name)).filter(|text| !self.is_nothing(text))?;
+        let text = match name {
+            "description" if self.layout.is_typed => text.to_owned(),
+            "description" => markup::text(text),
+            _ => self.line(text),
+        };
+        self.noted(name, read(&text))
+    }
+
+    fn title(&self) -> Result<Option<String>, Wrong> {
+        let text = self.get("title");
+        if text.chars().any(|letter| letter.is_control() && !letter.is_whitespace()) {
+            return Err(self.bad("title", "has a control character"));
+        }
+        let title = self.line(text);
+        match title.chars().count() {
+            0 => Ok(None),
+            length if length > MAX_TITLE => {
+                Err(self.bad("title", format!("has {length} characters; at most {MAX_TITLE}")))
+            }
+            _ => Ok(Some(title)),
+        }
+    }
+
+    fn price(&mut self) -> Result<Option<Money>, Wrong> {
+        let text = self.get("price");
+        if values::is_nothing(text) {
+            return Ok(None);
+        }
+        let is_number = self.columns.places("price").first().is_some_and(|place| self.numbers.contains(place));
+        let price =
+            if is_number { values::computed_price(text) } else { values::price(text).map(|price| (Some(price), None)) };
+        let price = price.map_err(|reason| self.bad("price", reason))?;
+        Ok(self.noted("price", price))
+    }
+
+    fn id(&self) -> Result<Option<ItemId>, Wrong> {
+        let text = self.get("id");
+        if text.is_empty() {
+            return Ok(None);
+        }
+        let id = text.trim_end_matches(".0").parse();
+        id.map(Some).map_err(|error: NotValid| self.bad("id", format!("{text:.100?}: {error}")))
+    }
+
+    /// Parses the ISBN and the SKU, the shop's own number. Some shops put the ISBN into the SKU column.
+    fn numbers(&self) -> Result<(Option<Isbn>, Option<String>), Wrong> {
+        let isbn = match self.get("isbn") {
+            text if values::is_nothing(text) => None,
+            text if self.layout.is_typed
+                && let Ok(isbn) = text.parse() =>
+            {
+                Some(isbn)
+            }
+            text => Some(values::isbn(text).map_err(|why| self.bad("isbn", why))?),
+        };
+        let sku = Some(self.line(self.get("sku"))).filter(|sku| !self.is_nothing(sku));
+        if let Some(sku) = sku.as_ref().filter(|_| !self.layout.is_typed) {
+            values::check_not_rounded(sku).map_err(|reason| self.bad("sku", reason))?;
+        }
+        match sku {
+            Some(sku) if isbn.is_none() && sku.len() >= 13 && sku.parse::<Isbn>().is_ok() => {
+                Ok((sku.parse().ok(), None))
+            }
+            Some(sku) if sku.chars().count() > MAX_SKU => {
+                Err(self.bad("sku", format!("has more than {MAX_SKU} characters")))
+            }
+            sku => Ok((isbn, sku)),
+        }
+    }
+
+    /// The units of all branches.
+    fn units(&mut self) -> Result<Option<u64>, Wrong> {
+        let decimal_sign = values::decimal_sign(self.get("price"));
+        let mut units = None;
+        for place in self.columns.places("units") {
+            let cell = self.cells.get(*place).map_or("", |cell| values::bare(cell));
+            if values::is_nothing(cell) {
+                continue;
+            }
+            if self.numbers.contains(place) && cell.contains('.') {
+                return Err(self.bad("units", format!("{cell:.40}: units are a whole number")));
+            }
+            let more = values::units(cell, decimal_sign).map_err(|why| self.bad("units", why))?;
+            units = Some(units.unwrap_or(0) + self.noted("units", more).unwrap_or(0));
+        }
+        Ok(units)
+    }
+}
+
+/// Returns the names of authors as the shop writes them: `Ann Lee; Ben Ray`.
+fn written(text: &str, authors: Authors) -> String {
+    match authors {
+        Authors::Ampersand => text.replace(" & ", "; "),
+        Authors::Inverted => {
+            let turned = text.split(';').map(str::trim).map(|name| match name.split_once(',') {
+                Some((last, first)) if !first.contains(',') => format!("{} {}", first.trim(), last.trim()),
+                _ => name.to_owned(),
+            });
+            turned.collect::<Vec<_>>().join("; ")
+        }
+        Authors::Plain => text.to_owned(),
+    }
+}
+
+/// Parses a topic, or the first of a list of them: `Fiction > Crime, Sale`.
+fn path(text: &str, is_list: bool, separator: &str) -> Taken<String> {
+    let first = if is_list { text.split([',', ';', '|']).next().unwrap_or(text) } else { text };
+    let path: Vec<&str> = first.split(separator).map(str::trim).collect();
+    let path = path.join(topic::SEPARATOR);
+    match path.chars().count() {
+        0 => (None, None),
+        length if length > MAX_TOPIC => {
+            (None, Some(format!("was left out: it has {length} characters; at most {MAX_TOPIC}")))
+        }
+        _ if !topic::is_whole(&path) => {
+            (None, Some(format!("{path:?} was left out: each topic of a path has a name: fiction / crime")))
+        }
+        _ => (Some(path), None),
+    }
+}

@@ -1,0 +1,299 @@
+//! Tests with whole tables, as people and systems write them.
+
+use crate::{BadRow, Books, ExportOptions, ExportWriter, FiledBook, Position, ReadOptions};
+use domain::{Format, ItemId, ItemState, Money};
+use proptest::prelude::*;
+
+/// The books, bad rows and rows without a book of a file in an empty shop.
+#[derive(Default)]
+struct Read {
+    books: Vec<FiledBook>,
+    bad: Vec<BadRow>,
+    left_out: Vec<String>,
+    /// The fields that were omitted or changed.
+    lost: Vec<String>,
+    notes: Vec<String>,
+}
+
+fn read_with(text: impl AsRef<[u8]>, reading: &ReadOptions) -> Read {
+    let mut books = match Books::read(text.as_ref(), reading) {
+        Ok(books) => books,
+        Err(bad) => return Read { bad: vec![bad], ..Read::default() },
+    };
+    let mut read = Read::default();
+    while let Some(book) = books.next() {
+        match book {
+            Ok(book) => read.books.push(book),
+            Err(row) => read.bad.push(row),
+        }
+        read.lost.extend(books.lost().iter().map(ToString::to_string));
+    }
+    let mut gaps = books.take_gaps();
+    for book in &read.books {
+        gaps.mark_new(&book.at);
+    }
+    read.bad.extend(gaps.bad_rows());
+    read.left_out = books.left_out().first.iter().map(ToString::to_string).collect();
+    read.books = read.books.into_iter().filter_map(|book| gaps.fill(books.repeated().add_to(book))).collect();
+    Read { notes: books.notes(), ..read }
+}
+
+fn read_as(text: &str, mapping: &str) -> Read {
+    read_with(text, &ReadOptions { mapping: mapping.parse().expect("a mapping"), ..ReadOptions::default() })
+}
+
+/// The books of a file without errors.
+fn good(text: &str) -> Vec<FiledBook> {
+    let Read { books, bad, .. } = read_as(text, "");
+    assert!(bad.is_empty(), "{text}: {bad:?}");
+    books
+}
+
+/// The message for the only error of a file.
+fn wrong(text: &str) -> String {
+    let Read { bad, .. } = read_as(text, "");
+    assert_eq!(bad.len(), 1, "{text}: {bad:?}");
+    bad[0].to_string()
+}
+
+#[test]
+fn all_fields_of_an_edition_are_read() {
+    let header = "title,topic,price,isbn,publisher,published,format,units,description,sku";
+    let row = "\"Emma, a novel\",fiction / crime,9,0-306-40615-2,Holt & Söhne,2024-05,E-book,2,\"One.\r\n\r\nTwo, \"\"three\"\".\",A-17";
+    let book = &good(&format!("{header}\n{row}\n"))[0];
+    let fields = &book.fields;
+    assert_eq!((book.id, book.units, fields.year), (None, Some(2), None));
+    assert_eq!(fields.title.as_deref(), Some("Emma, a novel"));
+    assert_eq!(fields.isbn.map(|isbn| isbn.to_string()).as_deref(), Some("9780306406157"));
+    assert_eq!(fields.published.map(|date| date.to_string()).as_deref(), Some("2024-05"));
+    assert_eq!((fields.format, fields.publisher.as_deref()), (Some(Format::EBook), Some("Holt & Söhne")));
+    assert_eq!(fields.description.as_deref(), Some("One.\n\nTwo, \"three\"."));
+    assert_eq!((fields.sku.as_deref(), fields.topic.as_deref()), (Some("A-17"), Some("fiction / crime")));
+}
+
+#[test]
+fn a_file_has_only_what_is_in_it() {
+    let update = &good("isbn;price\n9780306406157;12,50\n")[0];
+    let (title, cost) = (&update.fields.title, update.fields.cost.map(Money::cents));
+    assert_eq!((title, cost, update.units, update.is_complete()), (&None, Some(1250), None, false));
+    assert_eq!(good("id,title,topic,price,units\n7,A,t,1,\n")[0].units, None);
+    assert_eq!(good("isbn,price,units\n9780306406157,,3\n")[0].fields.cost, None);
+}
+
+#[test]
+fn rows_are_filled_and_empty_ones_ignored() {
+    let books = good("isbn,title,price,units,\n\n9780306406157,A,1\n,,,,\n9780804429573,B,2,3,,\n");
+    assert_eq!(books.iter().map(|book| book.units).collect::<Vec<_>>(), [None, Some(3)]);
+    assert!(wrong("isbn,title,price\n9780306406157,A,1,2\n").contains("4 fields where the first line names 3"));
+    assert!(wrong("isbn,title,price\n9780306406157,A").contains("cut off"));
+}
+
+#[test]
+fn texts_have_no_markup_and_no_signs_for_nothing() {
+    let book = &good(
+        "isbn,title,price,authors,publisher,description,language\n\
+         9780306406157,Salt &amp; Smoke,9,NULL,\\N,<p>A <b>bold</b> book.</p>,English\n",
+    )[0];
+    let fields = &book.fields;
+    assert_eq!((fields.title.as_deref(), &fields.authors, &fields.publisher), (Some("Salt & Smoke"), &None, &None));
+    assert_eq!((fields.description.as_deref(), fields.language.as_deref()), (Some("A bold book."), Some("en")));
+}
+
+#[test]
+fn each_error_names_its_line_and_column() {
+    let header = "id,title,authors,year,language,topic,price,units,isbn,publisher,published,format,description";
+    for (row, expected) in [
+        ("x,T,,,,t,1,1,,,,,", "line 3, column 1 (id)"),
+        ("1,,,,,t,1,1,,,,,", "line 3, column 2 (title): is empty"),
+        ("1,T,,,,t,-1,1,,,,,", "line 3, column 7 (price)"),
+        ("1,T,,,,t,1.005,1,,,,,", "line 3, column 7 (price)"),
+        ("1,T,,,,t,,1,,,,,", "line 3, column 7 (price): is empty"),
+        ("1,T,,,,t,1,-1,,,,,", "line 3, column 8 (units)"),
+        ("1,T,,,,t,1,1,9780306406158,,,,", "line 3, column 9 (isbn): \"9780306406158\": the check digit"),
+        ("1,T\u{7},,,,t,1,1,,,,,", "line 3, column 2 (title): has a control"),
+        (",T,,,,t,1,1,,,,,", "line 3, column 9 (isbn): a book needs"),
+    ] {
+        for end in ["\n", "\r\n"] {
+            let told = wrong(&format!("{header}|5,\"Two\",,,,t,1,1,,,,,|{row}|").replace('|', end));
+            assert!(told.starts_with(expected), "{row}: {told}");
+        }
+    }
+}
+
+#[test]
+fn an_odd_optional_field_is_omitted_and_reported() {
+    let text = "id,title,year,topic,price,published,format\n1,A,17x,t / ,1,Spring 2024,scroll\n2,B,,t,1,,Hardcover\n";
+    let mut books = Books::read(text.as_bytes(), &ReadOptions::default()).expect("a file of books");
+    let fields = books.next().expect("a row").expect("a good one").fields;
+    let published = fields.published.map(|date| date.to_string());
+    assert_eq!((fields.year, published.as_deref(), fields.format, fields.topic), (None, Some("2024"), None, None));
+    let told: Vec<_> = books.lost().iter().map(ToString::to_string).collect();
+    assert_eq!(told.len(), 4, "{told:?}");
+    assert!(told[0].starts_with("line 2, column 3 (year): \"17x\" was left out"), "{told:?}");
+    let second = books.next().expect("a row").expect("a good one");
+    assert!(second.fields.format == Some(Format::Hardback) && books.lost().is_empty());
+}
+
+#[test]
+fn no_two_books_share_a_number_and_copies_of_one_add_up() {
+    assert!(wrong("id,title,price\n1,A,1\n1,B,1\n").contains("earlier row"));
+    let shared = wrong("id,title,price,isbn\n1,A,1,0306406152\n2,B,1,9780306406157\n");
+    assert!(shared.starts_with("line 3, column 4 (isbn): 9780306406157 is the ISBN of the book in line 2"), "{shared}");
+    let copies = read_as("isbn,title,price,units\n0306406152,A,4.50,1\n9780306406157,A,2.50,2\n", "");
+    assert_eq!((copies.books.len(), copies.books[0].units), (1, Some(3)));
+    assert!(copies.left_out[0].contains("2 units are added"), "{:?}", copies.left_out);
+    assert_eq!(good("sku,isbn,title,price\nA-1,0306406152,A,4.50\nA-2,0306406152,A,2.50\n").len(), 2);
+}
+
+#[test]
+fn the_encoding_is_decided_once_and_reported() {
+    let read = read_with(b"sku;title;price\r\n1;\x84Der linke Fu\xdf\x93;9,50\r\n", &ReadOptions::default());
+    assert_eq!(read.books[0].fields.title.as_deref(), Some("„Der linke Fuß“"));
+    assert!(read.notes[0].starts_with("Read as Windows-1252. "), "{:?}", read.notes);
+}
+
+#[test]
+fn typed_texts_stay_as_they_are() {
+    let text = "sku,title,price,authors,year,topic,description\n1,<b>A</b> &amp; B,9,None,98,a > b,\"'=1\n<p>\"\n";
+    let fields = read_with(text, &ReadOptions { is_typed: true, ..ReadOptions::default() }).books.remove(0).fields;
+    let texts = [fields.title, fields.authors, fields.topic, fields.description].map(Option::unwrap_or_default);
+    assert_eq!((texts, fields.year), (["<b>A</b> &amp; B", "None", "a > b", "'=1\n<p>"].map(str::to_owned), Some(98)));
+}
+
+#[test]
+fn other_rows_show_the_order_of_day_and_month() {
+    for (others, first) in [
+        (&["23/11/2021"][..], "2019-03-04"),
+        (&["2020-01-31", "11/23/2021"], "2019-04-03"),
+        (&["23/11/2021", "11/23/2021"], "2019"),
+        (&["01/02/2021"], "2019"),
+    ] {
+        let rows: Vec<_> = (2..).zip(others).map(|(sku, date)| format!("{sku},{date}\n")).collect();
+        let books = good(&format!("sku,published\n1,04/03/2019\n{}", rows.concat()));
+        assert_eq!(books[0].fields.published, first.parse().ok(), "{others:?}");
+    }
+}
+
+#[test]
+fn year_0_is_unknown_and_two_digits_are_unclear() {
+    let read = read_as("id,sku,year\n,A,98\n,B,0\n,C,0098\n7,D,98\n", "");
+    assert_eq!(read.books.iter().map(|book| book.fields.year).collect::<Vec<_>>(), [None, None, Some(98), Some(98)]);
+    let reason = "the century is unclear; write four digits, such as 1998 or 0098";
+    let lost = [
+        format!("line 2, column 3 (year): \"98\" was left out: {reason}"),
+        format!("line 5, column 3 (year): \"98\" was taken as 98: {reason}"),
+    ];
+    assert_eq!(read.lost, lost);
+}
+
+#[test]
+fn exports_of_other_systems_are_recognised() {
+    let shopify = "Handle,Title,Body (HTML),Vendor,Type,Tags,Published,Variant SKU,Variant Inventory Qty,Variant Price,Variant Barcode,Image Src,Status\n\
+        moon,Wax Moon,<p>Old.</p>,Holt,Novels,\"a, b\",TRUE,W-1,3,9.50,9780306406157,https://x/1.png,active\n\
+        moon,,,,,,,,,,,https://x/2.png,\n\
+        moon,,,,,,,W-2,1,19.50,9780804429573,,\n";
+    let woo = "ID,Type,SKU,\"GTIN, UPC, EAN, or ISBN\",Name,Published,Description,Tax status,Stock,Regular price,Categories\n\
+        1,simple,9780306406157,,Wax Moon,1,Old.,taxable,3,9.50,\"Books > Novels, Sale\"\n";
+    let square = "Token,Item Name,Variation Name,SKU,Description,Category,GTIN,Price,Current Quantity Main St,Current Quantity Hill\n\
+        x,Wax Moon,Regular,W-1,Old.,Novels,9780306406157,9.50,1,2\n";
+    let calibre = "author_sort,authors,comments,id,isbn,languages,pubdate,publisher,tags,title,title_sort\n\
+        \"Lee, Ann\",Ann Lee & Ben Ray,<p>Old.</p>,1,9780306406157,eng,2024-05-17T00:00:00+00:00,Holt,\"Novels, Sale\",Wax Moon,Wax Moon\n";
+    let goodreads = "Book Id,Title,Author,ISBN,ISBN13,Average Rating,Publisher,Binding,Year Published,Original Publication Year,Bookshelves,Exclusive Shelf,Owned Copies\n\
+        1,Wax Moon,Ann Lee,\"=\"\"0306406152\"\"\",\"=\"\"\"\"\",3.9,Holt,Paperback,2012,1968,\"Novels, old\",read,3\n";
+    let librarything = "Book Id\tTitle\tSort Character\tPrimary Author\tDate\tSummary\tMedia\tTags\tLanguages\tISBN\tCopies\n\
+        1\tWax Moon\t1\tLee, Ann\t2012\tOld.\tPaperback\tNovels, old\tEnglish\t[0306406152]\t3\n";
+    let abebooks = "listingid\ttitle\tauthor\tprice\tquantity\tbooktype\tdescription\tbindingtext\tbookcondition\tpublishername\tyearpublished\tisbn\tsellercatalog1\n\
+        W-1\tWax Moon\tLee, Ann\t9.50\t3\tbook\tOld.\tHardcover\tVery Good\tHolt\t1968\t\tNovels\n";
+    let biblio = "sku\tauthor\ttitle\tplace_pub\tpublisher\tdate_pub\tisbn\tdescription\tbinding\tcondition\tjacket_cond\tcatalog1\tprice\tquantity\n\
+        W-1\tLee, Ann\tWax Moon\tLondon\tHolt\t1968\t\tOld.\tHardcover\tGood\tGood\tNovels\t9.50\t3\n";
+    let nine = Money::from_cents(950).ok();
+    for (system, file, number) in [
+        ("Shopify", shopify, 2),
+        ("WooCommerce", woo, 1),
+        ("Square", square, 1),
+        ("calibre", calibre, 1),
+        ("Goodreads", goodreads, 1),
+        ("LibraryThing", librarything, 1),
+        ("AbeBooks", abebooks, 1),
+        ("Biblio", biblio, 1),
+    ] {
+        let read = read_with(file, &ReadOptions { price: nine, ..ReadOptions::default() });
+        assert!(read.bad.is_empty() && read.books.len() == number, "{system}: {:?}", read.bad);
+        assert_eq!(read.notes[0], format!("Read as an export of {system}"));
+        let FiledBook { id, fields, units, .. } = &read.books[0];
+        assert_eq!((id, fields.title.as_deref(), fields.cost), (&None, Some("Wax Moon"), nine), "{system}");
+        assert!(fields.isbn.is_some_and(|isbn| isbn.number() == 9_780_306_406_157) || fields.sku.is_some(), "{system}");
+        assert!(fields.topic.as_deref().is_some_and(|topic| topic.ends_with("Novels")), "{system}: {fields:?}");
+        assert!(fields.authors.as_deref().is_none_or(|names| names.starts_with("Ann Lee")), "{system}: {fields:?}");
+        assert_eq!(*units, if system == "calibre" { None } else { Some(3) }, "{system}");
+    }
+    let variants = read_as(shopify, "shopify").books;
+    assert_eq!((variants[1].fields.title.as_deref(), variants[1].units), (Some("Wax Moon"), Some(1)));
+}
+
+/// The file that an export has of these books.
+fn exported(states: &[ItemState], form: ExportOptions) -> String {
+    let mut bytes = Vec::new();
+    let mut to = ExportWriter::begin(&mut bytes, form).expect("memory takes it");
+    for state in states {
+        to.write(state, state.count()).expect("memory takes it");
+    }
+    to.end().expect("memory takes it");
+    String::from_utf8(bytes).expect("UTF-8")
+}
+
+#[test]
+fn an_export_is_read_back_unchanged_and_is_safe_in_a_spreadsheet() {
+    let mut state = ItemState::unknown(ItemId(7));
+    state.title.value = "=1+1 \"title\", with; everything".into();
+    state.authors.value = "'-Ann".into();
+    state.topic.value = "a / b".into();
+    state.isbn.value = "9780306406157".parse().ok();
+    state.published.value = "2024-05".parse().ok();
+    state.format.value = Some(Format::SheetMusic);
+    state.description.value = "@One.\n\nTwo.".into();
+    state.sku.value = "A-17".into();
+    state.cost.value = Money::from_cents(1250).expect("a price");
+    for semicolons in [false, true] {
+        let text = exported(std::slice::from_ref(&state), ExportOptions { units: true, semicolons });
+        assert!(text.starts_with("\u{feff}id") && text.contains("'=1+1") && text.contains("978-0306406157"), "{text}");
+        assert!(text.contains(if semicolons { ";12,50;" } else { ",12.50," }), "{text}");
+        let mut book = good(&text).remove(0);
+        book.at = Position::default();
+        assert_eq!(book, FiledBook::from_state(&state));
+    }
+    assert!(!exported(&[], ExportOptions { units: false, semicolons: false }).contains("units"));
+}
+
+prop_compose! {
+    fn table()(titles in proptest::collection::vec("[a-z,\"é]{1,6}", 1..6)) -> String {
+        let mut to = csv::Writer::from_writer(Vec::new());
+        to.write_record(["sku", "title", "price", "description"]).expect("memory takes it");
+        for (number, title) in (1..).zip(titles) {
+            to.write_record([format!("S{number}").as_str(), &title, "9.50", "Two\nlines."]).expect("memory takes it");
+        }
+        String::from_utf8(to.into_inner().expect("flushes")).expect("UTF-8")
+    }
+}
+
+proptest! {
+    #[test]
+    fn a_file_that_is_cut_has_an_error_or_all_books_before_the_cut(text in table(), share in 0.0_f64..1.0) {
+        #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, clippy::cast_precision_loss, reason = "a position in a short text")]
+        let cut = (text.len() as f64 * share) as usize;
+        let whole = text.as_bytes()[..cut].windows(9).filter(|end| end == b"\nlines.\"\n" || end.ends_with(b"lines.\"\n")).count();
+        let read = read_with(&text.as_bytes()[..cut], &ReadOptions::default());
+        prop_assert!(!read.bad.is_empty() || read.books.len() >= whole, "{:?}", read.books);
+    }
+
+    #[test]
+    fn a_wrong_byte_is_an_error_or_no_book_is_missing(text in table(), share in 0.0_f64..1.0, byte in any::<u8>()) {
+        #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, clippy::cast_precision_loss, reason = "a position in a short text")]
+        let at = (text.len() as f64 * share) as usize;
+        let mut bytes = text.clone().into_bytes();
+        bytes[at] = byte;
+        let read = read_with(&bytes, &ReadOptions::default());
+        let number = good(&text).len();
+        prop_assert!(!read.bad.is_empty() || read.books.len() == number, "{:?}", String::from_utf8_lossy(&bytes));
+    }
+}

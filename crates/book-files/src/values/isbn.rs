@@ -1,0 +1,120 @@
+//! ISBNs as spreadsheets and people write them.
+
+use super::bare;
+use domain::Isbn;
+
+/// The zeros at the end of a number that a spreadsheet has rounded to the usual six digits. One in ten of them has the right check
+/// digit by chance.
+const ROUNDED_ZEROS: usize = 7;
+/// The zeros that explain a wrong check digit. A wider column keeps more digits.
+const SOME_ZEROS: usize = 3;
+
+/// Parses an ISBN: also `ISBN 978-…`, `[978…]`, `978….0`, and one that has lost its leading zeros, as its check digit proves.
+///
+/// # Errors
+/// The reason, with a remedy for numbers that a spreadsheet has shortened: `9.78E+12`.
+pub(crate) fn isbn(text: &str) -> Result<Isbn, String> {
+    let shown = || text.chars().take(40).collect::<String>();
+    let number = bare(text).trim_matches(['\'', '"', '[', ']', '(', ')', '.', ';', ',']);
+    let exact = all_digits(number);
+    let number = exact.as_deref().unwrap_or(number);
+    if is_shortened(number) {
+        return Err(format!(
+            "{:?}: a spreadsheet has shortened this number. Format the column as text, and export the file again",
+            shown()
+        ));
+    }
+    let label = number.get(..4).filter(|label| label.eq_ignore_ascii_case("isbn"));
+    let number = label.map_or(number, |label| {
+        let rest = number[label.len()..].trim_start_matches(['-', ' ']);
+        ["13:", "10:", ":"].iter().find_map(|form| rest.strip_prefix(form)).unwrap_or(rest)
+    });
+    let number = number.trim_end_matches(".0").trim_end_matches(",0");
+    // A spreadsheet may show a number with separators of thousands.
+    let groups: Vec<&str> = number.split([',', '.']).collect();
+    let is_grouped = groups.len() == 5 && groups[1..].iter().all(|group| group.len() == 3);
+    let joined = if is_grouped { groups.concat() } else { String::new() };
+    let number = if is_grouped { joined.as_str() } else { number };
+    check_not_rounded(number)?;
+    let error = match number.parse() {
+        Ok(isbn) => return Ok(isbn),
+        Err(_) if has_zeros(number, SOME_ZEROS) => return Err(rounded(number)),
+        Err(error) => error,
+    };
+    let is_short =
+        (7..10).contains(&number.len()) && number[..number.len() - 1].bytes().all(|digit| digit.is_ascii_digit());
+    let restored = is_short.then(|| format!("{number:0>10}").parse().ok()).flatten();
+    restored.ok_or_else(|| format!("{:?}: {error}", shown()))
+}
+
+/// Checks that a number is not an ISBN that a spreadsheet has rounded: `9783140000000`. One with a hyphen was kept as text.
+///
+/// # Errors
+/// The likely cause, and the remedy.
+pub(crate) fn check_not_rounded(number: &str) -> Result<(), String> {
+    if has_zeros(number, ROUNDED_ZEROS) { Err(rounded(number)) } else { Ok(()) }
+}
+
+/// Whether the number has the 13 digits of an ISBN, and ends in this many zeros.
+fn has_zeros(number: &str, zeros: usize) -> bool {
+    let is_isbn = number.len() == 13 && number.starts_with("97") && number.bytes().all(|digit| digit.is_ascii_digit());
+    is_isbn && number.trim_end_matches('0').len() + zeros <= number.len()
+}
+
+fn rounded(number: &str) -> String {
+    format!(
+        "{number:?}: a spreadsheet has probably rounded this number. Format the column as text, and enter the ISBNs again; \
+         if the number is right, write it with a hyphen"
+    )
+}
+
+/// Returns the digits of a number in scientific notation that has all 13 of them, such as `9.780306406157E+12`.
+fn all_digits(number: &str) -> Option<String> {
+    let (digits, power) = number.split_once(['e', 'E'])?;
+    let digits = digits.replace(['.', ','], "");
+    (digits.len() == 13 && power.trim_start_matches('+') == "12").then_some(digits)
+}
+
+/// Whether the number is in scientific notation.
+fn is_shortened(number: &str) -> bool {
+    let Some((digits, power)) = number.split_once(['e', 'E']) else { return false };
+    let is_number = |text: &str| !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
+    is_number(&digits.replace(['.', ','], "")) && is_number(power.trim_start_matches('+'))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn isbns_are_read_as_people_and_spreadsheets_write_them() {
+        for text in [
+            "9780306406157",
+            "=\"9780306406157\"",
+            "'9780306406157",
+            "ISBN 978-0-306-40615-7",
+            "ISBN-13: 9780306406157",
+            "9780306406157.0",
+            "[9780306406157]",
+            "9,780,306,406,157",
+            "9.780306406157E+12",
+            "306406152",
+        ] {
+            assert_eq!(isbn(text).map(Isbn::number), Ok(9_780_306_406_157), "{text}");
+        }
+        for text in ["9.78014E+12", "9,78E+12", "9E12"] {
+            assert!(isbn(text).expect_err(text).contains("as text"), "{text}");
+        }
+        for text in ["306406153", "9780306406158", "4006381333931", "soon", "é30640615"] {
+            let _ = isbn(text).expect_err(text);
+        }
+    }
+
+    #[test]
+    fn a_rounded_isbn_is_refused_even_if_its_check_digit_fits() {
+        for text in ["9783140000000", "9783140000000.0", "9.783140000000E+12", "9780306420000"] {
+            assert!(isbn(text).expect_err(text).contains("a spreadsheet has probably rounded"), "{text}");
+        }
+        assert_eq!(isbn("978-3140000000").map(Isbn::number), Ok(9_783_140_000_000));
+    }
+}

@@ -1,0 +1,241 @@
+//! Parses the optional fields of a book. An odd value is used as far as possible, otherwise omitted, and reported.
+//!
+//! So an unreadable date does not exclude a book from the shop. The parsers of each format read the required fields.
+
+use super::dates::{self, DateOrder};
+use domain::{Format, NotValid, Published};
+use std::fmt::Display;
+use stock::command::{MAX_DESCRIPTION, MAX_TITLE};
+
+/// The parsed value, and a message if the field was omitted or changed.
+pub(crate) type Taken<T> = (Option<T>, Option<String>);
+
+/// Other names for the formats of books, in lower case and without separators.
+const SPELLINGS: [(&str, Format); 44] = [
+    ("hardcover", Format::Hardback),
+    ("hardbound", Format::Hardback),
+    ("clothbound", Format::Hardback),
+    ("casebound", Format::Hardback),
+    ("librarybinding", Format::Hardback),
+    ("hc", Format::Hardback),
+    ("hb", Format::Hardback),
+    ("bb", Format::Hardback),
+    ("gebunden", Format::Hardback),
+    ("gebundeneausgabe", Format::Hardback),
+    ("gebundenesbuch", Format::Hardback),
+    ("festeinband", Format::Hardback),
+    ("softcover", Format::Paperback),
+    ("softback", Format::Paperback),
+    ("tradepaperback", Format::Paperback),
+    ("massmarketpaperback", Format::Paperback),
+    ("massmarket", Format::Paperback),
+    ("pb", Format::Paperback),
+    ("bc", Format::Paperback),
+    ("taschenbuch", Format::Paperback),
+    ("broschiert", Format::Paperback),
+    ("broschur", Format::Paperback),
+    ("kartoniert", Format::Paperback),
+    ("pappbilderbuch", Format::BoardBook),
+    ("pappbuch", Format::BoardBook),
+    ("ebook", Format::EBook),
+    ("electronicbook", Format::EBook),
+    ("digital", Format::EBook),
+    ("epub", Format::EBook),
+    ("pdf", Format::EBook),
+    ("kindle", Format::EBook),
+    ("kindleedition", Format::EBook),
+    ("audiobook", Format::Audio),
+    ("audiocd", Format::Audio),
+    ("audiodownload", Format::Audio),
+    ("cd", Format::Audio),
+    ("mp3", Format::Audio),
+    ("hörbuch", Format::Audio),
+    ("karte", Format::Map),
+    ("landkarte", Format::Map),
+    ("musicscore", Format::SheetMusic),
+    ("noten", Format::SheetMusic),
+    ("boardbook", Format::BoardBook),
+    ("sheetmusic", Format::SheetMusic),
+];
+
+/// Reports an unexpected text, of which only `understood` was used.
+pub(crate) fn partly<T: Display>(text: &str, understood: Option<T>, expected: impl Display) -> Taken<T> {
+    let text: String = text.chars().take(100).collect();
+    let what = understood.as_ref().map_or("left out".to_owned(), |part| format!("taken as {part}"));
+    (understood, Some(format!("{text:?} was {what}: {expected}")))
+}
+
+/// The year in a text: four digits that stand alone.
+fn year_in(text: &str) -> Option<Published> {
+    text.split(|letter: char| !letter.is_ascii_digit()).find(|digits| digits.len() == 4)?.parse().ok()
+}
+
+/// Parses a date. If that fails, uses the year in the text: `Spring 2024`. `order` returns that of the file's other dates.
+pub(crate) fn date(text: &str, order: impl FnOnce() -> Option<DateOrder>) -> Taken<Published> {
+    // Databases append a time to a day.
+    let day = text.split(['T', ' ']).next().unwrap_or_default();
+    match day.parse() {
+        Ok(date) => (Some(date), None),
+        Err(expected) => match dates::written(text, order) {
+            Some(date) => (Some(date), None),
+            None => partly(text, year_in(text), expected),
+        },
+    }
+}
+
+/// Parses a year, which may be negative. If that fails, uses the year in the text: `c. 1998`. Databases write 0 for an unknown one.
+pub(crate) fn year(text: &str) -> Taken<i16> {
+    let range = -5000..=3000;
+    if let Some(year) = text.parse().ok().filter(|year| range.contains(year)) {
+        return (Some(year).filter(|year| *year != 0), None);
+    }
+    let found = year_in(text).and_then(|date| i16::try_from(date.year()).ok());
+    partly(text, found.filter(|year| range.contains(year)), "a year is a whole number from -5000 to 3000")
+}
+
+/// Parses a year in a file, where `98` may be short for 1998. Such a year is reported, and used only in `is_own` rows: those that
+/// the shop has exported.
+pub(crate) fn filed_year(text: &str, is_own: bool) -> Taken<i16> {
+    match year(text) {
+        (Some(year @ 1..=99), None) if text.len() <= 2 => {
+            let century = if year < 30 { 20 } else { 19 };
+            let expected =
+                format!("the century is unclear; write four digits, such as {century}{year:02} or {year:04}");
+            partly(text, is_own.then_some(year), expected)
+        }
+        year => year,
+    }
+}
+
+/// Parses the format of an edition, also by its other names: `Hardcover`.
+pub(crate) fn format(text: &str) -> Taken<Format> {
+    let expected: NotValid = match text.parse() {
+        Ok(format) => return (Some(format), None),
+        Err(expected) => expected,
+    };
+    let letters: String = text.to_lowercase().chars().filter(|letter| letter.is_alphanumeric()).collect();
+    match SPELLINGS.iter().find(|(spelling, _)| *spelling == letters) {
+        Some((_, format)) => (Some(*format), None),
+        None => partly(text, None, expected),
+    }
+}
+
+fn filled(text: String) -> Option<String> {
+    Some(text).filter(|text| !text.is_empty())
+}
+
+/// Removes control characters. Those that are white space become blanks.
+fn shown(text: &str) -> String {
+    if !text.contains(char::is_control) {
+        return text.to_owned();
+    }
+    let letter = |letter: char| match letter {
+        _ if !letter.is_control() => Some(letter),
+        _ if letter.is_whitespace() => Some(' '),
+        _ => None,
+    };
+    text.chars().filter_map(letter).collect()
+}
+
+/// Returns a text that would be useless if shortened, so it is omitted if it is too long.
+pub(crate) fn short(text: &str, most: usize) -> Taken<String> {
+    match text.chars().count() {
+        length if length > most => (None, Some(format!("was left out: it has {length} characters; at most {most}"))),
+        _ => (filled(shown(text)), None),
+    }
+}
+
+/// Parses names separated by semicolons. If they are too long, the last ones are omitted.
+pub(crate) fn names(text: &str) -> Taken<String> {
+    let Some((end, _)) = text.char_indices().nth(MAX_TITLE) else { return (filled(shown(text)), None) };
+    let whole = text[..end].rfind(';').map_or("", |last| text[..last].trim_end());
+    (filled(shown(whole)), Some(format!("has more than {MAX_TITLE} characters: the last names were left out")))
+}
+
+/// Parses a description. One that is too long is cut at a word boundary and gets an ellipsis.
+pub(crate) fn description(text: &str) -> Taken<String> {
+    let lines: Vec<String> = text.replace("\r\n", "\n").split('\n').map(shown).collect();
+    let text = lines.join("\n");
+    let cut = text.len() > MAX_DESCRIPTION;
+    let why = cut.then(|| format!("has {} bytes and was cut: at most {MAX_DESCRIPTION}", text.len()));
+    (filled(if cut { shortened(&text, MAX_DESCRIPTION) } else { text }), why)
+}
+
+/// Shortens a text that is longer than `most` bytes.
+fn shortened(text: &str, most: usize) -> String {
+    const ELLIPSIS: &str = " …";
+    let mut end = most - ELLIPSIS.len();
+    while !text.is_char_boundary(end) {
+        end -= 1;
+    }
+    // A text without blanks is cut inside a word.
+    let at_word = text[end..].starts_with(char::is_whitespace);
+    let end = text[..end].rfind(char::is_whitespace).filter(|at| *at > 0 && !at_word).unwrap_or(end);
+    format!("{}{ELLIPSIS}", text[..end].trim_end())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_unknown_date_format_is_reduced_to_the_year() {
+        for (text, date_of, told) in [
+            ("2024-05", "2024-05", false),
+            ("2024-05-17 00:00:00", "2024-05-17", false),
+            ("2024-05-17T09:00Z", "2024-05-17", false),
+            ("17.05.2024", "2024-05-17", false),
+            ("Spring 2024", "2024", true),
+            ("05/06/2024", "2024", true),
+            ("20241317", "", true),
+            ("soon", "", true),
+        ] {
+            let (taken, why) = date(text, || None);
+            assert_eq!(
+                (taken.map(|date| date.to_string()).unwrap_or_default().as_str(), why.is_some()),
+                (date_of, told)
+            );
+        }
+        assert_eq!((year("-44"), year("c. 1998").0, year("long ago").0), ((Some(-44), None), Some(1998), None));
+        assert!(year("long ago").1.expect("told").starts_with("\"long ago\" was left out: a year is"));
+        assert!(year("c. 1998").1.expect("told").starts_with("\"c. 1998\" was taken as 1998: a year is"));
+    }
+
+    #[test]
+    fn formats_are_recognised_by_their_common_names() {
+        for (text, form) in [
+            ("e-book", Format::EBook),
+            ("Hardcover", Format::Hardback),
+            ("Mass Market Paperback", Format::Paperback),
+            ("eBook", Format::EBook),
+            ("HÖRBUCH", Format::Audio),
+            ("Board book", Format::BoardBook),
+            ("CD", Format::Audio),
+        ] {
+            assert_eq!(format(text), (Some(form), None), "{text}");
+        }
+        let (form, why) = format("scroll");
+        assert!(form.is_none() && why.expect("told").starts_with("\"scroll\" was left out: a format is"));
+    }
+
+    #[test]
+    fn a_long_text_is_cut_at_a_word_within_the_limit() {
+        assert_eq!(shortened("one two three", 11), "one two …");
+        let cut = shortened(&"é".repeat(100), 50);
+        assert!(cut.len() <= 50 && cut.ends_with('…') && cut.starts_with("éé"), "{cut}");
+        assert_eq!(description("One.\r\n\r\nTwo,\tthree\u{7}."), (Some("One.\n\nTwo, three.".into()), None));
+        let (cut, why) = description(&"word ".repeat(1000));
+        assert!(cut.is_some_and(|cut| cut.len() <= MAX_DESCRIPTION && cut.ends_with("word …")));
+        assert!(why.expect("told").contains("5000 bytes"));
+    }
+
+    #[test]
+    fn a_long_list_of_names_is_cut_between_names() {
+        assert_eq!(names("A; B"), (Some("A; B".into()), None));
+        let (taken, why) = names(&["Ann Example"; 200].join("; "));
+        let taken = taken.expect("some");
+        assert!(taken.len() <= MAX_TITLE && taken.split("; ").all(|name| name == "Ann Example") && why.is_some());
+        assert_eq!(names(&"x".repeat(1001)).0, None);
+        assert!(short(&"x".repeat(36), 35).0.is_none() && short("en", 35) == (Some("en".into()), None));
+    }
+}
