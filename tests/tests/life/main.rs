@@ -1,5 +1,5 @@
-//! An operator's work on replicas: backup, restore, join, retire and check. These tests run every command in
-//! `docs/operating.md`.
+//! An operator's work on replicas: backup, restore, join, retire and check. These tests run the commands in
+//! `docs/backups.md` and `docs/replicas.md`.
 
 mod check;
 mod copies;
