@@ -111,7 +111,7 @@ enum Command {
     },
     /// A step of `reload` on one machine.
     #[command(name = "__reload", hide = true)]
-    ReloadStep { step: reload::Step, replicas: Vec<ReplicaName> },
+    ReloadStep { step: reload::ReloadStep, replicas: Vec<ReplicaName> },
     /// Stores the files of the shop, which come from another machine.
     #[command(name = "__receive", hide = true)]
     Receive,

@@ -28,7 +28,7 @@ impl Shop {
         let folder = self.env_cfg.parent().map_or(Ok(()), fs::create_dir_all);
         folder
             .and_then(|()| fs::write(&self.env_cfg, with_ports_from(first)))
-            .map_err(|why| Fatal::Failed(format!("{} can't be written: {why}", self.env_cfg.display())))?;
+            .map_err(|error| Fatal::Failed(format!("{} can't be written: {error}", self.env_cfg.display())))?;
         say(format_args!("This is a new shop. Its replicas and their addresses are in {}.", self.env_cfg.display()));
         Ok(())
     }

@@ -115,8 +115,8 @@ pub(crate) async fn join(shop: &mut Shop, code: &Code) -> Result<(), Fatal> {
     let (tier, letter) = (name.tier(), name.letter());
     let from = Member { tier, letter, name: name.clone(), ip: code.address.ip(), port: code.address.port() };
     let caller = Caller::new(&Secrets::of_code(&code.key), &name);
-    let files: MachineFiles = caller.get(&from, PATH, TIMEOUT).await.map_err(|why| {
-        Fatal::Failed(format!("the files of the shop can't be fetched: {why}. A code works once, for ten minutes"))
+    let files: MachineFiles = caller.get(&from, PATH, TIMEOUT).await.map_err(|error| {
+        Fatal::Failed(format!("the files of the shop can't be fetched: {error}. A code works once, for ten minutes"))
     })?;
     files.store(shop)?;
     say(format_args!("This machine has joined the shop. Its replicas are in {}.", shop.env_cfg.display()));

@@ -21,10 +21,10 @@ pub(crate) async fn logs(shop: &Shop, replica: Option<&str>, follow: bool) -> Re
     let files = fs::read_dir(&directory).into_iter().flatten().flatten().map(|entry| entry.path());
     let mut files: Vec<PathBuf> = files.filter(|file| file.extension().is_some_and(|kind| kind == "log")).collect();
     files.sort();
-    let is_wanted =
+    let is_selected =
         |file: &&PathBuf| replica.is_none_or(|replica| file.file_stem().is_some_and(|name| name == replica));
-    let wanted: Vec<&PathBuf> = files.iter().filter(is_wanted).collect();
-    if wanted.is_empty() {
+    let selected: Vec<&PathBuf> = files.iter().filter(is_selected).collect();
+    if selected.is_empty() {
         let names: Vec<_> =
             files.iter().filter_map(|file| file.file_stem()).map(|name| name.to_string_lossy()).collect();
         let of = replica.map(|replica| format!(" of {replica}")).unwrap_or_default();
@@ -37,7 +37,7 @@ pub(crate) async fn logs(shop: &Shop, replica: Option<&str>, follow: bool) -> Re
     } else {
         tail.args(["-n", "200"])
     };
-    tail.args(wanted);
+    tail.args(selected);
     let Some(roster) = roster.filter(|_| follow) else { return Err(failed(tail.exec())) };
     let mut tail = tokio::process::Command::from(tail).kill_on_drop(true).spawn().map_err(failed)?;
     let keep_fetching = async {

@@ -34,7 +34,7 @@ impl MachineFiles {
                 let name = file.strip_prefix(folder).ok().filter(|name| is_beside(name));
                 let Some(name) = name else { continue };
                 let text =
-                    fs::read_to_string(file).map_err(|why| Fatal::Usage(format!("{}: {why}", file.display())))?;
+                    fs::read_to_string(file).map_err(|error| Fatal::Usage(format!("{}: {error}", file.display())))?;
                 beside.insert(name.to_string_lossy().into_owned(), text);
             }
         }
@@ -70,7 +70,7 @@ impl MachineFiles {
             path.parent()
                 .map_or(Ok(()), fs::create_dir_all)
                 .and_then(|()| fs::write(path, text))
-                .map_err(|why| Fatal::Failed(format!("{} can't be written: {why}", path.display())))
+                .map_err(|error| Fatal::Failed(format!("{} can't be written: {error}", path.display())))
         };
         let old = fs::read_to_string(&shop.env_cfg).ok();
         if old.as_deref() != Some(self.env_cfg.as_str()) {

@@ -50,7 +50,7 @@ impl Shop {
     /// Removes the marker file: the first catalog has the opening stock.
     pub(crate) fn finish_stock(&self) -> Result<(), Fatal> {
         match fs::remove_file(self.unfinished_stock()) {
-            Err(why) if why.kind() != ErrorKind::NotFound => Err(failed(why)),
+            Err(error) if error.kind() != ErrorKind::NotFound => Err(failed(error)),
             _ => Ok(()),
         }
     }

@@ -26,17 +26,17 @@ pub(crate) async fn make(http: &reqwest::Client, shop: &str) {
         say(format_args!("  {line}"));
         outcomes.push(outcome);
     }
-    let count = |wanted| outcomes.iter().filter(|outcome| **outcome == wanted).count();
+    let count = |expected| outcomes.iter().filter(|outcome| **outcome == expected).count();
     let (bought, sold_out, failed) = (count(Outcome::Bought), count(Outcome::SoldOut), count(Outcome::Failed));
     let seconds = began.elapsed().as_secs_f64();
     say(format_args!("{bought} bought, {sold_out} sold out, {failed} failed, in {seconds:.1} s."));
 }
 
 async fn buy_one(http: &reqwest::Client, shop: &str, topic: &str) -> (String, Outcome) {
-    let failed = |step: &str, why: String| (format!("{step}: failed ({why})"), Outcome::Failed);
+    let failed = |step: &str, reason: String| (format!("{step}: failed ({reason})"), Outcome::Failed);
     let found = match get(http, &format!("{shop}/search"), &[("topic", topic)]).await {
         Ok((_, found)) => found["item"].as_array().cloned().unwrap_or_default(),
-        Err(why) => return failed(&format!("search \"{topic}\""), why),
+        Err(error) => return failed(&format!("search \"{topic}\""), error),
     };
     let Some(id) = found.choose(&mut rand::rng()).map(|item| item["id"].to_string()) else {
         return failed(&format!("search \"{topic}\""), "nothing found".into());
@@ -44,21 +44,21 @@ async fn buy_one(http: &reqwest::Client, shop: &str, topic: &str) -> (String, Ou
     let searched = format!("search \"{topic}\": {} found; lookup {id}", found.len());
     let book = match get(http, &format!("{shop}/lookup"), &[("id", &id)]).await {
         Ok((_, book)) => book["item"][0].clone(),
-        Err(why) => return failed(&searched, why),
+        Err(error) => return failed(&searched, error),
     };
     let seen = format!("{searched}: {}, costs {}, {} left; buy", book["title"], book["cost"], book["count"]);
     match get(http, &format!("{shop}/buy"), &[("id", &id)]).await {
         Ok((200, bought)) => (format!("{seen}: order {}", bought["order"]["id"]), Outcome::Bought),
         Ok((404, _)) => (format!("{seen}: sold out"), Outcome::SoldOut),
         Ok((status, _)) => failed(&seen, format!("status {status}")),
-        Err(why) => failed(&seen, why),
+        Err(error) => failed(&seen, error),
     }
 }
 
 /// Returns the status and the body of an answer.
 async fn get(http: &reqwest::Client, url: &str, query: &[(&str, &str)]) -> Result<(u16, Value), String> {
-    let answer = http.get(url).query(query).send().await.map_err(|why| why.to_string())?;
+    let answer = http.get(url).query(query).send().await.map_err(|error| error.to_string())?;
     let status = answer.status().as_u16();
-    let body = answer.json().await.map_err(|why| format!("status {status}: {why}"))?;
+    let body = answer.json().await.map_err(|error| format!("status {status}: {error}"))?;
     Ok((status, body))
 }

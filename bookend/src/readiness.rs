@@ -32,7 +32,7 @@ impl Shop {
             Ok(state) if state.replica != member.name.as_str() => Some(format!("{} answers there", state.replica)),
             Ok(state) if state.ready => None,
             Ok(state) => Some(state.reasons.into_iter().map(|reason| reason.why).collect::<Vec<_>>().join("; ")),
-            Err(why) => Some(why),
+            Err(error) => Some(error),
         }
     }
 
@@ -65,13 +65,13 @@ impl Shop {
     /// Shows why a replica is not ready, with the end of its log.
     async fn explain(&self, member: &Member) {
         let name = &member.name;
-        let Some(why) = self.not_ready(member).await else { return };
+        let Some(reason) = self.not_ready(member).await else { return };
         if !self.is_on_this_machine(member) {
-            return warn(format_args!("{name} is not ready: {why}. `bookend logs {name}` shows its log"));
+            return warn(format_args!("{name} is not ready: {reason}. `bookend logs {name}` shows its log"));
         }
-        let why = if self.run_dir.has_ended(name) { "it has ended".into() } else { why };
+        let reason = if self.run_dir.has_ended(name) { "it has ended".into() } else { reason };
         let path = self.paths.logs().join(format!("{name}.log"));
-        warn(format_args!("{name} is not ready: {why}\n  The end of {}:", path.display()));
+        warn(format_args!("{name} is not ready: {reason}\n  The end of {}:", path.display()));
         let log = fs::read_to_string(path).unwrap_or_default();
         let lines: Vec<&str> = log.lines().collect();
         for line in &lines[lines.len().saturating_sub(LOG_LINES)..] {

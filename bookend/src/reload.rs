@@ -19,14 +19,14 @@ const POLL: Duration = Duration::from_millis(50);
 
 /// A step of `reload`. All machines finish one before the next begins.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
-pub(crate) enum Step {
+pub(crate) enum ReloadStep {
     /// Restart catalogs, order and cart replicas.
     Tiers,
     /// Restart frontends.
     Frontends,
 }
 
-impl Step {
+impl ReloadStep {
     fn as_str(self) -> &'static str {
         match self {
             Self::Tiers => "tiers",
@@ -45,7 +45,7 @@ pub(crate) async fn reload(shop: &mut Shop, named: &[ReplicaName]) -> Result<(),
     let all = shop.other_machines(&roster);
     let count = all.len();
     let others = shop.install(&roster, all, false).await?;
-    let everywhere = async |shop: &mut Shop, step: Step| {
+    let everywhere = async |shop: &mut Shop, step: ReloadStep| {
         run_step(shop, step, named).await?;
         for machine in &others {
             let replicas = named.iter().map(ReplicaName::as_str);
@@ -54,7 +54,7 @@ pub(crate) async fn reload(shop: &mut Shop, named: &[ReplicaName]) -> Result<(),
         }
         Ok::<(), Fatal>(())
     };
-    everywhere(shop, Step::Tiers).await?;
+    everywhere(shop, ReloadStep::Tiers).await?;
     let how = Start { supervise: Supervision::On, opening_stock: None };
     start_here(shop, &roster, &how, false).await?;
     for machine in &others {
@@ -66,7 +66,7 @@ pub(crate) async fn reload(shop: &mut Shop, named: &[ReplicaName]) -> Result<(),
     if shop.until_open(&roster, &started).await.is_none() {
         return Err(Fatal::Failed("not all replicas are ready: the reasons are above".into()));
     }
-    everywhere(shop, Step::Frontends).await?;
+    everywhere(shop, ReloadStep::Frontends).await?;
     if others.len() < count {
         return Err(Fatal::Failed("other machines go on with the old env.cfg: the reasons are above".into()));
     }
@@ -77,7 +77,7 @@ pub(crate) async fn reload(shop: &mut Shop, named: &[ReplicaName]) -> Result<(),
 }
 
 /// Restarts the replicas of one step on this machine, one after the other.
-pub(crate) async fn run_step(shop: &mut Shop, step: Step, named: &[ReplicaName]) -> Result<(), Fatal> {
+pub(crate) async fn run_step(shop: &mut Shop, step: ReloadStep, named: &[ReplicaName]) -> Result<(), Fatal> {
     let roster = shop.roster()?;
     shop.create_directories()?;
     let _lock = shop.lock()?;
@@ -86,11 +86,11 @@ pub(crate) async fn run_step(shop: &mut Shop, step: Step, named: &[ReplicaName])
     let before = shop.processes(&here, Supervision::On);
     shop.check_addresses(&here, &before)?;
     let frontends = roster.of(Tier::Frontend).count();
-    let concerned = |member: &Member| (member.tier == Tier::Frontend) == (step == Step::Frontends);
+    let concerned = |member: &Member| (member.tier == Tier::Frontend) == (step == ReloadStep::Frontends);
     for (member, before) in here.iter().zip(&before).filter(|(member, _)| concerned(member)) {
         let name = &member.name;
         let is_old = *before != Before::Stopped && shop.has_another_env_cfg(&roster, member).await;
-        if named.contains(name) || (is_old && (step == Step::Tiers || frontends > 1)) {
+        if named.contains(name) || (is_old && (step == ReloadStep::Tiers || frontends > 1)) {
             shop.restart(member).await?;
         } else if is_old {
             let advice = "is the only frontend and goes on with the replicas it knows";

@@ -41,6 +41,6 @@ async fn open_and_execute(shop: &mut Shop, how: &Start, command: &[OsString]) ->
     let mut command = std::process::Command::new(program);
     shop.configure(command.args(arguments)).env("SHOP_ORIGIN", frontend.url());
     let status = tokio::process::Command::from(command).kill_on_drop(true).status().await;
-    let status = status.map_err(|why| Fatal::Usage(format!("{} can't be run: {why}", program.display())))?;
+    let status = status.map_err(|error| Fatal::Usage(format!("{} can't be run: {error}", program.display())))?;
     Ok(ExitCode::from(status.code().and_then(|code| u8::try_from(code).ok()).unwrap_or(1)))
 }

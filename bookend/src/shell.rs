@@ -18,8 +18,8 @@ mod tests {
     fn a_text_reaches_the_command_whole() {
         for text in ["/srv/shop", "/srv/my shop", "/srv/it's $HOME`x`", "/srv/löwe", "", "€"] {
             let script = format!("printf %s {}", quoted(text));
-            let said = std::process::Command::new("sh").args(["-c", &script]).output().expect("sh can be run");
-            assert_eq!(String::from_utf8_lossy(&said.stdout), text);
+            let output = std::process::Command::new("sh").args(["-c", &script]).output().expect("sh can be run");
+            assert_eq!(String::from_utf8_lossy(&output.stdout), text);
         }
     }
 }

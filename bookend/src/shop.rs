@@ -32,8 +32,9 @@ pub(crate) struct Shop {
 impl Shop {
     /// The shop that the options or the environment name; its files need not exist.
     pub(crate) fn new(arguments: &ShopArgs, address: Option<IpAddr>, only_here: bool) -> Result<Self, Fatal> {
-        let absolute =
-            |path: &Path| std::path::absolute(path).map_err(|why| Fatal::Usage(format!("{}: {why}", path.display())));
+        let absolute = |path: &Path| {
+            std::path::absolute(path).map_err(|error| Fatal::Usage(format!("{}: {error}", path.display())))
+        };
         let data = absolute(&arguments.data)?;
         // The path tells the processes of two shops apart, so it must not depend on links.
         let paths = Paths::new(fs::canonicalize(&data).unwrap_or(data));
@@ -52,9 +53,9 @@ impl Shop {
     /// Creates the directories of the data, of the logs and of the process ids, readable only by their owner.
     pub(crate) fn create_directories(&mut self) -> Result<(), Fatal> {
         let create = |directory: PathBuf| {
-            fs::create_dir_all(&directory).map_err(|why| {
+            fs::create_dir_all(&directory).map_err(|error| {
                 let directory = directory.display();
-                Fatal::Failed(format!("{directory} can't be written ({why}): choose another directory with DATA_DIR"))
+                Fatal::Failed(format!("{directory} can't be written ({error}): choose another directory with DATA_DIR"))
             })
         };
         create(self.paths.logs())?;
@@ -106,6 +107,6 @@ impl Shop {
 
 /// Converts an error to [`Fatal::Failed`].
 #[expect(clippy::needless_pass_by_value, reason = "for `map_err(failed)`")]
-pub(crate) fn failed(why: impl ToString) -> Fatal {
-    Fatal::Failed(why.to_string())
+pub(crate) fn failed(reason: impl ToString) -> Fatal {
+    Fatal::Failed(reason.to_string())
 }

@@ -193,7 +193,7 @@ impl Machine {
 
     /// Copies a file to the shop's directory there.
     pub(crate) async fn copy(&self, file: &Path, name: &str) -> Result<(), Fatal> {
-        let bytes = std::fs::read(file).map_err(|why| Fatal::Usage(format!("{}: {why}", file.display())))?;
+        let bytes = std::fs::read(file).map_err(|error| Fatal::Usage(format!("{}: {error}", file.display())))?;
         self.run(&format!("cd {} && cat >{}", quoted(&self.directory), quoted(name)), &bytes).await.map(drop)
     }
 
@@ -201,12 +201,12 @@ impl Machine {
     pub(crate) async fn fetch_log(&self, name: &str, log: &Path) -> Result<(), Fatal> {
         loop {
             let copy = File::options().create(true).append(true).open(log).map_err(failed)?;
-            let known = copy.metadata().map_err(failed)?.len();
+            let copied_bytes = copy.metadata().map_err(failed)?.len();
             let script = format!(
                 "cd {}/data/logs 2>/dev/null && [ -f {name}.log ] || exit 0; \
-                 [ \"$(wc -c <{name}.log)\" -ge {known} ] || exit {ROTATED}; tail -c +{} {name}.log",
+                 [ \"$(wc -c <{name}.log)\" -ge {copied_bytes} ] || exit {ROTATED}; tail -c +{} {name}.log",
                 quoted(&self.directory),
-                known + 1
+                copied_bytes + 1
             );
             let mut command = self.command(&script);
             let status = command.stdout(copy).status().await.map_err(no_ssh)?;
@@ -219,8 +219,8 @@ impl Machine {
 }
 
 #[expect(clippy::needless_pass_by_value, reason = "for `map_err(no_ssh)`")]
-fn no_ssh(why: std::io::Error) -> Fatal {
-    Fatal::Failed(format!("the program ssh can't be run ({why}): install it, or use `--here` on each machine"))
+fn no_ssh(error: std::io::Error) -> Fatal {
+    Fatal::Failed(format!("the program ssh can't be run ({error}): install it, or use `--here` on each machine"))
 }
 
 /// Calls `show` with each line.

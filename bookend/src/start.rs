@@ -163,7 +163,7 @@ impl Shop {
         for (member, before) in members.iter().zip(before) {
             let Member { name, port, .. } = member;
             if *before == Before::Stopped {
-                if TcpListener::bind(member.listen_address()).is_err_and(|why| why.kind() == ErrorKind::AddrInUse) {
+                if TcpListener::bind(member.listen_address()).is_err_and(|error| error.kind() == ErrorKind::AddrInUse) {
                     problems.push(format!(
                         "Port {port}, which {name} needs, is used by another program: stop that, or change {name}_port in {}.",
                         self.env_cfg.display()

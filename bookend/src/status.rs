@@ -30,9 +30,9 @@ impl Shop {
         let is_supervised = self.run_dir.supervisor(name).is_some();
         let line = |pid: &str, uptime: &str, state: &str| format!("{name:<10} {pid:<8} {url:<28} {uptime:<12} {state}");
         if !self.is_on_this_machine(member) {
-            let why = self.not_ready(member).await;
-            let state = why.as_ref().map_or_else(|| "ready".into(), |why| format!("not ready: {why}"));
-            return (line("-", "-", &format!("{state} (another machine)")), why.is_none());
+            let reason = self.not_ready(member).await;
+            let state = reason.as_ref().map_or_else(|| "ready".into(), |error| format!("not ready: {error}"));
+            return (line("-", "-", &format!("{state} (another machine)")), reason.is_none());
         }
         let Some(pid) = self.run_dir.replica(name) else {
             // A container runs its replica without the launcher.
@@ -44,11 +44,11 @@ impl Shop {
         };
         let uptime = self.state(member).await.map(|state| Duration::from_secs(state.uptime_ms / 1000));
         let uptime = uptime.map_or_else(|_| "-".into(), |uptime| humantime::format_duration(uptime).to_string());
-        let why = self.not_ready(member).await;
-        let mut state = why.as_ref().map_or_else(|| "ready".into(), |why| format!("not ready: {why}"));
+        let reason = self.not_ready(member).await;
+        let mut state = reason.as_ref().map_or_else(|| "ready".into(), |error| format!("not ready: {error}"));
         if !is_supervised {
             state += " (unsupervised)";
         }
-        (line(&pid.to_string(), &uptime, &state), why.is_none())
+        (line(&pid.to_string(), &uptime, &state), reason.is_none())
     }
 }

@@ -17,7 +17,7 @@ fn bookend(folder: &Path) -> Command {
 }
 
 /// Runs a command, asserts that it succeeds, and returns its output.
-fn said(command: &mut Command) -> String {
+fn output_of(command: &mut Command) -> String {
     let Output { status, stdout, stderr } = command.output().expect("the program can be run");
     let text = format!("{}{}", String::from_utf8_lossy(&stdout), String::from_utf8_lossy(&stderr));
     assert!(status.success(), "{status}: {text}");
@@ -36,14 +36,14 @@ impl Drop for Folder {
 #[tokio::test]
 async fn a_new_shop_opens_in_an_empty_folder_and_sells() {
     let folder = Folder(tempfile::tempdir().expect("a folder"));
-    let up = said(bookend(folder.0.path()).arg("up"));
+    let up = output_of(bookend(folder.0.path()).arg("up"));
     let url = up.lines().find_map(|line| line.strip_prefix("The shop:")).expect(&up).trim();
     assert!(up.contains("This is a new shop") && up.contains("On a phone:") && up.contains("/desk"), "{up}");
     let bought =
         web_client::plain().build().expect("a client").get(format!("{url}buy?id=1")).send().await.expect("an answer");
     assert_eq!(bought.status(), 200);
-    assert_eq!(said(bookend(folder.0.path()).arg("status")).matches(" ready").count(), 8);
-    said(bookend(folder.0.path()).args(["down"]));
+    assert_eq!(output_of(bookend(folder.0.path()).arg("status")).matches(" ready").count(), 8);
+    output_of(bookend(folder.0.path()).args(["down"]));
 
     // If data exists but env.cfg is missing, `up` must not guess the configuration.
     fs::remove_file(folder.0.path().join("env.cfg")).expect("it was written");
@@ -61,11 +61,13 @@ fn the_programs_of_the_tiers_go_on_under_their_old_names() {
     {
         let link = folder.path().join(name);
         std::os::unix::fs::symlink(env!("CARGO_BIN_EXE_bookend"), &link).expect("a link");
-        let old = said(Command::new(link).args(arguments).current_dir(folder.path()));
+        let old = output_of(Command::new(link).args(arguments).current_dir(folder.path()));
         assert!(old.contains("catalogA catalog 127.0.0.1 8011") || old.contains(&format!("Usage: {name} ")), "{old}");
-        said(bookend(folder.path()).arg(name).args(arguments));
+        output_of(bookend(folder.path()).arg(name).args(arguments));
     }
-    assert!(said(bookend(folder.path()).args(["serve", "catalog", "--help"])).contains("Usage: bookend catalog serve"));
+    assert!(
+        output_of(bookend(folder.path()).args(["serve", "catalog", "--help"])).contains("Usage: bookend catalog serve")
+    );
 }
 
 #[test]

@@ -131,12 +131,12 @@ fn name(text: &str) -> Option<String> {
 /// The values that were read so far.
 #[derive(Default)]
 pub(crate) struct Draft {
-    source: Option<Given<Source>>,
-    ensemble: Option<Given<Ensemble>>,
+    source: Option<MembershipEntry<Source>>,
+    ensemble: Option<MembershipEntry<Ensemble>>,
 }
 
 /// A key in the file. It has no value if that was invalid and is already reported.
-struct Given<T> {
+struct MembershipEntry<T> {
     line: usize,
     value: Option<T>,
 }
@@ -162,10 +162,10 @@ impl Draft {
     /// Returns the mistake in the combination of the two keys, with its line. `meant` has the correct keys for misspelt ones.
     pub(crate) fn check(&self, meant: &BTreeSet<String>) -> Option<(Option<usize>, Mistake)> {
         match (&self.source, &self.ensemble) {
-            (Some(Given { line, value: Some(Source::ZooKeeper) }), None) if !meant.contains(ZOOKEEPER) => {
+            (Some(MembershipEntry { line, value: Some(Source::ZooKeeper) }), None) if !meant.contains(ZOOKEEPER) => {
                 Some((Some(*line), Mistake::NoZooKeeper))
             }
-            (Some(Given { value: Some(Source::Static), .. }), Some(servers)) => {
+            (Some(MembershipEntry { value: Some(Source::Static), .. }), Some(servers)) => {
                 Some((Some(servers.line), Mistake::IdleZooKeeper))
             }
             (None, Some(servers)) if !meant.contains(MEMBERSHIP) => Some((Some(servers.line), Mistake::IdleZooKeeper)),
@@ -182,7 +182,7 @@ impl Draft {
 
 /// Stores the value of `key` if it is valid, and returns its mistakes.
 fn store<T>(
-    field: &mut Option<Given<T>>,
+    field: &mut Option<MembershipEntry<T>>,
     line: usize,
     key: &str,
     value: &str,
@@ -196,7 +196,7 @@ fn store<T>(
         Ok(value) => (Some(value), Vec::new()),
         Err(mistakes) => (None, mistakes),
     };
-    *field = Some(Given { line, value });
+    *field = Some(MembershipEntry { line, value });
     mistakes
 }
 

@@ -24,10 +24,10 @@ pub(crate) fn known_key(key: &str) -> Option<String> {
     ReplicaName::all()
         .flat_map(|name| [format!("{name}_ip"), format!("{name}_port")])
         .chain(settings().map(str::to_owned))
-        .map(|known| (edit_distance(&folded, &known.to_lowercase()), edit_distance(key, &known), known))
+        .map(|candidate| (edit_distance(&folded, &candidate.to_lowercase()), edit_distance(key, &candidate), candidate))
         .min_by_key(|(folded, exact, _)| (*folded, *exact))
         .filter(|(folded, _, _)| *folded <= MAX_CHANGES)
-        .map(|(_, _, known)| known)
+        .map(|(_, _, candidate)| candidate)
 }
 
 /// Returns the Levenshtein distance: the insertions, deletions and substitutions that change `from` to `to`.

@@ -52,13 +52,13 @@ struct Draft {
 /// The address of a replica, as far as it is known.
 #[derive(Default)]
 struct Address {
-    ip: Option<Given<IpAddr>>,
-    port: Option<Given<u16>>,
+    ip: Option<ConfigEntry<IpAddr>>,
+    port: Option<ConfigEntry<u16>>,
 }
 
 /// A key in the file. It has no value if that was invalid and is already reported.
 #[derive(Clone, Copy)]
-struct Given<T> {
+struct ConfigEntry<T> {
     line: usize,
     value: Option<T>,
 }
@@ -74,11 +74,11 @@ impl Draft {
         if let Some(taken) = self.settings.take(number, key, value) {
             return taken;
         }
-        let known = key
+        let replica_field = key
             .rsplit_once('_')
             .and_then(|(replica, field)| Some((replica.parse::<ReplicaName>().ok()?, field)))
             .filter(|(_, field)| matches!(*field, "ip" | "port"));
-        let Some((replica, field)) = known else { return Err(self.unknown_key(key)) };
+        let Some((replica, field)) = replica_field else { return Err(self.unknown_key(key)) };
         let address = self.replicas.entry(replica).or_default();
         if field == "ip" {
             store(&mut address.ip, number, key, ip(key, value))
@@ -147,7 +147,7 @@ impl Draft {
     /// Checks that replicas on different machines can reach each other.
     fn check_machines(&mut self) {
         let addresses = self.replicas.iter().filter_map(|(name, address)| {
-            let Given { line, value } = address.ip?;
+            let ConfigEntry { line, value } = address.ip?;
             Some((name, line, value?))
         });
         let (local, others): (Vec<_>, Vec<_>) =
@@ -189,7 +189,12 @@ impl Address {
 }
 
 /// Stores the value of `key` if it is valid.
-fn store<T>(field: &mut Option<Given<T>>, line: usize, key: &str, value: Result<T, Mistake>) -> Result<(), Mistake> {
+fn store<T>(
+    field: &mut Option<ConfigEntry<T>>,
+    line: usize,
+    key: &str,
+    value: Result<T, Mistake>,
+) -> Result<(), Mistake> {
     if let Some(first) = field {
         return Err(Mistake::Twice { key: key.to_owned(), first: first.line });
     }
@@ -197,7 +202,7 @@ fn store<T>(field: &mut Option<Given<T>>, line: usize, key: &str, value: Result<
         Ok(value) => (Some(value), Ok(())),
         Err(mistake) => (None, Err(mistake)),
     };
-    *field = Some(Given { line, value });
+    *field = Some(ConfigEntry { line, value });
     outcome
 }
 

@@ -89,7 +89,7 @@ pub(crate) struct Draft(BTreeMap<&'static str, (usize, String)>);
 impl Draft {
     /// Takes the value of a key. Returns `None` for a key that is not in [`KEYS`].
     pub(crate) fn take(&mut self, line: usize, key: &str, value: &str) -> Option<Result<(), Mistake>> {
-        let key = KEYS.into_iter().find(|known| *known == key)?;
+        let key = KEYS.into_iter().find(|candidate| *candidate == key)?;
         if let Some((first, _)) = self.0.get(key) {
             return Some(Err(Mistake::Twice { key: key.to_owned(), first: *first }));
         }

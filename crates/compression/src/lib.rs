@@ -49,9 +49,9 @@ impl Coding {
         let mut small = Vec::new();
         match self {
             Self::Brotli => {
-                let wanted =
+                let parameters =
                     BrotliEncoderParams { quality, size_hint: content.len(), ..BrotliEncoderParams::default() };
-                brotli::BrotliCompress(&mut &*content, &mut small, &wanted).ok()?;
+                brotli::BrotliCompress(&mut &*content, &mut small, &parameters).ok()?;
             }
             Self::Gzip => {
                 let mut encoder = GzEncoder::new(&mut small, level);

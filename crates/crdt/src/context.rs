@@ -39,7 +39,7 @@ pub struct Context(VersionVector);
 
 impl Context {
     /// The context of a reader that has seen these edits.
-    pub const fn of(seen: VersionVector) -> Self {
+    pub const fn from_seen(seen: VersionVector) -> Self {
         Self(seen)
     }
 

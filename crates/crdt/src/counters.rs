@@ -90,7 +90,7 @@ impl CounterMap {
 
     /// The version that a reader of this state has seen, to be sent with a later `put`.
     pub fn context(&self) -> Context {
-        Context::of(self.vv.clone())
+        Context::from_seen(self.vv.clone())
     }
 
     /// The visible count of an item; never negative.

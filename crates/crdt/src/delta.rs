@@ -8,12 +8,12 @@ use std::collections::BTreeMap;
 
 /// The error for a delta that begins after the edits known here. Edits in between are missing, so request the whole object.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("the delta begins at edit {} of {}, of whom {known} are known here: ask for the whole object", .since.n, .since.actor)]
+#[error("the delta begins at edit {} of {}, of whom {last_seen} are known here: ask for the whole object", .since.n, .since.actor)]
 pub struct Gap {
     /// An actor with missing edits, and the last edit that the delta requires.
     pub since: Dot,
     /// The last edit of that actor that is known here.
-    pub known: u64,
+    pub last_seen: u64,
 }
 
 /// The difference between a state and a version vector: the newer entries, and the dots of older entries that still exist.
@@ -65,17 +65,17 @@ impl Delta {
 }
 
 impl CounterMap {
-    /// Returns the difference between this state and `known`; `None` if this state has nothing newer.
+    /// Returns the difference between this state and `base`; `None` if this state has nothing newer.
     ///
-    /// For every receiver that has seen at least `known`, merging the delta has the same effect as merging the whole state.
-    pub fn delta_since(&self, known: &VersionVector) -> Option<Delta> {
-        if known.dominates(&self.vv) {
+    /// For every receiver that has seen at least `base`, merging the delta has the same effect as merging the whole state.
+    pub fn delta_since(&self, base: &VersionVector) -> Option<Delta> {
+        if base.dominates(&self.vv) {
             return None;
         }
         let mut since = VersionVector::new();
         for dot in self.vv.iter() {
             // Edits that this state has not seen either are omitted, so that the delta requires less of the receiver.
-            since.observe(Dot { n: dot.n.min(known.get(dot.actor)), ..dot });
+            since.observe(Dot { n: dot.n.min(base.get(dot.actor)), ..dot });
         }
         let mut delta = Delta { since, vv: self.vv.clone(), live: BTreeMap::new(), items: BTreeMap::new() };
         for (id, item) in &self.items {
@@ -97,7 +97,7 @@ impl CounterMap {
     /// look removed, and would be deleted everywhere.
     pub fn merge_delta(&mut self, delta: &Delta) -> Result<bool, Gap> {
         if let Some(since) = delta.since.iter().find(|dot| !self.vv.contains(*dot)) {
-            return Err(Gap { since, known: self.vv.get(since.actor) });
+            return Err(Gap { since, last_seen: self.vv.get(since.actor) });
         }
         Ok(self.join(&delta.vv, |id, dot| delta.holds(id, dot), &delta.items))
     }
@@ -112,10 +112,10 @@ mod tests {
         let (first, second) = (Actor::from_bits(1), Actor::from_bits(2));
         let mut map = CounterMap::new();
         map.add(first, "a", 500).expect("an edit");
-        let known = map.version().clone();
+        let base = map.version().clone();
         map.add(second, "a", -7).expect("an edit");
         map.set(second, "a", "f", "v", 99).expect("an edit");
-        let delta = map.delta_since(&known).expect("news");
+        let delta = map.delta_since(&base).expect("news");
         assert_eq!(delta.advanced().collect::<Vec<_>>(), [second]);
         assert_eq!(delta.latest_stamp(), 99);
         let all = map.delta_since(&VersionVector::new()).expect("news");

@@ -157,8 +157,8 @@ impl TryFrom<DeltaJson> for Delta {
         if json.seen.iter().any(|(_, since, upto)| since > upto) {
             return Err(wrong("seen", "a delta begins before it ends"));
         }
-        let known = json.seen.iter().filter(|(_, since, _)| *since > 0).map(|(actor, since, _)| (*actor, *since));
-        let since = version(known, "seen")?;
+        let base = json.seen.iter().filter(|(_, since, _)| *since > 0).map(|(actor, since, _)| (*actor, *since));
+        let since = version(base, "seen")?;
         let vv = version(json.seen.iter().map(|(actor, _, upto)| (*actor, *upto)), "seen")?;
         let items = read_items(json.items, &actors, &since, &vv)?;
         let live = read_live(json.live, &actors, &since, &items)?;

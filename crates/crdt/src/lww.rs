@@ -60,7 +60,7 @@ impl ElementSet {
         for word in self.elements.values() {
             seen.observe(word.dot());
         }
-        Context::of(seen)
+        Context::from_seen(seen)
     }
 
     /// Adds an element at `stamp`, or at one more than the latest stamp in the set if that is later.

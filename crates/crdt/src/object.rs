@@ -65,12 +65,12 @@ impl Object {
         }
     }
 
-    /// Replaces everything that `context` had seen with `wanted`; see [`CounterMap::put`] and [`ElementSet::put`].
+    /// Replaces everything that `context` had seen with `target`; see [`CounterMap::put`] and [`ElementSet::put`].
     ///
     /// # Errors
-    /// [`PutError`] if `wanted` has another type, or is out of range.
-    pub fn put(&mut self, actor: Actor, context: &Context, wanted: &Content, stamp: u64) -> Result<(), PutError> {
-        match (self, wanted) {
+    /// [`PutError`] if `target` has another type, or is out of range.
+    pub fn put(&mut self, actor: Actor, context: &Context, target: &Content, stamp: u64) -> Result<(), PutError> {
+        match (self, target) {
             (Self::Counters(map), Content::Counters { items }) => {
                 map.put(actor, context, items, stamp)?;
             }

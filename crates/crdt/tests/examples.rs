@@ -156,7 +156,7 @@ fn the_fields_of_a_removed_item_do_not_come_back_with_it() {
 }
 
 #[test]
-fn a_field_protects_the_units_of_its_actor_from_a_concurrent_removal_and_no_others() {
+fn field_protects_only_its_actors_units_from_removal() {
     let shared = map(A, &[("book", 1)]);
     for (actor, left) in [(A, 1), (B, 0)] {
         let (mut removed, mut noted) = (shared.clone(), shared.clone());
@@ -192,7 +192,7 @@ fn a_delta_after_a_gap_deletes_nothing() {
     assert_eq!(receiver, CounterMap::new());
     let mut receiver = map(A, &[("book", 1)]);
     let gap = receiver.merge_delta(&sender.delta_since(second.seen()).expect("more")).expect_err("the pen is missing");
-    assert_eq!((gap.since.n, gap.known), (2, 1));
+    assert_eq!((gap.since.n, gap.last_seen), (2, 1));
     assert_eq!(receiver.lines(), lines(&[("book", 1)]));
     receiver.merge_delta(&sender.delta_since(first.seen()).expect("more")).expect("nothing is missing");
     assert_eq!(receiver, sender);
@@ -235,7 +235,7 @@ fn an_actor_without_numbers_and_a_field_without_a_later_stamp_are_refused() {
 }
 
 #[test]
-fn ten_thousand_edits_of_a_ten_item_cart_by_three_actors_stay_under_two_kilobytes() {
+fn cart_stays_under_two_kilobytes_after_many_edits() {
     let mut copies = [CounterMap::new(), CounterMap::new(), CounterMap::new()];
     let mut largest = (0, 0);
     for edit in 0_u64..10_000 {

@@ -31,9 +31,9 @@ fn all_replicas_show_what_the_model_shows_after_every_step_and_converge() {
                     if broken.load(Ordering::Relaxed) {
                         return;
                     }
-                    if let Err(why) = round(seed, &PRODUCT) {
+                    if let Err(error) = round(seed, &PRODUCT) {
                         broken.store(true, Ordering::Relaxed);
-                        println!("CRDT_SEED={seed} CRDT_ROUNDS=1: {why}");
+                        println!("CRDT_SEED={seed} CRDT_ROUNDS=1: {error}");
                     }
                 }
             });
@@ -45,8 +45,8 @@ fn all_replicas_show_what_the_model_shows_after_every_step_and_converge() {
 #[test]
 fn every_mutant_is_detected() {
     for (name, rules) in &MUTANTS {
-        let noticed = (0..MUTANT_ROUNDS).find_map(|seed| round(seed, rules).err().map(|why| (seed, why)));
-        let (seed, why) = noticed.unwrap_or_else(|| panic!("{name}: not noticed in {MUTANT_ROUNDS} rounds"));
-        println!("{name}: noticed in round {seed}: {why}");
+        let noticed = (0..MUTANT_ROUNDS).find_map(|seed| round(seed, rules).err().map(|failure| (seed, failure)));
+        let (seed, failure) = noticed.unwrap_or_else(|| panic!("{name}: not noticed in {MUTANT_ROUNDS} rounds"));
+        println!("{name}: noticed in round {seed}: {failure}");
     }
 }

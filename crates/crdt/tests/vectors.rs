@@ -28,7 +28,7 @@ enum Do {
 }
 
 #[derive(Serialize, Deserialize)]
-struct Step {
+struct VectorStep {
     #[serde(rename = "do")]
     operation: Do,
     #[serde(default)]
@@ -39,7 +39,7 @@ struct Step {
 #[serde(deny_unknown_fields)]
 struct Scene {
     title: String,
-    steps: Vec<Step>,
+    steps: Vec<VectorStep>,
 }
 
 #[derive(Serialize, Deserialize)]
@@ -53,7 +53,8 @@ struct Script {
 #[derive(Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Case {
-    why: String,
+    #[serde(rename = "why")]
+    reason: String,
     of: String,
     given: Value,
     #[serde(default)]
@@ -170,12 +171,12 @@ impl SceneState<'_> {
                 json!({"context": context})
             }
             Do::Delta { at, since, name } => {
-                let known = match self.contexts.get(since) {
+                let base = match self.contexts.get(since) {
                     Some(context) => context.seen().clone(),
                     None => self.map(since).version().clone(),
                 };
-                let delta = self.map(at).delta_since(&known);
-                let then = json!({"since": known, "delta": delta});
+                let delta = self.map(at).delta_since(&base);
+                let then = json!({"since": base, "delta": delta});
                 self.deltas.insert(name.clone(), delta);
                 then
             }
@@ -189,7 +190,9 @@ impl SceneState<'_> {
                 let merged = delta.map_or(Ok(false), |delta| self.map(at).merge_delta(&delta));
                 let then = match merged {
                     Ok(changed) => json!({"changed": changed}),
-                    Err(gap) => json!({"gap": {"actor": gap.since.actor, "since": gap.since.n, "known": gap.known}}),
+                    Err(gap) => {
+                        json!({"gap": {"actor": gap.since.actor, "since": gap.since.n, "known": gap.last_seen}})
+                    }
                 };
                 self.state(at, then)
             }
@@ -250,7 +253,8 @@ fn line(value: &impl Serialize) -> String {
 fn text_of_script(script: &Script) -> String {
     let mut scenes = Vec::new();
     for scene in &script.scenes {
-        let step = |step: &Step| format!("  {{\"do\": {},\n   \"then\": {}}}", line(&step.operation), line(&step.then));
+        let step =
+            |step: &VectorStep| format!("  {{\"do\": {},\n   \"then\": {}}}", line(&step.operation), line(&step.then));
         let steps: Vec<_> = scene.steps.iter().map(step).collect();
         scenes.push(format!(" {{\"title\": {}, \"steps\": [\n{}\n ]}}", line(&scene.title), steps.join(",\n")));
     }
@@ -260,8 +264,8 @@ fn text_of_script(script: &Script) -> String {
 
 fn text_of_cases(cases: &Cases) -> String {
     let case = |case: &Case| {
-        let (why, of, given) = (line(&case.why), line(&case.of), line(&case.given));
-        format!(" {{\"why\": {why}, \"of\": {of},\n  \"given\": {given},\n  \"then\": {}}}", line(&case.then))
+        let (reason, of, given) = (line(&case.reason), line(&case.of), line(&case.given));
+        format!(" {{\"why\": {reason}, \"of\": {of},\n  \"given\": {given},\n  \"then\": {}}}", line(&case.then))
     };
     format!("{{\"cases\": [\n{}\n]}}\n", cases.cases.iter().map(case).collect::<Vec<_>>().join(",\n"))
 }

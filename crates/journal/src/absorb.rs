@@ -47,12 +47,12 @@ pub fn absorb(run: &Run, mine: Head, held: Option<Hash>) -> Absorbed {
             _ => Absorbed::New(Vec::new()),
         };
     }
-    let known = usize::try_from(mine.seq - run.after.seq).unwrap_or(usize::MAX);
-    let same_place = if known == 0 { run.after } else { chain[known - 1] };
+    let overlap = usize::try_from(mine.seq - run.after.seq).unwrap_or(usize::MAX);
+    let same_place = if overlap == 0 { run.after } else { chain[overlap - 1] };
     if same_place.hash != mine.hash {
         return Absorbed::Fork { seq: mine.seq };
     }
-    let entries = chain.into_iter().zip(&run.bodies).skip(known);
+    let entries = chain.into_iter().zip(&run.bodies).skip(overlap);
     Absorbed::New(entries.map(|(head, body)| Entry { actor: run.actor, head, body: body.clone() }).collect())
 }
 

@@ -6,21 +6,21 @@ use std::{fmt, str::FromStr};
 
 /// The error for a text that is not hexadecimal of the right length.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("expected {wanted} hexadecimal digits")]
+#[error("expected {expected} hexadecimal digits")]
 pub struct InvalidHex {
     /// The expected number of digits.
-    pub wanted: usize,
+    pub expected: usize,
 }
 
 fn parse<const N: usize>(text: &str) -> Result<[u8; N], InvalidHex> {
     let digits = text.as_bytes();
     let mut bytes = [0; N];
     if digits.len() != 2 * N {
-        return Err(InvalidHex { wanted: 2 * N });
+        return Err(InvalidHex { expected: 2 * N });
     }
     for (byte, pair) in bytes.iter_mut().zip(digits.chunks_exact(2)) {
         let (Some(high), Some(low)) = (value(pair[0]), value(pair[1])) else {
-            return Err(InvalidHex { wanted: 2 * N });
+            return Err(InvalidHex { expected: 2 * N });
         };
         *byte = high << 4 | low;
     }
@@ -145,7 +145,7 @@ mod tests {
     fn anything_but_the_right_number_of_hexadecimal_digits_is_refused() {
         let too_long = "0".repeat(33);
         for text in ["", "12", "é".repeat(16).as_str(), "zz23456789abcdef0011223344556677", too_long.as_str()] {
-            assert_eq!(text.parse::<ActorId>(), Err(InvalidHex { wanted: 32 }), "{text:?}");
+            assert_eq!(text.parse::<ActorId>(), Err(InvalidHex { expected: 32 }), "{text:?}");
         }
     }
 }

@@ -126,10 +126,10 @@ mod tests {
 
     #[test]
     fn one_member_that_is_silent_or_knows_more_is_enough_to_be_new() {
-        let known = |seq| Some(Claim { seq, agrees: true });
-        assert_eq!(judge(head(5), &[known(5), known(0)]), Verdict::Same);
-        assert_eq!(judge(head(5), &[known(5), None]), Verdict::New);
-        assert_eq!(judge(head(5), &[known(6), known(5)]), Verdict::New);
+        let claim = |seq| Some(Claim { seq, agrees: true });
+        assert_eq!(judge(head(5), &[claim(5), claim(0)]), Verdict::Same);
+        assert_eq!(judge(head(5), &[claim(5), None]), Verdict::New);
+        assert_eq!(judge(head(5), &[claim(6), claim(5)]), Verdict::New);
         assert_eq!(judge(head(5), &[Some(Claim { seq: 4, agrees: false })]), Verdict::New);
     }
 }

@@ -13,14 +13,14 @@ pub enum RunError {
     #[error("its entries do not match its hash")]
     Damaged,
     /// An entry was written by a newer version, or by another tier.
-    #[error("entry {seq} of {actor} can't be read: {why}")]
+    #[error("entry {seq} of {actor} can't be read: {reason}")]
     Unreadable {
         /// The writer.
         actor: ActorId,
         /// Its number.
         seq: u64,
         /// The parse error.
-        why: String,
+        reason: String,
     },
 }
 
@@ -57,9 +57,9 @@ impl<O: Operation> Draft<O> {
     /// Returns `None` while this replica's actor may write. Otherwise the reason, and the state to store: the heads of `before`,
     /// and all actors that are frozen or retired now. The rest of the batch is discarded.
     pub fn state_if_actor_ended(&self, before: &Held) -> Option<(String, Held)> {
-        let why = self.held.end_reason(self.me)?;
+        let reason = self.held.end_reason(self.me)?;
         let Held { frozen, retired, .. } = self.held.clone();
-        Some((why, Held { heads: before.heads.clone(), frozen, retired }))
+        Some((reason, Held { heads: before.heads.clone(), frozen, retired }))
     }
 
     /// The stored entry whose hash [`Self::accept_run`] needs for `run`; `None` if it needs none.
@@ -75,8 +75,8 @@ impl<O: Operation> Draft<O> {
         if self.held.frozen.contains_key(&run.actor) {
             return Ok(());
         }
-        let known = self.entries.iter().find(|entry| entry.actor == run.actor && entry.head.seq == run.head.seq);
-        match absorb(run, self.held.head(run.actor), held.or(known.map(|entry| entry.head.hash))) {
+        let existing = self.entries.iter().find(|entry| entry.actor == run.actor && entry.head.seq == run.head.seq);
+        match absorb(run, self.held.head(run.actor), held.or(existing.map(|entry| entry.head.hash))) {
             // Another process writes as this actor, from a copy of its data.
             Absorbed::New(entries) if run.actor == self.me && !entries.is_empty() => {
                 let seq = run.head.seq;
@@ -94,8 +94,8 @@ impl<O: Operation> Draft<O> {
     }
 
     /// Rejects all further entries of `actor`. The first reason stays.
-    pub fn freeze(&mut self, actor: ActorId, why: String) {
-        self.held.freeze(actor, why);
+    pub fn freeze(&mut self, actor: ActorId, reason: String) {
+        self.held.freeze(actor, reason);
     }
 
     /// Accepts entries of a retired actor up to the end of its journal only.
@@ -117,7 +117,7 @@ impl<O: Operation> Draft<O> {
         let read = |entry: &Entry| {
             let (actor, seq) = (entry.actor, entry.head.seq);
             let op = entry.body.read();
-            let op = op.map_err(|error| RunError::Unreadable { actor, seq, why: error.to_string() })?;
+            let op = op.map_err(|error| RunError::Unreadable { actor, seq, reason: error.to_string() })?;
             Ok(Arrived { actor, seq, op })
         };
         let arrived = entries.iter().map(read).collect::<Result<Vec<Arrived<O>>, RunError>>()?;

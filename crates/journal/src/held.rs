@@ -67,19 +67,19 @@ impl Held {
     }
 
     /// Rejects all further entries of `actor`. The first reason stays.
-    pub(crate) fn freeze(&mut self, actor: ActorId, why: String) {
-        self.frozen.entry(actor).or_insert(why);
+    pub(crate) fn freeze(&mut self, actor: ActorId, reason: String) {
+        self.frozen.entry(actor).or_insert(reason);
     }
 
     /// Rejects entries of `actor` after `end`. If it has written more, it was alive, and is frozen.
     pub(crate) fn retire(&mut self, actor: ActorId, end: Head) {
         let held = self.head(actor);
-        let known = self.retired.entry(actor).or_insert(end);
-        if end.seq < known.seq {
-            *known = end;
+        let recorded_end = self.retired.entry(actor).or_insert(end);
+        if end.seq < recorded_end.seq {
+            *recorded_end = end;
         }
-        if held.seq > known.seq {
-            let end = known.seq;
+        if held.seq > recorded_end.seq {
+            let end = recorded_end.seq;
             self.freeze(actor, went_on(end, held.seq));
         }
     }

@@ -25,10 +25,10 @@ pub struct Ports {
 #[derive(Debug, thiserror::Error)]
 pub enum PortsError {
     /// Fewer ports are free.
-    #[error("{wanted} free ports are needed between {FIRST} and {END}")]
+    #[error("{requested} free ports are needed between {FIRST} and {END}")]
     TooFew {
         /// How many were wanted.
-        wanted: usize,
+        requested: usize,
     },
     /// The files for the locks can't be written.
     #[error("ports can't be reserved in the temporary directory: {0}")]
@@ -57,7 +57,7 @@ impl Ports {
                 reserved.locks.push(lock);
             }
         }
-        if reserved.ports.len() < count { Err(PortsError::TooFew { wanted: count }) } else { Ok(reserved) }
+        if reserved.ports.len() < count { Err(PortsError::TooFew { requested: count }) } else { Ok(reserved) }
     }
 
     /// Returns the port with this index.

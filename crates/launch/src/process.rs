@@ -61,8 +61,8 @@ fn arguments(pid: u32) -> Vec<String> {
 
 /// Whether a process has this variable in its environment; true where the system does not tell.
 pub(crate) fn has_variable(pid: u32, name: &str, value: &Path) -> bool {
-    let wanted = format!("{name}={}", value.display());
-    !has_proc() || zero_terminated(&format!("/proc/{pid}/environ")).contains(&wanted)
+    let assignment = format!("{name}={}", value.display());
+    !has_proc() || zero_terminated(&format!("/proc/{pid}/environ")).contains(&assignment)
 }
 
 fn has_proc() -> bool {

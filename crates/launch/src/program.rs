@@ -22,8 +22,8 @@ impl Program {
         if path.is_file() {
             return Ok(Self(path));
         }
-        let why = format!("{} does not exist: build it with ./runme.sh build", path.display());
-        Err(io::Error::new(io::ErrorKind::NotFound, why))
+        let message = format!("{} does not exist: build it with ./runme.sh build", path.display());
+        Err(io::Error::new(io::ErrorKind::NotFound, message))
     }
 
     /// Returns the program that is running, which has to be `bookend`.

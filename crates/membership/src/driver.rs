@@ -3,12 +3,12 @@
 //! Only [`crate::Membership::close`] waits for this task. A timeout counts as a failed step. So does a panic of the client
 //! library, which an invalid response can cause.
 
-use crate::listing::Told;
+use crate::listing::LoggedComplaints;
 use crate::node::{self, NodeName};
 use crate::remembered;
 use crate::session::{Reading, Session, StepError};
 use crate::settings::Settings;
-use crate::supervisor::{Event, Role, Step, Supervisor};
+use crate::supervisor::{Event, Role, SessionStep, Supervisor};
 use crate::view::View;
 use cluster::Ensemble;
 use futures::FutureExt as _;
@@ -26,7 +26,7 @@ pub(crate) struct Driver {
     supervisor: Supervisor,
     session: Option<Session>,
     views: Arc<watch::Sender<View>>,
-    told: Told,
+    logged: LoggedComplaints,
     /// Why the last step failed. It is logged when ZooKeeper stops responding, not for each retry.
     trouble: Option<String>,
     /// The last logged state: whether ZooKeeper responds.
@@ -38,7 +38,7 @@ impl Driver {
         let servers: Vec<String> = ensemble.servers.iter().map(ToString::to_string).collect();
         let role = if settings.own.is_some() { Role::Member } else { Role::Observer };
         let supervisor = Supervisor::new(role, settings.pace);
-        let directory = node::directory(&ensemble.root, settings.cluster, settings.known.tier);
+        let directory = node::directory(&ensemble.root, settings.cluster, settings.accepted.tier);
         let servers = servers.join(",");
         Self {
             settings,
@@ -47,7 +47,7 @@ impl Driver {
             supervisor,
             session: None,
             views,
-            told: Told::default(),
+            logged: LoggedComplaints::default(),
             trouble: None,
             answering: None,
         }
@@ -55,7 +55,7 @@ impl Driver {
 
     /// Runs until `stopped`, then deletes the own node and closes the session.
     pub(crate) async fn run(mut self, mut stopped: oneshot::Receiver<()>) {
-        let mut step = Step::Connect;
+        let mut step = SessionStep::Connect;
         loop {
             let event = tokio::select! {
                 biased;
@@ -69,7 +69,7 @@ impl Driver {
         self.close().await;
     }
 
-    async fn execute_catching_panics(&mut self, step: Step) -> Event {
+    async fn execute_catching_panics(&mut self, step: SessionStep) -> Event {
         let event = AssertUnwindSafe(self.take(step)).catch_unwind().await;
         event.unwrap_or_else(|_| {
             // The session may be in an invalid state.
@@ -79,17 +79,17 @@ impl Driver {
         })
     }
 
-    async fn take(&mut self, step: Step) -> Event {
+    async fn take(&mut self, step: SessionStep) -> Event {
         let pace = self.settings.pace;
         match (step, &mut self.session) {
-            (Step::Connect, _) => self.connect().await,
-            (Step::Register, Some(session)) => {
+            (SessionStep::Connect, _) => self.connect().await,
+            (SessionStep::Register, Some(session)) => {
                 let done = session.register(self.settings.own.as_ref());
                 let done = with_timeout(pace.answer, done).await;
                 self.handle_result(done.map(|()| Event::Registered))
             }
-            (Step::Read, Some(session)) => {
-                let read = session.read(&self.settings.known, name_of(&self.settings));
+            (SessionStep::Read, Some(session)) => {
+                let read = session.read(&self.settings.accepted, name_of(&self.settings));
                 let read = with_timeout(pace.answer, read).await;
                 let read = match read {
                     Ok(reading) => Ok(self.publish(reading).await),
@@ -97,13 +97,13 @@ impl Driver {
                 };
                 self.handle_result(read)
             }
-            (Step::Listen(time), Some(session)) => session.listen(time).await,
-            (Step::Pause(time), Some(session)) => session.pause(time).await,
-            (Step::Pause(time) | Step::Listen(time), None) => {
+            (SessionStep::Listen(time), Some(session)) => session.listen(time).await,
+            (SessionStep::Pause(time), Some(session)) => session.pause(time).await,
+            (SessionStep::Pause(time) | SessionStep::Listen(time), None) => {
                 tokio::time::sleep(time).await;
                 Event::Elapsed
             }
-            (Step::Register | Step::Read, None) => Event::Expired,
+            (SessionStep::Register | SessionStep::Read, None) => Event::Expired,
         }
     }
 
@@ -120,9 +120,9 @@ impl Driver {
     }
 
     fn handle_result(&mut self, done: Result<Event, StepError>) -> Event {
-        done.unwrap_or_else(|StepError { event, why }| {
-            tracing::debug!(?event, why, "a ZooKeeper request failed");
-            self.trouble = Some(why);
+        done.unwrap_or_else(|StepError { event, reason }| {
+            tracing::debug!(?event, why = reason, "a ZooKeeper request failed");
+            self.trouble = Some(reason);
             if event == Event::Expired {
                 self.session = None;
             }
@@ -132,11 +132,11 @@ impl Driver {
 
     /// Publishes a list that was read, and saves it.
     async fn publish(&mut self, Reading { members, own, complaints }: Reading) -> Event {
-        for complaint in self.told.news(complaints) {
+        for complaint in self.logged.news(complaints) {
             tracing::warn!(complaint, "ignored a ZooKeeper node that is not a member");
         }
         let now_ms = (self.settings.now_ms)();
-        let changed = self.views.send_if_modified(|view| view.take(members, &self.settings.known.members, now_ms));
+        let changed = self.views.send_if_modified(|view| view.take(members, &self.settings.accepted.members, now_ms));
         if changed {
             let view = self.views.borrow().clone();
             let there: Vec<&str> = view.members.iter().map(|present| present.member.name.as_str()).collect();
@@ -168,9 +168,9 @@ impl Driver {
             self.answering = Some(healthy);
             match (healthy, self.trouble.take()) {
                 (true, _) => tracing::info!("ZooKeeper answers"),
-                (false, why) => {
-                    let why = why.as_deref().unwrap_or("the connection broke");
-                    tracing::warn!(why, "ZooKeeper does not answer: the last list of members stays");
+                (false, reason) => {
+                    let reason = reason.as_deref().unwrap_or("the connection broke");
+                    tracing::warn!(why = reason, "ZooKeeper does not answer: the last list of members stays");
                 }
             }
         }
@@ -191,6 +191,6 @@ fn name_of(settings: &Settings) -> Option<&NodeName> {
 }
 
 async fn with_timeout<T>(time: Duration, step: impl Future<Output = Result<T, StepError>>) -> Result<T, StepError> {
-    let late = || StepError { event: Event::Failed, why: format!("no answer within {} ms", time.as_millis()) };
+    let late = || StepError { event: Event::Failed, reason: format!("no answer within {} ms", time.as_millis()) };
     tokio::time::timeout(time, step).await.unwrap_or_else(|_| Err(late()))
 }

@@ -8,9 +8,9 @@
 //! `supervisor` decides the next step and `listing` validates the list, both without sockets or clocks. `driver` executes the
 //! steps with `session`. The results of calls, retries and readiness are in `serve::Fleet`, not here.
 
+mod accepted;
 mod boot;
 mod driver;
-mod known;
 mod listing;
 mod node;
 mod pace;
@@ -57,12 +57,12 @@ impl Membership {
     /// Outside a tokio runtime, if the source is ZooKeeper.
     pub fn start(settings: Settings) -> Self {
         let MembershipSetting::ZooKeeper(ensemble) = settings.source.clone() else {
-            let view = View::of_env_cfg(&settings.known.members, (settings.now_ms)(), true);
+            let view = View::of_env_cfg(&settings.accepted.members, (settings.now_ms)(), true);
             return Self { views: Arc::new(watch::Sender::new(view)), running: None };
         };
         let first = settings.remembered().unwrap_or_else(|| {
             // The source has not responded yet.
-            View::of_env_cfg(&settings.known.members, (settings.now_ms)(), false)
+            View::of_env_cfg(&settings.accepted.members, (settings.now_ms)(), false)
         });
         let views = Arc::new(watch::Sender::new(first));
         let (stop, stopped) = oneshot::channel();

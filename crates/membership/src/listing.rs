@@ -1,10 +1,10 @@
 //! Validates a list that was read from ZooKeeper.
 //!
-//! Any program can write to ZooKeeper. A node is valid if it is ephemeral, and [`Known`] accepts its name and address.
+//! Any program can write to ZooKeeper. A node is valid if it is ephemeral, and [`AcceptedReplicas`] accepts its name and address.
 //! Other nodes are ignored and logged once. Of several nodes of a replica, the newest is used: the others belong to
 //! earlier starts whose sessions have not expired yet.
 
-use crate::known::Known;
+use crate::accepted::AcceptedReplicas;
 use crate::node::{Address, MAX_DATA, NodeName};
 use crate::view::ListedMember;
 use cluster::Member;
@@ -33,11 +33,15 @@ pub(crate) struct Node {
 }
 
 /// Returns the names that can belong to members, sorted. Adds a complaint for each other one.
-pub(crate) fn worth_reading(names: &[String], known: &Known, complaints: &mut Complaints) -> Vec<NodeName> {
+pub(crate) fn worth_reading(
+    names: &[String],
+    accepted: &AcceptedReplicas,
+    complaints: &mut Complaints,
+) -> Vec<NodeName> {
     let mut found = Vec::new();
     for text in names {
         match NodeName::parse(text) {
-            Some(name) if known.accepts(&name.replica) => found.push(name),
+            Some(name) if accepted.accepts(&name.replica) => found.push(name),
             Some(name) => {
                 complaints.insert(format!("{name}: {} is not in env.cfg", name.replica));
             }
@@ -51,13 +55,13 @@ pub(crate) fn worth_reading(names: &[String], known: &Known, complaints: &mut Co
 }
 
 /// Returns the replicas with a valid node, by name.
-pub(crate) fn present(nodes: Vec<Node>, known: &Known, complaints: &mut Complaints) -> Vec<ListedMember> {
+pub(crate) fn present(nodes: Vec<Node>, accepted: &AcceptedReplicas, complaints: &mut Complaints) -> Vec<ListedMember> {
     let mut newest: BTreeMap<_, (i64, ListedMember)> = BTreeMap::new();
     for node in nodes {
-        let member = match check(&node, known) {
+        let member = match check(&node, accepted) {
             Ok(member) => member,
-            Err(why) => {
-                complaints.insert(format!("{}: {why}", node.name));
+            Err(error) => {
+                complaints.insert(format!("{}: {error}", node.name));
                 continue;
             }
         };
@@ -70,13 +74,13 @@ pub(crate) fn present(nodes: Vec<Node>, known: &Known, complaints: &mut Complain
     newest.into_values().map(|(_, listed)| listed).collect()
 }
 
-fn check(node: &Node, known: &Known) -> Result<Member, String> {
+fn check(node: &Node, accepted: &AcceptedReplicas) -> Result<Member, String> {
     if !node.ephemeral {
         return Err("it is not ephemeral".to_owned());
     }
     let Some(data) = &node.data else { return Err(format!("it holds more than {MAX_DATA} bytes")) };
     let address = Address::parse(data).ok_or_else(|| "it holds no address".to_owned())?;
-    known.check(&node.name.replica, address)
+    accepted.check(&node.name.replica, address)
 }
 
 /// Shortens an untrusted text for a message.
@@ -89,9 +93,9 @@ fn excerpt(text: &str) -> String {
 
 /// The complaints that were already logged.
 #[derive(Debug, Default)]
-pub(crate) struct Told(Complaints);
+pub(crate) struct LoggedComplaints(Complaints);
 
-impl Told {
+impl LoggedComplaints {
     /// Returns the complaints that are new since the last list. A complaint that disappears is returned again when it comes
     /// back.
     pub(crate) fn news(&mut self, complaints: Complaints) -> Vec<String> {
@@ -103,14 +107,14 @@ impl Told {
 
 #[cfg(test)]
 mod tests {
-    use super::{Complaints, Node, Told, present, worth_reading};
+    use super::{Complaints, LoggedComplaints, Node, present, worth_reading};
     use crate::boot::BootId;
-    use crate::node::tests::{known, member, members};
+    use crate::node::tests::{accepting, member, members};
     use crate::node::{Address, NodeName};
 
     fn node(name: &str, boot: u64, made: i64) -> Node {
         let member = member(name);
-        let data = Address::of(&member).to_json();
+        let data = Address::from_member(&member).to_json();
         let name = NodeName { replica: member.name, boot: BootId::from_bits(boot) };
         Node { name, made, ephemeral: true, data: Some(data) }
     }
@@ -118,7 +122,7 @@ mod tests {
     /// Returns the members with a valid node, as `name boot`, and the complaints.
     fn validate(nodes: Vec<Node>) -> (Vec<String>, Vec<String>) {
         let mut complaints = Complaints::new();
-        let there = present(nodes, &known(members(), false), &mut complaints);
+        let there = present(nodes, &accepting(members(), false), &mut complaints);
         let boot = |boot: Option<BootId>| boot.expect("a list names the start").to_string();
         let there = there.into_iter().map(|one| format!("{} {}", one.member.name, &boot(one.boot)[14..]));
         (there.collect(), complaints.into_iter().collect())
@@ -148,7 +152,7 @@ mod tests {
             Node { ephemeral: false, ..node("orderA", 1, 1) },
             Node { data: None, ..node("orderA", 2, 2) },
             Node { data: Some(vec![0xff]), ..node("orderA", 3, 3) },
-            Node { data: Some(Address::of(&member("orderB")).to_json()), ..node("orderA", 4, 4) },
+            Node { data: Some(Address::from_member(&member("orderB")).to_json()), ..node("orderA", 4, 4) },
         ]);
         assert_eq!(there, Vec::<String>::new());
         assert_eq!(
@@ -166,7 +170,7 @@ mod tests {
     fn replicas_outside_env_cfg_are_listed_if_they_are_accepted() {
         let listed = |accepts_others| {
             let nodes = vec![node("orderY", 1, 1), node("orderA", 1, 1)];
-            let there = present(nodes, &known(members(), accepts_others), &mut Complaints::new());
+            let there = present(nodes, &accepting(members(), accepts_others), &mut Complaints::new());
             there.into_iter().map(|one| one.member.name.to_string()).collect::<Vec<_>>()
         };
         assert_eq!(listed(false), ["orderA"]);
@@ -177,7 +181,7 @@ mod tests {
     fn only_nodes_with_names_of_members_are_read() {
         let names = ["orderB-00000000000000ab", "catalogA-00000000000000ab", "orderZ-00000000000000ab", "\u{1b}[2J"];
         let mut complaints = Complaints::new();
-        let found = worth_reading(&names.map(str::to_owned), &known(members(), false), &mut complaints);
+        let found = worth_reading(&names.map(str::to_owned), &accepting(members(), false), &mut complaints);
         assert_eq!(found.iter().map(ToString::to_string).collect::<Vec<_>>(), ["orderB-00000000000000ab"]);
         assert_eq!(
             complaints.into_iter().collect::<Vec<_>>(),
@@ -191,11 +195,11 @@ mod tests {
 
     #[test]
     fn a_complaint_is_returned_once_until_it_disappears() {
-        let mut told = Told::default();
+        let mut logged = LoggedComplaints::default();
         let say = |words: &[&str]| words.iter().map(|&word| word.to_owned()).collect::<Complaints>();
-        assert_eq!(told.news(say(&["a", "b"])), ["a", "b"]);
-        assert_eq!(told.news(say(&["a", "b", "c"])), ["c"]);
-        assert_eq!(told.news(say(&["c"])), Vec::<String>::new());
-        assert_eq!(told.news(say(&["a", "c"])), ["a"]);
+        assert_eq!(logged.news(say(&["a", "b"])), ["a", "b"]);
+        assert_eq!(logged.news(say(&["a", "b", "c"])), ["c"]);
+        assert_eq!(logged.news(say(&["c"])), Vec::<String>::new());
+        assert_eq!(logged.news(say(&["a", "c"])), ["a"]);
     }
 }

@@ -55,7 +55,7 @@ impl Address {
     }
 
     /// Returns the address of `member`.
-    pub(crate) fn of(member: &Member) -> Self {
+    pub(crate) fn from_member(member: &Member) -> Self {
         Self { address: member.ip, port: member.port }
     }
 
@@ -87,8 +87,8 @@ impl std::fmt::Display for Address {
 #[cfg(test)]
 pub(crate) mod tests {
     use super::{Address, MAX_DATA, MAX_NAME_LENGTH, NodeName, directory};
+    use crate::accepted::AcceptedReplicas;
     use crate::boot::BootId;
-    use crate::known::Known;
     use cluster::{Member, ReplicaName, Tier};
     use std::net::Ipv4Addr;
 
@@ -105,8 +105,8 @@ pub(crate) mod tests {
     }
 
     /// A process that accepts these members, and others if that is true.
-    pub(crate) fn known(members: Vec<Member>, accepts_others: bool) -> Known {
-        Known { tier: Tier::Order, members, accepts_others }
+    pub(crate) fn accepting(members: Vec<Member>, accepts_others: bool) -> AcceptedReplicas {
+        AcceptedReplicas { tier: Tier::Order, members, accepts_others }
     }
 
     #[test]
@@ -114,7 +114,7 @@ pub(crate) mod tests {
         let name = NodeName { replica: member("orderB").name, boot: BootId::from_bits(0xab) };
         assert_eq!(name.to_string(), "orderB-00000000000000ab");
         assert_eq!(NodeName::parse(&name.to_string()), Some(name));
-        let address = Address::of(&member("orderA"));
+        let address = Address::from_member(&member("orderA"));
         assert_eq!(address.to_json(), br#"{"address":"127.0.0.1","port":8065}"#);
         assert_eq!(Address::parse(&address.to_json()), Some(address));
     }
@@ -168,6 +168,6 @@ pub(crate) mod tests {
         let padded = format!(r#"{{"address":"127.0.0.1","port":8065{}}}"#, " ".repeat(MAX_DATA));
         assert_eq!(Address::parse(padded.as_bytes()), None);
         let later = br#"{"address":"127.0.0.1","port":8065,"zone":"b"}"#;
-        assert_eq!(Address::parse(later), Some(Address::of(&member("orderA"))));
+        assert_eq!(Address::parse(later), Some(Address::from_member(&member("orderA"))));
     }
 }

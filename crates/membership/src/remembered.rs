@@ -3,8 +3,8 @@
 //! The file is written under another name, synced and renamed, so that it is always complete. Like every list it is only a
 //! hint: without a valid file, the process starts without one. Members that the process does not accept any more are ignored.
 
+use crate::accepted::AcceptedReplicas;
 use crate::boot::BootId;
-use crate::known::Known;
 use crate::node::Address;
 use crate::view::{ListedMember, Source, View};
 use cluster::ClusterId;
@@ -36,7 +36,7 @@ struct Entry {
 ///
 /// # Errors
 /// Why the file can't be used, as a message for operators.
-pub(crate) fn load(path: &Path, cluster: ClusterId, known: &Known) -> Result<Option<View>, String> {
+pub(crate) fn load(path: &Path, cluster: ClusterId, accepted: &AcceptedReplicas) -> Result<Option<View>, String> {
     let file = match File::open(path) {
         Ok(file) => file,
         Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(None),
@@ -52,12 +52,12 @@ pub(crate) fn load(path: &Path, cluster: ClusterId, known: &Known) -> Result<Opt
         return Err("it belongs to another cluster".to_owned());
     }
     let find_saved = |entry: &Entry| {
-        let member = known.check(&entry.name.parse().ok()?, Address::new(entry.address, entry.port)).ok()?;
+        let member = accepted.check(&entry.name.parse().ok()?, Address::new(entry.address, entry.port)).ok()?;
         let boot = entry.boot.as_ref().and_then(|boot| boot.parse::<BootId>().ok());
         Some(ListedMember { member, boot })
     };
     let members = list.members.iter().filter_map(find_saved).collect();
-    Ok(Some(View::of_list(members, &known.members, list.since_ms, Source::Remembered)))
+    Ok(Some(View::of_list(members, &accepted.members, list.since_ms, Source::Remembered)))
 }
 
 /// Writes the list of `view` to `path` and syncs it to disk. Creates the directory: a replica whose data is in PostgreSQL has none.
@@ -85,7 +85,7 @@ pub(crate) fn save(path: &Path, cluster: ClusterId, view: &View) -> io::Result<(
 mod tests {
     use super::{MAX_BYTES, load, save};
     use crate::boot::BootId;
-    use crate::node::tests::{known, member, members};
+    use crate::node::tests::{accepting, member, members};
     use crate::view::{ListedMember, Source, View};
     use cluster::ClusterId;
     use std::fs;
@@ -103,10 +103,10 @@ mod tests {
     fn a_saved_list_is_equal_when_loaded_and_is_replaced_by_a_later_one() {
         let directory = tempfile::tempdir().expect("a directory");
         let path = directory.path().join("cartA/membership.json");
-        assert_eq!(load(&path, cluster('1'), &known(members(), false)), Ok(None));
+        assert_eq!(load(&path, cluster('1'), &accepting(members(), false)), Ok(None));
         save(&path, cluster('1'), &View::of_env_cfg(&members(), 3, true)).expect("written");
         save(&path, cluster('1'), &view()).expect("written again");
-        let read = load(&path, cluster('1'), &known(members(), false)).expect("of use").expect("there");
+        let read = load(&path, cluster('1'), &accepting(members(), false)).expect("of use").expect("there");
         assert_eq!(read, View { source: Source::Remembered, healthy: false, ..view() });
         let files: Vec<_> = fs::read_dir(directory.path()).expect("a directory").collect();
         assert_eq!(files.len(), 1, "{files:?}");
@@ -120,7 +120,7 @@ mod tests {
         let mut moved = member("orderC");
         moved.port += 1;
         let all = [member("orderB"), moved];
-        let read = load(&path, cluster('1'), &known(all.to_vec(), false)).expect("of use").expect("there");
+        let read = load(&path, cluster('1'), &accepting(all.to_vec(), false)).expect("of use").expect("there");
         assert_eq!((read.members.len(), read.others), (0, all.to_vec()));
     }
 
@@ -129,16 +129,16 @@ mod tests {
         let directory = tempfile::tempdir().expect("a directory");
         let path = directory.path().join("membership.json");
         save(&path, cluster('1'), &view()).expect("written");
-        let why = load(&path, cluster('2'), &known(members(), false)).expect_err("to another cluster");
-        assert_eq!(why, "it belongs to another cluster");
+        let error = load(&path, cluster('2'), &accepting(members(), false)).expect_err("to another cluster");
+        assert_eq!(error, "it belongs to another cluster");
         let whole = fs::read(&path).expect("there");
         for end in 0..whole.len() {
             fs::write(&path, &whole[..end]).expect("written");
-            assert!(load(&path, cluster('1'), &known(members(), false)).is_err(), "torn at {end}");
+            assert!(load(&path, cluster('1'), &accepting(members(), false)).is_err(), "torn at {end}");
         }
         fs::write(&path, vec![b' '; usize::try_from(MAX_BYTES).expect("small") + 1]).expect("written");
         assert_eq!(
-            load(&path, cluster('1'), &known(members(), false)),
+            load(&path, cluster('1'), &accepting(members(), false)),
             Err("it is longer than 65536 bytes".to_owned())
         );
     }

@@ -3,7 +3,7 @@
 //! It makes no decisions and no retries, and converts errors to events. The library restores a lost connection by itself, and
 //! tries all servers in turn, as long as the session can exist.
 
-use crate::known::Known;
+use crate::accepted::AcceptedReplicas;
 use crate::listing::{Complaints, MAX_MEMBERS, MAX_NODES, Node, present, worth_reading};
 use crate::node::{Address, MAX_DATA, NodeName};
 use crate::pace::Timing;
@@ -19,7 +19,7 @@ use zookeeper_client::{Acls, Client, CreateMode, Error, SessionState, StateWatch
 #[derive(Debug)]
 pub(crate) struct StepError {
     pub(crate) event: Event,
-    pub(crate) why: String,
+    pub(crate) reason: String,
 }
 
 impl From<Error> for StepError {
@@ -30,7 +30,7 @@ impl From<Error> for StepError {
             Error::NoNode => Event::Missing,
             _ => Event::Failed,
         };
-        Self { event, why: error.to_string() }
+        Self { event, reason: error.to_string() }
     }
 }
 
@@ -59,7 +59,7 @@ impl Session {
         let client = connector.connect(servers).await.map_err(|error| StepError {
             // There is no session yet that could be lost or expired.
             event: Event::Failed,
-            why: error.to_string(),
+            reason: error.to_string(),
         })?;
         Ok(Self { states: client.state_watcher(), client, directory, change: None })
     }
@@ -68,7 +68,7 @@ impl Session {
     pub(crate) async fn register(&self, own: Option<&(Member, NodeName)>) -> Result<(), StepError> {
         self.client.mkdir(&self.directory, &CreateMode::Persistent.with_acls(Acls::anyone_all())).await?;
         let Some((member, name)) = own else { return Ok(()) };
-        let (path, data) = (self.path(name), Address::of(member).to_json());
+        let (path, data) = (self.path(name), Address::from_member(member).to_json());
         let options = CreateMode::Ephemeral.with_acls(Acls::anyone_all());
         match self.client.create(&path, &data, &options).await {
             Ok(_) => Ok(()),
@@ -98,7 +98,11 @@ impl Session {
     }
 
     /// Reads which accepted replicas are registered, and watches the list.
-    pub(crate) async fn read(&mut self, known: &Known, own: Option<&NodeName>) -> Result<Reading, StepError> {
+    pub(crate) async fn read(
+        &mut self,
+        accepted: &AcceptedReplicas,
+        own: Option<&NodeName>,
+    ) -> Result<Reading, StepError> {
         // ZooKeeper does not limit the list, so the number of nodes is checked before reading it.
         let directory = self.client.check_stat(&self.directory).await?.ok_or(Error::NoNode)?;
         check_count("nodes", usize::try_from(directory.num_children).unwrap_or(usize::MAX), MAX_NODES)?;
@@ -106,11 +110,11 @@ impl Session {
         self.change = Some(Box::pin(watcher.changed()));
         check_count("nodes", names.len(), MAX_NODES)?;
         let mut complaints = Complaints::new();
-        let names = worth_reading(&names, known, &mut complaints);
+        let names = worth_reading(&names, accepted, &mut complaints);
         check_count("nodes with names of members", names.len(), MAX_MEMBERS)?;
         let own = own.is_some_and(|own| names.contains(own));
         let nodes = try_join_all(names.into_iter().map(|name| self.read_node(name))).await?;
-        let members = present(nodes.into_iter().flatten().collect(), known, &mut complaints);
+        let members = present(nodes.into_iter().flatten().collect(), accepted, &mut complaints);
         Ok(Reading { members, own, complaints })
     }
 
@@ -176,8 +180,8 @@ impl Session {
 }
 
 fn check_count(what: &str, count: usize, limit: usize) -> Result<(), StepError> {
-    let why = || format!("the directory has {count} {what}, more than {limit}");
-    if count > limit { Err(StepError { event: Event::Failed, why: why() }) } else { Ok(()) }
+    let message = || format!("the directory has {count} {what}, more than {limit}");
+    if count > limit { Err(StepError { event: Event::Failed, reason: message() }) } else { Ok(()) }
 }
 
 fn event_of(state: SessionState) -> Event {

@@ -1,7 +1,7 @@
 //! The settings of a process: the tier to watch, its own name, and the file for the last list.
 
+use crate::accepted::AcceptedReplicas;
 use crate::boot::BootId;
-use crate::known::Known;
 use crate::node::NodeName;
 use crate::pace::Timing;
 use crate::remembered;
@@ -15,7 +15,7 @@ use thiserror::Error;
 pub struct Settings {
     pub(crate) source: MembershipSetting,
     pub(crate) cluster: ClusterId,
-    pub(crate) known: Known,
+    pub(crate) accepted: AcceptedReplicas,
     pub(crate) own: Option<(Member, NodeName)>,
     pub(crate) file: Option<PathBuf>,
     pub(crate) pace: Timing,
@@ -27,16 +27,16 @@ impl Settings {
     ///
     /// `now_ms` returns the Unix time in milliseconds. It is only stored and displayed, never compared.
     pub fn new(roster: &Roster, tier: Tier, cluster: ClusterId, now_ms: fn() -> u64) -> Self {
-        let known = Known { tier, members: roster.of(tier).cloned().collect(), accepts_others: false };
+        let accepted = AcceptedReplicas { tier, members: roster.of(tier).cloned().collect(), accepts_others: false };
         let source = roster.membership().clone();
-        Self { source, cluster, known, own: None, file: None, pace: Timing::default(), now_ms }
+        Self { source, cluster, accepted, own: None, file: None, pace: Timing::default(), now_ms }
     }
 
     /// Also lists replicas outside `env.cfg`. Anyone who can write to ZooKeeper can list one, so calls to it have to be
     /// encrypted: only replicas of the cluster have a certificate.
     #[must_use]
     pub fn accepting_others(mut self) -> Self {
-        self.known.accepts_others = true;
+        self.accepted.accepts_others = true;
         self
     }
 
@@ -45,8 +45,8 @@ impl Settings {
     /// # Errors
     /// [`NotInEnvCfg`] if the tier has no such member in `env.cfg`.
     pub fn registering(mut self, name: &ReplicaName, boot: BootId) -> Result<Self, NotInEnvCfg> {
-        let member = self.known.members.iter().find(|member| member.name == *name).cloned();
-        let member = member.ok_or_else(|| NotInEnvCfg { name: name.clone(), tier: self.known.tier })?;
+        let member = self.accepted.members.iter().find(|member| member.name == *name).cloned();
+        let member = member.ok_or_else(|| NotInEnvCfg { name: name.clone(), tier: self.accepted.tier })?;
         self.own = Some((member, NodeName { replica: name.clone(), boot }));
         Ok(self)
     }
@@ -68,8 +68,8 @@ impl Settings {
     /// Loads the saved list, without members that have changed in `env.cfg`.
     pub(crate) fn remembered(&self) -> Option<View> {
         let file = self.file.as_ref()?;
-        remembered::load(file, self.cluster, &self.known).unwrap_or_else(|why| {
-            tracing::warn!(file = %file.display(), why, "the last list of members is not used");
+        remembered::load(file, self.cluster, &self.accepted).unwrap_or_else(|error| {
+            tracing::warn!(file = %file.display(), why = error, "the last list of members is not used");
             None
         })
     }

@@ -23,7 +23,7 @@ pub(crate) enum Role {
 
 /// The next step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Step {
+pub(crate) enum SessionStep {
     /// Drop the session, if there is one, and open a new one.
     Connect,
     /// Create the directory, and the own node if this is a member.
@@ -81,7 +81,7 @@ pub(crate) struct Supervisor {
     role: Role,
     pace: Timing,
     /// The step after the current wait.
-    after_wait: Step,
+    after_wait: SessionStep,
     session_state: SessionState,
     /// Whether the directory and the own node were created in this session.
     registered: bool,
@@ -92,12 +92,12 @@ pub(crate) struct Supervisor {
 }
 
 impl Supervisor {
-    /// The initial state. The first step is [`Step::Connect`].
+    /// The initial state. The first step is [`SessionStep::Connect`].
     pub(crate) fn new(role: Role, pace: Timing) -> Self {
         Self {
             role,
             pace,
-            after_wait: Step::Connect,
+            after_wait: SessionStep::Connect,
             session_state: SessionState::Closed,
             registered: false,
             fresh: false,
@@ -116,25 +116,25 @@ impl Supervisor {
     }
 
     /// Returns the step after `event`.
-    pub(crate) fn next(&mut self, event: Event) -> Step {
+    pub(crate) fn next(&mut self, event: Event) -> SessionStep {
         match event {
             Event::Connected => {
                 self.close();
                 self.session_state = SessionState::Open;
-                Step::Register
+                SessionStep::Register
             }
             Event::Registered => {
                 self.registered = true;
-                Step::Read
+                SessionStep::Read
             }
             Event::Listed { own } => self.listed(own),
-            Event::Changed => self.pause(self.pace.settle, Step::Read),
+            Event::Changed => self.pause(self.pace.settle, SessionStep::Read),
             Event::Back => {
                 self.session_state = SessionState::Open;
                 self.proceed()
             }
             Event::Elapsed => {
-                if self.after_wait == Step::Connect {
+                if self.after_wait == SessionStep::Connect {
                     self.close();
                 }
                 self.after_wait
@@ -142,7 +142,7 @@ impl Supervisor {
             Event::Lost => self.lost(),
             Event::Missing => {
                 self.registered = false;
-                self.retry_later(Step::Register)
+                self.retry_later(SessionStep::Register)
             }
             Event::Failed => {
                 self.fresh = false;
@@ -151,36 +151,36 @@ impl Supervisor {
             }
             Event::Expired => {
                 self.close();
-                self.retry_later(Step::Connect)
+                self.retry_later(SessionStep::Connect)
             }
         }
     }
 
-    fn listed(&mut self, own: bool) -> Step {
+    fn listed(&mut self, own: bool) -> SessionStep {
         self.fresh = true;
         if !own && self.role == Role::Member {
             // Another client deleted the node. The backoff also limits how often it is created again.
             self.registered = false;
-            return self.retry_later(Step::Register);
+            return self.retry_later(SessionStep::Register);
         }
         self.failures = 0;
-        self.after_wait = Step::Read;
-        Step::Listen(self.pace.refresh)
+        self.after_wait = SessionStep::Read;
+        SessionStep::Listen(self.pace.refresh)
     }
 
     /// Waits for the session to recover, at most as long as a server could have kept the node.
-    fn lost(&mut self) -> Step {
+    fn lost(&mut self) -> SessionStep {
         (self.session_state, self.fresh) = (SessionState::Broken, false);
-        self.after_wait = Step::Connect;
-        Step::Listen(self.pace.session.saturating_mul(2))
+        self.after_wait = SessionStep::Connect;
+        SessionStep::Listen(self.pace.session.saturating_mul(2))
     }
 
     /// Returns the next step if there is no failure.
-    fn proceed(&self) -> Step {
+    fn proceed(&self) -> SessionStep {
         match (self.session_state, self.registered) {
-            (SessionState::Closed, _) => Step::Connect,
-            (_, false) => Step::Register,
-            (_, true) => Step::Read,
+            (SessionState::Closed, _) => SessionStep::Connect,
+            (_, false) => SessionStep::Register,
+            (_, true) => SessionStep::Read,
         }
     }
 
@@ -190,19 +190,19 @@ impl Supervisor {
     }
 
     /// Retries `step` after an exponential backoff. After too many failures, starts with a new session.
-    fn retry_later(&mut self, step: Step) -> Step {
+    fn retry_later(&mut self, step: SessionStep) -> SessionStep {
         self.failures = self.failures.saturating_add(1);
         let doubled = self.pace.first_pause.saturating_mul(2_u32.saturating_pow(self.failures - 1));
         if self.failures >= MAX_FAILURES {
             self.close();
         }
-        let step = if self.session_state == SessionState::Closed { Step::Connect } else { step };
+        let step = if self.session_state == SessionState::Closed { SessionStep::Connect } else { step };
         self.pause(doubled.min(self.pace.longest_pause), step)
     }
 
-    fn pause(&mut self, time: Duration, after_wait: Step) -> Step {
+    fn pause(&mut self, time: Duration, after_wait: SessionStep) -> SessionStep {
         self.after_wait = after_wait;
-        Step::Pause(time)
+        SessionStep::Pause(time)
     }
 }
 

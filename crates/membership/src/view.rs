@@ -46,8 +46,8 @@ impl View {
     pub fn extend(&self, members: &[Member]) -> Option<Vec<Member>> {
         let mut all = members.to_vec();
         for ListedMember { member, .. } in &self.members {
-            match all.iter_mut().find(|known| known.name == member.name) {
-                Some(known) => *known = member.clone(),
+            match all.iter_mut().find(|existing| existing.name == member.name) {
+                Some(existing) => *existing = member.clone(),
                 None => all.push(member.clone()),
             }
         }
@@ -116,11 +116,11 @@ mod tests {
 
     #[test]
     fn listed_replicas_extend_those_that_are_known() {
-        let known = members();
-        let mut view = View::of_list(vec![present("orderB", 1)], &known, 1, Source::ZooKeeper);
-        assert_eq!(view.extend(&known), None);
+        let configured = members();
+        let mut view = View::of_list(vec![present("orderB", 1)], &configured, 1, Source::ZooKeeper);
+        assert_eq!(view.extend(&configured), None);
         view.members.push(present("orderD", 1));
-        let all = view.extend(&known).expect("one is new");
+        let all = view.extend(&configured).expect("one is new");
         assert_eq!(
             all.iter().map(|member| member.name.as_str()).collect::<Vec<_>>(),
             ["orderA", "orderB", "orderC", "orderD"]

@@ -83,7 +83,7 @@ impl Batch {
     /// # Errors
     /// When `rows` can't be read.
     pub fn load<R: Rows>(rows: &R, commands: &[Command], arrived: &[Arrived<Op>]) -> Result<Self, R::Error> {
-        let asked = commands.iter().filter_map(|command| match command {
+        let placed = commands.iter().filter_map(|command| match command {
             Command::Place { recorded, .. } => Some(recorded.sale.order),
             Command::Compared(..) | Command::Keep(_) | Command::Forget => None,
             Command::Event { order, .. } => Some(*order),
@@ -93,8 +93,8 @@ impl Batch {
             Op::Open { .. } => None,
         });
         let mut ledger = Ledger::default();
-        let known = rows.orders(&asked.chain(heard).collect())?;
-        ledger.orders.extend(known.into_iter().map(|known| (known.order.id, known)));
+        let stored = rows.orders(&placed.chain(heard).collect())?;
+        ledger.orders.extend(stored.into_iter().map(|stored| (stored.order.id, stored)));
         let mut serials = BTreeMap::new();
         for command in commands {
             if let Command::Event { request: EventRequest::Issue(_), series, .. } = command {

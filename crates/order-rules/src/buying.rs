@@ -36,8 +36,8 @@ pub enum PurchaseError {
 }
 
 impl From<&PurchaseError> for Problem {
-    fn from(why: &PurchaseError) -> Self {
-        let problem = match why {
+    fn from(error: &PurchaseError) -> Self {
+        let problem = match error {
             PurchaseError::Refused(refused) => refused.problem(),
             PurchaseError::Unreachable(_) => Self::definite(
                 503,
@@ -51,9 +51,9 @@ impl From<&PurchaseError> for Problem {
                  Idempotency-Key: it will be bought once, whatever happened.",
             ),
         };
-        match why {
+        match error {
             PurchaseError::Refused(_) => problem,
-            PurchaseError::Unreachable(why) | PurchaseError::Uncertain(why) => problem.because(why.as_str()),
+            PurchaseError::Unreachable(error) | PurchaseError::Uncertain(error) => problem.because(error.as_str()),
         }
     }
 }
@@ -64,11 +64,11 @@ impl PurchaseError {
     pub fn uncertain_if_unanswered<R: Ord + Clone>(self, requests: &PurchaseRequests<'_, R>) -> Self {
         match self {
             Self::Refused(refused) => match requests.outcome_of(refused) {
-                Refused::Unsure { why } => Self::Uncertain(why),
+                Refused::Unsure { why: reason } => Self::Uncertain(reason),
                 refused => Self::Refused(refused),
             },
-            Self::Unreachable(why) if requests.has_unanswered() => Self::Uncertain(why),
-            why => why,
+            Self::Unreachable(reason) if requests.has_unanswered() => Self::Uncertain(reason),
+            failure => failure,
         }
     }
 }
@@ -96,7 +96,7 @@ pub enum Step<R> {
 #[derive(Clone, Debug)]
 pub struct Buying<R> {
     to_ask: VecDeque<R>,
-    asked: Option<(R, Pace)>,
+    pending: Option<(R, Pace)>,
     rounds: u32,
     failures: Failures,
 }
@@ -114,7 +114,7 @@ struct Failures {
 impl<R: Clone> Buying<R> {
     /// Starts a purchase. `ranked` are the order replicas that can be asked, the order's home first.
     pub fn begin(ranked: Vec<R>) -> (Self, Step<R>) {
-        let mut buying = Self { to_ask: ranked.into(), asked: None, rounds: 0, failures: Failures::default() };
+        let mut buying = Self { to_ask: ranked.into(), pending: None, rounds: 0, failures: Failures::default() };
         let step = buying.next(Duration::ZERO);
         (buying, step)
     }
@@ -125,16 +125,16 @@ impl<R: Clone> Buying<R> {
             Ok(receipt) => return Step::Done(Ok(Box::new(receipt))),
             Err(refused) => refused,
         };
-        match (refused, self.asked.take()) {
+        match (refused, self.pending.take()) {
             (Refused::NeedsPatience { unsure, .. }, Some((replica, Pace::Quick))) => {
                 if unsure {
                     self.failures.uncertain = Some("a catalog replica did not answer".into());
                 }
-                self.asked = Some((replica.clone(), Pace::Patient));
+                self.pending = Some((replica.clone(), Pace::Patient));
                 return Step::Ask { replica, pace: Pace::Patient, again: false };
             }
-            (Refused::Unsure { why }, _) => self.failures.uncertain = Some(why),
-            (Refused::NotNow { status: NO_ROOM, why }, _) => self.failures.full = Some(why),
+            (Refused::Unsure { why: reason }, _) => self.failures.uncertain = Some(reason),
+            (Refused::NotNow { status: NO_ROOM, why: reason }, _) => self.failures.full = Some(reason),
             // This refusal is final, whatever earlier requests did.
             (refused @ Refused::OtherBasket { .. }, _) => return Step::Done(Err(PurchaseError::Refused(refused))),
             // After a request without an answer, another replica may know the order.
@@ -148,9 +148,9 @@ impl<R: Clone> Buying<R> {
 
     /// Handles a request without an answer. `certain` is whether it surely did not buy; `elsewhere` is whether another replica
     /// may answer.
-    pub fn unanswered(&mut self, certain: bool, elsewhere: bool, why: String, elapsed: Duration) -> Step<R> {
+    pub fn unanswered(&mut self, certain: bool, elsewhere: bool, reason: String, elapsed: Duration) -> Step<R> {
         let slot = if certain { &mut self.failures.unreachable } else { &mut self.failures.uncertain };
-        *slot = Some(why);
+        *slot = Some(reason);
         if elsewhere { self.next(elapsed) } else { self.give_up() }
     }
 
@@ -168,7 +168,7 @@ impl<R: Clone> Buying<R> {
     /// after it.
     pub fn give_up(&self) -> Step<R> {
         Step::Done(Err(match self.failures.clone() {
-            Failures { uncertain: Some(why), .. } => PurchaseError::Uncertain(why),
+            Failures { uncertain: Some(error), .. } => PurchaseError::Uncertain(error),
             Failures { refused: Some(refused), .. } => PurchaseError::Refused(refused),
             Failures { unreachable, full, .. } => {
                 PurchaseError::Unreachable(unreachable.or(full).unwrap_or_else(|| "none is ready".into()))
@@ -184,7 +184,7 @@ impl<R: Clone> Buying<R> {
         if let Some(replica) = self.to_ask.pop_front() {
             // A replica with a full disk refuses without work, so asking the next one adds no load.
             let again = unreachable.is_some() || uncertain.is_some() || refused.is_some();
-            self.asked = Some((replica.clone(), Pace::Quick));
+            self.pending = Some((replica.clone(), Pace::Quick));
             return Step::Ask { replica, pace: Pace::Quick, again };
         }
         // A replica that refused would refuse again. After a request without an answer, another round is useful: the same
@@ -234,9 +234,11 @@ mod tests {
         assert_eq!(step, quickly("A", false));
         assert_eq!(buying.unanswered(false, true, "A is silent".into(), AT_ONCE), quickly("B", true));
         let not_now = Refused::NotNow { status: 503, why: "full".into() };
-        let Step::Done(Err(why)) = buying.answered(Err(not_now), AT_ONCE) else { panic!("no replica is left to ask") };
-        assert_eq!(why, PurchaseError::Uncertain("A is silent".into()));
-        let problem = Problem::from(&why);
+        let Step::Done(Err(error)) = buying.answered(Err(not_now), AT_ONCE) else {
+            panic!("no replica is left to ask")
+        };
+        assert_eq!(error, PurchaseError::Uncertain("A is silent".into()));
+        let problem = Problem::from(&error);
         assert_eq!((problem.status, problem.definite), (503, false));
         assert!(problem.detail.contains("same Idempotency-Key"));
     }
@@ -246,8 +248,8 @@ mod tests {
         let (mut buying, _) = Buying::begin(vec!["A", "B", "C"]);
         assert_eq!(buying.unanswered(false, true, "A is silent".into(), AT_ONCE), quickly("B", true));
         assert_eq!(buying.answered(Err(sold_out()), AT_ONCE), quickly("C", true), "it may know the order");
-        let Step::Done(Err(why)) = buying.answered(Err(sold_out()), AT_ONCE) else { panic!("no replica is left") };
-        let problem = Problem::from(&why);
+        let Step::Done(Err(error)) = buying.answered(Err(sold_out()), AT_ONCE) else { panic!("no replica is left") };
+        let problem = Problem::from(&error);
         assert_eq!((problem.status, problem.definite), (503, false));
         assert!(problem.detail.contains("same Idempotency-Key"));
     }
@@ -270,13 +272,13 @@ mod tests {
     fn a_shop_that_can_not_be_reached_has_sold_nothing() {
         let (mut buying, _) = Buying::begin(vec!["A"]);
         assert_eq!(buying.unanswered(true, true, "A is gone".into(), AT_ONCE), Step::Wait(MAX_WAIT));
-        let Step::Done(Err(why)) = buying.waited(false, vec![], MAX_WAIT) else { panic!("no replica came") };
-        let problem = Problem::from(&why);
+        let Step::Done(Err(error)) = buying.waited(false, vec![], MAX_WAIT) else { panic!("no replica came") };
+        let problem = Problem::from(&error);
         assert_eq!((problem.status, problem.definite), (503, true));
     }
 
     #[test]
-    fn a_buyer_whose_only_replica_went_silent_waits_for_another_rather_than_be_left_in_doubt() {
+    fn buyer_waits_for_another_replica_when_the_only_one_is_silent() {
         let (mut buying, _) = Buying::begin(vec!["A"]);
         assert_eq!(buying.unanswered(false, true, "A broke off".into(), AT_ONCE), Step::Wait(MAX_WAIT));
         assert_eq!(buying.waited(true, vec!["B"], AT_ONCE), quickly("B", true));
@@ -296,7 +298,7 @@ mod tests {
     }
 
     #[test]
-    fn what_can_not_be_decided_quickly_is_asked_alone_at_the_same_replica_and_keeps_its_doubt() {
+    fn undecided_quick_purchase_is_retried_alone_and_stays_uncertain() {
         let (mut buying, _) = Buying::begin(vec!["A"]);
         let step = buying.answered(Err(Refused::NeedsPatience { item: ItemId(1), unsure: true }), AT_ONCE);
         assert_eq!(step, Step::Ask { replica: "A", pace: Pace::Patient, again: false });
@@ -319,7 +321,7 @@ mod tests {
     }
 
     #[test]
-    fn a_full_replica_is_passed_by_without_a_retry_and_ends_no_purchase_while_another_may_come() {
+    fn full_replica_is_skipped_without_ending_the_purchase() {
         let full = || Err(Refused::NotNow { status: NO_ROOM, why: "A is full".into() });
         let (mut buying, _) = Buying::begin(vec!["A", "B"]);
         assert_eq!(buying.answered(full(), AT_ONCE), quickly("B", false));
@@ -327,9 +329,9 @@ mod tests {
         assert_eq!(buying.waited(true, vec!["B", "A"], AT_ONCE), quickly("B", true));
         let (mut buying, _) = Buying::begin(vec!["A"]);
         assert_eq!(buying.answered(full(), AT_ONCE), Step::Wait(MAX_WAIT));
-        let Step::Done(Err(why)) = buying.waited(false, vec![], MAX_WAIT) else { panic!("no other replica came") };
-        assert_eq!(why, PurchaseError::Unreachable("A is full".into()));
-        let problem = Problem::from(&why);
+        let Step::Done(Err(error)) = buying.waited(false, vec![], MAX_WAIT) else { panic!("no other replica came") };
+        assert_eq!(error, PurchaseError::Unreachable("A is full".into()));
+        let problem = Problem::from(&error);
         assert_eq!((problem.status, problem.definite), (503, true));
     }
 }

@@ -69,13 +69,13 @@ pub fn sale_of(order: &Order) -> RecordedSale {
 
 /// Merges another sale and its steps into an order. A sale that was confirmed to a customer is preferred, then the sale of
 /// the smaller actor.
-pub fn join(known: Order, new: Order) -> Order {
+pub fn join(other: Order, new: Order) -> Order {
     let numbers: BTreeSet<OrderNumber> =
-        [known.number, new.number].into_iter().chain(known.also.iter().copied()).collect();
-    let advances: BTreeSet<FulfilmentStep> = known.advances.iter().chain(&new.advances).copied().collect();
-    let events: BTreeSet<Event> = known.events.iter().chain(&new.events).cloned().collect();
+        [other.number, new.number].into_iter().chain(other.also.iter().copied()).collect();
+    let advances: BTreeSet<FulfilmentStep> = other.advances.iter().chain(&new.advances).copied().collect();
+    let events: BTreeSet<Event> = other.events.iter().chain(&new.events).cloned().collect();
     let rank = |order: &Order| (!order.confirmed, order.sale);
-    let mut stands = if rank(&new) < rank(&known) { new } else { known };
+    let mut stands = if rank(&new) < rank(&other) { new } else { other };
     stands.advances = advances.into_iter().collect();
     stands.events = events.into_iter().collect();
     stands.also = numbers.into_iter().filter(|number| *number != stands.number).collect();
@@ -109,8 +109,8 @@ pub struct Ledger {
 impl Ledger {
     /// Whether this sale and its steps are stored already, so that nothing has to be written.
     pub fn knows(&self, RecordedSale { sale, at, advances }: &RecordedSale, confirmed: bool) -> bool {
-        let known = self.orders.get(&sale.order);
-        known.is_some_and(|known| known.has(*at, confirmed) && advances.iter().all(|step| known.took(step)))
+        let stored = self.orders.get(&sale.order);
+        stored.is_some_and(|stored| stored.has(*at, confirmed) && advances.iter().all(|step| stored.took(step)))
     }
 
     /// Applies one journal entry, of any order replica.
@@ -139,19 +139,19 @@ impl Ledger {
         let (id, at) = (recorded.sale.order, recorded.at);
         self.changed.insert(id);
         self.named.extend(recorded.sale.terms.as_ref().map(|terms| (terms.customer, id)));
-        let Some(known) = self.orders.get_mut(&id) else {
+        let Some(stored) = self.orders.get_mut(&id) else {
             self.heard.extend(recorded.advances.iter().map(|step| step.at).chain([at]).map(|at| (at, id)));
             let (placed_by, sales) = (BTreeSet::from([(actor, seq)]), BTreeMap::from([(at, confirmed)]));
             self.orders.insert(id, StoredOrder { order: order(recorded, confirmed), placed: placed_by, sales });
             return;
         };
-        known.placed.insert((actor, seq));
-        let new = recorded.advances.iter().filter(|step| !known.took(step)).map(|step| step.at);
-        let new: Vec<SaleRef> = new.chain((!known.has(at, confirmed)).then_some(at)).collect();
+        stored.placed.insert((actor, seq));
+        let new = recorded.advances.iter().filter(|step| !stored.took(step)).map(|step| step.at);
+        let new: Vec<SaleRef> = new.chain((!stored.has(at, confirmed)).then_some(at)).collect();
         if !new.is_empty() {
-            let confirmed_before = known.sales.get(&at).copied().unwrap_or_default();
-            known.sales.insert(at, confirmed || confirmed_before);
-            known.order = join(known.order.clone(), order(recorded, confirmed || confirmed_before));
+            let confirmed_before = stored.sales.get(&at).copied().unwrap_or_default();
+            stored.sales.insert(at, confirmed || confirmed_before);
+            stored.order = join(stored.order.clone(), order(recorded, confirmed || confirmed_before));
             self.heard.extend(new.into_iter().map(|at| (at, id)));
         }
     }
@@ -159,7 +159,7 @@ impl Ledger {
 
 impl StoredOrder {
     fn has(&self, sale: SaleRef, confirmed: bool) -> bool {
-        self.sales.get(&sale).is_some_and(|known| *known || !confirmed)
+        self.sales.get(&sale).is_some_and(|was_confirmed| *was_confirmed || !confirmed)
     }
 
     fn took(&self, step: &FulfilmentStep) -> bool {
@@ -210,9 +210,9 @@ mod tests {
         ledger.apply(me, 1, stands(1, &[Fulfilment::Packed, Fulfilment::Shipped]));
         ledger.apply(me, 2, stands(1, &[]));
         ledger.apply(me, 3, stands(2, &[Fulfilment::Cancelled]));
-        let known = ledger.orders.into_values().next().expect("an order");
-        assert_eq!((known.order.fulfilment(), known.order.reached_ms()), (Fulfilment::Shipped, 103));
-        assert_eq!(known.order.advances.len(), 3);
+        let stored = ledger.orders.into_values().next().expect("an order");
+        assert_eq!((stored.order.fulfilment(), stored.order.reached_ms()), (Fulfilment::Shipped, 103));
+        assert_eq!(stored.order.advances.len(), 3);
     }
 
     #[test]
@@ -243,22 +243,22 @@ mod tests {
                     let op = Op::Place { recorded: RecordedSale { advances, ..placed(*actor, *at) }, confirmed: *confirmed };
                     ledger.apply(ActorId::from_bits(9), seq, op);
                 }
-                let known = ledger.orders.into_values().next().expect("an order");
-                (known.order, known.sales, ledger.heard)
+                let stored = ledger.orders.into_values().next().expect("an order");
+                (stored.order, stored.sales, ledger.heard)
             };
             prop_assert_eq!(fold(&heard), fold(&other));
         }
     }
 
     #[test]
-    fn an_order_keeps_the_number_its_buyer_was_told_and_every_other_leads_to_it() {
+    fn order_keeps_its_confirmed_number_and_others_lead_to_it() {
         let (found, confirmed) = (placed(1, 1), placed(2, 1));
         let joined = join(order(confirmed.clone(), true), order(found.clone(), false));
         assert_eq!((joined.number, joined.also), (confirmed.sale.number, vec![found.sale.number]));
     }
 
     #[test]
-    fn an_order_sold_apart_and_told_twice_stands_on_the_sale_of_the_smaller_actor() {
+    fn order_confirmed_twice_keeps_the_sale_of_the_smaller_actor() {
         let (small, large) = (placed(1, 1), placed(2, 1));
         let joined = join(order(large.clone(), true), order(small.clone(), true));
         assert_eq!((joined.number, joined.also), (small.sale.number, vec![large.sale.number]));

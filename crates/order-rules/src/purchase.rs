@@ -31,6 +31,6 @@ pub fn purchase_step(purchase: Purchase, stored: Option<StoredOrder>) -> Purchas
 }
 
 fn matches_basket(stored: &StoredOrder, basket: &Basket) -> bool {
-    let wanted = basket.lines().iter().map(|line| (line.item, line.quantity));
-    stored.order.lines.iter().map(|line| (line.item, line.quantity)).eq(wanted)
+    let requested = basket.lines().iter().map(|line| (line.item, line.quantity));
+    stored.order.lines.iter().map(|line| (line.item, line.quantity)).eq(requested)
 }

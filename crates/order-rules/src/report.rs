@@ -40,7 +40,7 @@ pub struct Taxed {
 }
 
 impl Taxed {
-    fn of(order: &Order, (cents, tax): (u64, u64), sign: i64) -> Self {
+    fn from_order(order: &Order, (cents, tax): (u64, u64), sign: i64) -> Self {
         let signed = |cents: u64| sign * i64::try_from(cents).unwrap_or(i64::MAX);
         Self { rate: order.vat(), gross: signed(cents), tax: signed(tax) }
     }
@@ -102,7 +102,7 @@ impl Report {
         let mut kept = 0;
         for ((at_ms, cents), sign) in order.payment().map(|payment| (payment, 1)).into_iter().chain(refunds) {
             if times.contains(&at_ms) {
-                self.add_taking(day_of(at_ms), Taxed::of(order, (cents, order.tax_in_part(cents, kept)), sign));
+                self.add_taking(day_of(at_ms), Taxed::from_order(order, (cents, order.tax_in_part(cents, kept)), sign));
             }
             kept = if sign > 0 { cents } else { kept.saturating_sub(cents) };
         }
@@ -110,7 +110,7 @@ impl Report {
             let (is_invoice, replaced_by) = (document.is_invoice(), order.replacement_of(document));
             let cents =
                 if replaced_by.is_some() { (0, 0) } else { (document.charges.total_cents(), order.tax_of(document)) };
-            let amount = Taxed::of(order, cents, if is_invoice { 1 } else { -1 });
+            let amount = Taxed::from_order(order, cents, if is_invoice { 1 } else { -1 });
             let replaced_by = replaced_by.map(domain::billing::Document::number);
             let currency = document.letterhead.currency.clone();
             let listed =

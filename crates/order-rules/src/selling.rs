@@ -52,15 +52,20 @@ pub struct Selling<R> {
     pace: Pace,
     rounds: u32,
     to_ask: VecDeque<R>,
-    why: Refused,
+    last_refusal: Refused,
     doubt: Uncertainty,
 }
 
 impl<R> Selling<R> {
     /// Starts a sale. `ranked` are the catalogs that can be asked, the basket's home first.
     pub fn begin(pace: Pace, ranked: Vec<R>) -> (Self, Step<R>) {
-        let mut selling =
-            Self { pace, rounds: 0, to_ask: ranked.into(), why: no_catalog_answered(), doubt: Uncertainty::default() };
+        let mut selling = Self {
+            pace,
+            rounds: 0,
+            to_ask: ranked.into(),
+            last_refusal: no_catalog_answered(),
+            doubt: Uncertainty::default(),
+        };
         let step = selling.next(Duration::ZERO);
         (selling, step)
     }
@@ -68,39 +73,39 @@ impl<R> Selling<R> {
     /// Handles an answer, `elapsed` after the start.
     pub fn answered(&mut self, answer: Result<CommittedSale, Refused>, elapsed: Duration) -> Step<R> {
         match answer {
-            Err(not_now @ Refused::NotNow { .. }) => self.why = not_now,
-            Err(away @ Refused::HeldElsewhere { .. }) if self.pace == Pace::Patient => self.why = away,
-            Err(Refused::Unsure { why }) if self.pace == Pace::Patient => self.doubt.note(why),
+            Err(not_now @ Refused::NotNow { .. }) => self.last_refusal = not_now,
+            Err(away @ Refused::HeldElsewhere { .. }) if self.pace == Pace::Patient => self.last_refusal = away,
+            Err(Refused::Unsure { why: reason }) if self.pace == Pace::Patient => self.doubt.note(reason),
             answer => return Step::Done(self.doubt.apply_to(answer)),
         }
         self.next(elapsed)
     }
 
     /// Handles a request without an answer; `certain` is whether the catalog surely has not sold.
-    pub fn unanswered(&mut self, certain: bool, why: String, elapsed: Duration) -> Step<R> {
+    pub fn unanswered(&mut self, certain: bool, reason: String, elapsed: Duration) -> Step<R> {
         if !certain {
-            self.doubt.note(why);
+            self.doubt.note(reason);
         }
         self.next(elapsed)
     }
 
     /// Handles the end of a wait. `came` is whether a catalog is ready; `ranked` are the catalogs that can be asked now.
     pub fn waited(&mut self, came: bool, ranked: Vec<R>, elapsed: Duration) -> Step<R> {
-        let holder = matches!(self.why, Refused::HeldElsewhere { .. });
+        let holder = matches!(self.last_refusal, Refused::HeldElsewhere { .. });
         if !came && !holder {
             return self.give_up();
         }
         self.rounds += 1;
         self.to_ask = ranked.into();
         if self.pace == Pace::Patient {
-            self.why = no_catalog_answered();
+            self.last_refusal = no_catalog_answered();
         }
         self.next(elapsed)
     }
 
     /// Ends the sale, because waiting would not help.
     pub fn give_up(&self) -> Step<R> {
-        Step::Done(self.doubt.apply_to(Err(self.why.clone())))
+        Step::Done(self.doubt.apply_to(Err(self.last_refusal.clone())))
     }
 
     fn next(&mut self, elapsed: Duration) -> Step<R> {
@@ -119,7 +124,7 @@ impl<R> Selling<R> {
             return self.give_up();
         }
         let pause = if self.pace == Pace::Patient { PAUSE.min(left) } else { Duration::ZERO };
-        Step::Wait(match &self.why {
+        Step::Wait(match &self.last_refusal {
             Refused::HeldElsewhere { holder, .. } => Wait { holder: Some(holder.clone()), most: left, pause },
             _ => Wait { holder: None, most: MAX_CATALOG_WAIT.min(left), pause },
         })

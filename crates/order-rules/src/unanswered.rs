@@ -36,7 +36,7 @@ pub struct PurchaseRequests<'a, R: Ord + Clone> {
     is_repeated: bool,
     silent: Silent<R>,
     /// The replica of the current request.
-    asked: Option<R>,
+    current: Option<R>,
 }
 
 impl<R> Default for Unanswered<R> {
@@ -48,10 +48,10 @@ impl<R> Default for Unanswered<R> {
 impl<R: Ord + Clone> Unanswered<R> {
     /// Starts a purchase of `order`. `now` is the time since any fixed moment.
     pub fn begin(&self, order: OrderId, now: Duration) -> PurchaseRequests<'_, R> {
-        let known = self.orders().get(&order).filter(|silent| silent.is_remembered(now)).cloned();
-        let is_repeated = known.is_some();
-        let silent = known.unwrap_or(Silent { replicas: BTreeSet::new(), since: now });
-        PurchaseRequests { memory: self, order, now, is_repeated, silent, asked: None }
+        let remembered = self.orders().get(&order).filter(|silent| silent.is_remembered(now)).cloned();
+        let is_repeated = remembered.is_some();
+        let silent = remembered.unwrap_or(Silent { replicas: BTreeSet::new(), since: now });
+        PurchaseRequests { memory: self, order, now, is_repeated, silent, current: None }
     }
 
     /// Records that one of `replicas` sold `order`, but the sale could not be stored here. A later refusal of another one is not
@@ -75,7 +75,7 @@ impl<R: Ord + Clone> PurchaseRequests<'_, R> {
     /// Records a request to `replica`.
     pub fn record_request(&mut self, replica: R) {
         self.unanswered(false);
-        self.asked = Some(replica);
+        self.current = Some(replica);
     }
 
     /// Records that earlier requests to these replicas may be unanswered, although nothing is remembered.
@@ -87,7 +87,7 @@ impl<R: Ord + Clone> PurchaseRequests<'_, R> {
 
     /// Handles an answer.
     pub fn answered<T>(&mut self, answer: &Result<T, Refused>) {
-        let Some(replica) = self.asked.take() else { return };
+        let Some(replica) = self.current.take() else { return };
         match answer {
             Ok(_) | Err(Refused::OtherBasket { .. }) => self.silent.replicas.clear(),
             // A replica handles the requests for an order one by one, so earlier ones are done.
@@ -100,7 +100,7 @@ impl<R: Ord + Clone> PurchaseRequests<'_, R> {
 
     /// Handles a request without an answer; `certain` is whether it surely did not reach the replica.
     pub fn unanswered(&mut self, certain: bool) {
-        if let Some(replica) = self.asked.take().filter(|_| !certain) {
+        if let Some(replica) = self.current.take().filter(|_| !certain) {
             self.note(replica);
         }
     }
@@ -175,9 +175,9 @@ mod tests {
     }
 
     /// A purchase that asks each of these, and whether a refusal is final after it.
-    fn is_final(memory: &Unanswered<&'static str>, asked: &[(&'static str, Option<Result<(), Refused>>)]) -> bool {
+    fn is_final(memory: &Unanswered<&'static str>, history: &[(&'static str, Option<Result<(), Refused>>)]) -> bool {
         let mut requests = memory.begin(ORDER, AT_ONCE);
-        for (replica, answer) in asked {
+        for (replica, answer) in history {
             requests.record_request(*replica);
             match answer {
                 Some(answer) => requests.answered(answer),

@@ -61,14 +61,14 @@ impl WorkPart {
     /// Merges the answers of several replicas, each of which may lack orders.
     pub fn merge(query: &WorkQuery, parts: Vec<Self>) -> Self {
         let longest = parts.iter().map(|part| part.orders.len() as u64 + part.more).max().unwrap_or(0);
-        let mut known = BTreeMap::<_, Order>::new();
+        let mut by_id = BTreeMap::<_, Order>::new();
         for order in parts.into_iter().flat_map(|part| part.orders) {
-            if known.get(&order.id).is_none_or(|other| other.advances.len() < order.advances.len()) {
-                known.insert(order.id, order);
+            if by_id.get(&order.id).is_none_or(|other| other.advances.len() < order.advances.len()) {
+                by_id.insert(order.id, order);
             }
         }
-        let total = longest.max(known.len() as u64);
-        let mut orders: Vec<Order> = known.into_values().collect();
+        let total = longest.max(by_id.len() as u64);
+        let mut orders: Vec<Order> = by_id.into_values().collect();
         orders.sort_by_key(|order| query.list.position(order));
         orders.truncate(query.limit as usize);
         Self { more: total - orders.len() as u64, orders }

@@ -34,7 +34,7 @@ impl Bucket {
 
 /// The bucket of a key: the top ten bits of its MD5.
 pub fn bucket_of(key: &str) -> Bucket {
-    let top = Position::of(key).0 >> (u128::BITS - Bucket::BITS);
+    let top = Position::from_text(key).0 >> (u128::BITS - Bucket::BITS);
     Bucket(u16::try_from(top).expect("ten bits are left"))
 }
 

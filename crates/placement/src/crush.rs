@@ -79,17 +79,17 @@ enum Algorithm {
 #[derive(Debug, Clone)]
 struct Rule {
     name: String,
-    steps: Vec<Step>,
+    steps: Vec<RuleStep>,
     /// Whether it emits only devices.
     ends_at_devices: bool,
 }
 
 #[derive(Debug, Clone, Copy)]
-enum Step {
+enum RuleStep {
     Take(Item),
-    /// `firstn`. A `wanted` of 0 or less is added to the number of replicas. With `leaf`, a device below each item is chosen.
+    /// `firstn`. A `count` of 0 or less is added to the number of replicas. With `leaf`, a device below each item is chosen.
     Choose {
-        wanted: i32,
+        count: i32,
         kind: Kind,
         leaf: bool,
     },
@@ -136,9 +136,11 @@ impl Map {
     /// # Errors
     /// If the map has none. The error lists the existing rules.
     pub fn rule(&self, name: &str) -> Result<RuleIndex, BadMap> {
-        let known = || self.rules.iter().map(|rule| rule.name.as_str()).collect::<Vec<_>>().join(", ");
+        let rule_names = || self.rules.iter().map(|rule| rule.name.as_str()).collect::<Vec<_>>().join(", ");
         let index = self.rules.iter().position(|rule| rule.name == name);
-        index.map(RuleIndex).ok_or_else(|| BadMap::new("rules", format!("there is no `{name}`, only: {}", known())))
+        index
+            .map(RuleIndex)
+            .ok_or_else(|| BadMap::new("rules", format!("there is no `{name}`, only: {}", rule_names())))
     }
 
     /// Returns the ids of the items that store the copies of an input by this rule, first copy first. These are devices, or
@@ -172,7 +174,7 @@ impl Map {
     /// # Errors
     /// If no device has this id.
     pub fn reweight(&mut self, device: i32, kept: Weight) -> Result<(), BadMap> {
-        let found = self.devices.iter_mut().find(|known| known.id == device);
+        let found = self.devices.iter_mut().find(|candidate| candidate.id == device);
         let found = found.ok_or_else(|| BadMap::new("device", format!("there is no device of the id {device}")))?;
         found.kept = kept.fixed();
         Ok(())
@@ -200,12 +202,12 @@ impl Map {
         on.from.clear();
         for step in self.rules.get(rule.0).map_or(&[][..], |rule| &rule.steps) {
             match *step {
-                Step::Take(item) => {
+                RuleStep::Take(item) => {
                     on.from.clear();
                     on.from.push(item);
                 }
-                Step::Choose { wanted, kind, leaf } => self.choose(wanted, (kind, leaf), input, replicas, on),
-                Step::Emit => {
+                RuleStep::Choose { count, kind, leaf } => self.choose(count, (kind, leaf), input, replicas, on),
+                RuleStep::Emit => {
                     let room = replicas - on.emitted.len();
                     on.emitted.extend(on.from.drain(..).take(room));
                 }
@@ -215,10 +217,10 @@ impl Map {
     }
 
     /// Executes a `choose` or `chooseleaf` step: chooses items below each of the items from the previous step.
-    fn choose(&self, wanted: i32, (kind, leaf): (Kind, bool), input: u32, replicas: usize, on: &mut Scratch) {
-        let wanted = match usize::try_from(wanted) {
-            Ok(wanted) if wanted > 0 => wanted,
-            _ => replicas.saturating_sub(wanted.unsigned_abs() as usize),
+    fn choose(&self, count: i32, (kind, leaf): (Kind, bool), input: u32, replicas: usize, on: &mut Scratch) {
+        let count = match usize::try_from(count) {
+            Ok(count) if count > 0 => count,
+            _ => replicas.saturating_sub(count.unsigned_abs() as usize),
         };
         on.chosen.clear();
         on.leaves.clear();
@@ -227,7 +229,7 @@ impl Map {
             let choice = Choice { from, kind, leaf, input };
             // Items that were chosen below another item do not count as taken.
             let (first, room) = (on.chosen.len(), replicas - on.chosen.len());
-            for replica in (0_u32..).take(wanted) {
+            for replica in (0_u32..).take(count) {
                 if on.chosen.len() - first == room {
                     break;
                 }

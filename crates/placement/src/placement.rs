@@ -83,25 +83,25 @@ impl Placement {
         &self.members
     }
 
-    /// Returns the members that hold a bucket, in order of preference: `wanted` distinct ones, or all with a weight above 0 if
+    /// Returns the members that hold a bucket, in order of preference: `count` distinct ones, or all with a weight above 0 if
     /// there are fewer.
     ///
     /// A CRUSH rule finds fewer if it needs more hosts than there are, or has used up its tries. Then other members follow:
     /// first those on hosts with the fewest copies, then by the straws that they draw for this bucket.
-    pub fn replicas(&self, bucket: Bucket, wanted: usize) -> Vec<MemberIndex> {
+    pub fn replicas(&self, bucket: Bucket, count: usize) -> Vec<MemberIndex> {
         let mut found = Vec::new();
-        self.replicas_into(bucket, wanted, &mut found, &mut Scratch::default());
+        self.replicas_into(bucket, count, &mut found, &mut Scratch::default());
         found
     }
 
     /// Like [`Placement::replicas`], into `found`, without allocating once both buffers have been used.
-    pub fn replicas_into(&self, bucket: Bucket, wanted: usize, found: &mut Vec<MemberIndex>, scratch: &mut Scratch) {
+    pub fn replicas_into(&self, bucket: Bucket, count: usize, found: &mut Vec<MemberIndex>, scratch: &mut Scratch) {
         match &self.prepared {
-            PreparedStrategy::Ring(ring) => ring.replicas_into(bucket.position(), wanted, found),
+            PreparedStrategy::Ring(ring) => ring.replicas_into(bucket.position(), count, found),
             PreparedStrategy::Crush { map, rule, members, devices } => {
-                let (input, wanted) = (u32::from(bucket.number()), wanted.min(self.active));
+                let (input, count) = (u32::from(bucket.number()), count.min(self.active));
                 found.clear();
-                for item in map.items(*rule, input, wanted, scratch) {
+                for item in map.items(*rule, input, count, scratch) {
                     // A rule with two `take` steps may find a device twice.
                     if let Item::Device(device) = item
                         && !found.contains(&members[*device as usize])
@@ -109,7 +109,7 @@ impl Placement {
                         found.push(members[*device as usize]);
                     }
                 }
-                while found.len() < wanted {
+                while found.len() < count {
                     let Some(next_member) = self.next_member(found, |index| map.straw(devices[index.get()], input))
                     else {
                         break;
@@ -130,11 +130,11 @@ impl Placement {
     }
 
     /// Computes the holders of all buckets.
-    pub fn table(&self, wanted: usize) -> Table {
+    pub fn table(&self, count: usize) -> Table {
         let mut scratch = Scratch::default();
         let row = |bucket| {
             let mut found = Vec::new();
-            self.replicas_into(bucket, wanted, &mut found, &mut scratch);
+            self.replicas_into(bucket, count, &mut found, &mut scratch);
             found
         };
         Table { rows: Bucket::all().map(row).collect() }
@@ -157,9 +157,9 @@ impl PreparedStrategy {
             devices[found] = Some(device);
             members.push(MemberIndex(u16::try_from(found).expect("members are counted in 16 bits")));
         }
-        let known = sorted.iter().zip(devices);
-        let known = known.map(|(member, device)| device.ok_or_else(|| BadMembers::NotInMap(member.name.clone())));
-        let devices = known.collect::<Result<_, _>>()?;
+        let mapped = sorted.iter().zip(devices);
+        let mapped = mapped.map(|(member, device)| device.ok_or_else(|| BadMembers::NotInMap(member.name.clone())));
+        let devices = mapped.collect::<Result<_, _>>()?;
         Ok(Self::Crush { map, rule: index, members, devices })
     }
 }

@@ -14,7 +14,7 @@ pub struct Position(pub u128);
 
 impl Position {
     /// The position of a text: its MD5, read as a big-endian number.
-    pub fn of(text: &str) -> Self {
+    pub fn from_text(text: &str) -> Self {
         Self(u128::from_be_bytes(Md5::digest(text.as_bytes()).into()))
     }
 }
@@ -54,7 +54,7 @@ impl Ring {
         }
         let mut ring: Vec<(Position, MemberIndex)> = Vec::new();
         for (index, member) in (0..).zip(members) {
-            let token = |i| (Position::of(&format!("{}#{i}", member.name)), MemberIndex(index));
+            let token = |i| (Position::from_text(&format!("{}#{i}", member.name)), MemberIndex(index));
             ring.extend((0..count(member.weight, tokens)).map(token));
         }
         ring.sort_unstable_by_key(|(position, owner)| (*position, &members[owner.get()].name));
@@ -73,15 +73,15 @@ impl Ring {
 
     /// Writes the members that hold a position into `found`, in order of preference. Going backwards from the last token at or
     /// before the position, it takes the first member of each host; when there are no more hosts, the second of each, and so
-    /// on. The result has `wanted` members, or all that have tokens.
-    pub fn replicas_into(&self, position: Position, wanted: usize, found: &mut Vec<MemberIndex>) {
+    /// on. The result has `count` members, or all that have tokens.
+    pub fn replicas_into(&self, position: Position, count: usize, found: &mut Vec<MemberIndex>) {
         found.clear();
-        let wanted = wanted.min(self.active);
+        let count = count.min(self.active);
         let start = self.positions.partition_point(|token| *token <= position);
         let (before, after) = self.owners.split_at(start);
         for (depth, mut open) in self.hosts_by_depth.iter().copied().enumerate() {
             for owner in before.iter().rev().chain(after.iter().rev()) {
-                if open == 0 || found.len() == wanted {
+                if open == 0 || found.len() == count {
                     break;
                 }
                 if !found.contains(owner) && self.on_host_of(*owner, found) == depth {
@@ -114,7 +114,7 @@ mod tests {
     #[test]
     fn the_position_of_a_text_is_its_md5() {
         // RFC 1321, A.5.
-        assert_eq!(Position::of("abc"), Position(0x9001_5098_3cd2_4fb0_d696_3f7d_28e1_7f72));
+        assert_eq!(Position::from_text("abc"), Position(0x9001_5098_3cd2_4fb0_d696_3f7d_28e1_7f72));
     }
 
     #[test]

@@ -180,7 +180,7 @@ proptest! {
 }
 
 #[test]
-fn a_device_that_is_reweighted_to_zero_loses_its_copies_and_no_other_single_copy_moves() {
+fn zero_weight_moves_only_the_copies_of_that_device() {
     let given: Value = serde_json::from_str(GIVEN).expect("JSON");
     let (before, after) = (&given["maps"]["seed001"], BTreeMap::from([(3, 0)]));
     let (before, after) = (read(before, &BTreeMap::new()), read(before, &after));

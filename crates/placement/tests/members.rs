@@ -35,20 +35,20 @@ fn both(members: &[Member]) -> [Placement; 2] {
 }
 
 /// The names of the members that hold a bucket.
-fn names(placement: &Placement, bucket: Bucket, wanted: usize) -> Vec<&str> {
+fn names(placement: &Placement, bucket: Bucket, copies: usize) -> Vec<&str> {
     let name = |index: MemberIndex| placement.members()[index.get()].name.as_str();
-    placement.replicas(bucket, wanted).into_iter().map(name).collect()
+    placement.replicas(bucket, copies).into_iter().map(name).collect()
 }
 
 /// The ring by a linear scan: sorts all tokens by their distance before the position, then takes one member of each host in
 /// every round.
-fn scan(members: &[Member], tokens: u32, position: Position, wanted: usize) -> Vec<String> {
+fn scan(members: &[Member], tokens: u32, position: Position, copies: usize) -> Vec<String> {
     let mut behind: Vec<(u128, &Member)> = Vec::new();
     for member in members {
         let exact = member.weight.units() * f64::from(tokens);
         let count = if exact > 0.0 { (exact + 0.5).floor().max(1.0) } else { 0.0 };
         for i in (0_u32..).take_while(|i| f64::from(*i) < count) {
-            behind.push((position.0.wrapping_sub(Position::of(&format!("{}#{i}", member.name)).0), member));
+            behind.push((position.0.wrapping_sub(Position::from_text(&format!("{}#{i}", member.name)).0), member));
         }
     }
     behind.sort_by_key(|(distance, _)| *distance);
@@ -61,7 +61,7 @@ fn scan(members: &[Member], tokens: u32, position: Position, wanted: usize) -> V
             .filter(|member| !found.contains(member) && hosts.insert(&member.host))
             .collect();
         if round.is_empty() {
-            return found.into_iter().take(wanted).map(|member| member.name.clone()).collect();
+            return found.into_iter().take(copies).map(|member| member.name.clone()).collect();
         }
         found.extend(round);
     }
@@ -75,14 +75,14 @@ proptest! {
         members in lists(ANY),
         tokens in 1_u32..80,
         positions: [u128; 8],
-        wanted in 0_usize..10,
+        requested in 0_usize..10,
     ) {
         let ring = Ring::new(&members, tokens).expect("a good list");
         let mut found = Vec::new();
         for position in positions.into_iter().chain([0, u128::MAX]).map(Position) {
-            ring.replicas_into(position, wanted, &mut found);
+            ring.replicas_into(position, requested, &mut found);
             let given: Vec<&str> = found.iter().map(|index| members[index.get()].name.as_str()).collect();
-            prop_assert_eq!(given, scan(&members, tokens, position, wanted));
+            prop_assert_eq!(given, scan(&members, tokens, position, requested));
         }
     }
 
@@ -91,7 +91,7 @@ proptest! {
         let ring = Ring::new(&members, 4).expect("a good list");
         let mut found = Vec::new();
         for (index, member) in members.iter().enumerate() {
-            ring.replicas_into(Position::of(&format!("{}#3", member.name)), 1, &mut found);
+            ring.replicas_into(Position::from_text(&format!("{}#3", member.name)), 1, &mut found);
             prop_assert_eq!(found[0].get(), index);
         }
     }
@@ -99,19 +99,19 @@ proptest! {
     #[test]
     fn a_bucket_has_the_wanted_number_of_distinct_replicas_if_there_are_enough(
         members in lists(ANY),
-        wanted in 0_usize..10,
+        requested in 0_usize..10,
     ) {
         let active: Vec<&Member> = members.iter().filter(|member| member.weight > Weight::ZERO).collect();
         let hosts: BTreeSet<&str> = active.iter().map(|member| member.host.as_str()).collect();
         for placement in both(&members) {
-            for (bucket, row) in placement.table(wanted).rows() {
+            for (bucket, row) in placement.table(requested).rows() {
                 let found: Vec<&Member> = row.iter().map(|index| &placement.members()[index.get()]).collect();
                 let distinct: BTreeSet<&str> = found.iter().map(|member| member.name.as_str()).collect();
-                prop_assert_eq!(found.len(), wanted.min(active.len()), "{:?}", bucket);
+                prop_assert_eq!(found.len(), requested.min(active.len()), "{:?}", bucket);
                 prop_assert_eq!(distinct.len(), found.len(), "{:?}", bucket);
                 prop_assert!(found.iter().all(|member| member.weight > Weight::ZERO));
                 let used: BTreeSet<&str> = found.iter().map(|member| member.host.as_str()).collect();
-                prop_assert_eq!(used.len(), wanted.min(hosts.len()), "other hosts first: {:?}", bucket);
+                prop_assert_eq!(used.len(), requested.min(hosts.len()), "other hosts first: {:?}", bucket);
             }
         }
     }
@@ -128,14 +128,14 @@ proptest! {
     fn only_a_new_member_of_the_ring_gets_copies(
         members in lists(ANY),
         host in 0..7_u8,
-        wanted in 1_usize..5,
+        requested in 1_usize..5,
     ) {
         let mut more = members.clone();
         more.push(member("NEW", &format!("host{host}"), 1.0));
         let (before, after) = (ring(&members), ring(&more));
         for bucket in Bucket::all() {
-            let was = names(&before, bucket, wanted);
-            for name in names(&after, bucket, wanted) {
+            let was = names(&before, bucket, requested);
+            for name in names(&after, bucket, requested) {
                 prop_assert!(name == "NEW" || was.contains(&name), "{bucket:?}: {name} was not in {was:?}");
             }
         }

@@ -98,15 +98,15 @@ impl<R: Clone + PartialEq, V: Join> Read<R, V> {
 
     /// Returns the state of a replica whose answer is expected. Repeated and unexpected answers are ignored.
     fn waiting_for(&mut self, replica: &R) -> Option<&mut Reply<V>> {
-        let asked = self.heard.iter_mut().find(|(asked, _)| asked == replica);
-        asked.map(|(_, heard)| heard).filter(|heard| matches!(heard, Reply::Waiting))
+        let slot = self.heard.iter_mut().find(|(other, _)| other == replica);
+        slot.map(|(_, heard)| heard).filter(|heard| matches!(heard, Reply::Waiting))
     }
 
     fn next(&mut self) -> Vec<ReadStep<R, V>> {
         let finished = !self.heard.iter().any(|(_, heard)| matches!(heard, Reply::Waiting));
         let counts = |heard: &Reply<V>| matches!(heard, Reply::Answer { counts: true, .. });
         let quorum =
-            self.copies.are_enough(|replica| self.heard.iter().any(|(asked, heard)| asked == replica && counts(heard)));
+            self.copies.are_enough(|replica| self.heard.iter().any(|(other, heard)| other == replica && counts(heard)));
         let mut steps = Vec::new();
         if !self.reported && (quorum || finished) {
             self.reported = true;

@@ -84,23 +84,23 @@ impl TryFrom<&SearchRequest> for IndexRequest {
     type Error = Problem;
 
     /// Parses a request from another tier.
-    fn try_from(wanted: &SearchRequest) -> Result<Self, Problem> {
-        let query = Query::parse(&wanted.q).map_err(|why| Problem::invalid("q", format!("q is wrong: {why}.")))?;
-        if !(1..=MAX_HITS).contains(&wanted.limit) {
+    fn try_from(request: &SearchRequest) -> Result<Self, Problem> {
+        let query = Query::parse(&request.q).map_err(|error| Problem::invalid("q", format!("q is wrong: {error}.")))?;
+        if !(1..=MAX_HITS).contains(&request.limit) {
             return Err(Problem::invalid("limit", format!("limit is a whole number from 1 to {MAX_HITS}.")));
         }
-        let wrong = |field: &str, why: NotValid| Problem::invalid(field, format!("{field} is wrong: {why}."));
-        let sort = wanted.sort.as_deref().map(str::parse::<Sort>).transpose().map_err(|why| wrong("sort", why))?;
-        let after = wanted.cursor.as_deref().map(str::parse::<Cursor>).transpose();
+        let wrong = |field: &str, error: NotValid| Problem::invalid(field, format!("{field} is wrong: {error}."));
+        let sort = request.sort.as_deref().map(str::parse::<Sort>).transpose().map_err(|error| wrong("sort", error))?;
+        let after = request.cursor.as_deref().map(str::parse::<Cursor>).transpose();
         let filters = Filters {
-            topic: wanted.topic.clone(),
-            language: wanted.language.clone(),
-            min_price: wanted.min_price,
-            max_price: wanted.max_price,
-            available: wanted.available,
+            topic: request.topic.clone(),
+            language: request.language.clone(),
+            min_price: request.min_price,
+            max_price: request.max_price,
+            available: request.available,
         };
-        let (sort, after) = (sort.unwrap_or_default(), after.map_err(|why| wrong("cursor", why))?);
-        Ok(Self { query, filters, sort, limit: wanted.limit, after })
+        let (sort, after) = (sort.unwrap_or_default(), after.map_err(|error| wrong("cursor", error))?);
+        Ok(Self { query, filters, sort, limit: request.limit, after })
     }
 }
 

@@ -95,7 +95,7 @@ impl Names {
     }
 
     /// Returns the number of a name, if any book has or had it.
-    pub(crate) fn known(&self, name: &str) -> Option<u32> {
+    pub(crate) fn find_number(&self, name: &str) -> Option<u32> {
         self.numbers.get(name).copied()
     }
 
@@ -118,8 +118,8 @@ impl Columns {
         let numbers = |field| fast.u64(field).map(|column| column.first_or_default_col(0));
         let (ids, prices, title_words) = (numbers("id")?, numbers("price")?, numbers("title_words")?);
         let (available, years) = (fast.u64("available")?.first_or_default_col(0), fast.i64("year")?);
-        let topics = TextColumn::of(fast.str("topic")?, &mut dictionary.topics)?;
-        let languages = TextColumn::of(fast.str("language")?, &mut dictionary.languages)?;
+        let topics = TextColumn::from_column(fast.str("topic")?, &mut dictionary.topics)?;
+        let languages = TextColumn::from_column(fast.str("language")?, &mut dictionary.languages)?;
         let titles = fast.str("title")?;
         let counted = |doc: u32| Counted {
             topic: topics.number_of(doc),
@@ -157,7 +157,7 @@ struct TextColumn {
 }
 
 impl TextColumn {
-    fn of(column: Option<StrColumn>, names: &mut Names) -> Result<Self, IndexError> {
+    fn from_column(column: Option<StrColumn>, names: &mut Names) -> Result<Self, IndexError> {
         let mut numbers = Vec::new();
         if let Some(column) = &column {
             let mut text = String::new();

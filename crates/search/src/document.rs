@@ -34,7 +34,7 @@ pub struct Document {
 
 /// The place of a word in a book. Later variants are more relevant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Place {
+pub(crate) enum WordPosition {
     /// In the topic or the ISBN.
     Beside,
     /// In the title or the authors.
@@ -58,10 +58,11 @@ pub(crate) fn beginnings(word: &str) -> impl Iterator<Item = &str> {
 
 impl Document {
     /// Returns the words to index, each with its most relevant place.
-    pub(crate) fn words(&self) -> BTreeMap<String, Place> {
+    pub(crate) fn words(&self) -> BTreeMap<String, WordPosition> {
         let number = isbn(&self.isbn).map_or_else(|| indexed(&self.isbn), |isbn| vec![isbn]);
-        let beside = indexed(&self.topic).into_iter().chain(number).map(|word| (word, Place::Beside));
-        let named = indexed(&self.title).into_iter().chain(indexed(&self.authors)).map(|word| (word, Place::Named));
+        let beside = indexed(&self.topic).into_iter().chain(number).map(|word| (word, WordPosition::Beside));
+        let named =
+            indexed(&self.title).into_iter().chain(indexed(&self.authors)).map(|word| (word, WordPosition::Named));
         // The map keeps the last place of each word, which is the most relevant one.
         beside.chain(named).collect()
     }

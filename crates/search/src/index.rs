@@ -17,7 +17,7 @@ use crate::segments::{self, Size};
 use crate::{IndexError, Writer, sounds};
 use domain::ItemId;
 pub(crate) use frequent::Frequent;
-use matching::{Expansion, Place};
+use matching::{Expansion, SegmentTerms};
 use moka::sync::Cache;
 use serde::{Deserialize, Serialize};
 use std::cmp::Reverse;
@@ -86,7 +86,7 @@ pub(crate) struct Payload {
 }
 
 impl Payload {
-    pub(crate) fn of(position: &str) -> Result<String, IndexError> {
+    pub(crate) fn encode(position: &str) -> Result<String, IndexError> {
         let payload = Self { version: VERSION, position: position.to_owned() };
         serde_json::to_string(&payload)
             .map_err(|error| IndexError(tantivy::TantivyError::InternalError(error.to_string())))
@@ -183,7 +183,7 @@ impl Index {
         if let Some(file) = broken.iter().next() {
             return Err(damaged(&format!("{} is damaged", file.display())));
         }
-        let (index, writer) = Self::of(&index).map_err(|error| damaged(&error))?;
+        let (index, writer) = Self::from_tantivy(&index).map_err(|error| damaged(&error))?;
         Ok((index, writer, payload.position))
     }
 
@@ -197,7 +197,7 @@ impl Index {
             _ => std::fs::create_dir_all(directory)?,
         }
         let directory = MmapDirectory::open(directory).map_err(tantivy::TantivyError::from)?;
-        Self::of(&tantivy::Index::create(directory, schema().0, tantivy::IndexSettings::default())?)
+        Self::from_tantivy(&tantivy::Index::create(directory, schema().0, tantivy::IndexSettings::default())?)
     }
 
     /// Creates an empty index in memory, for tests.
@@ -205,10 +205,10 @@ impl Index {
     /// # Errors
     /// [`IndexError`], which is not expected.
     pub fn in_memory() -> Result<(Self, Writer), IndexError> {
-        Self::of(&tantivy::Index::create_in_ram(schema().0))
+        Self::from_tantivy(&tantivy::Index::create_in_ram(schema().0))
     }
 
-    fn of(index: &tantivy::Index) -> Result<(Self, Writer), IndexError> {
+    fn from_tantivy(index: &tantivy::Index) -> Result<(Self, Writer), IndexError> {
         let (_, fields) = schema();
         let reader = index.reader_builder().reload_policy(ReloadPolicy::Manual).try_into()?;
         let snapshot = Snapshot::new(reader.searcher(), Vec::new(), Dictionary::default());
@@ -224,17 +224,17 @@ impl Index {
         self.0.reader.reload()?;
         let searcher = self.0.reader.searcher();
         let mut read = self.0.read.lock().unwrap_or_else(PoisonError::into_inner);
-        let (known, dictionary) = &mut *read;
+        let (cached_columns, dictionary) = &mut *read;
         let mut columns = Vec::with_capacity(searcher.segment_readers().len());
         for segment in searcher.segment_readers() {
-            let of_segment = match known.get(&segment.segment_id()) {
+            let of_segment = match cached_columns.get(&segment.segment_id()) {
                 Some(columns) => Arc::clone(columns),
                 None => Arc::new(Columns::read(segment, dictionary)?),
             };
             columns.push(of_segment);
         }
         let ids = searcher.segment_readers().iter().map(SegmentReader::segment_id);
-        *known = ids.zip(columns.iter().cloned()).collect();
+        *cached_columns = ids.zip(columns.iter().cloned()).collect();
         let snapshot = Arc::new(Snapshot::new(searcher, columns, dictionary.clone()));
         *self.0.snapshot.write().unwrap_or_else(PoisonError::into_inner) = snapshot;
         Ok(())
@@ -320,7 +320,7 @@ impl Index {
 }
 
 fn has_similar_words(query: &Query) -> bool {
-    query.words.iter().any(|word| word.may_be_misspelt() || sounds::asked(word).next().is_some())
+    query.words.iter().any(|word| word.may_be_misspelt() || sounds::query_keys(word).next().is_some())
 }
 
 impl Snapshot {
@@ -347,8 +347,8 @@ impl Snapshot {
             } else {
                 let (words, beginnings) =
                     (segment.inverted_index(fields.words)?, segment.inverted_index(fields.beginnings)?);
-                let place = Place { segment, columns, words: &words, beginnings: &beginnings };
-                let expansion = Expansion::of(&ask.query, &place, how)?;
+                let place = SegmentTerms { segment, columns, words: &words, beginnings: &beginnings };
+                let expansion = Expansion::from_query(&ask.query, &place, how)?;
                 let show = |doc, points| part.take(doc, points);
                 match how {
                     Strictness::Some(enough) => matching::each_with_some(&expansion, enough, &place, show)?,
@@ -373,7 +373,7 @@ impl Snapshot {
         for (segment, columns) in self.searcher.segment_readers().iter().zip(&self.columns) {
             let (of_words, beginnings) =
                 (segment.inverted_index(fields.words)?, segment.inverted_index(fields.beginnings)?);
-            let place = Place { segment, columns, words: &of_words, beginnings: &beginnings };
+            let place = SegmentTerms { segment, columns, words: &of_words, beginnings: &beginnings };
             let mut left = Vec::with_capacity(words.len());
             for word in words {
                 if !matching::any_document_has(word, &place, how)? {

@@ -2,7 +2,7 @@
 
 use crate::ask::{IndexRequest, MAX_HITS, Sort};
 use crate::cursor::{Cursor, Key};
-use crate::document::{Document, Place};
+use crate::document::{Document, WordPosition};
 use crate::facets::{BOUNDS, Facets, Fails, band, bands, sorted};
 use crate::index::IndexHits;
 use crate::query::{Query, Strictness, Word};
@@ -36,8 +36,8 @@ pub fn search(books: &[Document], ask: &IndexRequest) -> IndexHits {
 fn answer(books: &[Document], ask: &IndexRequest, how: Strictness) -> IndexHits {
     let matching = books.iter().filter_map(|book| Some((book, points(&ask.query, book, how)?)));
     let matching: Vec<(&Document, u32)> = matching.collect();
-    let wanted = matching.iter().filter(|(book, _)| fails(ask, book).count() == 0);
-    let mut hits: Vec<_> = wanted.map(|(book, points)| (key(ask, book, *points), book.id)).collect();
+    let passing = matching.iter().filter(|(book, _)| fails(ask, book).count() == 0);
+    let mut hits: Vec<_> = passing.map(|(book, points)| (key(ask, book, *points), book.id)).collect();
     hits.sort();
     let total = hits.len() as u64;
     if let Some(after) = &ask.after {
@@ -86,7 +86,7 @@ fn fit(word: &Word, book: &Document, how: Strictness) -> Option<Fit> {
         } else if word.open && other.starts_with(&word.text) {
             Some(Fit::Begun)
         } else if how != Strictness::AsTyped
-            && (is_misspelt(word, other) || *place == Place::Named && is_alike(word, other))
+            && (is_misspelt(word, other) || *place == WordPosition::Named && is_alike(word, other))
         {
             Some(Fit::Misspelt)
         } else {

@@ -144,12 +144,12 @@ impl Query {
     /// `None` if this can't find more.
     pub(crate) fn with_fewer_words(&self, unknown: &[String]) -> Option<Strictness> {
         let weights = self.weights();
-        let known = |weight: Weight| {
+        let words_of_weight = |weight: Weight| {
             let words = self.words.iter().zip(&weights).filter(|(_, its)| **its == weight);
             words.filter(|(word, _)| !unknown.contains(&word.text)).count()
         };
         let all = |weight: Weight| weights.iter().filter(|its| **its == weight).count();
-        let (required, counted) = (known(Weight::Required), known(Weight::Counted));
+        let (required, counted) = (words_of_weight(Weight::Required), words_of_weight(Weight::Counted));
         if self.words.len() < 2 || required < all(Weight::Required) || required + counted == 0 {
             return None;
         }

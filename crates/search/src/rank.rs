@@ -4,7 +4,7 @@
 //! cursor stays valid.
 
 use crate::ask::Sort;
-use crate::document::Place;
+use crate::document::WordPosition;
 use crate::query::Weight;
 use domain::ItemId;
 
@@ -16,7 +16,7 @@ pub(crate) enum Fit {
     /// The book has a longer word that starts with it.
     Begun,
     /// The book has the word.
-    Whole(Place),
+    Whole(WordPosition),
 }
 
 impl Fit {
@@ -25,8 +25,8 @@ impl Fit {
         match self {
             Self::Misspelt => 1,
             Self::Begun => 2,
-            Self::Whole(Place::Beside) => 3,
-            Self::Whole(Place::Named) => 6,
+            Self::Whole(WordPosition::Beside) => 3,
+            Self::Whole(WordPosition::Named) => 6,
         }
     }
 }

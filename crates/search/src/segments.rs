@@ -51,7 +51,7 @@ mod tests {
     }
 
     #[test]
-    fn a_million_books_in_small_commits_are_rewritten_a_few_times_and_stay_in_few_segments() {
+    fn small_commits_cause_few_rewrites_and_few_segments() {
         let (mut parts, mut moved) = (Vec::<u64>::new(), 0);
         for _ in 0..10_000 {
             parts.push(100);

@@ -24,24 +24,24 @@ pub(crate) fn indexed(word: &str) -> BTreeSet<String> {
 }
 
 /// A key of a query word.
-pub(crate) struct Asked {
+pub(crate) struct SoundKey {
     pub(crate) key: String,
     /// Whether it also matches longer keys, because the word may be unfinished.
     pub(crate) open: bool,
 }
 
 /// Returns the keys of a query word; none if it was in quotes.
-pub(crate) fn asked(word: &Word) -> impl Iterator<Item = Asked> {
+pub(crate) fn query_keys(word: &Word) -> impl Iterator<Item = SoundKey> {
     let letters = word.text.chars().count();
     let keys = if word.exact || letters < MIN_QUERY_LETTERS { BTreeSet::new() } else { keys(&word.text) };
     let open = word.open;
-    keys.into_iter().map(move |key| Asked { open: open && key.len() >= MIN_PREFIX_LETTERS, key })
+    keys.into_iter().map(move |key| SoundKey { open: open && key.len() >= MIN_PREFIX_LETTERS, key })
 }
 
 /// Whether a query word is another spelling of a word of a book.
 pub(crate) fn is_alike(typed: &Word, other: &str) -> bool {
     let book_keys = indexed(other);
-    asked(typed).any(|Asked { key, open }| {
+    query_keys(typed).any(|SoundKey { key, open }| {
         book_keys.contains(&key) || open && book_keys.iter().any(|longer| longer.starts_with(&key))
     })
 }
@@ -149,7 +149,7 @@ mod tests {
     use super::*;
     use crate::text::words;
 
-    fn of(text: &str) -> BTreeSet<String> {
+    fn keys_of_text(text: &str) -> BTreeSet<String> {
         words(text).iter().flat_map(|word| keys(word)).collect()
     }
 
@@ -174,7 +174,12 @@ mod tests {
             ("Булгаков", "Bulgakov Bulgakow Boulgakov"),
         ] {
             for spelling in spellings.split(' ') {
-                assert!(!of(name).is_disjoint(&of(spelling)), "{name} {:?}, {spelling} {:?}", of(name), of(spelling));
+                assert!(
+                    !keys_of_text(name).is_disjoint(&keys_of_text(spelling)),
+                    "{name} {:?}, {spelling} {:?}",
+                    keys_of_text(name),
+                    keys_of_text(spelling)
+                );
             }
         }
     }
@@ -183,10 +188,10 @@ mod tests {
     fn other_names_have_other_keys_and_other_scripts_have_none() {
         let names =
             ["Tolstoy", "Dostoevsky", "Gogol", "Gorky", "Turgenev", "Pushkin", "Chekhov", "Bulgakov", "Platonov"];
-        let keys: BTreeSet<_> = names.iter().map(|name| of(name)).collect();
+        let keys: BTreeSet<_> = names.iter().map(|name| keys_of_text(name)).collect();
         assert_eq!(keys.len(), names.len(), "{keys:?}");
         for text in ["1984", "Ἰλιάς", "源氏", "소설", "2nd", "ибn"] {
-            assert!(of(text).is_empty(), "{text}");
+            assert!(keys_of_text(text).is_empty(), "{text}");
         }
     }
 }

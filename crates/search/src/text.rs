@@ -197,9 +197,9 @@ pub fn isbn(text: &str) -> Option<String> {
 fn isbn_13_of(ten: &str) -> Option<String> {
     let value = |byte: u8| if matches!(byte, b'x' | b'X') { 10 } else { u32::from(byte.wrapping_sub(b'0')) };
     let last = ten.as_bytes()[9];
-    let known = last.is_ascii_digit() || matches!(last, b'x' | b'X');
+    let is_check_digit = last.is_ascii_digit() || matches!(last, b'x' | b'X');
     let sum: u32 = ten.bytes().zip((1..=10_u32).rev()).map(|(byte, place)| value(byte) * place).sum();
-    if !known || !sum.is_multiple_of(11) {
+    if !is_check_digit || !sum.is_multiple_of(11) {
         return None;
     }
     let mut thirteen = format!("978{}", &ten[..9]);

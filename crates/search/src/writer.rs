@@ -1,7 +1,7 @@
 //! Updates the index. A commit makes the changes visible, and stores a position with them.
 
 use crate::IndexError;
-use crate::document::{Document, Place, beginnings};
+use crate::document::{Document, WordPosition, beginnings};
 use crate::index::{Fields, Index, Payload, sound_term};
 use domain::ItemId;
 use std::collections::{BTreeSet, HashSet};
@@ -52,7 +52,7 @@ impl Writer {
         for (word, place) in &book_words {
             prefixes.extend(beginnings(word));
             // The term frequency encodes the place of the word.
-            for _ in 0..if *place == Place::Named { 2 } else { 1 } {
+            for _ in 0..if *place == WordPosition::Named { 2 } else { 1 } {
                 // Writing to a `String` never fails.
                 let _ = write!(words, "{word} ");
             }
@@ -84,7 +84,7 @@ impl Writer {
     /// [`IndexError`] if the index can't be read or written.
     pub fn commit(&mut self, position: &str) -> Result<(), IndexError> {
         let mut commit = self.engine.prepare_commit()?;
-        commit.set_payload(&Payload::of(position)?);
+        commit.set_payload(&Payload::encode(position)?);
         commit.commit()?;
         self.uncommitted = HashSet::new();
         self.index.refresh()

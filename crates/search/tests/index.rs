@@ -117,14 +117,14 @@ proptest! {
     #[test]
     fn the_index_finds_the_same_as_a_scan_of_all_books(
         written in prop::collection::vec(document(), 0..40),
-        asked in prop::collection::vec((typed(), filters(), prop::sample::select(&Sort::ALL[..]), 1_usize..8), 24),
+        queries in prop::collection::vec((typed(), filters(), prop::sample::select(&Sort::ALL[..]), 1_usize..8), 24),
     ) {
         let (index, _writer) = index(&written);
         // The last book with an id replaces the others.
         let books: BTreeMap<ItemId, Document> = written.into_iter().map(|book| (book.id, book)).collect();
         let books: Vec<Document> = books.into_values().collect();
         prop_assert_eq!(index.books(), books.len() as u64);
-        for (typed, filters, sort, limit) in asked {
+        for (typed, filters, sort, limit) in queries {
             let query = Query::parse(&typed).expect("understood");
             let mut ask = IndexRequest { query, filters, sort, limit, after: None };
             // Page after page, to the end.
@@ -148,12 +148,12 @@ proptest! {
     #[test]
     fn among_many_books_the_index_finds_the_same_as_a_scan_of_all_books(
         kinds in prop::collection::vec(document(), 20..40), rare in prop::collection::vec(document(), 0..4),
-        asked in prop::collection::vec((typed(), filters(), prop::sample::select(&Sort::ALL[..])), 8),
+        queries in prop::collection::vec((typed(), filters(), prop::sample::select(&Sort::ALL[..])), 8),
     ) {
         let copies = kinds.iter().cycle().take(10_000).chain(&rare);
         let books: Vec<Document> = (0..).zip(copies).map(|(id, book)| Document { id: ItemId(id), ..book.clone() }).collect();
         let (index, _writer) = index(&books);
-        for (typed, filters, sort) in asked {
+        for (typed, filters, sort) in queries {
             let query = Query::parse(&typed).expect("understood");
             let mut ask = IndexRequest { query, filters, sort, limit: 24, after: None };
             for _ in 0..2 {
@@ -172,7 +172,7 @@ fn a_book_is_found_by_title_author_topic_and_isbn_however_they_are_written() {
     let mut wuthering = book(2, "Wuthering Heights", "Emily Brontë");
     wuthering.topic = "moorland".into();
     let (index, _writer) = index(&[emma, wuthering, book(3, "War and Peace", "Leo Tolstoy")]);
-    for (typed, wanted) in [
+    for (typed, expected) in [
         ("EMMA", 1),
         ("emm", 1),
         ("austen jane", 1),
@@ -188,7 +188,7 @@ fn a_book_is_found_by_title_author_topic_and_isbn_however_they_are_written() {
         ("tolstay peac0 x", 3),
         ("emma zzzzz", 1),
     ] {
-        assert_eq!(found(&index, typed), [wanted], "{typed}");
+        assert_eq!(found(&index, typed), [expected], "{typed}");
     }
     for nothing in ["\"tolstoi\"", "emma -austen", "emma \"zzzz\"", "the zzzz", "!!!", "😀", "zzzz"] {
         assert!(found(&index, nothing).is_empty(), "{nothing}");
@@ -205,7 +205,7 @@ fn a_sign_matches_its_word_and_a_word_its_sign() {
         book(3, "Romeo + Juliet", "W. Shakespeare"),
         book(4, "Iron, a history", "B. Miller"),
     ]);
-    for (typed, wanted) in [
+    for (typed, expected) in [
         ("salt and iron", 1),
         ("salt & iron", 1),
         ("salt und iron", 1),
@@ -213,7 +213,7 @@ fn a_sign_matches_its_word_and_a_word_its_sign() {
         ("krieg & frieden", 2),
         ("romeo and juliet", 3),
     ] {
-        assert_eq!(found(&index, typed)[0], wanted, "{typed}");
+        assert_eq!(found(&index, typed)[0], expected, "{typed}");
     }
 }
 
@@ -248,10 +248,10 @@ fn korean_words_are_found_inside_others_and_chinese_ones_by_adjacent_characters(
         book(3, "源氏物語", "紫式部"),
         book(4, "氏源", "李"),
     ]);
-    for (typed, wanted) in
+    for (typed, expected) in
         [("소설", 1), ("국소", 1), ("소설을", 1), ("책", 1), ("소서", 1), ("源氏", 3), ("物語", 3), ("語", 3)]
     {
-        assert_eq!(found(&index, typed), [wanted], "{typed}");
+        assert_eq!(found(&index, typed), [expected], "{typed}");
     }
 }
 
@@ -263,7 +263,7 @@ fn a_slavic_name_is_found_in_latin_and_cyrillic_spellings() {
         book(3, "Вий", "Nikolai Gogol"),
         book(4, "Doctor Zhivago", "Boris Pasternak"),
     ]);
-    for (typed, wanted) in [
+    for (typed, expected) in [
         ("Dostojewski", 1),
         ("Достоевский", 1),
         ("Fjodor Dostojewskij", 1),
@@ -275,7 +275,7 @@ fn a_slavic_name_is_found_in_latin_and_cyrillic_spellings() {
         ("Schiwago", 4),
         ("Jivago", 4),
     ] {
-        assert_eq!(found(&index, typed), [wanted], "{typed}");
+        assert_eq!(found(&index, typed), [expected], "{typed}");
     }
     assert!(found(&index, "\"Dostojewski\"").is_empty(), "in quotes it means itself");
     let dostoevsky = book(1, "Crime and Punishment", "Fyodor Dostoevsky");
@@ -303,10 +303,10 @@ fn the_best_match_comes_first() {
 #[test]
 fn the_suggested_spelling_is_that_of_the_book() {
     let book = book(1, "Anna Karénina", "Leo Tolstoy");
-    for (typed, said) in
+    for (typed, expected) in
         [("tolstoi ana", Some("tolstoy anna")), ("tolstoy karenin", None), ("leo tolsoty", Some("leo tolstoy"))]
     {
-        assert_eq!(meant(&Query::parse(typed).expect("understood"), &book).as_deref(), said, "{typed}");
+        assert_eq!(meant(&Query::parse(typed).expect("understood"), &book).as_deref(), expected, "{typed}");
     }
 }
 
@@ -392,8 +392,8 @@ fn a_topic_and_its_number_include_the_topics_below_it() {
     let (index, _writer) = index(&books);
     let all = index.search(&ask("book")).expect("answers");
     let named = |topic: &str| all.facets.topics.iter().find(|(name, _)| name == topic).map(|(_, books)| *books);
-    let wanted = [("war", 3), ("war / at sea", 2), ("war / at sea / alone", 1), ("warfare", 1)];
-    for (topic, books) in wanted {
+    let expected = [("war", 3), ("war / at sea", 2), ("war / at sea / alone", 1), ("warfare", 1)];
+    for (topic, books) in expected {
         let filters = Filters { topic: Some(topic.into()), ..Filters::default() };
         let one = index.search(&IndexRequest { filters, ..ask("book") }).expect("answers");
         assert_eq!((one.total, named(topic)), (books, Some(books)), "{topic}");

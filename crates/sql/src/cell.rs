@@ -50,7 +50,9 @@ impl<'r> Row<'r> {
             Source::Sqlite(row) => match row.get_ref(column)? {
                 ValueRef::Null => Ok(Cell::Null),
                 ValueRef::Integer(number) => Ok(Cell::Int(number)),
-                ValueRef::Text(text) => std::str::from_utf8(text).map(Cell::Text).map_err(|why| damaged(column, why)),
+                ValueRef::Text(text) => {
+                    std::str::from_utf8(text).map(Cell::Text).map_err(|error| damaged(column, error))
+                }
                 ValueRef::Blob(bytes) => Ok(Cell::Bytes(bytes)),
                 ValueRef::Real(_) => Err(damaged(column, "it is no integer")),
             },
@@ -67,13 +69,13 @@ impl<'r> Row<'r> {
     }
 }
 
-fn damaged(column: &str, why: impl Into<Box<dyn std::error::Error + Send + Sync>>) -> Error {
-    Error::Damaged { column: column.to_owned(), why: why.into() }
+fn damaged(column: &str, error: impl Into<Box<dyn std::error::Error + Send + Sync>>) -> Error {
+    Error::Damaged { column: column.to_owned(), error: error.into() }
 }
 
 fn postgres_cell<'r>(row: &'r PgRow, column: &str) -> Result<Cell<'r>> {
     fn decoded<'r, T: Decode<'r, Postgres>>(value: sqlx::postgres::PgValueRef<'r>) -> Result<T> {
-        T::decode(value).map_err(|why| sqlx::Error::Decode(why).into())
+        T::decode(value).map_err(|error| sqlx::Error::Decode(error).into())
     }
     let value = row.try_get_raw(column)?;
     if value.is_null() {

@@ -163,8 +163,8 @@ pub fn text<'r>(row: &Row<'r>, column: &str) -> Result<&'r str> {
 }
 
 /// The error for a value that this program can't have written.
-pub fn damaged(column: &str, why: impl Into<Box<dyn StdError + Send + Sync>>) -> Error {
-    let why = why.into();
-    tracing::error!(column, %why, "the database holds something that this program did not write");
-    Error::Damaged { column: column.to_owned(), why }
+pub fn damaged(column: &str, error: impl Into<Box<dyn StdError + Send + Sync>>) -> Error {
+    let reason = error.into();
+    tracing::error!(column, why = %reason, "the database holds something that this program did not write");
+    Error::Damaged { column: column.to_owned(), error: reason }
 }

@@ -21,12 +21,12 @@ pub enum Error {
     #[error("{0}")]
     Unusable(String),
     /// A column has a value that this program can't have written.
-    #[error("column {column}: {why}")]
+    #[error("column {column}: {error}")]
     Damaged {
         /// The column.
         column: String,
         /// The reason.
-        why: Box<dyn StdError + Send + Sync>,
+        error: Box<dyn StdError + Send + Sync>,
     },
     /// A query returned no row although it always has one.
     #[error("a query returned nothing")]

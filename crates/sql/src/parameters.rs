@@ -60,7 +60,10 @@ fn is_supported(name: &str, value: &str) -> bool {
         "channel_binding" | "gssencmode" => matches!(value, "disable" | "prefer"),
         "ssl_min_protocol_version" => matches!(value, "TLSv1" | "TLSv1.1" | "TLSv1.2"),
         "target_session_attrs" => matches!(value, "any" | "read-write" | "primary"),
-        _ => name.starts_with("options[") || HONOURED.split(' ').chain(IGNORED.split(' ')).any(|known| known == name),
+        _ => {
+            name.starts_with("options[")
+                || HONOURED.split(' ').chain(IGNORED.split(' ')).any(|candidate| candidate == name)
+        }
     }
 }
 

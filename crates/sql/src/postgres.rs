@@ -64,7 +64,7 @@ impl Postgres {
     /// [`Error::NoServer`] or [`Error::Unusable`].
     pub fn connect(servers: &Servers) -> Result<Self> {
         let runtime = Builder::new_current_thread().enable_all().build();
-        let runtime = runtime.map_err(|why| Error::NoServer(format!("this process can't connect: {why}")))?;
+        let runtime = runtime.map_err(|error| Error::NoServer(format!("this process can't connect: {error}")))?;
         let primary = match runtime.block_on(servers.connect()) {
             Ok(primary) => primary,
             Err(error) => {
@@ -256,8 +256,8 @@ impl Postgres {
     }
 
     fn run(&self, statements: &[Statement], arguments: PgArguments, rows: u32) -> Result<Vec<PgRow>> {
-        let known = self.statements.borrow().get(statements).cloned();
-        let text = known.unwrap_or_else(|| {
+        let cached = self.statements.borrow().get(statements).cloned();
+        let text = cached.unwrap_or_else(|| {
             let text: Arc<str> = combined(statements).into();
             self.statements.borrow_mut().insert(statements.to_vec(), text.clone());
             text
@@ -276,7 +276,7 @@ fn add<'a, T>(arguments: &mut PgArguments, value: T) -> Result<()>
 where
     T: sqlx::Encode<'a, sqlx::Postgres> + sqlx::Type<sqlx::Postgres> + 'a,
 {
-    arguments.add(value).map_err(|why| sqlx::Error::Encode(why).into())
+    arguments.add(value).map_err(|error| sqlx::Error::Encode(error).into())
 }
 
 fn read_all(rows: &[PgRow], read: &mut dyn FnMut(&Row<'_>) -> Result<()>) -> Result<()> {
@@ -292,7 +292,7 @@ enum Column {
 }
 
 impl Column {
-    fn of(value: &Value<'_>) -> Self {
+    fn from_value(value: &Value<'_>) -> Self {
         match value {
             Value::Int(_) => Self::Int(Vec::new()),
             Value::Bool(_) => Self::Bool(Vec::new()),
@@ -347,7 +347,7 @@ impl Data for Postgres {
         read: &mut dyn FnMut(&Row<'_>) -> Result<()>,
     ) -> Result<()> {
         let Some(first) = keys.first() else { return Ok(()) };
-        let mut column = Column::of(first);
+        let mut column = Column::from_value(first);
         for key in keys {
             column.push(key);
         }
@@ -360,7 +360,7 @@ impl Data for Postgres {
         let mut columns: Vec<Column> = Vec::new();
         let mut keep = |row: &[Value<'_>]| {
             if columns.is_empty() {
-                columns.extend(row.iter().map(Column::of));
+                columns.extend(row.iter().map(Column::from_value));
             }
             columns.iter_mut().zip(row).for_each(|(column, value)| column.push(value));
             Ok(())

@@ -76,7 +76,7 @@ mod tests {
 
     #[test]
     fn a_statement_keeps_its_meaning_for_one_row_many_keys_and_many_rows() {
-        for (statement, shape, wanted) in [
+        for (statement, shape, expected) in [
             ("select a from t where b = ?2 and a > ?1", Shape::Once, "select a from t where b = $2 and a > $1"),
             ("select a from t where a = ?1", Shape::Keys, "select a from t where a = any($1)"),
             (
@@ -91,7 +91,7 @@ mod tests {
             ),
             ("delete from t where a = ?1", Shape::Rows(1), "delete from t using unnest($1) as given (p1) where a = p1"),
         ] {
-            assert_eq!(combined(&[(shape, statement)]), wanted);
+            assert_eq!(combined(&[(shape, statement)]), expected);
         }
     }
 

@@ -51,8 +51,8 @@ impl Shelf {
     /// # Errors
     /// See [`AdjustError`].
     pub fn adjust(&self, item: ItemId, delta: i64, reference: &str) -> Result<Adjusted, AdjustError> {
-        if let Some(known) = self.references.get(reference) {
-            let same = *known == Reference { item, delta };
+        if let Some(recorded) = self.references.get(reference) {
+            let same = *recorded == Reference { item, delta };
             return if same { Ok(Adjusted::Before) } else { Err(AdjustError::OtherUse) };
         }
         let book = self.book(item).filter(|book| book.exists()).ok_or(AdjustError::NoSuchItem { item })?;

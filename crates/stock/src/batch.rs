@@ -7,7 +7,7 @@ mod import;
 use crate::command::{Command, Image, Lack, NotSold, Reply, TransferAnswer};
 use crate::{
     AdjustError, Adjusted, AdvanceError, Book, ConservationError, Fields, Granted, KnownSale, Missing, Numbers, Op,
-    Reference, Shelf, Sold, Why,
+    Provenance, Reference, Shelf, Sold,
 };
 use domain::range::{LAST_MS, MAX};
 use domain::sale::{CommittedSale, Purchase, RecordedSale, SaleRef};
@@ -125,18 +125,21 @@ impl Batch {
         if matches!(op, Op::Mint { n: 0, .. }) {
             return;
         }
-        let mut reason = Why { cause: cause.clone(), at_ms: self.now_ms.min(LAST_MS), units: None, fields: None };
+        let mut record =
+            Provenance { cause: cause.clone(), at_ms: self.now_ms.min(LAST_MS), units: None, fields: None };
         match op {
-            Op::Mint { item, why, .. } | Op::Burn { item, why, .. } => {
+            Op::Mint { item, why: provenance, .. } | Op::Burn { item, why: provenance, .. } => {
                 // Limited to the range of JSON numbers.
                 let units = self.shelf.book(*item).map_or(0, Book::total).min(MAX);
-                *why = Some(Box::new(Why { units: Some(units), ..reason }));
+                *provenance = Some(Box::new(Provenance { units: Some(units), ..record }));
             }
-            Op::Set { item, fields, why, .. } => {
-                reason.fields = self.shelf.book(*item).filter(|book| book.exists()).map(|book| book.before(fields));
-                *why = Some(Box::new(reason));
+            Op::Set { item, fields, why: provenance, .. } => {
+                record.fields = self.shelf.book(*item).filter(|book| book.exists()).map(|book| book.before(fields));
+                *provenance = Some(Box::new(record));
             }
-            Op::Advance { why, .. } | Op::Retire { why, .. } => *why = Some(Box::new(reason)),
+            Op::Advance { why: provenance, .. } | Op::Retire { why: provenance, .. } => {
+                *provenance = Some(Box::new(record));
+            }
             // Transfers and sales have no cause.
             Op::Open { .. }
             | Op::Give { .. }
@@ -164,7 +167,7 @@ impl Batch {
 
     fn sell(&mut self, purchase: &Purchase, entry_writer: &mut EntryWriter<Op>) -> Result<CommittedSale, NotSold> {
         let (at, sale) = match self.shelf.sell(purchase, self.now_ms) {
-            Sold::Before(known) => (known.at, known.sale),
+            Sold::Before(stored) => (stored.at, stored.sale),
             Sold::Now(op) => {
                 let Op::Sell(sale) = op.clone() else { unreachable!("a sale is committed by a Sell") };
                 (SaleRef { actor: entry_writer.actor(), seq: self.write(entry_writer, op) }, sale)
@@ -327,8 +330,8 @@ impl Machine for Batch {
             }
             Command::Note { item, text } => {
                 let cause = self.cause.clone().unwrap_or(Cause { by: OperatorName::default(), way: ChangeKind::Other });
-                let why = Why { cause, at_ms: self.now_ms.min(LAST_MS), units: None, fields: None };
-                self.write(entry_writer, Op::Note { item, text, why: Box::new(why) });
+                let provenance = Provenance { cause, at_ms: self.now_ms.min(LAST_MS), units: None, fields: None };
+                self.write(entry_writer, Op::Note { item, text, why: Box::new(provenance) });
                 Reply::Adjusted(Ok(()))
             }
             Command::Caused { cause, command } => {

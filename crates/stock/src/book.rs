@@ -169,8 +169,8 @@ impl Fields {
     /// The fields whose values differ from those of a book.
     #[must_use]
     pub fn differing_from(&self, state: &ItemState) -> Fields {
-        fn other<T: Clone + PartialEq>(now: &T, wanted: Option<&T>) -> Option<T> {
-            wanted.filter(|wanted| *wanted != now).cloned()
+        fn other<T: Clone + PartialEq>(now: &T, target: Option<&T>) -> Option<T> {
+            target.filter(|target| *target != now).cloned()
         }
         Self {
             title: other(&state.title.value, self.title.as_ref()),

@@ -28,7 +28,7 @@ pub enum Op {
         reference: String,
         /// The cause of the change, if known.
         #[serde(default, skip_serializing_if = "Option::is_none")]
-        why: Option<Box<Why>>,
+        why: Option<Box<Provenance>>,
     },
     /// Removes units that were not sold.
     Burn {
@@ -42,7 +42,7 @@ pub enum Op {
         reference: String,
         /// The cause of the change, if known.
         #[serde(default, skip_serializing_if = "Option::is_none")]
-        why: Option<Box<Why>>,
+        why: Option<Box<Provenance>>,
     },
     /// Transfers units to another actor. The amount is a running total, so a lost answer can be asked for again.
     Give {
@@ -72,7 +72,7 @@ pub enum Op {
         at_ms: u64,
         /// The cause of the change, if known.
         #[serde(default, skip_serializing_if = "Option::is_none")]
-        why: Option<Box<Why>>,
+        why: Option<Box<Provenance>>,
     },
     /// Cancels one line of an order, and returns its units of the writer's own sale to the stock.
     CancelLine {
@@ -92,7 +92,7 @@ pub enum Op {
         end: Head,
         /// The cause of the change, if known.
         #[serde(default, skip_serializing_if = "Option::is_none")]
-        why: Option<Box<Why>>,
+        why: Option<Box<Provenance>>,
     },
     /// Takes over units of an actor that this writer has retired.
     Inherit {
@@ -115,7 +115,7 @@ pub enum Op {
         fields: Fields,
         /// The cause of the change, if known.
         #[serde(default, skip_serializing_if = "Option::is_none")]
-        why: Option<Box<Why>>,
+        why: Option<Box<Provenance>>,
     },
     /// Skips order numbers after a restore, because sales that the data lacks may have them.
     Skip {
@@ -131,13 +131,13 @@ pub enum Op {
         /// The text.
         text: Text,
         /// The cause.
-        why: Box<Why>,
+        why: Box<Provenance>,
     },
 }
 
 /// The cause of an entry. Entries that follow from sales have none, and neither have old entries.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Why {
+pub struct Provenance {
     /// The operator and the kind of change.
     #[serde(flatten)]
     pub cause: Cause,
@@ -265,14 +265,14 @@ impl Op {
     }
 
     /// The cause of the entry, if known.
-    pub fn why(&self) -> Option<&Why> {
+    pub fn why(&self) -> Option<&Provenance> {
         match self {
-            Self::Mint { why, .. }
-            | Self::Burn { why, .. }
-            | Self::Advance { why, .. }
-            | Self::Set { why, .. }
-            | Self::Retire { why, .. } => why.as_deref(),
-            Self::Note { why, .. } => Some(why),
+            Self::Mint { why: provenance, .. }
+            | Self::Burn { why: provenance, .. }
+            | Self::Advance { why: provenance, .. }
+            | Self::Set { why: provenance, .. }
+            | Self::Retire { why: provenance, .. } => provenance.as_deref(),
+            Self::Note { why: provenance, .. } => Some(provenance),
             _ => None,
         }
     }
@@ -301,21 +301,21 @@ mod tests {
     }
 
     #[test]
-    fn a_cover_that_is_taken_away_is_told_apart_from_one_that_is_not_named() {
+    fn removed_cover_differs_from_an_omitted_one() {
         let read = |fields: &str| serde_json::from_str::<Fields>(fields).expect("fields");
         assert_eq!((read("{}").cover, read(r#"{"cover":null}"#).cover), (None, Some(None)));
         assert_eq!(serde_json::to_string(&read(r#"{"cover":null}"#)).expect("JSON"), r#"{"cover":null}"#);
     }
 
     #[test]
-    fn an_entry_says_who_wanted_it_and_what_was_before_and_one_from_before_says_nothing() {
+    fn provenance_is_stored_and_absent_from_old_entries() {
         let old = r#"{"op":"mint","item":1,"n":2,"ref":"key-x"}"#;
         let op: Op = serde_json::from_str(old).expect("the old format parses");
         assert_eq!((op.why(), serde_json::to_string(&op).expect("JSON").as_str()), (None, old));
         let new = r#"{"op":"set","item":1,"hlc":7,"fields":{"cost":12.5},"why":{"by":"Ann","way":"edit","at":9,"fields":{"cost":10}}}"#;
         let op: Op = serde_json::from_str(new).expect("an entry");
         assert_eq!(serde_json::to_string(&op).expect("JSON"), new);
-        assert_eq!(op.why().map(|why| (why.cause.by.as_str(), why.at_ms)), Some(("Ann", 9)));
+        assert_eq!(op.why().map(|provenance| (provenance.cause.by.as_str(), provenance.at_ms)), Some(("Ann", 9)));
         let note = |text: &str| format!(r#"{{"op":"note","text":"{text}","why":{{"by":"","way":"other","at":9}}}}"#);
         assert!(serde_json::from_str::<Op>(&note("A layout was changed.")).is_ok());
         for wrong in [String::new(), "x".repeat(501)] {

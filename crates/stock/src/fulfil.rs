@@ -45,8 +45,8 @@ impl Shelf {
         self.steps(order).find(|step| step.cancelled_line == Some(item))
     }
 
-    fn open_lines<'a>(&'a self, known: &'a KnownSale) -> impl Iterator<Item = &'a SoldLine> {
-        known.sale.lines.iter().filter(|line| self.cancellation(known.sale.order, line.item).is_none())
+    fn open_lines<'a>(&'a self, stored: &'a KnownSale) -> impl Iterator<Item = &'a SoldLine> {
+        stored.sale.lines.iter().filter(|line| self.cancellation(stored.sale.order, line.item).is_none())
     }
 
     /// The current state of `order`.

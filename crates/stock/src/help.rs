@@ -69,10 +69,10 @@ impl Need {
 impl Gathering {
     /// Starts to ask for the units in `lacks`.
     pub fn begin(lacks: Vec<Lack>, mode: TransferMode) -> (Self, Gathered) {
-        let need = |Lack { item, held, wanted, holders }| Need {
+        let need = |Lack { item, held, wanted: required, holders }| Need {
             item,
-            wanted,
-            missing: wanted.saturating_sub(held),
+            wanted: required,
+            missing: required.saturating_sub(held),
             holders,
             requested: None,
             away: None,
@@ -195,8 +195,8 @@ impl SaleWithPeers {
             Ok(sale) => Step::Done(Ok(Box::new(sale))),
             Err(NotSold::Refused(refused)) => Step::Done(self.doubt.apply_to(Err(refused))),
             Err(NotSold::NeedsUnits(_)) if self.tries > MAX_ATTEMPTS || elapsed > MAX_SALE_DURATION => {
-                let why = "the last units are moving between replicas; try again in a moment".into();
-                Step::Done(self.doubt.apply_to(Err(Refused::NotNow { status: 503, why })))
+                let reason = "the last units are moving between replicas; try again in a moment".into();
+                Step::Done(self.doubt.apply_to(Err(Refused::NotNow { status: 503, why: reason })))
             }
             Err(NotSold::NeedsUnits(lacks)) => {
                 let is_single = self.purchase.basket.lines().len() == 1;
@@ -225,15 +225,15 @@ impl SaleWithPeers {
             Sent::Answered(Ok(sale)) => Step::Done(Ok(sale)),
             // Its units were sold or moved: decide again with what is known now.
             Sent::Answered(Err(refused)) => {
-                if let Refused::Unsure { why } = refused {
-                    self.doubt.note(why);
+                if let Refused::Unsure { why: reason } = refused {
+                    self.doubt.note(reason);
                 }
                 Step::Decide
             }
             Sent::Unsent => self.away(self.purchase.basket.first(), holder),
-            Sent::Silent(why) => {
+            Sent::Silent(reason) => {
                 // The request may still be in transit, so the journal proves a sale, but not that there is none.
-                self.doubt.note(why);
+                self.doubt.note(reason);
                 if seen { Step::Decide } else { self.away(self.purchase.basket.first(), holder) }
             }
         }

@@ -27,7 +27,7 @@ pub use account::{Account, Accounts};
 pub use adjust::{AdjustError, Adjusted, Reference};
 pub use batch::{Batch, Rows};
 pub use book::Book;
-pub use entry::{Fields, Op, Text, Why};
+pub use entry::{Fields, Op, Provenance, Text};
 pub use fulfil::AdvanceError;
 pub use number::Numbers;
 pub use retire::{ConservationError, LOST_DELIVERY_PREFIX};

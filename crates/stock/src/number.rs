@@ -52,9 +52,9 @@ impl Numbers {
     ///
     /// It follows from the clock, because the data knows neither later orders nor an earlier restore of the same backup.
     pub fn highest_after_restore(highest: u64, now_ms: u64) -> u64 {
-        let known = highest / Self::LANES;
+        let highest_count = highest / Self::LANES;
         let by_clock = now_ms.saturating_sub(EPOCH_MS) / STEP_MS;
-        let n = if by_clock > known { by_clock } else { known + RESTORE_GAP };
+        let n = if by_clock > highest_count { by_clock } else { highest_count + RESTORE_GAP };
         n.saturating_mul(Self::LANES).min(MAX_FOLLOWED)
     }
 

@@ -77,8 +77,8 @@ impl Shelf {
         }
         let mut ops = Vec::new();
         for line in lines {
-            let (item, wanted) = (line.item, u64::from(line.quantity.units()));
-            let mut missing = wanted;
+            let (item, required) = (line.item, u64::from(line.quantity.units()));
+            let mut missing = required;
             let sold_it = |actor: &&ActorId| **actor == placed.at.actor;
             let others = from.iter().filter(|actor| !sold_it(actor) && **actor != self.me);
             for actor in from.iter().filter(sold_it).take(1).chain(others) {
@@ -96,7 +96,7 @@ impl Shelf {
             let own = self.book(item).map_or(0, |book| book.units_of(self.me));
             if own < missing {
                 if !lost_deliveries.contains(&item) {
-                    return Err(ConservationError::Oversold { item, wanted, held: wanted - missing + own });
+                    return Err(ConservationError::Oversold { item, wanted: required, held: required - missing + own });
                 }
                 let reference = format!("{LOST_DELIVERY_PREFIX}{order}-{item}");
                 ops.push(Op::Mint { item, n: missing - own, reference, why: None });

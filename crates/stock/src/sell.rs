@@ -45,9 +45,9 @@ impl Shelf {
     ///
     /// `now_ms` becomes the time of the order, in Unix milliseconds. It does not affect whether the sale is made.
     pub fn sell(&mut self, purchase: &Purchase, now_ms: u64) -> Sold {
-        if let Some(known) = self.sale_for_replay(purchase.order) {
-            return if known.sale.matches_basket(&purchase.basket) {
-                Sold::Before(known.clone())
+        if let Some(stored) = self.sale_for_replay(purchase.order) {
+            return if stored.sale.matches_basket(&purchase.basket) {
+                Sold::Before(stored.clone())
             } else {
                 Sold::Refused(Refused::OtherBasket { order: purchase.order })
             };

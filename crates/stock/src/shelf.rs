@@ -47,14 +47,14 @@ pub struct ChangeRow {
 
 impl ChangeRow {
     /// The row for entry `seq` of `actor`; `None` without a cause.
-    pub fn of(actor: ActorId, seq: u64, op: &Op) -> Option<Self> {
-        let why = op.why()?;
+    pub fn from_entry(actor: ActorId, seq: u64, op: &Op) -> Option<Self> {
+        let provenance = op.why()?;
         let item = match op {
             Op::Note { item, .. } => *item,
             op => op.items().first().copied(),
         };
-        let listed = why.cause.way != ChangeKind::Import || matches!(op, Op::Note { .. });
-        Some(Self { place: ChangePlace { at_ms: why.at_ms, actor, seq }, item, listed })
+        let listed = provenance.cause.way != ChangeKind::Import || matches!(op, Op::Note { .. });
+        Some(Self { place: ChangePlace { at_ms: provenance.at_ms, actor, seq }, item, listed })
     }
 }
 
@@ -145,7 +145,7 @@ impl Shelf {
     ///
     /// Entries of one actor have to be applied in order, each once. `journal::absorb` ensures that.
     pub fn apply(&mut self, actor: ActorId, seq: u64, op: Op) {
-        self.new_changes.extend(ChangeRow::of(actor, seq, &op));
+        self.new_changes.extend(ChangeRow::from_entry(actor, seq, &op));
         let at = SaleRef { actor, seq };
         match op {
             Op::Open { .. } | Op::Retire { .. } | Op::Note { .. } => (),

@@ -98,17 +98,17 @@ fn print_outcome(outcome: &Outcome) {
     println!("\nseed {}, {:.0} s, {} faults", outcome.seed, outcome.seconds, outcome.deeds.len());
     println!(
         "{} requests: {} purchases, {} lookups, {} deliveries, {} refused, {} temporary errors, {} without an answer",
-        tally.asked, tally.bought, tally.looked_up, tally.delivered, tally.refused, tally.not_now, tally.silent
+        tally.requests, tally.bought, tally.looked_up, tally.delivered, tally.refused, tally.not_now, tally.silent
     );
     let lists = &outcome.lists;
     println!(
         "{} requests about lists: {} writes, {} reads, {} refused, {} without a definite answer",
-        lists.asked, lists.stored, lists.shown, lists.refused, lists.unknown
+        lists.requests, lists.stored, lists.shown, lists.refused, lists.unknown
     );
     for deed in &outcome.deeds {
         match &deed.result {
-            Result::Skipped(why) => println!("skipped: {} ({why})", deed.spell.fault),
-            Result::Failed(why) => println!("failed: {} ({why})", deed.spell.fault),
+            Result::Skipped(reason) => println!("skipped: {} ({reason})", deed.spell.fault),
+            Result::Failed(reason) => println!("failed: {} ({reason})", deed.spell.fault),
             Result::Done | Result::Noticed(_) | Result::Unnoticed(_) => {}
         }
     }

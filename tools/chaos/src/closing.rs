@@ -57,7 +57,8 @@ pub struct FinalState {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Agreement {
     /// When the last fault had ended and the last customer had finished, in milliseconds since the run began.
-    pub mended_ms: u64,
+    #[serde(rename = "mended_ms")]
+    pub repaired_ms: u64,
     /// When all replicas of each tier were first found equal.
     pub agreed_ms: Option<u64>,
     /// The last difference that was found.
@@ -220,22 +221,22 @@ impl Shop {
             let agreed_ms = Some(now_ms());
             let found = if matches!(found, Ok(None)) { self.orders_differ().await } else { found };
             match found {
-                Ok(None) => return Agreement { mended_ms, agreed_ms, differs: String::new() },
+                Ok(None) => return Agreement { repaired_ms: mended_ms, agreed_ms, differs: String::new() },
                 Ok(Some(difference)) => differs = difference,
-                Err(why) => differs = why.to_string(),
+                Err(error) => differs = error.to_string(),
             }
             tokio::time::sleep(POLL_INTERVAL).await;
         }
-        Agreement { mended_ms, agreed_ms: None, differs }
+        Agreement { repaired_ms: mended_ms, agreed_ms: None, differs }
     }
 
-    /// Reads the state of all replicas. `told` has the order numbers that buyers were given, `lists` the ids of all known
+    /// Reads the state of all replicas. `confirmed` has the order numbers that buyers were given, `lists` the ids of all known
     /// lists.
     pub(crate) async fn closing(
         &self,
         stock: BTreeMap<u32, u64>,
         agreement: Agreement,
-        told: &BTreeMap<u64, Uuid>,
+        confirmed: &BTreeMap<u64, Uuid>,
         lists: &BTreeSet<Uuid>,
         service: ServiceView,
     ) -> Result<FinalState, ChaosError> {
@@ -250,15 +251,15 @@ impl Shop {
         for replica in Replica::ORDERS {
             let report = self.require_report(replica).await?;
             let rows = self.orders(replica).await?;
-            let aliases = self.aliases(replica, &rows, told).await;
+            let aliases = self.aliases(replica, &rows, confirmed).await;
             let actor =
                 report.actor.ok_or_else(|| ChaosError::new(format!("{replica} does not report its identity")))?;
             orders.push(OrderView { replica, actor, rows, aliases, journal: self.journal(replica).await? });
         }
         for replica in Replica::KEEPERS {
             let check = self.command(replica, &["check"]).await?;
-            let said = [check.stdout, check.stderr].map(|said| String::from_utf8_lossy(&said).trim().to_owned());
-            checks.push((replica, check.status.success(), said.join(" ").trim().to_owned()));
+            let output = [check.stdout, check.stderr].map(|stream| String::from_utf8_lossy(&stream).trim().to_owned());
+            checks.push((replica, check.status.success(), output.join(" ").trim().to_owned()));
         }
         let carts = self.carts(lists).await?;
         Ok(FinalState { stock, catalogs, orders, carts, service, agreement, checks })
@@ -270,10 +271,15 @@ impl Shop {
     }
 
     /// Finds the orders that are listed under another number than the one that their buyers were given.
-    async fn aliases(&self, at: Replica, rows: &BTreeSet<OrderRow>, told: &BTreeMap<u64, Uuid>) -> BTreeMap<u64, Uuid> {
+    async fn aliases(
+        &self,
+        at: Replica,
+        rows: &BTreeSet<OrderRow>,
+        confirmed: &BTreeMap<u64, Uuid>,
+    ) -> BTreeMap<u64, Uuid> {
         let listed: BTreeSet<(u64, Uuid)> = rows.iter().map(|row| (row.number, row.uuid)).collect();
         let mut aliases = BTreeMap::new();
-        for (number, uuid) in told.iter().filter(|(number, uuid)| !listed.contains(&(**number, **uuid))) {
+        for (number, uuid) in confirmed.iter().filter(|(number, uuid)| !listed.contains(&(**number, **uuid))) {
             let found = self.get(at, &format!("/orders/{number}")).await;
             if found.is_ok_and(|text| text.contains(&uuid.to_string())) {
                 aliases.insert(*number, *uuid);

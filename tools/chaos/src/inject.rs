@@ -80,8 +80,8 @@ pub(crate) async fn does(
             return deeds;
         }
         let from_ms = run_context.now_ms();
-        if let Err(why) = copy_paused_data(shop, replica, &snapshot_directory(shop, replica)).await {
-            return vec![InjectedFault { spell, result: Outcome::Skipped(why.to_string()) }];
+        if let Err(error) = copy_paused_data(shop, replica, &snapshot_directory(shop, replica)).await {
+            return vec![InjectedFault { spell, result: Outcome::Skipped(error.to_string()) }];
         }
         // Copying the data of a long run takes a while, during which the replica is paused.
         let pause = TimedFault { fault: Fault::Pause(replica), from_ms, to_ms: run_context.now_ms() };
@@ -118,7 +118,7 @@ pub(crate) async fn does(
         Fault::FullDisk(replica) => fill_disk(shop, *replica, lasts).await,
         Fault::Clock(replica) => run_with_wrong_clock(shop, *replica, lasts).await,
     };
-    let result = result.unwrap_or_else(|why: ChaosError| Outcome::Failed(why.to_string()));
+    let result = result.unwrap_or_else(|error: ChaosError| Outcome::Failed(error.to_string()));
     deeds
         .push(InjectedFault { spell: TimedFault { fault: spell.fault, from_ms, to_ms: run_context.now_ms() }, result });
     deeds
@@ -162,9 +162,9 @@ async fn start_second_process(shop: &Shop, replica: Replica) -> Result<Outcome, 
         return Ok(Outcome::Unnoticed(format!("a second {replica} runs on the same data")));
     };
     let code = ended.during("waiting for a second process")?.code();
-    let said = std::fs::read_to_string(&log).unwrap_or_default();
-    let words = format!("exit status {code:?}: {}", said.lines().last().unwrap_or_default());
-    let refused = code == Some(2) && said.contains("is in use by another process");
+    let log_text = std::fs::read_to_string(&log).unwrap_or_default();
+    let words = format!("exit status {code:?}: {}", log_text.lines().last().unwrap_or_default());
+    let refused = code == Some(2) && log_text.contains("is in use by another process");
     Ok(if refused { Outcome::Noticed(words) } else { Outcome::Unnoticed(words) })
 }
 

@@ -126,23 +126,23 @@ pub(crate) async fn restocks(
     let mut asker = Asker::new(run_context.clone(), Who::Operator)?;
     let mut random = StdRng::seed_from_u64(!seed);
     let mut closing = run_context.closing.clone();
-    let (mut wanted, mut last) = (BTreeSet::new(), 0);
+    let (mut to_restock, mut last) = (BTreeSet::new(), 0);
     loop {
-        if wanted.is_empty() {
+        if to_restock.is_empty() {
             tokio::select! {
                 _ = closing.wait_for(|closing| *closing) => {}
-                item = sold_out.recv() => wanted.extend(item),
+                item = sold_out.recv() => to_restock.extend(item),
             }
         }
-        wanted.extend(std::iter::from_fn(|| sold_out.try_recv().ok()));
+        to_restock.extend(std::iter::from_fn(|| sold_out.try_recv().ok()));
         // Titles take turns, so that none waits behind one that is always sold out.
-        let next = wanted.range(last + 1..).next().or_else(|| wanted.first()).copied();
+        let next = to_restock.range(last + 1..).next().or_else(|| to_restock.first()).copied();
         let Some(item) = next.filter(|_| !run_context.is_closing()) else { return Ok(()) };
         delivers(&run_context, &mut asker, &mut random, item).await;
         last = item;
         // This delivery also settles reports that were sent before it.
-        wanted.extend(std::iter::from_fn(|| sold_out.try_recv().ok()));
-        wanted.remove(&item);
+        to_restock.extend(std::iter::from_fn(|| sold_out.try_recv().ok()));
+        to_restock.remove(&item);
         // The pause keeps units scarce, so that customers also find titles sold out.
         tokio::time::sleep(Duration::from_millis(random.random_range(PAUSES_MS))).await;
     }

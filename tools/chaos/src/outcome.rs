@@ -57,7 +57,8 @@ pub struct Absence {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Tally {
     /// All requests.
-    pub asked: u64,
+    #[serde(rename = "asked")]
+    pub requests: u64,
     /// Confirmed purchases, including repeated requests.
     pub bought: u64,
     /// Answered lookups.
@@ -77,7 +78,7 @@ pub struct Tally {
 impl Tally {
     /// Adds one request and its answer.
     pub fn add(&mut self, entry: &Entry) {
-        self.asked += 1;
+        self.requests += 1;
         *match &entry.answer {
             Answer::Bought { .. } => &mut self.bought,
             Answer::Left { .. } => &mut self.looked_up,
@@ -99,7 +100,8 @@ impl Tally {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ListTally {
     /// All requests.
-    pub asked: u64,
+    #[serde(rename = "asked")]
+    pub requests: u64,
     /// Acknowledged writes, including new lists.
     pub stored: u64,
     /// Answered reads.
@@ -113,7 +115,7 @@ pub struct ListTally {
 impl ListTally {
     /// Adds one request and its answer.
     pub fn add(&mut self, entry: &ListEntry) {
-        self.asked += 1;
+        self.requests += 1;
         *match &entry.answer {
             ListAnswer::Stored { .. } => &mut self.stored,
             ListAnswer::Shown(_) => &mut self.shown,

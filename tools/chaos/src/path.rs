@@ -41,7 +41,7 @@ struct Picture {
 }
 
 impl Picture {
-    fn of(spells: &[TimedFault], seconds: usize) -> Self {
+    fn from_faults(spells: &[TimedFault], seconds: usize) -> Self {
         let slots = seconds * SECOND;
         let mut picture = Self { slots, down: BTreeMap::new(), broken: BTreeMap::new(), emptied: BTreeMap::new() };
         for spell in spells {
@@ -129,7 +129,7 @@ impl Picture {
 
 /// Returns for each of the first `seconds` seconds whether there was a path.
 pub(crate) fn seconds_with_a_path(spells: &[TimedFault], seconds: usize) -> Vec<bool> {
-    let picture = Picture::of(spells, seconds);
+    let picture = Picture::from_faults(spells, seconds);
     let mut found = vec![false; seconds];
     for catalog in Replica::CATALOGS {
         let stocked = picture.stocked(catalog);
@@ -203,7 +203,7 @@ mod tests {
     }
 
     #[test]
-    fn a_link_that_only_answers_travel_late_on_is_broken_and_one_that_is_a_little_slow_is_not() {
+    fn late_answers_break_a_link_but_slight_delay_does_not() {
         let to_frontends = Replica::FRONTENDS.map(|to| Link { from: Caller::Customers, to });
         let slow = |ms| Fault::Links { links: to_frontends.to_vec(), trouble: LinkFault::Slow { ms, jitter_ms: 20 } };
         assert!(without(&[spell(slow(80), 5, 9)]).is_empty());
@@ -213,7 +213,7 @@ mod tests {
     }
 
     #[test]
-    fn a_catalog_that_came_back_with_nothing_is_no_way_while_the_other_one_is_out_of_reach() {
+    fn emptied_catalog_is_no_path_while_its_peer_is_unreachable() {
         let lost = spell(Fault::OldData { replica: Replica::CatalogA, age_ms: 1 }, 1, 1);
         let away = spell(Fault::Pause(Replica::CatalogB), 6, 25);
         // Catalog A is up from second 5 on, but can't get units from the other one.
@@ -221,7 +221,7 @@ mod tests {
     }
 
     #[test]
-    fn the_longest_stretch_is_told() {
+    fn longest_stretch_is_reported() {
         assert_eq!(longest_without(&[true, false, false, true, false]), 2);
         assert_eq!(longest_without(&[true, true]), 0);
     }

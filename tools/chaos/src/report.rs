@@ -82,8 +82,8 @@ fn render(outcome: &Outcome) -> Result<String, askama::Error> {
 /// Returns the faults and the operator's retirements, in order of time.
 fn rows(outcome: &Outcome) -> Vec<Row> {
     let is_long = outcome.deeds.len() > MAX_ROWS;
-    let is_told = |deed: &&InjectedFault| !is_long || matches!(deed.result, Became::Failed(_) | Became::Unnoticed(_));
-    let done = outcome.deeds.iter().filter(is_told).map(|deed| (deed.spell.from_ms, row(deed)));
+    let is_listed = |deed: &&InjectedFault| !is_long || matches!(deed.result, Became::Failed(_) | Became::Unnoticed(_));
+    let done = outcome.deeds.iter().filter(is_listed).map(|deed| (deed.spell.from_ms, row(deed)));
     let retired = outcome.retirements.iter().map(|retirement| (retirement.from_ms, retirement_row(retirement)));
     let mut rows: Vec<(u64, Row)> = done.chain(retired).collect();
     rows.sort_by_key(|(from_ms, _)| *from_ms);
@@ -104,14 +104,14 @@ fn promise(Outcome { tally, lists, .. }: &Outcome) -> String {
         "{} requests of customers and the operator: {} purchases, {} lookups, {} deliveries; {} refused, {} temporary \
          errors, {} without an answer. {} requests about lists: {} writes, {} reads; {} refused, {} without a definite \
          answer.",
-        tally.asked,
+        tally.requests,
         tally.bought,
         tally.looked_up,
         tally.delivered,
         tally.refused,
         tally.not_now,
         tally.silent,
-        lists.asked,
+        lists.requests,
         lists.stored,
         lists.shown,
         lists.refused,
@@ -124,10 +124,10 @@ fn figures(outcome: &Outcome) -> Vec<Figure> {
     let silent = outcome.timeline.iter().filter(|second| second.answered == 0).count();
     #[expect(clippy::cast_precision_loss, reason = "far below 2^52")]
     let rate = tally.bought as f64 / outcome.seconds.max(1.0);
-    let agreed = agreement.agreed_ms.map(|agreed| agreed.saturating_sub(agreement.mended_ms));
+    let agreed = agreement.agreed_ms.map(|agreed| agreed.saturating_sub(agreement.repaired_ms));
     vec![
         Figure { name: "purchases a second", value: format!("{rate:.0}"), note: format!("{} in all", tally.bought) },
-        Figure { name: "failed", value: tally.failed().to_string(), note: format!("of {} requests", tally.asked) },
+        Figure { name: "failed", value: tally.failed().to_string(), note: format!("of {} requests", tally.requests) },
         Figure {
             name: "seconds without a purchase",
             value: silent.to_string(),
@@ -216,8 +216,8 @@ fn is_skipped(deed: &InjectedFault) -> bool {
 fn row(deed: &InjectedFault) -> Row {
     let (result, style) = match &deed.result {
         Became::Done => (String::new(), ""),
-        Became::Skipped(why) => (format!("skipped: {why}"), "skipped"),
-        Became::Failed(why) => (format!("failed: {why}"), "skipped"),
+        Became::Skipped(reason) => (format!("skipped: {reason}"), "skipped"),
+        Became::Failed(reason) => (format!("failed: {reason}"), "skipped"),
         Became::Noticed(words) => (words.clone(), "holds"),
         Became::Unnoticed(words) => (words.clone(), "broken"),
     };

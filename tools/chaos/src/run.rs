@@ -109,7 +109,7 @@ struct Recording {
     looks: Vec<(u64, BTreeSet<Replica>)>,
     stalled: BTreeSet<usize>,
     lasted_ms: u64,
-    mended_ms: u64,
+    repaired_ms: u64,
 }
 
 async fn acts(
@@ -172,7 +172,7 @@ async fn acts(
     let (entries, lists, mended_ms) = (run_context.ledger.close(), run_context.lists.close(), run_context.now_ms());
     let looks = looks.into_inner().unwrap_or_else(PoisonError::into_inner);
     let stalled = stalled.into_inner().unwrap_or_else(PoisonError::into_inner);
-    Ok(Recording { run_context, service, entries, lists, deeds, looks, stalled, lasted_ms, mended_ms })
+    Ok(Recording { run_context, service, entries, lists, deeds, looks, stalled, lasted_ms, repaired_ms: mended_ms })
 }
 
 async fn evaluate(
@@ -183,7 +183,8 @@ async fn evaluate(
     stock: BTreeMap<u32, u64>,
     began_ms: u64,
 ) -> Outcome {
-    let Recording { run_context, service, entries, lists, deeds, looks, stalled, lasted_ms, mended_ms } = recording;
+    let Recording { run_context, service, entries, lists, deeds, looks, stalled, lasted_ms, repaired_ms: mended_ms } =
+        recording;
     let agreement = shop.agreement(mended_ms, || run_context.now_ms()).await;
     retirer.retires(&run_context, RETIREMENT_TIMEOUT).await;
     // All replicas must know the last retirement before their data is read.
@@ -193,7 +194,7 @@ async fn evaluate(
         Ok(service) => {
             shop.closing(stock, agreement.clone(), &confirmed_numbers(&entries), &known_lists(&lists), service).await
         }
-        Err(why) => Err(why),
+        Err(error) => Err(error),
     };
     let seconds = usize::try_from(lasted_ms / 1000).unwrap_or(0);
     let mut tally = Tally::default();
@@ -207,7 +208,7 @@ async fn evaluate(
     let timeline = timeline(&entries, seconds);
     let mut verdict = match closing {
         Ok(closing) => verdict(shop, closing, (entries, lists), (&deeds, &retirements), seconds, stalled),
-        Err(why) => unreadable(&why, &agreement),
+        Err(error) => unreadable(&error, &agreement),
     };
     let refused = Replica::ALL.into_iter().filter_map(|at| Some(format!("{at}: {}", shop.replica(at).refused()?)));
     let refused: Vec<String> = refused.collect();
@@ -252,9 +253,9 @@ fn verdict(
 }
 
 /// Returns the verdict on a shop whose data can't be read: it broke a promise.
-fn unreadable(why: &ChaosError, agreement: &Agreement) -> Verdict {
+fn unreadable(error: &ChaosError, agreement: &Agreement) -> Verdict {
     let says = "the data of all replicas can be read after the last fault".to_owned();
-    let detail = format!("{why} {}", agreement.differs);
+    let detail = format!("{error} {}", agreement.differs);
     Verdict { checks: vec![Check { says, held: false, detail }], counts: Vec::new() }
 }
 

@@ -145,22 +145,22 @@ impl Rows for Seen<'_> {
     type Error = Infallible;
 
     fn sales(&self, orders: &BTreeSet<OrderId>) -> Result<Vec<KnownSale>, Infallible> {
-        let known = orders.iter().filter_map(|order| self.shop.sales.get(order)).flatten();
+        let stored = orders.iter().filter_map(|order| self.shop.sales.get(order)).flatten();
         let hidden = self.catalog.fault == Fault::NoVoid && self.reading;
         let seen =
             |sale: &KnownSale| KnownSale { live: sale.live && !(hidden && sale.at.actor == self.me), ..sale.clone() };
-        Ok(known.map(seen).collect())
+        Ok(stored.map(seen).collect())
     }
 
     fn advances(&self, orders: &BTreeSet<OrderId>) -> Result<Vec<(OrderId, FulfilmentStep)>, Infallible> {
-        let known = orders
+        let stored = orders
             .iter()
             .flat_map(|order| self.shop.advances.get(order).into_iter().flatten().map(|step| (*order, *step)));
-        Ok(known.collect())
+        Ok(stored.collect())
     }
 
     fn books(&self, items: &BTreeSet<ItemId>) -> Result<Vec<Book>, Infallible> {
-        let known = items.iter().filter_map(|item| self.shop.books.get(item));
+        let stored = items.iter().filter_map(|item| self.shop.books.get(item));
         let seen = |book: &Book| {
             let mut seen = book.clone();
             let credit = self.credit(book);
@@ -169,11 +169,11 @@ impl Rows for Seen<'_> {
             }
             seen
         };
-        Ok(known.map(seen).collect())
+        Ok(stored.map(seen).collect())
     }
 
     fn references(&self, names: &BTreeSet<String>) -> Result<Vec<(String, Reference)>, Infallible> {
-        let known = names.iter().filter_map(|name| Some((name.clone(), *self.shop.references.get(name)?)));
-        Ok(known.collect())
+        let stored = names.iter().filter_map(|name| Some((name.clone(), *self.shop.references.get(name)?)));
+        Ok(stored.collect())
     }
 }

@@ -116,9 +116,9 @@ impl<M: Tables> Disk<M> {
             let held = draft.entry_to_compare(run).and_then(|(actor, seq)| self.hash_at(actor, seq));
             draft.accept_run(run, held).map_err(|error| error.to_string())?;
         }
-        if let Some((why, held)) = draft.state_if_actor_ended(&self.held) {
+        if let Some((reason, held)) = draft.state_if_actor_ended(&self.held) {
             self.held = held;
-            return Ok(Committed::Ended(why));
+            return Ok(Committed::Ended(reason));
         }
         let mut machine = tables.load(&self.fold, me, now_ms, &commands, draft.arrived());
         let decided = journal::decide(&mut machine, draft, || tables.opening(), commands);

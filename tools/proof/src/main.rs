@@ -108,14 +108,14 @@ fn report(lived: &Lives, began: Instant) {
         println!("  to repeat it: ./runme.sh simulate --seed {}", life.seed);
     }
     if let Some(first) = lived.broken.first() {
-        let told = live(first.seed, Fault::None, true).trace;
-        println!("\nThe end of seed {}:\n{}", first.seed, told[told.len().saturating_sub(40)..].join("\n"));
+        let trace = live(first.seed, Fault::None, true).trace;
+        println!("\nThe end of seed {}:\n{}", first.seed, trace[trace.len().saturating_sub(40)..].join("\n"));
     }
 }
 
 fn run_checker(model: Model, within: Duration) -> ExitCode {
     println!("{model:?}");
-    let explored = explore(model, Limits::of(within), None);
+    let explored = explore(model, Limits::within(within), None);
     println!("{} states{}", explored.states, if explored.exhausted { " (all)" } else { " (stopped at a limit)" });
     for what in &explored.unreached {
         println!("never reached: {what}");

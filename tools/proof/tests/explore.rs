@@ -17,7 +17,7 @@ fn run_checker(model: &Model, limits: Limits, until: Option<&'static str>) -> Ex
 }
 
 fn assert_holds(model: &Model) {
-    let explored = run_checker(model, Limits::of(TIMEOUT), None);
+    let explored = run_checker(model, Limits::within(TIMEOUT), None);
     assert!(explored.exhausted, "the checker was not finished");
     assert!(explored.breaches.is_empty(), "{:?}", explored.breaches);
     assert!(explored.unreached.is_empty(), "never reached: {:?}", explored.unreached);
@@ -31,7 +31,7 @@ fn assert_holds_both_ways(model: &Model) {
 
 /// Checks that the model checker finds an injected fault.
 fn assert_fault_found(model: &Model, breach: &'static str) {
-    let explored = run_checker(model, Limits::of(TIMEOUT), Some(breach));
+    let explored = run_checker(model, Limits::within(TIMEOUT), Some(breach));
     let names: Vec<_> = explored.breaches.iter().map(|(name, _)| *name).collect();
     assert!(names.contains(&breach), "the fault survived: {names:?}");
 }
@@ -71,7 +71,7 @@ fn retiring_a_replica_that_is_alive_oversells_at_most_what_it_had() {
 fn three_replicas_sell_every_unit_once_as_far_as_three_million_states_go() {
     let budget = Budget { gives: 2, kills: 1, put_backs: 1, ..Budget::default() };
     let three = Model { replicas: 3, units: 2, orders: 2, ..shop(budget) };
-    let explored = run_checker(&three, Limits { states: 3_000_000, ..Limits::of(TIMEOUT) }, None);
+    let explored = run_checker(&three, Limits { states: 3_000_000, ..Limits::within(TIMEOUT) }, None);
     assert!(explored.breaches.is_empty(), "{:?}", explored.breaches);
     assert!(explored.unreached.is_empty(), "never reached: {:?}", explored.unreached);
 }

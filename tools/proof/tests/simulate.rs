@@ -19,8 +19,8 @@ fn a_thousand_lives_keep_every_promise_and_reach_every_state_worth_reaching() {
     println!("{} lives, {} steps audited, {} confirmed orders", lived.lives, lived.steps, lived.orders);
     for life in &lived.broken {
         println!("seed {}: {}; to repeat it: ./runme.sh simulate --seed {0}", life.seed, life.breaches.join("; "));
-        let told = live(life.seed, Fault::None, true).trace;
-        println!("{}", told[told.len().saturating_sub(40)..].join("\n"));
+        let trace = live(life.seed, Fault::None, true).trace;
+        println!("{}", trace[trace.len().saturating_sub(40)..].join("\n"));
     }
     assert!(lived.broken.is_empty(), "a simulation failed a check");
     assert!(lived.unreached().is_empty(), "never reached: {:?}", lived.unreached());
@@ -28,9 +28,9 @@ fn a_thousand_lives_keep_every_promise_and_reach_every_state_worth_reaching() {
 
 #[test]
 fn lives_that_once_failed_are_whole() {
-    for (seed, why) in ONCE_BROKEN {
+    for (seed, reason) in ONCE_BROKEN {
         let life = live(*seed, Fault::None, false);
-        assert!(life.breaches.is_empty(), "seed {seed} ({why}): {:?}", life.breaches);
+        assert!(life.breaches.is_empty(), "seed {seed} ({reason}): {:?}", life.breaches);
     }
 }
 

@@ -29,7 +29,7 @@ struct Stage {
     replicas: BTreeMap<String, Replica>,
     /// The name of each actor in the output: its replica and the number of its incarnation.
     names: BTreeMap<ActorId, String>,
-    told: Vec<RecordedSale>,
+    confirmed: Vec<RecordedSale>,
     out: String,
 }
 
@@ -52,7 +52,7 @@ impl Stage {
 
     /// Starts a replica as a new actor. Actors of A sort before those of B: if both sold one order, B takes its sale back.
     fn become_new(&mut self, name: &str) {
-        let before = self.names.values().filter(|known| known.starts_with(name)).count();
+        let before = self.names.values().filter(|other| other.starts_with(name)).count();
         let letter = u128::from(name.as_bytes()[0]);
         let actor = ActorId::from_bits((letter << 8 | (before as u128 + 1)) << 112);
         self.names.insert(actor, format!("{name}{}", before + 1));
@@ -74,8 +74,8 @@ impl Stage {
                 }
                 replies
             }
-            Committed::Ended(why) => {
-                self.say(&format!("{name} no longer accepts writes: {why}"));
+            Committed::Ended(reason) => {
+                self.say(&format!("{name} no longer accepts writes: {reason}"));
                 Vec::new()
             }
         }
@@ -107,7 +107,7 @@ impl Stage {
             Ok(reserved) => {
                 let line =
                     format!("{at} answers: {name} is entry {} of {}", reserved.at.seq, self.name(reserved.at.actor));
-                self.told.push(RecordedSale::new(reserved.sale, reserved.at));
+                self.confirmed.push(RecordedSale::new(reserved.sale, reserved.at));
                 self.say(&line);
             }
             Err(NotSold::Refused(refused)) => self.say(&format!("{at} refuses {name}: {}", refused.problem().kind)),
@@ -138,8 +138,8 @@ impl Stage {
             .filter_map(|actor| disk.run_after(*actor, asks.get(actor).copied().unwrap_or(0), 1000));
         let runs: Vec<Run> = runs.collect();
         let written_after_retirement = self.replicas[to].disk.held.written_after_retirement(&disk.held.heads);
-        for (actor, why) in written_after_retirement {
-            self.say(&format!("{to} freezes {}: {why}", self.name(actor).to_owned()));
+        for (actor, reason) in written_after_retirement {
+            self.say(&format!("{to} freezes {}: {reason}", self.name(actor).to_owned()));
         }
         for run in &runs {
             let line = format!("{to} reads {} {} to {}", self.name(run.actor), run.after.seq + 1, run.head.seq);
@@ -148,12 +148,12 @@ impl Stage {
         let before = self.at(to).disk.held.clone();
         self.commit(to, &runs, Vec::new());
         let after = self.at(to).disk.held.clone();
-        for (actor, why) in after.frozen.iter().filter(|(actor, _)| !before.frozen.contains_key(actor)) {
-            self.say(&format!("{to} freezes {}: {why}", self.name(*actor).to_owned()));
+        for (actor, reason) in after.frozen.iter().filter(|(actor, _)| !before.frozen.contains_key(actor)) {
+            self.say(&format!("{to} freezes {}: {reason}", self.name(*actor).to_owned()));
         }
     }
 
-    fn start(&mut self, name: &str, asked: &[&str]) {
+    fn start(&mut self, name: &str, peers: &[&str]) {
         let replica = &self.replicas[name];
         let Disk { identity, held, .. } = &replica.disk;
         let data = identity.map(|actor| (actor, held.head(actor)));
@@ -162,13 +162,13 @@ impl Stage {
         let mut same = recalled == Rejoin::Same;
         if let (Rejoin::Ask, Some((actor, mine))) = (recalled, data) {
             let claim = |other: &String| {
-                let other = asked.contains(&other.as_str()).then(|| &self.replicas[other].disk)?;
+                let other = peers.contains(&other.as_str()).then(|| &self.replicas[other].disk)?;
                 let theirs = other.held.heads.get(&actor).copied();
                 let mine = theirs.and_then(|theirs| replica.disk.hash_at(actor, theirs.seq));
                 Some(Claim::of(theirs, mine, other.held.has_ended(actor)))
             };
             let others = self.replicas.keys().filter(|other| *other != name);
-            let seen = self.told.iter().filter(|placed| placed.at.actor == actor).map(|placed| placed.at.seq);
+            let seen = self.confirmed.iter().filter(|placed| placed.at.actor == actor).map(|placed| placed.at.seq);
             let orders = Claim { seq: seen.max().unwrap_or(0), agrees: true };
             let claims: Vec<_> = others.map(claim).chain([Some(orders)]).collect();
             same = judge(mine, &claims) == Verdict::Same;
@@ -185,7 +185,7 @@ impl Stage {
     fn retire(&mut self, at: &str, whom: &str) {
         let actor = *self.names.iter().find(|(_, name)| *name == whom).expect("an actor of this trace").0;
         let end = self.at(at).disk.held.head(actor);
-        let last = self.told.iter().filter(|placed| placed.at.actor == actor && placed.at.seq > end.seq);
+        let last = self.confirmed.iter().filter(|placed| placed.at.actor == actor && placed.at.seq > end.seq);
         let sales: Vec<_> = last.cloned().collect();
         let all = vec![
             Command::Retire { actor, end },
@@ -233,7 +233,7 @@ impl Stage {
             }
             ["lose-witness", name] => self.at(name).witness = None,
             ["lose-disk", name] => self.at(name).disk = Disk::default(),
-            ["start", name, asked @ ..] => self.start(name, asked),
+            ["start", name, peers @ ..] => self.start(name, peers),
             ["retire", at, whom] => self.retire(at, whom),
             ["left", at] => {
                 let book = self.replicas[*at].disk.fold.books[&BOOK].clone();

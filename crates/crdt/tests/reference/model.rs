@@ -8,7 +8,7 @@ use crdt::{Actor, Line, Lines};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A set of edits, by index in the history.
-pub(crate) type Known = u128;
+pub(crate) type EditSet = u128;
 /// A set of writes, by index among all writes.
 type Writes = u128;
 /// The stamp and value of each field.
@@ -46,17 +46,17 @@ impl Model {
         self.writes.len().max(self.edits.len())
     }
 
-    fn written(&self, known: Known) -> Writes {
-        members(known).fold(0, |all, edit| all | self.edits[edit].writes)
+    fn written(&self, edits: EditSet) -> Writes {
+        members(edits).fold(0, |all, edit| all | self.edits[edit].writes)
     }
 
-    fn alive(&self, known: Known) -> Writes {
-        let killed = members(known).fold(0, |all, edit| all | self.edits[edit].kills);
-        self.written(known) & !killed
+    fn alive(&self, edits: EditSet) -> Writes {
+        let killed = members(edits).fold(0, |all, edit| all | self.edits[edit].kills);
+        self.written(edits) & !killed
     }
 
     /// Returns those of the writes that belong to the item.
-    fn of(&self, writes: Writes, item: &str) -> Writes {
+    fn writes_to_item(&self, writes: Writes, item: &str) -> Writes {
         members(writes).filter(|at| self.writes[*at].item == item).fold(0, |all, at| all | 1 << at)
     }
 
@@ -73,8 +73,8 @@ impl Model {
     }
 
     /// Returns what a replica that knows these edits shows.
-    pub(crate) fn shown(&self, known: Known) -> Lines {
-        let alive = self.alive(known);
+    pub(crate) fn shown(&self, edits: EditSet) -> Lines {
+        let alive = self.alive(edits);
         let mut items: BTreeMap<&str, Writes> = BTreeMap::new();
         for at in members(alive) {
             *items.entry(&self.writes[at].item).or_default() |= 1 << at;
@@ -92,11 +92,11 @@ impl Model {
     }
 
     /// Returns the visible count of an item.
-    pub(crate) fn count(&self, known: Known, item: &str) -> i64 {
-        self.sum(self.of(self.alive(known), item)).max(0)
+    pub(crate) fn count(&self, edits: EditSet, item: &str) -> i64 {
+        self.sum(self.writes_to_item(self.alive(edits), item)).max(0)
     }
 
-    fn edit(&mut self, writes: Vec<Write>, kills: Writes) -> Known {
+    fn edit(&mut self, writes: Vec<Write>, kills: Writes) -> EditSet {
         let first = self.writes.len();
         let written = (first..first + writes.len()).fold(0, |all, at| all | 1 << at);
         self.writes.extend(writes);
@@ -115,11 +115,11 @@ impl Model {
     }
 
     /// Adds `by` units. Returns the edit; 0 if there was nothing to do.
-    pub(crate) fn add(&mut self, known: Known, actor: Actor, item: &str, by: i64) -> Known {
-        let seen = self.of(self.alive(known), item);
+    pub(crate) fn add(&mut self, edits: EditSet, actor: Actor, item: &str, by: i64) -> EditSet {
+        let seen = self.writes_to_item(self.alive(edits), item);
         let left = self.sum(seen);
         if left.max(0) + by <= 0 {
-            return self.remove(known, item);
+            return self.remove(edits, item);
         }
         let write = |net, fields| Write { actor, item: item.to_owned(), net, fields };
         if left < 0 {
@@ -130,31 +130,31 @@ impl Model {
     }
 
     /// Removes all seen writes of the item. Returns the edit; 0 if there was nothing to do.
-    pub(crate) fn remove(&mut self, known: Known, item: &str) -> Known {
-        let seen = self.of(self.alive(known), item);
+    pub(crate) fn remove(&mut self, edits: EditSet, item: &str) -> EditSet {
+        let seen = self.writes_to_item(self.alive(edits), item);
         if seen == 0 { 0 } else { self.edit(Vec::new(), seen) }
     }
 
     /// Removes all seen writes of the hidden items. Returns the edit; 0 if there was nothing to do.
-    pub(crate) fn sweep(&mut self, known: Known) -> Known {
-        let alive = self.alive(known);
+    pub(crate) fn sweep(&mut self, edits: EditSet) -> EditSet {
+        let alive = self.alive(edits);
         let items: BTreeSet<String> = members(alive).map(|at| self.writes[at].item.clone()).collect();
-        let hidden = items.iter().map(|item| self.of(alive, item)).filter(|writes| self.sum(*writes) <= 0);
+        let hidden = items.iter().map(|item| self.writes_to_item(alive, item)).filter(|writes| self.sum(*writes) <= 0);
         let kills = hidden.fold(0, |all, writes| all | writes);
         if kills == 0 { 0 } else { self.edit(Vec::new(), kills) }
     }
 
     /// Subtracts units, regardless of the current count. Returns the edit, which every replica may learn.
-    pub(crate) fn take(&mut self, actor: Actor, units: &BTreeMap<String, i64>) -> Known {
+    pub(crate) fn take(&mut self, actor: Actor, units: &BTreeMap<String, i64>) -> EditSet {
         let write =
             |(item, units): (&String, &i64)| Write { actor, item: item.clone(), net: -units, fields: Fields::new() };
         self.edit(units.iter().map(write).collect(), 0)
     }
 
     /// Sets a field of a visible item.
-    pub(crate) fn set(&mut self, known: Known, actor: Actor, item: &str, field: (&str, &str), stamp: u64) -> Known {
+    pub(crate) fn set(&mut self, edits: EditSet, actor: Actor, item: &str, field: (&str, &str), stamp: u64) -> EditSet {
         let (name, value) = field;
-        let seen = self.of(self.alive(known), item);
+        let seen = self.writes_to_item(self.alive(edits), item);
         let stamp = self.winner(seen, name).map_or(stamp, |(before, _, _)| stamp.max(before + 1));
         let (own, net, mut fields) = self.own(seen, actor);
         fields.insert(name.to_owned(), (stamp, value.to_owned()));
@@ -162,12 +162,19 @@ impl Model {
     }
 
     /// Replaces everything that `overwritten` had seen with these lines.
-    pub(crate) fn put(&mut self, known: Known, actor: Actor, overwritten: Known, lines: &Lines, stamp: u64) -> Known {
+    pub(crate) fn put(
+        &mut self,
+        edits: EditSet,
+        actor: Actor,
+        overwritten: EditSet,
+        lines: &Lines,
+        stamp: u64,
+    ) -> EditSet {
         let mut kills = self.written(overwritten);
-        let unseen = self.alive(known) & !kills;
+        let unseen = self.alive(edits) & !kills;
         let mut writes = Vec::new();
         for (item, line) in lines {
-            let (own, net, mut fields) = self.own(self.of(unseen, item), actor);
+            let (own, net, mut fields) = self.own(self.writes_to_item(unseen, item), actor);
             kills |= own;
             for (name, value) in &line.fields {
                 if fields.get(name).is_none_or(|(before, _)| *before <= stamp) {

@@ -53,7 +53,7 @@ fn open(map: &CounterMap) -> Open {
 
 fn close(open: Open) -> CounterMap {
     let vv: Vec<_> = open.vv.into_iter().collect();
-    let place = |actor: &Actor| vv.iter().position(|(known, _)| known == actor).expect("seen");
+    let place = |actor: &Actor| vv.iter().position(|(other, _)| other == actor).expect("seen");
     let entries = |all: BTreeMap<Actor, Entry>| {
         all.into_iter().map(|(actor, (n, net, fields))| (place(&actor), n, net, fields)).collect::<Vec<_>>()
     };
@@ -172,8 +172,8 @@ fn merge_that_joins_versions_first(mine: &mut CounterMap, other: &CounterMap) ->
     let before = mine.clone();
     let mut first = open(mine);
     for (actor, n) in open(other).vv {
-        let known = first.vv.entry(actor).or_default();
-        *known = n.max(*known);
+        let counter = first.vv.entry(actor).or_default();
+        *counter = n.max(*counter);
     }
     *mine = close(first);
     mine.merge(other);

@@ -2,7 +2,7 @@
 //! After every step they are compared with the model.
 
 use super::chance::Chance;
-use super::model::{Known, Model, ROOM};
+use super::model::{EditSet, Model, ROOM};
 use crdt::{Actor, Context, CounterMap, Delta, EditError, Gap, Line, Lines};
 
 /// The merges under test: those of the crate, or wrong ones.
@@ -25,14 +25,14 @@ const MAX_IN_TRANSIT: usize = 6;
 
 struct Replica {
     state: CounterMap,
-    known: Known,
+    edits: EditSet,
     actor: Actor,
 }
 
 enum Message {
-    State(CounterMap, Known),
+    State(CounterMap, EditSet),
     /// A delta, the edits that it requires, and the edits that are known after it.
-    Delta(Delta, Known, Known),
+    Delta(Delta, EditSet, EditSet),
 }
 
 struct World<'a> {
@@ -41,9 +41,9 @@ struct World<'a> {
     model: Model,
     replicas: Vec<Replica>,
     messages: Vec<Message>,
-    contexts: Vec<(Context, Known)>,
+    contexts: Vec<(Context, EditSet)>,
     /// Subtracted units, each by its own actor.
-    taken: Vec<(CounterMap, Known)>,
+    taken: Vec<(CounterMap, EditSet)>,
     actors: u128,
 }
 
@@ -64,7 +64,7 @@ pub(crate) fn round(seed: u64, rules: &Rules) -> Result<(), String> {
     };
     for _ in 0..REPLICAS {
         let actor = world.new_actor();
-        world.replicas.push(Replica { state: CounterMap::new(), known: 0, actor });
+        world.replicas.push(Replica { state: CounterMap::new(), edits: 0, actor });
     }
     if world.chance.once_in(2) {
         world.share_initial_items()?;
@@ -90,13 +90,13 @@ impl World<'_> {
     fn share_initial_items(&mut self) -> Result<(), String> {
         for item in ITEMS {
             let one = &mut self.replicas[0];
-            one.known |= self.model.add(one.known, one.actor, item, 2);
+            one.edits |= self.model.add(one.edits, one.actor, item, 2);
             one.state.add(one.actor, item, 2).map_err(|error| error.to_string())?;
         }
-        let (state, known) = (self.replicas[0].state.clone(), self.replicas[0].known);
+        let (state, edits) = (self.replicas[0].state.clone(), self.replicas[0].edits);
         for at in 1..REPLICAS {
             self.replicas[at].state = state.clone();
-            self.replicas[at].known = known;
+            self.replicas[at].edits = edits;
             self.check(at)?;
         }
         Ok(())
@@ -121,18 +121,18 @@ impl World<'_> {
     fn add(&mut self, at: usize) -> Result<&'static str, String> {
         let (item, by) = (*self.chance.pick(&ITEMS), *self.chance.pick(&[-2, -1, -1, -1, 1, 1, 2]));
         let one = &mut self.replicas[at];
-        let edit = self.model.add(one.known, one.actor, item, by);
+        let edit = self.model.add(one.edits, one.actor, item, by);
         let dot = one.state.add(one.actor, item, by).map_err(|error| error.to_string())?;
-        one.known |= edit;
+        one.edits |= edit;
         if dot.is_some() == (edit != 0) { Ok("add") } else { Err(format!("add {by} to {item}: {dot:?}")) }
     }
 
     fn remove(&mut self, at: usize) -> Result<&'static str, String> {
         let item = *self.chance.pick(&ITEMS);
         let one = &mut self.replicas[at];
-        let edit = self.model.remove(one.known, item);
+        let edit = self.model.remove(one.edits, item);
         let dot = one.state.remove(one.actor, item).map_err(|error| error.to_string())?;
-        one.known |= edit;
+        one.edits |= edit;
         if dot.is_some() == (edit != 0) { Ok("remove") } else { Err(format!("remove {item}: {dot:?}")) }
     }
 
@@ -142,11 +142,11 @@ impl World<'_> {
         let (stamp, value) = (self.chance.below(8) as u64, self.model.size().to_string());
         let one = &mut self.replicas[at];
         let set = one.state.set(one.actor, item, name, &value, stamp);
-        if self.model.count(one.known, item) == 0 {
+        if self.model.count(one.edits, item) == 0 {
             return if set == Err(EditError::NotThere) { Ok("set") } else { Err(format!("set on {item}: {set:?}")) };
         }
         set.map_err(|error| format!("set on {item}: {error}"))?;
-        one.known |= self.model.set(one.known, one.actor, item, (name, &value), stamp);
+        one.edits |= self.model.set(one.edits, one.actor, item, (name, &value), stamp);
         Ok("set")
     }
 
@@ -165,10 +165,10 @@ impl World<'_> {
         let stamp = self.chance.below(8) as u64;
         let (context, overwritten) = &self.contexts[self.chance.below(self.contexts.len())];
         let one = &mut self.replicas[at];
-        let edit = self.model.put(one.known, one.actor, *overwritten, &lines, stamp);
+        let edit = self.model.put(one.edits, one.actor, *overwritten, &lines, stamp);
         one.state.put(one.actor, context, &lines, stamp).map_err(|error| format!("put: {error}"))?;
         // A replica that overwrites edits knows that they are gone, even if it never had them.
-        one.known |= edit | overwritten;
+        one.edits |= edit | overwritten;
         Ok("put")
     }
 
@@ -185,15 +185,15 @@ impl World<'_> {
         let (state, edit) = self.chance.pick(&self.taken);
         let one = &mut self.replicas[at];
         (self.rules.merge)(&mut one.state, state);
-        one.known |= edit;
+        one.edits |= edit;
         Ok("take")
     }
 
     fn sweep(&mut self, at: usize) -> Result<&'static str, String> {
         let one = &mut self.replicas[at];
-        let edit = self.model.sweep(one.known);
+        let edit = self.model.sweep(one.edits);
         let dot = one.state.sweep(one.actor).map_err(|error| error.to_string())?;
-        one.known |= edit;
+        one.edits |= edit;
         if dot.is_some() == (edit != 0) && one.state.hidden() == 0 {
             Ok("sweep")
         } else {
@@ -206,14 +206,14 @@ impl World<'_> {
         if self.chance.once_in(3) {
             // A client gets this text and sends it back.
             let text = one.state.context().to_string();
-            self.contexts.push((text.parse().expect("a context reads back"), one.known));
+            self.contexts.push((text.parse().expect("a context reads back"), one.edits));
         }
         let mut state = one.state.clone();
         if self.chance.once_in(64) {
             let text = serde_json::to_string(&state).expect("a state is JSON");
             state = serde_json::from_str(&text).expect("a state reads back");
         }
-        self.messages.push(Message::State(state, one.known));
+        self.messages.push(Message::State(state, one.edits));
         self.drop_excess();
         "sending a state"
     }
@@ -222,16 +222,16 @@ impl World<'_> {
     fn send_delta(&mut self, at: usize) -> &'static str {
         let to = &self.replicas[self.chance.below(REPLICAS)];
         let (context, then) = self.chance.pick(&self.contexts);
-        let (vv, known) = if self.chance.once_in(2) { (to.state.version(), to.known) } else { (context.seen(), *then) };
+        let (vv, edits) = if self.chance.once_in(2) { (to.state.version(), to.edits) } else { (context.seen(), *then) };
         let one = &self.replicas[at];
         if let Some(mut delta) = one.state.delta_since(vv) {
             if self.chance.once_in(64) {
                 let text = serde_json::to_string(&delta).expect("a delta is JSON");
                 delta = serde_json::from_str(&text).expect("a delta reads back");
             }
-            self.messages.push(Message::Delta(delta, known & one.known, one.known));
+            self.messages.push(Message::Delta(delta, edits & one.edits, one.edits));
         } else {
-            assert_eq!(one.known & !known, 0, "a delta is missing");
+            assert_eq!(one.edits & !edits, 0, "a delta is missing");
         }
         self.drop_excess();
         "sending a delta"
@@ -256,21 +256,21 @@ impl World<'_> {
         let again = self.chance.once_in(3);
         let one = &mut self.replicas[at];
         let before = one.state.clone();
-        let (changed, known) = match &self.messages[which] {
-            Message::State(state, known) => ((self.rules.merge)(&mut one.state, state), *known),
-            Message::Delta(delta, since, known) => match (self.rules.merge_delta)(&mut one.state, delta) {
-                Ok(_) if self.rules.strict && since & !one.known != 0 => {
+        let (changed, edits) = match &self.messages[which] {
+            Message::State(state, edits) => ((self.rules.merge)(&mut one.state, state), *edits),
+            Message::Delta(delta, since, edits) => match (self.rules.merge_delta)(&mut one.state, delta) {
+                Ok(_) if self.rules.strict && since & !one.edits != 0 => {
                     return Err("a delta was merged over a gap".to_owned());
                 }
-                Ok(changed) => (changed, *known),
-                Err(_) if since & !one.known == 0 => return Err("a gap where nothing is missing".to_owned()),
+                Ok(changed) => (changed, *edits),
+                Err(_) if since & !one.edits == 0 => return Err("a gap where nothing is missing".to_owned()),
                 Err(_) => (false, 0),
             },
         };
         if changed == (one.state == before) {
             return Err(format!("a merge says that changed = {changed}"));
         }
-        one.known |= known;
+        one.edits |= edits;
         if !again {
             self.messages.swap_remove(which);
         }
@@ -286,7 +286,7 @@ impl World<'_> {
         self.replicas[at].actor = self.new_actor();
         if self.chance.once_in(3) {
             self.replicas[at].state = CounterMap::new();
-            self.replicas[at].known = 0;
+            self.replicas[at].edits = 0;
         }
         "a restart"
     }
@@ -294,18 +294,18 @@ impl World<'_> {
     /// Only the replica that was changed has to be checked; the others were checked before.
     fn check(&self, at: usize) -> Result<(), String> {
         let one = &self.replicas[at];
-        let (shown, wanted) = (one.state.lines(), self.model.shown(one.known));
-        if shown != wanted {
-            return Err(format!("{shown:?} is shown instead of {wanted:?}"));
+        let (shown, expected) = (one.state.lines(), self.model.shown(one.edits));
+        if shown != expected {
+            return Err(format!("{shown:?} is shown instead of {expected:?}"));
         }
-        if one.state.has_no_visible_content() != wanted.is_empty() {
+        if one.state.has_no_visible_content() != expected.is_empty() {
             return Err("it is not said right whether anything is shown".to_owned());
         }
         for other in &self.replicas {
-            if other.known == one.known && other.state != one.state {
+            if other.edits == one.edits && other.state != one.state {
                 return Err(format!("two know the same and differ: {:?}, {:?}", one.state, other.state));
             }
-            let knows = other.known & !one.known == 0;
+            let knows = other.edits & !one.edits == 0;
             if one.state.version().dominates(other.state.version()) != knows {
                 return Err("the versions do not say who knows more".to_owned());
             }
@@ -319,24 +319,24 @@ impl World<'_> {
         pairs.extend(pairs.clone());
         while !pairs.is_empty() {
             let (from, to) = pairs.swap_remove(self.chance.below(pairs.len()));
-            let (state, known) = (self.replicas[from].state.clone(), self.replicas[from].known);
+            let (state, edits) = (self.replicas[from].state.clone(), self.replicas[from].edits);
             let one = &mut self.replicas[to];
             if self.chance.once_in(2) {
                 (self.rules.merge)(&mut one.state, &state);
             } else if let Some(delta) = state.delta_since(one.state.version()) {
                 (self.rules.merge_delta)(&mut one.state, &delta).map_err(|gap| gap.to_string())?;
             }
-            one.known |= known;
+            one.edits |= edits;
             self.check(to).map_err(|broken| format!("while they converge: {broken}"))?;
         }
-        let all = self.replicas.iter().fold(0, |all, one| all | one.known);
+        let all = self.replicas.iter().fold(0, |all, one| all | one.edits);
         for at in 0..REPLICAS {
             let mut others: Vec<_> = (0..REPLICAS).filter(|other| *other != at).collect();
             while !others.is_empty() {
                 let other = self.replicas[others.pop().expect("one is left")].state.clone();
                 (self.rules.merge)(&mut self.replicas[at].state, &other);
             }
-            self.replicas[at].known = all;
+            self.replicas[at].edits = all;
             self.check(at).map_err(|broken| format!("in the end: {broken}"))?;
         }
         let bytes = |one: &Replica| crdt::Object::Counters(one.state.clone()).canonical_bytes();

@@ -97,9 +97,9 @@ fn invalid_states_are_refused_with_the_invalid_field() {
         (json!({"vv": [], "items": {}, "more": 1}), "unknown field"),
         (json!({"vv": [[a, 1]], "items": {"x": [[0, 1, 1, {}, 5]]}}), "invalid length"),
     ];
-    for (state, wanted) in cases {
+    for (state, expected) in cases {
         let error = serde_json::from_value::<CounterMap>(state.clone()).expect_err("a rule is broken").to_string();
-        assert!(error.contains(wanted), "{state}: {error}");
+        assert!(error.contains(expected), "{state}: {error}");
         let mut object = state;
         object["type"] = json!("counters");
         serde_json::from_value::<Object>(object.clone()).expect_err(&object.to_string());
@@ -115,9 +115,9 @@ fn invalid_states_are_refused_with_the_invalid_field() {
         (json!({"seen": [[a, 1, 2]], "live": {"x": [[0, 1], [0, 1]]}, "items": {}}), "live.x: an actor has one"),
         (json!({"seen": [[a, 1, 2]], "live": {"x": []}, "items": {}}), "live.x: an item has an entry"),
     ];
-    for (delta, wanted) in cases {
+    for (delta, expected) in cases {
         let error = serde_json::from_value::<Delta>(delta.clone()).expect_err("a rule is broken").to_string();
-        assert!(error.contains(wanted), "{delta}: {error}");
+        assert!(error.contains(expected), "{delta}: {error}");
     }
 }
 

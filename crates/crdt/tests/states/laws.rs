@@ -14,7 +14,7 @@ fn actor(at: usize) -> Actor {
 
 /// One step of a history: a replica edits its state, or merges another replica's.
 #[derive(Clone, Copy, Debug)]
-enum Step {
+enum HistoryStep {
     Add(usize, &'static str, i64),
     Remove(usize, &'static str),
     Set(usize, &'static str, u64),
@@ -24,17 +24,17 @@ enum Step {
     Read(usize, usize),
 }
 
-fn step() -> impl Strategy<Value = Step> {
+fn step() -> impl Strategy<Value = HistoryStep> {
     let at = || 0..REPLICAS;
     let item = || prop::sample::select(vec!["a", "b"]);
     prop_oneof![
-        4 => (at(), item(), -2_i64..3).prop_map(|(at, item, by)| Step::Add(at, item, by)),
-        1 => (at(), item()).prop_map(|(at, item)| Step::Remove(at, item)),
-        2 => (at(), item(), 0_u64..5).prop_map(|(at, item, stamp)| Step::Set(at, item, stamp)),
-        1 => (at(), at(), prop::option::of(item())).prop_map(|(at, seen, item)| Step::Put(at, seen, item)),
-        1 => (at(), 0_u8..3, item()).prop_map(|(at, order, item)| Step::Take(at, order, item)),
-        1 => at().prop_map(Step::Sweep),
-        3 => (at(), at()).prop_map(|(at, from)| Step::Read(at, from)),
+        4 => (at(), item(), -2_i64..3).prop_map(|(at, item, by)| HistoryStep::Add(at, item, by)),
+        1 => (at(), item()).prop_map(|(at, item)| HistoryStep::Remove(at, item)),
+        2 => (at(), item(), 0_u64..5).prop_map(|(at, item, stamp)| HistoryStep::Set(at, item, stamp)),
+        1 => (at(), at(), prop::option::of(item())).prop_map(|(at, seen, item)| HistoryStep::Put(at, seen, item)),
+        1 => (at(), 0_u8..3, item()).prop_map(|(at, order, item)| HistoryStep::Take(at, order, item)),
+        1 => at().prop_map(HistoryStep::Sweep),
+        3 => (at(), at()).prop_map(|(at, from)| HistoryStep::Read(at, from)),
     ]
 }
 
@@ -45,25 +45,25 @@ fn sold(order: u8, item: &str) -> CounterMap {
 }
 
 /// Setting a field of a hidden item is refused, which is fine here.
-fn apply_step(all: &mut [CounterMap], number: usize, step: Step) -> Result<(), EditError> {
+fn apply_step(all: &mut [CounterMap], number: usize, step: HistoryStep) -> Result<(), EditError> {
     match step {
-        Step::Add(at, item, by) => all[at].add(actor(at), item, by).map(drop),
-        Step::Remove(at, item) => all[at].remove(actor(at), item).map(drop),
-        Step::Set(at, item, stamp) => match all[at].set(actor(at), item, "f", &number.to_string(), stamp) {
+        HistoryStep::Add(at, item, by) => all[at].add(actor(at), item, by).map(drop),
+        HistoryStep::Remove(at, item) => all[at].remove(actor(at), item).map(drop),
+        HistoryStep::Set(at, item, stamp) => match all[at].set(actor(at), item, "f", &number.to_string(), stamp) {
             Ok(_) | Err(EditError::NotThere) => Ok(()),
             Err(error) => Err(error),
         },
-        Step::Put(at, seen, item) => {
+        HistoryStep::Put(at, seen, item) => {
             let context = all[seen].context();
             let lines: Lines = item.map(|item| (item.to_owned(), Line::of(1))).into_iter().collect();
             all[at].put(actor(at), &context, &lines, 3).map(drop)
         }
-        Step::Take(at, order, item) => {
+        HistoryStep::Take(at, order, item) => {
             all[at].merge(&sold(order, item));
             Ok(())
         }
-        Step::Sweep(at) => all[at].sweep(actor(at)).map(drop),
-        Step::Read(at, from) => {
+        HistoryStep::Sweep(at) => all[at].sweep(actor(at)).map(drop),
+        HistoryStep::Read(at, from) => {
             let from = all[from].clone();
             all[at].merge(&from);
             Ok(())
@@ -147,9 +147,9 @@ proptest! {
     #[test]
     fn a_delta_has_the_effect_of_the_whole_state_and_none_if_there_is_a_gap(all in after_history()) {
         for from in &all {
-            for known in &all {
-                let Some(delta) = from.delta_since(known.version()) else {
-                    prop_assert!(known.version().dominates(from.version()));
+            for receiver in &all {
+                let Some(delta) = from.delta_since(receiver.version()) else {
+                    prop_assert!(receiver.version().dominates(from.version()));
                     continue;
                 };
                 let text = serde_json::to_string(&delta).expect("JSON");
@@ -162,7 +162,7 @@ proptest! {
                             prop_assert_eq!(by_delta, by_state);
                         }
                         Err(gap) => {
-                            prop_assert!(gap.known < gap.since.n && !to.version().dominates(known.version()));
+                            prop_assert!(gap.last_seen < gap.since.n && !to.version().dominates(receiver.version()));
                             prop_assert_eq!(&by_delta, to);
                         }
                     }

@@ -1,6 +1,6 @@
 //! Tests sequences of events and the steps that they lead to.
 
-use super::{Event, MAX_FAILURES, Role, Step, Supervisor};
+use super::{Event, MAX_FAILURES, Role, SessionStep, Supervisor};
 use crate::pace::Timing;
 use std::time::Duration;
 
@@ -21,11 +21,11 @@ fn run(role: Role, events: &[(Event, &str)]) -> Supervisor {
     let mut supervisor = Supervisor::new(role, pace());
     for (number, (event, expected)) in events.iter().enumerate() {
         let step = match supervisor.next(*event) {
-            Step::Connect => "connect".to_owned(),
-            Step::Register => "register".to_owned(),
-            Step::Read => "read".to_owned(),
-            Step::Listen(time) => format!("listen {}", time.as_millis()),
-            Step::Pause(time) => format!("pause {}", time.as_millis()),
+            SessionStep::Connect => "connect".to_owned(),
+            SessionStep::Register => "register".to_owned(),
+            SessionStep::Read => "read".to_owned(),
+            SessionStep::Listen(time) => format!("listen {}", time.as_millis()),
+            SessionStep::Pause(time) => format!("pause {}", time.as_millis()),
         };
         let health = if supervisor.healthy() { "healthy" } else { "old" };
         assert_eq!(format!("{step}, {health}"), *expected, "event {number}, {event:?}");
@@ -118,9 +118,11 @@ fn pauses_double_up_to_the_maximum_and_are_reset_by_a_complete_list() {
 fn no_number_of_failures_exceeds_the_maximum_pause() {
     let mut supervisor = Supervisor::new(Role::Member, pace());
     for _ in 0..10_000 {
-        let Step::Pause(time) = supervisor.next(Event::Failed) else { panic!("a failure is followed by a pause") };
+        let SessionStep::Pause(time) = supervisor.next(Event::Failed) else {
+            panic!("a failure is followed by a pause")
+        };
         assert!((pace().first_pause..=pace().longest_pause).contains(&time), "{time:?}");
-        assert_eq!(supervisor.next(Event::Elapsed), Step::Connect);
+        assert_eq!(supervisor.next(Event::Elapsed), SessionStep::Connect);
     }
 }
 
@@ -129,10 +131,10 @@ fn a_session_that_does_not_respond_is_replaced() {
     let mut supervisor = run_in_healthy_session(&[]);
     for _ in 1..MAX_FAILURES {
         supervisor.next(Event::Failed);
-        assert_eq!(supervisor.next(Event::Elapsed), Step::Read);
+        assert_eq!(supervisor.next(Event::Elapsed), SessionStep::Read);
     }
     supervisor.next(Event::Failed);
-    assert_eq!(supervisor.next(Event::Elapsed), Step::Connect);
+    assert_eq!(supervisor.next(Event::Elapsed), SessionStep::Connect);
     assert!(!supervisor.connected());
 }
 
@@ -200,17 +202,17 @@ fn every_sequence_of_events_can_be_followed_by_a_healthy_session() {
     // For all sequences of five events: if all later steps succeed, they must lead to a list within a few steps.
     for mut code in 0..all_events.len().pow(5) {
         let mut supervisor = Supervisor::new(Role::Member, pace());
-        let mut step = Step::Connect;
+        let mut step = SessionStep::Connect;
         for _ in 0..5 {
             step = supervisor.next(all_events[code % all_events.len()]);
             code /= all_events.len();
         }
         for _ in 0..8 {
             step = supervisor.next(match step {
-                Step::Connect => Event::Connected,
-                Step::Register => Event::Registered,
-                Step::Read => LISTED,
-                Step::Listen(_) | Step::Pause(_) => Event::Elapsed,
+                SessionStep::Connect => Event::Connected,
+                SessionStep::Register => Event::Registered,
+                SessionStep::Read => LISTED,
+                SessionStep::Listen(_) | SessionStep::Pause(_) => Event::Elapsed,
             });
         }
         assert!(supervisor.healthy(), "{supervisor:?}");

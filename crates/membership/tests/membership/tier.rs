@@ -70,9 +70,9 @@ pub(crate) async fn until_old(of: &Membership) -> View {
     until(&mut of.views(), "unhealthy", |view| !view.healthy).await
 }
 
-/// Waits for a view that `wanted` accepts. `what` describes it in the error message.
-pub(crate) async fn until(views: &mut watch::Receiver<View>, what: &str, wanted: impl Fn(&View) -> bool) -> View {
-    let found = async { views.wait_for(wanted).await.expect("the membership lives").clone() };
+/// Waits for a view that `condition` accepts. `what` describes it in the error message.
+pub(crate) async fn until(views: &mut watch::Receiver<View>, what: &str, condition: impl Fn(&View) -> bool) -> View {
+    let found = async { views.wait_for(condition).await.expect("the membership lives").clone() };
     let found = timeout(WAIT_TIMEOUT, found).await.ok();
     found.unwrap_or_else(|| panic!("not {what} in time, but {:?}", *views.borrow()))
 }

@@ -38,8 +38,8 @@ async fn members_see_each_other_and_a_closed_one_disappears_before_its_session_e
     until_there(&watching, &["orderA 01"]).await;
     a.close().await;
     let view = until_there(&watching, &[]).await;
-    let asked: Vec<&str> = view.in_order().map(|member| member.name.as_str()).collect();
-    assert_eq!(asked, ["orderA", "orderB", "orderC"], "an empty list removes no member");
+    let names: Vec<&str> = view.in_order().map(|member| member.name.as_str()).collect();
+    assert_eq!(names, ["orderA", "orderB", "orderC"], "an empty list removes no member");
 }
 
 #[tokio::test(flavor = "multi_thread")]

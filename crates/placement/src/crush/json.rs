@@ -1,7 +1,7 @@
 //! Reads a CRUSH map from JSON, or creates one from a list of members. All assumptions of the algorithm are checked here, and
 //! errors name the field. Nothing is placed here.
 
-use super::{Algorithm, Bucket, DEVICE, Device, Item, Kind, Map, Rule, Step};
+use super::{Algorithm, Bucket, DEVICE, Device, Item, Kind, Map, Rule, RuleStep};
 use crate::{Member, Position, Weight};
 use serde::Deserialize;
 use serde_json::Value;
@@ -9,15 +9,15 @@ use std::collections::BTreeMap;
 
 /// The reason why a map is invalid, and the field.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-#[error("`{at}`: {why}")]
+#[error("`{at}`: {reason}")]
 pub struct BadMap {
     at: String,
-    why: String,
+    reason: String,
 }
 
 impl BadMap {
-    pub(crate) fn new(at: impl Into<String>, why: impl Into<String>) -> Self {
-        Self { at: at.into(), why: why.into() }
+    pub(crate) fn new(at: impl Into<String>, reason: impl Into<String>) -> Self {
+        Self { at: at.into(), reason: reason.into() }
     }
 }
 
@@ -102,7 +102,7 @@ impl Map {
     /// If two members or two hosts have the same name or id.
     pub fn of_members(members: &[Member]) -> Result<Self, BadMap> {
         let id = |what: &str, name: &str| {
-            let top = Position::of(&format!("{what} {name}")).0 >> 98;
+            let top = Position::from_text(&format!("{what} {name}")).0 >> 98;
             i32::try_from(top).expect("30 bits are left")
         };
         let mut hosts: BTreeMap<&str, Vec<&Member>> = BTreeMap::new();
@@ -172,8 +172,8 @@ fn tries(tunables: &BTreeMap<String, u32>) -> Result<u32, BadMap> {
             _ => return Err(BadMap::new(format!("tunables.{name}"), "unknown")),
         };
         if !(least..=most).contains(value) {
-            let why = format!("{value} is not supported: from {least} to {most}");
-            return Err(BadMap::new(format!("tunables.{name}"), why));
+            let reason = format!("{value} is not supported: from {least} to {most}");
+            return Err(BadMap::new(format!("tunables.{name}"), reason));
         }
         if name == "choose_total_tries" {
             tries = *value;
@@ -191,7 +191,7 @@ impl MapReader {
 
     /// Checks that name and id are unused and the map is not full.
     fn check_unused(&self, text: &ItemText, at: &str) -> Result<(), BadMap> {
-        let wrong = |field: &str, why: String| Err(BadMap::new(format!("{at}.{field}"), why));
+        let wrong = |field: &str, reason: String| Err(BadMap::new(format!("{at}.{field}"), reason));
         if self.parents.contains(&text.id) {
             return wrong("id", format!("a cycle: {} is in itself", text.id));
         }
@@ -211,7 +211,7 @@ impl MapReader {
     }
 
     fn device(&mut self, text: &ItemText, at: &str) -> Result<(Item, u32), BadMap> {
-        let wrong = |field: &str, why: &str| Err(BadMap::new(format!("{at}.{field}"), why));
+        let wrong = |field: &str, reason: &str| Err(BadMap::new(format!("{at}.{field}"), reason));
         match text.kind.as_deref() {
             None | Some("device") if text.id < 0 => return wrong("id", "below 0: that is for what has `children`"),
             None | Some("device") => {}
@@ -228,7 +228,7 @@ impl MapReader {
     }
 
     fn bucket(&mut self, text: &ItemText, children: &[ItemText], at: &str) -> Result<(Item, u32), BadMap> {
-        let wrong = |field: &str, why: String| BadMap::new(format!("{at}{field}"), why);
+        let wrong = |field: &str, reason: String| BadMap::new(format!("{at}{field}"), reason);
         if text.id >= 0 {
             return Err(wrong(".id", "that of a bucket is below 0".to_owned()));
         }
@@ -272,8 +272,8 @@ impl MapReader {
             Some(kind) if !kind.is_empty() && kind != "device" => kind,
             _ => return Err(BadMap::new(format!("{at}.type"), "a bucket has one, and it is not `device`")),
         };
-        let known = self.kinds.iter().position(|known| known == kind);
-        let number = known.unwrap_or_else(|| {
+        let position = self.kinds.iter().position(|candidate| candidate == kind);
+        let number = position.unwrap_or_else(|| {
             self.kinds.push(kind.to_owned());
             self.kinds.len() - 1
         });
@@ -291,12 +291,12 @@ impl MapReader {
         let mut reached: Vec<Item> = Vec::new();
         let mut ends_at_devices = true;
         for (index, step) in text.iter().enumerate() {
-            let wrong = |why: String| BadMap::new(format!("rules.{name}[{index}]"), why);
+            let wrong = |reason: String| BadMap::new(format!("rules.{name}[{index}]"), reason);
             let step = self.step(step).map_err(wrong)?;
             match step {
-                Step::Take(item) => reached = vec![item],
+                RuleStep::Take(item) => reached = vec![item],
                 _ if reached.is_empty() => return Err(wrong("nothing was taken before".to_owned())),
-                Step::Choose { kind, leaf, .. } => {
+                RuleStep::Choose { kind, leaf, .. } => {
                     reached = self.below(&reached, kind);
                     if reached.is_empty() {
                         let kind = &self.kinds[usize::from(kind.0)];
@@ -306,14 +306,14 @@ impl MapReader {
                         reached = self.devices_below(&reached);
                     }
                 }
-                Step::Emit => {
+                RuleStep::Emit => {
                     ends_at_devices &= reached.iter().all(|item| matches!(item, Item::Device(_)));
                     reached.clear();
                 }
             }
             steps.push(step);
         }
-        if !matches!(steps.last(), Some(Step::Emit)) {
+        if !matches!(steps.last(), Some(RuleStep::Emit)) {
             return Err(BadMap::new(format!("rules.{name}"), "does not end with `emit`"));
         }
         Ok(Rule { name: name.to_owned(), steps, ends_at_devices })
@@ -341,18 +341,18 @@ impl MapReader {
         self.below(from, DEVICE).into_iter().chain(devices).collect()
     }
 
-    fn step(&self, text: &[Value]) -> Result<Step, String> {
+    fn step(&self, text: &[Value]) -> Result<RuleStep, String> {
         let words: Vec<&str> = text.iter().map(|word| word.as_str().unwrap_or_default()).collect();
         match words[..] {
-            ["take", _] => self.named(&text[1]).map(Step::Take),
+            ["take", _] => self.named(&text[1]).map(RuleStep::Take),
             ["choose" | "chooseleaf", "firstn", _, "type", _] => {
                 let most = i64::try_from(Map::MAX_REPLICAS).unwrap_or(i64::MAX);
-                let wanted = text[2].as_i64().filter(|wanted| wanted.abs() <= most);
-                let wanted = wanted.and_then(|wanted| i32::try_from(wanted).ok());
-                let wanted = wanted.ok_or_else(|| format!("{} is no number of items: at most {most}", text[2]))?;
-                Ok(Step::Choose { wanted, kind: self.known_kind(&text[4])?, leaf: words[0] == "chooseleaf" })
+                let count = text[2].as_i64().filter(|count| count.abs() <= most);
+                let count = count.and_then(|count| i32::try_from(count).ok());
+                let count = count.ok_or_else(|| format!("{} is no number of items: at most {most}", text[2]))?;
+                Ok(RuleStep::Choose { count, kind: self.known_kind(&text[4])?, leaf: words[0] == "chooseleaf" })
             }
-            ["emit"] => Ok(Step::Emit),
+            ["emit"] => Ok(RuleStep::Emit),
             _ => {
                 let text = Value::from(text.to_vec());
                 Err(format!(
@@ -370,8 +370,8 @@ impl MapReader {
     }
 
     fn known_kind(&self, word: &Value) -> Result<Kind, String> {
-        let known = self.kinds.iter().position(|kind| word == kind || (kind == "device" && *word == 0));
-        let number = known.and_then(|number| u16::try_from(number).ok());
+        let position = self.kinds.iter().position(|kind| word == kind || (kind == "device" && *word == 0));
+        let number = position.and_then(|number| u16::try_from(number).ok());
         number.map(Kind).ok_or_else(|| format!("there is no type {word}"))
     }
 }

@@ -45,14 +45,18 @@ impl Oracle<'_> {
         result
     }
 
-    fn taken(&self, wanted: &Value) -> &Value {
+    fn taken(&self, expected: &Value) -> &Value {
         let trees = self.map["trees"].as_array().expect("trees");
-        trees.iter().flat_map(all).find(|item| item["name"] == *wanted || item["id"] == *wanted).expect("it is there")
+        trees
+            .iter()
+            .flat_map(all)
+            .find(|item| item["name"] == *expected || item["id"] == *expected)
+            .expect("it is there")
     }
 
     fn choose<'a>(&self, bucket: &'a Value, step: &Value, replicas: usize, room: usize) -> Chosen<'a> {
-        let asked = step[2].as_i64().expect("a number");
-        let count = if asked > 0 { asked } else { asked + replicas as i64 };
+        let requested = step[2].as_i64().expect("a number");
+        let count = if requested > 0 { requested } else { requested + replicas as i64 };
         let kind = if step[4] == 0 { "device" } else { step[4].as_str().expect("a type") };
         let mut chosen: Chosen<'a> = Vec::new();
         for replica in 0..count.max(0) as u64 {

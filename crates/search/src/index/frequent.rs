@@ -30,7 +30,7 @@ impl<T: Send + Sync + 'static> Frequent<T> {
     ///
     /// # Errors
     /// Those of `read`.
-    pub(crate) fn of(
+    pub(crate) fn get_or_read(
         &self,
         term: &TermInfo,
         documents: u32,
@@ -41,8 +41,8 @@ impl<T: Send + Sync + 'static> Frequent<T> {
             return Ok(None);
         }
         let begins = term.postings_range.start;
-        if let Some(known) = self.0.get(&begins) {
-            return Ok(Some(known));
+        if let Some(cached) = self.0.get(&begins) {
+            return Ok(Some(cached));
         }
         if asking < MIN_CHECKS {
             return Ok(None);

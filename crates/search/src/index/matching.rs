@@ -12,7 +12,7 @@ use crate::columns::Columns;
 use crate::document;
 use crate::query::{Query, Strictness, Weight, Word};
 use crate::rank::{Fit, points_of_some};
-use crate::sounds::{self, Asked as AskedKey};
+use crate::sounds::{self, SoundKey as AskedKey};
 use tantivy::index::InvertedIndexReader;
 use tantivy::postings::{SegmentPostings, TermInfo};
 use tantivy::query::FuzzyTermQuery;
@@ -20,7 +20,7 @@ use tantivy::schema::{Field, IndexRecordOption};
 use tantivy::{DocSet as _, SegmentReader, TERMINATED, Term};
 
 /// A segment with its term dictionaries of words and of prefixes.
-pub(super) struct Place<'a> {
+pub(super) struct SegmentTerms<'a> {
     pub(super) segment: &'a SegmentReader,
     pub(super) columns: &'a Columns,
     pub(super) words: &'a InvertedIndexReader,
@@ -54,7 +54,10 @@ impl ExpandedWord<'_> {
     }
 
     /// Returns the terms that it may stand for, each with its index.
-    fn terms<'b>(&'b self, place: &'b Place<'_>) -> impl Iterator<Item = (&'b TermInfo, &'b InvertedIndexReader)> {
+    fn terms<'b>(
+        &'b self,
+        place: &'b SegmentTerms<'_>,
+    ) -> impl Iterator<Item = (&'b TermInfo, &'b InvertedIndexReader)> {
         let whole = self.whole.iter().map(|term| (term, place.words));
         let longer = self.longer.list.iter().map(|term| (term, self.longer.index));
         let misspelt = self.misspelt.list.iter().map(|term| (term, self.misspelt.index));
@@ -62,7 +65,7 @@ impl ExpandedWord<'_> {
     }
 
     /// Returns the matching documents, in ascending order.
-    fn sorted_documents(&self, place: &Place<'_>) -> Result<Vec<u32>, IndexError> {
+    fn sorted_documents(&self, place: &SegmentTerms<'_>) -> Result<Vec<u32>, IndexError> {
         let mut sorted_documents = Vec::new();
         for (term, index) in self.terms(place) {
             let mut block = index.read_block_postings_from_terminfo(term, IndexRecordOption::Basic)?;
@@ -78,7 +81,7 @@ impl ExpandedWord<'_> {
 }
 
 impl<'a> Expansion<'a> {
-    pub(super) fn of(query: &Query, place: &Place<'a>, how: Strictness) -> Result<Self, IndexError> {
+    pub(super) fn from_query(query: &Query, place: &SegmentTerms<'a>, how: Strictness) -> Result<Self, IndexError> {
         let mut words = Vec::with_capacity(query.words.len());
         for word in &query.words {
             words.push(expand(word, place, how)?);
@@ -110,7 +113,7 @@ impl<'a> Expansion<'a> {
     }
 }
 
-fn expand<'a>(word: &Word, place: &Place<'a>, how: Strictness) -> Result<ExpandedWord<'a>, IndexError> {
+fn expand<'a>(word: &Word, place: &SegmentTerms<'a>, how: Strictness) -> Result<ExpandedWord<'a>, IndexError> {
     let whole = place.words.terms().get(&word.text)?;
     let longer = if word.open { longer(&word.text, place)? } else { Terms::none(place.words) };
     let mut misspelt = Terms::none(place.words);
@@ -124,7 +127,7 @@ fn expand<'a>(word: &Word, place: &Place<'a>, how: Strictness) -> Result<Expande
 }
 
 /// Returns the longer words that start with `beginning`. Short prefixes, which many words have, are indexed as terms.
-fn longer<'a>(beginning: &str, place: &Place<'a>) -> Result<Terms<'a>, IndexError> {
+fn longer<'a>(beginning: &str, place: &SegmentTerms<'a>) -> Result<Terms<'a>, IndexError> {
     if document::is_beginning(beginning) {
         let list = place.beginnings.terms().get(beginning)?.into_iter().collect();
         return Ok(Terms { index: place.beginnings, list });
@@ -140,7 +143,7 @@ fn longer<'a>(beginning: &str, place: &Place<'a>) -> Result<Terms<'a>, IndexErro
 }
 
 /// Adds the words with one typing mistake, or those that start with such a word if it may be unfinished.
-fn add_misspelt(word: &Word, place: &Place<'_>, list: &mut Vec<TermInfo>) -> Result<(), IndexError> {
+fn add_misspelt(word: &Word, place: &SegmentTerms<'_>, list: &mut Vec<TermInfo>) -> Result<(), IndexError> {
     // The automaton uses only the text of the term, so any field will do.
     let term = Term::from_field_text(Field::from_field_id(0), &word.text);
     let close = if word.may_begin_misspelt() {
@@ -158,8 +161,8 @@ fn add_misspelt(word: &Word, place: &Place<'_>, list: &mut Vec<TermInfo>) -> Res
 }
 
 /// Adds other spellings of a Slavic name.
-fn add_other_spellings(word: &Word, place: &Place<'_>, list: &mut Vec<TermInfo>) -> Result<(), IndexError> {
-    for AskedKey { key, open } in sounds::asked(word) {
+fn add_other_spellings(word: &Word, place: &SegmentTerms<'_>, list: &mut Vec<TermInfo>) -> Result<(), IndexError> {
+    for AskedKey { key, open } in sounds::query_keys(word) {
         let term = sound_term(&key);
         if !open {
             list.extend(place.words.terms().get(&term)?);
@@ -175,16 +178,16 @@ fn add_other_spellings(word: &Word, place: &Place<'_>, list: &mut Vec<TermInfo>)
 }
 
 /// Checks documents for a word, in ascending order.
-struct Asked {
+struct WordChecker {
     whole: Standing,
     longer: Members,
     misspelt: Members,
 }
 
-impl Asked {
-    fn open(word: &ExpandedWord<'_>, place: &Place<'_>, candidate_count: u64) -> Result<Self, IndexError> {
+impl WordChecker {
+    fn open(word: &ExpandedWord<'_>, place: &SegmentTerms<'_>, candidate_count: u64) -> Result<Self, IndexError> {
         Ok(Self {
-            whole: Standing::of(word.whole.as_ref(), place, candidate_count)?,
+            whole: Standing::from_term(word.whole.as_ref(), place, candidate_count)?,
             longer: word.longer.members(place, candidate_count)?,
             misspelt: word.misspelt.members(place, candidate_count)?,
         })
@@ -214,7 +217,7 @@ impl Asked {
 /// Calls `show` for each document that has all words, in ascending order, with its points. Skips deleted documents.
 pub(super) fn each(
     expansion: &Expansion<'_>,
-    place: &Place<'_>,
+    place: &SegmentTerms<'_>,
     mut show: impl FnMut(u32, u32),
 ) -> Result<(), IndexError> {
     if expansion.words.is_empty() || expansion.words.iter().any(ExpandedWord::is_empty) {
@@ -226,17 +229,17 @@ pub(super) fn each(
     let rarest = words[0];
     let candidate_count = rarest.documents();
     let mut excluded = expansion.without.members(place, candidate_count)?;
-    let mut asked = Vec::with_capacity(words.len());
+    let mut checkers = Vec::with_capacity(words.len());
     for word in &words {
-        asked.push(Asked::open(word, place, candidate_count)?);
+        checkers.push(WordChecker::open(word, place, candidate_count)?);
     }
-    let all = if candidate_count >= MANY { asked[0].all(segment.max_doc()) } else { None };
+    let all = if candidate_count >= MANY { checkers[0].all(segment.max_doc()) } else { None };
     let check = |doc: u32| {
         if segment.is_deleted(doc) || excluded.has(doc) {
             return;
         }
         let mut points = 0;
-        for word in &mut asked {
+        for word in &mut checkers {
             let Some(fit) = word.fit(doc) else { return };
             points += fit.points();
         }
@@ -254,7 +257,7 @@ pub(super) fn each(
 pub(super) fn each_with_some(
     expansion: &Expansion<'_>,
     enough: u8,
-    place: &Place<'_>,
+    place: &SegmentTerms<'_>,
     mut show: impl FnMut(u32, u32),
 ) -> Result<(), IndexError> {
     let selective_words = expansion.selective_words(enough);
@@ -264,12 +267,12 @@ pub(super) fn each_with_some(
         candidates.add(term, index)?;
     }
     let mut excluded = expansion.without.members(place, candidate_count)?;
-    let mut asked = Vec::with_capacity(expansion.words.len());
+    let mut checkers = Vec::with_capacity(expansion.words.len());
     for (word, weight) in expansion.words.iter().zip(&expansion.weights) {
-        asked.push((*weight, Asked::open(word, place, candidate_count)?));
+        checkers.push((*weight, WordChecker::open(word, place, candidate_count)?));
     }
     for doc in candidates.each().filter(|doc| !place.segment.is_deleted(*doc)) {
-        let fits = asked.iter_mut().map(|(weight, word)| (*weight, word.fit(doc)));
+        let fits = checkers.iter_mut().map(|(weight, word)| (*weight, word.fit(doc)));
         if let Some(points) = points_of_some(fits, enough).filter(|_| !excluded.has(doc)) {
             show(doc, points);
         }
@@ -278,7 +281,7 @@ pub(super) fn each_with_some(
 }
 
 /// Whether a document that is not deleted has the word. A segment also has the terms of deleted documents.
-pub(super) fn any_document_has(word: &Word, place: &Place<'_>, how: Strictness) -> Result<bool, IndexError> {
+pub(super) fn any_document_has(word: &Word, place: &SegmentTerms<'_>, how: Strictness) -> Result<bool, IndexError> {
     let ExpandedWord { whole, longer, misspelt } = expand(word, place, how)?;
     let in_words = whole.iter().chain(&misspelt.list).map(|term| (term, place.words));
     for (term, index) in in_words.chain(longer.list.iter().map(|term| (term, longer.index))) {

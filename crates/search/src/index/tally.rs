@@ -40,7 +40,7 @@ pub(super) struct Tally<'a> {
     is_unfiltered: bool,
     /// One more than requested, to know whether there is a next page.
     best: Vec<(Key, ItemId)>,
-    wanted: usize,
+    limit: usize,
 }
 
 /// The results of one segment.
@@ -67,7 +67,7 @@ impl<'a> Tally<'a> {
                 .topic
                 .as_ref()
                 .map(|topic| dictionary.topics.all().iter().map(|other| topic::holds(topic, other)).collect()),
-            language: filters.language.as_ref().map(|code| dictionary.languages.known(code).unwrap_or(NO_NAME)),
+            language: filters.language.as_ref().map(|code| dictionary.languages.find_number(code).unwrap_or(NO_NAME)),
             topics: vec![0; dictionary.topics.all().len()],
             languages: vec![0; dictionary.languages.all().len()],
             prices: [0; BOUNDS.len() + 1],
@@ -76,7 +76,7 @@ impl<'a> Tally<'a> {
             unfiltered: 0,
             is_unfiltered: *filters == Filters::default(),
             best: Vec::new(),
-            wanted: ask.limit.min(MAX_HITS) + 1,
+            limit: ask.limit.min(MAX_HITS) + 1,
         }
     }
 
@@ -87,7 +87,7 @@ impl<'a> Tally<'a> {
             Some(Cursor { key: Key::Number(number), id, .. }) => Some((*number, id.0)),
             Some(Cursor { key: Key::Title(title), id, .. }) => position_after(columns.titles.as_ref(), title, *id)?,
         };
-        let heap = BinaryHeap::with_capacity(self.wanted + 1);
+        let heap = BinaryHeap::with_capacity(self.limit + 1);
         let (batch, candidates) = (Vec::with_capacity(BATCH), Vec::with_capacity(BATCH));
         Ok(Part { tally: self, columns, batch, candidates, heap, after })
     }
@@ -200,7 +200,7 @@ impl Part<'_, '_> {
 
     /// Returns the worst of the best books, if there are enough.
     fn worst(&self) -> Option<(u64, u32)> {
-        self.heap.peek().copied().filter(|_| self.heap.len() >= self.tally.wanted)
+        self.heap.peek().copied().filter(|_| self.heap.len() >= self.tally.limit)
     }
 
     /// Adds a book if it is one of the best.

@@ -1,7 +1,7 @@
 //! Checks whether documents have a term, in ascending order: by a search in the term's posting list, or in a set that was read
 //! from it.
 
-use super::matching::Place;
+use super::matching::SegmentTerms;
 use crate::IndexError;
 use crate::bits::Bits;
 use crate::document;
@@ -22,7 +22,7 @@ impl<'a> Terms<'a> {
         Self { index, list: Vec::new() }
     }
 
-    fn read(&self, place: &Place<'_>) -> Result<Bits, IndexError> {
+    fn read(&self, place: &SegmentTerms<'_>) -> Result<Bits, IndexError> {
         let mut bits = Bits::empty(place.segment.max_doc());
         self.list.iter().try_for_each(|term| bits.add(term, self.index))?;
         Ok(bits)
@@ -34,11 +34,14 @@ impl<'a> Terms<'a> {
     }
 
     /// Prepares to check `asking` documents for these terms.
-    pub(super) fn members(&self, place: &Place<'_>, asking: u64) -> Result<Members, IndexError> {
+    pub(super) fn members(&self, place: &SegmentTerms<'_>, asking: u64) -> Result<Members, IndexError> {
         if let [term] = self.list.as_slice()
             && std::ptr::eq(self.index, place.beginnings)
             && let Some(set) =
-                place.columns.frequent_beginnings.of(term, place.segment.max_doc(), asking, || self.read(place))?
+                place
+                    .columns
+                    .frequent_beginnings
+                    .get_or_read(term, place.segment.max_doc(), asking, || self.read(place))?
         {
             return Ok(Members::Set(set));
         }
@@ -115,10 +118,16 @@ impl Standing {
         true
     }
 
-    pub(super) fn of(term: Option<&TermInfo>, place: &Place<'_>, asking: u64) -> Result<Self, IndexError> {
+    pub(super) fn from_term(
+        term: Option<&TermInfo>,
+        place: &SegmentTerms<'_>,
+        asking: u64,
+    ) -> Result<Self, IndexError> {
         let Some(term) = term else { return Ok(Self::None) };
         let documents = place.segment.max_doc();
-        if let Some(sets) = place.columns.frequent_words.of(term, documents, asking, || Standings::read(term, place))? {
+        if let Some(sets) =
+            place.columns.frequent_words.get_or_read(term, documents, asking, || Standings::read(term, place))?
+        {
             return Ok(Self::Sets(sets));
         }
         if !is_worth_a_set(asking, term) {
@@ -128,26 +137,26 @@ impl Standing {
         Ok(Self::Sets(Arc::new(Standings::read(term, place)?)))
     }
 
-    pub(super) fn at(&mut self, doc: u32) -> Option<document::Place> {
+    pub(super) fn at(&mut self, doc: u32) -> Option<document::WordPosition> {
         match self {
             Self::None => None,
             Self::Listed(postings) => contains(postings, doc).then(|| place_of(postings.term_freq())),
-            Self::Sets(sets) if sets.named.has(doc) => Some(document::Place::Named),
-            Self::Sets(sets) => sets.beside.has(doc).then_some(document::Place::Beside),
+            Self::Sets(sets) if sets.named.has(doc) => Some(document::WordPosition::Named),
+            Self::Sets(sets) => sets.beside.has(doc).then_some(document::WordPosition::Beside),
         }
     }
 }
 
 impl Standings {
-    fn read(term: &TermInfo, place: &Place<'_>) -> Result<Self, IndexError> {
+    fn read(term: &TermInfo, place: &SegmentTerms<'_>) -> Result<Self, IndexError> {
         let documents = place.segment.max_doc();
         let (mut named, mut beside) = (Bits::empty(documents), Bits::empty(documents));
         let mut block = place.words.read_block_postings_from_terminfo(term, IndexRecordOption::WithFreqs)?;
         while !block.docs().is_empty() {
             for (doc, frequency) in block.docs().iter().zip(block.freqs()) {
                 let set = match place_of(*frequency) {
-                    document::Place::Named => &mut named,
-                    document::Place::Beside => &mut beside,
+                    document::WordPosition::Named => &mut named,
+                    document::WordPosition::Beside => &mut beside,
                 };
                 set.put(*doc);
             }
@@ -158,8 +167,8 @@ impl Standings {
 }
 
 /// Returns the place of a word from its term frequency: the index has a word twice if it is in the title or the authors.
-fn place_of(frequency: u32) -> document::Place {
-    if frequency > 1 { document::Place::Named } else { document::Place::Beside }
+fn place_of(frequency: u32) -> document::WordPosition {
+    if frequency > 1 { document::WordPosition::Named } else { document::WordPosition::Beside }
 }
 
 /// Whether a posting list has `doc`, which must not be lower than the last one checked.

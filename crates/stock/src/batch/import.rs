@@ -20,12 +20,12 @@ impl Batch {
                 shelved.taken.push(id);
                 continue;
             }
-            let known = there.is_some();
-            if !known && (fields.title.is_none() || fields.cost.is_none()) {
+            let exists = there.is_some();
+            if !exists && (fields.title.is_none() || fields.cost.is_none()) {
                 shelved.incomplete.push(id);
                 continue;
             }
-            if !known {
+            if !exists {
                 fields.topic.get_or_insert_with(|| UNSORTED.into());
             }
             // A known book can't fail here, and a new one has a title.
@@ -33,11 +33,11 @@ impl Batch {
                 Ok(Adjusted::Now(ops)) => ops,
                 Ok(Adjusted::Before) | Err(_) => Vec::new(),
             };
-            shelved.changed += u64::from(known && !ops.is_empty());
+            shelved.changed += u64::from(exists && !ops.is_empty());
             for op in ops {
                 self.write(entry_writer, op);
             }
-            if !known {
+            if !exists {
                 shelved.added += 1;
                 let delta = i64::try_from(units.unwrap_or(0)).unwrap_or(i64::MAX);
                 let minted = self.shelf.adjust(id, delta, &opening_reference(id));

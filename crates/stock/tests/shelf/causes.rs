@@ -4,7 +4,7 @@ use crate::no_rows::NoRows;
 use domain::{Cause, ChangeKind, ItemId, Money};
 use journal::{ActorId, Draft, Held};
 use stock::command::{Command, NewBook};
-use stock::{Batch, Fields, Numbers, Op, Why};
+use stock::{Batch, Fields, Numbers, Op, Provenance};
 
 const ME: ActorId = ActorId::from_bits(1);
 const BOOK: ItemId = ItemId(7);
@@ -33,7 +33,7 @@ fn written(commands: Vec<Command>) -> (Vec<Op>, Batch) {
     (ops, batch)
 }
 
-fn reasons(ops: &[Op]) -> Vec<&Why> {
+fn reasons(ops: &[Op]) -> Vec<&Provenance> {
     ops.iter().filter_map(Op::why).collect()
 }
 
@@ -48,14 +48,15 @@ fn a_change_says_who_wanted_it_when_and_what_was_before() {
     ];
     let (ops, batch) = written(commands);
     let reasons = reasons(&ops);
-    assert!(reasons.iter().all(|why| why.at_ms == NOW_MS && why.cause.by.as_str() == "Ann"));
-    let before: Vec<_> = reasons.iter().map(|why| (why.cause.way, why.units, why.fields.clone())).collect();
-    let wanted = [
+    assert!(reasons.iter().all(|provenance| provenance.at_ms == NOW_MS && provenance.cause.by.as_str() == "Ann"));
+    let before: Vec<_> =
+        reasons.iter().map(|provenance| (provenance.cause.way, provenance.units, provenance.fields.clone())).collect();
+    let expected = [
         (ChangeKind::Edit, None, Some(cost(1000))),
         (ChangeKind::Edit, Some(5), None),
         (ChangeKind::StockTake, Some(3), None),
     ];
-    assert_eq!(before, wanted, "a command without a cause has no record");
+    assert_eq!(before, expected, "a command without a cause has no record");
     let rows: Vec<_> = batch.shelf().new_changes().iter().map(|row| (row.item, row.listed)).collect();
     assert_eq!(rows, [(Some(BOOK), true); 3]);
 }
@@ -69,7 +70,7 @@ fn what_changes_nothing_leaves_no_entry_and_so_no_record() {
 }
 
 #[test]
-fn the_books_of_an_import_stand_in_their_own_lists_and_its_note_in_the_list_of_all() {
+fn import_logs_each_book_separately_and_its_note_globally() {
     let note = Command::Note { item: None, text: "A file was imported.".to_owned().try_into().expect("a text") };
     let (ops, batch) = written(vec![shelved().caused(ann(ChangeKind::Import)), note.caused(ann(ChangeKind::Import))]);
     assert_eq!(reasons(&ops).len(), 3, "its fields, its units and the note");

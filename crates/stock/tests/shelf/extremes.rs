@@ -114,7 +114,7 @@ fn purchase(order: u128) -> Purchase {
 
 proptest! {
     #[test]
-    fn whatever_others_write_the_own_account_stays_exact_and_every_own_entry_can_be_read(
+    fn own_account_stays_exact_whatever_others_write(
         theirs in prop::collection::vec((11_u128..14, operation()), 0..60),
     ) {
         let mut shelf = Shelf::new(ME, Numbers::new('A', 0, false));

@@ -39,7 +39,7 @@ impl Replica {
         let purchase = Purchase::new(ORDER, Buyer::default(), basket);
         match self.shelf.sell(&purchase, 0) {
             Sold::Now(op) => self.write(op),
-            Sold::Before(known) => return Some(known.sale),
+            Sold::Before(stored) => return Some(stored.sale),
             other => panic!("expected a sale, got {other:?}"),
         }
         None
@@ -102,7 +102,7 @@ fn a_cancelled_order_gives_its_units_back_and_is_not_sold_again() {
 }
 
 #[test]
-fn a_step_said_again_changes_nothing_and_one_that_there_is_not_is_refused() {
+fn repeated_step_changes_nothing_and_invalid_step_is_refused() {
     let mut replica = Replica::new(SMALL);
     assert_eq!(replica.advance(Packed), Err(AdvanceError::Unknown));
     replica.sell();
@@ -153,7 +153,7 @@ fn of_an_order_sold_apart_and_cancelled_on_one_side_no_sale_is_left() {
 }
 
 #[test]
-fn of_an_order_sold_apart_the_sale_that_was_shipped_stands_whatever_the_other_side_did() {
+fn shipped_sale_wins_when_an_order_was_sold_twice() {
     for step in [Packed, Cancelled] {
         let (mut small, mut large) = (Replica::new(SMALL), Replica::new(LARGE));
         small.sell();

@@ -12,7 +12,7 @@ use stock::{Adjusted, Granted, Numbers, Op, Shelf, Sold, TransferMode, TransferR
 use uuid::Uuid;
 
 #[derive(Clone, Debug)]
-enum Step {
+enum StockStep {
     Sell { at: usize, order: u8, lines: Vec<(u8, u64)> },
     Transfer { from: usize, to: usize, item: u8, need: u64, gather: bool },
     Adjust { at: usize, item: u8, delta: i64, reference: u8 },
@@ -21,17 +21,17 @@ enum Step {
     Read { from: usize, to: usize, most: usize },
 }
 
-fn steps() -> impl Strategy<Value = Vec<Step>> {
+fn steps() -> impl Strategy<Value = Vec<StockStep>> {
     let step = prop_oneof![
         4 => (0_usize..3, 0_u8..12, prop::collection::btree_map(0_u8..3, 1_u64..3, 1..3))
-            .prop_map(|(at, order, lines)| Step::Sell { at, order, lines: lines.into_iter().collect() }),
+            .prop_map(|(at, order, lines)| StockStep::Sell { at, order, lines: lines.into_iter().collect() }),
         2 => (0_usize..3, 0_usize..3, 0_u8..3, 1_u64..4, any::<bool>())
-            .prop_map(|(from, to, item, need, gather)| Step::Transfer { from, to, item, need, gather }),
+            .prop_map(|(from, to, item, need, gather)| StockStep::Transfer { from, to, item, need, gather }),
         1 => (0_usize..3, 0_u8..3, -3_i64..4, 0_u8..6)
-            .prop_map(|(at, item, delta, reference)| Step::Adjust { at, item, delta, reference }),
-        2 => (0_usize..3, 0_u8..12, 1_usize..4).prop_map(|(at, order, to)| Step::Advance { at, order, to }),
-        3 => (0_usize..3, 0_u8..12, 0_u8..3).prop_map(|(at, order, item)| Step::CancelLine { at, order, item }),
-        4 => (0_usize..3, 0_usize..3, 1_usize..6).prop_map(|(from, to, most)| Step::Read { from, to, most }),
+            .prop_map(|(at, item, delta, reference)| StockStep::Adjust { at, item, delta, reference }),
+        2 => (0_usize..3, 0_u8..12, 1_usize..4).prop_map(|(at, order, to)| StockStep::Advance { at, order, to }),
+        3 => (0_usize..3, 0_u8..12, 0_u8..3).prop_map(|(at, order, item)| StockStep::CancelLine { at, order, item }),
+        4 => (0_usize..3, 0_usize..3, 1_usize..6).prop_map(|(from, to, most)| StockStep::Read { from, to, most }),
     ];
     prop::collection::vec(step, 1..120)
 }
@@ -137,20 +137,20 @@ impl Shop {
     fn read(&mut self, from: usize, to: usize, most: usize) {
         let journals = self.0[from].held.clone();
         for (actor, ops) in journals {
-            let known = self.0[to].held.get(&actor).map_or(0, Vec::len);
+            let held_count = self.0[to].held.get(&actor).map_or(0, Vec::len);
             if actor != self.0[to].shelf.me() {
-                for op in ops.into_iter().skip(known).take(most) {
+                for op in ops.into_iter().skip(held_count).take(most) {
                     self.0[to].take(actor, op);
                 }
             }
         }
     }
 
-    fn play(&mut self, step: &Step) {
+    fn play(&mut self, step: &StockStep) {
         let replicas = self.0.len();
         match step {
-            Step::Sell { at, order, lines } => self.0[at % replicas].sell(*order, lines),
-            Step::Transfer { from, to, item, need, gather } => {
+            StockStep::Sell { at, order, lines } => self.0[at % replicas].sell(*order, lines),
+            StockStep::Transfer { from, to, item, need, gather } => {
                 let (from, to, item) = (from % replicas, to % replicas, ItemId((*item).into()));
                 let (giver, taker) = (self.0[from].shelf.me(), self.0[to].shelf.me());
                 let before = self.0[to].shelf.book(item).map_or(0, |book| book.given(giver, taker));
@@ -161,7 +161,7 @@ impl Shop {
                     self.0[from].write(op);
                 }
             }
-            Step::Adjust { at, item, delta, reference } => {
+            StockStep::Adjust { at, item, delta, reference } => {
                 let replica = &mut self.0[at % replicas];
                 // References are unique per replica here. In production, equal references go to the same replica.
                 let reference = format!("{at}-{reference}");
@@ -171,7 +171,7 @@ impl Shop {
                     }
                 }
             }
-            Step::Advance { at, order, to } => {
+            StockStep::Advance { at, order, to } => {
                 let (replica, to) = (&mut self.0[at % replicas], Fulfilment::ALL[*to]);
                 let order = OrderId(Uuid::from_u128((*order).into()));
                 if let Ok(ops) = replica.shelf.advance(order, (Fulfilment::Placed, to), None, 0) {
@@ -180,12 +180,12 @@ impl Shop {
                     }
                 }
             }
-            Step::CancelLine { at, order, item } => {
+            StockStep::CancelLine { at, order, item } => {
                 let (replica, order) = (&mut self.0[at % replicas], OrderId(Uuid::from_u128((*order).into())));
                 let ops = replica.shelf.cancel_lines(order, (Fulfilment::Placed, &[ItemId((*item).into())]), None, 0);
                 ops.into_iter().flatten().for_each(|op| replica.write(op));
             }
-            Step::Read { from, to, most } => self.read(from % replicas, to % replicas, *most),
+            StockStep::Read { from, to, most } => self.read(from % replicas, to % replicas, *most),
         }
     }
 
@@ -292,7 +292,7 @@ impl Shop {
     }
 }
 
-fn check_invariants(replicas: usize, steps: &[Step]) {
+fn check_invariants(replicas: usize, steps: &[StockStep]) {
     let mut shop = Shop::open(replicas);
     for step in steps {
         shop.play(step);

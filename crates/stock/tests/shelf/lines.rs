@@ -18,7 +18,7 @@ fn units(number: u64) -> Quantity {
 }
 
 fn purchase(lines: &[(u32, u64)]) -> Purchase {
-    let lines = lines.iter().map(|(item, wanted)| Line { item: ItemId(*item), quantity: units(*wanted) });
+    let lines = lines.iter().map(|(item, requested)| Line { item: ItemId(*item), quantity: units(*requested) });
     Purchase::new(
         OrderId(Uuid::from_u128(1)),
         Buyer::default(),
@@ -71,7 +71,7 @@ impl Shop {
 fn every_line_that_falls_short_is_named_and_no_other() {
     let mut shop = Shop::with(&[(1, 5, 0), (2, 1, 1), (3, 0, 0), (4, 0, 9)]);
     let purchase = purchase(&[(1, 5), (2, 3), (3, 1), (4, 9), (99, 2)]);
-    let short = |item, wanted, left| Shortfall { item: ItemId(item), wanted: units(wanted), left };
+    let short = |item, requested, left| Shortfall { item: ItemId(item), wanted: units(requested), left };
     let lines = vec![short(2, 3, Some(2)), short(3, 1, Some(0)), short(99, 2, None)];
     for shelf in [&mut shop.a, &mut shop.b] {
         assert_eq!(shelf.sell(&purchase, 0), Sold::Refused(Refused::Short { lines: lines.clone() }));
@@ -81,7 +81,7 @@ fn every_line_that_falls_short_is_named_and_no_other() {
 #[test]
 fn a_basket_that_only_this_replica_lacks_is_not_refused() {
     let mut shop = Shop::with(&[(1, 5, 0), (2, 1, 1), (4, 0, 9)]);
-    let missing = |item, held, wanted| Missing { item: ItemId(item), held, wanted };
+    let missing = |item, held, required| Missing { item: ItemId(item), held, wanted: required };
     let sold = shop.a.sell(&purchase(&[(1, 5), (2, 2), (4, 1)]), 0);
     assert_eq!(sold, Sold::NeedsUnits(vec![missing(2, 1, 2), missing(4, 0, 1)]));
 }
@@ -90,12 +90,12 @@ fn a_basket_that_only_this_replica_lacks_is_not_refused() {
 fn units_of_all_lines_are_fetched_in_one_request() {
     let mut shop = Shop::with(&[(1, 2, 0), (2, 1, 1), (3, 0, 1)]);
     let purchase = purchase(&[(1, 2), (2, 2), (3, 1)]);
-    let lack = |item, held, wanted| {
+    let lack = |item, held, required| {
         let holders = vec![Holder { actor: B, units: 1, given: 0 }];
-        Lack { item: ItemId(item), held, wanted, holders }
+        Lack { item: ItemId(item), held, wanted: required, holders }
     };
-    let mut helped = SaleWithPeers::new(purchase.clone());
-    let step = helped.decided(Err(NotSold::NeedsUnits(vec![lack(2, 1, 2), lack(3, 0, 1)])), AT_ONCE);
+    let mut peer_sale = SaleWithPeers::new(purchase.clone());
+    let step = peer_sale.decided(Err(NotSold::NeedsUnits(vec![lack(2, 1, 2), lack(3, 0, 1)])), AT_ONCE);
     // `Gather` takes even the last unit, because the sale is made here and can't use units at the holder.
     let requests = [2, 3].map(|item| Ask { item: ItemId(item), at_least: 1, mode: TransferMode::Gather });
     assert_eq!(step, Step::Ask { from: B, requests: requests.to_vec() });
@@ -103,7 +103,7 @@ fn units_of_all_lines_are_fetched_in_one_request() {
         let Granted::Now(give) = shop.b.grant(&request.by(A)) else { panic!("B has one") };
         shop.write(B, &give);
     }
-    assert_eq!(helped.answered(B, &[TransferAnswer::Given; 2]), Step::Decide);
+    assert_eq!(peer_sale.answered(B, &[TransferAnswer::Given; 2]), Step::Decide);
     let Sold::Now(sell) = shop.a.sell(&purchase, 0) else { panic!("everything is here") };
     shop.write(A, &sell);
     assert_eq!([1, 2, 3].map(|item| shop.count(item)), [0, 0, 0]);
@@ -118,12 +118,12 @@ fn another_holder_is_asked_for_the_units_of_a_silent_one() {
         Lack { item: ItemId(item), held: 0, wanted: 1, holders }
     };
     let ask = |item| Ask { item: ItemId(item), at_least: 1, mode: TransferMode::Gather };
-    let mut helped = SaleWithPeers::new(purchase(&[(1, 1), (2, 1), (3, 1)]));
+    let mut peer_sale = SaleWithPeers::new(purchase(&[(1, 1), (2, 1), (3, 1)]));
     let lacks = vec![lack(1, &[B, third]), lack(2, &[third]), lack(3, &[B])];
-    let step = helped.decided(Err(NotSold::NeedsUnits(lacks)), AT_ONCE);
+    let step = peer_sale.decided(Err(NotSold::NeedsUnits(lacks)), AT_ONCE);
     assert_eq!(step, Step::Ask { from: B, requests: vec![ask(1), ask(3)] });
-    assert_eq!(helped.answered(B, &[]), Step::Ask { from: third, requests: vec![ask(1), ask(2)] });
-    assert_eq!(helped.answered(third, &[TransferAnswer::Given; 2]), Step::Away { item: ItemId(3), holder: B });
+    assert_eq!(peer_sale.answered(B, &[]), Step::Ask { from: third, requests: vec![ask(1), ask(2)] });
+    assert_eq!(peer_sale.answered(third, &[TransferAnswer::Given; 2]), Step::Away { item: ItemId(3), holder: B });
 }
 
 #[test]

@@ -83,7 +83,7 @@ fn what_is_inherited_is_all_that_is_left_and_nothing_a_second_time() {
 
 proptest! {
     #[test]
-    fn sales_from_a_lost_delivery_use_all_known_units_first_and_leave_no_added_unit_for_sale(
+    fn sales_from_a_lost_delivery_use_known_units_first(
         own in 0_u64..6,
         left in 0_u64..6,
         sales in prop::collection::vec(1_u64..5, 1..6),

@@ -77,7 +77,7 @@ fn a_cover_does_not_come_in_without_its_bytes() {
 }
 
 #[test]
-fn an_id_that_was_drawn_is_refused_where_it_is_another_books_and_the_same_question_again_changes_nothing() {
+fn drawn_id_of_another_book_is_refused_and_a_retry_changes_nothing() {
     let drawn = |id, nth| NewBook { drawn: true, ..book(id, nth) };
     let (replies, books) = shelved(vec![vec![drawn(5, 1)], vec![drawn(5, 2), drawn(6, 3)], vec![drawn(5, 1)]]);
     assert_eq!(replies[0], Shelved { added: 1, ..Shelved::default() });

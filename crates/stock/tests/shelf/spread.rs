@@ -51,10 +51,10 @@ impl Shop {
 
     /// Lets each replica ask once for its missing share. Returns whether any of them asked.
     fn spread(&mut self, home: usize) -> bool {
-        let mut asked = false;
+        let mut has_requested = false;
         for me in 0..self.shelves.len() {
             let Some(request) = share_request(&self.book().accounts, actor(me), &self.members(home)) else { continue };
-            asked = true;
+            has_requested = true;
             let giver = (0..self.shelves.len()).find(|index| actor(*index) == request.from).expect("a member");
             let at_least = self.book().given(request.from, actor(me)) + request.units;
             let request = TransferRequest {
@@ -68,7 +68,7 @@ impl Shop {
                 other => panic!("expected a granted transfer, got {other:?}"),
             }
         }
-        asked
+        has_requested
     }
 }
 
@@ -116,7 +116,7 @@ fn units(granted: &Granted) -> u64 {
 }
 
 #[test]
-fn a_sale_is_given_half_of_plenty_exactly_its_need_of_some_and_is_sent_for_the_last() {
+fn transfer_gives_half_or_the_need_or_forwards_the_sale() {
     assert_eq!(units(&ask(&Shop::with(&[100, 0]), 1, TransferMode::Sale)), 50);
     assert_eq!(units(&ask(&Shop::with(&[4, 0]), 1, TransferMode::Sale)), 1);
     assert_eq!(ask(&Shop::with(&[1, 0]), 1, TransferMode::Sale), Granted::SendTheSale);

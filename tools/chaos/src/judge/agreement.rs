@@ -9,7 +9,7 @@ const MAX_DELAY_MS: u64 = 10_000;
 
 pub(super) fn judge(case: &Case, verdict: &mut Verdict) {
     let agreement = &case.closing.agreement;
-    let took = agreement.agreed_ms.map(|agreed| agreed.saturating_sub(agreement.mended_ms));
+    let took = agreement.agreed_ms.map(|agreed| agreed.saturating_sub(agreement.repaired_ms));
     let late = match took {
         Some(took) if took <= MAX_DELAY_MS => Vec::new(),
         Some(took) => vec![format!("they were equal after {took} ms")],
@@ -27,10 +27,10 @@ mod tests {
     #[test]
     fn ten_seconds_are_in_time_and_more_are_not() {
         let mut case = Story::of(10, |story| story.sells(1, 1)).case();
-        let mended = case.closing.agreement.mended_ms;
-        case.closing.agreement.agreed_ms = Some(mended + 10_000);
+        let repaired_ms = case.closing.agreement.repaired_ms;
+        case.closing.agreement.agreed_ms = Some(repaired_ms + 10_000);
         holds(&case);
-        case.closing.agreement.agreed_ms = Some(mended + 10_001);
+        case.closing.agreement.agreed_ms = Some(repaired_ms + 10_001);
         breaks(&case, EQUAL, "after 10001 ms");
     }
 

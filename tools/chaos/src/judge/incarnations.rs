@@ -27,13 +27,13 @@ pub(super) fn judge(case: &Case, verdict: &mut Verdict) {
     let incarnations: usize = actors_by_replica.values().map(BTreeSet::len).sum();
     let looked = format!("{incarnations} identities of {} replicas", actors_by_replica.len());
     verdict.check(SAME_IDENTITY, &strangers, looked);
-    let of = |wanted: fn(&Fault) -> bool| case.deeds.iter().filter(move |deed| wanted(&deed.spell.fault));
-    let unnoticed = |wanted: fn(&Fault) -> bool| -> (Vec<String>, usize) {
-        let words = of(wanted).filter_map(|deed| match &deed.result {
+    let of = |is_relevant: fn(&Fault) -> bool| case.deeds.iter().filter(move |deed| is_relevant(&deed.spell.fault));
+    let unnoticed = |is_relevant: fn(&Fault) -> bool| -> (Vec<String>, usize) {
+        let words = of(is_relevant).filter_map(|deed| match &deed.result {
             Outcome::Unnoticed(words) => Some(words.clone()),
             _ => None,
         });
-        (words.collect(), of(wanted).filter(|deed| matches!(deed.result, Outcome::Noticed(_))).count())
+        (words.collect(), of(is_relevant).filter(|deed| matches!(deed.result, Outcome::Noticed(_))).count())
     };
     let (twice, refused) = unnoticed(|fault| matches!(fault, Fault::Twice(_)));
     verdict.check(SECOND_REFUSED, &twice, format!("{refused} refused"));

@@ -15,10 +15,10 @@ pub(super) fn judge(case: &Case, verdict: &mut Verdict) {
     let (purchases, listed) = (case.purchases(), case.listed());
     let mut keys_of: BTreeMap<Uuid, Uuid> = BTreeMap::new();
     let (mut twice, mut denied, mut unsure, mut late) = (Vec::new(), Vec::new(), 0, 0);
-    let mut known = BTreeSet::new();
+    let mut seen = BTreeSet::new();
     for (key, purchase) in &purchases {
         let order = case.order_of(*key);
-        known.insert(order);
+        seen.insert(order);
         let ids: BTreeSet<Uuid> = purchase.confirmed.iter().map(|(uuid, _)| *uuid).collect();
         if ids.len() > 1 || ids.iter().any(|uuid| *uuid != order) {
             twice.push(format!("key {key} led to order {ids:?}, expected {order}"));
@@ -42,7 +42,7 @@ pub(super) fn judge(case: &Case, verdict: &mut Verdict) {
     }
     let strange: Vec<String> = listed
         .keys()
-        .filter(|order| !known.contains(order))
+        .filter(|order| !seen.contains(order))
         .map(|order| format!("order {order} belongs to no request"))
         .collect();
     let looked = format!("{} keys, {} requests", purchases.len(), case.entries.len());
@@ -80,7 +80,7 @@ mod tests {
     }
 
     #[test]
-    fn a_yes_after_which_the_same_key_is_told_no_is_found_out() {
+    fn refusal_after_a_confirmation_of_the_same_key_is_detected() {
         let mut case = Story::of(10, |story| story.sells(1, 2)).case();
         let mut again = case.entries[0].clone();
         again.answer = Answer::No { status: 404, says: "sold out".to_owned() };
@@ -96,7 +96,7 @@ mod tests {
     }
 
     #[test]
-    fn a_no_that_overtook_an_earlier_question_is_no_breach_and_is_told() {
+    fn refusal_that_overtook_a_request_is_reported_but_no_breach() {
         let mut case = Story::of(10, |story| story.sells(1, 2)).case();
         let mut earlier = case.entries[0].clone();
         earlier.answer = Answer::Silence { says: "no answer in time".to_owned() };
@@ -121,7 +121,7 @@ mod tests {
     }
 
     #[test]
-    fn an_order_whose_buyer_never_learnt_of_it_is_no_breach_and_is_told() {
+    fn unconfirmed_order_is_reported_but_no_breach() {
         let mut case = Story::of(10, |story| story.sells(1, 2)).case();
         case.entries[0].answer = Answer::Silence { says: "no answer in time".to_owned() };
         let verdict = holds(&case);

@@ -14,8 +14,9 @@ pub(super) fn judge(case: &Case, verdict: &mut Verdict) {
     let (mut missing, mut astray, mut aliases) = (Vec::new(), Vec::new(), 0);
     for view in &case.closing.orders {
         let (at, rows) = (view.replica, view.rows.iter().map(|row| (row.uuid, row)).collect::<BTreeMap<Uuid, _>>());
-        for (purchase, (uuid, number)) in
-            confirmed.iter().flat_map(|purchase| purchase.confirmed.iter().map(move |told| (purchase, *told)))
+        for (purchase, (uuid, number)) in confirmed
+            .iter()
+            .flat_map(|purchase| purchase.confirmed.iter().map(move |confirmation| (purchase, *confirmation)))
         {
             let Some(row) = rows.get(&uuid) else {
                 missing.push(format!("{at} lacks order {uuid}, confirmed with number {number}"));

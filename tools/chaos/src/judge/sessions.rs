@@ -26,7 +26,7 @@ const OLD: &str = "after a purchase, the customer never sees an earlier count of
 
 /// What one customer knows about a title that only this customer buys.
 #[derive(Default)]
-struct Known {
+struct CustomerKnowledge {
     /// Units of all orders that were confirmed so far.
     bought: u64,
     confirmed: BTreeSet<Uuid>,
@@ -37,14 +37,14 @@ struct Known {
 }
 
 pub(super) fn judge(case: &Case, verdict: &mut Verdict) {
-    let asked = slack::first_asked(case);
+    let first_requests = slack::first_asked(case);
     let exceptions = Exceptions {
-        lost: slack::lost_sales(case, &asked),
-        taken_back: slack::taken_back(case, &asked),
+        lost: slack::lost_sales(case, &first_requests),
+        taken_back: slack::taken_back(case, &first_requests),
         overtaken: slack::overtaken_by_loss(case),
-        made_again: slack::made_again(case, &asked),
+        made_again: slack::made_again(case, &first_requests),
     };
-    let mut known: BTreeMap<(u32, u32), Known> = BTreeMap::new();
+    let mut knowledge_by_title: BTreeMap<(u32, u32), CustomerKnowledge> = BTreeMap::new();
     let (mut older, mut looked, mut marked) = (Vec::new(), 0_u64, 0);
     for entry in &case.entries {
         let Who::Customer(customer) = entry.who else { continue };
@@ -53,15 +53,18 @@ pub(super) fn judge(case: &Case, verdict: &mut Verdict) {
             continue;
         }
         let stocked = case.closing.stock.get(&item).copied().unwrap_or(0);
-        let known = known.entry((customer, item)).or_default();
+        let knowledge = knowledge_by_title.entry((customer, item)).or_default();
         match (&entry.ask, &entry.answer) {
-            (Ask::Buy { quantity, key, .. }, answer) => known.record_purchase(*key, u64::from(*quantity), answer),
+            (Ask::Buy { quantity, key, .. }, answer) => knowledge.record_purchase(*key, u64::from(*quantity), answer),
             (_, Answer::Left { stale: true, .. }) => marked += 1,
             (_, Answer::Left { count, .. }) => {
                 looked += 1;
                 let slack = exceptions.at(entry, item);
-                older
-                    .extend(known.check_count(*count, stocked, slack).map(|why| describe(customer, entry, item, &why)));
+                older.extend(
+                    knowledge
+                        .check_count(*count, stocked, slack)
+                        .map(|violation| describe(customer, entry, item, &violation)),
+                );
             }
             _ => {}
         }
@@ -109,7 +112,7 @@ struct Slack {
     twice: u64,
 }
 
-impl Known {
+impl CustomerKnowledge {
     fn record_purchase(&mut self, key: Uuid, quantity: u64, answer: &Answer) {
         match answer {
             Answer::Bought { .. } => {
@@ -148,9 +151,9 @@ impl Known {
     }
 }
 
-fn describe(customer: u32, entry: &Entry, item: u32, why: &str) -> String {
+fn describe(customer: u32, entry: &Entry, item: u32, reason: &str) -> String {
     let ms = entry.at_ms;
-    format!("customer {customer} at {} after {}.{:03} s, title {item}: {why}", entry.of, ms / 1000, ms % 1000)
+    format!("customer {customer} at {} after {}.{:03} s, title {item}: {reason}", entry.of, ms / 1000, ms % 1000)
 }
 
 #[cfg(test)]
@@ -231,7 +234,7 @@ mod tests {
     }
 
     #[test]
-    fn an_old_count_that_says_so_is_no_breach_and_is_told() {
+    fn count_marked_stale_is_reported_but_no_breach() {
         let case = Story::of(10, |story| {
             story.sells(OWN, 2);
             story.shows_as_old(OWN, 10);
@@ -258,7 +261,7 @@ mod tests {
     }
 
     #[test]
-    fn a_count_that_is_too_low_by_what_was_being_bought_when_a_catalog_lost_data_is_right_and_by_no_other() {
+    fn low_count_is_excused_only_by_purchases_during_data_loss() {
         let mut case = Story::of(10, |story| {
             story.sells(OWN, 2);
             story.shows(OWN, 7);
@@ -277,7 +280,7 @@ mod tests {
     }
 
     #[test]
-    fn a_count_is_too_low_by_a_lost_sale_that_was_shown_once_a_retirement_has_made_it_again_and_not_before() {
+    fn lost_sale_explains_a_low_count_only_after_retirement() {
         let shows_too_few_at = |ms: u64| {
             let mut case = Story::of(10, |story| {
                 story.sells(OWN, 3);
@@ -295,7 +298,7 @@ mod tests {
     }
 
     #[test]
-    fn a_count_is_too_high_by_a_lost_sale_only_until_the_operator_has_retired_its_seller() {
+    fn lost_sale_explains_a_high_count_only_until_retirement() {
         let holds_when_shown_after = |ms: u64, retired: bool| {
             let mut case = Story::of(10, |story| {
                 story.sells(OWN, 3);
@@ -314,7 +317,7 @@ mod tests {
     }
 
     #[test]
-    fn a_count_that_is_too_high_by_a_sale_that_was_lost_is_right_and_by_one_more_is_not() {
+    fn high_count_is_excused_by_a_lost_sale_and_no_more() {
         let story = |shown| {
             let mut case = Story::of(10, |story| {
                 story.sells(OWN, 3);

@@ -33,7 +33,7 @@ struct Folded<'a> {
 }
 
 impl<'a> Folded<'a> {
-    fn of(view: &'a CatalogView) -> Self {
+    fn from_view(view: &'a CatalogView) -> Self {
         let mut folded = Self::default();
         for entry in &view.journal {
             folded.add(entry.actor, &entry.body);
@@ -113,7 +113,7 @@ struct Delivery {
 
 pub(super) fn judge(case: &Case, verdict: &mut Verdict) {
     let deliveries = deliveries(case);
-    let folded: Vec<Folded<'_>> = case.closing.catalogs.iter().map(Folded::of).collect();
+    let folded: Vec<Folded<'_>> = case.closing.catalogs.iter().map(Folded::from_view).collect();
     check_oversold(case, verdict, &deliveries);
     let lost = lost_actors(case, &folded);
     let mut books = StockAudit { breaches: Vec::new(), sold_unseen: 0, delivered_unseen: 0 };

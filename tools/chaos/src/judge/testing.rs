@@ -97,7 +97,7 @@ impl Story {
             carts: Vec::new(),
             service: crate::service::ServiceView::default(),
             stock,
-            agreement: Agreement { mended_ms: 5_000, agreed_ms: Some(6_000), differs: String::new() },
+            agreement: Agreement { repaired_ms: 5_000, agreed_ms: Some(6_000), differs: String::new() },
             checks: Replica::KEEPERS.map(|replica| (replica, true, "well".to_owned())).into(),
         };
         let (entries, lists, deeds, stalled) = (self.entries, Vec::new(), Vec::new(), BTreeSet::new());

@@ -91,8 +91,8 @@ fn parse_answer(ask: &ListAsk, status: u16, text: &str) -> ListAnswer {
     })
 }
 
-fn is_about(answer: &ListAnswer, wanted: Uuid) -> bool {
-    matches!(answer, ListAnswer::Stored { list, .. } if *list == wanted)
+fn is_about(answer: &ListAnswer, target: Uuid) -> bool {
+    matches!(answer, ListAnswer::Stored { list, .. } if *list == target)
 }
 
 fn seen(body: &Value) -> Option<Seen> {

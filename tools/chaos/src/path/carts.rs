@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 /// Returns how many cart replicas were up and connected, for each frontend and each slot of the first `seconds` seconds. It
 /// is 0 while customers could not reach the frontend.
 pub(crate) fn carts_in_reach(spells: &[TimedFault], seconds: usize) -> BTreeMap<Replica, Vec<usize>> {
-    let picture = Picture::of(spells, seconds);
+    let picture = Picture::from_faults(spells, seconds);
     let reached = |frontend: Replica, slot: usize| {
         let open = picture.up(frontend, slot) && picture.whole(Link { from: Caller::Customers, to: frontend }, slot);
         let carts = Replica::CARTS
@@ -25,7 +25,7 @@ mod tests {
     use crate::fault::{Caller, Fault, Link, LinkFault, Replica, TimedFault};
 
     #[test]
-    fn what_is_down_or_behind_a_broken_link_is_out_of_reach_until_it_had_the_time_to_come_back() {
+    fn down_or_cut_off_replica_is_unreachable_until_it_recovers() {
         let cut = |links: &[Link]| Fault::Links { links: links.to_vec(), trouble: LinkFault::Cut };
         let spell = |fault, from_s: u64, to_s: u64| TimedFault { fault, from_ms: from_s * 1000, to_ms: to_s * 1000 };
         let reach = carts_in_reach(

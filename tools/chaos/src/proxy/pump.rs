@@ -35,8 +35,8 @@ pub(super) async fn carry(
     carried: &AtomicU64,
 ) {
     let broken = {
-        let ((asked, answer), (answered, ask)) = (caller.split(), server.split());
-        let requests = pump(asked, ask, Direction::Requests, link_fault.clone(), carried);
+        let ((from_caller, answer), (answered, ask)) = (caller.split(), server.split());
+        let requests = pump(from_caller, ask, Direction::Requests, link_fault.clone(), carried);
         let answers = pump(answered, answer, Direction::Answers, link_fault.clone(), carried);
         tokio::select! {
             // The end of one direction is passed on, and the other continues. An error ends both.

@@ -84,7 +84,7 @@ async fn a_whole_link_carries_both_ways_and_counts() {
 }
 
 #[tokio::test]
-async fn a_cut_resets_what_is_open_and_refuses_what_is_new_until_it_is_mended() {
+async fn cut_resets_and_refuses_connections_until_repaired() {
     let stage = stage().await;
     let mut stream = stage.connects().await.expect("connects");
     answers(&mut stream, 1).await;
@@ -140,7 +140,7 @@ async fn one_way_requests_pass_and_answers_come_late_and_the_other_way_round() {
 }
 
 #[tokio::test]
-async fn half_open_the_called_side_is_told_and_the_caller_is_not() {
+async fn half_open_link_closes_only_the_called_side() {
     let mut stage = stage().await;
     let mut stream = stage.connects().await.expect("connects");
     answers(&mut stream, 1).await;
@@ -158,7 +158,7 @@ async fn half_open_the_called_side_is_told_and_the_caller_is_not() {
 }
 
 #[tokio::test]
-async fn a_slow_link_is_as_slow_as_it_was_told_in_each_direction() {
+async fn slow_link_delays_each_direction_as_configured() {
     let stage = stage().await;
     let mut stream = stage.connects().await.expect("connects");
     stage.set_fault(LinkFault::Slow { ms: 60, jitter_ms: 10 });

@@ -24,9 +24,9 @@ fn outcome() -> Outcome {
         ],
         retirements: Vec::new(),
         absences: vec![Absence { replica: Replica::CatalogA, from_ms: 4_000, to_ms: 5_000 }],
-        tally: Tally { asked: 3_100, bought: 3_000, ..Tally::default() },
-        lists: ListTally { asked: 900, stored: 410, shown: 488, ..ListTally::default() },
-        agreement: Agreement { mended_ms: 31_000, agreed_ms: Some(31_400), differs: String::new() },
+        tally: Tally { requests: 3_100, bought: 3_000, ..Tally::default() },
+        lists: ListTally { requests: 900, stored: 410, shown: 488, ..ListTally::default() },
+        agreement: Agreement { repaired_ms: 31_000, agreed_ms: Some(31_400), differs: String::new() },
         verdict: Verdict {
             checks: vec![Check { says: "nothing is oversold".to_owned(), held: true, detail: "all".to_owned() }],
             counts: vec![Count { says: "units stranded".to_owned(), count: 12 }],

@@ -12,7 +12,7 @@ fn the_same_seed_is_the_same_plan_and_another_seed_another() {
 }
 
 #[test]
-fn no_plan_leaves_buyers_without_a_path_for_long_and_most_leave_one_nearly_always() {
+fn plans_never_leave_buyers_without_a_path_for_long() {
     let mut without = 0;
     for seed in 0..12 {
         let path = seconds_with_a_path(&plan(seed, MINUTES), 180);
@@ -54,7 +54,7 @@ fn faults_overlap_but_never_on_one_replica_or_link() {
 }
 
 #[test]
-fn an_operator_finds_a_quiet_time_every_few_minutes_in_which_no_fault_touches_a_catalog() {
+fn plans_leave_catalogs_a_quiet_time_every_few_minutes() {
     for seed in 0..6 {
         let spells = plan(seed, 4 * MINUTES);
         let quiet = quiet_for_catalogs(&spells, 4 * MINUTES);

@@ -10,8 +10,8 @@ use std::path::Path;
 const BYTES_PER_SYNC: u64 = 8 << 20;
 
 /// Returns the text of an `env.cfg` with these ports.
-pub(super) fn env_cfg(why: &str, port: impl Fn(Replica) -> u16) -> String {
-    launch::env_cfg(why, Replica::ALL.map(|replica| (replica, port(replica))))
+pub(super) fn env_cfg(reason: &str, port: impl Fn(Replica) -> u16) -> String {
+    launch::env_cfg(reason, Replica::ALL.map(|replica| (replica, port(replica))))
 }
 
 /// Returns the `env.cfg` of replica `me`: its own port, and the ports of proxies for all others.

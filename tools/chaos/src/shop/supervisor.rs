@@ -68,7 +68,7 @@ struct ProcessState {
 #[derive(Debug)]
 pub(crate) struct Supervised {
     replica: Replica,
-    wanted: watch::Sender<DesiredState>,
+    desired: watch::Sender<DesiredState>,
     seen: watch::Receiver<ProcessState>,
     task: JoinHandle<()>,
 }
@@ -76,10 +76,10 @@ pub(crate) struct Supervised {
 impl Supervised {
     /// Starts the replica and supervises it.
     pub(crate) fn start(replica: Replica, program: Start) -> Self {
-        let (wanted, orders) = watch::channel(DesiredState::default());
-        let (tell, seen) = watch::channel(ProcessState::default());
-        let task = tokio::spawn(supervise(replica, program, orders, tell));
-        Self { replica, wanted, seen, task }
+        let (desired, orders) = watch::channel(DesiredState::default());
+        let (state_sender, seen) = watch::channel(ProcessState::default());
+        let task = tokio::spawn(supervise(replica, program, orders, state_sender));
+        Self { replica, desired, seen, task }
     }
 
     /// Whether its process is running.
@@ -111,7 +111,7 @@ impl Supervised {
 
     /// Kills the process and prevents its restart until [`Self::release`].
     pub(crate) async fn hold(&self) {
-        self.wanted.send_modify(|wanted| wanted.held = true);
+        self.desired.send_modify(|desired| desired.held = true);
         // SIGKILL also ends a paused process.
         self.signal("KILL").await;
         let mut seen = self.seen.clone();
@@ -121,15 +121,15 @@ impl Supervised {
 
     /// Allows the restart, with these variables added to the environment of all further starts.
     pub(crate) fn release(&self, settings: Vec<(String, String)>) {
-        self.wanted.send_modify(|wanted| {
-            wanted.held = false;
-            wanted.settings = settings;
+        self.desired.send_modify(|desired| {
+            desired.held = false;
+            desired.settings = settings;
         });
     }
 
     /// Stops the process and waits for its end.
     pub(crate) async fn end(mut self) {
-        self.wanted.send_modify(|wanted| wanted.ended = true);
+        self.desired.send_modify(|desired| desired.ended = true);
         drop((&mut self.task).await);
     }
 }
@@ -144,12 +144,12 @@ impl Drop for Supervised {
 async fn supervise(
     replica: Replica,
     program: Start,
-    mut wanted: watch::Receiver<DesiredState>,
+    mut desired: watch::Receiver<DesiredState>,
     seen: watch::Sender<ProcessState>,
 ) {
     let mut delay = RestartDelay::default();
     loop {
-        let Ok(now) = wanted.wait_for(|wanted| !wanted.held || wanted.ended).await.map(|now| now.clone()) else {
+        let Ok(now) = desired.wait_for(|desired| !desired.held || desired.ended).await.map(|now| now.clone()) else {
             return;
         };
         if now.ended {
@@ -160,7 +160,7 @@ async fn supervise(
             program.command(replica, &now.settings).and_then(|mut command| command.spawn().during("starting it"));
         let mut child = match child {
             Ok(child) => child,
-            Err(why) => return seen.send_modify(|seen| seen.refused = Some(why.to_string())),
+            Err(error) => return seen.send_modify(|seen| seen.refused = Some(error.to_string())),
         };
         seen.send_modify(|seen| {
             seen.pid = child.id();
@@ -168,23 +168,23 @@ async fn supervise(
         });
         let status = tokio::select! {
             status = child.wait() => status,
-            () = wait_for_end(&mut wanted) => return stop(&mut child).await,
+            () = wait_for_end(&mut desired) => return stop(&mut child).await,
         };
         seen.send_modify(|seen| seen.pid = None);
         if status.is_ok_and(|status| status.code() == Some(2)) {
-            let why = format!("it refused to run (exit status 2): see {}", program.log.display());
-            return seen.send_modify(|seen| seen.refused = Some(why));
+            let reason = format!("it refused to run (exit status 2): see {}", program.log.display());
+            return seen.send_modify(|seen| seen.refused = Some(reason));
         }
-        if wanted.borrow().held {
+        if desired.borrow().held {
             continue;
         }
         // Waits before the restart, unless the replica is to end.
-        drop(tokio::time::timeout(delay.after(started.elapsed()), wait_for_end(&mut wanted)).await);
+        drop(tokio::time::timeout(delay.after(started.elapsed()), wait_for_end(&mut desired)).await);
     }
 }
 
-async fn wait_for_end(wanted: &mut watch::Receiver<DesiredState>) {
-    drop(wanted.wait_for(|wanted| wanted.ended).await);
+async fn wait_for_end(desired: &mut watch::Receiver<DesiredState>) {
+    drop(desired.wait_for(|desired| desired.ended).await);
 }
 
 async fn stop(child: &mut Child) {

@@ -83,7 +83,7 @@ impl stateright::Model for Model {
         ];
         if self.units > 1 {
             properties.push(sometimes("both sides sold one order", |_, world| {
-                world.told.values().any(|told| told.len() > 1)
+                world.confirmed.values().any(|sales| sales.len() > 1)
             }));
             properties.push(sometimes("a sale was taken back", |_, world| {
                 world.replicas.iter().flat_map(|r| r.disk.fold.sales.values().flatten()).any(|sale| !sale.live)
@@ -140,7 +140,7 @@ pub struct Limits {
 
 impl Limits {
     /// At most this duration, and as many states as fit into the memory of a small machine.
-    pub fn of(within: Duration) -> Self {
+    pub fn within(within: Duration) -> Self {
         Self { within, states: 8_000_000 }
     }
 }

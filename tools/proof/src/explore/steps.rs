@@ -36,7 +36,7 @@ impl Model {
         let mut world = World {
             replicas: (0..self.replicas).map(replica).collect(),
             answers: BTreeMap::new(),
-            told: BTreeMap::new(),
+            confirmed: BTreeMap::new(),
             actors: 0,
             left: self.budget,
             bounded: 0,
@@ -197,7 +197,7 @@ impl Model {
         }
         let living: BTreeSet<_> = world.replicas.iter().filter_map(|replica| replica.disk.identity).collect();
         let late = |at: &SaleRef| !living.contains(&at.actor) && at.seq > held.head(at.actor).seq;
-        let evidence = world.told.values().flatten().filter(|(at, _)| late(at) && self.fault != Fault::NoEvidence);
+        let evidence = world.confirmed.values().flatten().filter(|(at, _)| late(at) && self.fault != Fault::NoEvidence);
         let last: Vec<RecordedSale> = evidence.map(|(_, placed)| placed.clone()).collect();
         let units = world.replicas[at].disk.fold.books.get(&BOOK).map_or(0, |book| book.units_of(actor));
         if living.contains(&actor) {
@@ -225,8 +225,9 @@ impl Model {
         match action {
             Action::Sell { at, order } => {
                 let placed = self.sell(world, at, order, true)?;
-                let told = world.told.get(&placed.sale.order).is_some_and(|told| told.contains_key(&placed.at));
-                if told || world.answers.insert(placed.at, placed).is_some() {
+                let is_confirmed =
+                    world.confirmed.get(&placed.sale.order).is_some_and(|sales| sales.contains_key(&placed.at));
+                if is_confirmed || world.answers.insert(placed.at, placed).is_some() {
                     return None;
                 }
             }
@@ -237,7 +238,7 @@ impl Model {
             }
             Action::Tell { order, actor } => {
                 let placed = take_answer(world, order, actor)?;
-                world.told.entry(placed.sale.order).or_default().insert(placed.at, placed);
+                world.confirmed.entry(placed.sale.order).or_default().insert(placed.at, placed);
             }
             Action::LoseAnswer { order, actor } => drop(take_answer(world, order, actor)?),
             Action::Give { from, to } => {
@@ -314,8 +315,8 @@ impl Model {
         if left.retirements > 0 && world.replicas.iter().all(|replica| replica.up) {
             let alive = |actor: &ActorId| world.replicas.iter().any(|other| other.disk.identity == Some(*actor));
             let me = replica.disk.identity;
-            let known = world.replicas.iter().flat_map(|replica| replica.disk.held.heads.keys());
-            let gone = known.filter(|actor| Some(**actor) != me && (self.retire_the_living || !alive(actor)));
+            let actors = world.replicas.iter().flat_map(|replica| replica.disk.held.heads.keys());
+            let gone = actors.filter(|actor| Some(**actor) != me && (self.retire_the_living || !alive(actor)));
             let mut gone: Vec<_> = gone.copied().collect();
             gone.sort_unstable();
             gone.dedup();
@@ -333,7 +334,7 @@ fn others_confirm_identity(world: &World, at: usize, actor: ActorId) -> bool {
         let mine = theirs.and_then(|theirs| disk.hash_at(actor, theirs.seq));
         Some(Claim::of(theirs, mine, other.disk.held.has_ended(actor)))
     });
-    let sales = world.told.values().flat_map(BTreeMap::keys).filter(|sale| sale.actor == actor);
+    let sales = world.confirmed.values().flat_map(BTreeMap::keys).filter(|sale| sale.actor == actor);
     let orders = Claim { seq: sales.map(|sale| sale.seq).max().unwrap_or(0), agrees: true };
     let claims: Vec<_> = peers.chain([Some(orders)]).collect();
     judge(disk.held.head(actor), &claims) == Verdict::Same
@@ -348,7 +349,7 @@ fn recall_from_files(replica: &Replica) -> Rejoin {
 }
 
 fn take_answer(world: &mut World, order: usize, actor: ActorId) -> Option<RecordedSale> {
-    let wanted = |sale: &RecordedSale| sale.at.actor == actor && sale.sale.order == order_id(order);
-    let at = world.answers.values().find(|sale| wanted(sale))?.at;
+    let matches = |sale: &RecordedSale| sale.at.actor == actor && sale.sale.order == order_id(order);
+    let at = world.answers.values().find(|sale| matches(sale))?.at;
     world.answers.remove(&at)
 }

@@ -34,7 +34,7 @@ pub struct World {
     /// Answers on their way to an order replica.
     pub answers: BTreeMap<SaleRef, RecordedSale>,
     /// Confirmed sales by order: the data of the order tier.
-    pub told: BTreeMap<OrderId, BTreeMap<SaleRef, RecordedSale>>,
+    pub confirmed: BTreeMap<OrderId, BTreeMap<SaleRef, RecordedSale>>,
     /// Number of actors so far.
     pub actors: u32,
     /// The remaining budget.
@@ -105,7 +105,7 @@ impl Hash for World {
             }
         }
         self.answers.keys().collect::<Vec<_>>().hash(to);
-        for (order, sales) in &self.told {
+        for (order, sales) in &self.confirmed {
             order.hash(to);
             sales.keys().collect::<Vec<_>>().hash(to);
         }
@@ -135,7 +135,7 @@ impl std::fmt::Debug for World {
                 writeln!(to, "  {actor:?} {}", ops.join(" "))?;
             }
         }
-        write!(to, "told {:?} broken {:?}", self.told.keys(), self.broken)
+        write!(to, "told {:?} broken {:?}", self.confirmed.keys(), self.broken)
     }
 }
 
@@ -166,7 +166,7 @@ impl World {
 
     /// Returns the units in confirmed orders; each order has one unit.
     pub fn confirmed(&self) -> u64 {
-        self.told.len() as u64
+        self.confirmed.len() as u64
     }
 
     /// Whether confirmed orders need no more units than were stocked, plus those that may be oversold.
@@ -178,12 +178,16 @@ impl World {
     pub fn held_journals_are_prefixes(&self) -> bool {
         let mut longest: BTreeMap<ActorId, &Vec<journal::Entry>> = BTreeMap::new();
         for (actor, entries) in self.replicas.iter().flat_map(|replica| &replica.disk.journals) {
-            let known = longest.entry(*actor).or_insert(entries);
-            let (short, long) = if entries.len() < known.len() { (entries, *known) } else { (*known, entries) };
+            let longest_so_far = longest.entry(*actor).or_insert(entries);
+            let (short, long) = if entries.len() < longest_so_far.len() {
+                (entries, *longest_so_far)
+            } else {
+                (*longest_so_far, entries)
+            };
             if short.last().is_some_and(|last| long[short.len() - 1].head != last.head) {
                 return false;
             }
-            *known = long;
+            *longest_so_far = long;
         }
         true
     }
@@ -206,7 +210,7 @@ impl World {
         };
         // The sale of a lost disk is only in the orders until another actor adopts it.
         let gone = |at: &SaleRef| first.disk.held.head(at.actor).seq < at.seq;
-        let whole = self.told.iter().all(|(order, sales)| one(order) || sales.keys().all(gone));
+        let whole = self.confirmed.iter().all(|(order, sales)| one(order) || sales.keys().all(gone));
         let books = |replica: &Replica| {
             let book = replica.disk.fold.books.get(&BOOK);
             book.map(|book| (book.state.clone(), book.accounts.clone()))

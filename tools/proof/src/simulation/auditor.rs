@@ -22,8 +22,8 @@ pub(super) struct Auditor {
     adopting: BTreeMap<OrderId, Vec<ActorId>>,
     /// The last adoption of each sale that is in no journal: its actor and entry.
     adopted: BTreeMap<(ActorId, OrderId), (ActorId, u64)>,
-    told: BTreeMap<OrderId, Order>,
-    told_units: BTreeMap<ItemId, i128>,
+    confirmed: BTreeMap<OrderId, Order>,
+    confirmed_units: BTreeMap<ItemId, i128>,
     /// Orders whose customers were told that nothing was bought.
     refused: BTreeSet<OrderId>,
     /// Orders with a duplicated request. Real connections do not duplicate requests, and the copy may arrive after the
@@ -51,7 +51,7 @@ impl Auditor {
         let Some(first) = journal.first() else { return };
         let actor = first.actor;
         let seen = self.seen_of(actor);
-        let known = self.written.get(&actor).map_or(0, Vec::len);
+        let written_count = self.written.get(&actor).map_or(0, Vec::len);
         for entry in journal {
             let index = usize::try_from(entry.head.seq - 1).unwrap_or(usize::MAX);
             let before = self.written.get(&actor).and_then(|written| written.get(index)).map(|(hash, _)| *hash);
@@ -60,7 +60,7 @@ impl Auditor {
                 Some(_) if entry.head.seq <= seen => {
                     self.breach(format!("entry {} of {actor:?} was written twice", entry.head.seq));
                 }
-                _ if index < known => {
+                _ if index < written_count => {
                     self.remove_lost_entries(actor, index);
                     self.add_entry(actor, entry);
                 }
@@ -147,17 +147,17 @@ impl Auditor {
     }
 
     /// Records an order that was confirmed to its customer.
-    pub(super) fn told(&mut self, order: &Order) {
-        if let Some(before) = self.told.get(&order.id) {
+    pub(super) fn record_confirmed(&mut self, order: &Order) {
+        if let Some(before) = self.confirmed.get(&order.id) {
             if before.lines != order.lines || before.buyer != order.buyer {
                 self.breach(format!("order {} was confirmed with two different contents", order.id));
             }
             return;
         }
         for line in &order.lines {
-            *self.told_units.entry(line.item).or_default() += i128::from(line.quantity.units());
+            *self.confirmed_units.entry(line.item).or_default() += i128::from(line.quantity.units());
         }
-        self.told.insert(order.id, order.clone());
+        self.confirmed.insert(order.id, order.clone());
         self.check_units();
     }
 
@@ -178,7 +178,7 @@ impl Auditor {
 
     /// Returns all confirmed orders.
     pub(super) fn orders(&self) -> &BTreeMap<OrderId, Order> {
-        &self.told
+        &self.confirmed
     }
 
     /// Returns the units of a book that are left in the shop, by the union of the journals.
@@ -194,9 +194,9 @@ impl Auditor {
     fn check_units(&mut self) {
         for item in self.items() {
             let stocked = self.stocked.get(&item).copied().unwrap_or(0);
-            let told = self.told_units.get(&item).copied().unwrap_or(0);
-            if told > stocked {
-                self.breach(format!("item {item}: {told} units in confirmed orders, {stocked} stocked"));
+            let confirmed = self.confirmed_units.get(&item).copied().unwrap_or(0);
+            if confirmed > stocked {
+                self.breach(format!("item {item}: {confirmed} units in confirmed orders, {stocked} stocked"));
             }
             if self.left(item) < 0 {
                 self.breach(format!(

@@ -48,7 +48,7 @@ impl CatalogNode {
         match self.decide(world, Command::Sell(purchase)).await {
             Ok(reply) => reply.sold(),
             Err(NotWritten::Full) => Err(NotSold::Refused(Refused::NotNow { status: 507, why: "full".into() })),
-            Err(NotWritten::Ended(why)) => Err(NotSold::Refused(Refused::NotNow { status: 503, why })),
+            Err(NotWritten::Ended(reason)) => Err(NotSold::Refused(Refused::NotNow { status: 503, why: reason })),
         }
     }
 
@@ -79,23 +79,23 @@ impl CatalogNode {
         }
         let _book = books.take(purchase.basket.first()).await;
         let began = world.executor.now();
-        let (mut helped, mut step) = (SaleWithPeers::new(purchase), Step::Decide);
+        let (mut peer_sale, mut step) = (SaleWithPeers::new(purchase), Step::Decide);
         loop {
             step = match step {
                 Step::Decide => {
-                    let decided = self.ask_writer(world, helped.purchase().clone()).await;
-                    helped.decided(decided, world.executor.since(began))
+                    let decided = self.ask_writer(world, peer_sale.purchase().clone()).await;
+                    peer_sale.decided(decided, world.executor.since(began))
                 }
                 Step::Ask { from, requests } => {
                     let answers = match self.replica.me() {
                         Some(me) => self.transfer(world, from, requests.iter().map(|ask| ask.by(me)).collect()).await,
                         None => Some(vec![TransferAnswer::Few; requests.len()]),
                     };
-                    helped.answered(from, &answers.unwrap_or_default())
+                    peer_sale.answered(from, &answers.unwrap_or_default())
                 }
                 Step::Send(holder) => {
-                    let (sent, seen) = self.send(world, helped.purchase().clone(), holder).await;
-                    helped.sent(holder, sent, seen)
+                    let (sent, seen) = self.send(world, peer_sale.purchase().clone(), holder).await;
+                    peer_sale.sent(holder, sent, seen)
                 }
                 Step::Done(sold) => return sold.map(|reserved| *reserved),
                 Step::Away { item, holder } => {
@@ -156,11 +156,11 @@ impl CatalogNode {
         for book in books.iter().filter(|book| book.exists()) {
             let members = world.catalog_nodes();
             let home = home::home(&book.state.id.key(), members.iter().map(|(_, name)| *name));
-            let known = |(node, name): &(Node, &'static str)| {
+            let peer_actor = |(node, name): &(Node, &'static str)| {
                 let actor = if *node == self.replica.node { Some(me) } else { self.replica.actor_of(*node) };
                 Some((actor?, Some(*name) == home))
             };
-            let givers: Vec<_> = members.iter().filter_map(known).collect();
+            let givers: Vec<_> = members.iter().filter_map(peer_actor).collect();
             if let Some(share) = stock::share_request(&book.accounts, me, &givers) {
                 let at_least = book.given(share.from, me) + share.units;
                 let mode = TransferMode::Balance { keep: share.keep };
@@ -244,9 +244,9 @@ impl CatalogNode {
 
     fn sales(&self, orders: &[OrderId]) -> Vec<RecordedSale> {
         let (disk, shown) = (self.replica.disk.borrow(), self.replica.shown());
-        let known = orders.iter().filter_map(|order| disk.fold.sales.get(order)).flatten();
-        let known = known.filter(|sale| sale.at.seq <= shown.head(sale.at.actor).seq);
-        known.map(|sale| RecordedSale::new(sale.sale.clone(), sale.at)).collect()
+        let stored = orders.iter().filter_map(|order| disk.fold.sales.get(order)).flatten();
+        let stored = stored.filter(|sale| sale.at.seq <= shown.head(sale.at.actor).seq);
+        stored.map(|sale| RecordedSale::new(sale.sale.clone(), sale.at)).collect()
     }
 }
 

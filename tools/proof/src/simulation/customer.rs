@@ -60,7 +60,7 @@ async fn buy(world: &Rc<World>, number: u64, order: OrderId, seen: &mut Seen) {
                 if doubted {
                     world.reach("an answer that was lost was given again");
                 }
-                told(world, &purchase, &receipt, seen);
+                check_receipt(world, &purchase, &receipt, seen);
                 return look_at(world, &frontend, &receipt, seen).await;
             }
             Err(PurchaseError::Uncertain(_)) => {
@@ -98,9 +98,9 @@ fn short(world: &World, basket: &Basket, short: &[Shortfall]) {
     }
 }
 
-fn told(world: &World, purchase: &Purchase, receipt: &Receipt, seen: &mut Seen) {
-    let wanted = purchase.basket.lines().iter().map(|line| (line.item, line.quantity));
-    if receipt.order.id != purchase.order || !receipt.order.lines.iter().map(|l| (l.item, l.quantity)).eq(wanted) {
+fn check_receipt(world: &World, purchase: &Purchase, receipt: &Receipt, seen: &mut Seen) {
+    let requested = purchase.basket.lines().iter().map(|line| (line.item, line.quantity));
+    if receipt.order.id != purchase.order || !receipt.order.lines.iter().map(|l| (l.item, l.quantity)).eq(requested) {
         world.breach(format!("order {} was answered with {:?}", purchase.order, receipt.order));
     }
     if receipt.order.lines.len() > 1 {
@@ -109,12 +109,12 @@ fn told(world: &World, purchase: &Purchase, receipt: &Receipt, seen: &mut Seen) 
     if receipt.copies > 1 {
         world.reach("an order had two copies when its buyer was told");
     }
-    world.auditor.borrow_mut().told(&receipt.order);
+    world.auditor.borrow_mut().record_confirmed(&receipt.order);
     for state in &receipt.items {
         let versions = seen.entry(state.id).or_default();
         for (actor, seq) in state.versions() {
-            let known = versions.entry(actor).or_default();
-            *known = seq.max(*known);
+            let highest = versions.entry(actor).or_default();
+            *highest = seq.max(*highest);
         }
     }
 }
@@ -138,10 +138,10 @@ async fn look(
     item: ItemId,
     seen: &mut Seen,
 ) -> Option<domain::ItemState> {
-    let known = seen.entry(item).or_default().clone();
-    let state = frontend.look(world, item, &known).await?;
+    let versions = seen.entry(item).or_default().clone();
+    let state = frontend.look(world, item, &versions).await?;
     let now = state.versions();
-    if known.iter().any(|(actor, seq)| now.get(actor).is_none_or(|shown| shown < seq)) {
+    if versions.iter().any(|(actor, seq)| now.get(actor).is_none_or(|shown| shown < seq)) {
         world.breach(format!("a session saw item {item} go back in time"));
     }
     seen.insert(item, now);
@@ -156,6 +156,6 @@ fn lines(basket: &Basket) -> String {
 fn describe(bought: &Result<Receipt, PurchaseError>) -> String {
     match bought {
         Ok(receipt) => format!("order {} by {:?}, {} copies", receipt.order.number, receipt.order.sale, receipt.copies),
-        Err(why) => format!("{why:?}"),
+        Err(error) => format!("{error:?}"),
     }
 }

@@ -208,7 +208,7 @@ fn retire(world: &Rc<World>) {
     world.executor.spawn(catalog.replica.node, async move {
         match catalog.retire(&world_, actor).await {
             Ok(()) => world_.reach("an actor was retired"),
-            Err(why) => world_.say(catalog.replica.name, || format!("does not retire {actor:?}: {why}")),
+            Err(error) => world_.say(catalog.replica.name, || format!("does not retire {actor:?}: {error}")),
         }
     });
 }

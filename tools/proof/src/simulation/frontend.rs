@@ -45,7 +45,7 @@ impl FrontendNode {
         let mut requests = self.unanswered.begin(purchase.order, world.executor.now());
         let bought = self.buy_anywhere(world, purchase, &mut requests).await;
         let hasty = world.fault == Fault::HastyRefusal;
-        bought.map_err(|why| if hasty { why } else { why.uncertain_if_unanswered(&requests) })
+        bought.map_err(|error| if hasty { error } else { error.uncertain_if_unanswered(&requests) })
     }
 
     async fn buy_anywhere(
@@ -90,7 +90,7 @@ impl FrontendNode {
                     }
                     return Ok(*receipt);
                 }
-                Step::Done(Err(why)) => return Err(why),
+                Step::Done(Err(error)) => return Err(error),
             };
         }
     }
@@ -112,8 +112,8 @@ impl FrontendNode {
         let now = world.executor.now();
         let mut cache = self.cache.borrow_mut();
         match cache.get_mut(&state.id) {
-            Some((known, at)) => {
-                known.join(state);
+            Some((cached, at)) => {
+                cached.join(state);
                 *at = now;
             }
             None => drop(cache.insert(state.id, (state, now))),
@@ -132,12 +132,12 @@ impl FrontendNode {
             return Some(state);
         }
         for (catalog, _) in world.catalog_nodes() {
-            let asked: Result<Answer, Silence> = world.call(self.node, catalog, Ask::Show(item), SHOW_TIMEOUT).await;
-            if let Ok(Answer::Book(Some(state))) = asked {
+            let result: Result<Answer, Silence> = world.call(self.node, catalog, Ask::Show(item), SHOW_TIMEOUT).await;
+            if let Ok(Answer::Book(Some(state))) = result {
                 self.join(world, *state);
-                let known = self.cache.borrow().get(&item).map(|(state, _)| state.clone())?;
-                if known.contains(seen) || forgetful {
-                    return Some(known);
+                let merged = self.cache.borrow().get(&item).map(|(state, _)| state.clone())?;
+                if merged.contains(seen) || forgetful {
+                    return Some(merged);
                 }
                 world.reach("an answer was too old for its session");
             }

@@ -161,11 +161,11 @@ fn check_final_state(world: &Rc<World>) {
         world.reach("a sale was taken back");
     }
     let writes = |actor| catalogs.iter().any(|catalog| catalog.replica.me() == Some(actor));
-    for (id, told) in auditor.orders() {
+    for (id, confirmed) in auditor.orders() {
         let sales = first.fold.sales.get(id).map(Vec::as_slice).unwrap_or_default();
         let mut live: Vec<_> = sales.iter().filter(|sale| sale.live).map(|sale| sale.at.actor).collect();
         live.sort_unstable();
-        let lost = told.sale.seq > first.held.head(told.sale.actor).seq;
+        let lost = confirmed.sale.seq > first.held.head(confirmed.sale.actor).seq;
         if live.is_empty() && !lost {
             breaches.push(format!("order {id} has no live sale"));
         }
@@ -180,10 +180,11 @@ fn check_final_state(world: &Rc<World>) {
                 continue;
             };
             let numbers = || std::iter::once(&kept.order.number).chain(&kept.order.also);
-            if kept.order.lines != told.lines || !numbers().any(|number| *number == told.number) {
-                breaches.push(format!("{} has order {id} as {:?}, told was {told:?}", order.replica.name, kept.order));
+            if kept.order.lines != confirmed.lines || !numbers().any(|number| *number == confirmed.number) {
+                breaches
+                    .push(format!("{} has order {id} as {:?}, told was {confirmed:?}", order.replica.name, kept.order));
             }
-            if kept.sales.values().filter(|told| **told).count() > 1 {
+            if kept.sales.values().filter(|is_confirmed| **is_confirmed).count() > 1 {
                 world.reach("one order was told by two sales");
             }
         }
@@ -196,7 +197,7 @@ fn check_final_state(world: &Rc<World>) {
     for pair in orders.windows(2) {
         let of = |at: usize| {
             let book = pair[at].replica.disk.borrow();
-            book.fold.orders.iter().map(|(id, known)| (*id, known.order.clone())).collect::<Vec<_>>()
+            book.fold.orders.iter().map(|(id, stored)| (*id, stored.order.clone())).collect::<Vec<_>>()
         };
         if of(0) != of(1) {
             breaches.push("the order replicas have different orders".into());

@@ -123,9 +123,9 @@ impl OrderNode {
                     .collect();
                 let missing = missing(&listed, &seen);
                 if !missing.is_empty() {
-                    let asked =
+                    let result =
                         world.call(self.replica.node, catalog, Ask::SalesOf(missing.clone()), REQUEST_TIMEOUT).await;
-                    let Ok(Answer::Sales(sales)) = asked else { return None };
+                    let Ok(Answer::Sales(sales)) = result else { return None };
                     let complete = is_complete(&missing, &sales);
                     for placed in sales {
                         world.reach("an order was rolled forward");
@@ -138,9 +138,9 @@ impl OrderNode {
                 comparison.done(actor, last.seq);
             }
             if let Some(after) = comparison.list_after(actor, head.seq) {
-                let asked =
+                let result =
                     world.call(self.replica.node, catalog, Ask::SalesAfter(actor, after), REQUEST_TIMEOUT).await;
-                let Ok(Answer::Listed(listed)) = asked else { return None };
+                let Ok(Answer::Listed(listed)) = result else { return None };
                 comparison.list(&catalog, actor, listed);
             }
         }
@@ -167,8 +167,8 @@ impl OrderNode {
             return Err(Refused::NeedsPatience { item: purchase.basket.first(), unsure: false });
         }
         let _order = orders.take(purchase.order).await;
-        let known = self.replica.disk.borrow().fold.orders.get(&purchase.order).cloned();
-        match purchase_step(purchase, known) {
+        let stored = self.replica.disk.borrow().fold.orders.get(&purchase.order).cloned();
+        match purchase_step(purchase, stored) {
             PurchaseStep::Refuse(refused) => Err(refused),
             PurchaseStep::Show(stored) => Ok(self.receipt(world, *stored, Vec::new()).await),
             PurchaseStep::Confirm(placed) => {
@@ -328,9 +328,9 @@ impl Tier for OrderNode {
                 let orders = disk.fold.orders.values();
                 let held = |at: &SaleRef| heads.get(&at.actor).copied().unwrap_or(0) >= at.seq;
                 let late = |at: &&SaleRef| !living.contains(&at.actor) && !held(at) && world.fault != Fault::NoEvidence;
-                let sales = orders.filter_map(|known| {
-                    let at = *known.sales.keys().find(late)?;
-                    let mut placed = order_rules::ledger::sale_of(&known.order);
+                let sales = orders.filter_map(|stored| {
+                    let at = *stored.sales.keys().find(late)?;
+                    let mut placed = order_rules::ledger::sale_of(&stored.order);
                     placed.at = at;
                     Some(placed)
                 });

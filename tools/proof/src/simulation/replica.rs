@@ -105,7 +105,7 @@ impl<M: Tables + 'static> Replica<M> {
 
     /// Returns the peer that writes as `actor`, if this process has heard from it.
     pub(super) fn node_by_actor(&self, actor: ActorId) -> Option<Node> {
-        self.actors.borrow().iter().find(|(_, known)| **known == actor).map(|(node, _)| *node)
+        self.actors.borrow().iter().find(|(_, other)| **other == actor).map(|(node, _)| *node)
     }
 
     /// Returns the actor as which `peer` writes, if known.
@@ -166,12 +166,12 @@ impl<M: Tables + 'static> Replica<M> {
         let committed = self.disk.borrow_mut().commit(&self.machine, self.now_ms(world), runs, commands);
         let (replies, witness) = match committed {
             Ok(Committed::Done { replies, witness }) => (replies, witness),
-            Ok(Committed::Ended(why)) => {
+            Ok(Committed::Ended(reason)) => {
                 self.show(world);
                 world.reach("an actor ended while it was alive");
                 // The supervisor restarts it as a new actor.
                 world.restart(self.node, Duration::from_millis(500));
-                return Err(NotWritten::Ended(why));
+                return Err(NotWritten::Ended(reason));
             }
             Err(broken) => {
                 world.breach(format!("{}: {broken}", self.name));
@@ -341,9 +341,9 @@ impl<M: Tables + 'static> Replica<M> {
                 self.phase.get() == Phase::Up && self.me().is_some_and(|me| !self.shown().has_ended(me)),
             )),
             Ask::Heads => Some(Answer::Heads(self.me(), self.shown())),
-            Ask::Pull(asked) => {
+            Ask::Pull(heads) => {
                 let runs = self.shown().heads.into_iter().filter_map(|(actor, head)| {
-                    let held = asked.get(&actor).copied().unwrap_or(0);
+                    let held = heads.get(&actor).copied().unwrap_or(0);
                     let most = usize::try_from(head.seq.checked_sub(held)?).unwrap_or(0).min(MAX_ENTRIES_PER_MESSAGE);
                     if most == 0 { None } else { self.disk.borrow().run_after(actor, held, most) }
                 });

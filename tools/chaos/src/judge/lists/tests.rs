@@ -93,7 +93,7 @@ impl History {
 }
 
 #[test]
-fn what_was_put_and_what_was_taken_off_by_those_who_had_seen_it_is_as_it_should_be() {
+fn puts_and_informed_removals_pass() {
     let mut history = History::begins();
     history.puts(None, &["0-0"], 3);
     let seen = history.reads();
@@ -217,7 +217,7 @@ fn done(fault: Fault, from_ms: u64, to_ms: u64) -> InjectedFault {
 }
 
 #[test]
-fn what_one_replica_alone_had_stored_may_go_with_its_data_and_what_two_had_may_not() {
+fn only_writes_on_a_single_replica_may_be_lost() {
     let lost = done(Fault::OldData { replica: Replica::CartA, age_ms: 2_000 }, 1_000, 1_500);
     for (acks, holding) in [(1, true), (2, false)] {
         let mut history = History::begins();
@@ -234,7 +234,7 @@ fn what_one_replica_alone_had_stored_may_go_with_its_data_and_what_two_had_may_n
 }
 
 #[test]
-fn each_question_is_answered_while_one_replica_is_at_fault_and_each_write_while_two_are() {
+fn reads_survive_one_faulty_replica_and_writes_two() {
     let case = |ask: fn(&mut History), deeds: &[InjectedFault]| {
         let mut history = History::begins();
         for _ in 0..20 {

@@ -32,7 +32,7 @@ pub(super) struct Slack {
 }
 
 impl Slack {
-    fn of(windows: &[Window]) -> Self {
+    fn from_windows(windows: &[Window]) -> Self {
         let sums = |moment: fn(&Window) -> u64| {
             let mut moments: Vec<(u64, u64)> = windows.iter().map(|window| (moment(window), window.units)).collect();
             moments.sort_unstable();
@@ -64,7 +64,7 @@ impl Slack {
 pub(super) type Slacks = BTreeMap<u32, Slack>;
 
 fn slacks(windows: BTreeMap<u32, Vec<Window>>) -> Slacks {
-    windows.into_iter().map(|(item, windows)| (item, Slack::of(&windows))).collect()
+    windows.into_iter().map(|(item, windows)| (item, Slack::from_windows(&windows))).collect()
 }
 
 /// Returns when each order was first requested, for titles that only one customer buys.
@@ -82,7 +82,7 @@ pub(super) fn first_asked(case: &Case) -> BTreeMap<Uuid, u64> {
 
 /// Returns the units of second sales of one order that the catalog or a retirement took back. Until then a count is too
 /// low.
-pub(super) fn taken_back(case: &Case, asked: &BTreeMap<Uuid, u64>) -> Slacks {
+pub(super) fn taken_back(case: &Case, first_requests: &BTreeMap<Uuid, u64>) -> Slacks {
     let journals = || case.closing.catalogs.iter().flat_map(|view| &view.journal);
     let mut taken_back = BTreeSet::new();
     for entry in journals() {
@@ -102,7 +102,7 @@ pub(super) fn taken_back(case: &Case, asked: &BTreeMap<Uuid, u64>) -> Slacks {
     }
     let mut windows: BTreeMap<u32, Vec<Window>> = BTreeMap::new();
     for ((_, order), sale) in sales {
-        let from_ms = asked.get(&order).copied().unwrap_or(0);
+        let from_ms = first_requests.get(&order).copied().unwrap_or(0);
         for line in &sale.lines {
             let window = Window { from_ms, until_ms: u64::MAX, units: line.quantity.into() };
             windows.entry(line.item.0).or_default().push(window);
@@ -136,14 +136,14 @@ pub(super) fn overtaken_by_loss(case: &Case) -> Slacks {
 
 /// Returns the units of orders whose sale was lost with a catalog's data and made again by a retirement. A frontend that
 /// was shown the lost sale counts both.
-pub(super) fn made_again(case: &Case, asked: &BTreeMap<Uuid, u64>) -> Slacks {
+pub(super) fn made_again(case: &Case, first_requests: &BTreeMap<Uuid, u64>) -> Slacks {
     let (stands_on, replicas, orders) = (case.stands_on(), replicas(case), case.listed());
     let sellers = sellers(case.closing.catalogs.iter().flat_map(|view| &view.journal));
     let mut windows: BTreeMap<u32, Vec<Window>> = BTreeMap::new();
     for (order, sellers) in sellers {
         let lost = stands_on.get(&order).into_iter().flatten().find(|actor| !sellers.contains(actor));
         let replica = lost.and_then(|actor| replicas.get(actor).copied());
-        let sold_ms = asked.get(&order).copied().unwrap_or(0);
+        let sold_ms = first_requests.get(&order).copied().unwrap_or(0);
         let retirement = replica.and_then(|replica| retirement_after_loss(case, replica, sold_ms));
         if let (Some(retirement), Some((item, units))) = (retirement, orders.get(&order)) {
             let window = Window { from_ms: retirement.from_ms, until_ms: u64::MAX, units: *units };
@@ -166,13 +166,13 @@ fn sellers<'a>(journal: impl Iterator<Item = &'a Entry<Op>>) -> BTreeMap<Uuid, B
 
 /// Returns, for each catalog, the units of orders whose sale was lost with a catalog's data. There a count is too high
 /// until the operator has retired the actor that made the sale.
-pub(super) fn lost_sales(case: &Case, asked: &BTreeMap<Uuid, u64>) -> Vec<Slacks> {
+pub(super) fn lost_sales(case: &Case, first_requests: &BTreeMap<Uuid, u64>) -> Vec<Slacks> {
     let (stands_on, replicas, orders) = (case.stands_on(), replicas(case), case.listed());
     let of_view = |view: &crate::closing::CatalogView| {
         let sellers = sellers(view.journal.iter());
         let mut windows: BTreeMap<u32, Vec<Window>> = BTreeMap::new();
         for (order, (item, units)) in &orders {
-            let from_ms = asked.get(order).copied().unwrap_or(0);
+            let from_ms = first_requests.get(order).copied().unwrap_or(0);
             let until_ms = match sellers.get(order) {
                 None => Some(u64::MAX),
                 Some(sellers) => {
@@ -195,10 +195,10 @@ fn replicas(case: &Case) -> BTreeMap<ActorId, Replica> {
         Op::Open { replica } => Some((entry.actor, replica.as_str())),
         _ => None,
     });
-    let known = opened.filter_map(|(actor, name)| {
+    let pairs = opened.filter_map(|(actor, name)| {
         Replica::CATALOGS.into_iter().find(|replica| replica.as_str() == name).map(|replica| (actor, replica))
     });
-    known.collect()
+    pairs.collect()
 }
 
 /// Returns when the lost sales of a catalog were restored, if it lost data after `sold_ms`: with the first retirement after
@@ -223,7 +223,7 @@ mod tests {
 
     #[test]
     fn units_count_while_their_window_is_open() {
-        let slack = Slack::of(&[
+        let slack = Slack::from_windows(&[
             Window { from_ms: 10, until_ms: 20, units: 2 },
             Window { from_ms: 15, until_ms: u64::MAX, units: 3 },
         ]);

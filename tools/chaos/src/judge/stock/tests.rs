@@ -142,7 +142,7 @@ fn lose_sale(case: &mut Case) {
 }
 
 #[test]
-fn a_sale_that_was_lost_is_a_breach_unless_its_seller_lost_its_data_and_then_it_is_a_number() {
+fn lost_sale_is_a_breach_unless_its_seller_lost_data() {
     let mut case = Story::of(10, |story| story.sells(1, 3)).case();
     lose_sale(&mut case);
     breaks(&case, ADDS_UP, "has no sale, although no sale was lost");

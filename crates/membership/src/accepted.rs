@@ -5,7 +5,7 @@ use cluster::{Member, ReplicaName, Tier};
 
 /// The replicas of a tier that this process accepts.
 #[derive(Clone, Debug)]
-pub(crate) struct Known {
+pub(crate) struct AcceptedReplicas {
     pub(crate) tier: Tier,
     /// The members in `env.cfg`, by letter.
     pub(crate) members: Vec<Member>,
@@ -13,7 +13,7 @@ pub(crate) struct Known {
     pub(crate) accepts_others: bool,
 }
 
-impl Known {
+impl AcceptedReplicas {
     /// Whether a replica with this name may be listed.
     pub(crate) fn accepts(&self, name: &ReplicaName) -> bool {
         self.member(name).is_some() || (self.accepts_others && name.tier() == self.tier)
@@ -25,8 +25,8 @@ impl Known {
     /// Why it is not accepted.
     pub(crate) fn check(&self, name: &ReplicaName, at: Address) -> Result<Member, String> {
         match self.member(name) {
-            Some(member) if at == Address::of(member) => Ok(member.clone()),
-            Some(member) => Err(format!("it is at {at}, but env.cfg says {}", Address::of(member))),
+            Some(member) if at == Address::from_member(member) => Ok(member.clone()),
+            Some(member) => Err(format!("it is at {at}, but env.cfg says {}", Address::from_member(member))),
             None if self.accepts(name) => Ok(at.member(name)),
             None => Err(format!("{name} is not in env.cfg")),
         }
