@@ -1,7 +1,7 @@
 //! The client of the catalog tier: asks a ready replica, and another one if it does not answer.
 //!
 //! Each request has a timeout, and a retry costs a part of the retry budget, so that callers do not keep an overloaded tier
-//! down. `shop/browse.rs` interprets and caches the answers.
+//! down. `shop::browse` interprets and caches the answers.
 
 mod covers;
 pub mod importing;
@@ -190,11 +190,17 @@ impl Catalogs {
     }
 
     /// Returns the book with this ISBN.
+    ///
+    /// # Errors
+    /// [`CatalogsError`].
     pub async fn by_isbn(&self, isbn: domain::Isbn) -> Result<Option<ItemId>, CatalogsError> {
         self.find_id("/internal/isbns/read", &isbn.to_string()).await
     }
 
     /// Returns the book with this SKU.
+    ///
+    /// # Errors
+    /// [`CatalogsError`].
     pub async fn by_sku(&self, sku: &str) -> Result<Option<ItemId>, CatalogsError> {
         self.find_id("/internal/skus/read", sku).await
     }

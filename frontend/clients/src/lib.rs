@@ -5,3 +5,22 @@ pub mod catalogs;
 pub mod objects;
 pub mod orders;
 pub mod replicas;
+
+use cache::Cache;
+use catalogs::Catalogs;
+use objects::Objects;
+use orders::Orders;
+use std::sync::Arc;
+
+/// The clients of all tiers. Clones share them.
+#[derive(Clone)]
+pub struct Clients {
+    /// The cache of books.
+    pub cache: Arc<Cache>,
+    /// The catalog tier.
+    pub catalogs: Arc<Catalogs>,
+    /// The order tier.
+    pub orders: Arc<Orders>,
+    /// The cart tier.
+    pub objects: Objects,
+}

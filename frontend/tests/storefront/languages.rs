@@ -6,9 +6,9 @@ use reqwest::Method;
 use std::collections::BTreeSet;
 
 const ENGLISH: [&str; 3] = [
-    include_str!("../../src/text/say/english.rs"),
-    include_str!("../../src/text/say/english/figures.rs"),
-    include_str!("../../src/text/say/english/failures.rs"),
+    include_str!("../../text/src/say/english.rs"),
+    include_str!("../../text/src/say/english/figures.rs"),
+    include_str!("../../text/src/say/english/failures.rs"),
 ];
 
 /// Returns the texts of the English catalogue with three words or more, split at their placeholders.

@@ -1,5 +1,7 @@
 //! Checks the dependencies between the crates, and what pure crates may not use. Reads the manifests with cargo.
 
+mod layers;
+
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -136,7 +138,7 @@ fn what_judges_and_plans_chaos_touches_nothing_but_its_arguments() {
 #[test]
 fn what_decides_about_a_checkout_touches_nothing_but_its_arguments() {
     const FORBIDDEN: [&str; 6] = ["async", "Instant", "clock", "Objects", "tokio", "new_v4"];
-    let source = crates()["frontend"].directory.join("src/shop/cart");
+    let source = crates()["shop"].directory.join("src/cart");
     for file in ["cart_orders.rs", "purchase.rs"] {
         let text = fs::read_to_string(source.join(file)).expect("a source can be read");
         let wrong: Vec<_> = FORBIDDEN.iter().filter(|word| text.contains(**word)).collect();
@@ -147,7 +149,7 @@ fn what_decides_about_a_checkout_touches_nothing_but_its_arguments() {
 #[test]
 fn what_an_operator_is_told_about_replicas_that_come_and_go_follows_from_what_was_seen() {
     const FORBIDDEN: [&str; 6] = ["async", "Instant", "clock", "Caller", "tokio", "tracing"];
-    let source = crates()["frontend"].directory.join("src/shop/desk");
+    let source = crates()["desk"].directory.join("src/system");
     for file in ["plan.rs", "plan/joining.rs", "plan/leaving.rs"] {
         let text = fs::read_to_string(source.join(file)).expect("a source can be read");
         let wrong: Vec<_> = FORBIDDEN.iter().filter(|word| text.contains(**word)).collect();
@@ -188,14 +190,6 @@ fn only_the_stores_of_the_tiers_know_their_database() {
 }
 
 #[test]
-fn the_frontend_keeps_no_data_and_speaks_no_sql() {
-    let needs = &crates()["frontend"].needs;
-    for wrong in ["rusqlite", "replica", "stock"] {
-        assert!(!needs.contains(wrong), "the frontend depends on {wrong}");
-    }
-}
-
-#[test]
 fn only_search_knows_its_engine_and_it_knows_no_shop() {
     let crates = crates();
     let users = crates.iter().filter(|(_, member)| member.needs.contains("tantivy"));
@@ -212,7 +206,6 @@ fn only_search_knows_its_engine_and_it_knows_no_shop() {
             .collect();
         assert!(wrong.is_empty(), "{file}.rs uses {wrong:?}");
     }
-    assert!(!crates["frontend"].needs.contains("search"), "a frontend asks a catalog");
 }
 
 #[test]

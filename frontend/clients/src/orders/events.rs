@@ -18,6 +18,7 @@ use std::time::Duration;
 const REPORT_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// Every call can be repeated. It fails with the refusal of the order tier, or because no replica answered.
+#[expect(clippy::missing_errors_doc, reason = "the block describes them")]
 impl Orders {
     /// Advances an order.
     pub async fn advance_order(

@@ -45,6 +45,9 @@ impl Orders {
     }
 
     /// Returns a part of a list that staff work off, and whether orders may be missing because a replica did not answer.
+    ///
+    /// # Errors
+    /// 503 if no order replica answers.
     pub async fn work_list(&self, query: &WorkQuery) -> Result<(WorkPart, bool), Problem> {
         match query.list {
             WorkList::State(_) => {

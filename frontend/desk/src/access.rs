@@ -1,0 +1,58 @@
+//! Who may use which page of the desk: the session of a request, its role, and the token of a form.
+
+use actix_web::{HttpRequest, HttpResponse};
+use domain::Problem;
+use serve::clock;
+use shop::Shop;
+use shop::accounts::staff::{self as staff_accounts, Role};
+use shop::desk::{COOKIE, OperatorSession};
+use web::failure::PageRefusal;
+use web::page::see_other;
+use web::paths::is_under;
+
+/// Returns the role of a session; `None` if it has expired or was ended, or if its staff account was changed or removed.
+pub(crate) fn role(shop: &Shop, session: &OperatorSession) -> Option<Role> {
+    if session.has_ended(clock::now_ms() / 1000) || shop.desk.sign_outs.refuses(session) {
+        return None;
+    }
+    let Some(version) = session.staff else { return Some(Role::Administrator) };
+    staff_accounts::find(shop, session.who()).filter(|account| account.version == version).map(|account| account.role)
+}
+
+/// Whether sellers may use a route. Routes that are not listed here need an administrator.
+pub(crate) fn is_for_sellers(route: &str, only_reads: bool) -> bool {
+    match route {
+        "/desk/books" | "/desk/books/{id}" => only_reads,
+        "/desk/orders/{id}/erase" => false,
+        _ => is_under(route, &["/desk/today", "/desk/orders", "/desk/orders.csv", "/desk/sign-out"]),
+    }
+}
+
+/// Returns the operator's session and role, if the session is valid.
+pub(crate) fn signed_in(shop: &Shop, request: &HttpRequest) -> Option<(OperatorSession, Role)> {
+    let session = shop.desk.gate.open(request.cookie(COOKIE)?, clock::now_ms() / 1000)?;
+    role(shop, &session).map(|role| (session, role))
+}
+
+/// Returns the operator's session, if it is valid and its role allows this request.
+pub(crate) fn session(shop: &Shop, request: &HttpRequest) -> Option<OperatorSession> {
+    let (session, role) = signed_in(shop, request)?;
+    // The router decodes percent signs before it chooses a handler, so the route is looked up by the decoded path.
+    let route = request.resource_map().match_pattern(request.match_info().as_str()).unwrap_or_default();
+    (role == Role::Administrator || is_for_sellers(&route, request.method().is_safe())).then_some(session)
+}
+
+/// Redirects a request without a session to the sign-in page.
+pub(crate) fn redirect_to_sign_in() -> HttpResponse {
+    see_other("/desk/sign-in")
+}
+
+/// Returns the operator's session, if the form belongs to it.
+pub(crate) fn form_session(shop: &Shop, request: &HttpRequest, token: &str) -> Result<OperatorSession, PageRefusal> {
+    serve::intent::reject_cross_site(request)?;
+    let session = session(shop, request).filter(|session| shop.desk.gate.is_form_token(session, token));
+    session.ok_or_else(|| {
+        let detail = "This form does not belong to your session, or needs an administrator, so nothing was changed. Sign in and open the page again.";
+        PageRefusal::from(Problem::definite(403, "wrong-token", detail)).with_way_back("/desk".to_owned())
+    })
+}

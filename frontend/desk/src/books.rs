@@ -1,0 +1,342 @@
+//! `/desk/books/{id}`: a book, and the forms that change its price and stock.
+//!
+//! Each form has a key that was created with the page. If the form is sent twice, its units are added or counted once.
+
+use crate::access::{form_session, redirect_to_sign_in, session};
+use crate::page::{DeskFrame, Notice, frame};
+use crate::rights::Rights;
+use actix_web::http::StatusCode;
+use actix_web::web::{Data, Path};
+use actix_web::{HttpRequest, HttpResponse};
+use askama::Template;
+use domain::{IdempotencyKey, ItemId, Money, OperatorName, Problem};
+use serde::Deserialize;
+use serve::input::{Form, parse_pairs};
+use shop::Shop;
+use shop::desk::OperatorSession;
+use shop::session::Seen;
+use text::desk::DeskText;
+use uuid::Uuid;
+use web::failure::PageRefusal;
+use web::page::{Frame, cover_href, parse_book_id, private_page, see_other, status_of};
+use web::visitor;
+use wire::count::{BookCount, BookedCount, CountOutcome, ShelfStock};
+
+/// A price that changes by this factor is confirmed first: its decimal point may be missing.
+const SUSPICIOUS_FACTOR: u32 = 10;
+/// Maximum units that a form adds, removes or counts. A higher number is a typing error.
+const MAX_UNITS: i64 = 1_000_000;
+
+#[derive(Template)]
+#[template(path = "pages/desk/book.html")]
+struct BookPage {
+    frame: Frame,
+    desk: DeskFrame,
+    id: ItemId,
+    title: String,
+    authors: String,
+    price: String,
+    /// The content of the fields: the current price, such as `12.50`, or what a rejected form contained.
+    price_typed: String,
+    difference_typed: String,
+    count_typed: String,
+    /// The current price, and a new one that the operator has to confirm, in cents.
+    cents: u32,
+    price_to_confirm: Option<u32>,
+    count: u64,
+    /// The copies that should stand on the shelf, if a catalog answers.
+    shelf: Option<ShelfStock>,
+    /// The address of the cover.
+    cover: String,
+    /// Whether the cover is an uploaded picture.
+    has_cover: bool,
+    rights: Rights,
+    key: String,
+    notice: Option<Notice>,
+}
+
+#[derive(Deserialize)]
+struct Asked {
+    /// The change that was just made, after a form.
+    done: Option<String>,
+    /// After a count: the copies on the shelf, and the ordered ones.
+    counted: Option<u64>,
+    ordered: Option<u64>,
+}
+
+/// The content of a form.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Sent {
+    token: String,
+    key: String,
+    what: ChangedValue,
+    value: String,
+    #[serde(default)]
+    force: Option<String>,
+    /// The price that the page showed, and the new one that the operator has confirmed, in cents.
+    was: Option<u32>,
+    confirmed: Option<u32>,
+    /// The copies on the shelf that the page showed.
+    expected: Option<u64>,
+}
+
+impl Sent {
+    /// Returns the old and the new price in cents, if the operator still has to confirm this change.
+    fn unconfirmed_prices(&self) -> Option<(u32, u32)> {
+        let (old, new) = (self.was?, Money::typed(&self.value).ok()?.cents());
+        (old > 0 && old.max(new) / SUSPICIOUS_FACTOR >= old.min(new) && self.confirmed != Some(new))
+            .then_some((old, new))
+    }
+}
+
+/// The value that a form changes.
+#[derive(Clone, Copy, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+enum ChangedValue {
+    Price,
+    Count,
+    Difference,
+}
+
+/// A change with a valid value.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Change {
+    Price(Money),
+    Count(u64),
+    Difference(i64),
+}
+
+impl Change {
+    fn read(text: DeskText, what: ChangedValue, value: &str) -> Result<Self, Problem> {
+        let value = value.trim();
+        let wrong = |why: &str| Problem::invalid("value", why.to_owned());
+        match what {
+            ChangedValue::Price => {
+                let price = Money::typed(value).map(Self::Price);
+                price.map_err(|_| wrong(text.wrong_price()))
+            }
+            ChangedValue::Count => match value.parse() {
+                Ok(count @ 0..=MAX_UNITS) => Ok(Self::Count(count.unsigned_abs())),
+                _ => Err(wrong(text.wrong_count())),
+            },
+            ChangedValue::Difference => match value.parse() {
+                Ok(difference) if difference != 0 && (-MAX_UNITS..=MAX_UNITS).contains(&difference) => {
+                    Ok(Self::Difference(difference))
+                }
+                _ => Err(wrong(text.wrong_difference())),
+            },
+        }
+    }
+}
+
+/// The content of a rejected form, which the next page shows again.
+struct Typed {
+    what: ChangedValue,
+    value: String,
+    /// The key of the form. The change, or an earlier one with this key, may have been made; a new key would repeat it.
+    key: Option<String>,
+    price_to_confirm: Option<u32>,
+}
+
+/// Returns the message after a change, by its name in the address.
+fn done(text: DeskText, query: &Asked) -> Option<Notice> {
+    let text = match query.done.as_deref()? {
+        "price" => text.price_set(),
+        "count" => return Some(count_notice(text, query.counted?, query.ordered?)),
+        "counted-before" => text.counted_before(),
+        "difference" => text.stock_changed(),
+        "cover" => text.cover_set(),
+        "no-cover" => text.cover_removed(),
+        "saved" => text.saved(),
+        "exists" => return Some(Notice::refusal(text.book_exists())),
+        _ => return None,
+    };
+    Some(Notice { text: text.into(), refused: false })
+}
+
+fn count_notice(text: DeskText, counted: u64, ordered: u64) -> Notice {
+    let booked = BookedCount { counted, before: ShelfStock { ordered, ..ShelfStock::default() } };
+    let result = text.count_result(counted, ordered, booked.for_sale());
+    match booked.missing() {
+        0 => Notice { text: result, refused: false },
+        missing => Notice { text: format!("{result} {}", text.ordered_copies_missing(missing)), refused: true },
+    }
+}
+
+pub(super) async fn show(
+    shop: Data<Shop>,
+    id: Path<String>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
+    let Some(session) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
+    let asked: Asked = parse_pairs(request.query_string().as_bytes())?;
+    let desk = DeskFrame::of(&shop, &session, "books");
+    let notice = done(visitor::say(&request).desk(), &asked);
+    render(&shop, &request, StatusCode::OK, parse_book_id(&id)?, desk, notice, None).await
+}
+
+/// Changes the book and redirects to its page, so that a reload changes nothing.
+pub(super) async fn change(
+    shop: Data<Shop>,
+    id: Path<String>,
+    request: HttpRequest,
+    sent: Form<Sent>,
+) -> Result<HttpResponse, PageRefusal> {
+    let Form(sent) = sent;
+    let session = form_session(&shop, &request, &sent.token)?;
+    let id = parse_book_id(&id)?;
+    let (say, unconfirmed) = (visitor::say(&request), sent.unconfirmed_prices());
+    let money = |cents: u32| say.money(cents.into(), &shop.currency);
+    let changed = match (Change::read(say.desk(), sent.what, &sent.value), unconfirmed) {
+        (Ok(change), None) => {
+            apply(&shop, id, change, &sent, session.who(), say.desk()).await.map(|applied| (change, applied))
+        }
+        (Ok(_), Some((old, new))) => {
+            Err(Problem::definite(409, "price-jump", say.desk().price_jump(money(old), money(new))))
+        }
+        (Err(problem), _) => Err(problem),
+    };
+    match changed {
+        Ok((change, done)) => {
+            tracing::info!(operator = session.name(), who = %session.who(), item = %id, ?change, "changed at the desk");
+            Ok(see_other(&format!("/desk/books/{id}?done={done}")))
+        }
+        Err(problem) if problem.kind == "other-use" => {
+            let detail = say.desk().answer_lost();
+            show_again(&shop, &request, &session, id, Problem { detail: detail.into(), ..problem }, None).await
+        }
+        Err(problem) => {
+            let key = Some(sent.key).filter(|_| problem.kind != "missing");
+            let typed =
+                Typed { what: sent.what, value: sent.value, key, price_to_confirm: unconfirmed.map(|(_, new)| new) };
+            show_again(&shop, &request, &session, id, problem, Some(typed)).await
+        }
+    }
+}
+
+/// Shows the book after its new cover was rejected.
+pub(super) async fn refused(
+    shop: &Shop,
+    request: &HttpRequest,
+    session: &OperatorSession,
+    id: ItemId,
+    problem: Problem,
+) -> Result<HttpResponse, PageRefusal> {
+    show_again(shop, request, session, id, problem, None).await
+}
+
+async fn show_again(
+    shop: &Shop,
+    request: &HttpRequest,
+    session: &OperatorSession,
+    id: ItemId,
+    problem: Problem,
+    typed: Option<Typed>,
+) -> Result<HttpResponse, PageRefusal> {
+    let (status, desk) = (status_of(&problem), DeskFrame::of(shop, session, "books"));
+    render(shop, request, status, id, desk, Some(Notice { text: problem.detail, refused: true }), typed).await
+}
+
+/// Makes a change. Returns its name and result for the address of the next page.
+async fn apply(
+    shop: &Shop,
+    id: ItemId,
+    change: Change,
+    sent: &Sent,
+    by: &OperatorName,
+    text: DeskText,
+) -> Result<String, Problem> {
+    let inventory = &shop.inventory;
+    let key = sent.key.parse::<IdempotencyKey>();
+    let key = key.map_err(|_| Problem::missing("key", "The form has no key: open the book again."));
+    match change {
+        Change::Price(price) => inventory.set_price(id, price, by).await.map(|_| "price".into()),
+        Change::Difference(units) => inventory.add_units(id, units, Some(&key?), by).await.map(|_| "difference".into()),
+        Change::Count(counted) => {
+            let count = BookCount { counted, expected: sent.expected };
+            match inventory.count_shelf(id, count, key?, sent.force.is_some(), by).await? {
+                CountOutcome::Booked(booked) => {
+                    Ok(format!("count&counted={counted}&ordered={}", booked.before.ordered))
+                }
+                CountOutcome::Repeated => Ok("counted-before".into()),
+                CountOutcome::Outdated => Err(Problem::definite(409, "count-outdated", text.count_outdated())),
+                CountOutcome::Failed(problem) => Err(*problem),
+            }
+        }
+    }
+}
+
+async fn render(
+    shop: &Shop,
+    request: &HttpRequest,
+    status: StatusCode,
+    id: ItemId,
+    desk: DeskFrame,
+    notice: Option<Notice>,
+    typed: Option<Typed>,
+) -> Result<HttpResponse, PageRefusal> {
+    let seen = Seen::default();
+    let (found, rights, shelf) =
+        futures::join!(shop.browse.book(id, &seen), Rights::of(shop, id), shop.inventory.shelf_stock(id));
+    let found = found.map_err(Problem::from)?;
+    let state = found.value.state();
+    let say = visitor::say(request);
+    let cents = state.cost.value.cents();
+    let sent = |what| typed.as_ref().filter(|typed| typed.what == what).map(|typed| typed.value.clone());
+    Ok(private_page(
+        status,
+        &BookPage {
+            frame: frame(request, &state.title.value),
+            desk,
+            id,
+            title: state.title.value.clone(),
+            authors: state.authors.value.clone(),
+            cents,
+            price_to_confirm: typed.as_ref().and_then(|typed| typed.price_to_confirm),
+            price: say.money(cents.into(), &shop.currency),
+            price_typed: sent(ChangedValue::Price)
+                .unwrap_or_else(|| format!("{}{}{:02}", cents / 100, say.figures.decimal, cents % 100)),
+            difference_typed: sent(ChangedValue::Difference).unwrap_or_default(),
+            count_typed: sent(ChangedValue::Count).unwrap_or_default(),
+            count: shelf.map_or_else(|| state.count(), |shelf| shelf.for_sale),
+            shelf,
+            cover: cover_href(&found.value),
+            has_cover: state.cover.value.is_some(),
+            rights,
+            key: typed.and_then(|typed| typed.key).unwrap_or_else(|| Uuid::new_v4().to_string()),
+            notice,
+        },
+    ))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const TEXT: DeskText = DeskText(text::language::Language::English);
+
+    #[test]
+    fn a_change_needs_a_valid_number() {
+        let cents = |cents| Money::from_cents(cents).expect("small");
+        assert_eq!(Change::read(TEXT, ChangedValue::Price, " 12.50 ").expect("a price"), Change::Price(cents(1250)));
+        assert_eq!(Change::read(TEXT, ChangedValue::Count, "0").expect("a count"), Change::Count(0));
+        assert_eq!(Change::read(TEXT, ChangedValue::Difference, "-3").expect("a difference"), Change::Difference(-3));
+        let wrong = [
+            (ChangedValue::Price, "12.345"),
+            (ChangedValue::Price, "-1"),
+            (ChangedValue::Price, "free"),
+            (ChangedValue::Price, ""),
+            (ChangedValue::Count, "-1"),
+            (ChangedValue::Count, "1000001"),
+            (ChangedValue::Count, "2.5"),
+            (ChangedValue::Difference, "0"),
+            (ChangedValue::Difference, "-1000001"),
+            (ChangedValue::Difference, "99999999999999999999"),
+        ];
+        for (what, value) in wrong {
+            let problem = Change::read(TEXT, what, value).expect_err(value);
+            assert_eq!((problem.status, problem.field.as_deref()), (422, Some("value")), "{value}");
+        }
+    }
+}

@@ -1,0 +1,318 @@
+//! `/desk/changes`: the record of changes, latest first, of the whole shop or of one book; also as a CSV file.
+
+use crate::access::{redirect_to_sign_in, session};
+use crate::page::DeskFrame;
+use crate::{csv, settings};
+use actix_web::http::StatusCode;
+use actix_web::web::{Bytes, Data};
+use actix_web::{HttpRequest, HttpResponse};
+use askama::Template;
+use domain::change::{Change, ChangePlace, Changed};
+use domain::{ChangeKind, ItemId, OrderNumber, Problem};
+use futures::stream;
+use serde::Deserialize;
+use serve::input::parse_pairs;
+use shop::Shop;
+use shop::settings::SettingChange;
+use std::io;
+use text::say::ENGLISH;
+use text::words::{Moment, money};
+use web::cursor::ChangeCursor;
+use web::failure::PageRefusal;
+use web::page::{Frame, private_page, unnamed};
+use web::static_files::DESK_STYLE_HREF;
+
+/// Changes per page.
+const PAGE: usize = 50;
+/// Changes per request to the catalogs, for the file.
+const EXPORT_BATCH: usize = 500;
+/// The names of the columns in the file.
+const COLUMNS: [&str; 10] = ["when", "who", "way", "book", "title", "what", "was", "now", "replica", "entry"];
+
+#[derive(Template)]
+#[template(path = "pages/desk/changes.html")]
+struct ChangesPage {
+    frame: Frame,
+    style: &'static str,
+    desk: DeskFrame,
+    heading: String,
+    /// The id of a book, as it was typed.
+    book: String,
+    /// The error if that is not an id.
+    notice: Option<&'static str>,
+    changes: Vec<Row>,
+    /// The text if there are no changes.
+    nothing: &'static str,
+    /// Whether this is not the first page.
+    later: bool,
+    /// The address of the first page.
+    latest: String,
+    next: Option<String>,
+    /// The address of the file.
+    export: String,
+}
+
+/// A change, as the page shows it.
+struct Row {
+    when: Moment,
+    who: String,
+    book: Option<ItemId>,
+    title: String,
+    way: &'static str,
+    lines: Vec<Line>,
+}
+
+/// A former and a new value.
+#[derive(Clone, Debug, PartialEq, Eq)]
+struct Line {
+    /// `price`; empty if the value needs no label.
+    field: String,
+    was: Option<String>,
+    now: String,
+}
+
+impl Line {
+    fn new(field: &str, was: impl Into<Option<String>>, now: String) -> Self {
+        Self { field: field.to_owned(), was: was.into(), now }
+    }
+
+    fn without_label(text: String) -> Self {
+        Self::new("", None, text)
+    }
+}
+
+#[derive(Deserialize)]
+struct Asked {
+    #[serde(default)]
+    book: String,
+    cursor: Option<String>,
+}
+
+impl Asked {
+    fn read(request: &HttpRequest) -> Result<Self, Problem> {
+        parse_pairs(request.query_string().as_bytes())
+    }
+
+    /// Returns the id of the chosen book, if any.
+    fn item(&self) -> Result<Option<ItemId>, Problem> {
+        match self.book.trim() {
+            "" => Ok(None),
+            number => number.parse().map(Some).map_err(|_| Problem::invalid("book", NO_NUMBER)),
+        }
+    }
+
+    fn before(&self) -> Result<Option<ChangePlace>, Problem> {
+        let cursor = self.cursor.as_ref().map(|text| text.parse::<ChangeCursor>()).transpose();
+        Ok(cursor.map_err(|why| Problem::invalid("cursor", format!("{why}.")))?.map(|cursor| cursor.0))
+    }
+}
+
+/// The error for a text that is not the id of a book.
+const NO_NUMBER: &str = "A book's number is a whole number, such as 48.";
+
+pub(super) async fn list(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
+    let Some(session) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
+    let asked = Asked::read(&request)?;
+    let desk = DeskFrame::of(&shop, &session, "changes");
+    let (Ok(item), before) = (asked.item(), asked.before()?) else {
+        let page = ChangesPage { notice: Some(NO_NUMBER), ..page(desk, asked.book, None) };
+        return Ok(private_page(StatusCode::UNPROCESSABLE_ENTITY, &page));
+    };
+    let mut changes = shop.changes.list(item, before, PAGE + 1).await?;
+    let more = changes.len() > PAGE;
+    changes.truncate(PAGE);
+    let last = changes.last().filter(|_| more).map(|last| ChangeCursor(last.place));
+    let empty = page(desk, asked.book, item);
+    let page = ChangesPage {
+        next: last.map(|last| format!("/desk/changes?book={}&cursor={last}", number(item))),
+        later: before.is_some(),
+        changes: changes.into_iter().map(|change| words(change, &shop.currency)).collect(),
+        ..empty
+    };
+    Ok(private_page(StatusCode::OK, &page))
+}
+
+/// Returns the page without any changes.
+fn page(desk: DeskFrame, book: String, item: Option<ItemId>) -> ChangesPage {
+    let (heading, nothing) = match item {
+        Some(item) => (format!("Changes of book {item}"), "No changes of this book are recorded."),
+        None => ("Changes".to_owned(), "No changes are recorded."),
+    };
+    ChangesPage {
+        frame: Frame::new(format!("{heading} · Desk · Bookend")).unlisted(),
+        style: &DESK_STYLE_HREF,
+        desk,
+        heading,
+        book,
+        notice: None,
+        changes: Vec::new(),
+        nothing,
+        later: false,
+        latest: format!("/desk/changes?book={}", number(item)),
+        next: None,
+        export: format!("/desk/changes.csv?book={}", number(item)),
+    }
+}
+
+fn number(item: Option<ItemId>) -> String {
+    item.map(|item| item.to_string()).unwrap_or_default()
+}
+
+fn words(change: Change, currency: &str) -> Row {
+    let price = |price: domain::Money| money(price.cents().into(), currency);
+    let lines = match change.what {
+        Changed::Units { was, now } => vec![Line::new("units", was.to_string(), now.to_string())],
+        Changed::Price { was, now } => vec![Line::new("price", price(was), price(now))],
+        Changed::Added { .. } => vec![Line::without_label("A new book.".to_owned())],
+        Changed::Fields(fields) => {
+            let was = |was: String| Some(was).filter(|was| !was.is_empty());
+            fields.into_iter().map(|one| Line::new(&one.field, was(one.was), one.now)).collect()
+        }
+        Changed::Order { number, to } => vec![Line::without_label(format!(
+            "Order {} is {to}.",
+            number.map_or_else(|| order(None), OrderNumber::short)
+        ))],
+        Changed::Retired { replica, end } => {
+            vec![Line::without_label(format!("{replica}; its journal ends at entry {end}."))]
+        }
+        Changed::Note(text) => {
+            vec![SettingChange::from_note(&text).map_or_else(|| Line::without_label(text), setting_line)]
+        }
+    };
+    let title = match change.item {
+        Some(item) if change.title.is_empty() => unnamed(item),
+        _ => change.title,
+    };
+    Row {
+        when: Moment::of(change.place.at_ms),
+        who: change.cause.by.to_string(),
+        book: change.item,
+        title,
+        way: way(change.cause.way),
+        lines,
+    }
+}
+
+fn setting_line(SettingChange { setting, was, now }: SettingChange) -> Line {
+    let text = |text: String| if text.is_empty() { "(empty)".to_owned() } else { text };
+    Line::new(&format!("Setting: {}", settings::field(&ENGLISH, setting).label), text(was), text(now))
+}
+
+/// Formats the number of an order, which may be unknown.
+fn order(number: Option<OrderNumber>) -> String {
+    number.map_or_else(|| "that is not known here".to_owned(), |number| number.to_string())
+}
+
+/// Describes how a change was made; empty for an ordinary change.
+fn way(way: ChangeKind) -> &'static str {
+    match way {
+        ChangeKind::Edit | ChangeKind::Order | ChangeKind::Other => "",
+        ChangeKind::StockTake => "Counted",
+        ChangeKind::Import => "Import",
+        ChangeKind::Retirement => "Retired",
+    }
+}
+
+/// Returns the file with all changes, or with those of one book, latest first.
+pub(super) async fn csv(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
+    let Some(_) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
+    let item = Asked::read(&request)?.item()?;
+    // The first part is loaded before the response starts, so that an error is shown as a page.
+    let first = shop.changes.list(item, None, EXPORT_BATCH).await?;
+    let name = item.map_or_else(|| "changes.csv".to_owned(), |item| format!("changes-{item}.csv"));
+    let begin = (Some(first), csv::row(COLUMNS));
+    let rows = stream::try_unfold(begin, move |(part, mut text)| {
+        let shop = shop.clone();
+        async move {
+            let Some(part) = part else { return Ok(None) };
+            text.extend(part.iter().map(rows));
+            let before = part.last().filter(|_| part.len() == EXPORT_BATCH).map(|last| last.place);
+            let next = match before {
+                None => None,
+                before => Some(shop.changes.list(item, before, EXPORT_BATCH).await.map_err(io::Error::other)?),
+            };
+            Ok(Some((Bytes::from(text), (next, String::new()))))
+        }
+    });
+    Ok(csv::file(&name, rows))
+}
+
+/// Returns the rows of a change: one per field.
+fn rows(change: &Change) -> String {
+    let row = |what: &str, was: &str, now: &str| {
+        let entry = change.place.seq.to_string();
+        csv::row([
+            Moment::of(change.place.at_ms).machine.as_str(),
+            change.cause.by.as_str(),
+            machine_way(change.cause.way),
+            &number(change.item),
+            &change.title,
+            what,
+            was,
+            now,
+            &change.replica,
+            &entry,
+        ])
+    };
+    match &change.what {
+        Changed::Units { was, now } => row("units", &was.to_string(), &now.to_string()),
+        Changed::Price { was, now } => row("price", &was.to_string(), &now.to_string()),
+        Changed::Added { title } => row("added", "", title),
+        Changed::Fields(fields) => fields.iter().map(|one| row(&one.field, &one.was, &one.now)).collect(),
+        Changed::Order { number, to } => row("order", &order(*number), to.as_str()),
+        Changed::Retired { replica, end } => row("retired", replica, &format!("ends at entry {end}")),
+        Changed::Note(text) => match SettingChange::from_note(text) {
+            Some(SettingChange { setting, was, now }) => row(&format!("setting {}", setting.name()), &was, &now),
+            None => row("note", "", text),
+        },
+    }
+}
+
+fn machine_way(way: ChangeKind) -> &'static str {
+    match way {
+        ChangeKind::Edit => "edit",
+        ChangeKind::StockTake => "stock-take",
+        ChangeKind::Import => "import",
+        ChangeKind::Order => "order",
+        ChangeKind::Retirement => "retirement",
+        ChangeKind::Other => "other",
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use domain::change::FieldChange;
+    use domain::{Cause, Money};
+
+    fn change(what: Changed) -> Change {
+        let actor = "000102030405060708090a0b0c0d0e0f".parse().expect("an actor");
+        Change {
+            place: ChangePlace { at_ms: 1_763_695_929_123, actor, seq: 7 },
+            replica: "catalogA".into(),
+            cause: Cause { by: "Ann".parse().expect("a name"), way: ChangeKind::Edit },
+            item: Some(ItemId(1)),
+            title: "Emma, a novel".into(),
+            what,
+        }
+    }
+
+    #[test]
+    fn a_change_of_several_fields_has_a_line_for_each_and_a_row_for_each() {
+        let field = |field: &str, was: &str| FieldChange { field: field.into(), was: was.into(), now: "new".into() };
+        let change = change(Changed::Fields(vec![field("title", "old"), field("authors", "")]));
+        let text = rows(&change);
+        let begins = "2025-11-21T03:32:09Z,Ann,edit,1,\"Emma, a novel\"";
+        assert_eq!(text, format!("{begins},title,old,new,catalogA,7\r\n{begins},authors,,new,catalogA,7\r\n"));
+        let row = words(change, "€");
+        let wanted = [Line::new("title", "old".to_owned(), "new".into()), Line::new("authors", None, "new".into())];
+        assert_eq!(row.lines, wanted);
+    }
+
+    #[test]
+    fn a_price_change_shows_both_prices_with_their_currency() {
+        let cents = |cents| Money::from_cents(cents).expect("small");
+        let row = words(change(Changed::Price { was: cents(1000), now: cents(1250) }), "€");
+        assert_eq!(row.lines, [Line::new("price", "10.00\u{a0}€".to_owned(), "12.50\u{a0}€".into())]);
+    }
+}

@@ -1,0 +1,86 @@
+//! `/desk/books/{id}/cover`: the form that uploads or removes the cover of a book.
+//!
+//! The catalogs decide which pictures are valid. This module reads the form, up to its maximum size.
+
+use crate::access::{form_session, session};
+use crate::books::refused;
+use actix_multipart::Multipart;
+use actix_web::web::{Data, Path};
+use actix_web::{HttpRequest, HttpResponse};
+use domain::{Cover, Problem};
+use futures::StreamExt as _;
+use shop::Shop;
+use web::failure::PageRefusal;
+use web::page::{parse_book_id, see_other};
+
+/// Maximum size of a field other than the picture, in bytes.
+const MAX_FIELD_BYTES: usize = 512;
+
+/// The content of the form.
+#[derive(Debug, Default, PartialEq, Eq)]
+struct Sent {
+    token: String,
+    /// Whether to remove the cover.
+    remove: bool,
+    picture: Vec<u8>,
+}
+
+pub(super) async fn change(
+    shop: Data<Shop>,
+    id: Path<String>,
+    request: HttpRequest,
+    form: Multipart,
+) -> Result<HttpResponse, PageRefusal> {
+    let item = parse_book_id(&id)?;
+    let back = |problem: Problem| PageRefusal::from(problem).with_way_back(format!("/desk/books/{item}"));
+    if session(&shop, &request).is_none() {
+        // Without a session, the server does not read the body.
+        form_session(&shop, &request, "")?;
+    }
+    let Sent { token, remove, picture } = read(form).await.map_err(back)?;
+    let session = form_session(&shop, &request, &token)?;
+    let changed = match (remove, picture.is_empty()) {
+        (true, _) => shop.inventory.remove_cover(item, session.who()).await,
+        (false, false) => shop.inventory.set_cover(item, picture.into(), session.who()).await,
+        (false, true) => Err(Problem::missing("cover", "Choose a picture first: PNG, JPEG or WebP.")),
+    };
+    match changed {
+        Ok(_) => {
+            tracing::info!(operator = session.name(), who = %session.who(), %item, remove, "the cover was changed at the desk");
+            Ok(see_other(&format!("/desk/books/{item}?done={}", if remove { "no-cover" } else { "cover" })))
+        }
+        Err(problem) => refused(&shop, &request, &session, item, problem).await,
+    }
+}
+
+/// Reads the form part by part. Stops at the first part that is too large.
+async fn read(mut form: Multipart) -> Result<Sent, Problem> {
+    let mut sent = Sent::default();
+    while let Some(part) = form.next().await {
+        let mut part = part.map_err(|error| unreadable(&error))?;
+        let name = part.name().unwrap_or_default().to_owned();
+        let most = if name == "cover" { Cover::MAX_BYTES } else { MAX_FIELD_BYTES };
+        let mut bytes = Vec::new();
+        while let Some(piece) = part.next().await {
+            let piece = piece.map_err(|error| unreadable(&error))?;
+            if bytes.len() + piece.len() > most {
+                let detail = format!("A cover has at most {} KiB.", Cover::MAX_BYTES >> 10);
+                return Err(Problem { status: 413, ..Problem::invalid(&name, detail) });
+            }
+            bytes.extend_from_slice(&piece);
+        }
+        match name.as_str() {
+            "cover" => sent.picture = bytes,
+            "token" => sent.token = String::from_utf8(bytes).unwrap_or_default(),
+            "remove" => sent.remove = true,
+            _ => return Err(Problem::invalid("cover", "The form has an unknown field.")),
+        }
+    }
+    Ok(sent)
+}
+
+fn unreadable(error: &actix_multipart::MultipartError) -> Problem {
+    tracing::debug!(%error, "a form with a file could not be read");
+    let detail = "The form could not be read: send it as multipart/form-data, with the picture as cover.";
+    Problem::definite(400, "unreadable", detail)
+}

@@ -1,0 +1,44 @@
+//! `/desk/orders/{number}/cancel`: asks for confirmation before an order is cancelled. Its form is sent to the page of the
+//! order.
+
+use super::{detail, href, load, state_name};
+use crate::access::{redirect_to_sign_in, session};
+use crate::page::Notice;
+use actix_web::http::StatusCode;
+use actix_web::web::{Data, Path};
+use actix_web::{HttpRequest, HttpResponse};
+use domain::Fulfilment;
+use shop::Shop;
+use web::dialog::Dialog;
+use web::failure::PageRefusal;
+use web::order_lines::OrderLine;
+use web::visitor;
+
+/// Asks for confirmation. Shows the order and the reason if it can't be cancelled.
+pub(crate) async fn confirm(
+    shop: Data<Shop>,
+    number: Path<String>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
+    let Some(session) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
+    let (order, say) = (load(&shop, &number).await?, visitor::say(&request));
+    let (text, state) = (say.desk(), state_name(say.desk(), order.fulfilment()).to_lowercase());
+    if !order.fulfilment().next().contains(&Fulfilment::Cancelled) {
+        let notice = Some(Notice::refusal(text.cancel_refused(state)));
+        return Ok(detail::render(&shop, &request, &session, &order, StatusCode::CONFLICT, notice).await);
+    }
+    let lines = OrderLine::open(&shop, say, &order).await;
+    let effect = text.cancel_effect(state, lines.iter().map(|line| line.quantity).sum::<u32>());
+    let dialog = Dialog {
+        paragraphs: std::iter::once(effect).chain(lines.iter().map(OrderLine::counted)).collect(),
+        action: href(&order),
+        hidden: vec![
+            ("token", shop.desk.gate.form_token(&session)),
+            ("to", "cancelled".into()),
+            ("sure", "yes".into()),
+        ],
+        button: text.cancel_yes(order.number.short()),
+        ..Dialog::new(&request, &text.cancel_title(order.number.short()), (&href(&order), text.cancel_no()))
+    };
+    Ok(dialog.show())
+}

@@ -1,0 +1,248 @@
+//! `/desk/orders/{number}`: an order with its customer, documents and history, and the forms for its next steps.
+
+use super::{href, load, recipient, state_name};
+use crate::access::{redirect_to_sign_in, session};
+use crate::page::{DeskFrame, Notice, frame};
+use actix_web::http::StatusCode;
+use actix_web::web::{Data, Path};
+use actix_web::{HttpRequest, HttpResponse};
+use askama::Template;
+use domain::event::{Disposal, Event, EventKind, MailOutcome};
+use domain::order::Order;
+use domain::{Fulfilment, ItemId, Problem};
+use order_rules::events::{payment_amounts, returnable};
+use order_rules::tasks::missed_mails;
+use shop::desk::OperatorSession;
+use shop::orders::document_text;
+use shop::orders::packing::{awaits_cancellation, lines_to_pack};
+use shop::{Shop, mails};
+use text::say::Say;
+use text::words::Moment;
+use web::failure::PageRefusal;
+use web::order_lines::OrderLine;
+use web::page::{Frame, private_page, see_other, status_of};
+use web::{document, visitor};
+
+#[derive(Template)]
+#[template(path = "pages/desk/order.html")]
+struct OrderPage {
+    frame: Frame,
+    desk: DeskFrame,
+    title: String,
+    href: String,
+    /// A sentence about other numbers of the same order.
+    also: Option<String>,
+    lines: Vec<OrderLine>,
+    delivery: Option<String>,
+    total: String,
+    /// The customer, delivery and payment; empty for an anonymous order.
+    recipient: Vec<recipient::Fact>,
+    actions: Vec<Action>,
+    returns: Vec<ReturnForm>,
+    /// The address and the title of each document.
+    documents: Vec<(String, String)>,
+    history: Vec<(Moment, String)>,
+    notice: Option<Notice>,
+}
+
+/// A form with one button.
+struct Action {
+    /// Its address below the order's page.
+    path: &'static str,
+    hidden: Vec<(&'static str, String)>,
+    label: String,
+    hint: &'static str,
+}
+
+/// The form for a return of one line.
+struct ReturnForm {
+    item: ItemId,
+    title: String,
+    /// The copies that were returned earlier.
+    before: u32,
+    max: u32,
+    is_withdrawn: bool,
+}
+
+pub(crate) async fn show(
+    shop: Data<Shop>,
+    number: Path<String>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
+    let Some(session) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
+    let (order, text) = (load(&shop, &number).await?, visitor::say(&request).desk());
+    let state = order.fulfilment();
+    let notice = match request.query_string().strip_prefix("done=") {
+        Some("saved") => Some(Notice::done(text.saved())),
+        Some(done) if done == state.as_str() => {
+            Some(Notice::done(text.order_is(state_name(text, state).to_lowercase())))
+        }
+        _ => None,
+    };
+    Ok(render(&shop, &request, &session, &order, StatusCode::OK, notice).await)
+}
+
+/// Shows an invoice or a credit note.
+pub(crate) async fn document(
+    shop: Data<Shop>,
+    path: Path<(String, String)>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
+    if session(&shop, &request).is_none() {
+        return Ok(redirect_to_sign_in());
+    }
+    let order = load(&shop, &path.0).await?;
+    document::render(&shop, &request, &order, &href(&order), &path.1).await
+}
+
+/// Redirects to the changed order, or shows it with the reason why it was not changed.
+pub(super) async fn show_result(
+    shop: &Shop,
+    request: &HttpRequest,
+    session: &OperatorSession,
+    number: &str,
+    changed: Result<Order, Problem>,
+    done: &str,
+) -> Result<HttpResponse, PageRefusal> {
+    match changed {
+        Ok(order) => {
+            tracing::info!(operator = session.name(), who = %session.who(), number = %order.number, done, "an order was changed at the desk");
+            Ok(see_other(&format!("{}?done={done}", href(&order))))
+        }
+        Err(problem) => {
+            let text = if problem.kind == "order-changed" {
+                visitor::say(request).desk().order_changed()
+            } else {
+                &problem.detail
+            };
+            let order = load(shop, number).await?;
+            Ok(render(shop, request, session, &order, status_of(&problem), Some(Notice::refusal(text))).await)
+        }
+    }
+}
+
+pub(super) async fn render(
+    shop: &Shop,
+    request: &HttpRequest,
+    session: &OperatorSession,
+    order: &Order,
+    status: StatusCode,
+    notice: Option<Notice>,
+) -> HttpResponse {
+    let say = visitor::say(request);
+    let (lines, customer) = futures::join!(OrderLine::all(shop, say, order), shop.orders.customer(order));
+    let also: Vec<String> = order.also.iter().map(|number| number.short()).collect();
+    let return_form = |OrderLine { item, title, .. }: &OrderLine| ReturnForm {
+        item: *item,
+        title: title.clone(),
+        before: order.returned_units(*item),
+        max: returnable(order, *item),
+        is_withdrawn: order.is_withdrawn(*item),
+    };
+    let page = OrderPage {
+        frame: frame(request, say.order_name(order)),
+        desk: DeskFrame::of(shop, session, "orders"),
+        title: format!("{}: {}", say.order_name(order), state_name(say.desk(), order.fulfilment())),
+        href: href(order),
+        also: (!also.is_empty()).then(|| (say.orders.also)(&also.join(", "))),
+        delivery: order.is_delivery().then(|| say.money(order.ordered().delivery.cents().into(), &shop.currency)),
+        total: say.money(order.total_cents(), &shop.currency),
+        recipient: recipient::facts(say, order, customer.as_ref()),
+        actions: actions(shop, say, order),
+        returns: lines.iter().map(return_form).filter(|form| form.max > 0).collect(),
+        documents: document::links(say, order, &href(order)),
+        history: history(say, &shop.currency, order, &lines),
+        lines,
+        notice: notice.or_else(|| awaits_cancellation(order).then(|| Notice::refusal(say.desk().all_withdrawn()))),
+    };
+    private_page(status, &page)
+}
+
+fn actions(shop: &Shop, say: &Say, order: &Order) -> Vec<Action> {
+    let text = say.desk();
+    let is_withdrawn = awaits_cancellation(order);
+    let step = |to: &Fulfilment| {
+        let (label, hint) = match to {
+            Fulfilment::Placed | Fulfilment::Packed => (text.pack(), ""),
+            Fulfilment::Shipped if order.terms.is_some() && !order.is_delivery() => {
+                (text.hand_over(), text.ship_hint())
+            }
+            Fulfilment::Shipped => (text.ship(), text.ship_hint()),
+            Fulfilment::Cancelled => (text.cancel(), text.cancel_hint()),
+        };
+        Action {
+            path: "",
+            hidden: vec![("to", to.to_string()), ("lines", lines_to_pack(order).to_string())],
+            label: label.into(),
+            hint: if is_withdrawn && *to != Fulfilment::Cancelled { text.despite_withdrawal() } else { hint },
+        }
+    };
+    let record = |what: &str, cents: u64, label, hint| Action {
+        path: "/record",
+        hidden: vec![("what", what.into()), ("cents", cents.to_string())],
+        label,
+        hint,
+    };
+    let (refund, money) = (order.refund_due_cents(), |cents| say.money(cents, &shop.currency));
+    let can_resend = shop.settings.current().sender().is_some() && !missed_mails(order).is_empty();
+    let payments =
+        payment_amounts(order).into_iter().map(|cents| record("paid", cents, text.mark_paid(money(cents)), ""));
+    let others = [
+        (refund > 0).then(|| {
+            record("refunded", order.refunded_cents() + refund, text.mark_refunded(money(refund)), text.refund_hint())
+        }),
+        can_resend.then(|| record("resend", 0, text.resend().into(), "")),
+    ];
+    // The first action is the one that the page recommends.
+    let mut steps = order.fulfilment().next().to_vec();
+    steps.sort_by_key(|to| is_withdrawn && *to != Fulfilment::Cancelled);
+    steps.iter().map(step).chain(payments).chain(others.into_iter().flatten()).collect()
+}
+
+fn history(say: &Say, currency: &str, order: &Order, lines: &[OrderLine]) -> Vec<(Moment, String)> {
+    let (text, title) = (say.desk(), |item| lines.iter().find(|line| line.item == item).map_or("", |line| &line.title));
+    let mut history = vec![(order.created_ms, text.placed().to_owned())];
+    history.extend(order.advances.iter().map(|step| match step.cancelled_line {
+        Some(item) => (step.at_ms, format!("{}: {}", text.cancelled(), title(item))),
+        None => (step.at_ms, state_name(text, step.to).into()),
+    }));
+    for Event { at_ms, kind, by } in &order.events {
+        let what = describe(say, currency, order, kind, title);
+        history.push((*at_ms, if by.is_unsaid() { what } else { format!("{what} ({by})") }));
+    }
+    history.sort_by_key(|(ms, _)| *ms);
+    history.into_iter().map(|(ms, what)| (say.moment(ms), what)).collect()
+}
+
+fn describe<'a>(
+    say: &Say,
+    currency: &str,
+    order: &Order,
+    event: &EventKind,
+    title: impl Fn(ItemId) -> &'a str,
+) -> String {
+    let (text, subject) = (say.desk(), |mail| mails::wording(say, mail).1);
+    match event {
+        EventKind::Paid(cents) => say.service().paid(say.money(*cents, currency)),
+        EventKind::Refunded(cents) => say.service().refunded(say.money(*cents, currency)),
+        EventKind::Withdrawn(_) => text.withdrawal().into(),
+        EventKind::Returned(one) => {
+            let disposal = match one.disposal {
+                Disposal::Shelf => text.shelf(),
+                Disposal::Damaged => text.damaged(),
+                Disposal::Kept => text.kept(),
+            };
+            text.return_of(format!("{} × {}. {disposal}", one.quantity.units(), title(one.item)))
+        }
+        EventKind::Restocked(_) => text.restocked().into(),
+        EventKind::Issued(document) => match order.replacement_of(document) {
+            Some(valid) => format!("{}. {}", document_text::title(say, document), say.service().void(valid.number())),
+            None => document_text::title(say, document),
+        },
+        EventKind::Mailed(mail, MailOutcome::Accepted) => text.mail_sent(subject(*mail)),
+        EventKind::Mailed(mail, MailOutcome::Refused) => text.mail_refused(subject(*mail)),
+        EventKind::Mailed(mail, MailOutcome::NoServer) => text.mail_skipped(subject(*mail)),
+        EventKind::Erased => text.erased().into(),
+        EventKind::InvoiceAddressErased => text.address_erased().into(),
+    }
+}

@@ -1,0 +1,43 @@
+//! The buttons on the page of an order with which staff pack, ship or cancel it.
+
+use super::detail::show_result;
+use super::{href, load, parse_state};
+use crate::access::form_session;
+use actix_web::web::{Data, Path};
+use actix_web::{HttpRequest, HttpResponse};
+use domain::{Fulfilment, Problem};
+use serde::Deserialize;
+use serve::input::Form;
+use shop::Shop;
+use shop::orders::packing::StaffStep;
+use web::failure::PageRefusal;
+use web::page::see_other;
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct StepForm {
+    token: String,
+    to: String,
+    /// The number of wanted lines that the page showed.
+    lines: Option<usize>,
+    /// Present if the operator has confirmed a step that can't be undone.
+    sure: Option<String>,
+}
+
+/// Advances the order and redirects to its page, so that a reload changes nothing.
+pub(crate) async fn advance_order(
+    shop: Data<Shop>,
+    number: Path<String>,
+    request: HttpRequest,
+    Form(form): Form<StepForm>,
+) -> Result<HttpResponse, PageRefusal> {
+    let session = form_session(&shop, &request, &form.token)?;
+    let to = parse_state(&form.to)?.ok_or_else(|| Problem::missing("to", "What becomes of the order?"))?;
+    let order = load(&shop, &number).await?;
+    if to == Fulfilment::Cancelled && form.sure.is_none() {
+        return Ok(see_other(&format!("{}/cancel", href(&order))));
+    }
+    let step = StaffStep { order: &order, shown_lines: form.lines, by: session.who() };
+    let result = shop.orders.advance_order(step, to).await;
+    show_result(&shop, &request, &session, &number, result, to.as_str()).await
+}

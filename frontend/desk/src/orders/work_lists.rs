@@ -1,0 +1,53 @@
+//! The names and addresses of the lists that staff work off.
+
+use domain::{Fulfilment, OrderNumber, Problem};
+use order_rules::tasks::ToDo;
+use order_rules::work_list::{WorkList, WorkPosition};
+use text::desk::DeskText;
+
+/// All lists, in the order of the desk.
+pub(crate) fn all() -> impl Iterator<Item = WorkList> {
+    let states = [Fulfilment::Placed, Fulfilment::Packed].map(WorkList::State);
+    states.into_iter().chain(ToDo::ALL.map(WorkList::ToDo))
+}
+
+/// The heading of a list.
+pub(crate) fn heading(text: DeskText, list: WorkList) -> &'static str {
+    match list {
+        WorkList::State(Fulfilment::Placed) => text.to_pack(),
+        WorkList::State(Fulfilment::Packed) => text.to_hand_over(),
+        WorkList::State(state) => super::state_name(text, state),
+        WorkList::ToDo(ToDo::Withdrawal) => text.withdrawals(),
+        WorkList::ToDo(ToDo::Refund) => text.refunds(),
+        WorkList::ToDo(ToDo::Payment) => text.unpaid(),
+        WorkList::ToDo(ToDo::RefusedMail) => text.refused_mails(),
+        WorkList::ToDo(ToDo::WaitingMail) => text.waiting_mails(),
+    }
+}
+
+/// The address of the orders of a list after a position.
+pub(crate) fn href(list: WorkList, after: WorkPosition) -> String {
+    let after = format_position(after);
+    match list {
+        WorkList::State(state) => format!("/desk/orders?state={state}&after={after}"),
+        WorkList::ToDo(to_do) => format!("/desk/orders?to_do={}&after={after}", to_do.queue()),
+    }
+}
+
+/// Parses the parameter `to_do`.
+pub(super) fn parse_to_do(name: &str) -> Result<ToDo, Problem> {
+    let to_do = ToDo::ALL.into_iter().find(|to_do| to_do.queue() == name);
+    to_do.ok_or_else(|| Problem::invalid("to_do", "There is no such list. Follow a link of /desk/today."))
+}
+
+pub(super) fn format_position(WorkPosition { since_ms, number }: WorkPosition) -> String {
+    format!("{since_ms}-{}", number.0)
+}
+
+/// Parses the parameter `after`.
+pub(super) fn parse_position(text: &str) -> Result<WorkPosition, Problem> {
+    let position = text.split_once('-').and_then(|(since_ms, number)| {
+        Some(WorkPosition { since_ms: since_ms.parse().ok()?, number: OrderNumber(number.parse().ok()?) })
+    });
+    position.ok_or_else(|| Problem::invalid("after", "This is no position in a list. Open the list's first page."))
+}

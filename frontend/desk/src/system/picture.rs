@@ -1,0 +1,183 @@
+//! `/desk`: a drawing of the shop's current state, which the open page keeps up to date.
+//!
+//! The page works without JavaScript; a reload updates it. With JavaScript, a server-sent event updates the drawing every
+//! second ([`web::events`]).
+
+mod drawing;
+mod spread;
+
+use crate::System;
+use crate::access::{redirect_to_sign_in, role, session, signed_in};
+use crate::page::DeskFrame;
+use crate::rights::Rights;
+use crate::system::recent_counters::Counts;
+use actix_web::http::StatusCode;
+use actix_web::web::Data;
+use actix_web::{HttpRequest, HttpResponse};
+use askama::Template;
+use cluster::ReplicaName;
+use domain::{ItemId, Problem};
+use drawing::{Curve, Map};
+use serde::Deserialize;
+use serve::input::parse_pairs;
+use serve::{Fleet, Seen, State, clock};
+use shop::about::{Replica, replicas, stranded};
+use spread::Spread;
+use std::collections::BTreeMap;
+use text::say::ENGLISH;
+use web::events::{Told, event, going_on, no_place};
+use web::failure::PageRefusal;
+use web::page::{Frame, private_page, see_other, title_of};
+use web::static_files::{DESK_SCRIPT_HREF, DESK_STYLE_HREF};
+use web::visitor;
+use wire::retirement::StrandedAlarm;
+
+#[derive(Template)]
+#[template(path = "pages/desk/picture.html")]
+struct PicturePage {
+    frame: Frame,
+    style: &'static str,
+    script: &'static str,
+    desk: DeskFrame,
+    /// The id of the book whose copies are drawn; empty if none is chosen.
+    book: String,
+    /// The address of the events that update the drawing.
+    events: String,
+    picture: Picture,
+}
+
+/// The part of the page that is updated.
+#[derive(Template)]
+#[template(path = "parts/desk_picture.html")]
+struct Picture {
+    /// Units that no catalog can sell.
+    stranded: StrandedAlarm,
+    map: Map,
+    spread: Spread,
+    buys: Curve,
+    hits: Curve,
+    cached: u64,
+    copies: Option<Copies>,
+    tiers: Vec<Tier>,
+}
+
+/// The catalogs that hold the copies of a book.
+struct Copies {
+    href: String,
+    title: String,
+    rights: Rights,
+}
+
+struct Tier {
+    name: &'static str,
+    replicas: Vec<Replica>,
+    /// The largest lag of each replica behind the journal of a peer, in entries.
+    behind: BTreeMap<String, u64>,
+}
+
+#[derive(Deserialize)]
+struct Asked {
+    /// The id of a book, as it was typed.
+    #[serde(default)]
+    book: String,
+}
+
+impl Asked {
+    fn read(request: &HttpRequest) -> Result<Option<ItemId>, Problem> {
+        let Self { book } = parse_pairs(request.query_string().as_bytes())?;
+        let wrong = |_| Problem::invalid("book", "book is wrong: the number of a book.");
+        Some(book.trim()).filter(|book| !book.is_empty()).map(|book| book.parse().map_err(wrong)).transpose()
+    }
+}
+
+impl Picture {
+    async fn of(system: &System, book: Option<ItemId>) -> Self {
+        let (catalogs, orders, carts) =
+            (&system.clients.catalogs, &system.clients.orders, system.clients.objects.fleet());
+        let tiers = [
+            ("Order desks", orders.fleet(), orders.answered_last()),
+            ("Catalogs", catalogs.fleet(), catalogs.answered_last()),
+            ("Carts, lists and accounts", &carts, None),
+        ];
+        let tier = |(name, fleet, last): (_, &Fleet, Option<ReplicaName>)| Tier {
+            name,
+            replicas: replicas(fleet, last.as_ref()),
+            behind: behind(&fleet.view()),
+        };
+        let tiers: Vec<Tier> =
+            tiers.into_iter().filter(|(_, fleet, _)| !fleet.members().is_empty()).map(tier).collect();
+        let names: Vec<String> = catalogs.fleet().members().iter().map(|member| member.name.to_string()).collect();
+        let beats = system.counters.per_second();
+        let share = |beat: &Counts| (beat.hits * 100).checked_div(beat.hits + beat.misses);
+        Self {
+            stranded: stranded(catalogs.fleet()),
+            map: Map::of(system.shop.about.name(), &tiers),
+            spread: Spread::of(&system.trails.latest(), &names, clock::now_ms()),
+            buys: Curve::of(beats.iter().map(|beat| Some(beat.buys)), None),
+            hits: Curve::of(beats.iter().map(share), Some(100)),
+            cached: system.clients.cache.tally().items,
+            copies: match book {
+                Some(item) => Some(Copies::of(system, item).await),
+                None => None,
+            },
+            tiers,
+        }
+    }
+}
+
+impl Copies {
+    async fn of(system: &System, item: ItemId) -> Self {
+        let (title, rights) = futures::join!(title_of(&system.shop, &ENGLISH, item), Rights::of(&system.shop, item));
+        Self { href: format!("/desk/books/{item}"), title, rights }
+    }
+}
+
+/// Returns how many entries each replica lacks, according to the replicas that answer.
+fn behind(seen: &[Seen]) -> BTreeMap<String, u64> {
+    let mut behind = BTreeMap::new();
+    let tells = seen.iter().filter(|one| matches!(one.state, State::Ready | State::NotReady(_)));
+    for (name, lag) in tells.filter_map(|one| one.detail.get("lag")?.as_object()).flatten() {
+        let most: &mut u64 = behind.entry(name.clone()).or_default();
+        *most = lag.as_u64().unwrap_or(0).max(*most);
+    }
+    behind
+}
+
+pub(crate) async fn show(system: Data<System>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
+    let Some(session) = session(&system.shop, &request) else {
+        return Ok(if signed_in(&system.shop, &request).is_some() {
+            see_other("/desk/today")
+        } else {
+            redirect_to_sign_in()
+        });
+    };
+    let book = Asked::read(&request)?;
+    let query = book.map_or_else(String::new, |book| format!("?book={book}"));
+    Ok(private_page(
+        StatusCode::OK,
+        &PicturePage {
+            frame: Frame::new("The shop now · Desk · Bookend").unlisted(),
+            style: &DESK_STYLE_HREF,
+            script: &DESK_SCRIPT_HREF,
+            desk: DeskFrame::of(&system.shop, &session, "picture"),
+            book: book.map_or_else(String::new, |book| book.to_string()),
+            events: format!("/desk/events{query}"),
+            picture: Picture::of(&system, book).await,
+        },
+    ))
+}
+
+/// Streams the drawing until the operator's session ends.
+pub(crate) async fn events(system: Data<System>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
+    let problem = |status, kind, why: &str| PageRefusal::from(Problem::definite(status, kind, why.to_owned()));
+    let session =
+        session(&system.shop, &request).ok_or_else(|| problem(401, "not-signed-in", "Sign in at the desk first."))?;
+    let book = Asked::read(&request)?;
+    let Some(place) = system.shop.desk.watchers.place(visitor::address(&request)) else { return Ok(no_place()) };
+    Ok(going_on(place, async move || {
+        if role(&system.shop, &session).is_none() {
+            return Told::Over;
+        }
+        Picture::of(&system, book).await.render().map_or(Told::Over, |html| Told::Event(event("picture", &html)))
+    }))
+}

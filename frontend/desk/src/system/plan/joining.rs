@@ -1,0 +1,188 @@
+//! Adding a replica: the commands to enter, and its progress.
+
+use super::{Check, Sign, Step, answers, find, lag, others};
+use cluster::{Member, ReplicaName, Tier};
+use serve::State;
+use shop::desk::ReplicaStatus;
+use wire::cart::Layouts;
+
+/// Returns the first free name for another replica of this tier.
+pub(crate) fn next_name(tier: Tier, statuses: &[ReplicaStatus]) -> Option<ReplicaName> {
+    let names = ('A'..='Z').filter_map(|letter| format!("{tier}{letter}").parse::<ReplicaName>().ok());
+    names.into_iter().find(|name| find(statuses, name.as_str()).is_none())
+}
+
+/// Returns the steps to add a replica. `written` has the members that env.cfg names, if known.
+pub(crate) fn steps(name: &ReplicaName, written: &[Member]) -> Vec<Step> {
+    let mut steps = Vec::new();
+    if written.iter().all(|member| member.name != *name) {
+        let ip = written.iter().find(|member| member.tier == name.tier()).or(written.first());
+        let ip = ip.map_or_else(|| "127.0.0.1".to_owned(), |member| member.ip.to_string());
+        let port = written.iter().map(|member| member.port).max().and_then(|port| port.checked_add(1));
+        let port = port.map_or_else(|| "PORT".to_owned(), |port| port.to_string());
+        let lines = [format!("{name}_ip={ip}"), format!("{name}_port={port}")];
+        let says = "Write it into env.cfg, with a port that is free.";
+        steps.push(Step { says: says.into(), lines: lines.into() });
+    }
+    if matches!(name.tier(), Tier::Catalog | Tier::Order) {
+        let command = format!("bookend {} join --name {name}", name.tier());
+        steps.push(Step::new("On its machine, copy the data from the other replicas.", &[&command]));
+    }
+    steps.push(Step::new("Reload the other replicas, and start it.", &["bookend reload"]));
+    let alone = "Reload the frontends. With only one frontend, the shop is down for a moment.";
+    steps.push(Step::new(alone, &["bookend reload frontend"]));
+    steps
+}
+
+/// Returns the progress of the replica `name`. `statuses` are the replicas of its tier, and `layouts` those of the cart tier.
+pub(crate) fn checks(name: &ReplicaName, statuses: &[ReplicaStatus], layouts: Option<&Layouts>) -> Vec<Check> {
+    let Some(status) = find(statuses, name.as_str()) else {
+        return vec![Check::when(false, format!("env.cfg names {name}"))];
+    };
+    let mut checks = vec![written(status), reachable(status)];
+    if answers(status) {
+        checks.extend(others(statuses, name.as_str()).filter(|other| answers(other)).map(|other| meets(other, status)));
+        checks.push(match &status.seen.state {
+            State::NotReady(why) => Check::when(false, format!("It takes part: {why}")),
+            _ => Check::when(true, "It has caught up and is ready"),
+        });
+        checks.extend(share(status, layouts));
+    }
+    checks.push(Check::when(status.known, "This frontend knows of it and asks it"));
+    checks
+}
+
+/// Returns whether all checks hold.
+pub(crate) fn is_settled(checks: &[Check]) -> bool {
+    checks.iter().all(|check| check.sign == Sign::Holds)
+}
+
+fn written(status: &ReplicaStatus) -> Check {
+    let address = status.seen.member.address();
+    if status.written {
+        return Check::when(true, format!("env.cfg names it, at {address}"));
+    }
+    Check::new(Sign::Wrong, "env.cfg names it: it was removed, and replicas that restart no longer know it")
+}
+
+fn reachable(status: &ReplicaStatus) -> Check {
+    match &status.seen.state {
+        State::Unknown => Check::when(false, "It answers: it was not asked yet"),
+        State::Down(why) => Check::when(false, format!("It answers: {why}")),
+        State::NotReady(why) if !answers(status) => Check::new(Sign::Wrong, format!("It answers: {why}")),
+        State::Ready | State::NotReady(_) => Check::when(true, "It answers, and is of this cluster"),
+    }
+}
+
+/// Checks whether another replica of the tier knows this one, and whether this one has read the other's journal.
+fn meets(other: &ReplicaStatus, status: &ReplicaStatus) -> Check {
+    let (them, name) = (other.name(), status.name());
+    if status.seen.member.tier == Tier::Cart {
+        let present = other.seen.detail.get("present").and_then(|present| present.as_array());
+        let knows = present.is_some_and(|all| all.iter().any(|one| one.as_str() == Some(name)));
+        return Check::when(knows, format!("{them} knows of it"));
+    }
+    match lag(other, name) {
+        None => Check::when(false, format!("{them} knows of it: it has read an older env.cfg")),
+        Some(0) => Check::when(true, format!("{them} knows of it, and it has all that {them} wrote")),
+        Some(lacks) => Check::when(false, format!("It has all that {them} wrote: {lacks} entries are missing")),
+    }
+}
+
+/// Checks whether the replica has units to sell, or its part of the carts.
+fn share(status: &ReplicaStatus, layouts: Option<&Layouts>) -> Option<Check> {
+    match status.seen.member.tier {
+        Tier::Catalog => {
+            let units = status.seen.detail.get("units_held").and_then(serde_json::Value::as_u64).unwrap_or(0);
+            let says = if units > 0 {
+                format!("It was given its share: it may sell {units} units alone")
+            } else {
+                "It was given its share: it may sell nothing alone, and is given units of books that sell".to_owned()
+            };
+            Some(Check::when(units > 0, says))
+        }
+        Tier::Cart => Some(part(status.name(), layouts)),
+        Tier::Order | Tier::Frontend => None,
+    }
+}
+
+fn part(name: &str, layouts: Option<&Layouts>) -> Check {
+    let Some(layouts) = layouts else {
+        return Check::when(false, "It has its part: no cart replica reports a layout");
+    };
+    let epoch = layouts.epoch();
+    if !layouts.latest().holders.contains_key(name) {
+        return Check::when(false, format!("It has its part: it is not in layout {epoch}, and holds nothing"));
+    }
+    let lacking: Vec<&str> = layouts.lacking().map(String::as_str).collect();
+    if lacking.is_empty() {
+        return Check::when(true, format!("It has its part of layout {epoch}"));
+    }
+    Check::when(false, format!("Layout change {epoch}: still waiting for {}", lacking.join(", ")))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::testing::{layouts, name, new, silent, status, written};
+    use super::*;
+    use serde_json::json;
+
+    fn says(checks: &[Check]) -> Vec<(&'static str, &str)> {
+        checks.iter().map(|check| (check.word(), check.says.as_str())).collect()
+    }
+
+    #[test]
+    fn a_catalog_on_its_way_is_followed_from_the_file_to_its_share() {
+        let known = |lag| status("catalogA", json!({"actor": "a", "lag": {"catalogB": 0, "catalogC": lag}}));
+        let before = status("catalogA", json!({"actor": "a", "lag": {"catalogB": 0}}));
+        let wanted = name("catalogC");
+        assert_eq!(
+            says(&checks(&wanted, std::slice::from_ref(&before), None)),
+            [("Not yet", "env.cfg names catalogC")]
+        );
+        let silent = new(silent("catalogC"));
+        let told = checks(&wanted, &[before.clone(), silent], None);
+        assert_eq!(told.iter().map(Check::word).collect::<Vec<_>>(), ["Yes", "Not yet", "Not yet"]);
+        let runs = new(status("catalogC", json!({"actor": "c", "units_held": 0, "lag": {}})));
+        let told = checks(&wanted, &[before, runs.clone()], None);
+        assert!(told[2].says.contains("read an older env.cfg"), "{told:?}");
+        let told = checks(&wanted, &[known(12), runs], None);
+        assert_eq!(told[2].says, "It has all that catalogA wrote: 12 entries are missing");
+        let done = status("catalogC", json!({"actor": "c", "units_held": 7, "lag": {"catalogA": 0}}));
+        let told = checks(&wanted, &[known(0), done], None);
+        assert!(is_settled(&told) && told[4].says.contains("7 units"), "{told:?}");
+    }
+
+    #[test]
+    fn another_clusters_replica_at_its_address_is_wrong_and_its_details_are_ignored() {
+        let mut stranger = new(status("orderC", json!({})));
+        stranger.seen.state = State::NotReady("a replica of another cluster answers at its address".into());
+        let told = checks(&name("orderC"), &[status("orderA", json!({"lag": {"orderC": 0}})), stranger], None);
+        assert_eq!((told.len(), told[1].word()), (3, "No"));
+        assert!(told[1].says.contains("another cluster"), "{told:?}");
+    }
+
+    #[test]
+    fn a_cart_replica_holds_nothing_before_the_layout_says_so() {
+        let statuses =
+            [status("cartA", json!({"present": ["cartA", "cartD"]})), status("cartD", json!({"objects": 0}))];
+        let told = checks(&name("cartD"), &statuses, Some(&layouts(&["cartA"])));
+        assert!(told[4].word() == "Not yet" && told[4].says.contains("not in layout 1"), "{told:?}");
+        assert!(is_settled(&checks(&name("cartD"), &statuses, Some(&layouts(&["cartA", "cartD"])))));
+        assert!(!is_settled(&checks(&name("cartD"), &statuses, None)));
+    }
+
+    #[test]
+    fn a_new_replica_gets_a_free_name_and_port_and_reads_the_journals_before_the_others_know_it() {
+        let statuses = [status("catalogA", json!({})), status("catalogC", json!({}))];
+        let next = next_name(Tier::Catalog, &statuses).expect("a name");
+        assert_eq!(next.as_str(), "catalogB");
+        let lines: Vec<String> =
+            steps(&next, &written(&["catalogA", "orderA"])).into_iter().flat_map(|step| step.lines).collect();
+        let wanted = ["catalogB_ip=127.0.0.1", "catalogB_port=8012", "bookend catalog join --name catalogB"];
+        assert_eq!(lines[..3], wanted);
+        assert_eq!(lines[3..], ["bookend reload", "bookend reload frontend"]);
+        let cart = steps(&name("cartD"), &written(&["cartD"]));
+        assert_eq!(cart[0].lines, ["bookend reload"], "it is in the file, and reads nothing beforehand");
+    }
+}

@@ -1,0 +1,47 @@
+//! Replicas for the tests of plans.
+
+use cluster::{Member, ReplicaName};
+use serde_json::{Value, json};
+use serve::{Seen, State};
+use shop::desk::ReplicaStatus;
+use std::collections::BTreeSet;
+use std::net::Ipv4Addr;
+use wire::cart::{Layout, Layouts};
+
+pub(super) fn name(text: &str) -> ReplicaName {
+    text.parse().expect("a name")
+}
+
+fn member(text: &str, port: u16) -> Member {
+    let name = name(text);
+    let (tier, letter) = (name.tier(), name.letter());
+    Member { name, tier, letter, ip: Ipv4Addr::LOCALHOST.into(), port }
+}
+
+/// Creates members of env.cfg, with ports from 8010.
+pub(super) fn written(names: &[&str]) -> Vec<Member> {
+    (8010..).zip(names).map(|(port, name)| member(name, port)).collect()
+}
+
+/// Creates a ready replica that reports `detail`.
+pub(super) fn status(name: &str, detail: Value) -> ReplicaStatus {
+    let seen = Seen { member: member(name, 8011), state: State::Ready, since_ms: 0, detail, rtt_us: None };
+    ReplicaStatus { seen, known: true, written: true }
+}
+
+/// Creates a replica that does not answer.
+pub(super) fn silent(name: &str) -> ReplicaStatus {
+    let mut status = status(name, json!({}));
+    status.seen.state = State::Down("connection refused".into());
+    status
+}
+
+/// Marks a replica as new in env.cfg.
+pub(super) fn new(status: ReplicaStatus) -> ReplicaStatus {
+    ReplicaStatus { known: false, ..status }
+}
+
+pub(super) fn layouts(names: &[&str]) -> Layouts {
+    let members = names.iter().map(|name| ((*name).to_owned(), "127.0.0.1".to_owned()));
+    Layouts::first(Layout::first(members), BTreeSet::new())
+}

@@ -1,0 +1,218 @@
+//! `/desk/replicas`: all replicas with what they hold, and the progress of one that joins the shop.
+//!
+//! `replicas/change.rs` removes replicas and adds cart replicas to the layout.
+
+pub(crate) mod change;
+
+use crate::System;
+use crate::access::{redirect_to_sign_in, role, session};
+use crate::page::DeskFrame;
+use crate::system::plan::{Check, Step, checks, is_settled, next_name, steps};
+use actix_web::http::StatusCode;
+use actix_web::web::{Data, Path};
+use actix_web::{HttpRequest, HttpResponse};
+use askama::Template;
+use cluster::{ReplicaName, Tier};
+use domain::Problem;
+use serde::Deserialize;
+use serve::input::parse_pairs;
+use serve::{Fleet, clock};
+use shop::about::{MachineText, Replica, describe_machines, for_operators};
+use shop::desk::ReplicaStatus;
+use text::say::ENGLISH;
+use web::events::{Told, event, going_on, no_place};
+use web::failure::PageRefusal;
+use web::page::{Frame, private_page};
+use web::static_files::{DESK_SCRIPT_HREF, DESK_STYLE_HREF};
+use web::visitor;
+use wire::cart::Layouts;
+use wire::retirement::Stranded;
+
+/// The tiers on the desk, in the order in which a shop starts them: heading and name of one replica.
+const TIERS: [(Tier, &str, &str); 3] = [
+    (Tier::Catalog, "Catalogs", "catalog"),
+    (Tier::Order, "Order desks", "order replica"),
+    (Tier::Cart, "Carts, lists and accounts", "cart replica"),
+];
+
+#[derive(Template)]
+#[template(path = "pages/desk/replicas.html")]
+struct ReplicasPage {
+    frame: Frame,
+    style: &'static str,
+    desk: DeskFrame,
+    tiers: Vec<TierSeen>,
+    machines: Vec<MachineText>,
+    /// The error in `env.cfg`, if any.
+    wrong: Option<String>,
+    /// Units that no catalog can sell; `None` if no catalog answers.
+    stranded: Option<Vec<Stranded>>,
+}
+
+struct TierSeen {
+    name: &'static str,
+    /// What a replica of this tier is called.
+    one: &'static str,
+    replicas: Vec<Replica>,
+    /// The name for the next replica of this tier.
+    next: Option<ReplicaName>,
+}
+
+#[derive(Template)]
+#[template(path = "pages/desk/replica.html")]
+struct ReplicaPage {
+    frame: Frame,
+    style: &'static str,
+    script: &'static str,
+    desk: DeskFrame,
+    name: ReplicaName,
+    live: Live,
+    /// The error in `env.cfg`, if any.
+    wrong: Option<String>,
+    notice: Option<&'static str>,
+    /// The commands that add the replica to the shop, if it is missing.
+    steps: Vec<Step>,
+    /// Possible changes: address and label.
+    links: Vec<(String, &'static str)>,
+}
+
+/// The part of the page that is updated.
+#[derive(Template)]
+#[template(path = "parts/desk_replica.html")]
+struct Live {
+    /// The state of the replica; `None` if the shop does not have it yet.
+    replica: Option<Replica>,
+    checks: Vec<Check>,
+    settled: bool,
+}
+
+#[derive(Deserialize)]
+struct Asked {
+    /// The change that was just made, after a form.
+    done: Option<String>,
+}
+
+/// Returns the replicas of a tier, as this frontend sees them.
+fn fleet(system: &System, tier: Tier) -> Fleet {
+    match tier {
+        Tier::Catalog => system.clients.catalogs.fleet().clone(),
+        Tier::Order => system.clients.orders.fleet().clone(),
+        Tier::Cart | Tier::Frontend => system.clients.objects.fleet(),
+    }
+}
+
+async fn load_statuses(system: &System, tier: Tier) -> Vec<ReplicaStatus> {
+    system.shop.desk.census.of(tier, &fleet(system, tier)).await
+}
+
+/// Parses the name of a replica in an address.
+fn named(text: &str) -> Result<ReplicaName, Problem> {
+    let name = text.parse::<ReplicaName>().ok().filter(|name| TIERS.iter().any(|(tier, ..)| *tier == name.tier()));
+    let none = "Replicas are called catalogA to catalogZ, orderA to orderZ and cartA to cartZ.";
+    name.ok_or_else(|| Problem::definite(404, "no-such-replica", none))
+}
+
+fn describe(status: &ReplicaStatus) -> Replica {
+    let mut replica = for_operators(&status.seen, None, clock::now_ms());
+    if !status.known {
+        replica.facts.push("new in env.cfg: this frontend does not ask it yet".into());
+    }
+    if !status.written {
+        replica.facts.push("taken out of env.cfg".into());
+    }
+    replica
+}
+
+pub(crate) async fn list(system: Data<System>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
+    let Some(session) = session(&system.shop, &request) else { return Ok(redirect_to_sign_in()) };
+    let mut tiers = Vec::new();
+    for (tier, name, one) in TIERS {
+        let statuses = load_statuses(&system, tier).await;
+        tiers.push(TierSeen {
+            name,
+            one,
+            replicas: statuses.iter().map(describe).collect(),
+            next: next_name(tier, &statuses),
+        });
+    }
+    let written = system.shop.desk.census.written().await;
+    let members = written.as_deref().unwrap_or_default();
+    let page = ReplicasPage {
+        frame: Frame::new("Replicas · Desk · Bookend").unlisted(),
+        style: &DESK_STYLE_HREF,
+        desk: DeskFrame::of(&system.shop, &session, "replicas"),
+        tiers,
+        machines: describe_machines(&ENGLISH, members, |_, ip| ip.to_string()),
+        wrong: written.err(),
+        stranded: system.clients.catalogs.stranded().await.ok(),
+    };
+    Ok(private_page(StatusCode::OK, &page))
+}
+
+/// Returns the layouts of the cart tier, if the replica belongs to it.
+async fn layouts(system: &System, name: &ReplicaName) -> Option<Layouts> {
+    if name.tier() == Tier::Cart { system.clients.objects.layouts().await.ok() } else { None }
+}
+
+impl Live {
+    fn of(name: &ReplicaName, statuses: &[ReplicaStatus], layouts: Option<&Layouts>) -> Self {
+        let checks = checks(name, statuses, layouts);
+        let status = statuses.iter().find(|status| status.name() == name.as_str());
+        Self { replica: status.map(describe), settled: is_settled(&checks), checks }
+    }
+}
+
+pub(crate) async fn show(
+    system: Data<System>,
+    name: Path<String>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
+    let Some(session) = session(&system.shop, &request) else { return Ok(redirect_to_sign_in()) };
+    let asked: Asked = parse_pairs(request.query_string().as_bytes())?;
+    let name = named(&name)?;
+    let (statuses, layouts) = futures::join!(load_statuses(&system, name.tier()), layouts(&system, &name));
+    let live = Live::of(&name, &statuses, layouts.as_ref());
+    let written = system.shop.desk.census.written().await;
+    let status = statuses.iter().find(|status| status.name() == name.as_str());
+    let (is_there, is_in) = (status.is_some(), status.is_some_and(|status| status.known && status.written));
+    let mut links = Vec::new();
+    if layouts.as_ref().is_some_and(|layouts| is_there && !layouts.latest().holders.contains_key(name.as_str())) {
+        links.push((format!("/desk/replicas/{name}/join"), "Add it to the cart layout"));
+    }
+    if is_there || name.tier() == Tier::Catalog {
+        links.push((format!("/desk/replicas/{name}/leave"), "Remove or retire it"));
+    }
+    let page = ReplicaPage {
+        frame: Frame::new(format!("{name} · Desk · Bookend")).unlisted(),
+        style: &DESK_STYLE_HREF,
+        script: &DESK_SCRIPT_HREF,
+        desk: DeskFrame::of(&system.shop, &session, "replicas"),
+        live,
+        notice: asked.done.is_some().then_some("The cart layout is changing. The progress is shown below."),
+        steps: if is_in { Vec::new() } else { steps(&name, written.as_deref().unwrap_or_default()) },
+        wrong: written.err(),
+        links,
+        name,
+    };
+    Ok(private_page(StatusCode::OK, &page))
+}
+
+/// Streams the replica's progress until the operator's session ends.
+pub(crate) async fn events(
+    system: Data<System>,
+    name: Path<String>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
+    let session = session(&system.shop, &request)
+        .ok_or_else(|| Problem::definite(401, "not-signed-in", "Sign in at the desk first."))?;
+    let name = named(&name)?;
+    let Some(place) = system.shop.desk.watchers.place(visitor::address(&request)) else { return Ok(no_place()) };
+    Ok(going_on(place, async move || {
+        if role(&system.shop, &session).is_none() {
+            return Told::Over;
+        }
+        let (statuses, layouts) = futures::join!(load_statuses(&system, name.tier()), layouts(&system, &name));
+        let live = Live::of(&name, &statuses, layouts.as_ref());
+        live.render().map_or(Told::Over, |html| Told::Event(event("picture", &html)))
+    }))
+}

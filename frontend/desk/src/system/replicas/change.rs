@@ -1,0 +1,327 @@
+//! `/desk/replicas/{name}/leave` and `…/join`: shows the consequences of removing a replica or of adding a cart replica, and
+//! makes the change once the operator has typed the replica's name.
+//!
+//! A catalog is retired in calls of a few seconds to the catalog that takes over its units. Each form makes one call, and the
+//! next form continues. The frontend stores nothing in between, so any frontend can continue.
+
+use super::{DeskFrame, layouts, load_statuses, named};
+use crate::System;
+use crate::access::{form_session, redirect_to_sign_in, session};
+use crate::page::Notice;
+use crate::system::plan::{
+    Act, Plan, answers, cart_act, leaving_cart, leaving_catalog, leaving_order, left_cart, retired_already,
+};
+use actix_web::http::StatusCode;
+use actix_web::web::{Data, Path};
+use actix_web::{HttpRequest, HttpResponse};
+use askama::Template;
+use cluster::{ReplicaName, Tier};
+use domain::{Cause, ChangeKind, ItemId, OperatorName, Problem};
+use serde::Deserialize;
+use serve::input::Form;
+use shop::desk::OperatorSession;
+use text::words::counted;
+use web::failure::PageRefusal;
+use web::page::{Frame, private_page, see_other, status_of};
+use web::static_files::{DESK_SCRIPT_HREF, DESK_STYLE_HREF};
+use wire::cart::LayoutDiff;
+use wire::retirement::{Done, MAX_NAMED_BOOKS};
+
+#[derive(Template)]
+#[template(path = "pages/desk/change.html")]
+struct ChangePage {
+    frame: Frame,
+    style: &'static str,
+    script: &'static str,
+    desk: DeskFrame,
+    name: ReplicaName,
+    heading: String,
+    /// The address of the form.
+    action: String,
+    plan: Plan,
+    /// The result so far of a retirement that is not finished.
+    so_far: Option<Done>,
+    notice: Option<Notice>,
+}
+
+/// The content of a form.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Sent {
+    token: String,
+    /// The change to make.
+    #[serde(rename = "do")]
+    act: String,
+    /// The name of the replica, as the operator typed it.
+    confirm: String,
+    #[serde(default)]
+    titles: u64,
+    #[serde(default)]
+    units: u64,
+    #[serde(default)]
+    sales: u64,
+    #[serde(default)]
+    twice: u64,
+    /// Ids of books, separated by spaces.
+    #[serde(default)]
+    lost_deliveries: String,
+}
+
+impl Sent {
+    /// Returns the result of the earlier forms, which is only displayed.
+    fn so_far(&self) -> Done {
+        let Self { titles, units, sales, twice, .. } = *self;
+        let lost_deliveries = self.lost_deliveries.split(' ').filter_map(|id| id.parse().ok().map(ItemId)).collect();
+        Done { titles, units, sales, twice, lost_deliveries, ..Done::default() }
+    }
+}
+
+/// Returns the value of [`Sent::lost_deliveries`]: the books that the result names, and one more if it omits some.
+fn lost_deliveries_field(done: &Done) -> String {
+    done.lost_deliveries.iter().take(MAX_NAMED_BOOKS + 1).map(ItemId::to_string).collect::<Vec<_>>().join(" ")
+}
+
+/// Whether the replica joins or leaves.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Direction {
+    In,
+    Out,
+}
+
+impl Direction {
+    const fn word(self) -> &'static str {
+        match self {
+            Self::In => "join",
+            Self::Out => "leave",
+        }
+    }
+}
+
+/// Returns the change to the layout of the cart tier.
+fn difference(act: Act, name: &str, host: String) -> LayoutDiff<'_> {
+    match act {
+        Act::Add => LayoutDiff { add: vec![(name, host)], ..LayoutDiff::default() },
+        Act::GiveUp => LayoutDiff { lost: vec![name], ..LayoutDiff::default() },
+        Act::Remove | Act::Retire => LayoutDiff { remove: vec![name], ..LayoutDiff::default() },
+    }
+}
+
+/// Returns the consequences of the change, and the change to the layout of the cart tier, if any.
+async fn plan<'a>(
+    system: &System,
+    name: &'a ReplicaName,
+    direction: Direction,
+    by: &OperatorName,
+) -> Result<(Plan, LayoutDiff<'a>), Problem> {
+    if (name.tier(), direction) == (Tier::Catalog, Direction::Out) {
+        // A catalog that is no longer in `env.cfg` may also have left units. The call takes a moment, so the replicas are asked
+        // after it.
+        let planned = system.clients.catalogs.retire(name.as_str(), true, by).await;
+        let (catalogs, orders) =
+            futures::join!(load_statuses(system, Tier::Catalog), load_statuses(system, Tier::Order));
+        return Ok((leaving_catalog(name.as_str(), &catalogs, &orders, &planned), LayoutDiff::default()));
+    }
+    let of_tier = load_statuses(system, name.tier()).await;
+    let status = of_tier.iter().find(|status| status.name() == name.as_str());
+    match (name.tier(), direction) {
+        (Tier::Order, Direction::Out) if status.is_some() => {
+            Ok((leaving_order(name.as_str(), &of_tier), LayoutDiff::default()))
+        }
+        (Tier::Cart, _) if status.is_some() => {
+            let act = if direction == Direction::In { Act::Add } else { cart_act(name.as_str(), &of_tier) };
+            let host = status.map(|status| status.seen.member.ip.to_string()).unwrap_or_default();
+            let difference = difference(act, name.as_str(), host);
+            let layouts = layouts(system, name).await;
+            if let Some(plan) = layouts.and_then(|layouts| left_cart(name.as_str(), act, &layouts, &of_tier)) {
+                return Ok((plan, LayoutDiff::default()));
+            }
+            let change = system.clients.objects.would_move(&difference).await;
+            Ok((leaving_cart(name.as_str(), act, &of_tier, &change), difference))
+        }
+        _ => Err(Problem::definite(404, "no-such-replica", format!("No action is available for {name}."))),
+    }
+}
+
+fn page(
+    system: &System,
+    session: &OperatorSession,
+    name: &ReplicaName,
+    direction: Direction,
+    plan: Plan,
+) -> ChangePage {
+    let heading = match (direction, name.tier()) {
+        (Direction::In, _) => format!("Give {name} its part"),
+        (Direction::Out, Tier::Catalog) => format!("Retire {name}"),
+        (Direction::Out, _) => format!("Take {name} away"),
+    };
+    ChangePage {
+        frame: Frame::new(format!("{heading} · Desk · Bookend")).unlisted(),
+        style: &DESK_STYLE_HREF,
+        script: &DESK_SCRIPT_HREF,
+        desk: DeskFrame::of(&system.shop, session, "replicas"),
+        action: format!("/desk/replicas/{name}/{}", direction.word()),
+        name: name.clone(),
+        heading,
+        plan,
+        so_far: None,
+        notice: None,
+    }
+}
+
+async fn show(
+    system: &System,
+    name: &str,
+    direction: Direction,
+    request: &HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
+    let Some(session) = session(&system.shop, request) else { return Ok(redirect_to_sign_in()) };
+    let name = named(name)?;
+    let (plan, _) = plan(system, &name, direction, session.who()).await?;
+    Ok(private_page(StatusCode::OK, &page(system, &session, &name, direction, plan)))
+}
+
+pub(crate) async fn show_leave(
+    system: Data<System>,
+    name: Path<String>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
+    show(&system, &name, Direction::Out, &request).await
+}
+
+pub(crate) async fn show_join(
+    system: Data<System>,
+    name: Path<String>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
+    show(&system, &name, Direction::In, &request).await
+}
+
+pub(crate) async fn leave(
+    system: Data<System>,
+    name: Path<String>,
+    request: HttpRequest,
+    sent: Form<Sent>,
+) -> Result<HttpResponse, PageRefusal> {
+    change(&system, &name, Direction::Out, &request, &sent.0).await
+}
+
+pub(crate) async fn join(
+    system: Data<System>,
+    name: Path<String>,
+    request: HttpRequest,
+    sent: Form<Sent>,
+) -> Result<HttpResponse, PageRefusal> {
+    change(&system, &name, Direction::In, &request, &sent.0).await
+}
+
+/// Makes the confirmed change, unless the state of the shop now requires another one.
+async fn change(
+    system: &System,
+    name: &str,
+    direction: Direction,
+    request: &HttpRequest,
+    sent: &Sent,
+) -> Result<HttpResponse, PageRefusal> {
+    let session = form_session(&system.shop, request, &sent.token)?;
+    let name = named(name)?;
+    let act: Act = sent.act.parse().map_err(|why: domain::NotValid| Problem::invalid("do", format!("{why}.")))?;
+    let (plan, difference) = plan(system, &name, direction, session.who()).await?;
+    let refuse = |plan: Plan, status, text: String| {
+        let page = page(system, &session, &name, direction, plan);
+        Ok(private_page(status, &ChangePage { notice: Some(Notice { text, refused: true }), ..page }))
+    };
+    if plan.allowed() != Some(act) {
+        return refuse(
+            plan,
+            StatusCode::CONFLICT,
+            "The state has changed, so nothing was done. Check the plan again.".into(),
+        );
+    }
+    if sent.confirm.trim() != name.as_str() {
+        let text = format!("Nothing was done: to confirm it, type {name}.");
+        return refuse(plan, StatusCode::UNPROCESSABLE_ENTITY, text);
+    }
+    let done = match act {
+        Act::Retire => retire(system, &session, &name, sent).await,
+        Act::Remove | Act::GiveUp | Act::Add => lay_out(system, &session, &name, act, &difference).await,
+    };
+    match done {
+        Ok(answer) => Ok(answer),
+        Err(problem) => refuse(plan, status_of(&problem), problem.detail),
+    }
+}
+
+/// Makes one call of a retirement, and shows the result so far.
+async fn retire(
+    system: &System,
+    session: &OperatorSession,
+    name: &ReplicaName,
+    sent: &Sent,
+) -> Result<HttpResponse, Problem> {
+    let (taker, done) = system.clients.catalogs.retire(name.as_str(), false, session.who()).await?;
+    let done = sent.so_far().and(done);
+    tracing::info!(operator = session.name(), who = %session.who(), %name, %taker, ?done, "a catalog was retired at the desk");
+    let runs = load_statuses(system, Tier::Catalog)
+        .await
+        .iter()
+        .any(|status| status.name() == name.as_str() && answers(status));
+    let page = page(system, session, name, Direction::Out, retired_already(name.as_str(), runs));
+    let text = taken_over(&taker, &done);
+    let so_far = done.unfinished.then_some(done);
+    Ok(private_page(StatusCode::OK, &ChangePage { notice: Some(Notice { text, refused: false }), so_far, ..page }))
+}
+
+/// Describes what the catalog took over.
+fn taken_over(taker: &str, done: &Done) -> String {
+    let (units, titles) = (counted(done.units, "unit", "units"), counted(done.titles, "title", "titles"));
+    let sales = counted(done.sales, "sale", "sales");
+    let begin = if done.unfinished { "So far " } else { "Done: " };
+    let mut sentences =
+        vec![format!("{begin}{taker} took over {units} of {titles}, and {sales} that only orders knew.")];
+    if done.twice > 0 {
+        let orders = counted(done.twice, "order was", "orders were");
+        sentences.push(format!("{orders} sold twice by lost catalogs: the copies are in stock again."));
+    }
+    sentences.extend(done.recount_advice());
+    sentences.join(" ")
+}
+
+/// Changes the layout of the cart tier, and adds a note to the record of changes.
+async fn lay_out(
+    system: &System,
+    session: &OperatorSession,
+    name: &ReplicaName,
+    act: Act,
+    difference: &LayoutDiff<'_>,
+) -> Result<HttpResponse, Problem> {
+    let epoch = system.clients.objects.lay_out(difference).await?.epoch();
+    tracing::info!(operator = session.name(), who = %session.who(), %name, %act, %epoch, "the layout of the carts was changed at the desk");
+    let what = match act {
+        Act::Add => format!("{name} gets its part"),
+        Act::GiveUp => format!("{name} is given up"),
+        Act::Remove | Act::Retire => format!("{name} gives its part to the others"),
+    };
+    let cause = Cause { by: session.who().clone(), way: ChangeKind::Other };
+    // The layout has changed, even if the note fails.
+    if let Err(problem) =
+        system.clients.catalogs.note(&cause, None, &format!("Layout of the carts {epoch}: {what}.")).await
+    {
+        tracing::warn!(%name, why = problem.detail, "a change of the layout could not be added to the record of changes");
+    }
+    Ok(see_other(&format!("/desk/replicas/{name}?done={act}")))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_result_includes_earlier_calls() {
+        let before = Done { titles: 1, units: 2, sales: 3, ..Done::default() };
+        let done = before.and(Done { titles: 1, units: 4, twice: 1, ..Done::default() });
+        let text = taken_over("catalogA", &done);
+        assert!(text.starts_with("Done: catalogA took over 6 units of 2 titles, and 3 sales"), "{text}");
+        assert!(text.contains("1 order was sold twice"), "{text}");
+        assert!(taken_over("catalogA", &Done { unfinished: true, ..Done::default() }).starts_with("So far "));
+    }
+}

@@ -1,0 +1,119 @@
+//! `/desk/today`: the first page of the desk, with the open work, the sales and takings, sold-out titles, and alarms.
+
+use crate::access::{redirect_to_sign_in, session};
+use crate::orders::work_lists;
+use crate::page::{DeskFrame, frame};
+use crate::reports::{date, default_period};
+use actix_web::http::StatusCode;
+use actix_web::web::Data;
+use actix_web::{HttpRequest, HttpResponse};
+use askama::Template;
+use domain::order::Order;
+use domain::{ItemId, OrderNumber, Problem};
+use futures::future::try_join_all;
+use order_rules::report::{Period, Report};
+use order_rules::work_list::{WorkList, WorkQuery};
+use shop::Shop;
+use shop::orders::packing::awaits_cancellation;
+use text::desk::DeskText;
+use text::say::Say;
+use web::page::{Frame, private_page};
+use web::visitor;
+
+/// Maximum orders that the page shows of a work list.
+const MAX_ORDERS: u32 = 60;
+/// Maximum titles of the week whose stock is looked up, unless the operator asks for all.
+const MAX_TITLES: usize = 500;
+
+#[derive(Template)]
+#[template(path = "pages/desk/today.html")]
+struct TodayPage {
+    frame: Frame,
+    desk: DeskFrame,
+    alarms: Vec<String>,
+    /// `None` if the orders can't be read.
+    lists: Option<Vec<Section>>,
+    sums: Vec<Sum>,
+    sold_out: Vec<(ItemId, String)>,
+    /// The number of titles that were sold this week and whose stock was not looked up.
+    unchecked_titles: usize,
+    /// The first and last day in the form for reports.
+    period: (time::Date, time::Date),
+}
+
+/// The oldest orders of a work list.
+struct Section {
+    name: &'static str,
+    /// The number of orders in the whole list.
+    total: u64,
+    orders: Vec<OrderNumber>,
+    /// The address and the text of the link to the other orders.
+    more: Option<(String, String)>,
+}
+
+/// The figures of one period.
+struct Sum {
+    period: &'static str,
+    orders: u64,
+    sales: String,
+    takings: String,
+}
+
+pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> HttpResponse {
+    let Some(session) = session(&shop, &request) else { return redirect_to_sign_in() };
+    let (say, Period { first, last: today }) = (visitor::say(&request), default_period());
+    let (text, monday) = (say.desk(), today.saturating_sub(date(today).weekday().number_days_from_monday().into()));
+    let (lists, week) =
+        futures::join!(sections(&shop, text), shop.orders.report(Period { first: monday, last: today }));
+    let mut alarms = shop.about.alarms(say);
+    alarms.extend(shop.mailer.alarms(say));
+    alarms.extend((lists.is_err() || week.is_err()).then(|| text.no_orders_answer().into()));
+    let sums =
+        |week| [(text.today(), today), (text.week(), monday)].map(|period| sum(say, &shop.currency, week, period));
+    let sums = week.iter().flat_map(sums).collect();
+    let week = week.unwrap_or_default();
+    let max_titles = if request.query_string() == "titles=all" { usize::MAX } else { MAX_TITLES };
+    let sold = shop.orders.best_sellers(&week, max_titles).await.unwrap_or_default();
+    let sold_out = sold.iter().map(|(book, _)| book.state()).filter(|state| state.count() == 0);
+    let page = TodayPage {
+        frame: frame(&request, text.today()),
+        desk: DeskFrame::of(&shop, &session, "today"),
+        alarms,
+        lists: lists.ok(),
+        sums,
+        sold_out: sold_out.map(|state| (state.id, state.title.value.clone())).collect(),
+        unchecked_titles: week.sold.len() - sold.len(),
+        period: (date(first), date(today)),
+    };
+    private_page(StatusCode::OK, &page)
+}
+
+fn sum(say: &Say, currency: &str, report: &Report, (period, since): (&'static str, u32)) -> Sum {
+    let days = || report.days.range(since..).map(|(_, day)| day);
+    let takings: i64 = days().flat_map(|day| &day.takings).map(|amount| amount.gross).sum();
+    Sum {
+        period,
+        orders: days().map(|day| day.orders).sum(),
+        sales: say.money(days().map(|day| day.sales_cents).sum(), currency),
+        takings: format!("{}{}", if takings < 0 { "-" } else { "" }, say.money(takings.unsigned_abs(), currency)),
+    }
+}
+
+/// Returns the work lists that have orders.
+async fn sections(shop: &Shop, text: DeskText) -> Result<Vec<Section>, Problem> {
+    let section = async |list| {
+        let (part, _) = shop.orders.work_list(&WorkQuery { list, after: None, limit: MAX_ORDERS }).await?;
+        // An order that waits for its cancellation is listed with the withdrawals only.
+        let is_due = |order: &&Order| matches!(list, WorkList::ToDo(_)) || !awaits_cancellation(order);
+        let orders: Vec<OrderNumber> = part.orders.iter().filter(is_due).map(|order| order.number).collect();
+        Ok::<_, Problem>(Section {
+            name: work_lists::heading(text, list),
+            total: orders.len() as u64 + part.more,
+            orders,
+            more: part.next(list).map(|next| (work_lists::href(list, next), text.later_orders(part.more))),
+        })
+    };
+    let mut sections = try_join_all(work_lists::all().map(section)).await?;
+    sections.retain(|section| section.total > 0);
+    Ok(sections)
+}

@@ -1,0 +1,134 @@
+//! The form that uploads a file of books. Each part is passed on to a catalog as it arrives, whatever the size of the file.
+//!
+//! The fields before the file are its options. The session's token comes first: without it, no file is accepted.
+
+use actix_multipart::{Field, Multipart, MultipartError};
+use actix_web::HttpRequest;
+use actix_web::http::header::CONTENT_LENGTH;
+use domain::Problem;
+use futures::TryStreamExt as _;
+use shop::Shop;
+use shop::desk::OperatorSession;
+use shop::imports::Sending;
+use std::time::Duration;
+use uuid::Uuid;
+use wire::import::{ImportOptions, MAX_BYTES};
+
+/// Maximum time until a file has arrived: 256 MiB over a slow connection.
+const MAX_UPLOAD_TIME: Duration = Duration::from_mins(15);
+/// Maximum size of a field other than the file, in bytes.
+const MAX_FIELD_BYTES: usize = 2048;
+/// Maximum size of the form without the file, in bytes.
+const MAX_FORM_OVERHEAD: u64 = 64 << 10;
+/// Maximum fields in a form.
+const MAX_FIELDS: usize = 12;
+
+/// The catalog that received a file, and the id of the import there.
+pub(super) type Place = (String, Uuid);
+
+/// Reads the form into `wanted` and sends its file to a catalog, which then starts the import. The token is checked before the
+/// file is read.
+///
+/// # Errors
+/// Why nothing is imported. `wanted` has the fields that were read until then.
+pub(super) async fn receive(
+    shop: &Shop,
+    session: &OperatorSession,
+    request: &HttpRequest,
+    mut form: Multipart,
+    wanted: &mut ImportOptions,
+) -> Result<Place, Problem> {
+    let announced = request.headers().get(CONTENT_LENGTH).and_then(|length| length.to_str().ok()?.parse::<u64>().ok());
+    if announced.is_some_and(|bytes| bytes > MAX_BYTES + MAX_FORM_OVERHEAD) {
+        return Err(too_large());
+    }
+    serve::arrives_within(request, MAX_UPLOAD_TIME);
+    let mut let_in = false;
+    for _ in 0..MAX_FIELDS {
+        let Some(field) = form.try_next().await.map_err(unreadable)? else { break };
+        match field.name().unwrap_or_default() {
+            "token" => {
+                let_in = shop.desk.gate.is_form_token(session, text(field).await?.trim());
+            }
+            "map" => wanted.map = text(field).await?,
+            "currency" => text(field).await?.trim().clone_into(&mut wanted.currency),
+            "encoding" => text(field).await?.trim().clone_into(&mut wanted.encoding),
+            "what" => wanted.check_only = text(field).await? != "import",
+            "price" => text(field).await?.trim().clone_into(&mut wanted.price),
+            "is_count" => wanted.is_count = !text(field).await?.is_empty(),
+            "skip_bad" => wanted.skip_bad = !text(field).await?.is_empty(),
+            "file" if !let_in => {
+                let why = "This form does not belong to your session, so nothing was imported. Send the file again.";
+                return Err(Problem::definite(403, "wrong-token", why));
+            }
+            "file" => {
+                wanted.name = named(&field);
+                return send(shop, wanted, field).await;
+            }
+            other => {
+                let other: String = other.chars().take(40).collect();
+                return Err(Problem::invalid(&other, format!("{other} is no field of this form.")));
+            }
+        }
+    }
+    Err(Problem::missing("file", "Choose a file."))
+}
+
+async fn send(shop: &Shop, wanted: &ImportOptions, mut file: Field) -> Result<Place, Problem> {
+    let first = file.try_next().await.map_err(unreadable)?;
+    let Some(first) = first.filter(|first| !first.is_empty()) else {
+        return Err(Problem::missing("file", "Choose a file that is not empty."));
+    };
+    let mut sending = shop.imports.begin_upload(wanted).await?;
+    if let Err(problem) = send_all(&mut sending, &first, file).await {
+        sending.give_up().await;
+        return Err(problem);
+    }
+    let (catalog, id) = sending.place();
+    Ok((catalog.to_owned(), id))
+}
+
+async fn send_all(sending: &mut Sending<'_>, first: &[u8], mut file: Field) -> Result<(), Problem> {
+    sending.send(first).await?;
+    while let Some(bytes) = file.try_next().await.map_err(unreadable)? {
+        sending.send(&bytes).await?;
+    }
+    sending.end().await
+}
+
+/// Returns the original name of the file, without folders and control characters.
+fn named(file: &Field) -> String {
+    let name = file.content_disposition().and_then(|disposition| disposition.get_filename()).unwrap_or_default();
+    let name = name.rsplit(['/', '\\']).next().unwrap_or_default();
+    name.chars().filter(|letter| !letter.is_control()).take(100).collect()
+}
+
+async fn text(field: Field) -> Result<String, Problem> {
+    let mut field = field;
+    let name = field.name().unwrap_or_default().to_owned();
+    let bytes = field.bytes(MAX_FIELD_BYTES).await;
+    let long = |_| Problem::invalid(&name, format!("{name} has at most {MAX_FIELD_BYTES} bytes."));
+    let bytes = bytes.map_err(long)?.map_err(unreadable)?;
+    String::from_utf8(bytes.to_vec()).map_err(|_| Problem::invalid(&name, format!("{name} is not UTF-8.")))
+}
+
+fn too_large() -> Problem {
+    let mib = MAX_BYTES >> 20;
+    let why = format!(
+        "A file has at most {mib} MiB here. Send it in parts, or use `bookend catalog import`, which takes any size."
+    );
+    Problem::definite(413, "too-large", why)
+}
+
+#[expect(clippy::needless_pass_by_value, reason = "it is what a stream fails with")]
+fn unreadable(error: MultipartError) -> Problem {
+    match &error {
+        MultipartError::ContentTypeMissing | MultipartError::ContentTypeIncompatible => {
+            Problem::definite(415, "wrong-media-type", "The form must be sent as multipart/form-data.")
+        }
+        error => {
+            let why = format!("The upload was incomplete, and nothing was imported: {error}.");
+            Problem::definite(400, "broken-form", why)
+        }
+    }
+}

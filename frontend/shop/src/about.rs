@@ -1,0 +1,275 @@
+//! The state of the shop: which replicas are up and since when, how far they lag, and how many units they hold.
+//!
+//! All data comes from the replicas' `/readyz` responses and from earlier calls to them. Nothing is requested here, so a visit
+//! costs nothing. `/about` and the desk show it.
+
+mod machines;
+
+pub use machines::MachineText;
+pub use machines::describe as describe_machines;
+
+use clients::Clients;
+use clients::cache::Tally;
+use cluster::{Member, ReplicaName};
+use serde_json::{Value, json};
+use serve::{Fleet, Seen, State, clock};
+use std::time::Instant;
+use text::say::{ENGLISH, Say};
+use wire::retirement::StrandedAlarm;
+
+/// Maximum frozen journals that are listed for a replica. More than one is frozen only after a disaster.
+const MAX_FROZEN: usize = 5;
+
+/// The state of this frontend, and of the other tiers as it sees them.
+pub struct About {
+    name: ReplicaName,
+    started: Instant,
+    /// All replicas of a shop on several machines, as env.cfg named them at the start.
+    members: Vec<Member>,
+    clients: Clients,
+}
+
+/// The replicas of each tier, for visitors.
+pub struct TierReplicas {
+    /// The catalog replicas.
+    pub catalogs: Vec<Replica>,
+    /// The order replicas.
+    pub orders: Vec<Replica>,
+    /// The cart replicas.
+    pub carts: Vec<Replica>,
+}
+
+/// The state of a replica, as text.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Replica {
+    /// `catalogA`.
+    pub name: String,
+    /// The address of its page; empty if the visitor may not see that.
+    pub href: String,
+    /// The CSS style: `up`, `waiting`, `down` or `unknown`.
+    pub style: &'static str,
+    /// `Up`, `Not ready: catching up`, `Down`.
+    pub state: String,
+    /// How long it has been in this state: `4 min`.
+    pub since: String,
+    /// Its reported details: `210 titles`, `in step with its peers`.
+    pub facts: Vec<String>,
+    /// Whether it is the replica of its tier that answered last.
+    pub answered_last: bool,
+}
+
+impl About {
+    /// Creates the state of the frontend `name`, which starts now, in a shop with these replicas.
+    pub(crate) fn new(name: ReplicaName, members: Vec<Member>, clients: Clients) -> Self {
+        Self { name, started: Instant::now(), members, clients }
+    }
+
+    /// Returns the machines of the shop by number, without their addresses; none if it has only one.
+    pub fn machines(&self, say: &Say) -> Vec<MachineText> {
+        describe_machines(say, &self.members, |number, _| format!("{} {number}", say.doing.machine))
+    }
+
+    /// Returns the replicas of the other tiers, without links and without the reasons for their states.
+    pub fn tiers(&self, say: &Say) -> TierReplicas {
+        let Clients { catalogs, orders, objects, .. } = &self.clients;
+        TierReplicas {
+            catalogs: replicas_in(say, catalogs.fleet(), catalogs.answered_last().as_ref()),
+            orders: replicas_in(say, orders.fleet(), orders.answered_last().as_ref()),
+            carts: replicas_in(say, &objects.fleet(), None),
+        }
+    }
+
+    /// Returns the size, hits and misses of the cache.
+    pub fn cache_tally(&self) -> Tally {
+        self.clients.cache.tally()
+    }
+
+    /// Returns sentences for staff about replicas that are away, and about copies that can't be sold.
+    pub fn alarms(&self, say: &Say) -> Vec<String> {
+        let Clients { catalogs, orders, objects, .. } = &self.clients;
+        let text = say.desk();
+        let mut alarms = Vec::new();
+        for fleet in [catalogs.fleet(), orders.fleet(), &objects.fleet()] {
+            alarms.extend(fleet.view().into_iter().filter_map(|seen| match seen.state {
+                State::Down(_) => Some(text.replica_down(&seen.member.name)),
+                State::NotReady(reason) => Some(text.replica_not_ready(&seen.member.name, reason)),
+                State::Unknown | State::Ready => None,
+            }));
+        }
+        alarms.extend((stranded(catalogs.fleet()).units > 0).then(|| text.stranded().into()));
+        alarms
+    }
+
+    /// Returns the details of this frontend's `/readyz`: the state of the other replicas, the cache, and the stranded units.
+    pub fn readiness_detail(&self) -> Value {
+        let Clients { cache, catalogs, orders, objects } = &self.clients;
+        let tier = |fleet: &Fleet| -> Value {
+            fleet
+                .view()
+                .into_iter()
+                .map(|seen| (seen.member.name.to_string(), state_name(&seen.state).into()))
+                .collect::<serde_json::Map<_, _>>()
+                .into()
+        };
+        json!({
+            "catalogs": tier(catalogs.fleet()),
+            "orders": tier(orders.fleet()),
+            "carts": tier(&objects.fleet()),
+            "cache": cache.tally(),
+            "stranded": stranded(catalogs.fleet()),
+        })
+    }
+
+    /// Returns the frontend's name.
+    pub fn name(&self) -> &str {
+        self.name.as_str()
+    }
+
+    /// Returns the uptime in seconds.
+    pub fn up_s(&self) -> u64 {
+        self.started.elapsed().as_secs()
+    }
+}
+
+/// Returns the replicas of one tier by name, for operators: in English, with the reported reasons.
+pub fn replicas(fleet: &Fleet, last: Option<&ReplicaName>) -> Vec<Replica> {
+    let now_ms = clock::now_ms();
+    fleet.view().iter().map(|seen| for_operators(seen, last, now_ms)).collect()
+}
+
+/// Returns one replica at `now_ms`, for operators.
+pub fn for_operators(seen: &Seen, last: Option<&ReplicaName>, now_ms: u64) -> Replica {
+    let mut replica = replica(&ENGLISH, seen, last, now_ms);
+    replica.href = format!("/desk/replicas/{}", seen.member.name);
+    if let State::NotReady(why) = &seen.state {
+        replica.state = format!("{}: {why}", replica.state);
+    }
+    let layout = seen.detail.get("layout").and_then(Value::as_str);
+    replica.facts.extend(layout.map(|epoch| format!("layout {epoch}")));
+    replica.facts.extend(frozen(&seen.detail).map(|(journal, why)| format!("journal {journal}: {why}")));
+    replica
+}
+
+fn replicas_in(say: &Say, fleet: &Fleet, last: Option<&ReplicaName>) -> Vec<Replica> {
+    let now_ms = clock::now_ms();
+    fleet.view().iter().map(|seen| replica(say, seen, last, now_ms)).collect()
+}
+
+fn replica(say: &Say, seen: &Seen, last: Option<&ReplicaName>, now_ms: u64) -> Replica {
+    let (style, state) = match &seen.state {
+        State::Ready => ("up", say.doing.up.to_owned()),
+        State::NotReady(_) => ("waiting", say.doing.not_ready.to_owned()),
+        State::Down(_) => ("down", say.doing.down.to_owned()),
+        State::Unknown => ("unknown", say.doing.unknown.to_owned()),
+    };
+    let facts =
+        if matches!(seen.state, State::Ready | State::NotReady(_)) { facts(say, &seen.detail) } else { Vec::new() };
+    Replica {
+        name: seen.member.name.to_string(),
+        href: String::new(),
+        style,
+        state,
+        since: say.span(now_ms.saturating_sub(seen.since_ms) / 1000),
+        facts,
+        answered_last: last == Some(&seen.member.name),
+    }
+}
+
+/// Returns what a replica reports, as text. Unknown fields are left out.
+fn facts(say: &Say, detail: &Value) -> Vec<String> {
+    let number = |name: &str| detail.get(name).and_then(Value::as_u64);
+    let said = &say.doing;
+    let mut facts = Vec::new();
+    facts.extend(number("titles").map(|titles| say.titles(titles)));
+    facts.extend(number("units_held").map(|units| say.counted(&said.units, units)));
+    facts.extend(number("orders").map(|orders| say.counted(&said.orders_kept, orders)));
+    facts.extend(number("objects").map(|objects| say.counted(&said.objects, objects)));
+    facts.extend(number("hints").filter(|hints| *hints > 0).map(|hints| say.counted(&said.hints, hints)));
+    if detail.get("whole").and_then(Value::as_bool) == Some(false) {
+        facts.push(said.filling.into());
+    }
+    if let Some(lag) = detail.get("lag").and_then(Value::as_object) {
+        let behind: Vec<String> = lag
+            .iter()
+            .filter_map(|(peer, entries)| Some((peer, entries.as_u64()?)))
+            .filter(|(_, entries)| *entries > 0)
+            .map(|(peer, entries)| (said.lacks)(peer, entries))
+            .collect();
+        if behind.is_empty() {
+            facts.push(said.in_step.into());
+        }
+        facts.extend(behind);
+    }
+    facts.extend(frozen(detail).map(|(journal, _)| (said.frozen)(journal)));
+    if let Some(retired) = detail.get("retired").and_then(Value::as_array).filter(|retired| !retired.is_empty()) {
+        facts.push(say.counted(&said.retired, retired.len() as u64));
+    }
+    facts
+}
+
+/// Returns the frozen journals by their writers, with the reason. A journal has two histories, for example, if its replica went
+/// on writing after a backup was restored.
+fn frozen(detail: &Value) -> impl Iterator<Item = (&str, &str)> {
+    let frozen = detail.get("frozen").and_then(Value::as_object).into_iter().flatten().take(MAX_FROZEN);
+    frozen.map(|(actor, why)| (id_prefix(actor), why.as_str().unwrap_or("it can't be trusted")))
+}
+
+/// Returns the first digits of an id, enough to tell it from others.
+fn id_prefix(id: &str) -> &str {
+    id.get(..8).unwrap_or(id)
+}
+
+/// Returns the alarm of the catalog that reports the most stranded units. The alarm has zero units if all can be sold.
+pub fn stranded(catalogs: &Fleet) -> StrandedAlarm {
+    let alarms = catalogs.view().into_iter().filter(|seen| matches!(seen.state, State::Ready | State::NotReady(_)));
+    worst(alarms.filter_map(|mut seen| seen.detail.get_mut("stranded").map(Value::take)))
+}
+
+/// Catalogs of an earlier version report no alarm, and are left out.
+fn worst(alarms: impl Iterator<Item = Value>) -> StrandedAlarm {
+    let alarms = alarms.filter_map(|alarm| serde_json::from_value::<StrandedAlarm>(alarm).ok());
+    alarms.max_by_key(|alarm| alarm.units).unwrap_or_default()
+}
+
+fn state_name(state: &State) -> &'static str {
+    match state {
+        State::Unknown => "unknown",
+        State::Ready => "ready",
+        State::NotReady(_) => "not ready",
+        State::Down(_) => "down",
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use text::say::GERMAN;
+
+    #[test]
+    fn the_alarm_with_the_most_stranded_units_is_shown() {
+        let alarm = |units| json!({"units": units, "command": "catalog retire catalogB", "settling": false});
+        assert_eq!(worst([alarm(3), json!(null), alarm(340), alarm(0)].into_iter()).units, 340);
+        assert_eq!(worst([json!("nothing")].into_iter()), StrandedAlarm::default());
+    }
+
+    #[test]
+    fn a_replicas_report_is_shown_as_text() {
+        let catalog = json!({"actor": "00", "titles": 1, "units_held": 12, "lag": {"catalogB": 0}, "frozen": {}});
+        assert_eq!(facts(&ENGLISH, &catalog), ["1 title", "may sell 12 units alone", "in step with its peers"]);
+        let order =
+            json!({"orders": 2, "lag": {"orderB": 1, "orderC": 0}, "frozen": {"0a": "it forked"}, "retired": ["0b"]});
+        let forked = "believes nothing new of journal 0a";
+        assert_eq!(facts(&ENGLISH, &order), ["2 orders", "orderB lacks 1 entry of it", forked, "1 journal is retired"]);
+        assert_eq!(frozen(&order).collect::<Vec<_>>(), [("0a", "it forked")], "the operator is told why");
+        assert_eq!(facts(&GERMAN, &order)[..2], ["2 Bestellungen", "orderB fehlt davon 1 Eintrag"]);
+        let cart = json!({"objects": 3, "hints": 1, "layout": "1", "whole": false});
+        assert_eq!(
+            facts(&ENGLISH, &cart),
+            ["3 carts, lists and accounts", "keeps 1 copy for others", "is being filled from the others"]
+        );
+        assert_eq!(facts(&ENGLISH, &json!({"objects": 1, "hints": 0, "whole": true})), ["1 cart, list or account"]);
+        for strange in [json!({}), json!(null), json!({"titles": "many", "lag": 3})] {
+            assert_eq!(facts(&ENGLISH, &strange), [""; 0], "{strange}");
+        }
+    }
+}

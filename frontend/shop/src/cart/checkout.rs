@@ -1,0 +1,243 @@
+//! Buys a cart: executes the steps that `purchase.rs` decides, and settles orders that an interrupted checkout left behind.
+
+use super::cart_orders::{CartOrders, Slot};
+use super::purchase::{CartCheckout, Step, Stopped};
+use super::{CartError, CartSnapshot, Carts};
+use crate::session::Seen;
+use crate::settings::Recipient;
+use clients::objects::{Author, Changed, ObjectsError, counters, empty_map};
+use clients::orders::PurchaseError;
+use crdt::{CounterMap, EditError, Object};
+use domain::order::Receipt;
+use domain::sale::{Basket, Line, Refused};
+use domain::{Buyer, IdempotencyKey, Problem, shortfall};
+use futures::future::join_all;
+use wire::cart::Key;
+
+/// A request to buy a cart.
+#[derive(Clone, Debug)]
+pub struct CartPurchase {
+    /// The key that makes repetitions harmless.
+    pub key: IdempotencyKey,
+    /// What the customer saw of the cart.
+    pub snapshot: CartSnapshot,
+    /// The customer with the shop's terms; `None` for an anonymous order.
+    pub recipient: Option<Recipient>,
+}
+
+/// Why a cart was not bought, or its result is unknown.
+#[derive(Clone, Debug, PartialEq, thiserror::Error)]
+pub enum CheckoutError {
+    /// The cart can't be read or written. Nothing was bought.
+    #[error(transparent)]
+    Cart(#[from] CartError),
+    /// The cart is empty.
+    #[error("the cart is empty")]
+    Empty,
+    /// The cart or its price differs from what the customer saw. Nothing was bought.
+    #[error("the cart has changed")]
+    NotAsSeen,
+    /// An order may exist, and no order replica that answers knows.
+    #[error("an order may have been made of the cart")]
+    Unsure,
+    /// The purchase failed.
+    #[error(transparent)]
+    Purchase(#[from] PurchaseError),
+}
+
+impl From<CheckoutError> for Problem {
+    fn from(why: CheckoutError) -> Self {
+        match why {
+            CheckoutError::Cart(why) => why.into(),
+            CheckoutError::Empty => Self::definite(409, "cart-empty", "The cart is empty: there is nothing to buy."),
+            CheckoutError::NotAsSeen => {
+                Self::definite(409, "cart-changed", "The cart's content or total has changed: nothing was bought.")
+            }
+            CheckoutError::Unsure => Self::uncertain(
+                503,
+                "checkout-unsure",
+                "This cart may have been ordered, but no order replica can confirm it now. A retry is safe.",
+            ),
+            CheckoutError::Purchase(why) => basket_problem(&why),
+        }
+    }
+}
+
+/// Describes why a basket was not bought. One problem lists all books that are short, however many lines the basket has.
+pub fn basket_problem(why: &PurchaseError) -> Problem {
+    match why {
+        PurchaseError::Refused(Refused::Short { lines }) => shortfall::not_enough(lines),
+        why => why.into(),
+    }
+}
+
+impl From<Stopped> for CheckoutError {
+    fn from(why: Stopped) -> Self {
+        match why {
+            Stopped::Empty => Self::Empty,
+            Stopped::NotAsSeen => Self::NotAsSeen,
+            Stopped::TooMuch(why) => CartError::TooMuch(why).into(),
+            Stopped::Unsure => Self::Unsure,
+            Stopped::Purchase(why) => why.into(),
+        }
+    }
+}
+
+/// Why the cart was not written.
+enum Unwritten {
+    /// Nothing has to be written. Continue with this step.
+    Do(Step),
+    /// The cart can't be written.
+    Cart(CartError),
+}
+
+impl From<CartError> for Unwritten {
+    fn from(why: CartError) -> Self {
+        Self::Cart(why)
+    }
+}
+
+impl From<ObjectsError> for Unwritten {
+    fn from(why: ObjectsError) -> Self {
+        Self::Cart(why.into())
+    }
+}
+
+impl From<EditError> for Unwritten {
+    fn from(why: EditError) -> Self {
+        Self::Cart(why.into())
+    }
+}
+
+impl Carts {
+    /// Buys everything in the cart in one order, or nothing. Removes exactly the bought units from the cart.
+    ///
+    /// There is at most one order for the content of a cart, however many requests at however many frontends ask for it. The
+    /// same key returns the same order, even if the cart has changed since. If another request made an order of the cart at the
+    /// same time, or the response to an earlier one was lost, that order is returned and nothing else is bought. A customer who
+    /// sends what they saw of the cart buys only that.
+    ///
+    /// # Errors
+    /// [`CheckoutError`] says whether the cart may have been bought.
+    pub async fn checkout(
+        &self,
+        buyer: &Buyer,
+        asked: &CartPurchase,
+        seen: &mut Seen,
+    ) -> Result<Receipt, CheckoutError> {
+        let CartPurchase { key, snapshot, recipient } = asked;
+        let cart = super::key(buyer);
+        let cart_orders = self.cart_orders(&cart);
+        let (mut purchase, mut step) =
+            CartCheckout::begin(cart_orders, key.clone(), *snapshot != CartSnapshot::default());
+        let mut written = None;
+        loop {
+            step = match step {
+                Step::Decide => {
+                    let (next, changed) = self.decide(&cart, &mut purchase).await?;
+                    written = changed;
+                    next
+                }
+                Step::Compare(basket) => {
+                    let is_as_seen = self.is_as_seen(&basket, snapshot, seen).await;
+                    purchase.compared(basket, is_as_seen)
+                }
+                Step::LoadOrder(order) => {
+                    purchase.handle_loaded_order(self.checkout.load_and_remember_order(order, seen).await)
+                }
+                Step::Buy(order, basket) => {
+                    let asked = domain::order::Purchase::new(order, buyer.clone(), basket);
+                    purchase.handle_purchase_result(self.checkout.buy_with_id(asked, recipient.as_ref(), seen).await)
+                }
+                Step::Settle(slot, receipt) => {
+                    self.settle(&cart, written.take(), &slot, &receipt).await;
+                    purchase.written()
+                }
+                Step::Forget(attempt) => {
+                    self.forget(&cart, &attempt).await;
+                    purchase.written()
+                }
+                Step::Done(done) => return Ok(*done?),
+            }
+        }
+    }
+
+    async fn is_as_seen(&self, basket: &Basket, snapshot: &CartSnapshot, seen: &Seen) -> bool {
+        let price = async |line: &Line| {
+            let book = self.browse.book(line.item, seen).await.ok();
+            (line.item, line.quantity.units().into(), book.map(|found| found.value.state().cost.value.cents()))
+        };
+        let now = CartSnapshot::of(join_all(basket.lines().iter().map(price)).await.into_iter());
+        !snapshot.has_other_lines(&now) && !snapshot.has_other_total(&now)
+    }
+
+    pub(super) fn cart_orders(&self, cart: &Key) -> CartOrders {
+        CartOrders::new(self.checkout.namespace(), cart.clone())
+    }
+
+    /// Returns the next step, and the cart if an attempt was recorded in it.
+    async fn decide(&self, key: &Key, purchase: &mut CartCheckout) -> Result<(Step, Option<Changed>), CheckoutError> {
+        let mut next = None;
+        let edit = |object: &mut Object, author: Author| {
+            let (step, write) = purchase.decide(counters(object)?, author)?;
+            if !write {
+                return Err(Unwritten::Do(step));
+            }
+            next = Some(step);
+            Ok(())
+        };
+        match self.objects.change(key, empty_map, edit).await {
+            Ok(changed) => Ok((next.unwrap_or(Step::Decide), Some(changed))),
+            Err(Unwritten::Do(step)) => Ok((step, None)),
+            // The attempt may have been written, but nothing was bought.
+            Err(Unwritten::Cart(CartError::Objects(ObjectsError::Uncertain))) => {
+                Err(CartError::from(ObjectsError::Unreachable).into())
+            }
+            Err(Unwritten::Cart(why)) => Err(why.into()),
+        }
+    }
+
+    /// Records in the cart that this order was made from it. Returns the new cart, or `None` if it can't be written. Then the
+    /// next checkout finds the attempt and settles the order. `written` is the cart with the attempt, which saves a read.
+    async fn settle(&self, key: &Key, written: Option<Changed>, slot: &Slot, receipt: &Receipt) -> Option<Object> {
+        // Another frontend may have made the same edit already.
+        let edit = |object: &mut Object, author: Author| {
+            CartOrders::settle(counters(object)?, author, slot, &receipt.order.lines)?;
+            Ok(())
+        };
+        let changed = match written {
+            Some(earlier) => self.objects.change_again(key, earlier, edit).await,
+            None => self.objects.change(key, empty_map, edit).await,
+        };
+        match changed {
+            Ok(Changed { object, .. }) => Some(object),
+            Err::<_, CartError>(why) => {
+                tracing::warn!(number = %receipt.order.number, %why, "an order was made, but not yet recorded in its cart");
+                None
+            }
+        }
+    }
+
+    async fn forget(&self, key: &Key, attempt: &str) {
+        let edit = |object: &mut Object, author: Author| {
+            counters(object)?.remove(author.actor, attempt)?;
+            Ok(())
+        };
+        if let Err::<_, CartError>(why) = self.objects.change(key, empty_map, edit).await {
+            tracing::debug!(%why, "a failed checkout attempt could not be removed from its cart");
+        }
+    }
+
+    /// Settles the order of an interrupted checkout, if it exists. Returns the new cart; `None` if nothing has changed or no
+    /// order replica can tell. Buys nothing.
+    pub(super) async fn settle_interrupted_checkout(&self, key: &Key, cart: &CounterMap) -> Option<Object> {
+        let cart_orders = self.cart_orders(key);
+        if !cart_orders.is_open(cart) {
+            return None;
+        }
+        let next = cart_orders.next(cart);
+        // The session's state of the books does not matter here.
+        let receipt = self.checkout.load_and_remember_order(next.order, &mut Seen::default()).await.ok()?;
+        self.settle(key, None, &next, &receipt).await
+    }
+}

@@ -1,0 +1,192 @@
+//! Purchases, the same for pages and for the JSON APIs.
+//!
+//! The order's id is computed here from the customer and the key, so a repeated purchase is the same one. The states of the
+//! sold books go into the cache before the response leaves, so the customer's next page does not show the old count.
+//! [`clients::orders`] selects the replicas.
+
+pub use clients::orders::PurchaseError;
+
+use crate::browse::Browse;
+use crate::customers::Customers;
+use crate::session::Seen;
+use crate::settings::Recipient;
+use clients::orders::{OrderLookupError, Orders};
+use domain::customer::Terms;
+use domain::order::{Purchase, Receipt};
+use domain::sale::{Basket, Line, Refused};
+use domain::{Buyer, IdempotencyKey, OrderId, shortfall};
+use futures::future::join_all;
+use serve::clock;
+use serve::request_id::{self, RequestId};
+use std::sync::Arc;
+use std::sync::atomic::{AtomicU64, Ordering};
+use std::time::Instant;
+use uuid::Uuid;
+
+/// A purchase of a customer, with the key that makes its repetitions harmless.
+#[derive(Clone, Debug)]
+pub struct KeyedPurchase {
+    /// The books and quantities. All of it is sold or nothing.
+    pub basket: Basket,
+    /// The session or account that the key belongs to; empty without a session.
+    pub buyer: Buyer,
+    /// The idempotency key.
+    pub key: IdempotencyKey,
+    /// The customer's personal data, with the shop's terms; `None` for an anonymous order.
+    pub recipient: Option<Recipient>,
+}
+
+/// Sells books. [`OrderService`](crate::orders::OrderService) serves the orders that result.
+pub struct Checkout {
+    browse: Browse,
+    orders: Arc<Orders>,
+    customers: Arc<Customers>,
+    /// The namespace of the shop's order ids.
+    shop: Uuid,
+    /// The number of successful purchases.
+    purchases: AtomicU64,
+}
+
+impl Checkout {
+    /// Creates a checkout with these order replicas, for the shop with this secret; see [`domain::ids::shop_namespace`].
+    pub(crate) fn new(browse: Browse, orders: Arc<Orders>, customers: Arc<Customers>, secret: &str) -> Self {
+        Self { browse, orders, customers, shop: domain::ids::shop_namespace(secret), purchases: AtomicU64::new(0) }
+    }
+
+    /// Returns the number of successful purchases since the process started.
+    pub fn purchase_count(&self) -> u64 {
+        self.purchases.load(Ordering::Relaxed)
+    }
+
+    /// Returns the namespace of the shop's order ids.
+    pub const fn namespace(&self) -> Uuid {
+        self.shop
+    }
+
+    /// Buys everything or nothing. Records the books' new states in `seen`.
+    ///
+    /// # Errors
+    /// [`PurchaseError`] says whether the purchase may have succeeded.
+    pub async fn buy(&self, purchase: &KeyedPurchase, seen: &mut Seen) -> Result<Receipt, PurchaseError> {
+        let order = OrderId::of(self.shop, &purchase.buyer, &purchase.key);
+        let asked = Purchase::new(order, purchase.buyer.clone(), purchase.basket.clone());
+        self.buy_with_id(asked, purchase.recipient.as_ref(), seen).await
+    }
+
+    /// Stores the data of a customer before the purchase, so that no order lacks them. Returns the order's terms.
+    async fn store_recipient(
+        &self,
+        purchase: &Purchase,
+        recipient: &Recipient,
+        seen: &Seen,
+    ) -> Result<Terms, PurchaseError> {
+        let unsent_purchase_error = |why: String| self.orders.unsent_purchase_error(purchase.order, why);
+        // Only a delivery has a price that depends on the books.
+        let books_cents = match recipient.cost {
+            Some(_) => self
+                .price(&purchase.basket, seen)
+                .await
+                .ok_or_else(|| unsent_purchase_error("a price is not known".into()))?,
+            None => 0,
+        };
+        let id =
+            self.customers.store(&recipient.customer).await.map_err(|why| unsent_purchase_error(why.to_string()))?;
+        Ok(recipient.terms(id, books_cents))
+    }
+
+    /// Returns the price of these books in cents, as far as this frontend knows it; `None` if no catalog answers.
+    async fn price(&self, basket: &Basket, seen: &Seen) -> Option<u64> {
+        let price = async |line: &Line| {
+            match self.browse.book(line.item, seen).await.map_err(domain::Problem::from) {
+                Ok(found) => Some(found.value.state().cost.value.times(line.quantity.units())),
+                // The catalog refuses an unknown book, and names it.
+                Err(problem) => (problem.status == 404).then_some(0),
+            }
+        };
+        join_all(basket.lines().iter().map(price)).await.into_iter().sum()
+    }
+
+    /// Buys under the order id in the purchase, which the caller has chosen.
+    ///
+    /// # Errors
+    /// [`PurchaseError`] says whether the purchase may have succeeded.
+    pub async fn buy_with_id(
+        &self,
+        purchase: Purchase,
+        recipient: Option<&Recipient>,
+        seen: &mut Seen,
+    ) -> Result<Receipt, PurchaseError> {
+        let Some(recipient) = recipient else { return self.execute(purchase, seen).await };
+        let terms = match self.orders.order(purchase.order).await {
+            // A repeated purchase keeps the customer of the first one. It names the terms again, because it may reach replicas
+            // that lack the first sale and make another one.
+            Ok(receipt) => receipt.order.terms,
+            Err(OrderLookupError::Unknown | OrderLookupError::Unreachable) => {
+                Some(Box::new(self.store_recipient(&purchase, recipient, seen).await?))
+            }
+        };
+        self.execute(Purchase { terms, ..purchase }, seen).await
+    }
+
+    async fn execute(&self, purchase: Purchase, seen: &mut Seen) -> Result<Receipt, PurchaseError> {
+        let asked_at = Instant::now();
+        let request_id = request_id::current().unwrap_or_else(RequestId::fresh).to_string();
+        let purchase = Purchase { request_id, ..purchase };
+        let outcome = self.orders.buy(&purchase).await;
+        metrics::counter!("frontend_buys_total", "outcome" => outcome_name(&outcome)).increment(1);
+        if let Err(PurchaseError::Refused(Refused::Short { lines })) = &outcome {
+            // The cached state of these books is outdated.
+            for line in lines.iter().filter(|line| line.left.is_some()) {
+                drop(self.browse.refill(line.item));
+            }
+        }
+        let receipt = outcome?;
+        self.purchases.fetch_add(1, Ordering::Relaxed);
+        self.browse.absorb_sale(&receipt.items, asked_at);
+        seen.remember_order(&receipt, clock::now_ms() / 1000);
+        Ok(receipt)
+    }
+
+    /// Returns whether this purchase already has an order.
+    ///
+    /// # Errors
+    /// [`PurchaseError::Unreachable`] if no order replica answers.
+    pub async fn has_order(&self, purchase: &KeyedPurchase) -> Result<bool, PurchaseError> {
+        match self.orders.order(OrderId::of(self.shop, &purchase.buyer, &purchase.key)).await {
+            Ok(_) => Ok(true),
+            Err(OrderLookupError::Unknown) => Ok(false),
+            Err(why @ OrderLookupError::Unreachable) => Err(PurchaseError::Unreachable(why.to_string())),
+        }
+    }
+
+    /// Returns the order that a purchase with this id has made.
+    pub(crate) async fn receipt(&self, order: OrderId) -> Result<Receipt, OrderLookupError> {
+        self.orders.order(order).await
+    }
+
+    /// Returns an order as a successful purchase would, and records it in `seen`.
+    ///
+    /// # Errors
+    /// [`OrderLookupError`].
+    pub async fn load_and_remember_order(&self, order: OrderId, seen: &mut Seen) -> Result<Receipt, OrderLookupError> {
+        let receipt = self.orders.order(order).await?;
+        seen.remember_order(&receipt, clock::now_ms() / 1000);
+        Ok(receipt)
+    }
+}
+
+/// The result of a purchase, for the metrics.
+fn outcome_name(outcome: &Result<Receipt, PurchaseError>) -> &'static str {
+    match outcome {
+        Ok(_) => "sold",
+        Err(PurchaseError::Unreachable(_)) => "unreachable",
+        Err(PurchaseError::Uncertain(_)) => "uncertain",
+        Err(PurchaseError::Refused(refused)) => match refused {
+            Refused::Short { lines } => shortfall::kind(lines),
+            Refused::OtherBasket { .. } => "other-basket",
+            Refused::HeldElsewhere { .. } | Refused::NeedsPatience { .. } => "held-elsewhere",
+            Refused::NotNow { .. } => "not-now",
+            Refused::Unsure { .. } => "uncertain",
+        },
+    }
+}

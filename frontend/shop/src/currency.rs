@@ -1,0 +1,113 @@
+//! The currency of the shop. Catalogs store it; a frontend names its own setting to them, and follows what they report.
+
+use domain::Problem;
+use serve::fleet::{Seen, State};
+use serve::{Caller, Fleet};
+use std::ops::Deref;
+use std::sync::{PoisonError, RwLock};
+use std::time::Duration;
+use wire::currency::{DEFAULT_SIGN, DETAIL, PATH, ShopCurrency};
+
+/// Time between two looks at the reports of the catalogs.
+const INTERVAL: Duration = Duration::from_millis(250);
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(2);
+
+/// The sign after prices, as a `str`. Until a catalog has answered, it is the named one, or else empty.
+pub struct Currency {
+    catalogs: Fleet,
+    caller: Caller,
+    /// The setting of this frontend.
+    named: Option<String>,
+    /// The latest choice that catalogs have reported: its time and its sign.
+    reported: RwLock<Option<(u64, &'static str)>>,
+}
+
+impl Currency {
+    /// The currency of the shop with these catalogs.
+    pub(crate) fn new(catalogs: Fleet, caller: Caller, named: Option<String>) -> Self {
+        Self { catalogs, caller, named, reported: RwLock::default() }
+    }
+
+    /// Returns the sign for a document, which never changes.
+    ///
+    /// # Errors
+    /// 503 if no catalog has answered since the start.
+    pub fn confirmed(&self) -> Result<&str, Problem> {
+        let unknown = || Problem::definite(503, "not-now", "No catalog has named the currency yet; try again.");
+        self.sign().ok_or_else(unknown)
+    }
+
+    /// Names this frontend's currency to a catalog, and then follows the catalogs as long as the frontend runs.
+    pub async fn keep_current(&self) {
+        if let Some(named) = &self.named {
+            while !self.name_to_catalog(named).await {
+                tokio::time::sleep(INTERVAL / 5).await;
+            }
+        }
+        loop {
+            self.read_reports();
+            tokio::time::sleep(INTERVAL).await;
+        }
+    }
+
+    /// Returns whether a catalog has answered.
+    async fn name_to_catalog(&self, named: &str) -> bool {
+        for catalog in self.catalogs.view().iter().filter(|seen| is_ready(seen)) {
+            // Catalogs of earlier versions store no currency.
+            if catalog.detail.get(DETAIL).is_none() {
+                return true;
+            }
+            let response: Result<ShopCurrency, _> =
+                self.caller.post(&catalog.member, PATH, &named, REQUEST_TIMEOUT).await;
+            let Ok(stored) = response else { continue };
+            if stored.sign != named {
+                tracing::error!(named, stored = stored.sign, "the shop has sold in another currency, which stays");
+            }
+            self.learn(stored);
+            return true;
+        }
+        false
+    }
+
+    fn sign(&self) -> Option<&'static str> {
+        let reported = || self.reported.read().unwrap_or_else(PoisonError::into_inner).map(|(_, sign)| sign);
+        // The first request may come before the first look at the reports.
+        if self.named.is_none() && reported().is_none() {
+            self.read_reports();
+        }
+        reported()
+    }
+
+    fn read_reports(&self) {
+        let catalogs = self.catalogs.view();
+        let choices = catalogs.iter().filter_map(|seen| serde_json::from_value(seen.detail[DETAIL].clone()).ok());
+        // A catalog that is not ready may still learn the currency from its peers.
+        let unrecorded = || {
+            let sign = self.named.as_deref().unwrap_or(DEFAULT_SIGN).to_owned();
+            catalogs.iter().any(is_ready).then_some(ShopCurrency { chosen_ms: 0, sign })
+        };
+        if let Some(latest) = choices.max().or_else(unrecorded) {
+            self.learn(latest);
+        }
+    }
+
+    fn learn(&self, ShopCurrency { chosen_ms, sign }: ShopCurrency) {
+        let mut reported = self.reported.write().unwrap_or_else(PoisonError::into_inner);
+        if *reported < Some((chosen_ms, sign.as_str())) {
+            // Pages borrow the sign without a lock, so it is never freed. It changes only when an operator names another.
+            *reported = Some((chosen_ms, sign.leak()));
+        }
+    }
+}
+
+impl Deref for Currency {
+    type Target = str;
+
+    fn deref(&self) -> &str {
+        self.sign().or(self.named.as_deref()).unwrap_or_default()
+    }
+}
+
+fn is_ready(catalog: &Seen) -> bool {
+    catalog.state == State::Ready
+}

@@ -1,0 +1,103 @@
+//! Tidies the data of customers, and stores it encrypted, so that databases, backups and logs contain no name or address.
+
+use clients::orders::{OrderLookupError, Orders};
+use domain::customer::{CustomerId, PersonalText};
+use order_rules::CustomerKey;
+use public_api::customer::Customer;
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+use std::sync::Arc;
+use uuid::Uuid;
+
+/// Returns a text with a space in place of each run of line breaks.
+pub(crate) fn one_line(text: &str) -> String {
+    let lines = text.split(['\n', '\u{2028}', '\u{2029}']).map(str::trim).filter(|line| !line.is_empty());
+    lines.collect::<Vec<_>>().join(" ")
+}
+
+/// Joins the lines of every field that has room for one only. The street, the note and the gift message keep theirs.
+pub fn with_single_lines(mut customer: Customer) -> Customer {
+    join_lines(&mut customer.name);
+    customer.phone.iter_mut().for_each(join_lines);
+    customer.company.iter_mut().for_each(join_lines);
+    customer.vat_number.iter_mut().for_each(join_lines);
+    if let Some(address) = &mut customer.address {
+        join_lines(&mut address.postal_code);
+        join_lines(&mut address.city);
+    }
+    customer
+}
+
+fn join_lines<const MAX: usize>(text: &mut PersonalText<MAX>) {
+    if let Ok(line) = one_line(text.as_str()).parse() {
+        *text = line;
+    }
+}
+
+/// The personal data of customers, at the order replicas.
+pub(crate) struct Customers {
+    orders: Arc<Orders>,
+    cipher: CustomerCipher,
+}
+
+impl Customers {
+    /// Creates the store of the shop with this secret.
+    pub(crate) fn new(orders: Arc<Orders>, secret: &str) -> Self {
+        Self { orders, cipher: CustomerCipher::new(secret) }
+    }
+
+    /// Encrypts personal data, stores them, and returns their id.
+    pub(crate) async fn store(&self, data: &impl Serialize) -> Result<CustomerId, OrderLookupError> {
+        let id = CustomerId(Uuid::new_v4());
+        self.orders.keep_customer(id, self.cipher.seal(id, data)).await.map(|()| id)
+    }
+
+    /// Returns personal data; `None` if they are erased or lost.
+    pub(crate) async fn load<T: DeserializeOwned>(&self, id: CustomerId) -> Result<Option<T>, OrderLookupError> {
+        Ok(self.orders.customer(id).await?.and_then(|sealed| self.cipher.open(id, &sealed)))
+    }
+
+    /// Whether data with this id exist, even if they can't be decrypted.
+    pub(crate) async fn contains(&self, id: CustomerId) -> Result<bool, OrderLookupError> {
+        Ok(self.orders.customer(id).await?.is_some())
+    }
+}
+
+/// Encrypts and decrypts the data of customers.
+struct CustomerCipher(CustomerKey);
+
+impl CustomerCipher {
+    /// The cipher of the shop with this secret.
+    fn new(secret: &str) -> Self {
+        Self(CustomerKey::new(secret))
+    }
+
+    /// Encrypts the data with this id. Each id is used once.
+    fn seal(&self, id: CustomerId, customer: &impl Serialize) -> Vec<u8> {
+        let text = serde_json::to_vec(customer).expect("its fields have a JSON form");
+        self.0.seal(id, &text)
+    }
+
+    /// Decrypts data with this id; `None` if they were changed, or encrypted by another shop.
+    fn open<T: DeserializeOwned>(&self, id: CustomerId, sealed: &[u8]) -> Option<T> {
+        serde_json::from_slice(&self.0.open(id, sealed)?).ok()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_the_same_shop_reads_the_data_and_only_under_their_id() {
+        let customer: Customer =
+            serde_json::from_str(r#"{"name":"Ada Lovelace","email":"ada@example.org"}"#).expect("a customer");
+        let (cipher, id) = (CustomerCipher::new("secret"), CustomerId(Uuid::from_u128(1)));
+        let sealed = cipher.seal(id, &customer);
+        assert!(!sealed.windows(3).any(|bytes| bytes == b"Ada"));
+        assert_eq!(cipher.open(id, &sealed), Some(customer));
+        assert_eq!(cipher.open::<Customer>(CustomerId(Uuid::from_u128(2)), &sealed), None);
+        assert_eq!(CustomerCipher::new("other").open::<Customer>(id, &sealed), None);
+        assert_eq!(cipher.open::<Customer>(id, &sealed[1..]), None);
+    }
+}

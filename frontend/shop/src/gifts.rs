@@ -1,0 +1,156 @@
+//! Gifts from a gift list: each wanted copy has one order, whichever visitor buys it.
+//!
+//! The id of that order is derived from the list, the book and the number of the copy. So if two visitors give the same copy,
+//! one buys it and the other one is told. A copy is given if its order exists. A copy that a giver has bought elsewhere has no
+//! order: it is marked, see `marks`. The list itself stores neither, because its owner would see it. See docs/decisions/0009.
+
+mod marks;
+
+use crate::checkout::Checkout;
+use crate::lists::ListError;
+use crate::lists::edit::Item;
+use crate::session::Seen;
+use clients::orders::{OrderLookupError, PurchaseError};
+use domain::order::{Purchase, Receipt};
+use domain::sale::Basket;
+use domain::{Buyer, Fulfilment, ItemId, OrderId, Quantity};
+use uuid::Uuid;
+
+pub use marks::{Marked, Marks};
+
+/// Why a gift can't be given.
+#[derive(Clone, Debug, thiserror::Error)]
+pub enum GiftError {
+    /// Other visitors give all the wanted copies.
+    #[error("others give all that is wanted of it")]
+    AllGiven,
+    /// The purchase failed, or its result is unknown.
+    #[error(transparent)]
+    Purchase(#[from] PurchaseError),
+    /// The gift was not marked, because no order replica can tell whether it was bought.
+    #[error(transparent)]
+    Order(#[from] OrderLookupError),
+    /// The gift was not marked, or the result is unknown.
+    #[error(transparent)]
+    Mark(#[from] ListError),
+}
+
+/// A line of a gift list.
+#[derive(Clone, Debug)]
+pub struct Gift {
+    /// The list.
+    pub list: Uuid,
+    /// The line's item: a book, which can be bought here, or a text.
+    pub item: Item,
+    /// The number of wanted copies.
+    pub wanted: u64,
+}
+
+/// Maximum cancelled orders of one book on one list. Each is read before the next copy can be given.
+const MAX_CANCELLED: u64 = 20;
+
+impl Gift {
+    /// Returns the book; `None` if the line is a text.
+    pub fn book(&self) -> Option<ItemId> {
+        match self.item {
+            Item::Book(item) => Some(item),
+            Item::Words(_) => None,
+        }
+    }
+
+    /// Returns the order ids of the copies, from the first. There are more than wanted copies, because a cancelled order gives
+    /// nothing.
+    fn orders(&self, shop: Uuid) -> impl Iterator<Item = (ItemId, OrderId)> + use<> {
+        let (list, most) = (self.list, self.wanted.min(Quantity::MAX.into()).saturating_add(MAX_CANCELLED));
+        let of_book = move |item| (1..=most).map(move |nth| (item, OrderId::of_gift(shop, list, item, nth)));
+        self.book().into_iter().flat_map(of_book)
+    }
+
+    /// Returns the orders of copies that were bought here and not cancelled.
+    ///
+    /// # Errors
+    /// [`OrderLookupError::Unreachable`] if no order replica can tell.
+    async fn bought(&self, checkout: &Checkout) -> Result<Vec<Receipt>, OrderLookupError> {
+        let mut bought = Vec::new();
+        for (_, order) in self.orders(checkout.namespace()) {
+            match checkout.receipt(order).await {
+                Ok(receipt) => bought.extend(Some(receipt).filter(gives)),
+                // Orders are made in sequence, so there are no more.
+                Err(OrderLookupError::Unknown) => break,
+                Err(why @ OrderLookupError::Unreachable) => return Err(why),
+            }
+            if bought.len() as u64 >= self.wanted {
+                break;
+            }
+        }
+        Ok(bought)
+    }
+
+    /// Returns how many copies were bought here or marked; `None` if no order replica can tell.
+    pub async fn given(&self, checkout: &Checkout, marked: &Marked) -> Option<u64> {
+        Some(self.bought(checkout).await.ok()?.len() as u64 + marked.givers(&self.item))
+    }
+
+    /// Returns whether this customer has bought a copy here.
+    ///
+    /// # Errors
+    /// [`PurchaseError::Unreachable`] if no order replica can tell.
+    pub async fn is_bought_by(&self, checkout: &Checkout, giver: &Buyer) -> Result<bool, PurchaseError> {
+        let bought = self.bought(checkout).await.map_err(|why| PurchaseError::Unreachable(why.to_string()))?;
+        Ok(bought.iter().any(|receipt| receipt.order.buyer == *giver))
+    }
+
+    /// Buys the next free copy. If this customer has already bought one, returns that order, so that a repeated request buys
+    /// nothing more.
+    ///
+    /// # Errors
+    /// [`GiftError`].
+    pub async fn give(
+        &self,
+        checkout: &Checkout,
+        marked: &Marked,
+        giver: &Buyer,
+        seen: &mut Seen,
+    ) -> Result<Receipt, GiftError> {
+        let mut taken = marked.givers(&self.item);
+        for (item, order) in self.orders(checkout.namespace()) {
+            if taken >= self.wanted {
+                break;
+            }
+            let basket = Basket::single(item, Quantity::ONE);
+            let purchase = Purchase::new(order, giver.clone(), basket);
+            let receipt = checkout.buy_with_id(purchase, None, seen).await?;
+            if !gives(&receipt) {
+                continue;
+            }
+            if receipt.order.buyer == *giver {
+                return Ok(receipt);
+            }
+            taken += 1;
+        }
+        Err(GiftError::AllGiven)
+    }
+
+    /// Marks the next free copy as bought elsewhere by this giver. Has no effect if the giver has already marked one.
+    ///
+    /// A purchase reads the marks before it buys, and this function reads the orders after it has marked. So of a mark and a
+    /// purchase of the same copy, one notices the other, unless both happen at the same moment.
+    ///
+    /// # Errors
+    /// [`GiftError`].
+    pub async fn mark(&self, checkout: &Checkout, marks: &Marks, giver: &Buyer) -> Result<(), GiftError> {
+        let marked = marks.take(self, giver).await?.ok_or(GiftError::AllGiven)?;
+        let bought = self.bought(checkout).await.map(|bought| bought.len() as u64);
+        let why = match bought {
+            Ok(bought) if bought + marked.givers(&self.item) <= self.wanted => return Ok(()),
+            Ok(_) => GiftError::AllGiven,
+            Err(why) => why.into(),
+        };
+        marks.take_back(self, giver).await?;
+        Err(why)
+    }
+}
+
+fn gives(receipt: &Receipt) -> bool {
+    receipt.order.fulfilment() != Fulfilment::Cancelled
+}

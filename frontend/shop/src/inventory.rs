@@ -1,0 +1,140 @@
+//! [`Inventory`]: staff change the prices, stock and covers of books.
+
+pub use clients::catalogs::stocking::NewBook;
+
+use crate::browse::Browse;
+use crate::session::Seen;
+use bytes::Bytes;
+use clients::cache::{BookUpdate, Cache};
+use clients::catalogs::Catalogs;
+use cluster::Member;
+use domain::{IdempotencyKey, Isbn, ItemId, ItemState, Money, OperatorName, Problem};
+use std::sync::Arc;
+use std::time::Instant;
+use wire::count::{BookCount, CountOutcome, ShelfStock};
+
+/// Changes books at the catalogs. The new state goes into the cache, so the next page shows it.
+///
+/// A method fails with the catalog's refusal, or with 503 if none answers. A change with a key is made once.
+#[derive(Clone)]
+pub struct Inventory {
+    catalogs: Arc<Catalogs>,
+    cache: Arc<Cache>,
+    browse: Browse,
+}
+
+/// The copies of a book that one holder has.
+pub struct Holding {
+    /// The name of a catalog, or of data that no catalog uses any more.
+    pub holder: String,
+    /// The number of copies; `None` if no catalog can tell.
+    pub units: Option<u64>,
+    /// Whether the holder can sell them.
+    pub state: HolderState,
+}
+
+/// Whether a holder can sell its copies.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum HolderState {
+    /// It is a catalog that answers.
+    Up,
+    /// It is a catalog that does not answer.
+    Down,
+    /// No catalog can sell them until the holder is retired.
+    Stranded,
+}
+
+#[expect(clippy::missing_errors_doc, reason = "the type describes them")]
+impl Inventory {
+    /// Creates the inventory of these catalogs.
+    pub(crate) fn new(catalogs: Arc<Catalogs>, cache: Arc<Cache>, browse: Browse) -> Self {
+        Self { catalogs, cache, browse }
+    }
+
+    /// Adds a book under an id that no other book has.
+    pub async fn add_book(&self, book: &NewBook) -> Result<ItemState, Problem> {
+        if let Ok(other) = self.browse.book(book.id, &Seen::default()).await {
+            let detail = format!("Item {} is another book: {}.", book.id, other.value.state().title.value);
+            return Err(Problem::definite(409, "other-book", detail).at("id"));
+        }
+        self.change(self.catalogs.shelve(book)).await
+    }
+
+    /// Sets the price of a book.
+    pub async fn set_price(&self, item: ItemId, price: Money, by: &OperatorName) -> Result<ItemState, Problem> {
+        self.change(self.catalogs.set_price(item, price, by)).await
+    }
+
+    /// Adds copies of a book, or removes them if `units` is negative.
+    pub async fn add_units(
+        &self,
+        item: ItemId,
+        units: i64,
+        key: Option<&IdempotencyKey>,
+        by: &OperatorName,
+    ) -> Result<ItemState, Problem> {
+        self.change(self.catalogs.add_units(item, units, key, by)).await
+    }
+
+    /// Books the count of a book's copies on the shelf. With `force`, it is booked even if a catalog does not answer.
+    pub async fn count_shelf(
+        &self,
+        item: ItemId,
+        count: BookCount,
+        key: IdempotencyKey,
+        force: bool,
+        by: &OperatorName,
+    ) -> Result<CountOutcome, Problem> {
+        let asked_at = Some(Instant::now());
+        let (outcome, state) = self.catalogs.count(item, count, key, force, by).await?;
+        self.cache.absorb(BookUpdate { state, asked_at });
+        Ok(outcome)
+    }
+
+    /// Sets the cover of a book.
+    pub async fn set_cover(&self, item: ItemId, picture: Bytes, by: &OperatorName) -> Result<ItemState, Problem> {
+        self.change(self.catalogs.set_cover(item, picture, by)).await
+    }
+
+    /// Removes the uploaded cover of a book.
+    pub async fn remove_cover(&self, item: ItemId, by: &OperatorName) -> Result<ItemState, Problem> {
+        self.change(self.catalogs.take_cover_away(item, by)).await
+    }
+
+    /// Returns the book with this ISBN.
+    pub async fn by_isbn(&self, isbn: Isbn) -> Result<Option<ItemId>, Problem> {
+        Ok(self.catalogs.by_isbn(isbn).await?)
+    }
+
+    /// Returns the book with this number of the shop's own.
+    pub async fn by_sku(&self, sku: &str) -> Result<Option<ItemId>, Problem> {
+        Ok(self.catalogs.by_sku(sku).await?)
+    }
+
+    /// Returns the copies of a book that should stand on the shelf; `None` if no catalog knows them.
+    pub async fn shelf_stock(&self, item: ItemId) -> Option<ShelfStock> {
+        self.catalogs.shelf_stock(item).await
+    }
+
+    /// Returns what each catalog holds of a book, and then the copies that no catalog can sell.
+    pub async fn holdings(&self, item: ItemId) -> Vec<Holding> {
+        let mut units = self.catalogs.holders(item).await.ok();
+        let fleet = self.catalogs.fleet();
+        let at_catalog = |member: &Member| Holding {
+            holder: member.name.to_string(),
+            units: units.as_mut().map(|units| units.remove(member.name.as_str()).unwrap_or(0)),
+            state: if fleet.is_down(&member.name) { HolderState::Down } else { HolderState::Up },
+        };
+        let mut holdings: Vec<Holding> = fleet.members().iter().map(at_catalog).collect();
+        let stranded = |(holder, units)| Holding { holder, units: Some(units), state: HolderState::Stranded };
+        holdings.extend(units.into_iter().flatten().map(stranded));
+        holdings
+    }
+
+    async fn change(&self, request: impl Future<Output = Result<ItemState, Problem>>) -> Result<ItemState, Problem> {
+        let asked_at = Some(Instant::now());
+        let state = request.await?;
+        self.cache.absorb(BookUpdate { state: state.clone(), asked_at });
+        Ok(state)
+    }
+}

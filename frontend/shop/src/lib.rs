@@ -1,0 +1,104 @@
+//! The services of the shop, for the storefront, the JSON APIs and the desk alike. [`Shop`] gives handlers access to them.
+//!
+//! Each service is created with the clients and services that it needs, and does not hand them out.
+
+pub mod about;
+pub mod accounts;
+pub mod browse;
+pub mod cart;
+pub mod change_record;
+pub mod checkout;
+mod claim;
+pub mod cover;
+pub mod currency;
+pub mod customers;
+pub mod desk;
+pub mod gifts;
+pub mod imports;
+pub mod inventory;
+pub mod lists;
+pub mod mails;
+pub mod orders;
+pub mod payment;
+pub mod privacy;
+mod served_by;
+pub mod session;
+pub mod settings;
+mod start;
+pub mod topics;
+pub mod watchers;
+
+pub use clients::objects::ObjectsError;
+pub use served_by::ServedBy;
+pub use start::ShopConfig;
+
+use crate::about::About;
+use crate::accounts::Accounts;
+use crate::browse::Browse;
+use crate::cart::Carts;
+use crate::change_record::ChangeRecord;
+use crate::checkout::Checkout;
+use crate::cover::PngCovers;
+use crate::currency::Currency;
+use crate::desk::Desk;
+use crate::gifts::Marks;
+use crate::imports::Imports;
+use crate::inventory::Inventory;
+use crate::lists::Lists;
+use crate::mails::Mailer;
+use crate::orders::OrderService;
+use crate::session::Signer;
+use crate::session::contexts::Contexts;
+use crate::session::rate_limiter::RateLimiter;
+use crate::settings::SettingsStore;
+use crate::watchers::Watchers;
+use std::sync::Arc;
+use uuid::Uuid;
+
+/// The services and what they share.
+pub struct Shop {
+    /// Browsing and search.
+    pub browse: Browse,
+    /// Carts.
+    pub carts: Carts,
+    /// Purchases.
+    pub checkout: Arc<Checkout>,
+    /// Orders after their purchase: packing, payments, returns, invoices, mails and reports.
+    pub orders: Arc<OrderService>,
+    /// Prices and stock.
+    pub inventory: Inventory,
+    /// Imports of files with books.
+    pub imports: Imports,
+    /// Who changed what.
+    pub changes: ChangeRecord,
+    /// Lists.
+    pub lists: Lists,
+    /// Marks on gift lists for books that were bought elsewhere.
+    pub marks: Marks,
+    /// Signs the contexts of carts and lists.
+    pub contexts: Contexts,
+    /// Accounts.
+    pub accounts: Accounts,
+    /// The settings that staff change at the desk.
+    pub settings: Arc<SettingsStore>,
+    /// Sends mails.
+    pub mailer: Arc<Mailer>,
+    /// The rate limit for new lists, carts and accounts of guests.
+    pub newcomers: RateLimiter,
+    /// The state of the replicas.
+    pub about: About,
+    /// Open pages with live updates.
+    pub watchers: Watchers,
+    /// The sessions of staff.
+    pub desk: Desk,
+    /// Sessions and forms.
+    pub signer: Signer,
+    /// The currency sign after prices: `€`.
+    pub currency: Arc<Currency>,
+    /// Namespace of the ids in feeds. It belongs to the cluster, so an id stays when the shop's address changes.
+    pub feed_ids: Uuid,
+    /// Drawn covers as PNG.
+    pub png_covers: PngCovers,
+    /// The values of the header `X-Served-By`.
+    pub served_by: ServedBy,
+}

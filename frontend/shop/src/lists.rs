@@ -1,0 +1,220 @@
+//! Lists of customers: creates, reads and changes them, for the pages and the JSON API. Any visitor who knows a list's id may
+//! change it.
+//!
+//! A write never fails because of a concurrent write: it replaces exactly the state that the writer had seen.
+
+mod account;
+pub mod edit;
+mod link;
+mod presence;
+mod sheet;
+mod sync;
+
+use crate::session::contexts::{Contexts, ForeignContext};
+use crate::session::rate_limiter::RateLimited;
+use clients::objects::{Author, Changed, Objects, ObjectsError, counters, empty_map};
+use crdt::{Content, Context, CounterMap, Gap, Object};
+use domain::{Problem, Quantity};
+use edit::{Edit, ListEditError};
+use presence::Presence;
+use public_api::v1::{LIST_LIMITS, List, ListPut, ListSync, ListSynced, ListWritten};
+use serve::clock;
+use sync::SyncError;
+use uuid::Uuid;
+use wire::cart::Key;
+
+pub use link::{Link, Links};
+pub use sheet::{Sheet, SheetLine};
+
+/// Why a list can't be shown or changed.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum ListError {
+    /// No replica that answers has this list.
+    #[error("no such list")]
+    Unknown,
+    /// The content is invalid. The message starts with the field.
+    #[error("{0}")]
+    Wrong(String),
+    /// The browser's edits follow earlier ones that are missing here.
+    #[error(transparent)]
+    Gap(#[from] Gap),
+    /// Too many lists were created from one address.
+    #[error(transparent)]
+    RateLimited(#[from] RateLimited),
+    /// The cart tier does not answer.
+    #[error(transparent)]
+    Objects(#[from] ObjectsError),
+}
+
+impl From<ForeignContext> for ListError {
+    fn from(why: ForeignContext) -> Self {
+        Self::Wrong(why.to_string())
+    }
+}
+
+impl From<SyncError> for ListError {
+    fn from(why: SyncError) -> Self {
+        Self::Wrong(why.to_string())
+    }
+}
+
+impl From<ListEditError> for ListError {
+    fn from(why: ListEditError) -> Self {
+        Self::Wrong(why.to_string())
+    }
+}
+
+impl From<ListError> for Problem {
+    fn from(why: ListError) -> Self {
+        match why {
+            ListError::Unknown => {
+                Self::definite(404, "no-such-list", "There is no such list, or its replicas do not answer.")
+            }
+            ListError::Wrong(why) => Self::named(why),
+            ListError::Gap(why) => Self::invalid("delta", format!("delta: {why}.")),
+            ListError::RateLimited(why) => why.into(),
+            ListError::Objects(why) => why.into(),
+        }
+    }
+}
+
+/// The lists of the shop.
+pub struct Lists {
+    objects: Objects,
+    contexts: Contexts,
+    presence: Presence,
+    /// The addresses of the lists' pages.
+    pub links: Links,
+}
+
+fn key(id: Uuid) -> Key {
+    // A kind and 36 visible characters always form a valid key.
+    Key::of("list", id).unwrap_or_else(|_| unreachable!("a UUID is short and visible"))
+}
+
+impl Lists {
+    /// Creates the lists, stored in `objects`.
+    pub(crate) fn new(objects: Objects, contexts: Contexts, links: Links) -> Self {
+        Self { objects, contexts, presence: Presence::new(), links }
+    }
+
+    /// Creates an empty list. `id` must be random, because it gives write access. `limit_new_objects` checks whether the caller may
+    /// create a list.
+    ///
+    /// # Errors
+    /// [`ListError`].
+    pub async fn make(
+        &self,
+        id: Uuid,
+        limit_new_objects: impl FnOnce() -> Result<(), RateLimited>,
+    ) -> Result<ListWritten, ListError> {
+        self.put(id, &ListPut { context: None, object: empty_map().content() }, limit_new_objects).await
+    }
+
+    /// Returns the list in its current state.
+    ///
+    /// # Errors
+    /// [`ListError`].
+    pub async fn show(&self, id: Uuid) -> Result<List, ListError> {
+        let object = self.objects.read(&key(id)).await?.ok_or(ListError::Unknown)?;
+        Ok(List { object: object.content(), context: self.contexts.seal(&key(id), &object.context()) })
+    }
+
+    /// Returns the list's state, from which a [`Sheet`] is read.
+    ///
+    /// # Errors
+    /// [`ListError`].
+    pub async fn state(&self, id: Uuid) -> Result<CounterMap, ListError> {
+        let mut object = self.objects.read(&key(id)).await?.ok_or(ListError::Unknown)?;
+        Ok(std::mem::take(counters(&mut object)?))
+    }
+
+    /// Applies these edits in order: all or none.
+    ///
+    /// # Errors
+    /// [`ListError`].
+    pub async fn edit(&self, id: Uuid, edits: &[Edit]) -> Result<(), ListError> {
+        let make = |object: &mut Object, author: Author| {
+            let map = counters(object)?;
+            // Creating a list writes to it, so a list without writes does not exist.
+            if map.version().is_empty() {
+                return Err(ListError::Unknown);
+            }
+            edits.iter().try_for_each(|edit| edit.make(map, author))?;
+            object.fits(&LIST_LIMITS).map_err(|error| ListError::Wrong(error.to_string()))
+        };
+        self.objects.change(&key(id), empty_map, make).await.map(|_| ())
+    }
+
+    /// Replaces exactly the state that the writer had seen. Creates the list if no replica that answers has it and
+    /// `limit_new_objects` allows it.
+    ///
+    /// # Errors
+    /// [`ListError`].
+    pub async fn put(
+        &self,
+        id: Uuid,
+        put: &ListPut,
+        limit_new_objects: impl FnOnce() -> Result<(), RateLimited>,
+    ) -> Result<ListWritten, ListError> {
+        let Content::Counters { items } = &put.object else {
+            return Err(ListError::Wrong("type: a list is of the type counters".into()));
+        };
+        if items.values().any(|line| !(1..=Quantity::MAX.into()).contains(&line.count)) {
+            return Err(ListError::Wrong(format!("count: a whole number from 1 to {}", Quantity::MAX)));
+        }
+        let context = match &put.context {
+            Some(sealed) => self.contexts.open(&key(id), sealed)?,
+            None => Context::default(),
+        };
+        let edit = |object: &mut Object, author: Author| {
+            if counters(object)?.version().is_empty() {
+                limit_new_objects()?;
+            }
+            object
+                .put(author.actor, &context, &put.object, author.stamp)
+                .map_err(|error| ListError::Wrong(error.to_string()))?;
+            object.fits(&LIST_LIMITS).map_err(|error| ListError::Wrong(error.to_string()))
+        };
+        let Changed { object, acks, .. } = self.objects.change(&key(id), empty_map, edit).await?;
+        let context = self.contexts.seal(&key(id), &object.context());
+        Ok(ListWritten { id, object: object.content(), context, acks })
+    }
+
+    /// Merges the edits that a browser made to its own copy, and returns what the copy lacks. If earlier edits are missing
+    /// here, merges nothing and returns the whole list. Creates a list that began in this browser if `limit_new_objects` allows it.
+    ///
+    /// # Errors
+    /// [`ListError`].
+    pub async fn sync(
+        &self,
+        id: Uuid,
+        asked: &ListSync,
+        limit_new_objects: impl FnOnce() -> Result<(), RateLimited>,
+    ) -> Result<ListSynced, ListError> {
+        let now_ms = clock::now_ms();
+        sync::check(asked, now_ms)?;
+        let there = self.objects.read(&key(id)).await?;
+        let there = there.or_else(|| sync::begins(asked).then(empty_map)).ok_or(ListError::Unknown)?;
+        let (mut object, taken, acks) = match &asked.delta {
+            None => (there, true, 0),
+            Some(delta) => {
+                let edit = |object: &mut Object, _: Author| {
+                    if counters(object)?.version().is_empty() {
+                        limit_new_objects()?;
+                    }
+                    sync::take(counters(object)?, delta)?;
+                    object.fits(&LIST_LIMITS).map_err(|error| ListError::Wrong(error.to_string()))
+                };
+                match self.objects.change(&key(id), empty_map, edit).await {
+                    Ok(changed) => (changed.object, true, changed.acks),
+                    Err(ListError::Gap(_)) => (there, false, 0),
+                    Err(why) => return Err(why),
+                }
+            }
+        };
+        let context = self.contexts.seal(&key(id), &object.context());
+        let others = self.presence.asks(id, asked.actor, now_ms);
+        Ok(ListSynced { others, ..sync::answer(counters(&mut object)?, asked, taken, context, acks) })
+    }
+}

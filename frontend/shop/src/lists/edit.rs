@@ -1,0 +1,335 @@
+//! Edits of a list by its readers, such as adding a book: from the values of a form to changes of a counter map. Pure.
+//!
+//! A line is a book of the shop or a free text. Its name alone tells which: digits are a book. The list's name and kind are
+//! stored in an item that is not shown as a line. Browsers use the same names (`static/list.js`).
+
+use clients::objects::Author;
+use crdt::CounterMap;
+use domain::{ItemId, Quantity};
+use std::fmt;
+use std::str::FromStr;
+use text::say::Say;
+
+/// The item with the list's name and kind.
+pub const ABOUT: &str = "@list";
+/// Maximum characters of a list's name.
+pub const NAME_MOST: usize = 80;
+/// Maximum characters of a text line.
+pub const WORDS_MOST: usize = 120;
+/// Maximum characters of a note.
+pub const NOTE_MOST: usize = 300;
+/// Maximum characters of the name of the person who added a line.
+pub const BY_MOST: usize = 40;
+
+/// Why an edit is invalid. The message starts with the field.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum ListEditError {
+    /// A text is too long.
+    #[error("{0}: at most {1} characters")]
+    TooLong(&'static str, usize),
+    /// The text is empty or can't be the name of a line.
+    #[error("what: the number of a book, its title, or a few words")]
+    NoLine,
+    /// The kind does not exist.
+    #[error("kind: wish, reading or gift")]
+    NoKind,
+    /// The list does not have this line.
+    #[error("item: it is not on the list any more")]
+    NotThere,
+    /// The counter map rejects the edit.
+    #[error(transparent)]
+    Counters(#[from] crdt::EditError),
+}
+
+/// The purpose of a list.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Kind {
+    /// Books that its owner would like to have.
+    #[default]
+    Wish,
+    /// Books that its owner wants to read.
+    Reading,
+    /// Gifts for its owner.
+    Gift,
+}
+
+impl Kind {
+    /// Returns the kind's name for customers.
+    pub fn label(self, say: &Say) -> &'static str {
+        match self {
+            Self::Wish => say.kinds.wish,
+            Self::Reading => say.kinds.reading,
+            Self::Gift => say.kinds.gift,
+        }
+    }
+
+    /// All kinds.
+    pub const ALL: [Self; 3] = [Self::Wish, Self::Reading, Self::Gift];
+
+    /// Returns the kind's name in forms and in the list.
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::Wish => "wish",
+            Self::Reading => "reading",
+            Self::Gift => "gift",
+        }
+    }
+}
+
+impl FromStr for Kind {
+    type Err = ListEditError;
+    fn from_str(text: &str) -> Result<Self, ListEditError> {
+        Self::ALL.into_iter().find(|kind| kind.as_str() == text).ok_or(ListEditError::NoKind)
+    }
+}
+
+/// A line of a list.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Item {
+    /// A book of the shop.
+    Book(ItemId),
+    /// A free text.
+    Words(String),
+}
+
+impl FromStr for Item {
+    type Err = ListEditError;
+    fn from_str(text: &str) -> Result<Self, ListEditError> {
+        let words = one_line(text);
+        if words.is_empty() || words.starts_with('@') {
+            return Err(ListEditError::NoLine);
+        }
+        if words.bytes().all(|byte| byte.is_ascii_digit()) {
+            return words.parse().map(Self::Book).map_err(|_| ListEditError::NoLine);
+        }
+        within("what", words, WORDS_MOST).map(Self::Words)
+    }
+}
+
+impl fmt::Display for Item {
+    fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Book(item) => item.fmt(to),
+            Self::Words(words) => to.write_str(words),
+        }
+    }
+}
+
+/// Joins the words of the text with single spaces.
+fn one_line(text: &str) -> String {
+    text.split(|letter: char| letter.is_whitespace() || letter.is_control())
+        .filter(|word| !word.is_empty())
+        .collect::<Vec<_>>()
+        .join(" ")
+}
+
+fn within(field: &'static str, text: String, most: usize) -> Result<String, ListEditError> {
+    if text.chars().count() > most { Err(ListEditError::TooLong(field, most)) } else { Ok(text) }
+}
+
+/// An edit of a list.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Edit {
+    /// Adds a line with the quantity 1, unless the list has it. So a repeated request adds nothing.
+    Add {
+        /// The line.
+        item: Item,
+        /// The book's title in the shop, shown when no catalog answers.
+        title: Option<String>,
+        /// The name of the person who adds it; empty if not given.
+        by: String,
+    },
+    /// Sets the quantity of a line.
+    Count {
+        /// The line.
+        item: Item,
+        /// The new quantity.
+        count: Quantity,
+    },
+    /// Sets the note of a line. An empty text removes it.
+    Note {
+        /// The line.
+        item: Item,
+        /// The note.
+        note: String,
+    },
+    /// Removes a line.
+    Remove {
+        /// The line.
+        item: Item,
+    },
+    /// Sets the list's name and kind.
+    About {
+        /// The name.
+        name: String,
+        /// The kind.
+        kind: Kind,
+    },
+}
+
+impl Edit {
+    /// Applies the edit to a list.
+    ///
+    /// # Errors
+    /// [`ListEditError`]. The map may then be partly edited and must not be stored.
+    pub fn make(&self, map: &mut CounterMap, Author { actor, stamp }: Author) -> Result<(), ListEditError> {
+        match self {
+            Self::Add { item, title, by } => {
+                let (id, by) = (item.to_string(), within("by", one_line(by), BY_MOST)?);
+                if map.count(&id) == 0 {
+                    map.add(actor, &id, 1)?;
+                    if let Some(title) = title {
+                        map.set(actor, &id, "title", title, stamp)?;
+                    }
+                    if !by.is_empty() {
+                        map.set(actor, &id, "by", &by, stamp)?;
+                    }
+                }
+            }
+            Self::Count { item, count } => {
+                let id = item.to_string();
+                let now = map.count(&id);
+                if now == 0 {
+                    return Err(ListEditError::NotThere);
+                }
+                map.add(actor, &id, i64::from(count.units()) - now)?;
+            }
+            Self::Note { item, note } => {
+                let (id, note) = (item.to_string(), within("note", one_line(note), NOTE_MOST)?);
+                if map.count(&id) == 0 {
+                    return Err(ListEditError::NotThere);
+                }
+                if map.field(&id, "note").unwrap_or_default() != note {
+                    map.set(actor, &id, "note", &note, stamp)?;
+                }
+            }
+            Self::Remove { item } => {
+                map.remove(actor, &item.to_string())?;
+            }
+            Self::About { name, kind } => {
+                let name = within("name", one_line(name), NAME_MOST)?;
+                if map.count(ABOUT) == 0 {
+                    map.add(actor, ABOUT, 1)?;
+                }
+                for (field, value) in [("name", name.as_str()), ("kind", kind.as_str())] {
+                    if map.field(ABOUT, field) != Some(value) {
+                        map.set(actor, ABOUT, field, value, stamp)?;
+                    }
+                }
+            }
+        }
+        Ok(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crdt::Actor;
+
+    fn author(bits: u128) -> Author {
+        Author { actor: Actor::from_bits(bits), stamp: 7 }
+    }
+
+    fn item(text: &str) -> Item {
+        text.parse().expect("a line")
+    }
+
+    fn done(map: &mut CounterMap, edit: &Edit) {
+        edit.make(map, author(1)).expect("an edit");
+    }
+
+    #[test]
+    fn digits_are_a_book_and_anything_else_is_words() {
+        assert_eq!(item(" 004 "), Item::Book(ItemId(4)));
+        assert_eq!(item("4").to_string(), "4");
+        assert_eq!(item(" The\tMoon \n and\u{7} 4"), Item::Words("The Moon and 4".into()));
+        for wrong in ["", "  ", "@list", " @list", "99999999999", &"x".repeat(WORDS_MOST + 1)] {
+            assert!(wrong.parse::<Item>().is_err(), "{wrong:?}");
+        }
+    }
+
+    #[test]
+    fn adding_twice_adds_once_and_a_count_replaces_the_quantity() {
+        let mut map = CounterMap::new();
+        let add = Edit::Add { item: item("4"), title: Some("Momo".into()), by: String::new() };
+        done(&mut map, &add);
+        done(&mut map, &add);
+        assert_eq!((map.count("4"), map.field("4", "title")), (1, Some("Momo")));
+        let count = Quantity::try_from(3).expect("a quantity");
+        done(&mut map, &Edit::Count { item: item("4"), count });
+        add.make(&mut map, author(2)).expect("an edit");
+        Edit::Count { item: item("4"), count }.make(&mut map, author(2)).expect("an edit");
+        assert_eq!(map.count("4"), 3);
+    }
+
+    #[test]
+    fn a_line_that_is_not_on_the_list_gets_no_count_and_no_note() {
+        let mut map = CounterMap::new();
+        let count = Quantity::ONE;
+        for edit in [Edit::Count { item: item("4"), count }, Edit::Note { item: item("4"), note: "x".into() }] {
+            assert_eq!(edit.make(&mut map, author(1)), Err(ListEditError::NotThere));
+        }
+        done(&mut map, &Edit::Remove { item: item("4") });
+        assert!(map.has_no_visible_content());
+    }
+
+    #[test]
+    fn the_name_is_stored_in_an_item_that_can_not_be_added_as_a_line() {
+        let mut map = CounterMap::new();
+        for name in ["For Ada", " For\nAda "] {
+            done(&mut map, &Edit::About { name: name.into(), kind: Kind::Gift });
+        }
+        assert_eq!((map.field(ABOUT, "name"), map.field(ABOUT, "kind")), (Some("For Ada"), Some("gift")));
+        assert!(ABOUT.parse::<Item>().is_err());
+        let long = Edit::About { name: "x".repeat(NAME_MOST + 1), kind: Kind::Wish };
+        assert_eq!(long.make(&mut map, author(1)), Err(ListEditError::TooLong("name", NAME_MOST)));
+    }
+
+    /// Returns the edit for a form of the test vectors, as the page of a list reads it.
+    fn asked(form: &std::collections::BTreeMap<String, String>) -> Edit {
+        let text = |name: &str| form.get(name).cloned().unwrap_or_default();
+        match text("do").as_str() {
+            "add" => Edit::Add { item: item(&text("what")), title: form.get("title").cloned(), by: text("by") },
+            "count" => Edit::Count { item: item(&text("item")), count: text("count").parse().expect("a quantity") },
+            "note" => Edit::Note { item: item(&text("item")), note: text("note") },
+            "remove" => Edit::Remove { item: item(&text("item")) },
+            "about" => Edit::About { name: text("name"), kind: text("kind").parse().expect("a kind") },
+            other => panic!("{other} is no edit"),
+        }
+    }
+
+    #[test]
+    fn forms_change_a_list_as_they_change_a_browsers_copy_of_it() {
+        let vectors: serde_json::Value =
+            serde_json::from_str(include_str!("../../../tests/twin/edits.json")).expect("JSON");
+        let mut map = CounterMap::new();
+        for step in vectors["steps"].as_array().expect("steps") {
+            done(&mut map, &asked(&serde_json::from_value(step["do"].clone()).expect("a form")));
+            assert_eq!(serde_json::to_value(map.lines()).expect("JSON"), step["then"], "{step}");
+        }
+        for what in vectors["refused"].as_array().expect("texts") {
+            assert!(what.as_str().expect("a text").parse::<Item>().is_err(), "{what}");
+        }
+    }
+
+    #[test]
+    fn the_name_of_the_person_who_adds_a_line_has_a_maximum_length() {
+        let add = |by: String| Edit::Add { item: item("4"), title: None, by };
+        let mut map = CounterMap::new();
+        assert_eq!(add("x".repeat(BY_MOST + 1)).make(&mut map, author(1)), Err(ListEditError::TooLong("by", BY_MOST)));
+        done(&mut map, &add("x".repeat(BY_MOST)));
+        assert_eq!(map.field("4", "by").map(str::len), Some(BY_MOST));
+    }
+
+    #[test]
+    fn an_unchanged_note_is_no_edit() {
+        let mut map = CounterMap::new();
+        done(&mut map, &Edit::Add { item: item("4"), title: None, by: String::new() });
+        let note = Edit::Note { item: item("4"), note: "for me".into() };
+        done(&mut map, &note);
+        let before = map.version().clone();
+        done(&mut map, &note);
+        assert_eq!(map.version(), &before);
+    }
+}

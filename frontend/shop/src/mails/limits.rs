@@ -1,0 +1,100 @@
+//! Limits the mails that visitors can make the shop send to one mailbox.
+//!
+//! Mails about orders and mails with a requested link are counted apart. Otherwise a flood of orders in somebody's name would keep
+//! that person from resetting a password.
+
+use crate::accounts::comparison_form;
+use crate::session::rate_limiter::{Address, GuessLimiter, RateLimited, RateLimiter};
+use domain::account::Email;
+use domain::event::Mail;
+use std::time::Duration;
+
+/// Rate limit of mails about orders to one mailbox: burst, and interval of one more mail.
+const ORDER_MAILS: (u32, Duration) = (30, Duration::from_mins(5));
+/// Rate limit of links that one network address asks for.
+const LINKS_PER_ADDRESS: (u32, Duration) = (60, Duration::from_secs(30));
+/// Rate limit of links that one network address asks for to one mailbox.
+const LINKS_PER_MAILBOX_AND_ADDRESS: (u32, Duration) = (5, Duration::from_mins(10));
+/// Rate limit of links to one mailbox.
+const LINKS_PER_MAILBOX: (u32, Duration) = (10, Duration::from_mins(10));
+
+/// The limits of one frontend.
+pub(crate) struct RecipientLimits {
+    order_mails: RateLimiter,
+    links: GuessLimiter,
+}
+
+impl Default for RecipientLimits {
+    fn default() -> Self {
+        Self {
+            order_mails: RateLimiter::new(ORDER_MAILS.0, ORDER_MAILS.1),
+            links: GuessLimiter::new(LINKS_PER_ADDRESS, LINKS_PER_MAILBOX_AND_ADDRESS, LINKS_PER_MAILBOX),
+        }
+    }
+}
+
+impl RecipientLimits {
+    /// Counts a mail about an order.
+    pub(crate) fn take_order_mail(&self, to: &Email, mail: Mail, now_ms: u64) -> Result<(), RateLimited> {
+        if is_counted(mail) { self.order_mails.take(&mailbox(to), now_ms) } else { Ok(()) }
+    }
+
+    /// Takes back the count of a mail that was not sent.
+    pub(crate) fn give_back_order_mail(&self, to: &Email, mail: Mail) {
+        if is_counted(mail) {
+            self.order_mails.give_back(&mailbox(to));
+        }
+    }
+
+    /// Counts a request for a link. Callers count it whether or not there is a link to send, so that the limit reveals nothing.
+    pub(crate) fn take_link(&self, to: &Email, from: Address, now_ms: u64) -> Result<(), RateLimited> {
+        self.links.take(&mailbox(to), from, now_ms)
+    }
+}
+
+/// Whether a visitor can cause this mail without any step of staff.
+const fn is_counted(mail: Mail) -> bool {
+    match mail {
+        Mail::Received | Mail::Changed(_) | Mail::Cancelled | Mail::Withdrawn(_) => true,
+        Mail::Ready | Mail::Sent | Mail::Refunded(_) => false,
+    }
+}
+
+/// Returns an address without what many providers ignore: dots in the name, and everything after a `+`.
+fn mailbox(email: &Email) -> String {
+    let address = comparison_form(email);
+    let (name, domain) = address.split_once('@').unwrap_or_default();
+    let name = name.split('+').next().unwrap_or_default().replace('.', "");
+    format!("{name}@{domain}")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use std::net::IpAddr;
+
+    fn email(text: &str) -> Email {
+        text.parse().expect("an address")
+    }
+
+    #[test]
+    fn all_spellings_of_a_mailbox_share_a_limit_that_spares_mails_of_staff() {
+        let limits = RecipientLimits::default();
+        let take = |to: &str, mail, now_ms| limits.take_order_mail(&email(to), mail, now_ms).is_ok();
+        assert_eq!((0..100).filter(|nth| take(&format!("A.da+{nth}@example.org"), Mail::Received, 0)).count(), 30);
+        assert!(!take("ada@example.org", Mail::Cancelled, 0));
+        assert!(take("ada@example.org", Mail::Sent, 0));
+        assert!(take("bob@example.org", Mail::Received, 0));
+        assert!(take("ada@example.org", Mail::Received, 5 * 60_000));
+    }
+
+    #[test]
+    fn one_stranger_does_not_use_up_the_links_of_a_mailbox() {
+        let limits = RecipientLimits::default();
+        let ada = email("ada@example.org");
+        let links = |from: u8| {
+            (0..20).filter(|_| limits.take_link(&ada, IpAddr::from([192, 0, 2, from]).into(), 0).is_ok()).count()
+        };
+        assert_eq!([1, 2, 3].map(links), [5, 5, 0]);
+    }
+}

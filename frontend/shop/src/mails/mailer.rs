@@ -1,0 +1,186 @@
+//! The connections of a frontend to the mail server. `backoff.rs` decides when they may be used.
+
+use super::backoff::{Backoff, Failure, Verdict};
+use super::limits::RecipientLimits;
+use super::{password_mail, test_mail};
+use crate::session::rate_limiter::{Address, RateLimited};
+use crate::settings::SettingsStore;
+use domain::OrderNumber;
+use domain::account::Email;
+use domain::event::MailOutcome;
+use mail::{Cause, Letter, SendError, ServerError, Stage};
+use serve::clock;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::time::Duration;
+use text::say::Say;
+use tokio::sync::{OwnedSemaphorePermit, Semaphore, watch};
+use tokio::time::{Instant, sleep, timeout};
+
+/// Maximum connections for mails that nobody waits for. Microsoft 365 allows three, and staff may need one.
+const MAX_CONNECTIONS: usize = 2;
+/// Timeout of a mail for which staff wait at the desk.
+const DESK_TIMEOUT: Duration = Duration::from_mins(1);
+/// Time for which a mail with a requested link is tried. The link for a new password is valid for an hour.
+const LINK_RETRY_PERIOD: Duration = Duration::from_mins(45);
+/// Minimum time between two attempts at such a mail.
+const LINK_RETRY_INTERVAL: Duration = Duration::from_secs(1);
+
+/// Sends mails, and remembers their failures.
+pub struct Mailer {
+    settings: Arc<SettingsStore>,
+    /// The limits by recipient, which callers apply.
+    pub(crate) limits: RecipientLimits,
+    backoff: Mutex<Backoff>,
+    connections: Arc<Semaphore>,
+    /// Held during a login, so that a wrong password is tried once in each pause.
+    login: tokio::sync::Mutex<()>,
+    /// Cancels a login that hangs, after the settings were saved.
+    resumptions: watch::Sender<()>,
+}
+
+/// The permission to open a connection.
+pub(crate) type ConnectionPermit = OwnedSemaphorePermit;
+
+impl Mailer {
+    /// Creates the mailer for the server that these settings name.
+    pub(crate) fn new(settings: Arc<SettingsStore>) -> Self {
+        Self {
+            settings,
+            limits: RecipientLimits::default(),
+            backoff: Mutex::default(),
+            connections: Arc::new(Semaphore::new(MAX_CONNECTIONS)),
+            login: tokio::sync::Mutex::default(),
+            resumptions: watch::Sender::default(),
+        }
+    }
+
+    /// Sends a mail to the shop itself, to test the settings.
+    ///
+    /// # Errors
+    /// Why the server did not accept it.
+    pub async fn send_test_mail(&self, say: &Say) -> Result<(), SendError> {
+        self.send(test_mail(&self.settings.current(), say)).await
+    }
+
+    /// Applies the rate limit for mails with a link that a visitor asks for.
+    ///
+    /// # Errors
+    /// [`RateLimited`].
+    pub fn limit_link_mail(&self, to: &Email, from: Address) -> Result<(), RateLimited> {
+        self.limits.take_link(to, from, clock::now_ms())
+    }
+
+    /// Mails the link for a new password, which is at `path`.
+    pub fn send_password_link(self: &Arc<Self>, say: &Say, to: &str, path: &str) {
+        self.send_link(password_mail(&self.settings.current(), say, to, path));
+    }
+
+    /// Sends a mail with a requested link in the background, so that the response time does not reveal whether there is one. It is
+    /// in no outbox: after a restart, the customer has to ask again.
+    pub fn send_link(self: &Arc<Self>, letter: Letter) {
+        let mailer = Arc::clone(self);
+        tokio::spawn(async move {
+            let deadline = Instant::now() + LINK_RETRY_PERIOD;
+            while Instant::now() < deadline {
+                let permit = mailer.permit().await;
+                let verdict = mailer.attempt(&permit, letter.clone(), None).await;
+                drop(permit);
+                match verdict {
+                    Verdict::Done(_) => return,
+                    Verdict::Retry { delay_ms } => {
+                        sleep(Duration::from_millis(delay_ms).max(LINK_RETRY_INTERVAL)).await;
+                    }
+                }
+            }
+            tracing::warn!("a mail with a requested link was given up");
+        });
+    }
+
+    /// Sends a mail for which staff wait: once, and also during a pause.
+    pub(crate) async fn send(&self, letter: Letter) -> Result<(), SendError> {
+        let settings = self.settings.current();
+        let no_server = || ServerError { stage: Stage::Greeting, cause: Cause::Connection, detail: "no server".into() };
+        let sender = settings.sender().ok_or_else(no_server)?;
+        let id = letter.id.clone();
+        let session = Box::pin(async { sender.connect().await?.send(letter).await });
+        let result = timeout(DESK_TIMEOUT, session).await;
+        let result = result.unwrap_or_else(|_| Err(ServerError::timeout(Stage::Greeting).into()));
+        self.record(&id, None, result.clone().map_err(Failure::Smtp));
+        result
+    }
+
+    /// Waits until fewer than the maximum of connections are open.
+    pub(crate) async fn permit(&self) -> ConnectionPermit {
+        Arc::clone(&self.connections).acquire_owned().await.expect("the semaphore is never closed")
+    }
+
+    /// Tries to send a mail, unless the server has a pause.
+    pub(crate) async fn attempt(&self, _: &ConnectionPermit, letter: Letter, order: Option<OrderNumber>) -> Verdict {
+        let login = self.login.lock().await;
+        let mut resumptions = self.resumptions.subscribe();
+        let settings = self.settings.current();
+        let Some(sender) = settings.sender() else { return Verdict::Done(MailOutcome::NoServer) };
+        if self.is_paused() {
+            return Verdict::WAIT_FOR_SERVER;
+        }
+        let connection = tokio::select! {
+            connection = Box::pin(sender.connect()) => connection,
+            _ = resumptions.changed() => return Verdict::WAIT_FOR_SERVER,
+        };
+        let id = letter.id.clone();
+        let result = match connection {
+            Ok(connection) => {
+                drop(login);
+                Box::pin(connection.send(letter)).await
+            }
+            Err(error) => Err(error),
+        };
+        self.record(&id, order, result.map_err(Failure::Smtp))
+    }
+
+    /// Records the result of an attempt.
+    pub(crate) fn record(&self, id: &str, order: Option<OrderNumber>, result: Result<(), Failure>) -> Verdict {
+        if let Err(failure) = &result {
+            tracing::warn!(number = order.map(|number| number.0), ?failure, "a mail was not sent");
+        }
+        self.backoff().record(id, order, result, clock::now_ms())
+    }
+
+    /// Whether all mails wait, because the server has failed.
+    pub(crate) fn is_paused(&self) -> bool {
+        self.backoff().is_paused(clock::now_ms())
+    }
+
+    /// Ends the pause.
+    pub(crate) fn resume(&self) {
+        self.backoff().resume();
+        self.resumptions.send_replace(());
+    }
+
+    /// Returns sentences for staff that say why mails wait.
+    pub fn alarms(&self, say: &Say) -> Vec<String> {
+        if self.settings.current().sender().is_none() {
+            return vec![say.desk().no_server().into()];
+        }
+        let text = say.mails();
+        let backoff = self.backoff();
+        let mut alarms = Vec::new();
+        if let Some(error) = backoff.server_error() {
+            let failure = say.desk().mail_failed(text.server_error(error));
+            alarms.push(format!("{failure} {}", text.all_wait()));
+        }
+        for (failure, orders) in backoff.deferred_orders(clock::now_ms()) {
+            let reason = match failure {
+                Failure::Smtp(SendError::Server(error)) if backoff.server_error() == Some(&error) => continue,
+                Failure::Smtp(error) => text.send_error(&error),
+                Failure::RecipientLimit => text.recipient_limit().into(),
+            };
+            alarms.push(text.deferred_orders(orders, &reason));
+        }
+        alarms
+    }
+
+    fn backoff(&self) -> MutexGuard<'_, Backoff> {
+        self.backoff.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}

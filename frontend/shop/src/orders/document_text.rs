@@ -1,0 +1,122 @@
+//! The text of an invoice or a credit note, for its page and its PDF file. This module does no I/O.
+
+use crate::payment;
+use domain::Fulfilment;
+use domain::billing::{Document, Letterhead};
+use domain::order::Order;
+use domain::sale::SoldLine;
+use text::FONT_FILE;
+use text::language::Language;
+use text::say::Say;
+
+/// Font sizes and the space between blocks in the PDF file, in points.
+const TEXT_SIZE: f32 = 10.0;
+const TITLE_SIZE: f32 = 16.0;
+const GAP: f32 = 24.0;
+
+/// Returns `Invoice A3F9C1-2026-000123`.
+pub fn title(say: &Say, document: &Document) -> String {
+    if document.is_invoice() {
+        say.service().invoice(document.number())
+    } else {
+        say.service().credit_note(document.number())
+    }
+}
+
+/// The text of a document, in the language of its order. Its blocks contain line breaks.
+pub struct DocumentText {
+    /// The language of the order.
+    pub language: Language,
+    /// The kind and the number.
+    pub title: String,
+    /// The shop's name, address and tax number.
+    pub seller: String,
+    /// The customer's name and address.
+    pub buyer: String,
+    /// The date, and references to the order and to other documents.
+    pub facts: String,
+    /// The headings of the table.
+    pub columns: [&'static str; 4],
+    /// The book, copies, price and amount of each line.
+    pub rows: Vec<[String; 4]>,
+    /// The name and the amount of each sum.
+    pub sums: Vec<(String, String)>,
+    /// Remarks about the supply and the payment.
+    pub remarks: String,
+}
+
+impl DocumentText {
+    /// Returns the text of a document that was issued at `at_ms` to the address `buyer`.
+    pub(super) fn new(order: &Order, document: &Document, at_ms: u64, buyer: String) -> Self {
+        let (say, Document { charges, letterhead, .. }) = (Say::of_order(order), document);
+        let (text, sign) = (say.service(), if document.is_invoice() { "" } else { "-" });
+        let amount = |cents| format!("{sign}{}", say.money(cents, &letterhead.currency));
+        let row = |line: &SoldLine| {
+            let isbn = order.sold_book(line.item).and_then(|book| book.isbn).map(|isbn| format!(", ISBN {isbn}"));
+            let (book, units) = (say.sold_title(order, line.item) + &isbn.unwrap_or_default(), line.quantity.units());
+            [book, units.to_string(), amount(line.cost.cents().into()), amount(line.cost.times(units))]
+        };
+        let delivery = (!charges.delivery.is_zero()).then(|| {
+            [say.orders.delivery.into(), String::new(), String::new(), amount(charges.delivery.cents().into())]
+        });
+        let (total, tax) = (charges.total_cents(), order.tax_of(document));
+        let taxes = order
+            .vat()
+            .into_iter()
+            .flat_map(|rate| [(text.net().into(), amount(total - tax)), (text.vat(say.percent(rate)), amount(tax))]);
+        let mut facts = vec![text.date(say.day(at_ms)), say.order_name(order)];
+        facts.extend(
+            order.valid_document(0).filter(|_| !document.is_invoice()).map(|invoice| text.corrects(invoice.number())),
+        );
+        facts.extend(order.replacement_of(document).map(|valid| text.void(valid.number())));
+        Self {
+            language: say.language,
+            title: title(say, document),
+            seller: letterhead.seller.clone(),
+            buyer,
+            facts: facts.join("\n"),
+            columns: [say.orders.book, say.around.copies, text.price(), say.orders.sum],
+            rows: charges.lines.iter().map(row).chain(delivery).collect(),
+            sums: taxes.chain([(say.orders.total.into(), amount(total))]).collect(),
+            remarks: if document.is_invoice() { invoice_remarks(say, order, letterhead, at_ms) } else { String::new() },
+        }
+    }
+
+    /// Returns the PDF file.
+    pub fn to_pdf(&self) -> Vec<u8> {
+        let mut sheets = pdf::Sheets::new(FONT_FILE).expect("the font is part of the program");
+        for block in [&self.seller, &self.buyer] {
+            sheets.row(TEXT_SIZE, block, &[]);
+            sheets.skip(GAP);
+        }
+        sheets.row(TITLE_SIZE, &self.title, &[]);
+        sheets.row(TEXT_SIZE, &self.facts, &[]);
+        sheets.skip(GAP);
+        sheets.row(TEXT_SIZE, self.columns[0], &self.columns[1..]);
+        sheets.rule();
+        for [book, copies, price, amount] in &self.rows {
+            sheets.row(TEXT_SIZE, book, &[copies, price, amount]);
+        }
+        sheets.rule();
+        for (name, amount) in &self.sums {
+            sheets.row(TEXT_SIZE, name, &[amount]);
+        }
+        sheets.skip(GAP);
+        sheets.row(TEXT_SIZE, &self.remarks, &[]);
+        sheets.finish(&self.title, self.language.tag())
+    }
+}
+
+/// Uses only what happened before `issued_ms`, so that the invoice stays the same.
+fn invoice_remarks(say: &Say, order: &Order, letterhead: &Letterhead, issued_ms: u64) -> String {
+    let was_packed = order.advances.iter().any(|step| step.to == Fulfilment::Packed && step.at_ms <= issued_ms);
+    let payment = match order.payment().filter(|(paid_ms, _)| *paid_ms <= issued_ms) {
+        Some(_) if !was_packed => return say.service().supplied_later().into(),
+        Some((_, cents)) => say.service().paid(say.money(cents, &letterhead.currency)),
+        None => {
+            let payment = order.terms.as_ref().map(|terms| terms.payment).unwrap_or_default();
+            payment::invoice_remark(payment, say, letterhead)
+        }
+    };
+    format!("{}\n{payment}", say.service().supplied())
+}

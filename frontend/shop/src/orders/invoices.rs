@@ -1,0 +1,82 @@
+//! Issues invoices and credit notes.
+//!
+//! An invoice is due when its order is packed or paid. `order_rules::tasks` derives that task, and `outbox.rs` does it.
+//! `domain::billing` decides the amounts, and an order replica gives the number. `order_mails.rs` mails the invoice.
+
+use super::OrderService;
+use super::document_text::DocumentText;
+use crate::settings::{Setting, ShopSettings};
+use domain::Problem;
+use domain::billing::{Document, Letterhead};
+use domain::customer::CustomerId;
+use domain::event::EventKind;
+use domain::order::Order;
+use order_rules::events::EventRequest;
+use public_api::customer::Customer;
+use text::say::Say;
+
+#[expect(clippy::missing_errors_doc, reason = "the type describes them")]
+impl OrderService {
+    /// Returns the text of the invoice or credit note with this number.
+    pub async fn document_text(&self, order: &Order, number: &str) -> Result<DocumentText, Problem> {
+        let none = || Problem::definite(404, "no-such-document", "This order has no document with this number.");
+        let (at_ms, document) = order.documents().find(|(_, document)| document.number() == number).ok_or_else(none)?;
+        let buyer = match document.letterhead.address {
+            Some(id) => self.customers.load(id).await?,
+            None => None,
+        };
+        Ok(DocumentText::new(order, document, at_ms, buyer.unwrap_or_default()))
+    }
+
+    /// Issues the document that is due, and returns the order. The first one is the invoice.
+    pub(super) async fn issue_document(&self, order: &Order) -> Result<Order, Problem> {
+        match order.valid_document(0) {
+            None => self.issue_invoice(order).await,
+            Some(invoice) => self.issue_credit_note(order, invoice).await,
+        }
+    }
+
+    async fn issue_invoice(&self, order: &Order) -> Result<Order, Problem> {
+        let settings = self.settings.loaded().await?;
+        let letterhead = Letterhead {
+            seller: seller(&settings, order),
+            bank: settings.text(Setting::Bank).to_owned(),
+            currency: self.currency.confirmed()?.to_owned(),
+            address: self.store_invoice_address(order).await?,
+        };
+        self.orders.record(order.number, EventRequest::Issue(letterhead)).await
+    }
+
+    async fn issue_credit_note(&self, order: &Order, invoice: &Document) -> Result<Order, Problem> {
+        let settings = self.settings.loaded().await?;
+        let letterhead =
+            Letterhead { seller: seller(&settings, order), bank: String::new(), ..invoice.letterhead.clone() };
+        self.orders.record(order.number, EventRequest::Issue(letterhead)).await
+    }
+
+    /// Stores the customer's address a second time, without the data that an invoice does not need.
+    async fn store_invoice_address(&self, order: &Order) -> Result<Option<CustomerId>, Problem> {
+        let Some(terms) = order.terms.as_ref().filter(|_| !order.has_event(&EventKind::Erased)) else {
+            return Ok(None);
+        };
+        let Some(customer) = self.customers.load::<Customer>(terms.customer).await? else {
+            // An invoice never changes, so it waits for the secret that decrypts its recipient.
+            let is_stored = self.customers.contains(terms.customer).await?;
+            let detail = "The customer's data can't be decrypted with the shop's secrets, so no invoice is issued.";
+            return if is_stored { Err(Problem::definite(503, "unreadable", detail)) } else { Ok(None) };
+        };
+        let say = Say::of_order(order);
+        let mut lines = say.label(&customer);
+        lines.extend(customer.vat_number.map(|number| say.service().tax_number(number.as_str())));
+        Ok(Some(self.customers.store(&lines.join("\n")).await?))
+    }
+}
+
+/// Returns the shop's name, address and tax numbers, in the language of the order.
+fn seller(settings: &ShopSettings, order: &Order) -> String {
+    let say = Say::of_order(order);
+    let mut lines: Vec<String> =
+        std::iter::once(settings.name()).chain(settings.address()).map(str::to_owned).collect();
+    lines.extend(settings.text(Setting::TaxNumber).lines().map(|number| say.service().tax_number(number)));
+    lines.join("\n")
+}

@@ -1,0 +1,141 @@
+//! Finds orders by their number and the e-mail address that the customer left with them.
+//!
+//! An order with a customer has the address in its encrypted data. The checkout page also accepts an address without a customer,
+//! and a corrected one. It is not stored: each order of that page has an object in the cart tier, named by a hash of the order's
+//! number. The object stores the order's id under a hash of number and address. Both hashes use a key of the cluster, so an object
+//! does not reveal the address.
+
+use crate::accounts::comparison_form;
+use crate::session::rate_limiter::GuessLimiter;
+use clients::objects::{Author, Objects, ObjectsError, counters, empty_map};
+use crdt::{Line, Object};
+use domain::OrderNumber;
+use domain::account::Email;
+use domain::order::Order;
+use public_api::customer::Customer;
+use std::time::Duration;
+use unicode_normalization::UnicodeNormalization as _;
+use unicode_normalization::char::is_combining_mark;
+use wire::cart::Key;
+
+/// Rate limit of lookups from one network address: burst, and interval of one more lookup. Order numbers are easy to guess.
+const LOOKUPS_PER_ADDRESS: (u32, Duration) = (30, Duration::from_secs(10));
+/// Rate limit of lookups with one e-mail address from one network address.
+const LOOKUPS_PER_EMAIL_AND_ADDRESS: (u32, Duration) = (10, Duration::from_mins(1));
+/// Rate limit of lookups with one e-mail address from all network addresses.
+const LOOKUPS_PER_EMAIL: (u32, Duration) = (100, Duration::from_secs(10));
+/// The field with the order's id.
+const ORDER: &str = "order";
+
+/// An order whose number and e-mail address a visitor knows. That does not make the visitor its customer.
+pub(crate) struct FoundOrder {
+    pub(crate) order: Order,
+    /// The address for a mail about it. It is never the visitor's spelling, which may be another mailbox.
+    pub(crate) mailbox: String,
+    pub(super) customer: Option<Customer>,
+}
+
+impl FoundOrder {
+    /// Whether this is the customer's name. An anonymous order has none to compare, and its page shows no personal data.
+    pub(crate) fn has_name(&self, name: &str) -> bool {
+        self.order.terms.is_none() || self.customer.as_ref().is_some_and(|own| is_same_name(own.name.as_str(), name))
+    }
+}
+
+/// Compares names without regard to case, accents, punctuation and the sequence of words.
+fn is_same_name(one: &str, other: &str) -> bool {
+    let words = |name: &str| {
+        let letters: String = name.nfkd().filter(|letter| !is_combining_mark(*letter)).collect();
+        let letters = letters.to_lowercase();
+        let words = letters.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty());
+        let mut words: Vec<String> = words.map(str::to_owned).collect();
+        words.sort_unstable();
+        words
+    };
+    one == other.trim() || (!words(one).is_empty() && words(one) == words(other))
+}
+
+/// Finds orders by number and e-mail address.
+pub(crate) struct Lookups {
+    objects: Objects,
+    names: [u8; 32],
+    pub(super) guesses: GuessLimiter,
+}
+
+impl Lookups {
+    /// Creates the lookups of the cluster with this token, stored in `objects`.
+    pub(crate) fn new(objects: Objects, token: &str) -> Self {
+        Self {
+            objects,
+            names: blake3::derive_key("bookend frontend order lookup v1", token.as_bytes()),
+            guesses: GuessLimiter::new(LOOKUPS_PER_ADDRESS, LOOKUPS_PER_EMAIL_AND_ADDRESS, LOOKUPS_PER_EMAIL),
+        }
+    }
+
+    /// Makes an order findable by this e-mail address, in place of an earlier one: a checkout that is sent again with
+    /// another address creates no second entry. Returns whether the order can certainly be found. The order is valid without
+    /// it, so there is only one try.
+    pub(crate) async fn keep(&self, order: &Order, email: &Email) -> bool {
+        let edit = |object: &mut Object, Author { actor, stamp }: Author| {
+            let line = Line { fields: [(ORDER.to_owned(), order.id.to_string())].into(), ..Line::of(1) };
+            let lines = self.names(order.number, email).map(|name| (name, line.clone())).into();
+            let before = object.context();
+            let put = counters(object)?.put(actor, &before, &lines, stamp);
+            put.map(drop).map_err(|_| ObjectsError::Unreachable)
+        };
+        let kept = self.objects.change(&self.key(order.number), empty_map, edit).await;
+        kept.is_ok_and(|kept| kept.quorum)
+    }
+
+    /// Whether [`keep`](Self::keep) has stored this address for the order; `None` without a quorum.
+    pub(super) async fn is_kept(&self, order: &Order, number: OrderNumber, email: &Email) -> Option<bool> {
+        if self.objects.is_none() {
+            return Some(false);
+        }
+        let seen = self.objects.see(&self.key(number)).await.ok().filter(|seen| seen.quorum)?;
+        let Some(Object::Counters(map)) = &seen.object else { return Some(false) };
+        let id = self.names(number, email).iter().find_map(|name| map.field(name, ORDER)?.parse().ok());
+        Some(id == Some(order.id))
+    }
+
+    /// Makes an order unfindable by any e-mail address.
+    pub(crate) async fn forget(&self, order: &Order) -> Result<(), ObjectsError> {
+        for number in order.also.iter().chain([&order.number]).filter(|_| !self.objects.is_none()) {
+            self.objects.clear(&self.key(*number)).await?;
+        }
+        Ok(())
+    }
+
+    fn key(&self, number: OrderNumber) -> Key {
+        // A kind and 64 hexadecimal digits always form a valid key.
+        Key::of("lookup", self.hash(&number.to_string()))
+            .unwrap_or_else(|_| unreachable!("a hash is short and visible"))
+    }
+
+    /// Returns the names of an order's line: for the address in its comparison form, and for the form that the first release
+    /// writes and reads. They are the same for most addresses.
+    fn names(&self, number: OrderNumber, email: &Email) -> [String; 2] {
+        let as_before = email.as_str().to_lowercase();
+        [comparison_form(email), as_before].map(|address| self.hash(&format!("{number}/{address}")))
+    }
+
+    fn hash(&self, text: &str) -> String {
+        blake3::keyed_hash(&self.names, text.as_bytes()).to_string()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_name_matches_in_any_spelling_but_not_in_part() {
+        for same in ["José Núñez", " jose  NUNEZ ", "Núñez, José"] {
+            assert!(is_same_name("José Núñez", same), "{same}");
+        }
+        for other in ["", "José", "José Núñez Díaz"] {
+            assert!(!is_same_name("José Núñez", other), "{other}");
+        }
+        assert!(is_same_name("?", "?") && !is_same_name("?", ""));
+    }
+}

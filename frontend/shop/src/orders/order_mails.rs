@@ -1,0 +1,84 @@
+//! Mails a customer about an order, with its invoice or its credit notes as PDF files. `mails/order_mail.rs` has the texts.
+
+use super::OrderService;
+use crate::mails::order_mail;
+use domain::Problem;
+use domain::account::Email;
+use domain::billing::Document;
+use domain::event::{Mail, MailOutcome};
+use domain::order::Order;
+use mail::{Letter, SendError};
+use order_rules::tasks::{Task, missed_mails};
+use text::say::ENGLISH;
+
+/// A mail about an order.
+pub(super) enum OrderMail {
+    /// It can be sent.
+    Ready { letter: Letter, to: Email },
+    /// It leaves the outbox without an attempt.
+    Unsendable(MailOutcome),
+}
+
+#[expect(clippy::missing_errors_doc, reason = "the type describes them")]
+impl OrderService {
+    /// Sends the mails again that a customer has missed, and returns the order.
+    pub async fn resend_mails(&self, mut order: Order) -> Result<Order, Problem> {
+        for mail in missed_mails(&order) {
+            order = self.do_task(&order, Task::Mail(mail)).await?;
+        }
+        if !missed_mails(&order).is_empty() {
+            let detail = "The mail server refuses this mail. Check the address and the settings.";
+            return Err(Problem::definite(422, "mail-refused", detail));
+        }
+        self.do_visible_tasks(&order).await;
+        Ok(order)
+    }
+
+    /// Writes a mail about an order. An error means that it has to be tried again.
+    pub(super) async fn prepare_order_mail(&self, order: &Order, mail: Mail) -> Result<OrderMail, Problem> {
+        let settings = self.settings.loaded().await?;
+        let Some(terms) = order.terms.as_ref().filter(|_| settings.sender().is_some()) else {
+            return Ok(OrderMail::Unsendable(MailOutcome::NoServer));
+        };
+        let Some(customer) = self.customers.load(terms.customer).await? else {
+            return Ok(OrderMail::Unsendable(MailOutcome::Refused));
+        };
+        let mut letter = order_mail(&settings, &self.currency, order, &customer, mail);
+        self.attach_invoices(&mut letter, order, mail).await?;
+        Ok(OrderMail::Ready { letter, to: customer.email })
+    }
+
+    async fn attach_invoices(&self, letter: &mut Letter, order: &Order, mail: Mail) -> Result<(), Problem> {
+        for number in attachments(order, mail) {
+            letter.pdfs.push((format!("{number}.pdf"), self.document_text(order, &number).await?.to_pdf()));
+        }
+        Ok(())
+    }
+
+    /// Sends a mail about an order at once, because staff ask for it. An error means that they have to try again.
+    pub(super) async fn send_order_mail(&self, order: &Order, mail: Mail) -> Result<MailOutcome, Problem> {
+        let letter = match self.prepare_order_mail(order, mail).await? {
+            OrderMail::Ready { letter, .. } => letter,
+            OrderMail::Unsendable(outcome) => return Ok(outcome),
+        };
+        match self.mailer.send(letter).await {
+            Ok(()) => Ok(MailOutcome::Accepted),
+            Err(SendError::Address | SendError::Refused(_)) => Ok(MailOutcome::Refused),
+            Err(error @ (SendError::Deferred(_) | SendError::Server(_))) => Err(Problem::uncertain(
+                503,
+                "mail-not-sent",
+                ENGLISH.desk().mail_failed(ENGLISH.mails().send_error(&error)),
+            )),
+        }
+    }
+}
+
+/// Returns the numbers of the documents that a mail carries: the invoice, or all credit notes.
+fn attachments(order: &Order, mail: Mail) -> Vec<String> {
+    let indexes = match mail {
+        Mail::Ready | Mail::Sent => 0..1,
+        Mail::Cancelled | Mail::Refunded(_) => 1..usize::MAX,
+        Mail::Received | Mail::Changed(_) | Mail::Withdrawn(_) => 0..0,
+    };
+    indexes.map_while(|index| order.valid_document(index)).map(Document::number).collect()
+}

@@ -1,0 +1,83 @@
+//! Does the tasks of orders: mails, invoices and credit notes, restocking and erasure. `order_rules::tasks` decides which are open.
+//!
+//! A task is done first and recorded afterwards. After a crash in between it is done again, with the same Message-ID or
+//! idempotency key.
+
+mod mail_queue;
+
+use super::OrderService;
+use domain::event::{EventKind, Return};
+use domain::order::Order;
+use domain::{OperatorName, Problem};
+use futures::future::join_all;
+use order_rules::tasks::{Task, tasks};
+use std::sync::Arc;
+use std::time::Duration;
+
+/// Pause when no task is due, or all have failed.
+const POLL_INTERVAL: Duration = Duration::from_secs(1);
+
+impl OrderService {
+    /// Leases and does tasks as long as the frontend runs.
+    pub(crate) async fn run_outbox(self: Arc<Self>) {
+        tokio::spawn(Arc::clone(&self).keep_sending());
+        tokio::spawn(Arc::clone(&self).follow_settings());
+        loop {
+            tokio::time::sleep(POLL_INTERVAL).await;
+            while self.do_due_tasks().await {}
+        }
+    }
+
+    /// Returns whether a task succeeded.
+    async fn do_due_tasks(&self) -> bool {
+        let leased = self.orders.lease_tasks().await;
+        if leased.is_empty() {
+            return false;
+        }
+        // Another frontend may have changed the letterhead a moment ago.
+        self.settings.refresh().await;
+        let attempts: Vec<_> = leased.iter().map(|(order, task)| self.try_task(order, *task)).collect();
+        join_all(attempts).await.contains(&true)
+    }
+
+    /// Issues documents and restocks returns at once, so that the next page shows them. The outbox repeats what fails.
+    pub(super) async fn do_visible_tasks(&self, order: &Order) {
+        for (task, _) in tasks(order) {
+            if matches!(task, Task::Issue(_) | Task::Restock(_)) {
+                self.try_task(order, task).await;
+            }
+        }
+    }
+
+    async fn try_task(&self, order: &Order, task: Task) -> bool {
+        let done = self.do_task(order, task).await;
+        if let Err(problem) = &done {
+            tracing::warn!(number = %order.number, ?task, why = %problem, "a task of an order failed; it is tried again");
+        }
+        done.is_ok()
+    }
+
+    /// Does a task at once and records it. Returns the order.
+    pub(super) async fn do_task(&self, order: &Order, task: Task) -> Result<Order, Problem> {
+        let done = match task {
+            Task::Issue(_) => return self.issue_document(order).await,
+            Task::Mail(mail) => EventKind::Mailed(mail, self.send_order_mail(order, mail).await?),
+            Task::Restock(one) => self.restock(order, one).await.map(|()| EventKind::Restocked(one))?,
+            Task::Erase => self.lookups.forget(order).await.map(|()| EventKind::Erased)?,
+            Task::EraseInvoiceAddress => EventKind::InvoiceAddressErased,
+        };
+        self.record_event(order, done, OperatorName::default()).await
+    }
+
+    async fn restock(&self, order: &Order, one: Return) -> Result<(), Problem> {
+        let key = format!("return-{}-{}-{}", order.id.without_secret(), one.item, one.before);
+        let key = key.parse().expect("it is short and visible");
+        let event = order.events.iter().find(|event| event.kind == EventKind::Returned(one));
+        let by = event.map(|event| event.by.clone()).unwrap_or_default();
+        match self.inventory.add_units(one.item, one.quantity.units().into(), Some(&key), &by).await {
+            // A disconnected replica recorded this return with another quantity, and that one is in stock.
+            Err(problem) if problem.kind != "other-use" => Err(problem),
+            _ => Ok(()),
+        }
+    }
+}

@@ -1,0 +1,38 @@
+//! Exports and erases the personal data of an order.
+
+use super::OrderService;
+use domain::event::EventKind;
+use domain::order::{Order, Receipt};
+use domain::{OperatorName, Problem};
+use serde_json::{Value, json};
+
+#[expect(clippy::missing_errors_doc, reason = "the type describes them")]
+impl OrderService {
+    /// Erases the customer of an order on all replicas. An invoice keeps its address.
+    pub async fn erase_customer(&self, order: &Order, by: &OperatorName) -> Result<(), Problem> {
+        self.lookups.forget(order).await?;
+        if order.terms.is_some() {
+            self.record_event(order, EventKind::Erased, by.clone()).await?;
+        }
+        Ok(())
+    }
+
+    /// Returns everything that the shop stores about an order, in the form of the JSON API.
+    pub(crate) async fn export_order(&self, receipt: &Receipt) -> Result<Value, Problem> {
+        let order = &receipt.order;
+        let titles = self.books(order).await.into_iter().map(|book| Some(book?.state().title.value.clone()));
+        let mut exported = json!(public_api::v1::Order::new(receipt, titles));
+        let customer =
+            order.terms.as_ref().filter(|_| !order.has_event(&EventKind::Erased)).map(|terms| terms.customer);
+        let address = order.valid_document(0).and_then(|invoice| invoice.letterhead.address);
+        for (field, id) in [("customer", customer), ("invoice_address", address)] {
+            if let Some(id) = id {
+                exported[field] = self.customers.load(id).await?.unwrap_or_default();
+            }
+        }
+        // Without the names of staff.
+        exported["events"] =
+            order.events.iter().map(|event| json!({"at_ms": event.at_ms, "event": event.kind})).collect();
+        Ok(exported)
+    }
+}

@@ -1,0 +1,125 @@
+//! A customer without the order's link finds the order, or withdraws from it, with its number and e-mail address.
+//!
+//! Order numbers count up, so a number and an e-mail address prove nothing. With a mail server, the result goes to that address,
+//! and the outcome is the same whether or not there is such an order. Without one, the name has to match too.
+
+use super::lookups::FoundOrder;
+use super::{OrderLookupError, OrderService};
+use crate::accounts::{comparison_form, is_same_address};
+use crate::mails::order_link_mail;
+use crate::session::rate_limiter::Address;
+use domain::account::Email;
+use domain::order::Order;
+use domain::{OrderId, OrderNumber, Problem};
+use public_api::customer::Customer;
+use serve::clock;
+use text::say::Say;
+
+/// What a visitor knows of an order.
+pub struct OrderClaim {
+    /// The number of the order.
+    pub number: OrderNumber,
+    /// The customer's e-mail address.
+    pub email: Email,
+    /// The customer's name; it may be empty.
+    pub name: String,
+    /// The visitor's network address, for rate limits.
+    pub from: Address,
+}
+
+/// The result of a request for the link of an order.
+pub enum LinkOutcome {
+    /// If there is such an order, its link is mailed.
+    Mailed,
+    /// The shop sends no mails, and this order matches.
+    Found(OrderId),
+    /// The shop sends no mails, and no order matches.
+    NotFound,
+}
+
+/// The result of a withdrawal without the link.
+pub enum WithdrawalOutcome {
+    /// If there is such an order, the result is mailed.
+    Mailed,
+    /// The shop sends no mails, and has recorded the withdrawal at this time, in Unix milliseconds.
+    Recorded(u64),
+    /// The shop sends no mails, and the order allows no withdrawal.
+    TooLate,
+    /// The shop sends no mails, and no order matches.
+    NotFound,
+}
+
+#[expect(clippy::missing_errors_doc, reason = "the type describes them")]
+impl OrderService {
+    /// Makes an order findable by this e-mail address. Returns whether it can certainly be found.
+    pub async fn make_findable(&self, order: &Order, email: &Email) -> bool {
+        self.lookups.keep(order, email).await
+    }
+
+    /// Mails the link of an order, or returns it in a shop without a mail server.
+    pub async fn request_link(&self, claim: &OrderClaim, say: &Say) -> Result<LinkOutcome, Problem> {
+        let settings = self.settings.loaded().await?;
+        let found = self.find(claim).await?;
+        if settings.sender().is_none() {
+            let named = found.filter(|found| found.has_name(&claim.name));
+            return Ok(named.map_or(LinkOutcome::NotFound, |found| LinkOutcome::Found(found.order.id)));
+        }
+        self.mailer.limit_link_mail(&claim.email, claim.from)?;
+        if let Some(found) = found {
+            let text = say.service();
+            self.mailer.send_link(order_link_mail(&settings, say, &found, text.link_subject(), text.link_text()));
+        }
+        Ok(LinkOutcome::Mailed)
+    }
+
+    /// Records the withdrawal from a whole order. It cancels nothing, so a stranger who guesses right does no lasting harm.
+    pub async fn withdraw_without_link(&self, claim: &OrderClaim, say: &Say) -> Result<WithdrawalOutcome, Problem> {
+        let settings = self.settings.loaded().await?;
+        let found = self.find(claim).await?;
+        let named = found.as_ref().filter(|found| found.has_name(&claim.name));
+        let withdrawn_ms = match named {
+            Some(found) => self.withdraw_order(&found.order).await?,
+            None => None,
+        };
+        if settings.sender().is_none() {
+            return Ok(match (named, withdrawn_ms) {
+                (_, Some(at_ms)) => WithdrawalOutcome::Recorded(at_ms),
+                (Some(_), None) => WithdrawalOutcome::TooLate,
+                (None, None) => WithdrawalOutcome::NotFound,
+            });
+        }
+        // A customer who has mistyped the name must learn that. The limit of mails never stops a withdrawal.
+        let may_mail = self.mailer.limit_link_mail(&claim.email, claim.from).is_ok();
+        let gets_receipt = |found: &FoundOrder| withdrawn_ms.is_some() && found.order.terms.is_some();
+        if let Some(found) = found.filter(|found| may_mail && !gets_receipt(found)) {
+            let text = say.service();
+            let subject = text.withdraw_unconfirmed_subject();
+            self.mailer.send_link(order_link_mail(&settings, say, &found, subject, text.withdraw_unconfirmed()));
+        }
+        Ok(WithdrawalOutcome::Mailed)
+    }
+
+    /// Returns the order with this number and e-mail address. Neither its requests nor its errors depend on whether the address
+    /// is right.
+    async fn find(&self, claim: &OrderClaim) -> Result<Option<FoundOrder>, Problem> {
+        let OrderClaim { number, email, from, .. } = claim;
+        self.lookups.guesses.take(&comparison_form(email), *from, clock::now_ms())?;
+        let order = match self.by_number(*number).await {
+            Ok(order) => order,
+            Err(OrderLookupError::Unknown) => return Ok(None),
+            Err(error @ OrderLookupError::Unreachable) => return Err(error.into()),
+        };
+        let is_kept = self.lookups.is_kept(&order, *number, email).await;
+        let customer: Option<Customer> = match &order.terms {
+            Some(terms) => self.customers.load(terms.customer).await?,
+            None if is_kept.is_none() => return Err(OrderLookupError::Unreachable.into()),
+            None => None,
+        };
+        let mailbox = match &customer {
+            Some(customer) if is_same_address(&customer.email, email) => customer.email.as_str().to_owned(),
+            _ if is_kept == Some(true) => comparison_form(email),
+            _ => return Ok(None),
+        };
+        Ok(Some(FoundOrder { order, mailbox, customer }))
+    }
+}

@@ -1,0 +1,55 @@
+//! The shop's own texts in mails. Each begins with a line that names the mail and the language, such as `# ready de`.
+
+use std::str::FromStr;
+use text::language::Language;
+
+/// Texts that replace the first paragraph of mails.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct MailTexts(Vec<(&'static str, Language, String)>);
+
+impl MailTexts {
+    /// The names of the mails.
+    pub const NAMES: [&str; 8] =
+        ["received", "changed", "ready", "sent", "cancelled", "withdrawn", "refunded", "password"];
+
+    /// The shop's text for this mail, if it has one.
+    pub fn get(&self, name: &str, language: Language) -> Option<&str> {
+        self.0.iter().rfind(|text| (text.0, text.1) == (name, language)).map(|(.., text)| text.trim())
+    }
+}
+
+impl FromStr for MailTexts {
+    type Err = String;
+    fn from_str(text: &str) -> Result<Self, String> {
+        let heading = |line: &str| {
+            let (name, language) = line.strip_prefix('#')?.trim().split_once(' ')?;
+            Some((Self::NAMES.into_iter().find(|known| *known == name)?, language.trim().parse().ok()?, String::new()))
+        };
+        let mut texts = Self::default();
+        for line in text.lines() {
+            match texts.0.last_mut().filter(|_| !line.starts_with('#')) {
+                Some((.., text)) => text.extend([line, "\n"]),
+                None => texts.0.push(heading(line).ok_or_else(|| format!("“{line}” names no mail and language."))?),
+            }
+        }
+        Ok(texts)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_text_belongs_to_one_mail_and_one_language() {
+        let texts: MailTexts = "# ready de\nKommen Sie.\n\nBis bald.\n#sent en\nGone.".parse().expect("texts");
+        assert_eq!(texts.get("ready", Language::German), Some("Kommen Sie.\n\nBis bald."));
+        assert_eq!(
+            (texts.get("ready", Language::English), texts.get("sent", Language::English)),
+            (None, Some("Gone."))
+        );
+        for wrong in ["Hello", "# ready", "# ready fr", "# done en"] {
+            assert!(wrong.parse::<MailTexts>().expect_err(wrong).contains(wrong));
+        }
+    }
+}

@@ -1,0 +1,202 @@
+//! Reads and writes the object with the shop's settings and staff, and keeps its last state.
+
+use super::cipher::SettingsCipher;
+use super::{Draft, SettingError, SettingsForm, ShopSettings, record};
+use clients::objects::{Author, Objects, ObjectsError, counters, empty_map};
+use crdt::{CounterMap, EditError, Object};
+use domain::Problem;
+use std::sync::Arc;
+use std::time::Duration;
+use tokio::sync::watch;
+use wire::cart::Key;
+
+/// Time between two reads. A change made at another frontend is visible here after at most this time.
+const REFRESH_INTERVAL: Duration = Duration::from_secs(3);
+
+/// Why the settings can't be changed.
+#[derive(Debug, thiserror::Error)]
+pub enum ChangeError {
+    /// The cart tier can't store them.
+    #[error(transparent)]
+    Objects(#[from] ObjectsError),
+    /// The object can't be edited.
+    #[error(transparent)]
+    Edit(#[from] EditError),
+}
+
+impl From<ChangeError> for Problem {
+    fn from(why: ChangeError) -> Self {
+        match why {
+            ChangeError::Objects(ObjectsError::None) => {
+                Self::definite(404, "no-carts", "Settings and staff are stored by cart replicas. Add some to env.cfg.")
+            }
+            ChangeError::Objects(why) => why.into(),
+            ChangeError::Edit(why) => Self::definite(500, "internal", format!("Nothing was saved: {why}.")),
+        }
+    }
+}
+
+/// Why a form was not saved.
+pub enum SaveError {
+    /// The draft has conflicts, or these errors.
+    Refused(Box<Draft>, Vec<SettingError>),
+    /// The change was not stored, or the result is unknown.
+    Store(ChangeError),
+}
+
+impl From<ChangeError> for SaveError {
+    fn from(error: ChangeError) -> Self {
+        Self::Store(error)
+    }
+}
+
+impl From<ObjectsError> for SaveError {
+    fn from(error: ObjectsError) -> Self {
+        Self::Store(error.into())
+    }
+}
+
+/// The settings as this frontend knows them.
+pub struct SettingsStore {
+    objects: Objects,
+    cipher: SettingsCipher,
+    /// The merge of all states that were read, so that an outdated replica can't undo a change. `None` before the first read.
+    known: watch::Sender<Option<(Object, Arc<ShopSettings>)>>,
+}
+
+impl SettingsStore {
+    /// Settings that are stored in `objects`, of the shop with this secret. They are empty until [`refresh`](Self::refresh).
+    pub(crate) fn new(objects: Objects, secret: &str) -> Self {
+        Self { objects, cipher: SettingsCipher::new(secret), known: watch::Sender::default() }
+    }
+
+    /// The last known settings, for pages.
+    pub fn current(&self) -> Arc<ShopSettings> {
+        self.known.borrow().as_ref().map(|(_, settings)| settings.clone()).unwrap_or_default()
+    }
+
+    /// The last known settings, for orders, invoices and mails, which must not take unread settings for empty ones.
+    ///
+    /// # Errors
+    /// [`ObjectsError`] if this frontend has never read them, and can't now.
+    pub async fn loaded(&self) -> Result<Arc<ShopSettings>, ObjectsError> {
+        let is_loaded = || self.objects.is_none() || self.known.borrow().is_some();
+        if !is_loaded() {
+            self.refresh().await;
+        }
+        if is_loaded() { Ok(self.current()) } else { Err(ObjectsError::Unreachable) }
+    }
+
+    /// Reads the settings periodically, and encrypts a plain password. Never returns, unless the shop has no carts.
+    pub async fn keep_current(&self) {
+        while !self.objects.is_none() {
+            tokio::time::sleep(REFRESH_INTERVAL).await;
+            // Without a quorum, the plain password may be one that has been replaced.
+            if self.refresh().await && self.inspect(|map| Some(record::has_plain_password(map))) == Some(true) {
+                self.encrypt_password().await;
+            }
+        }
+    }
+
+    async fn encrypt_password(&self) {
+        let encrypt = |map: &mut CounterMap, author| {
+            let texts = record::texts(map, &self.cipher);
+            record::write(map, author, &self.cipher, &texts)
+        };
+        match self.edit(encrypt).await {
+            Ok(()) => tracing::info!("the password of the mail server is encrypted now"),
+            Err(error) => tracing::warn!(%error, "the password of the mail server is not encrypted yet"),
+        }
+    }
+
+    /// Reads the settings, and returns whether a quorum answered. Keeps the last state if they can't be read.
+    pub async fn refresh(&self) -> bool {
+        match self.objects.see(&key()).await {
+            Ok(seen) if seen.quorum || seen.object.is_some() => {
+                self.merge(&seen.object.unwrap_or_else(empty_map));
+                seen.quorum
+            }
+            _ => {
+                tracing::debug!("the settings of the shop can't be read");
+                false
+            }
+        }
+    }
+
+    fn merge(&self, read: &Object) {
+        self.known.send_modify(|known| {
+            let (object, settings) = known.get_or_insert_with(|| (empty_map(), Arc::default()));
+            if object == read || object.merge(read).is_err() {
+                return;
+            }
+            let Object::Counters(map) = object else { return };
+            match ShopSettings::read(record::texts(map, &self.cipher)) {
+                Ok(read) => *settings = Arc::new(read),
+                // Another version of the program may have written them.
+                Err(errors) => {
+                    tracing::warn!(?errors, "the settings of the shop are not valid here; the last ones stay");
+                }
+            }
+        });
+    }
+
+    /// Applies a form to the last known settings, without saving it.
+    pub fn draft(&self, form: &SettingsForm) -> Draft {
+        let stored = self.inspect(|map| Some(record::texts(map, &self.cipher))).unwrap_or_default();
+        Draft::new(&self.cipher, &stored, form)
+    }
+
+    /// Saves the changes of a form, all or none. They are checked against the state that they are written to.
+    ///
+    /// # Errors
+    /// [`SaveError`].
+    pub async fn save(&self, form: &SettingsForm) -> Result<Draft, SaveError> {
+        let mut saved = None;
+        let edit = |map: &mut CounterMap, author| {
+            let draft = Draft::new(&self.cipher, &record::texts(map, &self.cipher), form);
+            let errors = ShopSettings::read(draft.texts.clone()).err().unwrap_or_default();
+            if !errors.is_empty() || !draft.conflicts.is_empty() {
+                return Err(SaveError::Refused(Box::new(draft), errors));
+            }
+            record::write(map, author, &self.cipher, &draft.texts).map_err(ChangeError::from)?;
+            saved = Some(draft);
+            Ok(())
+        };
+        self.change(edit).await?;
+        Ok(saved.expect("the edit has succeeded"))
+    }
+
+    /// Calls `look` with the last known object.
+    pub(crate) fn inspect<T>(&self, look: impl FnOnce(&CounterMap) -> Option<T>) -> Option<T> {
+        match &*self.known.borrow() {
+            Some((Object::Counters(map), _)) => look(map),
+            _ => None,
+        }
+    }
+
+    /// Changes the object.
+    pub(crate) async fn edit(
+        &self,
+        edit: impl FnOnce(&mut CounterMap, Author) -> Result<(), EditError>,
+    ) -> Result<(), ChangeError> {
+        self.change(|map, author| Ok(edit(map, author)?)).await
+    }
+
+    async fn change<E: From<ObjectsError>>(
+        &self,
+        edit: impl FnOnce(&mut CounterMap, Author) -> Result<(), E>,
+    ) -> Result<(), E> {
+        let edit = |object: &mut Object, author: Author| {
+            let map = counters(object)?;
+            // The replicas that answered may know less than this frontend.
+            self.inspect(|known| Some(map.merge(known)));
+            edit(map, author)
+        };
+        self.merge(&self.objects.change(&key(), empty_map, edit).await?.object);
+        Ok(())
+    }
+}
+
+fn key() -> Key {
+    Key::of("shop", "settings").unwrap_or_else(|_| unreachable!("a kind and a visible name are a key"))
+}

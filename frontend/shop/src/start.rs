@@ -1,0 +1,126 @@
+//! Creates the services from the clients of the other tiers, and starts their background tasks.
+
+use crate::about::About;
+use crate::accounts::Accounts;
+use crate::browse::Browse;
+use crate::cart::Carts;
+use crate::change_record::ChangeRecord;
+use crate::checkout::Checkout;
+use crate::cover::PngCovers;
+use crate::currency::Currency;
+use crate::customers::Customers;
+use crate::desk::{Census, Desk, SignOuts};
+use crate::gifts::Marks;
+use crate::imports::Imports;
+use crate::inventory::Inventory;
+use crate::lists::{Links, Lists};
+use crate::mails::Mailer;
+use crate::orders::OrderService;
+use crate::orders::lookups::Lookups;
+use crate::session::Signer;
+use crate::session::contexts::Contexts;
+use crate::session::rate_limiter::RateLimiter;
+use crate::settings::SettingsStore;
+use crate::watchers::{Most, Watchers};
+use crate::{ServedBy, Shop};
+use clients::Clients;
+use cluster::{Member, ReplicaName, Secrets};
+use serve::{Caller, Readiness};
+use std::path::PathBuf;
+use std::sync::Arc;
+use std::time::Duration;
+use uuid::Uuid;
+
+/// Maximum new lists, carts and accounts of guests at one address: this many at once, and then one more in each
+/// [`NEWCOMER_INTERVAL`]. A lecture hall may share one address and want the same book; a flood of requests is larger and lasts
+/// longer.
+const NEWCOMER_BURST: u32 = 300;
+const NEWCOMER_INTERVAL: Duration = Duration::from_millis(500);
+/// Maximum open pages of books with live updates. Further pages do not update.
+const MAX_WATCHERS: Most = Most { in_all: 1000, at_one_address: 200 };
+
+/// What the services know of their frontend.
+pub struct ShopConfig {
+    /// The name of this frontend.
+    pub name: ReplicaName,
+    /// The frontends, with this one.
+    pub frontends: Vec<Member>,
+    /// The replicas of all tiers.
+    pub members: Vec<Member>,
+    /// The currency sign after prices, if the operator has named one.
+    pub currency: Option<String>,
+    /// The file that lists the replicas; `None` if it is not read again.
+    pub env_cfg: Option<PathBuf>,
+    /// The file with the sign-outs at the desk; `None` if a restart ends all desk sessions.
+    pub sign_outs: Option<PathBuf>,
+}
+
+impl Shop {
+    /// Creates the services. `readiness` is that of the server.
+    pub fn new(
+        config: ShopConfig,
+        secrets: &Secrets,
+        clients: &Clients,
+        caller: Caller,
+        readiness: &Readiness,
+    ) -> Self {
+        let Clients { cache, catalogs, orders, objects } = clients;
+        let secret = secrets.names.expose();
+        let browse = Browse::new(Arc::clone(cache), Arc::clone(catalogs));
+        let inventory = Inventory::new(Arc::clone(catalogs), Arc::clone(cache), browse.clone());
+        let currency = Arc::new(Currency::new(catalogs.fleet().clone(), caller.clone(), config.currency));
+        let settings = Arc::new(SettingsStore::new(objects.clone(), secret));
+        let mailer = Arc::new(Mailer::new(Arc::clone(&settings)));
+        let customers = Arc::new(Customers::new(Arc::clone(orders), secret));
+        let checkout = Arc::new(Checkout::new(browse.clone(), Arc::clone(orders), Arc::clone(&customers), secret));
+        let order_service = OrderService {
+            orders: Arc::clone(orders),
+            customers,
+            lookups: Lookups::new(objects.clone(), secret),
+            browse: browse.clone(),
+            inventory: inventory.clone(),
+            settings: Arc::clone(&settings),
+            currency: Arc::clone(&currency),
+            mailer: Arc::clone(&mailer),
+        };
+        let contexts = Contexts::new(secrets.signing.expose());
+        let census = Census::new(caller.clone(), config.env_cfg);
+        let sign_outs = SignOuts::open(config.name.clone(), config.frontends, config.sign_outs, caller, census.clone());
+        let members = if secrets.encrypt { config.members } else { Vec::new() };
+        Self {
+            carts: Carts::new(browse.clone(), objects.clone(), Arc::clone(&checkout)),
+            checkout,
+            orders: Arc::new(order_service),
+            inventory,
+            imports: Imports::new(Arc::clone(catalogs)),
+            changes: ChangeRecord::new(Arc::clone(catalogs)),
+            browse,
+            lists: Lists::new(objects.clone(), contexts, Links::new(secret)),
+            marks: Marks::new(objects.clone(), secret),
+            accounts: Accounts::new(objects.clone(), secret),
+            settings,
+            contexts,
+            mailer,
+            newcomers: RateLimiter::new(NEWCOMER_BURST, NEWCOMER_INTERVAL),
+            served_by: ServedBy::new(config.name.as_str()),
+            about: About::new(config.name, members, clients.clone()),
+            watchers: Watchers::new(MAX_WATCHERS, readiness.clone()),
+            desk: Desk::new(secrets, readiness.clone(), census, sign_outs),
+            signer: Signer::new(secrets.signing.expose()),
+            currency,
+            feed_ids: Uuid::new_v5(&Uuid::NAMESPACE_OID, secrets.cluster.to_string().as_bytes()),
+            png_covers: PngCovers::default(),
+        }
+    }
+
+    /// Starts the tasks that run as long as the frontend does.
+    pub fn spawn_tasks(self: &Arc<Self>) {
+        let currency = Arc::clone(&self.currency);
+        tokio::spawn(async move { currency.keep_current().await });
+        let settings = Arc::clone(&self.settings);
+        tokio::spawn(async move { settings.keep_current().await });
+        let shop = Arc::clone(self);
+        tokio::spawn(async move { shop.desk.sign_outs.keep_current().await });
+        tokio::spawn(Arc::clone(&self.orders).run_outbox());
+    }
+}

@@ -1,0 +1,112 @@
+//! The JSON APIs: the classic API, whose bodies stay byte for byte as published, and [`v1`].
+//!
+//! A handler reads the parameters (`serve::params`), calls one service and writes one body. It makes no decisions.
+
+mod buy;
+mod carts;
+mod keyed;
+mod lookup;
+pub mod openapi;
+mod products;
+mod push;
+mod search;
+mod users;
+mod v1;
+mod whose;
+
+use actix_web::HttpResponse;
+use actix_web::http::header;
+use actix_web::web::{Bytes, Data, ServiceConfig};
+use openapi::{by_title, classic as docs};
+use serve::endpoint::{self, Endpoint, at, classic, internal};
+use shop::Shop;
+use shop::browse::Found;
+use web::{headers, visitor};
+
+/// Maximum size of a push from another replica, in bytes.
+const PUSH_BYTES: usize = 4 * 1024 * 1024;
+
+/// Registers the APIs and the endpoints for other tiers. They are outside the pages' scope, so that the most frequent requests
+/// skip middleware that only pages need.
+pub fn routes(config: &mut ServiceConfig, shop: &Data<Shop>) {
+    for (scope, endpoints) in scopes() {
+        let add = |config: &mut ServiceConfig| {
+            endpoint::register(config, endpoints, |resource| resource.app_data(shop.clone()));
+        };
+        match scope {
+            "" => add(config),
+            scope => drop(config.service(actix_web::web::scope(scope).configure(add))),
+        }
+    }
+}
+
+/// All endpoints of the APIs, by path prefix.
+pub fn scopes() -> [(&'static str, Vec<Endpoint>); 3] {
+    [("/api/v1", v1::endpoints()), ("", classic_endpoints()), ("/internal", internal_endpoints())]
+}
+
+fn internal_endpoints() -> Vec<Endpoint> {
+    vec![
+        internal("/items").body_up_to(PUSH_BYTES).post(push::items).example(STATES),
+        internal("/sign-outs")
+            .body_up_to(PUSH_BYTES)
+            .post(push::sign_outs)
+            .example(r#"{"since_s":9999999999,"ended":{}}"#),
+    ]
+}
+
+fn classic_endpoints() -> Vec<Endpoint> {
+    vec![
+        classic("/lookup").read(lookup::lookup).described(docs::lookup),
+        classic("/search").read(search::search).described(docs::search),
+        // No HEAD: it must never buy.
+        classic("/buy")
+            .log_only_failures()
+            .get(buy::get)
+            .described(docs::buy_by_get)
+            .post(buy::post)
+            .described(docs::buy_by_post)
+            .example(r#"{"id":4294967000,"quantity":1}"#),
+        classic("/api/insert").post(carts::insert).described(by_title::insert).example(IN_CART),
+        classic("/api/delete").post(carts::delete).described(by_title::delete).example(IN_CART),
+        classic("/api/list_all").post(carts::list_all).described(by_title::list_all).example(r#"{"userid":"u"}"#),
+        classic("/api/list_category")
+            .post(carts::list_category)
+            .operator()
+            .described(by_title::list_category)
+            .example(r#"{"category":"novels"}"#),
+        classic("/addtocart")
+            .post(carts::add_to_cart)
+            .described(by_title::add_to_cart)
+            .example(r#"{"email":"nobody@example.org","cart":{"No such book":1}}"#),
+        classic("/productslist").read(products::list).described(by_title::products),
+        classic("/product")
+            .read(products::show)
+            .described(by_title::product)
+            .post(products::add)
+            .operator()
+            .described(by_title::add_product)
+            .example(r#"{"name":"No such book","quantity":1}"#),
+        classic("/createuser")
+            .post(users::create)
+            .described(by_title::create_user)
+            .example(r#"{"email":"new@example.org"}"#),
+        classic("/user").read(users::show).described(by_title::user),
+        classic("/userslist").read(users::list).operator().described(by_title::users_list),
+        at("/api/openapi.json").read(openapi::document).described(openapi::v1::document),
+    ]
+}
+
+/// A valid request body for a book that does not exist.
+const IN_CART: &str = r#"{"userid":"u","item_name":"No such book"}"#;
+const STATES: &str = r#"[{"id":4294967000,"title":{"v":"a","t":[1,"00000000000000000000000000000001"]},"authors":{"v":"b","t":[1,"00000000000000000000000000000001"]},"year":{"v":1900,"t":[1,"00000000000000000000000000000001"]},"language":{"v":"en","t":[1,"00000000000000000000000000000001"]},"topic":{"v":"c","t":[1,"00000000000000000000000000000001"]},"cost":{"v":10,"t":[1,"00000000000000000000000000000001"]},"parts":{"00000000000000000000000000000001":{"seq":1,"net":1}}}]"#;
+
+/// Returns a response with a body that is already serialised.
+fn ready(shop: &Shop, found: Found<Bytes>) -> HttpResponse {
+    let mut answer = HttpResponse::Ok();
+    answer
+        .insert_header((header::CONTENT_TYPE, header::HeaderValue::from_static("application/json")))
+        .insert_header((headers::SERVED_BY, shop.served_by.of(found.hit)));
+    visitor::mark_stale(&mut answer, found.stale);
+    answer.body(found.value)
+}

@@ -1,0 +1,52 @@
+//! `GET /buy` and `POST /buy`: buys one book, once per `Idempotency-Key`.
+
+use super::keyed::keyed;
+use actix_web::web::{Bytes, Data};
+use actix_web::{HttpRequest, HttpResponse};
+use domain::sale::Basket;
+use domain::{Buyer, IdempotencyKey, Problem};
+use public_api::classic::Bought;
+use serve::ErrorStyle;
+use serve::params::Params;
+use shop::Shop;
+use shop::checkout::KeyedPurchase;
+use web::headers::SERVED_BY;
+use web::visitor;
+
+/// Buys by GET, for old clients. Responses must not be cached, and prefetches and links from other sites must not buy.
+pub(super) async fn get(shop: Data<Shop>, request: HttpRequest, body: Bytes) -> HttpResponse {
+    buy(&shop, &request, &body).await
+}
+
+/// Buys by form, JSON body or query parameters.
+pub(super) async fn post(shop: Data<Shop>, request: HttpRequest, body: Bytes) -> HttpResponse {
+    buy(&shop, &request, &body).await
+}
+
+async fn buy(shop: &Shop, request: &HttpRequest, body: &Bytes) -> HttpResponse {
+    keyed(request, ErrorStyle::Classic, async |key| buy_one(shop, request, body, key).await).await
+}
+
+async fn buy_one(
+    shop: &Shop,
+    request: &HttpRequest,
+    body: &Bytes,
+    key: IdempotencyKey,
+) -> Result<HttpResponse, Problem> {
+    serve::intent::reject_cross_site(request)?;
+    let params = Params::read(request, body)?;
+    params.only(&["id", "quantity"])?;
+    let item = params.required_id()?;
+    let purchase = KeyedPurchase {
+        basket: Basket::single(item, params.quantity()?),
+        buyer: Buyer::default(),
+        key,
+        recipient: None,
+    };
+    let mut session = visitor::session_or_new(request, &shop.signer);
+    let receipt = shop.checkout.buy(&purchase, &mut session.seen).await.map_err(|why| Problem::from(&why))?;
+    let answer =
+        HttpResponse::Ok().insert_header((SERVED_BY, shop.served_by.of(false))).json(Bought::new(item, &receipt));
+    // The cookie makes the client's next requests show the new stock.
+    Ok(visitor::with_session(shop, request, &session, answer))
+}

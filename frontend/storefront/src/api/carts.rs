@@ -1,0 +1,135 @@
+//! The classic cart APIs: `/api/insert`, `/api/delete`, `/api/list_all`, `/api/list_category` and `/addtocart`.
+
+use super::whose::{CartOwner, whose};
+use actix_web::http::StatusCode;
+use actix_web::web::{Bytes, Data};
+use actix_web::{HttpRequest, HttpResponse};
+use domain::sale::Basket;
+use domain::{Problem, Quantity};
+use public_api::classic::carts::{AddToCart, CartLines, Done, Owners, User, UserState};
+use serde::Serialize;
+use serve::params::Params;
+use serve::{ClassicRefusal, Operator, input};
+use shop::Shop;
+use shop::browse::Book;
+use shop::cart::CartError;
+use std::sync::Arc;
+use web::headers::NOT_KEPT;
+use wire::cart::Key;
+
+/// Returns a required text parameter.
+pub(super) fn needed<'p>(params: &'p Params, name: &str) -> Result<&'p str, ClassicRefusal> {
+    params.text(name)?.ok_or_else(|| ClassicRefusal(Problem::missing(name, format!("{name} is missing."))))
+}
+
+/// Reads the parameters of a request and rejects all except `names`.
+pub(super) fn asked(request: &HttpRequest, body: &Bytes, names: &[&str]) -> Result<Params, ClassicRefusal> {
+    let params = Params::read(request, body)?;
+    params.only(names)?;
+    Ok(params)
+}
+
+/// Returns private JSON, which no cache may store.
+pub(super) fn private(status: StatusCode, body: &impl Serialize) -> HttpResponse {
+    HttpResponse::build(status).insert_header(NOT_KEPT).json(body)
+}
+
+fn ok(body: &impl Serialize) -> HttpResponse {
+    private(StatusCode::OK, body)
+}
+
+fn refused(why: CartError) -> ClassicRefusal {
+    ClassicRefusal(why.into())
+}
+
+/// Adds one unit of a book to a cart.
+pub(super) async fn insert(
+    shop: Data<Shop>,
+    request: HttpRequest,
+    body: Bytes,
+) -> Result<HttpResponse, actix_web::Error> {
+    let (whose, book) = book_of_cart(&shop, &request, &body).await?;
+    whose.fills(&shop, &request)?;
+    shop.carts.add_all(&whose.owner, &[(book, Quantity::ONE)]).await.map_err(refused)?;
+    Ok(whose.answer(&shop, &request, ok(&Done::new("One more is in the cart."))))
+}
+
+/// Removes one unit of a book from a cart.
+pub(super) async fn delete(
+    shop: Data<Shop>,
+    request: HttpRequest,
+    body: Bytes,
+) -> Result<HttpResponse, actix_web::Error> {
+    let (whose, book) = book_of_cart(&shop, &request, &body).await?;
+    shop.carts.take_one(&whose.owner, &book).await.map_err(refused)?;
+    Ok(whose.answer(&shop, &request, ok(&Done::new("One less is in the cart."))))
+}
+
+/// Returns the cart and the book that a request names.
+async fn book_of_cart(
+    shop: &Shop,
+    request: &HttpRequest,
+    body: &Bytes,
+) -> Result<(CartOwner, Arc<Book>), actix_web::Error> {
+    let params = asked(request, body, &["userid", "item_name"])?;
+    let (user, title) = (needed(&params, "userid")?, needed(&params, "item_name")?);
+    let whose = whose(shop, request, user).await?;
+    let book = shop.carts.titled(title, &whose.seen()).await.map_err(refused)?;
+    Ok((whose, book))
+}
+
+/// Lists the books in a cart.
+pub(super) async fn list_all(
+    shop: Data<Shop>,
+    request: HttpRequest,
+    body: Bytes,
+) -> Result<HttpResponse, actix_web::Error> {
+    let params = asked(&request, &body, &["userid"])?;
+    let whose = whose(&shop, &request, needed(&params, "userid")?).await?;
+    let response = shop.carts.lines(&whose.owner, &whose.seen()).await.map_err(refused)?;
+    Ok(whose.answer(&shop, &request, ok(&CartLines { response })))
+}
+
+/// Lists the owners of carts with a book of a category.
+pub(super) async fn list_category(
+    _: Operator,
+    shop: Data<Shop>,
+    request: HttpRequest,
+    body: Bytes,
+) -> Result<HttpResponse, ClassicRefusal> {
+    let params = asked(&request, &body, &["category", "after"])?;
+    let category = needed(&params, "category")?;
+    let after = after(&params, "cart")?;
+    let (response, next) = shop.carts.owners_by_category(category, after.as_ref()).await.map_err(Problem::from)?;
+    Ok(ok(&Owners { response, next: next.map(|key| key.name().to_owned()) }))
+}
+
+/// Returns where the next page starts: after the object of this kind that the parameter `after` names.
+pub(super) fn after(params: &Params, kind: &str) -> Result<Option<Key>, Problem> {
+    let wrong = |error: domain::NotValid| Problem::invalid("after", format!("after is wrong: {error}."));
+    params.text("after")?.map(|name| Key::of(kind, name).map_err(wrong)).transpose()
+}
+
+/// Adds several books to a cart, all or none.
+pub(super) async fn add_to_cart(
+    shop: Data<Shop>,
+    request: HttpRequest,
+    given: input::Json<AddToCart>,
+) -> Result<HttpResponse, actix_web::Error> {
+    let AddToCart { email, cart } = given.into_inner();
+    let whose = whose(&shop, &request, email.as_str()).await?;
+    if cart.is_empty() || cart.len() > Basket::MAX_LINES {
+        let why = format!("cart: 1 to {} titles with a quantity each.", Basket::MAX_LINES);
+        return Err(ClassicRefusal(Problem::invalid("cart", why)).into());
+    }
+    let mut wanted = Vec::with_capacity(cart.len());
+    for (title, quantity) in cart {
+        wanted.push((shop.carts.titled(&title, &whose.seen()).await.map_err(refused)?, quantity));
+    }
+    whose.fills(&shop, &request)?;
+    shop.carts.add_all(&whose.owner, &wanted).await.map_err(refused)?;
+    let by_title = shop.carts.by_title(&whose.owner, &whose.seen(), &shop.contexts).await.map_err(refused)?;
+    let userid = whose.owner.as_str().to_owned();
+    let user = UserState { email, userid, cart: by_title.cart, context: by_title.context };
+    Ok(whose.answer(&shop, &request, ok(&User::found(200, user))))
+}

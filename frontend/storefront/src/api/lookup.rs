@@ -1,0 +1,35 @@
+//! `GET /lookup`: one book. This is the most frequent request, so a cache hit does as little work as possible.
+
+use super::ready;
+use actix_web::web::{Bytes, Data};
+use actix_web::{HttpRequest, HttpResponse};
+use domain::{ItemId, Problem};
+use serve::ClassicRefusal;
+use serve::params::Params;
+use shop::Shop;
+use web::visitor;
+
+pub(super) async fn lookup(
+    shop: Data<Shop>,
+    request: HttpRequest,
+    body: Bytes,
+) -> Result<HttpResponse, ClassicRefusal> {
+    let id = match plain_id(request.query_string()) {
+        Some(id) if body.is_empty() => id,
+        _ => Params::read(&request, &body)?.required_id()?,
+    };
+    answer(&shop, &request, id).await
+}
+
+/// Returns the response for one book, also for `/search?id=`.
+pub(super) async fn answer(shop: &Shop, request: &HttpRequest, id: ItemId) -> Result<HttpResponse, ClassicRefusal> {
+    let seen = visitor::seen(request, &shop.signer);
+    let found = shop.browse.book(id, &seen).await.map_err(Problem::from)?;
+    Ok(ready(shop, found.map(|book| book.lookup().clone())))
+}
+
+/// Parses `id=3`, which nearly all clients send, without building a parameter table.
+fn plain_id(query: &str) -> Option<ItemId> {
+    let digits = query.strip_prefix("id=")?;
+    digits.bytes().all(|byte| byte.is_ascii_digit()).then(|| digits.parse().ok())?
+}

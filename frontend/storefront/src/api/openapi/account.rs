@@ -1,0 +1,94 @@
+//! Descriptions of the account and session endpoints of `/api/v1`.
+
+use super::describe::{Described, V1, json_body_of};
+use domain::account::{Credentials, Email, NewPassword, Visitor};
+use serde_json::{Value, json};
+
+const EMAIL: &str = "ada@example.org";
+const BROKEN: (u16, &str, &str) = (400, "broken-json", "The body is not JSON.");
+const WRONG: (u16, &str, &str) = (401, "wrong-password", "No account has this e-mail address and this password.");
+const OTHER_SITE: (u16, &str, &str) =
+    (403, "not-meant", "This request was made by another site; buying starts on a page of this shop.");
+const NO_ACCOUNTS: (u16, &str, &str) = (404, "no-accounts", "This shop has no accounts; customers buy as guests.");
+const TOO_LARGE: (u16, &str, &str) = (413, "too-large", "The body is larger than this route allows.");
+const UNREADABLE: (u16, &str, &str) =
+    (415, "wrong-media-type", "The body must be sent as Content-Type: application/json.");
+const INVALID: (u16, &str, &str) = (422, "invalid", "password: a password has 8 to 200 characters.");
+const TOO_OFTEN: (u16, &str, &str) =
+    (429, "too-often", "That was tried too often; nothing was done. Try again in 10 s.");
+const NO_QUORUM: (u16, &str, &str) =
+    (503, "no-quorum", "Accounts are unavailable at the moment; nothing was done. Try again in a moment.");
+
+fn member() -> Visitor {
+    // `EMAIL` is valid, so the guest is never used.
+    EMAIL.parse().map_or(Visitor::GUEST, |email: Email| Visitor::member(email))
+}
+
+fn credentials() -> Value {
+    json!({"email": EMAIL, "password": "correct horse"})
+}
+
+pub(in crate::api) fn sign_up() -> Described {
+    Described::new(
+        V1,
+        "signUp",
+        "Sign up",
+        "Creates an account and signs in. Guests can buy too. The guest's cart is merged into the account's cart.",
+    )
+    .takes_body(json_body_of::<Credentials>(&credentials(), "The new account."))
+    .answers(201, "The account was created. The cookie is the session.", &member())
+    .refuses(&[
+        BROKEN,
+        OTHER_SITE,
+        NO_ACCOUNTS,
+        (409, "account-exists", "There is an account of this e-mail address."),
+        TOO_LARGE,
+        UNREADABLE,
+        INVALID,
+        TOO_OFTEN,
+        NO_QUORUM,
+    ])
+}
+
+pub(in crate::api) fn sign_in() -> Described {
+    Described::new(
+        V1,
+        "signIn",
+        "Sign in",
+        "The cookie lasts for thirty days. The answer to a wrong password does not show whether the address has \
+         an account. The guest's cart is merged into the account's cart.",
+    )
+    .takes_body(json_body_of::<Credentials>(&credentials(), "The account."))
+    .answers(200, "Signed in. The cookie is the session.", &member())
+    .refuses(&[BROKEN, WRONG, OTHER_SITE, NO_ACCOUNTS, TOO_LARGE, UNREADABLE, INVALID, TOO_OFTEN, NO_QUORUM])
+}
+
+pub(in crate::api) fn show() -> Described {
+    Described::new(V1, "session", "Show the visitor", "A guest, or a customer with an account.")
+        .answers(200, "The visitor.", &member())
+        .refuses(&[BROKEN, TOO_LARGE, UNREADABLE, INVALID, NO_QUORUM])
+}
+
+pub(in crate::api) fn sign_out() -> Described {
+    Described::new(
+        V1,
+        "signOut",
+        "Sign out",
+        "Replaces the cookie by the cookie of a guest. Copies of the old one end within half a minute.",
+    )
+    .answers(200, "A guest.", &Visitor::GUEST)
+    .refuses(&[BROKEN, OTHER_SITE, TOO_LARGE, UNREADABLE, INVALID])
+}
+
+pub(in crate::api) fn set_password() -> Described {
+    let given = json!({"old": "correct horse", "new": "battery staple"});
+    Described::new(
+        V1,
+        "setPassword",
+        "Change the password",
+        "Ends all other sessions of the account within half a minute.",
+    )
+    .takes_body(json_body_of::<NewPassword>(&given, "The current password and the new one."))
+    .answers(200, "Changed. The session has a new cookie.", &member())
+    .refuses(&[BROKEN, WRONG, OTHER_SITE, NO_ACCOUNTS, TOO_LARGE, UNREADABLE, INVALID, TOO_OFTEN, NO_QUORUM])
+}

@@ -1,0 +1,112 @@
+//! Descriptions of the cart endpoints of `/api/v1`.
+
+use super::describe::{Described, V1, body, key, optional_json_body, part, quantity_or_null, reference};
+use super::orders::{customer, delivered, short};
+use super::v1::{NO_CARTS, TOO_OFTEN, novel};
+use domain::shortfall::not_enough;
+use domain::{ItemId, Problem, Quantity};
+use public_api::customer::CartOrder;
+use public_api::v1::{Cart, CartLine};
+use serde_json::json;
+use utoipa::openapi::RefOr;
+use utoipa::openapi::path::Parameter;
+use utoipa::openapi::schema::{AdditionalProperties, ObjectBuilder, Schema, Type};
+
+fn cart() -> Cart {
+    Cart { lines: vec![CartLine { item: ItemId(44), quantity: 1, put_in_at_cents: Some(1250), book: Some(novel()) }] }
+}
+
+fn item_of_the_cart() -> Parameter {
+    part("item", reference::<ItemId>(), "The book.", 44)
+}
+
+fn with_quantity(quantity: impl Into<RefOr<Schema>>) -> ObjectBuilder {
+    let schema = ObjectBuilder::new().schema_type(Type::Object).property("quantity", quantity);
+    schema.additional_properties(Some(AdditionalProperties::<Schema>::FreeForm(false)))
+}
+
+const CART_ACCESS: &str = "The cart belongs to the session. The first change sets the session's cookie.";
+const NO_ITEM: (u16, &str, &str) = (404, "not-in-the-cart", "Item 44 is not in the cart.");
+const TOO_LARGE: (u16, &str, &str) = (413, "too-large", "The body is larger than this route allows.");
+const UNREADABLE: (u16, &str, &str) =
+    (415, "wrong-media-type", "Send the body as application/json or application/x-www-form-urlencoded.");
+const BROKEN: (u16, &str, &str) = (400, "broken-json", "The body is not JSON.");
+const OTHER_SITE: (u16, &str, &str) =
+    (403, "not-meant", "This request was made by another site; buying starts on a page of this shop.");
+const TOO_MUCH: (u16, &str, &str) = (409, "too-much", "A cart holds at most 100 of one book.");
+const WRONG: (u16, &str, &str) = (422, "invalid", "quantity is wrong: a quantity is a whole number from 1 to 100.");
+
+pub(in crate::api) fn show() -> Described {
+    Described::new(V1, "cart", "Show the cart", CART_ACCESS).answers(200, "The cart.", &cart()).refuses(&[
+        (404, "no-carts", "This shop has no carts and no lists."),
+        TOO_LARGE,
+        WRONG,
+        NO_CARTS,
+    ])
+}
+
+pub(in crate::api) fn add() -> Described {
+    let item = |schema: ObjectBuilder| schema.property("item", reference::<ItemId>()).required("item");
+    Described::new(V1, "addToCart", "Add a book to the cart", CART_ACCESS)
+        .takes_body(body(
+            item(with_quantity(quantity_or_null())),
+            item(with_quantity(reference::<Quantity>())),
+            &json!({"item": 44, "quantity": 1}),
+            "The book and the number of copies.",
+        ))
+        .answers(200, "The cart.", &cart())
+        .refuses(&[
+            BROKEN,
+            OTHER_SITE,
+            (404, "no-such-item", "Item with id 99 not found in the catalog server."),
+            TOO_MUCH,
+            TOO_LARGE,
+            UNREADABLE,
+            WRONG,
+            TOO_OFTEN,
+            NO_CARTS,
+        ])
+}
+
+pub(in crate::api) fn set() -> Described {
+    let schema = || with_quantity(reference::<Quantity>()).required("quantity");
+    Described::new(V1, "setInCart", "Set the quantity of a book in the cart", CART_ACCESS)
+        .takes([item_of_the_cart()])
+        .takes_body(body(schema(), schema(), &json!({"quantity": 2}), "The new quantity."))
+        .answers(200, "The cart.", &cart())
+        .refuses(&[BROKEN, OTHER_SITE, NO_ITEM, TOO_MUCH, TOO_LARGE, UNREADABLE, WRONG, NO_CARTS])
+}
+
+pub(in crate::api) fn remove() -> Described {
+    Described::new(V1, "removeFromCart", "Remove a book from the cart", CART_ACCESS)
+        .takes([item_of_the_cart()])
+        .answers(200, "The cart.", &cart())
+        .refuses(&[OTHER_SITE, NO_ITEM, TOO_LARGE, WRONG, NO_CARTS])
+}
+
+pub(in crate::api) fn check_out() -> Described {
+    Described::new(
+        V1,
+        "checkOut",
+        "Buy everything in the cart in one order, or nothing",
+        "Answers as `POST /api/v1/orders`, and removes what was bought from the cart. A cart is bought once, \
+         however often the request is repeated. The same `Idempotency-Key` always gets the same order, even if \
+         the cart has been filled again. If the answer of a checkout was lost, the next checkout returns its \
+         order, and books added since stay in the cart. If copies are missing, nothing is bought, and `lines` \
+         of the problem lists all of them.",
+    )
+    .takes([key()])
+    .takes_body(optional_json_body(
+        &CartOrder { customer: Some(customer()) },
+        "The customer, if the shop should know it.",
+    ))
+    .answers(201, "Bought. Keep `uuid` secret: it opens the order.", &delivered())
+    .refuses(&[BROKEN, OTHER_SITE, (404, "no-carts", "This shop has no carts and no lists.")])
+    .refuses_as(not_enough(&[short(1, Some(0)), short(44, Some(1))]))
+    .refuses(&[TOO_LARGE, UNREADABLE, WRONG, TOO_OFTEN])
+    .refuses_as(Problem::uncertain(
+        503,
+        "checkout-unsure",
+        "This cart may have been ordered, but no order replica can confirm it now. A retry is safe.",
+    ))
+}

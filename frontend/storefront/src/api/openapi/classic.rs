@@ -1,0 +1,151 @@
+//! Descriptions of the classic endpoints for searches and purchases.
+
+use super::describe::{CLASSIC, Described, body, item, key, quantity_or_null, query, reference, whole, wish, words};
+use domain::{ItemId, OrderId, OrderNumber, Quantity};
+use public_api::classic::{Bought, BoughtOrder, Items};
+use serve::params::MAX_LIMIT;
+use utoipa::openapi::RefOr;
+use utoipa::openapi::schema::{AdditionalProperties, ObjectBuilder, Schema, Type};
+use uuid::Uuid;
+use web::cursor::Cursor;
+
+/// Errors that any endpoint may return.
+const TOO_LARGE: (u16, &str) = (413, "The body is larger than this route allows.");
+const UNREADABLE: (u16, &str) = (415, "Send the body as application/json or application/x-www-form-urlencoded.");
+const UNAVAILABLE: (u16, &str) = (503, "No catalog answers at the moment; try again in a moment.");
+
+/// Schema of a cursor in a list that is sorted by id.
+pub(super) fn cursor() -> ObjectBuilder {
+    ObjectBuilder::new().schema_type(Type::String).pattern(Some("^[0-9a-f]{10}$"))
+}
+
+/// Schema of a cursor in a list with any sort order.
+pub(super) fn any_cursor() -> ObjectBuilder {
+    ObjectBuilder::new().schema_type(Type::String).pattern(Some("^[0-9A-Za-z_-]{10,1024}$"))
+}
+
+fn one_item() -> Items {
+    Items::found(vec![item()])
+}
+
+pub(in crate::api) fn search() -> Described {
+    Described::new(
+        CLASSIC,
+        "search",
+        "Search by topic or by words",
+        "Give exactly one of `topic`, `q` and `id`. Books of a topic are ordered by id, search results by \
+         relevance. An unknown topic is an empty list. With `limit`, the `Link` header has the address of the \
+         next page. The parameters can also be in a JSON body.",
+    )
+    .takes([
+        query("topic", false, words(), "The full topic.", "distributed systems"),
+        query(
+            "q",
+            false,
+            words().min_length(Some(1)),
+            "Words that a book must contain, all of them: see `GET /api/v1/books`.",
+            "rpcs",
+        ),
+        query("id", false, reference::<ItemId>(), "The number of a book; the same as a lookup.", 1),
+        query("limit", false, whole(1, MAX_LIMIT as u64), "Maximum books per page.", 10),
+        query(
+            "cursor",
+            false,
+            any_cursor(),
+            "The position after which to continue, from the `Link` header.",
+            Cursor(ItemId(1)).to_string(),
+        ),
+    ])
+    .answers(200, "The books.", &one_item())
+    .refuses_classic(&[
+        (400, "Give topic, q or id: what to search for is missing."),
+        (404, "Item with id 99 not found in the catalog server."),
+        TOO_LARGE,
+        UNREADABLE,
+        (422, "limit is wrong: a limit is a whole number from 1 to 1000."),
+        UNAVAILABLE,
+    ])
+}
+
+pub(in crate::api) fn lookup() -> Described {
+    Described::new(CLASSIC, "lookup", "Show a book", "By its number, in the query or in a JSON body.")
+        .takes([query("id", true, reference::<ItemId>(), "The number of the book.", 1)])
+        .answers(200, "A list with the book.", &one_item())
+        .refuses_classic(&[
+            (400, "id is missing: give the number of an item, such as id=1."),
+            (404, "Item with id 99 not found in the catalog server."),
+            TOO_LARGE,
+            UNREADABLE,
+            (422, "id is wrong: an item's id is a whole number from 0 to 4294967295."),
+            UNAVAILABLE,
+        ])
+}
+
+fn bought(operation: Described) -> Described {
+    let order = BoughtOrder { id: OrderNumber(196), uuid: OrderId(Uuid::from_u128(0x5e1f)), copies: 2 };
+    let body = Bought {
+        message: "Item with id 1 bought successfully.".into(),
+        order,
+        status: "Success".into(),
+        validation_code: 200,
+    };
+    operation.answers(200, "Bought. The same key always gets the same order.", &body).refuses_classic(&[
+        (400, "id is missing: give the number of an item, such as id=1."),
+        (403, "A purchase must be begun on a page of this shop."),
+        (404, "The item with id 1 is no longer present in the catalog server"),
+        (409, "The item with id 1 has only 2 left"),
+        TOO_LARGE,
+        UNREADABLE,
+        (422, "quantity is wrong: a quantity is a whole number from 1 to 100."),
+        (503, "The item with id 1 is held by catalogB, which does not answer; try again in a moment"),
+        (507, "the disk is full; nothing was written"),
+    ])
+}
+
+pub(in crate::api) fn buy_by_get() -> Described {
+    let operation = Described::new(
+        CLASSIC,
+        "buyByGet",
+        "Buy a book, for old clients",
+        "As `POST /buy`. Refused for prefetches of browsers and for requests from other sites.",
+    );
+    bought(operation.takes([
+        query("id", true, reference::<ItemId>(), "The number of the book.", 1),
+        query("quantity", false, reference::<Quantity>(), "The number of copies; default 1.", 1),
+        key(),
+    ]))
+}
+
+pub(in crate::api) fn buy_by_post() -> Described {
+    let operation = Described::new(
+        CLASSIC,
+        "buy",
+        "Buy a book",
+        "Repeated with the same `Idempotency-Key`, it returns the same order; the same key with another basket \
+         is refused with 422. 404 means sold out, 503 that the book may be available in a moment. `id` and \
+         `quantity` can also be in the query.",
+    );
+    bought(operation.takes([key()]).takes_body(body(
+        json_basket(),
+        form_basket(),
+        &wish(),
+        "The book and the number of copies; default 1.",
+    )))
+}
+
+/// Unlike a form, JSON may have a `null` quantity.
+fn json_basket() -> ObjectBuilder {
+    basket(quantity_or_null())
+}
+
+fn form_basket() -> ObjectBuilder {
+    basket(reference::<Quantity>())
+}
+
+fn basket(quantity: impl Into<RefOr<Schema>>) -> ObjectBuilder {
+    ObjectBuilder::new()
+        .property("id", reference::<ItemId>())
+        .property("quantity", quantity)
+        .required("id")
+        .additional_properties(Some(AdditionalProperties::FreeForm(false)))
+}

@@ -1,0 +1,360 @@
+//! Builders for the OpenAPI descriptions of operations: parameters, responses with examples, and errors.
+//!
+//! The descriptions of the endpoints are in the files beside this one.
+
+use domain::account::{Credentials, Email, NewPassword, Password, Visitor};
+use domain::customer::{Country, Payment};
+use domain::order::OrderState;
+use domain::sale::Line;
+use domain::{
+    Format, Fulfilment, IdempotencyKey, Isbn, ItemId, Money, OrderId, OrderNumber, Problem, Published, Quantity,
+    Shortfall,
+};
+use public_api::classic::carts::{
+    CartLines, Done, InCart, ListedUser, Owners, Product, Products, Stocked, User, UserState, Users,
+};
+use public_api::classic::{Bought, BoughtOrder, Failure, Item, Items, Nothing};
+use public_api::customer::{Address, CartOrder, Customer};
+use public_api::shop::{DeliveryPrice, DeliveryStep, ShopInfo};
+use public_api::v1::{
+    Book, Books, Cart, CartLine, List, ListPut, ListSync, ListSynced, ListWritten, NewOrder, Order, OrderLine, Orders,
+    Suggestions,
+};
+use serde::Serialize;
+use serde_json::{Value, json};
+use serve::health::{Ready, Reason, Up};
+use serve::params::MAX_TEXT_LENGTH;
+use utoipa::openapi::path::{
+    HttpMethod, Operation, OperationBuilder, Parameter, ParameterBuilder, ParameterIn, PathItem,
+};
+use utoipa::openapi::request_body::{RequestBody, RequestBodyBuilder};
+use utoipa::openapi::schema::{ObjectBuilder, OneOfBuilder, SchemaFormat, Type};
+use utoipa::openapi::tag::{Tag, TagBuilder};
+use utoipa::openapi::{
+    Components, ComponentsBuilder, Content, ContentBuilder, HeaderBuilder, PathsBuilder, Ref, RefOr, Required,
+    ResponseBuilder, Schema,
+};
+use utoipa::{PartialSchema, ToSchema};
+use wire::search::{Choice, Facets, PriceBand, Suggestion};
+
+/// Tag of the classic API.
+pub(super) const CLASSIC: &str = "classic";
+/// Tag of the API under `/api/v1`.
+pub(super) const V1: &str = "v1";
+/// Tag of the health endpoints, for the operator.
+pub(super) const HEALTH: &str = "health";
+
+pub(super) fn tags() -> Vec<Tag> {
+    let tag = |name, description| TagBuilder::new().name(name).description(Some(description)).build();
+    vec![
+        tag(CLASSIC, "The published bookstore API. Errors have its envelope, with the status in `validation_code`."),
+        tag(V1, "The API for new programs. Errors are RFC 9457 problems."),
+        tag(HEALTH, "The state of this frontend."),
+    ]
+}
+
+/// The schemas that the document refers to, each derived from the type that is sent.
+pub(super) fn components() -> Components {
+    type Named = (String, RefOr<Schema>);
+    fn of<T: ToSchema>() -> Named {
+        (T::name().into_owned(), T::schema())
+    }
+    let schemas: &[fn() -> Named] = &[
+        of::<Bought>,
+        of::<BoughtOrder>,
+        of::<OrderId>,
+        of::<OrderNumber>,
+        of::<Failure>,
+        of::<Items>,
+        of::<Item>,
+        of::<Nothing>,
+        of::<ItemId>,
+        of::<Money>,
+        of::<Quantity>,
+        of::<IdempotencyKey>,
+        of::<Books>,
+        of::<Book>,
+        of::<Isbn>,
+        of::<Published>,
+        of::<Format>,
+        of::<Facets>,
+        of::<Choice>,
+        of::<PriceBand>,
+        of::<Suggestions>,
+        of::<Suggestion>,
+        of::<Cart>,
+        of::<CartLine>,
+        of::<NewOrder>,
+        of::<CartOrder>,
+        of::<Customer>,
+        of::<Address>,
+        of::<Country>,
+        of::<Payment>,
+        of::<ShopInfo>,
+        of::<DeliveryPrice>,
+        of::<DeliveryStep>,
+        of::<Line>,
+        of::<Order>,
+        of::<OrderLine>,
+        of::<Orders>,
+        of::<OrderState>,
+        of::<Fulfilment>,
+        of::<Done>,
+        of::<CartLines>,
+        of::<InCart>,
+        of::<Products>,
+        of::<Product>,
+        of::<Stocked>,
+        of::<User>,
+        of::<UserState>,
+        of::<Owners>,
+        of::<Users>,
+        of::<ListedUser>,
+        of::<Credentials>,
+        of::<NewPassword>,
+        of::<Visitor>,
+        of::<Email>,
+        of::<Password>,
+        of::<List>,
+        of::<ListPut>,
+        of::<ListWritten>,
+        of::<ListSync>,
+        of::<ListSynced>,
+        of::<Problem>,
+        of::<Shortfall>,
+        of::<Up>,
+        of::<Ready>,
+        of::<Reason>,
+    ];
+    ComponentsBuilder::new().schemas_from_iter(schemas.iter().map(|of| of())).build()
+}
+
+pub(super) fn reference<T: ToSchema>() -> RefOr<Schema> {
+    RefOr::Ref(Ref::from_schema_name(T::name()))
+}
+
+fn example(value: &impl Serialize) -> Value {
+    serde_json::to_value(value).expect("a body has a JSON form")
+}
+
+/// JSON content with the schema of `T` and `body` as its example.
+fn content<T: ToSchema + Serialize>(body: &T) -> Content {
+    ContentBuilder::new().schema(Some(reference::<T>())).example(Some(example(body))).build()
+}
+
+/// Schema of a whole number from `least` to `most`.
+pub(super) fn whole(least: u64, most: u64) -> ObjectBuilder {
+    ObjectBuilder::new().schema_type(Type::Integer).minimum(Some(least)).maximum(Some(most))
+}
+
+/// Schema of an optional quantity in JSON. `null` means the same as no field.
+pub(super) fn quantity_or_null() -> OneOfBuilder {
+    OneOfBuilder::new().item(reference::<Quantity>()).item(ObjectBuilder::new().schema_type(Type::Null))
+}
+
+/// Schema of a search text.
+pub(super) fn words() -> ObjectBuilder {
+    ObjectBuilder::new().schema_type(Type::String).max_length(Some(MAX_TEXT_LENGTH))
+}
+
+/// A query parameter.
+pub(super) fn query(
+    name: &str,
+    needed: bool,
+    schema: impl Into<RefOr<Schema>>,
+    description: &str,
+    example: impl Into<Value>,
+) -> Parameter {
+    let needed = if needed { Required::True } else { Required::False };
+    parameter(name, ParameterIn::Query, schema, description, example).required(needed).build()
+}
+
+fn parameter(
+    name: &str,
+    place: ParameterIn,
+    schema: impl Into<RefOr<Schema>>,
+    description: &str,
+    example: impl Into<Value>,
+) -> ParameterBuilder {
+    let (description, example) = (Some(description), Some(example.into()));
+    ParameterBuilder::new()
+        .name(name)
+        .parameter_in(place)
+        .schema(Some(schema))
+        .description(description)
+        .example(example)
+}
+
+/// The header `Idempotency-Key`.
+pub(super) fn key() -> Parameter {
+    let description = "Identifies a purchase, so that repeating it buys nothing more. Without it, the shop makes a key and \
+     returns it. Use a random value such as a UUID and keep it secret: without a session's cookie, any client \
+     with the key and the same basket gets the order.";
+    let (schema, example) = (reference::<IdempotencyKey>(), "3f6d2f0e-7c1b-4e55-9a38-2b0d6a4f9c11");
+    parameter("Idempotency-Key", ParameterIn::Header, schema, description, example).required(Required::False).build()
+}
+
+/// A request body, as JSON or as a form.
+pub(super) fn body(json: ObjectBuilder, form: ObjectBuilder, example: &Value, description: &str) -> RequestBody {
+    let content = |schema| ContentBuilder::new().schema(Some(schema)).example(Some(example.clone())).build();
+    RequestBodyBuilder::new()
+        .description(Some(description))
+        .content("application/json", content(json))
+        .content("application/x-www-form-urlencoded", content(form))
+        .required(Some(Required::True))
+        .build()
+}
+
+/// A JSON request body with the schema of `T` and `body` as its example.
+pub(super) fn json_body<T: ToSchema + Serialize>(body: &T, description: &str) -> RequestBody {
+    RequestBodyBuilder::new()
+        .description(Some(description))
+        .content("application/json", content(body))
+        .required(Some(Required::True))
+        .build()
+}
+
+/// Like [`json_body`], for a body that may be omitted.
+pub(super) fn optional_json_body<T: ToSchema + Serialize>(body: &T, description: &str) -> RequestBody {
+    let mut body = json_body(body, description);
+    body.required = Some(Required::False);
+    body
+}
+
+/// A JSON request body with the schema of `T`, a type that can't be serialised.
+pub(super) fn json_body_of<T: ToSchema>(example: &Value, description: &str) -> RequestBody {
+    let content = ContentBuilder::new().schema(Some(reference::<T>())).example(Some(example.clone())).build();
+    RequestBodyBuilder::new()
+        .description(Some(description))
+        .content("application/json", content)
+        .required(Some(Required::True))
+        .build()
+}
+
+/// A path parameter that is a UUID.
+pub(super) fn id(description: &str, example: &str) -> Parameter {
+    let uuid = ObjectBuilder::new().schema_type(Type::String).format(Some(SchemaFormat::Custom("uuid".into())));
+    part("id", uuid, description, example)
+}
+
+/// A path parameter.
+pub(super) fn part(
+    name: &str,
+    schema: impl Into<RefOr<Schema>>,
+    description: &str,
+    example: impl Into<Value>,
+) -> Parameter {
+    parameter(name, ParameterIn::Path, schema, description, example).required(Required::True).build()
+}
+
+/// Builder for the description of an operation.
+pub(in crate::api) struct Described(OperationBuilder);
+
+impl Described {
+    /// Starts the description of an operation. Generated clients name the operation by `id`.
+    pub(super) fn new(tag: &str, id: &str, summary: &str, description: &str) -> Self {
+        let operation = OperationBuilder::new().tag(tag).operation_id(Some(id)).summary(Some(summary));
+        Self(operation.description(Some(description)))
+    }
+
+    /// Adds parameters.
+    pub(super) fn takes(self, parameters: impl IntoIterator<Item = Parameter>) -> Self {
+        Self(parameters.into_iter().fold(self.0, OperationBuilder::parameter))
+    }
+
+    /// Sets the request body.
+    pub(super) fn takes_body(self, body: RequestBody) -> Self {
+        Self(self.0.request_body(Some(body)))
+    }
+
+    /// Adds a response with this status and example body.
+    pub(super) fn answers<T: ToSchema + Serialize>(self, status: u16, description: &str, body: &T) -> Self {
+        self.add_response(status, description, "application/json", content(body))
+    }
+
+    /// Adds a 200 response with a text of this media type.
+    pub(super) fn answers_text(self, media: &str, description: &str, text: &str) -> Self {
+        let content = ContentBuilder::new().schema(Some(String::schema())).example(Some(text.into())).build();
+        self.add_response(200, description, media, content)
+    }
+
+    /// Adds a 200 response with JSON that has no schema of its own.
+    pub(super) fn answers_object(self, description: &str, example: Value) -> Self {
+        let object = ObjectBuilder::new().schema_type(Type::Object);
+        let content = ContentBuilder::new().schema(Some(object)).example(Some(example)).build();
+        self.add_response(200, description, "application/json", content)
+    }
+
+    /// Adds error responses in the classic envelope.
+    pub(super) fn refuses_classic(self, refusals: &[(u16, &str)]) -> Self {
+        refusals.iter().fold(self, |all, (status, why)| {
+            all.add_response(*status, why, "application/json", content(&Failure::new(*status, *why)))
+        })
+    }
+
+    /// Adds error responses with problems, each given as status, type and detail.
+    pub(super) fn refuses(self, refusals: &[(u16, &str, &str)]) -> Self {
+        refusals.iter().fold(self, |all, (status, kind, why)| all.refuses_as(Problem::definite(*status, kind, *why)))
+    }
+
+    /// Adds an error response with this problem.
+    pub(super) fn refuses_as(self, problem: Problem) -> Self {
+        let problem = Problem { request_id: Some("8c0f3d5e".into()), ..problem };
+        self.add_response(problem.status, &problem.detail, "application/problem+json", content(&problem))
+    }
+
+    fn add_response(self, status: u16, description: &str, media: &str, content: Content) -> Self {
+        let mut answer = ResponseBuilder::new().description(description).content(media, content);
+        if status == 201 {
+            let address = HeaderBuilder::new().schema(String::schema()).description(Some("The new address."));
+            answer = answer.header("Location", address.build());
+        }
+        if matches!(status, 429 | 503) {
+            let seconds =
+                HeaderBuilder::new().schema(whole(1, 60)).description(Some("Seconds until the next attempt."));
+            answer = answer.header("Retry-After", seconds.build());
+        }
+        Self(self.0.response(status.to_string(), answer.build()))
+    }
+}
+
+impl From<Described> for Operation {
+    fn from(described: Described) -> Self {
+        described.0.build()
+    }
+}
+
+/// Adds a path with the operation of each method.
+pub(super) fn path(
+    paths: PathsBuilder,
+    path: &str,
+    operations: impl IntoIterator<Item = (&'static str, Operation)>,
+) -> PathsBuilder {
+    let method = |name| match name {
+        "GET" => HttpMethod::Get,
+        "POST" => HttpMethod::Post,
+        "PUT" => HttpMethod::Put,
+        "DELETE" => HttpMethod::Delete,
+        other => unreachable!("no endpoint has the method {other}"),
+    };
+    operations.into_iter().fold(paths, |paths, (name, operation)| {
+        // The builder merges items with the same path.
+        paths.path(path, PathItem::new(method(name), operation))
+    })
+}
+
+/// Example of a book in the classic API.
+pub(super) fn item() -> Item {
+    Item {
+        id: ItemId(1),
+        title: "How to get a good grade in 677 in 20 minutes a day.".into(),
+        topic: "distributed systems".into(),
+        cost: Money::from_cents(1000).expect("a price"),
+        count: 20,
+    }
+}
+
+/// Example of a purchase.
+pub(super) fn wish() -> Value {
+    json!({"id": 1, "quantity": 1})
+}

@@ -1,0 +1,138 @@
+//! Descriptions of the order endpoints of `/api/v1`.
+
+use super::describe::{Described, V1, id, json_body, key, query, whole};
+use domain::order::{ListPosition, OrderState};
+use domain::sale::{Basket, Line};
+use domain::shortfall::{Shortfall, not_enough};
+use domain::{Fulfilment, ItemId, OrderId, OrderNumber, Quantity};
+use public_api::customer::Customer;
+use public_api::v1::{NewOrder, Order, OrderLine, Orders};
+use serde_json::json;
+use serve::params::MAX_LIMIT;
+use utoipa::openapi::schema::{ObjectBuilder, Type};
+use uuid::Uuid;
+use web::cursor::OrderCursor;
+
+fn quantity(units: u64) -> Quantity {
+    units.try_into().expect("a quantity")
+}
+
+pub(super) fn customer() -> Customer {
+    let address = json!({"street": "Kurfürstendamm 1", "postal_code": "10719", "city": "Berlin", "country": "DE"});
+    let customer =
+        json!({"name": "Ada Lovelace", "email": "ada@example.org", "address": address, "payment": "invoice"});
+    serde_json::from_value(customer).expect("a customer")
+}
+
+fn wanted() -> NewOrder {
+    let line = |item, units| Line { item: ItemId(item), quantity: quantity(units) };
+    NewOrder { lines: Basket::try_from(vec![line(1, 2), line(44, 1)]).expect("a basket"), customer: Some(customer()) }
+}
+
+pub(super) fn order() -> Order {
+    let line = |item, title: &str, units, price_cents| OrderLine {
+        cancelled: false,
+        item: ItemId(item),
+        title: Some(title.into()),
+        quantity: quantity(units),
+        price_cents,
+    };
+    Order {
+        number: OrderNumber(196),
+        short_number: OrderNumber(196).short(),
+        uuid: OrderId(Uuid::from_u128(0x5e1f)),
+        created_ms: 1_763_695_929_123,
+        state: OrderState::Settled,
+        copies: 2,
+        fulfilment: Fulfilment::Packed,
+        lines: vec![
+            line(1, "How to get a good grade in 677 in 20 minutes a day.", 2, 1000),
+            line(44, "Pride and Prejudice", 1, 1250),
+        ],
+        total_cents: 3250,
+        delivery_cents: None,
+        vat_percent: None,
+        customer: None,
+    }
+}
+
+/// The same order with a customer and a delivery.
+pub(super) fn delivered() -> Order {
+    let (delivery_cents, vat_percent) = (Some(390), Some("7".into()));
+    Order { total_cents: 3640, delivery_cents, vat_percent, customer: Some(customer()), ..order() }
+}
+
+/// Example of a line with too little stock.
+pub(super) fn short(item: u32, left: Option<u64>) -> Shortfall {
+    Shortfall { item: ItemId(item), wanted: quantity(2), left }
+}
+
+pub(in crate::api) fn create() -> Described {
+    Described::new(
+        V1,
+        "order",
+        "Buy several books in one order, all or nothing",
+        "1 to 100 lines, each with another book. Repeated with the same `Idempotency-Key`, it returns the same \
+         order; the same key with other lines is refused with 422. If copies are missing, nothing is bought, \
+         and `lines` of the problem lists all of them, with the copies that are left. With a session's cookie, \
+         the order belongs to that session, and so does the key: repeat the request with the same cookie. \
+         A repetition does not change `customer`. Orders with a customer are limited by network address (429: repeat \
+         with the same key), and line breaks in a name become spaces. A delivery adds its price to the total; `GET /api/v1/shop` lists \
+         the prices, and other countries are refused (409, `no-delivery`).",
+    )
+    .takes([key()])
+    .takes_body(json_body(&wanted(), "The books and the numbers of copies."))
+    .answers(201, "Bought. Keep `uuid` secret: it opens the order.", &delivered())
+    .refuses(&[
+        (400, "missing", "lines[0].quantity is missing."),
+        (401, "not-signed-in", "A password change ended this session: nothing was bought."),
+        (403, "not-meant", "This request was made by another site; buying starts on a page of this shop."),
+    ])
+    .refuses_as(not_enough(&[short(1, Some(0)), short(44, Some(1)), short(4_294_967_000, None)]))
+    .refuses(&[
+        (413, "too-large", "The body is larger than this route allows."),
+        (415, "wrong-media-type", "The body must be sent as Content-Type: application/json."),
+        (422, "invalid", "lines: an order names each item once."),
+        super::v1::TOO_OFTEN,
+        (503, "held-elsewhere", "The item with id 1 is held by catalogB, which does not answer; try again in a moment"),
+    ])
+}
+
+pub(in crate::api) fn list() -> Described {
+    let place = ListPosition(order().created_ms, order().uuid);
+    let next = OrderCursor(place).to_string();
+    let cursor = ObjectBuilder::new().schema_type(Type::String).pattern(Some("^[0-9a-f]{44}$"));
+    Described::new(
+        V1,
+        "orders",
+        "List the orders of the visitor",
+        "Latest first: the orders of the account that is signed in, or of the guest's session. `next` is the \
+         `cursor` of the next page, and `null` on the last one. `X-Stale: 1` means that an order replica did \
+         not answer, so the latest orders may be missing.",
+    )
+    .takes([
+        query("limit", false, whole(1, MAX_LIMIT as u64).default(Some(json!(20))), "Maximum orders per page.", 10),
+        query("cursor", false, cursor, "`next` of the previous page.", next.as_str()),
+    ])
+    .answers(200, "The orders.", &Orders { orders: vec![order()], next: Some(next.clone()) })
+    .refuses(&[
+        (413, "too-large", "The body is larger than this route allows."),
+        (422, "invalid", "limit is wrong: a limit is a whole number from 1 to 1000."),
+        (503, "order-out-of-reach", "Orders can't be shown at the moment. Yours is safe; try again in a moment."),
+    ])
+}
+
+pub(in crate::api) fn show() -> Described {
+    Described::new(
+        V1,
+        "orderById",
+        "Show an order",
+        "By the secret id from the answer of `POST`, not by the order's number.",
+    )
+    .takes([id("The `uuid` of the order.", &order().uuid.to_string())])
+    .answers(200, "The order.", &delivered())
+    .refuses(&[
+        (404, "no-such-order", "There is no order under this link."),
+        (503, "order-out-of-reach", "Orders can't be shown at the moment. Yours is safe; try again in a moment."),
+    ])
+}

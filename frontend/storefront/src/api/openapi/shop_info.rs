@@ -1,0 +1,24 @@
+//! Description of `/api/v1/shop`.
+
+use super::describe::{Described, V1};
+use public_api::shop::{DeliveryPrice, DeliveryStep, ShopInfo};
+
+pub(in crate::api) fn show() -> Described {
+    let germany = DeliveryPrice {
+        country: "DE".parse().expect("a country"),
+        price_cents: 390,
+        steps: vec![DeliveryStep { from_cents: 3000, price_cents: 0 }],
+    };
+    let shop = ShopInfo {
+        name: "Lantern & Quay".into(),
+        address: "Kurfürstendamm 1\n10719 Berlin".into(),
+        hours: "Monday to Saturday, 10 to 18".into(),
+        email: "books@example.org".into(),
+        phone: "+49 30 000000".into(),
+        currency: "€".into(),
+        delivery: vec![germany],
+    };
+    Described::new(V1, "shop", "Show the shop", "Its address and hours, and the countries to which it delivers.")
+        .answers(200, "The shop.", &shop)
+        .refuses(&[(413, "too-large", "The body is larger than this route allows.")])
+}

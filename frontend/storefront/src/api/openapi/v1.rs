@@ -1,0 +1,242 @@
+//! Descriptions of the `/api/v1` endpoints for books and lists, and of this document.
+
+use super::classic::any_cursor;
+use super::describe::{Described, V1, id, json_body, part, query, reference, whole, words};
+use crdt::{Actor, Content, CounterMap, Line, VersionVector};
+use domain::{Format, ItemId};
+use public_api::v1::{Book, Books, List, ListPut, ListSync, ListSynced, ListWritten, Suggestions};
+use serde_json::json;
+use serve::params::MAX_LIMIT;
+use utoipa::openapi::schema::{ObjectBuilder, Type};
+use web::cursor::Cursor;
+use wire::search::{Choice, Facets, PriceBand, Suggestion};
+
+pub(super) fn novel() -> Book {
+    Book {
+        id: ItemId(44),
+        title: "Pride and Prejudice".into(),
+        authors: vec!["Jane Austen".into()],
+        year: Some(1813),
+        language: Some("en".into()),
+        topic: Some("fiction / classics".into()),
+        isbn: "9780141439518".parse().ok(),
+        publisher: Some("Penguin Classics".into()),
+        published: "2003-04".parse().ok(),
+        format: Some(Format::Paperback),
+        description: Some("Elizabeth Bennet meets Mr Darcy, and thinks little of him.".into()),
+        price_cents: 1250,
+        available: 15,
+    }
+}
+
+/// Schema of an amount of money in a query.
+fn price() -> ObjectBuilder {
+    ObjectBuilder::new().schema_type(Type::String).pattern(Some(r"^[0-9]{1,7}(\.[0-9]{1,2})?$"))
+}
+
+fn found() -> Books {
+    let choice = |value: &str| vec![Choice { value: value.into(), books: 1 }];
+    let prices = vec![PriceBand { min_cents: 1_000, max_cents: Some(1_999), books: 1 }];
+    let (topics, languages) = (choice("novels"), choice("en"));
+    let facets = Facets { topics, languages, prices, available: 1, sold_out: 0 };
+    let did_you_mean = Some("austen pride".to_owned());
+    Books { books: vec![novel()], next: None, total: Some(1), facets: Some(facets), did_you_mean }
+}
+
+pub(in crate::api) fn suggestions() -> Described {
+    let Book { id, title, authors, .. } = novel();
+    Described::new(
+        V1,
+        "suggestions",
+        "Suggest titles",
+        "The best eight results of a search for `q`, for a list under a search box.",
+    )
+    .takes([query("q", true, words(), "The text typed so far.", "pride and pre")])
+    .answers(200, "The titles.", &Suggestions { suggestions: vec![Suggestion { id, title, authors }] })
+    .refuses(&SEARCH_REFUSALS)
+}
+
+const SEARCH_REFUSALS: [(u16, &str, &str); 5] = [
+    (400, "missing", "Give q, the search text."),
+    (413, "too-large", "The body is larger than this route allows."),
+    (415, "wrong-media-type", "Send the body as application/json or application/x-www-form-urlencoded."),
+    (422, "invalid", "q is wrong: that is more than 32 words: try a few of them."),
+    (503, "search-building", "the search index is not ready: 42 % of the books are in it; try again in a moment"),
+];
+
+pub(in crate::api) fn books() -> Described {
+    let next = Cursor(ItemId(44)).to_string();
+    Described::new(
+        V1,
+        "books",
+        "List or search books",
+        "Without `q`, `language`, `min_price`, `max_price`, `available` and `sort`, it lists all books by id. \
+         With any of them it is a search, with `total` and `facets`. Results contain all words of `q` in title, \
+         authors, topic or ISBN. Capitals and accents make no difference, and the last word can be incomplete. \
+         `\"…\"` searches for exactly these words, and `-word` excludes books. If no book matches, the search \
+         allows one typing mistake per word and other spellings of Slavic names, and `did_you_mean` has the \
+         corrected query. If no book has all words, books with most of them come first. `next` is the `cursor` \
+         of the next page, and `null` on the last one.",
+    )
+    .takes([
+        query("q", false, words(), "The words to search for.", "austin pride"),
+        query("topic", false, words(), "The full topic, such as `fiction / crime`.", "fiction"),
+        query("language", false, words(), "The language, as an ISO 639-1 code.", "en"),
+        query("min_price", false, price(), "Minimum price in the shop's currency.", "10"),
+        query("max_price", false, price(), "Maximum price in the shop's currency.", "19.99"),
+        query("available", false, ObjectBuilder::new().schema_type(Type::Boolean), "Whether copies are left.", true),
+        query(
+            "sort",
+            false,
+            ObjectBuilder::new().schema_type(Type::String).enum_values(Some([
+                "relevance",
+                "price",
+                "-price",
+                "title",
+                "newest",
+            ])),
+            "By relevance, by rising or falling price, by title, or by year, latest first.",
+            "relevance",
+        ),
+        query("limit", false, whole(1, MAX_LIMIT as u64).default(Some(json!(100))), "Maximum books per page.", 10),
+        query("cursor", false, any_cursor(), "`next` of the previous page.", next.as_str()),
+    ])
+    .answers(200, "The books.", &found())
+    .refuses(&[
+        (400, "broken-json", "The body is not JSON."),
+        (413, "too-large", "The body is larger than this route allows."),
+        (415, "wrong-media-type", "Send the body as application/json or application/x-www-form-urlencoded."),
+        (422, "invalid", "limit is wrong: a limit is a whole number from 1 to 1000."),
+        (503, "no-catalog", "No catalog answers at the moment; try again in a moment."),
+    ])
+}
+
+pub(in crate::api) fn book() -> Described {
+    Described::new(V1, "book", "Show a book", "With all its fields.")
+        .takes([part("id", reference::<ItemId>(), "The number of the book.", 44)])
+        .answers(200, "The book.", &novel())
+        .refuses(&[
+            (404, "no-such-item", "Item with id 99 not found in the catalog server."),
+            (413, "too-large", "The body is larger than this route allows."),
+            (422, "invalid", "id is wrong: an item's id is a whole number from 0 to 4294967295."),
+            (503, "no-catalog", "No catalog answers at the moment; try again in a moment."),
+        ])
+}
+
+const LIST: &str = "7d0c1f7e-9d0f-4b51-9a36-0c9b2f4f5a11";
+pub(super) const TOO_OFTEN: (u16, &str, &str) =
+    (429, "too-often", "That was tried too often; nothing was done. Try again in 1 s.");
+pub(super) const NO_CARTS: (u16, &str, &str) =
+    (503, "no-cart-replica", "Carts and lists don't answer at the moment: nothing was changed. Try again in a moment.");
+
+fn on_the_list() -> Content {
+    let line = Line { fields: [("title".to_owned(), "Emma".to_owned())].into(), ..Line::of(1) };
+    Content::Counters { items: [("45".to_owned(), line)].into() }
+}
+
+/// A browser's copy of the example list.
+fn copy() -> CounterMap {
+    let mut map = CounterMap::new();
+    // These edits are within all limits, so they can't fail.
+    let _ = map.add(BROWSER, "45", 1);
+    let _ = map.set(BROWSER, "45", "title", "Emma", 1_763_695_929_123);
+    map
+}
+
+const BROWSER: Actor = Actor::from_bits(0x9d0f_4b51_9a36_0c9b_2f4f_5a11_7d0c_1f7e);
+
+fn seen() -> String {
+    format!("{}.{}", copy().context(), "5e".repeat(32))
+}
+
+fn written() -> ListWritten {
+    let id = uuid::uuid!("7d0c1f7e-9d0f-4b51-9a36-0c9b2f4f5a11");
+    ListWritten { id, object: on_the_list(), context: seen(), acks: 3 }
+}
+
+pub(in crate::api) fn make_list() -> Described {
+    Described::new(
+        V1,
+        "makeList",
+        "Create an empty list",
+        "Every client that knows the id of a list can read and write it. Items named by the number of a book are \
+         that book; the pages show other items as text. The item `@list` has the list's name and purpose in its \
+         fields `name` and `kind`. The field `by` of an item names who added it.",
+    )
+    .answers(201, "The list.", &written())
+    .refuses(&[
+        (404, "no-carts", "This shop has no carts and no lists."),
+        (413, "too-large", "The body is larger than this route allows."),
+        TOO_OFTEN,
+        NO_CARTS,
+    ])
+}
+
+pub(in crate::api) fn show_list() -> Described {
+    Described::new(V1, "list", "Show a list", "Send `context` back with the next write.")
+        .takes([id("The list.", LIST)])
+        .answers(200, "The list.", &List { object: on_the_list(), context: seen() })
+        .refuses(&[
+            (404, "no-such-list", "There is no such list, or its replicas do not answer."),
+            (413, "too-large", "The body is larger than this route allows."),
+            (422, "invalid", "id is wrong: a list's id is a UUID."),
+            NO_CARTS,
+        ])
+}
+
+pub(in crate::api) fn put_list() -> Described {
+    Described::new(
+        V1,
+        "putList",
+        "Write a list",
+        "Replaces what the client had read, as `context` says. Changes that others made since are merged; \
+         without `context`, everything is merged. It is stored when one replica has it (`acks`). A list that \
+         does not exist is created: choose a random id, because any client that knows it can write. `object` is \
+         the merged list, and `context` belongs to it.",
+    )
+    .takes([id("The list.", LIST)])
+    .takes_body(json_body(&ListPut { context: Some(seen()), object: on_the_list() }, "The new content of the list."))
+    .answers(200, "Written.", &written())
+    .refuses(&[
+        (400, "broken-json", "The body is not JSON."),
+        (404, "no-carts", "This shop has no carts and no lists."),
+        (413, "too-large", "The body is larger than this route allows."),
+        (415, "wrong-media-type", "Send the body as application/json."),
+        (422, "invalid", "count: a whole number from 1 to 100"),
+        TOO_OFTEN,
+        NO_CARTS,
+    ])
+}
+
+pub(in crate::api) fn sync_list() -> Described {
+    let asked =
+        ListSync { actor: BROWSER, since: copy().version().clone(), delta: copy().delta_since(&VersionVector::new()) };
+    let synced = ListSynced { taken: true, delta: None, object: None, context: seen(), acks: 3, others: 1 };
+    Described::new(
+        V1,
+        "syncList",
+        "Synchronise a browser's copy of a list",
+        "For clients with a copy that they change offline. `delta` has the edits of the client's own actor, and \
+         the answer has those of others. If the shop lacks earlier edits, it accepts nothing, and `object` has \
+         the whole list. A list that does not exist is created if the delta has all edits. `delta` and `object` \
+         have the format of the crate `crdt`, which has test vectors.",
+    )
+    .takes([id("The list.", LIST)])
+    .takes_body(json_body(&asked, "The version of the copy, and its changes."))
+    .answers(200, "The changes that the copy lacks.", &synced)
+    .refuses(&[
+        (400, "broken-json", "The body is not JSON."),
+        (404, "no-such-list", "There is no such list, or its replicas do not answer."),
+        (413, "too-large", "The body is larger than this route allows."),
+        (415, "wrong-media-type", "The body must be sent as Content-Type: application/json."),
+        (422, "invalid", "delta: it has edits of others than the actor"),
+        TOO_OFTEN,
+        NO_CARTS,
+    ])
+}
+
+pub(in crate::api) fn document() -> Described {
+    let example = json!({"openapi": "3.1.0", "info": {"title": "Bookend"}, "paths": {}});
+    Described::new(V1, "openapi", "This document", "OpenAPI 3.1 as JSON. `/api/docs` shows it to people.")
+        .answers_object("The document.", example)
+}

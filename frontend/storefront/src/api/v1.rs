@@ -1,0 +1,78 @@
+//! The API under `/api/v1`: the shop's use cases for new programs. Errors are RFC 9457 problems.
+
+mod accounts;
+mod books;
+mod cart;
+mod lists;
+mod orders;
+mod session;
+mod shop_info;
+
+use super::openapi as docs;
+use docs::{account, v1};
+use public_api::v1::LIST_LIMITS;
+use serve::endpoint::{Endpoint, at};
+
+/// The endpoints, with paths relative to `/api/v1`.
+pub(super) fn endpoints() -> Vec<Endpoint> {
+    let catalog = [
+        at("/books").read(books::list).described(v1::books),
+        at("/books/{id}").read(books::show).described(v1::book),
+        at("/suggestions").read(books::suggest).described(v1::suggestions),
+        at("/shop").read(shop_info::show).described(docs::shop_info::show),
+    ];
+    let visitor = [
+        at("/accounts").post(accounts::make).described(account::sign_up).example(CREDENTIALS),
+        at("/session")
+            .read(session::show)
+            .described(account::show)
+            .post(session::begin)
+            .described(account::sign_in)
+            .example(CREDENTIALS)
+            .delete(session::end)
+            .described(account::sign_out),
+        at("/session/password")
+            .put(session::set_password)
+            .described(account::set_password)
+            .example(r#"{"old":"correct horse","new":"battery staple"}"#),
+        at("/orders")
+            .log_only_failures()
+            .read(orders::list)
+            .described(docs::orders::list)
+            .post(orders::create)
+            .described(docs::orders::create)
+            .example(r#"{"lines":[{"item":4294967000,"quantity":1},{"item":4294967001,"quantity":2}]}"#),
+        at("/orders/{id}").read(orders::show).described(docs::orders::show),
+    ];
+    catalog.into_iter().chain(visitor).chain(carts_and_lists()).collect()
+}
+
+fn carts_and_lists() -> [Endpoint; 7] {
+    [
+        at("/cart").read(cart::show).described(docs::cart::show),
+        at("/cart/checkout").log_only_failures().post(cart::check_out).described(docs::cart::check_out),
+        at("/cart/items").log_only_failures()
+            .post(cart::add)
+            .described(docs::cart::add)
+            .example(r#"{"item":4294967000,"quantity":1}"#),
+        at("/cart/items/{item}")
+            .put(cart::set)
+            .described(docs::cart::set)
+            .example(r#"{"quantity":1}"#)
+            .delete(cart::remove)
+            .described(docs::cart::remove),
+        at("/lists").post(lists::make).described(v1::make_list),
+        at("/lists/{id}")
+            .body_up_to(LIST_LIMITS.bytes)
+            .read(lists::show)
+            .described(v1::show_list)
+            .put(lists::put)
+            .described(v1::put_list)
+            .example(r#"{"object":{"type":"counters","items":{"4294967000":{"count":1}}}}"#),
+        at("/lists/{id}/sync").body_up_to(LIST_LIMITS.bytes).post(lists::sync).described(v1::sync_list).example(
+            r#"{"actor":"80000000000000000000000000000001","since":{"80000000000000000000000000000001":1},"delta":{"seen":[["80000000000000000000000000000001",0,1]],"live":{},"items":{"4294967000":[[0,1,1]]}}}"#,
+        ),
+    ]
+}
+
+const CREDENTIALS: &str = r#"{"email":"nobody@example.org","password":"correct horse"}"#;

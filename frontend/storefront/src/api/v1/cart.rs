@@ -1,0 +1,103 @@
+//! `/api/v1/cart`: the cart of the visitor who holds the session's cookie.
+
+use super::orders::told;
+use crate::api::keyed::keyed;
+use actix_web::web::{Bytes, Data, Path};
+use actix_web::{HttpRequest, HttpResponse};
+use domain::{ItemId, NotValid, Problem};
+use public_api::customer::CartOrder;
+use public_api::v1::Cart;
+use serve::input::parse_json;
+use serve::params::Params;
+use serve::{ErrorStyle, Refusal, intent};
+use shop::Shop;
+use shop::cart::{CartError, CartPurchase, CartSnapshot, CheckoutError};
+use shop::session::Session;
+use web::headers::NOT_KEPT;
+use web::visitor;
+
+/// Returns the cart. It is empty for a visitor without a session.
+pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, Refusal> {
+    Params::read(&request, &Bytes::new())?.only(&[])?;
+    let Some(session) = visitor::owner(&request, &shop).await else {
+        return Ok(HttpResponse::Ok().insert_header(NOT_KEPT).json(Cart { lines: Vec::new() }));
+    };
+    let cart = shop.carts.show(&session.buyer(), &session.seen).await;
+    answer(&shop, &request, session, cart)
+}
+
+pub(super) async fn add(shop: Data<Shop>, request: HttpRequest, body: Bytes) -> Result<HttpResponse, Refusal> {
+    intent::reject_cross_site(&request)?;
+    let params = Params::read(&request, &body)?;
+    params.only(&["item", "quantity"])?;
+    let missing = || Problem::missing("item", "item is missing: give the number of a book, such as item=1.");
+    let item: ItemId = params.parsed("item")?.ok_or_else(missing)?;
+    let session = visitor::owner_or_new(&request, &shop).await;
+    visitor::newcomer_with_cart(&request, &shop, &session).map_err(Problem::from)?;
+    let cart = shop.carts.add(&session.buyer(), item, params.quantity()?, &session.seen).await;
+    answer(&shop, &request, session, cart)
+}
+
+/// Sets the quantity of a book in the cart.
+pub(super) async fn set(
+    shop: Data<Shop>,
+    request: HttpRequest,
+    item: Path<String>,
+    body: Bytes,
+) -> Result<HttpResponse, Refusal> {
+    intent::reject_cross_site(&request)?;
+    let params = Params::read(&request, &body)?;
+    params.only(&["quantity"])?;
+    let missing = || Problem::missing("quantity", "quantity is missing: give a number from 1 to 100.");
+    let quantity = params.parsed("quantity")?.ok_or_else(missing)?;
+    let session = visitor::owner_or_new(&request, &shop).await;
+    let cart = shop.carts.set(&session.buyer(), number(&item)?, Some(quantity), &session.seen).await;
+    answer(&shop, &request, session, cart)
+}
+
+pub(super) async fn remove(
+    shop: Data<Shop>,
+    request: HttpRequest,
+    item: Path<String>,
+) -> Result<HttpResponse, Refusal> {
+    intent::reject_cross_site(&request)?;
+    Params::read(&request, &Bytes::new())?.only(&[])?;
+    let session = visitor::owner_or_new(&request, &shop).await;
+    let cart = shop.carts.set(&session.buyer(), number(&item)?, None, &session.seen).await;
+    answer(&shop, &request, session, cart)
+}
+
+/// Buys all books in the cart, or none.
+pub(super) async fn check_out(shop: Data<Shop>, request: HttpRequest, body: Bytes) -> HttpResponse {
+    let bought = async |key| {
+        intent::reject_cross_site(&request)?;
+        Params::read(&request, &body)?.only(&["customer"])?;
+        let has_body = !body.iter().all(u8::is_ascii_whitespace);
+        let CartOrder { customer } = if has_body { parse_json(&body)? } else { CartOrder::default() };
+        let recipient = super::orders::recipient(&shop, &request, customer).await?;
+        // A visitor without a session has no cart.
+        let mut session = visitor::owner(&request, &shop).await.ok_or(CheckoutError::Empty)?;
+        let asked = CartPurchase { key, snapshot: CartSnapshot::default(), recipient };
+        let receipt = shop.carts.checkout(&session.buyer(), &asked, &mut session.seen).await?;
+        session.bought_of_cart(&receipt.order);
+        Ok(told(&shop, &request, &receipt, Some(&session)).await)
+    };
+    keyed(&request, ErrorStyle::Problem, bought).await
+}
+
+fn number(item: &str) -> Result<ItemId, Problem> {
+    item.parse().map_err(|error: NotValid| Problem::invalid("item", format!("item is wrong: {error}.")))
+}
+
+/// Returns the cart, with the cookie by which the next request finds it.
+fn answer(
+    shop: &Shop,
+    request: &HttpRequest,
+    mut session: Session,
+    cart: Result<Cart, CartError>,
+) -> Result<HttpResponse, Refusal> {
+    let cart = cart.map_err(Problem::from)?;
+    session.saw_in_cart(cart.units());
+    let answer = HttpResponse::Ok().insert_header(NOT_KEPT).json(cart);
+    Ok(visitor::with_session(shop, request, &session, answer))
+}

@@ -1,0 +1,130 @@
+//! `/api/v1/orders`: purchases of several books, all or nothing; one order by its id; and the orders of the session's visitor.
+//!
+//! The buyer is the visitor whose session comes with the request, as on the pages. Without a session the order has no buyer, as
+//! in the classic API. These endpoints never start a session: the new buyer would turn a retry with the same key into another
+//! order.
+
+use crate::api::keyed::keyed;
+use actix_web::http::header::LOCATION;
+use actix_web::web::{Bytes, Data, Path};
+use actix_web::{HttpRequest, HttpResponse};
+use domain::order::Receipt;
+use domain::{IdempotencyKey, Problem};
+use futures::future::{join, join_all};
+use public_api::customer::Customer;
+use public_api::v1::{NewOrder, Order, Orders};
+use serve::input::Json;
+use serve::params::Params;
+use serve::{ErrorStyle, Refusal};
+use shop::Shop;
+use shop::cart::basket_problem;
+use shop::checkout::KeyedPurchase;
+use shop::customers::with_single_lines;
+use shop::orders::OrderLookupError;
+use shop::session::{Seen, Session};
+use shop::settings::Recipient;
+use web::cursor::OrderCursor;
+use web::headers::{NOT_KEPT, SERVED_BY};
+use web::visitor;
+
+/// Error for a purchase by a member whose session has ended.
+const SESSION_ENDED: &str = "A password change ended this session: nothing was bought. Sign in \
+                             again, and ask again with the same key.";
+
+/// Buys all lines or none.
+pub(super) async fn create(shop: Data<Shop>, request: HttpRequest, order: Json<NewOrder>) -> HttpResponse {
+    let Json(order) = order;
+    keyed(&request, ErrorStyle::Problem, async |key| create_order(&shop, &request, order, key).await).await
+}
+
+async fn create_order(
+    shop: &Shop,
+    request: &HttpRequest,
+    order: NewOrder,
+    key: IdempotencyKey,
+) -> Result<HttpResponse, Problem> {
+    serve::intent::reject_cross_site(request)?;
+    let mut session = visitor::session(request, &shop.signer);
+    // The purchase must not continue as a guest's: the order's id depends on the customer, so a retry as another guest would
+    // create a second order.
+    if !shop.accounts.session_is_valid_or_unknown(session.as_ref().and_then(Session::member)).await {
+        return Err(Problem::definite(401, "not-signed-in", SESSION_ENDED));
+    }
+    let buyer = session.as_ref().map(Session::buyer).unwrap_or_default();
+    let mut unseen = Seen::default();
+    let seen = session.as_mut().map_or(&mut unseen, |session| &mut session.seen);
+    let recipient = recipient(shop, request, order.customer).await?;
+    let purchase = KeyedPurchase { basket: order.lines, buyer, key, recipient };
+    let receipt = shop.checkout.buy(&purchase, seen).await.map_err(|why| basket_problem(&why))?;
+    Ok(told(shop, request, &receipt, session.as_ref()).await)
+}
+
+/// Returns the customer with the shop's terms. Mails and invoices are in the language of the request.
+pub(super) async fn recipient(
+    shop: &Shop,
+    request: &HttpRequest,
+    customer: Option<Customer>,
+) -> Result<Option<Recipient>, Problem> {
+    let Some(customer) = customer else { return Ok(None) };
+    visitor::limit_orders(request, shop)?;
+    Ok(Some(shop.settings.loaded().await?.recipient(with_single_lines(customer), visitor::language(request))?))
+}
+
+/// Returns the response to the buyer of a new order, with the updated session cookie.
+pub(super) async fn told(
+    shop: &Shop,
+    request: &HttpRequest,
+    receipt: &Receipt,
+    session: Option<&Session>,
+) -> HttpResponse {
+    let answer = HttpResponse::Created()
+        .insert_header((LOCATION, format!("/api/v1/orders/{}", receipt.order.id)))
+        .insert_header((SERVED_BY, shop.served_by.of(false)))
+        .json(with_customer(shop, receipt).await);
+    session.into_iter().fold(answer, |answer, session| visitor::with_session(shop, request, session, answer))
+}
+
+/// Orders per page when the request has no limit.
+const DEFAULT_LIMIT: u32 = 20;
+
+/// Lists the orders of the session's visitor. There are none without a session.
+pub(super) async fn list(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, Refusal> {
+    let params = Params::read(&request, &Bytes::new())?;
+    params.only(&["limit", "cursor"])?;
+    let limit = params.limit()?.map_or(DEFAULT_LIMIT, |limit| u32::try_from(limit).unwrap_or(u32::MAX));
+    let after = params.parsed("cursor")?.map(|OrderCursor(place)| place);
+    let mut answer = HttpResponse::Ok();
+    answer.insert_header(NOT_KEPT);
+    let Some(session) =
+        visitor::certain_owner(&request, &shop).await.map_err(|_| Problem::from(OrderLookupError::Unreachable))?
+    else {
+        return Ok(answer.json(Orders { orders: Vec::new(), next: None }));
+    };
+    let part = shop.orders.by_buyer(session.buyer(), after, limit).await.map_err(Problem::from)?;
+    visitor::mark_stale(&mut answer, part.stale);
+    let orders = join_all(part.receipts.iter().map(|receipt| body(&shop, receipt))).await;
+    let answer = answer.json(Orders { orders, next: part.next.map(|place| OrderCursor(place).to_string()) });
+    Ok(visitor::with_session(&shop, &request, &session, answer))
+}
+
+/// Returns an order by its id, which only its buyer knows.
+pub(super) async fn show(shop: Data<Shop>, id: Path<String>) -> HttpResponse {
+    let mut answer = match shop.orders.by_link(&id).await {
+        Ok(receipt) => HttpResponse::Ok().json(with_customer(&shop, &receipt).await),
+        Err(why) => ErrorStyle::Problem.answer(&why.into()),
+    };
+    let (name, value) = NOT_KEPT;
+    answer.headers_mut().insert(name, value);
+    answer
+}
+
+/// Returns the order with its customer, for clients that know its id.
+async fn with_customer(shop: &Shop, receipt: &Receipt) -> Order {
+    let (order, customer) = join(body(shop, receipt), shop.orders.customer(&receipt.order)).await;
+    Order { customer, ..order }
+}
+
+async fn body(shop: &Shop, receipt: &Receipt) -> Order {
+    let books = shop.orders.books(&receipt.order).await;
+    Order::new(receipt, books.into_iter().map(|book| Some(book?.state().title.value.clone())))
+}

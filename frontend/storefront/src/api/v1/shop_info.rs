@@ -1,0 +1,36 @@
+//! `/api/v1/shop`: the shop itself, and what it charges for deliveries.
+
+use actix_web::HttpResponse;
+use actix_web::http::header::CACHE_CONTROL;
+use actix_web::web::Data;
+use public_api::shop::{DeliveryPrice, DeliveryStep, ShopInfo};
+use shop::Shop;
+use shop::settings::{DeliveryCost, Setting};
+use web::static_files::CACHE_ONE_MINUTE;
+
+pub(super) async fn show(shop: Data<Shop>) -> HttpResponse {
+    let settings = shop.settings.current();
+    let text = |setting| settings.text(setting).to_owned();
+    let info = ShopInfo {
+        name: settings.name().to_owned(),
+        address: text(Setting::Address),
+        hours: text(Setting::Hours),
+        email: text(Setting::Email),
+        phone: text(Setting::Phone),
+        currency: shop.currency.to_string(),
+        delivery: settings.delivery().all().iter().map(price).collect(),
+    };
+    HttpResponse::Ok().insert_header((CACHE_CONTROL, CACHE_ONE_MINUTE)).json(info)
+}
+
+fn price(cost: &DeliveryCost) -> DeliveryPrice {
+    let step = |(from, price): &(domain::Money, domain::Money)| DeliveryStep {
+        from_cents: from.cents(),
+        price_cents: price.cents(),
+    };
+    DeliveryPrice {
+        country: cost.country,
+        price_cents: cost.price.cents(),
+        steps: cost.steps.iter().map(step).collect(),
+    }
+}

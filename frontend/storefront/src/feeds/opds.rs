@@ -1,0 +1,185 @@
+//! The shop as an OPDS catalogue for reading apps: topics, new titles, search results, and where to buy each book. The same
+//! handlers serve both versions of OPDS; the path selects the version.
+
+use super::shelf::{Feed, Place, Setting, Version, Way};
+use super::{opds1, opds2};
+use actix_web::http::header::{CACHE_CONTROL, CONTENT_TYPE, VARY};
+use actix_web::web::{Data, Path};
+use actix_web::{HttpRequest, HttpResponse};
+use domain::item::TopicCount;
+use domain::money::currency_code;
+use domain::{ItemId, Problem};
+use serde::Deserialize;
+use serve::Refusal;
+use serve::input::parse_pairs;
+use shop::Shop;
+use shop::browse::Book;
+use shop::session::Seen;
+use shop::topics::children;
+use std::sync::Arc;
+use web::cursor::Cursor;
+use web::static_files::CACHE_ONE_MINUTE;
+use web::visitor;
+use wire::search::SearchRequest;
+
+/// Books per page.
+const PAGE: usize = 50;
+/// Maximum length of a search text, in bytes.
+const MAX_LENGTH: usize = 512;
+
+type Answer = Result<HttpResponse, Refusal>;
+
+/// Query parameters: search words and the position of a page.
+#[derive(Default, Deserialize)]
+struct Asked {
+    cursor: Option<String>,
+    /// Search words, by the name in the OPDS 2.0 template.
+    query: Option<String>,
+    /// Search words, by the name on the shop's search page.
+    q: Option<String>,
+}
+
+impl Asked {
+    fn read(request: &HttpRequest) -> Result<Self, Problem> {
+        parse_pairs(request.query_string().as_bytes())
+    }
+
+    fn after(&self) -> Result<Option<ItemId>, Problem> {
+        let after = self.cursor.as_deref().map(str::parse::<Cursor>).transpose();
+        Ok(after.map_err(|why| Problem::invalid("cursor", format!("{why}.")))?.map(|cursor| cursor.0))
+    }
+}
+
+/// Returns the start: links to all books, new titles and the top-level topics.
+pub(super) async fn start(shop: Data<Shop>, request: HttpRequest) -> Answer {
+    let topics = shop.browse.topics().await.map_err(Problem::from)?.value;
+    let titles = topics.iter().map(|topic| topic.titles).sum();
+    let way = |to, title: &str, titles| Way { to, title: title.into(), titles };
+    let mut ways = vec![way(Place::New, "New titles", None), way(Place::All(None), "All books", Some(titles))];
+    ways.extend(below(&topics, None));
+    let feed = Feed { here: Place::Start, title: "Bookend".into(), ways, books: Vec::new(), total: None, next: None };
+    Ok(answered(&shop, &request, &feed))
+}
+
+/// Returns the newest books.
+pub(super) async fn new(shop: Data<Shop>, request: HttpRequest) -> Answer {
+    let books = shop.browse.newest(PAGE, &Seen::default()).await.map_err(Problem::from)?.value;
+    let feed = Feed { here: Place::New, title: "New titles".into(), ways: Vec::new(), books, total: None, next: None };
+    Ok(answered(&shop, &request, &feed))
+}
+
+/// Returns all books, sorted by id.
+pub(super) async fn all(shop: Data<Shop>, request: HttpRequest) -> Answer {
+    let after = Asked::read(&request)?.after()?;
+    let part = shop.browse.books(None, after, PAGE, &Seen::default()).await.map_err(Problem::from)?.value;
+    let feed = Feed {
+        here: Place::All(after.map(Cursor)),
+        title: "All books".into(),
+        ways: Vec::new(),
+        books: part.books,
+        total: None,
+        next: part.next.map(|last| Place::All(Some(Cursor(last)))),
+    };
+    Ok(answered(&shop, &request, &feed))
+}
+
+/// Returns the books of a topic, with links to its subtopics.
+pub(super) async fn topic(shop: Data<Shop>, topic: Path<String>, request: HttpRequest) -> Answer {
+    let topic = topic.into_inner();
+    let after = Asked::read(&request)?.after()?;
+    let seen = Seen::default();
+    let (part, topics) =
+        futures::join!(shop.browse.books_below(Some(&topic), after, PAGE, &seen), shop.browse.topics());
+    let part = part.map_err(Problem::from)?.value;
+    if part.books.is_empty() && after.is_none() {
+        return Err(Problem::definite(404, "no-such-topic", "We have no books under this topic.").into());
+    }
+    let next = part.next.map(|last| Place::Topic(topic.clone(), Some(Cursor(last))));
+    let feed = Feed {
+        title: domain::topic::name(&topic).to_owned(),
+        // If the topic tree is not available, the books are shown without it.
+        ways: topics.map_or_else(|_| Vec::new(), |topics| below(&topics.value, Some(&topic))),
+        here: Place::Topic(topic, after.map(Cursor)),
+        books: part.books,
+        total: None,
+        next,
+    };
+    Ok(answered(&shop, &request, &feed))
+}
+
+/// Returns search results, best match first.
+pub(super) async fn find(shop: Data<Shop>, request: HttpRequest) -> Answer {
+    let asked = Asked::read(&request)?;
+    let words = asked.query.or(asked.q).unwrap_or_default().trim().to_owned();
+    if words.is_empty() {
+        return Err(Problem::missing("query", "Give query, the search text.").into());
+    }
+    if words.len() > MAX_LENGTH {
+        return Err(Problem::invalid("query", "That is a very long search: try a few words of it.").into());
+    }
+    let wanted =
+        SearchRequest { q: words.clone(), limit: PAGE, cursor: asked.cursor.clone(), ..SearchRequest::default() };
+    let found = shop.browse.search(wanted, &Seen::default()).await?.value;
+    let feed = Feed {
+        title: words.clone(),
+        ways: Vec::new(),
+        books: found.books,
+        total: Some(found.total),
+        next: found.next.map(|next| Place::Find(words.clone(), Some(next))),
+        here: Place::Find(words, asked.cursor),
+    };
+    Ok(answered(&shop, &request, &feed))
+}
+
+pub(super) async fn book(shop: Data<Shop>, id: Path<String>, request: HttpRequest) -> Answer {
+    let none = |_| Problem::definite(404, "no-such-item", "There is no book at this address.");
+    let id: ItemId = id.parse().map_err(none)?;
+    let found = shop.browse.book(id, &Seen::default()).await.map_err(Problem::from)?;
+    let book: &Arc<Book> = &found.value;
+    let origin = visitor::origin(&request).unwrap_or_default();
+    let set = setting(&shop, &origin);
+    Ok(match version(&request) {
+        Version::V1 => cacheable(opds1::ENTRY, opds1::entry(book, set)),
+        Version::V2 => cacheable(opds2::PUBLICATION, opds2::publication(book, set, opds2::Extent::Whole).to_string()),
+    })
+}
+
+/// Returns links to the topics directly below `topic`, or to the top-level topics.
+fn below(topics: &[TopicCount], topic: Option<&str>) -> Vec<Way> {
+    let way = |count: &TopicCount| Way {
+        to: Place::Topic(count.topic.clone(), None),
+        title: domain::topic::name(&count.topic).to_owned(),
+        titles: Some(count.titles),
+    };
+    children(topics, topic).iter().map(way).collect()
+}
+
+fn version(request: &HttpRequest) -> Version {
+    let first = request.path().split('/').nth(1).unwrap_or_default();
+    if Version::V1.base().strip_prefix('/') == Some(first) { Version::V1 } else { Version::V2 }
+}
+
+fn answered(shop: &Shop, request: &HttpRequest, feed: &Feed) -> HttpResponse {
+    let origin = visitor::origin(request).unwrap_or_default();
+    let set = setting(shop, &origin);
+    match version(request) {
+        Version::V1 => {
+            let media = if feed.here == Place::Start { opds1::NAVIGATION } else { opds1::ACQUISITION };
+            cacheable(media, opds1::feed(feed, set, serve::clock::now_ms()))
+        }
+        Version::V2 => cacheable(opds2::FEED, opds2::feed(feed, set).to_string()),
+    }
+}
+
+fn setting<'a>(shop: &'a Shop, origin: &'a str) -> Setting<'a> {
+    Setting { origin, currency: currency_code(&shop.currency), ids: shop.feed_ids }
+}
+
+/// Returns a response that caches may store for a minute.
+fn cacheable(media: &'static str, body: String) -> HttpResponse {
+    HttpResponse::Ok()
+        .insert_header((CONTENT_TYPE, media))
+        .insert_header((CACHE_CONTROL, CACHE_ONE_MINUTE))
+        .insert_header((VARY, visitor::ORIGIN_VARIES))
+        .body(body)
+}

@@ -1,0 +1,117 @@
+//! Remembers the lists that a visitor has opened, in case the browser loses its own copies. A guest's lists are in a cookie. A
+//! member's are in the account, so every device finds them.
+//!
+//! The address of a list is a secret that allows writing to it. These functions return addresses only to their visitor and
+//! never log one.
+
+use actix_web::cookie::Cookie;
+use actix_web::{HttpRequest, HttpResponse};
+use serve::clock;
+use shop::Shop;
+use shop::lists::ListError;
+use shop::session::{LISTS_COOKIE, ListCookie, Member};
+use uuid::Uuid;
+use web::visitor;
+
+/// A change to the lists that are remembered for a visitor. It does not change the lists themselves.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Change {
+    /// Lists to remember.
+    pub(crate) add: Vec<Uuid>,
+    /// Lists to forget.
+    pub(crate) remove: Vec<Uuid>,
+}
+
+/// Returns the lists of the visitor.
+///
+/// # Errors
+/// [`ListError::Objects`] if a member's lists can't be read now.
+pub(crate) async fn show(shop: &Shop, request: &HttpRequest) -> Result<Vec<Uuid>, ListError> {
+    let mut lists = match member(shop, request).await? {
+        Some(member) => shop.lists.of_account(member.account).await?,
+        None => Vec::new(),
+    };
+    let mut others = in_cookie(shop, request);
+    others.remove(&lists);
+    lists.extend(others.lists());
+    Ok(lists)
+}
+
+/// The result of a change: the cookie to set, if the lists in it have changed or it must be renewed.
+pub(crate) struct Changed(Option<Cookie<'static>>);
+
+impl Changed {
+    /// Adds the cookie to an answer, if one must be set.
+    pub(crate) fn answered(&self, answer: HttpResponse) -> HttpResponse {
+        match &self.0 {
+            Some(cookie) => visitor::with_cookie(answer, cookie),
+            None => answer,
+        }
+    }
+}
+
+/// Remembers lists for the visitor, and forgets others.
+///
+/// # Errors
+/// [`ListError::Objects`] if a member's lists can't be changed now.
+pub(crate) async fn change(shop: &Shop, request: &HttpRequest, change: &Change) -> Result<Changed, ListError> {
+    match member(shop, request).await? {
+        Some(member) => of_member(shop, request, &member, change).await,
+        None => Ok(of_guest(shop, request, change)),
+    }
+}
+
+/// Remembers a list that the visitor opens. If the account can't be changed now, the cookie keeps the list until the next
+/// change.
+pub(crate) async fn remember(shop: &Shop, request: &HttpRequest, list: Uuid) -> Changed {
+    let opened = Change { add: vec![list], remove: Vec::new() };
+    let changed = change(shop, request, &opened).await;
+    changed.unwrap_or_else(|_| of_guest(shop, request, &opened))
+}
+
+/// Adds a guest's lists to the account to which they have just signed in. Lists that can't be added now are added when the
+/// member next opens a list.
+pub(crate) async fn join(shop: &Shop, request: &HttpRequest, member: &Member, answer: HttpResponse) -> HttpResponse {
+    match of_member(shop, request, member, &Change::default()).await {
+        Ok(changed) => changed.answered(answer),
+        Err(_) => answer,
+    }
+}
+
+/// Returns the signed-in member, if the account's password has not changed since they signed in.
+async fn member(shop: &Shop, request: &HttpRequest) -> Result<Option<Member>, ListError> {
+    let session = visitor::session(request, &shop.signer);
+    let member = session.and_then(|session| session.member().copied());
+    Ok(if shop.accounts.session_is_valid(member.as_ref()).await? { member } else { None })
+}
+
+fn in_cookie(shop: &Shop, request: &HttpRequest) -> ListCookie {
+    request.cookie(LISTS_COOKIE).map(|cookie| shop.signer.open_lists(cookie)).unwrap_or_default()
+}
+
+fn of_guest(shop: &Shop, request: &HttpRequest, change: &Change) -> Changed {
+    let before = in_cookie(shop, request);
+    let mut now = before.clone();
+    now.remove(&change.remove);
+    change.add.iter().for_each(|list| now.add(*list));
+    changed_cookie(shop, request, &before, &now)
+}
+
+/// Changes the lists in the account and moves those in the cookie to it. The cookie keeps the lists for which the account has
+/// no room.
+async fn of_member(shop: &Shop, request: &HttpRequest, member: &Member, change: &Change) -> Result<Changed, ListError> {
+    let before = in_cookie(shop, request);
+    let mut now = before.clone();
+    now.remove(&change.remove);
+    change.add.iter().for_each(|list| now.add(*list));
+    let there = shop.lists.change_of_account(member.account, now.lists(), &change.remove).await?;
+    now.remove(&there);
+    Ok(changed_cookie(shop, request, &before, &now))
+}
+
+/// Returns the cookie if it has changed or must be renewed.
+fn changed_cookie(shop: &Shop, request: &HttpRequest, before: &ListCookie, now: &ListCookie) -> Changed {
+    let now_s = clock::now_ms() / 1000;
+    let is_due = before != now || now.is_due(now_s);
+    Changed(is_due.then(|| shop.signer.seal_lists(now, visitor::is_https(request), now_s)))
+}

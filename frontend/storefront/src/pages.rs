@@ -1,0 +1,155 @@
+//! The shop's pages. They work without JavaScript.
+//!
+//! A handler reads the parameters, calls a service, prepares the texts and renders a template. Templates only arrange texts;
+//! they never count, compare or compute.
+
+mod about;
+mod account;
+mod account_data;
+mod book;
+mod card;
+mod cart;
+mod checkout;
+mod code;
+mod cover;
+mod docs;
+mod document;
+mod edition;
+mod find;
+mod form;
+mod give;
+mod home;
+mod language;
+mod legal;
+mod line;
+mod list;
+mod lists;
+mod live;
+mod offline;
+mod opensearch;
+mod order;
+mod order_lookup;
+mod orders;
+mod password;
+mod price;
+mod sign_in;
+mod topic;
+mod topics;
+mod withdrawal;
+
+pub(crate) use edition::{paragraphs, preview};
+
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
+use serve::endpoint::{Endpoint, classic, page_at};
+
+/// Characters that are percent-encoded in a path segment.
+const ESCAPED_IN_PATH: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'_').remove(b'.').remove(b'~');
+
+/// The endpoints of the pages. A GET of an address that only accepts forms redirects to the page with the form.
+pub fn endpoints() -> Vec<Endpoint> {
+    let others = vec![
+        page_at("/offline").read(offline::offline),
+        page_at("/language").read(language::back).post(language::choose).example("language=de&next=%2Fcart"),
+        page_at("/about").read(about::about),
+        page_at("/shop/{page}").read(legal::show),
+        page_at("/api/docs").read(docs::docs),
+        page_at("/covers/{file}").read(cover::cover),
+        classic("/opensearch.xml").read(opensearch::description),
+    ];
+    [books(), purchases(), accounts(), others].into_iter().flatten().collect()
+}
+
+fn books() -> Vec<Endpoint> {
+    vec![
+        page_at("/").read(home::home),
+        page_at("/topics").read(topics::topics),
+        page_at("/topics/{topic}").read(topic::topic),
+        page_at("/books/{id}").read(book::book),
+        page_at("/books/{id}/buy").read(book::back).post(book::buy).example("token=x&key=k&quantity=1"),
+        page_at("/books/{id}/events").get(live::events),
+        page_at("/find").read(find::find),
+        page_at("/lists").read(lists::lists).post(lists::begin).example("token=x&do=make&name=n&kind=wish"),
+        page_at("/lists/shell").read(list::shell),
+        page_at("/lists/{id}").read(list::list).post(list::edit).example("token=x&do=add&what=4294967000"),
+    ]
+}
+
+fn purchases() -> Vec<Endpoint> {
+    vec![
+        page_at("/cart")
+            .body_up_to(cart::FORM_BYTES)
+            .read(cart::show)
+            .post(cart::change)
+            .example("token=x&was-4294967000=1&quantity-4294967000=2&next=%2Fcheckout"),
+        page_at("/cart/items").read(cart::back).post(cart::add).example("token=x&item=4294967000&quantity=1"),
+        page_at("/cart/items/{item}").read(cart::back).post(cart::set).example("token=x&quantity=1&was=2"),
+        page_at("/cart/items/{item}/remove").read(cart::back).post(cart::remove).example("token=x&was=2"),
+        page_at("/checkout").read(checkout::show).post(checkout::check_out).example("token=x&key=k&total=1250"),
+        page_at("/orders").read(orders::list).post(order_lookup::find).example("number=1&email=nobody%40example.org"),
+        page_at("/orders/{id}").read(order::order),
+        page_at("/orders/{id}/cancel")
+            .read(withdrawal::show_cancel)
+            .post(withdrawal::cancel)
+            .example("item=4294967000"),
+        page_at("/orders/{id}/withdraw")
+            .read(withdrawal::show_withdraw)
+            .post(withdrawal::withdraw)
+            .example("item=4294967000"),
+        page_at("/orders/{id}/documents/{number}").read(document::show),
+        page_at("/withdraw")
+            .read(orders::list)
+            .post(order_lookup::withdraw)
+            .example("number=1&email=nobody%40example.org&name=Nobody"),
+    ]
+}
+
+fn accounts() -> Vec<Endpoint> {
+    const CREDENTIALS: &str = "token=x&email=nobody%40example.org&password=correct+horse&next=%2Fcart";
+    vec![
+        page_at("/sign-in").read(sign_in::show).post(sign_in::sign_in).example(CREDENTIALS),
+        page_at("/sign-up").read(sign_in::show_new).post(sign_in::sign_up).example(CREDENTIALS),
+        page_at("/sign-out").read(account::back).post(account::sign_out).example("token=x"),
+        page_at("/account").read(account::show),
+        page_at("/account/export").get(account_data::export),
+        page_at("/account/delete")
+            .read(account_data::show_delete)
+            .post(account_data::delete)
+            .example("token=x&password=correct+horse"),
+        page_at("/password")
+            .read(password::show_forgot)
+            .post(password::send_link)
+            .example("token=x&email=nobody%40example.org"),
+        page_at("/password/{code}")
+            .read(password::show_reset)
+            .post(password::reset)
+            .example("token=x&password=correct+horse"),
+        page_at("/account/password")
+            .read(account::back)
+            .post(account::set_password)
+            .example("token=x&old=correct+horse&new=battery+staple"),
+    ]
+}
+
+/// Returns the address of a topic's page.
+pub(crate) fn topic_href(topic: &str) -> String {
+    format!("/topics/{}", utf8_percent_encode(topic, ESCAPED_IN_PATH))
+}
+
+/// A link to a topic.
+#[derive(Clone, Debug)]
+struct TopicLink {
+    href: String,
+    /// The name without the parent topics.
+    name: String,
+}
+
+impl TopicLink {
+    fn to(topic: &str) -> Self {
+        Self { href: topic_href(topic), name: domain::topic::name(topic).to_owned() }
+    }
+
+    /// Returns links to the parent topics, topmost first.
+    fn above(topic: &str) -> Vec<Self> {
+        domain::topic::above(topic).map(Self::to).collect()
+    }
+}

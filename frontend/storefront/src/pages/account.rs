@@ -1,0 +1,162 @@
+//! `/account`: the signed-in member, password changes and signing out. Guests are redirected to the sign-in page.
+
+use super::form::{self, verify_form_session};
+use super::sign_in::said;
+use actix_web::http::StatusCode;
+use actix_web::http::header::RETRY_AFTER;
+use actix_web::web::Data;
+use actix_web::{HttpRequest, HttpResponse};
+use askama::Template;
+use domain::Problem;
+use domain::account::{NewPassword, Password};
+use serde::Deserialize;
+use serve::input::{Form, parse_pairs};
+use shop::Shop;
+use shop::accounts::AccountError;
+use shop::session::{Member, Session};
+use uuid::Uuid;
+use web::failure::PageRefusal;
+use web::form_error::Error;
+use web::page::{Frame, private_page, see_other};
+use web::visitor;
+
+#[derive(Template)]
+#[template(path = "pages/account.html")]
+struct AccountPage {
+    frame: Frame,
+    email: String,
+    errors: Vec<Error>,
+    notice: Option<&'static str>,
+}
+
+#[derive(Deserialize)]
+struct Asked {
+    joined: Option<String>,
+    changed: Option<String>,
+}
+
+/// The fields of the password form.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Passwords {
+    token: Option<String>,
+    #[serde(default)]
+    old: String,
+    #[serde(default)]
+    new: String,
+}
+
+/// The fields of the sign-out form.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Out {
+    token: Option<String>,
+}
+
+pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
+    let asked: Asked = parse_pairs(request.query_string().as_bytes())?;
+    let say = visitor::say(&request);
+    let notice = match asked {
+        Asked { changed: Some(_), .. } => Some(say.accounts.changed),
+        Asked { joined: Some(_), .. } => Some(say.carts.joined),
+        Asked { .. } => None,
+    };
+    let session = visitor::session(&request, &shop.signer);
+    shown(&shop, &request, session, StatusCode::OK, Vec::new(), notice).await
+}
+
+/// Redirects a reload of an address that only accepts forms.
+pub(super) async fn back() -> HttpResponse {
+    see_other("/account")
+}
+
+async fn shown(
+    shop: &Shop,
+    request: &HttpRequest,
+    session: Option<Session>,
+    status: StatusCode,
+    errors: Vec<Error>,
+    notice: Option<&'static str>,
+) -> Result<HttpResponse, PageRefusal> {
+    let member = |session: Session| session.member().copied().map(|member| (session, member));
+    let Some((session, member)) = session.and_then(member) else {
+        return Ok(see_other("/sign-in?next=%2Faccount"));
+    };
+    let visitor = match shop.accounts.who(&member).await {
+        Ok(visitor) => visitor,
+        Err(AccountError::NotSignedIn) => {
+            return Ok(form::signed_out(shop, request, session, "/account"));
+        }
+        Err(why) => return Err(PageRefusal::from(Problem::from(why)).of_page("/account")),
+    };
+    let say = visitor::say(request);
+    let title = say.accounts.title;
+    let title = if errors.is_empty() { title.to_owned() } else { (say.around.look_again_at)(title) };
+    let page = AccountPage {
+        frame: Frame::titled(request, title).unlisted().of(shop, &session),
+        email: visitor.email.map(String::from).unwrap_or_default(),
+        errors,
+        notice,
+    };
+    Ok(private_page(status, &page))
+}
+
+/// Signs a member out. A guest keeps the session.
+pub(super) async fn sign_out(
+    shop: Data<Shop>,
+    Form(out): Form<Out>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
+    let session = verify_form_session(&shop, &request, out.token.as_deref(), "/account")?;
+    let to = see_other("/sign-in?out=1");
+    let Some(member) = session.member() else { return Ok(to) };
+    shop.accounts.sign_out(member).await;
+    Ok(visitor::with_session(&shop, &request, &session.signed_out(Uuid::new_v4()), to))
+}
+
+pub(super) async fn set_password(
+    shop: Data<Shop>,
+    Form(given): Form<Passwords>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
+    let session = verify_form_session(&shop, &request, given.token.as_deref(), "/account")?;
+    let Some(member) = session.member().copied() else {
+        return Ok(see_other("/sign-in?next=%2Faccount"));
+    };
+    let (status, error, after_s) = match changed(&shop, &request, &member, given).await {
+        Ok(member) => {
+            let session = session.renewed(Uuid::new_v4(), member);
+            return Ok(visitor::with_session(&shop, &request, &session, see_other("/account?changed=1")));
+        }
+        Err(refused) => refused,
+    };
+    let mut answer = shown(&shop, &request, Some(session), status, vec![error], None).await?;
+    if let Some(seconds) = after_s {
+        answer.headers_mut().insert(RETRY_AFTER, seconds.into());
+    }
+    Ok(answer)
+}
+
+/// Sets the new password and returns the member. Otherwise returns the status, the message, and the seconds until a retry.
+async fn changed(
+    shop: &Shop,
+    request: &HttpRequest,
+    member: &Member,
+    given: Passwords,
+) -> Result<Member, (StatusCode, Error, Option<u16>)> {
+    let say = &visitor::say(request).accounts;
+    let wrong = |field| (StatusCode::UNPROCESSABLE_ENTITY, Error { field, text: say.short.into() }, None);
+    let new = Password::try_from(given.new).map_err(|_| wrong("new"))?;
+    let old = match given.old.as_str() {
+        "" => None,
+        _ => Some(Password::try_from(given.old).map_err(|_| wrong("old"))?),
+    };
+    match shop.accounts.set_password(member, NewPassword { old, new }, visitor::address(request)).await {
+        Ok(member) => Ok(member),
+        Err(AccountError::Wrong) => {
+            let text = say.not_so_far.to_owned();
+            Err((StatusCode::UNAUTHORIZED, Error { field: "old", text }, None))
+        }
+        Err(why) => Err(said(say, why)),
+    }
+}

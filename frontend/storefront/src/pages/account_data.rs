@@ -1,0 +1,99 @@
+//! `/account/export` and `/account/delete`: a member downloads or deletes all data of the account.
+
+use super::form::verify_form_session;
+use super::sign_in::said;
+use actix_web::http::StatusCode;
+use actix_web::http::header::{ContentDisposition, ContentType};
+use actix_web::web::Data;
+use actix_web::{HttpRequest, HttpResponse};
+use serde::Deserialize;
+use serve::input::Form;
+use shop::Shop;
+use shop::accounts::AccountError;
+use shop::privacy::{Deletion, delete_account, export_account};
+use shop::session::Session;
+use uuid::Uuid;
+use web::dialog::{Choices, Dialog, Input};
+use web::failure::PageRefusal;
+use web::form_error::Error;
+use web::page::{no_store, see_other, status_of};
+use web::visitor;
+
+#[derive(Default, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub(super) struct Sent {
+    token: Option<String>,
+    password: String,
+    /// Present if the lists are to be emptied.
+    item: Option<String>,
+}
+
+fn to_sign_in() -> HttpResponse {
+    see_other("/sign-in?next=%2Faccount")
+}
+
+pub(super) async fn export(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
+    let session = visitor::session_or_new(&request, &shop.signer);
+    let Some(member) = session.member() else { return Ok(to_sign_in()) };
+    let data = match export_account(&shop, member, &session.buyer()).await {
+        Err(problem) if problem.status == 401 => return Ok(to_sign_in()),
+        data => data?,
+    };
+    let file = ContentDisposition::attachment("account.json");
+    Ok(no_store(HttpResponse::Ok().content_type(ContentType::json()).insert_header(file).body(format!("{data:#}"))))
+}
+
+fn delete_form(shop: &Shop, request: &HttpRequest, session: &Session) -> Dialog {
+    let say = visitor::say(request);
+    let text = say.service();
+    Dialog {
+        paragraphs: vec![text.delete_hint().into(), text.delete_keeps().into()],
+        input: Some(Input {
+            kind: "password",
+            label: say.accounts.old,
+            autocomplete: "current-password",
+            value: String::new(),
+        }),
+        choices: Some(Choices {
+            legend: say.around.lists,
+            options: vec![("lists".into(), text.delete_lists().into())],
+            are_checked: false,
+        }),
+        button: text.delete_button().into(),
+        ..Dialog::new(request, text.delete(), ("/account", say.accounts.title)).of(shop, session)
+    }
+}
+
+pub(super) async fn show_delete(shop: Data<Shop>, request: HttpRequest) -> HttpResponse {
+    let session = visitor::session(&request, &shop.signer).filter(|session| session.member().is_some());
+    session.map_or_else(to_sign_in, |session| delete_form(&shop, &request, &session).show())
+}
+
+pub(super) async fn delete(
+    shop: Data<Shop>,
+    Form(sent): Form<Sent>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
+    let session = verify_form_session(&shop, &request, sent.token.as_deref(), "/account")?;
+    let Some(member) = session.member() else { return Ok(to_sign_in()) };
+    let (say, form) = (visitor::say(&request), delete_form(&shop, &request, &session));
+    if let Err(why) = shop.accounts.confirm(member, sent.password.try_into().ok(), visitor::address(&request)).await {
+        let wrong = (why == AccountError::Wrong).then(|| Error::of("password", say.accounts.not_so_far));
+        let (status, error, _) = said(&say.accounts, why);
+        return Ok(form.refuse(status, wrong.unwrap_or(error)));
+    }
+    Ok(match delete_account(&shop, member, &session.buyer(), sent.item.is_some()).await {
+        Ok(Deletion::Done) => visitor::with_session(
+            &shop,
+            &request,
+            &session.signed_out(Uuid::new_v4()),
+            see_other("/sign-in?out=deleted"),
+        ),
+        Ok(Deletion::OpenOrder(number)) => {
+            form.refuse(StatusCode::CONFLICT, Error::of("", say.service().delete_open(number.short())))
+        }
+        Err(problem) => {
+            serve::reply::explain(form.refuse(status_of(&problem), Error::of("", say.service().try_again())), &problem)
+        }
+    })
+}

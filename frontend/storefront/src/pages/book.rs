@@ -1,0 +1,340 @@
+//! `/books/{id}`: a book, and the form that buys it.
+//!
+//! The form has a key that was created with the page. A double click, a reload or the Back button sends the same key, and the
+//! same key never creates a second order.
+
+use super::TopicLink;
+use super::card::Card;
+use super::edition::{self, Fact, Property};
+use super::form::{Visit, signed_out, verify_form_session};
+use super::live::Offer;
+use super::price::NewPrice;
+use actix_web::http::StatusCode;
+use actix_web::web::{Data, Path};
+use actix_web::{HttpRequest, HttpResponse};
+use askama::Template;
+use domain::sale::{Basket, Line, Refused};
+use domain::{IdempotencyKey, ItemId, ItemState, Problem, Quantity};
+use serde::Deserialize;
+use serve::input::Form;
+use shop::Shop;
+use shop::browse::{Book, Found};
+use shop::checkout::{KeyedPurchase, PurchaseError};
+use shop::session::Session;
+use std::sync::Arc;
+use text::say::Say;
+use text::words::StockWords;
+use uuid::Uuid;
+use web::failure::{PageRefusal, Retry, RetrySafety, of_purchase};
+use web::page::{Frame, cover_href, page, parse_book_id, see_other};
+use web::static_files::BOOK_SCRIPT_HREF;
+use web::visitor;
+
+#[derive(Template)]
+#[template(path = "pages/book.html")]
+struct BookPage {
+    frame: Frame,
+    /// The id of the book.
+    item: String,
+    title: String,
+    authors: String,
+    /// `First published 1813`; empty if unknown.
+    year: String,
+    /// ISO 639-1 code for the attribute `lang`; empty if unknown.
+    language: String,
+    /// The parent topics and the book's own topic; empty if it has none.
+    topics: Vec<TopicLink>,
+    facts: Vec<Fact>,
+    description: Vec<String>,
+    /// The text for previews of the page.
+    preview: String,
+    open_graph: Vec<Property>,
+    /// The book as JSON-LD, for a script element.
+    linked_data: String,
+    /// Other books of the same author or topic.
+    related: Vec<Card>,
+    cover: String,
+    offer: Offer,
+    /// The address of the events that update the offer.
+    events: String,
+    script: &'static str,
+    stock: StockWords,
+    /// Maximum copies that the customer can choose; `None` if there is no choice.
+    most: Option<u64>,
+    buy: String,
+    put_on_list: String,
+    key: String,
+    token: String,
+    /// Why the last attempt bought nothing.
+    notice: Option<Notice>,
+    new_price: Option<NewPrice>,
+    /// Number of copies in that attempt.
+    quantity: u32,
+    /// Whether the page may be out of date, because no catalog answers.
+    stale: bool,
+}
+
+/// Maximum related books on a page: a row of six, or two of three.
+const MAX_RELATED: usize = 6;
+/// The id of the purchase form.
+pub(super) const FORM: &str = "buy";
+
+/// A message above the book, with an optional link.
+#[derive(Clone, Debug)]
+struct Notice {
+    text: String,
+    href: Option<String>,
+}
+
+/// The fields of the purchase form. `price` is the price of one copy, in cents, that the customer has seen.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct PurchaseForm {
+    token: Option<String>,
+    key: Option<String>,
+    quantity: Option<String>,
+    price: Option<u64>,
+}
+
+/// An attempt that bought nothing, and the reason.
+struct Attempt {
+    quantity: Quantity,
+    notice: Option<Notice>,
+    new_price: Option<NewPrice>,
+    /// The key for another attempt; `None` if this one is over.
+    key: Option<IdempotencyKey>,
+}
+
+/// Shows a book. Starts a session, because the purchase form belongs to one.
+pub(super) async fn book(
+    shop: Data<Shop>,
+    id: Path<String>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
+    let id = parse_book_id(&id)?;
+    let visit = Visit::begin(&shop, &request);
+    let found = shop.browse.book(id, &visit.session.seen).await.map_err(Problem::from)?;
+    let extras = extras(&shop, &found, &visit.session, &request).await;
+    let answer = render(&shop, &request, StatusCode::OK, &found, &visit.session, extras, Attempt::NONE);
+    Ok(visit.answered(&shop, &request, answer))
+}
+
+/// Redirects a reload of an address that only accepts forms to the book.
+pub(super) async fn back(id: Path<String>) -> Result<HttpResponse, PageRefusal> {
+    Ok(see_other(&format!("/books/{}", parse_book_id(&id)?)))
+}
+
+/// Buys the book and redirects to the order, so that a reload buys nothing.
+pub(super) async fn buy(
+    shop: Data<Shop>,
+    id: Path<String>,
+    form: Form<PurchaseForm>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
+    let item = parse_book_id(&id)?;
+    let Form(order) = form;
+    let mut session = verify_form_session(&shop, &request, order.token.as_deref(), &format!("/books/{item}"))?;
+    if !shop.accounts.session_is_valid_or_unknown(session.member()).await {
+        return Ok(signed_out(&shop, &request, session, &format!("/books/{item}")));
+    }
+    let back = |problem: Problem| PageRefusal::from(problem).with_way_back(format!("/books/{item}"));
+    let line = line(item, &order).map_err(back)?;
+    let purchase = purchase(line, &order, &session).map_err(back)?;
+    let outcome = match NewPrice::if_changed(&shop, &request, item, order.price, FORM).await {
+        None => shop.checkout.buy(&purchase, &mut session.seen).await,
+        Some(new_price) => match shop.checkout.has_order(&purchase).await {
+            Ok(false) => {
+                // Keeps the key: after a double click, the other request may succeed in a moment.
+                let (new_price, key) = (Some(new_price), Some(purchase.key));
+                let attempt = Attempt { new_price, key, quantity: line.quantity, notice: None };
+                return show_again(&shop, &request, StatusCode::CONFLICT, item, &session, attempt).await;
+            }
+            // Buying again returns the existing order, whatever the book costs now.
+            Ok(true) => shop.checkout.buy(&purchase, &mut session.seen).await,
+            Err(why) => Err(why),
+        },
+    };
+    let answer = match outcome {
+        Ok(receipt) => see_other(&format!("/orders/{}", receipt.order.id)),
+        Err(why) => refused(&shop, &request, (line, order.price), &purchase.key, &session, why).await?,
+    };
+    Ok(visitor::with_session(&shop, &request, &session, answer))
+}
+
+fn line(item: ItemId, order: &PurchaseForm) -> Result<Line, Problem> {
+    let quantity = order.quantity.as_deref().map_or(Ok(Quantity::ONE), str::parse);
+    let quantity = quantity.map_err(|why| Problem::invalid("quantity", format!("The number of copies: {why}.")))?;
+    Ok(Line { item, quantity })
+}
+
+fn purchase(line: Line, order: &PurchaseForm, session: &Session) -> Result<KeyedPurchase, Problem> {
+    let key: Result<IdempotencyKey, _> = order.key.as_deref().unwrap_or_default().parse();
+    Ok(KeyedPurchase {
+        basket: Basket::single(line.item, line.quantity),
+        buyer: session.buyer(),
+        key: key.map_err(|_| {
+            Problem::missing("key", "The form has no key: open the book again and press Buy now there.")
+        })?,
+        recipient: None,
+    })
+}
+
+/// Returns the page after a purchase that failed: the book with the reason, or an error page that retries with the same key.
+async fn refused(
+    shop: &Shop,
+    request: &HttpRequest,
+    (line, price): (Line, Option<u64>),
+    key: &IdempotencyKey,
+    session: &Session,
+    why: PurchaseError,
+) -> Result<HttpResponse, PageRefusal> {
+    let (say, item) = (visitor::say(request), line.item);
+    let problem = of_purchase(&why);
+    let refused = match &why {
+        PurchaseError::Refused(refused) => Some(refused),
+        PurchaseError::Unreachable(_) | PurchaseError::Uncertain(_) => None,
+    };
+    let (status, notice) = match refused {
+        Some(Refused::Short { lines }) => match lines.first().and_then(|line| line.left) {
+            None => return Err(problem.into()),
+            Some(0) => (StatusCode::CONFLICT, Notice::new(say.book.quicker)),
+            Some(left) => (StatusCode::CONFLICT, Notice::new((say.book.fewer)(left))),
+        },
+        Some(Refused::OtherBasket { order }) => {
+            let text = say.book.bought_already;
+            (StatusCode::UNPROCESSABLE_ENTITY, Notice { text: text.into(), href: Some(format!("/orders/{order}")) })
+        }
+        Some(
+            Refused::HeldElsewhere { .. }
+            | Refused::NeedsPatience { .. }
+            | Refused::NotNow { .. }
+            | Refused::Unsure { .. },
+        )
+        | None => {
+            let mut fields = vec![
+                ("token", shop.signer.form_token(session)),
+                ("key", key.to_string()),
+                ("quantity", line.quantity.units().to_string()),
+            ];
+            // The purchase may have succeeded. Then the retry must return the order, whatever the book costs now.
+            fields.extend(price.filter(|_| problem.definite).map(|cents| ("price", cents.to_string())));
+            let retry = Retry { action: format!("/books/{item}/buy"), fields, hint: RetrySafety::BuysOnce };
+            return Err(PageRefusal::from(problem).with_retry(retry).with_way_back(format!("/books/{item}")));
+        }
+    };
+    shop.browse.refill(item).await;
+    let attempt = Attempt { notice: Some(notice), ..Attempt::NONE };
+    show_again(shop, request, status, item, session, attempt).await
+}
+
+/// Shows the book again after an attempt that bought nothing.
+async fn show_again(
+    shop: &Shop,
+    request: &HttpRequest,
+    status: StatusCode,
+    item: ItemId,
+    session: &Session,
+    attempt: Attempt,
+) -> Result<HttpResponse, PageRefusal> {
+    let found = shop.browse.book(item, &session.seen).await.map_err(Problem::from)?;
+    let extras = extras(shop, &found, session, request).await;
+    Ok(render(shop, request, status, &found, session, extras, attempt))
+}
+
+/// Content of the page that is not in the book's state.
+struct PageExtras {
+    related: Vec<Card>,
+    stock: StockWords,
+    /// The shop's origin, if the request names it.
+    origin: Option<String>,
+}
+
+/// Loads the content beside the book. Related books that can't be loaded are left out.
+async fn extras(shop: &Shop, found: &Found<Arc<Book>>, session: &Session, request: &HttpRequest) -> PageExtras {
+    let (say, state) = (visitor::say(request), found.value.state());
+    let (related, stock) =
+        futures::join!(shop.browse.related(state.id, MAX_RELATED, &session.seen), stock_of(shop, state));
+    let related = related.map_or_else(|_| Vec::new(), |related| related.value);
+    PageExtras {
+        related: related.iter().map(|book| Card::of(say, book, &shop.currency)).collect(),
+        stock,
+        origin: visitor::origin(request),
+    }
+}
+
+/// Returns the stock in words. It differs if no catalog with copies of the book answers.
+pub(super) async fn stock_of(shop: &Shop, state: &ItemState) -> StockWords {
+    let stock = StockWords::of(state.count());
+    let held = stock.can_buy() && shop.browse.is_held_elsewhere(state.id).await;
+    if held { StockWords::HeldElsewhere } else { stock }
+}
+
+impl Attempt {
+    /// No attempt yet.
+    const NONE: Self = Self { quantity: Quantity::ONE, notice: None, new_price: None, key: None };
+}
+
+impl Notice {
+    fn new(text: impl Into<String>) -> Self {
+        Self { text: text.into(), href: None }
+    }
+}
+
+fn render(
+    shop: &Shop,
+    request: &HttpRequest,
+    status: StatusCode,
+    found: &Found<Arc<Book>>,
+    session: &Session,
+    extras: PageExtras,
+    attempt: Attempt,
+) -> HttpResponse {
+    let say = visitor::say(request);
+    let PageExtras { related, stock, origin } = extras;
+    let Attempt { quantity, notice, new_price, key } = attempt;
+    let origin = origin.as_deref();
+    let state = found.value.state();
+    let title = &state.title.value;
+    let count = state.count();
+    page(
+        status,
+        &BookPage {
+            frame: Frame::titled(request, NewPrice::titled(new_price.as_ref(), request, title)).of(shop, session),
+            item: state.id.to_string(),
+            title: title.clone(),
+            authors: say.authors(&state.authors.value),
+            year: year(say, state),
+            language: state.language.value.clone(),
+            topics: topics(&state.topic.value),
+            facts: edition::facts(say, state),
+            description: edition::paragraphs(state),
+            preview: edition::preview(say, state),
+            open_graph: edition::open_graph(say, &found.value, origin),
+            linked_data: edition::linked_data(state, stock, &shop.currency, origin),
+            related,
+            cover: cover_href(&found.value),
+            offer: Offer::of(shop, say, state, stock, FORM),
+            events: format!("/books/{}/events", state.id),
+            script: &BOOK_SCRIPT_HREF,
+            stock,
+            most: Some(count.min(Quantity::MAX.into())).filter(|most| *most > 1),
+            buy: format!("/books/{}/buy", state.id),
+            put_on_list: format!("/lists?book={}", state.id),
+            key: key.map_or_else(|| Uuid::new_v4().to_string(), |key| key.to_string()),
+            token: shop.signer.form_token(session),
+            notice,
+            new_price,
+            quantity: quantity.units(),
+            stale: found.stale,
+        },
+    )
+}
+
+fn topics(topic: &str) -> Vec<TopicLink> {
+    let own = Some(topic).filter(|topic| !topic.is_empty()).map(TopicLink::to);
+    TopicLink::above(topic).into_iter().chain(own).collect()
+}
+
+fn year(say: &Say, state: &ItemState) -> String {
+    state.year.value.map(|year| (say.book.first_published)(&say.year(year))).unwrap_or_default()
+}

@@ -1,0 +1,45 @@
+//! A book as a card in a list: cover, title, price and stock.
+
+use shop::browse::Book;
+use text::say::Say;
+use text::words::StockWords;
+use web::page::cover_href;
+
+/// The card of a book.
+#[derive(Debug)]
+pub(super) struct Card {
+    /// The id of the book.
+    pub(super) item: String,
+    /// The address of its page.
+    pub(super) href: String,
+    /// The address of its cover.
+    pub(super) cover: String,
+    pub(super) title: String,
+    /// Language tag; empty if unknown.
+    pub(super) language: String,
+    /// The authors; empty if unknown.
+    pub(super) authors: String,
+    /// `12.50 €`.
+    pub(super) price: String,
+    /// The stock in words.
+    pub(super) stock: StockWords,
+    /// Whether the cover is loaded with the page. Other covers are loaded when the visitor scrolls near them.
+    pub(super) in_sight: bool,
+}
+
+impl Card {
+    pub(super) fn of(say: &Say, book: &Book, currency: &str) -> Self {
+        let state = book.state();
+        Self {
+            item: state.id.to_string(),
+            href: format!("/books/{}", state.id),
+            cover: cover_href(book),
+            title: state.title.value.clone(),
+            language: state.language.value.clone(),
+            authors: say.authors(&state.authors.value),
+            price: say.money(state.cost.value.cents().into(), currency),
+            stock: StockWords::of(state.count()),
+            in_sight: false,
+        }
+    }
+}

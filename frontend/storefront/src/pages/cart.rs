@@ -1,0 +1,375 @@
+//! `/cart`: the visitor's cart, and the forms that change it. After a change, a form redirects to the cart with a message, so
+//! that a reload does not repeat the change. The message can restore a removed book.
+
+mod numbers;
+mod toast;
+
+use super::form::{self, LocalPath};
+use super::line::{CartWords, MergeWords};
+use actix_web::http::StatusCode;
+use actix_web::web::{Data, Path};
+use actix_web::{HttpRequest, HttpResponse};
+use askama::Template;
+use domain::{ItemId, Money, Problem, Quantity};
+use numbers::{Button, CartForm};
+use public_api::v1::Cart;
+use serde::Deserialize;
+use serve::input::{Form, parse_pairs};
+use serve::reply;
+use shop::cart::{CartError, CartSnapshot};
+use shop::session::Session;
+use shop::{ObjectsError, Shop};
+use text::countries;
+use text::say::Say;
+use web::failure::{PageRefusal, Retry, RetrySafety};
+use web::page::{Frame, parse_book_id, private_page, see_other, title_of};
+use web::visitor;
+
+/// Maximum size of the cart's form, in bytes. It is enough for as many lines as a cart can have.
+pub(super) const FORM_BYTES: usize = 64 * 1024;
+
+#[derive(Template)]
+#[template(path = "pages/cart.html")]
+struct CartPage {
+    frame: Frame,
+    cart: CartWords,
+    /// What a delivery costs; `None` if the shop does not deliver.
+    delivery: Option<String>,
+    notice: Option<Notice>,
+    /// Books that were in both carts, if a guest's cart has just been merged into a member's.
+    met: Vec<MergeWords>,
+}
+
+/// A message above the cart, with an optional undo button.
+#[derive(Debug, Default)]
+pub(super) struct Notice {
+    /// The book's title; empty if the message is not about one.
+    title: String,
+    /// The message.
+    text: &'static str,
+    /// Whether the message is an error.
+    alert: bool,
+    undo: Option<Undo>,
+    /// The page from which the visitor came.
+    from: Option<LocalPath>,
+    /// The titles that were in both merged carts, as the address names them.
+    joined: String,
+}
+
+/// The undo button: a form that restores the former number of copies.
+#[derive(Debug)]
+struct Undo {
+    action: String,
+    item: ItemId,
+    copies: Quantity,
+    /// The label of the button.
+    text: String,
+}
+
+/// The query of the cart's address after a change. `copies` is the former number of a changed or removed book, and the added
+/// number of an added one.
+#[derive(Deserialize)]
+struct Done {
+    added: Option<String>,
+    changed: Option<String>,
+    removed: Option<String>,
+    copies: Option<String>,
+    from: Option<String>,
+    joined: Option<String>,
+}
+
+/// The fields of the forms. `was` is the former number of copies in a line. The form on a book's page also sends `key` and
+/// `price`, which only a purchase uses.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Change {
+    token: Option<String>,
+    item: Option<String>,
+    quantity: Option<String>,
+    was: Option<String>,
+    /// The page to return to, for forms on the checkout page.
+    next: Option<String>,
+    #[serde(rename = "key")]
+    _key: Option<String>,
+    #[serde(rename = "price")]
+    _price: Option<String>,
+}
+
+pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
+    let done: Done = parse_pairs(request.query_string().as_bytes())?;
+    let mut session = visitor::owner_or_new(&request, &shop).await;
+    let cart = load_cart(&shop, &session, "/cart").await?;
+    let notice = notice(&shop, visitor::say(&request), &done).await;
+    Ok(render_page(&shop, &request, &mut session, StatusCode::OK, &cart, notice).await)
+}
+
+/// Returns the cart of this session, for the page at `href`.
+pub(super) async fn load_cart(shop: &Shop, session: &Session, href: &'static str) -> Result<Cart, PageRefusal> {
+    let cart = shop.carts.show(&session.buyer(), &session.seen).await;
+    cart.map_err(|why| PageRefusal::from(in_words(why)).of_page(href))
+}
+
+/// Returns the problem, with another type than for an unavailable list.
+pub(super) fn in_words(why: CartError) -> Problem {
+    let kind = match &why {
+        CartError::Objects(ObjectsError::Unreachable) => "carts-out-of-reach",
+        CartError::Objects(ObjectsError::Uncertain) => "cart-unsure",
+        CartError::Objects(ObjectsError::None) | CartError::Book(_) | CartError::NotInIt(_) | CartError::TooMuch(_) => {
+            return why.into();
+        }
+    };
+    Problem { kind: kind.into(), ..why.into() }
+}
+
+/// Redirects a reload of an address that only accepts forms to the cart.
+pub(super) async fn back() -> HttpResponse {
+    see_other("/cart")
+}
+
+pub(super) async fn add(
+    shop: Data<Shop>,
+    Form(given): Form<Change>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
+    let session = form::owner(&shop, &request, given.token.as_deref(), "/cart").await?;
+    let missing = || Problem::missing("item", "The form names no book: open the book again and try there.");
+    let item = parse_book_id(given.item.as_deref().ok_or_else(missing)?)?;
+    let from = LocalPath::sent_from(&request).filter(|from| !from.as_str().starts_with("/cart"));
+    let from = from.map(|from| format!("&from={}", from.encoded())).unwrap_or_default();
+    let quantity = match given.quantity.as_deref().map_or(Ok(Quantity::ONE), str::parse) {
+        Ok(quantity) => quantity,
+        Err(why) => {
+            let problem = Problem::invalid("quantity", format!("The number of copies: {why}."));
+            return Err(PageRefusal::from(problem).with_way_back(format!("/books/{item}")));
+        }
+    };
+    let fields = vec![
+        ("token", shop.signer.form_token(&session)),
+        ("item", item.to_string()),
+        ("quantity", quantity.units().to_string()),
+    ];
+    let retry = Retry { action: "/cart/items".into(), fields, hint: RetrySafety::NothingChanged };
+    if let Err(why) = visitor::newcomer_with_cart(&request, &shop, &session) {
+        return Err(PageRefusal::from(Problem::from(why)).with_retry(retry));
+    }
+    let cart = shop.carts.add(&session.buyer(), item, quantity, &session.seen).await;
+    let to = format!("/cart?added={item}&copies={}{from}", quantity.units());
+    changed(&shop, &request, session, item, cart, &to, retry).await
+}
+
+/// Handles the form around all lines: saves the numbers that were typed, and removes a line or continues to the checkout. Does
+/// all of it or nothing.
+pub(super) async fn change(
+    shop: Data<Shop>,
+    Form(fields): Form<Vec<(String, String)>>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
+    let form = CartForm::read(fields)?;
+    let changes = form.changes();
+    if changes.as_ref().is_ok_and(Vec::is_empty) {
+        return Ok(see_other(&address_after(form.button, &[])));
+    }
+    let mut session = form::owner(&shop, &request, form.token.as_deref(), "/cart").await?;
+    let changes = match changes {
+        Ok(changes) => changes,
+        Err(item) => {
+            let text = visitor::say(&request).carts.no_number;
+            return refused(&shop, &request, &mut session, item, StatusCode::UNPROCESSABLE_ENTITY, text).await;
+        }
+    };
+    let wanted: Vec<_> = changes.iter().map(|change| (change.item, change.quantity)).collect();
+    let cart = shop.carts.set_all(&session.buyer(), &wanted, &session.seen).await;
+    let fields = vec![("token", shop.signer.form_token(&session)), form.again()];
+    let retry = Retry { action: "/cart".into(), fields, hint: RetrySafety::NothingChanged };
+    let about = match &cart {
+        Err(CartError::NotInIt(item)) => *item,
+        _ => changes[0].item,
+    };
+    changed(&shop, &request, session, about, cart, &address_after(form.button, &changes), retry).await
+}
+
+/// Returns the address after these changes. The cart's message is about the line whose button was pressed, or otherwise about
+/// the first changed line.
+fn address_after(button: Button, changes: &[numbers::Change]) -> String {
+    let pressed = match button {
+        Button::Checkout => return "/checkout".into(),
+        Button::Update(item) | Button::Remove(item) => item,
+    };
+    let about = changes.iter().find(|change| change.item == pressed).or(changes.first());
+    let Some(numbers::Change { item, quantity, was }) = about else { return format!("/cart#quantity-{pressed}") };
+    let done = if quantity.is_some() { "changed" } else { "removed" };
+    format!("/cart?{done}={item}&copies={}", was.unwrap_or(Quantity::ONE).units())
+}
+
+/// Sets the number of copies of a book.
+pub(super) async fn set(
+    shop: Data<Shop>,
+    item: Path<String>,
+    Form(given): Form<Change>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
+    let mut session = form::owner(&shop, &request, given.token.as_deref(), "/cart").await?;
+    let item = parse_book_id(&item)?;
+    let Ok(quantity) = given.quantity.as_deref().unwrap_or_default().parse::<Quantity>() else {
+        let text = visitor::say(&request).carts.no_number;
+        return refused(&shop, &request, &mut session, item, StatusCode::UNPROCESSABLE_ENTITY, text).await;
+    };
+    let cart = shop.carts.set(&session.buyer(), item, Some(quantity), &session.seen).await;
+    let fields = vec![("token", shop.signer.form_token(&session)), ("quantity", quantity.units().to_string())];
+    let retry = Retry { action: format!("/cart/items/{item}"), fields, hint: RetrySafety::NothingChanged };
+    let was = given.was.as_deref().and_then(|was| was.parse::<Quantity>().ok()).filter(|was| *was != quantity);
+    let undo = was.map(|was| format!("/cart?changed={item}&copies={}", was.units()));
+    let to = undo.as_deref().filter(|_| next(&given) == "/cart").unwrap_or(next(&given));
+    changed(&shop, &request, session, item, cart, to, retry).await
+}
+
+pub(super) async fn remove(
+    shop: Data<Shop>,
+    item: Path<String>,
+    Form(given): Form<Change>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
+    let session = form::owner(&shop, &request, given.token.as_deref(), "/cart").await?;
+    let item = parse_book_id(&item)?;
+    let cart = shop.carts.set(&session.buyer(), item, None, &session.seen).await;
+    let was: Quantity = given.was.as_deref().and_then(|was| was.parse().ok()).unwrap_or(Quantity::ONE);
+    let fields = vec![("token", shop.signer.form_token(&session)), ("was", was.units().to_string())];
+    let retry = Retry { action: format!("/cart/items/{item}/remove"), fields, hint: RetrySafety::NothingChanged };
+    let undo = format!("/cart?removed={item}&copies={}", was.units());
+    let to = if next(&given) == "/cart" { &undo } else { next(&given) };
+    changed(&shop, &request, session, item, cart, to, retry).await
+}
+
+/// Returns the page after a form: the cart, or the checkout if the form was there. The checkout then moves the focus to the new
+/// total, because the pressed button is gone.
+fn next(given: &Change) -> &str {
+    if given.next.as_deref() == Some("/checkout") { "/checkout?mended" } else { "/cart" }
+}
+
+/// Returns the response to a change of the line of `item`.
+async fn changed(
+    shop: &Shop,
+    request: &HttpRequest,
+    mut session: Session,
+    item: ItemId,
+    cart: Result<Cart, CartError>,
+    to: &str,
+    retry: Retry,
+) -> Result<HttpResponse, PageRefusal> {
+    let cart = match cart {
+        Ok(cart) => cart,
+        Err(why) => return not_changed(shop, request, &mut session, item, why, retry).await,
+    };
+    session.saw_in_cart(cart.units());
+    let answer = if toast::is_asked_for(request) {
+        toast::told(shop, request, &session, item, &cart, to).await
+    } else {
+        see_other(to)
+    };
+    Ok(visitor::with_session(shop, request, &session, answer))
+}
+
+/// Returns the response if the line of `item` could not be changed.
+async fn not_changed(
+    shop: &Shop,
+    request: &HttpRequest,
+    session: &mut Session,
+    item: ItemId,
+    why: CartError,
+    retry: Retry,
+) -> Result<HttpResponse, PageRefusal> {
+    let said = &visitor::say(request).carts;
+    let (status, text) = match &why {
+        CartError::NotInIt(_) => (StatusCode::NOT_FOUND, said.not_in_it),
+        CartError::TooMuch(_) => (StatusCode::CONFLICT, said.too_much),
+        CartError::Book(problem) if problem.kind == "sold-out" => (StatusCode::CONFLICT, said.quicker),
+        CartError::Objects(ObjectsError::Unreachable) => {
+            return Err(PageRefusal::from(in_words(why)).with_retry(retry));
+        }
+        _ => return Err(PageRefusal::from(in_words(why)).with_way_back("/cart".into())),
+    };
+    let answer = refused(shop, request, session, item, status, text).await?;
+    Ok(reply::explain(answer, &why.into()))
+}
+
+/// Shows the unchanged cart with the reason.
+async fn refused(
+    shop: &Shop,
+    request: &HttpRequest,
+    session: &mut Session,
+    item: ItemId,
+    status: StatusCode,
+    text: &'static str,
+) -> Result<HttpResponse, PageRefusal> {
+    let cart = load_cart(shop, session, "/cart").await?;
+    let notice =
+        Notice { title: title_of(shop, visitor::say(request), item).await, text, alert: true, ..Notice::default() };
+    Ok(render_page(shop, request, session, status, &cart, Some(notice)).await)
+}
+
+/// Shows the cart with an error message about all of it.
+pub(super) async fn with_alert(
+    shop: &Shop,
+    request: &HttpRequest,
+    session: &mut Session,
+    status: StatusCode,
+    cart: &Cart,
+    text: &'static str,
+) -> HttpResponse {
+    let notice = Notice { text, alert: true, ..Notice::default() };
+    render_page(shop, request, session, status, cart, Some(notice)).await
+}
+
+async fn render_page(
+    shop: &Shop,
+    request: &HttpRequest,
+    session: &mut Session,
+    status: StatusCode,
+    cart: &Cart,
+    notice: Option<Notice>,
+) -> HttpResponse {
+    session.saw_in_cart(cart.units());
+    let is_wrong = notice.as_ref().is_some_and(|notice| notice.alert);
+    let say = visitor::say(request);
+    let title = if is_wrong { say.carts.not_changed } else { say.around.your_cart };
+    let frame = Frame::titled(request, title).unlisted().of(shop, session);
+    let words = CartWords::of(shop, say, cart, &[]).await;
+    let told = notice.as_ref().map(|notice| notice.joined.as_str()).unwrap_or_default();
+    let met = words.met(say, cart, told);
+    let delivery = delivery(shop, say, CartSnapshot::from(cart).total.unwrap_or_default());
+    let page = CartPage { frame, cart: words, delivery, notice, met };
+    visitor::with_session(shop, request, session, private_page(status, &page))
+}
+
+/// Returns what a delivery to the first country of the shop costs, for books at this price.
+fn delivery(shop: &Shop, say: &Say, cents: u64) -> Option<String> {
+    let settings = shop.settings.current();
+    let cost = settings.delivery().all().first()?;
+    let money = |amount: Money| say.money(amount.cents().into(), &shop.currency);
+    let free_from = cost.free_from().map(money);
+    let country = countries::name(cost.country, say.language);
+    Some((say.carts.delivery)(&country, &money(cost.of(cents)), free_from.as_deref()))
+}
+
+/// Returns the message about the change in the address; `None` if it is not valid.
+async fn notice(shop: &Shop, say: &Say, done: &Done) -> Option<Notice> {
+    let from = done.from.as_deref().and_then(|from| from.parse().ok());
+    let item = |text: &Option<String>| text.as_deref()?.parse::<ItemId>().ok();
+    if let Some(item) = item(&done.added) {
+        let (title, text) = (title_of(shop, say, item).await, say.carts.added);
+        return Some(Notice { title, text, from, ..Notice::default() });
+    }
+    let copies = done.copies.as_deref().and_then(|copies| copies.parse().ok()).unwrap_or(Quantity::ONE);
+    if let Some(item) = item(&done.changed) {
+        let undo =
+            Undo { action: format!("/cart/items/{item}"), item, copies, text: (say.carts.again)(copies.units()) };
+        let title = title_of(shop, say, item).await;
+        return Some(Notice { title, text: say.carts.other_copies, undo: Some(undo), ..Notice::default() });
+    }
+    if let Some(item) = item(&done.removed) {
+        let undo = Undo { action: "/cart/items".into(), item, copies, text: say.carts.back.into() };
+        let (title, text) = (title_of(shop, say, item).await, say.carts.removed);
+        return Some(Notice { title, text, undo: Some(undo), ..Notice::default() });
+    }
+    done.joined.clone().map(|joined| Notice { text: say.carts.joined, joined, ..Notice::default() })
+}

@@ -1,0 +1,17 @@
+//! `/orders/{uuid}/documents/{number}`: an invoice or a credit note, for visitors who have the order's link.
+
+use actix_web::web::{Data, Path};
+use actix_web::{HttpRequest, HttpResponse};
+use domain::Problem;
+use shop::Shop;
+use web::document::render;
+use web::failure::PageRefusal;
+
+pub(super) async fn show(
+    shop: Data<Shop>,
+    path: Path<(String, String)>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
+    let order = shop.orders.by_link(&path.0).await.map_err(Problem::from)?.order;
+    render(&shop, &request, &order, &format!("/orders/{}", order.id), &path.1).await
+}

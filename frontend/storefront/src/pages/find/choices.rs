@@ -1,0 +1,324 @@
+//! The filters and sort order of a search: reads them from the address, and creates links to others.
+//!
+//! This module does no I/O.
+
+use domain::money::has_decimals;
+use domain::{Money, Problem};
+use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
+use serve::input::parse_pairs;
+use text::say::Say;
+use wire::search::{Facets, SearchRequest};
+
+/// Maximum values of a filter on the page. Customers find the others with more words.
+const MAX_SHOWN: usize = 12;
+
+/// A search, as the address has it. An empty field is no filter, except `language`: it finds books of unknown language.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(super) struct Chosen {
+    pub(super) q: String,
+    topic: Option<String>,
+    language: Option<String>,
+    min_price: Option<Money>,
+    max_price: Option<Money>,
+    available: bool,
+    sort: Option<String>,
+    pub(super) cursor: Option<String>,
+}
+
+/// A property by which customers can filter.
+#[derive(Debug, PartialEq, Eq)]
+pub(super) struct Facet {
+    pub(super) name: &'static str,
+    pub(super) choices: Vec<Choice>,
+}
+
+/// A value of the property.
+#[derive(Debug, PartialEq, Eq)]
+pub(super) struct Choice {
+    pub(super) label: String,
+    pub(super) books: u64,
+    /// The address with this filter, or without it if it is chosen.
+    pub(super) href: String,
+    pub(super) chosen: bool,
+}
+
+/// A sort order.
+#[derive(Debug, PartialEq, Eq)]
+pub(super) struct Sorting {
+    pub(super) label: &'static str,
+    pub(super) href: String,
+    pub(super) chosen: bool,
+}
+
+impl Chosen {
+    /// Reads a search from the query of an address.
+    pub(super) fn read(address: &str) -> Result<Self, Problem> {
+        let pairs: Vec<(String, String)> = parse_pairs(address.as_bytes())?;
+        let mut chosen = Self::default();
+        for (name, value) in pairs {
+            let given = (!value.is_empty()).then(|| value.clone());
+            match name.as_str() {
+                "q" => chosen.q = value,
+                "topic" => chosen.topic = given,
+                "language" => chosen.language = Some(value),
+                "min_price" => chosen.min_price = price("min_price", given)?,
+                "max_price" => chosen.max_price = price("max_price", given)?,
+                "available" => chosen.available = value == "true",
+                "sort" => chosen.sort = given,
+                "cursor" => chosen.cursor = given,
+                // Links from other sites may have parameters of their own, such as `utm_source`.
+                _ => (),
+            }
+        }
+        Ok(chosen)
+    }
+
+    /// Whether there are neither words nor filters.
+    pub(super) fn is_empty(&self) -> bool {
+        self.q.trim().is_empty()
+            && Self { q: String::new(), sort: None, cursor: None, ..self.clone() } == Self::default()
+    }
+
+    /// Returns the request to the search index.
+    pub(super) fn wanted(&self) -> Result<SearchRequest, Problem> {
+        if let (Some(least), Some(most)) = (self.min_price, self.max_price)
+            && least > most
+        {
+            return Err(Problem::invalid("max_price", "The highest price is below the lowest."));
+        }
+        Ok(SearchRequest {
+            q: self.q.clone(),
+            topic: self.topic.clone(),
+            language: self.language.clone(),
+            min_price: self.min_price,
+            max_price: self.max_price,
+            available: self.available.then_some(true),
+            sort: self.sort.clone(),
+            limit: 0,
+            cursor: self.cursor.clone(),
+        })
+    }
+
+    /// Returns the first page of the same search.
+    pub(super) fn first_page(&self) -> Self {
+        Self { cursor: None, ..self.clone() }
+    }
+
+    /// Returns a search for other words with the same filters and sort order.
+    pub(super) fn asking(&self, words: &str) -> Self {
+        Self { q: words.to_owned(), ..self.first_page() }
+    }
+
+    /// Returns the page of the same search after `cursor`.
+    pub(super) fn going_on(&self, cursor: &str) -> Self {
+        Self { cursor: Some(cursor.to_owned()), ..self.clone() }
+    }
+
+    /// Returns the same search without filters.
+    pub(super) fn unfiltered(&self) -> Self {
+        Self { q: self.q.clone(), sort: self.sort.clone(), ..Self::default() }
+    }
+
+    /// Returns the filters and the sort order as parameters.
+    fn parameters(&self) -> Vec<(&'static str, String)> {
+        let mut parameters = Vec::new();
+        parameters.extend(self.topic.clone().map(|topic| ("topic", topic)));
+        parameters.extend(self.language.clone().map(|language| ("language", language)));
+        parameters.extend(self.min_price.map(|price| ("min_price", price.to_string())));
+        parameters.extend(self.max_price.map(|price| ("max_price", price.to_string())));
+        parameters.extend(self.available.then(|| ("available", "true".to_owned())));
+        parameters.extend(self.sort.clone().map(|sort| ("sort", sort)));
+        parameters
+    }
+
+    pub(super) fn href(&self) -> String {
+        let query = Some(("q", self.q.trim().to_owned())).filter(|(_, words)| !words.is_empty());
+        let cursor = self.cursor.clone().map(|cursor| ("cursor", cursor));
+        let parts = query.into_iter().chain(self.parameters()).chain(cursor);
+        let parts: Vec<String> =
+            parts.map(|(name, value)| format!("{name}={}", utf8_percent_encode(&value, NON_ALPHANUMERIC))).collect();
+        format!("/find?{}", parts.join("&"))
+    }
+}
+
+fn price(field: &str, given: Option<String>) -> Result<Option<Money>, Problem> {
+    let wrong = |why: domain::NotValid| Problem::invalid(field, format!("{field} is wrong: {why}."));
+    given.map(|text| text.parse()).transpose().map_err(wrong)
+}
+
+/// Returns all sort orders, with the current one marked.
+pub(super) fn sorting(say: &Say, chosen: &Chosen) -> Vec<Sorting> {
+    let orders = [
+        (None, say.find.best),
+        (Some("price"), say.find.cheapest),
+        (Some("-price"), say.find.dearest),
+        (Some("title"), say.find.by_title),
+        (Some("newest"), say.find.newest),
+    ];
+    let now = chosen.sort.as_deref().filter(|sort| *sort != "relevance");
+    let sorting = |(sort, label): (Option<&str>, &'static str)| Sorting {
+        label,
+        href: Chosen { sort: sort.map(str::to_owned), ..chosen.first_page() }.href(),
+        chosen: now == sort,
+    };
+    orders.into_iter().map(sorting).collect()
+}
+
+/// Returns the available filters. A property with a single value is left out, unless that value is chosen.
+pub(super) fn facets(say: &Say, chosen: &Chosen, counted: &Facets, currency: &str) -> Vec<Facet> {
+    let facets = [
+        Facet { name: say.find.availability, choices: availability(say, chosen, counted) },
+        Facet { name: say.find.topic, choices: topics(chosen, counted) },
+        Facet { name: say.find.language, choices: languages(say, chosen, counted) },
+        Facet { name: say.find.price, choices: prices(say, chosen, counted, currency) },
+    ];
+    let is_choice = |facet: &Facet| facet.choices.len() > 1 || facet.choices.iter().any(|choice| choice.chosen);
+    facets.into_iter().filter(is_choice).collect()
+}
+
+fn availability(say: &Say, chosen: &Chosen, counted: &Facets) -> Vec<Choice> {
+    if counted.sold_out == 0 && !chosen.available {
+        return Vec::new();
+    }
+    let choice = |label: &str, available: bool, books: u64| Choice {
+        label: label.to_owned(),
+        books,
+        href: Chosen { available, ..chosen.first_page() }.href(),
+        chosen: chosen.available == available,
+    };
+    vec![
+        choice(say.find.all, false, counted.available + counted.sold_out),
+        choice(say.stock.plenty, true, counted.available),
+    ]
+}
+
+fn topics(chosen: &Chosen, counted: &Facets) -> Vec<Choice> {
+    let choice = |one: &wire::search::Choice| {
+        let is_chosen = chosen.topic.as_ref() == Some(&one.value);
+        let topic = (!is_chosen).then(|| one.value.clone());
+        let href = Chosen { topic, ..chosen.first_page() }.href();
+        Choice { label: one.value.clone(), books: one.books, href, chosen: is_chosen }
+    };
+    let named = counted.topics.iter().filter(|one| !one.value.is_empty());
+    shown(named.map(choice).collect())
+}
+
+fn languages(say: &Say, chosen: &Chosen, counted: &Facets) -> Vec<Choice> {
+    let choice = |one: &wire::search::Choice| {
+        let is_chosen = chosen.language.as_ref() == Some(&one.value);
+        let language = (!is_chosen).then(|| one.value.clone());
+        let href = Chosen { language, ..chosen.first_page() }.href();
+        Choice {
+            label: if one.value.is_empty() { say.reads.unknown.to_owned() } else { say.language(&one.value) },
+            books: one.books,
+            href,
+            chosen: is_chosen,
+        }
+    };
+    shown(counted.languages.iter().map(choice).collect())
+}
+
+fn prices(say: &Say, chosen: &Chosen, counted: &Facets, currency: &str) -> Vec<Choice> {
+    let choice = |band: &wire::search::PriceBand| {
+        let (least, most) = (cents(band.min_cents), band.max_cents.and_then(cents));
+        let is_chosen = (chosen.min_price, chosen.max_price) == (least, most);
+        let (min_price, max_price) = if is_chosen { (None, None) } else { (least, most) };
+        Choice {
+            label: band_label(say, band.min_cents, band.max_cents, currency),
+            books: band.books,
+            href: Chosen { min_price, max_price, ..chosen.first_page() }.href(),
+            chosen: is_chosen,
+        }
+    };
+    let worth_a_look = |choice: &Choice| choice.books > 0 || choice.chosen;
+    counted.prices.iter().map(choice).filter(worth_a_look).collect()
+}
+
+fn cents(cents: u32) -> Option<Money> {
+    Money::from_cents(cents.into()).ok()
+}
+
+fn band_label(say: &Say, least: u32, most: Option<u32>, currency: &str) -> String {
+    match (least, most) {
+        (0, Some(most)) => (say.find.under)(&say.money(u64::from(most) + 1, currency)),
+        (least, Some(most)) => {
+            let most = if has_decimals(currency) { most } else { most / 100 * 100 };
+            (say.find.from_to)(&say.money(least.into(), currency), &say.money(most.into(), currency))
+        }
+        (least, None) => (say.find.and_more)(&say.money(least.into(), currency)),
+    }
+}
+
+/// Returns the first values, and the chosen one wherever it is.
+fn shown(choices: Vec<Choice>) -> Vec<Choice> {
+    let stays = |(place, choice): &(usize, Choice)| *place < MAX_SHOWN || choice.chosen;
+    choices.into_iter().enumerate().filter(stays).map(|(_, choice)| choice).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use text::say::ENGLISH;
+    use wire::search::PriceBand;
+
+    fn one(value: &str, books: u64) -> wire::search::Choice {
+        wire::search::Choice { value: value.into(), books }
+    }
+
+    fn counted() -> Facets {
+        Facets {
+            topics: vec![one("novels & tales", 3), one("war", 1)],
+            languages: vec![one("en", 4)],
+            prices: vec![
+                PriceBand { min_cents: 0, max_cents: Some(999), books: 2 },
+                PriceBand { min_cents: 1_000, max_cents: Some(1_999), books: 0 },
+                PriceBand { min_cents: 5_000, max_cents: None, books: 2 },
+            ],
+            available: 3,
+            sold_out: 1,
+        }
+    }
+
+    #[test]
+    fn the_address_of_a_search_parses_to_the_same_search() {
+        let address = "q=war+%26+peace&topic=novels%20%26%20tales&language=&min_price=10&max_price=19.99&available=true\
+                       &sort=-price&cursor=abc";
+        let chosen = Chosen::read(address).expect("readable");
+        assert_eq!((chosen.q.as_str(), chosen.language.as_deref()), ("war & peace", Some("")));
+        let again = chosen.href();
+        assert_eq!(Chosen::read(again.trim_start_matches("/find?")).expect("readable"), chosen);
+        assert!(!again.contains(' ') && !again.contains('"'), "{again}");
+    }
+
+    #[test]
+    fn a_form_with_empty_fields_is_no_search() {
+        for address in ["", "q=", "q=%20&topic=&min_price=&sort=price", "utm_source=x"] {
+            assert!(Chosen::read(address).expect("readable").is_empty(), "{address}");
+        }
+        assert_eq!(Chosen::read("min_price=x").expect_err("no price").field.as_deref(), Some("min_price"));
+        let reversed = Chosen::read("min_price=20&max_price=10").expect("readable").wanted();
+        assert_eq!(reversed.expect_err("reversed").field.as_deref(), Some("max_price"));
+    }
+
+    #[test]
+    fn a_filter_links_to_its_first_page_and_a_chosen_one_removes_itself() {
+        let chosen = Chosen::read("q=war&topic=war&cursor=abc").expect("readable");
+        let facets = facets(&ENGLISH, &chosen, &counted(), "€");
+        let names: Vec<_> = facets.iter().map(|facet| (facet.name, facet.choices.len())).collect();
+        assert_eq!(names, [("Availability", 2), ("Topic", 2), ("Price", 2)], "one language is no choice");
+        let topic = |place: usize| (&facets[1].choices[place].href, facets[1].choices[place].chosen);
+        assert_eq!(topic(0), (&"/find?q=war&topic=novels%20%26%20tales".to_owned(), false));
+        assert_eq!(topic(1), (&"/find?q=war".to_owned(), true));
+        assert_eq!(facets[2].choices[0].label, "Under 10.00\u{a0}€");
+        assert_eq!(facets[2].choices[1].href, "/find?q=war&topic=war&min_price=50%2E00");
+    }
+
+    #[test]
+    fn the_current_sort_order_is_marked_and_all_start_at_the_first_page() {
+        let sorting = sorting(&ENGLISH, &Chosen::read("q=war&sort=title&cursor=abc").expect("readable"));
+        let marked: Vec<_> = sorting.iter().filter(|one| one.chosen).map(|one| one.label).collect();
+        assert_eq!(marked, ["Title"]);
+        assert!(sorting.iter().all(|one| !one.href.contains("cursor")));
+        assert_eq!(sorting[0].href, "/find?q=war");
+    }
+}

@@ -1,0 +1,227 @@
+//! The forms on the read-only page of a gift list: buying a gift, and marking one that the visitor has from elsewhere. The page
+//! also shows what others give.
+//!
+//! The owner's page, which can change the list, shows none of this.
+
+use super::form::{admitted_to_list, signed_out};
+use super::list::{Notice, Sent, in_words, shown};
+use super::live::Offer;
+use super::price::NewPrice;
+use actix_web::http::StatusCode;
+use actix_web::{HttpRequest, HttpResponse};
+use domain::{ItemId, Problem};
+use futures::future::join_all;
+use shop::Shop;
+use shop::gifts::{Gift, GiftError};
+use shop::lists::edit::{Item, Kind};
+use shop::lists::{Link, ListError, Sheet, SheetLine};
+use shop::session::Session;
+use text::say::{Lists, Say};
+use text::words::StockWords;
+use uuid::Uuid;
+use web::dialog::Dialog;
+use web::failure::{PageRefusal, wrong};
+use web::page::{see_other, status_of};
+use web::visitor;
+
+/// Maximum lines for which the page asks whether they are bought. Otherwise a long list could cause any number of requests.
+const MAX_ASKED: usize = 60;
+
+/// An action of a form on this page.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum FormAction {
+    /// Shows the summary before a gift is bought.
+    Review,
+    /// Buys a gift.
+    Buy,
+    /// Marks a gift that the visitor has from elsewhere.
+    Mark,
+    /// Removes that mark.
+    TakeBack,
+}
+
+impl FormAction {
+    /// Parses the action in a form.
+    pub(super) fn named(name: &str) -> Option<Self> {
+        match name {
+            "review" => Some(Self::Review),
+            "give" => Some(Self::Buy),
+            "mark" => Some(Self::Mark),
+            "take-back" => Some(Self::TakeBack),
+            _ => None,
+        }
+    }
+}
+
+/// How much of a line is given, and what is left.
+#[derive(Default)]
+pub(super) struct Given {
+    /// The number in words; empty if it is zero or unknown.
+    pub(super) words: String,
+    /// Whether something is left to give.
+    pub(super) left: bool,
+    /// Whether the visitor has marked the gift.
+    pub(super) marked: bool,
+    /// The shop's offer while something is left to give; `None` if the shop does not have the book.
+    pub(super) offer: Option<Offer>,
+}
+
+/// Returns what this visitor may know about each line.
+pub(super) async fn given(shop: &Shop, say: &Say, list: Uuid, sheet: &Sheet, session: &Session) -> Vec<Given> {
+    // If the marks are not available, the page omits them. Marking and buying still check them.
+    let marked = &shop.marks.of(list).await.unwrap_or_default();
+    let told = async |(at, line): (usize, &SheetLine)| {
+        let gift = gift_of(list, line);
+        let given = if at < MAX_ASKED { gift.given(&shop.checkout, marked).await } else { None };
+        let own = shop.marks.is_by(&session.buyer(), &gift, marked);
+        let left = !own && given.is_none_or(|given| given < gift.wanted);
+        let offer = match gift.book().filter(|_| left) {
+            Some(book) => offer(shop, say, book, session).await,
+            None => None,
+        };
+        let words = if own { say.lists.marked.into() } else { given_in_words(&say.lists, given, gift.wanted) };
+        Given { words, left, marked: own, offer }
+    };
+    join_all(sheet.lines.iter().enumerate().map(told)).await
+}
+
+fn given_in_words(say: &Lists, given: Option<u64>, wanted: u64) -> String {
+    match given {
+        None | Some(0) => String::new(),
+        Some(given) if given >= wanted => say.given.into(),
+        Some(given) => (say.of_given)(given, wanted),
+    }
+}
+
+async fn offer(shop: &Shop, say: &Say, book: ItemId, session: &Session) -> Option<Offer> {
+    let found = shop.browse.book(book, &session.seen).await.ok()?;
+    let state = found.value.state();
+    Some(Offer::of(shop, say, state, StockWords::of(state.count()), form_of(book)))
+}
+
+/// Returns the id of the form that buys a book of the list.
+fn form_of(book: ItemId) -> String {
+    format!("give-{book}")
+}
+
+fn gift_of(list: Uuid, line: &SheetLine) -> Gift {
+    Gift { list, item: line.item.clone(), wanted: line.count.unsigned_abs() }
+}
+
+/// Why nothing was given.
+enum Refused {
+    /// The list's page shows the reason.
+    Said(StatusCode, Notice),
+    /// An error page shows the reason.
+    Failed(Problem),
+}
+
+/// Handles a form of the page. Redirects to the order of a gift that was bought, and otherwise to the list.
+pub(super) async fn give(
+    shop: &Shop,
+    list: Uuid,
+    address: &str,
+    (action, sent): (FormAction, &Sent),
+    request: &HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
+    let mut session = admitted_to_list(shop, request, sent.token.as_deref(), address)?;
+    if !shop.accounts.session_is_valid_or_unknown(session.member()).await {
+        return Ok(signed_out(shop, request, session, &format!("/lists/{address}")));
+    }
+    let sheet = Sheet::of(&shop.lists.state(list).await.map_err(Problem::from)?);
+    let done = match gift(&visitor::say(request).lists, list, &sheet, sent.item.as_deref()) {
+        Ok(gift) => perform(shop, request, action, &gift, sent.price, &mut session).await,
+        Err(why) => Err(Refused::Said(StatusCode::UNPROCESSABLE_ENTITY, why.into())),
+    };
+    let answer = match done {
+        Ok(Some(answer)) => answer,
+        Ok(None) => see_other(&format!("/lists/{address}")),
+        Err(Refused::Said(status, why)) => shown(shop, request, Link::Read(list), &session, status, Some(why)).await?,
+        Err(Refused::Failed(why)) => return Err(PageRefusal::from(why).with_way_back_to_list(address)),
+    };
+    Ok(visitor::with_session(shop, request, &session, answer))
+}
+
+fn gift(say: &Lists, list: Uuid, sheet: &Sheet, item: Option<&str>) -> Result<Gift, &'static str> {
+    if sheet.kind != Kind::Gift {
+        return Err(say.no_gift_list);
+    }
+    let item: Option<Item> = item.and_then(|item| item.parse().ok());
+    let line = sheet.lines.iter().find(|line| Some(&line.item) == item.as_ref());
+    line.map(|line| gift_of(list, line)).ok_or(say.not_on_list)
+}
+
+/// Performs the action. Returns the next page, unless that is the list.
+async fn perform(
+    shop: &Shop,
+    request: &HttpRequest,
+    action: FormAction,
+    gift: &Gift,
+    price: Option<u64>,
+    session: &mut Session,
+) -> Result<Option<HttpResponse>, Refused> {
+    let (say, buyer) = (visitor::say(request), session.buyer());
+    let done = match action {
+        FormAction::Buy => {
+            return buy_gift(shop, request, gift, price, session).await.map(|order| Some(see_other(&order)));
+        }
+        FormAction::Review => return summary(shop, request, gift, session).await.map(Some),
+        FormAction::Mark => gift.mark(&shop.checkout, &shop.marks, &buyer).await,
+        FormAction::TakeBack => shop.marks.take_back(gift, &buyer).await.map_err(GiftError::from),
+    };
+    done.map(|()| None).map_err(|why| refused(say, why, say.lists.given_by_other))
+}
+
+/// Shows the book with its current price, and the button that buys it.
+async fn summary(shop: &Shop, request: &HttpRequest, gift: &Gift, session: &Session) -> Result<HttpResponse, Refused> {
+    let say = visitor::say(request);
+    let item = gift.book().ok_or(Refused::Said(StatusCode::UNPROCESSABLE_ENTITY, say.lists.no_book.into()))?;
+    let book = shop.browse.book(item, &session.seen).await.map_err(|why| Refused::Failed(why.into()))?.value;
+    let cents = book.state().cost.value.cents();
+    let price = say.money(cents.into(), &shop.currency);
+    let dialog = Dialog {
+        paragraphs: vec![format!("1 × {}: {price}", book.state().title.value), say.service().gift_hint().into()],
+        hidden: vec![("do", "give".into()), ("item", item.to_string()), ("price", cents.to_string())],
+        button: format!("{} · {price}", say.checkout.order),
+        ..Dialog::new(request, say.service().gift(), (request.path(), say.failures.back_to_list))
+    };
+    Ok(dialog.of(shop, session).show())
+}
+
+async fn buy_gift(
+    shop: &Shop,
+    request: &HttpRequest,
+    gift: &Gift,
+    price: Option<u64>,
+    session: &mut Session,
+) -> Result<String, Refused> {
+    let (say, buyer) = (visitor::say(request), session.buyer());
+    let no = |why: GiftError| refused(say, why, say.lists.all_given);
+    let Some(book) = gift.book() else {
+        return Err(Refused::Said(StatusCode::UNPROCESSABLE_ENTITY, say.lists.no_book.into()));
+    };
+    if let Some(new_price) = NewPrice::if_changed(shop, request, book, price, form_of(book)).await {
+        // A repeated purchase returns the existing order, whatever the book costs now.
+        let is_bought = gift.is_bought_by(&shop.checkout, &buyer).await.map_err(|why| no(why.into()))?;
+        if !is_bought {
+            return Err(Refused::Said(StatusCode::CONFLICT, Notice::NewPrice(new_price)));
+        }
+    }
+    let marked = shop.marks.of(gift.list).await.map_err(|why| no(ListError::from(why).into()))?;
+    let receipt = gift.give(&shop.checkout, &marked, &buyer, &mut session.seen).await.map_err(no)?;
+    Ok(format!("/orders/{}", receipt.order.id))
+}
+
+/// Returns how to show that nothing was given.
+fn refused(say: &Say, why: GiftError, all_given: &'static str) -> Refused {
+    let problem = match why {
+        GiftError::AllGiven => return Refused::Said(StatusCode::CONFLICT, all_given.into()),
+        GiftError::Purchase(why) => Problem::from(&why),
+        GiftError::Order(why) => why.into(),
+        GiftError::Mark(why) => in_words(why),
+    };
+    if problem.status >= 500 {
+        return Refused::Failed(problem);
+    }
+    Refused::Said(status_of(&problem), wrong(say, &problem).unwrap_or(say.lists.sold_out).into())
+}

@@ -1,0 +1,171 @@
+//! A cart in words: its lines, their prices, and why some of them can't be bought.
+//!
+//! The stock on the page may be out of date, so customers may try to buy a line that seems to have too little. Only the
+//! catalogs reject it.
+
+use domain::{Quantity, Shortfall};
+use futures::future::join_all;
+use public_api::v1::{Cart, CartLine};
+use shop::Shop;
+use shop::cart::{CartMerge, CartSnapshot, MergedTitle};
+use text::say::Say;
+use web::page::cover_href;
+
+/// A cart in words.
+#[derive(Debug)]
+pub(super) struct CartWords {
+    /// One line per book.
+    pub(super) lines: Vec<LineWords>,
+    /// `Total for 3 copies`.
+    pub(super) copies: String,
+    /// `32.50 €`; `None` if a price is unknown.
+    pub(super) total: Option<String>,
+}
+
+/// A line of a cart.
+#[derive(Debug)]
+pub(super) struct LineWords {
+    /// The id of the book.
+    pub(super) item: String,
+    /// The address of the book's page.
+    pub(super) href: String,
+    /// The address of the cover; `None` if the book can't be loaded.
+    pub(super) cover: Option<String>,
+    pub(super) title: String,
+    /// The authors; empty if unknown.
+    pub(super) authors: String,
+    /// `12.50 € each`; empty if unknown.
+    pub(super) price: String,
+    /// The price of all copies; empty if unknown.
+    pub(super) sum: String,
+    /// Number of copies.
+    pub(super) quantity: u64,
+    /// Maximum of the number field. It exceeds the limit of an order if the line already does.
+    pub(super) most: u64,
+    /// `12.50 € when you put it in`, if the price has changed.
+    pub(super) before: Option<String>,
+    /// Why the line can't be bought as it is.
+    pub(super) short: Option<Short>,
+}
+
+/// Too little stock for a line.
+#[derive(Debug)]
+pub(super) struct Short {
+    /// `Only 2 left, and 3 are in the cart.`
+    pub(super) text: String,
+    /// Number of copies that can be bought instead, and the label of the button for it; `None` if there are none.
+    pub(super) instead: Option<(u64, String)>,
+}
+
+/// A book that was in both of two merged carts.
+#[derive(Debug)]
+pub(super) struct MergeWords {
+    /// The id of the book.
+    pub(super) item: String,
+    pub(super) title: String,
+    /// `You had 2 here and 3 in your account: 5 now.`
+    pub(super) text: String,
+}
+
+impl CartWords {
+    /// Returns the cart in words. `refused` are lines that a catalog has just rejected; their stock is more recent.
+    pub(super) async fn of(shop: &Shop, say: &Say, cart: &Cart, refused: &[Shortfall]) -> Self {
+        let line = |line| LineWords::of(shop, say, line, refused.iter().find(|short| short.item == line.item));
+        let lines = join_all(cart.lines.iter().map(line)).await;
+        let total = CartSnapshot::from(cart).total.map(|cents| say.money(cents, &shop.currency));
+        Self { lines, copies: say.counted(&say.carts.total, cart.units()), total }
+    }
+
+    /// Returns the lines with too little stock.
+    pub(super) fn short(&self) -> impl Iterator<Item = (&LineWords, &Short)> {
+        self.lines.iter().filter_map(|line| Some((line, line.short.as_ref()?)))
+    }
+
+    /// Returns what an address says about two merged carts, as far as it still matches the cart.
+    pub(super) fn met(&self, say: &Say, cart: &Cart, told: &str) -> Vec<MergeWords> {
+        let merge: CartMerge = told.parse().unwrap_or_default();
+        let words = |met: &MergedTitle| {
+            let item = met.item.to_string();
+            let title = self.lines.iter().find(|line| line.item == item)?.title.clone();
+            Some(MergeWords { item, title, text: (say.carts.met)(met.here, met.there, met.both()) })
+        };
+        merge.still_in(cart).filter_map(words).collect()
+    }
+
+    /// Whether a price has changed since the book was added.
+    pub(super) fn has_new_prices(&self) -> bool {
+        self.lines.iter().any(|line| line.before.is_some())
+    }
+}
+
+impl LineWords {
+    async fn of(shop: &Shop, say: &Say, line: &CartLine, refused: Option<&Shortfall>) -> Self {
+        let CartLine { item, quantity, put_in_at_cents, ref book } = *line;
+        // The cover need not be as recent as the session requires.
+        let known = shop.browse.book(item, &shop::session::Seen::default()).await.ok();
+        let (price, sum) = book.as_ref().map_or_else(Default::default, |book| {
+            let cents = u64::from(book.price_cents);
+            let each = (say.carts.each)(&say.money(cents, &shop.currency));
+            (each, say.money(cents.saturating_mul(quantity), &shop.currency))
+        });
+        let before = book.as_ref().and_then(|book| put_in_at_cents.filter(|cents| *cents != book.price_cents));
+        Self {
+            item: item.to_string(),
+            href: format!("/books/{item}"),
+            cover: known.as_ref().map(|found| cover_href(&found.value)),
+            title: book.as_ref().map_or_else(|| say.unnamed(item), |book| book.title.clone()),
+            authors: book.as_ref().map(|book| say.authors(&book.authors.join(";"))).unwrap_or_default(),
+            price,
+            sum,
+            quantity,
+            most: quantity.max(Quantity::MAX.into()),
+            before: before.map(|cents| (say.carts.before)(&say.money(cents.into(), &shop.currency))),
+            short: short(say, quantity, refused, book.as_ref().map(|book| book.available)),
+        }
+    }
+}
+
+/// Returns why this number of copies can't be bought: the answer of a catalog, or otherwise the known stock.
+fn short(say: &Say, quantity: u64, refused: Option<&Shortfall>, available: Option<u64>) -> Option<Short> {
+    let most = u64::from(Quantity::MAX);
+    let short = |text: String, instead: Option<u64>| {
+        Some(Short { text, instead: instead.map(|copies| (copies, (say.carts.instead)(copies))) })
+    };
+    if refused.is_some_and(|short| short.left.is_none()) {
+        return short(say.carts.not_sold.into(), None);
+    }
+    match refused.and_then(|short| short.left).or(available.filter(|left| *left < quantity)) {
+        Some(0) => short(say.carts.sold_out.into(), None),
+        Some(left) => short((say.carts.short)(left, quantity), Some(left.min(most))),
+        None if quantity > most => short((say.carts.most)(most), Some(most)),
+        None => None,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::short;
+    use domain::{ItemId, Quantity, Shortfall};
+    use text::say::ENGLISH;
+
+    #[test]
+    fn a_line_with_too_little_stock_says_how_many_can_be_bought() {
+        let said = |quantity, available| {
+            let short = short(&ENGLISH, quantity, None, available);
+            short.map(|short| (short.text, short.instead.map(|(copies, _)| copies)))
+        };
+        assert_eq!((said(3, None), said(3, Some(3))), (None, None));
+        assert_eq!(said(3, Some(2)), Some(("Only 2 left, and 3 are in your cart.".into(), Some(2))));
+        assert_eq!(said(500, Some(200)).and_then(|(_, instead)| instead), Some(100));
+        assert_eq!(said(101, None).and_then(|(_, instead)| instead), Some(100));
+        assert_eq!(said(1, Some(0)).map(|(_, instead)| instead), Some(None));
+    }
+
+    #[test]
+    fn the_answer_of_a_catalog_overrides_the_known_stock() {
+        let refused = |left| Shortfall { item: ItemId(1), wanted: Quantity::ONE, left };
+        let said = |left| short(&ENGLISH, 1, Some(&refused(left)), Some(9)).map(|short| short.text);
+        assert!(said(Some(0)).is_some_and(|text| text.contains("Sold out")));
+        assert!(said(None).is_some_and(|text| text.contains("no longer")));
+    }
+}

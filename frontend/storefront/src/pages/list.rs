@@ -1,0 +1,389 @@
+//! `/lists/{id}`: a list for visitors who have its link, and the forms that change it. A read-only link shows it without these
+//! forms.
+//!
+//! The address is the secret, so the page is not cached, other sites do not learn its address, and search engines do not list
+//! it. A script may handle the forms (`static/list.js`); each works without it.
+
+use super::code::Code;
+use super::form::{Visit, admitted_to_list};
+use super::give::{self, FormAction, Given};
+use super::price::NewPrice;
+use crate::own_lists;
+use actix_web::http::StatusCode;
+use actix_web::web::{Data, Path};
+use actix_web::{HttpRequest, HttpResponse};
+use askama::Template;
+use crdt::CounterMap;
+use domain::{Problem, Quantity};
+use futures::future::join_all;
+use serde::Deserialize;
+use serve::input::Form;
+use shop::browse::BrowseError;
+use shop::lists::edit::{Edit, Item, Kind, ListEditError, NOTE_MOST};
+use shop::lists::{Link, ListError, Sheet, SheetLine};
+use shop::session::{Member, Seen, Session};
+use shop::{ObjectsError, Shop};
+use text::say::Say;
+use uuid::Uuid;
+use web::failure::{PageRefusal, wrong};
+use web::page::{Frame, no_store, page, private_page, see_other, status_of};
+use web::static_files::{IMPORTED_HREFS, LIST_SCRIPT_HREF};
+use web::visitor;
+
+#[derive(Template)]
+#[template(path = "pages/list.html")]
+struct ListPage {
+    frame: Frame,
+    /// The id of the list; empty if it is read-only.
+    id: String,
+    /// The state as JSON, for the script; empty if the list is read-only.
+    state: String,
+    /// Identifies the visitor's copies in the browser: see [`owner`]. `None` on the generic page for offline use.
+    owner: Option<String>,
+    name: String,
+    /// The name that a visitor gave to the list; empty if it has none.
+    own_name: String,
+    kind: Kind,
+    kinds: [Kind; 3],
+    lines: Vec<Row>,
+    /// The template for lines that the script adds.
+    blank: Row,
+    read_only: bool,
+    /// Whether the page has forms to give its books.
+    gives: bool,
+    /// The address of the forms.
+    action: String,
+    /// The read-only link; empty if this page is read-only.
+    read_href: String,
+    /// QR codes of the link of this page and of the read-only link; `None` if the request does not name the shop's origin.
+    code: Option<Code>,
+    read_code: Option<Code>,
+    token: String,
+    notice: Option<&'static str>,
+    /// The content of a new line that was rejected.
+    typed: Typed,
+    /// A changed price, which stopped a purchase.
+    new_price: Option<NewPrice>,
+    /// The texts of the script as JSON, for a script element.
+    words: String,
+    script: &'static str,
+    imported: &'static [String],
+}
+
+/// A line, as the page shows it.
+#[derive(Default)]
+struct Row {
+    item: String,
+    title: String,
+    /// The address of the book's page; empty if the line is not a book.
+    href: String,
+    count: i64,
+    note: String,
+    /// The name of the visitor who added the line; empty if not given.
+    by: String,
+    /// How much of the line is given and how much is left, on the page for givers.
+    given: Given,
+}
+
+/// The fields of the forms.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Sent {
+    pub(super) token: Option<String>,
+    r#do: Option<String>,
+    what: Option<String>,
+    pub(super) item: Option<String>,
+    count: Option<String>,
+    note: Option<String>,
+    by: Option<String>,
+    name: Option<String>,
+    kind: Option<String>,
+    /// The price of a gift that the visitor has seen, in cents.
+    pub(super) price: Option<u64>,
+}
+
+/// The content of the form for a new line.
+#[derive(Default)]
+pub(super) struct Typed {
+    what: String,
+    by: String,
+}
+
+/// Why a form was rejected.
+pub(super) enum Notice {
+    /// A message.
+    Words(&'static str),
+    /// A message about a new line, with the typed content for correction.
+    NoLine(&'static str, Typed),
+    /// The price has changed since the page was opened.
+    NewPrice(NewPrice),
+}
+
+impl From<&'static str> for Notice {
+    fn from(words: &'static str) -> Self {
+        Self::Words(words)
+    }
+}
+
+/// Shows the list. Starts a session, because the forms belong to one.
+pub(super) async fn list(
+    shop: Data<Shop>,
+    id: Path<String>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
+    let link = linked(&shop, &id)?;
+    let visit = Visit::begin(&shop, &request);
+    let answer = shown(&shop, &request, link, &visit.session, StatusCode::OK, None).await?;
+    let answer = visit.answered(&shop, &request, answer);
+    Ok(match link {
+        Link::Write(id) => own_lists::remember(&shop, &request, id).await.answered(answer),
+        Link::Read(_) => answer,
+    })
+}
+
+/// Returns the page without any list. The browser stores it, and shows its own copy of a list on it when offline.
+pub(super) async fn shell(request: HttpRequest) -> HttpResponse {
+    let mut page_ = ListPage::of(&request, &Sheet::default(), Vec::new());
+    page_.name = page_.frame.say.lists.list.into();
+    // The language can't be changed while the shop is not reachable.
+    page_.frame.here = String::new();
+    page(StatusCode::OK, &page_)
+}
+
+/// Changes the list and redirects to it, so that a reload changes nothing.
+pub(super) async fn edit(
+    shop: Data<Shop>,
+    id: Path<String>,
+    sent: Form<Sent>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
+    let Form(sent) = sent;
+    let link = linked(&shop, &id)?;
+    let list = match (link, sent.r#do.as_deref().and_then(FormAction::named)) {
+        (Link::Write(list), _) => list,
+        (Link::Read(list), Some(action)) => return give::give(&shop, list, &id, (action, &sent), &request).await,
+        (Link::Read(_), None) => {
+            let why = "With this link the list can only be read.";
+            return Err(PageRefusal::from(Problem::definite(403, "read-only", why)).with_way_back_to_list(&id));
+        }
+    };
+    let session = admitted_to_list(&shop, &request, sent.token.as_deref(), &list.to_string())?;
+    let told = |why: Problem| {
+        let say = visitor::say(&request);
+        let said = wrong(say, &why).unwrap_or(say.failures.wrong.1);
+        let typed = |what: &String| Typed { what: what.clone(), by: sent.by.clone().unwrap_or_default() };
+        let notice = sent.what.as_ref().map_or(Notice::Words(said), |what| Notice::NoLine(said, typed(what)));
+        if why.status < 500 { Ok((status_of(&why), Some(notice))) } else { Err(why) }
+    };
+    let edit = match read(&shop, &session.seen, &sent).await {
+        Ok(edit) => edit,
+        Err(why) => {
+            let (status, why) = told(why)?;
+            return shown(&shop, &request, link, &session, status, why).await;
+        }
+    };
+    match shop.lists.edit(list, &[edit]).await {
+        Ok(()) => Ok(no_store(see_other(&format!("/lists/{list}")))),
+        Err(why @ ListError::Wrong(_)) => {
+            let (status, why) = told(why.into())?;
+            shown(&shop, &request, link, &session, status, why).await
+        }
+        Err(why) => Err(PageRefusal::from(in_words(why)).with_way_back_to_list(&list.to_string())),
+    }
+}
+
+/// Returns the problem. An uncertain change has a type of its own, because otherwise the page would warn about an order.
+pub(super) fn in_words(why: ListError) -> Problem {
+    match why {
+        ListError::Objects(ObjectsError::Uncertain) => {
+            Problem::uncertain(503, "list-in-doubt", "No answer came in time, so the change may have been made.")
+        }
+        why => why.into(),
+    }
+}
+
+/// Returns a mark for the browser's copies of lists, by which a member's copies are removed after signing out, before the next
+/// visitor sees them. Empty for a guest. It does not reveal the account.
+pub(super) fn owner(session: &Session) -> String {
+    let of_account = |member: &Member| blake3::hash(member.account.as_bytes()).to_hex()[..16].to_owned();
+    session.member().map(of_account).unwrap_or_default()
+}
+
+fn json(state: &CounterMap) -> String {
+    serde_json::to_string(state).unwrap_or_default()
+}
+
+/// Parses the last part of a list's address.
+pub(super) fn linked(shop: &Shop, text: &str) -> Result<Link, Problem> {
+    let unknown = || Problem::definite(404, "no-such-list", "There is no such list.");
+    shop.lists.links.open(text).ok_or_else(unknown)
+}
+
+/// Returns the edit that a form requests.
+async fn read(shop: &Shop, seen: &Seen, sent: &Sent) -> Result<Edit, Problem> {
+    let text = |name: &'static str, value: &Option<String>| {
+        value.clone().ok_or_else(|| Problem::missing(name, format!("The form has no {name}: open the list again.")))
+    };
+    let item = || -> Result<Item, Problem> { text("item", &sent.item)?.parse().map_err(|why| named(&why)) };
+    match sent.r#do.as_deref() {
+        Some("add") => add(shop, seen, &text("what", &sent.what)?, sent.by.as_deref().unwrap_or_default()).await,
+        Some("count") => {
+            let count: Result<Quantity, _> = text("count", &sent.count)?.parse();
+            let count = count.map_err(|why| Problem::invalid("count", format!("The number of copies: {why}.")))?;
+            Ok(Edit::Count { item: item()?, count })
+        }
+        Some("note") => Ok(Edit::Note { item: item()?, note: text("note", &sent.note)? }),
+        Some("remove") => Ok(Edit::Remove { item: item()? }),
+        Some("about") => about(text("name", &sent.name)?, text("kind", &sent.kind)?.as_str()),
+        _ => Err(Problem::invalid("do", "The form needs an action: add, count, note, remove or about.")),
+    }
+}
+
+pub(super) fn about(name: String, kind: &str) -> Result<Edit, Problem> {
+    Ok(Edit::About { name, kind: kind.parse().map_err(|why| named(&why))? })
+}
+
+/// Returns the edit that adds the book with this id or title, or otherwise the text itself. `by` is the visitor's name, if
+/// given.
+pub(super) async fn add(shop: &Shop, seen: &Seen, what: &str, by: &str) -> Result<Edit, Problem> {
+    let by = by.to_owned();
+    let item: Item = what.parse().map_err(|why| named(&why))?;
+    let found = match &item {
+        Item::Book(number) => Some(shop.browse.book(*number, seen).await.map_err(not_there)?.value),
+        // If no catalog answers, the line stays a text. Lists do not depend on the catalogs.
+        Item::Words(words) => shop.browse.titled(words, seen).await.unwrap_or_default(),
+    };
+    Ok(match found {
+        Some(book) => {
+            let title = book.state().title.value.chars().take(NOTE_MOST).collect();
+            Edit::Add { item: Item::Book(book.id()), title: Some(title), by }
+        }
+        None => Edit::Add { item, title: None, by },
+    })
+}
+
+fn not_there(why: BrowseError) -> Problem {
+    match why {
+        BrowseError::NoSuchItem(item) => {
+            Problem::definite(422, "no-such-book", format!("There is no book with the number {item}.")).at("what")
+        }
+        why @ BrowseError::Catalogs(_) => why.into(),
+    }
+}
+
+/// Returns the problem of an invalid value in a form.
+fn named(why: &ListEditError) -> Problem {
+    Problem::named(why.to_string())
+}
+
+/// Shows the list, with the reason if a form was rejected.
+pub(super) async fn shown(
+    shop: &Shop,
+    request: &HttpRequest,
+    link: Link,
+    session: &Session,
+    status: StatusCode,
+    notice: Option<Notice>,
+) -> Result<HttpResponse, PageRefusal> {
+    let say = visitor::say(request);
+    let state = shop.lists.state(link.list()).await.map_err(in_words)?;
+    let sheet = Sheet::of(&state);
+    let mut rows = join_all(sheet.lines.iter().map(|line| row(shop, say, &session.seen, line))).await;
+    let gives = matches!(link, Link::Read(_)) && sheet.kind == Kind::Gift;
+    if gives {
+        let told = give::given(shop, say, link.list(), &sheet, session).await;
+        rows.iter_mut().zip(told).for_each(|(row, given)| row.given = given);
+    }
+    let (notice, typed, new_price) = match notice {
+        Some(Notice::Words(words)) => (Some(words), Typed::default(), None),
+        Some(Notice::NoLine(words, typed)) => (Some(words), typed, None),
+        Some(Notice::NewPrice(price)) => (None, Typed::default(), Some(price)),
+        None => (None, Typed::default(), None),
+    };
+    let page_ = ListPage::of(request, &sheet, rows);
+    let title = NewPrice::titled(new_price.as_ref(), request, &page_.name);
+    let page_ = ListPage { frame: Frame::titled(request, title).unlisted().of(shop, session), ..page_ };
+    let page_ = match link {
+        Link::Read(id) => ListPage {
+            read_only: true,
+            gives,
+            action: format!("/lists/{}", shop.lists.links.to_read(id)),
+            token: shop.signer.form_token(session),
+            notice,
+            new_price,
+            ..page_
+        },
+        Link::Write(id) => {
+            let owner = Some(owner(session));
+            ListPage { state: json(&state), owner, notice, typed, ..page_.writable(id, shop, session, request) }
+        }
+    };
+    Ok(private_page(status, &page_))
+}
+
+async fn row(shop: &Shop, say: &Say, seen: &Seen, line: &SheetLine) -> Row {
+    let (title, href) = match &line.item {
+        Item::Words(words) => (words.clone(), String::new()),
+        Item::Book(number) => {
+            let book = shop.browse.book(*number, seen).await.ok();
+            let today = book.map(|found| found.value.state().title.value.clone()).or_else(|| line.title.clone());
+            (today.unwrap_or_else(|| say.unnamed(*number)), format!("/books/{number}"))
+        }
+    };
+    Row {
+        item: line.item.to_string(),
+        title,
+        href,
+        count: line.count,
+        note: line.note.clone(),
+        by: line.by.clone(),
+        given: Given::default(),
+    }
+}
+
+impl ListPage {
+    fn of(request: &HttpRequest, sheet: &Sheet, lines: Vec<Row>) -> Self {
+        let say = visitor::say(request);
+        let name = if sheet.name.is_empty() { sheet.kind.label(say).to_owned() } else { sheet.name.clone() };
+        Self {
+            frame: Frame::titled(request, &name).unlisted(),
+            id: String::new(),
+            state: String::new(),
+            owner: None,
+            name,
+            own_name: sheet.name.clone(),
+            kind: sheet.kind,
+            kinds: Kind::ALL,
+            lines,
+            blank: Row { href: "/books/".into(), count: 1, ..Row::default() },
+            read_only: false,
+            gives: false,
+            action: String::new(),
+            read_href: String::new(),
+            code: None,
+            read_code: None,
+            token: String::new(),
+            notice: None,
+            typed: Typed::default(),
+            new_price: None,
+            words: say.scripts.to_json(),
+            script: &LIST_SCRIPT_HREF,
+            imported: &IMPORTED_HREFS,
+        }
+    }
+
+    fn writable(self, id: Uuid, shop: &Shop, session: &Session, request: &HttpRequest) -> Self {
+        let (action, read_href) = (format!("/lists/{id}"), format!("/lists/{}", shop.lists.links.to_read(id)));
+        let origin = visitor::origin(request);
+        let code = |path: &str| origin.as_ref().and_then(|origin| Code::of(&format!("{origin}{path}")));
+        Self {
+            code: code(&action),
+            read_code: code(&read_href),
+            action,
+            read_href,
+            token: shop.signer.form_token(session),
+            id: id.to_string(),
+            ..self
+        }
+    }
+}

@@ -1,0 +1,263 @@
+//! `/lists`: the visitor's lists, and the forms that create, open and forget a list or put a book on one.
+//!
+//! The shop remembers which lists a visitor has opened (`own_lists.rs`). A script keeps copies of them in the browser, and adds
+//! lists that only the browser knows (`static/lists.js`).
+
+use super::form::{Visit, admitted_to_list};
+use super::list::{about, add, in_words, linked, owner};
+use crate::own_lists;
+use actix_web::http::StatusCode;
+use actix_web::web::Data;
+use actix_web::{HttpRequest, HttpResponse};
+use askama::Template;
+use domain::{ItemId, Problem};
+use futures::{StreamExt as _, stream};
+use serde::Deserialize;
+use serve::input::{Form, Query};
+use shop::Shop;
+use shop::lists::edit::Kind;
+use shop::lists::{Link, Sheet};
+use shop::session::{MAX_LISTS, Session};
+use text::say::Say;
+use uuid::Uuid;
+use web::failure::{PageRefusal, wrong};
+use web::page::{Frame, no_store, page, private_page, see_other, status_of};
+use web::static_files::{IMPORTED_HREFS, LISTS_SCRIPT_HREF};
+use web::visitor;
+
+/// Maximum lists that are read at the same time for one page.
+const READ_TOGETHER: usize = 8;
+
+#[derive(Template)]
+#[template(path = "pages/lists.html")]
+struct ListsPage {
+    frame: Frame,
+    /// The book to put on a list.
+    book: Option<Chosen>,
+    /// The visitor's lists.
+    known: Vec<Known>,
+    /// Whether the visitor has the maximum number of lists.
+    full: bool,
+    /// The template for rows that the script adds.
+    blank: Known,
+    /// Identifies the visitor's copies in the browser: see [`owner`]. `None` on the page that is stored for offline use.
+    owner: Option<String>,
+    kinds: [Kind; 3],
+    token: String,
+    notice: Option<&'static str>,
+    /// The content of a rejected form.
+    typed: Typed,
+    /// The texts of the script as JSON, for a script element.
+    words: String,
+    script: &'static str,
+    imported: &'static [String],
+}
+
+#[derive(Default)]
+struct Typed {
+    name: String,
+    kind: Kind,
+    list: String,
+}
+
+/// A list of the visitor.
+#[derive(Default)]
+struct Known {
+    id: String,
+    name: String,
+    /// Number of titles, as text; empty if the list can't be loaded.
+    titles: String,
+}
+
+/// A book to put on a list.
+struct Chosen {
+    number: ItemId,
+    title: String,
+    href: String,
+}
+
+/// The query of the address.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Asked {
+    book: Option<String>,
+}
+
+/// The fields of the forms.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Sent {
+    token: Option<String>,
+    r#do: Option<String>,
+    what: Option<String>,
+    name: Option<String>,
+    kind: Option<String>,
+    list: Option<String>,
+}
+
+/// Shows the lists. Starts a session, because the forms belong to one. The service worker stores the page, and gets it without
+/// the visitor's lists and without a cookie. The cookie could replace that of a session that has just begun on another page.
+pub(super) async fn lists(
+    shop: Data<Shop>,
+    asked: Query<Asked>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
+    let visit = Visit::begin(&shop, &request);
+    let book = asked.into_inner().book;
+    if is_for_offline_use(&request) {
+        let page_ = ListsPage::of(&shop, &request, book.as_deref(), &visit.session).await?;
+        return Ok(page(StatusCode::OK, &page_));
+    }
+    let answer = shown(&shop, &request, book.as_deref(), &visit.session, None).await?;
+    Ok(visit.answered(&shop, &request, answer))
+}
+
+/// Whether the service worker requests the page to store it. When it loads a page for the visitor, the mode is `navigate`.
+fn is_for_offline_use(request: &HttpRequest) -> bool {
+    let says = |name: &str, value: &str| request.headers().get(name).is_some_and(|said| said == value);
+    says("sec-fetch-dest", "empty") && !says("sec-fetch-mode", "navigate")
+}
+
+/// Creates or opens a list, puts the chosen book on it, and redirects to it. Or forgets a list.
+pub(super) async fn begin(
+    shop: Data<Shop>,
+    sent: Form<Sent>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
+    let Form(sent) = sent;
+    let session = admitted_to_list(&shop, &request, sent.token.as_deref(), "")?;
+    let done = match sent.r#do.as_deref() {
+        Some("make") => make(&shop, &request, &session, &sent).await,
+        Some("open") => open(&shop, &session, &sent).await,
+        Some("forget") => return forget(&shop, &request, &sent).await,
+        _ => Err(Problem::invalid("do", "The form needs an action: make, open or forget.")),
+    };
+    match done {
+        Ok(href) => Ok(no_store(see_other(&href))),
+        Err(why) if why.status < 500 && why.status != 429 => {
+            let say = visitor::say(&request);
+            let said = wrong(say, &why).unwrap_or(say.failures.wrong.1);
+            let kind = sent.kind.as_deref().and_then(|kind| kind.parse().ok()).unwrap_or_default();
+            let (name, list) = (sent.name.unwrap_or_default(), sent.list.unwrap_or_default());
+            let refused = Some((said, Typed { name, kind, list }));
+            let mut answer = shown(&shop, &request, sent.what.as_deref(), &session, refused).await?;
+            *answer.status_mut() = status_of(&why);
+            Ok(answer)
+        }
+        Err(why) => Err(PageRefusal::from(why).with_way_back_to_list("")),
+    }
+}
+
+async fn make(shop: &Shop, request: &HttpRequest, session: &Session, sent: &Sent) -> Result<String, Problem> {
+    let kind = sent.kind.as_deref().unwrap_or(Kind::default().as_str());
+    let mut edits = vec![about(sent.name.clone().unwrap_or_default(), kind)?];
+    if let Some(what) = &sent.what {
+        edits.push(add(shop, &session.seen, what, "").await?);
+    }
+    let id = Uuid::new_v4();
+    shop.lists.make(id, || visitor::limit_new_objects(request, shop)).await?;
+    shop.lists.edit(id, &edits).await?;
+    Ok(format!("/lists/{id}"))
+}
+
+/// Removes a list from the visitor's lists. The list itself stays.
+async fn forget(shop: &Shop, request: &HttpRequest, sent: &Sent) -> Result<HttpResponse, PageRefusal> {
+    let list = sent.list.as_deref().and_then(|list| list.parse().ok());
+    let change = own_lists::Change { add: Vec::new(), remove: list.into_iter().collect() };
+    let changed = own_lists::change(shop, request, &change).await;
+    let changed = changed.map_err(|why| PageRefusal::from(in_words(why)).with_way_back_to_list(""))?;
+    Ok(changed.answered(no_store(see_other("/lists"))))
+}
+
+/// Opens the list whose link or id the visitor has pasted.
+async fn open(shop: &Shop, session: &Session, sent: &Sent) -> Result<String, Problem> {
+    let pasted = sent.list.as_deref().unwrap_or_default().trim();
+    let last = pasted.split(['?', '#']).next().and_then(|address| address.rsplit('/').find(|part| !part.is_empty()));
+    let text = last.unwrap_or_default();
+    let not_one =
+        || Problem::invalid("list", "This is not a link to a list of this shop: check that all of it was copied.");
+    let link = linked(shop, text).map_err(|_| not_one())?;
+    // Checks that the list exists before the redirect.
+    shop.lists.state(link.list()).await?;
+    if let Some(what) = &sent.what {
+        let Link::Write(id) = link else {
+            return Err(Problem::definite(422, "read-only", "With this link the list can only be read.").at("list"));
+        };
+        let edit = add(shop, &session.seen, what, "").await?;
+        shop.lists.edit(id, &[edit]).await?;
+    }
+    Ok(format!("/lists/{text}"))
+}
+
+async fn shown(
+    shop: &Shop,
+    request: &HttpRequest,
+    book: Option<&str>,
+    session: &Session,
+    refused: Option<(&'static str, Typed)>,
+) -> Result<HttpResponse, PageRefusal> {
+    let (notice, typed) = refused.map_or_else(Default::default, |(why, typed)| (Some(why), typed));
+    let page_ = ListsPage::of(shop, request, book, session).await?;
+    let (notice, known) = match own_lists::show(shop, request).await {
+        Ok(lists) => (notice, known(shop, page_.frame.say, lists).await),
+        // The browser shows its own copies meanwhile.
+        Err(_) => (notice.or(Some(page_.frame.say.failures.lists_out_of_reach.0)), Vec::new()),
+    };
+    let full = known.len() >= MAX_LISTS;
+    Ok(private_page(StatusCode::OK, &ListsPage { known, full, owner: Some(owner(session)), notice, typed, ..page_ }))
+}
+
+/// Loads the names of the visitor's lists.
+async fn known(shop: &Shop, say: &'static Say, lists: Vec<Uuid>) -> Vec<Known> {
+    let read = |id: Uuid| async move {
+        let sheet = shop.lists.state(id).await.map(|state| Sheet::of(&state)).ok();
+        let name = sheet.as_ref().map(|sheet| sheet.name.clone()).filter(|name| !name.is_empty());
+        Known {
+            id: id.to_string(),
+            name: name.unwrap_or_else(|| say.scripts.unnamed.to_owned()),
+            titles: sheet
+                .map(|sheet| say.titles(u64::try_from(sheet.lines.len()).unwrap_or(u64::MAX)))
+                .unwrap_or_default(),
+        }
+    };
+    stream::iter(lists).map(read).buffered(READ_TOGETHER).collect().await
+}
+
+impl ListsPage {
+    /// Returns the page without any lists.
+    async fn of(
+        shop: &Shop,
+        request: &HttpRequest,
+        book: Option<&str>,
+        session: &Session,
+    ) -> Result<Self, PageRefusal> {
+        let book = match book {
+            None => None,
+            Some(text) => Some(chosen(shop, text, session).await?),
+        };
+        let say = visitor::say(request);
+        Ok(Self {
+            frame: Frame::titled(request, say.around.lists).of(shop, session),
+            words: say.scripts.to_json(),
+            book,
+            known: Vec::new(),
+            full: false,
+            blank: Known::default(),
+            owner: None,
+            kinds: Kind::ALL,
+            token: shop.signer.form_token(session),
+            notice: None,
+            typed: Typed::default(),
+            script: &LISTS_SCRIPT_HREF,
+            imported: &IMPORTED_HREFS,
+        })
+    }
+}
+
+async fn chosen(shop: &Shop, text: &str, session: &Session) -> Result<Chosen, PageRefusal> {
+    let no_book = || Problem::definite(404, "no-such-item", "There is no such book.");
+    let number: ItemId = text.parse().map_err(|_| no_book())?;
+    let found = shop.browse.book(number, &session.seen).await.map_err(Problem::from)?;
+    let title = found.value.state().title.value.clone();
+    Ok(Chosen { number, title, href: format!("/books/{number}") })
+}

@@ -1,0 +1,69 @@
+//! `/books/{id}/events`: updates the offer of a book while its page is open.
+//!
+//! The offer comes from the cache, to which the catalogs push every change at once. All open pages of a book together cause
+//! about one request per second to a catalog, because pushes do not make a cached book fresher.
+
+use super::book::{FORM, stock_of};
+use actix_web::web::{Data, Path};
+use actix_web::{HttpRequest, HttpResponse};
+use askama::Template;
+use domain::{ItemState, Problem};
+use shop::Shop;
+use text::say::Say;
+use text::words::StockWords;
+use web::events::{Told, event, going_on, no_place};
+use web::failure::PageRefusal;
+use web::page::parse_book_id;
+use web::visitor;
+
+/// The price and stock on a book's page.
+#[derive(Clone, PartialEq, Eq, Template)]
+#[template(path = "parts/offer.html")]
+pub(super) struct Offer {
+    price: String,
+    stock: StockWords,
+    /// `Last copy`.
+    words: String,
+    /// The price in cents, and the id of the form that buys the book. The form sends this price.
+    cents: u32,
+    form: String,
+}
+
+impl Offer {
+    /// Returns the offer for a book with this state and stock. `form` is the id of the form that buys it.
+    pub(super) fn of(shop: &Shop, say: &Say, state: &ItemState, stock: StockWords, form: impl Into<String>) -> Self {
+        let cents = state.cost.value.cents();
+        let price = say.money(cents.into(), &shop.currency);
+        Self { price, stock, words: say.stock(&stock), cents, form: form.into() }
+    }
+
+    /// Whether the book can be bought.
+    pub(super) fn can_buy(&self) -> bool {
+        self.stock.can_buy()
+    }
+}
+
+pub(super) async fn events(
+    shop: Data<Shop>,
+    id: Path<String>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
+    let (id, seen) = (parse_book_id(&id)?, visitor::seen(&request, &shop.signer));
+    let say = visitor::say(&request);
+    // An unknown book is an error, not an empty stream.
+    shop.browse.book(id, &seen).await.map_err(Problem::from)?;
+    let Some(place) = shop.watchers.place(visitor::address(&request)) else { return Ok(no_place()) };
+    let mut last = None;
+    Ok(going_on(place, async move || {
+        // A catalog may answer again in a moment.
+        let Ok(found) = shop.browse.book(id, &seen).await else { return Told::Nothing };
+        let state = found.value.state();
+        let offer = Offer::of(&shop, say, state, stock_of(&shop, state).await, FORM);
+        if last.as_ref() == Some(&offer) {
+            return Told::Nothing;
+        }
+        let html = offer.render();
+        last = Some(offer);
+        html.map_or(Told::Over, |html| Told::Event(event("offer", &html)))
+    }))
+}

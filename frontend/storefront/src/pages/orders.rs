@@ -1,0 +1,144 @@
+//! `/orders`: the visitor's own orders, latest first. Members see theirs wherever they are signed in, guests in the browser
+//! with which they bought. `/withdraw` is the same page, with the form of a withdrawal.
+
+use super::order_lookup::LookupForm;
+use actix_web::http::StatusCode;
+use actix_web::web::Data;
+use actix_web::{HttpRequest, HttpResponse};
+use askama::Template;
+use domain::Problem;
+use domain::order::{Order, Receipt};
+use futures::future::join_all;
+use serde::Deserialize;
+use serve::input::parse_pairs;
+use shop::Shop;
+use shop::orders::OrderLookupError;
+use shop::session::Session;
+use text::say::Say;
+use text::words::Moment;
+use web::cursor::OrderCursor;
+use web::failure::PageRefusal;
+use web::form_error::Error;
+use web::page::{Frame, private_page, title_of};
+use web::visitor;
+
+/// Orders per page.
+const PAGE: u32 = 20;
+
+#[derive(Template)]
+#[template(path = "pages/orders.html")]
+struct OrdersPage {
+    frame: Frame,
+    orders: Vec<OrderWords>,
+    next: Option<String>,
+    /// Whether this is not the first page.
+    later: bool,
+    purpose: Purpose,
+    /// Whether the latest orders may be missing.
+    stale: bool,
+    /// Whether the visitor is signed in.
+    member: bool,
+    /// The content of the form.
+    lookup: LookupForm,
+    /// Why the form found no order.
+    errors: Vec<Error>,
+}
+
+/// What the form of the page does.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Purpose {
+    MailLink,
+    OpenOrder,
+    Withdraw,
+}
+
+/// An order, as the page shows it.
+struct OrderWords {
+    href: String,
+    /// `Order B17`.
+    number: String,
+    when: Moment,
+    /// The state of fulfilment.
+    reached: &'static str,
+    /// The title of the first book.
+    title: String,
+    /// `and 2 more`; empty if there is only one book.
+    more: String,
+    total: String,
+}
+
+#[derive(Deserialize)]
+struct Place {
+    cursor: Option<String>,
+}
+
+pub(super) async fn list(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
+    render(&shop, &request, StatusCode::OK, LookupForm::default(), Vec::new()).await
+}
+
+/// Renders the page with this content of its form.
+pub(super) async fn render(
+    shop: &Data<Shop>,
+    request: &HttpRequest,
+    status: StatusCode,
+    lookup: LookupForm,
+    errors: Vec<Error>,
+) -> Result<HttpResponse, PageRefusal> {
+    let place: Place = parse_pairs(request.query_string().as_bytes())?;
+    let after = place.cursor.map(|text| text.parse::<OrderCursor>()).transpose();
+    let after = after.map_err(|why| Problem::invalid("cursor", format!("{why}.")))?.map(|cursor| cursor.0);
+    let out_of_reach = |why: OrderLookupError| PageRefusal::from(Problem::from(why)).of_page("/orders");
+    let session =
+        visitor::certain_owner(request, shop).await.map_err(|_| out_of_reach(OrderLookupError::Unreachable))?;
+    let (receipts, next, stale) = match &session {
+        Some(session) => {
+            let part = shop.orders.by_buyer(session.buyer(), after, PAGE).await.map_err(out_of_reach)?;
+            (part.receipts, part.next, part.stale)
+        }
+        None => (Vec::new(), None, false),
+    };
+    let say = visitor::say(request);
+    let title = say.around.orders;
+    let title = if errors.is_empty() { title.to_owned() } else { (say.around.look_again_at)(title) };
+    let frame = Frame::titled(request, title).unlisted();
+    let page = OrdersPage {
+        frame: session.iter().fold(frame, |frame, session| frame.of(shop, session)),
+        orders: join_all(receipts.iter().map(|receipt| words(shop, say, receipt))).await,
+        next: next.map(|place| format!("/orders?cursor={}", OrderCursor(place))),
+        later: after.is_some(),
+        purpose: match shop.settings.current().sender() {
+            _ if request.path() == "/withdraw" => Purpose::Withdraw,
+            Some(_) => Purpose::MailLink,
+            None => Purpose::OpenOrder,
+        },
+        stale,
+        member: session.as_ref().and_then(Session::member).is_some(),
+        lookup,
+        errors,
+    };
+    let answer = private_page(status, &page);
+    Ok(session.iter().fold(answer, |answer, session| visitor::with_session(shop, request, session, answer)))
+}
+
+async fn words(shop: &Shop, say: &Say, Receipt { order, .. }: &Receipt) -> OrderWords {
+    OrderWords {
+        href: format!("/orders/{}", order.id),
+        number: say.order_name(order),
+        when: say.moment(order.created_ms),
+        reached: say.fulfilment(order),
+        title: first_title(shop, say, order).await,
+        more: match order.lines.len() {
+            0 | 1 => String::new(),
+            several => say.counted(&say.orders.others, several as u64 - 1),
+        },
+        total: say.money(order.total_cents(), &shop.currency),
+    }
+}
+
+/// Returns one title only: a page of long orders would need hundreds of requests.
+async fn first_title(shop: &Shop, say: &Say, order: &Order) -> String {
+    match order.lines.first() {
+        Some(line) => title_of(shop, say, line.item).await,
+        None => String::new(),
+    }
+}

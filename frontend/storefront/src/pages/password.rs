@@ -1,0 +1,123 @@
+//! `/password`: sends a link for a forgotten password. `/password/{code}`: sets the new one.
+
+use super::form::{Visit, verify_form_session};
+use super::sign_in::{redirect_member, said};
+use actix_web::http::StatusCode;
+use actix_web::web::{Data, Path};
+use actix_web::{HttpRequest, HttpResponse};
+use domain::account::Password;
+use serde::Deserialize;
+use serve::input::Form;
+use shop::Shop;
+use shop::accounts::AccountError;
+use shop::session::Session;
+use web::dialog::{Dialog, Input};
+use web::failure::PageRefusal;
+use web::form_error::Error;
+use web::visitor;
+
+/// The fields of both forms.
+#[derive(Default, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub(super) struct Sent {
+    token: Option<String>,
+    email: String,
+    password: String,
+}
+
+fn notice(shop: &Shop, request: &HttpRequest, session: &Session, text: &str) -> Dialog {
+    let say = visitor::say(request);
+    Dialog {
+        paragraphs: vec![text.into()],
+        ..Dialog::new(request, say.service().forgot(), ("/sign-in", say.around.sign_in)).of(shop, session)
+    }
+}
+
+fn forgot_form(shop: &Shop, request: &HttpRequest, session: &Session, value: String) -> Dialog {
+    let say = visitor::say(request);
+    if shop.settings.current().sender().is_none() {
+        return notice(shop, request, session, say.service().no_mail());
+    }
+    let input = Some(Input { kind: "email", label: say.accounts.email, autocomplete: "email", value });
+    Dialog {
+        input,
+        button: say.service().forgot_button().into(),
+        ..notice(shop, request, session, say.service().forgot_hint())
+    }
+}
+
+pub(super) async fn show_forgot(shop: Data<Shop>, request: HttpRequest) -> HttpResponse {
+    let visit = Visit::begin(&shop, &request);
+    visit.answered(&shop, &request, forgot_form(&shop, &request, &visit.session, String::new()).show())
+}
+
+pub(super) async fn send_link(
+    shop: Data<Shop>,
+    Form(sent): Form<Sent>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
+    let session = verify_form_session(&shop, &request, sent.token.as_deref(), "/password")?;
+    let (say, settings, form) =
+        (visitor::say(&request), shop.settings.current(), forgot_form(&shop, &request, &session, sent.email.clone()));
+    if settings.sender().is_none() {
+        return Ok(form.show());
+    }
+    let Ok(email) = sent.email.trim().parse() else {
+        return Ok(form.refuse(StatusCode::UNPROCESSABLE_ENTITY, Error::of("email", say.accounts.no_email)));
+    };
+    let code = match shop.mailer.limit_link_mail(&email, visitor::address(&request)) {
+        Ok(()) => shop.accounts.reset_code(&email).await,
+        Err(limited) => Err(AccountError::RateLimited(limited)),
+    };
+    match code {
+        Ok(Some((code, to))) => shop.mailer.send_password_link(say, to.as_str(), &format!("/password/{code}")),
+        Ok(None) => (),
+        Err(why) => {
+            let (status, error, _) = said(&say.accounts, why);
+            return Ok(form.refuse(status, error));
+        }
+    }
+    Ok(notice(&shop, &request, &session, say.service().forgot_sent()).show())
+}
+
+fn reset_form(shop: &Shop, request: &HttpRequest, session: &Session) -> Dialog {
+    let say = visitor::say(request);
+    Dialog {
+        paragraphs: vec![say.accounts.new_rule.into()],
+        input: Some(Input {
+            kind: "password",
+            label: say.accounts.new,
+            autocomplete: "new-password",
+            value: String::new(),
+        }),
+        button: say.accounts.change.into(),
+        ..Dialog::new(request, say.service().reset(), ("/password", say.service().forgot())).of(shop, session)
+    }
+}
+
+pub(super) async fn show_reset(shop: Data<Shop>, request: HttpRequest) -> HttpResponse {
+    let visit = Visit::begin(&shop, &request);
+    visit.answered(&shop, &request, reset_form(&shop, &request, &visit.session).show())
+}
+
+/// Sets the password and signs the member in.
+pub(super) async fn reset(
+    shop: Data<Shop>,
+    code: Path<String>,
+    Form(sent): Form<Sent>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
+    let session = verify_form_session(&shop, &request, sent.token.as_deref(), "/password")?;
+    let (say, form) = (visitor::say(&request), reset_form(&shop, &request, &session));
+    let Ok(password) = Password::try_from(sent.password) else {
+        return Ok(form.refuse(StatusCode::UNPROCESSABLE_ENTITY, Error::of("password", say.accounts.short)));
+    };
+    Ok(match shop.accounts.reset_password(&code, password).await {
+        Ok(member) => redirect_member(&shop, &request, &session, member, Some("/account?changed=1")).await,
+        Err(AccountError::Wrong) => form.refuse(StatusCode::GONE, Error::of("", say.service().reset_expired())),
+        Err(why) => {
+            let (status, error, _) = said(&say.accounts, why);
+            form.refuse(status, error)
+        }
+    })
+}

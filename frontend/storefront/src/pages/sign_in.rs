@@ -1,0 +1,240 @@
+//! `/sign-in` and `/sign-up`. Afterwards, customers return to the page of this shop from which they came, with the books of the
+//! guest's cart in the member's cart.
+
+use super::form::{LocalPath, Visit, verify_form_session};
+use crate::own_lists;
+use actix_web::http::StatusCode;
+use actix_web::http::header::RETRY_AFTER;
+use actix_web::web::Data;
+use actix_web::{HttpRequest, HttpResponse};
+use askama::Template;
+use domain::Problem;
+use domain::account::{Credentials, Email, Password};
+use serde::Deserialize;
+use serve::input::{Form, parse_pairs};
+use shop::accounts::AccountError;
+use shop::session::Session;
+use shop::{ObjectsError, Shop};
+use text::say::{Accounts, Say};
+use web::failure::PageRefusal;
+use web::form_error::Error;
+use web::page::{Frame, private_page, see_other, status_of};
+use web::static_files::STORE_SCRIPT_HREF;
+use web::visitor;
+
+#[derive(Template)]
+#[template(path = "pages/sign_in.html")]
+struct SignInPage {
+    frame: Frame,
+    /// Whether this is the page to sign up.
+    new: bool,
+    /// The e-mail address that was typed.
+    email: String,
+    /// The page to return to.
+    next: Option<LocalPath>,
+    /// Validation errors of the form.
+    errors: Vec<Error>,
+    /// Whether the guest has books in the cart.
+    has_cart: bool,
+    /// Whether the visitor has just signed out.
+    out: bool,
+    /// A sentence if the visitor has just deleted the account.
+    deleted: Option<&'static str>,
+    /// The script that then removes the member's lists from the browser.
+    store: &'static str,
+}
+
+#[derive(Deserialize)]
+struct Asked {
+    next: Option<String>,
+    out: Option<String>,
+}
+
+/// The fields of the forms.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Given {
+    token: Option<String>,
+    #[serde(default)]
+    email: String,
+    #[serde(default)]
+    password: String,
+    next: Option<String>,
+}
+
+/// Shows the page to sign in.
+pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
+    form_for(&shop, &request, false)
+}
+
+/// Shows the page to sign up.
+pub(super) async fn show_new(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
+    form_for(&shop, &request, true)
+}
+
+fn form_for(shop: &Shop, request: &HttpRequest, new: bool) -> Result<HttpResponse, PageRefusal> {
+    if !shop.carts.are_enabled() {
+        return Err(Problem::from(AccountError::Objects(ObjectsError::None)).into());
+    }
+    let asked: Asked = parse_pairs(request.query_string().as_bytes())?;
+    let visit = Visit::begin(shop, request);
+    let mut page = empty(shop, request, &visit.session, new, asked.next.as_deref());
+    page.deleted = (asked.out.as_deref() == Some("deleted")).then(|| visitor::say(request).service().deleted());
+    page.out = asked.out.is_some() && visit.session.member().is_none();
+    Ok(visit.answered(shop, request, private_page(StatusCode::OK, &page)))
+}
+
+pub(super) async fn sign_in(
+    shop: Data<Shop>,
+    Form(given): Form<Given>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
+    let session = verify_form_session(&shop, &request, given.token.as_deref(), "/sign-in")?;
+    let credentials = match credentials(visitor::say(&request), &given) {
+        Ok(credentials) => credentials,
+        Err(errors) => {
+            return Ok(again(&shop, &request, &session, false, &given, (StatusCode::UNPROCESSABLE_ENTITY, errors)));
+        }
+    };
+    match shop.accounts.sign_in(credentials, visitor::address(&request)).await {
+        Ok(member) => Ok(redirect_member(&shop, &request, &session, member, given.next.as_deref()).await),
+        Err(why) => refused(&shop, &request, &session, false, &given, why),
+    }
+}
+
+/// Creates an account and signs the member in.
+pub(super) async fn sign_up(
+    shop: Data<Shop>,
+    Form(given): Form<Given>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
+    let session = verify_form_session(&shop, &request, given.token.as_deref(), "/sign-up")?;
+    let Credentials { email, password } = match credentials(visitor::say(&request), &given) {
+        Ok(credentials) => credentials,
+        Err(errors) => {
+            return Ok(again(&shop, &request, &session, true, &given, (StatusCode::UNPROCESSABLE_ENTITY, errors)));
+        }
+    };
+    if let Err(why) = visitor::limit_new_objects(&request, &shop) {
+        return refused(&shop, &request, &session, true, &given, why.into());
+    }
+    match shop.accounts.sign_up(email, Some(password)).await {
+        Ok(member) => Ok(redirect_member(&shop, &request, &session, member, given.next.as_deref()).await),
+        Err(why) => refused(&shop, &request, &session, true, &given, why),
+    }
+}
+
+fn credentials(say: &Say, given: &Given) -> Result<Credentials, Vec<Error>> {
+    let email: Result<Email, _> = given.email.parse();
+    let password = Password::try_from(given.password.clone());
+    match (email, password) {
+        (Ok(email), Ok(password)) => Ok(Credentials { email, password }),
+        (email, password) => {
+            let email = email.err().map(|_| Error::of("email", say.accounts.no_email));
+            let password = password.err().map(|_| Error::of("password", say.accounts.short));
+            Err(email.into_iter().chain(password).collect())
+        }
+    }
+}
+
+/// Redirects a member who has just signed in to the page from which they came. It says what happened to the books in the
+/// guest's cart.
+pub(super) async fn redirect_member(
+    shop: &Shop,
+    request: &HttpRequest,
+    guest: &Session,
+    member: shop::session::Member,
+    next: Option<&str>,
+) -> HttpResponse {
+    let joins = has_guests_cart(guest);
+    let (mut session, met) = visitor::sign_in_session(request, shop, member).await;
+    // For the page header. If the cart tier does not answer, the number appears after the next visit to the cart.
+    if let Ok(cart) = shop.carts.show(&session.buyer(), &session.seen).await {
+        session.saw_in_cart(cart.units());
+    }
+    let next: Option<LocalPath> = next.and_then(|next| next.parse().ok());
+    let to = next.map_or_else(|| "/account".to_owned(), |next| next.to_string());
+    let to = match to.as_str() {
+        // Books that were in both carts are shown where their number can be changed.
+        "/account" if !met.is_empty() => format!("/cart?joined={met}"),
+        "/cart" | "/checkout" if !met.is_empty() => format!("{to}?joined={met}"),
+        "/account" | "/cart" | "/checkout" if joins => format!("{to}?joined=1"),
+        _ => to,
+    };
+    let answer = visitor::with_session(shop, request, &session, see_other(&to));
+    own_lists::join(shop, request, &member, answer).await
+}
+
+/// Shows the form again, or an error page if the shop has no accounts.
+fn refused(
+    shop: &Shop,
+    request: &HttpRequest,
+    session: &Session,
+    new: bool,
+    given: &Given,
+    why: AccountError,
+) -> Result<HttpResponse, PageRefusal> {
+    if why == AccountError::Objects(ObjectsError::None) {
+        return Err(Problem::from(why).into());
+    }
+    let said = said(&visitor::say(request).accounts, why);
+    let after_s = said.2;
+    let mut answer = again(shop, request, session, new, given, (said.0, vec![said.1]));
+    if let Some(seconds) = after_s {
+        answer.headers_mut().insert(RETRY_AFTER, seconds.into());
+    }
+    Ok(answer)
+}
+
+/// Returns the status, the message, and the seconds until a retry, for a sign-in that failed.
+pub(super) fn said(say: &Accounts, why: AccountError) -> (StatusCode, Error, Option<u16>) {
+    let (field, text) = match &why {
+        AccountError::Taken => ("email", say.taken.into()),
+        AccountError::Wrong => ("email", say.wrong.into()),
+        AccountError::NotSignedIn => ("", say.not_signed_in.into()),
+        AccountError::RateLimited(often) => ("", (say.too_often)(u64::from(often.after_s.get()))),
+        AccountError::Busy => ("", say.busy.into()),
+        AccountError::Objects(ObjectsError::None | ObjectsError::Unreachable) => ("", say.out_of_reach.to_owned()),
+        AccountError::Objects(ObjectsError::Uncertain) | AccountError::Unsure => ("", say.unsure.into()),
+    };
+    let problem = Problem::from(why);
+    let status = status_of(&problem);
+    let after_s = problem.after_s.map(std::num::NonZeroU16::get);
+    (status, Error::of(field, text), after_s.or((problem.status == 503).then_some(1)))
+}
+
+fn again(
+    shop: &Shop,
+    request: &HttpRequest,
+    session: &Session,
+    new: bool,
+    given: &Given,
+    (status, errors): (StatusCode, Vec<Error>),
+) -> HttpResponse {
+    let empty = empty(shop, request, session, new, given.next.as_deref());
+    let say = visitor::say(request);
+    let frame = Frame::titled(request, (say.around.look_again_at)(title(say, new))).unlisted().of(shop, session);
+    private_page(status, &SignInPage { frame, email: given.email.clone(), errors, ..empty })
+}
+
+fn empty(shop: &Shop, request: &HttpRequest, session: &Session, new: bool, next: Option<&str>) -> SignInPage {
+    SignInPage {
+        frame: Frame::titled(request, title(visitor::say(request), new)).unlisted().of(shop, session),
+        new,
+        email: String::new(),
+        next: next.and_then(|next| next.parse().ok()),
+        errors: Vec::new(),
+        has_cart: has_guests_cart(session),
+        out: false,
+        deleted: None,
+        store: &STORE_SCRIPT_HREF,
+    }
+}
+
+fn has_guests_cart(session: &Session) -> bool {
+    session.member().is_none() && session.in_cart().is_some_and(|units| units > 0)
+}
+
+fn title(say: &Say, new: bool) -> &'static str {
+    if new { say.accounts.make } else { say.around.sign_in }
+}

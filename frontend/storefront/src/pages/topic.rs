@@ -1,0 +1,90 @@
+//! `/topics/{topic}`: the subtopics of a topic, and the books of all of them, one page at a time.
+
+use super::card::Card;
+use super::form::Visit;
+use super::{TopicLink, topic_href};
+use actix_web::http::StatusCode;
+use actix_web::web::{Data, Path};
+use actix_web::{HttpRequest, HttpResponse};
+use askama::Template;
+use domain::Problem;
+use domain::item::TopicCount;
+use serde::Deserialize;
+use serve::input::parse_pairs;
+use shop::Shop;
+use shop::topics::children;
+use text::say::Say;
+use web::cursor::Cursor;
+use web::failure::PageRefusal;
+use web::page::{Frame, page};
+use web::visitor;
+
+/// Books per page.
+const PAGE: usize = 48;
+
+#[derive(Template)]
+#[template(path = "pages/topic.html")]
+struct TopicPage {
+    frame: Frame,
+    topic: String,
+    /// Links to the parent topics.
+    above: Vec<TopicLink>,
+    /// The subtopics.
+    below: Vec<Subtopic>,
+    books: Vec<Card>,
+    /// The address of the first page, if this is a later one.
+    first: Option<String>,
+    next: Option<String>,
+    /// The text of the link to the next page.
+    more: String,
+}
+
+/// A subtopic of the topic on the page.
+struct Subtopic {
+    link: TopicLink,
+    /// `12 titles`.
+    titles: String,
+}
+
+#[derive(Deserialize)]
+struct Place {
+    cursor: Option<String>,
+}
+
+pub(super) async fn topic(
+    shop: Data<Shop>,
+    topic: Path<String>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
+    let place: Place = parse_pairs(request.query_string().as_bytes())?;
+    let after = place.cursor.map(|text| text.parse::<Cursor>()).transpose();
+    let after = after.map_err(|why| Problem::invalid("cursor", format!("{why}.")))?.map(|cursor| cursor.0);
+    let (say, visit) = (visitor::say(&request), Visit::begin(&shop, &request));
+    let seen = &visit.session.seen;
+    let (part, topics) = futures::join!(shop.browse.books_below(Some(&topic), after, PAGE, seen), shop.browse.topics());
+    let part = part.map_err(Problem::from)?.value;
+    if part.books.is_empty() && after.is_none() {
+        return Err(Problem::definite(404, "no-such-topic", "We have no books under this topic.").into());
+    }
+    let href = topic_href(&topic);
+    let answer = page(
+        StatusCode::OK,
+        &TopicPage {
+            frame: Frame::titled(&request, &topic).of(&shop, &visit.session),
+            above: TopicLink::above(&topic),
+            // If the topic tree is not available, the books are shown without it.
+            below: topics.map_or_else(|_| Vec::new(), |topics| below(say, &topics.value, &topic)),
+            topic: domain::topic::name(&topic).to_owned(),
+            more: (say.topic.more)(domain::topic::name(&topic)),
+            books: part.books.iter().map(|book| Card::of(say, book, &shop.currency)).collect(),
+            next: part.next.map(|last| format!("{href}?cursor={}", Cursor(last))),
+            first: after.map(|_| href),
+        },
+    );
+    Ok(visit.answered(&shop, &request, answer))
+}
+
+fn below(say: &Say, topics: &[TopicCount], topic: &str) -> Vec<Subtopic> {
+    let below = |count: &TopicCount| Subtopic { link: TopicLink::to(&count.topic), titles: say.titles(count.titles) };
+    children(topics, Some(topic)).iter().map(below).collect()
+}

@@ -1,0 +1,50 @@
+//! `/topics`: all top-level topics. The home page shows only the largest.
+
+use super::form::Visit;
+use super::topic_href;
+use actix_web::http::StatusCode;
+use actix_web::web::Data;
+use actix_web::{HttpRequest, HttpResponse};
+use askama::Template;
+use domain::Problem;
+use domain::item::TopicCount;
+use shop::Shop;
+use shop::topics::children;
+use text::say::Say;
+use web::failure::PageRefusal;
+use web::page::{Frame, page};
+use web::visitor;
+
+/// A topic, as a tile with its name and size.
+pub(super) struct Tile {
+    pub(super) href: String,
+    pub(super) topic: String,
+    /// `12 titles`.
+    pub(super) titles: String,
+}
+
+impl Tile {
+    pub(super) fn of(say: &Say, topic: &TopicCount) -> Self {
+        Self { href: topic_href(&topic.topic), topic: topic.topic.clone(), titles: say.titles(topic.titles) }
+    }
+}
+
+#[derive(Template)]
+#[template(path = "pages/topics.html")]
+struct TopicsPage {
+    frame: Frame,
+    topics: Vec<Tile>,
+}
+
+pub(super) async fn topics(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
+    let (say, visit) = (visitor::say(&request), Visit::begin(&shop, &request));
+    let topics = shop.browse.topics().await.map_err(Problem::from)?;
+    let answer = page(
+        StatusCode::OK,
+        &TopicsPage {
+            frame: Frame::titled(&request, say.around.topics).of(&shop, &visit.session),
+            topics: children(&topics.value, None).iter().map(|topic| Tile::of(say, topic)).collect(),
+        },
+    );
+    Ok(visit.answered(&shop, &request, answer))
+}

@@ -1,0 +1,93 @@
+//! A page with one question: a few sentences, a small form, and a way back.
+
+use crate::form_error::Error;
+use crate::page::{Frame, private_page};
+use actix_web::http::StatusCode;
+use actix_web::{HttpRequest, HttpResponse};
+use askama::Template;
+use shop::Shop;
+use shop::session::Session;
+
+/// A page with one question.
+#[derive(Template)]
+#[template(path = "pages/dialog.html")]
+pub struct Dialog {
+    /// The frame of the page.
+    pub frame: Frame,
+    /// The heading.
+    pub title: String,
+    /// The sentences above the form.
+    pub paragraphs: Vec<String>,
+    /// Why the form was refused.
+    pub errors: Vec<Error>,
+    /// The address of the form.
+    pub action: String,
+    /// The names and values of hidden fields.
+    pub hidden: Vec<(&'static str, String)>,
+    /// The text field, if there is one.
+    pub input: Option<Input>,
+    /// The checkboxes, if there are any.
+    pub choices: Option<Choices>,
+    /// The label of the button. Without one, the page has no form.
+    pub button: String,
+    /// The address and the label of the link back.
+    pub back: (String, &'static str),
+}
+
+/// A text field.
+pub struct Input {
+    /// Its type and its name: `email` or `password`.
+    pub kind: &'static str,
+    /// Its label.
+    pub label: &'static str,
+    /// What a browser may fill in.
+    pub autocomplete: &'static str,
+    /// Its content.
+    pub value: String,
+}
+
+/// Checkboxes, all with the name `item`.
+pub struct Choices {
+    /// Their heading.
+    pub legend: &'static str,
+    /// The value and the label of each.
+    pub options: Vec<(String, String)>,
+    /// Whether all are checked at first.
+    pub are_checked: bool,
+}
+
+impl Dialog {
+    /// An empty page whose form goes to its own address.
+    pub fn new(request: &HttpRequest, title: &str, (href, label): (&str, &'static str)) -> Self {
+        Self {
+            frame: Frame::titled(request, title).unlisted(),
+            title: title.into(),
+            paragraphs: Vec::new(),
+            errors: Vec::new(),
+            action: request.path().into(),
+            hidden: Vec::new(),
+            input: None,
+            choices: None,
+            button: String::new(),
+            back: (href.into(), label),
+        }
+    }
+
+    /// Binds the form to a customer's session.
+    #[must_use]
+    pub fn of(mut self, shop: &Shop, session: &Session) -> Self {
+        self.hidden.push(("token", shop.signer.form_token(session)));
+        Self { frame: self.frame.of(shop, session), ..self }
+    }
+
+    /// Returns the page.
+    pub fn show(&self) -> HttpResponse {
+        private_page(StatusCode::OK, self)
+    }
+
+    /// Shows the page again with an error.
+    pub fn refuse(mut self, status: StatusCode, error: Error) -> HttpResponse {
+        self.errors.push(error);
+        private_page(status, &self)
+    }
+}

@@ -1,0 +1,16 @@
+//! What the storefront and the desk share: the visitor of a request, the frame of a page, error pages and static files.
+
+pub mod compression;
+pub mod cursor;
+pub mod dialog;
+pub mod document;
+pub mod events;
+pub mod failure;
+pub mod form_error;
+pub mod headers;
+pub mod language;
+pub mod order_lines;
+pub mod page;
+pub mod paths;
+pub mod static_files;
+pub mod visitor;

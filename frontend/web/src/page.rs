@@ -1,0 +1,202 @@
+//! The frame of every page, and the responses that pages are sent in.
+
+use crate::paths::is_english_only;
+use crate::static_files::{ICON_HREF, SCRIPT_HREF, SEARCH_HREF, STYLE_HREF, TOAST_HREF};
+use crate::visitor;
+use actix_web::http::StatusCode;
+use actix_web::http::header::{CACHE_CONTROL, CONTENT_TYPE, HeaderValue, LOCATION};
+use actix_web::web::Data;
+use actix_web::{HttpRequest, HttpResponse};
+use askama::Template;
+use domain::{ItemId, Problem};
+use shop::browse::Book;
+use shop::session::{Seen, Session};
+use shop::settings::ShopSettings;
+use shop::{Shop, cover};
+use std::fmt;
+use std::sync::Arc;
+use text::language::Language;
+use text::say::{ENGLISH, Say};
+
+/// Content that all pages share, such as the header.
+pub struct Frame {
+    /// The texts in the visitor's language.
+    pub say: &'static Say,
+    /// The shop's name, address and pages.
+    pub shop: Arc<ShopSettings>,
+    /// The address of the page, to return to after a change of language. Empty if the page has one language only.
+    pub here: String,
+    /// The title of the browser window.
+    pub title: String,
+    /// The text in the search box.
+    pub query: String,
+    /// Whether search engines may list the page.
+    pub listed: bool,
+    /// The address of the style sheet.
+    pub style: &'static str,
+    /// The address of the icon.
+    pub icon: &'static str,
+    /// The address of the script for the search box.
+    pub search: &'static str,
+    /// The address of the script on every page. Pages work without it.
+    pub script: &'static str,
+    /// The address of the script that adds books to the cart without leaving the page.
+    pub toast: &'static str,
+    /// Number of units in the visitor's cart, as text. Empty if the cart is empty or the cookie does not say.
+    pub in_cart: String,
+    /// Whether the shop has carts and accounts.
+    pub carts: bool,
+    /// Whether the visitor is signed in according to the cookie; `None` if the page did not read it.
+    pub member: Option<bool>,
+    /// The token that the page's forms must send. Empty if books can't be added to the cart from this page.
+    pub token: String,
+}
+
+impl Frame {
+    /// Returns the frame of a page with this title, in the visitor's language.
+    pub fn titled(request: &HttpRequest, what: impl fmt::Display) -> Self {
+        let here = request.uri().path_and_query().filter(|_| !is_english_only(request.path()));
+        let here = here.map(ToString::to_string).unwrap_or_default();
+        let shop = request.app_data::<Data<Shop>>().map(|shop| shop.settings.current()).unwrap_or_default();
+        let title = format!("{what} · {}", shop.name());
+        Self { say: visitor::say(request), here, shop, ..Self::new(title) }
+    }
+
+    /// Returns the frame of a page that is only in English, with this window title.
+    pub fn new(title: impl Into<String>) -> Self {
+        Self {
+            say: &ENGLISH,
+            shop: Arc::default(),
+            here: String::new(),
+            title: title.into(),
+            query: String::new(),
+            listed: true,
+            style: &STYLE_HREF,
+            icon: &ICON_HREF,
+            search: &SEARCH_HREF,
+            script: &SCRIPT_HREF,
+            toast: &TOAST_HREF,
+            in_cart: String::new(),
+            carts: true,
+            member: None,
+            token: String::new(),
+        }
+    }
+
+    /// Adds the visitor's cart and account, so that the visitor can add books to the cart from this page. Both come from the
+    /// session's cookie, so that no page waits for the cart tier.
+    #[must_use]
+    pub fn of(mut self, shop: &Shop, session: &Session) -> Self {
+        self.in_cart = session.in_cart().filter(|units| *units > 0).map(format_units).unwrap_or_default();
+        self.member = Some(session.member().is_some());
+        self.carts = shop.carts.are_enabled();
+        if self.carts {
+            self.token = shop.signer.form_token(session);
+        }
+        self
+    }
+
+    /// Sets the text in the search box.
+    #[must_use]
+    pub fn searching(mut self, query: &str) -> Self {
+        self.query = query.into();
+        self
+    }
+
+    /// Returns the query that selects a file in the page's language; empty for English.
+    pub fn in_language(&self) -> String {
+        let language = self.say.language;
+        if language == Language::default() { String::new() } else { format!("?language={}", language.tag()) }
+    }
+
+    /// Returns the other languages that the visitor can choose.
+    pub fn others(&self) -> impl Iterator<Item = Language> {
+        let is_other = |language: &Language| *language != self.say.language;
+        Language::ALL.into_iter().filter(is_other).filter(|_| !self.here.is_empty())
+    }
+
+    /// Returns the addresses and names of the shop's own pages.
+    pub fn pages(&self) -> impl Iterator<Item = (String, &'static str)> {
+        self.shop.pages().map(|page| (format!("/shop/{}", page.name()), page.page_title(self.say)))
+    }
+
+    /// Returns the lines of the shop's address, hours, e-mail address and phone number.
+    pub fn contact(&self) -> Vec<&str> {
+        self.shop.contact().collect()
+    }
+
+    /// Forbids search engines to list the page.
+    #[must_use]
+    pub fn unlisted(mut self) -> Self {
+        self.listed = false;
+        self
+    }
+}
+
+/// Formats a number of units: `7`, `99+`.
+fn format_units(units: u8) -> String {
+    if units > 99 { "99+".into() } else { units.to_string() }
+}
+
+/// Returns a page with private content, which neither caches nor the browser may store.
+pub fn private_page(status: StatusCode, template: &impl Template) -> HttpResponse {
+    no_store(page(status, template))
+}
+
+/// Renders a page.
+pub fn page(status: StatusCode, page: &impl Template) -> HttpResponse {
+    match page.render() {
+        Ok(html) => HttpResponse::build(status)
+            .insert_header((CONTENT_TYPE, "text/html; charset=utf-8"))
+            // Stock and prices change, so a browser may store a page but must revalidate it before showing it again.
+            .insert_header((CACHE_CONTROL, "private, no-cache"))
+            .body(html),
+        Err(error) => {
+            tracing::error!(%error, "a page could not be rendered");
+            HttpResponse::new(StatusCode::INTERNAL_SERVER_ERROR)
+        }
+    }
+}
+
+/// Forbids caches to store a response with private content or a secret address.
+pub fn no_store(mut answer: HttpResponse) -> HttpResponse {
+    answer.headers_mut().insert(CACHE_CONTROL, HeaderValue::from_static("private, no-store"));
+    answer
+}
+
+/// Redirects to `to` with a GET (303).
+pub fn see_other(to: &str) -> HttpResponse {
+    HttpResponse::SeeOther().insert_header((LOCATION, to)).finish()
+}
+
+/// Parses the id of a book in an address.
+///
+/// # Errors
+/// 404 if it is none.
+pub fn parse_book_id(text: &str) -> Result<ItemId, Problem> {
+    text.parse().map_err(|_| Problem::definite(404, "no-such-item", "There is no book at this address."))
+}
+
+/// Returns the HTTP status for a page that shows this problem.
+pub fn status_of(problem: &Problem) -> StatusCode {
+    StatusCode::from_u16(problem.status).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR)
+}
+
+/// Returns the name at the desk for a book without a known title.
+pub fn unnamed(item: ItemId) -> String {
+    ENGLISH.unnamed(item)
+}
+
+/// Returns the title of a book, which may be slightly out of date, or a replacement if no catalog answers.
+pub async fn title_of(shop: &Shop, say: &Say, item: ItemId) -> String {
+    let known = shop.browse.book(item, &Seen::default()).await.ok();
+    known.map_or_else(|| say.unnamed(item), |found| found.value.state().title.value.clone())
+}
+
+/// Returns the address of a book's cover. Another picture or drawing has another address.
+pub fn cover_href(book: &Book) -> String {
+    if let Some(cover) = book.state().cover.value {
+        return format!("/covers/{}.{}?of={}", cover.hash, cover.media.extension(), book.id());
+    }
+    format!("/covers/{}.svg?v={}", book.id(), cover::version(book.state()))
+}

@@ -1,0 +1,44 @@
+//! Which paths are pages, and which of those are only in English.
+
+/// The paths of pages. Errors below them are always pages, whatever the client accepts.
+pub(crate) const PATHS: [&str; 21] = [
+    "/topics",
+    "/books",
+    "/find",
+    "/lists",
+    "/offline",
+    "/cart",
+    "/checkout",
+    "/orders",
+    "/sign-in",
+    "/sign-up",
+    "/sign-out",
+    "/account",
+    "/password",
+    "/withdraw",
+    "/about",
+    "/shop",
+    "/language",
+    "/desk",
+    "/covers",
+    "/static",
+    "/api/docs",
+];
+
+/// The paths of pages for staff and developers. Their error pages show the problem's own text.
+pub(crate) const INTERNAL: [&str; 2] = ["/desk", "/api/docs"];
+
+/// The pages of the desk that exist in all languages.
+const TRANSLATED: [&str; 6] =
+    ["/desk/today", "/desk/orders", "/desk/books", "/desk/settings", "/desk/staff", "/desk/sign-in"];
+
+/// Whether a page is only in English: the API documentation, and the technical pages of the desk.
+pub(crate) fn is_english_only(path: &str) -> bool {
+    is_under(path, &INTERNAL) && !is_under(path, &TRANSLATED)
+}
+
+/// Whether `path` is one of `bases` or below one of them.
+pub fn is_under(path: &str, bases: &[&str]) -> bool {
+    let under = |base: &&str| path.strip_prefix(*base).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'));
+    bases.iter().any(under)
+}

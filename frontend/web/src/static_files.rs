@@ -1,0 +1,295 @@
+//! The style sheets, the scripts, the icons and `robots.txt`. They are part of the program, and their addresses contain a hash
+//! of their content.
+//!
+//! A changed file has a new address, so browsers may cache a file forever. Scripts import each other by plain name. When the
+//! program starts, it replaces the name with the address, so that a changed file also changes the files that import it. The
+//! service worker and the manifest must keep their addresses, so browsers check them for changes. Covers are drawn, not stored:
+//! see the storefront's `pages/cover.rs`.
+
+mod lean;
+
+use crate::compression::accepted_coding;
+use crate::visitor;
+use actix_web::http::header::{CACHE_CONTROL, CONTENT_ENCODING, CONTENT_TYPE, VARY};
+use actix_web::web::{Bytes, Path};
+use actix_web::{HttpRequest, HttpResponse, http::StatusCode};
+use compression::Coding;
+use serve::endpoint::{Endpoint, classic, page_at};
+use std::sync::{LazyLock, OnceLock};
+use text::language::Language;
+
+/// `Cache-Control` for content that never changes at its address.
+pub const CACHE_FOREVER: &str = "public, max-age=31536000, immutable";
+/// `Cache-Control` for content that rarely changes.
+pub const CACHE_ONE_MINUTE: &str = "public, max-age=60";
+/// `Cache-Control` for content that a browser must revalidate before each use.
+const REVALIDATE: &str = "no-cache";
+
+const STYLE: &str = "text/css; charset=utf-8";
+const SCRIPT: &str = "text/javascript; charset=utf-8";
+const SVG: &str = "image/svg+xml";
+const PNG: &str = "image/png";
+
+/// All files with their media types. A file comes after those that it names.
+const FILES: [(&str, &str, &[u8]); 18] = [
+    ("favicon.svg", SVG, include_bytes!("../../static/favicon.svg")),
+    ("icon-192.png", PNG, include_bytes!("../../static/icon-192.png")),
+    ("icon-512.png", PNG, include_bytes!("../../static/icon-512.png")),
+    ("shop.css", STYLE, include_bytes!("../../static/shop.css")),
+    ("desk.css", STYLE, include_bytes!("../../static/desk.css")),
+    ("live.js", SCRIPT, include_bytes!("../../static/live.js")),
+    ("desk.js", SCRIPT, include_bytes!("../../static/desk.js")),
+    ("book.js", SCRIPT, include_bytes!("../../static/book.js")),
+    ("toast.js", SCRIPT, include_bytes!("../../static/toast.js")),
+    ("crdt.js", SCRIPT, include_bytes!("../../static/crdt.js")),
+    ("say.js", SCRIPT, include_bytes!("../../static/say.js")),
+    ("lines.js", SCRIPT, include_bytes!("../../static/lines.js")),
+    ("store.js", SCRIPT, include_bytes!("../../static/store.js")),
+    ("sync.js", SCRIPT, include_bytes!("../../static/sync.js")),
+    ("list.js", SCRIPT, include_bytes!("../../static/list.js")),
+    ("lists.js", SCRIPT, include_bytes!("../../static/lists.js")),
+    ("search.js", SCRIPT, include_bytes!("../../static/search.js")),
+    ("shop.js", SCRIPT, include_bytes!("../../static/shop.js")),
+];
+
+/// Order pages and lists are secret links, and robots must not buy.
+const ROBOTS: &str = "User-agent: *\nDisallow: /orders\nDisallow: /lists/\nDisallow: /cart\nDisallow: /checkout\nDisallow: /account\nDisallow: /buy\nDisallow: /internal/\nDisallow: /desk\n";
+
+/// A file, as the frontend serves it.
+struct File {
+    name: &'static str,
+    href: String,
+    media: &'static str,
+    plain: Bytes,
+    /// The compressed forms, created on the first request; `None` if they would not be smaller.
+    brotli: OnceLock<Option<Bytes>>,
+    gzip: OnceLock<Option<Bytes>>,
+}
+
+static SERVED: LazyLock<Vec<File>> = LazyLock::new(|| {
+    let mut files: Vec<File> = Vec::new();
+    for (name, media, content) in FILES {
+        let file = File::new(name, media, named(content, media, &files));
+        files.push(file);
+    }
+    files
+});
+
+/// The address of the style sheet.
+pub static STYLE_HREF: LazyLock<String> = LazyLock::new(|| address("shop.css"));
+/// The address of the icon.
+pub static ICON_HREF: LazyLock<String> = LazyLock::new(|| address("favicon.svg"));
+/// The address of the script of every page.
+pub static SCRIPT_HREF: LazyLock<String> = LazyLock::new(|| address("shop.js"));
+/// The address of the script for the search box.
+pub static SEARCH_HREF: LazyLock<String> = LazyLock::new(|| address("search.js"));
+/// The address of the script that adds books to the cart without leaving the page.
+pub static TOAST_HREF: LazyLock<String> = LazyLock::new(|| address("toast.js"));
+/// The address of the desk's style sheet.
+pub static DESK_STYLE_HREF: LazyLock<String> = LazyLock::new(|| address("desk.css"));
+/// The address of the script that updates open pages of the desk.
+pub static DESK_SCRIPT_HREF: LazyLock<String> = LazyLock::new(|| address("desk.js"));
+/// The address of the script that updates the offer on a book's page.
+pub static BOOK_SCRIPT_HREF: LazyLock<String> = LazyLock::new(|| address("book.js"));
+/// The address of the script of a list's page.
+pub static LIST_SCRIPT_HREF: LazyLock<String> = LazyLock::new(|| address("list.js"));
+/// The address of the script of the page with all lists.
+pub static LISTS_SCRIPT_HREF: LazyLock<String> = LazyLock::new(|| address("lists.js"));
+/// The address of the script that keeps copies of lists in the browser.
+pub static STORE_SCRIPT_HREF: LazyLock<String> = LazyLock::new(|| address("store.js"));
+/// The addresses of the scripts that the pages of lists preload.
+pub static IMPORTED_HREFS: LazyLock<Vec<String>> =
+    LazyLock::new(|| ["crdt.js", "say.js", "lines.js", "store.js", "sync.js"].map(address).into());
+
+static WORKER: LazyLock<File> = LazyLock::new(|| served_as("sw.js", SCRIPT, include_bytes!("../../static/sw.js")));
+/// One manifest per language.
+static MANIFESTS: LazyLock<[File; 2]> = LazyLock::new(|| Language::ALL.map(manifest_in));
+
+impl File {
+    fn new(name: &'static str, media: &'static str, content: Vec<u8>) -> Self {
+        let href = href(name, &content);
+        Self { name, href, media, plain: content.into(), brotli: OnceLock::new(), gzip: OnceLock::new() }
+    }
+
+    fn compressed(&self, coding: Coding) -> Option<&Bytes> {
+        let kept = match coding {
+            Coding::Brotli => &self.brotli,
+            Coding::Gzip => &self.gzip,
+        };
+        kept.get_or_init(|| coding.best(&self.plain).map(Bytes::from)).as_ref()
+    }
+}
+
+fn address(name: &str) -> String {
+    // Every test of a page fails if the name is not in `FILES`.
+    SERVED.iter().find(|file| file.name == name).map(|file| file.href.clone()).unwrap_or_default()
+}
+
+fn href(name: &str, content: &[u8]) -> String {
+    let (stem, kind) = name.split_once('.').unwrap_or((name, ""));
+    let hash = blake3::hash(content).to_hex();
+    format!("/static/{stem}.{}.{kind}", &hash[..12])
+}
+
+/// Replaces the names of `files` in a text with their addresses: `./crdt.js` where a script imports it, and `/static/shop.css`
+/// elsewhere.
+fn named(content: &[u8], media: &str, files: &[File]) -> Vec<u8> {
+    let Ok(text) = std::str::from_utf8(content) else { return content.into() };
+    if media == PNG || media == STYLE || media == SVG {
+        return content.into();
+    }
+    let text = if media == SCRIPT { lean::script(text) } else { text.to_owned() };
+    let put = |text: String, file: &File| {
+        let plain = ["'", "\""].map(|quote| (format!("{quote}./{}{quote}", file.name), quote));
+        let text = plain
+            .into_iter()
+            .fold(text, |text, (name, quote)| text.replace(&name, &format!("{quote}{}{quote}", file.href)));
+        text.replace(&format!("/static/{}", file.name), &file.href)
+    };
+    files.iter().fold(text, put).into_bytes()
+}
+
+/// Returns a file with a fixed address. A hash of the rest replaces `VERSION`, so that browsers install a changed service
+/// worker.
+fn served_as(name: &'static str, media: &'static str, content: &[u8]) -> File {
+    let content = named(content, media, &SERVED);
+    let version = blake3::hash(&content).to_hex()[..12].to_owned();
+    let text = String::from_utf8_lossy(&content).replace("VERSION", &version);
+    File::new(name, media, text.into_bytes())
+}
+
+/// Returns the manifest of the installed shop in this language.
+fn manifest_in(language: Language) -> File {
+    let around = &language.say().around;
+    let texts = [
+        ("LANGUAGE", language.tag()),
+        ("DIRECTION", language.direction()),
+        ("DESCRIPTION", around.manifest),
+        ("LISTS", around.lists),
+    ];
+    let text = include_str!("../../static/manifest.webmanifest").to_owned();
+    let text = texts.into_iter().fold(text, |text, (name, said)| text.replace(name, said));
+    served_as("manifest.webmanifest", "application/manifest+json", text.as_bytes())
+}
+
+/// Returns the routes of the files.
+pub fn endpoints() -> Vec<Endpoint> {
+    vec![
+        page_at("/static/{name}").read(file),
+        classic("/sw.js").read(worker),
+        classic("/manifest.webmanifest").read(manifest),
+        classic("/favicon.svg").read(icon),
+        classic("/favicon.ico").read(icon),
+        classic("/robots.txt").read(robots),
+    ]
+}
+
+async fn file(request: HttpRequest, name: Path<String>) -> HttpResponse {
+    let mut parts = name.split('.');
+    let (stem, kind) = (parts.next().unwrap_or_default(), parts.next_back().unwrap_or_default());
+    let is_it = |file: &&File| file.name.split_once('.') == Some((stem, kind));
+    match SERVED.iter().find(is_it) {
+        // A page from before an update may request the old name. It gets the current file, which the browser may cache only
+        // briefly.
+        Some(file) => {
+            answer(&request, file, if file.href.ends_with(name.as_str()) { CACHE_FOREVER } else { CACHE_ONE_MINUTE })
+        }
+        None => HttpResponse::new(StatusCode::NOT_FOUND),
+    }
+}
+
+async fn worker(request: HttpRequest) -> HttpResponse {
+    answer(&request, &WORKER, REVALIDATE)
+}
+
+async fn manifest(request: HttpRequest) -> HttpResponse {
+    let language = visitor::named_language(&request);
+    let at = Language::ALL.into_iter().position(|one| one == language).unwrap_or_default();
+    answer(&request, &MANIFESTS[at], CACHE_ONE_MINUTE)
+}
+
+async fn icon() -> HttpResponse {
+    HttpResponse::Ok()
+        .insert_header((CONTENT_TYPE, SVG))
+        .insert_header((CACHE_CONTROL, CACHE_ONE_MINUTE))
+        .body(FILES[0].2)
+}
+
+/// Returns `robots.txt`. It names the sitemap, which needs an absolute address, if the request has the shop's origin.
+async fn robots(request: HttpRequest) -> HttpResponse {
+    let media = (CONTENT_TYPE, "text/plain; charset=utf-8");
+    let map = visitor::origin(&request).map(|origin| format!("\nSitemap: {origin}/sitemap.xml\n")).unwrap_or_default();
+    let mut answer = HttpResponse::Ok();
+    answer
+        .insert_header(media)
+        .insert_header((CACHE_CONTROL, CACHE_ONE_MINUTE))
+        .insert_header((VARY, visitor::ORIGIN_VARIES));
+    answer.body(format!("{ROBOTS}{map}"))
+}
+
+fn answer(request: &HttpRequest, file: &File, keep: &'static str) -> HttpResponse {
+    let mut answer = HttpResponse::Ok();
+    answer.insert_header((CONTENT_TYPE, file.media)).insert_header((CACHE_CONTROL, keep));
+    let coding = accepted_coding(request.headers());
+    match coding.and_then(|coding| Some((coding, file.compressed(coding)?))) {
+        Some((coding, compressed)) => {
+            answer.insert_header((VARY, "accept-encoding")).insert_header((CONTENT_ENCODING, coding.name()));
+            answer.body(compressed.clone())
+        }
+        // For texts, the compression middleware adds `Vary`.
+        None => answer.body(file.plain.clone()),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_address_of_a_file_changes_with_its_content() {
+        assert_ne!(href("shop.css", b"a"), href("shop.css", b"b"));
+        assert!(STYLE_HREF.starts_with("/static/shop.") && STYLE_HREF.ends_with(".css"));
+    }
+
+    #[test]
+    fn a_script_changes_with_those_that_it_imports() {
+        let one = File::new("a.js", SCRIPT, b"1".into());
+        let other = File::new("a.js", SCRIPT, b"2".into());
+        let importer = b"import './a.js'; import \"./a.js\"; fetch('/static/a.js')";
+        let (with_one, with_other) = (named(importer, SCRIPT, &[one]), named(importer, SCRIPT, &[other]));
+        assert_ne!(with_one, with_other);
+        let text = String::from_utf8(with_one).expect("UTF-8");
+        assert_eq!(text.matches("/static/a.").count(), 3, "{text}");
+        assert!(!text.contains("a.js'"), "{text}");
+    }
+
+    #[test]
+    fn files_name_each_other_by_address() {
+        for file in SERVED.iter().chain([&*WORKER]).chain(&*MANIFESTS).filter(|file| file.media != PNG) {
+            let text = String::from_utf8_lossy(&file.plain);
+            for (name, _, _) in FILES {
+                let left = text.contains(&format!("./{name}")) || text.contains(&format!("/static/{name}"));
+                assert!(!left, "{} names {name}", file.name);
+            }
+        }
+    }
+
+    #[test]
+    fn style_sheets_do_not_use_left_and_right() {
+        for file in SERVED.iter().filter(|file| file.media == STYLE) {
+            let text = String::from_utf8_lossy(&file.plain);
+            for side in ["left", "right"] {
+                assert!(!text.contains(side), "{}: {side} is another side where people write the other way", file.name);
+            }
+        }
+    }
+
+    #[test]
+    fn there_is_a_manifest_in_each_language() {
+        for (file, language) in MANIFESTS.iter().zip(Language::ALL) {
+            let manifest: serde_json::Value = serde_json::from_slice(&file.plain).expect("JSON");
+            assert_eq!((&manifest["lang"], &manifest["dir"]), (&language.tag().into(), &"ltr".into()));
+            assert_eq!(manifest["shortcuts"][0]["name"], language.say().around.lists);
+        }
+    }
+}

@@ -1,0 +1,158 @@
+//! Identifies the visitor of a request: the session in the cookie, the language, and the network address.
+//!
+//! This module connects actix with [`shop::session`], which does no I/O.
+
+use crate::language;
+use crate::paths::is_english_only;
+use actix_web::cookie::Cookie;
+use actix_web::http::header::{self, AcceptLanguage, Header as _, HeaderName};
+use actix_web::{HttpRequest, HttpResponse, HttpResponseBuilder};
+use serve::clock;
+use serve::origin::from_local_proxy;
+pub use serve::origin::{VARIES_BY as ORIGIN_VARIES, is_https, public_origin as origin};
+use shop::cart::CartMerge;
+use shop::session::rate_limiter::{Address, RateLimited};
+use shop::session::{COOKIE, Member, Seen, Session, Signer};
+use shop::{ObjectsError, Shop};
+use std::net::{IpAddr, Ipv4Addr};
+use text::language::Language;
+use text::say::Say;
+use uuid::Uuid;
+
+/// Returns the session in the request's cookie, if the signature is valid.
+pub fn session(request: &HttpRequest, signer: &Signer) -> Option<Session> {
+    // Most programs send no cookie, so there is nothing to parse.
+    if !request.headers().contains_key(header::COOKIE) {
+        return None;
+    }
+    signer.open(request.cookie(COOKIE)?, clock::now_ms() / 1000)
+}
+
+/// Returns the session for data that only its user may see or change, such as a cart. If the account's password has changed
+/// since the member signed in, this is the new session of a guest. Otherwise the cart that the member had as a guest is merged
+/// into the account's cart, if the cart tier is available. If the result differs from [`session`], the caller must set the
+/// cookie.
+pub async fn owner(request: &HttpRequest, shop: &Shop) -> Option<Session> {
+    let session = session(request, &shop.signer)?;
+    let holds = shop.accounts.session_is_valid_or_unknown(session.member()).await;
+    Some(owned(shop, session, holds).await)
+}
+
+/// Like [`owner`], for data that is available without the cart tier, such as a member's orders.
+///
+/// # Errors
+/// [`ObjectsError`] if no quorum can tell whether a member's session is still valid.
+pub async fn certain_owner(request: &HttpRequest, shop: &Shop) -> Result<Option<Session>, ObjectsError> {
+    let Some(session) = session(request, &shop.signer) else { return Ok(None) };
+    let holds = shop.accounts.session_is_valid(session.member()).await?;
+    Ok(Some(owned(shop, session, holds).await))
+}
+
+async fn owned(shop: &Shop, session: Session, holds: bool) -> Session {
+    if holds { shop.carts.joined(session, clock::now_ms() / 1000).await.0 } else { session.signed_out(Uuid::new_v4()) }
+}
+
+/// Like [`owner`], but returns a new session if the request has none.
+pub async fn owner_or_new(request: &HttpRequest, shop: &Shop) -> Session {
+    owner(request, shop).await.unwrap_or_else(|| Session::new(Uuid::new_v4()))
+}
+
+/// Returns the session of a customer who has just signed in, and the result of merging the guest's cart into the member's cart.
+pub async fn sign_in_session(request: &HttpRequest, shop: &Shop, member: Member) -> (Session, CartMerge) {
+    let session = match session(request, &shop.signer) {
+        Some(session) => session.signed_in(Uuid::new_v4(), member),
+        None => Session::of_member(Uuid::new_v4(), member),
+    };
+    shop.carts.joined(session, member.since_s).await
+}
+
+/// Returns the language of the answer to this request.
+pub fn language(request: &HttpRequest) -> Language {
+    if is_english_only(request.path()) {
+        return Language::English;
+    }
+    let chosen = request.cookie(language::COOKIE);
+    language::negotiate(chosen.as_ref().map(Cookie::value), AcceptLanguage::parse(request).ok().as_ref())
+}
+
+/// Returns the language in the address, `?language=`; English if there is none.
+pub fn named_language(request: &HttpRequest) -> Language {
+    let named = request.query_string().split('&').find_map(|pair| pair.strip_prefix("language="));
+    language::negotiate(named, None)
+}
+
+/// Returns the texts in the language of this request.
+pub fn say(request: &HttpRequest) -> &'static Say {
+    language(request).say()
+}
+
+/// Applies the rate limit for permanent objects that unknown visitors create. Without it, they could fill the disk.
+///
+/// # Errors
+/// [`RateLimited`].
+pub fn limit_new_objects(request: &HttpRequest, shop: &Shop) -> Result<(), RateLimited> {
+    shop.newcomers.take(&address(request), clock::now_ms())
+}
+
+/// Like [`limit_new_objects`], for a visitor who puts a book into a cart. A member and a guest with books in the cart create no new
+/// object, so they are not counted.
+///
+/// # Errors
+/// [`RateLimited`].
+pub fn newcomer_with_cart(request: &HttpRequest, shop: &Shop, session: &Session) -> Result<(), RateLimited> {
+    let has_one = session.member().is_some() || session.in_cart().is_some_and(|units| units > 0);
+    if has_one { Ok(()) } else { limit_new_objects(request, shop) }
+}
+
+/// Applies the rate limit for orders with a customer, each of which causes a mail. They are counted apart from new objects.
+///
+/// # Errors
+/// [`RateLimited`].
+pub fn limit_orders(request: &HttpRequest, shop: &Shop) -> Result<(), RateLimited> {
+    shop.newcomers.take(&("orders", address(request)), clock::now_ms())
+}
+
+/// Returns the visitor's address: the other end of the connection. If that is a proxy on this machine, the address that the
+/// proxy names.
+pub fn address(request: &HttpRequest) -> Address {
+    let named = from_local_proxy(request, &FORWARDED_FOR).and_then(|name| name.parse::<IpAddr>().ok());
+    let peer = || request.peer_addr().map_or(IpAddr::V4(Ipv4Addr::UNSPECIFIED), |peer| peer.ip());
+    named.unwrap_or_else(peer).into()
+}
+
+/// Returns the versions that the visitor has seen; none for a visitor without a session.
+pub fn seen(request: &HttpRequest, signer: &Signer) -> Seen {
+    session(request, signer).map(|session| session.seen).unwrap_or_default()
+}
+
+/// Returns the visitor's session, or a new one.
+pub fn session_or_new(request: &HttpRequest, signer: &Signer) -> Session {
+    session(request, signer).unwrap_or_else(|| Session::new(Uuid::new_v4()))
+}
+
+/// Adds the visitor's session cookie to a finished answer. An unchanged cookie of a member is not sent again: if the member
+/// signs out meanwhile, the late answer would sign them in again.
+pub fn with_session(shop: &Shop, request: &HttpRequest, session: &Session, answer: HttpResponse) -> HttpResponse {
+    if session.member().is_some() && self::session(request, &shop.signer).as_ref() == Some(session) {
+        return answer;
+    }
+    with_cookie(answer, &shop.signer.seal(session, is_https(request)))
+}
+
+/// Adds the cookie to a finished answer.
+pub fn with_cookie(mut response: HttpResponse, cookie: &Cookie<'_>) -> HttpResponse {
+    if let Err(error) = response.add_cookie(cookie) {
+        // The shop's cookies have only characters that are valid in a header, so only a bug gets here.
+        tracing::error!(%error, "a cookie could not be sent");
+    }
+    response
+}
+
+/// Marks an answer that may be out of date, because replicas with newer data do not answer.
+pub fn mark_stale(answer: &mut HttpResponseBuilder, stale: bool) {
+    if stale {
+        answer.insert_header(("x-stale", "1"));
+    }
+}
+
+const FORWARDED_FOR: HeaderName = HeaderName::from_static("x-forwarded-for");

@@ -1,0 +1,113 @@
+//! Checks the layers of the frontend, and the sizes of all crates.
+
+use super::{crates, sources};
+use std::path::{Path, PathBuf};
+use tests::repository;
+
+/// The crates of the frontend from the top down, each with those of them that it may use.
+const LAYERS: [(&str, &[&str]); 7] = [
+    ("frontend", &["storefront", "desk", "web", "shop", "clients"]),
+    ("storefront", &["web", "shop", "text"]),
+    ("desk", &["web", "shop", "text", "clients"]),
+    ("web", &["shop", "text"]),
+    ("shop", &["clients", "text"]),
+    ("clients", &[]),
+    ("text", &[]),
+];
+
+/// Returns the paths and texts of a crate's sources, without tests.
+fn product_sources(directory: &Path) -> Vec<(PathBuf, String)> {
+    let is_test = |path: &Path| {
+        let below_src = path.strip_prefix(directory).expect("in its crate");
+        below_src.iter().any(|part| ["tests", "tests.rs", "testing.rs"].iter().any(|name| part == *name))
+    };
+    let without_tests = |(path, text): (PathBuf, String)| {
+        (path, text.split("#[cfg(test)]\nmod tests {").next().unwrap_or_default().to_owned())
+    };
+    sources(directory).into_iter().filter(|(path, _)| !is_test(path)).map(without_tests).collect()
+}
+
+/// Returns the files of these crates that contain a text outside their tests.
+fn files_with(names: &[&str], text: &str) -> Vec<String> {
+    let crates = crates();
+    let sources = names.iter().flat_map(|name| product_sources(&crates[*name].directory));
+    let relative = |path: PathBuf| path.strip_prefix(repository()).expect("in the repository").display().to_string();
+    sources.filter(|(_, source)| source.contains(text)).map(|(path, _)| relative(path)).collect()
+}
+
+#[test]
+fn imports_run_downwards() {
+    let crates = crates();
+    assert!(LAYERS.iter().all(|(layer, _)| crates.contains_key(*layer)));
+    for (name, member) in &crates {
+        let allowed = match LAYERS.iter().find(|(layer, _)| layer == name) {
+            Some((_, below)) => *below,
+            None if name == "bookend" => &["frontend"],
+            None => &[],
+        };
+        for (layer, _) in LAYERS {
+            assert!(!member.needs.contains(layer) || allowed.contains(&layer), "{name} depends on {layer}");
+        }
+    }
+}
+
+#[test]
+fn only_system_pages_use_the_tier_clients() {
+    let users = files_with(&["desk"], "clients::");
+    assert!(!users.is_empty() && users.iter().all(|path| path.starts_with("frontend/desk/src/system")), "{users:?}");
+    // A handler that had a `Caller` or a `System` could reach the tiers without naming the crate.
+    assert_eq!(files_with(&["storefront", "desk", "web"], "Caller"), [""; 0]);
+    let users = files_with(&["desk"], "System>");
+    assert!(users.iter().all(|path| path.starts_with("frontend/desk/src/system")), "{users:?}");
+}
+
+#[test]
+fn no_service_hands_out_a_tier_client() {
+    let is_client = |word: &str| ["Clients", "Catalogs", "Orders", "Objects", "Cache", "Caller"].contains(&word);
+    for (path, source) in product_sources(&crates()["shop"].directory) {
+        for item in source.split("pub ").skip(1) {
+            let exposed = if item.split('(').next().is_some_and(|start| start.contains("fn ") && !start.contains('\n'))
+            {
+                item.split('{').next().and_then(|signature| signature.split_once("->")).map_or("", |(_, result)| result)
+            } else {
+                item.lines().next().unwrap_or_default()
+            };
+            assert!(
+                !exposed.split(|letter: char| !letter.is_alphanumeric()).any(is_client),
+                "{}: {exposed}",
+                path.display()
+            );
+        }
+    }
+}
+
+#[test]
+fn a_frontend_has_no_database_and_no_search_index() {
+    let crates = crates();
+    for (layer, _) in LAYERS {
+        for wrong in ["rusqlite", "sql", "replica", "stock", "search"] {
+            assert!(!crates[layer].needs.contains(wrong), "{layer} depends on {wrong}");
+        }
+    }
+}
+
+#[test]
+fn only_one_module_decides_by_payment() {
+    let crates = crates();
+    let is_product =
+        |directory: &Path| !["tools", "tests"].iter().any(|top| directory.starts_with(repository().join(top)));
+    let product: Vec<&str> =
+        crates.iter().filter(|(_, member)| is_product(&member.directory)).map(|(name, _)| name.as_str()).collect();
+    let mut files = files_with(&product, "Payment::");
+    // The tests that both databases have to pass.
+    files.retain(|path| !path.ends_with("conformance.rs"));
+    assert_eq!(files, ["frontend/shop/src/payment.rs"]);
+}
+
+#[test]
+fn no_crate_has_more_than_15_000_lines() {
+    for (name, member) in crates() {
+        let lines: usize = product_sources(&member.directory).iter().map(|(_, text)| text.lines().count()).sum();
+        assert!(lines <= 15_000, "{name} has {lines} lines without its tests: split it");
+    }
+}
