@@ -7,7 +7,7 @@ mod objects;
 use crate::layout_status::{Identity, LayoutStatus};
 use crate::store::Store;
 use actix_web::web::{Data, ServiceConfig};
-use domain::Problem;
+use domain::{Problem, ProblemKind};
 use serve::endpoint::{self, Endpoint, at, internal};
 use std::sync::Arc;
 use wire::cart::LayoutKnowledge;
@@ -16,9 +16,6 @@ use wire::cart::LayoutKnowledge;
 const OBJECTS_BYTES: usize = 16 << 20;
 /// Maximum size of a request body with one object.
 const OBJECT_BYTES: usize = 1 << 20;
-
-/// The problem type with which replicas in PostgreSQL refuse layouts.
-pub(crate) const SHARED_STORE: &str = "shared";
 
 /// The shared state of the handlers.
 #[derive(Clone)]
@@ -40,7 +37,7 @@ impl AppState {
     /// The layout status. Returns an error while the replica still asks the others for a layout.
     fn layout_status(&self) -> Result<Arc<LayoutStatus>, Problem> {
         let why = "this replica does not know the layout yet; try again in a moment";
-        self.objects.layout_status().ok_or_else(|| Problem::definite(503, "no-layout", why))
+        self.objects.layout_status().ok_or_else(|| Problem::definite(503, ProblemKind::LayoutUnknown, why))
     }
 }
 

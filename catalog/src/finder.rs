@@ -10,7 +10,7 @@ mod keeper;
 
 pub(crate) use keeper::Keeper;
 
-use domain::{ItemId, Problem};
+use domain::{ItemId, Problem, ProblemKind};
 use search::{Index, IndexHits, IndexRequest, MAX_HITS, MAX_WORDS, Query, text};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -144,10 +144,9 @@ impl Finder {
             }
         };
         let turn = tokio::time::timeout(MAX_WAIT, self.0.turns.clone().acquire_owned()).await;
-        let turn = turn
-            .ok()
-            .and_then(Result::ok)
-            .ok_or_else(|| Problem::definite(503, "busy", "too many searches are running; try again in a moment"))?;
+        let turn = turn.ok().and_then(Result::ok).ok_or_else(|| {
+            Problem::definite(503, ProblemKind::Busy, "too many searches are running; try again in a moment")
+        })?;
         let searched = tokio::task::spawn_blocking(move || {
             let done = index.search(&ask).map(then);
             drop(turn);
@@ -168,5 +167,9 @@ impl Finder {
 }
 
 fn not_yet(why: &str) -> Problem {
-    Problem::definite(503, "search-building", format!("the search index is not ready: {why}; try again in a moment"))
+    Problem::definite(
+        503,
+        ProblemKind::SearchNotReady,
+        format!("the search index is not ready: {why}; try again in a moment"),
+    )
 }

@@ -26,7 +26,7 @@ pub(crate) use ticket::Ticket;
 
 use crate::currency::Currency;
 use crate::peers::Peers;
-use domain::Problem;
+use domain::{Problem, ProblemKind};
 use job::Job;
 use std::collections::BTreeMap;
 use std::fs;
@@ -105,7 +105,7 @@ impl Imports {
         let mut jobs = self.inner.jobs.lock().unwrap_or_else(PoisonError::into_inner);
         if jobs.values().filter(|job| !job.is_over()).count() >= MAX_ACTIVE {
             let detail = "Other files are being imported at this catalog; wait until one of them is done.";
-            return Err(Problem::definite(429, "too-many-imports", detail));
+            return Err(Problem::definite(429, ProblemKind::TooManyImports, detail));
         }
         while jobs.len() >= MAX_REMEMBERED + MAX_ACTIVE {
             let over = jobs.values().filter(|job| job.is_over()).min_by_key(|job| job.status().began_ms);
@@ -133,7 +133,8 @@ impl Imports {
     pub(crate) async fn take(&self, id: Uuid, from: u64, bytes: Vec<u8>) -> Result<(), Problem> {
         let job = self.job(id)?;
         let taken = self.inner.runtime.spawn_blocking(move || job.take(from, &bytes)).await;
-        taken.unwrap_or_else(|_| Err(Problem::definite(500, "broken", "the file could not be written")))
+        taken
+            .unwrap_or_else(|_| Err(Problem::definite(500, ProblemKind::UploadFailed, "the file could not be written")))
     }
 
     /// Completes the upload, and starts the check and the import.
@@ -205,7 +206,7 @@ impl Imports {
     fn job(&self, id: Uuid) -> Result<Arc<Job>, Problem> {
         let jobs = self.inner.jobs.lock().unwrap_or_else(PoisonError::into_inner);
         let gone = "This catalog knows of no such import: it was restarted meanwhile, or the import is long over.";
-        jobs.get(&id).cloned().ok_or_else(|| Problem::definite(404, "no-such-import", gone))
+        jobs.get(&id).cloned().ok_or_else(|| Problem::definite(404, ProblemKind::NoSuchImport, gone))
     }
 }
 

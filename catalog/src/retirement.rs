@@ -19,7 +19,7 @@ pub(crate) use takeover::Takeover;
 use crate::peers::Peers;
 use cluster::Member;
 use domain::sale::RecordedSale;
-use domain::{Fulfilment, Problem};
+use domain::{Fulfilment, Problem, ProblemKind};
 use gone::{Answers, UnusedActors};
 use journal::ActorId;
 use plan::{Known, Plan, plan};
@@ -56,7 +56,7 @@ impl Retirements {
         let members = self.peers.fleet.members().iter().map(|peer| peer.name.as_str()).chain([me]);
         if let Some(taker) = taker(members, &wanted.replicas).filter(|taker| *taker != me) {
             let detail = format!("only {taker} retires these replicas, so that no two replicas do it at the same time");
-            return Err(Problem::definite(409, "not-here", detail));
+            return Err(Problem::definite(409, ProblemKind::WrongTaker, detail));
         }
         let Ok(_turn) = tokio::time::timeout(TURN, self.turn.lock()).await else {
             return Err(refused("another retirement is under way here; wait for it"));
@@ -161,9 +161,9 @@ impl Retirements {
 }
 
 fn refused(why: impl Into<String>) -> Problem {
-    Problem::definite(409, "not-retired", why)
+    Problem::definite(409, ProblemKind::RetirementRefused, why)
 }
 
 fn starting() -> Problem {
-    Problem::definite(503, "starting", "this replica is still checking its identity; try again in a moment")
+    Problem::definite(503, ProblemKind::Starting, "this replica is still checking its identity; try again in a moment")
 }

@@ -3,9 +3,9 @@
 //! Executes the steps of `stock::help`.
 
 use crate::peers::Peers;
-use domain::fulfilment::{AdvanceOrder, DECIDED_ELSEWHERE};
+use domain::fulfilment::AdvanceOrder;
 use domain::sale::{CommittedSale, Purchase, Refused};
-use domain::{Cause, ChangeKind, ItemId, OrderId, Problem, RecordedSale};
+use domain::{Cause, ChangeKind, ItemId, OrderId, Problem, ProblemKind, RecordedSale};
 use futures::future::join_all;
 use journal::ActorId;
 use replica::WriteError;
@@ -170,7 +170,7 @@ impl Seller {
                      delta, or force=true to count without it",
                     peer.name
                 );
-                return Err(Problem::definite(503, "member-missing", detail));
+                return Err(Problem::definite(503, ProblemKind::PeerUnavailable, detail));
             }
         }
         Ok(())
@@ -200,7 +200,7 @@ impl Seller {
                      about it; try again when it is up",
                     peer.name
                 );
-                return Err(Problem::definite(503, "member-missing", detail));
+                return Err(Problem::definite(503, ProblemKind::PeerUnavailable, detail));
             }
         }
         self.try_advance_here(&asked, Some(seller)).await?.map_err(|_| elsewhere("another replica"))
@@ -222,9 +222,11 @@ impl Seller {
         match asked.map_err(|error| error.problem())?.advanced() {
             Ok(standing) => Ok(Ok(standing)),
             Err(AdvanceError::DecidedBy(seller)) => Ok(Err(seller)),
-            Err(error @ AdvanceError::Unknown) => Err(Problem::definite(404, "no-such-order", error.to_string())),
+            Err(error @ AdvanceError::Unknown) => {
+                Err(Problem::definite(404, ProblemKind::NoSuchOrder, error.to_string()))
+            }
             Err(error @ AdvanceError::NoSuchStep { .. }) => {
-                Err(Problem::definite(409, "no-such-step", error.to_string()).at("to"))
+                Err(Problem::definite(409, ProblemKind::StepNotAllowed, error.to_string()).at("to"))
             }
         }
     }
@@ -258,7 +260,11 @@ impl Seller {
                 break;
             }
         }
-        let moving = Problem::definite(503, "moving", "the units are moving between replicas; try again in a moment");
+        let moving = Problem::definite(
+            503,
+            ProblemKind::UnitsMoving,
+            "the units are moving between replicas; try again in a moment",
+        );
         failures.extend(commands.into_keys().map(|item| (item, moving.clone())));
         failures
     }
@@ -270,10 +276,10 @@ impl Seller {
             Ok(()) => return Ok(None),
             Err(AdjustError::Short { item, held, missing }) => (item, held, missing),
             Err(error @ AdjustError::NoSuchItem { .. }) => {
-                return Err(Problem::definite(404, "no-such-item", error.to_string()));
+                return Err(Problem::definite(404, ProblemKind::NoSuchItem, error.to_string()));
             }
             Err(error @ AdjustError::OtherUse) => {
-                return Err(Problem::definite(422, "other-use", error.to_string()).at("Idempotency-Key"));
+                return Err(Problem::definite(422, ProblemKind::KeyReused, error.to_string()).at("Idempotency-Key"));
             }
         };
         let lack = self.lack(item, held, held + missing).await?;
@@ -281,7 +287,7 @@ impl Seller {
         if elsewhere < missing {
             let left = held + elsewhere;
             let detail = format!("The item with id {item} has only {left} units left; the stock can't be negative");
-            return Err(Problem::definite(409, "not-enough", detail).at("delta"));
+            return Err(Problem::definite(409, ProblemKind::NotEnough, detail).at("delta"));
         }
         Ok(Some(lack))
     }
@@ -298,5 +304,5 @@ impl Seller {
 /// order and the desk shows refusals.
 fn elsewhere(who: &str) -> Problem {
     let detail = format!("only {who}, which sold the order, can change its state");
-    Problem::definite(421, DECIDED_ELSEWHERE, detail)
+    Problem::definite(421, ProblemKind::DecidedElsewhere, detail)
 }

@@ -3,9 +3,9 @@
 //! Executes the steps of `order_rules::selling`.
 
 use cluster::{Member, ReplicaName};
-use domain::fulfilment::{AdvanceOrder, DECIDED_ELSEWHERE};
+use domain::fulfilment::AdvanceOrder;
 use domain::sale::{CommittedSale, Purchase, Refused};
-use domain::{OrderId, Problem, RecordedSale};
+use domain::{OrderId, Problem, ProblemKind, RecordedSale};
 use order_rules::Pace;
 use order_rules::selling::{Selling, Step, Wait};
 use order_rules::{PurchaseRequests, Unanswered};
@@ -115,13 +115,14 @@ impl Catalogs {
     /// # Errors
     /// The refusal of the deciding catalog, or that it does not answer.
     pub(crate) async fn advance_order(&self, asked: AdvanceOrder) -> Result<RecordedSale, Problem> {
-        let mut why = Problem::definite(503, "no-catalog-replica", "no catalog replica answers; try again in a moment");
+        let mut why =
+            Problem::definite(503, ProblemKind::SellerUnavailable, "no catalog replica answers; try again in a moment");
         for catalog in self.fleet.ready() {
             match self.caller.post(&catalog, "/internal/orders/take-on", &asked, PATIENT_TIMEOUT).await {
                 Ok(recorded) => return Ok(recorded),
-                Err(CallError::Refused { problem, .. }) if problem.kind == DECIDED_ELSEWHERE => {
+                Err(CallError::Refused { problem, .. }) if problem.kind == ProblemKind::DecidedElsewhere => {
                     let detail = format!("{}; it does not answer now, try again when it is up", problem.detail);
-                    why = Problem::definite(503, DECIDED_ELSEWHERE, detail);
+                    why = Problem::definite(503, ProblemKind::DecidedElsewhere, detail);
                 }
                 // It does not know the sale yet.
                 Err(CallError::Refused { problem, .. }) if problem.status == 404 => (),
@@ -130,7 +131,10 @@ impl Catalogs {
                     self.fleet.failed(&catalog.name, &error);
                     tracing::warn!(catalog = %catalog.name, %error, "a catalog replica did not answer for an order");
                     let detail = format!("{} did not answer; look at the order again in a moment", catalog.name);
-                    why = Problem { definite: error.definite(), ..Problem::uncertain(503, "no-answer", detail) };
+                    why = Problem {
+                        definite: error.definite(),
+                        ..Problem::uncertain(503, ProblemKind::NoAnswer, detail)
+                    };
                 }
             }
         }

@@ -7,7 +7,7 @@ use crate::store::{OrderTables, Store};
 use domain::fulfilment::{AdvanceOrder, Fulfilment};
 use domain::order::{OrderState, Outcome, Purchase, Receipt};
 use domain::sale::{CommittedSale, RecordedSale, Refused, SaleRef};
-use domain::{OperatorName, OrderId, Problem, Uncertainty};
+use domain::{OperatorName, OrderId, Problem, ProblemKind, Uncertainty};
 use futures::future::join_all;
 use order_rules::Pace;
 use order_rules::{Command, PurchaseStep, StoredOrder, purchase_step};
@@ -117,7 +117,9 @@ impl Checkout {
         let recorded =
             self.catalogs.advance_order(AdvanceOrder { order, from: stored.order.fulfilment(), to, by, lines }).await?;
         // The step is in the catalog's journal, where an order replica will find it.
-        let unsure = |why: String| Problem::uncertain(503, "not-kept", format!("{why}; look at the order again"));
+        let unsure = |why: String| {
+            Problem::uncertain(503, ProblemKind::StepNotStored, format!("{why}; look at the order again"))
+        };
         let stored = self.store_order(recorded, false).await.map_err(|error| unsure(error.to_string()))?;
         let stored = stored.ok_or_else(|| unsure("the catalog replica that decided is being retired".into()))?;
         self.wait_for_last_change(&stored).await;

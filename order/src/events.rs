@@ -3,7 +3,7 @@
 use crate::checkout::Checkout;
 use cluster::ReplicaName;
 use domain::order::Order;
-use domain::{OrderId, Problem};
+use domain::{OrderId, Problem, ProblemKind};
 use order_rules::Command;
 use order_rules::events::EventRequest;
 use order_rules::tasks::Task;
@@ -48,8 +48,9 @@ impl Events {
         let now_ms = clock::now_ms();
         let command = Command::Event { order, request: request.clone(), series: self.series(now_ms)?, now_ms };
         let stored = self.checkout.replica.execute(command).await.map_err(|error| error.problem())?;
-        let refused =
-            || Problem::definite(409, "order-changed", "The order does not allow this now: nothing was changed.");
+        let refused = || {
+            Problem::definite(409, ProblemKind::OrderChanged, "The order does not allow this now: nothing was changed.")
+        };
         let stored = stored.filter(|stored| request.is_fulfilled(&stored.order)).ok_or_else(refused)?;
         self.checkout.wait_for_last_change(&stored).await;
         Ok(stored.order)
@@ -58,7 +59,7 @@ impl Events {
     /// The series of document numbers, such as `A3F9C1-2026`. It names the actor: after the loss of a disk, no replica knows
     /// which numbers the former actor has used.
     fn series(&self, now_ms: u64) -> Result<String, Problem> {
-        let starting = || Problem::definite(503, "not-now", "this order replica is starting; try again");
+        let starting = || Problem::definite(503, ProblemKind::NotNow, "this order replica is starting; try again");
         let actor = self.checkout.replica.published().me.ok_or_else(starting)?.to_string().to_uppercase();
         let time = humantime::format_rfc3339(UNIX_EPOCH + Duration::from_millis(now_ms)).to_string();
         Ok(format!("{}{actor:.5}-{time:.4}", self.letter))

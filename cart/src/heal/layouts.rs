@@ -4,9 +4,9 @@
 //! layout means for this replica.
 
 use super::{HealError, Peers, REQUEST_TIMEOUT};
-use crate::http::SHARED_STORE;
 use crate::layout_status::{LayoutEvent, LayoutStatus};
 use cluster::{Member, ReplicaName};
+use domain::ProblemKind;
 use futures::future::join_all;
 use serve::{CallError, Readiness};
 use std::collections::{BTreeMap, BTreeSet};
@@ -138,7 +138,7 @@ pub(crate) async fn refuse_beside_shared_store(peers: Peers, mut others: Vec<Mem
 }
 
 fn is_from_shared_store(error: &HealError) -> bool {
-    matches!(error, HealError::ReplicaError(CallError::Refused { problem, .. }) if problem.kind == SHARED_STORE)
+    matches!(error, HealError::ReplicaError(CallError::Refused { problem, .. }) if problem.kind == ProblemKind::SharedStore)
 }
 
 /// Adds this replica to the layout, and waits until the change is complete. A concurrent change may leave it out; then it is

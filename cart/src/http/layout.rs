@@ -1,10 +1,10 @@
 //! Layouts: operators read and change them, and replicas exchange them.
 
-use super::{AppState, SHARED_STORE};
+use super::AppState;
 use crate::layout_status::{LayoutEvent, LayoutStatus};
 use actix_web::HttpResponse;
 use actix_web::web::{Data, Json};
-use domain::Problem;
+use domain::{Problem, ProblemKind};
 use serve::{Insider, Operator, Refusal, input};
 use std::sync::Arc;
 use wire::cart::{BucketCounts, LayoutKnowledge, LayoutReport, LayoutRequest};
@@ -17,7 +17,7 @@ fn shown(layout_status: &LayoutStatus) -> LayoutReport {
 fn shared_store() -> Problem {
     Problem::definite(
         409,
-        SHARED_STORE,
+        ProblemKind::SharedStore,
         "all cart replicas share their data in PostgreSQL, so there is nothing to place",
     )
 }

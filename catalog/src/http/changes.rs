@@ -5,7 +5,7 @@ use crate::store::{NamedChanges, WantedEntry};
 use actix_web::HttpResponse;
 use actix_web::web::{Data, Json};
 use domain::change::{Change, ChangePlace, Changed, FieldChange};
-use domain::{Cause, ItemId, OrderId, OrderNumber, Problem};
+use domain::{Cause, ItemId, OrderId, OrderNumber, Problem, ProblemKind};
 use journal::ActorId;
 use serde::{Deserialize, Serialize};
 use serve::{Insider, Operator, Refusal, input};
@@ -140,7 +140,7 @@ pub(super) async fn note(_: Operator, app: Data<AppState>, note: input::Json<Not
 }
 
 fn not_noted(error: &stock::AdjustError) -> Problem {
-    Problem::definite(500, "not-noted", error.to_string())
+    Problem::definite(500, ProblemKind::NoteRejected, error.to_string())
 }
 
 #[cfg(test)]

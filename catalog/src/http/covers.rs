@@ -7,7 +7,7 @@ use actix_web::HttpResponse;
 use actix_web::http::header::CONTENT_TYPE;
 use actix_web::web::{Bytes, Data, Json, Path};
 use domain::cover::Media;
-use domain::{Cause, ChangeKind, Cover, ItemId, Problem};
+use domain::{Cause, ChangeKind, Cover, ItemId, Problem, ProblemKind};
 use journal::Hash;
 use serve::{Insider, Operator, Refusal, input};
 use stock::command::{Command, Image, Reply};
@@ -43,7 +43,7 @@ pub(super) async fn delete(
 
 /// `GET /internal/covers/{hash}`: the bytes of a cover, if this replica has them.
 pub(super) async fn show(_: Insider, app: Data<AppState>, hash: Path<String>) -> Result<HttpResponse, Refusal> {
-    let none = || Refusal(Problem::definite(404, "no-such-cover", "this replica has no cover of this hash"));
+    let none = || Refusal(Problem::definite(404, ProblemKind::NoSuchCover, "this replica has no cover of this hash"));
     let hash: Hash = hash.parse().map_err(|_| none())?;
     let bytes = app.store.cover(hash).await?.ok_or_else(none)?;
     let media = Media::of(&bytes).map_or("application/octet-stream", Media::media_type);

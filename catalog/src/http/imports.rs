@@ -3,7 +3,7 @@
 use super::AppState;
 use actix_web::HttpResponse;
 use actix_web::web::{Bytes, Data, Json, Path};
-use domain::{Cause, ChangeKind, OperatorName, Problem};
+use domain::{Cause, ChangeKind, OperatorName, Problem, ProblemKind};
 use serde::Deserialize;
 use serve::{Insider, Operator, Refusal, clock, input};
 use stock::command::{Command, NewBook, Reply, Shelved};
@@ -33,7 +33,7 @@ pub(super) async fn import(
         let home = &app.peers.home_of(book.id).name;
         return Err(Refusal(Problem::definite(
             409,
-            "not-home",
+            ProblemKind::NotHome,
             format!("item {} must be imported at its home, {home}", book.id),
         )));
     }
@@ -131,5 +131,6 @@ pub(super) async fn bad_rows(
 }
 
 fn named(id: &str) -> Result<Uuid, Refusal> {
-    Uuid::try_parse(id).map_err(|_| Refusal(Problem::definite(404, "no-such-import", "There is no such import.")))
+    Uuid::try_parse(id)
+        .map_err(|_| Refusal(Problem::definite(404, ProblemKind::NoSuchImport, "There is no such import.")))
 }

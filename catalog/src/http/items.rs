@@ -3,7 +3,7 @@
 use super::AppState;
 use actix_web::web::{Bytes, Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
-use domain::{Cause, ChangeKind, IdempotencyKey, ItemId, ItemState, Money, OperatorName, Problem};
+use domain::{Cause, ChangeKind, IdempotencyKey, ItemId, ItemState, Money, OperatorName, Problem, ProblemKind};
 use public_api::classic::{Item, Items, Written};
 use replica::ReadError;
 use serde::{Deserialize, Serialize};
@@ -147,7 +147,7 @@ pub(super) async fn change_price_or_stock(
             (None, None) => error.problem(),
             _ => Problem::uncertain(
                 503,
-                "half",
+                ProblemKind::PartlyApplied,
                 format!("the stock was changed, the price was not ({error}); send the price alone"),
             ),
         };
@@ -227,7 +227,7 @@ fn problem_from_home(error: &serve::CallError, home: &cluster::ReplicaName) -> P
         serve::CallError::Refused { problem, .. } => (**problem).clone(),
         error => {
             let detail = format!("{home}, the home of this book, does not answer; retry with the same key");
-            Problem { definite: error.definite(), ..Problem::uncertain(503, "home-away", detail) }
+            Problem { definite: error.definite(), ..Problem::uncertain(503, ProblemKind::HomeUnavailable, detail) }
                 .because(error.to_string())
         }
     }

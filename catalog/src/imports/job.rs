@@ -1,7 +1,7 @@
 //! The upload and import of one file from the desk: its data, progress and errors.
 
 use book_files::{Mapping, ReadOptions};
-use domain::{IdempotencyKey, Problem};
+use domain::{IdempotencyKey, Problem, ProblemKind};
 use serve::clock;
 use std::fs::{self, OpenOptions};
 use std::io::{self, ErrorKind, Write as _};
@@ -10,7 +10,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 use uuid::Uuid;
-use wire::import::{BEGUN, BadRow, Deletions, FileColumn, ImportOptions, MAX_BAD, MAX_BYTES, Phase, Status};
+use wire::import::{BadRow, Deletions, FileColumn, ImportOptions, MAX_BAD, MAX_BYTES, Phase, Status};
 
 use super::Tally;
 
@@ -63,10 +63,16 @@ fn reading(wanted: &ImportOptions) -> Result<ReadOptions, (&'static str, String)
 pub(super) fn no_room(error: &io::Error) -> Problem {
     tracing::error!(%error, "a file of an import can't be written");
     match error.kind() {
-        ErrorKind::StorageFull | ErrorKind::QuotaExceeded => {
-            Problem::definite(507, "no-room", "The disk of this catalog is full; nothing was imported.")
-        }
-        _ => Problem::definite(503, "not-written", "This catalog can't store the file; nothing was imported."),
+        ErrorKind::StorageFull | ErrorKind::QuotaExceeded => Problem::definite(
+            507,
+            ProblemKind::NoRoomForUpload,
+            "The disk of this catalog is full; nothing was imported.",
+        ),
+        _ => Problem::definite(
+            503,
+            ProblemKind::UploadNotStored,
+            "This catalog can't store the file; nothing was imported.",
+        ),
     }
 }
 
@@ -75,7 +81,7 @@ fn written(file: &Path, end: u64, bytes: &[u8]) -> Result<(), Problem> {
     if end > MAX_BYTES {
         let mib = MAX_BYTES >> 20;
         let why = format!("The file has more than {mib} MiB. Import it in parts, or with `bookend catalog import`.");
-        return Err(Problem::definite(413, "too-large", why));
+        return Err(Problem::definite(413, ProblemKind::TooLarge, why));
     }
     let written = OpenOptions::new().create(true).append(true).open(file).and_then(|mut file| file.write_all(bytes));
     written.map_err(|error| no_room(&error))
@@ -193,14 +199,14 @@ impl Job {
         let Status { phase, bytes: have, .. } = self.status();
         let end = from.saturating_add(bytes.len() as u64);
         if phase != Phase::Arriving {
-            return Err(Problem::definite(409, "not-arriving", "This upload accepts no more data."));
+            return Err(Problem::definite(409, ProblemKind::UploadClosed, "This upload accepts no more data."));
         }
         if end <= have {
             return Ok(());
         }
         if from != have {
             let detail = format!("{have} bytes of this file have arrived; continue at that offset");
-            return Err(Problem::definite(409, "wrong-place", detail));
+            return Err(Problem::definite(409, ProblemKind::WrongUploadOffset, detail));
         }
         if let Err(problem) = written(&file, end, bytes) {
             drop(file);
@@ -217,7 +223,7 @@ impl Job {
     pub(super) fn begin(&self) -> Result<(), Problem> {
         let mut state = self.state();
         if state.status.phase != Phase::Arriving {
-            return Err(Problem::definite(409, BEGUN, "This import has begun, or is over."));
+            return Err(Problem::definite(409, ProblemKind::ImportBegun, "This import has begun, or is over."));
         }
         state.status.phase = Phase::Checking;
         Ok(())
@@ -228,7 +234,7 @@ impl Job {
         let mut state = self.state();
         if !state.status.is_kept {
             let why = "This catalog no longer has the file. Send it again.";
-            return Err(Problem::definite(409, BEGUN, why));
+            return Err(Problem::definite(409, ProblemKind::ImportBegun, why));
         }
         let Status { id, began_ms, bytes, .. } = state.status;
         let name = state.status.wanted.name.clone();

@@ -3,8 +3,8 @@
 use super::{refused, starting};
 use crate::peers::Peers;
 use cluster::{Member, ReplicaName};
-use domain::Problem;
 use domain::sale::RecordedSale;
+use domain::{Problem, ProblemKind};
 use journal::{ActorId, Head};
 use replica::{HeadsReport, Published};
 use std::collections::{BTreeMap, BTreeSet};
@@ -78,7 +78,7 @@ fn missing(peer: &Member, why: &str) -> Problem {
          the same call",
         peer.name
     );
-    Problem::definite(503, "member-missing", detail)
+    Problem::definite(503, ProblemKind::PeerUnavailable, detail)
 }
 
 /// The actors that no replica uses any more.
@@ -99,7 +99,11 @@ impl UnusedActors {
         };
         for name in &wanted.replicas {
             if !incarnations.values().any(|known| known == name) {
-                return Err(Problem::definite(404, "never-there", format!("no replica {name} was ever in this shop")));
+                return Err(Problem::definite(
+                    404,
+                    ProblemKind::NeverMember,
+                    format!("no replica {name} was ever in this shop"),
+                ));
             }
         }
         let dead =
@@ -155,7 +159,7 @@ impl UnusedActors {
                     "{name} answers, as actor {actor}, and has no former actor: none of its units are stranded. To remove it, \
                      stop it first"
                 );
-                return Err(Problem::definite(409, "it-answers", detail));
+                return Err(Problem::definite(409, ProblemKind::StillRunning, detail));
             }
         }
         Ok(())
@@ -179,7 +183,7 @@ pub(super) async fn last_sales(
         let page = page.map_err(|error| {
             let detail =
                 format!("{} may know last sales that no other replica knows: {error}. Start it first", order.name);
-            Problem::definite(503, "order-missing", detail)
+            Problem::definite(503, ProblemKind::EvidenceUnavailable, detail)
         })?;
         sales.extend(page.sales);
         from = page.next;

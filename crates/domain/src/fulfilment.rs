@@ -102,9 +102,6 @@ pub struct AdvanceOrder {
     pub lines: Vec<ItemId>,
 }
 
-/// The type of the problem that the order has to be advanced at another replica.
-pub const DECIDED_ELSEWHERE: &str = "decided-elsewhere";
-
 #[cfg(test)]
 mod tests {
     use super::*;

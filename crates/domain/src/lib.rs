@@ -36,7 +36,7 @@ pub use ids::{Buyer, IdempotencyKey, ItemId, NotValid, OrderId, OrderNumber, Qua
 pub use isbn::Isbn;
 pub use item::{ItemState, Part, Register, Stamp};
 pub use money::Money;
-pub use problem::Problem;
+pub use problem::{Problem, ProblemKind};
 pub use sale::RecordedSale;
 pub use shortfall::Shortfall;
 pub use uncertainty::Uncertainty;

@@ -1,5 +1,9 @@
 //! Errors in the form of RFC 9457, with an additional field: whether it is certain that nothing happened.
 
+mod kind;
+
+pub use kind::ProblemKind;
+
 use crate::Shortfall;
 use serde::{Deserialize, Serialize};
 use std::num::NonZeroU16;
@@ -14,8 +18,8 @@ use std::num::NonZeroU16;
 pub struct Problem {
     /// A short stable name in kebab case, such as `sold-out`. Programs compare this, never `detail`.
     #[serde(rename = "type")]
-    #[cfg_attr(feature = "openapi", schema(pattern = "^[a-z-]+$"))]
-    pub kind: String,
+    #[cfg_attr(feature = "openapi", schema(value_type = String, pattern = "^[a-z-]+$"))]
+    pub kind: ProblemKind,
     /// The HTTP status.
     #[cfg_attr(feature = "openapi", schema(minimum = 400, maximum = 599))]
     pub status: u16,
@@ -49,12 +53,11 @@ pub struct Reason(pub String);
 
 impl Problem {
     /// An error after which nothing has happened.
-    pub fn definite(status: u16, kind: &str, detail: impl Into<String>) -> Self {
-        let (kind, detail) = (kind.into(), detail.into());
+    pub fn definite(status: u16, kind: ProblemKind, detail: impl Into<String>) -> Self {
         Self {
             kind,
             status,
-            detail,
+            detail: detail.into(),
             definite: true,
             field: None,
             lines: Box::default(),
@@ -65,7 +68,7 @@ impl Problem {
     }
 
     /// An error after which the operation may have happened: the caller asks again with the same key.
-    pub fn uncertain(status: u16, kind: &str, detail: impl Into<String>) -> Self {
+    pub fn uncertain(status: u16, kind: ProblemKind, detail: impl Into<String>) -> Self {
         Self { definite: false, ..Self::definite(status, kind, detail) }
     }
 
@@ -85,12 +88,12 @@ impl Problem {
 
     /// 429: too many requests. Nothing has happened; the caller can repeat the request after this many seconds.
     pub fn too_often(after_s: NonZeroU16, detail: impl Into<String>) -> Self {
-        Self { after_s: Some(after_s), ..Self::definite(429, "too-often", detail) }
+        Self { after_s: Some(after_s), ..Self::definite(429, ProblemKind::RateLimited, detail) }
     }
 
     /// 400: a parameter is missing, or the body can't be read.
     pub fn missing(field: &str, detail: impl Into<String>) -> Self {
-        Self::definite(400, "missing", detail).at(field)
+        Self::definite(400, ProblemKind::Missing, detail).at(field)
     }
 
     /// 422, for a sentence that starts with the name of the field and a colon.
@@ -102,6 +105,6 @@ impl Problem {
 
     /// 422: a parameter has the wrong type or is out of range.
     pub fn invalid(field: &str, detail: impl Into<String>) -> Self {
-        Self::definite(422, "invalid", detail).at(field)
+        Self::definite(422, ProblemKind::Invalid, detail).at(field)
     }
 }

@@ -5,7 +5,9 @@
 
 use crate::customer::Terms;
 use crate::fulfilment::FulfilmentStep;
-use crate::{Buyer, ItemId, ItemState, Money, NotValid, OrderId, OrderNumber, Problem, Quantity, Shortfall};
+use crate::{
+    Buyer, ItemId, ItemState, Money, NotValid, OrderId, OrderNumber, Problem, ProblemKind, Quantity, Shortfall,
+};
 use crate::{range, shortfall, whole};
 use journal::ActorId;
 use serde::{Deserialize, Serialize};
@@ -256,31 +258,31 @@ impl Refused {
             Self::Short { lines } => shortfall::published(lines),
             Self::OtherBasket { .. } => Problem::definite(
                 422,
-                "other-basket",
+                ProblemKind::OtherBasket,
                 "This Idempotency-Key belongs to a different order; use a new key",
             )
             .at("Idempotency-Key"),
             Self::HeldElsewhere { item, holder } if self.is_stranded() => Problem::definite(
                 503,
-                "held-elsewhere",
+                ProblemKind::HeldElsewhere,
                 format!(
                     "The remaining units of item {item} belong to {holder}. They can be sold again after an operator has run `bookend catalog retire`"
                 ),
             ),
             Self::HeldElsewhere { item, holder } => Problem::definite(
                 503,
-                "held-elsewhere",
+                ProblemKind::HeldElsewhere,
                 format!("The item with id {item} is held by {holder}, which does not answer; try again in a moment"),
             ),
             Self::NeedsPatience { item, .. } => Problem::definite(
                 503,
-                "ask-alone",
+                ProblemKind::NeedsPatience,
                 format!("The item with id {item} is not at this replica; try again in a moment"),
             ),
-            Self::NotNow { status, why } => Problem::definite(*status, "not-now", why.clone()),
+            Self::NotNow { status, why } => Problem::definite(*status, ProblemKind::NotNow, why.clone()),
             Self::Unsure { why } => Problem::uncertain(
                 503,
-                "no-answer",
+                ProblemKind::NoAnswer,
                 format!("It may have been bought all the same ({why}); ask again with the same Idempotency-Key"),
             ),
         }

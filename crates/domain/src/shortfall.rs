@@ -3,12 +3,8 @@
 //! All lines of a basket are sold or none, so a refusal names each line with too few units: the customer corrects the basket
 //! once. One line is described in the words of the published API. [`crate::sale::Refused`] has the other reasons.
 
-use crate::{ItemId, Problem, Quantity, range};
+use crate::{ItemId, Problem, ProblemKind, Quantity, range};
 use serde::{Deserialize, Serialize};
-
-const NO_SUCH_ITEM: &str = "no-such-item";
-const SOLD_OUT: &str = "sold-out";
-const NOT_ENOUGH: &str = "not-enough";
 
 /// A line with too few units.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -32,10 +28,12 @@ impl Shortfall {
             None => no_such_item(*item),
             Some(0) => {
                 let detail = format!("The item with id {item} is no longer present in the catalog server");
-                Problem::definite(404, SOLD_OUT, detail)
+                Problem::definite(404, ProblemKind::SoldOut, detail)
             }
-            Some(left) => Problem::definite(409, NOT_ENOUGH, format!("The item with id {item} has only {left} left"))
-                .at("quantity"),
+            Some(left) => {
+                Problem::definite(409, ProblemKind::NotEnough, format!("The item with id {item} has only {left} left"))
+                    .at("quantity")
+            }
         }
     }
 
@@ -52,15 +50,15 @@ impl Shortfall {
 /// The type of the problem, as in responses and metrics.
 pub fn kind(lines: &[Shortfall]) -> &'static str {
     match lines {
-        [Shortfall { left: None, .. }] => NO_SUCH_ITEM,
-        [Shortfall { left: Some(0), .. }] => SOLD_OUT,
-        _ => NOT_ENOUGH,
+        [Shortfall { left: None, .. }] => ProblemKind::NoSuchItem.as_str(),
+        [Shortfall { left: Some(0), .. }] => ProblemKind::SoldOut.as_str(),
+        _ => ProblemKind::NotEnough.as_str(),
     }
 }
 
 /// The problem of a book that the shop does not have.
 pub fn no_such_item(item: ItemId) -> Problem {
-    Problem::definite(404, NO_SUCH_ITEM, format!("Item with id {item} not found in the catalog server."))
+    Problem::definite(404, ProblemKind::NoSuchItem, format!("Item with id {item} not found in the catalog server."))
 }
 
 /// The problem for callers of the published API. For a single line it has the published text.
@@ -74,8 +72,11 @@ pub(crate) fn published(lines: &[Shortfall]) -> Problem {
 /// The problem of a basket: 409 with each line that has too few units.
 pub fn not_enough(lines: &[Shortfall]) -> Problem {
     let words: Vec<String> = lines.iter().map(Shortfall::words).collect();
-    let problem =
-        Problem::definite(409, NOT_ENOUGH, format!("An order is sold whole or not at all: {}.", words.join("; ")));
+    let problem = Problem::definite(
+        409,
+        ProblemKind::NotEnough,
+        format!("An order is sold whole or not at all: {}.", words.join("; ")),
+    );
     Problem { lines: lines.into(), ..problem.at("lines") }
 }
 

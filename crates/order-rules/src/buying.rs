@@ -7,9 +7,9 @@
 //! after another replica has refused: then the result is uncertain.
 
 use crate::{Pace, PurchaseRequests};
-use domain::Problem;
 use domain::order::{Outcome, Receipt};
 use domain::sale::Refused;
+use domain::{Problem, ProblemKind};
 use std::collections::VecDeque;
 use std::time::Duration;
 
@@ -41,12 +41,12 @@ impl From<&PurchaseError> for Problem {
             PurchaseError::Refused(refused) => refused.problem(),
             PurchaseError::Unreachable(_) => Self::definite(
                 503,
-                "no-order-replica",
+                ProblemKind::CheckoutUnavailable,
                 "Checkout is paused: nothing was bought. Try again in a moment, with the same Idempotency-Key.",
             ),
             PurchaseError::Uncertain(_) => Self::uncertain(
                 503,
-                "no-answer",
+                ProblemKind::NoAnswer,
                 "No answer came in time, so the purchase may have gone through. Ask again with the same \
                  Idempotency-Key: it will be bought once, whatever happened.",
             ),

@@ -3,7 +3,7 @@
 use crate::Kind;
 use crate::database::{OpenError, reader};
 use cluster::StoreAddress;
-use domain::Problem;
+use domain::{Problem, ProblemKind};
 use serve::command_line::Fatal;
 use serve::{ClassicRefusal, Refusal};
 use sql::{Data, Postgres, Servers, SharedTables};
@@ -32,7 +32,7 @@ impl From<rusqlite::Error> for ReadError {
 impl From<ReadError> for Problem {
     fn from(error: ReadError) -> Self {
         tracing::error!(%error);
-        Self::definite(503, "unreadable", "this replica can't read its data; try again")
+        Self::definite(503, ProblemKind::Unreadable, "this replica can't read its data; try again")
     }
 }
 

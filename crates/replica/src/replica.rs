@@ -5,7 +5,7 @@ use crate::readers::{ReadError, Readers};
 use crate::room::is_full;
 use crate::stored::{Command, Reply, Stored};
 use crate::writer::Work;
-use domain::Problem;
+use domain::{Problem, ProblemKind};
 use journal::{ActorId, Frozen, Heads, Held, Reach, Run, Tail};
 use rusqlite::Connection;
 use serve::{ClassicRefusal, Refusal};
@@ -83,13 +83,13 @@ impl WriteError {
     /// The refusal for callers.
     pub fn problem(&self) -> Problem {
         let (status, kind) = match self {
-            Self::Unsure(_) => return Problem::uncertain(503, "no-answer", self.to_string()),
-            Self::Full => (507, "disk-full"),
-            Self::NoDatabase(_) => (503, "no-database"),
-            Self::Busy => (503, "busy"),
-            Self::Stopping => (503, "stopping"),
-            Self::Ended(_) => (503, "ended"),
-            Self::Rejected(_) => (422, "not-taken"),
+            Self::Unsure(_) => return Problem::uncertain(503, ProblemKind::NoAnswer, self.to_string()),
+            Self::Full => (507, ProblemKind::DiskFull),
+            Self::NoDatabase(_) => (503, ProblemKind::DatabaseUnavailable),
+            Self::Busy => (503, ProblemKind::Busy),
+            Self::Stopping => (503, ProblemKind::Stopping),
+            Self::Ended(_) => (503, ProblemKind::ActorEnded),
+            Self::Rejected(_) => (422, ProblemKind::EntriesRejected),
         };
         Problem::definite(status, kind, self.to_string())
     }

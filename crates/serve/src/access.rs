@@ -236,7 +236,7 @@ mod tests {
     use actix_web::http::{Method, StatusCode};
     use actix_web::test::{TestRequest, call_service, init_service};
     use actix_web::{App, HttpRequest, HttpResponse, web};
-    use domain::Problem;
+    use domain::{Problem, ProblemKind};
     use serde_json::Value;
     use std::time::Duration;
 
@@ -244,7 +244,8 @@ mod tests {
     async fn refused(request: HttpRequest) -> Result<String, Refusal> {
         Err(Refusal(match request.query_string() {
             "wrong" => Problem::invalid("email", "email: swordfish is none."),
-            _ => Problem::definite(503, "no-catalog", "Try again.").because("catalogB did not answer within 400 ms"),
+            _ => Problem::definite(503, ProblemKind::CatalogUnavailable, "Try again.")
+                .because("catalogB did not answer within 400 ms"),
         }))
     }
 

@@ -15,7 +15,7 @@ use actix_web::http::header::{CONTENT_LENGTH, TRANSFER_ENCODING, UPGRADE};
 use actix_web::http::{ConnectionType, Method};
 use actix_web::web::Bytes;
 use actix_web::{HttpMessage as _, HttpRequest};
-use domain::Problem;
+use domain::{Problem, ProblemKind};
 use futures::Stream;
 use std::cell::{Cell, RefCell};
 use std::future::Future as _;
@@ -110,9 +110,11 @@ pub(crate) fn end_with<B>(response: &mut ServiceResponse<B>) {
 /// Returns the problem for a body timeout; `None` for other errors.
 pub(crate) fn too_slow(error: &PayloadError) -> Option<Problem> {
     match error {
-        PayloadError::Io(why) if why.kind() == io::ErrorKind::TimedOut => {
-            Some(Problem::definite(408, "too-slow", "The body did not arrive in time; nothing was done with it."))
-        }
+        PayloadError::Io(why) if why.kind() == io::ErrorKind::TimedOut => Some(Problem::definite(
+            408,
+            ProblemKind::BodyTimeout,
+            "The body did not arrive in time; nothing was done with it.",
+        )),
         _ => None,
     }
 }

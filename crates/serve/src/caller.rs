@@ -14,6 +14,7 @@ use crate::guard::{CLUSTER_HEADER, REPLICA_HEADER};
 use crate::{request_id, tls};
 use bytes::Bytes;
 use cluster::{Member, ReplicaName, Secrets};
+use domain::ProblemKind;
 use reqwest::header::{AUTHORIZATION, CONTENT_TYPE, HeaderMap, HeaderValue};
 use reqwest::{Client, Method, RequestBuilder, Response};
 use serde::Serialize;
@@ -200,7 +201,7 @@ impl Caller {
         };
         match send(deadline).await {
             // This caller still waits, so its estimate of the uptime is wrong: the replica was restarted. Nothing was done.
-            Err(CallError::Refused { problem, .. }) if problem.kind == expiry::KIND => {
+            Err(CallError::Refused { problem, .. }) if problem.kind == ProblemKind::Expired => {
                 Fleet::look_at(self, to).await;
                 send(deadline.saturating_sub(began.elapsed())).await
             }

@@ -9,16 +9,13 @@ use crate::health::Readiness;
 use actix_web::http::header::HeaderMap;
 use actix_web::{HttpRequest, web};
 use cluster::ReplicaName;
-use domain::Problem;
+use domain::{Problem, ProblemKind};
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
 /// When a request was sent and how long it is valid: `81200+1500`, both in milliseconds, the first as the receiver's uptime.
 pub(crate) const HEADER: &str = "bookend-valid";
-
-/// The kind of the refusal.
-pub(crate) const KIND: &str = "expired";
 
 /// Counts the refused requests.
 pub(crate) const METRIC: &str = "requests_expired_total";
@@ -79,7 +76,7 @@ pub(crate) fn check(request: &HttpRequest) -> impl FnOnce() -> Result<(), Proble
         Some((validity, readiness)) if !validity.includes(readiness.uptime_ms()) => {
             metrics::counter!(METRIC).increment(1);
             let detail = "The request arrived after its caller had stopped waiting; nothing was done.";
-            Err(Problem::definite(503, KIND, detail))
+            Err(Problem::definite(503, ProblemKind::Expired, detail))
         }
         _ => Ok(()),
     }

@@ -12,7 +12,7 @@ use actix_web::dev::Payload;
 use actix_web::http::header::{AUTHORIZATION, HeaderMap};
 use actix_web::{FromRequest, HttpRequest, web};
 use cluster::{ClusterId, Secrets, Token};
-use domain::Problem;
+use domain::{Problem, ProblemKind};
 use std::future::{Ready, ready};
 use subtle::ConstantTimeEq;
 
@@ -71,7 +71,7 @@ enum Wanted {
 fn authenticate(request: &HttpRequest, wanted: Wanted) -> Result<(), actix_web::Error> {
     if request.conn_data::<Link>().is_some_and(|link| !link.takes_tokens) {
         let detail = "In a shop on several machines, this works only on one of its machines.";
-        return Err(ErrorStyle::of(request).refuse(Problem::definite(403, "not-encrypted", detail)));
+        return Err(ErrorStyle::of(request).refuse(Problem::definite(403, ProblemKind::NotEncrypted, detail)));
     }
     let verdict = request
         .app_data::<web::Data<Secrets>>()
@@ -81,25 +81,25 @@ fn authenticate(request: &HttpRequest, wanted: Wanted) -> Result<(), actix_web::
 
 fn no_secrets() -> Result<(), Problem> {
     tracing::error!("a route needs the cluster's token, but the server was started without one");
-    Err(Problem::definite(500, "internal", "This server does not know its cluster's token."))
+    Err(Problem::definite(500, ProblemKind::Internal, "This server does not know its cluster's token."))
 }
 
 fn check_headers(headers: &HeaderMap, secrets: &Secrets, wanted: Wanted) -> Result<(), Problem> {
     let named = same_cluster(headers, &secrets.cluster)?;
     if !named && matches!(wanted, Wanted::Replica) {
         let detail = "Only replicas of this cluster may call this: the Bookend-Cluster header is missing.";
-        return Err(Problem::definite(401, "no-cluster", detail));
+        return Err(Problem::definite(401, ProblemKind::MissingCluster, detail));
     }
     let Some(token) = bearer(headers) else {
         let detail = "This needs a token: Authorization: Bearer followed by the content of operator.token.";
-        return Err(Problem::definite(401, "no-token", detail));
+        return Err(Problem::definite(401, ProblemKind::MissingToken, detail));
     };
     // The comparison takes constant time, so that an attacker can't guess the token piece by piece.
     let is = |right: &Token| bool::from(token.as_bytes().ct_eq(right.expose().as_bytes()));
     if is(&secrets.token) || (matches!(wanted, Wanted::Operator) && is(&secrets.operator)) {
         Ok(())
     } else {
-        Err(Problem::definite(401, "wrong-token", "That is not the token of this cluster."))
+        Err(Problem::definite(401, ProblemKind::WrongToken, "That is not the token of this cluster."))
     }
 }
 
@@ -114,7 +114,7 @@ pub(crate) fn same_cluster(headers: &HeaderMap, ours: &ClusterId) -> Result<bool
         return Ok(true);
     }
     let detail = format!("This is a replica of cluster {ours}, not of the one you named: look at both env.cfg.");
-    Err(Problem::definite(403, "another-cluster", detail))
+    Err(Problem::definite(403, ProblemKind::WrongCluster, detail))
 }
 
 /// Returns the name that the calling replica states, if it is safe to log.

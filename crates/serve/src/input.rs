@@ -11,7 +11,7 @@ use actix_web::error::{JsonPayloadError, PathError, PayloadError, QueryPayloadEr
 use actix_web::http::StatusCode;
 use actix_web::web::{Bytes, FormConfig, JsonConfig, PathConfig, PayloadConfig, QueryConfig, ServiceConfig};
 use actix_web::{FromRequest, HttpMessage, HttpRequest, ResponseError, dev::Payload};
-use domain::Problem;
+use domain::{Problem, ProblemKind};
 use futures::future::LocalBoxFuture;
 use serde::de::DeserializeOwned;
 use serde_json::error::Category;
@@ -128,7 +128,7 @@ fn json_problem(error: &serde_json::Error, path: &str) -> Problem {
     match error.classify() {
         Category::Data => field_problem(&message, path),
         Category::Syntax | Category::Eof | Category::Io => {
-            Problem::definite(400, "broken-json", format!("The body is not JSON: {message}."))
+            Problem::definite(400, ProblemKind::BrokenJson, format!("The body is not JSON: {message}."))
         }
     }
 }
@@ -150,7 +150,7 @@ fn field_problem(message: &str, path: &str) -> Problem {
         None => message.trim_end_matches('.').to_owned(),
     };
     match path {
-        "." | "" => Problem::definite(422, "invalid", format!("{message}.")),
+        "." | "" => Problem::definite(422, ProblemKind::Invalid, format!("{message}.")),
         field => Problem::invalid(field, format!("{field}: {message}.")),
     }
 }
@@ -167,11 +167,11 @@ fn join(parent: &str, name: &str) -> String {
 }
 
 fn wrong_media_type(wanted: &str) -> Problem {
-    Problem::definite(415, "wrong-media-type", format!("The body must be sent as Content-Type: {wanted}."))
+    Problem::definite(415, ProblemKind::WrongMediaType, format!("The body must be sent as Content-Type: {wanted}."))
 }
 
 pub(crate) fn too_large() -> Problem {
-    Problem::definite(413, "too-large", "The body is larger than this route allows.")
+    Problem::definite(413, ProblemKind::TooLarge, "The body is larger than this route allows.")
 }
 
 pub(crate) fn unreadable(error: Option<&PayloadError>) -> Problem {
@@ -180,8 +180,8 @@ pub(crate) fn unreadable(error: Option<&PayloadError>) -> Problem {
     }
     match error {
         Some(PayloadError::Overflow) => too_large(),
-        Some(error) => Problem::definite(400, "broken-body", format!("The body could not be read: {error}.")),
-        None => Problem::definite(400, "broken-body", "The body could not be read."),
+        Some(error) => Problem::definite(400, ProblemKind::BrokenBody, format!("The body could not be read: {error}.")),
+        None => Problem::definite(400, ProblemKind::BrokenBody, "The body could not be read."),
     }
 }
 
@@ -246,7 +246,7 @@ fn path_error(error: &PathError, request: &HttpRequest) -> Problem {
 fn by_status(status: StatusCode, message: &impl ToString) -> Problem {
     match status {
         StatusCode::PAYLOAD_TOO_LARGE => too_large(),
-        status => Problem::definite(status.as_u16(), "refused", message.to_string()),
+        status => Problem::definite(status.as_u16(), ProblemKind::Refused, message.to_string()),
     }
 }
 

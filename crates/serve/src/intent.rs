@@ -6,7 +6,7 @@
 use crate::origin::path_in_shop;
 use actix_web::HttpRequest;
 use actix_web::http::header::{HeaderName, ORIGIN, REFERER};
-use domain::Problem;
+use domain::{Problem, ProblemKind};
 
 /// The headers about the origin of a request; `None` if one is missing.
 #[derive(Clone, Copy, Debug, Default)]
@@ -66,7 +66,7 @@ pub fn reject_cross_site(request: &HttpRequest) -> Result<(), Problem> {
         if site.is_none() && why == IntentError::OtherSite {
             log_rejected_origin(page.unwrap_or_default());
         }
-        Problem::definite(403, "not-meant", format!("{why}."))
+        Problem::definite(403, ProblemKind::CrossSite, format!("{why}."))
     })
 }
 

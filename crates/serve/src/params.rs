@@ -6,7 +6,7 @@ use crate::input::{parse_json, parse_pairs};
 use actix_web::HttpRequest;
 use actix_web::http::header::{CONTENT_TYPE, HeaderName};
 use actix_web::web::Bytes;
-use domain::{IdempotencyKey, ItemId, Problem, Quantity};
+use domain::{IdempotencyKey, ItemId, Problem, ProblemKind, Quantity};
 use serde_json::{Map, Number, Value};
 use std::fmt::Display;
 use std::str::FromStr;
@@ -69,7 +69,7 @@ impl Params {
             media if media.ends_with("+json") => params.add_json(body)?,
             _ => {
                 let detail = "Send the body as application/json or application/x-www-form-urlencoded.";
-                return Err(Problem::definite(415, "wrong-media-type", detail));
+                return Err(Problem::definite(415, ProblemKind::WrongMediaType, detail));
             }
         }
         Ok(params)

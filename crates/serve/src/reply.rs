@@ -11,7 +11,7 @@ use actix_web::dev::ServiceResponse;
 use actix_web::error::PayloadError;
 use actix_web::http::{StatusCode, header};
 use actix_web::{HttpRequest, HttpResponse, ResponseError};
-use domain::Problem;
+use domain::{Problem, ProblemKind};
 use public_api::classic::Failure;
 use std::num::NonZeroU16;
 
@@ -129,7 +129,7 @@ fn answer(problem: &Problem, media_type: &str, body: serde_json::Result<Vec<u8>>
 #[derive(Clone, Debug)]
 pub(crate) struct Explanation {
     /// The type of the problem.
-    pub(crate) kind: String,
+    pub(crate) kind: ProblemKind,
     /// The invalid field of the request.
     pub(crate) field: Option<String>,
     /// The cause, if known.
@@ -197,20 +197,24 @@ fn framework_problem(request: &HttpRequest, response: &HttpResponse) -> Problem 
     let code = response.status().as_u16();
     match response.status() {
         StatusCode::NOT_FOUND => {
-            Problem::definite(code, "no-such-address", format!("Nothing is found at {}.", request.path()))
+            Problem::definite(code, ProblemKind::NoSuchRoute, format!("Nothing is found at {}.", request.path()))
         }
         StatusCode::METHOD_NOT_ALLOWED => {
             let method = request.method();
-            Problem::definite(code, "method-not-allowed", format!("{method} is not possible at {}.", request.path()))
+            Problem::definite(
+                code,
+                ProblemKind::MethodNotAllowed,
+                format!("{method} is not possible at {}.", request.path()),
+            )
         }
         StatusCode::PAYLOAD_TOO_LARGE => input::too_large(),
         status if status.is_server_error() => {
             tracing::error!(status = code, why = message.as_deref().unwrap_or("not said"), "a request failed inside");
-            Problem::uncertain(code, "internal", "An internal error occurred; the shop's log has the cause.")
+            Problem::uncertain(code, ProblemKind::Internal, "An internal error occurred; the shop's log has the cause.")
         }
         status => {
             let reason = status.canonical_reason().unwrap_or("The request was refused");
-            Problem::definite(code, "refused", message.unwrap_or_else(|| format!("{reason}.")))
+            Problem::definite(code, ProblemKind::Refused, message.unwrap_or_else(|| format!("{reason}.")))
         }
     }
 }
@@ -222,7 +226,7 @@ mod tests {
     use actix_web::body::to_bytes;
     use actix_web::http::header;
     use actix_web::{HttpResponse, ResponseError};
-    use domain::Problem;
+    use domain::{Problem, ProblemKind};
     use serde_json::{Value, json};
     use std::num::NonZeroU16;
 
@@ -236,7 +240,7 @@ mod tests {
     }
 
     fn sold_out() -> Problem {
-        Problem::definite(404, "sold-out", "none left")
+        Problem::definite(404, ProblemKind::SoldOut, "none left")
     }
 
     #[tokio::test]
@@ -272,12 +276,12 @@ mod tests {
     #[tokio::test]
     async fn in_both_styles_503_and_429_have_retry_after_and_401_has_www_authenticate() {
         for style in [ErrorStyle::Problem, ErrorStyle::Classic] {
-            let busy = style.answer(&Problem::uncertain(503, "no-answer", "not now"));
+            let busy = style.answer(&Problem::uncertain(503, ProblemKind::NoAnswer, "not now"));
             assert_eq!(header_of(&busy, header::RETRY_AFTER), "1");
             assert!(!busy.headers().contains_key(header::WWW_AUTHENTICATE));
             let often = style.answer(&Problem::too_often(NonZeroU16::MIN.saturating_add(6), "slowly"));
             assert_eq!((often.status().as_u16(), header_of(&often, header::RETRY_AFTER)), (429, "7"));
-            let stranger = style.answer(&Problem::definite(401, "no-token", "who are you?"));
+            let stranger = style.answer(&Problem::definite(401, ProblemKind::MissingToken, "who are you?"));
             assert_eq!(header_of(&stranger, header::WWW_AUTHENTICATE), "Bearer");
             assert!(!stranger.headers().contains_key(header::RETRY_AFTER));
         }
@@ -287,7 +291,7 @@ mod tests {
     async fn a_problem_with_a_status_that_is_not_an_error_is_sent_as_500() {
         for code in [0, 99, 200, 302, 700] {
             for style in [ErrorStyle::Problem, ErrorStyle::Classic] {
-                let answer = style.answer(&Problem::definite(code, "odd", "odd"));
+                let answer = style.answer(&Problem::definite(code, ProblemKind::Refused, "odd"));
                 assert_eq!(answer.status(), 500, "{code} in {style:?}");
                 let body = json_of(answer).await;
                 let stated = body.get("status").filter(|value| value.is_number()).or(body.get("validation_code"));

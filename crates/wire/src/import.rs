@@ -10,9 +10,6 @@ pub const MAX_BYTES: u64 = 256 << 20;
 pub const PART_BYTES: usize = 512 << 10;
 /// Maximum invalid rows that are reported; further ones are only counted.
 pub const MAX_BAD: usize = 10_000;
-/// The type of the problem that an import has started or ended already. A caller that repeats its request learns from it that
-/// the first one arrived.
-pub const BEGUN: &str = "begun";
 
 /// The options of an import.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

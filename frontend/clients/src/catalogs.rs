@@ -12,7 +12,7 @@ pub mod stocking;
 use crate::replicas::Replicas;
 use cluster::{Member, ReplicaName, Tier};
 use domain::item::TopicCount;
-use domain::{ItemId, ItemState, Problem};
+use domain::{ItemId, ItemState, Problem, ProblemKind};
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use serde::de::DeserializeOwned;
 use serve::{CallError, Caller, Fleet};
@@ -45,7 +45,7 @@ impl From<CatalogsError> for Problem {
     fn from(CatalogsError(why): CatalogsError) -> Self {
         // The failure of each replica is for the log, not for customers.
         let detail = "The catalog does not answer at the moment; try again in a moment.";
-        Self::definite(503, "no-catalog", detail).because(why)
+        Self::definite(503, ProblemKind::CatalogUnavailable, detail).because(why)
     }
 }
 
@@ -229,7 +229,7 @@ impl Catalogs {
                 Err(CallError::Refused { problem, .. }) if problem.status < 500 => {
                     Ok(CatalogAnswer::Answer(Err(*problem)))
                 }
-                Err(CallError::Refused { problem, .. }) if problem.kind == "search-building" => {
+                Err(CallError::Refused { problem, .. }) if problem.kind == ProblemKind::SearchNotReady => {
                     Ok(CatalogAnswer::Perhaps(Err(*problem)))
                 }
                 Err(error) => Err(error),

@@ -12,7 +12,7 @@ mod requests;
 use actor::Actors;
 use cluster::Member;
 use crdt::{Actor, CounterMap, Object};
-use domain::Problem;
+use domain::{Problem, ProblemKind};
 use membership::View;
 use quorum::{Found, Join, QuorumWriteError, Written};
 use requests::{read_and_repair, write_and_hint};
@@ -51,15 +51,15 @@ pub enum ObjectsError {
 impl From<ObjectsError> for Problem {
     fn from(why: ObjectsError) -> Self {
         match why {
-            ObjectsError::None => Self::definite(404, "no-carts", "This shop has no carts and no lists."),
+            ObjectsError::None => Self::definite(404, ProblemKind::NoCarts, "This shop has no carts and no lists."),
             ObjectsError::Unreachable => Self::definite(
                 503,
-                "no-cart-replica",
+                ProblemKind::CartReplicasUnavailable,
                 "Carts and lists don't answer at the moment: nothing was changed. Try again in a moment.",
             ),
             ObjectsError::Uncertain => Self::uncertain(
                 503,
-                "no-answer",
+                ProblemKind::NoAnswer,
                 "No answer came in time, so the change may have been made. Look before you try again.",
             ),
         }

@@ -12,7 +12,7 @@ mod tasks;
 use crate::replicas::Replicas;
 use cluster::{Member, ReplicaName, Tier};
 use domain::order::{Outcome, Purchase, Receipt};
-use domain::{OrderId, OrderNumber, Problem};
+use domain::{OrderId, OrderNumber, Problem, ProblemKind};
 use full::FullReplicas;
 use futures::future;
 use futures::stream::{FuturesUnordered, StreamExt as _};
@@ -52,12 +52,12 @@ impl From<OrderLookupError> for Problem {
         match why {
             OrderLookupError::Unknown => Self::definite(
                 404,
-                "no-such-order",
+                ProblemKind::NoSuchOrder,
                 "There is no order under this link. If you have bought a moment ago, try again in a few seconds.",
             ),
             OrderLookupError::Unreachable => Self::definite(
                 503,
-                "order-out-of-reach",
+                ProblemKind::OrdersUnavailable,
                 "Orders can't be shown at the moment. Yours is safe; try again in a moment.",
             ),
         }

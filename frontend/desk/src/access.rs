@@ -1,7 +1,7 @@
 //! Who may use which page of the desk: the session of a request, its role, and the token of a form.
 
 use actix_web::{HttpRequest, HttpResponse};
-use domain::Problem;
+use domain::{Problem, ProblemKind};
 use serve::clock;
 use shop::Shop;
 use shop::accounts::staff::{self as staff_accounts, Role};
@@ -53,6 +53,6 @@ pub(crate) fn form_session(shop: &Shop, request: &HttpRequest, token: &str) -> R
     let session = session(shop, request).filter(|session| shop.desk.gate.is_form_token(session, token));
     session.ok_or_else(|| {
         let detail = "This form does not belong to your session, or needs an administrator, so nothing was changed. Sign in and open the page again.";
-        PageRefusal::from(Problem::definite(403, "wrong-token", detail)).with_way_back("/desk".to_owned())
+        PageRefusal::from(Problem::definite(403, ProblemKind::WrongToken, detail)).with_way_back("/desk".to_owned())
     })
 }

@@ -9,7 +9,7 @@ use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
-use domain::{IdempotencyKey, ItemId, Money, OperatorName, Problem};
+use domain::{IdempotencyKey, ItemId, Money, OperatorName, Problem, ProblemKind};
 use serde::Deserialize;
 use serve::input::{Form, parse_pairs};
 use shop::Shop;
@@ -193,7 +193,7 @@ pub(super) async fn change(
             apply(&shop, id, change, &sent, session.who(), say.desk()).await.map(|applied| (change, applied))
         }
         (Ok(_), Some((old, new))) => {
-            Err(Problem::definite(409, "price-jump", say.desk().price_jump(money(old), money(new))))
+            Err(Problem::definite(409, ProblemKind::PriceJump, say.desk().price_jump(money(old), money(new))))
         }
         (Err(problem), _) => Err(problem),
     };
@@ -202,12 +202,12 @@ pub(super) async fn change(
             tracing::info!(operator = session.name(), who = %session.who(), item = %id, ?change, "changed at the desk");
             Ok(see_other(&format!("/desk/books/{id}?done={done}")))
         }
-        Err(problem) if problem.kind == "other-use" => {
+        Err(problem) if problem.kind == ProblemKind::KeyReused => {
             let detail = say.desk().answer_lost();
             show_again(&shop, &request, &session, id, Problem { detail: detail.into(), ..problem }, None).await
         }
         Err(problem) => {
-            let key = Some(sent.key).filter(|_| problem.kind != "missing");
+            let key = Some(sent.key).filter(|_| problem.kind != ProblemKind::Missing);
             let typed =
                 Typed { what: sent.what, value: sent.value, key, price_to_confirm: unconfirmed.map(|(_, new)| new) };
             show_again(&shop, &request, &session, id, problem, Some(typed)).await
@@ -260,7 +260,9 @@ async fn apply(
                     Ok(format!("count&counted={counted}&ordered={}", booked.before.ordered))
                 }
                 CountOutcome::Repeated => Ok("counted-before".into()),
-                CountOutcome::Outdated => Err(Problem::definite(409, "count-outdated", text.count_outdated())),
+                CountOutcome::Outdated => {
+                    Err(Problem::definite(409, ProblemKind::CountOutdated, text.count_outdated()))
+                }
                 CountOutcome::Failed(problem) => Err(*problem),
             }
         }

@@ -7,7 +7,7 @@ use crate::books::refused;
 use actix_multipart::Multipart;
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
-use domain::{Cover, Problem};
+use domain::{Cover, Problem, ProblemKind};
 use futures::StreamExt as _;
 use shop::Shop;
 use web::failure::PageRefusal;
@@ -82,5 +82,5 @@ async fn read(mut form: Multipart) -> Result<Sent, Problem> {
 fn unreadable(error: &actix_multipart::MultipartError) -> Problem {
     tracing::debug!(%error, "a form with a file could not be read");
     let detail = "The form could not be read: send it as multipart/form-data, with the picture as cover.";
-    Problem::definite(400, "unreadable", detail)
+    Problem::definite(400, ProblemKind::Unreadable, detail)
 }

@@ -13,7 +13,7 @@ use actix_web::http::StatusCode;
 use actix_web::web::{Bytes, Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
-use domain::Problem;
+use domain::{Problem, ProblemKind};
 use futures::stream;
 use serde::Deserialize;
 use serve::input::Form;
@@ -357,7 +357,7 @@ pub(super) async fn events(
     place: Path<(String, String)>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    let refused = || PageRefusal::from(Problem::definite(401, "not-signed-in", "Sign in at the desk first."));
+    let refused = || PageRefusal::from(Problem::definite(401, ProblemKind::NotSignedIn, "Sign in at the desk first."));
     let session = session(&shop, &request).ok_or_else(refused)?;
     let (catalog, id) = parse_place(&place).map(|(catalog, id)| (catalog.to_owned(), id))?;
     // An unknown import is an error, not an empty stream.
@@ -395,6 +395,6 @@ fn back(problem: Problem) -> PageRefusal {
 }
 
 fn parse_place(place: &(String, String)) -> Result<(&str, Uuid), PageRefusal> {
-    let none = || back(Problem::definite(404, "no-such-import", "There is no such import."));
+    let none = || back(Problem::definite(404, ProblemKind::NoSuchImport, "There is no such import."));
     Ok((place.0.as_str(), Uuid::try_parse(&place.1).map_err(|_| none())?))
 }

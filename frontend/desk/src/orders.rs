@@ -19,7 +19,7 @@ use actix_web::web::{Bytes, Data};
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use domain::order::{Latest, ListPosition, Order};
-use domain::{Fulfilment, OrderNumber, Problem};
+use domain::{Fulfilment, OrderNumber, Problem, ProblemKind};
 use futures::future::join_all;
 use futures::stream;
 use order_rules::work_list::{WorkList, WorkQuery};
@@ -123,7 +123,7 @@ fn href(order: &Order) -> String {
 }
 
 fn parsed(number: &str) -> Result<OrderNumber, Problem> {
-    number.parse().map_err(|_| Problem::definite(404, "no-such-order", "There is no order of this number."))
+    number.parse().map_err(|_| Problem::definite(404, ProblemKind::NoSuchOrder, "There is no order of this number."))
 }
 
 /// The orders of one page.

@@ -4,7 +4,7 @@ use crate::access::{redirect_to_sign_in, session};
 use crate::csv;
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
-use domain::Problem;
+use domain::{Problem, ProblemKind};
 use futures::stream;
 use order_rules::report::{Period, Report, Taxed, day_of};
 use order_rules::tasks::DAY_MS;
@@ -65,7 +65,7 @@ pub(super) async fn download(
         "takings.csv" => takings(&report.await?, &shop.currency),
         "invoices.csv" => invoices(&report.await?, &shop.currency),
         "reorder.csv" => reorder(&shop.orders.best_sellers(&report.await?, usize::MAX).await?),
-        _ => return Err(Problem::definite(404, "no-such-report", "There is no such report.").into()),
+        _ => return Err(Problem::definite(404, ProblemKind::NoSuchReport, "There is no such report.").into()),
     };
     Ok(csv::file(&file, stream::iter([Ok(table.into())])))
 }

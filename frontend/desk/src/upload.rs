@@ -5,7 +5,7 @@
 use actix_multipart::{Field, Multipart, MultipartError};
 use actix_web::HttpRequest;
 use actix_web::http::header::CONTENT_LENGTH;
-use domain::Problem;
+use domain::{Problem, ProblemKind};
 use futures::TryStreamExt as _;
 use shop::Shop;
 use shop::desk::OperatorSession;
@@ -59,7 +59,7 @@ pub(super) async fn receive(
             "skip_bad" => wanted.skip_bad = !text(field).await?.is_empty(),
             "file" if !let_in => {
                 let why = "This form does not belong to your session, so nothing was imported. Send the file again.";
-                return Err(Problem::definite(403, "wrong-token", why));
+                return Err(Problem::definite(403, ProblemKind::WrongToken, why));
             }
             "file" => {
                 wanted.name = named(&field);
@@ -117,18 +117,18 @@ fn too_large() -> Problem {
     let why = format!(
         "A file has at most {mib} MiB here. Send it in parts, or use `bookend catalog import`, which takes any size."
     );
-    Problem::definite(413, "too-large", why)
+    Problem::definite(413, ProblemKind::TooLarge, why)
 }
 
 #[expect(clippy::needless_pass_by_value, reason = "it is what a stream fails with")]
 fn unreadable(error: MultipartError) -> Problem {
     match &error {
         MultipartError::ContentTypeMissing | MultipartError::ContentTypeIncompatible => {
-            Problem::definite(415, "wrong-media-type", "The form must be sent as multipart/form-data.")
+            Problem::definite(415, ProblemKind::WrongMediaType, "The form must be sent as multipart/form-data.")
         }
         error => {
             let why = format!("The upload was incomplete, and nothing was imported: {error}.");
-            Problem::definite(400, "broken-form", why)
+            Problem::definite(400, ProblemKind::BrokenForm, why)
         }
     }
 }

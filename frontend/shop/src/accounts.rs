@@ -20,8 +20,8 @@ use crate::session::rate_limiter::{Address, GuessLimiter, RateLimited};
 use clients::objects::{Author, Objects, ObjectsError};
 use crdt::{CounterMap, EditError, Object};
 use directory::Directory;
-use domain::Problem;
 use domain::account::{Credentials, Email, NewPassword, Password, Visitor};
+use domain::{Problem, ProblemKind};
 use moka::sync::Cache;
 use password::{Busy, Passwords};
 use record::Record;
@@ -95,27 +95,30 @@ impl From<AccountError> for Problem {
     fn from(why: AccountError) -> Self {
         match why {
             AccountError::Taken => {
-                Self::definite(409, "account-exists", "There is an account of this e-mail address.").at("email")
+                Self::definite(409, ProblemKind::AccountExists, "There is an account of this e-mail address.")
+                    .at("email")
             }
             AccountError::Wrong => {
-                Self::definite(401, "wrong-password", "No account has this e-mail address and this password.")
+                Self::definite(401, ProblemKind::WrongPassword, "No account has this e-mail address and this password.")
             }
-            AccountError::NotSignedIn => Self::definite(401, "not-signed-in", "You are not signed in; sign in first."),
+            AccountError::NotSignedIn => {
+                Self::definite(401, ProblemKind::NotSignedIn, "You are not signed in; sign in first.")
+            }
             AccountError::RateLimited(why) => why.into(),
             AccountError::Busy => {
-                Self::definite(503, "busy", "Too many people are signing in; nothing was done. Try again.")
+                Self::definite(503, ProblemKind::Busy, "Too many people are signing in; nothing was done. Try again.")
             }
             AccountError::Objects(ObjectsError::None) => {
-                Self::definite(404, "no-accounts", "This shop has no accounts; customers buy as guests.")
+                Self::definite(404, ProblemKind::NoAccounts, "This shop has no accounts; customers buy as guests.")
             }
             AccountError::Objects(ObjectsError::Unreachable) => Self::definite(
                 503,
-                "no-quorum",
+                ProblemKind::AccountsUnavailable,
                 "Accounts are unavailable at the moment; nothing was done. Try again in a moment.",
             ),
             AccountError::Objects(ObjectsError::Uncertain) | AccountError::Unsure => Self::uncertain(
                 503,
-                "no-answer",
+                ProblemKind::NoAnswer,
                 "No answer came in time, so it may have been done. Try to sign in before you try again.",
             ),
         }

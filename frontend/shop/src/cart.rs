@@ -28,7 +28,7 @@ use crate::session::{Seen, Session};
 use clients::objects::{Author, Objects, ObjectsError, counters, empty_map};
 use crdt::{CounterMap, EditError, Object};
 use domain::sale::Basket;
-use domain::{Buyer, ItemId, ItemState, Problem, Quantity};
+use domain::{Buyer, ItemId, ItemState, Problem, ProblemKind, Quantity};
 use futures::future::join_all;
 use public_api::v1::{Book, Cart, CartLine};
 use std::fmt::Display;
@@ -57,9 +57,9 @@ impl From<CartError> for Problem {
         match why {
             CartError::Book(problem) => problem,
             CartError::NotInIt(item) => {
-                Self::definite(404, "not-in-the-cart", format!("Item {item} is not in the cart."))
+                Self::definite(404, ProblemKind::NotInCart, format!("Item {item} is not in the cart."))
             }
-            CartError::TooMuch(why) => Self::definite(409, "too-much", why).at("quantity"),
+            CartError::TooMuch(why) => Self::definite(409, ProblemKind::CartFull, why).at("quantity"),
             CartError::Objects(why) => why.into(),
         }
     }
@@ -197,7 +197,7 @@ impl Carts {
         let state = book.value.state();
         if state.count() == 0 {
             let why = format!("No unit of item {item} is left.");
-            return Err(CartError::Book(Problem::definite(409, "sold-out", why).at("item")));
+            return Err(CartError::Book(Problem::definite(409, ProblemKind::SoldOut, why).at("item")));
         }
         let edit = |object: &mut Object, author: Author| put_in(counters(object)?, author, state, quantity);
         self.changed_and_shown(buyer, edit, seen).await

@@ -1,6 +1,6 @@
 //! The currency of the shop. Catalogs store it; a frontend names its own setting to them, and follows what they report.
 
-use domain::Problem;
+use domain::{Problem, ProblemKind};
 use serve::fleet::{Seen, State};
 use serve::{Caller, Fleet};
 use std::ops::Deref;
@@ -33,7 +33,8 @@ impl Currency {
     /// # Errors
     /// 503 if no catalog has answered since the start.
     pub fn confirmed(&self) -> Result<&str, Problem> {
-        let unknown = || Problem::definite(503, "not-now", "No catalog has named the currency yet; try again.");
+        let unknown =
+            || Problem::definite(503, ProblemKind::NotNow, "No catalog has named the currency yet; try again.");
         self.sign().ok_or_else(unknown)
     }
 

@@ -8,7 +8,7 @@ use bytes::Bytes;
 use clients::cache::{BookUpdate, Cache};
 use clients::catalogs::Catalogs;
 use cluster::Member;
-use domain::{IdempotencyKey, Isbn, ItemId, ItemState, Money, OperatorName, Problem};
+use domain::{IdempotencyKey, Isbn, ItemId, ItemState, Money, OperatorName, Problem, ProblemKind};
 use std::sync::Arc;
 use std::time::Instant;
 use wire::count::{BookCount, CountOutcome, ShelfStock};
@@ -55,7 +55,7 @@ impl Inventory {
     pub async fn add_book(&self, book: &NewBook) -> Result<ItemState, Problem> {
         if let Ok(other) = self.browse.book(book.id, &Seen::default()).await {
             let detail = format!("Item {} is another book: {}.", book.id, other.value.state().title.value);
-            return Err(Problem::definite(409, "other-book", detail).at("id"));
+            return Err(Problem::definite(409, ProblemKind::IdTaken, detail).at("id"));
         }
         self.change(self.catalogs.shelve(book)).await
     }

@@ -14,7 +14,7 @@ use crate::session::contexts::{Contexts, ForeignContext};
 use crate::session::rate_limiter::RateLimited;
 use clients::objects::{Author, Changed, Objects, ObjectsError, counters, empty_map};
 use crdt::{Content, Context, CounterMap, Gap, Object};
-use domain::{Problem, Quantity};
+use domain::{Problem, ProblemKind, Quantity};
 use edit::{Edit, ListEditError};
 use presence::Presence;
 use public_api::v1::{LIST_LIMITS, List, ListPut, ListSync, ListSynced, ListWritten};
@@ -68,7 +68,7 @@ impl From<ListError> for Problem {
     fn from(why: ListError) -> Self {
         match why {
             ListError::Unknown => {
-                Self::definite(404, "no-such-list", "There is no such list, or its replicas do not answer.")
+                Self::definite(404, ProblemKind::NoSuchList, "There is no such list, or its replicas do not answer.")
             }
             ListError::Wrong(why) => Self::named(why),
             ListError::Gap(why) => Self::invalid("delta", format!("delta: {why}.")),

@@ -13,7 +13,7 @@ mod store;
 mod vat;
 
 use domain::customer::{Country, CustomerId, Handover, Terms};
-use domain::{Money, Problem, VatRate};
+use domain::{Money, Problem, ProblemKind, VatRate};
 use public_api::customer::Customer;
 use serve::{ShopUrl, clock};
 use std::collections::BTreeMap;
@@ -321,7 +321,7 @@ impl From<NoDelivery> for Problem {
         let detail = format!(
             "The shop does not deliver to {country}: nothing was bought. GET /api/v1/shop lists the countries."
         );
-        Self::definite(409, "no-delivery", detail).at("customer.address.country")
+        Self::definite(409, ProblemKind::NoDelivery, detail).at("customer.address.country")
     }
 }
 

@@ -60,7 +60,7 @@ fn lines(body: &Value) -> Vec<(u64, u64)> {
 
 fn problem(answer: &Answer) -> (u16, String, bool) {
     let problem: Problem = serde_json::from_str(&answer.body).unwrap_or_else(|_| panic!("{answer:?}"));
-    (problem.status, problem.kind, problem.definite)
+    (problem.status, problem.kind.to_string(), problem.definite)
 }
 
 #[actix_web::test]

@@ -12,7 +12,7 @@ use domain::customer::Terms;
 use domain::item::TopicCount;
 use domain::order::{ListPosition, Order, OrderState, OrdersOf, Outcome, Purchase, Receipt};
 use domain::sale::{Line, Refused, SaleRef, SoldLine};
-use domain::{ItemId, ItemState, Money, OrderId, OrderNumber, Part, Problem, Register, Shortfall, Stamp};
+use domain::{ItemId, ItemState, Money, OrderId, OrderNumber, Part, Problem, ProblemKind, Register, Shortfall, Stamp};
 use journal::ActorId;
 use serde::Deserialize;
 use serve::{Insider, Refusal};
@@ -213,7 +213,7 @@ impl Replica {
             ReplicaBehaviour::DiesMidway => panic!("told to die midway"),
             ReplicaBehaviour::Silent => std::future::pending().await,
             ReplicaBehaviour::Refuses => {
-                HttpResponse::ServiceUnavailable().json(Problem::definite(503, "not-now", "told to refuse"))
+                HttpResponse::ServiceUnavailable().json(Problem::definite(503, ProblemKind::NotNow, "told to refuse"))
             }
         }
     }
@@ -376,12 +376,12 @@ async fn keep_customer(replica: Data<Replica>, _: Insider, id: Path<String>, sea
 async fn customer(replica: Data<Replica>, _: Insider, id: Path<String>) -> HttpResponse {
     match replica.world.customers.lock().expect("no panic").get(&*id) {
         Some(sealed) => HttpResponse::Ok().body(sealed.clone()),
-        None => HttpResponse::NotFound().json(Problem::definite(404, "no-such-customer", "no such customer")),
+        None => HttpResponse::NotFound().json(Problem::definite(404, ProblemKind::NoSuchCustomer, "no such customer")),
     }
 }
 
 async fn find_order(replica: Data<Replica>, _: Insider, id: Path<String>) -> Result<HttpResponse, Refusal> {
-    let unknown = || Problem::definite(404, "no-such-order", "no such order");
+    let unknown = || Problem::definite(404, ProblemKind::NoSuchOrder, "no such order");
     let is_named = |receipt: &&Receipt| [receipt.order.id.to_string(), receipt.order.number.to_string()].contains(&id);
     let found = replica.world.orders.lock().expect("no panic").values().find(is_named).cloned().ok_or_else(unknown)?;
     Ok(replica.answer(json(&found)).await)

@@ -4,7 +4,7 @@ use crate::headers::NOT_KEPT;
 use actix_web::HttpResponse;
 use actix_web::http::header::{CONTENT_TYPE, RETRY_AFTER};
 use actix_web::web::Bytes;
-use domain::Problem;
+use domain::{Problem, ProblemKind};
 use futures::stream;
 use serve::reply;
 use shop::watchers::Place;
@@ -74,7 +74,7 @@ pub fn no_place() -> HttpResponse {
     let why = "Too many pages are being kept up to date.";
     let mut answer = HttpResponse::ServiceUnavailable();
     let answer = answer.insert_header(NOT_KEPT).insert_header((RETRY_AFTER, 10)).body(why);
-    reply::explain(answer, &Problem::definite(503, "too-many-watchers", why))
+    reply::explain(answer, &Problem::definite(503, ProblemKind::TooManyWatchers, why))
 }
 
 /// Returns an event with any number of lines.

@@ -11,7 +11,7 @@ use actix_web::middleware::Next;
 use actix_web::web::Data;
 use actix_web::{Error, HttpRequest, HttpResponse, ResponseError};
 use askama::Template;
-use domain::Problem;
+use domain::{Problem, ProblemKind};
 use serve::{reply, request_id};
 use shop::Shop;
 use shop::checkout::PurchaseError;
@@ -152,7 +152,8 @@ impl PageRefusal {
 
     /// Whether the error is that nothing can be bought now.
     fn is_of_orders(&self) -> bool {
-        self.problem.status == 503 && matches!(self.problem.kind.as_str(), "no-order-replica" | "not-now")
+        self.problem.status == 503
+            && matches!(self.problem.kind, ProblemKind::CheckoutUnavailable | ProblemKind::NotNow)
     }
 
     /// Returns what is wrong, if the title does not say it. On internal pages, this is the problem's own text.
@@ -186,21 +187,21 @@ struct FailurePage<'a> {
 pub fn of_purchase(why: &PurchaseError) -> Problem {
     let problem = Problem::from(why);
     match why {
-        PurchaseError::Refused(refused) if refused.is_stranded() => Problem { kind: "stranded".into(), ..problem },
+        PurchaseError::Refused(refused) if refused.is_stranded() => Problem { kind: ProblemKind::Stranded, ..problem },
         _ => problem,
     }
 }
 
 /// Returns the text for a status: what happened, and what the visitor can do now.
-fn words(say: &Say, status: StatusCode, kind: &str) -> Failure {
+fn words(say: &Say, status: StatusCode, kind: &ProblemKind) -> Failure {
     let said = &say.failures;
     match (status.as_u16(), kind) {
         (400, _) => said.incomplete,
-        (403, "wrong-list-token" | "read-only") => said.not_of_list,
+        (403, ProblemKind::WrongListToken | ProblemKind::ReadOnlyLink) => said.not_of_list,
         (403, _) => said.not_of_page,
-        (404, "no-carts" | "no-accounts") => said.no_carts,
-        (404, "no-such-order") => said.no_order,
-        (404, "no-such-list") => said.no_list,
+        (404, ProblemKind::NoCarts | ProblemKind::NoAccounts) => said.no_carts,
+        (404, ProblemKind::NoSuchOrder) => said.no_order,
+        (404, ProblemKind::NoSuchList) => said.no_list,
         (404, _) => said.not_here,
         (405, _) => said.not_like_that,
         (410, _) => said.gone,
@@ -208,19 +209,19 @@ fn words(say: &Say, status: StatusCode, kind: &str) -> Failure {
         (415, _) => said.other_form,
         (422, _) => said.wrong,
         (429, _) => said.slower,
-        (503, "no-catalog") => said.no_catalog,
-        (503, "search-building") => said.no_search,
-        (503, "order-out-of-reach") => said.orders_out_of_reach,
-        (503, "list-in-doubt") => said.list_unsure,
-        (503, "no-cart-replica") => said.lists_out_of_reach,
-        (503, "held-elsewhere" | "ask-alone") => said.copy_out_of_reach,
-        (503, "stranded") => said.copy_stranded,
-        (503, "carts-out-of-reach") => said.carts_out_of_reach,
-        (503, "cart-unsure") => said.cart_unsure,
-        (503, "checkout-unsure") => said.checkout_unsure,
-        (503, "no-quorum" | "busy") => said.accounts_out_of_reach,
-        (503, "no-answer") => said.order_unsure,
-        (503, "no-order-replica" | "not-now") => said.not_bought,
+        (503, ProblemKind::CatalogUnavailable) => said.no_catalog,
+        (503, ProblemKind::SearchNotReady) => said.no_search,
+        (503, ProblemKind::OrdersUnavailable) => said.orders_out_of_reach,
+        (503, ProblemKind::ListUncertain) => said.list_unsure,
+        (503, ProblemKind::CartReplicasUnavailable) => said.lists_out_of_reach,
+        (503, ProblemKind::HeldElsewhere | ProblemKind::NeedsPatience) => said.copy_out_of_reach,
+        (503, ProblemKind::Stranded) => said.copy_stranded,
+        (503, ProblemKind::CartUnavailable) => said.carts_out_of_reach,
+        (503, ProblemKind::CartUncertain) => said.cart_unsure,
+        (503, ProblemKind::CheckoutUncertain) => said.checkout_unsure,
+        (503, ProblemKind::AccountsUnavailable | ProblemKind::Busy) => said.accounts_out_of_reach,
+        (503, ProblemKind::NoAnswer) => said.order_unsure,
+        (503, ProblemKind::CheckoutUnavailable | ProblemKind::NotNow) => said.not_bought,
         (503, _) => said.paused,
         _ => said.broken,
     }
@@ -230,26 +231,26 @@ fn words(say: &Say, status: StatusCode, kind: &str) -> Failure {
 /// programs.
 pub fn wrong(say: &Say, problem: &Problem) -> Option<&'static str> {
     let said = &say.wrong;
-    Some(match (problem.kind.as_str(), problem.field.as_deref()) {
-        ("wrong-token" | "wrong-list-token", _) => said.token,
-        ("read-only", _) => said.read_only,
-        ("no-such-topic", _) => said.topic,
-        ("no-such-book", _) => said.book,
-        ("other-basket", _) => said.basket,
+    Some(match (&problem.kind, problem.field.as_deref()) {
+        (ProblemKind::WrongToken | ProblemKind::WrongListToken, _) => said.token,
+        (ProblemKind::ReadOnlyLink, _) => said.read_only,
+        (ProblemKind::NoSuchTopic, _) => said.topic,
+        (ProblemKind::NoSuchBookForList, _) => said.book,
+        (ProblemKind::OtherBasket, _) => said.basket,
         (_, Some("quantity" | "count")) => said.copies,
         (_, Some("key")) => said.key,
         (_, Some("q")) => said.query,
         (_, Some("cursor")) => said.cursor,
         (_, Some("min_price" | "max_price")) => said.price,
         (_, Some("what")) => said.line,
-        ("invalid", Some("name")) => said.name,
-        ("invalid", Some("by")) => said.by,
-        ("invalid", Some("note")) => said.note,
-        ("invalid", Some("kind")) => said.kind,
-        ("invalid", Some("list")) => said.link,
-        ("invalid", Some("item")) => said.not_there,
-        ("invalid", Some("items" | "fields" | "bytes" | "value" | "actors")) => said.full,
-        ("missing", _) | (_, Some("do")) => said.form,
+        (ProblemKind::Invalid, Some("name")) => said.name,
+        (ProblemKind::Invalid, Some("by")) => said.by,
+        (ProblemKind::Invalid, Some("note")) => said.note,
+        (ProblemKind::Invalid, Some("kind")) => said.kind,
+        (ProblemKind::Invalid, Some("list")) => said.link,
+        (ProblemKind::Invalid, Some("item")) => said.not_there,
+        (ProblemKind::Invalid, Some("items" | "fields" | "bytes" | "value" | "actors")) => said.full,
+        (ProblemKind::Missing, _) | (_, Some("do")) => said.form,
         _ => return None,
     })
 }
@@ -301,10 +302,10 @@ fn is_page(response: &ServiceResponse<BoxBody>) -> bool {
 /// Returns the problem of an error that no handler has described, such as one of the web framework.
 fn undescribed(answer: &HttpResponse) -> Problem {
     let kind = match answer.status() {
-        StatusCode::NOT_FOUND => "no-such-address",
-        StatusCode::METHOD_NOT_ALLOWED => "method-not-allowed",
-        status if status.is_server_error() => "internal",
-        _ => "refused",
+        StatusCode::NOT_FOUND => ProblemKind::NoSuchRoute,
+        StatusCode::METHOD_NOT_ALLOWED => ProblemKind::MethodNotAllowed,
+        status if status.is_server_error() => ProblemKind::Internal,
+        _ => ProblemKind::Refused,
     };
     let problem = Problem::definite(answer.status().as_u16(), kind, "");
     match answer.error().filter(|_| answer.status().is_server_error()) {

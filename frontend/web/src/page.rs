@@ -8,7 +8,7 @@ use actix_web::http::header::{CACHE_CONTROL, CONTENT_TYPE, HeaderValue, LOCATION
 use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
-use domain::{ItemId, Problem};
+use domain::{ItemId, Problem, ProblemKind};
 use shop::browse::Book;
 use shop::session::{Seen, Session};
 use shop::settings::ShopSettings;
@@ -174,7 +174,7 @@ pub fn see_other(to: &str) -> HttpResponse {
 /// # Errors
 /// 404 if it is none.
 pub fn parse_book_id(text: &str) -> Result<ItemId, Problem> {
-    text.parse().map_err(|_| Problem::definite(404, "no-such-item", "There is no book at this address."))
+    text.parse().map_err(|_| Problem::definite(404, ProblemKind::NoSuchItem, "There is no book at this address."))
 }
 
 /// Returns the HTTP status for a page that shows this problem.

@@ -4,8 +4,8 @@ use super::AppState;
 use actix_web::HttpResponse;
 use actix_web::http::header::ContentType;
 use actix_web::web::{Bytes, Data, Json, Path};
-use domain::Problem;
 use domain::customer::CustomerId;
+use domain::{Problem, ProblemKind};
 use order_rules::{Command, SealedCustomer};
 use serve::{Insider, Refusal};
 
@@ -20,7 +20,7 @@ pub(super) async fn keep(_: Insider, app: Data<AppState>, id: Path<String>, body
 }
 
 pub(super) async fn show(_: Insider, app: Data<AppState>, id: Path<String>) -> Result<HttpResponse, Refusal> {
-    let none = || Problem::definite(404, "no-such-customer", "this replica has no data with this id");
+    let none = || Problem::definite(404, ProblemKind::NoSuchCustomer, "this replica has no data with this id");
     let sealed = app.checkout.store.customer(parse(&id)?).await?.ok_or_else(none)?;
     Ok(HttpResponse::Ok().content_type(ContentType::octet_stream()).body(sealed))
 }

@@ -4,7 +4,7 @@ use super::AppState;
 use actix_web::web::{Bytes, Data, Json, Path};
 use actix_web::{HttpRequest, HttpResponse, http::header::ContentType};
 use domain::order::{ClassicOrder, Latest, OrdersOf, Receipt};
-use domain::{Fulfilment, OperatorName, OrderId, OrderNumber, Problem};
+use domain::{Fulfilment, OperatorName, OrderId, OrderNumber, Problem, ProblemKind};
 use order_rules::StoredOrder;
 use replica::ReadError;
 use serde::Deserialize;
@@ -157,7 +157,8 @@ pub(super) async fn find(app: &AppState, name: &str) -> Result<StoredOrder, Prob
         (_, Ok(id)) => Some(id),
         _ => return Err(Problem::invalid("id", "an order is named by its number or its UUID")),
     };
-    let unknown = || Problem::definite(404, "no-such-order", format!("Order {name} not found in the order server."));
+    let unknown =
+        || Problem::definite(404, ProblemKind::NoSuchOrder, format!("Order {name} not found in the order server."));
     let id = id.ok_or_else(unknown)?;
     app.checkout.confirmed_orders(vec![id]).await?.remove(&id).ok_or_else(unknown)
 }

@@ -1,7 +1,7 @@
 //! Errors of calls between replicas, by what the caller can do next.
 
 use cluster::{Member, ReplicaName};
-use domain::Problem;
+use domain::{Problem, ProblemKind};
 use public_api::classic::Failure;
 use std::error::Error;
 use std::time::Duration;
@@ -132,10 +132,10 @@ impl From<CallError> for Problem {
         let text = error.to_string();
         match error {
             CallError::Refused { problem, .. } => *problem,
-            CallError::Unreachable { .. } => Self::definite(503, "unreachable", text),
-            CallError::Busy { .. } => Self::definite(503, "busy", text),
+            CallError::Unreachable { .. } => Self::definite(503, ProblemKind::Unreachable, text),
+            CallError::Busy { .. } => Self::definite(503, ProblemKind::Busy, text),
             CallError::TimedOut { .. } | CallError::Broken { .. } | CallError::Malformed { .. } => {
-                Self::uncertain(503, "no-answer", text)
+                Self::uncertain(503, ProblemKind::NoAnswer, text)
             }
         }
     }
@@ -150,7 +150,7 @@ fn problem(status: u16, body: &[u8]) -> Problem {
         .map_or_else(|_| format!("It answered {status} without saying why."), |failure| failure.message);
     // Neither states whether the call had an effect. After a client error it had none; after a server error it may have.
     let definite = status < 500;
-    Problem { definite, ..Problem::definite(status, "refused", detail) }
+    Problem { definite, ..Problem::definite(status, ProblemKind::Refused, detail) }
 }
 
 /// Returns the innermost error; the outer ones only repeat it.
@@ -165,7 +165,7 @@ fn root_cause(error: &reqwest::Error) -> String {
 #[cfg(test)]
 mod tests {
     use super::{CallError, problem};
-    use domain::Problem;
+    use domain::{Problem, ProblemKind};
 
     #[test]
     fn a_problem_is_parsed_and_gets_the_status_of_the_response() {
@@ -195,7 +195,7 @@ mod tests {
         let why = || "why".to_owned();
         let refused = |status, definite| CallError::Refused {
             to: to(),
-            problem: Box::new(Problem { definite, ..Problem::definite(status, "x", "x") }),
+            problem: Box::new(Problem { definite, ..Problem::definite(status, ProblemKind::Refused, "x") }),
         };
         // error, definite, worth another replica, shows it is down
         let table = [

@@ -3,7 +3,7 @@
 use crate::stage::{caller, free_port, listener, member, secrets, start};
 use actix_web::HttpResponse;
 use actix_web::web::{self, ServiceConfig};
-use domain::Problem;
+use domain::{Problem, ProblemKind};
 use serde_json::{Value, json};
 use serve::{CallError, ClassicRefusal, Insider, Refusal};
 use std::time::Duration;
@@ -16,11 +16,11 @@ async fn greet(insider: Insider, body: web::Json<Value>) -> web::Json<Value> {
 }
 
 async fn held() -> Result<HttpResponse, Refusal> {
-    Err(Problem::definite(503, "held-elsewhere", "catalogB holds it").into())
+    Err(Problem::definite(503, ProblemKind::HeldElsewhere, "catalogB holds it").into())
 }
 
 async fn classic() -> Result<HttpResponse, ClassicRefusal> {
-    Err(Problem::definite(404, "sold-out", "none left").into())
+    Err(Problem::definite(404, ProblemKind::SoldOut, "none left").into())
 }
 
 async fn elsewhere() -> HttpResponse {
@@ -53,7 +53,10 @@ async fn a_call_sends_the_credentials_and_name_of_its_replica() {
 
     let stranger = crate::stage::caller(&crate::stage::secrets());
     let refused = stranger.put::<_, Value>(&shop.member, "/greet", &1, LONG).await.unwrap_err();
-    assert!(matches!(&refused, CallError::Refused { problem, .. } if problem.kind == "another-cluster"), "{refused}");
+    assert!(
+        matches!(&refused, CallError::Refused { problem, .. } if problem.kind == ProblemKind::WrongCluster),
+        "{refused}"
+    );
     shop.stop().await;
 }
 

@@ -2,7 +2,7 @@
 
 use crate::stage::{Running, WAIT_TIMEOUT, caller, free_port, member, secrets, start};
 use actix_web::web::{self, Data, ServiceConfig};
-use domain::Problem;
+use domain::{Problem, ProblemKind};
 use futures::future::join_all;
 use serve::{BatchLimits, BatchQueue, CallError, Refusal, request_id};
 use std::sync::{Arc, Mutex};
@@ -56,7 +56,7 @@ async fn square(squarer: Data<Squarer>, batch: web::Json<Vec<u64>>) -> Result<we
     squarer.arrived.add_permits(1);
     squarer.open.acquire().await.unwrap().forget();
     if batch.contains(&13) {
-        return Err(Problem::definite(503, "unlucky", "no squares today").into());
+        return Err(Problem::definite(503, ProblemKind::Refused, "no squares today").into());
     }
     let answers = batch.iter().map(|number| number * number);
     // Simulates a replica that returns too few answers.
@@ -179,7 +179,10 @@ async fn an_error_of_a_call_is_returned_to_all_its_callers_and_the_queue_continu
     squarer.open.add_permits(3);
 
     for answer in unlucky.await {
-        assert!(matches!(&answer, Err(CallError::Refused { problem, .. }) if problem.kind == "unlucky"), "{answer:?}");
+        assert!(
+            matches!(&answer, Err(CallError::Refused { problem, .. }) if problem.kind == ProblemKind::Refused),
+            "{answer:?}"
+        );
     }
     for answer in short.await {
         assert!(matches!(&answer, Err(CallError::Malformed { why, .. }) if why == "2 answers to 3 requests"));

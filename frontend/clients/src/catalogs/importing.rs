@@ -4,12 +4,12 @@
 use super::{Catalogs, CatalogsError};
 use bytes::{Bytes, BytesMut};
 use cluster::Member;
-use domain::Problem;
+use domain::{Problem, ProblemKind};
 use serde::de::DeserializeOwned;
 use serve::CallError;
 use std::time::Duration;
 use uuid::Uuid;
-use wire::import::{BEGUN, BadRow, ImportOptions, PART_BYTES, Status};
+use wire::import::{BadRow, ImportOptions, PART_BYTES, Status};
 
 /// Timeout of a catalog for storing a part of a file or reporting progress.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(5);
@@ -102,7 +102,8 @@ impl Catalogs {
     /// 404 if there is none.
     pub fn named(&self, catalog: &str) -> Result<&Member, Problem> {
         let member = self.fleet().members().iter().find(|member| member.name.as_str() == catalog);
-        member.ok_or_else(|| Problem::definite(404, "no-such-import", "There is no such catalog in this shop."))
+        member
+            .ok_or_else(|| Problem::definite(404, ProblemKind::NoSuchImport, "There is no such catalog in this shop."))
     }
 }
 
@@ -169,7 +170,7 @@ async fn begin_import(ask: impl AsyncFn() -> Result<(), CallError>) -> Result<()
     for _ in 0..2 {
         match ask().await {
             Ok(()) => return Ok(()),
-            Err(CallError::Refused { problem, .. }) if problem.kind == BEGUN => return Ok(()),
+            Err(CallError::Refused { problem, .. }) if problem.kind == ProblemKind::ImportBegun => return Ok(()),
             Err(CallError::Refused { problem, .. }) if problem.status < 500 => return Err(*problem),
             Err(error) => {
                 may_have_begun |= !error.definite();
@@ -186,7 +187,7 @@ fn to_problem(error: CallError) -> Problem {
         CallError::Refused { problem, .. } => *problem,
         error => {
             let why = "The catalog that has this file does not answer. If it was restarted, the import has ended: send the file again.";
-            Problem { definite: error.definite(), ..Problem::uncertain(503, "import-away", why) }
+            Problem { definite: error.definite(), ..Problem::uncertain(503, ProblemKind::ImportUnavailable, why) }
                 .because(error.to_string())
         }
     }
@@ -206,20 +207,20 @@ mod tests {
             Err(CallError::Refused { to: to(), problem: Box::new(Problem::definite(status, kind, "why")) })
         };
         for (answers, begun_or_why) in [
-            ([Ok(()), refused(500, "never-asked")], Ok(())),
+            ([Ok(()), refused(500, ProblemKind::Internal)], Ok(())),
             ([lost(), Ok(())], Ok(())),
-            ([lost(), refused(409, BEGUN)], Ok(())),
+            ([lost(), refused(409, ProblemKind::ImportBegun)], Ok(())),
             ([lost(), lost()], Ok(())),
             ([lost(), away()], Ok(())),
             ([away(), lost()], Ok(())),
             ([away(), Ok(())], Ok(())),
-            ([away(), away()], Err("import-away")),
-            ([lost(), refused(404, "no-such-import")], Err("no-such-import")),
+            ([away(), away()], Err(ProblemKind::ImportUnavailable)),
+            ([lost(), refused(404, ProblemKind::NoSuchImport)], Err(ProblemKind::NoSuchImport)),
         ] {
             let case = format!("{answers:?}");
             let answers = RefCell::new(answers.into_iter());
             let answer = begin_import(async || answers.borrow_mut().next().expect("it is asked twice at most")).await;
-            assert_eq!(answer.map_err(|problem| problem.kind), begun_or_why.map_err(str::to_owned), "{case}");
+            assert_eq!(answer.map_err(|problem| problem.kind), begun_or_why, "{case}");
         }
     }
 }

@@ -2,7 +2,7 @@
 
 use super::{CatalogAnswer, Catalogs};
 use cluster::Member;
-use domain::{OperatorName, Problem};
+use domain::{OperatorName, Problem, ProblemKind};
 use serve::CallError;
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -23,7 +23,8 @@ impl Catalogs {
         let replicas = BTreeSet::from([name.to_owned()]);
         let names = self.fleet().members().iter().map(|member| member.name.as_str());
         let at = taker(names, &replicas).and_then(|taker| self.member(taker));
-        let at = at.ok_or_else(|| Problem::definite(503, "no-catalog", "This shop has no catalogs."))?;
+        let at =
+            at.ok_or_else(|| Problem::definite(503, ProblemKind::CatalogUnavailable, "This shop has no catalogs."))?;
         let wanted = RetirementRequest {
             replicas,
             dry_run,
@@ -37,7 +38,10 @@ impl Catalogs {
             Err(CallError::Refused { problem, .. }) => Err(*problem),
             Err(error) => {
                 let detail = format!("{} runs retirements, and does not answer: {error}", at.name);
-                Err(Problem { definite: error.definite(), ..Problem::uncertain(503, "taker-away", detail) })
+                Err(Problem {
+                    definite: error.definite(),
+                    ..Problem::uncertain(503, ProblemKind::TakerUnavailable, detail)
+                })
             }
         }
     }

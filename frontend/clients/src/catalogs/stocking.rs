@@ -5,7 +5,9 @@
 
 use super::Catalogs;
 use cluster::Member;
-use domain::{Cause, ChangeKind, IdempotencyKey, ItemId, ItemState, Money, OperatorName, Problem, shortfall};
+use domain::{
+    Cause, ChangeKind, IdempotencyKey, ItemId, ItemState, Money, OperatorName, Problem, ProblemKind, shortfall,
+};
 use placement::home;
 use serde::Serialize;
 use serde_json::{Value, json};
@@ -115,7 +117,7 @@ impl Catalogs {
         elsewhere: bool,
         change: impl Fn(Member) -> F,
     ) -> Result<(Member, T), Problem> {
-        let mut answer = Err(Problem::definite(503, "no-catalog", "This shop has no catalogs."));
+        let mut answer = Err(Problem::definite(503, ProblemKind::CatalogUnavailable, "This shop has no catalogs."));
         for member in self.ranked(item) {
             let error = match change(member.clone()).await {
                 Ok(response) => return Ok((member, response)),
@@ -136,7 +138,7 @@ impl Catalogs {
     /// The catalog's refusal, or 503.
     pub async fn shelve(&self, book: &NewBook) -> Result<ItemState, Problem> {
         let NewBook { id, title, topic, price, units } = book;
-        let none = || Problem::definite(503, "no-catalog", "This shop has no catalogs.");
+        let none = || Problem::definite(503, ProblemKind::CatalogUnavailable, "This shop has no catalogs.");
         let at = self.ranked(*id).into_iter().next().ok_or_else(none)?;
         let fields = json!({"title": title, "topic": topic, "cost": price});
         let books = json!([{"id": id, "fields": fields, "units": units}]);
@@ -152,7 +154,7 @@ impl Catalogs {
             self.replicas.caller().post(member, "/internal/items/read", &[item], REQUEST_TIMEOUT).await;
         let unseen = |reason: String| {
             let why = "The change was saved, but the book can't be read now. If the request had an Idempotency-Key, a retry with it is safe.";
-            Problem::uncertain(503, "done-unseen", why).because(reason)
+            Problem::uncertain(503, ProblemKind::SavedButUnreadable, why).because(reason)
         };
         let state = read.map_err(|error| unseen(error.to_string()))?.into_iter().flatten().next();
         state.ok_or_else(|| unseen(format!("{} does not have the book that it has just changed", member.name)))
@@ -179,7 +181,7 @@ fn to_problem(to: &Member, error: CallError) -> Problem {
         error => {
             let name = &to.name;
             let why = format!("{name} does not answer. Check the book, or retry with the same key if you sent one.");
-            Problem { definite: error.definite(), ..Problem::uncertain(503, "home-away", why) }
+            Problem { definite: error.definite(), ..Problem::uncertain(503, ProblemKind::HomeUnavailable, why) }
                 .because(error.to_string())
         }
     }
@@ -192,7 +194,10 @@ mod tests {
     #[test]
     fn another_catalog_makes_a_change_only_if_the_home_certainly_has_not() {
         let to = || "catalogA".parse().expect("a name");
-        let refused = |status| CallError::Refused { to: to(), problem: Problem::definite(status, "no", "no").into() };
+        let refused = |status| CallError::Refused {
+            to: to(),
+            problem: Problem::definite(status, ProblemKind::Refused, "no").into(),
+        };
         assert!(may_try_another_catalog(&CallError::Unreachable { to: to(), why: "gone".into() }));
         assert!(may_try_another_catalog(&refused(507)));
         assert!(!may_try_another_catalog(&refused(409)));

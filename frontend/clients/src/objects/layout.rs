@@ -1,7 +1,7 @@
 //! Reads and changes the layout of the cart tier, like `cart layout`.
 
 use super::Objects;
-use domain::Problem;
+use domain::{Problem, ProblemKind};
 use futures::future::join_all;
 use placement::{Moves, movement};
 use serve::CallError;
@@ -36,7 +36,7 @@ impl Objects {
         let told = told.filter_map(|(member, stands)| Some((stands.ok()?.layouts, member.clone())));
         let none = || {
             let why = "No cart replica reports a layout.";
-            Problem::definite(503, "no-cart-replica", why).because(fleet.summary())
+            Problem::definite(503, ProblemKind::CartReplicasUnavailable, why).because(fleet.summary())
         };
         told.max_by_key(|(layouts, _)| layouts.epoch()).ok_or_else(none)
     }
@@ -67,7 +67,7 @@ impl Objects {
             Err(CallError::Refused { problem, .. }) => Err(*problem),
             Err(error) => {
                 let detail = format!("{} was asked to change the layout, and does not answer: {error}", at.name);
-                Err(Problem { definite: error.definite(), ..Problem::uncertain(503, "no-answer", detail) })
+                Err(Problem { definite: error.definite(), ..Problem::uncertain(503, ProblemKind::NoAnswer, detail) })
             }
         }
     }

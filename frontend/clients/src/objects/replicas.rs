@@ -5,7 +5,7 @@
 
 use cluster::{Member, ReplicaName};
 use crdt::Object;
-use domain::Problem;
+use domain::{Problem, ProblemKind};
 use futures::future::join_all;
 use quorum::Copies;
 use serve::{BatchLimits, BatchQueue, CallError, Caller, Fleet};
@@ -206,7 +206,7 @@ impl Replicas {
             Merged::Behind(layouts) => Err(self.behind(&layouts)),
             Merged::Refused(why) => {
                 tracing::warn!(%to, why, "a cart replica refuses a state");
-                let problem = Box::new(Problem::definite(422, "refused", why));
+                let problem = Box::new(Problem::definite(422, ProblemKind::Refused, why));
                 Err(CallError::Refused { to: to.clone(), problem }.into())
             }
         }

@@ -5,7 +5,7 @@
 
 use super::{OrderLookupError, Orders, PATIENT_TIMEOUT};
 use domain::order::{Order, Receipt};
-use domain::{Fulfilment, ItemId, OperatorName, OrderNumber, Problem};
+use domain::{Fulfilment, ItemId, OperatorName, OrderNumber, Problem, ProblemKind};
 use order_rules::events::EventRequest;
 use order_rules::report::{Period, Report};
 use order_rules::work_list::{WorkPart, WorkQuery};
@@ -64,7 +64,7 @@ impl Orders {
                 Err(error) if error.definite() => continue,
                 Err(error) => {
                     let detail = "No answer came in time. Check the order: the change may have been made.";
-                    Problem::uncertain(503, "no-answer", detail).because(error.to_string())
+                    Problem::uncertain(503, ProblemKind::NoAnswer, detail).because(error.to_string())
                 }
             };
             // An uncertain result takes precedence over later refusals.

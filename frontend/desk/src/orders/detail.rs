@@ -9,7 +9,7 @@ use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use domain::event::{Disposal, Event, EventKind, MailOutcome};
 use domain::order::Order;
-use domain::{Fulfilment, ItemId, Problem};
+use domain::{Fulfilment, ItemId, Problem, ProblemKind};
 use order_rules::events::{payment_amounts, returnable};
 use order_rules::tasks::missed_mails;
 use shop::desk::OperatorSession;
@@ -110,7 +110,7 @@ pub(super) async fn show_result(
             Ok(see_other(&format!("{}?done={done}", href(&order))))
         }
         Err(problem) => {
-            let text = if problem.kind == "order-changed" {
+            let text = if problem.kind == ProblemKind::OrderChanged {
                 visitor::say(request).desk().order_changed()
             } else {
                 &problem.detail

@@ -16,7 +16,7 @@ use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use cluster::ReplicaName;
-use domain::{ItemId, Problem};
+use domain::{ItemId, Problem, ProblemKind};
 use drawing::{Curve, Map};
 use serde::Deserialize;
 use serve::input::parse_pairs;
@@ -170,8 +170,8 @@ pub(crate) async fn show(system: Data<System>, request: HttpRequest) -> Result<H
 /// Streams the drawing until the operator's session ends.
 pub(crate) async fn events(system: Data<System>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
     let problem = |status, kind, why: &str| PageRefusal::from(Problem::definite(status, kind, why.to_owned()));
-    let session =
-        session(&system.shop, &request).ok_or_else(|| problem(401, "not-signed-in", "Sign in at the desk first."))?;
+    let session = session(&system.shop, &request)
+        .ok_or_else(|| problem(401, ProblemKind::NotSignedIn, "Sign in at the desk first."))?;
     let book = Asked::read(&request)?;
     let Some(place) = system.shop.desk.watchers.place(visitor::address(&request)) else { return Ok(no_place()) };
     Ok(going_on(place, async move || {

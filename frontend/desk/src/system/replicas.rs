@@ -13,7 +13,7 @@ use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use cluster::{ReplicaName, Tier};
-use domain::Problem;
+use domain::{Problem, ProblemKind};
 use serde::Deserialize;
 use serve::input::parse_pairs;
 use serve::{Fleet, clock};
@@ -109,7 +109,7 @@ async fn load_statuses(system: &System, tier: Tier) -> Vec<ReplicaStatus> {
 fn named(text: &str) -> Result<ReplicaName, Problem> {
     let name = text.parse::<ReplicaName>().ok().filter(|name| TIERS.iter().any(|(tier, ..)| *tier == name.tier()));
     let none = "Replicas are called catalogA to catalogZ, orderA to orderZ and cartA to cartZ.";
-    name.ok_or_else(|| Problem::definite(404, "no-such-replica", none))
+    name.ok_or_else(|| Problem::definite(404, ProblemKind::NoSuchReplica, none))
 }
 
 fn describe(status: &ReplicaStatus) -> Replica {
@@ -204,7 +204,7 @@ pub(crate) async fn events(
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
     let session = session(&system.shop, &request)
-        .ok_or_else(|| Problem::definite(401, "not-signed-in", "Sign in at the desk first."))?;
+        .ok_or_else(|| Problem::definite(401, ProblemKind::NotSignedIn, "Sign in at the desk first."))?;
     let name = named(&name)?;
     let Some(place) = system.shop.desk.watchers.place(visitor::address(&request)) else { return Ok(no_place()) };
     Ok(going_on(place, async move || {

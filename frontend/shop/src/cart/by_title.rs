@@ -6,7 +6,7 @@ use crate::session::contexts::Contexts;
 use clients::cache::Book;
 use clients::objects::{Author, counters};
 use crdt::Object;
-use domain::{Buyer, Money, Problem, Quantity};
+use domain::{Buyer, Money, Problem, ProblemKind, Quantity};
 use public_api::classic::carts::InCart;
 use public_api::v1::Cart;
 use std::collections::BTreeMap;
@@ -34,7 +34,11 @@ impl Carts {
         let found = self.browse.titled(title, seen).await.map_err(lookup_error)?;
         found.ok_or_else(|| {
             let shown: String = title.chars().filter(|letter| !letter.is_control()).take(100).collect();
-            CartError::Book(Problem::definite(404, "no-such-title", format!("The shop has no book called {shown}.")))
+            CartError::Book(Problem::definite(
+                404,
+                ProblemKind::NoSuchTitle,
+                format!("The shop has no book called {shown}."),
+            ))
         })
     }
 
@@ -46,7 +50,7 @@ impl Carts {
         for (book, _) in wanted {
             if book.state().count() == 0 {
                 let why = format!("No unit of {} is left.", book.state().title.value);
-                return Err(CartError::Book(Problem::definite(409, "sold-out", why)));
+                return Err(CartError::Book(Problem::definite(409, ProblemKind::SoldOut, why)));
             }
         }
         let edit = |object: &mut Object, author: Author| {
@@ -98,7 +102,7 @@ fn named(cart: Cart) -> Result<Vec<InCart>, CartError> {
     let named = cart.lines.into_iter().map(|line| {
         let book = line.book.ok_or_else(|| {
             let why = "The catalog does not answer at the moment; try again in a moment.";
-            CartError::Book(Problem::definite(503, "no-catalog", why))
+            CartError::Book(Problem::definite(503, ProblemKind::CatalogUnavailable, why))
         })?;
         let price = Money::from_cents(book.price_cents.into()).unwrap_or_default();
         Ok(InCart { name: book.title, price, category: book.topic.unwrap_or_default(), qty: line.quantity })

@@ -10,7 +10,7 @@ use clients::orders::PurchaseError;
 use crdt::{CounterMap, EditError, Object};
 use domain::order::Receipt;
 use domain::sale::{Basket, Line, Refused};
-use domain::{Buyer, IdempotencyKey, Problem, shortfall};
+use domain::{Buyer, IdempotencyKey, Problem, ProblemKind, shortfall};
 use futures::future::join_all;
 use wire::cart::Key;
 
@@ -49,13 +49,17 @@ impl From<CheckoutError> for Problem {
     fn from(why: CheckoutError) -> Self {
         match why {
             CheckoutError::Cart(why) => why.into(),
-            CheckoutError::Empty => Self::definite(409, "cart-empty", "The cart is empty: there is nothing to buy."),
-            CheckoutError::NotAsSeen => {
-                Self::definite(409, "cart-changed", "The cart's content or total has changed: nothing was bought.")
+            CheckoutError::Empty => {
+                Self::definite(409, ProblemKind::CartEmpty, "The cart is empty: there is nothing to buy.")
             }
+            CheckoutError::NotAsSeen => Self::definite(
+                409,
+                ProblemKind::CartChanged,
+                "The cart's content or total has changed: nothing was bought.",
+            ),
             CheckoutError::Unsure => Self::uncertain(
                 503,
-                "checkout-unsure",
+                ProblemKind::CheckoutUncertain,
                 "This cart may have been ordered, but no order replica can confirm it now. A retry is safe.",
             ),
             CheckoutError::Purchase(why) => basket_problem(&why),

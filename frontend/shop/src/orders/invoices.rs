@@ -6,11 +6,11 @@
 use super::OrderService;
 use super::document_text::DocumentText;
 use crate::settings::{Setting, ShopSettings};
-use domain::Problem;
 use domain::billing::{Document, Letterhead};
 use domain::customer::CustomerId;
 use domain::event::EventKind;
 use domain::order::Order;
+use domain::{Problem, ProblemKind};
 use order_rules::events::EventRequest;
 use public_api::customer::Customer;
 use text::say::Say;
@@ -19,7 +19,8 @@ use text::say::Say;
 impl OrderService {
     /// Returns the text of the invoice or credit note with this number.
     pub async fn document_text(&self, order: &Order, number: &str) -> Result<DocumentText, Problem> {
-        let none = || Problem::definite(404, "no-such-document", "This order has no document with this number.");
+        let none =
+            || Problem::definite(404, ProblemKind::NoSuchDocument, "This order has no document with this number.");
         let (at_ms, document) = order.documents().find(|(_, document)| document.number() == number).ok_or_else(none)?;
         let buyer = match document.letterhead.address {
             Some(id) => self.customers.load(id).await?,
@@ -63,7 +64,7 @@ impl OrderService {
             // An invoice never changes, so it waits for the secret that decrypts its recipient.
             let is_stored = self.customers.contains(terms.customer).await?;
             let detail = "The customer's data can't be decrypted with the shop's secrets, so no invoice is issued.";
-            return if is_stored { Err(Problem::definite(503, "unreadable", detail)) } else { Ok(None) };
+            return if is_stored { Err(Problem::definite(503, ProblemKind::Unreadable, detail)) } else { Ok(None) };
         };
         let say = Say::of_order(order);
         let mut lines = say.label(&customer);

@@ -2,11 +2,11 @@
 
 use super::OrderService;
 use crate::mails::order_mail;
-use domain::Problem;
 use domain::account::Email;
 use domain::billing::Document;
 use domain::event::{Mail, MailOutcome};
 use domain::order::Order;
+use domain::{Problem, ProblemKind};
 use mail::{Letter, SendError};
 use order_rules::tasks::{Task, missed_mails};
 use text::say::ENGLISH;
@@ -28,7 +28,7 @@ impl OrderService {
         }
         if !missed_mails(&order).is_empty() {
             let detail = "The mail server refuses this mail. Check the address and the settings.";
-            return Err(Problem::definite(422, "mail-refused", detail));
+            return Err(Problem::definite(422, ProblemKind::MailRefused, detail));
         }
         self.do_visible_tasks(&order).await;
         Ok(order)
@@ -66,7 +66,7 @@ impl OrderService {
             Err(SendError::Address | SendError::Refused(_)) => Ok(MailOutcome::Refused),
             Err(error @ (SendError::Deferred(_) | SendError::Server(_))) => Err(Problem::uncertain(
                 503,
-                "mail-not-sent",
+                ProblemKind::MailNotSent,
                 ENGLISH.desk().mail_failed(ENGLISH.mails().send_error(&error)),
             )),
         }

@@ -8,7 +8,7 @@ mod mail_queue;
 use super::OrderService;
 use domain::event::{EventKind, Return};
 use domain::order::Order;
-use domain::{OperatorName, Problem};
+use domain::{OperatorName, Problem, ProblemKind};
 use futures::future::join_all;
 use order_rules::tasks::{Task, tasks};
 use std::sync::Arc;
@@ -76,7 +76,7 @@ impl OrderService {
         let by = event.map(|event| event.by.clone()).unwrap_or_default();
         match self.inventory.add_units(one.item, one.quantity.units().into(), Some(&key), &by).await {
             // A disconnected replica recorded this return with another quantity, and that one is in stock.
-            Err(problem) if problem.kind != "other-use" => Err(problem),
+            Err(problem) if problem.kind != ProblemKind::KeyReused => Err(problem),
             _ => Ok(()),
         }
     }

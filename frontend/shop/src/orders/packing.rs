@@ -2,7 +2,7 @@
 
 use super::OrderService;
 use domain::order::Order;
-use domain::{Fulfilment, OperatorName, Problem};
+use domain::{Fulfilment, OperatorName, Problem, ProblemKind};
 
 /// A step that a member of staff takes on the page of an order.
 #[derive(Clone, Copy)]
@@ -51,7 +51,7 @@ impl OrderService {
     async fn take_step(&self, step: StaffStep<'_>, to: Fulfilment) -> Result<Order, Problem> {
         // If the lines have changed, the parcel may contain a book that the customer no longer wants.
         if step.shown_lines.is_some_and(|lines| lines != lines_to_pack(step.order)) {
-            return Err(Problem::definite(409, "order-changed", ""));
+            return Err(Problem::definite(409, ProblemKind::OrderChanged, ""));
         }
         Ok(self.orders.advance_order(step.order.number, to, step.by).await?.order)
     }

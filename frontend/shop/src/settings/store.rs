@@ -4,7 +4,7 @@ use super::cipher::SettingsCipher;
 use super::{Draft, SettingError, SettingsForm, ShopSettings, record};
 use clients::objects::{Author, Objects, ObjectsError, counters, empty_map};
 use crdt::{CounterMap, EditError, Object};
-use domain::Problem;
+use domain::{Problem, ProblemKind};
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::sync::watch;
@@ -27,11 +27,13 @@ pub enum ChangeError {
 impl From<ChangeError> for Problem {
     fn from(why: ChangeError) -> Self {
         match why {
-            ChangeError::Objects(ObjectsError::None) => {
-                Self::definite(404, "no-carts", "Settings and staff are stored by cart replicas. Add some to env.cfg.")
-            }
+            ChangeError::Objects(ObjectsError::None) => Self::definite(
+                404,
+                ProblemKind::NoCarts,
+                "Settings and staff are stored by cart replicas. Add some to env.cfg.",
+            ),
             ChangeError::Objects(why) => why.into(),
-            ChangeError::Edit(why) => Self::definite(500, "internal", format!("Nothing was saved: {why}.")),
+            ChangeError::Edit(why) => Self::definite(500, ProblemKind::Internal, format!("Nothing was saved: {why}.")),
         }
     }
 }

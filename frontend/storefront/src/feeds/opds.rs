@@ -8,7 +8,7 @@ use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use domain::item::TopicCount;
 use domain::money::currency_code;
-use domain::{ItemId, Problem};
+use domain::{ItemId, Problem, ProblemKind};
 use serde::Deserialize;
 use serve::Refusal;
 use serve::input::parse_pairs;
@@ -92,7 +92,7 @@ pub(super) async fn topic(shop: Data<Shop>, topic: Path<String>, request: HttpRe
         futures::join!(shop.browse.books_below(Some(&topic), after, PAGE, &seen), shop.browse.topics());
     let part = part.map_err(Problem::from)?.value;
     if part.books.is_empty() && after.is_none() {
-        return Err(Problem::definite(404, "no-such-topic", "We have no books under this topic.").into());
+        return Err(Problem::definite(404, ProblemKind::NoSuchTopic, "We have no books under this topic.").into());
     }
     let next = part.next.map(|last| Place::Topic(topic.clone(), Some(Cursor(last))));
     let feed = Feed {
@@ -132,7 +132,7 @@ pub(super) async fn find(shop: Data<Shop>, request: HttpRequest) -> Answer {
 }
 
 pub(super) async fn book(shop: Data<Shop>, id: Path<String>, request: HttpRequest) -> Answer {
-    let none = |_| Problem::definite(404, "no-such-item", "There is no book at this address.");
+    let none = |_| Problem::definite(404, ProblemKind::NoSuchItem, "There is no book at this address.");
     let id: ItemId = id.parse().map_err(none)?;
     let found = shop.browse.book(id, &Seen::default()).await.map_err(Problem::from)?;
     let book: &Arc<Book> = &found.value;

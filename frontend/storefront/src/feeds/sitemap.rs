@@ -11,7 +11,7 @@ use actix_web::http::header::{CACHE_CONTROL, CONTENT_TYPE, VARY};
 use actix_web::web::{Bytes, Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use domain::item::TopicCount;
-use domain::{ItemId, Problem, topic};
+use domain::{ItemId, Problem, ProblemKind, topic};
 use futures::stream;
 use serve::Refusal;
 use shop::Shop;
@@ -71,7 +71,8 @@ pub(super) async fn index(shop: Data<Shop>, request: HttpRequest) -> Result<Http
 }
 
 pub(super) async fn part(shop: Data<Shop>, file: Path<String>, request: HttpRequest) -> Result<HttpResponse, Refusal> {
-    let none = || Problem::definite(404, "no-such-part", "The sitemap, /sitemap.xml, has no such part.");
+    let none =
+        || Problem::definite(404, ProblemKind::NoSuchSitemapPart, "The sitemap, /sitemap.xml, has no such part.");
     let origin = origin(&request)?;
     match Part::read(&file).ok_or_else(none)? {
         Part::Topics => {
@@ -100,7 +101,7 @@ fn pages_above_books(topics: &[TopicCount]) -> Vec<String> {
 /// Returns the shop's origin: a sitemap needs absolute addresses.
 fn origin(request: &HttpRequest) -> Result<String, Problem> {
     let why = "Send a Host header: the addresses in the sitemap begin with it.";
-    visitor::origin(request).ok_or_else(|| Problem::definite(400, "no-host", why))
+    visitor::origin(request).ok_or_else(|| Problem::definite(400, ProblemKind::MissingHost, why))
 }
 
 /// Streams the document. Addresses need no XML escaping: they have only letters, digits and characters that are valid in URLs.

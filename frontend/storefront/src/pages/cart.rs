@@ -10,7 +10,7 @@ use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
-use domain::{ItemId, Money, Problem, Quantity};
+use domain::{ItemId, Money, Problem, ProblemKind, Quantity};
 use numbers::{Button, CartForm};
 use public_api::v1::Cart;
 use serde::Deserialize;
@@ -112,13 +112,13 @@ pub(super) async fn load_cart(shop: &Shop, session: &Session, href: &'static str
 /// Returns the problem, with another type than for an unavailable list.
 pub(super) fn in_words(why: CartError) -> Problem {
     let kind = match &why {
-        CartError::Objects(ObjectsError::Unreachable) => "carts-out-of-reach",
-        CartError::Objects(ObjectsError::Uncertain) => "cart-unsure",
+        CartError::Objects(ObjectsError::Unreachable) => ProblemKind::CartUnavailable,
+        CartError::Objects(ObjectsError::Uncertain) => ProblemKind::CartUncertain,
         CartError::Objects(ObjectsError::None) | CartError::Book(_) | CartError::NotInIt(_) | CartError::TooMuch(_) => {
             return why.into();
         }
     };
-    Problem { kind: kind.into(), ..why.into() }
+    Problem { kind, ..why.into() }
 }
 
 /// Redirects a reload of an address that only accepts forms to the cart.
@@ -282,7 +282,7 @@ async fn not_changed(
     let (status, text) = match &why {
         CartError::NotInIt(_) => (StatusCode::NOT_FOUND, said.not_in_it),
         CartError::TooMuch(_) => (StatusCode::CONFLICT, said.too_much),
-        CartError::Book(problem) if problem.kind == "sold-out" => (StatusCode::CONFLICT, said.quicker),
+        CartError::Book(problem) if problem.kind == ProblemKind::SoldOut => (StatusCode::CONFLICT, said.quicker),
         CartError::Objects(ObjectsError::Unreachable) => {
             return Err(PageRefusal::from(in_words(why)).with_retry(retry));
         }

@@ -4,7 +4,7 @@ use actix_web::http::header::{CACHE_CONTROL, CONTENT_TYPE};
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use domain::cover::Media;
-use domain::{ItemId, ItemState, Problem};
+use domain::{ItemId, ItemState, Problem, ProblemKind};
 use journal::Hash;
 use shop::session::Seen;
 use shop::{Shop, cover};
@@ -40,7 +40,7 @@ pub(super) async fn cover(
     file: Path<String>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    let none = || Problem::definite(404, "no-such-cover", "There is no such cover.");
+    let none = || Problem::definite(404, ProblemKind::NoSuchCover, "There is no such cover.");
     match File::read(&file).ok_or_else(none)? {
         File::Drawn(id) => {
             let state = load_state(&shop, id).await?;
@@ -50,7 +50,7 @@ pub(super) async fn cover(
             let state = load_state(&shop, id).await?;
             let png = shop.png_covers.of(&state).await.map_err(|cover::Busy| {
                 let why = "Too many covers are being drawn: ask again in a moment.";
-                Problem { after_s: Some(NonZeroU16::MIN), ..Problem::definite(503, "busy", why) }
+                Problem { after_s: Some(NonZeroU16::MIN), ..Problem::definite(503, ProblemKind::Busy, why) }
             })?;
             Ok(picture(Media::Png.media_type(), lifetime(&request, &state), png))
         }

@@ -5,7 +5,7 @@
 
 use actix_web::http::header::REFERER;
 use actix_web::{HttpRequest, HttpResponse};
-use domain::{NotValid, Problem};
+use domain::{NotValid, Problem, ProblemKind};
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use serve::origin::path_in_shop;
 use shop::Shop;
@@ -55,7 +55,7 @@ pub(super) fn verify_form_session(
     token: Option<&str>,
     page: &str,
 ) -> Result<Session, PageRefusal> {
-    meant(shop, request, token, "wrong-token").map_err(|why| {
+    meant(shop, request, token, ProblemKind::WrongToken).map_err(|why| {
         let page = LocalPath::sent_from(request).map_or_else(|| page.to_owned(), |from| from.0);
         PageRefusal::from(why).with_way_back(page)
     })
@@ -71,10 +71,11 @@ pub(super) fn admitted_to_list(
     token: Option<&str>,
     list: &str,
 ) -> Result<Session, PageRefusal> {
-    meant(shop, request, token, "wrong-list-token").map_err(|why| PageRefusal::from(why).with_way_back_to_list(list))
+    meant(shop, request, token, ProblemKind::WrongListToken)
+        .map_err(|why| PageRefusal::from(why).with_way_back_to_list(list))
 }
 
-fn meant(shop: &Shop, request: &HttpRequest, token: Option<&str>, kind: &str) -> Result<Session, Problem> {
+fn meant(shop: &Shop, request: &HttpRequest, token: Option<&str>, kind: ProblemKind) -> Result<Session, Problem> {
     serve::intent::reject_cross_site(request)?;
     let session = visitor::session(request, &shop.signer);
     let token = token.unwrap_or_default();

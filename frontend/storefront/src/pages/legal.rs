@@ -4,7 +4,7 @@ use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
-use domain::Problem;
+use domain::{Problem, ProblemKind};
 use shop::Shop;
 use web::failure::PageRefusal;
 use web::page::{Frame, page};
@@ -53,7 +53,7 @@ pub(super) async fn show(
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
     let settings = shop.settings.current();
-    let none = || Problem::definite(404, "no-such-page", "The shop has no such page.");
+    let none = || Problem::definite(404, ProblemKind::NoSuchPage, "The shop has no such page.");
     let shown = settings.pages().find(|page| page.name() == *name).ok_or_else(none)?;
     let title = shown.page_title(visitor::say(&request));
     let legal =

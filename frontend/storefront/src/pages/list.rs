@@ -14,7 +14,7 @@ use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use crdt::CounterMap;
-use domain::{Problem, Quantity};
+use domain::{Problem, ProblemKind, Quantity};
 use futures::future::join_all;
 use serde::Deserialize;
 use serve::input::Form;
@@ -164,7 +164,9 @@ pub(super) async fn edit(
         (Link::Read(list), Some(action)) => return give::give(&shop, list, &id, (action, &sent), &request).await,
         (Link::Read(_), None) => {
             let why = "With this link the list can only be read.";
-            return Err(PageRefusal::from(Problem::definite(403, "read-only", why)).with_way_back_to_list(&id));
+            return Err(
+                PageRefusal::from(Problem::definite(403, ProblemKind::ReadOnlyLink, why)).with_way_back_to_list(&id)
+            );
         }
     };
     let session = admitted_to_list(&shop, &request, sent.token.as_deref(), &list.to_string())?;
@@ -195,9 +197,11 @@ pub(super) async fn edit(
 /// Returns the problem. An uncertain change has a type of its own, because otherwise the page would warn about an order.
 pub(super) fn in_words(why: ListError) -> Problem {
     match why {
-        ListError::Objects(ObjectsError::Uncertain) => {
-            Problem::uncertain(503, "list-in-doubt", "No answer came in time, so the change may have been made.")
-        }
+        ListError::Objects(ObjectsError::Uncertain) => Problem::uncertain(
+            503,
+            ProblemKind::ListUncertain,
+            "No answer came in time, so the change may have been made.",
+        ),
         why => why.into(),
     }
 }
@@ -215,7 +219,7 @@ fn json(state: &CounterMap) -> String {
 
 /// Parses the last part of a list's address.
 pub(super) fn linked(shop: &Shop, text: &str) -> Result<Link, Problem> {
-    let unknown = || Problem::definite(404, "no-such-list", "There is no such list.");
+    let unknown = || Problem::definite(404, ProblemKind::NoSuchList, "There is no such list.");
     shop.lists.links.open(text).ok_or_else(unknown)
 }
 
@@ -265,7 +269,8 @@ pub(super) async fn add(shop: &Shop, seen: &Seen, what: &str, by: &str) -> Resul
 fn not_there(why: BrowseError) -> Problem {
     match why {
         BrowseError::NoSuchItem(item) => {
-            Problem::definite(422, "no-such-book", format!("There is no book with the number {item}.")).at("what")
+            Problem::definite(422, ProblemKind::NoSuchBookForList, format!("There is no book with the number {item}."))
+                .at("what")
         }
         why @ BrowseError::Catalogs(_) => why.into(),
     }

@@ -10,7 +10,7 @@ use actix_web::http::StatusCode;
 use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
-use domain::{ItemId, Problem};
+use domain::{ItemId, Problem, ProblemKind};
 use futures::{StreamExt as _, stream};
 use serde::Deserialize;
 use serve::input::{Form, Query};
@@ -181,7 +181,8 @@ async fn open(shop: &Shop, session: &Session, sent: &Sent) -> Result<String, Pro
     shop.lists.state(link.list()).await?;
     if let Some(what) = &sent.what {
         let Link::Write(id) = link else {
-            return Err(Problem::definite(422, "read-only", "With this link the list can only be read.").at("list"));
+            return Err(Problem::definite(422, ProblemKind::ReadOnlyLink, "With this link the list can only be read.")
+                .at("list"));
         };
         let edit = add(shop, &session.seen, what, "").await?;
         shop.lists.edit(id, &[edit]).await?;
@@ -255,7 +256,7 @@ impl ListsPage {
 }
 
 async fn chosen(shop: &Shop, text: &str, session: &Session) -> Result<Chosen, PageRefusal> {
-    let no_book = || Problem::definite(404, "no-such-item", "There is no such book.");
+    let no_book = || Problem::definite(404, ProblemKind::NoSuchItem, "There is no such book.");
     let number: ItemId = text.parse().map_err(|_| no_book())?;
     let found = shop.browse.book(number, &session.seen).await.map_err(Problem::from)?;
     let title = found.value.state().title.value.clone();

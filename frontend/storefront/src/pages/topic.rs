@@ -7,8 +7,8 @@ use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
-use domain::Problem;
 use domain::item::TopicCount;
+use domain::{Problem, ProblemKind};
 use serde::Deserialize;
 use serve::input::parse_pairs;
 use shop::Shop;
@@ -64,7 +64,7 @@ pub(super) async fn topic(
     let (part, topics) = futures::join!(shop.browse.books_below(Some(&topic), after, PAGE, seen), shop.browse.topics());
     let part = part.map_err(Problem::from)?.value;
     if part.books.is_empty() && after.is_none() {
-        return Err(Problem::definite(404, "no-such-topic", "We have no books under this topic.").into());
+        return Err(Problem::definite(404, ProblemKind::NoSuchTopic, "We have no books under this topic.").into());
     }
     let href = topic_href(&topic);
     let answer = page(

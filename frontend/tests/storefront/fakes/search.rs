@@ -3,7 +3,7 @@
 use super::{Replica, ReplicaBehaviour, json};
 use actix_web::HttpResponse;
 use actix_web::web::{Data, Json};
-use domain::{ItemState, Problem};
+use domain::{ItemState, Problem, ProblemKind};
 use search::{Document, IndexRequest, oracle};
 use serve::{Insider, Refusal};
 use wire::search::{Choice, Facets, PriceBand, SearchRequest, SearchResult};
@@ -28,7 +28,7 @@ pub(super) async fn search(
     wanted: Json<SearchRequest>,
 ) -> Result<HttpResponse, Refusal> {
     if replica.world.behaviour(&replica.name) == ReplicaBehaviour::Builds {
-        return Err(Refusal(Problem::definite(503, "search-building", "the search index is not ready")));
+        return Err(Refusal(Problem::definite(503, ProblemKind::SearchNotReady, "the search index is not ready")));
     }
     let ask = IndexRequest::try_from(&*wanted).map_err(Refusal)?;
     let books = replica.world.shown(&replica.name);

@@ -2,7 +2,7 @@
 
 use crate::question::{Failed, Purchase, Question, Said};
 use bytes::Bytes;
-use domain::{OrderId, OrderNumber, Problem};
+use domain::{OrderId, OrderNumber, Problem, ProblemKind};
 use form_urlencoded::byte_serialize;
 use hyper::{Method, StatusCode};
 use public_api::classic::{Bought, BoughtOrder, Failure};
@@ -122,7 +122,7 @@ pub(super) fn read(question: &Question, status: StatusCode, body: &Bytes) -> Res
 /// Whether the body is a problem of the JSON API about a book without enough units.
 fn is_sold_out(body: &[u8]) -> bool {
     serde_json::from_slice::<Problem>(body)
-        .is_ok_and(|problem| problem.kind == "sold-out" || problem.kind == "not-enough")
+        .is_ok_and(|problem| problem.kind == ProblemKind::SoldOut || problem.kind == ProblemKind::NotEnough)
 }
 
 /// Returns the message of a failure, in the classic format or as plain text.

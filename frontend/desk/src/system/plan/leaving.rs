@@ -1,7 +1,7 @@
 //! Removing a replica, for good or because its disk is lost.
 
 use super::{Act, Check, Plan, Sign, Step, answers, find, lag, moved, others, taken_out};
-use domain::Problem;
+use domain::{Problem, ProblemKind};
 use placement::Moves;
 use shop::desk::ReplicaStatus;
 use std::collections::BTreeSet;
@@ -115,15 +115,17 @@ fn sentence(detail: &str) -> String {
 
 /// Returns what to do if a retirement is refused.
 fn remedy(name: &str, problem: &Problem) -> String {
-    match problem.kind.as_str() {
-        "it-answers" => format!("Type bookend down {name}, and reload this page."),
-        "member-missing" => format!(
+    match problem.kind {
+        ProblemKind::StillRunning => format!("Type bookend down {name}, and reload this page."),
+        ProblemKind::PeerUnavailable => format!(
             "Type bookend up. If it is lost too, both are retired in one call: bookend catalog retire {name} and its name."
         ),
-        "order-missing" => "Type bookend up, and reload this page.".into(),
-        "not-here" => "This frontend has read another env.cfg than the catalogs: bookend reload frontend".into(),
-        "never-there" => "There is nothing to retire.".into(),
-        "taker-away" | "starting" => "Start it, and reload this page.".into(),
+        ProblemKind::EvidenceUnavailable => "Type bookend up, and reload this page.".into(),
+        ProblemKind::WrongTaker => {
+            "This frontend has read another env.cfg than the catalogs: bookend reload frontend".into()
+        }
+        ProblemKind::NeverMember => "There is nothing to retire.".into(),
+        ProblemKind::TakerUnavailable | ProblemKind::Starting => "Start it, and reload this page.".into(),
         _ => "Nothing was changed.".into(),
     }
 }
@@ -260,7 +262,7 @@ mod tests {
         status(name, json!({"actor": "x", "lag": {}}))
     }
 
-    fn refusal(kind: &str) -> Result<(String, Done), Problem> {
+    fn refusal(kind: ProblemKind) -> Result<(String, Done), Problem> {
         Err(Problem::definite(409, kind, "it is so"))
     }
 
@@ -282,13 +284,20 @@ mod tests {
     #[test]
     fn a_refused_retirement_tells_what_to_do_instead() {
         let statuses = [up("catalogA"), status("catalogB", json!({"actor": "x", "units_held": 9}))];
-        let plan = leaving_catalog("catalogB", &statuses, &[], &refusal("it-answers"));
+        let plan = leaving_catalog("catalogB", &statuses, &[], &refusal(ProblemKind::StillRunning));
         assert!(plan.would[0].starts_with("catalogB may sell 9 units alone now."), "{plan:?}");
         assert!(plan.allowed().is_none() && plan.steps.is_empty(), "{plan:?}");
         assert_eq!(plan.refused.as_deref(), Some("it is so. Type bookend down catalogB, and reload this page."));
         assert_eq!(plan.must[0].sign, Sign::Wrong);
-        for kind in ["member-missing", "order-missing", "not-here", "never-there", "starting", "anything"] {
-            assert!(leaving_catalog("catalogB", &statuses, &[], &refusal(kind)).allowed().is_none(), "{kind}");
+        for kind in [
+            ProblemKind::PeerUnavailable,
+            ProblemKind::EvidenceUnavailable,
+            ProblemKind::WrongTaker,
+            ProblemKind::NeverMember,
+            ProblemKind::Starting,
+            ProblemKind::Unknown("anything".into()),
+        ] {
+            assert!(leaving_catalog("catalogB", &statuses, &[], &refusal(kind.clone())).allowed().is_none(), "{kind}");
         }
     }
 

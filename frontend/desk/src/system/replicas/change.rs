@@ -16,7 +16,7 @@ use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use cluster::{ReplicaName, Tier};
-use domain::{Cause, ChangeKind, ItemId, OperatorName, Problem};
+use domain::{Cause, ChangeKind, ItemId, OperatorName, Problem, ProblemKind};
 use serde::Deserialize;
 use serve::input::Form;
 use shop::desk::OperatorSession;
@@ -138,7 +138,7 @@ async fn plan<'a>(
             let change = system.clients.objects.would_move(&difference).await;
             Ok((leaving_cart(name.as_str(), act, &of_tier, &change), difference))
         }
-        _ => Err(Problem::definite(404, "no-such-replica", format!("No action is available for {name}."))),
+        _ => Err(Problem::definite(404, ProblemKind::NoSuchReplica, format!("No action is available for {name}."))),
     }
 }
 

@@ -1,23 +1,27 @@
 //! Descriptions of the account and session endpoints of `/api/v1`.
 
-use super::describe::{Described, V1, json_body_of};
+use super::describe::{Described, ErrorRow, V1, json_body_of};
+use domain::ProblemKind;
 use domain::account::{Credentials, Email, NewPassword, Visitor};
 use serde_json::{Value, json};
 
 const EMAIL: &str = "ada@example.org";
-const BROKEN: (u16, &str, &str) = (400, "broken-json", "The body is not JSON.");
-const WRONG: (u16, &str, &str) = (401, "wrong-password", "No account has this e-mail address and this password.");
-const OTHER_SITE: (u16, &str, &str) =
-    (403, "not-meant", "This request was made by another site; buying starts on a page of this shop.");
-const NO_ACCOUNTS: (u16, &str, &str) = (404, "no-accounts", "This shop has no accounts; customers buy as guests.");
-const TOO_LARGE: (u16, &str, &str) = (413, "too-large", "The body is larger than this route allows.");
-const UNREADABLE: (u16, &str, &str) =
-    (415, "wrong-media-type", "The body must be sent as Content-Type: application/json.");
-const INVALID: (u16, &str, &str) = (422, "invalid", "password: a password has 8 to 200 characters.");
-const TOO_OFTEN: (u16, &str, &str) =
-    (429, "too-often", "That was tried too often; nothing was done. Try again in 10 s.");
-const NO_QUORUM: (u16, &str, &str) =
-    (503, "no-quorum", "Accounts are unavailable at the moment; nothing was done. Try again in a moment.");
+const BROKEN: ErrorRow = (400, ProblemKind::BrokenJson, "The body is not JSON.");
+const WRONG: ErrorRow = (401, ProblemKind::WrongPassword, "No account has this e-mail address and this password.");
+const OTHER_SITE: ErrorRow =
+    (403, ProblemKind::CrossSite, "This request was made by another site; buying starts on a page of this shop.");
+const NO_ACCOUNTS: ErrorRow = (404, ProblemKind::NoAccounts, "This shop has no accounts; customers buy as guests.");
+const TOO_LARGE: ErrorRow = (413, ProblemKind::TooLarge, "The body is larger than this route allows.");
+const UNREADABLE: ErrorRow =
+    (415, ProblemKind::WrongMediaType, "The body must be sent as Content-Type: application/json.");
+const INVALID: ErrorRow = (422, ProblemKind::Invalid, "password: a password has 8 to 200 characters.");
+const TOO_OFTEN: ErrorRow =
+    (429, ProblemKind::RateLimited, "That was tried too often; nothing was done. Try again in 10 s.");
+const NO_QUORUM: ErrorRow = (
+    503,
+    ProblemKind::AccountsUnavailable,
+    "Accounts are unavailable at the moment; nothing was done. Try again in a moment.",
+);
 
 fn member() -> Visitor {
     // `EMAIL` is valid, so the guest is never used.
@@ -41,7 +45,7 @@ pub(in crate::api) fn sign_up() -> Described {
         BROKEN,
         OTHER_SITE,
         NO_ACCOUNTS,
-        (409, "account-exists", "There is an account of this e-mail address."),
+        (409, ProblemKind::AccountExists, "There is an account of this e-mail address."),
         TOO_LARGE,
         UNREADABLE,
         INVALID,

@@ -1,10 +1,10 @@
 //! Descriptions of the cart endpoints of `/api/v1`.
 
-use super::describe::{Described, V1, body, key, optional_json_body, part, quantity_or_null, reference};
+use super::describe::{Described, ErrorRow, V1, body, key, optional_json_body, part, quantity_or_null, reference};
 use super::orders::{customer, delivered, short};
 use super::v1::{NO_CARTS, TOO_OFTEN, novel};
 use domain::shortfall::not_enough;
-use domain::{ItemId, Problem, Quantity};
+use domain::{ItemId, Problem, ProblemKind, Quantity};
 use public_api::customer::CartOrder;
 use public_api::v1::{Cart, CartLine};
 use serde_json::json;
@@ -26,19 +26,19 @@ fn with_quantity(quantity: impl Into<RefOr<Schema>>) -> ObjectBuilder {
 }
 
 const CART_ACCESS: &str = "The cart belongs to the session. The first change sets the session's cookie.";
-const NO_ITEM: (u16, &str, &str) = (404, "not-in-the-cart", "Item 44 is not in the cart.");
-const TOO_LARGE: (u16, &str, &str) = (413, "too-large", "The body is larger than this route allows.");
-const UNREADABLE: (u16, &str, &str) =
-    (415, "wrong-media-type", "Send the body as application/json or application/x-www-form-urlencoded.");
-const BROKEN: (u16, &str, &str) = (400, "broken-json", "The body is not JSON.");
-const OTHER_SITE: (u16, &str, &str) =
-    (403, "not-meant", "This request was made by another site; buying starts on a page of this shop.");
-const TOO_MUCH: (u16, &str, &str) = (409, "too-much", "A cart holds at most 100 of one book.");
-const WRONG: (u16, &str, &str) = (422, "invalid", "quantity is wrong: a quantity is a whole number from 1 to 100.");
+const NO_ITEM: ErrorRow = (404, ProblemKind::NotInCart, "Item 44 is not in the cart.");
+const TOO_LARGE: ErrorRow = (413, ProblemKind::TooLarge, "The body is larger than this route allows.");
+const UNREADABLE: ErrorRow =
+    (415, ProblemKind::WrongMediaType, "Send the body as application/json or application/x-www-form-urlencoded.");
+const BROKEN: ErrorRow = (400, ProblemKind::BrokenJson, "The body is not JSON.");
+const OTHER_SITE: ErrorRow =
+    (403, ProblemKind::CrossSite, "This request was made by another site; buying starts on a page of this shop.");
+const TOO_MUCH: ErrorRow = (409, ProblemKind::CartFull, "A cart holds at most 100 of one book.");
+const WRONG: ErrorRow = (422, ProblemKind::Invalid, "quantity is wrong: a quantity is a whole number from 1 to 100.");
 
 pub(in crate::api) fn show() -> Described {
     Described::new(V1, "cart", "Show the cart", CART_ACCESS).answers(200, "The cart.", &cart()).refuses(&[
-        (404, "no-carts", "This shop has no carts and no lists."),
+        (404, ProblemKind::NoCarts, "This shop has no carts and no lists."),
         TOO_LARGE,
         WRONG,
         NO_CARTS,
@@ -58,7 +58,7 @@ pub(in crate::api) fn add() -> Described {
         .refuses(&[
             BROKEN,
             OTHER_SITE,
-            (404, "no-such-item", "Item with id 99 not found in the catalog server."),
+            (404, ProblemKind::NoSuchItem, "Item with id 99 not found in the catalog server."),
             TOO_MUCH,
             TOO_LARGE,
             UNREADABLE,
@@ -101,12 +101,12 @@ pub(in crate::api) fn check_out() -> Described {
         "The customer, if the shop should know it.",
     ))
     .answers(201, "Bought. Keep `uuid` secret: it opens the order.", &delivered())
-    .refuses(&[BROKEN, OTHER_SITE, (404, "no-carts", "This shop has no carts and no lists.")])
+    .refuses(&[BROKEN, OTHER_SITE, (404, ProblemKind::NoCarts, "This shop has no carts and no lists.")])
     .refuses_as(not_enough(&[short(1, Some(0)), short(44, Some(1))]))
     .refuses(&[TOO_LARGE, UNREADABLE, WRONG, TOO_OFTEN])
     .refuses_as(Problem::uncertain(
         503,
-        "checkout-unsure",
+        ProblemKind::CheckoutUncertain,
         "This cart may have been ordered, but no order replica can confirm it now. A retry is safe.",
     ))
 }

@@ -7,8 +7,8 @@ use domain::customer::{Country, Payment};
 use domain::order::OrderState;
 use domain::sale::Line;
 use domain::{
-    Format, Fulfilment, IdempotencyKey, Isbn, ItemId, Money, OrderId, OrderNumber, Problem, Published, Quantity,
-    Shortfall,
+    Format, Fulfilment, IdempotencyKey, Isbn, ItemId, Money, OrderId, OrderNumber, Problem, ProblemKind, Published,
+    Quantity, Shortfall,
 };
 use public_api::classic::carts::{
     CartLines, Done, InCart, ListedUser, Owners, Product, Products, Stocked, User, UserState, Users,
@@ -247,6 +247,9 @@ pub(super) fn part(
     parameter(name, ParameterIn::Path, schema, description, example).required(Required::True).build()
 }
 
+/// An error response of an operation: its status, kind and detail.
+pub(super) type ErrorRow = (u16, ProblemKind, &'static str);
+
 /// Builder for the description of an operation.
 pub(in crate::api) struct Described(OperationBuilder);
 
@@ -292,9 +295,11 @@ impl Described {
         })
     }
 
-    /// Adds error responses with problems, each given as status, type and detail.
-    pub(super) fn refuses(self, refusals: &[(u16, &str, &str)]) -> Self {
-        refusals.iter().fold(self, |all, (status, kind, why)| all.refuses_as(Problem::definite(*status, kind, *why)))
+    /// Adds error responses with problems.
+    pub(super) fn refuses(self, refusals: &[ErrorRow]) -> Self {
+        refusals
+            .iter()
+            .fold(self, |all, (status, kind, why)| all.refuses_as(Problem::definite(*status, kind.clone(), *why)))
     }
 
     /// Adds an error response with this problem.

@@ -4,7 +4,7 @@ use super::describe::{Described, V1, id, json_body, key, query, whole};
 use domain::order::{ListPosition, OrderState};
 use domain::sale::{Basket, Line};
 use domain::shortfall::{Shortfall, not_enough};
-use domain::{Fulfilment, ItemId, OrderId, OrderNumber, Quantity};
+use domain::{Fulfilment, ItemId, OrderId, OrderNumber, ProblemKind, Quantity};
 use public_api::customer::Customer;
 use public_api::v1::{NewOrder, Order, OrderLine, Orders};
 use serde_json::json;
@@ -84,17 +84,17 @@ pub(in crate::api) fn create() -> Described {
     .takes_body(json_body(&wanted(), "The books and the numbers of copies."))
     .answers(201, "Bought. Keep `uuid` secret: it opens the order.", &delivered())
     .refuses(&[
-        (400, "missing", "lines[0].quantity is missing."),
-        (401, "not-signed-in", "A password change ended this session: nothing was bought."),
-        (403, "not-meant", "This request was made by another site; buying starts on a page of this shop."),
+        (400, ProblemKind::Missing, "lines[0].quantity is missing."),
+        (401, ProblemKind::NotSignedIn, "A password change ended this session: nothing was bought."),
+        (403, ProblemKind::CrossSite, "This request was made by another site; buying starts on a page of this shop."),
     ])
     .refuses_as(not_enough(&[short(1, Some(0)), short(44, Some(1)), short(4_294_967_000, None)]))
     .refuses(&[
-        (413, "too-large", "The body is larger than this route allows."),
-        (415, "wrong-media-type", "The body must be sent as Content-Type: application/json."),
-        (422, "invalid", "lines: an order names each item once."),
+        (413, ProblemKind::TooLarge, "The body is larger than this route allows."),
+        (415, ProblemKind::WrongMediaType, "The body must be sent as Content-Type: application/json."),
+        (422, ProblemKind::Invalid, "lines: an order names each item once."),
         super::v1::TOO_OFTEN,
-        (503, "held-elsewhere", "The item with id 1 is held by catalogB, which does not answer; try again in a moment"),
+        (503, ProblemKind::HeldElsewhere, "The item with id 1 is held by catalogB, which does not answer; try again in a moment"),
     ])
 }
 
@@ -116,9 +116,13 @@ pub(in crate::api) fn list() -> Described {
     ])
     .answers(200, "The orders.", &Orders { orders: vec![order()], next: Some(next.clone()) })
     .refuses(&[
-        (413, "too-large", "The body is larger than this route allows."),
-        (422, "invalid", "limit is wrong: a limit is a whole number from 1 to 1000."),
-        (503, "order-out-of-reach", "Orders can't be shown at the moment. Yours is safe; try again in a moment."),
+        (413, ProblemKind::TooLarge, "The body is larger than this route allows."),
+        (422, ProblemKind::Invalid, "limit is wrong: a limit is a whole number from 1 to 1000."),
+        (
+            503,
+            ProblemKind::OrdersUnavailable,
+            "Orders can't be shown at the moment. Yours is safe; try again in a moment.",
+        ),
     ])
 }
 
@@ -132,7 +136,11 @@ pub(in crate::api) fn show() -> Described {
     .takes([id("The `uuid` of the order.", &order().uuid.to_string())])
     .answers(200, "The order.", &delivered())
     .refuses(&[
-        (404, "no-such-order", "There is no order under this link."),
-        (503, "order-out-of-reach", "Orders can't be shown at the moment. Yours is safe; try again in a moment."),
+        (404, ProblemKind::NoSuchOrder, "There is no order under this link."),
+        (
+            503,
+            ProblemKind::OrdersUnavailable,
+            "Orders can't be shown at the moment. Yours is safe; try again in a moment.",
+        ),
     ])
 }

@@ -1,6 +1,7 @@
 //! Description of `/api/v1/shop`.
 
 use super::describe::{Described, V1};
+use domain::ProblemKind;
 use public_api::shop::{DeliveryPrice, DeliveryStep, ShopInfo};
 
 pub(in crate::api) fn show() -> Described {
@@ -20,5 +21,5 @@ pub(in crate::api) fn show() -> Described {
     };
     Described::new(V1, "shop", "Show the shop", "Its address and hours, and the countries to which it delivers.")
         .answers(200, "The shop.", &shop)
-        .refuses(&[(413, "too-large", "The body is larger than this route allows.")])
+        .refuses(&[(413, ProblemKind::TooLarge, "The body is larger than this route allows.")])
 }

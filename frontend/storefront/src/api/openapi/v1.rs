@@ -1,9 +1,9 @@
 //! Descriptions of the `/api/v1` endpoints for books and lists, and of this document.
 
 use super::classic::any_cursor;
-use super::describe::{Described, V1, id, json_body, part, query, reference, whole, words};
+use super::describe::{Described, ErrorRow, V1, id, json_body, part, query, reference, whole, words};
 use crdt::{Actor, Content, CounterMap, Line, VersionVector};
-use domain::{Format, ItemId};
+use domain::{Format, ItemId, ProblemKind};
 use public_api::v1::{Book, Books, List, ListPut, ListSync, ListSynced, ListWritten, Suggestions};
 use serde_json::json;
 use serve::params::MAX_LIMIT;
@@ -56,12 +56,16 @@ pub(in crate::api) fn suggestions() -> Described {
     .refuses(&SEARCH_REFUSALS)
 }
 
-const SEARCH_REFUSALS: [(u16, &str, &str); 5] = [
-    (400, "missing", "Give q, the search text."),
-    (413, "too-large", "The body is larger than this route allows."),
-    (415, "wrong-media-type", "Send the body as application/json or application/x-www-form-urlencoded."),
-    (422, "invalid", "q is wrong: that is more than 32 words: try a few of them."),
-    (503, "search-building", "the search index is not ready: 42 % of the books are in it; try again in a moment"),
+const SEARCH_REFUSALS: [ErrorRow; 5] = [
+    (400, ProblemKind::Missing, "Give q, the search text."),
+    (413, ProblemKind::TooLarge, "The body is larger than this route allows."),
+    (415, ProblemKind::WrongMediaType, "Send the body as application/json or application/x-www-form-urlencoded."),
+    (422, ProblemKind::Invalid, "q is wrong: that is more than 32 words: try a few of them."),
+    (
+        503,
+        ProblemKind::SearchNotReady,
+        "the search index is not ready: 42 % of the books are in it; try again in a moment",
+    ),
 ];
 
 pub(in crate::api) fn books() -> Described {
@@ -103,11 +107,11 @@ pub(in crate::api) fn books() -> Described {
     ])
     .answers(200, "The books.", &found())
     .refuses(&[
-        (400, "broken-json", "The body is not JSON."),
-        (413, "too-large", "The body is larger than this route allows."),
-        (415, "wrong-media-type", "Send the body as application/json or application/x-www-form-urlencoded."),
-        (422, "invalid", "limit is wrong: a limit is a whole number from 1 to 1000."),
-        (503, "no-catalog", "No catalog answers at the moment; try again in a moment."),
+        (400, ProblemKind::BrokenJson, "The body is not JSON."),
+        (413, ProblemKind::TooLarge, "The body is larger than this route allows."),
+        (415, ProblemKind::WrongMediaType, "Send the body as application/json or application/x-www-form-urlencoded."),
+        (422, ProblemKind::Invalid, "limit is wrong: a limit is a whole number from 1 to 1000."),
+        (503, ProblemKind::CatalogUnavailable, "No catalog answers at the moment; try again in a moment."),
     ])
 }
 
@@ -116,18 +120,21 @@ pub(in crate::api) fn book() -> Described {
         .takes([part("id", reference::<ItemId>(), "The number of the book.", 44)])
         .answers(200, "The book.", &novel())
         .refuses(&[
-            (404, "no-such-item", "Item with id 99 not found in the catalog server."),
-            (413, "too-large", "The body is larger than this route allows."),
-            (422, "invalid", "id is wrong: an item's id is a whole number from 0 to 4294967295."),
-            (503, "no-catalog", "No catalog answers at the moment; try again in a moment."),
+            (404, ProblemKind::NoSuchItem, "Item with id 99 not found in the catalog server."),
+            (413, ProblemKind::TooLarge, "The body is larger than this route allows."),
+            (422, ProblemKind::Invalid, "id is wrong: an item's id is a whole number from 0 to 4294967295."),
+            (503, ProblemKind::CatalogUnavailable, "No catalog answers at the moment; try again in a moment."),
         ])
 }
 
 const LIST: &str = "7d0c1f7e-9d0f-4b51-9a36-0c9b2f4f5a11";
-pub(super) const TOO_OFTEN: (u16, &str, &str) =
-    (429, "too-often", "That was tried too often; nothing was done. Try again in 1 s.");
-pub(super) const NO_CARTS: (u16, &str, &str) =
-    (503, "no-cart-replica", "Carts and lists don't answer at the moment: nothing was changed. Try again in a moment.");
+pub(super) const TOO_OFTEN: ErrorRow =
+    (429, ProblemKind::RateLimited, "That was tried too often; nothing was done. Try again in 1 s.");
+pub(super) const NO_CARTS: ErrorRow = (
+    503,
+    ProblemKind::CartReplicasUnavailable,
+    "Carts and lists don't answer at the moment: nothing was changed. Try again in a moment.",
+);
 
 fn on_the_list() -> Content {
     let line = Line { fields: [("title".to_owned(), "Emma".to_owned())].into(), ..Line::of(1) };
@@ -165,8 +172,8 @@ pub(in crate::api) fn make_list() -> Described {
     )
     .answers(201, "The list.", &written())
     .refuses(&[
-        (404, "no-carts", "This shop has no carts and no lists."),
-        (413, "too-large", "The body is larger than this route allows."),
+        (404, ProblemKind::NoCarts, "This shop has no carts and no lists."),
+        (413, ProblemKind::TooLarge, "The body is larger than this route allows."),
         TOO_OFTEN,
         NO_CARTS,
     ])
@@ -177,9 +184,9 @@ pub(in crate::api) fn show_list() -> Described {
         .takes([id("The list.", LIST)])
         .answers(200, "The list.", &List { object: on_the_list(), context: seen() })
         .refuses(&[
-            (404, "no-such-list", "There is no such list, or its replicas do not answer."),
-            (413, "too-large", "The body is larger than this route allows."),
-            (422, "invalid", "id is wrong: a list's id is a UUID."),
+            (404, ProblemKind::NoSuchList, "There is no such list, or its replicas do not answer."),
+            (413, ProblemKind::TooLarge, "The body is larger than this route allows."),
+            (422, ProblemKind::Invalid, "id is wrong: a list's id is a UUID."),
             NO_CARTS,
         ])
 }
@@ -198,11 +205,11 @@ pub(in crate::api) fn put_list() -> Described {
     .takes_body(json_body(&ListPut { context: Some(seen()), object: on_the_list() }, "The new content of the list."))
     .answers(200, "Written.", &written())
     .refuses(&[
-        (400, "broken-json", "The body is not JSON."),
-        (404, "no-carts", "This shop has no carts and no lists."),
-        (413, "too-large", "The body is larger than this route allows."),
-        (415, "wrong-media-type", "Send the body as application/json."),
-        (422, "invalid", "count: a whole number from 1 to 100"),
+        (400, ProblemKind::BrokenJson, "The body is not JSON."),
+        (404, ProblemKind::NoCarts, "This shop has no carts and no lists."),
+        (413, ProblemKind::TooLarge, "The body is larger than this route allows."),
+        (415, ProblemKind::WrongMediaType, "Send the body as application/json."),
+        (422, ProblemKind::Invalid, "count: a whole number from 1 to 100"),
         TOO_OFTEN,
         NO_CARTS,
     ])
@@ -225,11 +232,11 @@ pub(in crate::api) fn sync_list() -> Described {
     .takes_body(json_body(&asked, "The version of the copy, and its changes."))
     .answers(200, "The changes that the copy lacks.", &synced)
     .refuses(&[
-        (400, "broken-json", "The body is not JSON."),
-        (404, "no-such-list", "There is no such list, or its replicas do not answer."),
-        (413, "too-large", "The body is larger than this route allows."),
-        (415, "wrong-media-type", "The body must be sent as Content-Type: application/json."),
-        (422, "invalid", "delta: it has edits of others than the actor"),
+        (400, ProblemKind::BrokenJson, "The body is not JSON."),
+        (404, ProblemKind::NoSuchList, "There is no such list, or its replicas do not answer."),
+        (413, ProblemKind::TooLarge, "The body is larger than this route allows."),
+        (415, ProblemKind::WrongMediaType, "The body must be sent as Content-Type: application/json."),
+        (422, ProblemKind::Invalid, "delta: it has edits of others than the actor"),
         TOO_OFTEN,
         NO_CARTS,
     ])

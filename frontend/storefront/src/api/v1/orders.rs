@@ -9,7 +9,7 @@ use actix_web::http::header::LOCATION;
 use actix_web::web::{Bytes, Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use domain::order::Receipt;
-use domain::{IdempotencyKey, Problem};
+use domain::{IdempotencyKey, Problem, ProblemKind};
 use futures::future::{join, join_all};
 use public_api::customer::Customer;
 use public_api::v1::{NewOrder, Order, Orders};
@@ -48,7 +48,7 @@ async fn create_order(
     // The purchase must not continue as a guest's: the order's id depends on the customer, so a retry as another guest would
     // create a second order.
     if !shop.accounts.session_is_valid_or_unknown(session.as_ref().and_then(Session::member)).await {
-        return Err(Problem::definite(401, "not-signed-in", SESSION_ENDED));
+        return Err(Problem::definite(401, ProblemKind::NotSignedIn, SESSION_ENDED));
     }
     let buyer = session.as_ref().map(Session::buyer).unwrap_or_default();
     let mut unseen = Seen::default();

@@ -1,0 +1,344 @@
+//! The kinds of problems, and their names in JSON and logs.
+//!
+//! The names are public: clients of the API and replicas of other versions compare them, so they never change.
+
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
+use std::fmt;
+
+/// Defines [`ProblemKind`] and the conversions to and from its names with one table.
+macro_rules! problem_kinds {
+    ($($(#[$doc:meta])+ $variant:ident = $name:literal,)+) => {
+        /// The kind of a [`Problem`](super::Problem). Programs decide by it, never by the text.
+        #[derive(Clone, Debug, PartialEq, Eq)]
+        pub enum ProblemKind {
+            $($(#[$doc])+ $variant,)+
+            /// A kind of another version, with its name. It is passed on unchanged.
+            Unknown(Box<str>),
+        }
+
+        impl ProblemKind {
+            #[cfg(test)]
+            const KNOWN: &[Self] = &[$(Self::$variant),+];
+
+            /// The name in JSON and logs, such as `sold-out`.
+            pub fn as_str(&self) -> &str {
+                match self {
+                    $(Self::$variant => $name,)+
+                    Self::Unknown(name) => name,
+                }
+            }
+
+            fn from_name(name: String) -> Self {
+                match name.as_str() {
+                    $($name => Self::$variant,)+
+                    _ => Self::Unknown(name.into()),
+                }
+            }
+        }
+    };
+}
+
+problem_kinds! {
+    // Requests that can't be read or served.
+    /// A parameter is missing.
+    Missing = "missing",
+    /// A parameter has the wrong type or is out of range.
+    Invalid = "invalid",
+    /// The body can't be read.
+    BrokenBody = "broken-body",
+    /// A form with a file can't be parsed.
+    BrokenForm = "broken-form",
+    /// The body is not JSON.
+    BrokenJson = "broken-json",
+    /// The route does not accept the media type of the body.
+    WrongMediaType = "wrong-media-type",
+    /// The body or the file exceeds its limit.
+    TooLarge = "too-large",
+    /// The body did not arrive in time.
+    BodyTimeout = "too-slow",
+    /// The caller has sent too many requests.
+    RateLimited = "too-often",
+    /// No more event streams can be opened.
+    TooManyWatchers = "too-many-watchers",
+    /// The request has no `Host` header, and the response needs it.
+    MissingHost = "no-host",
+    /// No route has this path.
+    NoSuchRoute = "no-such-address",
+    /// The route does not have this method.
+    MethodNotAllowed = "method-not-allowed",
+    /// The idempotency key belongs to another change of stock.
+    KeyReused = "other-use",
+    /// An error that has no kind of its own, such as one of the web framework.
+    Refused = "refused",
+    /// An internal error; the log has the cause.
+    Internal = "internal",
+
+    // Access.
+    /// The request needs an encrypted connection.
+    NotEncrypted = "not-encrypted",
+    /// The request lacks the cluster's token.
+    MissingToken = "no-token",
+    /// The cluster's token or the token of a form is wrong.
+    WrongToken = "wrong-token",
+    /// A request that only replicas may send does not name its cluster.
+    MissingCluster = "no-cluster",
+    /// The request names another cluster.
+    WrongCluster = "another-cluster",
+    /// Another site, or a prefetch of the browser, made the request.
+    CrossSite = "not-meant",
+    /// The request lacks the session cookie of the cart.
+    MissingSession = "no-session",
+    /// The session belongs to another user.
+    WrongUser = "not-yours",
+    /// The caller is not signed in, or the session has ended.
+    NotSignedIn = "not-signed-in",
+
+    // Replicas and calls between them.
+    /// The replica is still checking its identity.
+    Starting = "starting",
+    /// The replica is stopping.
+    Stopping = "stopping",
+    /// The replica accepts no writes, because its actor is frozen or retired.
+    ActorEnded = "ended",
+    /// A queue is full.
+    Busy = "busy",
+    /// A replica can't serve the request at the moment.
+    NotNow = "not-now",
+    /// The request arrived after its caller had stopped waiting.
+    Expired = "expired",
+    /// No connection to a replica could be made.
+    Unreachable = "unreachable",
+    /// No answer came in time, so the operation may have happened.
+    NoAnswer = "no-answer",
+    /// A catalog replica that has to take part does not answer.
+    PeerUnavailable = "member-missing",
+    /// The replica's disk is full.
+    DiskFull = "disk-full",
+    /// The shared database did not take the write.
+    DatabaseUnavailable = "no-database",
+    /// Stored data or an uploaded picture can't be read.
+    Unreadable = "unreadable",
+    /// The journal entries of another replica can't be accepted.
+    EntriesRejected = "not-taken",
+
+    // Books and stock.
+    /// The shop has no book with this id.
+    NoSuchItem = "no-such-item",
+    /// The shop has no book with this title.
+    NoSuchTitle = "no-such-title",
+    /// The shop has no books under this topic.
+    NoSuchTopic = "no-such-topic",
+    /// There is no such cover.
+    NoSuchCover = "no-such-cover",
+    /// The id belongs to another book.
+    IdTaken = "other-book",
+    /// No catalog replica answers the frontend.
+    CatalogUnavailable = "no-catalog",
+    /// The search index is being built.
+    SearchNotReady = "search-building",
+    /// The book's home does not answer.
+    HomeUnavailable = "home-away",
+    /// The book must be imported at its home.
+    NotHome = "not-home",
+    /// The units are moving between replicas.
+    UnitsMoving = "moving",
+    /// The stock was changed, but the price was not.
+    PartlyApplied = "half",
+    /// The change was saved, but the book can't be read back.
+    SavedButUnreadable = "done-unseen",
+    /// The price changes so much that the operator has to confirm it.
+    PriceJump = "price-jump",
+    /// The stock has changed since the operator began to count.
+    CountOutdated = "count-outdated",
+    /// A note was not written into the record of changes.
+    NoteRejected = "not-noted",
+
+    // Purchases.
+    /// No unit of the book is left.
+    SoldOut = "sold-out",
+    /// Fewer units are left than requested.
+    NotEnough = "not-enough",
+    /// The idempotency key belongs to an order with another basket.
+    OtherBasket = "other-basket",
+    /// The remaining units belong to a replica that does not answer.
+    HeldElsewhere = "held-elsewhere",
+    /// The remaining units are stranded. Only pages use it; the API says [`Self::HeldElsewhere`].
+    Stranded = "stranded",
+    /// The units are at another replica, so the purchase needs a request of its own.
+    NeedsPatience = "ask-alone",
+    /// No order replica answers, so nothing was bought.
+    CheckoutUnavailable = "no-order-replica",
+    /// No catalog replica answers the order replica.
+    SellerUnavailable = "no-catalog-replica",
+    /// The shop does not deliver to this country.
+    NoDelivery = "no-delivery",
+
+    // Orders.
+    /// There is no such order.
+    NoSuchOrder = "no-such-order",
+    /// The replica has no customer data with this id.
+    NoSuchCustomer = "no-such-customer",
+    /// The order has no document with this number.
+    NoSuchDocument = "no-such-document",
+    /// The order can't get from its state to the requested one.
+    StepNotAllowed = "no-such-step",
+    /// The state of the order no longer allows the change.
+    OrderChanged = "order-changed",
+    /// No order replica answers, so orders can't be shown or changed.
+    OrdersUnavailable = "order-out-of-reach",
+    /// The order has to be advanced at another catalog replica.
+    DecidedElsewhere = "decided-elsewhere",
+    /// A catalog has recorded the step, but the order replica has not stored it yet.
+    StepNotStored = "not-kept",
+    /// The mail server refuses the mail.
+    MailRefused = "mail-refused",
+    /// The mail server did not take the mail; a later attempt may succeed.
+    MailNotSent = "mail-not-sent",
+
+    // Carts and lists.
+    /// The shop has no cart replicas.
+    NoCarts = "no-carts",
+    /// Too few cart replicas answer.
+    CartReplicasUnavailable = "no-cart-replica",
+    /// [`Self::CartReplicasUnavailable`] on a page of the cart.
+    CartUnavailable = "carts-out-of-reach",
+    /// [`Self::NoAnswer`] on a page of the cart.
+    CartUncertain = "cart-unsure",
+    /// The book is not in the cart.
+    NotInCart = "not-in-the-cart",
+    /// The cart would exceed one of its limits.
+    CartFull = "too-much",
+    /// The cart has nothing to buy.
+    CartEmpty = "cart-empty",
+    /// The cart's content or total has changed since the customer saw it.
+    CartChanged = "cart-changed",
+    /// The cart may have been ordered, but no order replica can confirm it.
+    CheckoutUncertain = "checkout-unsure",
+    /// There is no such list, or its replicas do not answer.
+    NoSuchList = "no-such-list",
+    /// The number of a book that is added to a list is unknown.
+    NoSuchBookForList = "no-such-book",
+    /// The link only allows reading the list.
+    ReadOnlyLink = "read-only",
+    /// [`Self::WrongToken`] in a form of a list.
+    WrongListToken = "wrong-list-token",
+    /// [`Self::NoAnswer`] on a page of a list.
+    ListUncertain = "list-in-doubt",
+    /// The cart replica does not know the layout yet.
+    LayoutUnknown = "no-layout",
+    /// The cart replicas share their data in PostgreSQL, so they have no layout.
+    SharedStore = "shared",
+
+    // Accounts.
+    /// The shop has no accounts.
+    NoAccounts = "no-accounts",
+    /// Too few replicas of the account answer.
+    AccountsUnavailable = "no-quorum",
+    /// No account has this e-mail address.
+    NoSuchUser = "no-such-user",
+    /// An account has this e-mail address already.
+    AccountExists = "account-exists",
+    /// No account has this e-mail address and this password.
+    WrongPassword = "wrong-password",
+
+    // Imports.
+    /// There is no such import.
+    NoSuchImport = "no-such-import",
+    /// The catalog runs as many imports as it allows.
+    TooManyImports = "too-many-imports",
+    /// The catalog of the import does not answer.
+    ImportUnavailable = "import-away",
+    /// The import has started or ended already. A caller that repeats its request learns that the first one arrived.
+    ImportBegun = "begun",
+    /// The upload accepts no more data.
+    UploadClosed = "not-arriving",
+    /// A part of the file does not begin where the last one ended.
+    WrongUploadOffset = "wrong-place",
+    /// The catalog's disk has no room for the file.
+    NoRoomForUpload = "no-room",
+    /// The catalog can't store the file.
+    UploadNotStored = "not-written",
+    /// The task that writes the file has failed.
+    UploadFailed = "broken",
+
+    // Retirements.
+    /// No replica of this name was ever in the shop.
+    NeverMember = "never-there",
+    /// The replica answers and has no former actor, so there is nothing to retire.
+    StillRunning = "it-answers",
+    /// Another catalog replica runs this retirement.
+    WrongTaker = "not-here",
+    /// The catalog replica that runs retirements does not answer.
+    TakerUnavailable = "taker-away",
+    /// An order replica that may know the last sales does not answer.
+    EvidenceUnavailable = "order-missing",
+    /// The retirement is refused for another reason.
+    RetirementRefused = "not-retired",
+
+    // Other pages.
+    /// The shop has no such legal page.
+    NoSuchPage = "no-such-page",
+    /// The sitemap has no such part.
+    NoSuchSitemapPart = "no-such-part",
+    /// There is no such replica, or no action for it.
+    NoSuchReplica = "no-such-replica",
+    /// There is no such report.
+    NoSuchReport = "no-such-report",
+}
+
+impl fmt::Display for ProblemKind {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.write_str(self.as_str())
+    }
+}
+
+impl Serialize for ProblemKind {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.serialize_str(self.as_str())
+    }
+}
+
+impl<'de> Deserialize<'de> for ProblemKind {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        String::deserialize(deserializer).map(Self::from_name)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::Problem;
+    use serde_json::json;
+
+    /// The published names, in the order of the variants.
+    const NAMES: &str = "
+        missing invalid broken-body broken-form broken-json wrong-media-type too-large too-slow too-often
+        too-many-watchers no-host no-such-address method-not-allowed other-use refused internal not-encrypted no-token
+        wrong-token no-cluster another-cluster not-meant no-session not-yours not-signed-in starting stopping ended
+        busy not-now expired unreachable no-answer member-missing disk-full no-database unreadable not-taken
+        no-such-item no-such-title no-such-topic no-such-cover other-book no-catalog search-building home-away
+        not-home moving half done-unseen price-jump count-outdated not-noted sold-out not-enough other-basket
+        held-elsewhere stranded ask-alone no-order-replica no-catalog-replica no-delivery no-such-order
+        no-such-customer no-such-document no-such-step order-changed order-out-of-reach decided-elsewhere not-kept
+        mail-refused mail-not-sent no-carts no-cart-replica carts-out-of-reach cart-unsure not-in-the-cart too-much
+        cart-empty cart-changed checkout-unsure no-such-list no-such-book read-only wrong-list-token list-in-doubt
+        no-layout shared no-accounts no-quorum no-such-user account-exists wrong-password no-such-import
+        too-many-imports import-away begun not-arriving wrong-place no-room not-written broken never-there it-answers
+        not-here taker-away order-missing not-retired no-such-page no-such-part no-such-replica no-such-report";
+
+    #[test]
+    fn published_names_stay() {
+        let names: Vec<&str> = NAMES.split_whitespace().collect();
+        assert_eq!(json!(ProblemKind::KNOWN), json!(names));
+        assert_eq!(serde_json::from_value::<Vec<ProblemKind>>(json!(names)).expect("kinds"), ProblemKind::KNOWN);
+    }
+
+    #[test]
+    fn unknown_kind_is_passed_on_unchanged() {
+        let body = json!({"type": "gift-card-empty", "status": 409, "detail": "Nothing is left.", "definite": true});
+        let problem: Problem = serde_json::from_value(body.clone()).expect("a problem");
+        assert_eq!(problem.kind, ProblemKind::Unknown("gift-card-empty".into()));
+        assert_eq!(problem.to_string(), "409 gift-card-empty: Nothing is left.");
+        assert_eq!(json!(problem), body);
+    }
+}
