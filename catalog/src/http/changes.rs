@@ -4,36 +4,25 @@ use super::AppState;
 use crate::store::{NamedChanges, WantedEntry};
 use actix_web::HttpResponse;
 use actix_web::web::{Data, Json};
-use domain::change::{Change, ChangePlace, Changed, FieldChange};
+use domain::change::{Change, Changed, FieldChange};
 use domain::{Cause, ItemId, OrderId, OrderNumber, Problem, ProblemKind};
 use journal::ActorId;
-use serde::{Deserialize, Serialize};
 use serve::{Insider, Operator, Refusal, input};
 use std::collections::BTreeMap;
 use stock::command::{Command, Reply};
 use stock::{Fields, Op, Text};
+use wire::change::{ChangeQuery, NoteRequest};
 
 /// Maximum changes in one answer.
 const MAX_CHANGES: u32 = 500;
-
-/// A query for changes.
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-pub(super) struct Asked {
-    /// Only the changes of this book, including imports. Without it, all listed changes.
-    item: Option<ItemId>,
-    /// Only the changes before this one.
-    before: Option<ChangePlace>,
-    limit: u32,
-}
 
 /// Lists changes, the latest first, as far as this replica has read the journals.
 pub(super) async fn read(
     _: Insider,
     app: Data<AppState>,
-    asked: input::Json<Asked>,
+    query: input::Json<ChangeQuery>,
 ) -> Result<Json<Vec<Change>>, Refusal> {
-    let Asked { item, before, limit } = asked.0;
+    let ChangeQuery { item, before, limit } = query.0;
     let NamedChanges { entries, titles, numbers, replicas } =
         app.store.changes(item, before, limit.min(MAX_CHANGES)).await?;
     let names = Names { titles, numbers, replicas };
@@ -121,19 +110,13 @@ fn words(fields: &Fields) -> BTreeMap<&'static str, String> {
     all.into_iter().filter_map(|(name, value)| Some((name, value?))).collect()
 }
 
-/// A note for the history of changes.
-#[derive(Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub(super) struct Note {
-    cause: Cause,
-    #[serde(default)]
-    item: Option<ItemId>,
-    text: Text,
-}
-
 /// Writes a note into this replica's journal.
-pub(super) async fn note(_: Operator, app: Data<AppState>, note: input::Json<Note>) -> Result<HttpResponse, Refusal> {
-    let Note { cause, item, text } = note.0;
+pub(super) async fn note(
+    _: Operator,
+    app: Data<AppState>,
+    note: input::Json<NoteRequest<Text>>,
+) -> Result<HttpResponse, Refusal> {
+    let NoteRequest { cause, item, text } = note.0;
     let noted = app.peers.replica.execute(Command::Note { item, text }.caused(cause)).await.map(Reply::adjusted);
     noted?.map_err(|error| Refusal(not_noted(&error)))?;
     Ok(HttpResponse::NoContent().finish())

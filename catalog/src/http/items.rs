@@ -3,7 +3,7 @@
 use super::AppState;
 use actix_web::web::{Bytes, Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
-use domain::{Cause, ChangeKind, IdempotencyKey, ItemId, ItemState, Money, OperatorName, Problem, ProblemKind};
+use domain::{Cause, ChangeKind, IdempotencyKey, ItemId, ItemState, OperatorName, Problem, ProblemKind};
 use public_api::classic::{Item, Items, Written};
 use replica::ReadError;
 use serde::{Deserialize, Serialize};
@@ -11,6 +11,7 @@ use serve::params::{Params, idempotency_key};
 use serve::{ClassicRefusal, Insider, Operator, Page, Refusal, input};
 use stock::Fields;
 use stock::command::{Command, MAX_UNITS, Reply};
+use wire::item::{ItemUpdate, StockAdjustment};
 
 /// Books per query while the whole list is streamed.
 const PAGE: u32 = 500;
@@ -72,18 +73,6 @@ fn no_such(id: ItemId) -> Problem {
     domain::shortfall::no_such_item(id)
 }
 
-/// The changes of a book: its price, and its stock by a count or by a difference, not both.
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-pub(super) struct Change {
-    count: Option<i64>,
-    cost: Option<Money>,
-    delta: Option<i64>,
-    /// The name of the operator.
-    #[serde(default)]
-    by: OperatorName,
-}
-
 #[derive(Deserialize)]
 pub(super) struct Force {
     #[serde(default)]
@@ -98,23 +87,21 @@ fn within(field: &str, units: u64) -> Result<(), Problem> {
     }
 }
 
-impl Change {
-    fn check(&self) -> Result<(), Problem> {
-        match self {
-            Self { count: None, cost: None, delta: None, .. } => {
-                Err(Problem::missing("count", "give at least one of count, cost and delta"))
-            }
-            Self { count: Some(_), delta: Some(_), .. } => {
-                Err(Problem::invalid("delta", "give either count, the new number of units, or delta, the difference"))
-            }
-            Self { count: Some(..=-1), .. } => Err(Problem::invalid(
-                "count",
-                "count is the new number of units and can't be negative; to take units away use delta",
-            )),
-            Self { count: Some(count), .. } => within("count", count.unsigned_abs()),
-            Self { delta: Some(delta), .. } => within("delta", delta.unsigned_abs()),
-            _ => Ok(()),
+fn check_update(update: &ItemUpdate) -> Result<(), Problem> {
+    match update {
+        ItemUpdate { count: None, cost: None, delta: None, .. } => {
+            Err(Problem::missing("count", "give at least one of count, cost and delta"))
         }
+        ItemUpdate { count: Some(_), delta: Some(_), .. } => {
+            Err(Problem::invalid("delta", "give either count, the new number of units, or delta, the difference"))
+        }
+        ItemUpdate { count: Some(..=-1), .. } => Err(Problem::invalid(
+            "count",
+            "count is the new number of units and can't be negative; to take units away use delta",
+        )),
+        ItemUpdate { count: Some(count), .. } => within("count", count.unsigned_abs()),
+        ItemUpdate { delta: Some(delta), .. } => within("delta", delta.unsigned_abs()),
+        _ => Ok(()),
     }
 }
 
@@ -125,10 +112,10 @@ pub(super) async fn change_price_or_stock(
     app: Data<AppState>,
     id: Path<String>,
     force: input::Query<Force>,
-    change: input::Json<Change>,
+    change: input::Json<ItemUpdate>,
 ) -> Result<HttpResponse, ClassicRefusal> {
     let (id, change) = (parse(&id)?, change.into_inner());
-    change.check().map_err(ClassicRefusal)?;
+    check_update(&change).map_err(ClassicRefusal)?;
     let key = idempotency_key(&request).map_err(ClassicRefusal)?;
     // The stock first, because that change may be refused.
     if let Some(count) = change.count {
@@ -213,7 +200,7 @@ async fn adjust(
         return app.seller.adjust(item, delta, format!("delta-{}", uuid::Uuid::new_v4()), &edited(by)).await;
     };
     let home = app.peers.home_of(item);
-    let adjust = Adjust { item, delta, reference: format!("key-{key}"), by: by.clone() };
+    let adjust = StockAdjustment { item, delta, reference: format!("key-{key}"), by: by.clone() };
     if home.name == app.peers.me.name {
         return app.seller.adjust(item, delta, adjust.reference, &edited(by)).await;
     }
@@ -233,17 +220,6 @@ fn problem_from_home(error: &serve::CallError, home: &cluster::ReplicaName) -> P
     }
 }
 
-/// An adjustment with a reference, as replicas forward it to the book's home.
-#[derive(Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub(super) struct Adjust {
-    item: ItemId,
-    delta: i64,
-    reference: String,
-    #[serde(default)]
-    by: OperatorName,
-}
-
 pub(super) async fn take_stock_here(
     _: Insider,
     app: Data<AppState>,
@@ -257,9 +233,9 @@ pub(super) async fn take_stock_here(
 pub(super) async fn adjust_here(
     _: Insider,
     app: Data<AppState>,
-    adjust: input::Json<Adjust>,
+    adjust: input::Json<StockAdjustment>,
 ) -> Result<HttpResponse, Refusal> {
-    let Adjust { item, delta, reference, by } = adjust.into_inner();
+    let StockAdjustment { item, delta, reference, by } = adjust.into_inner();
     within("delta", delta.unsigned_abs()).map_err(Refusal)?;
     app.seller.adjust(item, delta, reference, &edited(&by)).await.map_err(Refusal)?;
     Ok(HttpResponse::NoContent().finish())

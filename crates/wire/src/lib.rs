@@ -1,11 +1,14 @@
-//! The messages between tiers: carts and their layout, searches, counts of the shelf, imports, and retirements.
+//! The messages between tiers: carts and their layout, searches, changes of books and orders, imports, and retirements.
 //!
 //! The crate has no input or output. The values in the messages are those of `domain`.
 
 pub mod cart;
+pub mod change;
 pub mod count;
 pub mod currency;
 pub mod evidence;
 pub mod import;
+pub mod item;
+pub mod order;
 pub mod retirement;
 pub mod search;

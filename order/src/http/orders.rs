@@ -4,13 +4,13 @@ use super::AppState;
 use actix_web::web::{Bytes, Data, Json, Path};
 use actix_web::{HttpRequest, HttpResponse, http::header::ContentType};
 use domain::order::{ClassicOrder, Latest, OrdersOf, Receipt};
-use domain::{Fulfilment, OperatorName, OrderId, OrderNumber, Problem, ProblemKind};
+use domain::{OrderId, OrderNumber, Problem, ProblemKind};
 use order_rules::StoredOrder;
 use replica::ReadError;
-use serde::Deserialize;
 use serve::params::Params;
 use serve::{ClassicRefusal, Insider, Operator, Page, Refusal, input};
 use std::time::{Duration, UNIX_EPOCH};
+use wire::order::StepRequest;
 
 /// Orders per query while the whole list is streamed.
 const PAGE: usize = 500;
@@ -126,27 +126,15 @@ fn receipt_of(app: &AppState, stored: StoredOrder) -> Receipt {
     Receipt { order: stored.order, copies, state, items: Vec::new() }
 }
 
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-pub(super) struct Step {
-    to: Fulfilment,
-    /// The operator.
-    #[serde(default)]
-    by: OperatorName,
-    /// The lines to cancel; see [`domain::fulfilment::AdvanceOrder`].
-    #[serde(default)]
-    lines: Vec<domain::ItemId>,
-}
-
 /// Advances an order, and returns it.
 pub(super) async fn advance_order(
     _: Insider,
     app: Data<AppState>,
     name: Path<String>,
-    step: input::Json<Step>,
+    step: input::Json<StepRequest>,
 ) -> Result<Json<Receipt>, Refusal> {
     let stored = find(&app, &name).await.map_err(Refusal)?;
-    let Step { to, by, lines } = step.into_inner();
+    let StepRequest { to, by, lines } = step.into_inner();
     app.checkout.advance_order(stored, to, by, lines).await.map(Json).map_err(Refusal)
 }
 

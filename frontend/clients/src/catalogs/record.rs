@@ -4,9 +4,9 @@ use super::{CatalogAnswer, Catalogs, CatalogsError};
 use cluster::Member;
 use domain::change::{Change, ChangePlace};
 use domain::{Cause, ItemId, Problem};
-use serde_json::json;
 use serve::CallError;
 use std::time::Duration;
+use wire::change::{ChangeQuery, NoteRequest};
 
 /// Timeout of one catalog for a part of the record.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(2);
@@ -23,9 +23,9 @@ impl Catalogs {
         before: Option<ChangePlace>,
         limit: usize,
     ) -> Result<Vec<Change>, CatalogsError> {
-        let asked = &json!({"item": item, "before": before, "limit": limit});
+        let query = &ChangeQuery { item, before, limit: u32::try_from(limit).unwrap_or(u32::MAX) };
         let ask = |member: Member| async move {
-            let told = self.replicas.caller().post(&member, "/internal/changes/read", asked, REQUEST_TIMEOUT).await;
+            let told = self.replicas.caller().post(&member, "/internal/changes/read", query, REQUEST_TIMEOUT).await;
             told.map(CatalogAnswer::Answer)
         };
         self.first_answer(ask).await
@@ -37,7 +37,7 @@ impl Catalogs {
     /// # Errors
     /// The refusal of the last catalog that was asked, or 503.
     pub async fn note(&self, cause: &Cause, item: Option<ItemId>, text: &str) -> Result<(), Problem> {
-        let note = json!({"cause": cause, "item": item, "text": text});
+        let note = NoteRequest { cause: cause.clone(), item, text };
         let mut answer = Err(Problem::from(CatalogsError(self.fleet().summary())));
         for member in self.fleet().ready() {
             let noted: Result<(), _> =

@@ -10,11 +10,13 @@ use domain::{
 };
 use placement::home;
 use serde::Serialize;
-use serde_json::{Value, json};
+use serde_json::Value;
 use serve::CallError;
 use std::collections::BTreeMap;
 use std::time::Duration;
+use stock::Fields;
 use wire::count::{BookCount, COUNT_PATH, CountOutcome, CountRequest, SHELVES_PATH, ShelfStock};
+use wire::item::{ItemUpdate, StockAdjustment};
 
 /// Timeout of a catalog, which may have to ask others.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(5);
@@ -48,7 +50,7 @@ impl Catalogs {
         by: &OperatorName,
     ) -> Result<ItemState, Problem> {
         let reference = key.map_or_else(|| format!("delta-{}", uuid::Uuid::new_v4()), |key| format!("key-{key}"));
-        let adjust = json!({"item": item, "delta": units, "reference": reference, "by": by});
+        let adjust = StockAdjustment { item, delta: units, reference, by: by.clone() };
         let caller = self.replicas.caller();
         self.change_at_home(item, key.is_none(), async |member| {
             caller.post(&member, "/internal/adjust", &adjust, REQUEST_TIMEOUT).await
@@ -61,7 +63,8 @@ impl Catalogs {
     /// # Errors
     /// The catalog's refusal, or 503.
     pub async fn set_price(&self, item: ItemId, price: Money, by: &OperatorName) -> Result<ItemState, Problem> {
-        let (path, change) = (format!("/item/{item}"), json!({"cost": price, "by": by}));
+        let path = format!("/item/{item}");
+        let change = ItemUpdate { cost: Some(price), by: by.clone(), ..ItemUpdate::default() };
         let caller = self.replicas.caller();
         let put = async |member| caller.put::<_, Value>(&member, &path, &change, REQUEST_TIMEOUT).await.map(|_| ());
         self.change_at_home(item, true, put).await
@@ -140,8 +143,9 @@ impl Catalogs {
         let NewBook { id, title, topic, price, units } = book;
         let none = || Problem::definite(503, ProblemKind::CatalogUnavailable, "This shop has no catalogs.");
         let at = self.ranked(*id).into_iter().next().ok_or_else(none)?;
-        let fields = json!({"title": title, "topic": topic, "cost": price});
-        let books = json!([{"id": id, "fields": fields, "units": units}]);
+        let fields =
+            Fields { title: Some(title.clone()), topic: Some(topic.clone()), cost: Some(*price), ..Fields::default() };
+        let books = [stock::command::NewBook { id: *id, fields, units: Some(*units), drawn: false }];
         let shelved: Result<Value, _> =
             self.replicas.caller().post(&at, "/internal/import", &books, REQUEST_TIMEOUT).await;
         shelved.map_err(|error| to_problem(&at, error))?;

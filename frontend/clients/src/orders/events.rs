@@ -9,10 +9,11 @@ use domain::{Fulfilment, ItemId, OperatorName, OrderNumber, Problem, ProblemKind
 use order_rules::events::EventRequest;
 use order_rules::report::{Period, Report};
 use order_rules::work_list::{WorkPart, WorkQuery};
+use serde::Serialize;
 use serde::de::DeserializeOwned;
-use serde_json::{Value, json};
 use serve::CallError;
 use std::time::Duration;
+use wire::order::StepRequest;
 
 /// Timeout of a report, which reads all orders of its period.
 const REPORT_TIMEOUT: Duration = Duration::from_secs(30);
@@ -27,34 +28,41 @@ impl Orders {
         to: Fulfilment,
         by: &OperatorName,
     ) -> Result<Receipt, Problem> {
-        self.at_first(&format!("/internal/orders/{number}/step"), json!({ "to": to, "by": by }), PATIENT_TIMEOUT).await
+        let step = StepRequest { to, by: by.clone(), lines: Vec::new() };
+        self.at_first(&format!("/internal/orders/{number}/step"), &step, PATIENT_TIMEOUT).await
     }
 
     /// Cancels at least one line of an order that is not packed.
     pub async fn cancel_lines(&self, number: OrderNumber, lines: &[ItemId]) -> Result<Receipt, Problem> {
-        let step = json!({ "to": Fulfilment::Cancelled, "lines": lines, "by": "the customer" });
-        self.at_first(&format!("/internal/orders/{number}/step"), step, PATIENT_TIMEOUT).await
+        let by = "the customer".parse().expect("it is a short line");
+        let step = StepRequest { to: Fulfilment::Cancelled, by, lines: lines.to_vec() };
+        self.at_first(&format!("/internal/orders/{number}/step"), &step, PATIENT_TIMEOUT).await
     }
 
     /// Adds an event to an order.
     pub async fn record(&self, number: OrderNumber, request: EventRequest) -> Result<Order, Problem> {
-        self.at_first(&format!("/internal/orders/{number}/event"), json!(request), PATIENT_TIMEOUT).await
+        self.at_first(&format!("/internal/orders/{number}/event"), &request, PATIENT_TIMEOUT).await
     }
 
     /// Returns a part of a work list, as the first replica that answers knows it.
     pub(super) async fn work_list_at_first(&self, query: &WorkQuery) -> Result<WorkPart, Problem> {
-        self.at_first("/internal/tasks/read", json!(query), PATIENT_TIMEOUT).await
+        self.at_first("/internal/tasks/read", query, PATIENT_TIMEOUT).await
     }
 
     /// Returns the figures of a period.
     pub async fn report(&self, period: Period) -> Result<Report, Problem> {
-        self.at_first("/internal/report", json!(period), REPORT_TIMEOUT).await
+        self.at_first("/internal/report", &period, REPORT_TIMEOUT).await
     }
 
-    async fn at_first<T: DeserializeOwned>(&self, path: &str, body: Value, timeout: Duration) -> Result<T, Problem> {
+    async fn at_first<T: DeserializeOwned>(
+        &self,
+        path: &str,
+        body: &impl Serialize,
+        timeout: Duration,
+    ) -> Result<T, Problem> {
         let mut why = Problem::from(OrderLookupError::Unreachable).because(self.fleet().summary());
         for member in self.ranked(b"") {
-            let problem = match self.replicas.caller().post(&member, path, &body, timeout).await {
+            let problem = match self.replicas.caller().post(&member, path, body, timeout).await {
                 Ok(answer) => return Ok(answer),
                 Err(CallError::Refused { problem, .. }) if problem.status == 404 => OrderLookupError::Unknown.into(),
                 // The replica's disk may be full, or it may not reach the deciding catalog.

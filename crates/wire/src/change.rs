@@ -1,0 +1,31 @@
+//! Requests that read and extend the record of changes at a catalog.
+
+use domain::change::ChangePlace;
+use domain::{Cause, ItemId};
+use serde::{Deserialize, Serialize};
+
+/// A query for changes, the latest first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct ChangeQuery {
+    /// Only the changes of this book, including imports. Without it, all listed changes.
+    pub item: Option<ItemId>,
+    /// Only the changes before this one.
+    pub before: Option<ChangePlace>,
+    /// Maximum changes of the response.
+    pub limit: u32,
+}
+
+/// A note for a change that no other journal entry describes.
+///
+/// `T` is the type of its text: any string for the sender, and the journal's checked text for the catalog.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct NoteRequest<T> {
+    /// The cause of the change.
+    pub cause: Cause,
+    /// The book, if it is about one.
+    pub item: Option<ItemId>,
+    /// The text.
+    pub text: T,
+}
