@@ -11,6 +11,7 @@ use domain::{Problem, ProblemKind};
 use serve::endpoint::{self, Endpoint, at, internal};
 use std::sync::Arc;
 use wire::cart::LayoutKnowledge;
+use wire::paths;
 
 /// Maximum size of a request body with many objects.
 const OBJECTS_BYTES: usize = 16 << 20;
@@ -66,23 +67,23 @@ pub(crate) fn endpoints() -> Vec<Endpoint> {
             .operator()
             .example(r#"{"holders":{"cartA":{"host":"127.0.0.1","weight":0}},"by":"crush"}"#),
         at("/layout/objects").read(layout::objects).operator(),
-        internal("/internal/layouts").post(layout::exchange).example(r#"{"layouts":null,"birth":"x"}"#),
-        internal("/internal/objects/read")
+        internal(paths::EXCHANGE_LAYOUTS).post(layout::exchange).example(r#"{"layouts":null,"birth":"x"}"#),
+        internal(paths::READ_OBJECTS)
             .body_up_to(OBJECTS_BYTES)
             .log_only_failures()
             .post(objects::read)
             .example(r#"[{"key":"cart/x"}]"#),
-        internal("/internal/objects/merge")
+        internal(paths::MERGE_OBJECTS)
             .body_up_to(OBJECTS_BYTES)
             .log_only_failures()
             .post(objects::merge)
             .example(r#"[{"key":"fuzz/x","object":{"type":"counters","vv":[["00000000000000000000000000000001",1]],"items":{"4294967000":[[0,1,1]]}}}]"#),
-        internal("/internal/objects/forget").post(objects::forget).example(
+        internal(paths::FORGET_OBJECTS).post(objects::forget).example(
             r#"[{"key":"fuzz/x","digest":"0000000000000000000000000000000000000000000000000000000000000000"}]"#,
         ),
-        internal("/internal/categories/{category}").get(objects::of_category),
-        internal("/internal/kinds/{kind}").get(objects::of_kind),
-        internal("/internal/digests").get(digests::buckets),
-        internal("/internal/digests/{bucket}").get(digests::bucket),
+        internal(paths::KEYS_OF_CATEGORY).get(objects::of_category),
+        internal(paths::KEYS_OF_KIND).get(objects::of_kind),
+        internal(paths::BUCKET_DIGESTS).get(digests::buckets),
+        internal(paths::OBJECT_DIGESTS).get(digests::bucket),
     ]
 }

@@ -7,6 +7,7 @@ use cluster::Member;
 use domain::ItemState;
 use serve::{Caller, Fleet};
 use std::time::Duration;
+use wire::paths;
 
 const REQUEST_TIMEOUT: Duration = Duration::from_millis(500);
 /// Maximum time that changes are kept for a frontend that is down. Its cached states are too old by then.
@@ -31,7 +32,7 @@ pub(crate) async fn push_to_frontend(follower: Follower<ItemState>, frontend: Me
                 while !follower.take(MAX_BOOKS).is_empty() {}
                 break;
             }
-            let told: Result<(), _> = caller.post(&frontend, "/internal/items", &news, REQUEST_TIMEOUT).await;
+            let told: Result<(), _> = caller.post(&frontend, paths::PUSH_ITEMS, &news, REQUEST_TIMEOUT).await;
             if let Err(error) = told {
                 tracing::debug!(frontend = %frontend.name, %error, "can't push a change to a frontend");
             }

@@ -22,7 +22,7 @@ use crate::store::{CatalogTables, Store};
 use actix_web::web::{Data, ServiceConfig};
 use replica::Replica;
 use serve::endpoint::{self, Endpoint, classic, internal};
-use wire::count::{COUNT_PATH, SHELVES_PATH};
+use wire::paths;
 
 /// Maximum size of a request body with many books or sales: a full batch with room to spare.
 const BATCH_BYTES: usize = 8 << 20;
@@ -52,12 +52,11 @@ pub(crate) fn routes(app: &AppState) -> impl Fn(&mut ServiceConfig) + Send + Syn
 /// All endpoints of a catalog replica. The router tries them in this order, so frequent ones come first.
 pub(crate) fn endpoints() -> Vec<Endpoint> {
     let frequent = vec![
-        internal("/internal/items/read").body_up_to(BATCH_BYTES).post(reads::read).example("[4294967000]"),
-        internal("/internal/search")
+        internal(paths::READ_ITEMS).body_up_to(BATCH_BYTES).post(reads::read).example("[4294967000]"),
+        internal(paths::SEARCH)
             .post(search::search)
             .example(r#"{"q":"war -peace \"and","limit":3,"sort":"title","min_price":1}"#),
-        // Despite its name, `reserve` sells at once. The path stays compatible with the first release.
-        internal("/internal/reserve").body_up_to(BATCH_BYTES).post(sales::sell).example(examples::SALES),
+        internal(paths::SELL).body_up_to(BATCH_BYTES).post(sales::sell).example(examples::SALES),
     ];
     let journal = replica::endpoints::<CatalogTables>(&["/item/propagate", "/item/propagate/{id}"]);
     [frequent, journal, books(), sales(), imports(), operators()].into_iter().flatten().collect()
@@ -71,18 +70,18 @@ fn books() -> Vec<Endpoint> {
             .put(items::change_price_or_stock)
             .operator()
             .example(r#"{"delta":1,"cost":12.5}"#),
-        internal("/internal/topics").get(reads::topics),
-        internal("/internal/books").get(reads::books),
-        internal("/internal/ids").get(reads::ids),
-        internal("/internal/ids/ranges").get(reads::id_ranges),
-        internal("/internal/newest").get(reads::newest),
-        internal("/internal/related").get(reads::related),
-        internal("/internal/items/{id}/holders").get(reads::holders),
-        internal("/internal/isbns/read").body_up_to(BATCH_BYTES).post(reads::by_isbn).example(r#"["9799999999990"]"#),
-        internal("/internal/skus/read").body_up_to(BATCH_BYTES).post(reads::by_sku).example(r#"["A-17"]"#),
-        internal("/internal/find").get(reads::find),
-        internal("/internal/covers/{hash}").get(covers::show),
-        internal("/internal/items/{id}/cover")
+        internal(paths::TOPICS).get(reads::topics),
+        internal(paths::BOOKS).get(reads::books),
+        internal(paths::IDS).get(reads::ids),
+        internal(paths::ID_RANGES).get(reads::id_ranges),
+        internal(paths::NEWEST).get(reads::newest),
+        internal(paths::RELATED).get(reads::related),
+        internal(paths::HOLDERS).get(reads::holders),
+        internal(paths::READ_ISBNS).body_up_to(BATCH_BYTES).post(reads::by_isbn).example(r#"["9799999999990"]"#),
+        internal(paths::READ_SKUS).body_up_to(BATCH_BYTES).post(reads::by_sku).example(r#"["A-17"]"#),
+        internal(paths::FIND).get(reads::find),
+        internal(paths::COVER).get(covers::show),
+        internal(paths::ITEM_COVER)
             .body_up_to(domain::Cover::MAX_BYTES)
             .put(covers::put)
             .operator()
@@ -94,20 +93,20 @@ fn books() -> Vec<Endpoint> {
 
 fn sales() -> Vec<Endpoint> {
     vec![
-        internal("/internal/reserve/alone").post(sales::sell_patiently).example(examples::SALE),
-        internal("/internal/transfers").body_up_to(BATCH_BYTES).post(sales::transfers).example(examples::TRANSFERS),
-        internal("/internal/sales").get(sales::list),
-        internal("/internal/sales/read")
+        internal(paths::SELL_PATIENTLY).post(sales::sell_patiently).example(examples::SALE),
+        internal(paths::TRANSFERS).body_up_to(BATCH_BYTES).post(sales::transfers).example(examples::TRANSFERS),
+        internal(paths::SALES).get(sales::list),
+        internal(paths::READ_SALES)
             .body_up_to(BATCH_BYTES)
             .post(sales::read)
             .example(r#"["00000000-0000-4000-8000-000000000001"]"#),
-        internal("/internal/orders/take-on").post(sales::advance_order).example(examples::STEP),
-        internal("/internal/stock-take")
+        internal(paths::ADVANCE_SALE).post(sales::advance_order).example(examples::STEP),
+        internal(paths::TAKE_STOCK)
             .post(items::take_stock_here)
             .example(r#"{"item":4294967000,"count":1,"force":false}"#),
-        internal(COUNT_PATH).post(counts::count).example(examples::COUNT),
-        internal(SHELVES_PATH).post(counts::shelves).example("[4294967000]"),
-        internal("/internal/adjust")
+        internal(paths::COUNT_SHELF).post(counts::count).example(examples::COUNT),
+        internal(paths::READ_SHELVES).post(counts::shelves).example("[4294967000]"),
+        internal(paths::ADJUST_STOCK)
             .post(items::adjust_here)
             .example(r#"{"item":4294967000,"delta":1,"reference":"r"}"#),
     ]
@@ -115,35 +114,32 @@ fn sales() -> Vec<Endpoint> {
 
 fn imports() -> Vec<Endpoint> {
     vec![
-        internal("/internal/import").body_up_to(BATCH_BYTES).post(imports::import).operator().example(examples::BOOKS),
-        internal("/internal/import/turn/{id}").put(imports::turn).delete(imports::leave),
-        internal("/internal/imports").get(imports::all).post(imports::open).example(examples::FILE),
-        internal("/internal/imports/{id}").get(imports::status),
-        internal("/internal/imports/{id}/bad").get(imports::bad_rows),
-        internal("/internal/imports/{id}/begin").post(imports::begin),
-        internal("/internal/imports/{id}/again").post(imports::begin_again).example(examples::FILE),
-        internal("/internal/imports/{id}/cancel").post(imports::cancel),
-        internal("/internal/imports/{id}/parts")
-            .body_up_to(wire::import::PART_BYTES)
-            .put(imports::take)
-            .example("id,title\n"),
+        internal(paths::IMPORT_BOOKS).body_up_to(BATCH_BYTES).post(imports::import).operator().example(examples::BOOKS),
+        internal(paths::IMPORT_TURN).put(imports::turn).delete(imports::leave),
+        internal(paths::IMPORTS).get(imports::all).post(imports::open).example(examples::FILE),
+        internal(paths::IMPORT_STATUS).get(imports::status),
+        internal(paths::IMPORT_BAD_ROWS).get(imports::bad_rows),
+        internal(paths::BEGIN_IMPORT).post(imports::begin),
+        internal(paths::REPEAT_IMPORT).post(imports::begin_again).example(examples::FILE),
+        internal(paths::CANCEL_IMPORT).post(imports::cancel),
+        internal(paths::IMPORT_PARTS).body_up_to(wire::import::PART_BYTES).put(imports::take).example("id,title\n"),
     ]
 }
 
 fn operators() -> Vec<Endpoint> {
     vec![
-        internal("/internal/changes")
+        internal(paths::NOTE_CHANGE)
             .post(changes::note)
             .operator()
             .example(r#"{"cause":{"by":"x","way":"other"},"text":"A note."}"#),
-        internal("/internal/changes/read").post(changes::read).example(r#"{"item":null,"before":null,"limit":10}"#),
-        internal("/internal/retire")
+        internal(paths::READ_CHANGES).post(changes::read).example(r#"{"item":null,"before":null,"limit":10}"#),
+        internal(paths::RETIRE)
             .post(retirement::retire)
             .operator()
             .example(r#"{"replicas":["catalogZ"],"dry_run":true,"although_it_answers":false}"#),
-        internal(wire::currency::PATH).post(currency::name).example(r#""€""#),
-        internal("/internal/retire/turn").get(retirement::turn),
-        internal("/internal/stranded").get(retirement::stranded).operator(),
+        internal(paths::CURRENCY).post(currency::name).example(r#""€""#),
+        internal(paths::RETIREMENT_TURN).get(retirement::turn),
+        internal(paths::STRANDED).get(retirement::stranded).operator(),
     ]
 }
 

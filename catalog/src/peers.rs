@@ -12,6 +12,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 use stock::TransferRequest;
 use stock::command::TransferAnswer;
+use wire::paths;
 
 /// Timeout of a request to a peer.
 pub(crate) const REQUEST_TIMEOUT: Duration = Duration::from_millis(600);
@@ -102,7 +103,7 @@ impl Peers {
         giver: &Member,
         requests: &[TransferRequest],
     ) -> Result<Vec<TransferAnswer>, CatchUpError> {
-        let answers: Vec<TransferAnswer> = self.post(giver, "/internal/transfers", requests).await?;
+        let answers: Vec<TransferAnswer> = self.post(giver, paths::TRANSFERS, requests).await?;
         if answers.contains(&TransferAnswer::Given) || answers.contains(&TransferAnswer::Few) {
             self.links.catch_up_with(giver).await?;
         }

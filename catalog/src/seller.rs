@@ -15,6 +15,7 @@ use std::time::Instant;
 use stock::command::{Command, Lack, NotSold, TransferAnswer};
 use stock::help::{Ask, Gathered, Gathering, SaleWithPeers, Sent, Step};
 use stock::{AdjustError, AdvanceError, TransferMode};
+use wire::paths;
 
 /// Maximum attempts of a stock change while units move between replicas.
 const TRIES: u32 = 6;
@@ -103,7 +104,7 @@ impl Seller {
     async fn forward_sale(&self, purchase: &Purchase, holder: ActorId) -> (Sent, bool) {
         let Some(member) = self.peers.peer_by_actor(holder).await else { return (Sent::Unsent, false) };
         let sent: Result<Vec<Result<CommittedSale, Refused>>, _> =
-            self.peers.post(&member, "/internal/reserve", &[purchase]).await;
+            self.peers.post(&member, paths::SELL, &[purchase]).await;
         let seen = self.peers.links.catch_up_with(&member).await.is_ok();
         let sent = match sent {
             Ok(mut answers) => {

@@ -14,6 +14,7 @@ use serve::{BatchLimits, BatchQueue, CallError, Caller, Fleet};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
+use wire::paths;
 
 /// Timeout of a catalog that decides from one commit.
 const QUICK_TIMEOUT: Duration = Duration::from_secs(1);
@@ -35,7 +36,7 @@ impl Catalogs {
     pub(crate) fn new(caller: Caller, members: Vec<Member>, homes: Homes) -> Self {
         let limits = BatchLimits { deadline: QUICK_TIMEOUT, ..BatchLimits::default() };
         let queue = |member: &Member| {
-            (member.name.clone(), BatchQueue::new(caller.clone(), member.clone(), "/internal/reserve", limits))
+            (member.name.clone(), BatchQueue::new(caller.clone(), member.clone(), paths::SELL, limits))
         };
         let queues = members.iter().map(queue).collect();
         let fleet = Fleet::watch(caller.clone(), members);
@@ -118,7 +119,7 @@ impl Catalogs {
         let mut why =
             Problem::definite(503, ProblemKind::SellerUnavailable, "no catalog replica answers; try again in a moment");
         for catalog in self.fleet.ready() {
-            match self.caller.post(&catalog, "/internal/orders/take-on", &asked, PATIENT_TIMEOUT).await {
+            match self.caller.post(&catalog, paths::ADVANCE_SALE, &asked, PATIENT_TIMEOUT).await {
                 Ok(recorded) => return Ok(recorded),
                 Err(CallError::Refused { problem, .. }) if problem.kind == ProblemKind::DecidedElsewhere => {
                     let detail = format!("{}; it does not answer now, try again when it is up", problem.detail);
@@ -153,7 +154,7 @@ impl Catalogs {
         // No `Fleet::while_up` here: a busy catalog can miss its health probes, and the request would be abandoned too early.
         let answer = match (pace, self.queues.get(&catalog.name)) {
             (Pace::Quick, Some(queue)) => queue.ask(purchase).await,
-            _ => self.caller.post(catalog, "/internal/reserve/alone", &purchase, PATIENT_TIMEOUT).await,
+            _ => self.caller.post(catalog, paths::SELL_PATIENTLY, &purchase, PATIENT_TIMEOUT).await,
         };
         match &answer {
             Ok(answer) => requests.answered(answer),

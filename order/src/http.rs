@@ -16,6 +16,7 @@ use cluster::Secrets;
 use replica::Replica;
 use serve::endpoint::{self, Endpoint, classic, internal};
 use uuid::Uuid;
+use wire::paths;
 
 /// Maximum size of a request body with many purchases: a full batch with room to spare.
 const BATCH_BYTES: usize = 8 << 20;
@@ -50,32 +51,32 @@ pub(crate) fn endpoints() -> Vec<Endpoint> {
         classic("/orders").read(orders::list),
         classic("/orders/{id}").read(orders::show),
         classic("/buy/{item_id}").get(buy::buy).operator().post(buy::buy).operator().example(r#"{"quantity":1}"#),
-        internal("/internal/orders").body_up_to(BATCH_BYTES).post(purchases::buy).example(PURCHASES),
-        internal("/internal/orders/alone").post(purchases::buy_patiently).example(PURCHASE),
-        internal("/internal/orders/of").post(orders::of_buyer).example(r#"{"buyer":"x","after":null,"limit":10}"#),
-        internal("/internal/orders/latest")
+        internal(paths::BUY).body_up_to(BATCH_BYTES).post(purchases::buy).example(PURCHASES),
+        internal(paths::BUY_PATIENTLY).post(purchases::buy_patiently).example(PURCHASE),
+        internal(paths::ORDERS_OF_BUYER).post(orders::of_buyer).example(r#"{"buyer":"x","after":null,"limit":10}"#),
+        internal(paths::LATEST_ORDERS)
             .post(orders::latest)
             .example(r#"{"fulfilment":"placed","after":null,"limit":10}"#),
-        internal("/internal/orders/{id}").get(orders::receipt),
-        internal("/internal/orders/{id}/event").post(events::record).example(r#"{"record":[{"paid":1250},"Ann"]}"#),
-        internal("/internal/tasks/read")
+        internal(paths::RECEIPT).get(orders::receipt),
+        internal(paths::ORDER_EVENT).post(events::record).example(r#"{"record":[{"paid":1250},"Ann"]}"#),
+        internal(paths::READ_TASKS)
             .post(events::work_list)
             .example(r#"{"list":{"to-do":"payment"},"after":null,"limit":10}"#),
-        internal("/internal/tasks/lease").post(events::lease),
-        internal("/internal/mails/lease").post(mails::lease),
-        internal("/internal/mails/change").post(mails::change_leases).example(r#""resume""#),
-        internal("/internal/report").post(events::report).example(r#"{"first":20000,"last":20006}"#),
-        internal("/internal/customers/{id}")
+        internal(paths::LEASE_TASKS).post(events::lease),
+        internal(paths::LEASE_MAILS).post(mails::lease),
+        internal(paths::CHANGE_MAIL_LEASES).post(mails::change_leases).example(r#""resume""#),
+        internal(paths::REPORT).post(events::report).example(r#"{"first":20000,"last":20006}"#),
+        internal(paths::CUSTOMER)
             .body_up_to(customers::MAX_BYTES)
             .get(customers::show)
             .put(customers::keep)
             .example("sealed"),
-        internal("/internal/orders/{id}/step").post(orders::advance_order).example(r#"{"to":"packed"}"#),
-        internal("/internal/evidence/sales")
+        internal(paths::ORDER_STEP).post(orders::advance_order).example(r#"{"to":"packed"}"#),
+        internal(paths::EVIDENCE_SALES)
             .post(evidence::sales)
             .example(r#"{"actor":"00000000000000000000000000000001","after":7,"from":0,"close":false}"#),
-        internal("/internal/evidence/reopen").post(evidence::reopen).example(r#""00000000000000000000000000000001""#),
-        internal("/internal/evidence/{actor}").get(evidence::highest),
+        internal(paths::REOPEN_ACTOR).post(evidence::reopen).example(r#""00000000000000000000000000000001""#),
+        internal(paths::EVIDENCE).get(evidence::highest),
     ];
     replica::endpoints::<OrderTables>(&["/update"]).into_iter().chain(orders).collect()
 }

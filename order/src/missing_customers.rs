@@ -6,6 +6,7 @@ use crate::checkout::Checkout;
 use domain::customer::CustomerId;
 use order_rules::{Command, SealedCustomer};
 use std::time::{Duration, Instant};
+use wire::paths;
 
 /// Missing customer records per read.
 const PART: u32 = 64;
@@ -55,8 +56,7 @@ async fn fetch(checkout: &Checkout) -> Result<(), String> {
 
 async fn ask_peers(checkout: &Checkout, id: CustomerId) -> Option<Vec<u8>> {
     for peer in checkout.links.ready_peers() {
-        let answer =
-            checkout.catalogs.caller().get_bytes(&peer, &format!("/internal/customers/{id}"), REQUEST_TIMEOUT).await;
+        let answer = checkout.catalogs.caller().get_bytes(&peer, &paths::customer(id), REQUEST_TIMEOUT).await;
         match answer {
             Ok(sealed) => return Some(sealed),
             Err(error) => tracing::debug!(%id, %error, "a peer does not send the data of a customer"),

@@ -14,6 +14,7 @@ use order_rules::comparison::{Comparison, is_complete, missing};
 use replica::HeadsReport;
 use serve::CallError;
 use std::time::Duration;
+use wire::paths;
 
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(2);
 /// Time between two rounds.
@@ -42,14 +43,14 @@ async fn compare_and_list_sales(
     catalog: &Member,
 ) -> Result<(), CallError> {
     let caller = checkout.catalogs.caller();
-    let heads: HeadsReport = caller.get(catalog, "/internal/journal/heads", REQUEST_TIMEOUT).await?;
+    let heads: HeadsReport = caller.get(catalog, paths::JOURNAL_HEADS, REQUEST_TIMEOUT).await?;
     checkout.closed_actors.apply_retirements(&heads.held.retired).await;
     for (actor, head) in heads.held.heads {
         let listed = comparison.due(&catalog.name, actor);
         let retired = heads.held.retired.contains_key(&actor);
         compare(comparison, checkout, catalog, (actor, retired), &listed).await?;
         if let Some(after) = comparison.list_after(actor, head.seq) {
-            let path = format!("/internal/sales?actor={actor}&after={after}");
+            let path = format!("{}?actor={actor}&after={after}", paths::SALES);
             comparison.list(&catalog.name, actor, caller.get(catalog, &path, REQUEST_TIMEOUT).await?);
         }
     }
@@ -69,7 +70,7 @@ async fn compare(
     let Ok(seen) = checkout.store.sales_between(actor, first, last).await else { return Ok(()) };
     for orders in missing(listed, &seen).chunks(MAX) {
         let sales: Vec<RecordedSale> =
-            checkout.catalogs.caller().post(catalog, "/internal/sales/read", orders, REQUEST_TIMEOUT).await?;
+            checkout.catalogs.caller().post(catalog, paths::READ_SALES, orders, REQUEST_TIMEOUT).await?;
         let complete = is_complete(orders, &sales);
         let placed = sales.into_iter().map(|recorded| checkout.store_order(recorded, false));
         let placed = futures::future::join_all(placed).await;

@@ -11,6 +11,7 @@ use std::io::{BufWriter, Write as _};
 use std::path::Path;
 use std::str::FromStr;
 use wire::cart::{Digest, Key, Places, ReadReply, ReadRequest};
+use wire::paths;
 
 /// An inclusive range of numbers.
 #[derive(Clone, Copy, Debug)]
@@ -67,8 +68,7 @@ pub(super) async fn print_holders(configs: &[ReplicaConfig], key: &Key) -> Resul
 /// Returns the replica's name and a description of its copy of the object.
 async fn describe_copy<'a>(replicas: &CartReplicas<'_>, member: &'a Member, key: &Key) -> (&'a str, String) {
     let requests = [ReadRequest { key: key.clone(), epoch: None }];
-    let answer: Result<Vec<ReadReply>, _> =
-        replicas.caller.post(member, "/internal/objects/read", &requests, TIMEOUT).await;
+    let answer: Result<Vec<ReadReply>, _> = replicas.caller.post(member, paths::READ_OBJECTS, &requests, TIMEOUT).await;
     let description = match answer.map(|replies| replies.into_iter().next()) {
         Ok(Some(ReadReply::Copy { object: Some(object), counts })) => {
             let digest = Digest(object.digest()).to_string();

@@ -9,6 +9,7 @@ use cluster::Member;
 use quorum::lacking;
 use std::time::Duration;
 use wire::cart::{BucketDigests, Merged, ObjectDigests, ReadReply, ReadRequest};
+use wire::paths;
 
 /// Time between two comparisons.
 const INTERVAL: Duration = Duration::from_secs(1);
@@ -42,7 +43,7 @@ async fn compare_once(peers: &Peers, with: &Member) -> Result<usize, HealError> 
     let app = &peers.app;
     let shared = |bucket| layout_status.places().share(bucket, app.me.name.as_str(), with.name.as_str());
     let mine = app.objects.digests().of(shared);
-    let path = format!("/internal/digests?with={}&root={}", app.me.name, digests::root(&mine));
+    let path = format!("{}?with={}&root={}", paths::BUCKET_DIGESTS, app.me.name, digests::root(&mine));
     let theirs: BucketDigests = peers.caller.get(with, &path, REQUEST_TIMEOUT).await?;
     let mut fetched = 0;
     for bucket in lacking(&mine, &theirs) {
@@ -55,12 +56,12 @@ async fn compare_once(peers: &Peers, with: &Member) -> Result<usize, HealError> 
 }
 
 async fn fetch_bucket(peers: &Peers, with: &Member, bucket: u16) -> Result<usize, HealError> {
-    let theirs: ObjectDigests = peers.caller.get(with, &format!("/internal/digests/{bucket}"), REQUEST_TIMEOUT).await?;
+    let theirs: ObjectDigests = peers.caller.get(with, &paths::object_digests(bucket), REQUEST_TIMEOUT).await?;
     let mine = peers.app.objects.bucket(bucket).await?;
     let wanted = lacking(&mine, &theirs);
     for keys in wanted.chunks(PORTION) {
         let asks: Vec<ReadRequest> = keys.iter().map(|key| ReadRequest { key: key.clone(), epoch: None }).collect();
-        let had: Vec<ReadReply> = peers.caller.post(with, "/internal/objects/read", &asks, REQUEST_TIMEOUT).await?;
+        let had: Vec<ReadReply> = peers.caller.post(with, paths::READ_OBJECTS, &asks, REQUEST_TIMEOUT).await?;
         let found = had.into_iter().map(|had| match had {
             ReadReply::Copy { object, .. } => object,
             // Replicas send no epoch, so they never get this answer.

@@ -13,6 +13,7 @@ use futures::future::try_join_all;
 use serve::clock;
 use std::time::Duration;
 use wire::cart::{DeleteRequest, Digest, Key, Places, ReadReply, ReadRequest};
+use wire::paths;
 
 /// Maximum time between two rounds.
 const MAX_INTERVAL: Duration = Duration::from_secs(30);
@@ -49,8 +50,7 @@ async fn forget_once(peers: &Peers, layout_status: &LayoutStatus, after: Duratio
         let confirmed = confirmed(peers, layout_status, candidates).await?;
         forgotten += confirmed.len();
         let others = peers.fleet.members().iter();
-        let told =
-            others.map(|to| peers.caller.post::<_, ()>(to, "/internal/objects/forget", &confirmed, REQUEST_TIMEOUT));
+        let told = others.map(|to| peers.caller.post::<_, ()>(to, paths::FORGET_OBJECTS, &confirmed, REQUEST_TIMEOUT));
         try_join_all(told).await?;
         peers.app.objects.forget(confirmed, None).await?;
     }
@@ -68,7 +68,7 @@ async fn confirmed(
     let others = peers.fleet.members();
     let asked = others
         .iter()
-        .map(|other| peers.caller.post::<_, Vec<ReadReply>>(other, "/internal/objects/read", &asks, REQUEST_TIMEOUT));
+        .map(|other| peers.caller.post::<_, Vec<ReadReply>>(other, paths::READ_OBJECTS, &asks, REQUEST_TIMEOUT));
     let answers = try_join_all(asked).await?;
     let agrees = |at: usize, forget: &DeleteRequest| {
         others.iter().zip(&answers).all(|(other, had)| match had.get(at) {

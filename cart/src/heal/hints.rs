@@ -6,6 +6,7 @@ use quorum::Due;
 use std::time::Duration;
 use tokio::task::JoinSet;
 use wire::cart::{Key, Merged, Places};
+use wire::paths;
 
 /// Time between two checks for replicas that are up again.
 const INTERVAL: Duration = Duration::from_millis(100);
@@ -42,7 +43,7 @@ pub(crate) async fn deliver(peers: Peers) {
 async fn send(peers: &Peers, due: &Due<String, Key>) -> Result<(), HealError> {
     let Some(to) = peers.member(&due.to) else { return Ok(()) };
     let merges = peers.states(due.keys.iter().map(|(key, _)| key.clone()).collect()).await?;
-    let answers: Vec<Merged> = peers.caller.post(to, "/internal/objects/merge", &merges, REQUEST_TIMEOUT).await?;
+    let answers: Vec<Merged> = peers.caller.post(to, paths::MERGE_OBJECTS, &merges, REQUEST_TIMEOUT).await?;
     for (merge, answer) in merges.iter().zip(&answers) {
         if let Merged::Refused(why) = answer {
             let (kind, bucket) = (merge.key.kind(), Places::bucket_of(&merge.key));

@@ -13,6 +13,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 use wire::cart::{Epoch, Layout, LayoutDiff, LayoutKnowledge, Layouts};
+use wire::paths;
 
 /// Time between two checks of the progress, or of the other replicas for a layout.
 const INTERVAL: Duration = Duration::from_millis(200);
@@ -51,7 +52,7 @@ impl Compared {
 /// Exchanges the known layouts with another replica.
 async fn ask(peers: &Peers, with: &Member) -> Result<LayoutKnowledge, HealError> {
     let known = peers.app.known(peers.app.objects.layout_status().as_deref());
-    Ok(peers.caller.post(with, "/internal/layouts", &known, REQUEST_TIMEOUT).await?)
+    Ok(peers.caller.post(with, paths::EXCHANGE_LAYOUTS, &known, REQUEST_TIMEOUT).await?)
 }
 
 /// Exchanges layouts, so that both replicas know the same ones. Returns `None` if neither knows any, otherwise also whether the

@@ -8,6 +8,7 @@ use crate::layout_status::LayoutStatus;
 use futures::future::try_join_all;
 use std::time::Duration;
 use wire::cart::{DeleteRequest, Digest, Key, Merged};
+use wire::paths;
 
 /// Time between two rounds.
 const INTERVAL: Duration = Duration::from_secs(1);
@@ -41,7 +42,7 @@ async fn move_to_holders(peers: &Peers, layout_status: &LayoutStatus, bucket: u1
         let merges = peers.states(keys.to_vec()).await?;
         let sent = holders
             .iter()
-            .map(|to| peers.caller.post::<_, Vec<Merged>>(to, "/internal/objects/merge", &merges, REQUEST_TIMEOUT));
+            .map(|to| peers.caller.post::<_, Vec<Merged>>(to, paths::MERGE_OBJECTS, &merges, REQUEST_TIMEOUT));
         let answers = try_join_all(sent).await?;
         let everywhere = |at: usize| answers.iter().all(|merged| merged.get(at) == Some(&Merged::Stored));
         // Compare with the sent state, not the current one: an object that changed meanwhile stays until the next round.

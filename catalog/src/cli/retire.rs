@@ -7,6 +7,7 @@ use serve::Caller;
 use serve::command_line::{Fatal, ReplicaConfig};
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::{Duration, Instant};
+use wire::paths;
 use wire::retirement::{Done, RetirementRequest, Stranded, taker};
 
 /// Maximum time for one call: the replica works for two seconds, and queries all others before.
@@ -45,7 +46,7 @@ async fn until_finished(taker: &Member, caller: &Caller, wanted: &RetirementRequ
     let began = Instant::now();
     let mut total = Done::default();
     loop {
-        let done: Result<Done, _> = caller.post(taker, "/internal/retire", wanted, REQUEST_TIMEOUT).await;
+        let done: Result<Done, _> = caller.post(taker, paths::RETIRE, wanted, REQUEST_TIMEOUT).await;
         total = total.and(done.map_err(|error| Fatal::Failed(error.to_string()))?);
         if !total.unfinished {
             return Ok(total);
@@ -77,7 +78,7 @@ fn tell(total: &Done, taker: &Member, dry_run: bool) {
 async fn list(members: &[&Member], caller: &Caller) -> Result<(), Fatal> {
     let mut silent = Vec::new();
     for member in members {
-        let stranded: Result<Vec<Stranded>, _> = caller.get(member, "/internal/stranded", REQUEST_TIMEOUT).await;
+        let stranded: Result<Vec<Stranded>, _> = caller.get(member, paths::STRANDED, REQUEST_TIMEOUT).await;
         match stranded {
             Ok(stranded) => {
                 show(&stranded);

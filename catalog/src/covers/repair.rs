@@ -13,6 +13,7 @@ use serve::Caller;
 use std::collections::BTreeSet;
 use std::time::{Duration, Instant};
 use stock::command::{Command, Image};
+use wire::paths;
 
 /// Missing covers per read.
 const PART: u32 = 64;
@@ -102,7 +103,7 @@ pub(crate) async fn fetch_missing_covers(
 
 async fn ask(hash: Hash, caller: &Caller, peers: &[Member]) -> Option<Image> {
     for peer in peers {
-        match caller.get_bytes(peer, &format!("/internal/covers/{hash}"), REQUEST_TIMEOUT).await {
+        match caller.get_bytes(peer, &paths::cover(hash), REQUEST_TIMEOUT).await {
             Ok(bytes) => {
                 if let Some(image) = examined(bytes).ok().filter(|image| image.cover.hash == hash) {
                     return Some(image);

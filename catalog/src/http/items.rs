@@ -12,6 +12,7 @@ use serve::{ClassicRefusal, Insider, Operator, Page, Refusal, input};
 use stock::Fields;
 use stock::command::{Command, MAX_UNITS, Reply};
 use wire::item::{ItemUpdate, StockAdjustment};
+use wire::paths;
 
 /// Books per query while the whole list is streamed.
 const PAGE: u32 = 500;
@@ -173,7 +174,7 @@ async fn take_stock(app: &AppState, take: TakeStock) -> Result<(), Problem> {
     if home.name == app.peers.me.name {
         return app.seller.take_stock(take.item, take.count, take.force, &take.cause()).await;
     }
-    let answer: Result<(), _> = app.peers.caller.post(home, "/internal/stock-take", &take, HOME_TIMEOUT).await;
+    let answer: Result<(), _> = app.peers.caller.post(home, paths::TAKE_STOCK, &take, HOME_TIMEOUT).await;
     match answer {
         Ok(()) => Ok(()),
         // Not repeated after a timeout: the home may have counted, and the difference would be added twice.
@@ -204,7 +205,7 @@ async fn adjust(
     if home.name == app.peers.me.name {
         return app.seller.adjust(item, delta, adjust.reference, &edited(by)).await;
     }
-    let answer: Result<(), _> = app.peers.caller.post(home, "/internal/adjust", &adjust, HOME_TIMEOUT).await;
+    let answer: Result<(), _> = app.peers.caller.post(home, paths::ADJUST_STOCK, &adjust, HOME_TIMEOUT).await;
     answer.map_err(|error| problem_from_home(&error, &home.name))
 }
 

@@ -19,8 +19,9 @@ use std::fmt::Display;
 use std::time::{Duration, Instant};
 use stock::command::{NewBook, Shelved};
 use tokio::task::JoinHandle;
-use wire::count::{self, BookCount, COUNT_PATH, CountOutcome, CountRequest};
+use wire::count::{self, BookCount, CountOutcome, CountRequest};
 use wire::import::Preview;
+use wire::paths;
 
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(20);
 /// Maximum retries for a replica that does not answer, and the delay between them.
@@ -150,7 +151,7 @@ impl Importer {
     /// # Errors
     /// If the home does not answer, or rejects the cover.
     pub(crate) async fn cover(&self, item: ItemId, bytes: Vec<u8>) -> Result<(), CallError> {
-        let (home, path) = (self.fleet.home_of(item), format!("/internal/items/{item}/cover"));
+        let (home, path) = (self.fleet.home_of(item), paths::item_cover(item));
         self.fleet.caller.put_bytes::<serde_json::Value>(home, &path, bytes.into(), REQUEST_TIMEOUT).await.map(drop)
     }
 
@@ -273,7 +274,7 @@ impl Importer {
     async fn highest(&self) -> Result<Option<ItemId>, CallError> {
         let asked = self.fleet.members.iter().map(|member| async move {
             let newest: Result<Vec<ItemState>, _> =
-                self.fleet.caller.get(member, "/internal/newest?limit=1", REQUEST_TIMEOUT).await;
+                self.fleet.caller.get(member, &format!("{}?limit=1", paths::NEWEST), REQUEST_TIMEOUT).await;
             newest
         });
         let newest = try_join_all(asked).await?;
@@ -291,7 +292,7 @@ impl Importer {
             let home = self.fleet.home_of(book.id);
             batches.entry(home.name.as_str()).or_insert_with(|| (home.clone(), Vec::new())).1.push(book);
         }
-        let path = format!("/internal/import?by={}", utf8_percent_encode(self.by.as_str(), NON_ALPHANUMERIC));
+        let path = format!("{}?by={}", paths::IMPORT_BOOKS, utf8_percent_encode(self.by.as_str(), NON_ALPHANUMERIC));
         let caller = &self.fleet.caller;
         let sent = batches.into_values().map(|(home, batch)| send_to_home(caller.clone(), home, path.clone(), batch));
         let answers = tokio::spawn(join_all(sent.collect::<Vec<_>>()));
@@ -358,7 +359,7 @@ impl Importer {
                 cause: Cause { by: self.by.clone(), way: ChangeKind::Import },
             };
             let outcomes: Result<BTreeMap<ItemId, CountOutcome>, _> =
-                with_retries(|| self.fleet.caller.post(home, COUNT_PATH, &request, REQUEST_TIMEOUT)).await;
+                with_retries(|| self.fleet.caller.post(home, paths::COUNT_SHELF, &request, REQUEST_TIMEOUT)).await;
             let report = &mut self.tally.count;
             match outcomes {
                 Ok(outcomes) => outcomes.iter().for_each(|(item, outcome)| report.add(*item, outcome)),
@@ -385,7 +386,7 @@ impl Importer {
     }
 
     async fn heads(&self, of: &Member) -> Result<HeadsReport, CallError> {
-        self.fleet.caller.get(of, "/internal/journal/heads", REQUEST_TIMEOUT).await
+        self.fleet.caller.get(of, paths::JOURNAL_HEADS, REQUEST_TIMEOUT).await
     }
 }
 

@@ -9,7 +9,8 @@ use serve::{CallError, Caller};
 use std::collections::{BTreeMap, BTreeSet};
 use std::hash::Hash;
 use std::time::Duration;
-use wire::count::{SHELVES_PATH, ShelfStock};
+use wire::count::ShelfStock;
+use wire::paths;
 
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(20);
 
@@ -70,14 +71,14 @@ impl Fleet {
 
     /// The states of these books at their homes. Unknown books are omitted.
     pub(super) async fn states(&self, items: &BTreeSet<ItemId>) -> Result<BTreeMap<ItemId, ItemState>, CallError> {
-        let states: Vec<Vec<Option<ItemState>>> = self.read_at_homes("/internal/items/read", items).await?;
+        let states: Vec<Vec<Option<ItemState>>> = self.read_at_homes(paths::READ_ITEMS, items).await?;
         let states = states.into_iter().flatten().flatten();
         Ok(states.filter(|state| !state.title.is_unset()).map(|state| (state.id, state)).collect())
     }
 
     /// The copies on the shelf of these books. Unknown books are omitted.
     pub(super) async fn shelves(&self, items: &BTreeSet<ItemId>) -> Result<BTreeMap<ItemId, ShelfStock>, CallError> {
-        let shelves: Vec<BTreeMap<ItemId, ShelfStock>> = self.read_at_homes(SHELVES_PATH, items).await?;
+        let shelves: Vec<BTreeMap<ItemId, ShelfStock>> = self.read_at_homes(paths::READ_SHELVES, items).await?;
         Ok(shelves.into_iter().flatten().collect())
     }
 
@@ -102,8 +103,8 @@ impl Fleet {
     pub(super) async fn matches(&self, books: &[FiledBook]) -> Result<Matches, CallError> {
         let isbns = books.iter().filter_map(|book| book.fields.isbn).collect();
         let skus = books.iter().filter(|book| book.id.is_none()).filter_map(|book| book.fields.sku.clone()).collect();
-        let isbns = self.find("/internal/isbns/read", &isbns).await?;
-        let skus = self.find("/internal/skus/read", &skus).await?;
+        let isbns = self.find(paths::READ_ISBNS, &isbns).await?;
+        let skus = self.find(paths::READ_SKUS, &skus).await?;
         let unsure = books.iter().flat_map(|book| {
             let by_isbn = book.fields.isbn.and_then(|isbn| isbns.get(&isbn)).copied();
             let is_unsure = by_isbn.is_some() && by_isbn != book.id && (book.id.is_some() || book.fields.sku.is_some());

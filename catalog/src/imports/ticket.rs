@@ -7,6 +7,7 @@ use serve::{CallError, Caller};
 use std::pin::pin;
 use std::time::Duration;
 use uuid::Uuid;
+use wire::paths;
 
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(2);
 /// Time between two requests of a waiting import.
@@ -83,7 +84,7 @@ impl Ticket {
     }
 
     fn path(&self) -> String {
-        format!("/internal/import/turn/{}", self.id)
+        paths::import_turn(self.id)
     }
 }
 

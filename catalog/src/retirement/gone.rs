@@ -10,6 +10,7 @@ use replica::{HeadsReport, Published};
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 use wire::evidence::{LastSales, LastSalesRequest};
+use wire::paths;
 use wire::retirement::{Ended, RetirementRequest, Stranded};
 
 /// Maximum time for one answer.
@@ -40,7 +41,7 @@ impl Answers {
                 Ok(report) => {
                     // Each replica sets its own flag before it asks the others, so of two concurrent retirements at most one
                     // continues.
-                    let under_way = peers.caller.get::<bool>(peer, "/internal/retire/turn", REQUEST_TIMEOUT).await;
+                    let under_way = peers.caller.get::<bool>(peer, paths::RETIREMENT_TURN, REQUEST_TIMEOUT).await;
                     if under_way.map_err(|why| missing(peer, &why.to_string()))? {
                         return Err(refused(format!("another retirement is under way at {}; wait for it", peer.name)));
                     }
@@ -59,7 +60,7 @@ impl Answers {
 async fn read(peers: &Peers, peer: &Member, most: u32) -> Result<HeadsReport, String> {
     let mut attempt = 1;
     loop {
-        let report: Result<HeadsReport, _> = peers.caller.get(peer, "/internal/journal/heads", REQUEST_TIMEOUT).await;
+        let report: Result<HeadsReport, _> = peers.caller.get(peer, paths::JOURNAL_HEADS, REQUEST_TIMEOUT).await;
         match report {
             Ok(report) => {
                 peers.links.catch_up_with(peer).await.map_err(|error| error.to_string())?;
@@ -178,8 +179,7 @@ pub(super) async fn last_sales(
     let mut from = Some(0);
     while let Some(row) = from {
         let which = LastSalesRequest { actor, after: end.seq, from: row, close };
-        let page: Result<LastSales, _> =
-            peers.caller.post(order, "/internal/evidence/sales", &which, PAGE_TIMEOUT).await;
+        let page: Result<LastSales, _> = peers.caller.post(order, paths::EVIDENCE_SALES, &which, PAGE_TIMEOUT).await;
         let page = page.map_err(|error| {
             let detail =
                 format!("{} may know last sales that no other replica knows: {error}. Start it first", order.name);
@@ -193,7 +193,7 @@ pub(super) async fn last_sales(
 
 /// Tells an order replica to accept sales of `actor` again.
 pub(super) async fn reopen(peers: &Peers, order: &Member, actor: ActorId) {
-    let done: Result<(), _> = peers.caller.post(order, "/internal/evidence/reopen", &actor, REQUEST_TIMEOUT).await;
+    let done: Result<(), _> = peers.caller.post(order, paths::REOPEN_ACTOR, &actor, REQUEST_TIMEOUT).await;
     if let Err(error) = done {
         tracing::warn!(order = %order.name, %error, "can't tell the replica to accept sales again; it resumes in a minute");
     }

@@ -11,6 +11,7 @@ use std::fs::{self, File};
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 use std::time::Duration;
+use wire::paths;
 use wire::retirement::{Done, RetirementRequest, taker};
 
 /// The file in the replica's directory, with one actor per line.
@@ -92,7 +93,7 @@ async fn ask_to_retire(peers: &Peers, actors: BTreeSet<ActorId>) -> Result<Done,
     let taker = members().find(|member| member.name.as_str() == name).unwrap_or(&peers.me);
     let by = "catalog restore".parse().unwrap_or_default();
     let wanted = RetirementRequest { replicas, dry_run: false, although_it_answers: false, by, actors };
-    let done: Result<Done, _> = peers.caller.post(taker, "/internal/retire", &wanted, REQUEST_TIMEOUT).await;
+    let done: Result<Done, _> = peers.caller.post(taker, paths::RETIRE, &wanted, REQUEST_TIMEOUT).await;
     done.map_err(|error| error.to_string())
 }
 

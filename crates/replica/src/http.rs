@@ -9,6 +9,7 @@ use serde::{Deserialize, Serialize};
 use serve::endpoint::{Endpoint, internal};
 use serve::{Insider, Refusal, input};
 use std::collections::BTreeMap;
+use wire::paths;
 
 /// Maximum entries of a response.
 pub(crate) const MAX_ENTRIES: u32 = 2000;
@@ -66,10 +67,8 @@ pub struct Pushed {
 /// The endpoints of a replica with a journal. Peers push to each of `push_paths`; the first is the one used here.
 pub fn endpoints<M: Stored>(push_paths: &[&'static str]) -> Vec<Endpoint> {
     let journal = [
-        internal("/internal/journal/heads").get(heads::<M>),
-        internal("/internal/journal/pull")
-            .post(pull::<M>)
-            .example(r#"{"held":{"00000000000000000000000000000001":0}}"#),
+        internal(paths::JOURNAL_HEADS).get(heads::<M>),
+        internal(paths::PULL_JOURNAL).post(pull::<M>).example(r#"{"held":{"00000000000000000000000000000001":0}}"#),
     ];
     let push =
         |path: &&'static str| internal(path).body_up_to(MAX_BYTES).log_only_failures().put(push::<M>).example(PUSH);

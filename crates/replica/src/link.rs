@@ -10,6 +10,7 @@ use serve::{CallError, Caller, Fleet};
 use sql::Data;
 use std::collections::BTreeMap;
 use std::time::Duration;
+use wire::paths;
 
 /// Time between two comparisons of heads.
 const INTERVAL: Duration = Duration::from_secs(1);
@@ -126,7 +127,7 @@ impl<M: Stored> Links<M> {
     /// # Errors
     /// When the peer does not answer, or its entries can't be accepted. Then entries are still missing.
     pub async fn catch_up_with(&self, peer: &Member) -> Result<(), CatchUpError> {
-        let report: HeadsReport = self.caller.get(peer, "/internal/journal/heads", REQUEST_TIMEOUT).await?;
+        let report: HeadsReport = self.caller.get(peer, paths::JOURNAL_HEADS, REQUEST_TIMEOUT).await?;
         // The peer may be back although the fleet has not noticed yet.
         self.fleet.worked(&peer.name);
         let theirs = &report.held.heads;
@@ -158,7 +159,7 @@ impl<M: Stored> Links<M> {
                 return Ok(());
             }
             let pull = Pull { held: before.held.pull_positions() };
-            let runs: Vec<Run> = self.caller.post(peer, "/internal/journal/pull", &pull, REQUEST_TIMEOUT).await?;
+            let runs: Vec<Run> = self.caller.post(peer, paths::PULL_JOURNAL, &pull, REQUEST_TIMEOUT).await?;
             if let Err(error) = self.replica.absorb(runs).await {
                 tracing::warn!(peer = %peer.name, %error, "can't store the peer's journal entries");
                 return Err(error.into());

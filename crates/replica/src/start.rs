@@ -16,6 +16,7 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
 use tokio::sync::{mpsc, watch};
+use wire::paths;
 
 /// Maximum queued work of the writer.
 const QUEUE_LENGTH: usize = 16_384;
@@ -250,14 +251,14 @@ async fn all_members_agree(
     let member_count = setup.peers.len() + setup.evidence.len();
     while answers.len() < member_count && began.elapsed() < MAX_WAIT {
         for peer in &setup.peers {
-            if let Ok(report) = caller.get::<HeadsReport>(peer, "/internal/journal/heads", REQUEST_TIMEOUT).await {
+            if let Ok(report) = caller.get::<HeadsReport>(peer, paths::JOURNAL_HEADS, REQUEST_TIMEOUT).await {
                 let claim = claim(database, actor, &report);
                 answers.insert(peer.name.to_string(), claim);
             }
         }
         let silent = setup.evidence.iter().filter(|member| !answers.contains_key(member.name.as_str()));
         let ask = |member| async move {
-            let path = format!("/internal/evidence/{actor}");
+            let path = paths::evidence(actor);
             (member, caller.get::<Evidence>(member, &path, EVIDENCE_TIMEOUT).await)
         };
         for (member, answer) in join_all(silent.map(ask).collect::<Vec<_>>()).await {

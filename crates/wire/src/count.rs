@@ -4,10 +4,6 @@ use domain::{Cause, IdempotencyKey, ItemId, Problem};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
-/// The path of a [`CountRequest`] at a catalog. The response has a [`CountOutcome`] for each book.
-pub const COUNT_PATH: &str = "/internal/count";
-/// The path at which a catalog returns the [`ShelfStock`] of a list of books.
-pub const SHELVES_PATH: &str = "/internal/shelves/read";
 /// Maximum books of a request. They are booked in one commit, for which sales wait.
 pub const MAX_BOOKS: usize = 250;
 

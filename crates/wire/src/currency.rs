@@ -6,8 +6,6 @@ use serde::{Deserialize, Serialize};
 pub const DEFAULT_SIGN: &str = "€";
 /// The name of the currency in the details of a catalog's `/readyz`. Its value is `null` if none is recorded.
 pub const DETAIL: &str = "currency";
-/// The address at which a frontend names its currency to a catalog, which answers with the shop's.
-pub const PATH: &str = "/internal/currency";
 
 /// A choice of the shop's currency. The greatest one is valid.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]

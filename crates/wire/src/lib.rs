@@ -1,6 +1,6 @@
 //! The messages between tiers: carts and their layout, searches, changes of books and orders, imports, and retirements.
 //!
-//! The crate has no input or output. The values in the messages are those of `domain`.
+//! [`paths`] has their addresses. The crate has no input or output. The values in the messages are those of `domain`.
 
 pub mod cart;
 pub mod change;
@@ -10,5 +10,6 @@ pub mod evidence;
 pub mod import;
 pub mod item;
 pub mod order;
+pub mod paths;
 pub mod retirement;
 pub mod search;

@@ -18,6 +18,7 @@ use serde::de::DeserializeOwned;
 use serve::{CallError, Caller, Fleet};
 use std::collections::BTreeMap;
 use std::time::Duration;
+use wire::paths;
 use wire::search::{SearchRequest, SearchResult};
 
 /// Timeout of a request.
@@ -60,7 +61,7 @@ impl Catalogs {
     /// # Panics
     /// Outside a tokio runtime.
     pub fn watch(caller: &Caller, members: Vec<Member>) -> Self {
-        Self { replicas: Replicas::watch(Tier::Catalog, caller, members, "/internal/items/read", REQUEST_TIMEOUT) }
+        Self { replicas: Replicas::watch(Tier::Catalog, caller, members, paths::READ_ITEMS, REQUEST_TIMEOUT) }
     }
 
     /// Returns the replicas and their states.
@@ -102,7 +103,7 @@ impl Catalogs {
     /// # Errors
     /// [`CatalogsError`].
     pub async fn topics(&self) -> Result<Vec<TopicCount>, CatalogsError> {
-        self.get("/internal/topics").await
+        self.get(paths::TOPICS).await
     }
 
     /// Returns at most `limit` books of a topic (or of all topics), ordered by id, after the id `after`. With `below`, books of
@@ -118,7 +119,7 @@ impl Catalogs {
         limit: usize,
     ) -> Result<Vec<ItemState>, CatalogsError> {
         let of_topic = topic.map(|topic| format!("&topic={}&below={below}", encoded(topic))).unwrap_or_default();
-        self.get(&paged(format!("/internal/books?limit={limit}{of_topic}"), after)).await
+        self.get(&paged(format!("{}?limit={limit}{of_topic}", paths::BOOKS), after)).await
     }
 
     /// Returns at most `limit` other books of the same author or topic.
@@ -126,7 +127,7 @@ impl Catalogs {
     /// # Errors
     /// [`CatalogsError`].
     pub async fn related(&self, item: ItemId, limit: usize) -> Result<Vec<ItemState>, CatalogsError> {
-        self.get(&format!("/internal/related?item={item}&limit={limit}")).await
+        self.get(&format!("{}?item={item}&limit={limit}", paths::RELATED)).await
     }
 
     /// Whether all units of a book are at replicas that do not answer, as far as the ready catalogs know. Asks a catalog only
@@ -148,7 +149,7 @@ impl Catalogs {
     /// # Errors
     /// [`CatalogsError`].
     pub async fn holders(&self, item: ItemId) -> Result<BTreeMap<String, u64>, CatalogsError> {
-        self.get(&format!("/internal/items/{item}/holders")).await
+        self.get(&paths::holders(item)).await
     }
 
     /// Returns the ids of the books from `from` up to, but not including, `below`: a range of at most 100,000 ids.
@@ -156,7 +157,7 @@ impl Catalogs {
     /// # Errors
     /// [`CatalogsError`].
     pub async fn ids(&self, from: u64, below: u64) -> Result<Vec<ItemId>, CatalogsError> {
-        self.get_within(&format!("/internal/ids?from={from}&below={below}"), RANGE_TIMEOUT).await
+        self.get_within(&format!("{}?from={from}&below={below}", paths::IDS), RANGE_TIMEOUT).await
     }
 
     /// Returns the numbers of the ranges of `size` ids (at least 1,000) that contain a book, in ascending order. Range 0 has
@@ -165,7 +166,7 @@ impl Catalogs {
     /// # Errors
     /// [`CatalogsError`].
     pub async fn id_ranges(&self, size: u32) -> Result<Vec<u32>, CatalogsError> {
-        self.get_within(&format!("/internal/ids/ranges?size={size}"), RANGE_TIMEOUT).await
+        self.get_within(&format!("{}?size={size}", paths::ID_RANGES), RANGE_TIMEOUT).await
     }
 
     /// Returns the `limit` newest titles, newest first.
@@ -173,7 +174,7 @@ impl Catalogs {
     /// # Errors
     /// [`CatalogsError`].
     pub async fn newest(&self, limit: usize) -> Result<Vec<ItemState>, CatalogsError> {
-        self.get(&format!("/internal/newest?limit={limit}")).await
+        self.get(&format!("{}?limit={limit}", paths::NEWEST)).await
     }
 
     /// Returns at most `limit` books whose title or authors contain every word of `words`, ordered by id, after the id `after`.
@@ -186,7 +187,7 @@ impl Catalogs {
         after: Option<ItemId>,
         limit: usize,
     ) -> Result<Vec<ItemState>, CatalogsError> {
-        self.get(&paged(format!("/internal/find?limit={limit}&q={}", encoded(words)), after)).await
+        self.get(&paged(format!("{}?limit={limit}&q={}", paths::FIND, encoded(words)), after)).await
     }
 
     /// Returns the book with this ISBN.
@@ -194,7 +195,7 @@ impl Catalogs {
     /// # Errors
     /// [`CatalogsError`].
     pub async fn by_isbn(&self, isbn: domain::Isbn) -> Result<Option<ItemId>, CatalogsError> {
-        self.find_id("/internal/isbns/read", &isbn.to_string()).await
+        self.find_id(paths::READ_ISBNS, &isbn.to_string()).await
     }
 
     /// Returns the book with this SKU.
@@ -202,7 +203,7 @@ impl Catalogs {
     /// # Errors
     /// [`CatalogsError`].
     pub async fn by_sku(&self, sku: &str) -> Result<Option<ItemId>, CatalogsError> {
-        self.find_id("/internal/skus/read", sku).await
+        self.find_id(paths::READ_SKUS, sku).await
     }
 
     async fn find_id(&self, path: &str, number: &str) -> Result<Option<ItemId>, CatalogsError> {
@@ -223,7 +224,7 @@ impl Catalogs {
     /// [`CatalogsError`].
     pub async fn search(&self, wanted: &SearchRequest) -> Result<Result<SearchResult, Problem>, CatalogsError> {
         let ask = |member: Member| async move {
-            let answer = self.replicas.caller().post(&member, "/internal/search", wanted, SEARCH_TIMEOUT).await;
+            let answer = self.replicas.caller().post(&member, paths::SEARCH, wanted, SEARCH_TIMEOUT).await;
             match answer {
                 Ok(found) => Ok(CatalogAnswer::Answer(Ok(found))),
                 Err(CallError::Refused { problem, .. }) if problem.status < 500 => {

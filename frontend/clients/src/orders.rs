@@ -22,6 +22,7 @@ use order_rules::{PurchaseRequests, Unanswered};
 use placement::home::Homes;
 use serve::{CallError, Caller, Fleet};
 use std::time::{Duration, Instant};
+use wire::paths;
 
 pub use listing::OrdersPart;
 pub use order_rules::buying::PurchaseError;
@@ -79,7 +80,7 @@ impl Orders {
     /// # Panics
     /// Outside a tokio runtime.
     pub fn watch(caller: &Caller, members: Vec<Member>, homes: Homes) -> Self {
-        let replicas = Replicas::watch(Tier::Order, caller, members, "/internal/orders", QUICK_TIMEOUT);
+        let replicas = Replicas::watch(Tier::Order, caller, members, paths::BUY, QUICK_TIMEOUT);
         let (full, unanswered) = (FullReplicas::default(), Unanswered::default());
         Self { replicas, homes, full, unanswered, started: Instant::now() }
     }
@@ -218,7 +219,7 @@ impl Orders {
             match pace {
                 Pace::Quick => self.replicas.ask(member, purchase).await,
                 Pace::Patient => {
-                    self.replicas.caller().post(member, "/internal/orders/alone", &purchase, PATIENT_TIMEOUT).await
+                    self.replicas.caller().post(member, paths::BUY_PATIENTLY, &purchase, PATIENT_TIMEOUT).await
                 }
             }
         };
@@ -262,7 +263,7 @@ impl Orders {
             if place >= ready && why == OrderLookupError::Unknown {
                 break;
             }
-            match self.replicas.caller().get(&member, &format!("/internal/orders/{order}"), READ_TIMEOUT).await {
+            match self.replicas.caller().get(&member, &paths::receipt(order), READ_TIMEOUT).await {
                 Ok(receipt) => {
                     self.replicas.answered(&member.name);
                     return Ok(receipt);

@@ -6,7 +6,8 @@ use serve::{Caller, Fleet};
 use std::ops::Deref;
 use std::sync::{PoisonError, RwLock};
 use std::time::Duration;
-use wire::currency::{DEFAULT_SIGN, DETAIL, PATH, ShopCurrency};
+use wire::currency::{DEFAULT_SIGN, DETAIL, ShopCurrency};
+use wire::paths;
 
 /// Time between two looks at the reports of the catalogs.
 const INTERVAL: Duration = Duration::from_millis(250);
@@ -59,7 +60,7 @@ impl Currency {
                 return true;
             }
             let response: Result<ShopCurrency, _> =
-                self.caller.post(&catalog.member, PATH, &named, REQUEST_TIMEOUT).await;
+                self.caller.post(&catalog.member, paths::CURRENCY, &named, REQUEST_TIMEOUT).await;
             let Ok(stored) = response else { continue };
             if stored.sign != named {
                 tracing::error!(named, stored = stored.sign, "the shop has sold in another currency, which stays");

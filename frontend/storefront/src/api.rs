@@ -22,6 +22,7 @@ use serve::endpoint::{self, Endpoint, at, classic, internal};
 use shop::Shop;
 use shop::browse::Found;
 use web::{headers, visitor};
+use wire::paths;
 
 /// Maximum size of a push from another replica, in bytes.
 const PUSH_BYTES: usize = 4 * 1024 * 1024;
@@ -42,13 +43,13 @@ pub fn routes(config: &mut ServiceConfig, shop: &Data<Shop>) {
 
 /// All endpoints of the APIs, by path prefix.
 pub fn scopes() -> [(&'static str, Vec<Endpoint>); 3] {
-    [("/api/v1", v1::endpoints()), ("", classic_endpoints()), ("/internal", internal_endpoints())]
+    [("/api/v1", v1::endpoints()), ("", classic_endpoints()), (paths::SCOPE, internal_endpoints())]
 }
 
 fn internal_endpoints() -> Vec<Endpoint> {
     vec![
-        internal("/items").body_up_to(PUSH_BYTES).post(push::items).example(STATES),
-        internal("/sign-outs")
+        internal(paths::within_scope(paths::PUSH_ITEMS)).body_up_to(PUSH_BYTES).post(push::items).example(STATES),
+        internal(paths::within_scope(paths::EXCHANGE_SIGN_OUTS))
             .body_up_to(PUSH_BYTES)
             .post(push::sign_outs)
             .example(r#"{"since_s":9999999999,"ended":{}}"#),

@@ -20,6 +20,7 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 use tokio::sync::Mutex;
 use uuid::Uuid;
+use wire::paths;
 
 /// A word in the name and the e-mail address of each customer.
 const MARK: &str = "personaldata";
@@ -181,8 +182,7 @@ impl Served {
     async fn read(&mut self, shop: &Shop, (order, replica): (&Order, Replica)) {
         self.invoices.extend(order.documents().map(|(_, document)| (document.series.clone(), document.serial)));
         if let Some(terms) = &order.terms {
-            self.data_copies +=
-                usize::from(shop.get(replica, &format!("/internal/customers/{}", terms.customer)).await.is_ok());
+            self.data_copies += usize::from(shop.get(replica, &paths::customer(terms.customer)).await.is_ok());
         }
     }
 }
@@ -192,7 +192,7 @@ async fn settled(shop: &Shop, id: Uuid, deadline: Instant) -> Result<Vec<Order>,
     loop {
         let mut copies = Vec::new();
         for replica in Replica::ORDERS {
-            let text = shop.get(replica, &format!("/internal/orders/{id}")).await?;
+            let text = shop.get(replica, &paths::receipt(id)).await?;
             copies.push(serde_json::from_str::<Receipt>(&text).during("reading an order")?.order);
         }
         let is_done = |order| order_rules::tasks::tasks(order).iter().all(|(_, due_ms)| *due_ms > 0);

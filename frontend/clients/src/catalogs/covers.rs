@@ -9,6 +9,7 @@ use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use serde_json::Value;
 use serve::CallError;
 use std::time::Duration;
+use wire::paths;
 
 /// Timeout of one catalog for sending or storing a picture.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(2);
@@ -20,8 +21,7 @@ impl Catalogs {
     /// [`CatalogsError`].
     pub async fn cover(&self, hash: Hash) -> Result<Option<Vec<u8>>, CatalogsError> {
         let ask = |member: Member| async move {
-            match self.replicas.caller().get_bytes(&member, &format!("/internal/covers/{hash}"), REQUEST_TIMEOUT).await
-            {
+            match self.replicas.caller().get_bytes(&member, &paths::cover(hash), REQUEST_TIMEOUT).await {
                 Ok(bytes) => Ok(CatalogAnswer::Answer(Some(bytes))),
                 // The catalog may know of a new cover and not have copied it yet.
                 Err(CallError::Refused { problem, .. }) if problem.status == 404 => Ok(CatalogAnswer::Perhaps(None)),
@@ -58,5 +58,5 @@ impl Catalogs {
 
 fn cover_path(item: ItemId, by: &OperatorName) -> String {
     let by = utf8_percent_encode(by.as_str(), NON_ALPHANUMERIC);
-    format!("/internal/items/{item}/cover?by={by}")
+    format!("{}?by={by}", paths::item_cover(item))
 }

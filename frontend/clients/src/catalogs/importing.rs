@@ -10,6 +10,7 @@ use serve::CallError;
 use std::time::Duration;
 use uuid::Uuid;
 use wire::import::{BadRow, ImportOptions, PART_BYTES, Status};
+use wire::paths;
 
 /// Timeout of a catalog for storing a part of a file or reporting progress.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(5);
@@ -33,7 +34,7 @@ impl Catalogs {
     pub async fn begin_upload(&self, wanted: &ImportOptions) -> Result<Sending<'_>, Problem> {
         let mut answer = Err(Problem::from(CatalogsError("none is ready".into())));
         for to in self.fleet().ready() {
-            match self.replicas.caller().post(&to, "/internal/imports", wanted, REQUEST_TIMEOUT).await {
+            match self.replicas.caller().post(&to, paths::IMPORTS, wanted, REQUEST_TIMEOUT).await {
                 Ok(id) => return Ok(Sending { catalogs: self, to, id, sent: 0, rest: BytesMut::new() }),
                 Err(CallError::Refused { problem, .. }) if problem.status == 422 => return Err(*problem),
                 Err(error) => answer = Err(to_problem(error)),
@@ -47,7 +48,7 @@ impl Catalogs {
     /// # Errors
     /// 404 if there is no such import or no such catalog; 503 if the catalog does not answer.
     pub async fn import(&self, catalog: &str, id: Uuid) -> Result<Status, Problem> {
-        self.ask_of_import(catalog, &format!("/internal/imports/{id}")).await
+        self.ask_of_import(catalog, &paths::import_status(id)).await
     }
 
     /// Returns at most `most` invalid rows of an import, with the reason for each.
@@ -55,7 +56,7 @@ impl Catalogs {
     /// # Errors
     /// As [`Self::import`].
     pub async fn bad_rows(&self, catalog: &str, id: Uuid, most: usize) -> Result<Vec<BadRow>, Problem> {
-        self.ask_of_import(catalog, &format!("/internal/imports/{id}/bad?limit={most}")).await
+        self.ask_of_import(catalog, &format!("{}?limit={most}", paths::import_bad_rows(id))).await
     }
 
     /// Checks or imports an uploaded file again, with other options.
@@ -64,7 +65,7 @@ impl Catalogs {
     /// As [`Self::import`], or the catalog's refusal.
     pub async fn import_again(&self, catalog: &str, id: Uuid, wanted: &ImportOptions) -> Result<(), Problem> {
         let member = self.named(catalog)?;
-        let path = format!("/internal/imports/{id}/again");
+        let path = paths::repeat_import(id);
         self.replicas.caller().post(member, &path, wanted, REQUEST_TIMEOUT).await.map_err(to_problem)
     }
 
@@ -74,7 +75,7 @@ impl Catalogs {
     /// As [`Self::import`].
     pub async fn cancel_import(&self, catalog: &str, id: Uuid) -> Result<(), Problem> {
         let member = self.named(catalog)?;
-        let path = format!("/internal/imports/{id}/cancel");
+        let path = paths::cancel_import(id);
         self.replicas.caller().post(member, &path, &(), REQUEST_TIMEOUT).await.map_err(to_problem)
     }
 
@@ -82,8 +83,7 @@ impl Catalogs {
     pub async fn imports(&self) -> Vec<(String, Status)> {
         let ready = self.fleet().ready();
         let asked = ready.iter().map(|member| async move {
-            let all: Result<Vec<Status>, _> =
-                self.replicas.caller().get(member, "/internal/imports", REQUEST_TIMEOUT).await;
+            let all: Result<Vec<Status>, _> = self.replicas.caller().get(member, paths::IMPORTS, REQUEST_TIMEOUT).await;
             all.unwrap_or_default().into_iter().map(|status| (member.name.to_string(), status)).collect::<Vec<_>>()
         });
         let mut all: Vec<_> = futures::future::join_all(asked).await.into_iter().flatten().collect();
@@ -136,7 +136,7 @@ impl Sending<'_> {
         if !rest.is_empty() {
             self.put(rest).await?;
         }
-        let path = format!("/internal/imports/{}/begin", self.id);
+        let path = paths::begin_import(self.id);
         begin_import(async || self.catalogs.replicas.caller().post(&self.to, &path, &(), REQUEST_TIMEOUT).await).await
     }
 
@@ -149,7 +149,7 @@ impl Sending<'_> {
     }
 
     async fn put(&mut self, part: Bytes) -> Result<(), Problem> {
-        let path = format!("/internal/imports/{}/parts?from={}", self.id, self.sent);
+        let path = format!("{}?from={}", paths::import_parts(self.id), self.sent);
         let size = part.len() as u64;
         let caller = self.catalogs.replicas.caller();
         let mut put: Result<(), CallError> = caller.put_bytes(&self.to, &path, part.clone(), REQUEST_TIMEOUT).await;

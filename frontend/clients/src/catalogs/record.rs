@@ -7,6 +7,7 @@ use domain::{Cause, ItemId, Problem};
 use serve::CallError;
 use std::time::Duration;
 use wire::change::{ChangeQuery, NoteRequest};
+use wire::paths;
 
 /// Timeout of one catalog for a part of the record.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(2);
@@ -25,7 +26,7 @@ impl Catalogs {
     ) -> Result<Vec<Change>, CatalogsError> {
         let query = &ChangeQuery { item, before, limit: u32::try_from(limit).unwrap_or(u32::MAX) };
         let ask = |member: Member| async move {
-            let told = self.replicas.caller().post(&member, "/internal/changes/read", query, REQUEST_TIMEOUT).await;
+            let told = self.replicas.caller().post(&member, paths::READ_CHANGES, query, REQUEST_TIMEOUT).await;
             told.map(CatalogAnswer::Answer)
         };
         self.first_answer(ask).await
@@ -41,7 +42,7 @@ impl Catalogs {
         let mut answer = Err(Problem::from(CatalogsError(self.fleet().summary())));
         for member in self.fleet().ready() {
             let noted: Result<(), _> =
-                self.replicas.caller().post(&member, "/internal/changes", &note, REQUEST_TIMEOUT).await;
+                self.replicas.caller().post(&member, paths::NOTE_CHANGE, &note, REQUEST_TIMEOUT).await;
             answer = match noted {
                 Ok(()) => return Ok(()),
                 Err(CallError::Refused { problem, .. }) => Err(*problem),

@@ -6,6 +6,7 @@ use domain::{OperatorName, Problem, ProblemKind};
 use serve::CallError;
 use std::collections::BTreeSet;
 use std::time::Duration;
+use wire::paths;
 use wire::retirement::{Done, RetirementRequest, Stranded, taker};
 
 /// Timeout of one call: the catalog asks all others first, and then works for two seconds.
@@ -32,7 +33,7 @@ impl Catalogs {
             by: by.clone(),
             actors: BTreeSet::new(),
         };
-        let done: Result<Done, _> = self.replicas.caller().post(at, "/internal/retire", &wanted, REQUEST_TIMEOUT).await;
+        let done: Result<Done, _> = self.replicas.caller().post(at, paths::RETIRE, &wanted, REQUEST_TIMEOUT).await;
         match done {
             Ok(done) => Ok((at.name.to_string(), done)),
             Err(CallError::Refused { problem, .. }) => Err(*problem),
@@ -57,7 +58,7 @@ impl Catalogs {
     /// 503 if no catalog answers.
     pub async fn stranded(&self) -> Result<Vec<Stranded>, Problem> {
         let ask = |member: Member| async move {
-            self.replicas.caller().get(&member, "/internal/stranded", STRANDED_TIMEOUT).await.map(CatalogAnswer::Answer)
+            self.replicas.caller().get(&member, paths::STRANDED, STRANDED_TIMEOUT).await.map(CatalogAnswer::Answer)
         };
         Ok(self.first_answer(ask).await?)
     }

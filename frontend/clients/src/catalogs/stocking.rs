@@ -15,8 +15,9 @@ use serve::CallError;
 use std::collections::BTreeMap;
 use std::time::Duration;
 use stock::Fields;
-use wire::count::{BookCount, COUNT_PATH, CountOutcome, CountRequest, SHELVES_PATH, ShelfStock};
+use wire::count::{BookCount, CountOutcome, CountRequest, ShelfStock};
 use wire::item::{ItemUpdate, StockAdjustment};
+use wire::paths;
 
 /// Timeout of a catalog, which may have to ask others.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(5);
@@ -53,7 +54,7 @@ impl Catalogs {
         let adjust = StockAdjustment { item, delta: units, reference, by: by.clone() };
         let caller = self.replicas.caller();
         self.change_at_home(item, key.is_none(), async |member| {
-            caller.post(&member, "/internal/adjust", &adjust, REQUEST_TIMEOUT).await
+            caller.post(&member, paths::ADJUST_STOCK, &adjust, REQUEST_TIMEOUT).await
         })
         .await
     }
@@ -86,7 +87,7 @@ impl Catalogs {
         let cause = Cause { by: by.clone(), way: ChangeKind::StockTake };
         let request = CountRequest { key, books: BTreeMap::from([(item, count)]), force, cause };
         let caller = self.replicas.caller();
-        let send = async |member| caller.post(&member, COUNT_PATH, &request, REQUEST_TIMEOUT).await;
+        let send = async |member| caller.post(&member, paths::COUNT_SHELF, &request, REQUEST_TIMEOUT).await;
         let (member, mut outcomes): (_, BTreeMap<ItemId, CountOutcome>) = self.ask_home(item, force, send).await?;
         let outcome = outcomes.remove(&item).ok_or_else(|| shortfall::no_such_item(item))?;
         Ok((outcome, self.read_from(&member, item).await?))
@@ -97,7 +98,7 @@ impl Catalogs {
         let caller = self.replicas.caller();
         let member = self.ranked(item).into_iter().find(|member| !self.fleet().is_down(&member.name))?;
         let mut shelves: BTreeMap<ItemId, ShelfStock> =
-            caller.post(&member, SHELVES_PATH, &[item], REQUEST_TIMEOUT).await.ok()?;
+            caller.post(&member, paths::READ_SHELVES, &[item], REQUEST_TIMEOUT).await.ok()?;
         shelves.remove(&item)
     }
 
@@ -147,7 +148,7 @@ impl Catalogs {
             Fields { title: Some(title.clone()), topic: Some(topic.clone()), cost: Some(*price), ..Fields::default() };
         let books = [stock::command::NewBook { id: *id, fields, units: Some(*units), drawn: false }];
         let shelved: Result<Value, _> =
-            self.replicas.caller().post(&at, "/internal/import", &books, REQUEST_TIMEOUT).await;
+            self.replicas.caller().post(&at, paths::IMPORT_BOOKS, &books, REQUEST_TIMEOUT).await;
         shelved.map_err(|error| to_problem(&at, error))?;
         self.read_from(&at, *id).await
     }
@@ -155,7 +156,7 @@ impl Catalogs {
     /// Returns the book from the catalog that has just changed it, because others may not know the change yet.
     async fn read_from(&self, member: &Member, item: ItemId) -> Result<ItemState, Problem> {
         let read: Result<Vec<Option<ItemState>>, _> =
-            self.replicas.caller().post(member, "/internal/items/read", &[item], REQUEST_TIMEOUT).await;
+            self.replicas.caller().post(member, paths::READ_ITEMS, &[item], REQUEST_TIMEOUT).await;
         let unseen = |reason: String| {
             let why = "The change was saved, but the book can't be read now. If the request had an Idempotency-Key, a retry with it is safe.";
             Problem::uncertain(503, ProblemKind::SavedButUnreadable, why).because(reason)

@@ -7,6 +7,7 @@ use super::{Objects, ObjectsError};
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use std::collections::BTreeSet;
 use wire::cart::{Key, MAX_LISTED};
+use wire::paths;
 
 /// The objects to list.
 #[derive(Clone, Copy, Debug)]
@@ -48,8 +49,8 @@ impl Objects {
         }
         let encoded = |text| utf8_percent_encode(text, NON_ALPHANUMERIC);
         let address = match what {
-            Listing::Kind(kind) => format!("/internal/kinds/{}", encoded(kind)),
-            Listing::Category(category) => format!("/internal/categories/{}", encoded(category)),
+            Listing::Kind(kind) => paths::keys_of_kind(encoded(kind)),
+            Listing::Category(category) => paths::keys_of_category(encoded(category)),
         };
         let after = after.map(|key| format!("?after={}", encoded(key.as_str()))).unwrap_or_default();
         let parts = self.replicas.listed(&format!("{address}{after}")).await.ok_or(ObjectsError::Unreachable)?;

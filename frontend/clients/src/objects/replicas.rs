@@ -13,6 +13,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, PoisonError, RwLock};
 use std::time::Duration;
 use wire::cart::{Epoch, Key, KeyPage, Layout, Layouts, Merge, Merged, Places, ReadReply, ReadRequest};
+use wire::paths;
 
 /// Timeout of a request.
 const REQUEST_TIMEOUT: Duration = Duration::from_millis(400);
@@ -103,8 +104,8 @@ impl Connected {
         // One call at a time makes batches larger. A call costs more than the objects in it.
         let limits = BatchLimits { deadline: REQUEST_TIMEOUT, in_flight: 1, ..BatchLimits::default() };
         let queues = |to: &Member| Queues {
-            reads: BatchQueue::new(caller.clone(), to.clone(), "/internal/objects/read", limits),
-            merges: BatchQueue::new(caller.clone(), to.clone(), "/internal/objects/merge", limits),
+            reads: BatchQueue::new(caller.clone(), to.clone(), paths::READ_OBJECTS, limits),
+            merges: BatchQueue::new(caller.clone(), to.clone(), paths::MERGE_OBJECTS, limits),
         };
         let queues = members.iter().map(|member| (member.name.clone(), Arc::new(queues(member)))).collect();
         Self { caller: caller.clone(), fleet: Fleet::watch(caller.clone(), members), queues }

@@ -7,6 +7,7 @@ use domain::customer::CustomerId;
 use futures::future::join_all;
 use serve::CallError;
 use std::time::Duration;
+use wire::paths;
 
 /// Timeout for storing or reading the data of one customer.
 const TIMEOUT: Duration = Duration::from_secs(1);
@@ -17,7 +18,7 @@ impl Orders {
     /// # Errors
     /// [`OrderLookupError::Unreachable`] if none stored them.
     pub async fn keep_customer(&self, id: CustomerId, sealed: Vec<u8>) -> Result<(), OrderLookupError> {
-        let (path, sealed) = (format!("/internal/customers/{id}"), Bytes::from(sealed));
+        let (path, sealed) = (paths::customer(id), Bytes::from(sealed));
         let store = |member| self.store_customer(member, &path, sealed.clone());
         let members = self.fleet().members().iter().filter(|member| !self.fleet().is_down(&member.name));
         // One success is enough: the others fetch the data later.
@@ -39,7 +40,7 @@ impl Orders {
     /// # Errors
     /// [`OrderLookupError::Unreachable`] if a replica that may have them does not answer.
     pub async fn customer(&self, id: CustomerId) -> Result<Option<Vec<u8>>, OrderLookupError> {
-        let (path, mut without) = (format!("/internal/customers/{id}"), 0);
+        let (path, mut without) = (paths::customer(id), 0);
         let ready = self.ranked(id.0.as_bytes());
         // The only copy may be on a replica that has returned since the last probe.
         let others = self.others(&ready);

@@ -14,6 +14,7 @@ use serde::de::DeserializeOwned;
 use serve::CallError;
 use std::time::Duration;
 use wire::order::StepRequest;
+use wire::paths;
 
 /// Timeout of a report, which reads all orders of its period.
 const REPORT_TIMEOUT: Duration = Duration::from_secs(30);
@@ -29,29 +30,29 @@ impl Orders {
         by: &OperatorName,
     ) -> Result<Receipt, Problem> {
         let step = StepRequest { to, by: by.clone(), lines: Vec::new() };
-        self.at_first(&format!("/internal/orders/{number}/step"), &step, PATIENT_TIMEOUT).await
+        self.at_first(&paths::order_step(number), &step, PATIENT_TIMEOUT).await
     }
 
     /// Cancels at least one line of an order that is not packed.
     pub async fn cancel_lines(&self, number: OrderNumber, lines: &[ItemId]) -> Result<Receipt, Problem> {
         let by = "the customer".parse().expect("it is a short line");
         let step = StepRequest { to: Fulfilment::Cancelled, by, lines: lines.to_vec() };
-        self.at_first(&format!("/internal/orders/{number}/step"), &step, PATIENT_TIMEOUT).await
+        self.at_first(&paths::order_step(number), &step, PATIENT_TIMEOUT).await
     }
 
     /// Adds an event to an order.
     pub async fn record(&self, number: OrderNumber, request: EventRequest) -> Result<Order, Problem> {
-        self.at_first(&format!("/internal/orders/{number}/event"), &request, PATIENT_TIMEOUT).await
+        self.at_first(&paths::order_event(number), &request, PATIENT_TIMEOUT).await
     }
 
     /// Returns a part of a work list, as the first replica that answers knows it.
     pub(super) async fn work_list_at_first(&self, query: &WorkQuery) -> Result<WorkPart, Problem> {
-        self.at_first("/internal/tasks/read", query, PATIENT_TIMEOUT).await
+        self.at_first(paths::READ_TASKS, query, PATIENT_TIMEOUT).await
     }
 
     /// Returns the figures of a period.
     pub async fn report(&self, period: Period) -> Result<Report, Problem> {
-        self.at_first("/internal/report", &period, REPORT_TIMEOUT).await
+        self.at_first(paths::REPORT, &period, REPORT_TIMEOUT).await
     }
 
     async fn at_first<T: DeserializeOwned>(

@@ -12,6 +12,7 @@ use order_rules::work_list::{WorkList, WorkPart, WorkQuery};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use std::collections::BTreeMap;
+use wire::paths;
 
 /// A part of a list of orders, newest first.
 #[derive(Clone, Debug, PartialEq)]
@@ -32,7 +33,7 @@ impl Orders {
     pub async fn of_buyer(&self, asked: &OrdersOf) -> Result<OrdersPart, OrderLookupError> {
         // One order more than requested shows whether there is a next part.
         let one_more = OrdersOf { limit: asked.limit.saturating_add(1), ..asked.clone() };
-        self.part("/internal/orders/of", &one_more, asked.limit as usize).await
+        self.part(paths::ORDERS_OF_BUYER, &one_more, asked.limit as usize).await
     }
 
     /// Returns a part of all orders.
@@ -41,7 +42,7 @@ impl Orders {
     /// [`OrderLookupError::Unreachable`] if no order replica answers.
     pub async fn latest(&self, asked: &Latest) -> Result<OrdersPart, OrderLookupError> {
         let one_more = Latest { limit: asked.limit.saturating_add(1), ..*asked };
-        self.part("/internal/orders/latest", &one_more, asked.limit as usize).await
+        self.part(paths::LATEST_ORDERS, &one_more, asked.limit as usize).await
     }
 
     /// Returns a part of a list that staff work off, and whether orders may be missing because a replica did not answer.
@@ -51,7 +52,7 @@ impl Orders {
     pub async fn work_list(&self, query: &WorkQuery) -> Result<(WorkPart, bool), Problem> {
         match query.list {
             WorkList::State(_) => {
-                let (parts, stale) = self.ask_all("/internal/tasks/read", query).await?;
+                let (parts, stale) = self.ask_all(paths::READ_TASKS, query).await?;
                 Ok((WorkPart::merge(query, parts), stale))
             }
             // Payments and refunds are recorded at the first replica. Another one may still list an order that is done.

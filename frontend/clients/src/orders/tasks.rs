@@ -13,6 +13,7 @@ use order_rules::tasks::leases::{Claim, LeaseRequest};
 use order_rules::tasks::{Task, is_open, last_activity_ms};
 use serve::clock;
 use std::collections::BTreeMap;
+use wire::paths;
 
 /// Age of a task from which other replicas than the first may lease it, in milliseconds.
 const HEAD_START_MS: u64 = 10_000;
@@ -20,12 +21,12 @@ const HEAD_START_MS: u64 = 10_000;
 impl Orders {
     /// Leases due tasks other than mails to this frontend.
     pub async fn lease_tasks(&self) -> Vec<(Order, Task)> {
-        self.lease("/internal/tasks/lease").await
+        self.lease(paths::LEASE_TASKS).await
     }
 
     /// Leases due mails to this frontend. Each has to be claimed before it is sent.
     pub async fn lease_mails(&self) -> Vec<(Order, Task)> {
-        self.lease("/internal/mails/lease").await
+        self.lease(paths::LEASE_MAILS).await
     }
 
     /// Claims a mail. Returns the order's latest state; `None` if the mail is done, deferred, or claimed by another attempt.
@@ -49,7 +50,7 @@ impl Orders {
 
     /// A replica that does not answer refuses nothing.
     async fn is_refused_by(&self, member: &Member, request: LeaseRequest) -> bool {
-        let granted = self.replicas.caller().post(member, "/internal/mails/change", &request, QUICK_TIMEOUT).await;
+        let granted = self.replicas.caller().post(member, paths::CHANGE_MAIL_LEASES, &request, QUICK_TIMEOUT).await;
         matches!(granted, Ok(false))
     }
 
@@ -70,7 +71,7 @@ impl Orders {
 
     /// Merges what these replicas know of an order, and returns it if it still has the task.
     async fn if_open(&self, members: &[Member], mut order: Order, task: Task) -> Option<(Order, Task)> {
-        let path = format!("/internal/orders/{}", order.id);
+        let path = paths::receipt(order.id);
         for member in members {
             if let Ok(Receipt { order: known, .. }) = self.replicas.caller().get(member, &path, QUICK_TIMEOUT).await {
                 order = join(order, known);

@@ -16,6 +16,7 @@ use std::io::{self, Write as _};
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 use tokio::sync::{Mutex, watch};
+use wire::paths;
 
 /// Time between two exchanges with the other frontends.
 const EXCHANGE_INTERVAL: Duration = Duration::from_secs(2);
@@ -129,7 +130,7 @@ impl SignOuts {
     }
 
     async fn exchange_with(&self, other: &Member) {
-        match self.caller.post(other, "/internal/sign-outs", &self.record(), EXCHANGE_TIMEOUT).await {
+        match self.caller.post(other, paths::EXCHANGE_SIGN_OUTS, &self.record(), EXCHANGE_TIMEOUT).await {
             Ok(record) => {
                 self.merge(record).await;
                 self.knowledge.send_if_modified(|knowledge| knowledge.unheard.remove(&other.name));

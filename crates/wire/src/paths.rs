@@ -1,0 +1,284 @@
+//! The paths under `/internal`, which tiers call on each other.
+//!
+//! Route tables and callers use the same constant. A path with a parameter has a function that fills it in.
+//! Replicas of different versions run side by side during an update, so paths never change.
+
+use domain::customer::CustomerId;
+use domain::{ItemId, OrderNumber};
+use journal::{ActorId, Hash};
+use std::fmt::Display;
+use uuid::Uuid;
+
+/// The beginning of all paths of this module.
+pub const SCOPE: &str = "/internal";
+
+// Replicas with a journal: catalogs and orders.
+
+/// Returns how far the replica holds each journal.
+pub const JOURNAL_HEADS: &str = "/internal/journal/heads";
+/// Returns the entries that the caller lacks.
+pub const PULL_JOURNAL: &str = "/internal/journal/pull";
+
+// Catalogs: books.
+
+/// Returns books by their ids.
+pub const READ_ITEMS: &str = "/internal/items/read";
+/// Looks up books by their ISBNs.
+pub const READ_ISBNS: &str = "/internal/isbns/read";
+/// Looks up books by the shop's own numbers.
+pub const READ_SKUS: &str = "/internal/skus/read";
+/// Lists all books, or those of a topic.
+pub const BOOKS: &str = "/internal/books";
+/// Lists the topics.
+pub const TOPICS: &str = "/internal/topics";
+/// Lists the ids of the books in a range.
+pub const IDS: &str = "/internal/ids";
+/// Lists the ranges of ids that have books.
+pub const ID_RANGES: &str = "/internal/ids/ranges";
+/// Lists the newest books.
+pub const NEWEST: &str = "/internal/newest";
+/// Lists the books that are related to one.
+pub const RELATED: &str = "/internal/related";
+/// Runs a search in the index.
+pub const SEARCH: &str = "/internal/search";
+/// Lists the books that have all words of a query in their title or authors.
+pub const FIND: &str = "/internal/find";
+/// Returns a cover picture.
+pub const COVER: &str = "/internal/covers/{hash}";
+/// Sets or removes the cover of a book.
+pub const ITEM_COVER: &str = "/internal/items/{id}/cover";
+/// Takes the currency that a frontend names, and returns the shop's.
+pub const CURRENCY: &str = "/internal/currency";
+/// Takes a [`NoteRequest`](crate::change::NoteRequest).
+pub const NOTE_CHANGE: &str = "/internal/changes";
+/// Answers a [`ChangeQuery`](crate::change::ChangeQuery).
+pub const READ_CHANGES: &str = "/internal/changes/read";
+
+// Catalogs: stock and sales.
+
+/// Sells a batch of purchases. The path has its name from the first release.
+pub const SELL: &str = "/internal/reserve";
+/// Sells one purchase, which may wait for units of other catalogs.
+pub const SELL_PATIENTLY: &str = "/internal/reserve/alone";
+/// Lists the sales and fulfilment steps of an actor.
+pub const SALES: &str = "/internal/sales";
+/// Returns sales by their orders.
+pub const READ_SALES: &str = "/internal/sales/read";
+/// Writes a fulfilment step of an order into the catalog's journal.
+pub const ADVANCE_SALE: &str = "/internal/orders/take-on";
+/// Gives units to another catalog.
+pub const TRANSFERS: &str = "/internal/transfers";
+/// Lists the replicas that hold units of a book.
+pub const HOLDERS: &str = "/internal/items/{id}/holders";
+/// Takes a [`StockAdjustment`](crate::item::StockAdjustment).
+pub const ADJUST_STOCK: &str = "/internal/adjust";
+/// Sets the number of units for sale, at the book's home.
+pub const TAKE_STOCK: &str = "/internal/stock-take";
+/// Takes a [`CountRequest`](crate::count::CountRequest), and returns an outcome for each book.
+pub const COUNT_SHELF: &str = "/internal/count";
+/// Returns the [`ShelfStock`](crate::count::ShelfStock) of a list of books.
+pub const READ_SHELVES: &str = "/internal/shelves/read";
+
+// Catalogs: imports.
+
+/// Imports a batch of checked books.
+pub const IMPORT_BOOKS: &str = "/internal/import";
+/// Tells whether it is an import's turn, or removes it from the queue.
+pub const IMPORT_TURN: &str = "/internal/import/turn/{id}";
+/// Lists the imports of files, or starts an upload.
+pub const IMPORTS: &str = "/internal/imports";
+/// Returns the status of an import.
+pub const IMPORT_STATUS: &str = "/internal/imports/{id}";
+/// Takes the next part of an uploaded file.
+pub const IMPORT_PARTS: &str = "/internal/imports/{id}/parts";
+/// Lists the bad rows of an import.
+pub const IMPORT_BAD_ROWS: &str = "/internal/imports/{id}/bad";
+/// Begins the import of a complete upload.
+pub const BEGIN_IMPORT: &str = "/internal/imports/{id}/begin";
+/// Begins an import again, with other options.
+pub const REPEAT_IMPORT: &str = "/internal/imports/{id}/again";
+/// Cancels an import.
+pub const CANCEL_IMPORT: &str = "/internal/imports/{id}/cancel";
+
+// Catalogs: retirements.
+
+/// Plans or runs a retirement.
+pub const RETIRE: &str = "/internal/retire";
+/// Tells whether the catalog is running a retirement.
+pub const RETIREMENT_TURN: &str = "/internal/retire/turn";
+/// Lists the stranded units.
+pub const STRANDED: &str = "/internal/stranded";
+
+// Order replicas.
+
+/// Takes a batch of purchases.
+pub const BUY: &str = "/internal/orders";
+/// Takes one purchase, which may wait for units of other catalogs.
+pub const BUY_PATIENTLY: &str = "/internal/orders/alone";
+/// Lists the orders of one buyer.
+pub const ORDERS_OF_BUYER: &str = "/internal/orders/of";
+/// Lists the orders of the shop, the latest first.
+pub const LATEST_ORDERS: &str = "/internal/orders/latest";
+/// Returns the receipt of an order, by its number or its id.
+pub const RECEIPT: &str = "/internal/orders/{id}";
+/// Takes a [`StepRequest`](crate::order::StepRequest).
+pub const ORDER_STEP: &str = "/internal/orders/{id}/step";
+/// Adds an event to an order.
+pub const ORDER_EVENT: &str = "/internal/orders/{id}/event";
+/// Stores or returns the sealed data of a customer.
+pub const CUSTOMER: &str = "/internal/customers/{id}";
+/// Returns a part of a work list.
+pub const READ_TASKS: &str = "/internal/tasks/read";
+/// Leases open tasks to a frontend.
+pub const LEASE_TASKS: &str = "/internal/tasks/lease";
+/// Leases waiting mails to a frontend.
+pub const LEASE_MAILS: &str = "/internal/mails/lease";
+/// Claims, defers or resumes mails.
+pub const CHANGE_MAIL_LEASES: &str = "/internal/mails/change";
+/// Returns the figures of a period.
+pub const REPORT: &str = "/internal/report";
+/// Returns the last entry of a catalog's actor that an order refers to.
+pub const EVIDENCE: &str = "/internal/evidence/{actor}";
+/// Answers a [`LastSalesRequest`](crate::evidence::LastSalesRequest).
+pub const EVIDENCE_SALES: &str = "/internal/evidence/sales";
+/// Accepts the sales of an actor again, after its retirement was given up.
+pub const REOPEN_ACTOR: &str = "/internal/evidence/reopen";
+
+// Cart replicas.
+
+/// Returns objects by their keys.
+pub const READ_OBJECTS: &str = "/internal/objects/read";
+/// Merges objects into the stored ones.
+pub const MERGE_OBJECTS: &str = "/internal/objects/merge";
+/// Deletes objects that still have the given digests.
+pub const FORGET_OBJECTS: &str = "/internal/objects/forget";
+/// Lists the keys of one kind.
+pub const KEYS_OF_KIND: &str = "/internal/kinds/{kind}";
+/// Lists the keys of the carts with a book of one category.
+pub const KEYS_OF_CATEGORY: &str = "/internal/categories/{category}";
+/// Returns the digests of the buckets that the replica shares with the caller.
+pub const BUCKET_DIGESTS: &str = "/internal/digests";
+/// Returns the digests of the objects in a bucket.
+pub const OBJECT_DIGESTS: &str = "/internal/digests/{bucket}";
+/// Takes the layouts that the caller knows, and returns the replica's.
+pub const EXCHANGE_LAYOUTS: &str = "/internal/layouts";
+
+// Frontends.
+
+/// Takes changed books from a catalog, for the cache.
+pub const PUSH_ITEMS: &str = "/internal/items";
+/// Takes the ended desk sessions that another frontend knows, and returns its own.
+pub const EXCHANGE_SIGN_OUTS: &str = "/internal/sign-outs";
+
+/// Returns [`COVER`] with its parameter.
+pub fn cover(hash: Hash) -> String {
+    fill(COVER, hash)
+}
+
+/// Returns [`ITEM_COVER`] with its parameter.
+pub fn item_cover(item: ItemId) -> String {
+    fill(ITEM_COVER, item)
+}
+
+/// Returns [`HOLDERS`] with its parameter.
+pub fn holders(item: ItemId) -> String {
+    fill(HOLDERS, item)
+}
+
+/// Returns [`IMPORT_TURN`] with its parameter.
+pub fn import_turn(id: Uuid) -> String {
+    fill(IMPORT_TURN, id)
+}
+
+/// Returns [`IMPORT_STATUS`] with its parameter.
+pub fn import_status(id: Uuid) -> String {
+    fill(IMPORT_STATUS, id)
+}
+
+/// Returns [`IMPORT_PARTS`] with its parameter.
+pub fn import_parts(id: Uuid) -> String {
+    fill(IMPORT_PARTS, id)
+}
+
+/// Returns [`IMPORT_BAD_ROWS`] with its parameter.
+pub fn import_bad_rows(id: Uuid) -> String {
+    fill(IMPORT_BAD_ROWS, id)
+}
+
+/// Returns [`BEGIN_IMPORT`] with its parameter.
+pub fn begin_import(id: Uuid) -> String {
+    fill(BEGIN_IMPORT, id)
+}
+
+/// Returns [`REPEAT_IMPORT`] with its parameter.
+pub fn repeat_import(id: Uuid) -> String {
+    fill(REPEAT_IMPORT, id)
+}
+
+/// Returns [`CANCEL_IMPORT`] with its parameter.
+pub fn cancel_import(id: Uuid) -> String {
+    fill(CANCEL_IMPORT, id)
+}
+
+/// Returns [`RECEIPT`] with its parameter.
+pub fn receipt(order: impl Display) -> String {
+    fill(RECEIPT, order)
+}
+
+/// Returns [`ORDER_STEP`] with its parameter.
+pub fn order_step(number: OrderNumber) -> String {
+    fill(ORDER_STEP, number)
+}
+
+/// Returns [`ORDER_EVENT`] with its parameter.
+pub fn order_event(number: OrderNumber) -> String {
+    fill(ORDER_EVENT, number)
+}
+
+/// Returns [`CUSTOMER`] with its parameter.
+pub fn customer(id: CustomerId) -> String {
+    fill(CUSTOMER, id)
+}
+
+/// Returns [`EVIDENCE`] with its parameter.
+pub fn evidence(actor: ActorId) -> String {
+    fill(EVIDENCE, actor)
+}
+
+/// Returns [`KEYS_OF_KIND`] with its parameter.
+pub fn keys_of_kind(encoded_kind: impl Display) -> String {
+    fill(KEYS_OF_KIND, encoded_kind)
+}
+
+/// Returns [`KEYS_OF_CATEGORY`] with its parameter.
+pub fn keys_of_category(encoded_category: impl Display) -> String {
+    fill(KEYS_OF_CATEGORY, encoded_category)
+}
+
+/// Returns [`OBJECT_DIGESTS`] with its parameter.
+pub fn object_digests(bucket: u16) -> String {
+    fill(OBJECT_DIGESTS, bucket)
+}
+
+/// Returns a path without [`SCOPE`], for a router that has the scope already.
+pub fn within_scope(path: &str) -> &str {
+    path.strip_prefix(SCOPE).unwrap_or(path)
+}
+
+/// Replaces the parameter of a path with `value`.
+fn fill(path: &str, value: impl Display) -> String {
+    let (before, rest) = path.split_once('{').expect("the path has a parameter");
+    let (_, after) = rest.split_once('}').expect("the parameter ends");
+    format!("{before}{value}{after}")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn parameter_is_filled_in_at_any_position() {
+        assert_eq!(holders(ItemId(7)), "/internal/items/7/holders");
+        assert_eq!(object_digests(12), "/internal/digests/12");
+    }
+}
