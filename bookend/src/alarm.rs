@@ -6,6 +6,7 @@ use crate::shop::Shop;
 use cluster::{Roster, Tier};
 use std::path::Path;
 use std::time::{Duration, Instant};
+use wire::readiness::CatalogDetail;
 use wire::retirement::StrandedAlarm;
 
 /// Maximum time in which the catalogs take over the units of data that a restore has replaced.
@@ -19,7 +20,7 @@ impl Shop {
         let (mut worst, mut settling) = (StrandedAlarm::default(), false);
         for catalog in roster.of(Tier::Catalog) {
             let Ok(state) = self.state(catalog).await else { continue };
-            let alarm: StrandedAlarm = serde_json::from_value(state.detail["stranded"].clone()).unwrap_or_default();
+            let alarm = CatalogDetail::from_json(&state.detail).stranded.unwrap_or_default();
             settling |= alarm.settling;
             if alarm.units > worst.units {
                 worst = alarm;

@@ -17,6 +17,7 @@ use tokio::sync::{oneshot, watch};
 use tokio::task::JoinSet;
 use uuid::Uuid;
 use wire::cart::shop_actor;
+use wire::readiness::CartDetail;
 
 /// Where the other replicas are listed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -56,16 +57,21 @@ pub(crate) async fn serve(
     let (shown, views) = (objects.clone(), membership.views());
     readiness.set_detail(Arc::new(move || {
         let (view, layout_status) = (views.borrow(), shown.layout_status());
-        let present: Vec<&str> = view.members.iter().map(|one| one.member.name.as_str()).collect();
-        json!({
-            "objects": shown.digests().objects(),
-            "hints": shown.owed().len(),
-            "layout": layout_status.as_ref().map(|layout_status| layout_status.epoch().to_string()),
-            "whole": layout_status.is_some_and(|layout_status| layout_status.is_whole()),
-            "present": present,
-            "present_by": view.source,
-            "present_fresh": view.healthy,
-        })
+        // In statements of their own, so that the two locks are never held together.
+        let objects = shown.digests().objects();
+        let hints = shown.owed().len() as u64;
+        let detail = CartDetail {
+            objects: Some(objects),
+            hints,
+            layout: layout_status.as_ref().map(|layout_status| layout_status.epoch().to_string()),
+            whole: Some(layout_status.is_some_and(|layout_status| layout_status.is_whole())),
+            present: view.members.iter().map(|one| one.member.name.to_string()).collect(),
+        };
+        let mut detail = json!(detail);
+        // For operators; no other tier reads these.
+        detail["present_by"] = json!(view.source);
+        detail["present_fresh"] = json!(view.healthy);
+        detail
     }));
 
     let members: Vec<Member> = roster.of(member.tier).cloned().collect();

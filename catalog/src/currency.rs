@@ -16,7 +16,8 @@ use serve::{Caller, Fleet, clock};
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::sync::{Mutex, watch};
-use wire::currency::{DEFAULT_SIGN, DETAIL, ShopCurrency};
+use wire::currency::{DEFAULT_SIGN, ShopCurrency};
+use wire::readiness::CatalogDetail;
 
 /// Time between two looks for a choice that another catalog has stored.
 const FOLLOW_INTERVAL: Duration = Duration::from_secs(1);
@@ -85,7 +86,7 @@ pub fn check_currency(place: &DataPlace) -> Result<(), Fatal> {
 
 /// The latest choice that these catalogs have reported.
 fn latest_of(catalogs: &[Seen]) -> Option<ShopCurrency> {
-    catalogs.iter().filter_map(|seen| serde_json::from_value(seen.detail[DETAIL].clone()).ok()).max()
+    catalogs.iter().filter_map(|seen| CatalogDetail::from_json(&seen.detail).currency).max()
 }
 
 /// Asks these catalogs for the shop's currency.

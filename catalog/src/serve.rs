@@ -20,6 +20,7 @@ use serve::command_line::{Fatal, ReplicaConfig};
 use serve::{Caller, Fleet, Limits, Readiness, Server, clock};
 use std::sync::Arc;
 use std::time::Duration;
+use wire::readiness::CatalogDetail;
 
 /// Serves until the process is told to stop. All accepted requests are on disk when it returns.
 pub(crate) async fn serve(config: ReplicaConfig, room: Option<SizeLimit>) -> Result<(), Fatal> {
@@ -132,12 +133,14 @@ fn show_detail(readiness: &Readiness, peers: Peers, finder: Finder, stranded: St
     let totals = Totals::default();
     tokio::spawn(totals.clone().count(peers.clone()));
     readiness.set_detail(Arc::new(move || {
-        let mut detail = peers.links.detail();
-        detail.insert("titles".into(), totals.titles().into());
-        detail.insert("search".into(), finder.detail().into());
-        detail.insert("units_held".into(), totals.units_held().into());
-        detail.insert("stranded".into(), serde_json::json!(stranded.latest()));
-        detail.insert(wire::currency::DETAIL.into(), serde_json::json!(currency.current()));
-        detail.into()
+        let detail = CatalogDetail {
+            journal: peers.links.detail(),
+            titles: Some(totals.titles()),
+            search: finder.detail(),
+            units_held: Some(totals.units_held()),
+            stranded: Some(stranded.latest()),
+            currency: currency.current(),
+        };
+        serde_json::json!(detail)
     }));
 }

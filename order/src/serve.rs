@@ -15,6 +15,7 @@ use serve::{Caller, Fleet, Limits, Readiness, Server};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicI64, Ordering};
 use std::time::{Duration, Instant};
+use wire::readiness::OrderDetail;
 
 /// Maximum time that a starting replica waits for peers that are starting too.
 const PEER_STARTUP_WAIT: Duration = Duration::from_millis(400);
@@ -89,8 +90,7 @@ fn show_detail(readiness: &Readiness, checkout: Checkout) {
         }
     });
     readiness.set_detail(Arc::new(move || {
-        let mut detail = shown.links.detail();
-        detail.insert("orders".into(), orders.load(Ordering::Relaxed).into());
-        detail.into()
+        let orders = u64::try_from(orders.load(Ordering::Relaxed)).ok();
+        serde_json::json!(OrderDetail { journal: shown.links.detail(), orders })
     }));
 }

@@ -8,9 +8,9 @@ use cluster::Member;
 use journal::{ActorId, Frozen, Heads, Held, Run};
 use serve::{CallError, Caller, Fleet};
 use sql::Data;
-use std::collections::BTreeMap;
 use std::time::Duration;
 use wire::paths;
+use wire::readiness::JournalDetail;
 
 /// Time between two comparisons of heads.
 const INTERVAL: Duration = Duration::from_secs(1);
@@ -97,9 +97,8 @@ impl<M: Stored> Links<M> {
         self.fleet.ready()
     }
 
-    /// The details in `/readyz` of every replica with a journal: its actor, how far it holds each journal, how many own entries
-    /// each peer lacks, and the frozen actors.
-    pub fn detail(&self) -> serde_json::Map<String, serde_json::Value> {
+    /// The details in `/readyz` that every replica with a journal reports.
+    pub fn detail(&self) -> JournalDetail {
         let published = self.replica.published();
         let mine = published.me.map_or(0, |me| published.seq(me));
         let lacks = |peer: String| {
@@ -107,14 +106,13 @@ impl<M: Stored> Links<M> {
             (peer, mine.saturating_sub(held))
         };
         let heads = published.held.heads.iter().map(|(actor, head)| (actor.to_string(), head.seq));
-        let shown = [
-            ("actor", serde_json::json!(published.me)),
-            ("heads", serde_json::json!(heads.collect::<BTreeMap<_, _>>())),
-            ("lag", serde_json::json!(self.peers().into_iter().map(lacks).collect::<BTreeMap<_, _>>())),
-            ("frozen", serde_json::json!(published.held.frozen)),
-            ("retired", serde_json::json!(published.held.retired.keys().collect::<Vec<_>>())),
-        ];
-        shown.into_iter().map(|(name, value)| (name.to_owned(), value)).collect()
+        JournalDetail {
+            actor: published.me.map(|me| me.to_string()),
+            heads: heads.collect(),
+            lag: Some(self.peers().into_iter().map(lacks).collect()),
+            frozen: published.held.frozen.iter().map(|(actor, reason)| (actor.to_string(), reason.clone())).collect(),
+            retired: published.held.retired.keys().map(ToString::to_string).collect(),
+        }
     }
 
     /// The names of all peers.

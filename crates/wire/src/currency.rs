@@ -4,8 +4,6 @@ use serde::{Deserialize, Serialize};
 
 /// The currency of a shop for which none was named.
 pub const DEFAULT_SIGN: &str = "€";
-/// The name of the currency in the details of a catalog's `/readyz`. Its value is `null` if none is recorded.
-pub const DETAIL: &str = "currency";
 
 /// A choice of the shop's currency. The greatest one is valid.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]

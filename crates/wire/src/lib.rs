@@ -11,5 +11,6 @@ pub mod import;
 pub mod item;
 pub mod order;
 pub mod paths;
+pub mod readiness;
 pub mod retirement;
 pub mod search;

@@ -15,6 +15,7 @@ use serde_json::{Value, json};
 use serve::{Fleet, Seen, State, clock};
 use std::time::Instant;
 use text::say::{ENGLISH, Say};
+use wire::readiness::{CartDetail, CatalogDetail, JournalDetail, OrderDetail};
 use wire::retirement::StrandedAlarm;
 
 /// Maximum frozen journals that are listed for a replica. More than one is frozen only after a disaster.
@@ -144,9 +145,10 @@ pub fn for_operators(seen: &Seen, last: Option<&ReplicaName>, now_ms: u64) -> Re
     if let State::NotReady(why) = &seen.state {
         replica.state = format!("{}: {why}", replica.state);
     }
-    let layout = seen.detail.get("layout").and_then(Value::as_str);
+    let layout = CartDetail::from_json(&seen.detail).layout;
+    let journals = JournalDetail::from_json(&seen.detail);
     replica.facts.extend(layout.map(|epoch| format!("layout {epoch}")));
-    replica.facts.extend(frozen(&seen.detail).map(|(journal, why)| format!("journal {journal}: {why}")));
+    replica.facts.extend(frozen(&journals).map(|(journal, why)| format!("journal {journal}: {why}")));
     replica
 }
 
@@ -177,21 +179,22 @@ fn replica(say: &Say, seen: &Seen, last: Option<&ReplicaName>, now_ms: u64) -> R
 
 /// Returns what a replica reports, as text. Unknown fields are left out.
 fn facts(say: &Say, detail: &Value) -> Vec<String> {
-    let number = |name: &str| detail.get(name).and_then(Value::as_u64);
+    let CatalogDetail { journal: journals, titles, units_held, .. } = CatalogDetail::from_json(detail);
+    let cart = CartDetail::from_json(detail);
     let said = &say.doing;
     let mut facts = Vec::new();
-    facts.extend(number("titles").map(|titles| say.titles(titles)));
-    facts.extend(number("units_held").map(|units| say.counted(&said.units, units)));
-    facts.extend(number("orders").map(|orders| say.counted(&said.orders_kept, orders)));
-    facts.extend(number("objects").map(|objects| say.counted(&said.objects, objects)));
-    facts.extend(number("hints").filter(|hints| *hints > 0).map(|hints| say.counted(&said.hints, hints)));
-    if detail.get("whole").and_then(Value::as_bool) == Some(false) {
+    facts.extend(titles.map(|titles| say.titles(titles)));
+    facts.extend(units_held.map(|units| say.counted(&said.units, units)));
+    facts.extend(OrderDetail::from_json(detail).orders.map(|orders| say.counted(&said.orders_kept, orders)));
+    facts.extend(cart.objects.map(|objects| say.counted(&said.objects, objects)));
+    facts.extend(Some(cart.hints).filter(|hints| *hints > 0).map(|hints| say.counted(&said.hints, hints)));
+    if cart.whole == Some(false) {
         facts.push(said.filling.into());
     }
-    if let Some(lag) = detail.get("lag").and_then(Value::as_object) {
+    if let Some(lag) = &journals.lag {
         let behind: Vec<String> = lag
             .iter()
-            .filter_map(|(peer, entries)| Some((peer, entries.as_u64()?)))
+            .map(|(peer, entries)| (peer, *entries))
             .filter(|(_, entries)| *entries > 0)
             .map(|(peer, entries)| (said.lacks)(peer, entries))
             .collect();
@@ -200,18 +203,17 @@ fn facts(say: &Say, detail: &Value) -> Vec<String> {
         }
         facts.extend(behind);
     }
-    facts.extend(frozen(detail).map(|(journal, _)| (said.frozen)(journal)));
-    if let Some(retired) = detail.get("retired").and_then(Value::as_array).filter(|retired| !retired.is_empty()) {
-        facts.push(say.counted(&said.retired, retired.len() as u64));
+    facts.extend(frozen(&journals).map(|(journal, _)| (said.frozen)(journal)));
+    if !journals.retired.is_empty() {
+        facts.push(say.counted(&said.retired, journals.retired.len() as u64));
     }
     facts
 }
 
 /// Returns the frozen journals by their writers, with the reason. A journal has two histories, for example, if its replica went
 /// on writing after a backup was restored.
-fn frozen(detail: &Value) -> impl Iterator<Item = (&str, &str)> {
-    let frozen = detail.get("frozen").and_then(Value::as_object).into_iter().flatten().take(MAX_FROZEN);
-    frozen.map(|(actor, why)| (id_prefix(actor), why.as_str().unwrap_or("it can't be trusted")))
+fn frozen(journals: &JournalDetail) -> impl Iterator<Item = (&str, &str)> {
+    journals.frozen.iter().take(MAX_FROZEN).map(|(actor, reason)| (id_prefix(actor), reason.as_str()))
 }
 
 /// Returns the first digits of an id, enough to tell it from others.
@@ -222,12 +224,12 @@ fn id_prefix(id: &str) -> &str {
 /// Returns the alarm of the catalog that reports the most stranded units. The alarm has zero units if all can be sold.
 pub fn stranded(catalogs: &Fleet) -> StrandedAlarm {
     let alarms = catalogs.view().into_iter().filter(|seen| matches!(seen.state, State::Ready | State::NotReady(_)));
-    worst(alarms.filter_map(|mut seen| seen.detail.get_mut("stranded").map(Value::take)))
+    worst(alarms.map(|seen| seen.detail))
 }
 
 /// Catalogs of an earlier version report no alarm, and are left out.
-fn worst(alarms: impl Iterator<Item = Value>) -> StrandedAlarm {
-    let alarms = alarms.filter_map(|alarm| serde_json::from_value::<StrandedAlarm>(alarm).ok());
+fn worst(details: impl Iterator<Item = Value>) -> StrandedAlarm {
+    let alarms = details.filter_map(|detail| CatalogDetail::from_json(&detail).stranded);
     alarms.max_by_key(|alarm| alarm.units).unwrap_or_default()
 }
 
@@ -247,9 +249,10 @@ mod tests {
 
     #[test]
     fn the_alarm_with_the_most_stranded_units_is_shown() {
-        let alarm = |units| json!({"units": units, "command": "catalog retire catalogB", "settling": false});
+        let command = "catalog retire catalogB";
+        let alarm = |units| json!({"stranded": {"units": units, "command": command, "settling": false}});
         assert_eq!(worst([alarm(3), json!(null), alarm(340), alarm(0)].into_iter()).units, 340);
-        assert_eq!(worst([json!("nothing")].into_iter()), StrandedAlarm::default());
+        assert_eq!(worst([json!({"stranded": "nothing"})].into_iter()), StrandedAlarm::default());
     }
 
     #[test]
@@ -260,7 +263,8 @@ mod tests {
             json!({"orders": 2, "lag": {"orderB": 1, "orderC": 0}, "frozen": {"0a": "it forked"}, "retired": ["0b"]});
         let forked = "believes nothing new of journal 0a";
         assert_eq!(facts(&ENGLISH, &order), ["2 orders", "orderB lacks 1 entry of it", forked, "1 journal is retired"]);
-        assert_eq!(frozen(&order).collect::<Vec<_>>(), [("0a", "it forked")], "the operator is told why");
+        let journals = JournalDetail::from_json(&order);
+        assert_eq!(frozen(&journals).collect::<Vec<_>>(), [("0a", "it forked")], "the operator is told why");
         assert_eq!(facts(&GERMAN, &order)[..2], ["2 Bestellungen", "orderB fehlt davon 1 Eintrag"]);
         let cart = json!({"objects": 3, "hints": 1, "layout": "1", "whole": false});
         assert_eq!(

@@ -6,8 +6,9 @@ use serve::{Caller, Fleet};
 use std::ops::Deref;
 use std::sync::{PoisonError, RwLock};
 use std::time::Duration;
-use wire::currency::{DEFAULT_SIGN, DETAIL, ShopCurrency};
+use wire::currency::{DEFAULT_SIGN, ShopCurrency};
 use wire::paths;
+use wire::readiness::CatalogDetail;
 
 /// Time between two looks at the reports of the catalogs.
 const INTERVAL: Duration = Duration::from_millis(250);
@@ -56,7 +57,7 @@ impl Currency {
     async fn name_to_catalog(&self, named: &str) -> bool {
         for catalog in self.catalogs.view().iter().filter(|seen| is_ready(seen)) {
             // Catalogs of earlier versions store no currency.
-            if catalog.detail.get(DETAIL).is_none() {
+            if !CatalogDetail::supports_currency(&catalog.detail) {
                 return true;
             }
             let response: Result<ShopCurrency, _> =
@@ -82,7 +83,7 @@ impl Currency {
 
     fn read_reports(&self) {
         let catalogs = self.catalogs.view();
-        let choices = catalogs.iter().filter_map(|seen| serde_json::from_value(seen.detail[DETAIL].clone()).ok());
+        let choices = catalogs.iter().filter_map(|seen| CatalogDetail::from_json(&seen.detail).currency);
         // A catalog that is not ready may still learn the currency from its peers.
         let unrecorded = || {
             let sign = self.named.as_deref().unwrap_or(DEFAULT_SIGN).to_owned();

@@ -30,6 +30,7 @@ use web::failure::PageRefusal;
 use web::page::{Frame, private_page, see_other, title_of};
 use web::static_files::{DESK_SCRIPT_HREF, DESK_STYLE_HREF};
 use web::visitor;
+use wire::readiness::JournalDetail;
 use wire::retirement::StrandedAlarm;
 
 #[derive(Template)]
@@ -136,9 +137,9 @@ impl Copies {
 fn behind(seen: &[Seen]) -> BTreeMap<String, u64> {
     let mut behind = BTreeMap::new();
     let tells = seen.iter().filter(|one| matches!(one.state, State::Ready | State::NotReady(_)));
-    for (name, lag) in tells.filter_map(|one| one.detail.get("lag")?.as_object()).flatten() {
-        let most: &mut u64 = behind.entry(name.clone()).or_default();
-        *most = lag.as_u64().unwrap_or(0).max(*most);
+    for (name, lag) in tells.filter_map(|one| JournalDetail::from_json(&one.detail).lag).flatten() {
+        let most: &mut u64 = behind.entry(name).or_default();
+        *most = lag.max(*most);
     }
     behind
 }

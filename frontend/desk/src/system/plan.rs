@@ -18,6 +18,7 @@ use serve::State;
 use shop::desk::ReplicaStatus;
 use std::fmt;
 use std::str::FromStr;
+use wire::readiness::JournalDetail;
 
 /// The state of a condition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -182,7 +183,7 @@ pub(crate) fn answers(status: &ReplicaStatus) -> bool {
 /// Returns how many entries of `status` the replica `name` lacks, as `status` reports it; `None` if `status` does not know the
 /// replica.
 fn lag(status: &ReplicaStatus, name: &str) -> Option<u64> {
-    status.seen.detail.get("lag")?.get(name)?.as_u64()
+    JournalDetail::from_json(&status.seen.detail).lag?.get(name).copied()
 }
 
 /// Describes how much data would move.

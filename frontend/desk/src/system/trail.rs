@@ -4,10 +4,10 @@
 //! Times are those of the polls, so a catalog may have received a write up to one poll earlier. Of the writes of one catalog
 //! within a second, only the last is followed. Otherwise the trails of a busy shop would disappear before an operator saw them.
 
-use serde_json::Value;
 use serve::{Seen, State};
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::{Mutex, PoisonError};
+use wire::readiness::JournalDetail;
 
 /// Number of writes that are kept.
 const MAX_TRAILS: usize = 8;
@@ -48,9 +48,9 @@ struct Inner {
 struct Report<'a> {
     name: &'a str,
     /// The actor that it writes as.
-    actor: Option<&'a str>,
+    actor: Option<String>,
     /// The last entry that it has of each journal.
-    heads: BTreeMap<&'a str, u64>,
+    heads: BTreeMap<String, u64>,
 }
 
 impl Trail {
@@ -68,9 +68,7 @@ impl<'a> Report<'a> {
         if !matches!(seen.state, State::Ready | State::NotReady(_)) {
             return None;
         }
-        let heads = seen.detail.get("heads")?.as_object()?;
-        let heads = heads.iter().filter_map(|(actor, seq)| Some((actor.as_str(), seq.as_u64()?))).collect();
-        let actor = seen.detail.get("actor").and_then(Value::as_str);
+        let JournalDetail { actor, heads, .. } = JournalDetail::from_json(&seen.detail);
         Some(Self { name: seen.member.name.as_str(), actor, heads })
     }
 }
@@ -82,7 +80,7 @@ impl Trails {
         let inner = &mut *self.0.lock().unwrap_or_else(PoisonError::into_inner);
         for one in &reports {
             for (actor, seq) in &one.heads {
-                let writer = reports.iter().find(|other| other.actor == Some(*actor)).map(|other| other.name);
+                let writer = reports.iter().find(|other| other.actor.as_ref() == Some(actor)).map(|other| other.name);
                 inner.reaches(actor, *seq, writer, now_ms);
             }
         }

@@ -5,6 +5,7 @@ use cluster::{Member, ReplicaName, Tier};
 use serve::State;
 use shop::desk::ReplicaStatus;
 use wire::cart::Layouts;
+use wire::readiness::{CartDetail, CatalogDetail};
 
 /// Returns the first free name for another replica of this tier.
 pub(crate) fn next_name(tier: Tier, statuses: &[ReplicaStatus]) -> Option<ReplicaName> {
@@ -78,8 +79,7 @@ fn reachable(status: &ReplicaStatus) -> Check {
 fn meets(other: &ReplicaStatus, status: &ReplicaStatus) -> Check {
     let (them, name) = (other.name(), status.name());
     if status.seen.member.tier == Tier::Cart {
-        let present = other.seen.detail.get("present").and_then(|present| present.as_array());
-        let knows = present.is_some_and(|all| all.iter().any(|one| one.as_str() == Some(name)));
+        let knows = CartDetail::from_json(&other.seen.detail).present.iter().any(|present| present == name);
         return Check::when(knows, format!("{them} knows of it"));
     }
     match lag(other, name) {
@@ -93,7 +93,7 @@ fn meets(other: &ReplicaStatus, status: &ReplicaStatus) -> Check {
 fn share(status: &ReplicaStatus, layouts: Option<&Layouts>) -> Option<Check> {
     match status.seen.member.tier {
         Tier::Catalog => {
-            let units = status.seen.detail.get("units_held").and_then(serde_json::Value::as_u64).unwrap_or(0);
+            let units = CatalogDetail::from_json(&status.seen.detail).units_held.unwrap_or(0);
             let says = if units > 0 {
                 format!("It was given its share: it may sell {units} units alone")
             } else {

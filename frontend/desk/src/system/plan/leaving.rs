@@ -7,6 +7,7 @@ use shop::desk::ReplicaStatus;
 use std::collections::BTreeSet;
 use text::words::counted;
 use wire::cart::{COPIES, Layouts};
+use wire::readiness::{CartDetail, CatalogDetail, JournalDetail};
 use wire::retirement::Done;
 
 /// Returns the plan to retire the catalog `name`. `planned` is the answer of the catalog that would take over, with its name.
@@ -19,7 +20,7 @@ pub(crate) fn leaving_catalog(
     let meant = planned.as_ref().map(|(_, done)| done.actors.as_slice()).unwrap_or_default();
     // The last poll may still show the actor that is to be retired as running.
     let is_meant = |status: &ReplicaStatus| {
-        let actor = status.seen.detail.get("actor").and_then(serde_json::Value::as_str);
+        let actor = JournalDetail::from_json(&status.seen.detail).actor;
         actor.is_some_and(|actor| meant.iter().any(|ended| ended.actor.to_string() == actor))
     };
     let runs = find(catalogs, name).is_some_and(|status| answers(status) && !is_meant(status));
@@ -36,8 +37,8 @@ pub(crate) fn leaving_catalog(
     for order in orders.iter().filter(|order| order.written) {
         plan.must.push(Check::when(answers(order), format!("{} answers: it may know the last sales", order.name())));
     }
-    let told = catalogs.iter().filter_map(|status| status.seen.detail.get("retired")?.as_array()).flatten();
-    let retired: BTreeSet<&str> = told.filter_map(serde_json::Value::as_str).collect();
+    let journals: Vec<_> = catalogs.iter().map(|status| JournalDetail::from_json(&status.seen.detail)).collect();
+    let retired: BTreeSet<&str> = journals.iter().flat_map(|journal| &journal.retired).map(String::as_str).collect();
     match planned {
         Ok((_, done)) if is_complete(done, &retired) => return retired_already(name, runs),
         Ok((taker, done)) => would(&mut plan, taker, done, &retired),
@@ -59,7 +60,8 @@ pub(crate) fn leaving_catalog(
 
 /// Returns how many units a running catalog holds, which another would take over.
 fn units_to_take_over(name: &str, catalogs: &[ReplicaStatus]) -> Option<String> {
-    let units = find(catalogs, name).filter(|status| answers(status))?.seen.detail.get("units_held")?.as_u64()?;
+    let status = find(catalogs, name).filter(|status| answers(status))?;
+    let units = CatalogDetail::from_json(&status.seen.detail).units_held?;
     let units = counted(units, "unit", "units");
     Some(format!("{name} may sell {units} alone now. Another catalog would take over what is left of them."))
 }
@@ -228,7 +230,8 @@ pub(crate) fn left_cart(name: &str, act: Act, layouts: &Layouts, carts: &[Replic
     if lacking.is_empty() {
         // A replica that has not learnt the end of the change still counts on `name`.
         let is_behind = |other: &&ReplicaStatus| {
-            answers(other) && other.seen.detail["layout"].as_str().is_some_and(|known| known != epoch.to_string())
+            let layout = CartDetail::from_json(&other.seen.detail).layout;
+            answers(other) && layout.is_some_and(|known| known != epoch.to_string())
         };
         lacking.extend(others(carts, name).filter(is_behind).map(ReplicaStatus::name));
     }

@@ -1,0 +1,132 @@
+//! The details that replicas report in `/readyz`, as frontends, peers and the launcher read them.
+//!
+//! A replica of another version or tier may lack any field. A field is optional where that must not be read as zero.
+
+use crate::currency::ShopCurrency;
+use crate::retirement::StrandedAlarm;
+use serde::{Deserialize, Serialize};
+use serde_json::Value;
+use std::collections::BTreeMap;
+
+/// The details of every replica with a journal. Actors are given by their ids as text.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct JournalDetail {
+    /// The actor that it writes as, once it has one.
+    pub actor: Option<String>,
+    /// The last entry that it has of each actor's journal.
+    pub heads: BTreeMap<String, u64>,
+    /// How many of its own entries each peer lacks.
+    pub lag: Option<BTreeMap<String, u64>>,
+    /// The frozen actors, each with the reason.
+    pub frozen: BTreeMap<String, String>,
+    /// The retired actors.
+    pub retired: Vec<String>,
+}
+
+impl JournalDetail {
+    /// Reads the details of a `/readyz` response. Those of another shape count as empty.
+    pub fn from_json(detail: &Value) -> Self {
+        Self::deserialize(detail).unwrap_or_default()
+    }
+}
+
+/// The details of a catalog replica.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct CatalogDetail {
+    /// The state of its journals.
+    #[serde(flatten)]
+    pub journal: JournalDetail,
+    /// Number of titles in the shop.
+    pub titles: Option<u64>,
+    /// The state of its search index, as text.
+    pub search: String,
+    /// Number of units that it may sell alone.
+    pub units_held: Option<u64>,
+    /// The units that no catalog can sell.
+    pub stranded: Option<StrandedAlarm>,
+    /// The shop's currency, if one is recorded.
+    pub currency: Option<ShopCurrency>,
+}
+
+impl CatalogDetail {
+    /// Reads the details of a `/readyz` response. Those of another shape count as empty.
+    pub fn from_json(detail: &Value) -> Self {
+        Self::deserialize(detail).unwrap_or_default()
+    }
+
+    /// Whether the catalog's version stores a currency. Then it reports the field even if none is recorded.
+    pub fn supports_currency(detail: &Value) -> bool {
+        detail.get("currency").is_some()
+    }
+}
+
+/// The details of an order replica.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct OrderDetail {
+    /// The state of its journals.
+    #[serde(flatten)]
+    pub journal: JournalDetail,
+    /// Number of orders that it stores.
+    pub orders: Option<u64>,
+}
+
+impl OrderDetail {
+    /// Reads the details of a `/readyz` response. Those of another shape count as empty.
+    pub fn from_json(detail: &Value) -> Self {
+        Self::deserialize(detail).unwrap_or_default()
+    }
+}
+
+/// The details of a cart replica.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct CartDetail {
+    /// Number of objects that it stores.
+    pub objects: Option<u64>,
+    /// Number of copies that it keeps for other replicas.
+    pub hints: u64,
+    /// The epoch of its layout, once it knows one.
+    pub layout: Option<String>,
+    /// Whether it has all data that the layout gives it.
+    pub whole: Option<bool>,
+    /// The names of the cart replicas that it knows of.
+    pub present: Vec<String>,
+}
+
+impl CartDetail {
+    /// Reads the details of a `/readyz` response. Those of another shape count as empty.
+    pub fn from_json(detail: &Value) -> Self {
+        Self::deserialize(detail).unwrap_or_default()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use serde_json::json;
+
+    #[test]
+    fn catalog_detail_is_one_flat_object() {
+        let detail = json!({
+            "actor": "0a", "heads": {"0a": 7}, "lag": {"catalogB": 1}, "frozen": {"0b": "it forked"}, "retired": ["0c"],
+            "titles": 2, "search": "ready", "units_held": 3, "currency": {"chosen_ms": 0, "sign": "€"},
+            "stranded": {"units": 0, "command": "", "settling": false},
+        });
+        assert_eq!(json!(CatalogDetail::from_json(&detail)), detail);
+    }
+
+    #[test]
+    fn unrecorded_currency_differs_from_unsupported_one() {
+        assert!(CatalogDetail::supports_currency(&json!(CatalogDetail::default())));
+        assert!(!CatalogDetail::supports_currency(&json!({"titles": 2})));
+    }
+
+    #[test]
+    fn missing_fields_leave_the_others_readable() {
+        let detail = CatalogDetail::from_json(&json!({"titles": 2, "later": true}));
+        assert_eq!(detail, CatalogDetail { titles: Some(2), ..CatalogDetail::default() });
+    }
+}
