@@ -22,6 +22,7 @@ Usage: ./runme.sh [COMMAND]
   bench          measure a temporary shop beside a bare handler, SQLite and PostgreSQL
   chaos          break links, processes and data of a temporary shop while customers buy, and check its promises
   lighthouse     measure all pages with Lighthouse
+  pictures       take the README's pictures again, in a temporary shop
   simulate, explore
                  check the protocol in simulated shops, and in every state of a small one
   COMMAND        any command of bookend: up, down, reload, status, logs, kill, catalog, order, cart, and more
@@ -123,16 +124,33 @@ check_api() {
 lighthouse() {
     local target version=12.8.2 stock
     target=$(cd -- "$HERE" && absolute "${CARGO_TARGET_DIR:-target}")
-    need node nodejs "Node.js 20 or later" && need chromium chromium "a Chromium browser" || exit 1
-    [ -d "$target/lighthouse-$version/node_modules/lighthouse" ] ||
-        npm install --prefix "$target/lighthouse-$version" --no-audit --no-fund --loglevel=error "lighthouse@$version" >&2
+    browser_tool "$target/lighthouse-$version" lighthouse "$version"
     build bookend
-    export CHROME_PATH=${CHROME_PATH:-$(command -v chromium)}
     stock=$target/lighthouse-titles.csv
     "$BIN_DIR/bookend" catalog generate 5000 >"$stock"
     # A frontend that the script kills has to stay away.
     exec "$BIN_DIR/bookend" sandbox --stock "$stock" --supervise off -- node "$HERE/tools/scripts/lighthouse.mjs" \
         "$target/lighthouse-$version" "$target/lighthouse" "$HERE/docs/figures.md" "$@"
+}
+
+pictures() {
+    local version=24.43.1 tools
+    tools=$(cd -- "$HERE" && absolute "${CARGO_TARGET_DIR:-target}")/puppeteer-$version
+    browser_tool "$tools" puppeteer-core "$version"
+    build bookend
+    unset SEED SHOP_CURRENCY SHOP_URL
+    exec "$BIN_DIR/bookend" sandbox -- node "$HERE/tools/scripts/pictures.mjs" "$tools" "$HERE/docs/pictures"
+}
+
+# browser_tool DIRECTORY PACKAGE VERSION: finds Chromium, and installs an npm package that drives it.
+browser_tool() {
+    need node nodejs "Node.js 20 or later" || exit 1
+    if [ -z "${CHROME_PATH:-}" ]; then
+        CHROME_PATH=$(command -v chromium || command -v chromium-browser || command -v google-chrome) ||
+            { need chromium chromium "a Chromium browser" && CHROME_PATH=$(command -v chromium); } || exit 1
+    fi
+    export CHROME_PATH
+    [ -d "$1/node_modules/$2" ] || npm install --prefix "$1" --no-audit --no-fund --loglevel=error "$2@$3" >&2
 }
 
 ENV_CFG=$(absolute "${ENV_CFG:-$HERE/env.cfg}")
@@ -164,6 +182,7 @@ case ${1:-} in
     chaos) tool chaos "${@:2}" ;;
     simulate | explore) tool proof "$@" ;;
     lighthouse) lighthouse "${@:2}" ;;
+    pictures) pictures ;;
     help | -h | --help) usage ;;
     up | run | reload) build_unless_open; exec "$BIN_DIR/bookend" "$@" ;;
     *) [ -x "$BIN_DIR/bookend" ] || build bookend; exec "$BIN_DIR/bookend" "$@" ;;

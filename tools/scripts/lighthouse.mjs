@@ -7,8 +7,9 @@ import { createRequire } from 'node:module';
 import { cpus } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { FLAGS } from './browser.mjs';
 import { outOfReach } from './lighthouse_offline.mjs';
-import { FLAGS, prepared } from './lighthouse_visit.mjs';
+import { prepared } from './lighthouse_visit.mjs';
 
 const [tools, reports, figures, ...rest] = process.argv.slice(2);
 const { SHOP_ORIGIN: shop, DATA_DIR: data } = process.env;

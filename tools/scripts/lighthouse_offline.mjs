@@ -2,7 +2,7 @@
 
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { opened } from './lighthouse_visit.mjs';
+import { opened } from './browser.mjs';
 
 const SLOWER = 4;
 const RELOADS = 5;

@@ -1,32 +1,6 @@
 // Prepares the pages to measure: creates an order, a cart with a book, and a list.
 
-import { readFile } from 'node:fs/promises';
-
-/** Options that stop the browser's own requests; the tests use the same ones. */
-export const FLAGS = [
-  '--accept-lang=en',
-  '--no-sandbox',
-  '--disable-gpu',
-  '--disable-quic',
-  '--no-first-run',
-  '--disable-background-networking',
-  '--disable-component-update',
-  '--disable-sync',
-  '--disable-dev-shm-usage',
-];
-
-/** Waits for the page that an action opens. */
-async function leads(page, doing) {
-  await Promise.all([page.waitForNavigation(), doing()]);
-}
-
-const pressed = (page, selector) => leads(page, () => page.click(selector));
-
-/** Opens a page, and waits until its script is ready. */
-export async function opened(page, url) {
-  await page.goto(url);
-  await page.waitForSelector('html[data-ready]');
-}
+import { opened, placeOrder, pressed, saveSettings, signInAtDesk } from './browser.mjs';
 
 /**
  * Saves the shop's settings, and packs an order with a customer.
@@ -35,17 +9,10 @@ export async function opened(page, url) {
  * @returns {Promise<{served: string, invoice: string}>} the paths of the order and its invoice
  */
 async function serveOrder(page, shop) {
-  await page.goto(`${shop}/desk/sign-in`);
-  await page.type('[name=name]', 'Ann');
-  await page.type('[name=token]', (await readFile(`${process.env.DATA_DIR}/operator.token`, 'utf8')).trim());
-  await pressed(page, '.change button');
-  await page.goto(`${shop}/desk/settings`);
-  const settings = { country: 'DE', delivery: 'DE 3.90', vat: 'DE 7', terms: 'Prices include VAT.' };
-  for (const [name, text] of Object.entries(settings)) await page.type(`#${name}`, text);
-  await pressed(page, '.settings button');
-  const body = JSON.stringify({ lines: [{ item: 2, quantity: 1 }], customer: { name: 'Ada', email: 'ada@example.org' } });
-  const answer = await fetch(`${shop}/api/v1/orders`, { method: 'POST', headers: { 'content-type': 'application/json' }, body });
-  const { number, uuid } = await answer.json();
+  await signInAtDesk(page, shop);
+  await saveSettings(page, shop, { country: 'DE', delivery: 'DE 3.90', vat: 'DE 7', terms: 'Prices include VAT.' });
+  const customer = { name: 'Ada', email: 'ada@example.org' };
+  const { number, uuid } = await placeOrder(shop, { lines: [{ item: 2, quantity: 1 }], customer });
   await page.goto(`${shop}/desk/orders/${number}`);
   await pressed(page, 'form:has([value=packed]) button');
   await page.goto(`${shop}/orders/${uuid}`);

@@ -1,0 +1,81 @@
+// Drives Chromium through the pages of a sandbox, whose data directory is in the environment.
+
+import { readFile } from 'node:fs/promises';
+
+/** @typedef {import('puppeteer-core').Page} Page */
+
+/** Options of Chromium. Most stop the browser's own requests. */
+export const FLAGS = [
+  '--accept-lang=en',
+  '--disable-gpu',
+  '--disable-quic',
+  '--no-first-run',
+  '--disable-background-networking',
+  '--disable-component-update',
+  '--disable-sync',
+  '--disable-dev-shm-usage',
+  // Chromium does not start as root with its sandbox.
+  ...(process.getuid?.() === 0 ? ['--no-sandbox'] : []),
+];
+
+/**
+ * Clicks an element, and waits for the page that it opens.
+ * @param {Page} page
+ * @param {string} selector
+ * @throws if that page is an error page
+ */
+export async function pressed(page, selector) {
+  const [response] = await Promise.all([page.waitForNavigation(), page.click(selector)]);
+  if (response && !response.ok()) throw new Error(`${selector} led to ${response.status()} at ${response.url()}`);
+}
+
+/**
+ * Opens a page, and waits until its script is ready.
+ * @param {Page} page
+ * @param {string} url
+ */
+export async function opened(page, url) {
+  await page.goto(url);
+  await page.waitForSelector('html[data-ready]');
+}
+
+/**
+ * Signs in at the desk with the operators' token.
+ * @param {Page} page
+ * @param {string} shop
+ */
+export async function signInAtDesk(page, shop) {
+  const token = await readFile(`${process.env.DATA_DIR}/operator.token`, 'utf8');
+  await page.goto(`${shop}/desk/sign-in`);
+  await page.type('[name=name]', 'Ann');
+  await page.type('[name=token]', token.trim());
+  await pressed(page, '.change button');
+}
+
+/**
+ * Fills in empty settings at the desk, and saves them.
+ * @param {Page} page
+ * @param {string} shop
+ * @param {Record<string, string>} settings texts by the names of their fields
+ */
+export async function saveSettings(page, shop, settings) {
+  await page.goto(`${shop}/desk/settings`);
+  for (const [name, text] of Object.entries(settings)) await page.type(`#${name}`, text);
+  await pressed(page, '.settings button');
+}
+
+/**
+ * Places an order through the API.
+ * @param {string} shop
+ * @param {{lines: {item: number, quantity: number}[], customer?: object}} order
+ * @returns {Promise<{number: number, uuid: string}>}
+ */
+export async function placeOrder(shop, order) {
+  const response = await fetch(`${shop}/api/v1/orders`, {
+    method: 'POST',
+    headers: { 'content-type': 'application/json' },
+    body: JSON.stringify(order),
+  });
+  if (!response.ok) throw new Error(`An order was refused: ${await response.text()}`);
+  return response.json();
+}

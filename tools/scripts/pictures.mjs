@@ -1,0 +1,92 @@
+// Takes the README's pictures of the storefront and the desk. runme.sh runs this in a sandbox, whose address and data directory are
+// in the environment:
+// pictures.mjs TOOLS PICTURES
+
+import { mkdir, writeFile } from 'node:fs/promises';
+import { createRequire } from 'node:module';
+import { join } from 'node:path';
+import { FLAGS, opened, placeOrder, pressed, saveSettings, signInAtDesk } from './browser.mjs';
+
+/** @typedef {import('puppeteer-core').Page} Page */
+/** @typedef {'packed' | 'paid' | 'shipped'} Step the value of a form on an order's page at the desk */
+/** @typedef {{name: string, items: number[], isDelivery?: boolean, steps: Step[]}} SampleOrder */
+
+const [tools, pictures] = process.argv.slice(2);
+const shop = process.env.SHOP_ORIGIN ?? '';
+if (!tools || !pictures || !shop) throw new Error('Run this with ./runme.sh pictures.');
+/** @type {import('puppeteer-core')} */
+const puppeteer = createRequire(join(tools, 'package.json'))('puppeteer-core');
+
+const VIEWPORT = { width: 1200, height: 834 };
+/** Every renewed picture stays in the history of the repository. */
+const MAX_BYTES = 200_000;
+
+const SETTINGS = { country: 'DE', delivery: 'DE 3.90; 0 from 30', vat: 'DE 7' };
+const ADDRESS = { street: 'Lindenweg 4', postal_code: '04109', city: 'Leipzig', country: 'DE' };
+
+/**
+ * The orders of a morning, oldest first. Items are books of the opening stock.
+ * @type {SampleOrder[]}
+ */
+const ORDERS = [
+  { name: 'Ada Brandt', items: [5, 11], steps: ['packed', 'paid', 'shipped'] },
+  { name: 'Jonas Okafor', items: [8], isDelivery: true, steps: ['packed', 'paid', 'shipped'] },
+  { name: 'Mira Lindqvist', items: [7], isDelivery: true, steps: ['packed', 'shipped'] },
+  { name: 'Tomas Vidal', items: [9, 10], steps: ['packed'] },
+  { name: 'Hana Sato', items: [6], isDelivery: true, steps: ['paid', 'packed'] },
+  { name: 'Elif Demir', items: [11], steps: [] },
+  { name: 'Paul Moreau', items: [5, 9], isDelivery: true, steps: [] },
+];
+
+/**
+ * Places an order, and takes it through its steps at the desk.
+ * @param {Page} page
+ * @param {SampleOrder} order
+ */
+async function serveOrder(page, { name, items, isDelivery, steps }) {
+  const email = `${name.toLowerCase().replace(' ', '.')}@example.org`;
+  const customer = isDelivery ? { name, email, address: ADDRESS, payment: 'invoice' } : { name, email };
+  const lines = items.map((item) => ({ item, quantity: 1 }));
+  const { number } = await placeOrder(shop, { lines, customer });
+  for (const step of steps) {
+    await page.goto(`${shop}/desk/orders/${number}`);
+    await pressed(page, `form:has([value=${step}]) button`);
+  }
+}
+
+/**
+ * Saves the visible part of a page.
+ * @param {Page} page
+ * @param {string} path
+ * @param {string} name
+ */
+async function takePicture(page, path, name) {
+  await opened(page, shop + path);
+  // Covers are loaded lazily, so the page is ready before they are.
+  await page.$$eval('img', (images) => {
+    const visible = images.filter((image) => image.getBoundingClientRect().top < window.innerHeight);
+    return Promise.all(visible.map((image) => image.decode()));
+  });
+  const picture = await page.screenshot();
+  if (picture.length > MAX_BYTES) throw new Error(`${name} has ${picture.length} bytes; at most ${MAX_BYTES}.`);
+  const file = join(pictures, name);
+  await writeFile(file, picture);
+  console.log(`${file}: ${Math.round(picture.length / 1000)} kB`);
+}
+
+await mkdir(pictures, { recursive: true });
+const browser = await puppeteer.launch({ executablePath: process.env.CHROME_PATH, args: FLAGS, defaultViewport: VIEWPORT });
+try {
+  const page = await browser.newPage();
+  await page.emulateMediaFeatures([
+    { name: 'prefers-color-scheme', value: 'light' },
+    { name: 'prefers-reduced-motion', value: 'reduce' },
+  ]);
+  await takePicture(page, '/', 'storefront.png');
+  await signInAtDesk(page, shop);
+  await saveSettings(page, shop, SETTINGS);
+  for (const order of ORDERS) await serveOrder(page, order);
+  await takePicture(page, '/desk/orders', 'desk.png');
+} finally {
+  await browser.close();
+}
