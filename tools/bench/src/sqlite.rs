@@ -10,10 +10,25 @@ use crate::error::{BenchError, While};
 use crate::stats::float;
 use rows::{Replicas, Rows};
 use rusqlite::{Connection, Params, TransactionBehavior};
+use std::collections::BTreeSet;
 use std::path::Path;
 use std::time::{Duration, Instant};
 
-const TABLES: &str = include_str!("sqlite/tables.sql");
+const JOURNAL: &str = include_str!("../../../crates/replica/tables/1_journal.sql");
+/// The prefix of each tier's tables in this database, and the tier's scripts for the tables that a sale writes to.
+const TIERS: [(&str, &str); 2] = [
+    ("catalog_", include_str!("../../../catalog/tables/1_catalog.sql")),
+    (
+        "order_",
+        concat!(
+            include_str!("../../../order/tables/1_order.sql"),
+            include_str!("../../../order/tables/2_numbers.sql"),
+            include_str!("../../../order/tables/3_buyers.sql"),
+            include_str!("../../../order/tables/4_fulfilment.sql"),
+            include_str!("../../../order/tables/5_orders_of_sales.sql")
+        ),
+    ),
+];
 /// The settings of a replica's writer, see `crates/replica/src/database.rs`; a test compares the two. SQLite's automatic
 /// checkpoints replace those of a replica, at the same size of the log.
 const SETTINGS: &str = "pragma journal_mode = wal; pragma synchronous = full; pragma wal_autocheckpoint = 4000;
@@ -79,13 +94,31 @@ fn open(path: &Path, replicas: &Replicas) -> rusqlite::Result<Connection> {
     let mut database = Connection::open(path)?;
     database.set_prepared_statement_cache_capacity(STATEMENTS);
     database.execute_batch(SETTINGS)?;
-    database.execute_batch(TABLES)?;
+    for (prefix, tables) in TIERS {
+        create_tables(&database, prefix, tables)?;
+    }
     let (items, stock) = replicas.opening();
     let to = database.transaction()?;
     each(&to, sql::ITEM, items)?;
     each(&to, sql::STOCK, stock)?;
     to.commit()?;
     Ok(database)
+}
+
+/// Creates the tables of a tier with its journal, and gives them a prefix, because both tiers use some of the names.
+fn create_tables(database: &Connection, prefix: &str, tables: &str) -> rusqlite::Result<()> {
+    let existing = table_names(database)?;
+    database.execute_batch(JOURNAL)?;
+    database.execute_batch(tables)?;
+    for name in table_names(database)?.difference(&existing) {
+        database.execute_batch(&format!("alter table {name} rename to {prefix}{name}"))?;
+    }
+    Ok(())
+}
+
+fn table_names(database: &Connection) -> rusqlite::Result<BTreeSet<String>> {
+    let mut statement = database.prepare("select name from sqlite_schema where type = 'table'")?;
+    statement.query_map((), |row| row.get(0))?.collect()
 }
 
 fn commit(database: &mut Connection, rows: Rows) -> rusqlite::Result<()> {
@@ -115,21 +148,6 @@ mod tests {
     use super::*;
     use rusqlite::types::Value;
 
-    const JOURNAL: &str = include_str!("../../../crates/replica/tables/1_journal.sql");
-    /// The prefix of a tier's tables in this database, and the tier's own tables.
-    const TIERS: [(&str, &str); 2] = [
-        ("catalog_", include_str!("../../../catalog/tables/1_catalog.sql")),
-        (
-            "order_",
-            concat!(
-                include_str!("../../../order/tables/1_order.sql"),
-                include_str!("../../../order/tables/2_numbers.sql"),
-                include_str!("../../../order/tables/3_buyers.sql"),
-                include_str!("../../../order/tables/4_fulfilment.sql"),
-                include_str!("../../../order/tables/5_orders_of_sales.sql")
-            ),
-        ),
-    ];
     const STORES: [&str; 4] = [
         include_str!("../../../crates/replica/src/store.rs"),
         include_str!("../../../catalog/src/store/tables/books.rs"),
@@ -137,43 +155,10 @@ mod tests {
         include_str!("../../../order/src/store/tables.rs"),
     ];
 
-    fn database_with(tables: &[&str]) -> Connection {
-        let database = Connection::open_in_memory().expect("SQLite opens in memory");
-        for tables in tables {
-            database.execute_batch(tables).expect("the tables can be made");
-        }
-        database
-    }
-
     fn texts(of: &Connection, question: &str) -> Vec<String> {
         let mut statement = of.prepare(question).expect("SQLite knows its tables");
         let rows = statement.query_map((), |row| row.get(0)).expect("the query runs");
         rows.collect::<Result<_, _>>().expect("the first column is a text")
-    }
-
-    /// Returns the description of a table: whether it has row ids, its columns with types and keys, and its indexes without
-    /// the tier's prefix.
-    fn shape(of: &Connection, tier: &str, table: &str) -> Vec<String> {
-        let list = format!("select 'without rowid: ' || wr from pragma_table_list('{table}')");
-        let columns =
-            format!("select concat_ws(' ', name, type, \"notnull\", dflt_value, pk) from pragma_table_info('{table}')");
-        let indexes = format!(
-            "select concat_ws(' ', replace(list.name, '{tier}', ''), \"unique\", origin, info.seqno, info.name)
-             from pragma_index_list('{table}') list, pragma_index_info(list.name) info"
-        );
-        [list, columns, indexes].iter().flat_map(|question| texts(of, question)).collect()
-    }
-
-    #[test]
-    fn the_tables_have_the_columns_keys_and_indexes_of_the_replicas() {
-        let here = database_with(&[TABLES]);
-        for (tier, tables) in TIERS {
-            let there = database_with(&[JOURNAL, tables]);
-            let ours = texts(&here, "select name from sqlite_schema where type = 'table'");
-            for table in ours.iter().filter(|table| table.starts_with(tier)) {
-                assert_eq!(shape(&here, tier, table), shape(&there, tier, &table.replacen(tier, "", 1)), "{table}");
-            }
-        }
     }
 
     #[test]
