@@ -84,7 +84,7 @@ pub(super) fn render(outcome: &Outcome, json: &str) -> Result<String, askama::Er
     let page = Page {
         scenario: words::clip(&outcome.scenario, MAX_CHARACTERS),
         target: words::clip(&outcome.target, MAX_CHARACTERS),
-        began: Moment::of(outcome.began_ms),
+        began: Moment::from_ms(outcome.began_ms),
         load: words::load(outcome.load),
         seconds: words::seconds(outcome.seconds),
         seed: outcome.seed,

@@ -42,6 +42,6 @@ pub fn lanes(title: &str, bars: &[Bar], meanings: &[(&'static str, &'static str)
 
 /// Formats Unix milliseconds as text, and as the `datetime` of `<time>`.
 pub fn date(ms: u64) -> (String, String) {
-    let Moment { shown, machine } = Moment::of(ms);
+    let Moment { shown, machine } = Moment::from_ms(ms);
     (shown, machine)
 }
