@@ -136,6 +136,11 @@ impl Customer {
         answer
     }
 
+    /// Stores the cookie that selects a language, such as `de`.
+    pub fn chooses_language(&self, tag: &str) {
+        self.cookies(|jar| jar.insert("language".to_owned(), tag.to_owned()));
+    }
+
     /// Returns the value of a stored cookie.
     pub fn cookie(&self, name: &str) -> Option<String> {
         self.cookies(|jar| jar.get(name).cloned())

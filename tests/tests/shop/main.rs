@@ -31,6 +31,7 @@ mod import_feeds;
 mod layouts;
 mod load;
 mod logs;
+mod mails_and_documents;
 mod operator;
 mod own_orders;
 mod pages;

@@ -14,6 +14,8 @@ pub struct Received {
     pub id: String,
     /// Headers and body, with quoted-printable text decoded.
     pub text: String,
+    /// The message as it was sent.
+    pub raw: String,
 }
 
 #[derive(Debug, Default)]
@@ -145,6 +147,6 @@ fn read_mail(lines: &mut impl Iterator<Item = String>, to: String) -> Option<Rec
         }
     }
     let id = raw.split_once("Message-ID:")?.1.split_whitespace().next()?.to_owned();
-    let text = quoted_printable::decode(raw, quoted_printable::ParseMode::Robust).ok()?;
-    Some(Received { to, id, text: String::from_utf8_lossy(&text).into_owned() })
+    let text = quoted_printable::decode(&raw, quoted_printable::ParseMode::Robust).ok()?;
+    Some(Received { to, id, text: String::from_utf8_lossy(&text).into_owned(), raw })
 }
