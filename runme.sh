@@ -18,6 +18,8 @@ Usage: ./runme.sh [COMMAND]
   build          build the program bookend with all optimisations, which later starts use
   test [ARGS]    run all tests, with a browser, ZooKeeper and PostgreSQL too where they can be installed, and check the API against
                  its document; arguments go to the test runner, which is then all that runs
+  test --quick [ARGS]
+                 run the tests that need no shop, browser or server
   load           run a load test against the open shop: throughput, latency, and an audit of every order
   bench          measure a temporary shop beside a bare handler, SQLite and PostgreSQL
   chaos          break links, processes and data of a temporary shop while customers buy, and check its promises
@@ -32,16 +34,19 @@ Environment: ENV_CFG and DATA_DIR select another shop. BIN_DIR names a directory
 TEXT
 }
 
+has() { command -v "$1" >/dev/null; }
+can_install() { [ "$(id -u)" = 0 ] && has apt-get; }
+
+# install_packages PACKAGES: installs them on Debian or Ubuntu.
+install_packages() {
+    say "Installing $1."
+    # shellcheck disable=SC2086 # several packages
+    { apt-get install -y $1 || { apt-get update && apt-get install -y $1; }; } >/dev/null 2>&1
+}
+
 # need COMMAND PACKAGE HINT: installs a package as root on Debian or Ubuntu; returns 1 where it can't.
 need() {
-    command -v "$1" >/dev/null && return 0
-    if [ "$(id -u)" = 0 ] && command -v apt-get >/dev/null; then
-        say "$1 is missing: installing $2."
-        # shellcheck disable=SC2086 # several packages
-        { apt-get install -y $2 || { apt-get update && apt-get install -y $2; }; } >/dev/null 2>&1 && return 0
-    fi
-    say "$1 is missing: install $3."
-    return 1
+    has "$1" || { can_install && install_packages "$2"; } || { say "$1 is missing: install $3."; return 1; }
 }
 
 # build PACKAGE...: builds programs unless BIN_DIR has them.
@@ -82,43 +87,6 @@ load() {
 # Builds the program unless replicas run: one that is restarted has to match the others.
 build_unless_open() {
     "$BIN_DIR/bookend" status 2>/dev/null | grep -Eq '^[A-Za-z]+ +[0-9]+ ' || build bookend
-}
-
-run_tests() {
-    cd -- "$HERE"
-    unset ENV_CFG DATA_DIR BIN_DIR SUPERVISE
-    need cc gcc "a C compiler, which builds SQLite" || exit 1
-    if [ $# = 0 ]; then
-        need chromedriver "chromium chromium-driver" "chromium and chromium-driver; the browser tests are SKIPPED" ||
-            [ "${REQUIRE_BROWSER:-}" != 1 ] || die "REQUIRE_BROWSER is 1."
-        [ -f /usr/share/java/zookeeper.jar ] || need zkServer.sh zookeeper "zookeeper; its tests are SKIPPED" || true
-        compgen -G "/usr/lib/postgresql/*/bin/initdb" >/dev/null || need initdb postgresql "postgresql; its tests are SKIPPED" || true
-        need dropbear "dropbear-bin openssh-client iproute2" "dropbear-bin; a test with several machines is SKIPPED" || true
-        command -v geckodriver >/dev/null || say "geckodriver is missing: the tests in Firefox are SKIPPED."
-    fi
-    if cargo nextest --version >/dev/null 2>&1; then
-        cargo nextest run --workspace --locked "$@"
-    else
-        say "cargo-nextest is missing (cargo install --locked cargo-nextest): running the slower cargo test."
-        cargo test --workspace --locked --lib --bins --tests "$@"
-    fi
-    [ $# = 0 ] || return 0
-    cargo test --doc --workspace --locked
-    check_api "$(absolute "${CARGO_TARGET_DIR:-target}")"
-}
-
-# Sends a temporary shop what its OpenAPI document allows and forbids. Rules that the document can't state are in contract_hooks.py.
-check_api() {
-    local version=4.32.5 venv=$1/contract-4.32.5
-    if [ ! -x "$venv/bin/st" ] && ! { python3 -m venv --clear "$venv" && "$venv/bin/pip" install -q "schemathesis==$version"; } >/dev/null 2>&1; then
-        rm -rf -- "$venv"
-        say "The API against its document: SKIPPED, schemathesis $version can't be installed with python3."
-        return 0
-    fi
-    export SCHEMATHESIS_HOOKS=$HERE/tools/scripts/contract_hooks.py NO_PROXY='*'
-    # shellcheck disable=SC2016 # the shop's address is known in the sandbox
-    "$1/debug/bookend" sandbox -- sh -c 'cd "$DATA_DIR" && "$0" --no-color run "$SHOP_ORIGIN/api/openapi.json" --seed 677 \
-        --max-examples 50 --checks all --continue-on-failure --request-timeout 10 --no-shrink' "$venv/bin/st"
 }
 
 lighthouse() {
@@ -176,7 +144,11 @@ case ${1:-} in
         exec "$BIN_DIR/bookend" run --sample-purchases
         ;;
     build) build bookend ;;
-    test) run_tests "${@:2}" ;;
+    test)
+        # shellcheck source=tools/scripts/test.sh
+        . "$HERE/tools/scripts/test.sh"
+        run_tests "${@:2}"
+        ;;
     load) load "${@:2}" ;;
     bench) tool bench run "${@:2}" ;;
     chaos) tool chaos "${@:2}" ;;

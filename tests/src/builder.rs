@@ -130,7 +130,7 @@ impl Builder {
             return None;
         }
         let ports = Ports::reserve(2).expect("free ports");
-        let servers = pg_cluster::Cluster::for_test([ports.port(0), ports.port(1)]).await?;
+        let servers = pg_cluster::Cluster::for_test([ports.port(0), ports.port(1)]).await;
         self.store = Some(format!("postgres://postgres@{}/postgres", servers.hosts()));
         Some(Database { _servers: servers, _ports: ports })
     }

@@ -26,25 +26,20 @@ pub struct ZooKeeper {
 }
 
 impl ZooKeeper {
-    /// Starts a server and waits until it is ready. If ZooKeeper is not installed, prints a message and returns `None`.
+    /// Starts a server and waits until it is ready.
     ///
     /// # Panics
-    /// If the server does not become ready.
-    pub async fn start() -> Option<Self> {
+    /// If ZooKeeper is not installed, or does not become ready.
+    pub async fn start() -> Self {
         let directory = TempDir::with_prefix("bookend-zookeeper-").expect("a directory");
-        let mut command = match program(directory.path()) {
-            Ok(command) => command,
-            Err(missing) => {
-                eprintln!("SKIPPED: {missing} (Debian, Ubuntu: apt-get install zookeeper)");
-                return None;
-            }
-        };
+        let mut command =
+            program(directory.path()).unwrap_or_else(|missing| panic!("{missing} (Debian: apt-get install zookeeper)"));
         let ports = Ports::reserve(1).expect("free ports");
         fs::write(directory.path().join("zoo.cfg"), config(directory.path(), ports.port(0))).expect("it is written");
         let process = start_process(&mut command, directory.path());
         let server = Self { process, directory, ports };
         server.serves().await;
-        Some(server)
+        server
     }
 
     /// Kills the server with SIGKILL.

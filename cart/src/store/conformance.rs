@@ -1,12 +1,12 @@
 //! The tests that every storage engine of the cart tier must pass. They use only [`Store`]. To test another engine, add it to
-//! [`engines`].
+//! [`on_each_engine`].
 
 use super::Store;
 use super::writer::WriterThread;
 use crate::layout_status::Identity;
 use cluster::Roster;
 use crdt::{Actor, Content, CounterMap, Object};
-use pg_cluster::{Engine, engines};
+use pg_cluster::{Engine, on_each_engine};
 use std::path::Path;
 use std::slice::from_ref;
 use wire::cart::{CATEGORY, DeleteRequest, Digest, Key, Merge, Merged, Places};
@@ -28,40 +28,41 @@ async fn close((store, writer): (Store, WriterThread)) {
     tokio::task::spawn_blocking(move || writer.join()).await.expect("joined").expect("no panic");
 }
 
-#[tokio::test]
-async fn objects_are_merged_listed_and_forgotten_and_stay_after_a_restart() {
-    for engine in engines().await {
-        let directory = tempfile::tempdir().expect("a directory");
-        let opened = open(&engine, directory.path());
-        let key = Key::of("cart", "c").expect("a key");
-        for (actor, item) in [(2, "1"), (3, "2")] {
-            let mut cart = CounterMap::new();
-            cart.add(Actor::from_bits(actor), item, 1).expect("an edit");
-            cart.set(Actor::from_bits(actor), item, CATEGORY, "poetry", 1).expect("an edit");
-            let merged = opened.0.merge(vec![Merge::of(key.clone(), Object::Counters(cart))]).await;
-            assert_eq!(merged.expect("written"), [Merged::Stored]);
-        }
-        close(opened).await;
+on_each_engine! {
+    objects_are_merged_listed_and_forgotten_and_stay_after_a_restart,
+}
 
-        let opened = open(&engine, directory.path());
-        let store = &opened.0;
-        let (object, digest) = store.object(key.clone()).await.expect("read").expect("an object");
-        assert_eq!(Digest(object.digest()), digest);
-        let Content::Counters { items } = object.content() else { panic!("a cart") };
-        assert_eq!(items.len(), 2, "both states were merged");
-        assert_eq!(store.bucket(Places::bucket_of(&key)).await.expect("read"), [(key.clone(), digest)].into());
-        let counted = u64::from(!store.is_shared());
-        assert_eq!(store.digests().objects(), counted);
-        assert_eq!(store.of_category("poetry".into(), String::new(), 9).await.expect("read"), from_ref(&key));
-        assert_eq!(store.of_kind("cart".into(), String::new(), 9).await.expect("read"), from_ref(&key));
-        assert_eq!(store.empty_since(u64::MAX >> 1).await.expect("read"), []);
-
-        let other = DeleteRequest { key: key.clone(), digest: Digest([0; 32]) };
-        store.forget(vec![other], None).await.expect("written");
-        assert!(store.object(key.clone()).await.expect("read").is_some(), "it is in another state");
-        store.forget(vec![DeleteRequest { key: key.clone(), digest }], None).await.expect("written");
-        assert!(store.object(key).await.expect("read").is_none());
-        assert_eq!(store.digests().objects(), 0);
-        close(opened).await;
+async fn objects_are_merged_listed_and_forgotten_and_stay_after_a_restart(engine: Engine) {
+    let directory = tempfile::tempdir().expect("a directory");
+    let opened = open(&engine, directory.path());
+    let key = Key::of("cart", "c").expect("a key");
+    for (actor, item) in [(2, "1"), (3, "2")] {
+        let mut cart = CounterMap::new();
+        cart.add(Actor::from_bits(actor), item, 1).expect("an edit");
+        cart.set(Actor::from_bits(actor), item, CATEGORY, "poetry", 1).expect("an edit");
+        let merged = opened.0.merge(vec![Merge::of(key.clone(), Object::Counters(cart))]).await;
+        assert_eq!(merged.expect("written"), [Merged::Stored]);
     }
+    close(opened).await;
+
+    let opened = open(&engine, directory.path());
+    let store = &opened.0;
+    let (object, digest) = store.object(key.clone()).await.expect("read").expect("an object");
+    assert_eq!(Digest(object.digest()), digest);
+    let Content::Counters { items } = object.content() else { panic!("a cart") };
+    assert_eq!(items.len(), 2, "both states were merged");
+    assert_eq!(store.bucket(Places::bucket_of(&key)).await.expect("read"), [(key.clone(), digest)].into());
+    let counted = u64::from(!store.is_shared());
+    assert_eq!(store.digests().objects(), counted);
+    assert_eq!(store.of_category("poetry".into(), String::new(), 9).await.expect("read"), from_ref(&key));
+    assert_eq!(store.of_kind("cart".into(), String::new(), 9).await.expect("read"), from_ref(&key));
+    assert_eq!(store.empty_since(u64::MAX >> 1).await.expect("read"), []);
+
+    let other = DeleteRequest { key: key.clone(), digest: Digest([0; 32]) };
+    store.forget(vec![other], None).await.expect("written");
+    assert!(store.object(key.clone()).await.expect("read").is_some(), "it is in another state");
+    store.forget(vec![DeleteRequest { key: key.clone(), digest }], None).await.expect("written");
+    assert!(store.object(key).await.expect("read").is_none());
+    assert_eq!(store.digests().objects(), 0);
+    close(opened).await;
 }

@@ -1,12 +1,12 @@
 //! The tests that every storage engine of the catalog must pass. They use only commands and [`Store`]. To test another engine,
-//! add it to [`engines`].
+//! add it to [`on_each_engine`].
 
 use super::{CatalogTables, JOURNALLED, Store};
 use crate::followers::ChangedBooks;
 use cluster::Tier;
 use domain::sale::{Basket, Purchase};
 use domain::{Buyer, Cause, ChangeKind, Fulfilment, ItemId, ItemState, Money, OperatorName, OrderId, Quantity};
-use pg_cluster::{Engine, engines};
+use pg_cluster::{Engine, on_each_engine};
 use replica::{Replica, Setup, WriterThread};
 use serve::command_line::ShopArgs;
 use serve::{Caller, Readiness};
@@ -71,89 +71,84 @@ fn ids(states: &[String]) -> Vec<u32> {
     states.iter().map(id).collect()
 }
 
-#[tokio::test]
-async fn books_are_found_by_id_isbn_topic_and_words() {
-    for engine in engines().await {
-        let directory = tempfile::tempdir().expect("a directory");
-        let catalog = open(&engine, directory.path());
-        for (id, title, topic) in [(1, "Emma", "fiction"), (2, "Ulysses", "fiction / irish"), (9, "Algebra", "maths")] {
-            catalog.add(id, title, topic, 5).await;
-        }
-        let store = &catalog.store;
-        assert_eq!(ids(&store.books_after(None, Some(ItemId(1)), 9).await.expect("read")), [2, 9]);
-        assert_eq!(ids(&store.books_after(Some("fiction".into()), None, 9).await.expect("read")), [1]);
-        assert_eq!(ids(&store.books_below("fiction".into(), None, 9).await.expect("read")), [1, 2]);
-        assert_eq!(ids(&store.newest(2).await.expect("read")), [9, 2]);
-        assert_eq!(ids(&store.find("ALGEBRA".into(), None, 9).await.expect("read")), [9]);
-        let isbn = "9780306406157".parse().expect("an ISBN");
-        assert_eq!(store.by_isbn(vec![isbn]).await.expect("read"), [(isbn, ItemId(2))].into());
-        assert_eq!(store.states(vec![ItemId(1), ItemId(7)]).await.expect("read").len(), 1);
-        assert_eq!(store.ids(2, 10).await.expect("read"), [ItemId(2), ItemId(9)]);
-        assert_eq!(store.titles().await.expect("read"), 3);
-        assert_eq!(store.topics().await.expect("read").len(), 3);
-        catalog.close().await;
-    }
+on_each_engine! {
+    books_are_found_by_id_isbn_topic_and_words,
+    the_last_copy_is_sold_once_and_stays_sold_after_a_restart,
+    a_cancelled_order_returns_its_units_and_is_a_change_of_the_book,
+    a_change_is_listed_with_its_cause_and_the_old_value,
 }
 
-#[tokio::test]
-async fn the_last_copy_is_sold_once_and_stays_sold_after_a_restart() {
-    for engine in engines().await {
-        let directory = tempfile::tempdir().expect("a directory");
-        let catalog = open(&engine, directory.path());
-        catalog.add(1, "Emma", "fiction", 1).await;
-        let sold = catalog.buy(10, 1).await.sold().expect("sold");
-        assert!(catalog.buy(11, 1).await.sold().is_err(), "it was the last copy");
-        catalog.close().await;
-
-        let catalog = open(&engine, directory.path());
-        assert_eq!(catalog.buy(10, 1).await.sold().expect("the same sale").at, sold.at);
-        assert!(catalog.buy(12, 1).await.sold().is_err());
-        assert_eq!(catalog.units(1).await, 0);
-        let (sales, _) = catalog.store.sales_and_steps(vec![sold.sale.order]).await.expect("read");
-        assert_eq!(sales.iter().map(|known| (known.at, known.live)).collect::<Vec<_>>(), [(sold.at, true)]);
-        let after = catalog.store.sales_after(sold.at.actor, 0, 9).await.expect("read");
-        assert_eq!(after.iter().map(|listed| listed.seq).collect::<Vec<_>>(), [sold.at.seq]);
-        catalog.close().await;
+async fn books_are_found_by_id_isbn_topic_and_words(engine: Engine) {
+    let directory = tempfile::tempdir().expect("a directory");
+    let catalog = open(&engine, directory.path());
+    for (id, title, topic) in [(1, "Emma", "fiction"), (2, "Ulysses", "fiction / irish"), (9, "Algebra", "maths")] {
+        catalog.add(id, title, topic, 5).await;
     }
+    let store = &catalog.store;
+    assert_eq!(ids(&store.books_after(None, Some(ItemId(1)), 9).await.expect("read")), [2, 9]);
+    assert_eq!(ids(&store.books_after(Some("fiction".into()), None, 9).await.expect("read")), [1]);
+    assert_eq!(ids(&store.books_below("fiction".into(), None, 9).await.expect("read")), [1, 2]);
+    assert_eq!(ids(&store.newest(2).await.expect("read")), [9, 2]);
+    assert_eq!(ids(&store.find("ALGEBRA".into(), None, 9).await.expect("read")), [9]);
+    let isbn = "9780306406157".parse().expect("an ISBN");
+    assert_eq!(store.by_isbn(vec![isbn]).await.expect("read"), [(isbn, ItemId(2))].into());
+    assert_eq!(store.states(vec![ItemId(1), ItemId(7)]).await.expect("read").len(), 1);
+    assert_eq!(store.ids(2, 10).await.expect("read"), [ItemId(2), ItemId(9)]);
+    assert_eq!(store.titles().await.expect("read"), 3);
+    assert_eq!(store.topics().await.expect("read").len(), 3);
+    catalog.close().await;
 }
 
-#[tokio::test]
-async fn a_cancelled_order_returns_its_units_and_is_a_change_of_the_book() {
-    for engine in engines().await {
-        let directory = tempfile::tempdir().expect("a directory");
-        let catalog = open(&engine, directory.path());
-        catalog.add(1, "Emma", "fiction", 3).await;
-        let position = catalog.replica.published().held.heads.clone();
-        let order = catalog.buy(10, 1).await.sold().expect("sold").sale.order;
-        let advance = |from, to| Command::Advance { order, from, to, instead_of: None };
-        catalog.ask(advance(Fulfilment::Placed, Fulfilment::Cancelled)).await.advanced().expect("cancelled");
-        assert_eq!(catalog.units(1).await, 3);
-        let (_, steps) = catalog.store.sales_and_steps(vec![order]).await.expect("read");
-        assert_eq!(steps.iter().map(|(_, step)| step.to).collect::<Vec<_>>(), [Fulfilment::Cancelled]);
+async fn the_last_copy_is_sold_once_and_stays_sold_after_a_restart(engine: Engine) {
+    let directory = tempfile::tempdir().expect("a directory");
+    let catalog = open(&engine, directory.path());
+    catalog.add(1, "Emma", "fiction", 1).await;
+    let sold = catalog.buy(10, 1).await.sold().expect("sold");
+    assert!(catalog.buy(11, 1).await.sold().is_err(), "it was the last copy");
+    catalog.close().await;
 
-        let held = catalog.replica.published().held.heads.clone();
-        assert!(catalog.store.contains(position.clone(), held.clone()).await.expect("read"));
-        let changed = catalog.store.changed_since(position, held.clone()).await.expect("read");
-        assert_eq!((changed.counted, changed.described, changed.more), ([ItemId(1)].into(), [].into(), false));
-        assert_eq!(changed.read, held);
-        catalog.close().await;
-    }
+    let catalog = open(&engine, directory.path());
+    assert_eq!(catalog.buy(10, 1).await.sold().expect("the same sale").at, sold.at);
+    assert!(catalog.buy(12, 1).await.sold().is_err());
+    assert_eq!(catalog.units(1).await, 0);
+    let (sales, _) = catalog.store.sales_and_steps(vec![sold.sale.order]).await.expect("read");
+    assert_eq!(sales.iter().map(|known| (known.at, known.live)).collect::<Vec<_>>(), [(sold.at, true)]);
+    let after = catalog.store.sales_after(sold.at.actor, 0, 9).await.expect("read");
+    assert_eq!(after.iter().map(|listed| listed.seq).collect::<Vec<_>>(), [sold.at.seq]);
+    catalog.close().await;
 }
 
-#[tokio::test]
-async fn a_change_is_listed_with_its_cause_and_the_old_value() {
-    for engine in engines().await {
-        let directory = tempfile::tempdir().expect("a directory");
-        let catalog = open(&engine, directory.path());
-        catalog.add(1, "Emma", "fiction", 3).await;
-        let cause = Cause { by: OperatorName::default(), way: ChangeKind::Edit };
-        let fields = Fields { cost: Money::from_cents(1250).ok(), ..Fields::default() };
-        catalog.ask(Command::Set { item: ItemId(1), fields }.caused(cause)).await.adjusted().expect("changed");
-        let changes = catalog.store.changes(Some(ItemId(1)), None, 9).await.expect("read");
-        let [entry] = &changes.entries[..] else { panic!("one change: {changes:?}") };
-        let before = entry.op.why().and_then(|why| why.fields.as_ref()).expect("the old fields");
-        assert_eq!(before.cost, Money::from_cents(1000).ok());
-        assert_eq!(changes.titles.get(&ItemId(1)).map(String::as_str), Some("Emma"));
-        catalog.close().await;
-    }
+async fn a_cancelled_order_returns_its_units_and_is_a_change_of_the_book(engine: Engine) {
+    let directory = tempfile::tempdir().expect("a directory");
+    let catalog = open(&engine, directory.path());
+    catalog.add(1, "Emma", "fiction", 3).await;
+    let position = catalog.replica.published().held.heads.clone();
+    let order = catalog.buy(10, 1).await.sold().expect("sold").sale.order;
+    let advance = |from, to| Command::Advance { order, from, to, instead_of: None };
+    catalog.ask(advance(Fulfilment::Placed, Fulfilment::Cancelled)).await.advanced().expect("cancelled");
+    assert_eq!(catalog.units(1).await, 3);
+    let (_, steps) = catalog.store.sales_and_steps(vec![order]).await.expect("read");
+    assert_eq!(steps.iter().map(|(_, step)| step.to).collect::<Vec<_>>(), [Fulfilment::Cancelled]);
+
+    let held = catalog.replica.published().held.heads.clone();
+    assert!(catalog.store.contains(position.clone(), held.clone()).await.expect("read"));
+    let changed = catalog.store.changed_since(position, held.clone()).await.expect("read");
+    assert_eq!((changed.counted, changed.described, changed.more), ([ItemId(1)].into(), [].into(), false));
+    assert_eq!(changed.read, held);
+    catalog.close().await;
+}
+
+async fn a_change_is_listed_with_its_cause_and_the_old_value(engine: Engine) {
+    let directory = tempfile::tempdir().expect("a directory");
+    let catalog = open(&engine, directory.path());
+    catalog.add(1, "Emma", "fiction", 3).await;
+    let cause = Cause { by: OperatorName::default(), way: ChangeKind::Edit };
+    let fields = Fields { cost: Money::from_cents(1250).ok(), ..Fields::default() };
+    catalog.ask(Command::Set { item: ItemId(1), fields }.caused(cause)).await.adjusted().expect("changed");
+    let changes = catalog.store.changes(Some(ItemId(1)), None, 9).await.expect("read");
+    let [entry] = &changes.entries[..] else { panic!("one change: {changes:?}") };
+    let before = entry.op.why().and_then(|why| why.fields.as_ref()).expect("the old fields");
+    assert_eq!(before.cost, Money::from_cents(1000).ok());
+    assert_eq!(changes.titles.get(&ItemId(1)).map(String::as_str), Some("Emma"));
+    catalog.close().await;
 }

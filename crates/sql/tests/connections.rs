@@ -42,10 +42,10 @@ async fn outcome_of_psql(cluster: &Cluster, address: &str) -> Outcome {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn tls_is_checked_as_psql_checks_it() {
+async fn tls_is_checked_as_psql_checks_it_with_postgres() {
     use Outcome::{Encrypted, Plain, Refused};
     let ports = Ports::reserve(2).expect("free ports");
-    let Some(cluster) = Cluster::for_test([ports.port(0), ports.port(1)]).await else { return };
+    let cluster = Cluster::for_test([ports.port(0), ports.port(1)]).await;
     let address = |host: &str| format!("postgres://postgres@{host}:{}/postgres", ports.port(0));
     assert_eq!(outcome(&format!("{}?sslmode=require", address("127.0.0.1"))), Refused, "a server without TLS");
     let signed = [
@@ -81,9 +81,9 @@ async fn tls_is_checked_as_psql_checks_it() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_database_in_latin1_is_refused() {
+async fn a_database_in_latin1_is_refused_with_postgres() {
     let ports = Ports::reserve(2).expect("free ports");
-    let Some(cluster) = Cluster::for_test([ports.port(0), ports.port(1)]).await else { return };
+    let cluster = Cluster::for_test([ports.port(0), ports.port(1)]).await;
     cluster.sql("create database latin encoding 'LATIN1' template template0").await.expect("created");
     let opened = block_in_place(|| connect(&format!("postgres://postgres@{}/latin", cluster.hosts()))?.open(TABLES));
     let error = opened.expect_err("it can't store all titles").to_string();
@@ -91,9 +91,9 @@ async fn a_database_in_latin1_is_refused() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_transaction_outlasts_a_long_computation() {
+async fn a_transaction_outlasts_a_long_computation_with_postgres() {
     let ports = Ports::reserve(2).expect("free ports");
-    let Some(cluster) = Cluster::for_test([ports.port(0), ports.port(1)]).await else { return };
+    let cluster = Cluster::for_test([ports.port(0), ports.port(1)]).await;
     let committed = block_in_place(|| {
         let connection = connect(&format!("postgres://postgres@{}/postgres", cluster.hosts()))?;
         connection.open(TABLES)?;

@@ -24,9 +24,9 @@ fn open(servers: &Servers, tables: SharedTables) -> sql::Result<Postgres> {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn an_older_program_works_until_the_tables_no_longer_fit_it() {
+async fn an_older_program_works_until_the_tables_no_longer_fit_it_with_postgres() {
     let ports = Ports::reserve(2).expect("free ports");
-    let Some(cluster) = Cluster::for_test([ports.port(0), ports.port(1)]).await else { return };
+    let cluster = Cluster::for_test([ports.port(0), ports.port(1)]).await;
     let servers: Servers = format!("postgres://postgres@{}/postgres", cluster.hosts()).parse().expect("an address");
     let checked = tokio::task::spawn_blocking(move || {
         let old = open(&servers, OLD).expect("creates the tables");

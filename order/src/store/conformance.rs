@@ -1,5 +1,5 @@
 //! The tests that every storage engine of the order tier must pass. They use only commands and [`Store`]. To test another
-//! engine, add it to [`engines`].
+//! engine, add it to [`on_each_engine`].
 
 use super::{JOURNALLED, OrderTables, Store};
 use cluster::Tier;
@@ -14,7 +14,7 @@ use order_rules::report::Period;
 use order_rules::tasks::{DAY_MS, Task, ToDo};
 use order_rules::work_list::{WorkList, WorkPart, WorkQuery};
 use order_rules::{Command, SealedCustomer};
-use pg_cluster::{Engine, engines};
+use pg_cluster::{Engine, on_each_engine};
 use replica::{Replica, Setup, WriterThread};
 use serve::command_line::ShopArgs;
 use serve::{Caller, Readiness};
@@ -83,127 +83,121 @@ fn sale(number: u64, buyer: &str) -> RecordedSale {
     RecordedSale::new(sale, SaleRef { actor: CATALOG, seq: number })
 }
 
-#[tokio::test]
-async fn an_order_is_stored_once_and_listed_after_a_restart() {
-    for engine in engines().await {
-        let directory = tempfile::tempdir().expect("a directory");
-        let tier = open(&engine, directory.path());
-        for (number, buyer) in [(1, "ada"), (2, "bob"), (3, "ada"), (3, "ada")] {
-            let placed = tier.replica.execute(Command::Place { recorded: sale(number, buyer), confirmed: true }).await;
-            assert_eq!(placed.expect("written").expect("the order").order.number.0, number);
-        }
-        tier.replica.execute(Command::Compared(CATALOG, 3)).await.expect("written");
-        tier.replica.stop().await;
-        tier.writer.finished().await;
-
-        let tier = open(&engine, directory.path());
-        let store = &tier.store;
-        let numbers =
-            |orders: Vec<order_rules::StoredOrder>| orders.iter().map(|known| known.order.number.0).collect::<Vec<_>>();
-        assert_eq!(store.count().await.expect("read"), 3);
-        assert_eq!(numbers(store.after_number(1, 9).await.expect("read")), [2, 3]);
-        assert_eq!(numbers(store.latest(Some(Fulfilment::Placed), None, 2).await.expect("read")), [3, 2]);
-        assert_eq!(numbers(store.latest(Some(Fulfilment::Packed), None, 2).await.expect("read")), [0_u64; 0]);
-        let ada = "ada".parse().expect("a buyer");
-        assert_eq!(numbers(store.of_buyer(ada, None, 9).await.expect("read")), [3, 1]);
-        let id = store.by_number(OrderNumber(2)).await.expect("read").expect("known");
-        assert_eq!(store.orders(vec![id]).await.expect("read")[&id].order.buyer.as_str(), "bob");
-        tier.replica.stop().await;
-        tier.writer.finished().await;
-    }
+on_each_engine! {
+    an_order_is_stored_once_and_listed_after_a_restart,
+    the_sales_of_a_catalog_are_found_by_its_entries,
+    the_data_of_a_customer_are_kept_until_they_are_erased,
+    tasks_numbers_and_reports_follow_from_events,
 }
 
-#[tokio::test]
-async fn the_sales_of_a_catalog_are_found_by_its_entries() {
-    for engine in engines().await {
-        let directory = tempfile::tempdir().expect("a directory");
-        let tier = open(&engine, directory.path());
-        for number in [2, 5, 9] {
-            let placed = tier.replica.execute(Command::Place { recorded: sale(number, ""), confirmed: false }).await;
-            placed.expect("written").expect("the order");
-        }
-        tier.replica.execute(Command::Compared(CATALOG, 9)).await.expect("written");
-        let store = &tier.store;
-        assert_eq!(store.sales_between(CATALOG, 3, 9).await.expect("read"), [5, 9].into());
-        assert_eq!(store.last_sale(CATALOG).await.expect("read"), 9);
-        assert_eq!(store.last_sale(ActorId::from_bits(8)).await.expect("read"), 0);
-        assert_eq!(store.compared().await.expect("read"), [(CATALOG, 9)].into());
-        assert!(store.sold_by(CATALOG, 9, 10).await.expect("read").orders.is_empty(), "none is after entry 9");
-        let (mut found, mut from) = (Vec::new(), Some(0));
-        while let Some(position) = from {
-            let part = store.sold_by(CATALOG, position, 2).await.expect("read");
-            found.extend(part.orders.into_iter().map(|known| known.order.number.0));
-            from = part.next;
-        }
-        assert_eq!(found, [2, 5, 9], "every order of the actor, in parts of two");
-        tier.replica.stop().await;
-        tier.writer.finished().await;
+async fn an_order_is_stored_once_and_listed_after_a_restart(engine: Engine) {
+    let directory = tempfile::tempdir().expect("a directory");
+    let tier = open(&engine, directory.path());
+    for (number, buyer) in [(1, "ada"), (2, "bob"), (3, "ada"), (3, "ada")] {
+        let placed = tier.replica.execute(Command::Place { recorded: sale(number, buyer), confirmed: true }).await;
+        assert_eq!(placed.expect("written").expect("the order").order.number.0, number);
     }
+    tier.replica.execute(Command::Compared(CATALOG, 3)).await.expect("written");
+    tier.replica.stop().await;
+    tier.writer.finished().await;
+
+    let tier = open(&engine, directory.path());
+    let store = &tier.store;
+    let numbers =
+        |orders: Vec<order_rules::StoredOrder>| orders.iter().map(|known| known.order.number.0).collect::<Vec<_>>();
+    assert_eq!(store.count().await.expect("read"), 3);
+    assert_eq!(numbers(store.after_number(1, 9).await.expect("read")), [2, 3]);
+    assert_eq!(numbers(store.latest(Some(Fulfilment::Placed), None, 2).await.expect("read")), [3, 2]);
+    assert_eq!(numbers(store.latest(Some(Fulfilment::Packed), None, 2).await.expect("read")), [0_u64; 0]);
+    let ada = "ada".parse().expect("a buyer");
+    assert_eq!(numbers(store.of_buyer(ada, None, 9).await.expect("read")), [3, 1]);
+    let id = store.by_number(OrderNumber(2)).await.expect("read").expect("known");
+    assert_eq!(store.orders(vec![id]).await.expect("read")[&id].order.buyer.as_str(), "bob");
+    tier.replica.stop().await;
+    tier.writer.finished().await;
 }
 
-#[tokio::test]
-async fn the_data_of_a_customer_are_kept_until_they_are_erased() {
-    for engine in engines().await {
-        let directory = tempfile::tempdir().expect("a directory");
-        let tier = open(&engine, directory.path());
-        let id = |number: u128| CustomerId(uuid::Uuid::from_u128(number));
-        let keep = async |id, text: &str| {
-            let customer = SealedCustomer { id, sealed: text.into() };
-            tier.replica.execute(Command::Keep(customer)).await.expect("written");
-        };
-        let read = async |id| tier.store.customer(id).await.expect("read").map(String::from_utf8);
-        keep(id(1), "ada").await;
-        keep(id(1), "eve").await;
-        assert_eq!(read(id(1)).await, Some(Ok("ada".into())), "they never change");
-        let order = tier.place_for(1, id(1)).await;
-        tier.place_for(2, id(2)).await;
-        assert_eq!(tier.store.missing_customers(None, 9).await.expect("read"), [id(2)]);
-        keep(id(3), "on the invoice").await;
+async fn the_sales_of_a_catalog_are_found_by_its_entries(engine: Engine) {
+    let directory = tempfile::tempdir().expect("a directory");
+    let tier = open(&engine, directory.path());
+    for number in [2, 5, 9] {
+        let placed = tier.replica.execute(Command::Place { recorded: sale(number, ""), confirmed: false }).await;
+        placed.expect("written").expect("the order");
+    }
+    tier.replica.execute(Command::Compared(CATALOG, 9)).await.expect("written");
+    let store = &tier.store;
+    assert_eq!(store.sales_between(CATALOG, 3, 9).await.expect("read"), [5, 9].into());
+    assert_eq!(store.last_sale(CATALOG).await.expect("read"), 9);
+    assert_eq!(store.last_sale(ActorId::from_bits(8)).await.expect("read"), 0);
+    assert_eq!(store.compared().await.expect("read"), [(CATALOG, 9)].into());
+    assert!(store.sold_by(CATALOG, 9, 10).await.expect("read").orders.is_empty(), "none is after entry 9");
+    let (mut found, mut from) = (Vec::new(), Some(0));
+    while let Some(position) = from {
+        let part = store.sold_by(CATALOG, position, 2).await.expect("read");
+        found.extend(part.orders.into_iter().map(|known| known.order.number.0));
+        from = part.next;
+    }
+    assert_eq!(found, [2, 5, 9], "every order of the actor, in parts of two");
+    tier.replica.stop().await;
+    tier.writer.finished().await;
+}
+
+async fn the_data_of_a_customer_are_kept_until_they_are_erased(engine: Engine) {
+    let directory = tempfile::tempdir().expect("a directory");
+    let tier = open(&engine, directory.path());
+    let id = |number: u128| CustomerId(uuid::Uuid::from_u128(number));
+    let keep = async |id, text: &str| {
+        let customer = SealedCustomer { id, sealed: text.into() };
+        tier.replica.execute(Command::Keep(customer)).await.expect("written");
+    };
+    let read = async |id| tier.store.customer(id).await.expect("read").map(String::from_utf8);
+    keep(id(1), "ada").await;
+    keep(id(1), "eve").await;
+    assert_eq!(read(id(1)).await, Some(Ok("ada".into())), "they never change");
+    let order = tier.place_for(1, id(1)).await;
+    tier.place_for(2, id(2)).await;
+    assert_eq!(tier.store.missing_customers(None, 9).await.expect("read"), [id(2)]);
+    keep(id(3), "on the invoice").await;
+    tier.record(order, EventKind::Paid(390)).await;
+    tier.ask(order, EventRequest::Issue(Letterhead { address: Some(id(3)), ..Letterhead::default() })).await;
+    tier.record(order, EventKind::Erased).await;
+    assert!(read(id(3)).await.is_some(), "an invoice keeps its address");
+    tier.record(order, EventKind::InvoiceAddressErased).await;
+    assert_eq!(read(id(3)).await, None);
+    keep(id(1), "a late copy").await;
+    assert_eq!(read(id(1)).await, None);
+    assert_eq!(tier.store.missing_customers(None, 9).await.expect("read"), [id(2)], "erased data is not missing");
+    tier.replica.stop().await;
+    tier.writer.finished().await;
+}
+
+async fn tasks_numbers_and_reports_follow_from_events(engine: Engine) {
+    let directory = tempfile::tempdir().expect("a directory");
+    let (tier, mut orders) = (open(&engine, directory.path()), Vec::new());
+    let due =
+        async || tier.store.due_tasks(0, 9).await.expect("read").concat().iter().map(|due| due.1).collect::<Vec<_>>();
+    for number in 1..=3 {
+        let order = tier.place_for(number, CustomerId(uuid::Uuid::from_u128(number.into()))).await;
         tier.record(order, EventKind::Paid(390)).await;
-        tier.ask(order, EventRequest::Issue(Letterhead { address: Some(id(3)), ..Letterhead::default() })).await;
-        tier.record(order, EventKind::Erased).await;
-        assert!(read(id(3)).await.is_some(), "an invoice keeps its address");
-        tier.record(order, EventKind::InvoiceAddressErased).await;
-        assert_eq!(read(id(3)).await, None);
-        keep(id(1), "a late copy").await;
-        assert_eq!(read(id(1)).await, None);
-        assert_eq!(tier.store.missing_customers(None, 9).await.expect("read"), [id(2)], "erased data is not missing");
-        tier.replica.stop().await;
-        tier.writer.finished().await;
+        orders.push(order);
     }
-}
-
-#[tokio::test]
-async fn tasks_numbers_and_reports_follow_from_events() {
-    for engine in engines().await {
-        let directory = tempfile::tempdir().expect("a directory");
-        let (tier, mut orders) = (open(&engine, directory.path()), Vec::new());
-        let due = async || {
-            tier.store.due_tasks(0, 9).await.expect("read").concat().iter().map(|due| due.1).collect::<Vec<_>>()
-        };
-        for number in 1..=3 {
-            let order = tier.place_for(number, CustomerId(uuid::Uuid::from_u128(number.into()))).await;
-            tier.record(order, EventKind::Paid(390)).await;
-            orders.push(order);
-        }
-        assert_eq!(due().await, [Task::Issue(0); 3]);
-        let issue = |order: &OrderId| tier.ask(*order, EventRequest::Issue(Letterhead::default()));
-        issue(&orders[0]).await;
-        futures::future::join_all(orders.iter().chain(&orders).map(issue)).await;
-        assert_eq!(due().await, [Task::Mail(Mail::Received); 3]);
-        for list in [WorkList::ToDo(ToDo::WaitingMail), WorkList::State(Fulfilment::Placed)] {
-            let part = async |after| tier.store.work_list(WorkQuery { list, after, limit: 2 }).await.expect("read");
-            let numbers = |part: &WorkPart| part.orders.iter().map(|order| order.number.0).collect::<Vec<_>>();
-            let first = part(None).await;
-            let second = part(first.next(list)).await;
-            assert_eq!((numbers(&first), first.more, numbers(&second), second.more), (vec![1, 2], 1, vec![3], 0));
-        }
-        for (first, days) in [(0, 2), (5, 1)] {
-            let report = tier.store.report(Period { first, last: 5 }).await.expect("read");
-            assert_eq!(report.documents.keys().collect::<Vec<_>>(), ["A-000001", "A-000002", "A-000003"]);
-            assert_eq!((report.days.len(), report.days[&5].takings[0].gross), (days, 3 * 390));
-        }
-        tier.replica.stop().await;
-        tier.writer.finished().await;
+    assert_eq!(due().await, [Task::Issue(0); 3]);
+    let issue = |order: &OrderId| tier.ask(*order, EventRequest::Issue(Letterhead::default()));
+    issue(&orders[0]).await;
+    futures::future::join_all(orders.iter().chain(&orders).map(issue)).await;
+    assert_eq!(due().await, [Task::Mail(Mail::Received); 3]);
+    for list in [WorkList::ToDo(ToDo::WaitingMail), WorkList::State(Fulfilment::Placed)] {
+        let part = async |after| tier.store.work_list(WorkQuery { list, after, limit: 2 }).await.expect("read");
+        let numbers = |part: &WorkPart| part.orders.iter().map(|order| order.number.0).collect::<Vec<_>>();
+        let first = part(None).await;
+        let second = part(first.next(list)).await;
+        assert_eq!((numbers(&first), first.more, numbers(&second), second.more), (vec![1, 2], 1, vec![3], 0));
     }
+    for (first, days) in [(0, 2), (5, 1)] {
+        let report = tier.store.report(Period { first, last: 5 }).await.expect("read");
+        assert_eq!(report.documents.keys().collect::<Vec<_>>(), ["A-000001", "A-000002", "A-000003"]);
+        assert_eq!((report.days.len(), report.days[&5].takings[0].gross), (days, 3 * 390));
+    }
+    tier.replica.stop().await;
+    tier.writer.finished().await;
 }

@@ -15,16 +15,14 @@ pub struct Driver {
 }
 
 impl Driver {
-    /// Returns a driver for this kind of browser. If it is not installed, prints a message and returns `None`.
+    /// Returns a driver for this kind of browser.
     ///
     /// # Panics
-    /// If `REQUIRE_BROWSER=1` and Chromium is missing.
-    pub fn of(engine: Engine) -> Option<Self> {
-        if !engine.is_installed() {
-            return None;
-        }
+    /// If the browser is not installed.
+    pub fn new(engine: Engine) -> Self {
+        engine.assert_installed();
         let directory = TempDir::with_prefix("bookend-browser-").expect("a directory");
-        Some(Self { engine, directory, made: AtomicU32::new(0) })
+        Self { engine, directory, made: AtomicU32::new(0) }
     }
 
     /// Returns the kind of browser.

@@ -34,27 +34,22 @@ const PROXY_PORT: u16 = 9;
 /// A kind of browser.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Engine {
-    /// Chromium, driven by chromedriver. Required for the tests.
+    /// Chromium, driven by chromedriver.
     Chromium,
-    /// Firefox, driven by geckodriver. Optional.
+    /// Firefox, driven by geckodriver.
     Firefox,
 }
 
 impl Engine {
-    /// Whether the browser is installed. If not, prints a message.
-    ///
-    /// # Panics
-    /// If `REQUIRE_BROWSER=1` and Chromium is missing.
-    pub(super) fn is_installed(self) -> bool {
-        let Some(missing) = self.missing() else { return true };
-        let required = std::env::var_os("REQUIRE_BROWSER").is_some_and(|value| value == "1");
-        assert!(!required || self != Self::Chromium, "REQUIRE_BROWSER=1, and {missing} is missing");
-        let how = match self {
+    /// Fails with the command that installs the browser, unless it is installed.
+    pub(super) fn assert_installed(self) {
+        let hint = match self {
             Self::Chromium => "Debian: apt-get install chromium chromium-driver",
             Self::Firefox => "Debian: apt-get install firefox-esr; cargo install --locked geckodriver",
         };
-        eprintln!("SKIPPED: {missing} is missing ({how})");
-        false
+        if let Some(program) = self.missing() {
+            panic!("{program} is missing ({hint})");
+        }
     }
 
     fn missing(self) -> Option<&'static str> {

@@ -9,7 +9,7 @@ in_each_browser! {
 }
 
 async fn a_picture_that_is_handed_in_at_the_desk_is_the_cover_on_the_page_of_its_book(engine: Engine) {
-    let Some((shop, driver)) = shop(engine).await else { return };
+    let (shop, driver) = shop(engine).await;
     let browser = driver.browser().await;
     goes_to_the_desk(&browser, &shop).await;
     browser.opens(&format!("{}/desk/books/1", shop.url("frontend"))).await;

@@ -12,7 +12,7 @@ in_each_browser! {
 }
 
 async fn a_browser_that_a_test_is_done_with_leaves_no_process_behind(engine: Engine) {
-    let Some(driver) = Driver::of(engine) else { return };
+    let driver = Driver::new(engine);
     let (one, other) = (driver.browser().await, driver.without_script().await);
     let there = driver.processes();
     assert!(there.len() >= 2, "{there:?}");
@@ -25,7 +25,7 @@ async fn a_browser_that_a_test_is_done_with_leaves_no_process_behind(engine: Eng
 }
 
 async fn a_page_is_as_dark_and_as_narrow_as_it_is_to_be(engine: Engine) {
-    let Some((shop, driver)) = shop(engine).await else { return };
+    let (shop, driver) = shop(engine).await;
     let browser = driver.browser().await;
     browser.opens(&format!("{}/about", shop.url("frontend"))).await;
     let shown = "return [matchMedia('(prefers-color-scheme: dark)').matches, innerWidth, innerHeight]";
@@ -37,7 +37,7 @@ async fn a_page_is_as_dark_and_as_narrow_as_it_is_to_be(engine: Engine) {
 }
 
 async fn what_is_wrong_on_purpose_is_an_error_in_the_console(engine: Engine) {
-    let Some((shop, driver)) = shop(engine).await else { return };
+    let (shop, driver) = shop(engine).await;
     let browser = driver.browser().await;
     browser.opens(&format!("{}/about", shop.url("frontend"))).await;
     assert_eq!(browser.errors().await, [""; 0]);

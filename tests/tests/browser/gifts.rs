@@ -17,7 +17,7 @@ in_each_browser! {
 const TIMEOUT: Duration = Duration::from_secs(20);
 
 async fn a_gift_from_elsewhere_is_marked_and_taken_back_by_who_has_it_and_the_owner_sees_nothing(engine: Engine) {
-    let Some((shop, driver)) = shop(engine).await else { return };
+    let (shop, driver) = shop(engine).await;
     let owner = driver.browser().await;
     both_ways(&driver, async |giver, way| {
         let (path, to_give) = makes_gift_list(&owner, &shop, &format!("Winter {}", way.name())).await;
@@ -55,7 +55,7 @@ async fn set_price(shop: &Cluster, euros: f64, shown: &str) {
 }
 
 async fn no_state_of_a_page_for_those_who_give_breaks_a_rule_of_accessibility(engine: Engine) {
-    let Some((shop, driver)) = shop(engine).await else { return };
+    let (shop, driver) = shop(engine).await;
     let (owner, giver) = (driver.browser().await, driver.browser().await);
     let (_, to_give) = makes_gift_list(&owner, &shop, "Every state").await;
     let mut wrong = Vec::new();

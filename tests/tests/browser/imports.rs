@@ -12,7 +12,7 @@ in_each_browser! {
 }
 
 async fn a_file_is_sent_and_its_page_says_by_itself_that_it_is_in_or_what_is_wrong_with_it(engine: Engine) {
-    let Some((shop, driver)) = shop(engine).await else { return };
+    let (shop, driver) = shop(engine).await;
     let mut rows = "id,title,topic,price\n".to_owned();
     for id in 5_000..8_000 {
         writeln!(rows, "{id},Book {id},many,1").expect("written");

@@ -134,7 +134,7 @@ async fn put_in_cart_from_page(browser: &Browser<'_>, way: Way, url: &str, item:
 }
 
 async fn a_guest_finds_a_book_by_a_misspelt_author_buys_it_and_finds_the_order_again_elsewhere(engine: Engine) {
-    let Some((shop, driver)) = shop(engine).await else { return };
+    let (shop, driver) = shop(engine).await;
     shop.wait_for_search_index(TIMEOUT).await;
     let url = shop.url("frontend");
     both_ways(&driver, async |browser, way| {
@@ -164,7 +164,7 @@ async fn a_guest_finds_a_book_by_a_misspelt_author_buys_it_and_finds_the_order_a
 }
 
 async fn two_carts_become_one_where_their_owner_signs_in_and_all_of_it_is_bought(engine: Engine) {
-    let Some((shop, driver)) = shop(engine).await else { return };
+    let (shop, driver) = shop(engine).await;
     let (at_home, away) = (shop.url("frontend"), shop.url("frontendB"));
     both_ways(&driver, async |browser, way| {
         let (email, password) = (format!("ada-{}@example.org", way.name()), "correct horse");
@@ -194,7 +194,7 @@ async fn two_carts_become_one_where_their_owner_signs_in_and_all_of_it_is_bought
 }
 
 async fn who_presses_for_the_last_copy_too_late_is_told_so_without_a_script_as_well(engine: Engine) {
-    let Some((shop, driver)) = shop(engine).await else { return };
+    let (shop, driver) = shop(engine).await;
     let browser = driver.without_script().await;
     let page = format!("{}/books/6", shop.url("frontend"));
     browser.opens(&page).await;
@@ -208,7 +208,7 @@ async fn who_presses_for_the_last_copy_too_late_is_told_so_without_a_script_as_w
 }
 
 async fn of_two_who_give_the_same_gift_the_second_is_told_in_time_and_the_owner_sees_nothing(engine: Engine) {
-    let Some((shop, driver)) = shop(engine).await else { return };
+    let (shop, driver) = shop(engine).await;
     let owner = driver.browser().await;
     let before = shop.customer().looks_up(11).await.expect("a book").count;
     both_ways(&driver, async |second, way| {
@@ -239,7 +239,7 @@ async fn of_two_who_give_the_same_gift_the_second_is_told_in_time_and_the_owner_
 }
 
 async fn what_an_operator_puts_on_the_shelf_is_on_the_open_page_of_the_book_by_itself(engine: Engine) {
-    let Some((shop, driver)) = shop(engine).await else { return };
+    let (shop, driver) = shop(engine).await;
     let (browser, operator) = (driver.browser().await, driver.browser().await);
     browser.opens(&format!("{}/books/6", shop.url("frontendB"))).await;
     browser.says("#offer .stock", "Last copy").await;
@@ -254,7 +254,7 @@ async fn what_an_operator_puts_on_the_shelf_is_on_the_open_page_of_the_book_by_i
 }
 
 async fn a_checkout_succeeds_while_a_replica_is_killed(engine: Engine) {
-    let Some((shop, driver)) = shop(engine).await else { return };
+    let (shop, driver) = shop(engine).await;
     shop.wait_for_agreement(TIMEOUT).await;
     let door = HoldingProxy::of(&shop.url("frontend"), "POST /checkout ").await;
     for tier in [Tier::Catalog, Tier::Order, Tier::Cart] {
@@ -278,7 +278,7 @@ async fn a_checkout_succeeds_while_a_replica_is_killed(engine: Engine) {
 }
 
 async fn the_link_of_an_order_opens_it_anywhere_and_another_link_opens_nothing(engine: Engine) {
-    let Some((shop, driver)) = shop(engine).await else { return };
+    let (shop, driver) = shop(engine).await;
     both_ways(&driver, async |browser, way| {
         put_in_cart_from_page(&browser, way, &shop.url("frontend"), 2).await;
         browser.clicks("main button[value='/checkout']").await;

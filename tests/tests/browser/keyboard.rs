@@ -65,7 +65,7 @@ async fn open_filters(browser: &Browser<'_>, url: &str) {
 }
 
 async fn a_guest_skips_to_the_page_searches_and_orders_and_is_led_to_what_falls_short(engine: Engine) {
-    let Some((shop, driver)) = shop(engine).await else { return };
+    let (shop, driver) = shop(engine).await;
     shop.wait_for_search_index(TIMEOUT).await;
     both_ways(&driver, async |browser, way| {
         browser.opens(&shop.url("frontend")).await;
@@ -119,7 +119,7 @@ async fn a_guest_skips_to_the_page_searches_and_orders_and_is_led_to_what_falls_
 }
 
 async fn a_list_is_created_filled_renamed_and_cleared_without_losing_the_focus(engine: Engine) {
-    let Some((shop, driver)) = shop(engine).await else { return };
+    let (shop, driver) = shop(engine).await;
     both_ways(&driver, async |browser, way| {
         let is_ready = async || {
             if way == Way::WithScript {
@@ -176,7 +176,7 @@ async fn a_list_is_created_filled_renamed_and_cleared_without_losing_the_focus(e
 }
 
 async fn an_operator_signs_in_sets_a_price_ticks_a_box_and_signs_out(engine: Engine) {
-    let Some((shop, driver)) = shop(engine).await else { return };
+    let (shop, driver) = shop(engine).await;
     both_ways(&driver, async |browser, _| {
         browser.opens(&format!("{}/desk/sign-in", shop.url("frontend"))).await;
         fill_field(&browser, "main input[name=name]", "Ann").await;
@@ -210,7 +210,7 @@ async fn an_operator_signs_in_sets_a_price_ticks_a_box_and_signs_out(engine: Eng
 }
 
 async fn who_is_on_a_link_of_a_picture_that_changes_stays_there(engine: Engine) {
-    let Some((shop, driver)) = shop(engine).await else { return };
+    let (shop, driver) = shop(engine).await;
     let browser = driver.browser().await;
     goes_to_the_desk(&browser, &shop).await;
     browser.opens(&format!("{}/desk?book=1", shop.url("frontend"))).await;
@@ -223,7 +223,7 @@ async fn who_is_on_a_link_of_a_picture_that_changes_stays_there(engine: Engine) 
 }
 
 async fn the_focus_gets_to_everything_on_a_page_and_out_of_it_both_ways(engine: Engine) {
-    let Some((shop, driver)) = shop(engine).await else { return };
+    let (shop, driver) = shop(engine).await;
     let browser = driver.browser().await;
     let list = makes_list(&browser, &shop, "Every kind of line").await;
     puts(&browser, "4").await;

@@ -20,8 +20,8 @@ async fn switch_to_german(browser: &Browser<'_>, shop: &Cluster, path: &str) {
 }
 
 #[tokio::test]
-async fn no_page_in_german_breaks_a_rule_of_accessibility_light_or_dark_narrow_or_wide() {
-    let Some((shop, driver)) = shop(Engine::Chromium).await else { return };
+async fn no_page_in_german_breaks_a_rule_of_accessibility_with_chromium() {
+    let (shop, driver) = shop(Engine::Chromium).await;
     let browser = driver.browser().await;
     switch_to_german(&browser, &shop, "/books/1").await;
     browser.says(".buy .button", "Jetzt kaufen").await;
@@ -44,8 +44,8 @@ async fn no_page_in_german_breaks_a_rule_of_accessibility_light_or_dark_narrow_o
 }
 
 #[tokio::test]
-async fn pages_fit_where_they_are_written_from_right_to_left() {
-    let Some((shop, driver)) = shop(Engine::Chromium).await else { return };
+async fn pages_fit_from_right_to_left_with_chromium() {
+    let (shop, driver) = shop(Engine::Chromium).await;
     let browser = driver.browser().await;
     browser.is_sized(320, 900).await;
     for (path, name) in [("/", "home"), ("/books/4", "book"), ("/find?q=the", "find"), ("/about", "about")] {
@@ -60,7 +60,7 @@ async fn pages_fit_where_they_are_written_from_right_to_left() {
 }
 
 async fn without_a_script_a_language_is_chosen_and_the_next_page_speaks_it_too(engine: Engine) {
-    let Some((shop, driver)) = shop(engine).await else { return };
+    let (shop, driver) = shop(engine).await;
     let browser = driver.without_script().await;
     switch_to_german(&browser, &shop, "/find?q=the&sort=title").await;
     browser.clicks(".top a[href='/lists']").await;
@@ -70,7 +70,7 @@ async fn without_a_script_a_language_is_chosen_and_the_next_page_speaks_it_too(e
 }
 
 async fn what_a_browser_has_at_hand_offline_is_in_the_language_that_was_chosen(engine: Engine) {
-    let Some((shop, driver)) = shop(engine).await else { return };
+    let (shop, driver) = shop(engine).await;
     let browser = driver.browser().await;
     let url = shop.url("frontend");
     browser.opens(&url).await;

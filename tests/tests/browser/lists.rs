@@ -18,7 +18,7 @@ in_each_browser! {
 }
 
 async fn a_list_that_two_edited_while_one_was_offline_has_what_both_did_after_both_were_restarted(engine: Engine) {
-    let Some((shop, driver)) = shop(engine).await else { return };
+    let (shop, driver) = shop(engine).await;
     let (mut ada, mut ben) = (driver.browser().await, driver.browser().await);
     let path = makes_list(&ada, &shop, "For the summer").await;
     puts(&ada, "4").await;
@@ -63,7 +63,7 @@ async fn a_list_that_two_edited_while_one_was_offline_has_what_both_did_after_bo
 }
 
 async fn two_tabs_of_one_browser_see_each_other_and_no_edit_of_either_is_lost(engine: Engine) {
-    let Some((shop, driver)) = shop(engine).await else { return };
+    let (shop, driver) = shop(engine).await;
     let browser = driver.browser().await;
     let path = makes_list(&browser, &shop, "Two tabs").await;
     puts(&browser, "Momo").await;
@@ -101,7 +101,7 @@ async fn two_tabs_of_one_browser_see_each_other_and_no_edit_of_either_is_lost(en
 }
 
 async fn without_a_script_a_list_is_made_edited_and_passed_on_by_forms(engine: Engine) {
-    let Some((shop, driver)) = shop(engine).await else { return };
+    let (shop, driver) = shop(engine).await;
     let browser = driver.without_script().await;
     let url = shop.url("frontend");
     browser.opens(&format!("{url}/books/4")).await;
@@ -139,7 +139,7 @@ async fn without_a_script_a_list_is_made_edited_and_passed_on_by_forms(engine: E
 }
 
 async fn a_list_says_who_put_a_line_there_where_they_gave_a_name_and_the_device_remembers_it(engine: Engine) {
-    let Some((shop, driver)) = shop(engine).await else { return };
+    let (shop, driver) = shop(engine).await;
     let (ann, ben) = (driver.browser().await, driver.browser().await);
     let path = makes_list(&ann, &shop, "Our summer").await;
     ann.types("#by", "Ann <b>Lee</b>").await;
@@ -167,7 +167,7 @@ async fn a_list_says_who_put_a_line_there_where_they_gave_a_name_and_the_device_
 }
 
 async fn a_list_that_was_made_while_the_shop_was_away_is_there_for_others_when_it_is_back(engine: Engine) {
-    let Some((shop, driver)) = shop(engine).await else { return };
+    let (shop, driver) = shop(engine).await;
     let (mut ada, ben) = (driver.browser().await, driver.browser().await);
     let url = shop.url("frontend");
     ada.opens(&url).await;
@@ -197,7 +197,7 @@ async fn a_list_that_was_made_while_the_shop_was_away_is_there_for_others_when_i
 }
 
 async fn a_book_is_put_on_a_list_while_the_shop_is_away(engine: Engine) {
-    let Some((shop, driver)) = shop(engine).await else { return };
+    let (shop, driver) = shop(engine).await;
     let (browser, url) = (driver.browser().await, shop.url("frontend"));
     makes_list(&browser, &shop, "Presents").await;
     has_worker(&browser).await;
@@ -217,7 +217,7 @@ async fn a_book_is_put_on_a_list_while_the_shop_is_away(engine: Engine) {
 }
 
 async fn what_was_written_by_a_clock_that_is_fast_is_taken_and_does_not_outlast_what_comes_later(engine: Engine) {
-    let Some((shop, driver)) = shop(engine).await else { return };
+    let (shop, driver) = shop(engine).await;
     let (ada, ben) = (driver.browser().await, driver.browser().await);
     let path = makes_list(&ada, &shop, "Another time").await;
     let renames = "
@@ -246,7 +246,7 @@ async fn what_was_written_by_a_clock_that_is_fast_is_taken_and_does_not_outlast_
 }
 
 async fn whether_lists_may_stay_for_good_is_asked_once_and_after_the_first_edit(engine: Engine) {
-    let Some((shop, driver)) = shop(engine).await else { return };
+    let (shop, driver) = shop(engine).await;
     let (ada, ben) = (driver.browser().await, driver.browser().await);
     let path = makes_list(&ada, &shop, "For good").await;
     ben.opens(&format!("{}{path}", shop.url("frontend"))).await;
@@ -268,7 +268,7 @@ async fn whether_lists_may_stay_for_good_is_asked_once_and_after_the_first_edit(
 }
 
 async fn lists_come_back_when_the_browser_has_deleted_its_copies_or_closed_its_database(engine: Engine) {
-    let Some((shop, driver)) = shop(engine).await else { return };
+    let (shop, driver) = shop(engine).await;
     let (browser, url) = (driver.browser().await, shop.url("frontend"));
     makes_list(&browser, &shop, "For good").await;
     has_worker(&browser).await;
@@ -318,7 +318,7 @@ async fn lists_come_back_when_the_browser_has_deleted_its_copies_or_closed_its_d
 }
 
 async fn a_members_lists_are_on_each_device_until_they_sign_out_there(engine: Engine) {
-    let Some((shop, driver)) = shop(engine).await else { return };
+    let (shop, driver) = shop(engine).await;
     let (home, phone, url) = (driver.browser().await, driver.browser().await, shop.url("frontend"));
     makes_list(&home, &shop, "Ada's wishes").await;
     home.says("#status", SAVED).await;

@@ -1,20 +1,20 @@
 //! Tests of the shop in real browsers: offline lists, pages without scripts, two tabs, customer journeys, keyboard use, and
 //! accessibility of every page in light and dark.
 //!
-//! Tests of customer journeys run in Chromium and in Firefox. If a browser is missing, its tests are skipped with a message.
-//! With `REQUIRE_BROWSER=1`, a missing Chromium makes them fail.
+//! Tests of customer journeys run in Chromium and in Firefox. The name of each test has `with_chromium` or `with_firefox`, by which
+//! `./runme.sh test` skips it if that browser is missing.
 
-/// Makes two tests of each of these functions: `…::chromium` and `…::firefox`.
+/// Makes two tests of each of these functions: `…::with_chromium` and `…::with_firefox`.
 macro_rules! in_each_browser {
     ($($test:ident,)*) => { $(
         mod $test {
             #[tokio::test]
-            async fn chromium() {
+            async fn with_chromium() {
                 super::$test(tests::Engine::Chromium).await;
             }
 
             #[tokio::test]
-            async fn firefox() {
+            async fn with_firefox() {
                 super::$test(tests::Engine::Firefox).await;
             }
         }
@@ -44,9 +44,9 @@ use std::time::Duration;
 use tests::{Browser, Cluster, Driver, Engine};
 
 /// Starts a shop with lists and two frontends, and returns it with a driver for this kind of browser.
-async fn shop(engine: Engine) -> Option<(Cluster, Driver)> {
-    let driver = Driver::of(engine)?;
-    Some((Cluster::builder().carts(3).frontends(2).start().await, driver))
+async fn shop(engine: Engine) -> (Cluster, Driver) {
+    let driver = Driver::new(engine);
+    (Cluster::builder().carts(3).frontends(2).start().await, driver)
 }
 
 /// Whether a browser runs the shop's scripts.

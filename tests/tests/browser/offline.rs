@@ -12,7 +12,7 @@ in_each_browser! {
 }
 
 async fn pages_that_were_seen_open_without_the_shop_and_others_say_what_can_be_done(engine: Engine) {
-    let Some((shop, driver)) = shop(engine).await else { return };
+    let (shop, driver) = shop(engine).await;
     let browser = driver.browser().await;
     let url = shop.url("frontend");
     browser.opens(&url).await;
@@ -35,7 +35,7 @@ async fn pages_that_were_seen_open_without_the_shop_and_others_say_what_can_be_d
 }
 
 async fn links_to_private_pages_say_that_the_shop_is_offline(engine: Engine) {
-    let Some((shop, driver)) = shop(engine).await else { return };
+    let (shop, driver) = shop(engine).await;
     let browser = driver.browser().await;
     let url = shop.url("frontend");
     browser.opens(&url).await;
@@ -58,7 +58,7 @@ async fn links_to_private_pages_say_that_the_shop_is_offline(engine: Engine) {
 }
 
 async fn a_shop_that_hangs_is_answered_for_from_what_was_seen(engine: Engine) {
-    let Some((shop, driver)) = shop(engine).await else { return };
+    let (shop, driver) = shop(engine).await;
     let browser = driver.browser().await;
     let url = shop.url("frontend");
     browser.opens(&url).await;
@@ -75,7 +75,7 @@ async fn a_shop_that_hangs_is_answered_for_from_what_was_seen(engine: Engine) {
 }
 
 async fn private_pages_are_not_cached(engine: Engine) {
-    let Some((shop, driver)) = shop(engine).await else { return };
+    let (shop, driver) = shop(engine).await;
     let browser = driver.browser().await;
     let url = shop.url("frontend");
     browser.opens(&url).await;

@@ -95,8 +95,8 @@ pub(crate) async fn wrongs(browser: &Browser<'_>, shop: &Cluster, paths: &BTreeS
 }
 
 #[tokio::test]
-async fn no_page_breaks_a_rule_of_accessibility_light_or_dark_narrow_or_wide() {
-    let Some((shop, driver)) = shop(Engine::Chromium).await else { return };
+async fn no_page_breaks_a_rule_of_accessibility_with_chromium() {
+    let (shop, driver) = shop(Engine::Chromium).await;
     let browser = driver.browser().await;
     let paths = paths(&browser, &shop).await;
     browser.errors().await;
@@ -118,8 +118,8 @@ async fn no_page_breaks_a_rule_of_accessibility_light_or_dark_narrow_or_wide() {
 }
 
 #[tokio::test]
-async fn axe_finds_what_is_wrong_on_purpose() {
-    let Some((shop, driver)) = shop(Engine::Chromium).await else { return };
+async fn axe_finds_what_is_wrong_on_purpose_with_chromium() {
+    let (shop, driver) = shop(Engine::Chromium).await;
     let browser = driver.browser().await;
     browser.opens(&format!("{}/lists", shop.url("frontend"))).await;
     browser.runs("document.querySelector('main').append(document.createElement('button'))", &[]).await;

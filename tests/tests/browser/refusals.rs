@@ -15,8 +15,8 @@ const TIMEOUT: Duration = Duration::from_secs(20);
 const SLOWER: &str = "A little slower, please";
 
 #[tokio::test]
-async fn no_page_that_says_what_went_wrong_breaks_a_rule_of_accessibility() {
-    let Some((shop, driver)) = shop(Engine::Chromium).await else { return };
+async fn no_error_page_breaks_a_rule_of_accessibility_with_chromium() {
+    let (shop, driver) = shop(Engine::Chromium).await;
     let (browser, url) = (driver.browser().await, shop.url("frontend"));
     let mut wrong = Vec::new();
     browser.opens(&format!("{url}/books/6")).await;

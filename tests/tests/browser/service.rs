@@ -180,7 +180,7 @@ impl Journey<'_> {
 }
 
 async fn journey(way: Way, is_german: bool) {
-    let Some(driver) = Driver::of(Engine::Chromium) else { return };
+    let driver = Driver::new(Engine::Chromium);
     let journey = Journey {
         service: Service::start().await,
         browser: way.browser(&driver).await,
@@ -216,11 +216,11 @@ fn is_swapped() -> bool {
 }
 
 #[tokio::test]
-async fn orders_are_served_with_scripts() {
+async fn orders_are_served_with_scripts_with_chromium() {
     journey(Way::WithScript, !is_swapped()).await;
 }
 
 #[tokio::test]
-async fn orders_are_served_without_scripts() {
+async fn orders_are_served_without_scripts_with_chromium() {
     journey(Way::WithoutScript, is_swapped()).await;
 }

@@ -49,7 +49,7 @@ pub(crate) async fn wrong_summary(browser: &Browser<'_>, state: &str) -> Vec<Str
 }
 
 async fn without_a_script_a_guest_finds_puts_aside_checks_out_and_sees_the_order_again(engine: Engine) {
-    let Some((shop, driver)) = shop(engine).await else { return };
+    let (shop, driver) = shop(engine).await;
     let (browser, url) = (driver.without_script().await, shop.url("frontend"));
     browser.opens(&format!("{url}/topics/novels")).await;
     browser.clicks(".card .add").await;
@@ -85,7 +85,7 @@ async fn without_a_script_a_guest_finds_puts_aside_checks_out_and_sees_the_order
 }
 
 async fn no_state_of_cart_checkout_or_account_breaks_a_rule_of_accessibility(engine: Engine) {
-    let Some((shop, driver)) = shop(engine).await else { return };
+    let (shop, driver) = shop(engine).await;
     let (browser, url) = (driver.browser().await, shop.url("frontend"));
     let mut wrong = Vec::new();
     browser.opens(&format!("{url}/books/1")).await;
@@ -141,7 +141,7 @@ async fn no_state_of_cart_checkout_or_account_breaks_a_rule_of_accessibility(eng
 }
 
 async fn a_title_in_two_merged_carts_is_explained_without_a_script(engine: Engine) {
-    let Some((shop, driver)) = shop(engine).await else { return };
+    let (shop, driver) = shop(engine).await;
     let (browser, url) = (driver.without_script().await, shop.url("frontend"));
     let puts_in = async |copies: &str| {
         browser.opens(&format!("{url}/books/1")).await;

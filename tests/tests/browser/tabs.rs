@@ -11,7 +11,7 @@ in_each_browser! {
 }
 
 async fn a_book_opens_in_an_eighth_tab_too_and_the_first_one_says_what_happened_meanwhile(engine: Engine) {
-    let Some((shop, driver)) = shop(engine).await else { return };
+    let (shop, driver) = shop(engine).await;
     let browser = driver.browser().await;
     let page = format!("{}/books/6", shop.url("frontend"));
     browser.opens(&page).await;
@@ -29,7 +29,7 @@ async fn a_book_opens_in_an_eighth_tab_too_and_the_first_one_says_what_happened_
 }
 
 async fn a_page_that_is_refused_its_news_asks_again(engine: Engine) {
-    let Some((shop, driver)) = shop(engine).await else { return };
+    let (shop, driver) = shop(engine).await;
     let browser = driver.browser().await;
     browser.opens(&format!("{}/books/6", shop.url("frontend"))).await;
     browser.says("#offer .stock", "Last copy").await;
@@ -51,7 +51,7 @@ async fn a_page_that_is_refused_its_news_asks_again(engine: Engine) {
 }
 
 async fn an_open_desk_asks_to_sign_in_again_after_a_sign_out_elsewhere(engine: Engine) {
-    let Some((shop, driver)) = shop(engine).await else { return };
+    let (shop, driver) = shop(engine).await;
     let browser = driver.browser().await;
     goes_to_the_desk(&browser, &shop).await;
     browser.clicks(".desk-nav a[href='/desk']").await;

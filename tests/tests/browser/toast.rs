@@ -17,7 +17,7 @@ in_each_browser! {
 const TIMEOUT: Duration = Duration::from_secs(20);
 
 async fn a_book_is_put_into_the_cart_and_taken_out_again_on_the_page_that_it_was_found_on(engine: Engine) {
-    let Some((shop, driver)) = shop(engine).await else { return };
+    let (shop, driver) = shop(engine).await;
     let (browser, url) = (driver.browser().await, shop.url("frontend"));
     shop.wait_for_search_index(TIMEOUT).await;
     let page = format!("{url}/find?q=dubliners");
@@ -47,7 +47,7 @@ async fn a_book_is_put_into_the_cart_and_taken_out_again_on_the_page_that_it_was
 }
 
 async fn a_double_click_is_one_copy(engine: Engine) {
-    let Some((shop, driver)) = shop(engine).await else { return };
+    let (shop, driver) = shop(engine).await;
     let (browser, url) = (driver.browser().await, shop.url("frontend"));
     browser.opens(&format!("{url}/books/11")).await;
     let clicks = "
@@ -66,7 +66,7 @@ async fn a_double_click_is_one_copy(engine: Engine) {
 }
 
 async fn a_book_that_cannot_be_put_into_the_cart_from_its_page_opens_the_cart_which_says_why(engine: Engine) {
-    let Some((shop, driver)) = shop(engine).await else { return };
+    let (shop, driver) = shop(engine).await;
     let (browser, url) = (driver.browser().await, shop.url("frontend"));
     // This page is not updated; the page of a book would be.
     browser.opens(&format!("{url}/topics/ghost%20stories")).await;
@@ -78,7 +78,7 @@ async fn a_book_that_cannot_be_put_into_the_cart_from_its_page_opens_the_cart_wh
 }
 
 async fn what_was_done_although_its_answer_got_lost_is_not_done_again(engine: Engine) {
-    let Some((shop, driver)) = shop(engine).await else { return };
+    let (shop, driver) = shop(engine).await;
     let (browser, url) = (driver.browser().await, shop.url("frontend"));
     browser.opens(&format!("{url}/books/11")).await;
     let loses = "const { fetch } = window; window.fetch = async (...given) => { await fetch(...given); throw 0; };";
@@ -89,8 +89,8 @@ async fn what_was_done_although_its_answer_got_lost_is_not_done_again(engine: En
 }
 
 #[tokio::test]
-async fn neither_a_toast_nor_open_suggestions_break_a_rule_of_accessibility() {
-    let Some((shop, driver)) = shop(Engine::Chromium).await else { return };
+async fn toasts_and_suggestions_break_no_rule_of_accessibility_with_chromium() {
+    let (shop, driver) = shop(Engine::Chromium).await;
     let (browser, url) = (driver.browser().await, shop.url("frontend"));
     shop.wait_for_search_index(TIMEOUT).await;
     browser.opens(&url).await;

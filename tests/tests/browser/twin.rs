@@ -10,7 +10,7 @@ in_each_browser! {
 }
 
 async fn the_twin_does_in_a_browser_what_the_crate_does(engine: Engine) {
-    let Some((shop, driver)) = shop(engine).await else { return };
+    let (shop, driver) = shop(engine).await;
     let browser = driver.browser().await;
     let list = crate::makes_list(&browser, &shop, "Vectors").await;
     assert!(list.starts_with("/lists/"));

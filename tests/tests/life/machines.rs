@@ -138,9 +138,13 @@ impl Drop for Shop {
     }
 }
 
+fn four_machines() -> Machines {
+    Machines::create(4).expect("network namespaces need root and the command ip (Debian: apt-get install iproute2)")
+}
+
 #[test]
-fn a_machine_joins_a_shop_with_a_code_and_strangers_get_nothing() {
-    let Some(machines) = Machines::create(4) else { return };
+fn a_code_admits_one_machine_and_no_stranger_with_namespaces() {
+    let machines = four_machines();
     let shop = Shop::new(machines, &TWO, TempDir::with_prefix("bookend-machines-").expect("a folder"));
 
     let (status, says) = shop.bookend(2, &["--here", "up"]);
@@ -175,12 +179,10 @@ fn a_machine_joins_a_shop_with_a_code_and_strangers_get_nothing() {
 }
 
 #[test]
-fn a_shop_on_three_machines_is_run_from_one_and_sells_while_any_other_is_lost() {
-    let Some(mut machines) = Machines::create(4) else { return };
+fn three_machines_sell_while_one_is_lost_with_namespaces_with_ssh() {
+    let mut machines = four_machines();
     let folder = TempDir::with_prefix("bookend-machines-").expect("a folder");
-    if !machines.open_ssh(1..=3, folder.path()) {
-        return;
-    }
+    machines.open_ssh(1..=3, folder.path());
     let shop = Shop::new(machines, &THREE, folder);
     let stock = shop.folder.path().join("stock.csv");
     fs::write(&stock, seed::books((1..=4).map(|item| (item, 100_000)))).expect("written");

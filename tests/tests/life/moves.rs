@@ -15,16 +15,16 @@ struct Move {
 }
 
 impl Move {
-    async fn prepare(carts: u8) -> Option<Self> {
+    async fn prepare(carts: u8) -> Self {
         let ports = Ports::reserve(1).expect("free ports");
-        let database = Database::for_test([ports.port(0), ports.port(1)]).await?;
+        let database = Database::for_test([ports.port(0), ports.port(1)]).await;
         let address = format!("postgres://postgres@{}/postgres", database.hosts());
         let shop = Cluster::builder().catalogs(1).orders(1).carts(carts).in_files();
         let shop = shop.stock(seed::books(stock(5))).start().await;
         shop.customer().buys(1, 1).await.expect("it is sold");
         new_list(&shop, "frontend").await;
         shop.closes().await;
-        Some(Self { shop, address, _database: database, _ports: ports })
+        Self { shop, address, _database: database, _ports: ports }
     }
 
     async fn succeeds(&self, arguments: &[&str]) {
@@ -43,8 +43,8 @@ impl Move {
 }
 
 #[tokio::test]
-async fn the_place_that_a_shop_has_left_is_refused() {
-    let Some(it) = Move::prepare(1).await else { return };
+async fn the_place_that_a_shop_has_left_is_refused_with_postgres() {
+    let it = Move::prepare(1).await;
     let (shop, address) = (&it.shop, it.address.as_str());
     it.succeeds(&["store", "copy", "--to", address]).await;
     assert_start_refused(shop, &format!("write store={address} to env.cfg")).await;
@@ -69,8 +69,8 @@ async fn the_place_that_a_shop_has_left_is_refused() {
 }
 
 #[tokio::test]
-async fn after_a_failed_copy_the_shop_stays_and_can_be_copied_again() {
-    let Some(it) = Move::prepare(2).await else { return };
+async fn after_a_failed_copy_the_shop_stays_and_can_be_copied_again_with_postgres() {
+    let it = Move::prepare(2).await;
     let (shop, address) = (&it.shop, it.address.as_str());
     // Carts are copied last, so the orders and books are at the target when the copy fails.
     let (data, away) = (shop.data_of("cartB"), shop.paths().root().join("away"));

@@ -64,9 +64,9 @@ async fn restored_backups_wait_for_their_secrets() {
 }
 
 #[tokio::test]
-async fn postgresql_refuses_other_secrets() {
+async fn other_secrets_are_refused_with_postgres() {
     let ports = Ports::reserve(1).expect("free ports");
-    let Some(database) = Database::for_test([ports.port(0), ports.port(1)]).await else { return };
+    let database = Database::for_test([ports.port(0), ports.port(1)]).await;
     let address = format!("postgres://postgres@{}/postgres", database.hosts());
     let shop = Cluster::builder().catalogs(1).orders(1).carts(1).store(address).start().await;
     fill(&shop).await;

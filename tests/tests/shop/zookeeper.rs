@@ -1,7 +1,5 @@
 //! A shop whose cart replicas find each other with a real ZooKeeper. No request for a list may fail, whatever happens to
 //! ZooKeeper or its data.
-//!
-//! If ZooKeeper is not installed, the tests are skipped with a message.
 
 use cluster::{SECRET_FILES, Tier};
 use reqwest::Method;
@@ -128,8 +126,8 @@ async fn wait_for_all_members(shop: &Cluster, fresh: bool) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn no_request_about_lists_fails_while_zookeeper_dies_hangs_and_believes_that_a_replica_is_gone() {
-    let Some(mut zookeeper) = ZooKeeper::start().await else { return };
+async fn lists_outlast_a_crash_a_pause_and_an_expired_session_with_zookeeper() {
+    let mut zookeeper = ZooKeeper::start().await;
     let builder = Cluster::builder().catalogs(1).orders(1).carts(3).frontends(2).zookeeper(zookeeper.address());
     let shop = Arc::new(builder.start().await);
     wait_for_all_members(&shop, true).await;
@@ -173,8 +171,8 @@ async fn a_shop_opens_and_keeps_lists_where_the_zookeeper_of_its_env_cfg_never_a
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn cart_replicas_that_only_zookeeper_knows_get_their_share_and_are_asked() {
-    let Some(zookeeper) = ZooKeeper::start().await else { return };
+async fn unlisted_cart_replicas_get_their_share_and_are_asked_with_zookeeper() {
+    let zookeeper = ZooKeeper::start().await;
     let shop =
         Cluster::builder().catalogs(1).orders(1).carts(3).zookeeper(zookeeper.address()).in_files().start().await;
     for _ in 0..20 {

@@ -72,11 +72,8 @@ mod tests {
     use super::*;
 
     #[tokio::test(flavor = "multi_thread")]
-    async fn a_sale_is_one_order_and_one_unit_less_at_a_synchronous_pair() {
-        let Some(install) = Install::find() else {
-            eprintln!("PostgreSQL is not installed: nothing to test");
-            return;
-        };
+    async fn a_sale_is_one_order_and_one_unit_less_with_postgres() {
+        let install = Install::for_test();
         let directory = tempfile::tempdir().expect("a directory");
         // The user `postgres` must be able to enter the directory.
         let open = std::os::unix::fs::PermissionsExt::from_mode(0o755);

@@ -3,4 +3,4 @@
 mod liar;
 mod server;
 mod tier;
-mod zookeeper;
+mod with_zookeeper;

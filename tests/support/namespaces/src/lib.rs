@@ -28,13 +28,10 @@ pub struct Machines {
 }
 
 impl Machines {
-    /// Creates this many machines, numbered from 1. Prints a message and returns `None` where that is not possible.
+    /// Creates this many machines, numbered from 1. Returns `None` without root or the command `ip`.
     pub fn create(count: u8) -> Option<Self> {
         let machines = Self { name: format!("bookend-{}", std::process::id()), count, ssh_servers: Vec::new() };
         let are_there = machines.connect_switch() && (1..=count).all(|number| machines.connect_machine(number));
-        if !are_there {
-            eprintln!("SKIPPED: network namespaces need root and the command ip (Debian: apt-get install iproute2)");
-        }
         are_there.then_some(machines)
     }
 
@@ -89,22 +86,18 @@ impl Machines {
     }
 
     /// Starts an SSH server on these machines, each with a home of its own in `folder`. The key for them is `folder/key`, and
-    /// `folder/bin` has an `ssh` that keeps what it learns in `folder`. Prints a message and returns false where that is not
-    /// possible.
+    /// `folder/bin` has an `ssh` that keeps what it learns in `folder`.
     ///
     /// # Panics
-    /// If `folder` can't be written.
-    pub fn open_ssh(&mut self, numbers: impl IntoIterator<Item = u8>, folder: &Path) -> bool {
+    /// If dropbear or OpenSSH's client is not installed, or `folder` can't be written.
+    pub fn open_ssh(&mut self, numbers: impl IntoIterator<Item = u8>, folder: &Path) {
         let path = |name: &str| folder.join(name).display().to_string();
         let create_key = |command: &str, arguments: &[&str]| {
-            Command::new(command).args(arguments).output().is_ok_and(|output| output.status.success())
+            let created = Command::new(command).args(arguments).output().is_ok_and(|output| output.status.success());
+            assert!(created, "{command} is missing or failed (Debian: apt-get install openssh-client dropbear-bin)");
         };
-        if !create_key("ssh-keygen", &["-q", "-t", "ed25519", "-N", "", "-f", &path("key")])
-            || !create_key("dropbearkey", &["-t", "ed25519", "-f", &path("host")])
-        {
-            eprintln!("SKIPPED: an SSH server is missing (Debian: apt-get install openssh-client dropbear-bin)");
-            return false;
-        }
+        create_key("ssh-keygen", &["-q", "-t", "ed25519", "-N", "", "-f", &path("key")]);
+        create_key("dropbearkey", &["-t", "ed25519", "-f", &path("host")]);
         let write = |name: &str, text: &str, mode: u32| {
             let file = folder.join(name);
             fs::create_dir_all(file.parent().expect("a folder")).expect("created");
@@ -123,7 +116,6 @@ impl Machines {
             server.args(["-c", script, &home, &path("host")]).stdin(Stdio::null()).stderr(Stdio::null());
             self.ssh_servers.push(server.spawn().expect("a shell"));
         }
-        true
     }
 
     /// Simulates the loss of a machine: disconnects it and kills its processes, except for the SSH server, which starts with

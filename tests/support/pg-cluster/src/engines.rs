@@ -12,16 +12,38 @@ pub struct Engine {
     _server: Option<(Cluster, Ports)>,
 }
 
-/// Returns SQLite, and PostgreSQL if it is installed.
-///
-/// # Panics
-/// If PostgreSQL is installed but does not start.
-pub async fn engines() -> Vec<Engine> {
-    let ports = Ports::reserve(2).expect("free ports");
-    let server = Cluster::for_test([ports.port(0), ports.port(1)]).await;
-    let shared = server.map(|server| Engine {
-        settings: format!("store=postgres://postgres@{}/postgres\n", server.hosts()),
-        _server: Some((server, ports)),
-    });
-    [Engine { settings: String::new(), _server: None }].into_iter().chain(shared).collect()
+impl Engine {
+    /// Returns SQLite.
+    pub const fn sqlite() -> Self {
+        Self { settings: String::new(), _server: None }
+    }
+
+    /// Starts a PostgreSQL.
+    ///
+    /// # Panics
+    /// If it is not installed, or does not start.
+    pub async fn postgres() -> Self {
+        let ports = Ports::reserve(2).expect("free ports");
+        let server = Cluster::for_test([ports.port(0), ports.port(1)]).await;
+        let settings = format!("store=postgres://postgres@{}/postgres\n", server.hosts());
+        Self { settings, _server: Some((server, ports)) }
+    }
+}
+
+/// Makes two tests of each of these functions, which take an [`Engine`]: `…::with_sqlite` and `…::with_postgres`.
+#[macro_export]
+macro_rules! on_each_engine {
+    ($($test:ident,)*) => { $(
+        mod $test {
+            #[tokio::test]
+            async fn with_sqlite() {
+                super::$test($crate::Engine::sqlite()).await;
+            }
+
+            #[tokio::test]
+            async fn with_postgres() {
+                super::$test($crate::Engine::postgres().await).await;
+            }
+        }
+    )* };
 }

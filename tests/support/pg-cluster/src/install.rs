@@ -35,6 +35,14 @@ impl Install {
         Some(Self { programs, run_as })
     }
 
+    /// Finds the programs for a test.
+    ///
+    /// # Panics
+    /// If PostgreSQL is not installed.
+    pub fn for_test() -> Self {
+        Self::find().expect("PostgreSQL is installed (Debian: apt-get install postgresql)")
+    }
+
     /// Gives `path` to the user that runs PostgreSQL.
     pub(crate) fn owns(&self, path: &Path) -> Result<(), ClusterError> {
         let Some((user, group)) = self.run_as else { return Ok(()) };

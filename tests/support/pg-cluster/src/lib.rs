@@ -5,7 +5,7 @@ mod error;
 mod install;
 mod tls;
 
-pub use engines::{Engine, engines};
+pub use engines::Engine;
 pub use error::ClusterError;
 pub use install::Install;
 pub use tls::Certificate;
@@ -99,17 +99,13 @@ impl Cluster {
         Ok(cluster)
     }
 
-    /// Starts a primary on these ports for a test. Without PostgreSQL, prints a message and returns `None`.
+    /// Starts a primary on these ports for a test.
     ///
     /// # Panics
-    /// If it is installed but does not start.
-    pub async fn for_test(ports: [u16; 2]) -> Option<Self> {
-        let Some(install) = Install::find() else {
-            eprintln!("SKIPPED: PostgreSQL is missing (Debian: apt-get install postgresql)");
-            return None;
-        };
-        let started = Self::start(install, &std::env::temp_dir(), Listen::Ports(ports)).await;
-        Some(started.unwrap_or_else(|why| panic!("{why}")))
+    /// If PostgreSQL is not installed, or does not start.
+    pub async fn for_test(ports: [u16; 2]) -> Self {
+        let started = Self::start(Install::for_test(), &std::env::temp_dir(), Listen::Ports(ports)).await;
+        started.unwrap_or_else(|error| panic!("{error}"))
     }
 
     /// Adds a standby, and waits until every commit waits for it.

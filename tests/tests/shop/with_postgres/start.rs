@@ -28,7 +28,7 @@ impl Drop for Launcher<'_> {
 #[tokio::test]
 async fn run_waits_for_a_postgresql_that_starts_later() {
     let ports = Ports::reserve(1).expect("free ports");
-    let Some(database) = Database::for_test([ports.port(0), ports.port(1)]).await else { return };
+    let database = Database::for_test([ports.port(0), ports.port(1)]).await;
     database.stop(Server::First);
     let address = format!("postgres://postgres@{}/postgres", database.hosts());
     let shop = Cluster::builder().catalogs(1).orders(1).store(address).bare();
@@ -50,7 +50,7 @@ async fn run_waits_for_a_postgresql_that_starts_later() {
 #[tokio::test]
 async fn the_authorities_of_the_system_count_only_on_request() {
     let ports = Ports::reserve(1).expect("free ports");
-    let Some(database) = Database::for_test([ports.port(0), ports.port(1)]).await else { return };
+    let database = Database::for_test([ports.port(0), ports.port(1)]).await;
     let directory = database.serve_tls(Certificate::Signed).await.expect("a certificate");
     let shop = Cluster::builder().catalogs(1).orders(1).bare();
     let launcher = Launcher(&shop);
@@ -69,7 +69,7 @@ async fn the_authorities_of_the_system_count_only_on_request() {
 #[tokio::test]
 async fn a_paused_replica_loses_the_lock_of_the_journal() {
     let ports = Ports::reserve(1).expect("free ports");
-    let Some(database) = Database::for_test([ports.port(0), ports.port(1)]).await else { return };
+    let database = Database::for_test([ports.port(0), ports.port(1)]).await;
     let address = format!("postgres://postgres@{}/postgres", database.hosts());
     let shop = Cluster::builder().catalogs(1).orders(1).store(address).stock(seed::books([(1, 5)])).start().await;
     // This holds up a sale in the middle of its batch.

@@ -42,7 +42,7 @@ async fn run_command_and_open(shop: &Cluster) {
 #[tokio::test]
 async fn no_order_or_invoice_number_is_given_twice_after_a_restore() {
     let ports = Ports::reserve(1).expect("free ports");
-    let Some(database) = Database::for_test([ports.port(0), ports.port(1)]).await else { return };
+    let database = Database::for_test([ports.port(0), ports.port(1)]).await;
     database.sql("create database shop").await.expect("created");
     let address = format!("postgres://postgres@{}/shop", database.hosts());
     let service = Service::start_with(Cluster::builder().catalogs(1).orders(1).store(address)).await;

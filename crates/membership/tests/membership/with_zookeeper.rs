@@ -1,7 +1,6 @@
 //! Tests members with a real ZooKeeper that is killed, paused, and filled with invalid nodes.
 //!
-//! Each test has its own server. Without an installed ZooKeeper it is skipped, with a message on stderr. `liar.rs` tests fake
-//! servers.
+//! Each test has its own server. `liar.rs` tests fake servers.
 
 use crate::server::{self, SESSION, WAIT_TIMEOUT, stranger};
 use crate::tier::{self, DIRECTORY, member, observer, there, until_old, until_there};
@@ -24,7 +23,7 @@ async fn owner(stranger: &Client) -> Option<i64> {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn members_see_each_other_and_a_closed_one_disappears_before_its_session_expires() {
-    let Some(zookeeper) = ZooKeeper::start().await else { return };
+    let zookeeper = ZooKeeper::start().await;
     let at = zookeeper.address();
     let a = Membership::start(member(&at, LONG_SESSION, "orderA", 1));
     let b = Membership::start(member(&at, LONG_SESSION, "orderB", 2));
@@ -44,7 +43,7 @@ async fn members_see_each_other_and_a_closed_one_disappears_before_its_session_e
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_dropped_member_disappears_too() {
-    let Some(zookeeper) = ZooKeeper::start().await else { return };
+    let zookeeper = ZooKeeper::start().await;
     let at = zookeeper.address();
     let a = Membership::start(member(&at, LONG_SESSION, "orderA", 1));
     let b = Membership::start(member(&at, LONG_SESSION, "orderB", 2));
@@ -55,7 +54,7 @@ async fn a_dropped_member_disappears_too() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_server_that_is_down_is_skipped() {
-    let Some(zookeeper) = ZooKeeper::start().await else { return };
+    let zookeeper = ZooKeeper::start().await;
     let at = format!("127.0.0.1:{},[::1]:{},{}", server::free_port(), server::free_port(), zookeeper.address());
     let a = Membership::start(member(&at, LONG_SESSION, "orderA", 1));
     until_there(&a, &["orderA 01"]).await;
@@ -63,7 +62,7 @@ async fn a_server_that_is_down_is_skipped() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn the_list_stays_while_zookeeper_is_down() {
-    let Some(mut zookeeper) = ZooKeeper::start().await else { return };
+    let mut zookeeper = ZooKeeper::start().await;
     let at = zookeeper.address();
     let a = Membership::start(member(&at, LONG_SESSION, "orderA", 1));
     let b = Membership::start(member(&at, LONG_SESSION, "orderB", 2));
@@ -80,7 +79,7 @@ async fn the_list_stays_while_zookeeper_is_down() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_member_registers_in_a_new_session_after_zookeeper_has_hung_too_long() {
-    let Some(zookeeper) = ZooKeeper::start().await else { return };
+    let zookeeper = ZooKeeper::start().await;
     let at = zookeeper.address();
     let a = Membership::start(member(&at, SESSION, "orderA", 1));
     let b = Membership::start(member(&at, SESSION, "orderB", 2));
@@ -110,7 +109,7 @@ async fn a_member_registers_in_a_new_session_after_zookeeper_has_hung_too_long()
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_paused_process_leaves_the_list_until_it_resumes_and_a_killed_one_leaves_it() {
-    let Some(zookeeper) = ZooKeeper::start().await else { return };
+    let zookeeper = ZooKeeper::start().await;
     let at = zookeeper.address();
     let a = Membership::start(member(&at, SESSION, "orderA", 1));
     let mut b = start_process(&at, "orderB", 2);
@@ -125,7 +124,7 @@ async fn a_paused_process_leaves_the_list_until_it_resumes_and_a_killed_one_leav
 
 #[tokio::test(flavor = "multi_thread")]
 async fn nodes_of_earlier_starts_are_ignored() {
-    let Some(zookeeper) = ZooKeeper::start().await else { return };
+    let zookeeper = ZooKeeper::start().await;
     let at = zookeeper.address();
     let earlier = stranger(&zookeeper).await;
     earlier.mkdir(DIRECTORY, &PERSISTENT).await.expect("made");
@@ -154,7 +153,7 @@ async fn nodes_of_earlier_starts_are_ignored() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn invalid_nodes_are_ignored() {
-    let Some(zookeeper) = ZooKeeper::start().await else { return };
+    let zookeeper = ZooKeeper::start().await;
     let at = zookeeper.address();
     let a = Membership::start(member(&at, LONG_SESSION, "orderA", 1));
     until_there(&a, &["orderA 01"]).await;
@@ -183,7 +182,7 @@ async fn invalid_nodes_are_ignored() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_directory_with_too_many_nodes_is_not_read_and_the_list_stays() {
-    let Some(zookeeper) = ZooKeeper::start().await else { return };
+    let zookeeper = ZooKeeper::start().await;
     let at = zookeeper.address();
     let a = Membership::start(member(&at, LONG_SESSION, "orderA", 1));
     let before = until_there(&a, &["orderA 01"]).await;
@@ -203,7 +202,7 @@ async fn a_directory_with_too_many_nodes_is_not_read_and_the_list_stays() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_deleted_node_and_directory_are_created_again() {
-    let Some(zookeeper) = ZooKeeper::start().await else { return };
+    let zookeeper = ZooKeeper::start().await;
     let at = zookeeper.address();
     let a = Membership::start(member(&at, LONG_SESSION, "orderA", 1));
     let stranger = stranger(&zookeeper).await;
@@ -234,7 +233,7 @@ async fn a_deleted_node_and_directory_are_created_again() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_start_without_zookeeper_uses_the_saved_list() {
-    let Some(mut zookeeper) = ZooKeeper::start().await else { return };
+    let mut zookeeper = ZooKeeper::start().await;
     let at = zookeeper.address();
     let directory = tempfile::tempdir().expect("a directory");
     let file = directory.path().join("membership.json");
@@ -255,7 +254,7 @@ async fn a_start_without_zookeeper_uses_the_saved_list() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn closing_waits_for_a_paused_zookeeper_only_until_the_timeout() {
-    let Some(zookeeper) = ZooKeeper::start().await else { return };
+    let zookeeper = ZooKeeper::start().await;
     let at = zookeeper.address();
     let a = Membership::start(member(&at, LONG_SESSION, "orderA", 1));
     until_there(&a, &["orderA 01"]).await;
@@ -271,7 +270,7 @@ async fn closing_waits_for_a_paused_zookeeper_only_until_the_timeout() {
 fn start_process(zookeeper: &str, name: &str, boot: u64) -> Process {
     let program = std::env::current_exe().expect("the path of this program");
     let mut command = std::process::Command::new(program);
-    command.args(["--exact", "zookeeper::member_process", "--ignored", "--nocapture"]);
+    command.args(["--exact", "with_zookeeper::member_process", "--ignored", "--nocapture"]);
     command.env("MEMBER", format!("{zookeeper} {name} {boot}"));
     command.stdin(std::process::Stdio::piped()).stdout(std::process::Stdio::null());
     Process::of(&mut command).expect("this program starts")

@@ -22,7 +22,7 @@ async fn wait_for_row(database: &Database, query: &str) -> String {
 #[tokio::test]
 async fn every_unit_is_sold_once_and_no_order_is_missing_after_the_primary_is_lost() {
     let ports = Ports::reserve(1).expect("free ports");
-    let Some(database) = Database::for_test([ports.port(0), ports.port(1)]).await else { return };
+    let database = Database::for_test([ports.port(0), ports.port(1)]).await;
     database.add_standby().await.expect("a standby");
     let stock: BTreeMap<u32, u64> = [(1, 100_000)].into_iter().chain((2..100).map(|item| (item, 1))).collect();
     let address = format!("postgres://postgres@{}/postgres", database.hosts());
@@ -94,7 +94,7 @@ async fn assert_replica_with_files_is_refused(shop: &Cluster) {
 #[tokio::test]
 async fn a_closed_shop_moves_to_postgresql_and_back_with_all_its_data() {
     let ports = Ports::reserve(1).expect("free ports");
-    let Some(database) = Database::for_test([ports.port(0), ports.port(1)]).await else { return };
+    let database = Database::for_test([ports.port(0), ports.port(1)]).await;
     let address = format!("postgres://postgres@{}/postgres", database.hosts());
     let stock: BTreeMap<u32, u64> = (1..50).map(|item| (item, 8)).collect();
     let shop = Cluster::builder().carts(3).stock(seed::books(stock.clone())).start().await;

@@ -14,7 +14,7 @@ const WAITING: &str = "select pid from pg_stat_activity where wait_event = 'Sync
 #[tokio::test]
 async fn a_withdrawal_is_not_confirmed_until_the_standby_has_it() {
     let ports = Ports::reserve(1).expect("free ports");
-    let Some(database) = Database::for_test([ports.port(0), ports.port(1)]).await else { return };
+    let database = Database::for_test([ports.port(0), ports.port(1)]).await;
     // With this default, commits would not wait for the standby.
     database.sql("alter system set synchronous_commit = local").await.expect("set");
     database.add_standby().await.expect("a standby");
@@ -64,7 +64,7 @@ async fn a_withdrawal_is_not_confirmed_until_the_standby_has_it() {
 #[tokio::test]
 async fn lists_are_read_from_a_restarted_primary_only_with_its_standby() {
     let ports = Ports::reserve(1).expect("free ports");
-    let Some(database) = Database::for_test([ports.port(0), ports.port(1)]).await else { return };
+    let database = Database::for_test([ports.port(0), ports.port(1)]).await;
     database.add_standby().await.expect("a standby");
     let address = format!("postgres://postgres@{}/postgres", database.hosts());
     let shop = Cluster::builder().catalogs(1).orders(1).carts(3).store(address).stock(seed::books([(1, 5)]));

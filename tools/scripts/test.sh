@@ -1,0 +1,139 @@
+# shellcheck shell=bash
+#
+# `./runme.sh test`, which reads this file and provides the functions that are not defined here.
+#
+# A test that needs another program has `with_NAME` in its name, and fails without the program. This script lets the runner skip
+# the tests that the machine can't run, and counts them in its last line.
+
+# The test programs that open whole shops.
+SHOP_TESTS='browser|launcher|life|shop|short'
+
+# The arguments of the runner that skip tests, the names of these tests as a regular expression, and what they need.
+SKIP=() SKIPPED_NAMES='' MISSING=''
+
+has_chromium() { has chromium && has chromedriver; }
+has_firefox() { has geckodriver && { has firefox-esr || has firefox; }; }
+has_node() { has node; }
+has_pdftotext() { has pdftotext; }
+has_ssh() { has dropbear && has ssh-keygen && has ip; }
+has_zookeeper() { has java && { [[ -f /usr/share/java/zookeeper.jar && -d /usr/share/zookeeper ]] || has zkServer.sh; }; }
+has_postgres() { compgen -G '/usr/lib/postgresql/*/bin/initdb' >/dev/null || { has initdb && has pgbench && has psql; }; }
+
+# Tries what the tests do, because root in a container may not be allowed to.
+has_namespaces() {
+    local name=bookend-probe-$$ status=0
+    ip netns add "$name" || return 1
+    ip -n "$name" link add bridge type bridge && ip -n "$name" link add port type veth peer name eth0 &&
+        ip netns exec "$name" true || status=1
+    ip netns delete "$name"
+    return $status
+} 2>/dev/null
+
+# skip NAME REASON: leaves out the tests that have with_NAME in their names.
+skip() {
+    SKIP+=(--skip "with_$1")
+    SKIPPED_NAMES+=${SKIPPED_NAMES:+|}with_$1
+    MISSING+=${MISSING:+; }$2
+}
+
+# provide NAME PACKAGES: skips the tests with_NAME unless their program is there. Only a run of all tests installs it.
+provide() {
+    "has_$1" && return 0
+    if [ "$MODE" = all ] && can_install; then
+        install_packages "$2" && "has_$1" && return 0
+        [ "${REQUIRE_PROGRAMS:-}" != 1 ] || die "REQUIRE_PROGRAMS is 1, but apt-get install $2 did not provide $1."
+    fi
+    skip "$1" "$2"
+}
+
+provide_programs() {
+    provide node nodejs
+    [ "${REQUIRE_NODE:-}" != 1 ] || has_node || die "REQUIRE_NODE is 1: install nodejs."
+    if [ "$MODE" = quick ]; then
+        SKIP+=(--skip with_postgres --skip with_zookeeper)
+        return 0
+    fi
+    provide chromium "chromium chromium-driver"
+    [ "${REQUIRE_BROWSER:-}" != 1 ] || has_chromium || die "REQUIRE_BROWSER is 1: install chromium and chromium-driver."
+    provide zookeeper zookeeper
+    provide postgres postgresql
+    provide pdftotext poppler-utils
+    provide ssh "dropbear-bin openssh-client iproute2"
+    # No package of Debian provides these two.
+    has_firefox || skip firefox "Firefox with geckodriver"
+    has_namespaces || skip namespaces "network namespaces, which need root and iproute2"
+}
+
+# Prints the options of cargo that select the test programs without shops.
+quick_targets() {
+    cargo metadata --no-deps --format-version 1 --locked | grep -o '"kind":\["test"\],[^}]*' |
+        sed 's/.*"name":"\([^"]*\)".*/\1/' | sort -u | grep -Evx "$SHOP_TESTS" | sed 's/^/--test=/'
+}
+
+# run_selection ARGS...: runs cargo-nextest, or cargo test without it, and skips what can't run.
+run_selection() {
+    case " $* " in *" -- "*) ;; *) set -- "$@" -- ;; esac
+    set -- --workspace --locked "$@" ${SKIP[@]+"${SKIP[@]}"}
+    if cargo nextest --version >/dev/null 2>&1; then
+        cargo nextest run "$@"
+    else
+        say "cargo-nextest is missing (cargo install --locked cargo-nextest): running the slower cargo test."
+        [ "$MODE" = quick ] || set -- --lib --bins --tests "$@"
+        cargo test "$@"
+    fi
+}
+
+# count_skipped TARGETS...: prints the number of skipped tests in these targets of cargo.
+count_skipped() {
+    local names
+    names=$(cargo test --workspace --locked "$@" -- --list 2>/dev/null) || return 1
+    grep -Ec "(${SKIPPED_NAMES:-^$}).*: test$" <<<"$names" || true
+}
+
+# Sends a temporary shop what its OpenAPI document allows and forbids. Rules that the document can't state are in contract_hooks.py.
+check_api() {
+    local version=4.32.5 venv=$1/contract-4.32.5
+    if [ ! -x "$venv/bin/st" ] && ! { python3 -m venv --clear "$venv" && "$venv/bin/pip" install -q "schemathesis==$version"; } >/dev/null 2>&1; then
+        rm -rf -- "$venv"
+        MISSING+="${MISSING:+; }schemathesis $version, which python3 can't install"
+        SKIPPED_CHECK=" and the check of the API"
+        return 0
+    fi
+    export SCHEMATHESIS_HOOKS=$HERE/tools/scripts/contract_hooks.py NO_PROXY='*'
+    # shellcheck disable=SC2016 # the shop's address is known in the sandbox
+    "$1/debug/bookend" sandbox -- sh -c 'cd "$DATA_DIR" && "$0" --no-color run "$SHOP_ORIGIN/api/openapi.json" --seed 677 \
+        --max-examples 50 --checks all --continue-on-failure --request-timeout 10 --no-shrink' "$venv/bin/st"
+}
+
+run_tests() {
+    local status=0 count='' targets=(--lib --bins --tests) SKIPPED_CHECK=''
+    cd -- "$HERE" || exit
+    unset ENV_CFG DATA_DIR BIN_DIR SUPERVISE
+    need cc gcc "a C compiler, which builds SQLite" || exit 1
+    case ${1:-} in
+        '') MODE=all ;;
+        --quick) MODE=quick; shift ;;
+        *) MODE=selection ;;
+    esac
+    provide_programs
+    case $MODE in
+        all) run_selection && cargo test --doc --workspace --locked && check_api "$(absolute "${CARGO_TARGET_DIR:-target}")" || status=$? ;;
+        selection) run_selection "$@" || status=$? ;;
+        quick)
+            # shellcheck disable=SC2207 # one word in each line
+            targets=(--lib --bins $(quick_targets))
+            run_selection "${targets[@]}" "$@" || status=$?
+            # These are in the program with the tests of shops, but only read the repository.
+            SKIP=()
+            [ $# != 0 ] || [ $status != 0 ] || run_selection --test shop architecture:: || status=$?
+            ;;
+    esac
+    if [ -z "$MISSING" ]; then
+        say "No test was skipped for a missing program."
+    elif [ $# = 0 ] && count=$(count_skipped "${targets[@]}"); then
+        say "Skipped $count tests$SKIPPED_CHECK. Missing: $MISSING."
+    else
+        say "Tests that need what is missing were skipped: $MISSING."
+    fi
+    return $status
+}
