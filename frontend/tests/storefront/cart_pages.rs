@@ -147,13 +147,15 @@ async fn missing_stock_and_changed_prices_are_shown_before_the_customer_pays() {
     let mut browser = Browser::new(&stage);
     browser.puts_in(1, 1).await;
     let cart = browser.puts_in(4, 1).await;
-    assert!(!cart.body.contains("Something has changed"));
+    let notice = "Changed since you added these books:";
+    assert!(!cart.body.contains(notice), "{}", cart.body);
     let mut dearer = book(1, "How to get a good grade in 677 in 20 minutes a day.", "distributed systems", 1100, 15);
     dearer.cost.stamp.0 = 2;
     stage.push(&[dearer]).await;
     let changed = browser.posts("/cart/items/4", &cart, &[("quantity", "3")]).await;
     let cart = browser.follows(&changed).await;
-    for words in ["10.00\u{a0}€ when you added it", "11.00\u{a0}€ each", "Only 1 left, and 3 are in your cart"] {
+    for words in [notice, "10.00\u{a0}€ when you added it", "11.00\u{a0}€ each", "Only 1 left, and 3 are in your cart"]
+    {
         assert!(cart.body.contains(words), "{words}: {}", cart.body);
     }
     // A customer who sets the quantity has seen the current price.

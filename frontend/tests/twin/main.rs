@@ -4,10 +4,12 @@
 //! The tests of the whole shop run the same vectors in a real browser.
 
 use public_api::v1::LIST_LIMITS;
+use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
-use std::{env, fs};
 use tempfile::TempDir;
+
+const NODE_HINT: &str = "Node.js is installed (Debian: apt-get install nodejs)";
 
 const TWIN: &str = include_str!("../../static/crdt.js");
 const CHECK: &str = include_str!("vectors.mjs");
@@ -82,23 +84,13 @@ fn vectors() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../crates/crdt/tests/vectors")
 }
 
-/// Whether Node.js is installed. Reports a skipped test if not, or fails with `REQUIRE_NODE=1`.
-fn has_node() -> bool {
-    let there = Command::new("node").arg("--version").output().is_ok_and(|output| output.status.success());
-    if !there {
-        assert!(env::var_os("REQUIRE_NODE").is_none_or(|value| value != "1"), "REQUIRE_NODE=1, and node is missing");
-        eprintln!("SKIPPED: node is missing, which plays the vectors with the browsers' twin (Debian, Ubuntu: nodejs)");
-    }
-    there
-}
-
 /// Runs the vectors with this version of the script. Returns the number of steps, and the differences.
 fn run_vectors(twin: &str) -> (u32, Vec<String>) {
     let directory = TempDir::with_prefix("bookend-twin-").expect("a directory");
     for (name, text) in [("crdt.mjs", twin), ("vectors.mjs", CHECK), ("run.mjs", SCRIPT)] {
         fs::write(directory.path().join(name), text).expect("a file can be written");
     }
-    let output = Command::new("node").arg(directory.path().join("run.mjs")).arg(vectors()).output().expect("node runs");
+    let output = Command::new("node").arg(directory.path().join("run.mjs")).arg(vectors()).output().expect(NODE_HINT);
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     let said = String::from_utf8(output.stdout).expect("UTF-8");
     let mut lines = said.lines().map(str::to_owned);
@@ -107,10 +99,7 @@ fn run_vectors(twin: &str) -> (u32, Vec<String>) {
 }
 
 #[test]
-fn the_script_gives_the_same_results_as_the_crate_for_every_vector() {
-    if !has_node() {
-        return;
-    }
+fn the_script_agrees_with_the_crate_on_every_vector_with_node() {
     let (steps, wrong) = run_vectors(TWIN);
     println!("{steps} steps");
     assert!(steps > 600, "{steps} steps");
@@ -118,27 +107,21 @@ fn the_script_gives_the_same_results_as_the_crate_for_every_vector() {
 }
 
 #[test]
-fn forms_change_a_browsers_copy_of_a_list_as_they_change_the_list() {
-    if !has_node() {
-        return;
-    }
+fn forms_change_a_browsers_copy_like_the_list_with_node() {
     let directory = TempDir::with_prefix("bookend-twin-").expect("a directory");
     let editing = EDITING.replace("MAX_LINES", &LIST_LIMITS.items.to_string());
     let modules = [("crdt.js", TWIN), ("say.js", SAY), ("lines.js", LINES), ("run.js", &editing)];
     for (name, text) in modules.into_iter().chain([("edits.json", EDITS), ("package.json", r#"{"type":"module"}"#)]) {
         fs::write(directory.path().join(name), text).expect("a file can be written");
     }
-    let output = Command::new("node").arg("run.js").current_dir(directory.path()).output().expect("node runs");
+    let output = Command::new("node").arg("run.js").current_dir(directory.path()).output().expect(NODE_HINT);
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     let said = String::from_utf8(output.stdout).expect("UTF-8");
     assert!(said.lines().count() > 8 && said.lines().all(|line| line == "same"), "{said}");
 }
 
 #[test]
-fn each_inserted_mistake_is_detected() {
-    if !has_node() {
-        return;
-    }
+fn each_inserted_mistake_is_detected_with_node() {
     for (right, wrong) in MUTANTS {
         assert_eq!(TWIN.matches(right).count(), 1, "{right} is not in the twin");
         let (_, differences) = run_vectors(&TWIN.replace(right, wrong));
