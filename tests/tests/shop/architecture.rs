@@ -1,5 +1,6 @@
 //! Checks the dependencies between the crates, and what pure crates may not use. Reads the manifests with cargo.
 
+mod docs;
 mod layers;
 
 use serde_json::Value;
@@ -252,35 +253,4 @@ fn every_crate_follows_the_lints_of_the_workspace() {
         let allows: Vec<_> = allows.map(|(path, _)| path).collect();
         assert!(allows.is_empty(), "write #[expect(…, reason = \"…\")] instead: {allows:?}");
     }
-}
-
-/// Returns the paths in backquotes that start in a folder of the repository.
-fn paths_in(page: &str) -> impl Iterator<Item = &str> {
-    const FOLDERS: [&str; 10] =
-        ["bookend", "cart", "catalog", "crates", "docs", "frontend", "order", "templates", "tests", "tools"];
-    let is_path = |text: &&str| {
-        let is_plain = text.chars().all(|one| one.is_ascii_alphanumeric() || "/._-".contains(one));
-        is_plain && text.split_once('/').is_some_and(|(folder, _)| FOLDERS.contains(&folder))
-    };
-    page.split('`').skip(1).step_by(2).filter(is_path)
-}
-
-#[test]
-fn every_path_in_the_documentation_exists() {
-    let root = repository();
-    let pages = [root.clone(), root.join("docs"), root.join("docs/decisions")].into_iter().flat_map(|folder| {
-        let entries = fs::read_dir(folder).expect("a folder of the repository").flatten().map(|entry| entry.path());
-        entries.filter(|path| path.extension().is_some_and(|kind| kind == "md")).collect::<Vec<_>>()
-    });
-    let (mut seen, mut missing) = (0, Vec::new());
-    for page in pages {
-        let text = fs::read_to_string(&page).expect("a page can be read");
-        for path in paths_in(&text) {
-            seen += 1;
-            if !root.join(path).exists() {
-                missing.push(format!("{}: {path}", page.display()));
-            }
-        }
-    }
-    assert!(seen > 20 && missing.is_empty(), "{missing:#?}");
 }
