@@ -102,8 +102,7 @@ function open(suggestions) {
   list.replaceChildren(...options);
   list.hidden = !options.length;
   box.setAttribute('aria-expanded', String(!list.hidden));
-  const { one = '', other = '' } = box.dataset;
-  if (options.length) said.textContent = counted({ one, other }, options.length);
+  if (options.length) said.textContent = counted(box.dataset, options.length);
   mark(-1);
 }
 

@@ -16,7 +16,7 @@ use shop::desk::OperatorSession;
 use shop::imports::BookImport;
 use shop::session::Seen;
 use std::collections::BTreeMap;
-use text::desk::DeskText;
+use text::Texts;
 use web::failure::PageRefusal;
 use web::page::{parse_book_id, see_other, status_of};
 use web::visitor;
@@ -32,19 +32,19 @@ fn edited_book(request: &HttpRequest) -> Result<Option<ItemId>, Problem> {
 }
 
 fn page(shop: &Shop, request: &HttpRequest, session: &OperatorSession, is_new: bool, values: &Values) -> FormPage {
-    let text = visitor::say(request).desk();
+    let texts = visitor::texts(request);
     let all = [
-        ("isbn", text.isbn(), ""),
-        ("sku", text.sku(), text.sku_hint()),
-        ("title", text.title(), ""),
-        ("authors", text.authors(), text.authors_hint()),
-        ("price", text.price(), ""),
-        ("units", text.units(), ""),
-        ("topic", text.topic(), ""),
-        ("publisher", text.publisher(), ""),
-        ("year", text.year(), ""),
-        ("language", text.language(), ""),
-        ("description", text.description(), ""),
+        ("isbn", texts.desk_books().isbn(), ""),
+        ("sku", texts.desk_books().sku(), texts.desk_books().sku_hint()),
+        ("title", texts.desk_books().title(), ""),
+        ("authors", texts.desk_books().authors(), texts.desk_books().authors_hint()),
+        ("price", texts.desk_books().price(), ""),
+        ("units", texts.desk_books().units(), ""),
+        ("topic", texts.desk_books().topic(), ""),
+        ("publisher", texts.desk_books().publisher(), ""),
+        ("year", texts.desk_books().year(), ""),
+        ("language", texts.desk_books().language(), ""),
+        ("description", texts.desk_books().description(), ""),
     ];
     let field = |(name, label, hint): (&'static str, _, &str)| {
         let value = values.get(name).map_or("", |value| value.trim()).to_owned();
@@ -57,8 +57,13 @@ fn page(shop: &Shop, request: &HttpRequest, session: &OperatorSession, is_new: b
             ..Field::default()
         }
     };
-    let mut page =
-        FormPage::new(shop, request, session, "books", if is_new { text.new_book() } else { text.edit_book() });
+    let mut page = FormPage::new(
+        shop,
+        request,
+        session,
+        "books",
+        if is_new { texts.desk_books().new_book() } else { texts.desk_books().edit_book() },
+    );
     // Price and units of a known book have their own forms on its page.
     page.fields =
         all.into_iter().filter(|(name, ..)| is_new || !["price", "units"].contains(name)).map(field).collect();
@@ -89,7 +94,7 @@ pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpR
         }
         None => parse_pairs(request.query_string().as_bytes())?,
     };
-    let notice = edited.map(|_| Notice::done(visitor::say(&request).desk().edit_hint()));
+    let notice = edited.map(|_| Notice::done(visitor::texts(&request).desk_books().edit_hint()));
     Ok(page(&shop, &request, &session, edited.is_none(), &values).show(StatusCode::OK, notice))
 }
 
@@ -99,11 +104,12 @@ pub(super) async fn save(
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
     let session = form_session(&shop, &request, values.get("token").map_or("", String::as_str))?;
-    let (edited, text) = (edited_book(&request)?, visitor::say(&request).desk());
+    let edited = edited_book(&request)?;
+    let texts = visitor::texts(&request);
     let mut page = page(&shop, &request, &session, edited.is_none(), &values);
     let needs_isbn = edited.is_none() && value(&page.fields, "sku").is_none();
     for field in &mut page.fields {
-        field.error = check(text, field, needs_isbn).into();
+        field.error = check(texts, field, needs_isbn).into();
     }
     if page.fields.iter().all(|field| field.error.is_empty()) {
         match store(&shop, session.who(), edited, &page.fields).await {
@@ -114,7 +120,7 @@ pub(super) async fn save(
             },
         }
     }
-    Ok(page.show(StatusCode::UNPROCESSABLE_ENTITY, Some(Notice::refusal(text.not_saved()))))
+    Ok(page.show(StatusCode::UNPROCESSABLE_ENTITY, Some(Notice::refusal(texts.desk().not_saved()))))
 }
 
 fn value<'a>(fields: &'a [Field], name: &str) -> Option<&'a str> {
@@ -122,15 +128,15 @@ fn value<'a>(fields: &'a [Field], name: &str) -> Option<&'a str> {
 }
 
 /// Returns the usual mistake in a field, in the operator's language; empty if it has none.
-fn check(text: DeskText, field: &Field, needs_isbn: bool) -> &'static str {
+fn check(texts: Texts, field: &Field, needs_isbn: bool) -> &'static str {
     match (field.name, field.value.as_str()) {
-        ("isbn", "") if needs_isbn => text.no_key(),
-        ("title" | "price" | "units", "") => text.required(),
+        ("isbn", "") if needs_isbn => texts.desk_books().no_key(),
+        ("title" | "price" | "units", "") => texts.desk_books().required(),
         (_, "") => "",
-        ("isbn", isbn) if isbn.parse::<Isbn>().is_err() => text.wrong_isbn(),
-        ("price", price) if Money::typed(price).is_err() => text.wrong_price(),
-        ("units", units) if units.parse::<u32>().is_err() => text.wrong_count(),
-        ("year", year) if year.parse::<i16>().is_err() => text.wrong_year(),
+        ("isbn", isbn) if isbn.parse::<Isbn>().is_err() => texts.desk_books().invalid_isbn(),
+        ("price", price) if Money::typed(price).is_err() => texts.desk_books().invalid_price(),
+        ("units", units) if units.parse::<u32>().is_err() => texts.desk_books().invalid_count(),
+        ("year", year) if year.parse::<i16>().is_err() => texts.desk_books().invalid_year(),
         _ => "",
     }
 }

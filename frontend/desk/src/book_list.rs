@@ -53,7 +53,7 @@ struct Asked {
 pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
     let Some(session) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
     let asked: Asked = parse_pairs(request.query_string().as_bytes())?;
-    let (query, say) = (asked.q.trim(), visitor::say(&request));
+    let (query, texts) = (asked.q.trim(), visitor::texts(&request));
     // Numbers work also while the search index is built.
     let found = search(&shop, query, asked.cursor).await;
     if let Some(id) = exact_match(&shop, query, found.as_ref().map_or(&[], |(books, _)| books)).await? {
@@ -64,12 +64,12 @@ pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpR
         id: state.id,
         title: state.title.value.clone(),
         authors: state.authors.value.clone(),
-        price: say.money(state.cost.value.cents().into(), &shop.currency),
+        price: texts.money(state.cost.value.cents().into(), &shop.currency),
         count: state.count(),
     };
     let encoded = |text: &str| utf8_percent_encode(text, NON_ALPHANUMERIC).to_string();
     let page = BooksPage {
-        frame: frame(&request, say.desk().stock()),
+        frame: frame(&request, texts.desk().stock()),
         desk: DeskFrame::of(&shop, &session, "books"),
         query: query.to_owned(),
         isbn: query.parse().ok(),

@@ -15,7 +15,7 @@ use serve::input::{Form, parse_pairs};
 use shop::Shop;
 use shop::desk::OperatorSession;
 use shop::session::Seen;
-use text::desk::DeskText;
+use text::Texts;
 use uuid::Uuid;
 use web::failure::PageRefusal;
 use web::page::{Frame, cover_href, parse_book_id, private_page, see_other, status_of};
@@ -108,23 +108,23 @@ enum Change {
 }
 
 impl Change {
-    fn read(text: DeskText, what: ChangedValue, value: &str) -> Result<Self, Problem> {
+    fn read(texts: Texts, what: ChangedValue, value: &str) -> Result<Self, Problem> {
         let value = value.trim();
         let wrong = |why: &str| Problem::invalid("value", why.to_owned());
         match what {
             ChangedValue::Price => {
                 let price = Money::typed(value).map(Self::Price);
-                price.map_err(|_| wrong(text.wrong_price()))
+                price.map_err(|_| wrong(texts.desk_books().invalid_price()))
             }
             ChangedValue::Count => match value.parse() {
                 Ok(count @ 0..=MAX_UNITS) => Ok(Self::Count(count.unsigned_abs())),
-                _ => Err(wrong(text.wrong_count())),
+                _ => Err(wrong(texts.desk_books().invalid_count())),
             },
             ChangedValue::Difference => match value.parse() {
                 Ok(difference) if difference != 0 && (-MAX_UNITS..=MAX_UNITS).contains(&difference) => {
                     Ok(Self::Difference(difference))
                 }
-                _ => Err(wrong(text.wrong_difference())),
+                _ => Err(wrong(texts.desk_books().invalid_difference())),
             },
         }
     }
@@ -140,27 +140,29 @@ struct Typed {
 }
 
 /// Returns the message after a change, by its name in the address.
-fn done(text: DeskText, query: &Asked) -> Option<Notice> {
+fn done(texts: Texts, query: &Asked) -> Option<Notice> {
     let text = match query.done.as_deref()? {
-        "price" => text.price_set(),
-        "count" => return Some(count_notice(text, query.counted?, query.ordered?)),
-        "counted-before" => text.counted_before(),
-        "difference" => text.stock_changed(),
-        "cover" => text.cover_set(),
-        "no-cover" => text.cover_removed(),
-        "saved" => text.saved(),
-        "exists" => return Some(Notice::refusal(text.book_exists())),
+        "price" => texts.desk_books().price_set(),
+        "count" => return Some(count_notice(texts, query.counted?, query.ordered?)),
+        "counted-before" => texts.desk_books().counted_before(),
+        "difference" => texts.desk_books().stock_changed(),
+        "cover" => texts.desk_books().cover_set(),
+        "no-cover" => texts.desk_books().cover_removed(),
+        "saved" => texts.desk().saved(),
+        "exists" => return Some(Notice::refusal(texts.desk_books().book_exists())),
         _ => return None,
     };
     Some(Notice { text: text.into(), refused: false })
 }
 
-fn count_notice(text: DeskText, counted: u64, ordered: u64) -> Notice {
+fn count_notice(texts: Texts, counted: u64, ordered: u64) -> Notice {
     let booked = BookedCount { counted, before: ShelfStock { ordered, ..ShelfStock::default() } };
-    let result = text.count_result(counted, ordered, booked.for_sale());
+    let result = texts.desk_books().count_result(counted, ordered, booked.for_sale());
     match booked.missing() {
         0 => Notice { text: result, refused: false },
-        missing => Notice { text: format!("{result} {}", text.ordered_copies_missing(missing)), refused: true },
+        missing => {
+            Notice { text: format!("{result} {}", texts.desk_books().ordered_copies_missing(missing)), refused: true }
+        }
     }
 }
 
@@ -172,7 +174,7 @@ pub(super) async fn show(
     let Some(session) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
     let asked: Asked = parse_pairs(request.query_string().as_bytes())?;
     let desk = DeskFrame::of(&shop, &session, "books");
-    let notice = done(visitor::say(&request).desk(), &asked);
+    let notice = done(visitor::texts(&request), &asked);
     render(&shop, &request, StatusCode::OK, parse_book_id(&id)?, desk, notice, None).await
 }
 
@@ -186,14 +188,14 @@ pub(super) async fn change(
     let Form(sent) = sent;
     let session = form_session(&shop, &request, &sent.token)?;
     let id = parse_book_id(&id)?;
-    let (say, unconfirmed) = (visitor::say(&request), sent.unconfirmed_prices());
-    let money = |cents: u32| say.money(cents.into(), &shop.currency);
-    let changed = match (Change::read(say.desk(), sent.what, &sent.value), unconfirmed) {
+    let (texts, unconfirmed) = (visitor::texts(&request), sent.unconfirmed_prices());
+    let money = |cents: u32| texts.money(cents.into(), &shop.currency);
+    let changed = match (Change::read(texts, sent.what, &sent.value), unconfirmed) {
         (Ok(change), None) => {
-            apply(&shop, id, change, &sent, session.who(), say.desk()).await.map(|applied| (change, applied))
+            apply(&shop, id, change, &sent, session.who(), texts).await.map(|applied| (change, applied))
         }
         (Ok(_), Some((old, new))) => {
-            Err(Problem::definite(409, ProblemKind::PriceJump, say.desk().price_jump(money(old), money(new))))
+            Err(Problem::definite(409, ProblemKind::PriceJump, texts.desk_books().price_jump(money(old), money(new))))
         }
         (Err(problem), _) => Err(problem),
     };
@@ -203,7 +205,7 @@ pub(super) async fn change(
             Ok(see_other(&format!("/desk/books/{id}?done={done}")))
         }
         Err(problem) if problem.kind == ProblemKind::KeyReused => {
-            let detail = say.desk().answer_lost();
+            let detail = texts.desk_books().answer_lost();
             show_again(&shop, &request, &session, id, Problem { detail: detail.into(), ..problem }, None).await
         }
         Err(problem) => {
@@ -245,7 +247,7 @@ async fn apply(
     change: Change,
     sent: &Sent,
     by: &OperatorName,
-    text: DeskText,
+    texts: Texts,
 ) -> Result<String, Problem> {
     let inventory = &shop.inventory;
     let key = sent.key.parse::<IdempotencyKey>();
@@ -261,7 +263,7 @@ async fn apply(
                 }
                 CountOutcome::Repeated => Ok("counted-before".into()),
                 CountOutcome::Outdated => {
-                    Err(Problem::definite(409, ProblemKind::CountOutdated, text.count_outdated()))
+                    Err(Problem::definite(409, ProblemKind::CountOutdated, texts.desk_books().count_outdated()))
                 }
                 CountOutcome::Failed(problem) => Err(*problem),
             }
@@ -283,7 +285,7 @@ async fn render(
         futures::join!(shop.browse.book(id, &seen), Rights::of(shop, id), shop.inventory.shelf_stock(id));
     let found = found.map_err(Problem::from)?;
     let state = found.value.state();
-    let say = visitor::say(request);
+    let texts = visitor::texts(request);
     let cents = state.cost.value.cents();
     let sent = |what| typed.as_ref().filter(|typed| typed.what == what).map(|typed| typed.value.clone());
     Ok(private_page(
@@ -296,9 +298,9 @@ async fn render(
             authors: state.authors.value.clone(),
             cents,
             price_to_confirm: typed.as_ref().and_then(|typed| typed.price_to_confirm),
-            price: say.money(cents.into(), &shop.currency),
+            price: texts.money(cents.into(), &shop.currency),
             price_typed: sent(ChangedValue::Price)
-                .unwrap_or_else(|| format!("{}{}{:02}", cents / 100, say.figures.decimal, cents % 100)),
+                .unwrap_or_else(|| format!("{}{}{:02}", cents / 100, texts.formats().decimal_separator(), cents % 100)),
             difference_typed: sent(ChangedValue::Difference).unwrap_or_default(),
             count_typed: sent(ChangedValue::Count).unwrap_or_default(),
             count: shelf.map_or_else(|| state.count(), |shelf| shelf.for_sale),
@@ -316,14 +318,17 @@ async fn render(
 mod tests {
     use super::*;
 
-    const TEXT: DeskText = DeskText(text::language::Language::English);
+    use text::ENGLISH;
 
     #[test]
     fn a_change_needs_a_valid_number() {
         let cents = |cents| Money::from_cents(cents).expect("small");
-        assert_eq!(Change::read(TEXT, ChangedValue::Price, " 12.50 ").expect("a price"), Change::Price(cents(1250)));
-        assert_eq!(Change::read(TEXT, ChangedValue::Count, "0").expect("a count"), Change::Count(0));
-        assert_eq!(Change::read(TEXT, ChangedValue::Difference, "-3").expect("a difference"), Change::Difference(-3));
+        assert_eq!(Change::read(ENGLISH, ChangedValue::Price, " 12.50 ").expect("a price"), Change::Price(cents(1250)));
+        assert_eq!(Change::read(ENGLISH, ChangedValue::Count, "0").expect("a count"), Change::Count(0));
+        assert_eq!(
+            Change::read(ENGLISH, ChangedValue::Difference, "-3").expect("a difference"),
+            Change::Difference(-3)
+        );
         let wrong = [
             (ChangedValue::Price, "12.345"),
             (ChangedValue::Price, "-1"),
@@ -337,7 +342,7 @@ mod tests {
             (ChangedValue::Difference, "99999999999999999999"),
         ];
         for (what, value) in wrong {
-            let problem = Change::read(TEXT, what, value).expect_err(value);
+            let problem = Change::read(ENGLISH, what, value).expect_err(value);
             assert_eq!((problem.status, problem.field.as_deref()), (422, Some("value")), "{value}");
         }
     }

@@ -15,8 +15,8 @@ use serve::input::parse_pairs;
 use shop::Shop;
 use shop::settings::SettingChange;
 use std::io;
-use text::say::ENGLISH;
-use text::words::{Moment, money};
+use text::ENGLISH;
+use text::formats::{Moment, money};
 use web::cursor::ChangeCursor;
 use web::failure::PageRefusal;
 use web::page::{Frame, private_page, unnamed};
@@ -195,7 +195,7 @@ fn words(change: Change, currency: &str) -> Row {
 
 fn setting_line(SettingChange { setting, was, now }: SettingChange) -> Line {
     let text = |text: String| if text.is_empty() { "(empty)".to_owned() } else { text };
-    Line::new(&format!("Setting: {}", settings::field(&ENGLISH, setting).label), text(was), text(now))
+    Line::new(&format!("Setting: {}", settings::field(ENGLISH, setting).label), text(was), text(now))
 }
 
 /// Formats the number of an order, which may be unknown.

@@ -30,9 +30,8 @@ use shop::browse::Book;
 use shop::orders::OrdersPart;
 use std::io;
 use std::sync::Arc;
-use text::desk::DeskText;
-use text::say::Say;
-use text::words::Moment;
+use text::Texts;
+use text::formats::Moment;
 use web::cursor::OrderCursor;
 use web::failure::PageRefusal;
 use web::page::{Frame, private_page, see_other, unnamed};
@@ -90,12 +89,12 @@ struct Asked {
     number: String,
 }
 
-const fn state_name(text: DeskText, state: Fulfilment) -> &'static str {
+const fn state_name(texts: Texts, state: Fulfilment) -> &'static str {
     match state {
-        Fulfilment::Placed => text.placed(),
-        Fulfilment::Packed => text.packed(),
-        Fulfilment::Shipped => text.shipped(),
-        Fulfilment::Cancelled => text.cancelled(),
+        Fulfilment::Placed => texts.desk_orders().placed(),
+        Fulfilment::Packed => texts.desk_orders().packed(),
+        Fulfilment::Shipped => texts.desk_orders().shipped(),
+        Fulfilment::Cancelled => texts.desk_orders().cancelled(),
     }
 }
 
@@ -135,17 +134,17 @@ struct Listing {
 }
 
 /// Lists orders that wait for staff, the oldest first.
-async fn oldest(shop: &Shop, say: &Say, list: WorkList, after: Option<&str>) -> Result<Listing, Problem> {
+async fn oldest(shop: &Shop, texts: Texts, list: WorkList, after: Option<&str>) -> Result<Listing, Problem> {
     let after = after.map(work_lists::parse_position).transpose()?;
     let (part, stale) = shop.orders.work_list(&WorkQuery { list, after, limit: PAGE }).await?;
-    let next = part.next(list).map(|next| (work_lists::href(list, next), say.desk().later_orders(part.more)));
+    let next = part.next(list).map(|next| (work_lists::href(list, next), texts.desk_today().later_orders(part.more)));
     Ok(Listing { orders: part.orders, next, stale })
 }
 
 /// Lists all orders or those in one state, the latest first.
 async fn latest(
     shop: &Shop,
-    say: &Say,
+    texts: Texts,
     fulfilment: Option<Fulfilment>,
     cursor: Option<&str>,
 ) -> Result<Listing, Problem> {
@@ -156,7 +155,7 @@ async fn latest(
     let href = |place| format!("/desk/orders?{state}cursor={}", OrderCursor(without_secret(place)));
     Ok(Listing {
         orders: receipts.into_iter().map(|receipt| receipt.order).collect(),
-        next: next.map(|place| (href(place), say.orders.earlier.to_owned())),
+        next: next.map(|place| (href(place), texts.orders().earlier().to_owned())),
         stale,
     })
 }
@@ -171,30 +170,29 @@ pub(super) async fn list(shop: Data<Shop>, request: HttpRequest) -> Result<HttpR
     let to_do = asked.to_do.as_deref().map(work_lists::parse_to_do).transpose()?;
     let open_state = fulfilment.filter(|state| !state.next().is_empty() && asked.cursor.is_none());
     let work_list = to_do.map(WorkList::ToDo).or(open_state.map(WorkList::State));
-    let say = visitor::say(&request);
+    let texts = visitor::texts(&request);
     let Listing { orders, next, stale } = match work_list {
-        Some(list) => oldest(&shop, say, list, asked.after.as_deref()).await?,
-        None => latest(&shop, say, fulfilment, asked.cursor.as_deref()).await?,
+        Some(list) => oldest(&shop, texts, list, asked.after.as_deref()).await?,
+        None => latest(&shop, texts, fulfilment, asked.cursor.as_deref()).await?,
     };
-    let text = say.desk();
     let row = |order: &Order| Row {
         number: order.number,
-        when: say.moment(order.created_ms),
-        reached: state_name(text, order.fulfilment()),
-        lines: say.titles(order.open_lines().count() as u64),
-        total: say.money(order.total_cents(), &shop.currency),
+        when: texts.moment(order.created_ms),
+        reached: state_name(texts, order.fulfilment()),
+        lines: texts.titles(order.open_lines().count() as u64),
+        total: texts.money(order.total_cents(), &shop.currency),
     };
     let choice = |state: Option<Fulfilment>| Choice {
-        name: state.map_or(text.all(), |state| state_name(text, state)),
+        name: state.map_or(texts.desk_orders().all(), |state| state_name(texts, state)),
         href: state.map_or("/desk/orders".to_owned(), |state| format!("/desk/orders?state={state}")),
         chosen: to_do.is_none() && state == fulfilment,
     };
     let state = fulfilment.map_or_else(String::new, |state| format!("?state={state}"));
     let page = OrdersPage {
-        frame: frame(&request, text.orders()),
+        frame: frame(&request, texts.desk().orders()),
         desk: DeskFrame::of(&shop, &session, "orders"),
         states: std::iter::once(None).chain(Fulfilment::ALL.map(Some)).map(choice).collect(),
-        heading: work_list.map(|list| work_lists::heading(text, list)),
+        heading: work_list.map(|list| work_lists::heading(texts, list)),
         orders: orders.iter().map(row).collect(),
         export: to_do.is_none().then(|| format!("/desk/orders.csv{state}")),
         next,

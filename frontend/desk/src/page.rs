@@ -32,17 +32,17 @@ impl DeskFrame {
 
     /// Returns the address and the name of each page that this operator may open, and whether it is the current one.
     pub(crate) fn links(&self, frame: &Frame) -> Vec<(&'static str, &'static str, bool)> {
-        let text = frame.say.desk();
+        let texts = frame.texts;
         let all = [
-            ("/desk/today", text.today()),
-            ("/desk/orders", text.orders()),
-            ("/desk/books", text.stock()),
-            ("/desk/imports", text.import()),
-            ("/desk/changes", text.changes()),
-            ("/desk/settings", text.settings()),
-            ("/desk/staff", text.staff()),
-            ("/desk", text.system()),
-            ("/desk/replicas", text.replicas()),
+            ("/desk/today", texts.desk().today()),
+            ("/desk/orders", texts.desk().orders()),
+            ("/desk/books", texts.desk().stock()),
+            ("/desk/imports", texts.desk().import()),
+            ("/desk/changes", texts.desk().changes()),
+            ("/desk/settings", texts.desk().settings()),
+            ("/desk/staff", texts.desk().staff()),
+            ("/desk", texts.desk().system()),
+            ("/desk/replicas", texts.desk().replicas()),
         ];
         let allowed = all.into_iter().filter(|(href, _)| self.is_administrator || is_for_sellers(href, true));
         allowed
@@ -53,7 +53,7 @@ impl DeskFrame {
 
 /// Returns the frame of a page with this title, in the operator's language.
 pub(crate) fn frame(request: &HttpRequest, title: impl std::fmt::Display) -> Frame {
-    Frame::titled(request, format!("{title} · {}", visitor::say(request).desk().desk())).unlisted()
+    Frame::titled(request, format!("{title} · {}", visitor::texts(request).desk().title())).unlisted()
 }
 
 /// The result of a form.

@@ -15,7 +15,7 @@ use shop::Shop;
 use shop::browse::Book;
 use shop::settings::parse_date;
 use std::sync::Arc;
-use text::words::utc;
+use text::formats::utc;
 use time::Date;
 use web::failure::PageRefusal;
 use web::visitor;
@@ -58,8 +58,9 @@ pub(super) async fn download(
         return Ok(redirect_to_sign_in());
     }
     let dates: Dates = parse_pairs(request.query_string().as_bytes())?;
-    let period =
-        dates.period().ok_or_else(|| Problem::invalid("from", visitor::say(&request).desk().wrong_period()))?;
+    let period = dates
+        .period()
+        .ok_or_else(|| Problem::invalid("from", visitor::texts(&request).desk_today().invalid_period()))?;
     let report = shop.orders.report(period);
     let table = match file.as_str() {
         "takings.csv" => takings(&report.await?, &shop.currency),

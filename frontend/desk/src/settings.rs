@@ -12,8 +12,7 @@ use shop::Shop;
 use shop::desk::OperatorSession;
 use shop::settings::{Draft, MailTexts, SaveError, Setting, SettingError, SettingsForm};
 use std::collections::BTreeMap;
-use text::desk::DeskText;
-use text::say::Say;
+use text::Texts;
 use web::failure::PageRefusal;
 use web::page::{see_other, status_of};
 use web::visitor;
@@ -27,46 +26,48 @@ const BASELINE: &str = "baseline";
 const REMOVE_PASSWORD: &str = "remove_smtp_password";
 
 /// Returns the empty field of a setting.
-pub(super) fn field(say: &Say, setting: Setting) -> Field {
-    let text = say.desk();
-    let mails_hint = text.mails_hint(MailTexts::NAMES.join(", "));
+pub(super) fn field(texts: Texts, setting: Setting) -> Field {
+    let mails_hint = texts.desk_settings().mails_hint(MailTexts::NAMES.join(", "));
     let (label, hint, rows) = match setting {
-        Setting::Name => (text.shop_name(), "", 1),
-        Setting::Address => (text.address(), text.address_hint(), 4),
-        Setting::Hours => (text.hours(), "", 3),
-        Setting::Email => (say.accounts.email, text.email_hint(), 1),
-        Setting::Phone => (text.phone(), "", 1),
-        Setting::Country => (say.checkout.country, text.country_hint(), 1),
-        Setting::Delivery => (text.delivery(), text.delivery_hint(), 4),
-        Setting::Vat => (text.vat(), text.vat_hint(), 4),
-        Setting::Bank => (text.bank(), text.bank_hint(), 3),
-        Setting::TaxNumber => (text.tax_number(), "", 1),
-        Setting::Url => (text.url(), text.url_hint(), 1),
-        Setting::Smtp => (text.smtp(), text.smtp_hint(), 1),
-        Setting::SmtpUser => (text.smtp_user(), "", 1),
-        Setting::SmtpPassword => (text.smtp_password(), text.smtp_password_hint(), 1),
-        Setting::Mails => (text.mails(), mails_hint.as_str(), 6),
+        Setting::Name => (texts.desk_settings().shop_name(), "", 1),
+        Setting::Address => (texts.desk_settings().address(), texts.desk_settings().address_hint(), 4),
+        Setting::Hours => (texts.desk_settings().hours(), "", 3),
+        Setting::Email => (texts.accounts().email(), texts.desk_settings().email_hint(), 1),
+        Setting::Phone => (texts.desk_orders().phone(), "", 1),
+        Setting::Country => (texts.checkout().country(), texts.desk_settings().country_hint(), 1),
+        Setting::Delivery => (texts.desk_settings().delivery(), texts.desk_settings().delivery_hint(), 4),
+        Setting::Vat => (texts.desk_settings().vat(), texts.desk_settings().vat_hint(), 4),
+        Setting::Bank => (texts.desk_settings().bank(), texts.desk_settings().bank_hint(), 3),
+        Setting::TaxNumber => (texts.desk_settings().tax_number(), "", 1),
+        Setting::Url => (texts.desk_settings().url(), texts.desk_settings().url_hint(), 1),
+        Setting::Smtp => (texts.desk_settings().smtp(), texts.desk_settings().smtp_hint(), 1),
+        Setting::SmtpUser => (texts.desk_settings().smtp_user(), "", 1),
+        Setting::SmtpPassword => (texts.desk_settings().smtp_password(), texts.desk_settings().smtp_password_hint(), 1),
+        Setting::Mails => (texts.desk_settings().mails(), mails_hint.as_str(), 6),
         Setting::Imprint | Setting::Terms | Setting::Privacy | Setting::Shipping | Setting::Withdrawal => {
-            (setting.page_title(say), text.page_hint(), 8)
+            (setting.page_title(texts), texts.desk_settings().page_hint(), 8)
         }
     };
     Field { name: setting.name(), label, hint: hint.into(), rows, ..Field::default() }
 }
 
 /// Returns the field of the password, which shows only whether there is one.
-fn password_field(text: DeskText, draft: &Draft, form: &SettingsForm, mut field: Field) -> Field {
+fn password_field(texts: Texts, draft: &Draft, form: &SettingsForm, mut field: Field) -> Field {
     field.is_secret = true;
     if draft.stored[&Setting::SmtpPassword].is_empty() {
-        field.hint = text.no_password().into();
+        field.hint = texts.desk_settings().no_password().into();
     } else {
-        field.hint = format!("{} {}", text.has_password(), field.hint);
-        field.checkbox =
-            Some(Checkbox { name: REMOVE_PASSWORD, label: text.remove_password(), is_checked: form.removes_password });
+        field.hint = format!("{} {}", texts.desk_settings().has_password(), field.hint);
+        field.checkbox = Some(Checkbox {
+            name: REMOVE_PASSWORD,
+            label: texts.desk_settings().remove_password(),
+            is_checked: form.removes_password,
+        });
     }
     if draft.conflicts.contains(&Setting::SmtpPassword) {
-        field.error = text.password_conflict().into();
+        field.error = texts.desk_settings().password_conflict().into();
     } else if field.error.is_empty() && form.texts.get(&Setting::SmtpPassword).is_some_and(|typed| !typed.is_empty()) {
-        field.error = text.retype_password().into();
+        field.error = texts.desk_settings().retype_password().into();
     }
     field
 }
@@ -79,25 +80,24 @@ fn page(
     (draft, form): (&Draft, &SettingsForm),
     errors: &[SettingError],
 ) -> FormPage {
-    let say = visitor::say(request);
-    let text = say.desk();
+    let texts = visitor::texts(request);
     let filled = |setting| {
         let error = errors.iter().find(|error| error.setting == setting).map(|error| error.why.clone());
-        let mut field = Field { error: error.unwrap_or_default(), ..field(say, setting) };
+        let mut field = Field { error: error.unwrap_or_default(), ..field(texts, setting) };
         if setting == Setting::SmtpPassword {
-            return password_field(text, draft, form, field);
+            return password_field(texts, draft, form, field);
         }
         field.value.clone_from(&draft.texts[&setting]);
         if draft.conflicts.contains(&setting) {
-            field.error = format!("{} {}", text.conflict(), field.error).trim_end().into();
+            field.error = format!("{} {}", texts.desk_settings().conflict(), field.error).trim_end().into();
             field.stored = Some(draft.stored[&setting].clone());
         }
         field
     };
-    let mut page = FormPage::new(shop, request, session, "settings", text.settings());
+    let mut page = FormPage::new(shop, request, session, "settings", texts.desk().settings());
     page.fields = Setting::ALL.map(filled).into();
     page.hidden = Some((BASELINE, draft.baseline.clone()));
-    page.second_button = Some(("test", text.test_mail()));
+    page.second_button = Some(("test", texts.desk_settings().test_mail()));
     page
 }
 
@@ -112,10 +112,12 @@ pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpR
     // Another frontend may have changed the settings a moment ago.
     shop.settings.refresh().await;
     shop.settings.loaded().await.map_err(Problem::from)?;
-    let text = visitor::say(&request).desk();
+    let texts = visitor::texts(&request);
     let notice = match request.query_string() {
-        "saved" => Some(Notice::done(text.saved())),
-        "saved=without-password" => Some(Notice::done(format!("{} {}", text.saved(), text.password_forgotten()))),
+        "saved" => Some(Notice::done(texts.desk().saved())),
+        "saved=without-password" => {
+            Some(Notice::done(format!("{} {}", texts.desk().saved(), texts.desk_settings().password_forgotten())))
+        }
         _ => None,
     };
     Ok(stored_page(&shop, &request, &session, notice))
@@ -140,8 +142,7 @@ pub(super) async fn change(
     let session = form_session(&shop, &request, &sent.remove("token").unwrap_or_default())?;
     let is_test = sent.remove("test").is_some();
     let form = read_form(sent)?;
-    let say = visitor::say(&request);
-    let text = say.desk();
+    let texts = visitor::texts(&request);
     shop.settings.loaded().await.map_err(Problem::from)?;
     let again = |status, notice: &str, draft: &Draft, errors: &[SettingError]| {
         Ok(page(&shop, &request, &session, (draft, &form), errors).show(status, Some(Notice::refusal(notice))))
@@ -149,12 +150,17 @@ pub(super) async fn change(
     let draft = match shop.settings.save(&form).await {
         Ok(draft) => draft,
         Err(SaveError::Refused(draft, errors)) if draft.conflicts.is_empty() => {
-            let labels: Vec<&str> = errors.iter().map(|error| field(say, error.setting).label).collect();
-            return again(StatusCode::UNPROCESSABLE_ENTITY, &text.invalid_fields(labels.join(", ")), &draft, &errors);
+            let labels: Vec<&str> = errors.iter().map(|error| field(texts, error.setting).label).collect();
+            return again(
+                StatusCode::UNPROCESSABLE_ENTITY,
+                &texts.desk().invalid_fields(labels.join(", ")),
+                &draft,
+                &errors,
+            );
         }
         Err(SaveError::Refused(draft, errors)) => {
-            let labels: Vec<&str> = draft.conflicts.iter().map(|setting| field(say, *setting).label).collect();
-            return again(StatusCode::CONFLICT, &text.conflicts(labels.join(", ")), &draft, &errors);
+            let labels: Vec<&str> = draft.conflicts.iter().map(|setting| field(texts, *setting).label).collect();
+            return again(StatusCode::CONFLICT, &texts.desk_settings().conflicts(labels.join(", ")), &draft, &errors);
         }
         Err(SaveError::Store(error)) => {
             let problem = Problem::from(error);
@@ -170,13 +176,19 @@ pub(super) async fn change(
         return Ok(see_other(&format!("/desk/settings?{query}")));
     }
     let settings = shop.settings.current();
-    let mut notice = match shop.mailer.send_test_mail(say).await {
-        Ok(()) => Notice::done(text.test_sent()),
-        Err(_) if settings.sender().is_none() => Notice::refusal(format!("{} {}", text.saved(), text.no_server())),
-        Err(error) => Notice::refusal(format!("{} {}", text.saved(), text.mail_failed(say.mails().send_error(&error)))),
+    let mut notice = match shop.mailer.send_test_mail(texts).await {
+        Ok(()) => Notice::done(texts.desk_settings().test_sent()),
+        Err(_) if settings.sender().is_none() => {
+            Notice::refusal(format!("{} {}", texts.desk().saved(), texts.mail_errors().no_server()))
+        }
+        Err(error) => Notice::refusal(format!(
+            "{} {}",
+            texts.desk().saved(),
+            texts.mail_errors().last_failure(texts.mail_errors().send_error(&error))
+        )),
     };
     if draft.forgets_password {
-        notice.text = format!("{} {}", notice.text, text.password_forgotten());
+        notice.text = format!("{} {}", notice.text, texts.desk_settings().password_forgotten());
     }
     Ok(stored_page(&shop, &request, &session, Some(notice)))
 }

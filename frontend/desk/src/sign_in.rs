@@ -14,7 +14,7 @@ use serve::input::Form;
 use shop::Shop;
 use shop::accounts::staff::{self, Role};
 use shop::desk::{DeskSignInError, Gate};
-use text::desk::DeskText;
+use text::Texts;
 use uuid::Uuid;
 use web::failure::PageRefusal;
 use web::page::{Frame, private_page, see_other};
@@ -61,18 +61,18 @@ pub(super) struct Leaving {
 }
 
 fn answer(request: &HttpRequest, status: StatusCode, name: String, error: Option<Refused>) -> HttpResponse {
-    let frame = frame(request, visitor::say(request).around.sign_in);
+    let frame = frame(request, visitor::texts(request).layout().sign_in());
     private_page(status, &SignInPage { frame, name, error })
 }
 
 /// Parses the name of the operator.
-fn parse_name(text: DeskText, name: &str) -> Result<OperatorName, Refused> {
+fn parse_name(texts: Texts, name: &str) -> Result<OperatorName, Refused> {
     let who: Result<OperatorName, _> = name.parse();
     let refused = |text: &str| Refused { text: text.to_owned(), name: true };
     match who {
-        Ok(who) if who.is_unsaid() => Err(refused(text.no_name())),
+        Ok(who) if who.is_unsaid() => Err(refused(texts.desk().name_missing())),
         Ok(who) => Ok(who),
-        Err(_) => Err(refused(text.long_name())),
+        Err(_) => Err(refused(texts.desk().name_too_long())),
     }
 }
 
@@ -80,7 +80,7 @@ pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> HttpResponse
     let refused = match signed_in(&shop, &request) {
         Some((_, Role::Administrator)) => return see_other("/desk/today"),
         Some((_, Role::Seller)) => {
-            Some(Refused { text: visitor::say(&request).desk().needs_administrator().into(), name: true })
+            Some(Refused { text: visitor::texts(&request).desk().needs_administrator().into(), name: true })
         }
         None => None,
     };
@@ -96,8 +96,8 @@ pub(super) async fn sign_in(
     serve::intent::reject_cross_site(&request)?;
     let from = visitor::address(&request);
     let Given { name, token } = given.0;
-    let text = visitor::say(&request).desk();
-    let who = match parse_name(text, &name) {
+    let texts = visitor::texts(&request);
+    let who = match parse_name(texts, &name) {
         Ok(who) => who,
         Err(refused) => return Ok(answer(&request, StatusCode::UNPROCESSABLE_ENTITY, name, Some(refused))),
     };
@@ -117,11 +117,11 @@ pub(super) async fn sign_in(
         }
         Err(DeskSignInError::Wrong) => {
             tracing::warn!("a sign-in at the desk failed: wrong token or password");
-            Ok(answer(&request, StatusCode::UNAUTHORIZED, name, refused(text.wrong_secret().into())))
+            Ok(answer(&request, StatusCode::UNAUTHORIZED, name, refused(texts.desk().wrong_credentials().into())))
         }
         Err(DeskSignInError::RateLimited(why)) => {
             let mut answer =
-                answer(&request, StatusCode::TOO_MANY_REQUESTS, name, refused(text.too_often(why.after_s)));
+                answer(&request, StatusCode::TOO_MANY_REQUESTS, name, refused(texts.desk().rate_limited(why.after_s)));
             answer.headers_mut().insert(RETRY_AFTER, why.after_s.get().into());
             Ok(answer)
         }

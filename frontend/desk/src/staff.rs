@@ -12,7 +12,7 @@ use serve::input::Form;
 use shop::Shop;
 use shop::accounts::staff::{self, Role, StaffAccount};
 use shop::desk::OperatorSession;
-use text::say::Say;
+use text::Texts;
 use web::failure::PageRefusal;
 use web::page::{Frame, private_page, see_other, status_of};
 use web::visitor;
@@ -38,7 +38,7 @@ pub(super) struct Sent {
 
 fn page(shop: &Shop, request: &HttpRequest, session: &OperatorSession, notice: Option<Notice>) -> StaffPage {
     StaffPage {
-        frame: frame(request, visitor::say(request).desk().staff()),
+        frame: frame(request, visitor::texts(request).desk().staff()),
         desk: DeskFrame::of(shop, session, "staff"),
         accounts: staff::all(shop),
         notice,
@@ -48,7 +48,7 @@ fn page(shop: &Shop, request: &HttpRequest, session: &OperatorSession, notice: O
 pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> HttpResponse {
     let Some(session) = session(&shop, &request) else { return redirect_to_sign_in() };
     shop.settings.refresh().await;
-    let notice = (request.query_string() == "saved").then(|| Notice::done(visitor::say(&request).desk().saved()));
+    let notice = (request.query_string() == "saved").then(|| Notice::done(visitor::texts(&request).desk().saved()));
     private_page(StatusCode::OK, &page(&shop, &request, &session, notice))
 }
 
@@ -58,7 +58,7 @@ pub(super) async fn change(
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
     let session = form_session(&shop, &request, &sent.token)?;
-    if let Err(problem) = apply(&shop, visitor::say(&request), &sent).await {
+    if let Err(problem) = apply(&shop, visitor::texts(&request), &sent).await {
         return Ok(private_page(
             status_of(&problem),
             &page(&shop, &request, &session, Some(Notice::refusal(problem.detail))),
@@ -68,12 +68,16 @@ pub(super) async fn change(
     Ok(see_other("/desk/staff?saved"))
 }
 
-async fn apply(shop: &Shop, say: &Say, sent: &Sent) -> Result<(), Problem> {
+async fn apply(shop: &Shop, texts: Texts, sent: &Sent) -> Result<(), Problem> {
     let name = sent.name.parse::<OperatorName>().ok().filter(|name| !name.is_unsaid());
-    let name = name.ok_or_else(|| Problem::invalid("name", say.desk().long_name()))?;
+    let name = name.ok_or_else(|| Problem::invalid("name", texts.desk().name_too_long()))?;
     if sent.remove {
         return staff::remove(shop, &name).await;
     }
-    let password = sent.password.clone().try_into().map_err(|_| Problem::invalid("password", say.accounts.short))?;
+    let password = sent
+        .password
+        .clone()
+        .try_into()
+        .map_err(|_| Problem::invalid("password", texts.accounts().invalid_password()))?;
     staff::save(shop, name, sent.role.unwrap_or(Role::Seller), password).await
 }

@@ -15,8 +15,7 @@ use order_rules::report::{Period, Report};
 use order_rules::work_list::{WorkList, WorkQuery};
 use shop::Shop;
 use shop::orders::packing::awaits_cancellation;
-use text::desk::DeskText;
-use text::say::Say;
+use text::Texts;
 use web::page::{Frame, private_page};
 use web::visitor;
 
@@ -61,22 +60,24 @@ struct Sum {
 
 pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> HttpResponse {
     let Some(session) = session(&shop, &request) else { return redirect_to_sign_in() };
-    let (say, Period { first, last: today }) = (visitor::say(&request), default_period());
-    let (text, monday) = (say.desk(), today.saturating_sub(date(today).weekday().number_days_from_monday().into()));
+    let (texts, Period { first, last: today }) = (visitor::texts(&request), default_period());
+    let monday = today.saturating_sub(date(today).weekday().number_days_from_monday().into());
     let (lists, week) =
-        futures::join!(sections(&shop, text), shop.orders.report(Period { first: monday, last: today }));
-    let mut alarms = shop.about.alarms(say);
-    alarms.extend(shop.mailer.alarms(say));
-    alarms.extend((lists.is_err() || week.is_err()).then(|| text.no_orders_answer().into()));
-    let sums =
-        |week| [(text.today(), today), (text.week(), monday)].map(|period| sum(say, &shop.currency, week, period));
+        futures::join!(sections(&shop, texts), shop.orders.report(Period { first: monday, last: today }));
+    let mut alarms = shop.about.alarms(texts);
+    alarms.extend(shop.mailer.alarms(texts));
+    alarms.extend((lists.is_err() || week.is_err()).then(|| texts.desk_today().orders_unavailable().into()));
+    let sums = |week| {
+        [(texts.desk().today(), today), (texts.desk_today().week(), monday)]
+            .map(|period| sum(texts, &shop.currency, week, period))
+    };
     let sums = week.iter().flat_map(sums).collect();
     let week = week.unwrap_or_default();
     let max_titles = if request.query_string() == "titles=all" { usize::MAX } else { MAX_TITLES };
     let sold = shop.orders.best_sellers(&week, max_titles).await.unwrap_or_default();
     let sold_out = sold.iter().map(|(book, _)| book.state()).filter(|state| state.count() == 0);
     let page = TodayPage {
-        frame: frame(&request, text.today()),
+        frame: frame(&request, texts.desk().today()),
         desk: DeskFrame::of(&shop, &session, "today"),
         alarms,
         lists: lists.ok(),
@@ -88,29 +89,31 @@ pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> HttpResponse
     private_page(StatusCode::OK, &page)
 }
 
-fn sum(say: &Say, currency: &str, report: &Report, (period, since): (&'static str, u32)) -> Sum {
+fn sum(texts: Texts, currency: &str, report: &Report, (period, since): (&'static str, u32)) -> Sum {
     let days = || report.days.range(since..).map(|(_, day)| day);
     let takings: i64 = days().flat_map(|day| &day.takings).map(|amount| amount.gross).sum();
     Sum {
         period,
         orders: days().map(|day| day.orders).sum(),
-        sales: say.money(days().map(|day| day.sales_cents).sum(), currency),
-        takings: format!("{}{}", if takings < 0 { "-" } else { "" }, say.money(takings.unsigned_abs(), currency)),
+        sales: texts.money(days().map(|day| day.sales_cents).sum(), currency),
+        takings: format!("{}{}", if takings < 0 { "-" } else { "" }, texts.money(takings.unsigned_abs(), currency)),
     }
 }
 
 /// Returns the work lists that have orders.
-async fn sections(shop: &Shop, text: DeskText) -> Result<Vec<Section>, Problem> {
+async fn sections(shop: &Shop, texts: Texts) -> Result<Vec<Section>, Problem> {
     let section = async |list| {
         let (part, _) = shop.orders.work_list(&WorkQuery { list, after: None, limit: MAX_ORDERS }).await?;
         // An order that waits for its cancellation is listed with the withdrawals only.
         let is_due = |order: &&Order| matches!(list, WorkList::ToDo(_)) || !awaits_cancellation(order);
         let orders: Vec<OrderNumber> = part.orders.iter().filter(is_due).map(|order| order.number).collect();
         Ok::<_, Problem>(Section {
-            name: work_lists::heading(text, list),
+            name: work_lists::heading(texts, list),
             total: orders.len() as u64 + part.more,
             orders,
-            more: part.next(list).map(|next| (work_lists::href(list, next), text.later_orders(part.more))),
+            more: part
+                .next(list)
+                .map(|next| (work_lists::href(list, next), texts.desk_today().later_orders(part.more))),
         })
     };
     let mut sections = try_join_all(work_lists::all().map(section)).await?;

@@ -14,7 +14,7 @@ use cluster::{Member, ReplicaName};
 use serde_json::{Value, json};
 use serve::{Fleet, Seen, State, clock};
 use std::time::Instant;
-use text::say::{ENGLISH, Say};
+use text::{ENGLISH, Texts};
 use wire::readiness::{CartDetail, CatalogDetail, JournalDetail, OrderDetail};
 use wire::retirement::StrandedAlarm;
 
@@ -66,17 +66,17 @@ impl About {
     }
 
     /// Returns the machines of the shop by number, without their addresses; none if it has only one.
-    pub fn machines(&self, say: &Say) -> Vec<MachineText> {
-        describe_machines(say, &self.members, |number, _| format!("{} {number}", say.doing.machine))
+    pub fn machines(&self, texts: Texts) -> Vec<MachineText> {
+        describe_machines(texts, &self.members, |number, _| format!("{} {number}", texts.status().machine()))
     }
 
     /// Returns the replicas of the other tiers, without links and without the reasons for their states.
-    pub fn tiers(&self, say: &Say) -> TierReplicas {
+    pub fn tiers(&self, texts: Texts) -> TierReplicas {
         let Clients { catalogs, orders, objects, .. } = &self.clients;
         TierReplicas {
-            catalogs: replicas_in(say, catalogs.fleet(), catalogs.answered_last().as_ref()),
-            orders: replicas_in(say, orders.fleet(), orders.answered_last().as_ref()),
-            carts: replicas_in(say, &objects.fleet(), None),
+            catalogs: replicas_in(texts, catalogs.fleet(), catalogs.answered_last().as_ref()),
+            orders: replicas_in(texts, orders.fleet(), orders.answered_last().as_ref()),
+            carts: replicas_in(texts, &objects.fleet(), None),
         }
     }
 
@@ -86,18 +86,17 @@ impl About {
     }
 
     /// Returns sentences for staff about replicas that are away, and about copies that can't be sold.
-    pub fn alarms(&self, say: &Say) -> Vec<String> {
+    pub fn alarms(&self, texts: Texts) -> Vec<String> {
         let Clients { catalogs, orders, objects, .. } = &self.clients;
-        let text = say.desk();
         let mut alarms = Vec::new();
         for fleet in [catalogs.fleet(), orders.fleet(), &objects.fleet()] {
             alarms.extend(fleet.view().into_iter().filter_map(|seen| match seen.state {
-                State::Down(_) => Some(text.replica_down(&seen.member.name)),
-                State::NotReady(reason) => Some(text.replica_not_ready(&seen.member.name, reason)),
+                State::Down(_) => Some(texts.desk_today().replica_down(&seen.member.name)),
+                State::NotReady(reason) => Some(texts.desk_today().replica_not_ready(&seen.member.name, reason)),
                 State::Unknown | State::Ready => None,
             }));
         }
-        alarms.extend((stranded(catalogs.fleet()).units > 0).then(|| text.stranded().into()));
+        alarms.extend((stranded(catalogs.fleet()).units > 0).then(|| texts.desk_today().stranded_copies().into()));
         alarms
     }
 
@@ -140,7 +139,7 @@ pub fn replicas(fleet: &Fleet, last: Option<&ReplicaName>) -> Vec<Replica> {
 
 /// Returns one replica at `now_ms`, for operators.
 pub fn for_operators(seen: &Seen, last: Option<&ReplicaName>, now_ms: u64) -> Replica {
-    let mut replica = replica(&ENGLISH, seen, last, now_ms);
+    let mut replica = replica(ENGLISH, seen, last, now_ms);
     replica.href = format!("/desk/replicas/{}", seen.member.name);
     if let State::NotReady(why) = &seen.state {
         replica.state = format!("{}: {why}", replica.state);
@@ -152,60 +151,60 @@ pub fn for_operators(seen: &Seen, last: Option<&ReplicaName>, now_ms: u64) -> Re
     replica
 }
 
-fn replicas_in(say: &Say, fleet: &Fleet, last: Option<&ReplicaName>) -> Vec<Replica> {
+fn replicas_in(texts: Texts, fleet: &Fleet, last: Option<&ReplicaName>) -> Vec<Replica> {
     let now_ms = clock::now_ms();
-    fleet.view().iter().map(|seen| replica(say, seen, last, now_ms)).collect()
+    fleet.view().iter().map(|seen| replica(texts, seen, last, now_ms)).collect()
 }
 
-fn replica(say: &Say, seen: &Seen, last: Option<&ReplicaName>, now_ms: u64) -> Replica {
+fn replica(texts: Texts, seen: &Seen, last: Option<&ReplicaName>, now_ms: u64) -> Replica {
     let (style, state) = match &seen.state {
-        State::Ready => ("up", say.doing.up.to_owned()),
-        State::NotReady(_) => ("waiting", say.doing.not_ready.to_owned()),
-        State::Down(_) => ("down", say.doing.down.to_owned()),
-        State::Unknown => ("unknown", say.doing.unknown.to_owned()),
+        State::Ready => ("up", texts.status().up().to_owned()),
+        State::NotReady(_) => ("waiting", texts.status().not_ready().to_owned()),
+        State::Down(_) => ("down", texts.status().down().to_owned()),
+        State::Unknown => ("unknown", texts.status().unknown().to_owned()),
     };
     let facts =
-        if matches!(seen.state, State::Ready | State::NotReady(_)) { facts(say, &seen.detail) } else { Vec::new() };
+        if matches!(seen.state, State::Ready | State::NotReady(_)) { facts(texts, &seen.detail) } else { Vec::new() };
     Replica {
         name: seen.member.name.to_string(),
         href: String::new(),
         style,
         state,
-        since: say.span(now_ms.saturating_sub(seen.since_ms) / 1000),
+        since: texts.duration(now_ms.saturating_sub(seen.since_ms) / 1000),
         facts,
         answered_last: last == Some(&seen.member.name),
     }
 }
 
 /// Returns what a replica reports, as text. Unknown fields are left out.
-fn facts(say: &Say, detail: &Value) -> Vec<String> {
+fn facts(texts: Texts, detail: &Value) -> Vec<String> {
     let CatalogDetail { journal: journals, titles, units_held, .. } = CatalogDetail::from_json(detail);
     let cart = CartDetail::from_json(detail);
-    let said = &say.doing;
+    let status_texts = texts.status();
     let mut facts = Vec::new();
-    facts.extend(titles.map(|titles| say.titles(titles)));
-    facts.extend(units_held.map(|units| say.counted(&said.units, units)));
-    facts.extend(OrderDetail::from_json(detail).orders.map(|orders| say.counted(&said.orders_kept, orders)));
-    facts.extend(cart.objects.map(|objects| say.counted(&said.objects, objects)));
-    facts.extend(Some(cart.hints).filter(|hints| *hints > 0).map(|hints| say.counted(&said.hints, hints)));
+    facts.extend(titles.map(|titles| texts.titles(titles)));
+    facts.extend(units_held.map(|units| status_texts.units_held().format(units)));
+    facts.extend(OrderDetail::from_json(detail).orders.map(|orders| status_texts.orders_stored().format(orders)));
+    facts.extend(cart.objects.map(|objects| status_texts.objects_stored().format(objects)));
+    facts.extend(Some(cart.hints).filter(|hints| *hints > 0).map(|hints| status_texts.hints_stored().format(hints)));
     if cart.whole == Some(false) {
-        facts.push(said.filling.into());
+        facts.push(status_texts.filling().into());
     }
     if let Some(lag) = &journals.lag {
         let behind: Vec<String> = lag
             .iter()
             .map(|(peer, entries)| (peer, *entries))
             .filter(|(_, entries)| *entries > 0)
-            .map(|(peer, entries)| (said.lacks)(peer, entries))
+            .map(|(peer, entries)| status_texts.peer_lacks(entries, peer))
             .collect();
         if behind.is_empty() {
-            facts.push(said.in_step.into());
+            facts.push(status_texts.in_sync().into());
         }
         facts.extend(behind);
     }
-    facts.extend(frozen(&journals).map(|(journal, _)| (said.frozen)(journal)));
+    facts.extend(frozen(&journals).map(|(journal, _)| status_texts.journal_frozen(journal)));
     if !journals.retired.is_empty() {
-        facts.push(say.counted(&said.retired, journals.retired.len() as u64));
+        facts.push(status_texts.journals_retired().format(journals.retired.len() as u64));
     }
     facts
 }
@@ -245,7 +244,7 @@ fn state_name(state: &State) -> &'static str {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use text::say::GERMAN;
+    use text::Language;
 
     #[test]
     fn the_alarm_with_the_most_stranded_units_is_shown() {
@@ -258,22 +257,22 @@ mod tests {
     #[test]
     fn a_replicas_report_is_shown_as_text() {
         let catalog = json!({"actor": "00", "titles": 1, "units_held": 12, "lag": {"catalogB": 0}, "frozen": {}});
-        assert_eq!(facts(&ENGLISH, &catalog), ["1 title", "may sell 12 units alone", "in step with its peers"]);
+        assert_eq!(facts(ENGLISH, &catalog), ["1 title", "may sell 12 units alone", "in step with its peers"]);
         let order =
             json!({"orders": 2, "lag": {"orderB": 1, "orderC": 0}, "frozen": {"0a": "it forked"}, "retired": ["0b"]});
         let forked = "believes nothing new of journal 0a";
-        assert_eq!(facts(&ENGLISH, &order), ["2 orders", "orderB lacks 1 entry of it", forked, "1 journal is retired"]);
+        assert_eq!(facts(ENGLISH, &order), ["2 orders", "orderB lacks 1 entry of it", forked, "1 journal is retired"]);
         let journals = JournalDetail::from_json(&order);
         assert_eq!(frozen(&journals).collect::<Vec<_>>(), [("0a", "it forked")], "the operator is told why");
-        assert_eq!(facts(&GERMAN, &order)[..2], ["2 Bestellungen", "orderB fehlt davon 1 Eintrag"]);
+        assert_eq!(facts(Language::German.texts(), &order)[..2], ["2 Bestellungen", "orderB fehlt davon 1 Eintrag"]);
         let cart = json!({"objects": 3, "hints": 1, "layout": "1", "whole": false});
         assert_eq!(
-            facts(&ENGLISH, &cart),
+            facts(ENGLISH, &cart),
             ["3 carts, lists and accounts", "keeps 1 copy for others", "is being filled from the others"]
         );
-        assert_eq!(facts(&ENGLISH, &json!({"objects": 1, "hints": 0, "whole": true})), ["1 cart, list or account"]);
+        assert_eq!(facts(ENGLISH, &json!({"objects": 1, "hints": 0, "whole": true})), ["1 cart, list or account"]);
         for strange in [json!({}), json!(null), json!({"titles": "many", "lag": 3})] {
-            assert_eq!(facts(&ENGLISH, &strange), [""; 0], "{strange}");
+            assert_eq!(facts(ENGLISH, &strange), [""; 0], "{strange}");
         }
     }
 }

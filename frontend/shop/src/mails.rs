@@ -15,8 +15,7 @@ use crate::orders::lookups::FoundOrder;
 use crate::settings::{Setting, ShopSettings};
 use askama::Template;
 use mail::Letter;
-use text::language::Language;
-use text::say::Say;
+use text::{Language, Texts};
 use uuid::Uuid;
 
 /// The content of a mail.
@@ -32,10 +31,10 @@ struct Draft {
 }
 
 impl Draft {
-    fn new(settings: &ShopSettings, say: &Say, subject: &str, (label, path): (&'static str, &str)) -> Self {
+    fn new(settings: &ShopSettings, texts: Texts, subject: &str, (label, path): (&'static str, &str)) -> Self {
         let signature: Vec<&str> = std::iter::once(settings.name()).chain(settings.contact()).collect();
         Self {
-            language: say.language,
+            language: texts.language,
             subject: subject.into(),
             paragraphs: Vec::new(),
             link: (label, settings.link(path)),
@@ -59,27 +58,32 @@ impl Draft {
 }
 
 /// Returns a mail to the shop itself.
-fn test_mail(settings: &ShopSettings, say: &Say) -> Letter {
-    Draft::new(settings, say, say.desk().test_subject(), (say.around.shop, "/")).letter(settings.text(Setting::Email))
+fn test_mail(settings: &ShopSettings, texts: Texts) -> Letter {
+    Draft::new(settings, texts, texts.mails().test_subject(), (texts.layout().shop(), "/"))
+        .letter(settings.text(Setting::Email))
 }
 
 /// Returns the mail with the link for a new password.
-fn password_mail(settings: &ShopSettings, say: &Say, to: &str, path: &str) -> Letter {
-    let text = say.service();
-    let paragraphs = vec![settings.mails().get("password", say.language).unwrap_or(text.reset_text()).into()];
-    Draft { paragraphs, ..Draft::new(settings, say, text.reset(), (text.reset(), path)) }.letter(to)
+fn password_mail(settings: &ShopSettings, texts: Texts, to: &str, path: &str) -> Letter {
+    let paragraphs =
+        vec![settings.mails().get("password", texts.language).unwrap_or(texts.mails().password_reset_text()).into()];
+    Draft {
+        paragraphs,
+        ..Draft::new(settings, texts, texts.accounts().reset_password(), (texts.accounts().reset_password(), path))
+    }
+    .letter(to)
 }
 
 /// Returns the mail with the link of an order that a visitor has looked up.
 pub(crate) fn order_link_mail(
     settings: &ShopSettings,
-    say: &Say,
+    texts: Texts,
     found: &FoundOrder,
     subject: &str,
     paragraph: &str,
 ) -> Letter {
     let subject = format!("{subject}: {}", found.order.number.short());
     let draft =
-        Draft::new(settings, say, &subject, (say.service().order_link(), &format!("/orders/{}", found.order.id)));
+        Draft::new(settings, texts, &subject, (texts.mails().order_link(), &format!("/orders/{}", found.order.id)));
     Draft { paragraphs: vec![paragraph.into()], ..draft }.letter(&found.mailbox)
 }

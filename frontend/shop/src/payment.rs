@@ -5,7 +5,7 @@
 
 use domain::billing::Letterhead;
 use domain::customer::Payment;
-use text::say::Say;
+use text::Texts;
 
 /// The ways to pay, in the order of the checkout. The match stops the compilation until a new one has its place.
 pub const CHOICES: [Payment; 2] = match Payment::OnReceipt {
@@ -33,33 +33,33 @@ pub const fn for_delivery(choice: Payment) -> Payment {
 }
 
 /// Returns the label of the choice at the checkout.
-pub fn checkout_label(payment: Payment, say: &Say) -> &'static str {
+pub fn checkout_label(payment: Payment, texts: Texts) -> &'static str {
     match payment {
-        Payment::OnReceipt => say.checkout.on_receipt,
-        Payment::Invoice => say.checkout.by_invoice,
+        Payment::OnReceipt => texts.checkout().on_receipt(),
+        Payment::Invoice => texts.checkout().by_invoice(),
     }
 }
 
 /// Returns the name on the desk's page of an order.
-pub fn desk_label(payment: Payment, say: &Say) -> &'static str {
+pub fn desk_label(payment: Payment, texts: Texts) -> &'static str {
     match payment {
-        Payment::OnReceipt => say.desk().on_receipt(),
-        Payment::Invoice => say.checkout.by_invoice,
+        Payment::OnReceipt => texts.desk_orders().on_receipt(),
+        Payment::Invoice => texts.checkout().by_invoice(),
     }
 }
 
 /// Returns the sentence on the customer's page of an unpaid order.
-pub fn instructions(payment: Payment, say: &Say) -> &'static str {
+pub fn instructions(payment: Payment, texts: Texts) -> &'static str {
     match payment {
-        Payment::OnReceipt => say.orders.payment.0,
-        Payment::Invoice => say.orders.payment.1,
+        Payment::OnReceipt => texts.orders().pay_on_receipt(),
+        Payment::Invoice => texts.orders().pay_by_invoice(),
     }
 }
 
 /// Returns what an unpaid invoice says about its payment.
-pub(crate) fn invoice_remark(payment: Payment, say: &Say, letterhead: &Letterhead) -> String {
+pub(crate) fn invoice_remark(payment: Payment, texts: Texts, letterhead: &Letterhead) -> String {
     match payment {
-        Payment::OnReceipt => instructions(payment, say).into(),
+        Payment::OnReceipt => instructions(payment, texts).into(),
         Payment::Invoice => letterhead.bank.clone(),
     }
 }

@@ -17,9 +17,8 @@ use domain::{Money, Problem, ProblemKind, VatRate};
 use public_api::customer::Customer;
 use serve::{ShopUrl, clock};
 use std::collections::BTreeMap;
-use text::language::Language;
-use text::say::Say;
-use text::words::utc;
+use text::formats::utc;
+use text::{Language, Texts};
 use time::Date;
 
 pub use delivery::{DeliveryCost, DeliveryCosts};
@@ -78,13 +77,13 @@ pub enum Setting {
 
 impl Setting {
     /// Returns the title of the page that shows this setting. Other settings have no page.
-    pub fn page_title(self, say: &Say) -> &'static str {
+    pub fn page_title(self, texts: Texts) -> &'static str {
         match self {
-            Self::Imprint => say.shop_pages.imprint,
-            Self::Terms => say.shop_pages.terms,
-            Self::Privacy => say.shop_pages.privacy,
-            Self::Shipping => say.shop_pages.shipping,
-            Self::Withdrawal => say.shop_pages.withdrawal,
+            Self::Imprint => texts.legal().imprint(),
+            Self::Terms => texts.legal().terms(),
+            Self::Privacy => texts.legal().privacy(),
+            Self::Shipping => texts.legal().shipping(),
+            Self::Withdrawal => texts.legal().withdrawal(),
             _ => "",
         }
     }
@@ -166,7 +165,7 @@ impl Setting {
 }
 
 /// The texts of settings, valid or not.
-pub(crate) type Texts = BTreeMap<Setting, String>;
+pub(crate) type SettingTexts = BTreeMap<Setting, String>;
 
 /// Returns a text as it is stored, whichever line ends a browser sends.
 fn normalise(text: &str) -> String {

@@ -4,25 +4,38 @@ use crate::browser::Browser;
 use crate::stage::{Answer, Stage, books};
 use reqwest::Method;
 use std::collections::BTreeSet;
+use std::fs;
+use std::sync::LazyLock;
+use text::Language;
 
-const ENGLISH: [&str; 3] = [
-    include_str!("../../text/src/say/english.rs"),
-    include_str!("../../text/src/say/english/figures.rs"),
-    include_str!("../../text/src/say/english/failures.rs"),
-];
-
-/// Returns the texts of the English catalogue with three words or more, split at their placeholders.
-fn sentences() -> BTreeSet<String> {
+/// The English texts with three words or more, split at their placeholders.
+static ENGLISH_SENTENCES: LazyLock<BTreeSet<String>> = LazyLock::new(|| {
     let mut found = BTreeSet::new();
-    for source in ENGLISH {
-        let code = source.lines().filter(|line| !line.trim_start().starts_with("//")).collect::<Vec<_>>().join("\n");
-        for text in code.replace("\\\"", "'").split('"').skip(1).step_by(2) {
+    for area in fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/text/src/areas")).expect("a directory") {
+        let source = fs::read_to_string(area.expect("a file").path()).expect("an area can be read");
+        for text in english_literals(&source) {
             let pieces = text.split(['{', '}']).step_by(2).map(|piece| piece.trim().to_owned());
             found.extend(pieces.filter(|piece| piece.split_whitespace().count() >= 3));
         }
     }
-    assert!(found.len() > 200, "{} sentences", found.len());
+    assert!(found.len() > 400, "{} sentences", found.len());
     found
+});
+
+/// Returns the string literals in the source of an area that follow the English tag.
+fn english_literals(source: &str) -> Vec<String> {
+    let lines: Vec<&str> = source.lines().filter(|line| !line.trim_start().starts_with("//")).collect();
+    let source = lines.join("\n").replace("\\\"", "'");
+    let pieces: Vec<&str> = source.split('"').collect();
+    let mut literals = Vec::new();
+    let mut language = None;
+    for [code, literal] in pieces.as_chunks().0 {
+        language = code.split_whitespace().find_map(|word| word.parse().ok()).or(language);
+        if language == Some(Language::English) {
+            literals.push((*literal).to_owned());
+        }
+    }
+    literals
 }
 
 /// Returns the visible and read-out texts of a page with two words or more, without tags.
@@ -51,8 +64,8 @@ fn speaks_german(path: &str, page: &Answer) {
     assert!(page.body.contains("<html lang=\"de\" dir=\"ltr\">"), "{path}: {}", page.body);
     assert_eq!(page.header("content-language"), "de", "{path}");
     let page = page.body.replace("&#39;", "'").replace("&quot;", "'");
-    for sentence in sentences() {
-        assert!(!page.contains(&sentence), "{path} says in English: {sentence}\n{page}");
+    for sentence in ENGLISH_SENTENCES.iter() {
+        assert!(!page.contains(sentence), "{path} says in English: {sentence}\n{page}");
     }
 }
 

@@ -1,15 +1,46 @@
-//! The texts of all pages in each language, and the formats of numbers and dates.
+//! The texts of pages, mails and documents in each language, and the formats of numbers and dates. This crate does no I/O.
+//!
+//! [`Texts`] has a method for each [area](areas), and each area has one for each of its texts: `texts.layout().skip()`.
+//!
+//! - To add a text, write it in every language into the file of its area. `macros.rs` describes the syntax.
+//! - To add a language, add a row to the list in `language.rs`. The compiler then names every text that lacks it, and a
+//!   test asks for its columns in `countries.txt` and `languages.txt`.
 
-#![expect(missing_docs, reason = "a text is its own description")]
-
+pub mod areas;
 pub mod countries;
-pub mod desk;
-pub mod language;
-pub mod mails;
-mod pairs;
-pub mod say;
-pub mod service;
-pub mod words;
+pub mod formats;
+mod labels;
+mod language;
+mod macros;
+mod names;
+mod plural;
+mod stock;
+
+pub use language::Language;
+pub use plural::{Plural, PluralCategory};
+pub use stock::StockWords;
 
 /// The font of covers and invoices.
 pub static FONT_FILE: &[u8] = include_bytes!("../../fonts/DejaVuSerifCondensed.ttf");
+
+/// The texts for what has one language only: technical pages, feeds and the API.
+pub const ENGLISH: Texts = Language::English.texts();
+
+/// All texts and formats in one language.
+#[derive(Clone, Copy, Debug)]
+pub struct Texts {
+    /// The language of the texts.
+    pub language: Language,
+}
+
+/// The text of an error page.
+#[derive(Clone, Copy, Debug)]
+pub struct FailureText {
+    /// What happened.
+    pub title: &'static str,
+    /// What the customer can do now.
+    pub help: &'static str,
+}
+
+#[cfg(test)]
+mod tests;

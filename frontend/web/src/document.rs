@@ -9,7 +9,7 @@ use askama::Template;
 use domain::order::Order;
 use shop::Shop;
 use shop::orders::document_text::{self, DocumentText};
-use text::say::Say;
+use text::Texts;
 
 #[derive(Template)]
 #[template(path = "pages/document.html")]
@@ -22,10 +22,10 @@ struct DocumentPage<'a> {
 }
 
 /// Returns the address and the title of each valid document, below the order's page at `base`.
-pub fn links(say: &Say, order: &Order, base: &str) -> Vec<(String, String)> {
+pub fn links(texts: Texts, order: &Order, base: &str) -> Vec<(String, String)> {
     let valid = order.documents().filter(|(_, document)| order.replacement_of(document).is_none());
     valid
-        .map(|(_, document)| (format!("{base}/documents/{}", document.number()), document_text::title(say, document)))
+        .map(|(_, document)| (format!("{base}/documents/{}", document.number()), document_text::title(texts, document)))
         .collect()
 }
 

@@ -16,7 +16,7 @@ use serve::{reply, request_id};
 use shop::Shop;
 use shop::checkout::PurchaseError;
 use std::num::NonZeroU16;
-use text::say::{Failure, Say};
+use text::{FailureText, Texts};
 
 /// An error that is shown as a page.
 #[derive(Debug, thiserror::Error)]
@@ -116,8 +116,8 @@ impl ResponseError for PageRefusal {
 impl PageRefusal {
     /// Renders the page for this request.
     fn page(&self, request: &HttpRequest) -> HttpResponse<BoxBody> {
-        let (say, status) = (visitor::say(request), self.status_code());
-        let (title, help) = words(say, status, &self.problem.kind);
+        let (texts, status) = (visitor::texts(request), self.status_code());
+        let FailureText { title, help } = failure_text(texts, status, &self.problem.kind);
         let mut answer = page(
             status,
             &FailurePage {
@@ -125,19 +125,19 @@ impl PageRefusal {
                 code: status.as_u16(),
                 title,
                 help,
-                detail: self.detail(request, say),
+                detail: self.detail(request, texts),
                 retry: self.retry.as_deref(),
                 hint: self.retry.as_ref().map(|retry| match retry.hint {
-                    RetrySafety::BuysOnce => say.failures.buys_once,
-                    RetrySafety::NothingChanged => say.failures.nothing_changed,
+                    RetrySafety::BuysOnce => texts.failures().retry_is_safe(),
+                    RetrySafety::NothingChanged => texts.failures().nothing_changed(),
                 }),
                 lists: self.is_of_orders() && has_lists(request),
                 reload: self.reload,
                 way_back: self.way_back.as_ref().map(|way| {
                     let words = match way.to {
-                        Back::Page => say.failures.back,
-                        Back::List => say.failures.back_to_list,
-                        Back::Lists => say.failures.back_to_lists,
+                        Back::Page => texts.failures().back(),
+                        Back::List => texts.failures().back_to_list(),
+                        Back::Lists => texts.failures().back_to_lists(),
                     };
                     (way.href.as_str(), words)
                 }),
@@ -157,10 +157,10 @@ impl PageRefusal {
     }
 
     /// Returns what is wrong, if the title does not say it. On internal pages, this is the problem's own text.
-    fn detail(&self, request: &HttpRequest, say: &Say) -> Option<&str> {
+    fn detail(&self, request: &HttpRequest, texts: Texts) -> Option<&str> {
         let own = Some(self.problem.detail.as_str()).filter(|own| !own.is_empty());
         let own = own.filter(|_| is_under(request.path(), &INTERNAL));
-        own.or_else(|| wrong(say, &self.problem)).filter(|_| says_more(self.status_code()))
+        own.or_else(|| wrong(texts, &self.problem)).filter(|_| says_more(self.status_code()))
     }
 }
 
@@ -193,64 +193,64 @@ pub fn of_purchase(why: &PurchaseError) -> Problem {
 }
 
 /// Returns the text for a status: what happened, and what the visitor can do now.
-fn words(say: &Say, status: StatusCode, kind: &ProblemKind) -> Failure {
-    let said = &say.failures;
+fn failure_text(texts: Texts, status: StatusCode, kind: &ProblemKind) -> FailureText {
+    let failures = texts.failures();
     match (status.as_u16(), kind) {
-        (400, _) => said.incomplete,
-        (403, ProblemKind::WrongListToken | ProblemKind::ReadOnlyLink) => said.not_of_list,
-        (403, _) => said.not_of_page,
-        (404, ProblemKind::NoCarts | ProblemKind::NoAccounts) => said.no_carts,
-        (404, ProblemKind::NoSuchOrder) => said.no_order,
-        (404, ProblemKind::NoSuchList) => said.no_list,
-        (404, _) => said.not_here,
-        (405, _) => said.not_like_that,
-        (410, _) => said.gone,
-        (413, _) => said.too_large,
-        (415, _) => said.other_form,
-        (422, _) => said.wrong,
-        (429, _) => said.slower,
-        (503, ProblemKind::CatalogUnavailable) => said.no_catalog,
-        (503, ProblemKind::SearchNotReady) => said.no_search,
-        (503, ProblemKind::OrdersUnavailable) => said.orders_out_of_reach,
-        (503, ProblemKind::ListUncertain) => said.list_unsure,
-        (503, ProblemKind::CartReplicasUnavailable) => said.lists_out_of_reach,
-        (503, ProblemKind::HeldElsewhere | ProblemKind::NeedsPatience) => said.copy_out_of_reach,
-        (503, ProblemKind::Stranded) => said.copy_stranded,
-        (503, ProblemKind::CartUnavailable) => said.carts_out_of_reach,
-        (503, ProblemKind::CartUncertain) => said.cart_unsure,
-        (503, ProblemKind::CheckoutUncertain) => said.checkout_unsure,
-        (503, ProblemKind::AccountsUnavailable | ProblemKind::Busy) => said.accounts_out_of_reach,
-        (503, ProblemKind::NoAnswer) => said.order_unsure,
-        (503, ProblemKind::CheckoutUnavailable | ProblemKind::NotNow) => said.not_bought,
-        (503, _) => said.paused,
-        _ => said.broken,
+        (400, _) => failures.bad_request(),
+        (403, ProblemKind::WrongListToken | ProblemKind::ReadOnlyLink) => failures.list_forbidden(),
+        (403, _) => failures.forbidden(),
+        (404, ProblemKind::NoCarts | ProblemKind::NoAccounts) => failures.no_carts(),
+        (404, ProblemKind::NoSuchOrder) => failures.order_not_found(),
+        (404, ProblemKind::NoSuchList) => failures.list_not_found(),
+        (404, _) => failures.page_not_found(),
+        (405, _) => failures.method_not_allowed(),
+        (410, _) => failures.gone(),
+        (413, _) => failures.too_large(),
+        (415, _) => failures.unsupported_format(),
+        (422, _) => failures.invalid_value(),
+        (429, _) => failures.rate_limited(),
+        (503, ProblemKind::CatalogUnavailable) => failures.catalog_unavailable(),
+        (503, ProblemKind::SearchNotReady) => failures.search_not_ready(),
+        (503, ProblemKind::OrdersUnavailable) => failures.orders_unavailable(),
+        (503, ProblemKind::ListUncertain) => failures.list_uncertain(),
+        (503, ProblemKind::CartReplicasUnavailable) => failures.lists_unavailable(),
+        (503, ProblemKind::HeldElsewhere | ProblemKind::NeedsPatience) => failures.copy_unavailable(),
+        (503, ProblemKind::Stranded) => failures.copy_stranded(),
+        (503, ProblemKind::CartUnavailable) => failures.carts_unavailable(),
+        (503, ProblemKind::CartUncertain) => failures.cart_uncertain(),
+        (503, ProblemKind::CheckoutUncertain) => failures.checkout_uncertain(),
+        (503, ProblemKind::AccountsUnavailable | ProblemKind::Busy) => failures.accounts_unavailable(),
+        (503, ProblemKind::NoAnswer) => failures.order_uncertain(),
+        (503, ProblemKind::CheckoutUnavailable | ProblemKind::NotNow) => failures.paused_nothing_bought(),
+        (503, _) => failures.paused(),
+        _ => failures.internal_error(),
     }
 }
 
 /// Returns what is wrong with the request, by the problem's type and field. The problem's own text is in English and for
 /// programs.
-pub fn wrong(say: &Say, problem: &Problem) -> Option<&'static str> {
-    let said = &say.wrong;
+pub fn wrong(texts: Texts, problem: &Problem) -> Option<&'static str> {
+    let invalid = texts.invalid();
     Some(match (&problem.kind, problem.field.as_deref()) {
-        (ProblemKind::WrongToken | ProblemKind::WrongListToken, _) => said.token,
-        (ProblemKind::ReadOnlyLink, _) => said.read_only,
-        (ProblemKind::NoSuchTopic, _) => said.topic,
-        (ProblemKind::NoSuchBookForList, _) => said.book,
-        (ProblemKind::OtherBasket, _) => said.basket,
-        (_, Some("quantity" | "count")) => said.copies,
-        (_, Some("key")) => said.key,
-        (_, Some("q")) => said.query,
-        (_, Some("cursor")) => said.cursor,
-        (_, Some("min_price" | "max_price")) => said.price,
-        (_, Some("what")) => said.line,
-        (ProblemKind::Invalid, Some("name")) => said.name,
-        (ProblemKind::Invalid, Some("by")) => said.by,
-        (ProblemKind::Invalid, Some("note")) => said.note,
-        (ProblemKind::Invalid, Some("kind")) => said.kind,
-        (ProblemKind::Invalid, Some("list")) => said.link,
-        (ProblemKind::Invalid, Some("item")) => said.not_there,
-        (ProblemKind::Invalid, Some("items" | "fields" | "bytes" | "value" | "actors")) => said.full,
-        (ProblemKind::Missing, _) | (_, Some("do")) => said.form,
+        (ProblemKind::WrongToken | ProblemKind::WrongListToken, _) => invalid.token(),
+        (ProblemKind::ReadOnlyLink, _) => invalid.read_only(),
+        (ProblemKind::NoSuchTopic, _) => invalid.topic(),
+        (ProblemKind::NoSuchBookForList, _) => invalid.book(),
+        (ProblemKind::OtherBasket, _) => invalid.basket(),
+        (_, Some("quantity" | "count")) => invalid.copies(),
+        (_, Some("key")) => invalid.key(),
+        (_, Some("q")) => invalid.query(),
+        (_, Some("cursor")) => invalid.cursor(),
+        (_, Some("min_price" | "max_price")) => invalid.price(),
+        (_, Some("what")) => invalid.line(),
+        (ProblemKind::Invalid, Some("name")) => invalid.name(),
+        (ProblemKind::Invalid, Some("by")) => invalid.added_by(),
+        (ProblemKind::Invalid, Some("note")) => invalid.note(),
+        (ProblemKind::Invalid, Some("kind")) => invalid.kind(),
+        (ProblemKind::Invalid, Some("list")) => invalid.link(),
+        (ProblemKind::Invalid, Some("item")) => invalid.missing_line(),
+        (ProblemKind::Invalid, Some("items" | "fields" | "bytes" | "value" | "actors")) => invalid.full_list(),
+        (ProblemKind::Missing, _) | (_, Some("do")) => invalid.form(),
         _ => return None,
     })
 }

@@ -2,7 +2,7 @@
 
 use actix_web::cookie::{Cookie, SameSite, time::Duration};
 use actix_web::http::header::{AcceptLanguage, Preference, Quality};
-use text::language::Language;
+use text::Language;
 
 /// Name of the cookie with the visitor's choice. It contains no secret and no personal data.
 pub(crate) const COOKIE: &str = "language";

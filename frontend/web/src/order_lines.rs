@@ -3,7 +3,7 @@
 use domain::ItemId;
 use domain::order::Order;
 use shop::Shop;
-use text::say::Say;
+use text::Texts;
 
 /// A line of an order.
 pub struct OrderLine {
@@ -25,23 +25,23 @@ pub struct OrderLine {
 
 impl OrderLine {
     /// Returns all lines, also cancelled ones.
-    pub async fn all(shop: &Shop, say: &Say, order: &Order) -> Vec<Self> {
+    pub async fn all(shop: &Shop, texts: Texts, order: &Order) -> Vec<Self> {
         let books = shop.orders.books(order).await;
         let lines = order.lines.iter().zip(books).map(|(line, book)| {
             let (item, quantity, is_cancelled) = (line.item, line.quantity.units(), order.is_line_cancelled(line.item));
             let current = book.filter(|_| order.sold_book(item).is_none()).map(|book| book.state().title.value.clone());
             Self {
                 item,
-                title: current.unwrap_or_else(|| say.sold_title(order, item)),
+                title: current.unwrap_or_else(|| texts.sold_title(order, item)),
                 quantity,
-                price: say.money(line.cost.cents().into(), &shop.currency),
-                sum: say.money(if is_cancelled { 0 } else { line.cost.times(quantity) }, &shop.currency),
+                price: texts.money(line.cost.cents().into(), &shop.currency),
+                sum: texts.money(if is_cancelled { 0 } else { line.cost.times(quantity) }, &shop.currency),
                 is_cancelled,
                 remark: match order.returned_units(item) {
-                    0 if is_cancelled => say.service().cancelled().into(),
-                    0 if order.is_withdrawn(item) => say.service().withdrawn().into(),
+                    0 if is_cancelled => texts.orders().line_cancelled().into(),
+                    0 if order.is_withdrawn(item) => texts.orders().line_withdrawn().into(),
                     0 => String::new(),
-                    copies => say.service().returned(copies),
+                    copies => texts.orders().line_returned(copies),
                 },
             }
         });
@@ -49,8 +49,8 @@ impl OrderLine {
     }
 
     /// Returns the lines that are not cancelled.
-    pub async fn open(shop: &Shop, say: &Say, order: &Order) -> Vec<Self> {
-        Self::all(shop, say, order).await.into_iter().filter(|line| !line.is_cancelled).collect()
+    pub async fn open(shop: &Shop, texts: Texts, order: &Order) -> Vec<Self> {
+        Self::all(shop, texts, order).await.into_iter().filter(|line| !line.is_cancelled).collect()
     }
 
     /// Returns `2 × Emma`.

@@ -15,13 +15,12 @@ use shop::settings::ShopSettings;
 use shop::{Shop, cover};
 use std::fmt;
 use std::sync::Arc;
-use text::language::Language;
-use text::say::{ENGLISH, Say};
+use text::{ENGLISH, Language, Texts};
 
 /// Content that all pages share, such as the header.
 pub struct Frame {
     /// The texts in the visitor's language.
-    pub say: &'static Say,
+    pub texts: Texts,
     /// The shop's name, address and pages.
     pub shop: Arc<ShopSettings>,
     /// The address of the page, to return to after a change of language. Empty if the page has one language only.
@@ -59,13 +58,13 @@ impl Frame {
         let here = here.map(ToString::to_string).unwrap_or_default();
         let shop = request.app_data::<Data<Shop>>().map(|shop| shop.settings.current()).unwrap_or_default();
         let title = format!("{what} · {}", shop.name());
-        Self { say: visitor::say(request), here, shop, ..Self::new(title) }
+        Self { texts: visitor::texts(request), here, shop, ..Self::new(title) }
     }
 
     /// Returns the frame of a page that is only in English, with this window title.
     pub fn new(title: impl Into<String>) -> Self {
         Self {
-            say: &ENGLISH,
+            texts: ENGLISH,
             shop: Arc::default(),
             here: String::new(),
             title: title.into(),
@@ -105,19 +104,19 @@ impl Frame {
 
     /// Returns the query that selects a file in the page's language; empty for English.
     pub fn in_language(&self) -> String {
-        let language = self.say.language;
+        let language = self.texts.language;
         if language == Language::default() { String::new() } else { format!("?language={}", language.tag()) }
     }
 
     /// Returns the other languages that the visitor can choose.
     pub fn others(&self) -> impl Iterator<Item = Language> {
-        let is_other = |language: &Language| *language != self.say.language;
+        let is_other = |language: &Language| *language != self.texts.language;
         Language::ALL.into_iter().filter(is_other).filter(|_| !self.here.is_empty())
     }
 
     /// Returns the addresses and names of the shop's own pages.
     pub fn pages(&self) -> impl Iterator<Item = (String, &'static str)> {
-        self.shop.pages().map(|page| (format!("/shop/{}", page.name()), page.page_title(self.say)))
+        self.shop.pages().map(|page| (format!("/shop/{}", page.name()), page.page_title(self.texts)))
     }
 
     /// Returns the lines of the shop's address, hours, e-mail address and phone number.
@@ -184,13 +183,13 @@ pub fn status_of(problem: &Problem) -> StatusCode {
 
 /// Returns the name at the desk for a book without a known title.
 pub fn unnamed(item: ItemId) -> String {
-    ENGLISH.unnamed(item)
+    ENGLISH.unnamed_book(item)
 }
 
 /// Returns the title of a book, which may be slightly out of date, or a replacement if no catalog answers.
-pub async fn title_of(shop: &Shop, say: &Say, item: ItemId) -> String {
+pub async fn title_of(shop: &Shop, texts: Texts, item: ItemId) -> String {
     let known = shop.browse.book(item, &Seen::default()).await.ok();
-    known.map_or_else(|| say.unnamed(item), |found| found.value.state().title.value.clone())
+    known.map_or_else(|| texts.unnamed_book(item), |found| found.value.state().title.value.clone())
 }
 
 /// Returns the address of a book's cover. Another picture or drawing has another address.

@@ -16,7 +16,7 @@ use actix_web::{HttpRequest, HttpResponse, http::StatusCode};
 use compression::Coding;
 use serve::endpoint::{Endpoint, classic, page_at};
 use std::sync::{LazyLock, OnceLock};
-use text::language::Language;
+use text::Language;
 
 /// `Cache-Control` for content that never changes at its address.
 pub const CACHE_FOREVER: &str = "public, max-age=31536000, immutable";
@@ -160,15 +160,15 @@ fn served_as(name: &'static str, media: &'static str, content: &[u8]) -> File {
 
 /// Returns the manifest of the installed shop in this language.
 fn manifest_in(language: Language) -> File {
-    let around = &language.say().around;
-    let texts = [
+    let layout = language.texts().layout();
+    let values = [
         ("LANGUAGE", language.tag()),
         ("DIRECTION", language.direction()),
-        ("DESCRIPTION", around.manifest),
-        ("LISTS", around.lists),
+        ("DESCRIPTION", layout.app_description()),
+        ("LISTS", layout.lists()),
     ];
     let text = include_str!("../../static/manifest.webmanifest").to_owned();
-    let text = texts.into_iter().fold(text, |text, (name, said)| text.replace(name, said));
+    let text = values.into_iter().fold(text, |text, (name, value)| text.replace(name, value));
     served_as("manifest.webmanifest", "application/manifest+json", text.as_bytes())
 }
 
@@ -289,7 +289,7 @@ mod tests {
         for (file, language) in MANIFESTS.iter().zip(Language::ALL) {
             let manifest: serde_json::Value = serde_json::from_slice(&file.plain).expect("JSON");
             assert_eq!((&manifest["lang"], &manifest["dir"]), (&language.tag().into(), &"ltr".into()));
-            assert_eq!(manifest["shortcuts"][0]["name"], language.say().around.lists);
+            assert_eq!(manifest["shortcuts"][0]["name"], language.texts().layout().lists());
         }
     }
 }

@@ -15,8 +15,7 @@ use shop::session::rate_limiter::{Address, RateLimited};
 use shop::session::{COOKIE, Member, Seen, Session, Signer};
 use shop::{ObjectsError, Shop};
 use std::net::{IpAddr, Ipv4Addr};
-use text::language::Language;
-use text::say::Say;
+use text::{Language, Texts};
 use uuid::Uuid;
 
 /// Returns the session in the request's cookie, if the signature is valid.
@@ -82,8 +81,8 @@ pub fn named_language(request: &HttpRequest) -> Language {
 }
 
 /// Returns the texts in the language of this request.
-pub fn say(request: &HttpRequest) -> &'static Say {
-    language(request).say()
+pub fn texts(request: &HttpRequest) -> Texts {
+    language(request).texts()
 }
 
 /// Applies the rate limit for permanent objects that unknown visitors create. Without it, they could fill the disk.

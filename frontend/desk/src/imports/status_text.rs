@@ -1,7 +1,7 @@
 //! The texts about an import: its state, and what was left out.
 
-use text::say::ENGLISH;
-use text::words::counted;
+use text::ENGLISH;
+use text::formats::counted;
 use wire::import::{Deletions, MAX_BAD, Phase, Status};
 
 /// Returns the name of the file.

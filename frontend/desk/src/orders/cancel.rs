@@ -21,14 +21,14 @@ pub(crate) async fn confirm(
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
     let Some(session) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
-    let (order, say) = (load(&shop, &number).await?, visitor::say(&request));
-    let (text, state) = (say.desk(), state_name(say.desk(), order.fulfilment()).to_lowercase());
+    let (order, texts) = (load(&shop, &number).await?, visitor::texts(&request));
+    let state = state_name(texts, order.fulfilment()).to_lowercase();
     if !order.fulfilment().next().contains(&Fulfilment::Cancelled) {
-        let notice = Some(Notice::refusal(text.cancel_refused(state)));
+        let notice = Some(Notice::refusal(texts.desk_orders().cancel_refused(state)));
         return Ok(detail::render(&shop, &request, &session, &order, StatusCode::CONFLICT, notice).await);
     }
-    let lines = OrderLine::open(&shop, say, &order).await;
-    let effect = text.cancel_effect(state, lines.iter().map(|line| line.quantity).sum::<u32>());
+    let lines = OrderLine::open(&shop, texts, &order).await;
+    let effect = texts.desk_orders().cancel_effect(state, lines.iter().map(|line| line.quantity).sum::<u32>());
     let dialog = Dialog {
         paragraphs: std::iter::once(effect).chain(lines.iter().map(OrderLine::counted)).collect(),
         action: href(&order),
@@ -37,8 +37,12 @@ pub(crate) async fn confirm(
             ("to", "cancelled".into()),
             ("sure", "yes".into()),
         ],
-        button: text.cancel_yes(order.number.short()),
-        ..Dialog::new(&request, &text.cancel_title(order.number.short()), (&href(&order), text.cancel_no()))
+        button: texts.desk_orders().cancel_yes(order.number.short()),
+        ..Dialog::new(
+            &request,
+            &texts.desk_orders().cancel_title(order.number.short()),
+            (&href(&order), texts.desk_orders().cancel_no()),
+        )
     };
     Ok(dialog.show())
 }

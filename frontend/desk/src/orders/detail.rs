@@ -16,8 +16,8 @@ use shop::desk::OperatorSession;
 use shop::orders::document_text;
 use shop::orders::packing::{awaits_cancellation, lines_to_pack};
 use shop::{Shop, mails};
-use text::say::Say;
-use text::words::Moment;
+use text::Texts;
+use text::formats::Moment;
 use web::failure::PageRefusal;
 use web::order_lines::OrderLine;
 use web::page::{Frame, private_page, see_other, status_of};
@@ -70,12 +70,13 @@ pub(crate) async fn show(
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
     let Some(session) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
-    let (order, text) = (load(&shop, &number).await?, visitor::say(&request).desk());
+    let order = load(&shop, &number).await?;
+    let texts = visitor::texts(&request);
     let state = order.fulfilment();
     let notice = match request.query_string().strip_prefix("done=") {
-        Some("saved") => Some(Notice::done(text.saved())),
+        Some("saved") => Some(Notice::done(texts.desk().saved())),
         Some(done) if done == state.as_str() => {
-            Some(Notice::done(text.order_is(state_name(text, state).to_lowercase())))
+            Some(Notice::done(texts.desk_orders().order_is(state_name(texts, state).to_lowercase())))
         }
         _ => None,
     };
@@ -111,7 +112,7 @@ pub(super) async fn show_result(
         }
         Err(problem) => {
             let text = if problem.kind == ProblemKind::OrderChanged {
-                visitor::say(request).desk().order_changed()
+                visitor::texts(request).desk_orders().order_changed()
             } else {
                 &problem.detail
             };
@@ -129,8 +130,8 @@ pub(super) async fn render(
     status: StatusCode,
     notice: Option<Notice>,
 ) -> HttpResponse {
-    let say = visitor::say(request);
-    let (lines, customer) = futures::join!(OrderLine::all(shop, say, order), shop.orders.customer(order));
+    let texts = visitor::texts(request);
+    let (lines, customer) = futures::join!(OrderLine::all(shop, texts, order), shop.orders.customer(order));
     let also: Vec<String> = order.also.iter().map(|number| number.short()).collect();
     let return_form = |OrderLine { item, title, .. }: &OrderLine| ReturnForm {
         item: *item,
@@ -140,41 +141,45 @@ pub(super) async fn render(
         is_withdrawn: order.is_withdrawn(*item),
     };
     let page = OrderPage {
-        frame: frame(request, say.order_name(order)),
+        frame: frame(request, texts.order_name(order)),
         desk: DeskFrame::of(shop, session, "orders"),
-        title: format!("{}: {}", say.order_name(order), state_name(say.desk(), order.fulfilment())),
+        title: format!("{}: {}", texts.order_name(order), state_name(texts, order.fulfilment())),
         href: href(order),
-        also: (!also.is_empty()).then(|| (say.orders.also)(&also.join(", "))),
-        delivery: order.is_delivery().then(|| say.money(order.ordered().delivery.cents().into(), &shop.currency)),
-        total: say.money(order.total_cents(), &shop.currency),
-        recipient: recipient::facts(say, order, customer.as_ref()),
-        actions: actions(shop, say, order),
+        also: (!also.is_empty()).then(|| texts.orders().other_numbers(also.join(", "))),
+        delivery: order.is_delivery().then(|| texts.money(order.ordered().delivery.cents().into(), &shop.currency)),
+        total: texts.money(order.total_cents(), &shop.currency),
+        recipient: recipient::facts(texts, order, customer.as_ref()),
+        actions: actions(shop, texts, order),
         returns: lines.iter().map(return_form).filter(|form| form.max > 0).collect(),
-        documents: document::links(say, order, &href(order)),
-        history: history(say, &shop.currency, order, &lines),
+        documents: document::links(texts, order, &href(order)),
+        history: history(texts, &shop.currency, order, &lines),
         lines,
-        notice: notice.or_else(|| awaits_cancellation(order).then(|| Notice::refusal(say.desk().all_withdrawn()))),
+        notice: notice
+            .or_else(|| awaits_cancellation(order).then(|| Notice::refusal(texts.desk_orders().all_withdrawn()))),
     };
     private_page(status, &page)
 }
 
-fn actions(shop: &Shop, say: &Say, order: &Order) -> Vec<Action> {
-    let text = say.desk();
+fn actions(shop: &Shop, texts: Texts, order: &Order) -> Vec<Action> {
     let is_withdrawn = awaits_cancellation(order);
     let step = |to: &Fulfilment| {
         let (label, hint) = match to {
-            Fulfilment::Placed | Fulfilment::Packed => (text.pack(), ""),
+            Fulfilment::Placed | Fulfilment::Packed => (texts.desk_orders().pack(), ""),
             Fulfilment::Shipped if order.terms.is_some() && !order.is_delivery() => {
-                (text.hand_over(), text.ship_hint())
+                (texts.desk_orders().hand_over(), texts.desk_orders().ship_hint())
             }
-            Fulfilment::Shipped => (text.ship(), text.ship_hint()),
-            Fulfilment::Cancelled => (text.cancel(), text.cancel_hint()),
+            Fulfilment::Shipped => (texts.desk_orders().ship(), texts.desk_orders().ship_hint()),
+            Fulfilment::Cancelled => (texts.desk_orders().cancel(), texts.desk_orders().cancel_hint()),
         };
         Action {
             path: "",
             hidden: vec![("to", to.to_string()), ("lines", lines_to_pack(order).to_string())],
             label: label.into(),
-            hint: if is_withdrawn && *to != Fulfilment::Cancelled { text.despite_withdrawal() } else { hint },
+            hint: if is_withdrawn && *to != Fulfilment::Cancelled {
+                texts.desk_orders().despite_withdrawal()
+            } else {
+                hint
+            },
         }
     };
     let record = |what: &str, cents: u64, label, hint| Action {
@@ -183,15 +188,21 @@ fn actions(shop: &Shop, say: &Say, order: &Order) -> Vec<Action> {
         label,
         hint,
     };
-    let (refund, money) = (order.refund_due_cents(), |cents| say.money(cents, &shop.currency));
+    let (refund, money) = (order.refund_due_cents(), |cents| texts.money(cents, &shop.currency));
     let can_resend = shop.settings.current().sender().is_some() && !missed_mails(order).is_empty();
-    let payments =
-        payment_amounts(order).into_iter().map(|cents| record("paid", cents, text.mark_paid(money(cents)), ""));
+    let payments = payment_amounts(order)
+        .into_iter()
+        .map(|cents| record("paid", cents, texts.desk_orders().mark_paid(money(cents)), ""));
     let others = [
         (refund > 0).then(|| {
-            record("refunded", order.refunded_cents() + refund, text.mark_refunded(money(refund)), text.refund_hint())
+            record(
+                "refunded",
+                order.refunded_cents() + refund,
+                texts.desk_orders().mark_refunded(money(refund)),
+                texts.desk_orders().refund_hint(),
+            )
         }),
-        can_resend.then(|| record("resend", 0, text.resend().into(), "")),
+        can_resend.then(|| record("resend", 0, texts.desk_orders().resend().into(), "")),
     ];
     // The first action is the one that the page recommends.
     let mut steps = order.fulfilment().next().to_vec();
@@ -199,50 +210,52 @@ fn actions(shop: &Shop, say: &Say, order: &Order) -> Vec<Action> {
     steps.iter().map(step).chain(payments).chain(others.into_iter().flatten()).collect()
 }
 
-fn history(say: &Say, currency: &str, order: &Order, lines: &[OrderLine]) -> Vec<(Moment, String)> {
-    let (text, title) = (say.desk(), |item| lines.iter().find(|line| line.item == item).map_or("", |line| &line.title));
-    let mut history = vec![(order.created_ms, text.placed().to_owned())];
+fn history(texts: Texts, currency: &str, order: &Order, lines: &[OrderLine]) -> Vec<(Moment, String)> {
+    let title = |item| lines.iter().find(|line| line.item == item).map_or("", |line| &line.title);
+    let mut history = vec![(order.created_ms, texts.desk_orders().placed().to_owned())];
     history.extend(order.advances.iter().map(|step| match step.cancelled_line {
-        Some(item) => (step.at_ms, format!("{}: {}", text.cancelled(), title(item))),
-        None => (step.at_ms, state_name(text, step.to).into()),
+        Some(item) => (step.at_ms, format!("{}: {}", texts.desk_orders().cancelled(), title(item))),
+        None => (step.at_ms, state_name(texts, step.to).into()),
     }));
     for Event { at_ms, kind, by } in &order.events {
-        let what = describe(say, currency, order, kind, title);
+        let what = describe(texts, currency, order, kind, title);
         history.push((*at_ms, if by.is_unsaid() { what } else { format!("{what} ({by})") }));
     }
     history.sort_by_key(|(ms, _)| *ms);
-    history.into_iter().map(|(ms, what)| (say.moment(ms), what)).collect()
+    history.into_iter().map(|(ms, what)| (texts.moment(ms), what)).collect()
 }
 
 fn describe<'a>(
-    say: &Say,
+    texts: Texts,
     currency: &str,
     order: &Order,
     event: &EventKind,
     title: impl Fn(ItemId) -> &'a str,
 ) -> String {
-    let (text, subject) = (say.desk(), |mail| mails::wording(say, mail).1);
+    let subject = |mail| mails::wording(texts, mail).1;
     match event {
-        EventKind::Paid(cents) => say.service().paid(say.money(*cents, currency)),
-        EventKind::Refunded(cents) => say.service().refunded(say.money(*cents, currency)),
-        EventKind::Withdrawn(_) => text.withdrawal().into(),
+        EventKind::Paid(cents) => texts.orders().paid(texts.money(*cents, currency)),
+        EventKind::Refunded(cents) => texts.orders().refunded(texts.money(*cents, currency)),
+        EventKind::Withdrawn(_) => texts.desk_orders().withdrawal().into(),
         EventKind::Returned(one) => {
             let disposal = match one.disposal {
-                Disposal::Shelf => text.shelf(),
-                Disposal::Damaged => text.damaged(),
-                Disposal::Kept => text.kept(),
+                Disposal::Shelf => texts.desk_orders().shelf(),
+                Disposal::Damaged => texts.desk_orders().damaged(),
+                Disposal::Kept => texts.desk_orders().kept(),
             };
-            text.return_of(format!("{} × {}. {disposal}", one.quantity.units(), title(one.item)))
+            texts.desk_orders().return_of(format!("{} × {}. {disposal}", one.quantity.units(), title(one.item)))
         }
-        EventKind::Restocked(_) => text.restocked().into(),
+        EventKind::Restocked(_) => texts.desk_orders().restocked().into(),
         EventKind::Issued(document) => match order.replacement_of(document) {
-            Some(valid) => format!("{}. {}", document_text::title(say, document), say.service().void(valid.number())),
-            None => document_text::title(say, document),
+            Some(valid) => {
+                format!("{}. {}", document_text::title(texts, document), texts.documents().void(valid.number()))
+            }
+            None => document_text::title(texts, document),
         },
-        EventKind::Mailed(mail, MailOutcome::Accepted) => text.mail_sent(subject(*mail)),
-        EventKind::Mailed(mail, MailOutcome::Refused) => text.mail_refused(subject(*mail)),
-        EventKind::Mailed(mail, MailOutcome::NoServer) => text.mail_skipped(subject(*mail)),
-        EventKind::Erased => text.erased().into(),
-        EventKind::InvoiceAddressErased => text.address_erased().into(),
+        EventKind::Mailed(mail, MailOutcome::Accepted) => texts.desk_orders().mail_sent(subject(*mail)),
+        EventKind::Mailed(mail, MailOutcome::Refused) => texts.desk_orders().mail_refused(subject(*mail)),
+        EventKind::Mailed(mail, MailOutcome::NoServer) => texts.desk_orders().mail_skipped(subject(*mail)),
+        EventKind::Erased => texts.desk_orders().erased().into(),
+        EventKind::InvoiceAddressErased => texts.desk_orders().address_erased().into(),
     }
 }

@@ -10,7 +10,7 @@ use public_api::customer::Customer;
 use serde::Deserialize;
 use serve::input::Form;
 use shop::{Shop, payment};
-use text::say::Say;
+use text::Texts;
 use web::dialog::Dialog;
 use web::failure::PageRefusal;
 use web::page::see_other;
@@ -23,24 +23,28 @@ pub(super) struct Fact {
 }
 
 /// Describes the customer of an order. Without data, only the terms are known.
-pub(super) fn facts(say: &Say, order: &Order, customer: Option<&Customer>) -> Vec<Fact> {
-    let (text, Some(terms)) = (say.desk(), &order.terms) else { return Vec::new() };
-    let handover = if order.is_delivery() { say.orders.delivery } else { text.collection() };
-    let payment = payment::desk_label(terms.payment, say);
-    let absent = if order.has_event(&EventKind::Erased) { text.erased() } else { text.data_missing() };
-    let label = customer.map_or_else(|| absent.into(), |customer| say.label(customer).join("\n"));
+pub(super) fn facts(texts: Texts, order: &Order, customer: Option<&Customer>) -> Vec<Fact> {
+    let Some(terms) = &order.terms else { return Vec::new() };
+    let handover = if order.is_delivery() { texts.orders().delivery() } else { texts.desk_orders().collection() };
+    let payment = payment::desk_label(terms.payment, texts);
+    let absent = if order.has_event(&EventKind::Erased) {
+        texts.desk_orders().erased()
+    } else {
+        texts.desk_orders().data_missing()
+    };
+    let label = customer.map_or_else(|| absent.into(), |customer| texts.address_label(customer).join("\n"));
     let mut facts = vec![
-        (text.handover(), Some(handover.into())),
-        (say.checkout.payment, Some(payment.into())),
-        (text.customer(), Some(label)),
+        (texts.desk_orders().handover(), Some(handover.into())),
+        (texts.checkout().payment(), Some(payment.into())),
+        (texts.desk_orders().customer(), Some(label)),
     ];
     if let Some(Customer { email, phone, vat_number, note, gift_message, .. }) = customer.cloned() {
         facts.extend([
-            (say.accounts.email, Some(email.into())),
-            (text.phone(), phone.map(String::from)),
-            (say.checkout.vat_number, vat_number.map(String::from)),
-            (say.checkout.note, note.map(String::from)),
-            (say.checkout.gift_message, gift_message.map(String::from)),
+            (texts.accounts().email(), Some(email.into())),
+            (texts.desk_orders().phone(), phone.map(String::from)),
+            (texts.checkout().vat_number(), vat_number.map(String::from)),
+            (texts.checkout().note(), note.map(String::from)),
+            (texts.checkout().gift_message(), gift_message.map(String::from)),
         ]);
     }
     facts.into_iter().filter_map(|(name, value)| Some(Fact { name, value: value? })).collect()
@@ -59,13 +63,18 @@ pub(crate) async fn confirm(
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
     let Some(session) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
-    let (order, text) = (load(&shop, &number).await?, visitor::say(&request).desk());
-    let warning = (!order_rules::tasks::is_completed(&order)).then(|| text.erase_open().into());
+    let order = load(&shop, &number).await?;
+    let texts = visitor::texts(&request);
+    let warning = (!order_rules::tasks::is_completed(&order)).then(|| texts.desk_orders().erase_open().into());
     let dialog = Dialog {
-        paragraphs: warning.into_iter().chain([text.erase_effect().into()]).collect(),
+        paragraphs: warning.into_iter().chain([texts.desk_orders().erase_effect().into()]).collect(),
         hidden: vec![("token", shop.desk.gate.form_token(&session))],
-        button: text.erase_yes().into(),
-        ..Dialog::new(&request, &text.erase_title(order.number.short()), (&href(&order), text.erase_no()))
+        button: texts.desk_orders().erase_yes().into(),
+        ..Dialog::new(
+            &request,
+            &texts.desk_orders().erase_title(order.number.short()),
+            (&href(&order), texts.desk_orders().erase_no()),
+        )
     };
     Ok(dialog.show())
 }

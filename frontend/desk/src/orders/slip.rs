@@ -17,7 +17,7 @@ use serve::input::parse_pairs;
 use shop::Shop;
 use shop::orders::packing::lines_to_pack;
 use std::collections::BTreeMap;
-use text::say::Say;
+use text::Texts;
 use web::failure::PageRefusal;
 use web::order_lines::OrderLine;
 use web::page::{Frame, private_page, title_of};
@@ -71,16 +71,20 @@ struct Picked {
 }
 
 async fn slip(shop: &Shop, request: &HttpRequest, number: &str) -> Result<SlipPage, Problem> {
-    let (order, say, settings) = (load(shop, number).await?, visitor::say(request), shop.settings.current());
-    let (customer, text) = (shop.orders.customer(&order).await, say.desk());
-    let absent = if order.terms.is_some() { text.data_missing().into() } else { text.by_number(order.number.short()) };
+    let (order, texts, settings) = (load(shop, number).await?, visitor::texts(request), shop.settings.current());
+    let customer = shop.orders.customer(&order).await;
+    let absent = if order.terms.is_some() {
+        texts.desk_orders().data_missing().into()
+    } else {
+        texts.desk_orders().by_number(order.number.short())
+    };
     Ok(SlipPage {
-        frame: frame(request, say.order_name(&order)),
+        frame: frame(request, texts.order_name(&order)),
         href: href(&order),
         sender: std::iter::once(settings.name()).chain(settings.address()).collect::<Vec<_>>().join(" · "),
-        label: customer.as_ref().map_or(absent, |customer| say.label(customer).join("\n")),
-        title: format!("{} · {}", say.order_name(&order), say.day(order.created_ms)),
-        lines: OrderLine::open(shop, say, &order).await,
+        label: customer.as_ref().map_or(absent, |customer| texts.address_label(customer).join("\n")),
+        title: format!("{} · {}", texts.order_name(&order), texts.day(order.created_ms)),
+        lines: OrderLine::open(shop, texts, &order).await,
         gift_message: customer.and_then(|customer| customer.gift_message).map(String::from),
     })
 }
@@ -116,20 +120,20 @@ pub(crate) async fn pick(shop: Data<Shop>, request: HttpRequest) -> Result<HttpR
     let list = WorkList::State(Fulfilment::Placed);
     let after = query.after.as_deref().map(parse_position).transpose()?;
     let (part, stale) = shop.orders.work_list(&WorkQuery { list, after, limit: MAX_ORDERS }).await?;
-    let (say, mut wanted) = (visitor::say(&request), BTreeMap::<ItemId, Vec<(OrderNumber, u32)>>::new());
+    let (texts, mut wanted) = (visitor::texts(&request), BTreeMap::<ItemId, Vec<(OrderNumber, u32)>>::new());
     for order in &part.orders {
         for line in order.open_lines().filter(|line| !order.is_withdrawn(line.item)) {
             wanted.entry(line.item).or_default().push((order.number, line.quantity.units()));
         }
     }
-    let mut books = join_all(wanted.into_iter().map(|(item, orders)| picked(&shop, say, item, orders))).await;
+    let mut books = join_all(wanted.into_iter().map(|(item, orders)| picked(&shop, texts, item, orders))).await;
     books.sort_by(|one, other| one.title.cmp(&other.title));
     let withdrawn = part.orders.iter().filter(|order| ToDo::Withdrawal.applies_to(order));
     let to_pick = part.orders.iter().filter(|order| lines_to_pack(order) > 0).count();
     let page = PickPage {
         withdrawn: withdrawn.map(|order| (order.number.short(), href(order))).collect(),
-        frame: frame(&request, say.desk().pick()),
-        summary: say.desk().pick_summary(books.iter().map(|book| book.copies).sum::<u32>(), to_pick),
+        frame: frame(&request, texts.desk_orders().picking_list()),
+        summary: texts.desk_orders().pick_summary(books.iter().map(|book| book.copies).sum::<u32>(), to_pick),
         books,
         next: part.next(list).map(|next| format!("/desk/orders/pick?after={}", format_position(next))),
         more: part.more,
@@ -138,13 +142,13 @@ pub(crate) async fn pick(shop: Data<Shop>, request: HttpRequest) -> Result<HttpR
     Ok(private_page(StatusCode::OK, &page))
 }
 
-async fn picked(shop: &Shop, say: &Say, item: ItemId, orders: Vec<(OrderNumber, u32)>) -> Picked {
+async fn picked(shop: &Shop, texts: Texts, item: ItemId, orders: Vec<(OrderNumber, u32)>) -> Picked {
     let order = |(number, units): &(OrderNumber, u32)| match units {
         1 => number.short(),
         units => format!("{units} × {}", number.short()),
     };
     Picked {
-        title: title_of(shop, say, item).await,
+        title: title_of(shop, texts, item).await,
         copies: orders.iter().map(|(_, units)| units).sum(),
         orders: orders.iter().map(order).collect::<Vec<_>>().join(", "),
     }

@@ -3,7 +3,7 @@
 use domain::{Fulfilment, OrderNumber, Problem};
 use order_rules::tasks::ToDo;
 use order_rules::work_list::{WorkList, WorkPosition};
-use text::desk::DeskText;
+use text::Texts;
 
 /// All lists, in the order of the desk.
 pub(crate) fn all() -> impl Iterator<Item = WorkList> {
@@ -12,16 +12,16 @@ pub(crate) fn all() -> impl Iterator<Item = WorkList> {
 }
 
 /// The heading of a list.
-pub(crate) fn heading(text: DeskText, list: WorkList) -> &'static str {
+pub(crate) fn heading(texts: Texts, list: WorkList) -> &'static str {
     match list {
-        WorkList::State(Fulfilment::Placed) => text.to_pack(),
-        WorkList::State(Fulfilment::Packed) => text.to_hand_over(),
-        WorkList::State(state) => super::state_name(text, state),
-        WorkList::ToDo(ToDo::Withdrawal) => text.withdrawals(),
-        WorkList::ToDo(ToDo::Refund) => text.refunds(),
-        WorkList::ToDo(ToDo::Payment) => text.unpaid(),
-        WorkList::ToDo(ToDo::RefusedMail) => text.refused_mails(),
-        WorkList::ToDo(ToDo::WaitingMail) => text.waiting_mails(),
+        WorkList::State(Fulfilment::Placed) => texts.desk_today().to_pack(),
+        WorkList::State(Fulfilment::Packed) => texts.desk_today().to_hand_over(),
+        WorkList::State(state) => super::state_name(texts, state),
+        WorkList::ToDo(ToDo::Withdrawal) => texts.desk_today().withdrawals(),
+        WorkList::ToDo(ToDo::Refund) => texts.desk_today().refunds(),
+        WorkList::ToDo(ToDo::Payment) => texts.desk_today().unpaid(),
+        WorkList::ToDo(ToDo::RefusedMail) => texts.desk_today().refused_mails(),
+        WorkList::ToDo(ToDo::WaitingMail) => texts.desk_today().waiting_mails(),
     }
 }
 

@@ -24,7 +24,7 @@ use serve::{Fleet, Seen, State, clock};
 use shop::about::{Replica, replicas, stranded};
 use spread::Spread;
 use std::collections::BTreeMap;
-use text::say::ENGLISH;
+use text::ENGLISH;
 use web::events::{Told, event, going_on, no_place};
 use web::failure::PageRefusal;
 use web::page::{Frame, private_page, see_other, title_of};
@@ -128,7 +128,7 @@ impl Picture {
 
 impl Copies {
     async fn of(system: &System, item: ItemId) -> Self {
-        let (title, rights) = futures::join!(title_of(&system.shop, &ENGLISH, item), Rights::of(&system.shop, item));
+        let (title, rights) = futures::join!(title_of(&system.shop, ENGLISH, item), Rights::of(&system.shop, item));
         Self { href: format!("/desk/books/{item}"), title, rights }
     }
 }

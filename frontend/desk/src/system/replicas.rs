@@ -19,7 +19,7 @@ use serve::input::parse_pairs;
 use serve::{Fleet, clock};
 use shop::about::{MachineText, Replica, describe_machines, for_operators};
 use shop::desk::ReplicaStatus;
-use text::say::ENGLISH;
+use text::ENGLISH;
 use web::events::{Told, event, going_on, no_place};
 use web::failure::PageRefusal;
 use web::page::{Frame, private_page};
@@ -142,7 +142,7 @@ pub(crate) async fn list(system: Data<System>, request: HttpRequest) -> Result<H
         style: &DESK_STYLE_HREF,
         desk: DeskFrame::of(&system.shop, &session, "replicas"),
         tiers,
-        machines: describe_machines(&ENGLISH, members, |_, ip| ip.to_string()),
+        machines: describe_machines(ENGLISH, members, |_, ip| ip.to_string()),
         wrong: written.err(),
         stranded: system.clients.catalogs.stranded().await.ok(),
     };

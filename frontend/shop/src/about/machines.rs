@@ -2,7 +2,7 @@
 
 use cluster::{Member, Tier, machines};
 use std::net::IpAddr;
-use text::say::Say;
+use text::Texts;
 
 /// A machine, as text.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -18,18 +18,17 @@ pub struct MachineText {
 }
 
 /// Returns the machines of a shop; none if it has only one. `name` gets the number of a machine, from 1, and its address.
-pub fn describe(say: &Say, members: &[Member], name: impl Fn(usize, IpAddr) -> String) -> Vec<MachineText> {
+pub fn describe(texts: Texts, members: &[Member], name: impl Fn(usize, IpAddr) -> String) -> Vec<MachineText> {
     let machines = machines(members);
     // One machine may have several addresses, such as 127.0.0.1 and 0.0.0.0.
     if machines.len() < 2 || members.iter().all(Member::is_here) {
         return Vec::new();
     }
     let text = |(index, machine): (usize, &cluster::Machine<'_>)| {
-        let [nothing, carts, shop] = say.doing.machine_risks;
         let risk = match machine.stops.as_slice() {
-            [] => nothing,
-            [Tier::Cart] => carts,
-            _ => shop,
+            [] => texts.status().failure_stops_nothing(),
+            [Tier::Cart] => texts.status().failure_stops_carts(),
+            _ => texts.status().failure_stops_shop(),
         };
         let replicas: Vec<&str> = machine.members.iter().map(|member| member.name.as_str()).collect();
         let style = if machine.stops.is_empty() { "up" } else { "waiting" };
@@ -42,7 +41,7 @@ pub fn describe(say: &Say, members: &[Member], name: impl Fn(usize, IpAddr) -> S
 mod tests {
     use super::describe;
     use cluster::Member;
-    use text::say::ENGLISH;
+    use text::ENGLISH;
 
     #[test]
     fn a_machine_with_all_order_replicas_is_a_risk() {
@@ -51,10 +50,10 @@ mod tests {
             Member { tier: name.tier(), letter: name.letter(), name, ip: [192, 0, 2, last].into(), port: 1 }
         };
         let members = [("catalogA", 1), ("catalogB", 2), ("orderA", 1), ("orderB", 1)].map(member);
-        let shown = describe(&ENGLISH, &members, |number, _| format!("Machine {number}"));
+        let shown = describe(ENGLISH, &members, |number, _| format!("Machine {number}"));
         assert_eq!((shown[0].name.as_str(), shown[0].replicas.as_str()), ("Machine 1", "catalogA, orderA, orderB"));
         assert_eq!([shown[0].style, shown[1].style], ["waiting", "up"]);
         assert!(shown[0].risk.contains("stops selling"));
-        assert_eq!(describe(&ENGLISH, &members[..1], |_, ip| ip.to_string()), []);
+        assert_eq!(describe(ENGLISH, &members[..1], |_, ip| ip.to_string()), []);
     }
 }

@@ -8,7 +8,7 @@ use crdt::CounterMap;
 use domain::{ItemId, Quantity};
 use std::fmt;
 use std::str::FromStr;
-use text::say::Say;
+use text::Texts;
 
 /// The item with the list's name and kind.
 pub const ABOUT: &str = "@list";
@@ -55,11 +55,11 @@ pub enum Kind {
 
 impl Kind {
     /// Returns the kind's name for customers.
-    pub fn label(self, say: &Say) -> &'static str {
+    pub fn label(self, texts: Texts) -> &'static str {
         match self {
-            Self::Wish => say.kinds.wish,
-            Self::Reading => say.kinds.reading,
-            Self::Gift => say.kinds.gift,
+            Self::Wish => texts.lists().wish_list(),
+            Self::Reading => texts.lists().reading_list(),
+            Self::Gift => texts.lists().gift_list(),
         }
     }
 

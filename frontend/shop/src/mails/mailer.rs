@@ -12,7 +12,7 @@ use mail::{Cause, Letter, SendError, ServerError, Stage};
 use serve::clock;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
-use text::say::Say;
+use text::Texts;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, watch};
 use tokio::time::{Instant, sleep, timeout};
 
@@ -58,8 +58,8 @@ impl Mailer {
     ///
     /// # Errors
     /// Why the server did not accept it.
-    pub async fn send_test_mail(&self, say: &Say) -> Result<(), SendError> {
-        self.send(test_mail(&self.settings.current(), say)).await
+    pub async fn send_test_mail(&self, texts: Texts) -> Result<(), SendError> {
+        self.send(test_mail(&self.settings.current(), texts)).await
     }
 
     /// Applies the rate limit for mails with a link that a visitor asks for.
@@ -71,8 +71,8 @@ impl Mailer {
     }
 
     /// Mails the link for a new password, which is at `path`.
-    pub fn send_password_link(self: &Arc<Self>, say: &Say, to: &str, path: &str) {
-        self.send_link(password_mail(&self.settings.current(), say, to, path));
+    pub fn send_password_link(self: &Arc<Self>, texts: Texts, to: &str, path: &str) {
+        self.send_link(password_mail(&self.settings.current(), texts, to, path));
     }
 
     /// Sends a mail with a requested link in the background, so that the response time does not reveal whether there is one. It is
@@ -158,24 +158,23 @@ impl Mailer {
     }
 
     /// Returns sentences for staff that say why mails wait.
-    pub fn alarms(&self, say: &Say) -> Vec<String> {
+    pub fn alarms(&self, texts: Texts) -> Vec<String> {
         if self.settings.current().sender().is_none() {
-            return vec![say.desk().no_server().into()];
+            return vec![texts.mail_errors().no_server().into()];
         }
-        let text = say.mails();
         let backoff = self.backoff();
         let mut alarms = Vec::new();
         if let Some(error) = backoff.server_error() {
-            let failure = say.desk().mail_failed(text.server_error(error));
-            alarms.push(format!("{failure} {}", text.all_wait()));
+            let failure = texts.mail_errors().last_failure(texts.mail_errors().server_error(error));
+            alarms.push(format!("{failure} {}", texts.mail_errors().all_wait()));
         }
         for (failure, orders) in backoff.deferred_orders(clock::now_ms()) {
             let reason = match failure {
                 Failure::Smtp(SendError::Server(error)) if backoff.server_error() == Some(&error) => continue,
-                Failure::Smtp(error) => text.send_error(&error),
-                Failure::RecipientLimit => text.recipient_limit().into(),
+                Failure::Smtp(error) => texts.mail_errors().send_error(&error),
+                Failure::RecipientLimit => texts.mail_errors().recipient_limit().into(),
             };
-            alarms.push(text.deferred_orders(orders, &reason));
+            alarms.push(texts.mail_errors().deferred_orders(orders, &reason));
         }
         alarms
     }

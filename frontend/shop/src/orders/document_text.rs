@@ -5,9 +5,7 @@ use domain::Fulfilment;
 use domain::billing::{Document, Letterhead};
 use domain::order::Order;
 use domain::sale::SoldLine;
-use text::FONT_FILE;
-use text::language::Language;
-use text::say::Say;
+use text::{FONT_FILE, Language, Texts};
 
 /// Font sizes and the space between blocks in the PDF file, in points.
 const TEXT_SIZE: f32 = 10.0;
@@ -15,11 +13,11 @@ const TITLE_SIZE: f32 = 16.0;
 const GAP: f32 = 24.0;
 
 /// Returns `Invoice A3F9C1-2026-000123`.
-pub fn title(say: &Say, document: &Document) -> String {
+pub fn title(texts: Texts, document: &Document) -> String {
     if document.is_invoice() {
-        say.service().invoice(document.number())
+        texts.documents().invoice(document.number())
     } else {
-        say.service().credit_note(document.number())
+        texts.documents().credit_note(document.number())
     }
 }
 
@@ -48,37 +46,51 @@ pub struct DocumentText {
 impl DocumentText {
     /// Returns the text of a document that was issued at `at_ms` to the address `buyer`.
     pub(super) fn new(order: &Order, document: &Document, at_ms: u64, buyer: String) -> Self {
-        let (say, Document { charges, letterhead, .. }) = (Say::of_order(order), document);
-        let (text, sign) = (say.service(), if document.is_invoice() { "" } else { "-" });
-        let amount = |cents| format!("{sign}{}", say.money(cents, &letterhead.currency));
+        let (texts, Document { charges, letterhead, .. }) = (Texts::for_order(order), document);
+        let sign = if document.is_invoice() { "" } else { "-" };
+        let amount = |cents| format!("{sign}{}", texts.money(cents, &letterhead.currency));
         let row = |line: &SoldLine| {
             let isbn = order.sold_book(line.item).and_then(|book| book.isbn).map(|isbn| format!(", ISBN {isbn}"));
-            let (book, units) = (say.sold_title(order, line.item) + &isbn.unwrap_or_default(), line.quantity.units());
+            let (book, units) = (texts.sold_title(order, line.item) + &isbn.unwrap_or_default(), line.quantity.units());
             [book, units.to_string(), amount(line.cost.cents().into()), amount(line.cost.times(units))]
         };
         let delivery = (!charges.delivery.is_zero()).then(|| {
-            [say.orders.delivery.into(), String::new(), String::new(), amount(charges.delivery.cents().into())]
+            [texts.orders().delivery().into(), String::new(), String::new(), amount(charges.delivery.cents().into())]
         });
         let (total, tax) = (charges.total_cents(), order.tax_of(document));
-        let taxes = order
-            .vat()
-            .into_iter()
-            .flat_map(|rate| [(text.net().into(), amount(total - tax)), (text.vat(say.percent(rate)), amount(tax))]);
-        let mut facts = vec![text.date(say.day(at_ms)), say.order_name(order)];
+        let taxes = order.vat().into_iter().flat_map(|rate| {
+            [
+                (texts.documents().net().into(), amount(total - tax)),
+                (texts.documents().vat(texts.percent(rate)), amount(tax)),
+            ]
+        });
+        let mut facts = vec![texts.documents().issued_on(texts.day(at_ms)), texts.order_name(order)];
         facts.extend(
-            order.valid_document(0).filter(|_| !document.is_invoice()).map(|invoice| text.corrects(invoice.number())),
+            order
+                .valid_document(0)
+                .filter(|_| !document.is_invoice())
+                .map(|invoice| texts.documents().corrects(invoice.number())),
         );
-        facts.extend(order.replacement_of(document).map(|valid| text.void(valid.number())));
+        facts.extend(order.replacement_of(document).map(|valid| texts.documents().void(valid.number())));
         Self {
-            language: say.language,
-            title: title(say, document),
+            language: texts.language,
+            title: title(texts, document),
             seller: letterhead.seller.clone(),
             buyer,
             facts: facts.join("\n"),
-            columns: [say.orders.book, say.around.copies, text.price(), say.orders.sum],
+            columns: [
+                texts.orders().book(),
+                texts.layout().copies(),
+                texts.documents().price(),
+                texts.orders().amount(),
+            ],
             rows: charges.lines.iter().map(row).chain(delivery).collect(),
-            sums: taxes.chain([(say.orders.total.into(), amount(total))]).collect(),
-            remarks: if document.is_invoice() { invoice_remarks(say, order, letterhead, at_ms) } else { String::new() },
+            sums: taxes.chain([(texts.orders().total().into(), amount(total))]).collect(),
+            remarks: if document.is_invoice() {
+                invoice_remarks(texts, order, letterhead, at_ms)
+            } else {
+                String::new()
+            },
         }
     }
 
@@ -108,15 +120,15 @@ impl DocumentText {
 }
 
 /// Uses only what happened before `issued_ms`, so that the invoice stays the same.
-fn invoice_remarks(say: &Say, order: &Order, letterhead: &Letterhead, issued_ms: u64) -> String {
+fn invoice_remarks(texts: Texts, order: &Order, letterhead: &Letterhead, issued_ms: u64) -> String {
     let was_packed = order.advances.iter().any(|step| step.to == Fulfilment::Packed && step.at_ms <= issued_ms);
     let payment = match order.payment().filter(|(paid_ms, _)| *paid_ms <= issued_ms) {
-        Some(_) if !was_packed => return say.service().supplied_later().into(),
-        Some((_, cents)) => say.service().paid(say.money(cents, &letterhead.currency)),
+        Some(_) if !was_packed => return texts.documents().paid_in_advance().into(),
+        Some((_, cents)) => texts.orders().paid(texts.money(cents, &letterhead.currency)),
         None => {
             let payment = order.terms.as_ref().map(|terms| terms.payment).unwrap_or_default();
-            payment::invoice_remark(payment, say, letterhead)
+            payment::invoice_remark(payment, texts, letterhead)
         }
     };
-    format!("{}\n{payment}", say.service().supplied())
+    format!("{}\n{payment}", texts.documents().supply_date())
 }

@@ -13,7 +13,7 @@ use domain::order::Order;
 use domain::{Problem, ProblemKind};
 use order_rules::events::EventRequest;
 use public_api::customer::Customer;
-use text::say::Say;
+use text::Texts;
 
 #[expect(clippy::missing_errors_doc, reason = "the type describes them")]
 impl OrderService {
@@ -66,18 +66,18 @@ impl OrderService {
             let detail = "The customer's data can't be decrypted with the shop's secrets, so no invoice is issued.";
             return if is_stored { Err(Problem::definite(503, ProblemKind::Unreadable, detail)) } else { Ok(None) };
         };
-        let say = Say::of_order(order);
-        let mut lines = say.label(&customer);
-        lines.extend(customer.vat_number.map(|number| say.service().tax_number(number.as_str())));
+        let texts = Texts::for_order(order);
+        let mut lines = texts.address_label(&customer);
+        lines.extend(customer.vat_number.map(|number| texts.documents().tax_number(number.as_str())));
         Ok(Some(self.customers.store(&lines.join("\n")).await?))
     }
 }
 
 /// Returns the shop's name, address and tax numbers, in the language of the order.
 fn seller(settings: &ShopSettings, order: &Order) -> String {
-    let say = Say::of_order(order);
+    let texts = Texts::for_order(order);
     let mut lines: Vec<String> =
         std::iter::once(settings.name()).chain(settings.address()).map(str::to_owned).collect();
-    lines.extend(settings.text(Setting::TaxNumber).lines().map(|number| say.service().tax_number(number)));
+    lines.extend(settings.text(Setting::TaxNumber).lines().map(|number| texts.documents().tax_number(number)));
     lines.join("\n")
 }

@@ -9,7 +9,7 @@ use domain::order::Order;
 use domain::{Problem, ProblemKind};
 use mail::{Letter, SendError};
 use order_rules::tasks::{Task, missed_mails};
-use text::say::ENGLISH;
+use text::ENGLISH;
 
 /// A mail about an order.
 pub(super) enum OrderMail {
@@ -67,7 +67,7 @@ impl OrderService {
             Err(error @ (SendError::Deferred(_) | SendError::Server(_))) => Err(Problem::uncertain(
                 503,
                 ProblemKind::MailNotSent,
-                ENGLISH.desk().mail_failed(ENGLISH.mails().send_error(&error)),
+                ENGLISH.mail_errors().last_failure(ENGLISH.mail_errors().send_error(&error)),
             )),
         }
     }

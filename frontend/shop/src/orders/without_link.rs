@@ -13,7 +13,7 @@ use domain::order::Order;
 use domain::{OrderId, OrderNumber, Problem};
 use public_api::customer::Customer;
 use serve::clock;
-use text::say::Say;
+use text::Texts;
 
 /// What a visitor knows of an order.
 pub struct OrderClaim {
@@ -57,7 +57,7 @@ impl OrderService {
     }
 
     /// Mails the link of an order, or returns it in a shop without a mail server.
-    pub async fn request_link(&self, claim: &OrderClaim, say: &Say) -> Result<LinkOutcome, Problem> {
+    pub async fn request_link(&self, claim: &OrderClaim, texts: Texts) -> Result<LinkOutcome, Problem> {
         let settings = self.settings.loaded().await?;
         let found = self.find(claim).await?;
         if settings.sender().is_none() {
@@ -66,14 +66,19 @@ impl OrderService {
         }
         self.mailer.limit_link_mail(&claim.email, claim.from)?;
         if let Some(found) = found {
-            let text = say.service();
-            self.mailer.send_link(order_link_mail(&settings, say, &found, text.link_subject(), text.link_text()));
+            self.mailer.send_link(order_link_mail(
+                &settings,
+                texts,
+                &found,
+                texts.mails().link_subject(),
+                texts.mails().link_text(),
+            ));
         }
         Ok(LinkOutcome::Mailed)
     }
 
     /// Records the withdrawal from a whole order. It cancels nothing, so a stranger who guesses right does no lasting harm.
-    pub async fn withdraw_without_link(&self, claim: &OrderClaim, say: &Say) -> Result<WithdrawalOutcome, Problem> {
+    pub async fn withdraw_without_link(&self, claim: &OrderClaim, texts: Texts) -> Result<WithdrawalOutcome, Problem> {
         let settings = self.settings.loaded().await?;
         let found = self.find(claim).await?;
         let named = found.as_ref().filter(|found| found.has_name(&claim.name));
@@ -92,9 +97,14 @@ impl OrderService {
         let may_mail = self.mailer.limit_link_mail(&claim.email, claim.from).is_ok();
         let gets_receipt = |found: &FoundOrder| withdrawn_ms.is_some() && found.order.terms.is_some();
         if let Some(found) = found.filter(|found| may_mail && !gets_receipt(found)) {
-            let text = say.service();
-            let subject = text.withdraw_unconfirmed_subject();
-            self.mailer.send_link(order_link_mail(&settings, say, &found, subject, text.withdraw_unconfirmed()));
+            let subject = texts.mails().withdrawal_unconfirmed_subject();
+            self.mailer.send_link(order_link_mail(
+                &settings,
+                texts,
+                &found,
+                subject,
+                texts.mails().withdrawal_unconfirmed_text(),
+            ));
         }
         Ok(WithdrawalOutcome::Mailed)
     }

@@ -4,14 +4,14 @@
 //! that text changes nothing, whatever others have saved since. Without a baseline, every field that is sent counts.
 
 use super::cipher::SettingsCipher;
-use super::{Setting, Texts, normalise};
+use super::{Setting, SettingTexts, normalise};
 use std::collections::BTreeMap;
 
 /// What an administrator has sent.
 #[derive(Clone, Default)]
 pub struct SettingsForm {
     /// The fields. An empty password means the stored one.
-    pub texts: Texts,
+    pub texts: SettingTexts,
     /// The [`Draft::baseline`] of the page; empty if the form has none.
     pub baseline: String,
     /// Whether the stored password is to be removed.
@@ -22,11 +22,11 @@ pub struct SettingsForm {
 #[derive(Clone)]
 pub struct Draft {
     /// Every setting as it is stored.
-    pub stored: Texts,
+    pub stored: SettingTexts,
     /// The fingerprints of `stored`, for the next form.
     pub baseline: String,
     /// Every setting as it is to be stored.
-    pub texts: Texts,
+    pub texts: SettingTexts,
     /// The settings that somebody else has changed to another text since the page was opened.
     pub conflicts: Vec<Setting>,
     /// Whether the password is removed only because the server changes.
@@ -35,14 +35,14 @@ pub struct Draft {
 
 impl Draft {
     /// Applies a form to the stored settings.
-    pub(super) fn new(cipher: &SettingsCipher, stored: &Texts, form: &SettingsForm) -> Self {
-        let stored: Texts =
+    pub(super) fn new(cipher: &SettingsCipher, stored: &SettingTexts, form: &SettingsForm) -> Self {
+        let stored: SettingTexts =
             Setting::ALL.map(|setting| (setting, stored.get(&setting).cloned().unwrap_or_default())).into();
         let opened: BTreeMap<&str, &str> = form.baseline.split(' ').filter_map(|pair| pair.split_once(':')).collect();
         let was_shown =
             |setting: Setting, text: &str| opened.get(setting.name()).map(|shown| *shown == cipher.fingerprint(text));
 
-        let mut sent: Texts = form.texts.iter().map(|(setting, text)| (*setting, normalise(text))).collect();
+        let mut sent: SettingTexts = form.texts.iter().map(|(setting, text)| (*setting, normalise(text))).collect();
         let typed_password = sent.remove(&Setting::SmtpPassword).filter(|password| !password.is_empty());
         // A password is typed for the server in the form, so that field counts even if it is unchanged.
         let needs_server = |setting| setting == Setting::Smtp && typed_password.is_some();
@@ -78,7 +78,7 @@ mod tests {
 
     type Fields<'a> = &'a [(Setting, &'a str)];
 
-    fn texts(fields: Fields<'_>) -> Texts {
+    fn texts(fields: Fields<'_>) -> SettingTexts {
         fields.iter().map(|(setting, text)| (*setting, (*text).to_owned())).collect()
     }
 

@@ -1,7 +1,7 @@
 //! The shop's own texts in mails. Each begins with a line that names the mail and the language, such as `# ready de`.
 
 use std::str::FromStr;
-use text::language::Language;
+use text::Language;
 
 /// Texts that replace the first paragraph of mails.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -4,7 +4,7 @@
 //! changes one wins as a whole.
 
 use super::cipher::SettingsCipher;
-use super::{Setting, Texts};
+use super::{Setting, SettingTexts};
 use clients::objects::Author;
 use crdt::{CounterMap, EditError};
 
@@ -19,8 +19,8 @@ pub(super) const MAX_BYTES: usize = PARTS * (PART - 3);
 const SEALED_PASSWORD: &str = "smtp_password_sealed";
 
 /// Returns the texts in an object.
-pub(super) fn texts(map: &CounterMap, cipher: &SettingsCipher) -> Texts {
-    let mut texts: Texts = Setting::ALL.map(|setting| (setting, read_item(map, setting.name()))).into();
+pub(super) fn texts(map: &CounterMap, cipher: &SettingsCipher) -> SettingTexts {
+    let mut texts: SettingTexts = Setting::ALL.map(|setting| (setting, read_item(map, setting.name()))).into();
     if map.count(SEALED_PASSWORD) > 0 {
         let password = cipher.open(&texts[&Setting::Smtp], &read_item(map, SEALED_PASSWORD));
         texts.insert(Setting::SmtpPassword, password.unwrap_or_default());
@@ -38,7 +38,7 @@ pub(super) fn write(
     map: &mut CounterMap,
     author: Author,
     cipher: &SettingsCipher,
-    new: &Texts,
+    new: &SettingTexts,
 ) -> Result<(), EditError> {
     let old = texts(map, cipher);
     let differs = |setting: &Setting| old[setting] != new[setting];

@@ -8,8 +8,8 @@ use domain::ItemState;
 use quick_xml::escape::escape;
 use shop::browse::Book;
 use std::fmt::{self, Write as _};
-use text::say::ENGLISH;
-use text::words::Moment;
+use text::ENGLISH;
+use text::formats::Moment;
 
 /// The media type of a feed with links to other feeds.
 pub(super) const NAVIGATION: &str = "application/atom+xml;profile=opds-catalog;kind=navigation";
@@ -46,7 +46,7 @@ pub(super) fn feed(feed: &Feed, set: Setting<'_>, now_ms: u64) -> String {
     }
     for book in &feed.books {
         to.push_str("<entry>\n");
-        write_book(&mut to, book, set, &preview(&ENGLISH, book.state()));
+        write_book(&mut to, book, set, &preview(ENGLISH, book.state()));
         to.push_str("</entry>\n");
     }
     to.push_str("</feed>\n");
@@ -114,7 +114,7 @@ fn navigation(to: &mut String, way: &Way, set: Setting<'_>, updated: &str) {
     text_element(to, "id", &way.to.id(set.ids));
     text_element(to, "title", &way.title);
     text_element(to, "updated", updated);
-    let titles = way.titles.map(|titles| text::words::counted(titles, "title", "titles")).unwrap_or_default();
+    let titles = way.titles.map(|titles| text::formats::counted(titles, "title", "titles")).unwrap_or_default();
     text_element(to, "content", &titles);
     link(to, rel, ACQUISITION, &href);
     to.push_str("</entry>\n");

@@ -6,8 +6,8 @@ use crate::pages::preview;
 use domain::ItemState;
 use serde_json::{Map, Value, json};
 use shop::browse::Book;
-use text::say::ENGLISH;
-use text::words::Moment;
+use text::ENGLISH;
+use text::formats::Moment;
 
 /// The media type of a feed.
 pub(super) const FEED: &str = "application/opds+json";
@@ -85,7 +85,7 @@ fn metadata(state: &ItemState, set: Setting<'_>, extent: Extent) -> Map<String, 
         || json!([{"name": topic, "links": [{"href": href(&Place::Topic(topic.clone(), None), set), "type": FEED}]}]);
     let described = !state.description.value.is_empty();
     let description = match extent {
-        Extent::Row => described.then(|| json!(preview(&ENGLISH, state))),
+        Extent::Row => described.then(|| json!(preview(ENGLISH, state))),
         Extent::Whole => text(&state.description.value),
     };
     // OPDS requires a full date; readers would reject a year alone.

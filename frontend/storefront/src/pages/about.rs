@@ -32,32 +32,32 @@ struct Tier {
 impl AboutPage {
     /// Returns how long a replica has been in its state: `for 4 min`.
     fn since(&self, replica: &Replica) -> String {
-        (self.frame.say.doing.since)(&replica.since)
+        self.frame.texts.status().since(&replica.since)
     }
 }
 
 pub(super) async fn about(shop: Data<Shop>, request: HttpRequest) -> HttpResponse {
-    let say = visitor::say(&request);
-    let TierReplicas { catalogs, orders, carts } = shop.about.tiers(say);
+    let texts = visitor::texts(&request);
+    let TierReplicas { catalogs, orders, carts } = shop.about.tiers(texts);
     let tally = shop.about.cache_tally();
     let tiers = [
-        ("catalogs", say.doing.catalogs, catalogs),
-        ("orders", say.doing.order_desks, orders),
-        ("carts", say.doing.cart_replicas, carts),
+        ("catalogs", texts.status().catalogs(), catalogs),
+        ("orders", texts.status().order_replicas(), orders),
+        ("carts", texts.status().cart_replicas(), carts),
     ];
     let tiers = tiers.into_iter().filter(|(_, _, replicas)| !replicas.is_empty());
     page(
         StatusCode::OK,
         &AboutPage {
-            frame: Frame::titled(&request, say.doing.title),
+            frame: Frame::titled(&request, texts.status().title()),
             name: shop.about.name().to_owned(),
-            up_for: (say.doing.up_for)(&say.span(shop.about.up_s())),
+            up_for: texts.status().uptime(texts.duration(shop.about.up_s())),
             tiers: tiers.map(|(id, name, replicas)| Tier { id, name, replicas }).collect(),
-            machines: shop.about.machines(say),
-            remembers: (say.doing.remembers)(
-                &say.number(tally.items),
-                &say.number(tally.hits),
-                &say.number(tally.misses),
+            machines: shop.about.machines(texts),
+            remembers: texts.status().cache_summary(
+                texts.number(tally.items),
+                texts.number(tally.hits),
+                texts.number(tally.misses),
             ),
         },
     )

@@ -55,10 +55,10 @@ pub(super) struct Out {
 
 pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
     let asked: Asked = parse_pairs(request.query_string().as_bytes())?;
-    let say = visitor::say(&request);
+    let texts = visitor::texts(&request);
     let notice = match asked {
-        Asked { changed: Some(_), .. } => Some(say.accounts.changed),
-        Asked { joined: Some(_), .. } => Some(say.carts.joined),
+        Asked { changed: Some(_), .. } => Some(texts.accounts().password_changed()),
+        Asked { joined: Some(_), .. } => Some(texts.cart().merged()),
         Asked { .. } => None,
     };
     let session = visitor::session(&request, &shop.signer);
@@ -89,9 +89,9 @@ async fn shown(
         }
         Err(why) => return Err(PageRefusal::from(Problem::from(why)).of_page("/account")),
     };
-    let say = visitor::say(request);
-    let title = say.accounts.title;
-    let title = if errors.is_empty() { title.to_owned() } else { (say.around.look_again_at)(title) };
+    let texts = visitor::texts(request);
+    let title = texts.accounts().title();
+    let title = if errors.is_empty() { title.to_owned() } else { texts.layout().check_form_title(title) };
     let page = AccountPage {
         frame: Frame::titled(request, title).unlisted().of(shop, &session),
         email: visitor.email.map(String::from).unwrap_or_default(),
@@ -144,8 +144,10 @@ async fn changed(
     member: &Member,
     given: Passwords,
 ) -> Result<Member, (StatusCode, Error, Option<u16>)> {
-    let say = &visitor::say(request).accounts;
-    let wrong = |field| (StatusCode::UNPROCESSABLE_ENTITY, Error { field, text: say.short.into() }, None);
+    let texts = visitor::texts(request);
+    let wrong = |field| {
+        (StatusCode::UNPROCESSABLE_ENTITY, Error { field, text: texts.accounts().invalid_password().into() }, None)
+    };
     let new = Password::try_from(given.new).map_err(|_| wrong("new"))?;
     let old = match given.old.as_str() {
         "" => None,
@@ -154,9 +156,9 @@ async fn changed(
     match shop.accounts.set_password(member, NewPassword { old, new }, visitor::address(request)).await {
         Ok(member) => Ok(member),
         Err(AccountError::Wrong) => {
-            let text = say.not_so_far.to_owned();
+            let text = texts.accounts().wrong_password().to_owned();
             Err((StatusCode::UNAUTHORIZED, Error { field: "old", text }, None))
         }
-        Err(why) => Err(said(say, why)),
+        Err(why) => Err(said(texts, why)),
     }
 }

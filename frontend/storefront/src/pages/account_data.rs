@@ -44,23 +44,22 @@ pub(super) async fn export(shop: Data<Shop>, request: HttpRequest) -> Result<Htt
 }
 
 fn delete_form(shop: &Shop, request: &HttpRequest, session: &Session) -> Dialog {
-    let say = visitor::say(request);
-    let text = say.service();
+    let texts = visitor::texts(request);
     Dialog {
-        paragraphs: vec![text.delete_hint().into(), text.delete_keeps().into()],
+        paragraphs: vec![texts.accounts().delete_hint().into(), texts.accounts().delete_keeps_invoices().into()],
         input: Some(Input {
             kind: "password",
-            label: say.accounts.old,
+            label: texts.accounts().current_password(),
             autocomplete: "current-password",
             value: String::new(),
         }),
         choices: Some(Choices {
-            legend: say.around.lists,
-            options: vec![("lists".into(), text.delete_lists().into())],
+            legend: texts.layout().lists(),
+            options: vec![("lists".into(), texts.accounts().delete_lists().into())],
             are_checked: false,
         }),
-        button: text.delete_button().into(),
-        ..Dialog::new(request, text.delete(), ("/account", say.accounts.title)).of(shop, session)
+        button: texts.accounts().delete_button().into(),
+        ..Dialog::new(request, texts.accounts().delete(), ("/account", texts.accounts().title())).of(shop, session)
     }
 }
 
@@ -76,10 +75,10 @@ pub(super) async fn delete(
 ) -> Result<HttpResponse, PageRefusal> {
     let session = verify_form_session(&shop, &request, sent.token.as_deref(), "/account")?;
     let Some(member) = session.member() else { return Ok(to_sign_in()) };
-    let (say, form) = (visitor::say(&request), delete_form(&shop, &request, &session));
+    let (texts, form) = (visitor::texts(&request), delete_form(&shop, &request, &session));
     if let Err(why) = shop.accounts.confirm(member, sent.password.try_into().ok(), visitor::address(&request)).await {
-        let wrong = (why == AccountError::Wrong).then(|| Error::of("password", say.accounts.not_so_far));
-        let (status, error, _) = said(&say.accounts, why);
+        let wrong = (why == AccountError::Wrong).then(|| Error::of("password", texts.accounts().wrong_password()));
+        let (status, error, _) = said(texts, why);
         return Ok(form.refuse(status, wrong.unwrap_or(error)));
     }
     Ok(match delete_account(&shop, member, &session.buyer(), sent.item.is_some()).await {
@@ -90,10 +89,11 @@ pub(super) async fn delete(
             see_other("/sign-in?out=deleted"),
         ),
         Ok(Deletion::OpenOrder(number)) => {
-            form.refuse(StatusCode::CONFLICT, Error::of("", say.service().delete_open(number.short())))
+            form.refuse(StatusCode::CONFLICT, Error::of("", texts.accounts().delete_open_order(number.short())))
         }
-        Err(problem) => {
-            serve::reply::explain(form.refuse(status_of(&problem), Error::of("", say.service().try_again())), &problem)
-        }
+        Err(problem) => serve::reply::explain(
+            form.refuse(status_of(&problem), Error::of("", texts.failures().resend_form())),
+            &problem,
+        ),
     })
 }

@@ -22,8 +22,7 @@ use shop::browse::{Book, Found};
 use shop::checkout::{KeyedPurchase, PurchaseError};
 use shop::session::Session;
 use std::sync::Arc;
-use text::say::Say;
-use text::words::StockWords;
+use text::{StockWords, Texts};
 use uuid::Uuid;
 use web::failure::{PageRefusal, Retry, RetrySafety, of_purchase};
 use web::page::{Frame, cover_href, page, parse_book_id, see_other};
@@ -188,7 +187,7 @@ async fn refused(
     session: &Session,
     why: PurchaseError,
 ) -> Result<HttpResponse, PageRefusal> {
-    let (say, item) = (visitor::say(request), line.item);
+    let (texts, item) = (visitor::texts(request), line.item);
     let problem = of_purchase(&why);
     let refused = match &why {
         PurchaseError::Refused(refused) => Some(refused),
@@ -197,11 +196,11 @@ async fn refused(
     let (status, notice) = match refused {
         Some(Refused::Short { lines }) => match lines.first().and_then(|line| line.left) {
             None => return Err(problem.into()),
-            Some(0) => (StatusCode::CONFLICT, Notice::new(say.book.quicker)),
-            Some(left) => (StatusCode::CONFLICT, Notice::new((say.book.fewer)(left))),
+            Some(0) => (StatusCode::CONFLICT, Notice::new(texts.book().just_sold_out())),
+            Some(left) => (StatusCode::CONFLICT, Notice::new(texts.book().not_enough_copies(left))),
         },
         Some(Refused::OtherBasket { order }) => {
-            let text = say.book.bought_already;
+            let text = texts.book().already_bought();
             (StatusCode::UNPROCESSABLE_ENTITY, Notice { text: text.into(), href: Some(format!("/orders/{order}")) })
         }
         Some(
@@ -251,12 +250,12 @@ struct PageExtras {
 
 /// Loads the content beside the book. Related books that can't be loaded are left out.
 async fn extras(shop: &Shop, found: &Found<Arc<Book>>, session: &Session, request: &HttpRequest) -> PageExtras {
-    let (say, state) = (visitor::say(request), found.value.state());
+    let (texts, state) = (visitor::texts(request), found.value.state());
     let (related, stock) =
         futures::join!(shop.browse.related(state.id, MAX_RELATED, &session.seen), stock_of(shop, state));
     let related = related.map_or_else(|_| Vec::new(), |related| related.value);
     PageExtras {
-        related: related.iter().map(|book| Card::of(say, book, &shop.currency)).collect(),
+        related: related.iter().map(|book| Card::of(texts, book, &shop.currency)).collect(),
         stock,
         origin: visitor::origin(request),
     }
@@ -289,7 +288,7 @@ fn render(
     extras: PageExtras,
     attempt: Attempt,
 ) -> HttpResponse {
-    let say = visitor::say(request);
+    let texts = visitor::texts(request);
     let PageExtras { related, stock, origin } = extras;
     let Attempt { quantity, notice, new_price, key } = attempt;
     let origin = origin.as_deref();
@@ -302,18 +301,18 @@ fn render(
             frame: Frame::titled(request, NewPrice::titled(new_price.as_ref(), request, title)).of(shop, session),
             item: state.id.to_string(),
             title: title.clone(),
-            authors: say.authors(&state.authors.value),
-            year: year(say, state),
+            authors: texts.authors(&state.authors.value),
+            year: year(texts, state),
             language: state.language.value.clone(),
             topics: topics(&state.topic.value),
-            facts: edition::facts(say, state),
+            facts: edition::facts(texts, state),
             description: edition::paragraphs(state),
-            preview: edition::preview(say, state),
-            open_graph: edition::open_graph(say, &found.value, origin),
+            preview: edition::preview(texts, state),
+            open_graph: edition::open_graph(texts, &found.value, origin),
             linked_data: edition::linked_data(state, stock, &shop.currency, origin),
             related,
             cover: cover_href(&found.value),
-            offer: Offer::of(shop, say, state, stock, FORM),
+            offer: Offer::of(shop, texts, state, stock, FORM),
             events: format!("/books/{}/events", state.id),
             script: &BOOK_SCRIPT_HREF,
             stock,
@@ -335,6 +334,6 @@ fn topics(topic: &str) -> Vec<TopicLink> {
     TopicLink::above(topic).into_iter().chain(own).collect()
 }
 
-fn year(say: &Say, state: &ItemState) -> String {
-    state.year.value.map(|year| (say.book.first_published)(&say.year(year))).unwrap_or_default()
+fn year(texts: Texts, state: &ItemState) -> String {
+    state.year.value.map(|year| texts.book().first_published(texts.year(year))).unwrap_or_default()
 }

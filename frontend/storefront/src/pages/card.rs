@@ -1,8 +1,7 @@
 //! A book as a card in a list: cover, title, price and stock.
 
 use shop::browse::Book;
-use text::say::Say;
-use text::words::StockWords;
+use text::{StockWords, Texts};
 use web::page::cover_href;
 
 /// The card of a book.
@@ -28,7 +27,7 @@ pub(super) struct Card {
 }
 
 impl Card {
-    pub(super) fn of(say: &Say, book: &Book, currency: &str) -> Self {
+    pub(super) fn of(texts: Texts, book: &Book, currency: &str) -> Self {
         let state = book.state();
         Self {
             item: state.id.to_string(),
@@ -36,8 +35,8 @@ impl Card {
             cover: cover_href(book),
             title: state.title.value.clone(),
             language: state.language.value.clone(),
-            authors: say.authors(&state.authors.value),
-            price: say.money(state.cost.value.cents().into(), currency),
+            authors: texts.authors(&state.authors.value),
+            price: texts.money(state.cost.value.cents().into(), currency),
             stock: StockWords::of(state.count()),
             in_sight: false,
         }

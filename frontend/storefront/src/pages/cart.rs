@@ -19,8 +19,7 @@ use serve::reply;
 use shop::cart::{CartError, CartSnapshot};
 use shop::session::Session;
 use shop::{ObjectsError, Shop};
-use text::countries;
-use text::say::Say;
+use text::{Texts, countries};
 use web::failure::{PageRefusal, Retry, RetrySafety};
 use web::page::{Frame, parse_book_id, private_page, see_other, title_of};
 use web::visitor;
@@ -99,7 +98,7 @@ pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpR
     let done: Done = parse_pairs(request.query_string().as_bytes())?;
     let mut session = visitor::owner_or_new(&request, &shop).await;
     let cart = load_cart(&shop, &session, "/cart").await?;
-    let notice = notice(&shop, visitor::say(&request), &done).await;
+    let notice = notice(&shop, visitor::texts(&request), &done).await;
     Ok(render_page(&shop, &request, &mut session, StatusCode::OK, &cart, notice).await)
 }
 
@@ -173,7 +172,7 @@ pub(super) async fn change(
     let changes = match changes {
         Ok(changes) => changes,
         Err(item) => {
-            let text = visitor::say(&request).carts.no_number;
+            let text = visitor::texts(&request).cart().invalid_quantity();
             return refused(&shop, &request, &mut session, item, StatusCode::UNPROCESSABLE_ENTITY, text).await;
         }
     };
@@ -211,7 +210,7 @@ pub(super) async fn set(
     let mut session = form::owner(&shop, &request, given.token.as_deref(), "/cart").await?;
     let item = parse_book_id(&item)?;
     let Ok(quantity) = given.quantity.as_deref().unwrap_or_default().parse::<Quantity>() else {
-        let text = visitor::say(&request).carts.no_number;
+        let text = visitor::texts(&request).cart().invalid_quantity();
         return refused(&shop, &request, &mut session, item, StatusCode::UNPROCESSABLE_ENTITY, text).await;
     };
     let cart = shop.carts.set(&session.buyer(), item, Some(quantity), &session.seen).await;
@@ -278,11 +277,13 @@ async fn not_changed(
     why: CartError,
     retry: Retry,
 ) -> Result<HttpResponse, PageRefusal> {
-    let said = &visitor::say(request).carts;
+    let cart_texts = visitor::texts(request).cart();
     let (status, text) = match &why {
-        CartError::NotInIt(_) => (StatusCode::NOT_FOUND, said.not_in_it),
-        CartError::TooMuch(_) => (StatusCode::CONFLICT, said.too_much),
-        CartError::Book(problem) if problem.kind == ProblemKind::SoldOut => (StatusCode::CONFLICT, said.quicker),
+        CartError::NotInIt(_) => (StatusCode::NOT_FOUND, cart_texts.not_in_cart()),
+        CartError::TooMuch(_) => (StatusCode::CONFLICT, cart_texts.full()),
+        CartError::Book(problem) if problem.kind == ProblemKind::SoldOut => {
+            (StatusCode::CONFLICT, cart_texts.just_sold_out())
+        }
         CartError::Objects(ObjectsError::Unreachable) => {
             return Err(PageRefusal::from(in_words(why)).with_retry(retry));
         }
@@ -303,7 +304,7 @@ async fn refused(
 ) -> Result<HttpResponse, PageRefusal> {
     let cart = load_cart(shop, session, "/cart").await?;
     let notice =
-        Notice { title: title_of(shop, visitor::say(request), item).await, text, alert: true, ..Notice::default() };
+        Notice { title: title_of(shop, visitor::texts(request), item).await, text, alert: true, ..Notice::default() };
     Ok(render_page(shop, request, session, status, &cart, Some(notice)).await)
 }
 
@@ -330,46 +331,54 @@ async fn render_page(
 ) -> HttpResponse {
     session.saw_in_cart(cart.units());
     let is_wrong = notice.as_ref().is_some_and(|notice| notice.alert);
-    let say = visitor::say(request);
-    let title = if is_wrong { say.carts.not_changed } else { say.around.your_cart };
+    let texts = visitor::texts(request);
+    let title = if is_wrong { texts.cart().not_changed() } else { texts.layout().your_cart() };
     let frame = Frame::titled(request, title).unlisted().of(shop, session);
-    let words = CartWords::of(shop, say, cart, &[]).await;
+    let words = CartWords::of(shop, texts, cart, &[]).await;
     let told = notice.as_ref().map(|notice| notice.joined.as_str()).unwrap_or_default();
-    let met = words.met(say, cart, told);
-    let delivery = delivery(shop, say, CartSnapshot::from(cart).total.unwrap_or_default());
+    let met = words.met(texts, cart, told);
+    let delivery = delivery(shop, texts, CartSnapshot::from(cart).total.unwrap_or_default());
     let page = CartPage { frame, cart: words, delivery, notice, met };
     visitor::with_session(shop, request, session, private_page(status, &page))
 }
 
 /// Returns what a delivery to the first country of the shop costs, for books at this price.
-fn delivery(shop: &Shop, say: &Say, cents: u64) -> Option<String> {
+fn delivery(shop: &Shop, texts: Texts, cents: u64) -> Option<String> {
     let settings = shop.settings.current();
     let cost = settings.delivery().all().first()?;
-    let money = |amount: Money| say.money(amount.cents().into(), &shop.currency);
+    let money = |amount: Money| texts.money(amount.cents().into(), &shop.currency);
     let free_from = cost.free_from().map(money);
-    let country = countries::name(cost.country, say.language);
-    Some((say.carts.delivery)(&country, &money(cost.of(cents)), free_from.as_deref()))
+    let country = countries::name(cost.country, texts.language);
+    let price = money(cost.of(cents));
+    Some(match free_from {
+        Some(total) => texts.cart().delivery_free_from(country, price, total),
+        None => texts.cart().delivery(country, price),
+    })
 }
 
 /// Returns the message about the change in the address; `None` if it is not valid.
-async fn notice(shop: &Shop, say: &Say, done: &Done) -> Option<Notice> {
+async fn notice(shop: &Shop, texts: Texts, done: &Done) -> Option<Notice> {
     let from = done.from.as_deref().and_then(|from| from.parse().ok());
     let item = |text: &Option<String>| text.as_deref()?.parse::<ItemId>().ok();
     if let Some(item) = item(&done.added) {
-        let (title, text) = (title_of(shop, say, item).await, say.carts.added);
+        let (title, text) = (title_of(shop, texts, item).await, texts.cart().added());
         return Some(Notice { title, text, from, ..Notice::default() });
     }
     let copies = done.copies.as_deref().and_then(|copies| copies.parse().ok()).unwrap_or(Quantity::ONE);
     if let Some(item) = item(&done.changed) {
-        let undo =
-            Undo { action: format!("/cart/items/{item}"), item, copies, text: (say.carts.again)(copies.units()) };
-        let title = title_of(shop, say, item).await;
-        return Some(Notice { title, text: say.carts.other_copies, undo: Some(undo), ..Notice::default() });
+        let undo = Undo {
+            action: format!("/cart/items/{item}"),
+            item,
+            copies,
+            text: texts.cart().restore_quantity(copies.units()),
+        };
+        let title = title_of(shop, texts, item).await;
+        return Some(Notice { title, text: texts.cart().quantity_changed(), undo: Some(undo), ..Notice::default() });
     }
     if let Some(item) = item(&done.removed) {
-        let undo = Undo { action: "/cart/items".into(), item, copies, text: say.carts.back.into() };
-        let (title, text) = (title_of(shop, say, item).await, say.carts.removed);
+        let undo = Undo { action: "/cart/items".into(), item, copies, text: texts.cart().undo().into() };
+        let (title, text) = (title_of(shop, texts, item).await, texts.cart().removed());
         return Some(Notice { title, text, undo: Some(undo), ..Notice::default() });
     }
-    done.joined.clone().map(|joined| Notice { text: say.carts.joined, joined, ..Notice::default() })
+    done.joined.clone().map(|joined| Notice { text: texts.cart().merged(), joined, ..Notice::default() })
 }

@@ -24,8 +24,7 @@ use shop::session::Session;
 use shop::settings::{DeliveryCost, Recipient, ShopSettings};
 use shop::{ObjectsError, Shop};
 use std::time::Duration;
-use text::countries;
-use text::say::Say;
+use text::{Texts, countries};
 use tokio::time::timeout;
 use uuid::Uuid;
 use web::failure::{PageRefusal, Retry, RetrySafety, of_purchase};
@@ -94,12 +93,16 @@ struct Choice {
 
 impl Choice {
     /// `books` is the price of the books in cents, if it is known.
-    fn of(shop: &Shop, say: &Say, cost: &DeliveryCost, books: Option<u64>, chosen: &str) -> Self {
+    fn of(shop: &Shop, texts: Texts, cost: &DeliveryCost, books: Option<u64>, chosen: &str) -> Self {
         let code = cost.country.to_string();
         let price = cost.of(books.unwrap_or_default()).cents().into();
-        let total = books.map(|books| say.money(books + price, &shop.currency));
-        let country = countries::name(cost.country, say.language);
-        let text = (say.checkout.to_country)(&country, &say.money(price, &shop.currency), total.as_deref());
+        let total = books.map(|books| texts.money(books + price, &shop.currency));
+        let country = countries::name(cost.country, texts.language);
+        let price = texts.money(price, &shop.currency);
+        let text = match total {
+            Some(total) => texts.checkout().country_with_total(country, price, total),
+            None => texts.checkout().country_with_price(country, price),
+        };
         Self { chosen: code == chosen, code, text }
     }
 }
@@ -145,12 +148,12 @@ pub(super) async fn check_out(
     if let Some((item, quantity)) = sent.change()? {
         return change_line(&shop, &request, session, &sent, (item, quantity)).await;
     }
-    let say = visitor::say(&request);
+    let texts = visitor::texts(&request);
     let settings = match shop.settings.loaded().await {
         Ok(settings) => settings,
         Err(why) => return Err(retry_page(CartError::from(why).into(), &shop, &session, &key, &sent)),
     };
-    let read = recipient(&settings, say, &sent).and_then(|recipient| Ok((sent.email(say)?, recipient)));
+    let read = recipient(&settings, texts, &sent).and_then(|recipient| Ok((sent.email(texts)?, recipient)));
     let (email, recipient) = match read {
         Ok(read) => read,
         Err(errors) => {
@@ -208,13 +211,13 @@ async fn change_line(
 }
 
 /// Returns the customer with the terms that the page has shown.
-fn recipient(settings: &ShopSettings, say: &Say, sent: &CheckoutForm) -> Result<Option<Recipient>, Vec<Error>> {
-    let Some(customer) = sent.customer(say)? else { return Ok(None) };
+fn recipient(settings: &ShopSettings, texts: Texts, sent: &CheckoutForm) -> Result<Option<Recipient>, Vec<Error>> {
+    let Some(customer) = sent.customer(texts)? else { return Ok(None) };
     if sent.is_delivery() && sent.prices != settings.delivery().fingerprint() {
-        return Err(vec![Error::of("country", say.checkout.new_prices)]);
+        return Err(vec![Error::of("country", texts.checkout().delivery_price_changed())]);
     }
-    let recipient = settings.recipient(with_single_lines(customer), say.language);
-    recipient.map(Some).map_err(|_| vec![Error::of("country", say.checkout.no_delivery)])
+    let recipient = settings.recipient(with_single_lines(customer), texts.language);
+    recipient.map(Some).map_err(|_| vec![Error::of("country", texts.checkout().no_delivery())])
 }
 
 async fn not_bought(
@@ -241,7 +244,7 @@ async fn not_bought(
         }
         CheckoutError::Cart(CartError::TooMuch(_)) => {
             let cart = load_cart(shop, session, "/checkout").await?;
-            let text = visitor::say(request).carts.too_much;
+            let text = visitor::texts(request).cart().full();
             Ok(with_alert(shop, request, session, StatusCode::CONFLICT, &cart, text).await)
         }
         CheckoutError::Purchase(PurchaseError::Refused(Refused::Short { lines })) => {
@@ -293,19 +296,23 @@ async fn render_page(
     form: &CheckoutForm,
     cart_problem: CheckoutProblem<'_>,
 ) -> HttpResponse {
-    let say = visitor::say(request);
+    let texts = visitor::texts(request);
     let joined = request.query_string().split('&').find_map(|pair| pair.strip_prefix("joined="));
-    let words = CartWords::of(shop, say, cart, cart_problem.refused).await;
-    let (met, snapshot, cart) = (words.met(say, cart, joined.unwrap_or_default()), CartSnapshot::from(cart), words);
+    let words = CartWords::of(shop, texts, cart, cart_problem.refused).await;
+    let (met, snapshot, cart) = (words.met(texts, cart, joined.unwrap_or_default()), CartSnapshot::from(cart), words);
     let settings = shop.settings.current();
-    let choice = |cost| Choice::of(shop, say, cost, snapshot.total, &form.country);
+    let choice = |cost| Choice::of(shop, texts, cost, snapshot.total, &form.country);
     let short = cart.short().count() as u64;
-    let falls = if status == StatusCode::OK { &say.checkout.short } else { &say.checkout.not_bought };
-    let trouble = if short == 0 { String::new() } else { say.counted(falls, short) };
+    let shortage = if status == StatusCode::OK {
+        texts.checkout().not_enough_copies()
+    } else {
+        texts.checkout().not_enough_copies_refused()
+    };
+    let trouble = if short == 0 { String::new() } else { shortage.format(short) };
     let CheckoutProblem { other_lines, before, errors, mended, refused: _ } = cart_problem;
     let is_wrong = short > 0 || other_lines || before.is_some() || !errors.is_empty();
-    let title = say.checkout.title;
-    let title = if is_wrong { (say.around.look_again_at)(title) } else { title.to_owned() };
+    let title = texts.checkout().title();
+    let title = if is_wrong { texts.layout().check_form_title(title) } else { title.to_owned() };
     let mut frame = Frame::titled(request, title).unlisted().of(shop, session);
     if mended {
         frame.here = "/checkout?mended".into();
@@ -315,8 +322,12 @@ async fn render_page(
         &CheckoutPage {
             frame,
             before: before.map(|cents| {
-                let cost = (say.checkout.cost)(&say.money(cents, &shop.currency));
-                (cost, (say.checkout.when_you_looked)(cart.total.as_deref()))
+                let cost = texts.checkout().previous_total(texts.money(cents, &shop.currency));
+                let rest = match &cart.total {
+                    Some(now) => texts.checkout().when_last_seen_and_now(now),
+                    None => texts.checkout().when_last_seen().into(),
+                };
+                (cost, rest)
             }),
             cart,
             key: Uuid::new_v4().to_string(),
@@ -328,7 +339,7 @@ async fn render_page(
             errors,
             shop_address: settings.address().map(str::to_owned).collect(),
             prices: settings.delivery().fingerprint(),
-            notice: joined.map(|_| say.carts.joined),
+            notice: joined.map(|_| texts.cart().merged()),
             met,
         },
     );

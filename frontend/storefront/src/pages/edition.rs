@@ -5,8 +5,7 @@ use domain::money::currency_code;
 use serde_json::{Value, json};
 use shop::browse::Book;
 use shop::cover;
-use text::say::Say;
-use text::words::StockWords;
+use text::{StockWords, Texts};
 use web::page::cover_href;
 
 /// Maximum characters of a description in a preview.
@@ -27,14 +26,14 @@ pub(super) struct Property {
 }
 
 /// Returns the known facts about the edition, in the order of the page.
-pub(super) fn facts(say: &Say, state: &ItemState) -> Vec<Fact> {
+pub(super) fn facts(texts: Texts, state: &ItemState) -> Vec<Fact> {
     let known = |text: &String| Some(text.clone()).filter(|text| !text.is_empty());
     let facts = [
-        (say.book.format, state.format.value.map(|format| say.format(format).to_owned())),
-        (say.book.publisher, known(&state.publisher.value)),
-        (say.book.published, state.published.value.map(|date| say.date(date))),
-        (say.book.language, known(&state.language.value).map(|code| say.language(&code))),
-        (say.book.isbn, state.isbn.value.map(|isbn| isbn.to_string())),
+        (texts.book().format(), state.format.value.map(|format| texts.format_name(format).to_owned())),
+        (texts.book().publisher(), known(&state.publisher.value)),
+        (texts.book().published(), state.published.value.map(|date| texts.date(date))),
+        (texts.book().language(), known(&state.language.value).map(|code| texts.language_name(&code))),
+        (texts.book().isbn(), state.isbn.value.map(|isbn| isbn.to_string())),
     ];
     facts.into_iter().filter_map(|(name, value)| value.map(|value| Fact { name, value })).collect()
 }
@@ -45,11 +44,15 @@ pub(crate) fn paragraphs(state: &ItemState) -> Vec<String> {
 }
 
 /// Returns the text for a preview of the page: the beginning of the description, or title and authors.
-pub(crate) fn preview(say: &Say, state: &ItemState) -> String {
+pub(crate) fn preview(texts: Texts, state: &ItemState) -> String {
     let whole = paragraphs(state).join(" ");
     if whole.is_empty() {
-        let by = say.authors(&state.authors.value);
-        return if by.is_empty() { state.title.value.clone() } else { (say.book.by)(&state.title.value, &by) };
+        let by = texts.authors(&state.authors.value);
+        return if by.is_empty() {
+            state.title.value.clone()
+        } else {
+            texts.book().title_by_authors(&state.title.value, &by)
+        };
     }
     match whole.char_indices().nth(MAX_PREVIEW) {
         // Cuts between words, if there is a space.
@@ -60,13 +63,13 @@ pub(crate) fn preview(say: &Say, state: &ItemState) -> String {
 
 /// Returns the properties that other sites show for a link to the page. `origin` is the shop's origin, such as
 /// `https://shop.example`; without it, there are no addresses.
-pub(super) fn open_graph(say: &Say, book: &Book, origin: Option<&str>) -> Vec<Property> {
+pub(super) fn open_graph(texts: Texts, book: &Book, origin: Option<&str>) -> Vec<Property> {
     let state = book.state();
     let mut properties = vec![
         Property { name: "og:type", value: "book".into() },
         Property { name: "og:site_name", value: "Bookend".into() },
         Property { name: "og:title", value: state.title.value.clone() },
-        Property { name: "og:description", value: preview(say, state) },
+        Property { name: "og:description", value: preview(texts, state) },
     ];
     if let Some(origin) = origin {
         properties.push(Property { name: "og:url", value: format!("{origin}/books/{}", state.id) });
@@ -137,7 +140,7 @@ fn book_format(format: domain::Format) -> Option<&'static str> {
 mod tests {
     use super::*;
     use fixtures::{register, state};
-    use text::say::{ENGLISH, GERMAN};
+    use text::{ENGLISH, Language};
 
     fn complete() -> ItemState {
         ItemState {
@@ -153,7 +156,7 @@ mod tests {
 
     #[test]
     fn unknown_facts_are_left_out() {
-        let names = |state: &ItemState| facts(&ENGLISH, state).iter().map(|fact| fact.name).collect::<Vec<_>>();
+        let names = |state: &ItemState| facts(ENGLISH, state).iter().map(|fact| fact.name).collect::<Vec<_>>();
         assert_eq!(names(&complete()), ["Format", "Publisher", "Published", "Language", "ISBN"]);
         assert_eq!(names(&state(1, &[])), ["Language"]);
         assert_eq!(paragraphs(&state(1, &[])), Vec::<String>::new());
@@ -180,22 +183,22 @@ mod tests {
     #[test]
     fn a_preview_ends_at_a_word() {
         let mut book = complete();
-        assert_eq!(preview(&ENGLISH, &book), "One </script> line. Another <!-- one.");
+        assert_eq!(preview(ENGLISH, &book), "One </script> line. Another <!-- one.");
         book.description = register("word ".repeat(100), 1);
-        assert!(preview(&ENGLISH, &book).ends_with("word …") && preview(&ENGLISH, &book).chars().count() < 203);
+        assert!(preview(ENGLISH, &book).ends_with("word …") && preview(ENGLISH, &book).chars().count() < 203);
         book.description = register(String::new(), 1);
-        assert_eq!(preview(&ENGLISH, &book), "Book 7, by Ada and Ben");
-        assert_eq!(preview(&GERMAN, &book), "Book 7, von Ada und Ben");
+        assert_eq!(preview(ENGLISH, &book), "Book 7, by Ada and Ben");
+        assert_eq!(preview(Language::German.texts(), &book), "Book 7, von Ada und Ben");
     }
 
     #[test]
     fn open_graph_has_addresses_only_if_the_origin_is_known() {
         let book = Book::new(complete());
         let names =
-            |origin| open_graph(&ENGLISH, &book, origin).iter().map(|property| property.name).collect::<Vec<_>>();
+            |origin| open_graph(ENGLISH, &book, origin).iter().map(|property| property.name).collect::<Vec<_>>();
         assert!(names(Some("https://shop.example")).contains(&"og:url"));
         assert!(!names(None).contains(&"og:url") && names(None).contains(&"book:isbn"));
-        let told = open_graph(&ENGLISH, &book, Some("https://shop.example"));
+        let told = open_graph(ENGLISH, &book, Some("https://shop.example"));
         let cover = told.iter().find(|property| property.name == "og:image").map(|property| property.value.as_str());
         assert!(cover.is_some_and(|cover| cover.starts_with("https://shop.example/covers/7.png?v=")), "{cover:?}");
     }

@@ -15,7 +15,7 @@ use choices::{Chosen, Facet, Sorting};
 use domain::Problem;
 use shop::Shop;
 use shop::browse::Results;
-use text::say::Say;
+use text::Texts;
 use web::failure::PageRefusal;
 use web::page::{Frame, page};
 use web::visitor;
@@ -59,13 +59,13 @@ pub(super) async fn find(shop: Data<Shop>, request: HttpRequest) -> Result<HttpR
     if chosen.q.len() > MAX_LENGTH {
         return Err(Problem::invalid("q", "That is a very long search: try a few words of it.").into());
     }
-    let (say, visit) = (visitor::say(&request), Visit::begin(&shop, &request));
+    let (texts, visit) = (visitor::texts(&request), Visit::begin(&shop, &request));
     let mut found = if chosen.is_empty() {
         FindPage::empty(&request, &chosen)
     } else {
         let wanted = SearchRequest { limit: PAGE, ..chosen.wanted()? };
         let results = shop.browse.search(wanted, &visit.session.seen).await?.value;
-        FindPage::of(&request, say, &chosen, &results, &shop.currency)
+        FindPage::of(&request, texts, &chosen, &results, &shop.currency)
     };
     found.frame = found.frame.of(&shop, &visit.session);
     Ok(visit.answered(&shop, &request, page(StatusCode::OK, &found)))
@@ -74,7 +74,7 @@ pub(super) async fn find(shop: Data<Shop>, request: HttpRequest) -> Result<HttpR
 impl FindPage {
     fn empty(request: &HttpRequest, chosen: &Chosen) -> Self {
         Self {
-            frame: Frame::titled(request, visitor::say(request).find.title).searching(&chosen.q).unlisted(),
+            frame: Frame::titled(request, visitor::texts(request).search().title()).searching(&chosen.q).unlisted(),
             query: String::new(),
             asked: false,
             total: String::new(),
@@ -90,22 +90,22 @@ impl FindPage {
         }
     }
 
-    fn of(request: &HttpRequest, say: &Say, chosen: &Chosen, results: &Results, currency: &str) -> Self {
+    fn of(request: &HttpRequest, texts: Texts, chosen: &Chosen, results: &Results, currency: &str) -> Self {
         let query = chosen.q.trim().to_owned();
-        let title = if query.is_empty() { say.find.books } else { &query };
+        let title = if query.is_empty() { texts.search().books() } else { &query };
         let meant = results.meant.as_ref().map(|words| {
             let href = chosen.asking(words).href();
             Correction { words: words.clone(), href }
         });
         let without = (results.total == 0 && results.unfiltered > 0)
-            .then(|| ((say.find.unfiltered)(&say.titles(results.unfiltered)), chosen.unfiltered().href()));
+            .then(|| (texts.search().without_filters(texts.titles(results.unfiltered)), chosen.unfiltered().href()));
         Self {
             frame: Frame::titled(request, title).searching(&query).unlisted(),
             asked: true,
-            total: say.titles(results.total),
-            books: results.books.iter().map(|book| Card::of(say, book, currency)).collect(),
-            facets: choices::facets(say, chosen, &results.facets, currency),
-            sorting: choices::sorting(say, chosen),
+            total: texts.titles(results.total),
+            books: results.books.iter().map(|book| Card::of(texts, book, currency)).collect(),
+            facets: choices::facets(texts, chosen, &results.facets, currency),
+            sorting: choices::sorting(texts, chosen),
             meant,
             partial: results.partial,
             unknown: results.unknown.clone(),

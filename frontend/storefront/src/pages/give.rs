@@ -16,8 +16,7 @@ use shop::gifts::{Gift, GiftError};
 use shop::lists::edit::{Item, Kind};
 use shop::lists::{Link, ListError, Sheet, SheetLine};
 use shop::session::Session;
-use text::say::{Lists, Say};
-use text::words::StockWords;
+use text::{StockWords, Texts};
 use uuid::Uuid;
 use web::dialog::Dialog;
 use web::failure::{PageRefusal, wrong};
@@ -67,7 +66,7 @@ pub(super) struct Given {
 }
 
 /// Returns what this visitor may know about each line.
-pub(super) async fn given(shop: &Shop, say: &Say, list: Uuid, sheet: &Sheet, session: &Session) -> Vec<Given> {
+pub(super) async fn given(shop: &Shop, texts: Texts, list: Uuid, sheet: &Sheet, session: &Session) -> Vec<Given> {
     // If the marks are not available, the page omits them. Marking and buying still check them.
     let marked = &shop.marks.of(list).await.unwrap_or_default();
     let told = async |(at, line): (usize, &SheetLine)| {
@@ -76,27 +75,27 @@ pub(super) async fn given(shop: &Shop, say: &Say, list: Uuid, sheet: &Sheet, ses
         let own = shop.marks.is_by(&session.buyer(), &gift, marked);
         let left = !own && given.is_none_or(|given| given < gift.wanted);
         let offer = match gift.book().filter(|_| left) {
-            Some(book) => offer(shop, say, book, session).await,
+            Some(book) => offer(shop, texts, book, session).await,
             None => None,
         };
-        let words = if own { say.lists.marked.into() } else { given_in_words(&say.lists, given, gift.wanted) };
+        let words = if own { texts.gifts().marked().into() } else { given_in_words(texts, given, gift.wanted) };
         Given { words, left, marked: own, offer }
     };
     join_all(sheet.lines.iter().enumerate().map(told)).await
 }
 
-fn given_in_words(say: &Lists, given: Option<u64>, wanted: u64) -> String {
+fn given_in_words(texts: Texts, given: Option<u64>, wanted: u64) -> String {
     match given {
         None | Some(0) => String::new(),
-        Some(given) if given >= wanted => say.given.into(),
-        Some(given) => (say.of_given)(given, wanted),
+        Some(given) if given >= wanted => texts.gifts().given().into(),
+        Some(given) => texts.gifts().partly_given(given, wanted),
     }
 }
 
-async fn offer(shop: &Shop, say: &Say, book: ItemId, session: &Session) -> Option<Offer> {
+async fn offer(shop: &Shop, texts: Texts, book: ItemId, session: &Session) -> Option<Offer> {
     let found = shop.browse.book(book, &session.seen).await.ok()?;
     let state = found.value.state();
-    Some(Offer::of(shop, say, state, StockWords::of(state.count()), form_of(book)))
+    Some(Offer::of(shop, texts, state, StockWords::of(state.count()), form_of(book)))
 }
 
 /// Returns the id of the form that buys a book of the list.
@@ -129,7 +128,7 @@ pub(super) async fn give(
         return Ok(signed_out(shop, request, session, &format!("/lists/{address}")));
     }
     let sheet = Sheet::of(&shop.lists.state(list).await.map_err(Problem::from)?);
-    let done = match gift(&visitor::say(request).lists, list, &sheet, sent.item.as_deref()) {
+    let done = match gift(visitor::texts(request), list, &sheet, sent.item.as_deref()) {
         Ok(gift) => perform(shop, request, action, &gift, sent.price, &mut session).await,
         Err(why) => Err(Refused::Said(StatusCode::UNPROCESSABLE_ENTITY, why.into())),
     };
@@ -142,13 +141,13 @@ pub(super) async fn give(
     Ok(visitor::with_session(shop, request, &session, answer))
 }
 
-fn gift(say: &Lists, list: Uuid, sheet: &Sheet, item: Option<&str>) -> Result<Gift, &'static str> {
+fn gift(texts: Texts, list: Uuid, sheet: &Sheet, item: Option<&str>) -> Result<Gift, &'static str> {
     if sheet.kind != Kind::Gift {
-        return Err(say.no_gift_list);
+        return Err(texts.gifts().not_a_gift_list());
     }
     let item: Option<Item> = item.and_then(|item| item.parse().ok());
     let line = sheet.lines.iter().find(|line| Some(&line.item) == item.as_ref());
-    line.map(|line| gift_of(list, line)).ok_or(say.not_on_list)
+    line.map(|line| gift_of(list, line)).ok_or(texts.gifts().not_on_list())
 }
 
 /// Performs the action. Returns the next page, unless that is the list.
@@ -160,7 +159,7 @@ async fn perform(
     price: Option<u64>,
     session: &mut Session,
 ) -> Result<Option<HttpResponse>, Refused> {
-    let (say, buyer) = (visitor::say(request), session.buyer());
+    let (texts, buyer) = (visitor::texts(request), session.buyer());
     let done = match action {
         FormAction::Buy => {
             return buy_gift(shop, request, gift, price, session).await.map(|order| Some(see_other(&order)));
@@ -169,21 +168,21 @@ async fn perform(
         FormAction::Mark => gift.mark(&shop.checkout, &shop.marks, &buyer).await,
         FormAction::TakeBack => shop.marks.take_back(gift, &buyer).await.map_err(GiftError::from),
     };
-    done.map(|()| None).map_err(|why| refused(say, why, say.lists.given_by_other))
+    done.map(|()| None).map_err(|why| refused(texts, why, texts.gifts().given_by_other()))
 }
 
 /// Shows the book with its current price, and the button that buys it.
 async fn summary(shop: &Shop, request: &HttpRequest, gift: &Gift, session: &Session) -> Result<HttpResponse, Refused> {
-    let say = visitor::say(request);
-    let item = gift.book().ok_or(Refused::Said(StatusCode::UNPROCESSABLE_ENTITY, say.lists.no_book.into()))?;
+    let texts = visitor::texts(request);
+    let item = gift.book().ok_or(Refused::Said(StatusCode::UNPROCESSABLE_ENTITY, texts.gifts().not_a_book().into()))?;
     let book = shop.browse.book(item, &session.seen).await.map_err(|why| Refused::Failed(why.into()))?.value;
     let cents = book.state().cost.value.cents();
-    let price = say.money(cents.into(), &shop.currency);
+    let price = texts.money(cents.into(), &shop.currency);
     let dialog = Dialog {
-        paragraphs: vec![format!("1 × {}: {price}", book.state().title.value), say.service().gift_hint().into()],
+        paragraphs: vec![format!("1 × {}: {price}", book.state().title.value), texts.gifts().checkout_hint().into()],
         hidden: vec![("do", "give".into()), ("item", item.to_string()), ("price", cents.to_string())],
-        button: format!("{} · {price}", say.checkout.order),
-        ..Dialog::new(request, say.service().gift(), (request.path(), say.failures.back_to_list))
+        button: format!("{} · {price}", texts.checkout().place_order()),
+        ..Dialog::new(request, texts.gifts().checkout_title(), (request.path(), texts.failures().back_to_list()))
     };
     Ok(dialog.of(shop, session).show())
 }
@@ -195,10 +194,10 @@ async fn buy_gift(
     price: Option<u64>,
     session: &mut Session,
 ) -> Result<String, Refused> {
-    let (say, buyer) = (visitor::say(request), session.buyer());
-    let no = |why: GiftError| refused(say, why, say.lists.all_given);
+    let (texts, buyer) = (visitor::texts(request), session.buyer());
+    let no = |why: GiftError| refused(texts, why, texts.gifts().all_given());
     let Some(book) = gift.book() else {
-        return Err(Refused::Said(StatusCode::UNPROCESSABLE_ENTITY, say.lists.no_book.into()));
+        return Err(Refused::Said(StatusCode::UNPROCESSABLE_ENTITY, texts.gifts().not_a_book().into()));
     };
     if let Some(new_price) = NewPrice::if_changed(shop, request, book, price, form_of(book)).await {
         // A repeated purchase returns the existing order, whatever the book costs now.
@@ -213,7 +212,7 @@ async fn buy_gift(
 }
 
 /// Returns how to show that nothing was given.
-fn refused(say: &Say, why: GiftError, all_given: &'static str) -> Refused {
+fn refused(texts: Texts, why: GiftError, all_given: &'static str) -> Refused {
     let problem = match why {
         GiftError::AllGiven => return Refused::Said(StatusCode::CONFLICT, all_given.into()),
         GiftError::Purchase(why) => Problem::from(&why),
@@ -223,5 +222,5 @@ fn refused(say: &Say, why: GiftError, all_given: &'static str) -> Refused {
     if problem.status >= 500 {
         return Refused::Failed(problem);
     }
-    Refused::Said(status_of(&problem), wrong(say, &problem).unwrap_or(say.lists.sold_out).into())
+    Refused::Said(status_of(&problem), wrong(texts, &problem).unwrap_or(texts.gifts().sold_out()).into())
 }

@@ -34,19 +34,22 @@ struct Home {
 }
 
 pub(super) async fn home(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
-    let (say, visit) = (visitor::say(&request), Visit::begin(&shop, &request));
+    let (texts, visit) = (visitor::texts(&request), Visit::begin(&shop, &request));
     let (topics, newest) = futures::join!(shop.browse.topics(), shop.browse.newest(NEW_TITLES, &visit.session.seen));
     let (topics, newest) = (topics.map_err(Problem::from)?, newest.map_err(Problem::from)?);
     let titles: u64 = topics.value.iter().map(|topic| topic.titles).sum();
-    let cards = newest.value.iter().map(|book| Card::of(say, book, &shop.currency));
+    let cards = newest.value.iter().map(|book| Card::of(texts, book, &shop.currency));
     let topics = children(&topics.value, None);
-    let all_topics = (topics.len() > MAX_TOPICS).then(|| (say.home.all_topics)(&say.number(topics.len() as u64)));
+    let all_topics = (topics.len() > MAX_TOPICS).then(|| texts.browse().all_topics(texts.number(topics.len() as u64)));
     let answer = page(
         StatusCode::OK,
         &Home {
-            frame: Frame { title: say.home.window.into(), ..Frame::titled(&request, "").of(&shop, &visit.session) },
-            lede: (say.home.on_the_shelves)(&say.titles(titles)),
-            topics: largest(topics, MAX_TOPICS).iter().map(|topic| Tile::of(say, topic)).collect(),
+            frame: Frame {
+                title: texts.browse().home_title().into(),
+                ..Frame::titled(&request, "").of(&shop, &visit.session)
+            },
+            lede: texts.browse().home_intro(texts.titles(titles)),
+            topics: largest(topics, MAX_TOPICS).iter().map(|topic| Tile::of(texts, topic)).collect(),
             all_topics,
             newest: cards.enumerate().map(|(at, card)| Card { in_sight: at < IN_SIGHT, ..card }).collect(),
         },

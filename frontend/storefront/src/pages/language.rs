@@ -6,7 +6,7 @@ use actix_web::{HttpRequest, HttpResponse};
 use domain::{NotValid, Problem};
 use serde::Deserialize;
 use serve::input::Form;
-use text::language::Language;
+use text::Language;
 use web::failure::PageRefusal;
 use web::page::see_other;
 use web::visitor;

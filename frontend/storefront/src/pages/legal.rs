@@ -55,7 +55,7 @@ pub(super) async fn show(
     let settings = shop.settings.current();
     let none = || Problem::definite(404, ProblemKind::NoSuchPage, "The shop has no such page.");
     let shown = settings.pages().find(|page| page.name() == *name).ok_or_else(none)?;
-    let title = shown.page_title(visitor::say(&request));
+    let title = shown.page_title(visitor::texts(&request));
     let legal =
         LegalPage { frame: Frame::titled(&request, title), title, paragraphs: paragraphs(settings.text(shown)) };
     Ok(page(StatusCode::OK, &legal))

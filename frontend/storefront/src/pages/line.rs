@@ -8,7 +8,7 @@ use futures::future::join_all;
 use public_api::v1::{Cart, CartLine};
 use shop::Shop;
 use shop::cart::{CartMerge, CartSnapshot, MergedTitle};
-use text::say::Say;
+use text::Texts;
 use web::page::cover_href;
 
 /// A cart in words.
@@ -69,11 +69,11 @@ pub(super) struct MergeWords {
 
 impl CartWords {
     /// Returns the cart in words. `refused` are lines that a catalog has just rejected; their stock is more recent.
-    pub(super) async fn of(shop: &Shop, say: &Say, cart: &Cart, refused: &[Shortfall]) -> Self {
-        let line = |line| LineWords::of(shop, say, line, refused.iter().find(|short| short.item == line.item));
+    pub(super) async fn of(shop: &Shop, texts: Texts, cart: &Cart, refused: &[Shortfall]) -> Self {
+        let line = |line| LineWords::of(shop, texts, line, refused.iter().find(|short| short.item == line.item));
         let lines = join_all(cart.lines.iter().map(line)).await;
-        let total = CartSnapshot::from(cart).total.map(|cents| say.money(cents, &shop.currency));
-        Self { lines, copies: say.counted(&say.carts.total, cart.units()), total }
+        let total = CartSnapshot::from(cart).total.map(|cents| texts.money(cents, &shop.currency));
+        Self { lines, copies: texts.cart().total().format(cart.units()), total }
     }
 
     /// Returns the lines with too little stock.
@@ -82,12 +82,12 @@ impl CartWords {
     }
 
     /// Returns what an address says about two merged carts, as far as it still matches the cart.
-    pub(super) fn met(&self, say: &Say, cart: &Cart, told: &str) -> Vec<MergeWords> {
+    pub(super) fn met(&self, texts: Texts, cart: &Cart, told: &str) -> Vec<MergeWords> {
         let merge: CartMerge = told.parse().unwrap_or_default();
         let words = |met: &MergedTitle| {
             let item = met.item.to_string();
             let title = self.lines.iter().find(|line| line.item == item)?.title.clone();
-            Some(MergeWords { item, title, text: (say.carts.met)(met.here, met.there, met.both()) })
+            Some(MergeWords { item, title, text: texts.cart().merged_quantities(met.here, met.there, met.both()) })
         };
         merge.still_in(cart).filter_map(words).collect()
     }
@@ -99,45 +99,45 @@ impl CartWords {
 }
 
 impl LineWords {
-    async fn of(shop: &Shop, say: &Say, line: &CartLine, refused: Option<&Shortfall>) -> Self {
+    async fn of(shop: &Shop, texts: Texts, line: &CartLine, refused: Option<&Shortfall>) -> Self {
         let CartLine { item, quantity, put_in_at_cents, ref book } = *line;
         // The cover need not be as recent as the session requires.
         let known = shop.browse.book(item, &shop::session::Seen::default()).await.ok();
         let (price, sum) = book.as_ref().map_or_else(Default::default, |book| {
             let cents = u64::from(book.price_cents);
-            let each = (say.carts.each)(&say.money(cents, &shop.currency));
-            (each, say.money(cents.saturating_mul(quantity), &shop.currency))
+            let each = texts.cart().unit_price(texts.money(cents, &shop.currency));
+            (each, texts.money(cents.saturating_mul(quantity), &shop.currency))
         });
         let before = book.as_ref().and_then(|book| put_in_at_cents.filter(|cents| *cents != book.price_cents));
         Self {
             item: item.to_string(),
             href: format!("/books/{item}"),
             cover: known.as_ref().map(|found| cover_href(&found.value)),
-            title: book.as_ref().map_or_else(|| say.unnamed(item), |book| book.title.clone()),
-            authors: book.as_ref().map(|book| say.authors(&book.authors.join(";"))).unwrap_or_default(),
+            title: book.as_ref().map_or_else(|| texts.unnamed_book(item), |book| book.title.clone()),
+            authors: book.as_ref().map(|book| texts.authors(&book.authors.join(";"))).unwrap_or_default(),
             price,
             sum,
             quantity,
             most: quantity.max(Quantity::MAX.into()),
-            before: before.map(|cents| (say.carts.before)(&say.money(cents.into(), &shop.currency))),
-            short: short(say, quantity, refused, book.as_ref().map(|book| book.available)),
+            before: before.map(|cents| texts.cart().previous_price(texts.money(cents.into(), &shop.currency))),
+            short: short(texts, quantity, refused, book.as_ref().map(|book| book.available)),
         }
     }
 }
 
 /// Returns why this number of copies can't be bought: the answer of a catalog, or otherwise the known stock.
-fn short(say: &Say, quantity: u64, refused: Option<&Shortfall>, available: Option<u64>) -> Option<Short> {
+fn short(texts: Texts, quantity: u64, refused: Option<&Shortfall>, available: Option<u64>) -> Option<Short> {
     let most = u64::from(Quantity::MAX);
     let short = |text: String, instead: Option<u64>| {
-        Some(Short { text, instead: instead.map(|copies| (copies, (say.carts.instead)(copies))) })
+        Some(Short { text, instead: instead.map(|copies| (copies, texts.cart().take_instead(copies))) })
     };
     if refused.is_some_and(|short| short.left.is_none()) {
-        return short(say.carts.not_sold.into(), None);
+        return short(texts.cart().no_longer_sold().into(), None);
     }
     match refused.and_then(|short| short.left).or(available.filter(|left| *left < quantity)) {
-        Some(0) => short(say.carts.sold_out.into(), None),
-        Some(left) => short((say.carts.short)(left, quantity), Some(left.min(most))),
-        None if quantity > most => short((say.carts.most)(most), Some(most)),
+        Some(0) => short(texts.cart().sold_out().into(), None),
+        Some(left) => short(texts.cart().not_enough_copies(left, quantity), Some(left.min(most))),
+        None if quantity > most => short(texts.cart().max_copies(most), Some(most)),
         None => None,
     }
 }
@@ -146,12 +146,12 @@ fn short(say: &Say, quantity: u64, refused: Option<&Shortfall>, available: Optio
 mod tests {
     use super::short;
     use domain::{ItemId, Quantity, Shortfall};
-    use text::say::ENGLISH;
+    use text::ENGLISH;
 
     #[test]
     fn a_line_with_too_little_stock_says_how_many_can_be_bought() {
         let said = |quantity, available| {
-            let short = short(&ENGLISH, quantity, None, available);
+            let short = short(ENGLISH, quantity, None, available);
             short.map(|short| (short.text, short.instead.map(|(copies, _)| copies)))
         };
         assert_eq!((said(3, None), said(3, Some(3))), (None, None));
@@ -164,7 +164,7 @@ mod tests {
     #[test]
     fn the_answer_of_a_catalog_overrides_the_known_stock() {
         let refused = |left| Shortfall { item: ItemId(1), wanted: Quantity::ONE, left };
-        let said = |left| short(&ENGLISH, 1, Some(&refused(left)), Some(9)).map(|short| short.text);
+        let said = |left| short(ENGLISH, 1, Some(&refused(left)), Some(9)).map(|short| short.text);
         assert!(said(Some(0)).is_some_and(|text| text.contains("Sold out")));
         assert!(said(None).is_some_and(|text| text.contains("no longer")));
     }

@@ -23,7 +23,7 @@ use shop::lists::edit::{Edit, Item, Kind, ListEditError, NOTE_MOST};
 use shop::lists::{Link, ListError, Sheet, SheetLine};
 use shop::session::{Member, Seen, Session};
 use shop::{ObjectsError, Shop};
-use text::say::Say;
+use text::Texts;
 use uuid::Uuid;
 use web::failure::{PageRefusal, wrong};
 use web::page::{Frame, no_store, page, private_page, see_other, status_of};
@@ -144,7 +144,7 @@ pub(super) async fn list(
 /// Returns the page without any list. The browser stores it, and shows its own copy of a list on it when offline.
 pub(super) async fn shell(request: HttpRequest) -> HttpResponse {
     let mut page_ = ListPage::of(&request, &Sheet::default(), Vec::new());
-    page_.name = page_.frame.say.lists.list.into();
+    page_.name = page_.frame.texts.lists().list().into();
     // The language can't be changed while the shop is not reachable.
     page_.frame.here = String::new();
     page(StatusCode::OK, &page_)
@@ -171,8 +171,8 @@ pub(super) async fn edit(
     };
     let session = admitted_to_list(&shop, &request, sent.token.as_deref(), &list.to_string())?;
     let told = |why: Problem| {
-        let say = visitor::say(&request);
-        let said = wrong(say, &why).unwrap_or(say.failures.wrong.1);
+        let texts = visitor::texts(&request);
+        let said = wrong(texts, &why).unwrap_or(texts.failures().invalid_value().help);
         let typed = |what: &String| Typed { what: what.clone(), by: sent.by.clone().unwrap_or_default() };
         let notice = sent.what.as_ref().map_or(Notice::Words(said), |what| Notice::NoLine(said, typed(what)));
         if why.status < 500 { Ok((status_of(&why), Some(notice))) } else { Err(why) }
@@ -290,13 +290,13 @@ pub(super) async fn shown(
     status: StatusCode,
     notice: Option<Notice>,
 ) -> Result<HttpResponse, PageRefusal> {
-    let say = visitor::say(request);
+    let texts = visitor::texts(request);
     let state = shop.lists.state(link.list()).await.map_err(in_words)?;
     let sheet = Sheet::of(&state);
-    let mut rows = join_all(sheet.lines.iter().map(|line| row(shop, say, &session.seen, line))).await;
+    let mut rows = join_all(sheet.lines.iter().map(|line| row(shop, texts, &session.seen, line))).await;
     let gives = matches!(link, Link::Read(_)) && sheet.kind == Kind::Gift;
     if gives {
-        let told = give::given(shop, say, link.list(), &sheet, session).await;
+        let told = give::given(shop, texts, link.list(), &sheet, session).await;
         rows.iter_mut().zip(told).for_each(|(row, given)| row.given = given);
     }
     let (notice, typed, new_price) = match notice {
@@ -326,13 +326,13 @@ pub(super) async fn shown(
     Ok(private_page(status, &page_))
 }
 
-async fn row(shop: &Shop, say: &Say, seen: &Seen, line: &SheetLine) -> Row {
+async fn row(shop: &Shop, texts: Texts, seen: &Seen, line: &SheetLine) -> Row {
     let (title, href) = match &line.item {
         Item::Words(words) => (words.clone(), String::new()),
         Item::Book(number) => {
             let book = shop.browse.book(*number, seen).await.ok();
             let today = book.map(|found| found.value.state().title.value.clone()).or_else(|| line.title.clone());
-            (today.unwrap_or_else(|| say.unnamed(*number)), format!("/books/{number}"))
+            (today.unwrap_or_else(|| texts.unnamed_book(*number)), format!("/books/{number}"))
         }
     };
     Row {
@@ -348,8 +348,8 @@ async fn row(shop: &Shop, say: &Say, seen: &Seen, line: &SheetLine) -> Row {
 
 impl ListPage {
     fn of(request: &HttpRequest, sheet: &Sheet, lines: Vec<Row>) -> Self {
-        let say = visitor::say(request);
-        let name = if sheet.name.is_empty() { sheet.kind.label(say).to_owned() } else { sheet.name.clone() };
+        let texts = visitor::texts(request);
+        let name = if sheet.name.is_empty() { sheet.kind.label(texts).to_owned() } else { sheet.name.clone() };
         Self {
             frame: Frame::titled(request, &name).unlisted(),
             id: String::new(),
@@ -371,7 +371,7 @@ impl ListPage {
             notice: None,
             typed: Typed::default(),
             new_price: None,
-            words: say.scripts.to_json(),
+            words: texts.scripts().to_json(),
             script: &LIST_SCRIPT_HREF,
             imported: &IMPORTED_HREFS,
         }

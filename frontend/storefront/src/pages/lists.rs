@@ -18,7 +18,7 @@ use shop::Shop;
 use shop::lists::edit::Kind;
 use shop::lists::{Link, Sheet};
 use shop::session::{MAX_LISTS, Session};
-use text::say::Say;
+use text::Texts;
 use uuid::Uuid;
 use web::failure::{PageRefusal, wrong};
 use web::page::{Frame, no_store, page, private_page, see_other, status_of};
@@ -135,8 +135,8 @@ pub(super) async fn begin(
     match done {
         Ok(href) => Ok(no_store(see_other(&href))),
         Err(why) if why.status < 500 && why.status != 429 => {
-            let say = visitor::say(&request);
-            let said = wrong(say, &why).unwrap_or(say.failures.wrong.1);
+            let texts = visitor::texts(&request);
+            let said = wrong(texts, &why).unwrap_or(texts.failures().invalid_value().help);
             let kind = sent.kind.as_deref().and_then(|kind| kind.parse().ok()).unwrap_or_default();
             let (name, list) = (sent.name.unwrap_or_default(), sent.list.unwrap_or_default());
             let refused = Some((said, Typed { name, kind, list }));
@@ -200,24 +200,24 @@ async fn shown(
     let (notice, typed) = refused.map_or_else(Default::default, |(why, typed)| (Some(why), typed));
     let page_ = ListsPage::of(shop, request, book, session).await?;
     let (notice, known) = match own_lists::show(shop, request).await {
-        Ok(lists) => (notice, known(shop, page_.frame.say, lists).await),
+        Ok(lists) => (notice, known(shop, page_.frame.texts, lists).await),
         // The browser shows its own copies meanwhile.
-        Err(_) => (notice.or(Some(page_.frame.say.failures.lists_out_of_reach.0)), Vec::new()),
+        Err(_) => (notice.or(Some(page_.frame.texts.failures().lists_unavailable().title)), Vec::new()),
     };
     let full = known.len() >= MAX_LISTS;
     Ok(private_page(StatusCode::OK, &ListsPage { known, full, owner: Some(owner(session)), notice, typed, ..page_ }))
 }
 
 /// Loads the names of the visitor's lists.
-async fn known(shop: &Shop, say: &'static Say, lists: Vec<Uuid>) -> Vec<Known> {
+async fn known(shop: &Shop, texts: Texts, lists: Vec<Uuid>) -> Vec<Known> {
     let read = |id: Uuid| async move {
         let sheet = shop.lists.state(id).await.map(|state| Sheet::of(&state)).ok();
         let name = sheet.as_ref().map(|sheet| sheet.name.clone()).filter(|name| !name.is_empty());
         Known {
             id: id.to_string(),
-            name: name.unwrap_or_else(|| say.scripts.unnamed.to_owned()),
+            name: name.unwrap_or_else(|| texts.scripts().unnamed().to_owned()),
             titles: sheet
-                .map(|sheet| say.titles(u64::try_from(sheet.lines.len()).unwrap_or(u64::MAX)))
+                .map(|sheet| texts.titles(u64::try_from(sheet.lines.len()).unwrap_or(u64::MAX)))
                 .unwrap_or_default(),
         }
     };
@@ -236,10 +236,10 @@ impl ListsPage {
             None => None,
             Some(text) => Some(chosen(shop, text, session).await?),
         };
-        let say = visitor::say(request);
+        let texts = visitor::texts(request);
         Ok(Self {
-            frame: Frame::titled(request, say.around.lists).of(shop, session),
-            words: say.scripts.to_json(),
+            frame: Frame::titled(request, texts.layout().lists()).of(shop, session),
+            words: texts.scripts().to_json(),
             book,
             known: Vec::new(),
             full: false,

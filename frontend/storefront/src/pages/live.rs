@@ -9,8 +9,7 @@ use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use domain::{ItemState, Problem};
 use shop::Shop;
-use text::say::Say;
-use text::words::StockWords;
+use text::{StockWords, Texts};
 use web::events::{Told, event, going_on, no_place};
 use web::failure::PageRefusal;
 use web::page::parse_book_id;
@@ -31,10 +30,10 @@ pub(super) struct Offer {
 
 impl Offer {
     /// Returns the offer for a book with this state and stock. `form` is the id of the form that buys it.
-    pub(super) fn of(shop: &Shop, say: &Say, state: &ItemState, stock: StockWords, form: impl Into<String>) -> Self {
+    pub(super) fn of(shop: &Shop, texts: Texts, state: &ItemState, stock: StockWords, form: impl Into<String>) -> Self {
         let cents = state.cost.value.cents();
-        let price = say.money(cents.into(), &shop.currency);
-        Self { price, stock, words: say.stock(&stock), cents, form: form.into() }
+        let price = texts.money(cents.into(), &shop.currency);
+        Self { price, stock, words: texts.stock_label(&stock), cents, form: form.into() }
     }
 
     /// Whether the book can be bought.
@@ -49,7 +48,7 @@ pub(super) async fn events(
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
     let (id, seen) = (parse_book_id(&id)?, visitor::seen(&request, &shop.signer));
-    let say = visitor::say(&request);
+    let texts = visitor::texts(&request);
     // An unknown book is an error, not an empty stream.
     shop.browse.book(id, &seen).await.map_err(Problem::from)?;
     let Some(place) = shop.watchers.place(visitor::address(&request)) else { return Ok(no_place()) };
@@ -58,7 +57,7 @@ pub(super) async fn events(
         // A catalog may answer again in a moment.
         let Ok(found) = shop.browse.book(id, &seen).await else { return Told::Nothing };
         let state = found.value.state();
-        let offer = Offer::of(&shop, say, state, stock_of(&shop, state).await, FORM);
+        let offer = Offer::of(&shop, texts, state, stock_of(&shop, state).await, FORM);
         if last.as_ref() == Some(&offer) {
             return Told::Nothing;
         }

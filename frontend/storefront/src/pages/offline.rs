@@ -13,7 +13,7 @@ struct OfflinePage {
 }
 
 pub(super) async fn offline(request: HttpRequest) -> HttpResponse {
-    let frame = Frame::titled(&request, visitor::say(&request).offline.window).unlisted();
+    let frame = Frame::titled(&request, visitor::texts(&request).offline().title()).unlisted();
     // The language can't be changed while the shop is not reachable.
     page(StatusCode::OK, &OfflinePage { frame: Frame { here: String::new(), ..frame } })
 }

@@ -3,7 +3,7 @@
 
 use actix_web::http::header::{CACHE_CONTROL, CONTENT_TYPE, VARY};
 use actix_web::{HttpRequest, HttpResponse};
-use text::language::Language;
+use text::Language;
 use web::visitor;
 
 /// Returns the document. `OpenSearch` requires absolute links.
@@ -17,7 +17,7 @@ pub(super) async fn description(request: HttpRequest) -> HttpResponse {
 }
 
 fn document(origin: &str, language: Language) -> String {
-    let (about, tag) = (language.say().around.opensearch, language.tag());
+    let (about, tag) = (language.texts().layout().search_description(), language.tag());
     format!(
         r#"<?xml version="1.0" encoding="UTF-8"?>
 <OpenSearchDescription xmlns="http://a9.com/-/spec/opensearch/1.1/">

@@ -13,8 +13,8 @@ use domain::order::{Order, Receipt};
 use domain::{Fulfilment, Problem};
 use futures::future::join;
 use shop::{Shop, payment};
-use text::say::Say;
-use text::words::Moment;
+use text::Texts;
+use text::formats::Moment;
 use web::failure::PageRefusal;
 use web::order_lines::OrderLine;
 use web::page::{Frame, private_page};
@@ -58,28 +58,28 @@ pub(super) async fn order(
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
     let Receipt { order, copies, state, .. } = &shop.orders.by_link(&id).await.map_err(Problem::from)?;
-    let say = visitor::say(&request);
-    let (lines, customer) = join(OrderLine::all(&shop, say, order), shop.orders.customer(order)).await;
+    let texts = visitor::texts(&request);
+    let (lines, customer) = join(OrderLine::all(&shop, texts, order), shop.orders.customer(order)).await;
     let session = visitor::session(&request, &shop.signer);
     let also: Vec<_> = order.also.iter().map(|number| number.short()).collect();
-    let frame = Frame::titled(&request, say.order_name(order)).unlisted();
-    let (money, total) = (|cents| say.money(cents, &shop.currency), order.total_cents());
+    let frame = Frame::titled(&request, texts.order_name(order)).unlisted();
+    let (money, total) = (|cents| texts.money(cents, &shop.currency), order.total_cents());
     let page = OrderPage {
         frame: session.iter().fold(frame, |frame, session| frame.of(&shop, session)),
         own: session.is_some_and(|session| session.buyer() == order.buyer),
-        title: say.order_name(order),
-        also: if also.is_empty() { String::new() } else { (say.orders.also)(&also.join(", ")) },
-        when: say.moment(order.created_ms),
-        reached: say.fulfilment(order),
-        since: (order.fulfilment() != Fulfilment::Placed).then(|| say.moment(order.reached_ms())),
-        kept: say.kept(*copies, *state),
+        title: texts.order_name(order),
+        also: if also.is_empty() { String::new() } else { texts.orders().other_numbers(also.join(", ")) },
+        when: texts.moment(order.created_ms),
+        reached: texts.fulfilment(order),
+        since: (order.fulfilment() != Fulfilment::Placed).then(|| texts.moment(order.reached_ms())),
+        kept: texts.storage_note(*copies, *state),
         found: request.query_string() == &FOUND[1..],
         lines,
         delivery: order.is_delivery().then(|| money(order.ordered().delivery.cents().into())),
         total: money(total),
-        vat: order.vat().map(|rate| (say.orders.vat)(&say.percent(rate), &money(rate.within(total)))),
-        label: customer.map(|customer| say.label(&customer)).unwrap_or_default(),
-        progress: progress(say, order, &shop.currency),
+        vat: order.vat().map(|rate| texts.orders().vat(texts.percent(rate), money(rate.within(total)))),
+        label: customer.map(|customer| texts.address_label(&customer)).unwrap_or_default(),
+        progress: progress(texts, order, &shop.currency),
         links: links(&shop, &request, order),
     };
     let mut answer = private_page(StatusCode::OK, &page);
@@ -87,32 +87,34 @@ pub(super) async fn order(
     Ok(answer)
 }
 
-fn progress(say: &Say, order: &Order, currency: &str) -> Vec<String> {
-    let (text, money) = (say.service(), |cents: u64| (cents > 0).then(|| say.money(cents, currency)));
+fn progress(texts: Texts, order: &Order, currency: &str) -> Vec<String> {
+    let money = |cents: u64| (cents > 0).then(|| texts.money(cents, currency));
     let mut sentences: Vec<String> = Vec::new();
     if let Some(terms) = &order.terms {
-        let (delivered, collected) = say.orders.handover;
         if !order.fulfilment().next().is_empty() {
-            sentences.push(if order.is_delivery() { delivered } else { collected }.into());
+            let orders = texts.orders();
+            let handover = if order.is_delivery() { orders.handover_delivery() } else { orders.handover_collection() };
+            sentences.push(handover.into());
         }
         if order.payment_due_cents() > 0 {
-            sentences.push(payment::instructions(terms.payment, say).into());
+            sentences.push(payment::instructions(terms.payment, texts).into());
         }
     }
-    sentences.extend(order.payment().and_then(|(_, cents)| money(cents)).map(|amount| text.paid(amount)));
+    sentences.extend(order.payment().and_then(|(_, cents)| money(cents)).map(|amount| texts.orders().paid(amount)));
     let withdrawals = order.events.iter().filter(|event| matches!(event.kind, EventKind::Withdrawn(_)));
-    sentences.extend(withdrawals.map(|event| text.withdrawal_received(say.moment(event.at_ms).shown)));
-    sentences.extend(money(order.refunded_cents()).map(|amount| text.refunded(amount)));
-    sentences.extend(money(order.refund_due_cents()).map(|amount| text.refund_due(amount)));
+    sentences.extend(withdrawals.map(|event| texts.withdrawal().received(texts.moment(event.at_ms).shown)));
+    sentences.extend(money(order.refunded_cents()).map(|amount| texts.orders().refunded(amount)));
+    sentences.extend(money(order.refund_due_cents()).map(|amount| texts.orders().refund_due(amount)));
     sentences
 }
 
 fn links(shop: &Shop, request: &HttpRequest, order: &Order) -> Vec<(String, String)> {
-    let (say, base) = (visitor::say(request), format!("/orders/{}", order.id));
-    let mut links = document::links(say, order, &base);
-    for (undo, path, label) in
-        [(Undo::Cancel, "cancel", say.service().cancel()), (Undo::Withdraw, "withdraw", say.service().withdraw())]
-    {
+    let (texts, base) = (visitor::texts(request), format!("/orders/{}", order.id));
+    let mut links = document::links(texts, order, &base);
+    for (undo, path, label) in [
+        (Undo::Cancel, "cancel", texts.withdrawal().cancel_title()),
+        (Undo::Withdraw, "withdraw", texts.withdrawal().title()),
+    ] {
         if !undo.books(shop, request, order).is_empty() {
             links.push((format!("{base}/{path}"), label.into()));
         }

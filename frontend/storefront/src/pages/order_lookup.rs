@@ -26,11 +26,11 @@ pub(super) struct LookupForm {
 
 impl LookupForm {
     fn read(&self, request: &HttpRequest, needs_name: bool) -> Result<OrderClaim, Vec<Error>> {
-        let say = visitor::say(request);
-        let number = self.number.parse().map_err(|_| Error::of("number", say.orders.no_number));
-        let email = self.email.parse().map_err(|_| Error::of("email", say.accounts.no_email));
+        let texts = visitor::texts(request);
+        let number = self.number.parse().map_err(|_| Error::of("number", texts.orders().invalid_number()));
+        let email = self.email.parse().map_err(|_| Error::of("email", texts.accounts().invalid_email()));
         let lacks_name = needs_name && self.name.trim().is_empty();
-        let name_error = lacks_name.then(|| Error::of("name", (say.checkout.missing)(say.checkout.name)));
+        let name_error = lacks_name.then(|| Error::of("name", texts.checkout().field_missing(texts.checkout().name())));
         match (number, email, name_error) {
             (Ok(number), Ok(email), None) => {
                 Ok(OrderClaim { number, email, name: self.name.clone(), from: visitor::address(request) })
@@ -47,13 +47,15 @@ pub(super) async fn find(
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
     serve::intent::reject_cross_site(&request)?;
-    let say = visitor::say(&request);
+    let texts = visitor::texts(&request);
     let claim = match form.read(&request, false) {
         Ok(claim) => claim,
         Err(errors) => return render(&shop, &request, StatusCode::UNPROCESSABLE_ENTITY, form, errors).await,
     };
-    match shop.orders.request_link(&claim, say).await? {
-        LinkOutcome::Mailed => Ok(notice(&request, say.service().check_mail(), say.service().link_sent().into())),
+    match shop.orders.request_link(&claim, texts).await? {
+        LinkOutcome::Mailed => {
+            Ok(notice(&request, texts.orders().check_mail(), texts.orders().lookup_link_sent().into()))
+        }
         LinkOutcome::Found(id) => Ok(no_store(see_other(&format!("/orders/{id}")))),
         LinkOutcome::NotFound => not_found(&shop, &request, form).await,
     }
@@ -66,33 +68,35 @@ pub(super) async fn withdraw(
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
     serve::intent::reject_cross_site(&request)?;
-    let say = visitor::say(&request);
-    let text = say.service();
+    let texts = visitor::texts(&request);
     let claim = match form.read(&request, true) {
         Ok(claim) => claim,
         Err(errors) => return render(&shop, &request, StatusCode::UNPROCESSABLE_ENTITY, form, errors).await,
     };
-    match shop.orders.withdraw_without_link(&claim, say).await? {
-        WithdrawalOutcome::Mailed => Ok(notice(&request, text.check_mail(), text.withdraw_sent().into())),
+    match shop.orders.withdraw_without_link(&claim, texts).await? {
+        WithdrawalOutcome::Mailed => {
+            Ok(notice(&request, texts.orders().check_mail(), texts.withdrawal().submitted().into()))
+        }
         WithdrawalOutcome::Recorded(at_ms) => {
-            let received = text.withdrawal_received(say.moment(at_ms).shown);
-            let receipt = text.withdraw_receipt(claim.number.short());
-            Ok(notice(&request, text.withdrawn_subject(), format!("{received} {receipt}")))
+            let received = texts.withdrawal().received(texts.moment(at_ms).shown);
+            let receipt = texts.withdrawal().receipt(claim.number.short());
+            Ok(notice(&request, texts.mails().withdrawn_subject(), format!("{received} {receipt}")))
         }
         WithdrawalOutcome::TooLate => {
-            render(&shop, &request, StatusCode::CONFLICT, form, vec![Error::of("", text.withdraw_too_late())]).await
+            render(&shop, &request, StatusCode::CONFLICT, form, vec![Error::of("", texts.withdrawal().too_late())])
+                .await
         }
         WithdrawalOutcome::NotFound => not_found(&shop, &request, form).await,
     }
 }
 
 async fn not_found(shop: &Data<Shop>, request: &HttpRequest, form: LookupForm) -> Result<HttpResponse, PageRefusal> {
-    let say = visitor::say(request);
-    let error = Error::of("number", format!("{} {}", say.orders.not_found, say.service().check_name()));
+    let texts = visitor::texts(request);
+    let error = Error::of("number", format!("{} {}", texts.orders().not_found(), texts.orders().lookup_check_name()));
     render(shop, request, StatusCode::NOT_FOUND, form, vec![error]).await
 }
 
 fn notice(request: &HttpRequest, title: &str, text: String) -> HttpResponse {
-    let back = ("/orders", visitor::say(request).around.orders);
+    let back = ("/orders", visitor::texts(request).layout().your_orders());
     Dialog { paragraphs: vec![text], ..Dialog::new(request, title, back) }.show()
 }

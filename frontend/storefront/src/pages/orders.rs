@@ -14,8 +14,8 @@ use serve::input::parse_pairs;
 use shop::Shop;
 use shop::orders::OrderLookupError;
 use shop::session::Session;
-use text::say::Say;
-use text::words::Moment;
+use text::Texts;
+use text::formats::Moment;
 use web::cursor::OrderCursor;
 use web::failure::PageRefusal;
 use web::form_error::Error;
@@ -97,13 +97,13 @@ pub(super) async fn render(
         }
         None => (Vec::new(), None, false),
     };
-    let say = visitor::say(request);
-    let title = say.around.orders;
-    let title = if errors.is_empty() { title.to_owned() } else { (say.around.look_again_at)(title) };
+    let texts = visitor::texts(request);
+    let title = texts.layout().your_orders();
+    let title = if errors.is_empty() { title.to_owned() } else { texts.layout().check_form_title(title) };
     let frame = Frame::titled(request, title).unlisted();
     let page = OrdersPage {
         frame: session.iter().fold(frame, |frame, session| frame.of(shop, session)),
-        orders: join_all(receipts.iter().map(|receipt| words(shop, say, receipt))).await,
+        orders: join_all(receipts.iter().map(|receipt| words(shop, texts, receipt))).await,
         next: next.map(|place| format!("/orders?cursor={}", OrderCursor(place))),
         later: after.is_some(),
         purpose: match shop.settings.current().sender() {
@@ -120,25 +120,25 @@ pub(super) async fn render(
     Ok(session.iter().fold(answer, |answer, session| visitor::with_session(shop, request, session, answer)))
 }
 
-async fn words(shop: &Shop, say: &Say, Receipt { order, .. }: &Receipt) -> OrderWords {
+async fn words(shop: &Shop, texts: Texts, Receipt { order, .. }: &Receipt) -> OrderWords {
     OrderWords {
         href: format!("/orders/{}", order.id),
-        number: say.order_name(order),
-        when: say.moment(order.created_ms),
-        reached: say.fulfilment(order),
-        title: first_title(shop, say, order).await,
+        number: texts.order_name(order),
+        when: texts.moment(order.created_ms),
+        reached: texts.fulfilment(order),
+        title: first_title(shop, texts, order).await,
         more: match order.lines.len() {
             0 | 1 => String::new(),
-            several => say.counted(&say.orders.others, several as u64 - 1),
+            several => texts.orders().other_titles().format(several as u64 - 1),
         },
-        total: say.money(order.total_cents(), &shop.currency),
+        total: texts.money(order.total_cents(), &shop.currency),
     }
 }
 
 /// Returns one title only: a page of long orders would need hundreds of requests.
-async fn first_title(shop: &Shop, say: &Say, order: &Order) -> String {
+async fn first_title(shop: &Shop, texts: Texts, order: &Order) -> String {
     match order.lines.first() {
-        Some(line) => title_of(shop, say, line.item).await,
+        Some(line) => title_of(shop, texts, line.item).await,
         None => String::new(),
     }
 }

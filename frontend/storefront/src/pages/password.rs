@@ -26,23 +26,24 @@ pub(super) struct Sent {
 }
 
 fn notice(shop: &Shop, request: &HttpRequest, session: &Session, text: &str) -> Dialog {
-    let say = visitor::say(request);
+    let texts = visitor::texts(request);
     Dialog {
         paragraphs: vec![text.into()],
-        ..Dialog::new(request, say.service().forgot(), ("/sign-in", say.around.sign_in)).of(shop, session)
+        ..Dialog::new(request, texts.accounts().forgot_password(), ("/sign-in", texts.layout().sign_in()))
+            .of(shop, session)
     }
 }
 
 fn forgot_form(shop: &Shop, request: &HttpRequest, session: &Session, value: String) -> Dialog {
-    let say = visitor::say(request);
+    let texts = visitor::texts(request);
     if shop.settings.current().sender().is_none() {
-        return notice(shop, request, session, say.service().no_mail());
+        return notice(shop, request, session, texts.accounts().no_mail_server());
     }
-    let input = Some(Input { kind: "email", label: say.accounts.email, autocomplete: "email", value });
+    let input = Some(Input { kind: "email", label: texts.accounts().email(), autocomplete: "email", value });
     Dialog {
         input,
-        button: say.service().forgot_button().into(),
-        ..notice(shop, request, session, say.service().forgot_hint())
+        button: texts.accounts().send_reset_link().into(),
+        ..notice(shop, request, session, texts.accounts().forgot_password_hint())
     }
 }
 
@@ -57,41 +58,42 @@ pub(super) async fn send_link(
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
     let session = verify_form_session(&shop, &request, sent.token.as_deref(), "/password")?;
-    let (say, settings, form) =
-        (visitor::say(&request), shop.settings.current(), forgot_form(&shop, &request, &session, sent.email.clone()));
+    let (texts, settings, form) =
+        (visitor::texts(&request), shop.settings.current(), forgot_form(&shop, &request, &session, sent.email.clone()));
     if settings.sender().is_none() {
         return Ok(form.show());
     }
     let Ok(email) = sent.email.trim().parse() else {
-        return Ok(form.refuse(StatusCode::UNPROCESSABLE_ENTITY, Error::of("email", say.accounts.no_email)));
+        return Ok(form.refuse(StatusCode::UNPROCESSABLE_ENTITY, Error::of("email", texts.accounts().invalid_email())));
     };
     let code = match shop.mailer.limit_link_mail(&email, visitor::address(&request)) {
         Ok(()) => shop.accounts.reset_code(&email).await,
         Err(limited) => Err(AccountError::RateLimited(limited)),
     };
     match code {
-        Ok(Some((code, to))) => shop.mailer.send_password_link(say, to.as_str(), &format!("/password/{code}")),
+        Ok(Some((code, to))) => shop.mailer.send_password_link(texts, to.as_str(), &format!("/password/{code}")),
         Ok(None) => (),
         Err(why) => {
-            let (status, error, _) = said(&say.accounts, why);
+            let (status, error, _) = said(texts, why);
             return Ok(form.refuse(status, error));
         }
     }
-    Ok(notice(&shop, &request, &session, say.service().forgot_sent()).show())
+    Ok(notice(&shop, &request, &session, texts.accounts().reset_link_sent()).show())
 }
 
 fn reset_form(shop: &Shop, request: &HttpRequest, session: &Session) -> Dialog {
-    let say = visitor::say(request);
+    let texts = visitor::texts(request);
     Dialog {
-        paragraphs: vec![say.accounts.new_rule.into()],
+        paragraphs: vec![texts.accounts().new_password_hint().into()],
         input: Some(Input {
             kind: "password",
-            label: say.accounts.new,
+            label: texts.accounts().new_password(),
             autocomplete: "new-password",
             value: String::new(),
         }),
-        button: say.accounts.change.into(),
-        ..Dialog::new(request, say.service().reset(), ("/password", say.service().forgot())).of(shop, session)
+        button: texts.accounts().change_password_button().into(),
+        ..Dialog::new(request, texts.accounts().reset_password(), ("/password", texts.accounts().forgot_password()))
+            .of(shop, session)
     }
 }
 
@@ -108,15 +110,17 @@ pub(super) async fn reset(
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
     let session = verify_form_session(&shop, &request, sent.token.as_deref(), "/password")?;
-    let (say, form) = (visitor::say(&request), reset_form(&shop, &request, &session));
+    let (texts, form) = (visitor::texts(&request), reset_form(&shop, &request, &session));
     let Ok(password) = Password::try_from(sent.password) else {
-        return Ok(form.refuse(StatusCode::UNPROCESSABLE_ENTITY, Error::of("password", say.accounts.short)));
+        return Ok(
+            form.refuse(StatusCode::UNPROCESSABLE_ENTITY, Error::of("password", texts.accounts().invalid_password()))
+        );
     };
     Ok(match shop.accounts.reset_password(&code, password).await {
         Ok(member) => redirect_member(&shop, &request, &session, member, Some("/account?changed=1")).await,
-        Err(AccountError::Wrong) => form.refuse(StatusCode::GONE, Error::of("", say.service().reset_expired())),
+        Err(AccountError::Wrong) => form.refuse(StatusCode::GONE, Error::of("", texts.accounts().reset_link_expired())),
         Err(why) => {
-            let (status, error, _) = said(&say.accounts, why);
+            let (status, error, _) = said(texts, why);
             form.refuse(status, error)
         }
     })

@@ -21,7 +21,7 @@ pub(super) struct NewPrice {
 impl NewPrice {
     /// Returns the window title. If the price has changed, the title says so, because a screen reader reads it first.
     pub(super) fn titled(new_price: Option<&Self>, request: &HttpRequest, title: &str) -> String {
-        if new_price.is_some() { (visitor::say(request).around.look_again_at)(title) } else { title.to_owned() }
+        if new_price.is_some() { visitor::texts(request).layout().check_form_title(title) } else { title.to_owned() }
     }
 
     /// Returns the new price if the book no longer costs `shown_cents`. Returns `None` if the price is unchanged,
@@ -35,13 +35,13 @@ impl NewPrice {
     ) -> Option<Self> {
         let shown_cents = shown_cents?;
         let known = shop.browse.book(item, &visitor::seen(request, &shop.signer)).await.ok()?;
-        let (state, say) = (known.value.state(), visitor::say(request));
+        let (state, texts) = (known.value.state(), visitor::texts(request));
         let now = u64::from(state.cost.value.cents());
-        let money = |cents| say.money(cents, &shop.currency);
+        let money = |cents| texts.money(cents, &shop.currency);
         (now != shown_cents).then(|| Self {
             form: form.into(),
-            before: (say.checkout.one_cost)(&state.title.value, &money(shown_cents)),
-            now: (say.checkout.when_you_looked)(Some(&money(now))),
+            before: texts.checkout().previous_price(&state.title.value, money(shown_cents)),
+            now: texts.checkout().when_last_seen_and_now(money(now)),
         })
     }
 }

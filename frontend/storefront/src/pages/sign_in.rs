@@ -15,7 +15,7 @@ use serve::input::{Form, parse_pairs};
 use shop::accounts::AccountError;
 use shop::session::Session;
 use shop::{ObjectsError, Shop};
-use text::say::{Accounts, Say};
+use text::Texts;
 use web::failure::PageRefusal;
 use web::form_error::Error;
 use web::page::{Frame, private_page, see_other, status_of};
@@ -79,7 +79,7 @@ fn form_for(shop: &Shop, request: &HttpRequest, new: bool) -> Result<HttpRespons
     let asked: Asked = parse_pairs(request.query_string().as_bytes())?;
     let visit = Visit::begin(shop, request);
     let mut page = empty(shop, request, &visit.session, new, asked.next.as_deref());
-    page.deleted = (asked.out.as_deref() == Some("deleted")).then(|| visitor::say(request).service().deleted());
+    page.deleted = (asked.out.as_deref() == Some("deleted")).then(|| visitor::texts(request).accounts().deleted());
     page.out = asked.out.is_some() && visit.session.member().is_none();
     Ok(visit.answered(shop, request, private_page(StatusCode::OK, &page)))
 }
@@ -90,7 +90,7 @@ pub(super) async fn sign_in(
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
     let session = verify_form_session(&shop, &request, given.token.as_deref(), "/sign-in")?;
-    let credentials = match credentials(visitor::say(&request), &given) {
+    let credentials = match credentials(visitor::texts(&request), &given) {
         Ok(credentials) => credentials,
         Err(errors) => {
             return Ok(again(&shop, &request, &session, false, &given, (StatusCode::UNPROCESSABLE_ENTITY, errors)));
@@ -109,7 +109,7 @@ pub(super) async fn sign_up(
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
     let session = verify_form_session(&shop, &request, given.token.as_deref(), "/sign-up")?;
-    let Credentials { email, password } = match credentials(visitor::say(&request), &given) {
+    let Credentials { email, password } = match credentials(visitor::texts(&request), &given) {
         Ok(credentials) => credentials,
         Err(errors) => {
             return Ok(again(&shop, &request, &session, true, &given, (StatusCode::UNPROCESSABLE_ENTITY, errors)));
@@ -124,14 +124,14 @@ pub(super) async fn sign_up(
     }
 }
 
-fn credentials(say: &Say, given: &Given) -> Result<Credentials, Vec<Error>> {
+fn credentials(texts: Texts, given: &Given) -> Result<Credentials, Vec<Error>> {
     let email: Result<Email, _> = given.email.parse();
     let password = Password::try_from(given.password.clone());
     match (email, password) {
         (Ok(email), Ok(password)) => Ok(Credentials { email, password }),
         (email, password) => {
-            let email = email.err().map(|_| Error::of("email", say.accounts.no_email));
-            let password = password.err().map(|_| Error::of("password", say.accounts.short));
+            let email = email.err().map(|_| Error::of("email", texts.accounts().invalid_email()));
+            let password = password.err().map(|_| Error::of("password", texts.accounts().invalid_password()));
             Err(email.into_iter().chain(password).collect())
         }
     }
@@ -177,7 +177,7 @@ fn refused(
     if why == AccountError::Objects(ObjectsError::None) {
         return Err(Problem::from(why).into());
     }
-    let said = said(&visitor::say(request).accounts, why);
+    let said = said(visitor::texts(request), why);
     let after_s = said.2;
     let mut answer = again(shop, request, session, new, given, (said.0, vec![said.1]));
     if let Some(seconds) = after_s {
@@ -187,15 +187,19 @@ fn refused(
 }
 
 /// Returns the status, the message, and the seconds until a retry, for a sign-in that failed.
-pub(super) fn said(say: &Accounts, why: AccountError) -> (StatusCode, Error, Option<u16>) {
+pub(super) fn said(texts: Texts, why: AccountError) -> (StatusCode, Error, Option<u16>) {
     let (field, text) = match &why {
-        AccountError::Taken => ("email", say.taken.into()),
-        AccountError::Wrong => ("email", say.wrong.into()),
-        AccountError::NotSignedIn => ("", say.not_signed_in.into()),
-        AccountError::RateLimited(often) => ("", (say.too_often)(u64::from(often.after_s.get()))),
-        AccountError::Busy => ("", say.busy.into()),
-        AccountError::Objects(ObjectsError::None | ObjectsError::Unreachable) => ("", say.out_of_reach.to_owned()),
-        AccountError::Objects(ObjectsError::Uncertain) | AccountError::Unsure => ("", say.unsure.into()),
+        AccountError::Taken => ("email", texts.accounts().email_taken().into()),
+        AccountError::Wrong => ("email", texts.accounts().wrong_credentials().into()),
+        AccountError::NotSignedIn => ("", texts.accounts().not_signed_in().into()),
+        AccountError::RateLimited(often) => ("", texts.accounts().rate_limited(u64::from(often.after_s.get()))),
+        AccountError::Busy => ("", texts.accounts().busy().into()),
+        AccountError::Objects(ObjectsError::None | ObjectsError::Unreachable) => {
+            ("", texts.accounts().unavailable().to_owned())
+        }
+        AccountError::Objects(ObjectsError::Uncertain) | AccountError::Unsure => {
+            ("", texts.accounts().uncertain().into())
+        }
     };
     let problem = Problem::from(why);
     let status = status_of(&problem);
@@ -212,14 +216,14 @@ fn again(
     (status, errors): (StatusCode, Vec<Error>),
 ) -> HttpResponse {
     let empty = empty(shop, request, session, new, given.next.as_deref());
-    let say = visitor::say(request);
-    let frame = Frame::titled(request, (say.around.look_again_at)(title(say, new))).unlisted().of(shop, session);
+    let texts = visitor::texts(request);
+    let frame = Frame::titled(request, texts.layout().check_form_title(title(texts, new))).unlisted().of(shop, session);
     private_page(status, &SignInPage { frame, email: given.email.clone(), errors, ..empty })
 }
 
 fn empty(shop: &Shop, request: &HttpRequest, session: &Session, new: bool, next: Option<&str>) -> SignInPage {
     SignInPage {
-        frame: Frame::titled(request, title(visitor::say(request), new)).unlisted().of(shop, session),
+        frame: Frame::titled(request, title(visitor::texts(request), new)).unlisted().of(shop, session),
         new,
         email: String::new(),
         next: next.and_then(|next| next.parse().ok()),
@@ -235,6 +239,6 @@ fn has_guests_cart(session: &Session) -> bool {
     session.member().is_none() && session.in_cart().is_some_and(|units| units > 0)
 }
 
-fn title(say: &Say, new: bool) -> &'static str {
-    if new { say.accounts.make } else { say.around.sign_in }
+fn title(texts: Texts, new: bool) -> &'static str {
+    if new { texts.accounts().sign_up_title() } else { texts.layout().sign_in() }
 }

@@ -13,7 +13,7 @@ use serde::Deserialize;
 use serve::input::parse_pairs;
 use shop::Shop;
 use shop::topics::children;
-use text::say::Say;
+use text::Texts;
 use web::cursor::Cursor;
 use web::failure::PageRefusal;
 use web::page::{Frame, page};
@@ -59,7 +59,7 @@ pub(super) async fn topic(
     let place: Place = parse_pairs(request.query_string().as_bytes())?;
     let after = place.cursor.map(|text| text.parse::<Cursor>()).transpose();
     let after = after.map_err(|why| Problem::invalid("cursor", format!("{why}.")))?.map(|cursor| cursor.0);
-    let (say, visit) = (visitor::say(&request), Visit::begin(&shop, &request));
+    let (texts, visit) = (visitor::texts(&request), Visit::begin(&shop, &request));
     let seen = &visit.session.seen;
     let (part, topics) = futures::join!(shop.browse.books_below(Some(&topic), after, PAGE, seen), shop.browse.topics());
     let part = part.map_err(Problem::from)?.value;
@@ -73,10 +73,10 @@ pub(super) async fn topic(
             frame: Frame::titled(&request, &topic).of(&shop, &visit.session),
             above: TopicLink::above(&topic),
             // If the topic tree is not available, the books are shown without it.
-            below: topics.map_or_else(|_| Vec::new(), |topics| below(say, &topics.value, &topic)),
+            below: topics.map_or_else(|_| Vec::new(), |topics| below(texts, &topics.value, &topic)),
             topic: domain::topic::name(&topic).to_owned(),
-            more: (say.topic.more)(domain::topic::name(&topic)),
-            books: part.books.iter().map(|book| Card::of(say, book, &shop.currency)).collect(),
+            more: texts.browse().more_of_topic(domain::topic::name(&topic)),
+            books: part.books.iter().map(|book| Card::of(texts, book, &shop.currency)).collect(),
             next: part.next.map(|last| format!("{href}?cursor={}", Cursor(last))),
             first: after.map(|_| href),
         },
@@ -84,7 +84,7 @@ pub(super) async fn topic(
     Ok(visit.answered(&shop, &request, answer))
 }
 
-fn below(say: &Say, topics: &[TopicCount], topic: &str) -> Vec<Subtopic> {
-    let below = |count: &TopicCount| Subtopic { link: TopicLink::to(&count.topic), titles: say.titles(count.titles) };
+fn below(texts: Texts, topics: &[TopicCount], topic: &str) -> Vec<Subtopic> {
+    let below = |count: &TopicCount| Subtopic { link: TopicLink::to(&count.topic), titles: texts.titles(count.titles) };
     children(topics, Some(topic)).iter().map(below).collect()
 }

@@ -10,7 +10,7 @@ use domain::Problem;
 use domain::item::TopicCount;
 use shop::Shop;
 use shop::topics::children;
-use text::say::Say;
+use text::Texts;
 use web::failure::PageRefusal;
 use web::page::{Frame, page};
 use web::visitor;
@@ -24,8 +24,8 @@ pub(super) struct Tile {
 }
 
 impl Tile {
-    pub(super) fn of(say: &Say, topic: &TopicCount) -> Self {
-        Self { href: topic_href(&topic.topic), topic: topic.topic.clone(), titles: say.titles(topic.titles) }
+    pub(super) fn of(texts: Texts, topic: &TopicCount) -> Self {
+        Self { href: topic_href(&topic.topic), topic: topic.topic.clone(), titles: texts.titles(topic.titles) }
     }
 }
 
@@ -37,13 +37,13 @@ struct TopicsPage {
 }
 
 pub(super) async fn topics(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
-    let (say, visit) = (visitor::say(&request), Visit::begin(&shop, &request));
+    let (texts, visit) = (visitor::texts(&request), Visit::begin(&shop, &request));
     let topics = shop.browse.topics().await.map_err(Problem::from)?;
     let answer = page(
         StatusCode::OK,
         &TopicsPage {
-            frame: Frame::titled(&request, say.around.topics).of(&shop, &visit.session),
-            topics: children(&topics.value, None).iter().map(|topic| Tile::of(say, topic)).collect(),
+            frame: Frame::titled(&request, texts.layout().topics()).of(&shop, &visit.session),
+            topics: children(&topics.value, None).iter().map(|topic| Tile::of(texts, topic)).collect(),
         },
     );
     Ok(visit.answered(&shop, &request, answer))

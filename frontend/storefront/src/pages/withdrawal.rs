@@ -89,8 +89,8 @@ impl Undo {
         Form(chosen): Chosen,
     ) -> Result<HttpResponse, PageRefusal> {
         serve::intent::reject_cross_site(request)?;
-        let (order, text) =
-            (shop.orders.by_link(id).await.map_err(Problem::from)?.order, visitor::say(request).service());
+        let order = shop.orders.by_link(id).await.map_err(Problem::from)?.order;
+        let texts = visitor::texts(request);
         let is_chosen = |item: &ItemId| chosen.iter().any(|(name, value)| name == "item" && value == item);
         let items: Vec<ItemId> = order.lines.iter().map(|line| line.item).filter(is_chosen).collect();
         let (status, why) = if !may_change(shop, request, &order) {
@@ -99,12 +99,12 @@ impl Undo {
             // With the link, such an order is cancelled instead.
             (StatusCode::CONFLICT, self.too_late(request))
         } else if items.is_empty() {
-            (StatusCode::UNPROCESSABLE_ENTITY, text.choose_a_book())
+            (StatusCode::UNPROCESSABLE_ENTITY, texts.withdrawal().choose_a_book())
         } else {
             match self.apply(shop, &order, items).await {
                 Ok(()) => return Ok(no_store(see_other(&format!("/orders/{}", order.id)))),
                 Err(problem) if problem.status == 409 => (StatusCode::CONFLICT, self.too_late(request)),
-                Err(problem) => (status_of(&problem), text.try_again()),
+                Err(problem) => (status_of(&problem), texts.failures().resend_form()),
             }
         };
         Ok(self.dialog(shop, request, &order).await.refuse(status, Error::of("", why)))
@@ -118,29 +118,35 @@ impl Undo {
     }
 
     fn too_late(self, request: &HttpRequest) -> &'static str {
-        let text = visitor::say(request).service();
-        if self == Self::Cancel { text.cancel_too_late() } else { text.withdraw_too_late() }
+        let texts = visitor::texts(request);
+        if self == Self::Cancel { texts.withdrawal().cancel_too_late() } else { texts.withdrawal().too_late() }
     }
 
     async fn dialog(self, shop: &Shop, request: &HttpRequest, order: &Order) -> Dialog {
-        let (say, books) = (visitor::say(request), self.books(shop, request, order));
-        let text = say.service();
+        let (texts, books) = (visitor::texts(request), self.books(shop, request, order));
         let (title, hint, button) = match self {
-            Self::Cancel => (text.cancel(), text.cancel_hint(), text.cancel_button()),
-            Self::Withdraw => (text.withdraw(), text.withdraw_hint(), text.withdraw_button()),
+            Self::Cancel => (
+                texts.withdrawal().cancel_title(),
+                texts.withdrawal().cancel_hint(),
+                texts.withdrawal().cancel_button(),
+            ),
+            Self::Withdraw => {
+                (texts.withdrawal().title(), texts.withdrawal().declaration_for_books(), texts.withdrawal().button())
+            }
         };
-        let dialog = Dialog::new(request, title, (&format!("/orders/{}", order.id), text.back_to_order()));
+        let dialog = Dialog::new(request, title, (&format!("/orders/{}", order.id), texts.orders().back_to_order()));
         if books.is_empty() {
             return Dialog { paragraphs: vec![self.too_late(request).into()], ..dialog };
         }
         let customer = shop.orders.customer(order).await.filter(|_| shop.settings.current().sender().is_some());
-        let receipt = customer.map(|customer| text.receipt_to(customer.name.as_str(), customer.email.as_str()));
-        let lines = OrderLine::all(shop, say, order).await.into_iter().filter(|line| books.contains(&line.item));
+        let receipt =
+            customer.map(|customer| texts.withdrawal().receipt_to(customer.name.as_str(), customer.email.as_str()));
+        let lines = OrderLine::all(shop, texts, order).await.into_iter().filter(|line| books.contains(&line.item));
         let options = lines.map(|line| (line.item.to_string(), line.counted())).collect();
         Dialog {
-            paragraphs: [say.order_name(order), hint.into()].into_iter().chain(receipt).collect(),
+            paragraphs: [texts.order_name(order), hint.into()].into_iter().chain(receipt).collect(),
             choices: Some(Choices {
-                legend: text.books(),
+                legend: texts.withdrawal().books(),
                 options,
                 are_checked: self == Self::Withdraw || books.len() == 1,
             }),

@@ -5,7 +5,7 @@ use domain::{Problem, ProblemKind};
 use placement::Moves;
 use shop::desk::ReplicaStatus;
 use std::collections::BTreeSet;
-use text::words::counted;
+use text::formats::counted;
 use wire::cart::{COPIES, Layouts};
 use wire::readiness::{CartDetail, CatalogDetail, JournalDetail};
 use wire::retirement::Done;

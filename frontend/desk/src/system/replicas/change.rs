@@ -20,7 +20,7 @@ use domain::{Cause, ChangeKind, ItemId, OperatorName, Problem, ProblemKind};
 use serde::Deserialize;
 use serve::input::Form;
 use shop::desk::OperatorSession;
-use text::words::counted;
+use text::formats::counted;
 use web::failure::PageRefusal;
 use web::page::{Frame, private_page, see_other, status_of};
 use web::static_files::{DESK_SCRIPT_HREF, DESK_STYLE_HREF};

@@ -11,7 +11,7 @@ use public_api::v1::Cart;
 use serve::input::parse_pairs;
 use shop::Shop;
 use shop::session::Session;
-use text::say::Say;
+use text::Texts;
 use web::page::{Frame, private_page};
 use web::visitor;
 
@@ -41,28 +41,28 @@ pub(super) async fn told(
     cart: &Cart,
     to: &str,
 ) -> HttpResponse {
-    let say = visitor::say(request);
+    let texts = visitor::texts(request);
     let now = cart.lines.iter().find(|line| line.item == item).map_or(0, |line| line.quantity);
     let query = to.split_once('?').map_or("", |(_, query)| query);
-    let mut said = Notice { text: say.carts.other_copies, ..Notice::default() };
+    let mut said = Notice { text: texts.cart().quantity_changed(), ..Notice::default() };
     if let Ok(done) = parse_pairs::<Done>(query.as_bytes()) {
-        said = notice(shop, say, &done).await.unwrap_or(said);
+        said = notice(shop, texts, &done).await.unwrap_or(said);
         let added = done.copies.filter(|_| done.added.is_some()).and_then(|copies| copies.parse().ok());
-        said.undo = said.undo.or_else(|| undo_adding(say, item, now, added?));
+        said.undo = said.undo.or_else(|| undo_adding(texts, item, now, added?));
     }
     let frame = Frame::titled(request, "").of(shop, session);
     private_page(StatusCode::OK, &Toast { frame, notice: said, now })
 }
 
 /// Returns the button that undoes adding `added` copies. `now` is the number since then.
-fn undo_adding(say: &Say, item: ItemId, now: u64, added: u64) -> Option<Undo> {
+fn undo_adding(texts: Texts, item: ItemId, now: u64, added: u64) -> Option<Undo> {
     let before = now.checked_sub(added)?;
     let (action, copies) = match before {
         0 => (format!("/cart/items/{item}/remove"), now),
         before => (format!("/cart/items/{item}"), before),
     };
     let copies = Quantity::try_from(copies).ok()?;
-    let text = if before == 0 { say.around.remove.into() } else { (say.carts.again)(copies.units()) };
+    let text = if before == 0 { texts.layout().remove().into() } else { texts.cart().restore_quantity(copies.units()) };
     Some(Undo { action, item, copies, text })
 }
 
@@ -70,12 +70,12 @@ fn undo_adding(say: &Say, item: ItemId, now: u64, added: u64) -> Option<Undo> {
 mod tests {
     use super::undo_adding;
     use domain::ItemId;
-    use text::say::ENGLISH;
+    use text::ENGLISH;
 
     #[test]
     fn undo_removes_only_the_added_copies() {
         let undo = |now, added| {
-            undo_adding(&ENGLISH, ItemId(4), now, added).map(|undo| (undo.action, undo.copies.units(), undo.text))
+            undo_adding(ENGLISH, ItemId(4), now, added).map(|undo| (undo.action, undo.copies.units(), undo.text))
         };
         assert_eq!(undo(2, 2), Some(("/cart/items/4/remove".into(), 2, "Remove".into())));
         assert_eq!(undo(5, 2), Some(("/cart/items/4".into(), 3, "Change back to 3".into())));

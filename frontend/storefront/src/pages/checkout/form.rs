@@ -7,7 +7,7 @@ use public_api::customer::{Address, Customer};
 use serde::Deserialize;
 use shop::cart::CartSnapshot;
 use shop::payment;
-use text::say::Say;
+use text::Texts;
 use web::form_error::Error;
 
 /// Value of `handover` for books that are collected in the shop.
@@ -98,9 +98,9 @@ impl CheckoutForm {
     }
 
     /// Returns the value and the label of each way to pay, and whether it is the chosen one.
-    pub(super) fn payment_choices(&self, say: &Say) -> Vec<(&'static str, &'static str, bool)> {
+    pub(super) fn payment_choices(&self, texts: Texts) -> Vec<(&'static str, &'static str, bool)> {
         let chosen = payment::from_form_value(&self.payment);
-        let choice = |one| (payment::form_value(one), payment::checkout_label(one, say), one == chosen);
+        let choice = |one| (payment::form_value(one), payment::checkout_label(one, texts), one == chosen);
         payment::CHOICES.map(choice).into()
     }
 
@@ -110,31 +110,31 @@ impl CheckoutForm {
     }
 
     /// Returns the address that finds the order later, if there is one.
-    pub(super) fn email(&self, say: &Say) -> Result<Option<Email>, Vec<Error>> {
+    pub(super) fn email(&self, texts: Texts) -> Result<Option<Email>, Vec<Error>> {
         let email = Some(self.email.trim()).filter(|email| !email.is_empty()).map(str::parse).transpose();
-        email.map_err(|_| vec![Error::of("email", say.accounts.no_email)])
+        email.map_err(|_| vec![Error::of("email", texts.accounts().invalid_email())])
     }
 
     /// Returns the customer; `None` for a form of the first release.
     ///
     /// # Errors
     /// All validation errors.
-    pub(super) fn customer(&self, say: &Say) -> Result<Option<Customer>, Vec<Error>> {
+    pub(super) fn customer(&self, texts: Texts) -> Result<Option<Customer>, Vec<Error>> {
         if self.handover.is_empty() {
             return Ok(None);
         }
-        let mut read = Reader { say, errors: Vec::new() };
-        let name = read.needed("name", say.checkout.name, &self.name);
+        let mut read = Reader { texts, errors: Vec::new() };
+        let name = read.needed("name", texts.checkout().name(), &self.name);
         let email = self.email.trim().parse::<Email>().ok();
         if email.is_none() {
-            read.errors.push(Error::of("email", say.accounts.no_email));
+            read.errors.push(Error::of("email", texts.accounts().invalid_email()));
         }
         let address = if self.is_delivery() { read.address(self) } else { None };
-        let phone = read.optional("phone", say.checkout.phone, &self.phone);
-        let company = read.optional("company", say.checkout.company, &self.company);
-        let vat_number = read.optional("vat_number", say.checkout.vat_number, &self.vat_number);
-        let note = read.optional("note", say.checkout.note, &self.note);
-        let gift_message = read.optional("gift_message", say.checkout.gift_message, &self.gift_message);
+        let phone = read.optional("phone", texts.checkout().phone(), &self.phone);
+        let company = read.optional("company", texts.checkout().company(), &self.company);
+        let vat_number = read.optional("vat_number", texts.checkout().vat_number(), &self.vat_number);
+        let note = read.optional("note", texts.checkout().note(), &self.note);
+        let gift_message = read.optional("gift_message", texts.checkout().gift_message(), &self.gift_message);
         let choice = payment::from_form_value(&self.payment);
         let payment = if self.is_delivery() { payment::for_delivery(choice) } else { choice };
         match (name, email) {
@@ -172,16 +172,16 @@ impl CheckoutForm {
 }
 
 /// Reads fields, and collects their validation errors.
-struct Reader<'a> {
-    say: &'a Say,
+struct Reader {
+    texts: Texts,
     errors: Vec<Error>,
 }
 
-impl Reader<'_> {
+impl Reader {
     fn needed<const MAX: usize>(&mut self, field: &'static str, label: &str, text: &str) -> Option<PersonalText<MAX>> {
         let read = self.optional(field, label, text);
         if read.is_none() && text.trim().is_empty() {
-            self.errors.push(Error::of(field, (self.say.checkout.missing)(label)));
+            self.errors.push(Error::of(field, self.texts.checkout().field_missing(label)));
         }
         read
     }
@@ -194,19 +194,19 @@ impl Reader<'_> {
     ) -> Option<PersonalText<MAX>> {
         let read = text.parse().ok();
         if read.is_none() && !text.trim().is_empty() {
-            self.errors.push(Error::of(field, (self.say.checkout.too_long)(label)));
+            self.errors.push(Error::of(field, self.texts.checkout().field_too_long(label)));
         }
         read
     }
 
     fn address(&mut self, form: &CheckoutForm) -> Option<Address> {
-        let said = &self.say.checkout;
-        let street = self.needed("street", said.street, &form.street);
-        let postal_code = self.needed("postal_code", said.postal_code, &form.postal_code);
-        let city = self.needed("city", said.city, &form.city);
+        let checkout_texts = self.texts.checkout();
+        let street = self.needed("street", checkout_texts.street(), &form.street);
+        let postal_code = self.needed("postal_code", checkout_texts.postal_code(), &form.postal_code);
+        let city = self.needed("city", checkout_texts.city(), &form.city);
         let country = form.country.parse::<Country>().ok();
         if country.is_none() {
-            self.errors.push(Error::of("country", (said.missing)(said.country)));
+            self.errors.push(Error::of("country", checkout_texts.field_missing(checkout_texts.country())));
         }
         Some(Address { street: street?, postal_code: postal_code?, city: city?, country: country? })
     }
@@ -215,7 +215,7 @@ impl Reader<'_> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use text::say::ENGLISH;
+    use text::ENGLISH;
 
     fn filled() -> CheckoutForm {
         CheckoutForm {
@@ -233,17 +233,17 @@ mod tests {
     #[test]
     fn a_form_that_was_filled_in_describes_the_same_customer_the_next_time() {
         for form in [filled(), CheckoutForm { handover: COLLECTION.into(), payment: "invoice".into(), ..filled() }] {
-            let customer = form.customer(&ENGLISH).expect("nothing is wrong").expect("a customer");
+            let customer = form.customer(ENGLISH).expect("nothing is wrong").expect("a customer");
             assert_eq!(customer.address.is_some(), form.is_delivery());
-            assert_eq!(CheckoutForm::of(Some(customer.clone())).customer(&ENGLISH).expect("valid"), Some(customer));
+            assert_eq!(CheckoutForm::of(Some(customer.clone())).customer(ENGLISH).expect("valid"), Some(customer));
         }
-        assert_eq!(CheckoutForm::default().customer(&ENGLISH).expect("a form of the first release"), None);
+        assert_eq!(CheckoutForm::default().customer(ENGLISH).expect("a form of the first release"), None);
     }
 
     #[test]
     fn every_missing_field_is_named_and_a_collection_needs_no_address() {
         let errors = |form: CheckoutForm| {
-            let wrong = form.customer(&ENGLISH).err().unwrap_or_default();
+            let wrong = form.customer(ENGLISH).err().unwrap_or_default();
             wrong.iter().map(|error| error.field).collect::<Vec<_>>()
         };
         let empty = |handover: &str| CheckoutForm { handover: handover.into(), ..CheckoutForm::default() };

@@ -6,7 +6,7 @@ use domain::money::has_decimals;
 use domain::{Money, Problem};
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use serve::input::parse_pairs;
-use text::say::Say;
+use text::Texts;
 use wire::search::{Facets, SearchRequest};
 
 /// Maximum values of a filter on the page. Customers find the others with more words.
@@ -147,13 +147,13 @@ fn price(field: &str, given: Option<String>) -> Result<Option<Money>, Problem> {
 }
 
 /// Returns all sort orders, with the current one marked.
-pub(super) fn sorting(say: &Say, chosen: &Chosen) -> Vec<Sorting> {
+pub(super) fn sorting(texts: Texts, chosen: &Chosen) -> Vec<Sorting> {
     let orders = [
-        (None, say.find.best),
-        (Some("price"), say.find.cheapest),
-        (Some("-price"), say.find.dearest),
-        (Some("title"), say.find.by_title),
-        (Some("newest"), say.find.newest),
+        (None, texts.search().best_match()),
+        (Some("price"), texts.search().price_ascending()),
+        (Some("-price"), texts.search().price_descending()),
+        (Some("title"), texts.search().by_title()),
+        (Some("newest"), texts.search().newest()),
     ];
     let now = chosen.sort.as_deref().filter(|sort| *sort != "relevance");
     let sorting = |(sort, label): (Option<&str>, &'static str)| Sorting {
@@ -165,18 +165,18 @@ pub(super) fn sorting(say: &Say, chosen: &Chosen) -> Vec<Sorting> {
 }
 
 /// Returns the available filters. A property with a single value is left out, unless that value is chosen.
-pub(super) fn facets(say: &Say, chosen: &Chosen, counted: &Facets, currency: &str) -> Vec<Facet> {
+pub(super) fn facets(texts: Texts, chosen: &Chosen, counted: &Facets, currency: &str) -> Vec<Facet> {
     let facets = [
-        Facet { name: say.find.availability, choices: availability(say, chosen, counted) },
-        Facet { name: say.find.topic, choices: topics(chosen, counted) },
-        Facet { name: say.find.language, choices: languages(say, chosen, counted) },
-        Facet { name: say.find.price, choices: prices(say, chosen, counted, currency) },
+        Facet { name: texts.search().availability(), choices: availability(texts, chosen, counted) },
+        Facet { name: texts.search().topic(), choices: topics(chosen, counted) },
+        Facet { name: texts.search().language(), choices: languages(texts, chosen, counted) },
+        Facet { name: texts.search().price(), choices: prices(texts, chosen, counted, currency) },
     ];
     let is_choice = |facet: &Facet| facet.choices.len() > 1 || facet.choices.iter().any(|choice| choice.chosen);
     facets.into_iter().filter(is_choice).collect()
 }
 
-fn availability(say: &Say, chosen: &Chosen, counted: &Facets) -> Vec<Choice> {
+fn availability(texts: Texts, chosen: &Chosen, counted: &Facets) -> Vec<Choice> {
     if counted.sold_out == 0 && !chosen.available {
         return Vec::new();
     }
@@ -187,8 +187,8 @@ fn availability(say: &Say, chosen: &Chosen, counted: &Facets) -> Vec<Choice> {
         chosen: chosen.available == available,
     };
     vec![
-        choice(say.find.all, false, counted.available + counted.sold_out),
-        choice(say.stock.plenty, true, counted.available),
+        choice(texts.search().all(), false, counted.available + counted.sold_out),
+        choice(texts.book().in_stock(), true, counted.available),
     ]
 }
 
@@ -203,13 +203,17 @@ fn topics(chosen: &Chosen, counted: &Facets) -> Vec<Choice> {
     shown(named.map(choice).collect())
 }
 
-fn languages(say: &Say, chosen: &Chosen, counted: &Facets) -> Vec<Choice> {
+fn languages(texts: Texts, chosen: &Chosen, counted: &Facets) -> Vec<Choice> {
     let choice = |one: &wire::search::Choice| {
         let is_chosen = chosen.language.as_ref() == Some(&one.value);
         let language = (!is_chosen).then(|| one.value.clone());
         let href = Chosen { language, ..chosen.first_page() }.href();
         Choice {
-            label: if one.value.is_empty() { say.reads.unknown.to_owned() } else { say.language(&one.value) },
+            label: if one.value.is_empty() {
+                texts.book().unknown_language().to_owned()
+            } else {
+                texts.language_name(&one.value)
+            },
             books: one.books,
             href,
             chosen: is_chosen,
@@ -218,13 +222,13 @@ fn languages(say: &Say, chosen: &Chosen, counted: &Facets) -> Vec<Choice> {
     shown(counted.languages.iter().map(choice).collect())
 }
 
-fn prices(say: &Say, chosen: &Chosen, counted: &Facets, currency: &str) -> Vec<Choice> {
+fn prices(texts: Texts, chosen: &Chosen, counted: &Facets, currency: &str) -> Vec<Choice> {
     let choice = |band: &wire::search::PriceBand| {
         let (least, most) = (cents(band.min_cents), band.max_cents.and_then(cents));
         let is_chosen = (chosen.min_price, chosen.max_price) == (least, most);
         let (min_price, max_price) = if is_chosen { (None, None) } else { (least, most) };
         Choice {
-            label: band_label(say, band.min_cents, band.max_cents, currency),
+            label: band_label(texts, band.min_cents, band.max_cents, currency),
             books: band.books,
             href: Chosen { min_price, max_price, ..chosen.first_page() }.href(),
             chosen: is_chosen,
@@ -238,14 +242,14 @@ fn cents(cents: u32) -> Option<Money> {
     Money::from_cents(cents.into()).ok()
 }
 
-fn band_label(say: &Say, least: u32, most: Option<u32>, currency: &str) -> String {
+fn band_label(texts: Texts, least: u32, most: Option<u32>, currency: &str) -> String {
     match (least, most) {
-        (0, Some(most)) => (say.find.under)(&say.money(u64::from(most) + 1, currency)),
+        (0, Some(most)) => texts.search().price_under(texts.money(u64::from(most) + 1, currency)),
         (least, Some(most)) => {
             let most = if has_decimals(currency) { most } else { most / 100 * 100 };
-            (say.find.from_to)(&say.money(least.into(), currency), &say.money(most.into(), currency))
+            texts.search().price_between(texts.money(least.into(), currency), texts.money(most.into(), currency))
         }
-        (least, None) => (say.find.and_more)(&say.money(least.into(), currency)),
+        (least, None) => texts.search().price_from(texts.money(least.into(), currency)),
     }
 }
 
@@ -258,7 +262,7 @@ fn shown(choices: Vec<Choice>) -> Vec<Choice> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use text::say::ENGLISH;
+    use text::ENGLISH;
     use wire::search::PriceBand;
 
     fn one(value: &str, books: u64) -> wire::search::Choice {
@@ -303,7 +307,7 @@ mod tests {
     #[test]
     fn a_filter_links_to_its_first_page_and_a_chosen_one_removes_itself() {
         let chosen = Chosen::read("q=war&topic=war&cursor=abc").expect("readable");
-        let facets = facets(&ENGLISH, &chosen, &counted(), "€");
+        let facets = facets(ENGLISH, &chosen, &counted(), "€");
         let names: Vec<_> = facets.iter().map(|facet| (facet.name, facet.choices.len())).collect();
         assert_eq!(names, [("Availability", 2), ("Topic", 2), ("Price", 2)], "one language is no choice");
         let topic = |place: usize| (&facets[1].choices[place].href, facets[1].choices[place].chosen);
@@ -315,7 +319,7 @@ mod tests {
 
     #[test]
     fn the_current_sort_order_is_marked_and_all_start_at_the_first_page() {
-        let sorting = sorting(&ENGLISH, &Chosen::read("q=war&sort=title&cursor=abc").expect("readable"));
+        let sorting = sorting(ENGLISH, &Chosen::read("q=war&sort=title&cursor=abc").expect("readable"));
         let marked: Vec<_> = sorting.iter().filter(|one| one.chosen).map(|one| one.label).collect();
         assert_eq!(marked, ["Title"]);
         assert!(sorting.iter().all(|one| !one.href.contains("cursor")));

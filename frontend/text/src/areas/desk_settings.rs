@@ -1,0 +1,67 @@
+//! The texts of the desk's settings page.
+
+use crate::macros::texts;
+
+texts! {
+    desk_settings: DeskSettingTexts {
+        shop_name: en "Name of the shop", de "Name des Ladens";
+        address: en "Address", de "Anschrift";
+        address_hint:
+            en "Pages and invoices show it, and customers collect their books there.",
+            de "Seiten und Rechnungen zeigen sie, und dort werden Bücher abgeholt.";
+        hours: en "Opening hours", de "Öffnungszeiten";
+        email_hint: en "The sender of all mails.", de "Der Absender aller E-Mails.";
+        country_hint:
+            en "Its two capital letters, such as DE. The VAT rate of collected books depends on it.",
+            de "Zwei Großbuchstaben, etwa DE. Davon hängt der Steuersatz abgeholter Bücher ab.";
+        delivery: en "Prices of deliveries", de "Versandkosten";
+        delivery_hint:
+            en "A line for each country, such as “DE 3.90”, or “DE 3.90; 0 from 30” if larger orders cost less. Without a line, the shop does not deliver.",
+            de "Eine Zeile je Land, etwa „DE 3,90“, oder „DE 3,90; 0 from 30“ für freien Versand ab 30. Ohne Zeile liefert der Laden nicht.";
+        vat: en "VAT rates of books", de "Umsatzsteuersätze für Bücher";
+        vat_hint:
+            en "A line for each country, such as “DE 7”. For a change, add “DE 9 from 2027-01-01”. All prices include the tax.",
+            de "Eine Zeile je Land, etwa „DE 7“. Für eine Änderung ergänzen Sie „DE 9 from 2027-01-01“. Alle Preise enthalten die Steuer.";
+        tax_number: en "VAT or tax number", de "USt-IdNr. oder Steuernummer";
+        bank: en "Payment of invoices", de "Zahlung von Rechnungen";
+        bank_hint: en "The bank account, and the time to pay.", de "Bankverbindung und Zahlungsziel.";
+        url: en "Web address", de "Webadresse";
+        url_hint:
+            en "Links in mails begin with it, such as https://shop.example.",
+            de "Links in E-Mails beginnen damit, etwa https://shop.example.";
+        smtp: en "Mail server (SMTP)", de "Mailserver (SMTP)";
+        smtp_hint: en "Host and port, such as mail.example:587.", de "Host und Port, etwa mail.example:587.";
+        smtp_user: en "User at the mail server", de "Benutzername am Mailserver";
+        smtp_password: en "Password at the mail server", de "Passwort am Mailserver";
+        smtp_password_hint: en "Leave it empty to keep it.", de "Leer lassen, um es zu behalten.";
+        has_password: en "A password is saved.", de "Ein Passwort ist gespeichert.";
+        no_password: en "No password is saved.", de "Kein Passwort ist gespeichert.";
+        remove_password: en "Remove the password", de "Passwort entfernen";
+        retype_password: en "Please type it again.", de "Bitte geben Sie es noch einmal ein.";
+        password_forgotten:
+            en "The password of the former mail server was removed. If the new one needs a password, enter it.",
+            de "Das Passwort des bisherigen Mailservers wurde entfernt. Braucht der neue eines, geben Sie es ein.";
+        password_conflict:
+            en "Somebody else has changed the password. To replace it, type yours again.",
+            de "Jemand anderes hat das Passwort geändert. Um es zu ersetzen, geben Sie Ihres noch einmal ein.";
+        conflicts(fields):
+            en "Nothing was saved, because somebody else has changed this since you opened the page: {fields}. Compare the texts below, and save again.",
+            de "Nichts wurde gespeichert, denn seit Sie die Seite geöffnet haben, hat jemand anderes dies geändert: {fields}. Vergleichen Sie unten die Texte und speichern Sie erneut.";
+        conflict:
+            en "Somebody else has changed this too. If you save again, the text in this field counts.",
+            de "Jemand anderes hat dies ebenfalls geändert. Wenn Sie erneut speichern, gilt der Text in diesem Feld.";
+        stored_text: en "Saved meanwhile:", de "Inzwischen gespeichert:";
+        empty_text: en "nothing", de "nichts";
+        mails: en "Your own texts in mails", de "Eigene Texte in E-Mails";
+        mails_hint(names):
+            en "Begin each text with a line such as “# ready en” or “# ready de”. The mails are: {names}.",
+            de "Beginnen Sie jeden Text mit einer Zeile wie „# ready de“ oder „# ready en“. Die E-Mails heißen: {names}.";
+        page_hint:
+            en "Lines that start with # become headings.",
+            de "Zeilen, die mit # beginnen, werden Überschriften.";
+        test_mail: en "Save and send a test mail", de "Speichern und Test-E-Mail senden";
+        test_sent:
+            en "Saved. The mail server accepted a test mail to the shop's address.",
+            de "Gespeichert. Der Mailserver hat eine Test-E-Mail an die Adresse des Ladens angenommen.";
+    }
+}

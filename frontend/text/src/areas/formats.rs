@@ -1,0 +1,28 @@
+//! The texts of numbers, dates and durations.
+
+use crate::macros::texts;
+
+texts! {
+    formats: FormatTexts {
+        decimal_separator: en ".", de ",";
+        thousands_separator: en ",", de ".";
+        months:
+            en [
+                "January", "February", "March", "April", "May", "June", "July", "August", "September", "October",
+                "November", "December",
+            ],
+            de [
+                "Januar", "Februar", "März", "April", "Mai", "Juni", "Juli", "August", "September", "Oktober",
+                "November", "Dezember",
+            ];
+        date(day, month, year): en "{day} {month} {year}", de "{day}. {month} {year}";
+        moment(day, time): en "{day}, {time} UTC", de "{day}, {time} Uhr (UTC)";
+        year_bc(year): en "{year} BC", de "{year} v. Chr.";
+        last_separator: en " and ", de " und ";
+        seconds: en "s", de "s";
+        minutes: en "min", de "Min.";
+        hours: en "h", de "Std.";
+        days: en "days", de "Tagen";
+        titles: en { One: "{n} title", Other: "{n} titles" }, de { One: "{n} Titel", Other: "{n} Titel" };
+    }
+}

@@ -1,0 +1,51 @@
+//! The texts of the header and footer, and those that several pages share.
+
+use crate::macros::texts;
+
+texts! {
+    layout: LayoutTexts {
+        skip: en "Skip to the content", de "Zum Inhalt springen";
+        search_label:
+            en "Find a book by title, author, topic or ISBN",
+            de "Ein Buch finden: nach Titel, Autor, Thema oder ISBN";
+        search_hint: en "Title, author, ISBN", de "Titel, Autor, ISBN";
+        catalogue_feed: en "Bookend, the catalogue", de "Bookend, der Katalog";
+        new_titles_feed: en "Bookend, new titles", de "Bookend, neue Titel";
+        search: en "Find", de "Suchen";
+        suggestions: en "Titles", de "Titel";
+        suggestion_count:
+            en { One: "{n} title suggested", Other: "{n} titles suggested" },
+            de { One: "{n} Titel vorgeschlagen", Other: "{n} Titel vorgeschlagen" };
+        shop: en "Shop", de "Laden";
+        topics: en "Topics", de "Themen";
+        lists: en "Lists", de "Listen";
+        cart: en "Cart", de "Warenkorb";
+        in_cart: en "in it", de "darin";
+        sign_in: en "Sign in", de "Anmelden";
+        account: en "Account", de "Konto";
+        about: en "About", de "Über uns";
+        motto:
+            en "Bookend keeps selling when half of it is down, and never sells the same copy twice.",
+            de "Bookend verkauft weiter, wenn die Hälfte ausfällt, und verkauft kein Exemplar zweimal.";
+        shop_status: en "Shop status", de "Status des Ladens";
+        api_link: en "For programs", de "Für Programme";
+        language_menu: en "Language", de "Sprache";
+        breadcrumbs: en "You are here", de "Sie sind hier";
+        pagination: en "Pages", de "Seiten";
+        first_page: en "Back to the first page", de "Zurück zum Anfang";
+        browse_books: en "Browse books", de "Bücher ansehen";
+        try_again: en "Try again", de "Noch einmal versuchen";
+        your_orders: en "Your orders", de "Ihre Bestellungen";
+        your_cart: en "Your cart", de "Ihr Warenkorb";
+        copies: en "Copies", de "Exemplare";
+        add_to_cart: en "Add to cart", de "In den Warenkorb";
+        remove: en "Remove", de "Entfernen";
+        check_form: en "Please look again", de "Bitte sehen Sie noch einmal nach";
+        check_form_title(page): en "Please look again: {page}", de "Bitte noch einmal ansehen: {page}";
+        unnamed_book(number): en "Book no. {number}", de "Buch Nr. {number}";
+        app_description:
+            en "A small bookshop that stays open, and lists that work offline.",
+            de "Eine kleine Buchhandlung, die offen bleibt, und Listen, die auch offline gehen.";
+        search_description: en "Books by title, author, topic or ISBN", de "Bücher nach Titel, Autor, Thema oder ISBN";
+    }
+}

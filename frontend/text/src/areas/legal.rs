@@ -1,0 +1,13 @@
+//! The texts of the links to the shop's legal pages.
+
+use crate::macros::texts;
+
+texts! {
+    legal: LegalTexts {
+        imprint: en "Imprint", de "Impressum";
+        terms: en "Terms of sale", de "AGB";
+        privacy: en "Privacy", de "Datenschutz";
+        shipping: en "Delivery and payment", de "Lieferung und Zahlung";
+        withdrawal: en "Right of withdrawal", de "Widerrufsrecht";
+    }
+}

@@ -1,0 +1,52 @@
+//! The texts of the shop's mails.
+
+use crate::macros::texts;
+
+texts! {
+    mails: MailTexts {
+        withdrawal_unconfirmed_text:
+            en "We got a withdrawal for your order, but can’t confirm it: the name may differ, or the time may be over. Please open the order to see what you can do. If you sent no withdrawal, ignore this mail.",
+            de "Wir haben einen Widerruf zu Ihrer Bestellung erhalten, können ihn aber nicht bestätigen: Vielleicht weicht der Name ab, oder die Frist ist vorbei. Bitte öffnen Sie die Bestellung, um zu sehen, was Sie tun können. Wenn Sie nichts widerrufen haben, ignorieren Sie diese E-Mail.";
+        withdrawal_unconfirmed_subject: en "Withdrawal not confirmed", de "Widerruf nicht bestätigt";
+
+        link_subject: en "Link to your order", de "Link zu Ihrer Bestellung";
+        link_text:
+            en "Here is the link to your order. If you did not ask for it, ignore this mail: nobody else got it.",
+            de "Hier ist der Link zu Ihrer Bestellung. Wenn Sie ihn nicht angefordert haben, ignorieren Sie diese E-Mail: Niemand sonst hat ihn erhalten.";
+
+        greeting(name): en "Hello {name},", de "Guten Tag {name},";
+        received_subject: en "Order received", de "Bestellung eingegangen";
+        received_text:
+            en "Thank you for your order. We will write again when it is ready.",
+            de "Vielen Dank für Ihre Bestellung. Wir melden uns, sobald sie bereit ist.";
+        changed_subject: en "Order changed", de "Bestellung geändert";
+        changed_text:
+            en "We have cancelled a part of your order. These books remain:",
+            de "Wir haben einen Teil Ihrer Bestellung storniert. Diese Bücher bleiben:";
+        ready_subject: en "Ready for collection", de "Bereit zur Abholung";
+        ready_text:
+            en "Your books are ready for collection in the shop.",
+            de "Ihre Bücher liegen im Laden zur Abholung bereit.";
+        sent_subject: en "Order sent", de "Bestellung versandt";
+        sent_text: en "Your books are on their way.", de "Ihre Bücher sind unterwegs.";
+        cancelled_subject: en "Order cancelled", de "Bestellung storniert";
+        cancelled_text: en "Your order is cancelled.", de "Ihre Bestellung ist storniert.";
+        withdrawn_subject: en "Withdrawal received", de "Widerruf eingegangen";
+        withdrawn_text:
+            en "You have withdrawn from the purchase of these books. If you have them already, please return them within 14 days.",
+            de "Sie haben den Kauf dieser Bücher widerrufen. Wenn Sie sie schon haben, geben Sie sie bitte binnen 14 Tagen zurück.";
+        refunded_subject: en "Money refunded", de "Betrag erstattet";
+        refunded_text:
+            en "We have refunded money for your order.",
+            de "Wir haben Ihnen Geld für Ihre Bestellung erstattet.";
+        order_link:
+            en "Your order, with invoices, cancellation and withdrawal",
+            de "Ihre Bestellung, mit Rechnungen, Storno und Widerruf";
+
+        password_reset_text:
+            en "This link works once, for one hour. If you did not ask for it, ignore this mail: your password stays.",
+            de "Dieser Link gilt einmal, für eine Stunde. Wenn Sie ihn nicht angefordert haben, ignorieren Sie diese E-Mail: Ihr Passwort bleibt.";
+
+        test_subject: en "Test mail", de "Test-E-Mail";
+    }
+}

@@ -1,0 +1,216 @@
+//! Formats numbers, money, dates and lists of names in the reader's language. Templates neither count nor compute.
+
+use crate::{ENGLISH, Texts};
+use domain::money::has_decimals;
+use domain::{Published, VatRate};
+use time::OffsetDateTime;
+
+/// Formats `cents` in English: `12.50 €`.
+pub fn money(cents: u64, currency: &str) -> String {
+    ENGLISH.money(cents, currency)
+}
+
+/// Formats a number with its noun, in English: `1 title`, `12 titles`.
+pub fn counted(number: u64, one: &str, many: &str) -> String {
+    format!("{} {}", ENGLISH.number(number), if number == 1 { one } else { many })
+}
+
+/// A point in time, for people and for programs.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Moment {
+    /// `21 November 2025, 03:32 UTC`.
+    pub shown: String,
+    /// `2025-11-21T03:32:09Z`, for the `datetime` of `<time>`.
+    pub machine: String,
+}
+
+impl Moment {
+    /// Formats a time in Unix milliseconds, in English.
+    pub fn of(ms: u64) -> Self {
+        ENGLISH.moment(ms)
+    }
+}
+
+/// Returns a time in Unix milliseconds in UTC. A time after the year 9999 comes from a broken clock. It becomes 1970, which is
+/// obviously wrong.
+pub fn utc(ms: u64) -> OffsetDateTime {
+    OffsetDateTime::from_unix_timestamp(i64::try_from(ms / 1000).unwrap_or(i64::MAX))
+        .unwrap_or(OffsetDateTime::UNIX_EPOCH)
+}
+
+impl Texts {
+    /// Formats a whole number: `1,250`.
+    pub fn number(self, number: u64) -> String {
+        let digits = number.to_string();
+        let mut grouped = String::with_capacity(digits.len() + digits.len() / 3);
+        for (place, digit) in digits.chars().enumerate() {
+            if place > 0 && (digits.len() - place).is_multiple_of(3) {
+                grouped.push_str(self.formats().thousands_separator());
+            }
+            grouped.push(digit);
+        }
+        grouped
+    }
+
+    /// Formats a number of titles: `1 title`, `12 titles`.
+    pub fn titles(self, titles: u64) -> String {
+        self.formats().titles().format(titles)
+    }
+
+    /// Formats a VAT rate without its sign: `5.5`.
+    pub fn percent(self, rate: VatRate) -> String {
+        rate.to_string().replace('.', self.formats().decimal_separator())
+    }
+
+    /// Formats an amount: `12.50 €`, `1,500 ¥`, with a non-breaking space.
+    pub fn money(self, cents: u64, currency: &str) -> String {
+        let (whole, hundredths) = (self.number(cents / 100), cents % 100);
+        // A part of a yen can't be paid, but an operator who entered one has to see it.
+        if hundredths == 0 && !has_decimals(currency) {
+            return format!("{whole}\u{a0}{currency}");
+        }
+        format!("{whole}{}{hundredths:02}\u{a0}{currency}", self.formats().decimal_separator())
+    }
+
+    /// Formats the stored names `A; B; C` as `A, B and C`.
+    pub fn authors(self, stored: &str) -> String {
+        let names: Vec<&str> = stored.split(';').map(str::trim).filter(|name| !name.is_empty()).collect();
+        match names.as_slice() {
+            [] => String::new(),
+            [one] => (*one).to_owned(),
+            [first @ .., last] => format!("{}{}{last}", first.join(", "), self.formats().last_separator()),
+        }
+    }
+
+    /// Formats the day of a time in Unix milliseconds.
+    pub fn day(self, ms: u64) -> String {
+        let at = utc(ms);
+        self.formats().date(at.day(), self.month(at.month().into()), at.year())
+    }
+
+    /// Formats a time in Unix milliseconds.
+    pub fn moment(self, ms: u64) -> Moment {
+        let at = utc(ms);
+        let (year, month, day) = (at.year(), u8::from(at.month()), at.day());
+        let (hour, minute, second) = (at.hour(), at.minute(), at.second());
+        let date = self.day(ms);
+        Moment {
+            shown: self.formats().moment(date, format!("{hour:02}:{minute:02}")),
+            machine: format!("{year:04}-{month:02}-{day:02}T{hour:02}:{minute:02}:{second:02}Z"),
+        }
+    }
+
+    fn month(self, month: u8) -> &'static str {
+        self.formats().months().get(usize::from(month).wrapping_sub(1)).copied().unwrap_or_default()
+    }
+
+    /// Formats a date with its known parts: `17 May 2024`, `May 2024`, `2024`.
+    pub fn date(self, date: Published) -> String {
+        let (month, year) = (date.month().map(|month| self.month(month)), date.year().to_string());
+        match (month, date.day()) {
+            (Some(month), Some(day)) => self.formats().date(day, month, year),
+            (Some(month), None) => format!("{month} {year}"),
+            _ => year,
+        }
+    }
+
+    /// Formats a year, also a year BC: `1813`, `44 BC`.
+    pub fn year(self, year: i16) -> String {
+        if year < 0 { self.formats().year_bc(year.unsigned_abs()) } else { year.to_string() }
+    }
+
+    /// Formats a duration, rounded: `12 s`, `4 min`, `3 h`, `2 days`.
+    pub fn duration(self, seconds: u64) -> String {
+        match seconds {
+            0..120 => format!("{seconds} {}", self.formats().seconds()),
+            120..7_200 => format!("{} {}", seconds / 60, self.formats().minutes()),
+            7_200..172_800 => format!("{} {}", seconds / 3_600, self.formats().hours()),
+            _ => format!("{} {}", self.number(seconds / 86_400), self.formats().days()),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::Language;
+
+    const GERMAN: Texts = Language::German.texts();
+
+    #[test]
+    fn money_has_the_decimals_of_its_currency_and_the_separators_of_the_language() {
+        for (cents, currency, english, german) in [
+            (150_000, "¥", "1,500\u{a0}¥", "1.500\u{a0}¥"),
+            (150_000, "JPY", "1,500\u{a0}JPY", "1.500\u{a0}JPY"),
+            (150_050, "JPY", "1,500.50\u{a0}JPY", "1.500,50\u{a0}JPY"),
+            (150_000, "kr", "1,500.00\u{a0}kr", "1.500,00\u{a0}kr"),
+        ] {
+            assert_eq!(
+                (ENGLISH.money(cents, currency), GERMAN.money(cents, currency)),
+                (english.into(), german.into())
+            );
+        }
+        for (cents, english, german) in [
+            (1250, "12.50\u{a0}€", "12,50\u{a0}€"),
+            (5, "0.05\u{a0}€", "0,05\u{a0}€"),
+            (99_999, "999.99\u{a0}€", "999,99\u{a0}€"),
+            (123_456_789, "1,234,567.89\u{a0}€", "1.234.567,89\u{a0}€"),
+        ] {
+            assert_eq!((ENGLISH.money(cents, "€"), GERMAN.money(cents, "€")), (english.into(), german.into()));
+        }
+    }
+
+    #[test]
+    fn numbers_use_singular_or_plural() {
+        for (number, english, german) in [
+            (0, "0 orders", "0 Bestellungen"),
+            (1, "1 order", "1 Bestellung"),
+            (2, "2 orders", "2 Bestellungen"),
+            (1_000, "1,000 orders", "1.000 Bestellungen"),
+        ] {
+            let orders = |texts: Texts| texts.status().orders_stored().format(number);
+            assert_eq!((orders(ENGLISH), orders(GERMAN)), (english.to_owned(), german.to_owned()));
+        }
+    }
+
+    #[test]
+    fn authors_are_listed_the_way_people_write_them() {
+        for (stored, english, german) in
+            [("", "", ""), ("A", "A", "A"), ("A; B", "A and B", "A und B"), ("A; B;C ;", "A, B and C", "A, B und C")]
+        {
+            assert_eq!((ENGLISH.authors(stored), GERMAN.authors(stored)), (english.to_owned(), german.to_owned()));
+        }
+    }
+
+    #[test]
+    fn a_date_shows_only_its_known_parts() {
+        for (read, english, german) in [
+            ("2024", "2024", "2024"),
+            ("2024-05", "May 2024", "Mai 2024"),
+            ("2024-12-01", "1 December 2024", "1. Dezember 2024"),
+        ] {
+            let date = read.parse().expect("a date");
+            assert_eq!((ENGLISH.date(date), GERMAN.date(date)), (english.to_owned(), german.to_owned()));
+        }
+        assert_eq!((ENGLISH.language_name("la"), ENGLISH.language_name("qaa")), ("Latin".to_owned(), "qaa".to_owned()));
+        assert_eq!((ENGLISH.year(1813), ENGLISH.year(-44)), ("1813".to_owned(), "44 BC".to_owned()));
+        assert_eq!(GERMAN.year(-44), "44 v. Chr.");
+    }
+
+    #[test]
+    fn a_moment_is_shown_in_utc() {
+        let moment = ENGLISH.moment(1_763_695_929_123);
+        assert_eq!(moment.shown, "21 November 2025, 03:32 UTC");
+        assert_eq!(GERMAN.moment(1_763_695_929_123).shown, "21. November 2025, 03:32 Uhr (UTC)");
+        assert_eq!(moment.machine, "2025-11-21T03:32:09Z");
+        assert_eq!(ENGLISH.moment(u64::MAX).machine, "1970-01-01T00:00:00Z");
+    }
+
+    #[test]
+    fn a_span_is_rounded_to_its_largest_unit() {
+        for (seconds, words) in [(0, "0 s"), (119, "119 s"), (120, "2 min"), (7_200, "2 h"), (172_800, "2 days")] {
+            assert_eq!(ENGLISH.duration(seconds), words);
+        }
+        assert_eq!(GERMAN.duration(172_800), "2 Tagen");
+    }
+}

@@ -1,0 +1,82 @@
+//! Chooses the texts that name orders, books and addresses.
+
+use crate::names::LANGUAGES;
+use crate::{Language, Texts, countries};
+use domain::order::{Order, OrderState};
+use domain::{Format, Fulfilment, ItemId};
+use public_api::customer::Customer;
+
+impl Texts {
+    /// The texts for the mails and documents of an order.
+    pub fn for_order(order: &Order) -> Self {
+        order.terms.as_ref().and_then(|terms| terms.language.parse::<Language>().ok()).unwrap_or_default().texts()
+    }
+
+    /// Returns `Order B17`.
+    pub fn order_name(self, order: &Order) -> String {
+        self.orders().title(order.number.short())
+    }
+
+    /// Returns the title under which a book was sold to a customer.
+    pub fn sold_title(self, order: &Order, item: ItemId) -> String {
+        order.sold_book(item).map_or_else(|| self.unnamed_book(item), |book| book.title.clone())
+    }
+
+    /// Returns the lines of an address label.
+    pub fn address_label(self, customer: &Customer) -> Vec<String> {
+        let mut lines: Vec<String> =
+            customer.company.iter().chain([&customer.name]).map(|line| line.as_str().into()).collect();
+        if let Some(address) = &customer.address {
+            lines.extend(address.street.as_str().lines().map(str::to_owned));
+            lines.push(format!("{} {}", address.postal_code.as_str(), address.city.as_str()));
+            lines.push(countries::name(address.country, self.language));
+        }
+        lines
+    }
+
+    /// Returns the name of a book's format.
+    pub fn format_name(self, format: Format) -> &'static str {
+        match format {
+            Format::Hardback => self.book().hardback(),
+            Format::Paperback => self.book().paperback(),
+            Format::BoardBook => self.book().board_book(),
+            Format::EBook => self.book().e_book(),
+            Format::Audio => self.book().audiobook(),
+            Format::Map => self.book().map(),
+            Format::SheetMusic => self.book().sheet_music(),
+            Format::Other => self.book().other_format(),
+        }
+    }
+
+    /// Returns the name of a book's language, or its code if there is no name.
+    pub fn language_name(self, code: &str) -> String {
+        LANGUAGES.name(code, self.language).unwrap_or(code).to_owned()
+    }
+
+    /// Returns the text for the fulfilment of an order.
+    pub fn fulfilment(self, order: &Order) -> &'static str {
+        let is_collected = order.terms.is_some() && !order.is_delivery();
+        match order.fulfilment() {
+            Fulfilment::Packed if is_collected => self.orders().ready(),
+            Fulfilment::Shipped if is_collected => self.orders().collected(),
+            Fulfilment::Placed => self.orders().sold(),
+            Fulfilment::Packed => self.orders().packed(),
+            Fulfilment::Shipped => self.orders().shipped(),
+            Fulfilment::Cancelled => self.orders().cancelled(),
+        }
+    }
+
+    /// Returns the name of a book whose title is not known.
+    pub fn unnamed_book(self, item: ItemId) -> String {
+        self.layout().unnamed_book(item)
+    }
+
+    /// Returns the text that tells a customer how safely their order is stored.
+    pub fn storage_note(self, copies: usize, state: OrderState) -> &'static str {
+        match (state, copies) {
+            (OrderState::Settled, _) => self.orders().stored_everywhere(),
+            (OrderState::Confirmed, 0 | 1) => self.orders().stored_once(),
+            (OrderState::Confirmed, _) => self.orders().stored_twice(),
+        }
+    }
+}

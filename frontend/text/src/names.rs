@@ -1,0 +1,61 @@
+//! The tables with the names of countries and of the languages of books.
+
+use crate::Language;
+
+/// The countries. The codes are those of ISO 3166-1 and `XK`, the names those of Unicode CLDR.
+pub(crate) const COUNTRIES: NameTable = NameTable(include_str!("countries.txt"));
+/// The languages of books, by their codes in ISO 639.
+pub(crate) const LANGUAGES: NameTable = NameTable(include_str!("languages.txt"));
+
+/// A line for each code, with a column for each language of the shop. The first line has the tags of these languages.
+pub(crate) struct NameTable(&'static str);
+
+impl NameTable {
+    /// Returns the name for a code, if the table has one.
+    pub(crate) fn name(&self, code: &str, language: Language) -> Option<&'static str> {
+        let mut lines = self.0.lines();
+        let column = lines.next()?.split('|').position(|tag| tag == language.tag())?;
+        let line = lines.find(|line| line.split('|').next() == Some(code))?;
+        line.split('|').nth(column)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn codes(table: &NameTable) -> Vec<&'static str> {
+        table.0.lines().skip(1).filter_map(|line| line.split('|').next()).collect()
+    }
+
+    #[test]
+    fn every_code_has_a_name_in_each_language() {
+        for table in [COUNTRIES, LANGUAGES] {
+            assert!(codes(&table).is_sorted_by(|first, second| first < second));
+            for line in table.0.lines() {
+                assert_eq!(line.split('|').count(), 1 + Language::ALL.len(), "{line}");
+            }
+            for code in codes(&table) {
+                for language in Language::ALL {
+                    assert!(table.name(code, language).is_some_and(|name| !name.is_empty()), "{code} in {language:?}");
+                }
+            }
+        }
+    }
+
+    #[test]
+    fn every_country_is_listed_by_a_valid_code() {
+        assert_eq!(codes(&COUNTRIES).len(), 250);
+        for code in codes(&COUNTRIES) {
+            assert!(crate::countries::is_known(code.parse().expect("a code")), "{code}");
+        }
+    }
+
+    #[test]
+    fn every_language_in_an_onix_import_is_listed() {
+        let codes = codes(&LANGUAGES);
+        for (_, code) in domain::language::LANGUAGES {
+            assert!(codes.contains(&code), "{code}");
+        }
+    }
+}

@@ -1,0 +1,72 @@
+//! Texts that depend on a number, and the rules by which languages choose among their forms.
+
+use crate::Language;
+use serde::{Serialize, Serializer};
+
+/// A plural form, as the Unicode CLDR names them. Every language has `Other`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum PluralCategory {
+    /// The form for none, as in Arabic.
+    Zero,
+    /// The singular.
+    One,
+    /// The dual, as in Slovenian.
+    Two,
+    /// The form for small numbers, as in Polish.
+    Few,
+    /// The form for large numbers, as in Polish.
+    Many,
+    /// The general plural.
+    Other,
+}
+
+impl PluralCategory {
+    /// Returns the name that `Intl.PluralRules` uses in scripts.
+    const fn name(self) -> &'static str {
+        match self {
+            Self::Zero => "zero",
+            Self::One => "one",
+            Self::Two => "two",
+            Self::Few => "few",
+            Self::Many => "many",
+            Self::Other => "other",
+        }
+    }
+}
+
+/// The plural rule of languages with a singular for 1, and one plural.
+pub(crate) const fn one_or_other(number: u64) -> PluralCategory {
+    if number == 1 { PluralCategory::One } else { PluralCategory::Other }
+}
+
+/// Returns the form that goes with a number. A test checks that texts have all forms of their language.
+pub(crate) fn select<T: Clone + Default>(language: Language, forms: &[(PluralCategory, T)], number: u64) -> T {
+    let wanted = language.plural_category(number);
+    let form = forms.iter().find(|(category, _)| *category == wanted);
+    form.map(|(_, form)| form.clone()).unwrap_or_default()
+}
+
+/// A text that depends on a number, which replaces `{n}`. As JSON, it is an object with its [forms](Self::forms).
+#[derive(Clone, Copy, Debug)]
+pub struct Plural {
+    pub(crate) language: Language,
+    pub(crate) forms: &'static [(PluralCategory, &'static str)],
+}
+
+impl Plural {
+    /// Inserts a number into the form that goes with it: `1 title`, `1,200 titles`.
+    pub fn format(self, number: u64) -> String {
+        select(self.language, self.forms, number).replace("{n}", &self.language.texts().number(number))
+    }
+
+    /// Returns each form with the name of its category, for scripts.
+    pub fn forms(self) -> impl Iterator<Item = (&'static str, &'static str)> {
+        self.forms.iter().map(|(category, form)| (category.name(), *form))
+    }
+}
+
+impl Serialize for Plural {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.collect_map(self.forms())
+    }
+}

@@ -1,0 +1,95 @@
+//! The stock of a book in words.
+
+use crate::Texts;
+
+/// Minimum units of a book that is shown as in stock, without their number.
+const MIN_IN_STOCK: u64 = 4;
+
+/// The stock of a book, as customers see it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum StockWords {
+    /// No unit is left.
+    SoldOut,
+    /// One unit is left.
+    LastCopy,
+    /// Two or three units are left.
+    Few(u64),
+    /// Enough units are left.
+    InStock,
+    /// All units that are left are at replicas that do not answer.
+    HeldElsewhere,
+}
+
+impl StockWords {
+    /// Returns the wording for `units` left.
+    pub fn of(units: u64) -> Self {
+        match units {
+            0 => Self::SoldOut,
+            1 => Self::LastCopy,
+            few if few < MIN_IN_STOCK => Self::Few(few),
+            _ => Self::InStock,
+        }
+    }
+
+    /// Whether a customer can buy the book.
+    pub fn can_buy(&self) -> bool {
+        !matches!(self, Self::SoldOut)
+    }
+
+    /// Whether only replicas that do not answer have units.
+    pub fn is_held_elsewhere(&self) -> bool {
+        matches!(self, Self::HeldElsewhere)
+    }
+
+    /// Returns the name of the CSS class: `out`, `last`, `few`, `in` or `held`.
+    pub fn style(&self) -> &'static str {
+        match self {
+            Self::SoldOut => "out",
+            Self::LastCopy => "last",
+            Self::Few(_) => "few",
+            Self::InStock => "in",
+            Self::HeldElsewhere => "held",
+        }
+    }
+}
+
+impl Texts {
+    /// Returns the text for the stock of a book: `Last copy`.
+    pub fn stock_label(self, stock: &StockWords) -> String {
+        match stock {
+            StockWords::SoldOut => self.book().sold_out().into(),
+            StockWords::LastCopy => self.book().last_copy().into(),
+            StockWords::Few(left) => self.book().few_left(left),
+            StockWords::InStock => self.book().in_stock().into(),
+            StockWords::HeldElsewhere => self.book().held_elsewhere().into(),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::{ENGLISH, Language};
+
+    const GERMAN: Texts = Language::German.texts();
+
+    #[test]
+    fn stock_is_shown_in_words() {
+        for (units, english, german) in [
+            (0, "Sold out", "Ausverkauft"),
+            (1, "Last copy", "Letztes Exemplar"),
+            (2, "Only 2 left", "Nur noch 2 da"),
+            (3, "Only 3 left", "Nur noch 3 da"),
+            (4, "In stock", "Vorrätig"),
+            (500, "In stock", "Vorrätig"),
+        ] {
+            let stock = StockWords::of(units);
+            assert_eq!(
+                (ENGLISH.stock_label(&stock), GERMAN.stock_label(&stock)),
+                (english.to_owned(), german.to_owned())
+            );
+        }
+        assert!(!StockWords::of(0).can_buy());
+        assert!(StockWords::of(1).can_buy());
+    }
+}
