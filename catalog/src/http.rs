@@ -65,7 +65,7 @@ pub(crate) fn endpoints() -> Vec<Endpoint> {
 fn books() -> Vec<Endpoint> {
     vec![
         classic("/item").read(items::list),
-        classic("/item/{id}")
+        classic(paths::ITEM)
             .read(items::show)
             .put(items::change_price_or_stock)
             .operator()

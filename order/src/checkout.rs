@@ -4,10 +4,9 @@ use crate::catalogs::Catalogs;
 use crate::closed_actors::ClosedActors;
 use crate::full_disk::FullDisk;
 use crate::store::{OrderTables, Store};
-use domain::fulfilment::{AdvanceOrder, Fulfilment};
 use domain::order::{OrderState, Outcome, Purchase, Receipt};
 use domain::sale::{CommittedSale, RecordedSale, Refused, SaleRef};
-use domain::{OperatorName, OrderId, Problem, ProblemKind, Uncertainty};
+use domain::{OrderId, Uncertainty};
 use futures::future::join_all;
 use order_rules::Pace;
 use order_rules::{Command, PurchaseStep, StoredOrder, purchase_step};
@@ -102,30 +101,6 @@ impl Checkout {
         Ok(self.receipt_after_replication(stored, items).await)
     }
 
-    /// Advances an order: the catalog that sold it decides. The step is stored here and copied to the peers.
-    ///
-    /// # Errors
-    /// The reason, and whether the step may have been taken all the same.
-    pub(crate) async fn advance_order(
-        &self,
-        stored: StoredOrder,
-        to: Fulfilment,
-        by: OperatorName,
-        lines: Vec<domain::ItemId>,
-    ) -> Result<Receipt, Problem> {
-        let order = stored.order.id;
-        let recorded =
-            self.catalogs.advance_order(AdvanceOrder { order, from: stored.order.fulfilment(), to, by, lines }).await?;
-        // The step is in the catalog's journal, where an order replica will find it.
-        let unsure = |why: String| {
-            Problem::uncertain(503, ProblemKind::StepNotStored, format!("{why}; look at the order again"))
-        };
-        let stored = self.store_order(recorded, false).await.map_err(|error| unsure(error.to_string()))?;
-        let stored = stored.ok_or_else(|| unsure("the catalog replica that decided is being retired".into()))?;
-        self.wait_for_last_change(&stored).await;
-        Ok(self.receipt_after_replication(stored, Vec::new()).await)
-    }
-
     /// Waits a moment until the peers have the last entry that this replica wrote for the order, so that the next page shows
     /// the change whichever replica answers.
     pub(crate) async fn wait_for_last_change(&self, stored: &StoredOrder) {
@@ -208,7 +183,11 @@ impl Checkout {
     }
 
     /// Returns the receipt. Waits a moment until the other order replicas have a copy of the order.
-    async fn receipt_after_replication(&self, stored: StoredOrder, items: Vec<domain::ItemState>) -> Receipt {
+    pub(crate) async fn receipt_after_replication(
+        &self,
+        stored: StoredOrder,
+        items: Vec<domain::ItemState>,
+    ) -> Receipt {
         let peers = self.links.keeping_up();
         let me = self.replica.published().me;
         // Only entries that were written here have to be pushed.

@@ -11,6 +11,7 @@ mod purchases;
 use crate::checkout::Checkout;
 use crate::events::Events;
 use crate::store::OrderTables;
+use crate::tasks::Tasks;
 use actix_web::web::{Data, ServiceConfig};
 use cluster::Secrets;
 use replica::Replica;
@@ -26,13 +27,20 @@ const BATCH_BYTES: usize = 8 << 20;
 pub(crate) struct AppState {
     pub(crate) checkout: Checkout,
     pub(crate) events: Events,
+    /// Leases the tasks of orders.
+    pub(crate) tasks: Tasks,
     /// The namespace of the shop's order ids.
     pub(crate) namespace: Uuid,
 }
 
 impl AppState {
     pub(crate) fn new(checkout: Checkout, events: Events, secrets: &Secrets) -> Self {
-        Self { checkout, events, namespace: domain::ids::shop_namespace(secrets.names.expose()) }
+        Self {
+            tasks: Tasks::new(checkout.clone()),
+            checkout,
+            events,
+            namespace: domain::ids::shop_namespace(secrets.names.expose()),
+        }
     }
 }
 
@@ -58,7 +66,7 @@ pub(crate) fn endpoints() -> Vec<Endpoint> {
             .post(orders::latest)
             .example(r#"{"fulfilment":"placed","after":null,"limit":10}"#),
         internal(paths::RECEIPT).get(orders::receipt),
-        internal(paths::ORDER_EVENT).post(events::record).example(r#"{"record":[{"paid":1250},"Ann"]}"#),
+        internal(paths::ORDER_EVENT).post(events::record_event).example(r#"{"record":[{"paid":1250},"Ann"]}"#),
         internal(paths::READ_TASKS)
             .post(events::work_list)
             .example(r#"{"list":{"to-do":"payment"},"after":null,"limit":10}"#),

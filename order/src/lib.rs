@@ -1,10 +1,12 @@
 //! The order tier: sells, stores and shows orders.
 //!
-//! The sale in a catalog's journal is the commit of an order. The pure crate `orders` decides. This crate has [`checkout`],
-//! which executes a purchase; [`catalogs`], the client of the catalog tier; [`roll_forward`], which finds orders whose customer
-//! got no answer; [`closed_actors`], whose sales are refused; [`full_disk`], which refuses purchases without room; [`http`],
-//! the endpoints; [`events`], which records payments, documents and mails;
-//! [`store`], the data; and [`transfer`], which copies them to another database.
+//! The sale in a catalog's journal is the commit of an order. The pure crate `order-rules` decides. This crate has:
+//!
+//! - [`checkout`], which executes a purchase, and [`catalogs`], the client of the catalog tier;
+//! - [`packing`], [`events`] and [`tasks`], which serve an order afterwards;
+//! - [`roll_forward`], which finds orders whose customer got no answer;
+//! - [`closed_actors`], whose sales are refused, and [`full_disk`], which refuses purchases without room;
+//! - [`http`], the endpoints; [`store`], the data; and [`transfer`], which copies them to another database.
 
 mod catalogs;
 mod checkout;
@@ -14,9 +16,11 @@ mod events;
 mod full_disk;
 mod http;
 mod missing_customers;
+mod packing;
 mod roll_forward;
 mod serve;
 mod store;
+mod tasks;
 mod transfer;
 
 pub use cli::run;

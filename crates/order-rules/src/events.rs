@@ -18,7 +18,7 @@ const TRANSIT_DAYS: u64 = 7;
 pub enum EventRequest {
     /// Record this event, by this member of staff.
     Record(EventKind, OperatorName),
-    /// Issue the document that is due, if there is one.
+    /// Issue the invoice or credit note that is due, if there is one.
     Issue(Letterhead),
 }
 

@@ -22,7 +22,7 @@ const INVOICE_RETENTION_MS: u64 = 11 * 366 * DAY_MS;
 pub enum Task {
     /// Send this mail.
     Mail(Mail),
-    /// Issue the document at this position of the order.
+    /// Issue the invoice or credit note at this position of the order.
     Issue(usize),
     /// Add returned copies to the stock.
     Restock(Return),

@@ -1,4 +1,4 @@
-//! Requests that change the price or the stock of a book at a catalog.
+//! Requests that add a book at a catalog, or change its price or stock.
 
 use domain::{ItemId, Money, OperatorName};
 use serde::{Deserialize, Serialize};
@@ -34,6 +34,28 @@ pub struct StockAdjustment {
     /// The operator.
     #[serde(default)]
     pub by: OperatorName,
+}
+
+/// A book that a frontend adds. A catalog reads it as a book of an import, which may have more fields.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct BookAddition<'a> {
+    /// The id of the book.
+    pub id: ItemId,
+    /// Its title, topic and price.
+    pub fields: AddedFields<'a>,
+    /// Its units.
+    pub units: u64,
+}
+
+/// The fields of a [`BookAddition`].
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct AddedFields<'a> {
+    /// The title.
+    pub title: &'a str,
+    /// The topic.
+    pub topic: &'a str,
+    /// The price.
+    pub cost: Money,
 }
 
 #[cfg(test)]

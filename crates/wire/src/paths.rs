@@ -1,4 +1,4 @@
-//! The paths under `/internal`, which tiers call on each other.
+//! The paths that tiers call on each other.
 //!
 //! Route tables and callers use the same constant. A path with a parameter has a function that fills it in.
 //! Replicas of different versions run side by side during an update, so paths never change.
@@ -9,7 +9,7 @@ use journal::{ActorId, Hash};
 use std::fmt::Display;
 use uuid::Uuid;
 
-/// The beginning of all paths of this module.
+/// The beginning of all paths of this module but [`ITEM`].
 pub const SCOPE: &str = "/internal";
 
 // Replicas with a journal: catalogs and orders.
@@ -21,6 +21,8 @@ pub const PULL_JOURNAL: &str = "/internal/journal/pull";
 
 // Catalogs: books.
 
+/// Returns a book, or sets its price or stock. It is part of the published API.
+pub const ITEM: &str = "/item/{id}";
 /// Returns books by their ids.
 pub const READ_ITEMS: &str = "/internal/items/read";
 /// Looks up books by their ISBNs.
@@ -169,6 +171,11 @@ pub const EXCHANGE_LAYOUTS: &str = "/internal/layouts";
 pub const PUSH_ITEMS: &str = "/internal/items";
 /// Takes the ended desk sessions that another frontend knows, and returns its own.
 pub const EXCHANGE_SIGN_OUTS: &str = "/internal/sign-outs";
+
+/// Returns [`ITEM`] with its parameter.
+pub fn item(id: ItemId) -> String {
+    fill(ITEM, id)
+}
 
 /// Returns [`COVER`] with its parameter.
 pub fn cover(hash: Hash) -> String {

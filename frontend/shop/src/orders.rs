@@ -104,6 +104,6 @@ impl OrderService {
 
     /// Adds an event to an order, and returns the order. Only staff have a name.
     async fn record_event(&self, order: &Order, event: EventKind, by: OperatorName) -> Result<Order, Problem> {
-        self.orders.record(order.number, EventRequest::Record(event, by)).await
+        self.orders.record_event(order.number, EventRequest::Record(event, by)).await
     }
 }

@@ -26,6 +26,8 @@ pub fn from_form_value(value: &str) -> Payment {
 }
 
 /// Returns how a customer pays who made this choice at the checkout, and has the books delivered.
+///
+/// There is only one such way, so `static/shop.css` hides the choice for a delivery.
 pub const fn for_delivery(choice: Payment) -> Payment {
     match choice {
         Payment::OnReceipt | Payment::Invoice => Payment::Invoice,

@@ -14,19 +14,19 @@ use serve::{Insider, Refusal, input};
 const MAX_LISTED: u32 = 1_000;
 
 /// Adds an event to an order, and returns the order.
-pub(super) async fn record(
+pub(super) async fn record_event(
     _: Insider,
     app: Data<AppState>,
     name: Path<String>,
     request: input::Json<EventRequest>,
 ) -> Result<Json<Order>, Refusal> {
     let stored = find(&app, &name).await?;
-    Ok(Json(app.events.record(stored.order.id, request.into_inner()).await?))
+    Ok(Json(app.events.record_event(stored.order.id, request.into_inner()).await?))
 }
 
 /// Leases due tasks to a frontend.
 pub(super) async fn lease(_: Insider, app: Data<AppState>) -> Result<Json<Vec<(Order, Task)>>, Refusal> {
-    Ok(Json(app.events.lease_tasks().await?))
+    Ok(Json(app.tasks.lease_tasks().await?))
 }
 
 /// A part of a list of orders that wait for staff.

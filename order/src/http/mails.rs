@@ -9,10 +9,10 @@ use serve::{Insider, Refusal, input};
 
 /// Leases due mails to a frontend.
 pub(super) async fn lease(_: Insider, app: Data<AppState>) -> Result<Json<Vec<(Order, Task)>>, Refusal> {
-    Ok(Json(app.events.lease_mails().await?))
+    Ok(Json(app.tasks.lease_mails().await?))
 }
 
 /// Claims, defers or resumes mails. Returns whether the request is granted.
 pub(super) async fn change_leases(_: Insider, app: Data<AppState>, request: input::Json<LeaseRequest>) -> Json<bool> {
-    Json(app.events.change_mail_leases(request.into_inner()).await)
+    Json(app.tasks.change_mail_leases(request.into_inner()).await)
 }

@@ -14,9 +14,8 @@ use serde_json::Value;
 use serve::CallError;
 use std::collections::BTreeMap;
 use std::time::Duration;
-use stock::Fields;
 use wire::count::{BookCount, CountOutcome, CountRequest, ShelfStock};
-use wire::item::{ItemUpdate, StockAdjustment};
+use wire::item::{AddedFields, BookAddition, ItemUpdate, StockAdjustment};
 use wire::paths;
 
 /// Timeout of a catalog, which may have to ask others.
@@ -64,7 +63,7 @@ impl Catalogs {
     /// # Errors
     /// The catalog's refusal, or 503.
     pub async fn set_price(&self, item: ItemId, price: Money, by: &OperatorName) -> Result<ItemState, Problem> {
-        let path = format!("/item/{item}");
+        let path = paths::item(item);
         let change = ItemUpdate { cost: Some(price), by: by.clone(), ..ItemUpdate::default() };
         let caller = self.replicas.caller();
         let put = async |member| caller.put::<_, Value>(&member, &path, &change, REQUEST_TIMEOUT).await.map(|_| ());
@@ -144,9 +143,7 @@ impl Catalogs {
         let NewBook { id, title, topic, price, units } = book;
         let none = || Problem::definite(503, ProblemKind::CatalogUnavailable, "This shop has no catalogs.");
         let at = self.ranked(*id).into_iter().next().ok_or_else(none)?;
-        let fields =
-            Fields { title: Some(title.clone()), topic: Some(topic.clone()), cost: Some(*price), ..Fields::default() };
-        let books = [stock::command::NewBook { id: *id, fields, units: Some(*units), drawn: false }];
+        let books = [BookAddition { id: *id, fields: AddedFields { title, topic, cost: *price }, units: *units }];
         let shelved: Result<Value, _> =
             self.replicas.caller().post(&at, paths::IMPORT_BOOKS, &books, REQUEST_TIMEOUT).await;
         shelved.map_err(|error| to_problem(&at, error))?;

@@ -41,7 +41,7 @@ impl Orders {
     }
 
     /// Adds an event to an order.
-    pub async fn record(&self, number: OrderNumber, request: EventRequest) -> Result<Order, Problem> {
+    pub async fn record_event(&self, number: OrderNumber, request: EventRequest) -> Result<Order, Problem> {
         self.at_first(&paths::order_event(number), &request, PATIENT_TIMEOUT).await
     }
 

@@ -45,14 +45,14 @@ impl OrderService {
             currency: self.currency.confirmed()?.to_owned(),
             address: self.store_invoice_address(order).await?,
         };
-        self.orders.record(order.number, EventRequest::Issue(letterhead)).await
+        self.orders.record_event(order.number, EventRequest::Issue(letterhead)).await
     }
 
     async fn issue_credit_note(&self, order: &Order, invoice: &Document) -> Result<Order, Problem> {
         let settings = self.settings.loaded().await?;
         let letterhead =
             Letterhead { seller: seller(&settings, order), bank: String::new(), ..invoice.letterhead.clone() };
-        self.orders.record(order.number, EventRequest::Issue(letterhead)).await
+        self.orders.record_event(order.number, EventRequest::Issue(letterhead)).await
     }
 
     /// Stores the customer's address a second time, without the data that an invoice does not need.

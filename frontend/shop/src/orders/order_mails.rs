@@ -56,7 +56,7 @@ impl OrderService {
     }
 
     /// Sends a mail about an order at once, because staff ask for it. An error means that they have to try again.
-    pub(super) async fn send_order_mail(&self, order: &Order, mail: Mail) -> Result<MailOutcome, Problem> {
+    pub(super) async fn resend_order_mail(&self, order: &Order, mail: Mail) -> Result<MailOutcome, Problem> {
         let letter = match self.prepare_order_mail(order, mail).await? {
             OrderMail::Ready { letter, .. } => letter,
             OrderMail::Unsendable(outcome) => return Ok(outcome),

@@ -20,7 +20,7 @@ const POLL_INTERVAL: Duration = Duration::from_secs(1);
 impl OrderService {
     /// Leases and does tasks as long as the frontend runs.
     pub(crate) async fn run_outbox(self: Arc<Self>) {
-        tokio::spawn(Arc::clone(&self).keep_sending());
+        tokio::spawn(Arc::clone(&self).run_mail_queue());
         tokio::spawn(Arc::clone(&self).follow_settings());
         loop {
             tokio::time::sleep(POLL_INTERVAL).await;
@@ -61,7 +61,7 @@ impl OrderService {
     pub(super) async fn do_task(&self, order: &Order, task: Task) -> Result<Order, Problem> {
         let done = match task {
             Task::Issue(_) => return self.issue_document(order).await,
-            Task::Mail(mail) => EventKind::Mailed(mail, self.send_order_mail(order, mail).await?),
+            Task::Mail(mail) => EventKind::Mailed(mail, self.resend_order_mail(order, mail).await?),
             Task::Restock(one) => self.restock(order, one).await.map(|()| EventKind::Restocked(one))?,
             Task::Erase => self.lookups.forget(order).await.map(|()| EventKind::Erased)?,
             Task::EraseInvoiceAddress => EventKind::InvoiceAddressErased,

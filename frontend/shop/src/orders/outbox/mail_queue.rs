@@ -17,7 +17,7 @@ use uuid::Uuid;
 
 impl OrderService {
     /// Leases and sends mails as long as the frontend runs.
-    pub(super) async fn keep_sending(self: Arc<Self>) {
+    pub(super) async fn run_mail_queue(self: Arc<Self>) {
         loop {
             sleep(POLL_INTERVAL).await;
             while !self.mailer.is_paused() && self.start_due_mails().await {}
@@ -67,7 +67,7 @@ impl OrderService {
         let claim = Claim { order: order.id, task: Task::Mail(mail), attempt: Uuid::new_v4().as_u64_pair().1 };
         let Some(order) = orders.claim_mail(order, claim).await else { return };
         let result = tokio::select! {
-            result = Box::pin(self.send_and_record(&order, mail, &permit)) => result,
+            result = Box::pin(self.send_order_mail(&order, mail, &permit)) => result,
             never = self.keep_claim(claim) => match never {},
         };
         match result {
@@ -84,7 +84,7 @@ impl OrderService {
         }
     }
 
-    async fn send_and_record(&self, order: &Order, mail: Mail, permit: &ConnectionPermit) -> Result<Verdict, Problem> {
+    async fn send_order_mail(&self, order: &Order, mail: Mail, permit: &ConnectionPermit) -> Result<Verdict, Problem> {
         let mailer = &self.mailer;
         let verdict = match self.prepare_order_mail(order, mail).await? {
             OrderMail::Unsendable(outcome) => Verdict::Done(outcome),

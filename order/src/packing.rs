@@ -1,0 +1,33 @@
+//! Packs, ships or cancels an order: passes the step to the catalog that sold it, and stores the result.
+
+use crate::checkout::Checkout;
+use domain::fulfilment::{AdvanceOrder, Fulfilment};
+use domain::order::Receipt;
+use domain::{OperatorName, Problem, ProblemKind};
+use order_rules::StoredOrder;
+
+impl Checkout {
+    /// Advances an order: the catalog that sold it decides. The step is stored here and copied to the peers.
+    ///
+    /// # Errors
+    /// The reason, and whether the step may have been taken all the same.
+    pub(crate) async fn advance_order(
+        &self,
+        stored: StoredOrder,
+        to: Fulfilment,
+        by: OperatorName,
+        lines: Vec<domain::ItemId>,
+    ) -> Result<Receipt, Problem> {
+        let order = stored.order.id;
+        let recorded =
+            self.catalogs.advance_order(AdvanceOrder { order, from: stored.order.fulfilment(), to, by, lines }).await?;
+        // The step is in the catalog's journal, where an order replica will find it.
+        let unsure = |why: String| {
+            Problem::uncertain(503, ProblemKind::StepNotStored, format!("{why}; look at the order again"))
+        };
+        let stored = self.store_order(recorded, false).await.map_err(|error| unsure(error.to_string()))?;
+        let stored = stored.ok_or_else(|| unsure("the catalog replica that decided is being retired".into()))?;
+        self.wait_for_last_change(&stored).await;
+        Ok(self.receipt_after_replication(stored, Vec::new()).await)
+    }
+}
