@@ -172,7 +172,7 @@ fn what_decides_about_membership_touches_nothing_but_its_arguments() {
 }
 
 #[test]
-fn only_the_membership_speaks_with_zookeeper_and_knows_no_server() {
+fn only_membership_depends_on_zookeeper() {
     let crates = crates();
     let speakers = crates.iter().filter(|(_, member)| member.needs.contains("zookeeper-client"));
     assert_eq!(speakers.map(|(name, _)| name.as_str()).collect::<Vec<_>>(), ["membership"]);
