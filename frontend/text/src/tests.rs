@@ -49,6 +49,7 @@ fn parse_area(source: &str) -> Vec<Form> {
     let lines: Vec<&str> = source.lines().filter(|line| !line.trim_start().starts_with("//")).collect();
     let source = lines.join("\n").replace("\\\"", "'");
     let (_, declaration) = source.split_once("texts! {").expect("an area");
+    let (declaration, _) = declaration.split_once("\n}").expect("the area's end");
     let (area, rest) = declaration.split_once(':').expect("the area's name");
     let (_, body) = rest.split_once('{').expect("texts");
     let pieces: Vec<&str> = body.split('"').collect();
