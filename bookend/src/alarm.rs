@@ -18,7 +18,7 @@ impl Shop {
     /// count is the latest.
     pub(crate) async fn stranded(&self, roster: &Roster) -> StrandedAlarm {
         let (mut worst, mut settling) = (StrandedAlarm::default(), false);
-        for catalog in roster.of(Tier::Catalog) {
+        for catalog in roster.in_tier(Tier::Catalog) {
             let Ok(state) = self.state(catalog).await else { continue };
             let alarm = CatalogDetail::from_json(&state.detail).stranded.unwrap_or_default();
             settling |= alarm.settling;

@@ -8,7 +8,7 @@ use serve::command_line::Fatal;
 /// The data of the tiers that the shop has.
 pub(crate) fn kinds(roster: &Roster) -> Vec<Kind> {
     let all = [catalog::KIND, order::KIND, cart::KIND];
-    all.into_iter().filter(|kind| roster.of(kind.tier).next().is_some()).collect()
+    all.into_iter().filter(|kind| roster.in_tier(kind.tier).next().is_some()).collect()
 }
 
 /// Runs work that waits for a database.

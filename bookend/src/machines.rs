@@ -94,7 +94,7 @@ impl Shop {
                 )));
             }
         }
-        match roster.of(Tier::Catalog).next() {
+        match roster.in_tier(Tier::Catalog).next() {
             Some(first) if self.only_here && !here.contains(first) => Err(Fatal::Usage(format!(
                 "a new shop begins on the machine of {}, {}: run `bookend up` there first, then `bookend host invite` there and \
                  `bookend host join` here",

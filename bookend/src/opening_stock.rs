@@ -18,7 +18,7 @@ impl Shop {
     ///
     /// A marker file exists during the import, so that the import is repeated after a crash.
     pub(crate) fn take_opening_stock(&self, roster: &Roster, stock: Option<&Path>) -> Result<(), Fatal> {
-        let Some(first) = roster.of(Tier::Catalog).next() else { return Ok(()) };
+        let Some(first) = roster.in_tier(Tier::Catalog).next() else { return Ok(()) };
         let unfinished = self.unfinished_stock();
         let has_data =
             self.databases().iter().any(|directory| !unfinished.exists() || *directory != self.data_of(first));

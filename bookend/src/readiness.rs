@@ -31,7 +31,7 @@ impl Shop {
         match self.state(member).await {
             Ok(state) if state.replica != member.name.as_str() => Some(format!("{} answers there", state.replica)),
             Ok(state) if state.ready => None,
-            Ok(state) => Some(state.reasons.into_iter().map(|reason| reason.why).collect::<Vec<_>>().join("; ")),
+            Ok(state) => Some(state.reasons.into_iter().map(|reason| reason.message).collect::<Vec<_>>().join("; ")),
             Err(error) => Some(error),
         }
     }

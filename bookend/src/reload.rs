@@ -85,7 +85,7 @@ pub(crate) async fn run_step(shop: &mut Shop, step: ReloadStep, named: &[Replica
     shop.check_data(&roster).await?;
     let before = shop.processes(&here, Supervision::On);
     shop.check_addresses(&here, &before)?;
-    let frontends = roster.of(Tier::Frontend).count();
+    let frontends = roster.in_tier(Tier::Frontend).count();
     let concerned = |member: &Member| (member.tier == Tier::Frontend) == (step == ReloadStep::Frontends);
     for (member, before) in here.iter().zip(&before).filter(|(member, _)| concerned(member)) {
         let name = &member.name;

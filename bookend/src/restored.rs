@@ -26,7 +26,7 @@ pub(crate) async fn restored(shop: &Shop) -> Result<(), Fatal> {
 /// Makes the restored tables of a closed shop give new order and invoice numbers. Returns the order number after which they
 /// continue. It can be repeated after an interruption.
 async fn renew_numbers(shop: &Shop, roster: &Roster, address: &StoreAddress) -> Result<String, Fatal> {
-    let catalog = roster.of(Tier::Catalog).next().ok_or_else(|| Fatal::Usage("env.cfg has no catalog".into()))?;
+    let catalog = roster.in_tier(Tier::Catalog).next().ok_or_else(|| Fatal::Usage("env.cfg has no catalog".into()))?;
     let arguments = ShopArgs { env: shop.env_cfg.clone(), data: shop.paths.root().to_owned() };
     let highest = catalog::skip_order_numbers(&arguments.config(Tier::Catalog, catalog.name.as_str())?).await?;
     let address = address.clone();

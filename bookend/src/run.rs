@@ -44,7 +44,7 @@ async fn open(shop: &mut Shop, how: &Start, sample_purchases: bool) -> Result<()
     start::open(shop, how, None).await?;
     if sample_purchases {
         let roster = shop.roster()?;
-        let mut frontends = roster.of(Tier::Frontend);
+        let mut frontends = roster.in_tier(Tier::Frontend);
         // Over a network, a frontend with a certificate takes HTTPS only.
         let nearest = frontends.clone().find(|frontend| shop.is_on_this_machine(frontend));
         if let Some(frontend) = nearest.or_else(|| frontends.next().filter(|_| roster.certificate().is_none())) {

@@ -36,7 +36,7 @@ pub(crate) async fn sandbox(how: &Start, command: &[OsString]) -> Result<ExitCod
 async fn open_and_execute(shop: &mut Shop, how: &Start, command: &[OsString]) -> Result<ExitCode, Fatal> {
     start::up(shop, how).await?;
     let roster = shop.roster()?;
-    let frontend = roster.of(Tier::Frontend).next().ok_or_else(|| failed("there is no frontend"))?;
+    let frontend = roster.in_tier(Tier::Frontend).next().ok_or_else(|| failed("there is no frontend"))?;
     let [program, arguments @ ..] = command else { return Err(Fatal::Usage("name a command".into())) };
     let mut command = std::process::Command::new(program);
     shop.configure(command.args(arguments)).env("SHOP_ORIGIN", frontend.url());

@@ -83,7 +83,7 @@ pub(crate) async fn start_here(
     let _lock = shop.lock()?;
     let before = shop.processes(&here, how.supervise);
     shop.check_addresses(&here, &before)?;
-    if may_need_opening_stock && roster.of(Tier::Catalog).next().is_some_and(|first| here.contains(first)) {
+    if may_need_opening_stock && roster.in_tier(Tier::Catalog).next().is_some_and(|first| here.contains(first)) {
         shop.take_opening_stock(roster, how.opening_stock.as_deref())?;
     }
     shop.start_missing(&here, &before, how.supervise).await
@@ -118,7 +118,7 @@ async fn start_others(
     Secrets::open(shop.paths.root()).map_err(|error| Fatal::Usage(error.to_string()))?;
     let named = shop.other_machines(roster).into_iter().filter(|one| stopped.iter().any(|other| other.ip == one.ip));
     let installed = shop.install(roster, named.collect(), may_need_opening_stock).await?;
-    let first = roster.of(Tier::Catalog).next().map(|first| first.ip);
+    let first = roster.in_tier(Tier::Catalog).next().map(|first| first.ip);
     let start = async |machine: &Machine| {
         let mut arguments = vec!["__start", "--supervise", how.supervise.as_str()];
         let stock = how.opening_stock.as_deref().filter(|_| may_need_opening_stock && Some(machine.ip) == first);
@@ -234,8 +234,8 @@ impl Shop {
 
     /// Prints the addresses of the shop, for customers and for the desk.
     pub(crate) fn show_addresses(&self, roster: &Roster) {
-        let frontend = roster.of(Tier::Frontend).find(|frontend| self.is_on_this_machine(frontend));
-        let Some(frontend) = frontend.or_else(|| roster.of(Tier::Frontend).next()) else { return };
+        let frontend = roster.in_tier(Tier::Frontend).find(|frontend| self.is_on_this_machine(frontend));
+        let Some(frontend) = frontend.or_else(|| roster.in_tier(Tier::Frontend).next()) else { return };
         let scheme = if roster.certificate().is_some() { "https" } else { "http" };
         let url = frontend.url().replacen("http", scheme, 1);
         say(format_args!("\nThe shop:     {url}/"));

@@ -49,7 +49,7 @@ pub(crate) async fn copy(shop: &Shop, from: Option<Location>, to: Location) -> R
     }
     let arguments = ShopArgs { env: shop.env_cfg.clone(), data: shop.paths.root().to_owned() };
     replica::restrict_files(&shop.paths);
-    let (kinds, has_carts) = (kinds(&roster), roster.of(Tier::Cart).next().is_some());
+    let (kinds, has_carts) = (kinds(&roster), roster.in_tier(Tier::Cart).next().is_some());
     let is_from_files = from.is_none();
     let advice = blocking(move || {
         let copy = StoreCopy::begin(arguments, from.as_ref(), to, kinds)?;

@@ -53,10 +53,10 @@ impl Digests {
         self.buckets.iter().map(|(bucket, sum)| (*bucket, sum.objects)).collect()
     }
 
-    /// The digests of the buckets that satisfy `wanted`.
-    pub(crate) fn of(&self, wanted: impl Fn(u16) -> bool) -> BucketDigests {
-        let wanted = self.buckets.iter().filter(|(bucket, _)| wanted(**bucket));
-        wanted.map(|(bucket, sum)| (*bucket, Digest(sum.sum))).collect()
+    /// The digests of the buckets that satisfy `includes`.
+    pub(crate) fn select(&self, includes: impl Fn(u16) -> bool) -> BucketDigests {
+        let selected = self.buckets.iter().filter(|(bucket, _)| includes(**bucket));
+        selected.map(|(bucket, sum)| (*bucket, Digest(sum.sum))).collect()
     }
 }
 
@@ -82,7 +82,7 @@ mod tests {
     use super::*;
 
     fn key(name: &str) -> Key {
-        Key::of("cart", name).expect("a key")
+        Key::from_parts("cart", name).expect("a key")
     }
 
     #[test]
@@ -96,7 +96,7 @@ mod tests {
         other.take_away(7, &key("b"), &Digest([3; 32]));
         other.add(7, &key("b"), &Digest([2; 32]));
         assert_eq!(one, other);
-        assert_eq!(root(&one.of(|_| true)), root(&other.of(|_| true)));
+        assert_eq!(root(&one.select(|_| true)), root(&other.select(|_| true)));
         assert_eq!(one.objects(), 2);
     }
 

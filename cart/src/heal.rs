@@ -51,12 +51,12 @@ pub(crate) enum HealError {
     Layout(#[from] LayoutError),
     /// The other replica's object can never be merged with the one here. The message omits the object's name, because the name
     /// can grant access and logs are widely readable.
-    #[error("a {} in bucket {} can't be merged with the local copy: {why}", .key.kind(), Places::bucket_of(.key))]
+    #[error("a {} in bucket {} can't be merged with the local copy: {reason}", .key.kind(), Places::bucket_of(.key))]
     Refused {
         /// The object.
         key: Key,
         /// The reason.
-        why: String,
+        reason: String,
     },
     /// This replica's own data can't be read.
     #[error(transparent)]
@@ -65,7 +65,7 @@ pub(crate) enum HealError {
 
 /// Creates merge requests for the objects that exist.
 fn merges(keys: &[Key], found: Vec<Option<Object>>) -> Vec<Merge> {
-    keys.iter().zip(found).filter_map(|(key, object)| Some(Merge::of(key.clone(), object?))).collect()
+    keys.iter().zip(found).filter_map(|(key, object)| Some(Merge::new(key.clone(), object?))).collect()
 }
 
 impl Peers {

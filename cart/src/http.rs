@@ -27,7 +27,7 @@ pub(crate) struct AppState {
 
 impl AppState {
     /// The information that this replica sends to its peers about itself.
-    pub(crate) fn known(&self, layout_status: Option<&LayoutStatus>) -> LayoutKnowledge {
+    pub(crate) fn layout_knowledge(&self, layout_status: Option<&LayoutStatus>) -> LayoutKnowledge {
         LayoutKnowledge {
             layouts: layout_status.map(|layout_status| layout_status.layouts().clone()),
             whole: layout_status.map_or(0, LayoutStatus::whole),
@@ -37,8 +37,8 @@ impl AppState {
 
     /// The layout status. Returns an error while the replica still asks the others for a layout.
     fn layout_status(&self) -> Result<Arc<LayoutStatus>, Problem> {
-        let why = "this replica does not know the layout yet; try again in a moment";
-        self.objects.layout_status().ok_or_else(|| Problem::definite(503, ProblemKind::LayoutUnknown, why))
+        let message = "this replica does not know the layout yet; try again in a moment";
+        self.objects.layout_status().ok_or_else(|| Problem::definite(503, ProblemKind::LayoutUnknown, message))
     }
 }
 

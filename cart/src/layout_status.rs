@@ -59,7 +59,7 @@ impl<E: Into<LayoutChangeError>> From<E> for LayoutError {
 
 impl LayoutStatus {
     /// Restores the status from disk.
-    pub(crate) fn of(layouts: Layouts, whole: u32) -> Result<Self, LayoutError> {
+    pub(crate) fn restore(layouts: Layouts, whole: u32) -> Result<Self, LayoutError> {
         Ok(Self { places: Places::under(&layouts)?, layouts, whole })
     }
 
@@ -73,9 +73,9 @@ impl LayoutStatus {
                 layouts.join(&others);
                 (layouts, whole)
             }
-            (Some((layouts, whole)), LayoutEvent::Change(wanted)) => {
-                wanted.holders.keys().try_for_each(|name| check_holder_name(name))?;
-                (layouts.change(wanted)?, whole)
+            (Some((layouts, whole)), LayoutEvent::Change(request)) => {
+                request.holders.keys().try_for_each(|name| check_holder_name(name))?;
+                (layouts.change(request)?, whole)
             }
             (Some((layouts, _)), LayoutEvent::Whole(epoch)) if layouts.epoch() == epoch => {
                 let version = layouts.latest().version;
@@ -93,7 +93,11 @@ impl LayoutStatus {
             layouts.note_whole(me.name.as_str());
         }
         whole = whole.min(layouts.latest().version);
-        if before.as_ref() == Some(&(layouts.clone(), whole)) { Ok(None) } else { Self::of(layouts, whole).map(Some) }
+        if before.as_ref() == Some(&(layouts.clone(), whole)) {
+            Ok(None)
+        } else {
+            Self::restore(layouts, whole).map(Some)
+        }
     }
 
     pub(crate) fn layouts(&self) -> &Layouts {
@@ -248,8 +252,8 @@ mod tests {
         let one = after(&held, change(&["cartA", "cartB", "cartC"], &[]), "cartA");
         let other = after(&held, change(&["cartA", "cartB", "cartD"], &[]), "cartA");
         let whole = after(&one, LayoutEvent::Whole(one.epoch()), "cartA");
-        let met = after(&whole, LayoutEvent::Heard(other.layouts().clone()), "cartA");
-        assert!(!met.is_whole() && met.epoch() > one.epoch());
+        let merged = after(&whole, LayoutEvent::Heard(other.layouts().clone()), "cartA");
+        assert!(!merged.is_whole() && merged.epoch() > one.epoch());
     }
 
     #[test]

@@ -209,7 +209,7 @@ mod tests {
 
     #[test]
     fn an_object_with_the_writers_of_many_years_is_stored() {
-        let key = Key::of("cart", "c").expect("a key");
+        let key = Key::from_parts("cart", "c").expect("a key");
         let mut cart = CounterMap::new();
         for bits in 0..MAX_WRITERS as u128 / 2 {
             cart.add(Actor::from_bits(bits * 2), "1", 1).expect("an edit");

@@ -74,7 +74,7 @@ pub(crate) async fn serve(
         detail
     }));
 
-    let members: Vec<Member> = roster.of(member.tier).cloned().collect();
+    let members: Vec<Member> = roster.in_tier(member.tier).cloned().collect();
     let server = Server { member, secrets, certificate: None, readiness: readiness.clone(), limits: Limits::default() };
     let bound = server.bind(http::routes(&app))?;
     let joined_marker = directory.join("share-taken");

@@ -72,7 +72,7 @@ pub(crate) fn each_part(from: &dyn sql::Data, merge: impl FnMut(Vec<Merge>) -> R
         let page = tables::page(from, &after).map_err(ReadError::from)?;
         let Some(last) = page.last() else { return Ok(()) };
         after = last.key.to_string();
-        merge(page.into_iter().map(|stored| Merge::of(stored.key, stored.object)).collect())?;
+        merge(page.into_iter().map(|stored| Merge::new(stored.key, stored.object)).collect())?;
     }
 }
 

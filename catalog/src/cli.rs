@@ -218,7 +218,7 @@ async fn command(cli: Cli) -> Result<(), Fatal> {
             let choices = import::Choices { task, is_count: count || with_stock, skip_bad, by };
             import::import(&configs, &file, &reading, choices).await
         }
-        Command::Generate(wanted) => generate::generate(&wanted),
+        Command::Generate(options) => generate::generate(&options),
         Command::Export { file, units, shelf, semicolons, name } => {
             let configs = shop.configs(Tier::Catalog, name.as_deref())?;
             export::export(&configs, file.as_deref(), ExportOptions { units: units || shelf, semicolons }, shelf)
@@ -238,8 +238,8 @@ async fn command(cli: Cli) -> Result<(), Fatal> {
             }
         }
         Command::Retire { replicas, list, dry_run, although_it_answers, by } => {
-            let wanted = retire::Retire { replicas, list, dry_run, although_it_answers, by };
-            retire::retire(&shop.configs(Tier::Catalog, None)?, wanted).await
+            let options = retire::Retire { replicas, list, dry_run, although_it_answers, by };
+            retire::retire(&shop.configs(Tier::Catalog, None)?, options).await
         }
         Command::Roster { digest: true } => {
             println!("{}", shop.roster()?.digest());

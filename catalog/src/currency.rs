@@ -126,7 +126,7 @@ pub(crate) struct Currency {
 impl Currency {
     /// Reads the stored currency.
     pub(crate) async fn load(replica: &Replica<CatalogTables>, named: Option<String>) -> Result<Self, Fatal> {
-        let current = watch::Sender::new(Store::of(replica).currency().await?);
+        let current = watch::Sender::new(Store::from_replica(replica).currency().await?);
         Ok(Self { replica: replica.clone(), named, current, turn: Arc::default() })
     }
 
@@ -141,7 +141,7 @@ impl Currency {
     /// If the data can't be read or written.
     pub(crate) async fn update(&self, heard: Option<ShopCurrency>, named: Option<&str>) -> Result<(), Problem> {
         let _turn = self.turn.lock().await;
-        let store = Store::of(&self.replica);
+        let store = Store::from_replica(&self.replica);
         let stored = store.currency().await?;
         let latest = stored.clone().max(heard);
         let chosen = choose(latest.as_ref(), named, store.has_sales().await?, clock::now_ms());

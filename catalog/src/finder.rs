@@ -52,12 +52,12 @@ enum State {
 #[derive(Default)]
 pub(super) struct Progress {
     pub(super) done: AtomicU64,
-    pub(super) of: AtomicU64,
+    pub(super) total: AtomicU64,
 }
 
 impl Progress {
     fn percent(&self) -> u64 {
-        let (done, of) = (self.done.load(Ordering::Relaxed), self.of.load(Ordering::Relaxed));
+        let (done, of) = (self.done.load(Ordering::Relaxed), self.total.load(Ordering::Relaxed));
         (done * 100).checked_div(of).unwrap_or(0).min(99)
     }
 }
@@ -166,10 +166,10 @@ impl Finder {
     }
 }
 
-fn not_yet(why: &str) -> Problem {
+fn not_yet(reason: &str) -> Problem {
     Problem::definite(
         503,
         ProblemKind::SearchNotReady,
-        format!("the search index is not ready: {why}; try again in a moment"),
+        format!("the search index is not ready: {reason}; try again in a moment"),
     )
 }

@@ -32,8 +32,8 @@ pub(crate) async fn push_to_frontend(follower: Follower<ItemState>, frontend: Me
                 while !follower.take(MAX_BOOKS).is_empty() {}
                 break;
             }
-            let told: Result<(), _> = caller.post(&frontend, paths::PUSH_ITEMS, &news, REQUEST_TIMEOUT).await;
-            if let Err(error) = told {
+            let result: Result<(), _> = caller.post(&frontend, paths::PUSH_ITEMS, &news, REQUEST_TIMEOUT).await;
+            if let Err(error) = result {
                 tracing::debug!(frontend = %frontend.name, %error, "can't push a change to a frontend");
             }
             tokio::time::sleep(REQUEST_INTERVAL).await;

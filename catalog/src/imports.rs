@@ -97,8 +97,8 @@ impl Imports {
     ///
     /// # Errors
     /// An invalid option; 429 if there are too many imports, 507 if the disk is full.
-    pub(crate) fn open(&self, wanted: ImportOptions, now_ms: u64) -> Result<Uuid, Problem> {
-        job::check(&wanted)?;
+    pub(crate) fn open(&self, options: ImportOptions, now_ms: u64) -> Result<Uuid, Problem> {
+        job::check(&options)?;
         fs::create_dir_all(&self.inner.directory).map_err(|error| job::no_room(&error))?;
         let id = Uuid::new_v4();
         let path = self.inner.directory.join(id.simple().to_string());
@@ -120,7 +120,7 @@ impl Imports {
             }
         }
         let shop_currency = self.inner.currency.current().map(|currency| currency.sign);
-        let job = Arc::new(Job::new(id, wanted, path, now_ms).in_currency(shop_currency));
+        let job = Arc::new(Job::new(id, options, path, now_ms).in_currency(shop_currency));
         jobs.insert(id, job.clone());
         self.inner.runtime.spawn(watch_upload(UPLOAD_TIMEOUT, job));
         Ok(id)
@@ -152,10 +152,10 @@ impl Imports {
     ///
     /// # Errors
     /// 404, 409 if the file is no longer here, or an invalid option.
-    pub(crate) fn begin_again(&self, id: Uuid, wanted: ImportOptions) -> Result<(), Problem> {
+    pub(crate) fn begin_again(&self, id: Uuid, options: ImportOptions) -> Result<(), Problem> {
         let job = self.job(id)?;
-        job::check(&wanted)?;
-        job.begin_again(wanted)?;
+        job::check(&options)?;
+        job.begin_again(options)?;
         self.run(job);
         Ok(())
     }

@@ -22,7 +22,7 @@ use domain::sale::RecordedSale;
 use domain::{Fulfilment, Problem, ProblemKind};
 use gone::{Answers, UnusedActors};
 use journal::ActorId;
-use plan::{Known, Plan, plan};
+use plan::{Plan, TakeoverInputs, plan};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Duration;
@@ -47,29 +47,29 @@ impl Retirements {
         Self { peers, orders, turn: Arc::default() }
     }
 
-    /// Retires the unused actors of the `wanted` replicas, for about two seconds.
+    /// Retires the unused actors of the `request` replicas, for about two seconds.
     ///
     /// # Errors
     /// A problem that says why nothing was written, and what the operator can do.
-    pub(crate) async fn retire(&self, wanted: &RetirementRequest) -> Result<Done, Problem> {
+    pub(crate) async fn retire(&self, request: &RetirementRequest) -> Result<Done, Problem> {
         let me = self.peers.me.name.as_str();
         let members = self.peers.fleet.members().iter().map(|peer| peer.name.as_str()).chain([me]);
-        if let Some(taker) = taker(members, &wanted.replicas).filter(|taker| *taker != me) {
+        if let Some(taker) = taker(members, &request.replicas).filter(|taker| *taker != me) {
             let detail = format!("only {taker} retires these replicas, so that no two replicas do it at the same time");
             return Err(Problem::definite(409, ProblemKind::WrongTaker, detail));
         }
         let Ok(_turn) = tokio::time::timeout(TURN, self.turn.lock()).await else {
             return Err(refused("another retirement is under way here; wait for it"));
         };
-        let answers = Answers::read_all_journals(&self.peers, wanted).await?;
-        let gone = UnusedActors::find(&self.peers, &answers, wanted).await?;
+        let answers = Answers::read_all_journals(&self.peers, request).await?;
+        let gone = UnusedActors::find(&self.peers, &answers, request).await?;
         if gone.group.contains(&self.peers.replica.published().me.ok_or_else(starting)?) {
             return Err(refused("no replica is left to take over the units: start another catalog replica first"));
         }
-        let known = self.last_sales(&gone, false).await?;
-        let Plan { titles, units, sales, lost_deliveries } = self.planned(&gone, &known).await?;
+        let last_sales = self.last_sales(&gone, false).await?;
+        let Plan { titles, units, sales, lost_deliveries } = self.planned(&gone, &last_sales).await?;
         let actors = gone.ended();
-        if wanted.dry_run || gone.group.is_empty() {
+        if request.dry_run || gone.group.is_empty() {
             return Ok(Done { actors, titles, units, sales, lost_deliveries, ..Done::default() });
         }
         let (last, Plan { lost_deliveries, .. }) = self.final_sales(&gone).await?;
@@ -83,7 +83,7 @@ impl Retirements {
         let ends = ends.map(|(actor, end)| (*actor, *end)).collect();
         let last = last.into_iter().filter(|placed| gone.group.contains(&placed.at.actor)).collect();
         Takeover { replica: &self.peers.replica, store: &self.peers.store }
-            .run(&ends, last, &wanted.by, &mut done)
+            .run(&ends, last, &request.by, &mut done)
             .await?;
         Ok(done)
     }
@@ -121,14 +121,14 @@ impl Retirements {
         let unused: BTreeSet<ActorId> = gone.ends.keys().copied().collect();
         let items: BTreeSet<_> = last.iter().flat_map(|placed| &placed.sale.lines).map(|line| line.item).collect();
         let (rights, own) = self.peers.store.rights(unused, items, me).await?;
-        let known = Known { group: &gone.group, rights: &rights, sales: last, own: &own };
-        plan(&known).map_err(|why| refused(format!("nothing was taken over: {why}")))
+        let inputs = TakeoverInputs { group: &gone.group, rights: &rights, sales: last, own: &own };
+        plan(&inputs).map_err(|error| refused(format!("nothing was taken over: {error}")))
     }
 
     /// The sales of all unused actors that orders name but no catalog holds, without those already adopted.
     async fn last_sales(&self, gone: &UnusedActors, close: bool) -> Result<Vec<RecordedSale>, Problem> {
-        let asked = gone.ends.iter().flat_map(|end| self.orders.iter().map(move |order| (end, order)));
-        let answers = asked.map(|((actor, end), order)| {
+        let pairs = gone.ends.iter().flat_map(|end| self.orders.iter().map(move |order| (end, order)));
+        let answers = pairs.map(|((actor, end), order)| {
             let close = close && gone.group.contains(actor);
             gone::last_sales(&self.peers, order, *actor, *end, close)
         });
@@ -142,7 +142,7 @@ impl Retirements {
         // A cancelled order is not sold again, so it needs no units.
         let cancelled = steps.iter().filter(|(_, step)| step.to == Fulfilment::Cancelled);
         let cancelled: BTreeSet<_> = cancelled.map(|(order, _)| *order).collect();
-        for sale in sales.iter().filter(|known| known.live || cancelled.contains(&known.sale.order)) {
+        for sale in sales.iter().filter(|recorded| recorded.live || cancelled.contains(&recorded.sale.order)) {
             found.remove(&sale.sale.order);
         }
         Ok(found.into_values().collect())
@@ -160,8 +160,8 @@ impl Retirements {
     }
 }
 
-fn refused(why: impl Into<String>) -> Problem {
-    Problem::definite(409, ProblemKind::RetirementRefused, why)
+fn refused(reason: impl Into<String>) -> Problem {
+    Problem::definite(409, ProblemKind::RetirementRefused, reason)
 }
 
 fn starting() -> Problem {

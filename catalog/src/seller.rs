@@ -1,6 +1,6 @@
 //! Executes sales, stock changes and fulfilment steps. Fetches units from peers when this replica has too few.
 //!
-//! Executes the steps of `stock::help`.
+//! Executes the steps of `stock::peer_sales`.
 
 use crate::peers::Peers;
 use domain::fulfilment::AdvanceOrder;
@@ -13,7 +13,7 @@ use serve::KeyedLock;
 use std::collections::BTreeMap;
 use std::time::Instant;
 use stock::command::{Command, Lack, NotSold, TransferAnswer};
-use stock::help::{Ask, Gathered, Gathering, SaleWithPeers, Sent, Step};
+use stock::peer_sales::{Ask, ForwardOutcome, Gathered, Gathering, PeerSaleStep, SaleWithPeers};
 use stock::{AdjustError, AdvanceError, TransferMode};
 use wire::paths;
 
@@ -55,38 +55,40 @@ impl Seller {
 
     /// Sells, and asks other replicas if necessary.
     pub(crate) async fn sell_patiently(&self, purchase: Purchase) -> Result<CommittedSale, Refused> {
-        self.locks.run_locked(purchase.order, self.sell_here_or_get_help(purchase)).await
+        self.locks.run_locked(purchase.order, self.sell_here_or_with_peers(purchase)).await
     }
 
-    async fn sell_here_or_get_help(&self, purchase: Purchase) -> Result<CommittedSale, Refused> {
+    async fn sell_here_or_with_peers(&self, purchase: Purchase) -> Result<CommittedSale, Refused> {
         let began = Instant::now();
         match self.sell_here(purchase.clone()).await? {
             Ok(sale) => Ok(sale),
             Err(NotSold::Refused(refused)) => Err(refused),
             Err(NotSold::NeedsUnits(_)) => {
-                self.gathering.run_locked(purchase.basket.first(), self.get_help_and_sell(purchase, began)).await
+                self.gathering.run_locked(purchase.basket.first(), self.sell_with_peers(purchase, began)).await
             }
         }
     }
 
     /// Sells with units of the peers. The time limit counts from `began`, so it includes the wait for the turn, because the
     /// caller does not wait longer.
-    async fn get_help_and_sell(&self, purchase: Purchase, began: Instant) -> Result<CommittedSale, Refused> {
-        let mut helped = SaleWithPeers::new(purchase);
-        let mut step = Step::Decide;
+    async fn sell_with_peers(&self, purchase: Purchase, began: Instant) -> Result<CommittedSale, Refused> {
+        let mut peer_sale = SaleWithPeers::new(purchase);
+        let mut step = PeerSaleStep::Decide;
         loop {
             step = match step {
-                Step::Decide => {
-                    let decided = self.sell_here(helped.purchase().clone()).await;
-                    helped.decided(decided.unwrap_or_else(|refused| Err(NotSold::Refused(refused))), began.elapsed())
+                PeerSaleStep::Decide => {
+                    let decided = self.sell_here(peer_sale.purchase().clone()).await;
+                    peer_sale.decided(decided.unwrap_or_else(|refused| Err(NotSold::Refused(refused))), began.elapsed())
                 }
-                Step::Ask { from, requests } => helped.answered(from, &self.ask_holder(from, &requests).await),
-                Step::Send(holder) => {
-                    let (sent, seen) = self.forward_sale(helped.purchase(), holder).await;
-                    helped.sent(holder, sent, seen)
+                PeerSaleStep::Ask { from, requests } => {
+                    peer_sale.answered(from, &self.ask_holder(from, &requests).await)
                 }
-                Step::Done(sold) => return sold.map(|sale| *sale),
-                Step::Away { item, holder } => {
+                PeerSaleStep::Send(holder) => {
+                    let (sent, seen) = self.forward_sale(peer_sale.purchase(), holder).await;
+                    peer_sale.sent(holder, sent, seen)
+                }
+                PeerSaleStep::Done(sold) => return sold.map(|sale| *sale),
+                PeerSaleStep::Away { item, holder } => {
                     return Err(Refused::HeldElsewhere { item, holder: self.peers.name_of(holder).await });
                 }
             };
@@ -95,25 +97,25 @@ impl Seller {
 
     /// Sells from this replica's own units.
     async fn sell_here(&self, purchase: Purchase) -> Result<Result<CommittedSale, NotSold>, Refused> {
-        let refuse = |error: WriteError| Refused::NotNow { status: error.problem().status, why: error.to_string() };
+        let refuse = |error: WriteError| Refused::NotNow { status: error.problem().status, reason: error.to_string() };
         self.peers.replica.execute(Command::Sell(purchase)).await.map(stock::command::Reply::sold).map_err(refuse)
     }
 
     /// Forwards the sale to the replica of actor `holder`, then reads its journal, so that a repeated request here gets the
     /// same answer. The flag says whether the journal was read.
-    async fn forward_sale(&self, purchase: &Purchase, holder: ActorId) -> (Sent, bool) {
-        let Some(member) = self.peers.peer_by_actor(holder).await else { return (Sent::Unsent, false) };
+    async fn forward_sale(&self, purchase: &Purchase, holder: ActorId) -> (ForwardOutcome, bool) {
+        let Some(member) = self.peers.peer_by_actor(holder).await else { return (ForwardOutcome::Unsent, false) };
         let sent: Result<Vec<Result<CommittedSale, Refused>>, _> =
             self.peers.post(&member, paths::SELL, &[purchase]).await;
         let seen = self.peers.links.catch_up_with(&member).await.is_ok();
         let sent = match sent {
             Ok(mut answers) => {
-                answers.pop().map_or(Sent::Silent(format!("{} answered nothing", member.name)), |answer| {
-                    Sent::Answered(answer.map(Box::new))
+                answers.pop().map_or(ForwardOutcome::Silent(format!("{} answered nothing", member.name)), |answer| {
+                    ForwardOutcome::Answered(answer.map(Box::new))
                 })
             }
-            Err(error) if error.definite() => Sent::Unsent,
-            Err(error) => Sent::Silent(error.to_string()),
+            Err(error) if error.definite() => ForwardOutcome::Unsent,
+            Err(error) => ForwardOutcome::Silent(error.to_string()),
         };
         (sent, seen)
     }
@@ -182,15 +184,15 @@ impl Seller {
     ///
     /// # Errors
     /// The reason. Nothing has changed.
-    pub(crate) async fn advance_order(&self, asked: AdvanceOrder) -> Result<RecordedSale, Problem> {
-        let seller = match self.try_advance_here(&asked, None).await? {
+    pub(crate) async fn advance_order(&self, request: AdvanceOrder) -> Result<RecordedSale, Problem> {
+        let seller = match self.try_advance_here(&request, None).await? {
             Ok(standing) => return Ok(standing),
             Err(seller) => seller,
         };
         if !self.peers.replica.published().held.retired.contains_key(&seller) {
             return Err(elsewhere(&self.peers.name_of(seller).await));
         }
-        let home = self.peers.home_of_key(asked.order.0.as_bytes());
+        let home = self.peers.home_of_key(request.order.0.as_bytes());
         if home.name != self.peers.me.name {
             return Err(elsewhere(home.name.as_str()));
         }
@@ -204,7 +206,7 @@ impl Seller {
                 return Err(Problem::definite(503, ProblemKind::PeerUnavailable, detail));
             }
         }
-        self.try_advance_here(&asked, Some(seller)).await?.map_err(|_| elsewhere("another replica"))
+        self.try_advance_here(&request, Some(seller)).await?.map_err(|_| elsewhere("another replica"))
     }
 
     /// Advances the order here, or returns the actor that decides.
@@ -219,8 +221,8 @@ impl Seller {
             Command::CancelLines { order: *order, from: *from, items: lines.clone(), instead_of }
         };
         let cause = Cause { by: by.clone(), way: ChangeKind::Order };
-        let asked = self.peers.replica.execute(command.caused(cause)).await;
-        match asked.map_err(|error| error.problem())?.advanced() {
+        let result = self.peers.replica.execute(command.caused(cause)).await;
+        match result.map_err(|error| error.problem())?.advanced() {
             Ok(standing) => Ok(Ok(standing)),
             Err(AdvanceError::DecidedBy(seller)) => Ok(Err(seller)),
             Err(error @ AdvanceError::Unknown) => {
@@ -293,11 +295,11 @@ impl Seller {
         Ok(Some(lack))
     }
 
-    async fn lack(&self, item: ItemId, held: u64, wanted: u64) -> Result<Lack, Problem> {
+    async fn lack(&self, item: ItemId, held: u64, required: u64) -> Result<Lack, Problem> {
         let book = self.peers.store.book(item).await?;
         let me = self.peers.replica.published().me;
         let holders = book.map_or_else(Vec::new, |book| book.holders(me));
-        Ok(Lack { item, held, wanted, holders })
+        Ok(Lack { item, held, required, holders })
     }
 }
 

@@ -32,7 +32,7 @@ pub(crate) async fn serve(config: ReplicaConfig, room: Option<SizeLimit>) -> Res
     let readiness = Readiness::new(&member.name);
     readiness.set_roster(&roster);
     let caller = Caller::new(&secrets, &member.name);
-    let of = |tier| roster.of(tier).cloned().collect::<Vec<Member>>();
+    let of = |tier| roster.in_tier(tier).cloned().collect::<Vec<Member>>();
     let peers: Vec<Member> = roster.peers_of(&member.name).into_iter().cloned().collect();
 
     let mut changes = ChangedBooks::default();
@@ -43,7 +43,7 @@ pub(crate) async fn serve(config: ReplicaConfig, room: Option<SizeLimit>) -> Res
 
     let fleet = Fleet::watch(caller.clone(), peers);
     let links = Links::start(replica.clone(), caller.clone(), fleet.clone(), JOURNALLED.pushes);
-    let store = Store::of(&replica);
+    let store = Store::from_replica(&replica);
     let currency = Currency::load(&replica, named_currency()?).await?;
     let peers = Peers {
         me: member.clone(),
@@ -77,7 +77,7 @@ pub(crate) async fn serve(config: ReplicaConfig, room: Option<SizeLimit>) -> Res
     let server = Server { member, secrets, certificate: None, readiness: readiness.clone(), limits: Limits::default() };
     let bound = server.bind(http::routes(&app))?;
 
-    let replaced = ReplacedData::of(&directory);
+    let replaced = ReplacedData::in_directory(&directory);
     let stranded = StrandedUnits::new(peers.clone(), replaced.clone());
     show_detail(&readiness, peers.clone(), finder, stranded.clone(), currency.clone());
     let all_frontends = Fleet::watch(caller.clone(), frontends.iter().map(|(_, frontend)| frontend.clone()).collect());

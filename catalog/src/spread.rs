@@ -92,10 +92,10 @@ async fn look_at(
 }
 
 async fn ask(peers: &Peers, giver: &Member, requests: &[TransferRequest]) -> bool {
-    let asked = peers.ask_for(giver, requests).await;
-    match &asked {
+    let result = peers.ask_for(giver, requests).await;
+    match &result {
         Ok(_) => tracing::debug!(giver = %giver.name, books = requests.len(), "asked for a share of the stock"),
         Err(error) => tracing::debug!(giver = %giver.name, %error, "a stock transfer failed; will retry"),
     }
-    asked.is_ok()
+    result.is_ok()
 }

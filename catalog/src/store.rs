@@ -42,7 +42,7 @@ pub(crate) struct Store(Readers);
 /// Every method fails with [`ReadError`] if the data can't be read.
 impl Store {
     /// The data of this replica.
-    pub(crate) fn of(replica: &Replica<CatalogTables>) -> Self {
+    pub(crate) fn from_replica(replica: &Replica<CatalogTables>) -> Self {
         Self(replica.readers().clone())
     }
 
@@ -208,7 +208,7 @@ impl Store {
     /// The sales of `actor` that it would have to cancel, because another actor sold the same orders.
     pub(crate) async fn sales_sold_twice(&self, actor: ActorId) -> Result<Vec<KnownSale>, ReadError> {
         let sales = self.0.read(move |data| ledger::sales(data, &stranded::sold_twice(data, actor)?)).await?;
-        Ok(sales.into_iter().filter(|known| known.at.actor == actor && known.live).collect())
+        Ok(sales.into_iter().filter(|stored| stored.at.actor == actor && stored.live).collect())
     }
 
     /// The replica of each actor.

@@ -27,7 +27,7 @@ pub fn copy_store(copy: &StoreCopy, last_sales: &BTreeMap<ActorId, u64>) -> Resu
     let place = copy.target(KIND)?;
     let tables = CatalogTables::new(place.member.name.clone(), ChangedBooks::default(), clock::now_ms);
     let copied = copy_journals(sources, &place, JOURNALLED, tables)?;
-    let store = Store::of(&copied.replica);
+    let store = Store::from_replica(&copied.replica);
     let done = reject_missing_entries(&copied, &store, last_sales)
         .and_then(|()| copy_covers(&copied, &store, sources))
         .and_then(|()| copy_currency(&copied, sources))
@@ -45,9 +45,9 @@ fn reject_missing_entries(
 ) -> Result<(), Fatal> {
     let published = copied.replica.published();
     let held = &published.held;
-    let known: BTreeSet<ActorId> =
+    let accounted_for: BTreeSet<ActorId> =
         copied.complete.iter().chain(&published.me).chain(held.retired.keys()).copied().collect();
-    let left = copied.wait(store.left_by_others(known))?;
+    let left = copied.wait(store.left_by_others(accounted_for))?;
     let lost = left.into_iter().find(|(.., (_, units))| *units > 0).map(|(_, replica, _)| replica);
     let is_missing =
         |(actor, seq): &(&ActorId, &u64)| !held.retired.contains_key(*actor) && held.head(**actor).seq < **seq;
@@ -99,7 +99,7 @@ fn take_over(copied: &Copied<CatalogTables>, store: &Store) -> Result<(), Fatal>
     let takeover = Takeover { replica: &copied.replica, store };
     loop {
         let mut done = Done::default();
-        copied.wait(takeover.run(&ends, Vec::new(), &by, &mut done)).map_err(|why| problem(&why))?;
+        copied.wait(takeover.run(&ends, Vec::new(), &by, &mut done)).map_err(|error| problem(&error))?;
         if !done.unfinished {
             return Ok(());
         }

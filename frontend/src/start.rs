@@ -52,7 +52,7 @@ pub struct Settings {
 pub async fn run(replica: ReplicaConfig, settings: Settings, env_cfg: PathBuf) -> Result<(), Fatal> {
     let ReplicaConfig { roster, secrets, member, paths } = replica;
     telemetry::start(member.name.as_str());
-    let members = |tier| roster.of(tier).cloned().collect();
+    let members = |tier| roster.in_tier(tier).cloned().collect();
     let tiers = Tiers {
         frontends: members(Tier::Frontend),
         catalogs: members(Tier::Catalog),
@@ -77,7 +77,7 @@ fn watch_carts(roster: &Roster, secrets: &Secrets, directory: &Path) -> Result<O
     if *roster.membership() == MembershipSetting::Static {
         return Ok(None);
     }
-    fs::create_dir_all(directory).map_err(|why| Fatal::Usage(format!("{}: {why}", directory.display())))?;
+    fs::create_dir_all(directory).map_err(|error| Fatal::Usage(format!("{}: {error}", directory.display())))?;
     let settings = membership::Settings::new(roster, Tier::Cart, secrets.cluster, clock::now_ms).accepting_others();
     Ok(Some(Membership::start(settings.remembering(directory.join("carts.json")))))
 }
@@ -120,7 +120,7 @@ pub fn bind(
     let clients = Clients {
         cache: Arc::new(Cache::new(cache)),
         catalogs: Arc::new(Catalogs::watch(&caller, tiers.catalogs)),
-        orders: Arc::new(Orders::watch(&caller, tiers.orders, Homes::of(tiers.share_database))),
+        orders: Arc::new(Orders::watch(&caller, tiers.orders, Homes::new(tiers.share_database))),
         objects: Objects::new(objects::Replicas::watch(&caller, tiers.carts.clone(), tiers.share_database)),
     };
     if let Some(listed) = listed {

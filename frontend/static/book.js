@@ -17,10 +17,10 @@ function reloadPage() {
 }
 
 follow(offer.dataset.events ?? '', ['offer'], ({ data }) => {
-  const told = document.createElement('template');
-  told.innerHTML = data.trim();
+  const template = document.createElement('template');
+  template.innerHTML = data.trim();
   // An unchanged text must not be announced again.
-  if (told.innerHTML !== offer.innerHTML.trim()) offer.replaceChildren(told.content);
+  if (template.innerHTML !== offer.innerHTML.trim()) offer.replaceChildren(template.content);
   const soldOut = offer.querySelector('.stock.out') !== null;
   for (const button of /** @type {NodeListOf<HTMLButtonElement>} */ (document.querySelectorAll('.buy button'))) button.disabled = soldOut;
   if (!soldOut && !document.querySelector('.buy')) reloadPage();

@@ -243,17 +243,17 @@ export const merge = (state, other) =>
   joinAll(state, other.vv, (id, actor, n) => other.items.get(id)?.get(actor)?.n === n, other.items);
 
 /**
- * Returns the changes in `state` since the version `known`, or `null` if there are none.
+ * Returns the changes in `state` since the version `base`, or `null` if there are none.
  * @param {State} state
- * @param {Version} known
+ * @param {Version} base
  * @returns {Delta | null}
  */
-export function deltaSince({ vv, items }, known) {
-  if ([...vv].every(([actor, n]) => n <= seen(known, actor))) return null;
+export function deltaSince({ vv, items }, base) {
+  if ([...vv].every(([actor, n]) => n <= seen(base, actor))) return null;
   /** @type {Delta} */
   const delta = { since: new Map(), vv: new Map(vv), live: new Map(), items: new Map() };
   for (const [actor, n] of vv) {
-    const since = Math.min(n, seen(known, actor));
+    const since = Math.min(n, seen(base, actor));
     if (since) delta.since.set(actor, since);
   }
   for (const [id, item] of items) {

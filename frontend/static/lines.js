@@ -61,9 +61,9 @@ export const edits = {
     if (by) set(state, actor, item, 'by', by, stamp);
   },
   count(state, actor, form) {
-    const [item, wanted] = [itemOf(form.get('item')), Number(form.get('count'))];
-    if (!(Number.isInteger(wanted) && wanted >= 1 && wanted <= MOST_COPIES)) throw new Refused('no_count');
-    if (count(state, item)) add(state, actor, item, wanted - count(state, item));
+    const [item, target] = [itemOf(form.get('item')), Number(form.get('count'))];
+    if (!(Number.isInteger(target) && target >= 1 && target <= MOST_COPIES)) throw new Refused('no_count');
+    if (count(state, item)) add(state, actor, item, target - count(state, item));
   },
   note(state, actor, form, stamp) {
     const item = itemOf(form.get('item'));

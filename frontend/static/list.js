@@ -24,15 +24,15 @@ let among = 0;
 /** The request that asks the shop to remember this list, if there was one. @type {Promise<void> | undefined} */
 let remembered;
 
-/** @param {import('./sync.js').Standing} standing @param {string} [why] the name of a text @param {number} [others] */
-async function tell(standing, why = '', others = among) {
+/** @param {import('./sync.js').Standing} standing @param {string} [reason] the name of a text @param {number} [others] */
+async function tell(standing, reason = '', others = among) {
   const missing = standing === 'offline' && !isHere(await keptOf(id));
   if (standing === 'saved' && !fromShop) {
     history.replaceState(null, '', `/lists/${id}`);
     // The list was created offline. A failed request is repeated after the next exchange.
     remembered ??= remember([id]).catch(() => (remembered = undefined));
   }
-  const text = [missing ? say.missing : say[standing], say[why]].filter(Boolean).join(': ');
+  const text = [missing ? say.missing : say[standing], say[reason]].filter(Boolean).join(': ');
   $('#status').dataset.standing = standing;
   put($('#status'), text);
   among = standing === 'offline' ? 0 : others;
@@ -121,7 +121,7 @@ async function show() {
 async function nameBooks(kept, rows) {
   const nameless = rows.filter(({ isBook, item, title }) => isBook && !kept.titles.has(item) && title === unnamed(item));
   for (const { item } of nameless.slice(0, 20)) {
-    const title = (await asked(`/lookup?id=${item}`))[0]?.title;
+    const title = (await fetchBooks(`/lookup?id=${item}`))[0]?.title;
     if (!title) return;
     await change(id, ({ titles }) => titles.set(item, title));
     await show();
@@ -133,7 +133,7 @@ async function nameBooks(kept, rows) {
  * @param {string} path
  * @returns {Promise<{id: number, title: string}[]>}
  */
-async function asked(path) {
+async function fetchBooks(path) {
   try {
     const answer = await fetch(path, { signal: AbortSignal.timeout(1_500) });
     return answer.ok ? (await answer.json()).item : [];
@@ -146,7 +146,7 @@ async function asked(path) {
 async function byTitle(data) {
   const words = String(data.get('what')).trim();
   if (/^[0-9]*$/.test(words) || $('#status').dataset.standing === 'offline') return;
-  const books = await asked(`/search?limit=100&q=${encodeURIComponent(words)}`);
+  const books = await fetchBooks(`/search?limit=100&q=${encodeURIComponent(words)}`);
   const book = books.find(({ title }) => title.toLowerCase() === words.toLowerCase());
   if (!book) return;
   data.set('what', String(book.id));

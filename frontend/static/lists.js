@@ -87,12 +87,12 @@ async function forget(id, data, row) {
   /** @type {HTMLElement | null} */ (next?.querySelector('a') ?? document.querySelector('input[name=name]'))?.focus();
 }
 
-/** Shows above the lists why nothing was added. @param {string} [why] */
-function tell(why = say.refused) {
+/** Shows above the lists why nothing was added. @param {string} [message] */
+function tell(message = say.refused) {
   const notice = section.querySelector('.notice') ?? document.createElement('p');
   notice.className = 'notice';
   notice.setAttribute('role', 'alert');
-  notice.textContent = why;
+  notice.textContent = message;
   list.before(notice);
 }
 
@@ -117,7 +117,7 @@ function newRow() {
 }
 
 /** Adds the chosen book to a list of which this browser has a copy. @param {string} id */
-const putOn = (id) => write(id).catch((/** @type {Error} */ why) => tell(say[why.message]));
+const putOn = (id) => write(id).catch((/** @type {Error} */ error) => tell(say[error.message]));
 
 /** @param {HTMLElement} row @param {import('./store.js').Kept} kept */
 function fill(row, kept) {

@@ -5,14 +5,14 @@
 const [FIRST_PAUSE_MS, LONGEST_PAUSE_MS] = [1_000, 60_000];
 
 /**
- * Calls `told` for each event with one of these names; the first event has the current state. Returns a function that stops the
+ * Calls `onEvent` for each event with one of these names; the first event has the current state. Returns a function that stops the
  * updates.
  * @param {string} href
  * @param {string[]} names
- * @param {(event: MessageEvent) => void} told
+ * @param {(event: MessageEvent) => void} onEvent
  * @param {(refused: boolean) => void} [lost] called when the connection fails
  */
-export function follow(href, names, told, lost) {
+export function follow(href, names, onEvent, lost) {
   let pause = FIRST_PAUSE_MS;
   /** @type {EventSource | undefined} */
   let source;
@@ -25,15 +25,15 @@ export function follow(href, names, told, lost) {
   function look() {
     stop();
     if (document.hidden) return;
-    const asked = (source = new EventSource(href));
-    asked.onopen = () => (pause = FIRST_PAUSE_MS);
-    asked.onerror = () => {
+    const stream = (source = new EventSource(href));
+    stream.onopen = () => (pause = FIRST_PAUSE_MS);
+    stream.onerror = () => {
       // A browser reconnects by itself, but not after a refusal.
-      const refused = asked.readyState === EventSource.CLOSED;
+      const refused = stream.readyState === EventSource.CLOSED;
       if (refused) timer = setTimeout(look, (pause = Math.min(2 * pause, LONGEST_PAUSE_MS)));
       lost?.(refused);
     };
-    for (const name of names) asked.addEventListener(name, told);
+    for (const name of names) stream.addEventListener(name, onEvent);
   }
   document.addEventListener('visibilitychange', look);
   look();

@@ -14,9 +14,9 @@ const form = /** @type {HTMLFormElement} */ (box.form);
 const results = () => document.querySelector('#results');
 
 /** The text for screen readers. The element stays on the page, because a new live region is not announced. */
-const said = document.createElement('span');
-said.className = 'hidden';
-said.setAttribute('role', 'status');
+const announcer = document.createElement('span');
+announcer.className = 'hidden';
+announcer.setAttribute('role', 'status');
 
 /** The suggestions under the box: a combobox as in the ARIA 1.2 patterns. */
 const list = document.createElement('ul');
@@ -24,7 +24,7 @@ list.id = list.className = 'suggestions';
 list.hidden = true;
 list.setAttribute('role', 'listbox');
 list.setAttribute('aria-label', box.dataset.titles ?? '');
-box.after(list, said);
+box.after(list, announcer);
 box.setAttribute('role', 'combobox');
 box.setAttribute('aria-autocomplete', 'list');
 box.setAttribute('aria-expanded', 'false');
@@ -57,7 +57,7 @@ async function show(href, quietly, again) {
     if (signal.aborted) return;
     results()?.replaceWith(found);
     document.title = page.title;
-    said.textContent = found.querySelector('.tally')?.textContent ?? '';
+    announcer.textContent = found.querySelector('.tally')?.textContent ?? '';
     if (quietly || again) history.replaceState({}, '', href);
     else history.pushState({}, '', href);
     if (quietly) return;
@@ -102,7 +102,7 @@ function open(suggestions) {
   list.replaceChildren(...options);
   list.hidden = !options.length;
   box.setAttribute('aria-expanded', String(!list.hidden));
-  if (options.length) said.textContent = counted(box.dataset, options.length);
+  if (options.length) announcer.textContent = counted(box.dataset, options.length);
   mark(-1);
 }
 
@@ -142,7 +142,7 @@ box.addEventListener('keydown', (event) => {
 });
 
 /** Returns the address of the search for the typed text, with the active filters. */
-function asked() {
+function searchUrl() {
   const query = new URLSearchParams(results() ? location.search : '');
   query.set('q', box.value);
   query.delete('cursor');
@@ -153,7 +153,7 @@ box.addEventListener('input', () => {
   clearTimeout(timer);
   timer = setTimeout(() => {
     look();
-    if (results() && box.value.trim()) show(asked(), true);
+    if (results() && box.value.trim()) show(searchUrl(), true);
   }, PAUSE_MS);
 });
 form.addEventListener('submit', (event) => {
@@ -161,7 +161,7 @@ form.addEventListener('submit', (event) => {
   close();
   if (!results()) return;
   event.preventDefault();
-  show(asked());
+  show(searchUrl());
 });
 document.addEventListener('click', (event) => {
   const link = /** @type {HTMLAnchorElement | null} */ (/** @type {Element} */ (event.target).closest('#results a[href^="/find?"]'));

@@ -23,10 +23,10 @@ function open() {
   if (opened) return opened;
   /** @type {Promise<IDBDatabase>} */
   const connection = new Promise((resolve, reject) => {
-    const asked = indexedDB.open('bookend', 1);
-    asked.onupgradeneeded = () => asked.result.createObjectStore('lists', { keyPath: 'id' });
-    asked.onsuccess = () => {
-      const database = asked.result;
+    const request = indexedDB.open('bookend', 1);
+    request.onupgradeneeded = () => request.result.createObjectStore('lists', { keyPath: 'id' });
+    request.onsuccess = () => {
+      const database = request.result;
       // The browser closes the connection, for example, when the visitor clears the site's data.
       database.onclose = () => isClosed(connection);
       // A tab with a newer version of this script wants to change or delete the tables.
@@ -36,9 +36,9 @@ function open() {
       };
       resolve(database);
     };
-    asked.onerror = () => {
+    request.onerror = () => {
       isClosed(connection);
-      reject(asked.error);
+      reject(request.error);
     };
   });
   return (opened = connection);
@@ -91,14 +91,14 @@ function changeIn(database, id, edit) {
     // Strict: a number that the shop knows must never be used again, even after a power failure.
     const transaction = database.transaction('lists', 'readwrite', { durability: 'strict' });
     const store = transaction.objectStore('lists');
-    const asked = store.get(id);
+    const request = store.get(id);
     /** @type {Kept} */
     let kept;
     /** @type {unknown} */
     let failed;
-    asked.onsuccess = () => {
+    request.onsuccess = () => {
       try {
-        kept = asked.result ?? fresh(id);
+        kept = request.result ?? fresh(id);
         edit(kept);
         store.put(kept);
       } catch (error) {
@@ -126,10 +126,10 @@ function changeIn(database, id, edit) {
  */
 const ask = (ask, mode) =>
   withDatabase((database) => {
-    const asked = ask(database.transaction('lists', mode).objectStore('lists'));
+    const request = ask(database.transaction('lists', mode).objectStore('lists'));
     return new Promise((resolve, reject) => {
-      asked.onsuccess = () => resolve(asked.result);
-      asked.onerror = () => reject(asked.error);
+      request.onsuccess = () => resolve(request.result);
+      request.onerror = () => reject(request.error);
     });
   });
 

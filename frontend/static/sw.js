@@ -84,7 +84,7 @@ async function list(request) {
 /** @param {any} event */
 async function page(event) {
   const { request } = event;
-  const asked = fetch(request).then(async (answer) => {
+  const pending = fetch(request).then(async (answer) => {
     const isChosen = await isInAnotherLanguage(answer);
     if (isChosen) await caches.delete(PAGES);
     if (answer.ok && !answer.redirected && !isForNobody(answer)) await keep(PAGES, MOST_PAGES, request, answer.clone());
@@ -92,15 +92,15 @@ async function page(event) {
     return answer;
   });
   // The answer is cached even if it arrives too late for this request.
-  event.waitUntil(asked.catch(() => {}));
-  const answer = await inTime(asked);
+  event.waitUntil(pending.catch(() => {}));
+  const answer = await inTime(pending);
   if (answer && answer.status < 500) return answer;
   // The page without a chosen book takes the place of the one with a book.
   const inItsPlace = new URL(request.url).pathname === LISTS ? LISTS : request;
   const before = (await seen(request)) ?? (await seen(inItsPlace));
   if (before) return before;
   // There is no cached page, so keep waiting.
-  return answer ?? asked.catch(outOfReach);
+  return answer ?? pending.catch(outOfReach);
 }
 
 /** Returns a page as last seen, or else as it was cached when this worker was installed. @param {Request | string} page */
@@ -123,10 +123,10 @@ async function haveAtHand(paths) {
   await files.addAll(paths.map((path) => new Request(path, { cache: 'reload' })));
 }
 
-/** Returns the answer if it arrives before the timeout. @param {Promise<Response>} asked */
-function inTime(asked) {
+/** Returns the answer if it arrives before the timeout. @param {Promise<Response>} pending */
+function inTime(pending) {
   const late = new Promise((resolve) => setTimeout(resolve, TIMEOUT_MS));
-  return Promise.race([asked.catch(() => undefined), late]);
+  return Promise.race([pending.catch(() => undefined), late]);
 }
 
 /** @param {Response} answer */

@@ -24,7 +24,7 @@ export const now = (here = Date.now()) => here - (localStorage.ahead ?? 0);
 /**
  * Keeps a list synchronised.
  * @param {string} id
- * @param {(standing: Standing, why?: string, others?: number) => void} tell
+ * @param {(standing: Standing, reason?: string, others?: number) => void} tell
  * @param {() => void} news called when the copy has changed
  * @returns a function that asks the shop now
  */
@@ -57,11 +57,11 @@ export function inStep(id, tell, news) {
       tell(pending ? 'saving' : 'saved', '', others);
       pause = FIRST_PAUSE_MS;
       later(pending ? 0 : LOOK_MS);
-    } catch (why) {
-      const status = why instanceof Response ? why.status : 503;
+    } catch (error) {
+      const status = error instanceof Response ? error.status : 503;
       if (status === 404) tell('unknown');
       else if (status > 499 || status === 429) tell('offline');
-      else tell('refused', (await /** @type {Response} */ (why).json().catch(() => ({}))).field === 'items' ? 'full' : '');
+      else tell('refused', (await /** @type {Response} */ (error).json().catch(() => ({}))).field === 'items' ? 'full' : '');
       later(pause);
       pause = Math.min(2 * pause, LONGEST_PAUSE_MS);
     } finally {

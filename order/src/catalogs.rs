@@ -7,7 +7,7 @@ use domain::fulfilment::AdvanceOrder;
 use domain::sale::{CommittedSale, Purchase, Refused};
 use domain::{OrderId, Problem, ProblemKind, RecordedSale};
 use order_rules::Pace;
-use order_rules::selling::{Selling, Step, Wait};
+use order_rules::selling::{Selling, SellingStep, Wait};
 use order_rules::{PurchaseRequests, Unanswered};
 use placement::home::Homes;
 use serve::{BatchLimits, BatchQueue, CallError, Caller, Fleet};
@@ -94,7 +94,7 @@ impl Catalogs {
         let (mut selling, mut step) = Selling::begin(pace, self.ranked(purchase, requests));
         loop {
             step = match step {
-                Step::Ask(catalog) => match self.ask(&catalog, purchase, pace, requests).await {
+                SellingStep::Ask(catalog) => match self.ask(&catalog, purchase, pace, requests).await {
                     Ok(answer) => selling.answered(answer, began.elapsed()),
                     Err(error) => {
                         self.fleet.failed(&catalog.name, &error);
@@ -102,11 +102,11 @@ impl Catalogs {
                         selling.unanswered(error.definite(), error.to_string(), began.elapsed())
                     }
                 },
-                Step::Wait(wait) => match self.wait(&wait).await {
+                SellingStep::Wait(wait) => match self.wait(&wait).await {
                     Some(came) => selling.waited(came, self.ranked(purchase, requests), began.elapsed()),
                     None => selling.give_up(),
                 },
-                Step::Done(sold) => return sold,
+                SellingStep::Done(sold) => return sold,
             };
         }
     }
@@ -115,15 +115,15 @@ impl Catalogs {
     ///
     /// # Errors
     /// The refusal of the deciding catalog, or that it does not answer.
-    pub(crate) async fn advance_order(&self, asked: AdvanceOrder) -> Result<RecordedSale, Problem> {
-        let mut why =
+    pub(crate) async fn advance_order(&self, request: AdvanceOrder) -> Result<RecordedSale, Problem> {
+        let mut last_error =
             Problem::definite(503, ProblemKind::SellerUnavailable, "no catalog replica answers; try again in a moment");
         for catalog in self.fleet.ready() {
-            match self.caller.post(&catalog, paths::ADVANCE_SALE, &asked, PATIENT_TIMEOUT).await {
+            match self.caller.post(&catalog, paths::ADVANCE_SALE, &request, PATIENT_TIMEOUT).await {
                 Ok(recorded) => return Ok(recorded),
                 Err(CallError::Refused { problem, .. }) if problem.kind == ProblemKind::DecidedElsewhere => {
                     let detail = format!("{}; it does not answer now, try again when it is up", problem.detail);
-                    why = Problem::definite(503, ProblemKind::DecidedElsewhere, detail);
+                    last_error = Problem::definite(503, ProblemKind::DecidedElsewhere, detail);
                 }
                 // It does not know the sale yet.
                 Err(CallError::Refused { problem, .. }) if problem.status == 404 => (),
@@ -132,14 +132,14 @@ impl Catalogs {
                     self.fleet.failed(&catalog.name, &error);
                     tracing::warn!(catalog = %catalog.name, %error, "a catalog replica did not answer for an order");
                     let detail = format!("{} did not answer; look at the order again in a moment", catalog.name);
-                    why = Problem {
+                    last_error = Problem {
                         definite: error.definite(),
                         ..Problem::uncertain(503, ProblemKind::NoAnswer, detail)
                     };
                 }
             }
         }
-        Err(why)
+        Err(last_error)
     }
 
     async fn ask(

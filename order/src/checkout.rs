@@ -35,7 +35,7 @@ pub(crate) struct Checkout {
 impl Checkout {
     pub(crate) fn new(replica: Replica<OrderTables>, links: Links<OrderTables>, catalogs: Catalogs) -> Self {
         let (closed_actors, locks, full_disk) = (ClosedActors::default(), KeyedLock::default(), FullDisk::default());
-        let store = Store::of(&replica);
+        let store = Store::from_replica(&replica);
         Self { replica, store, links, catalogs, closed_actors, locks, full_disk }
     }
 
@@ -92,8 +92,8 @@ impl Checkout {
             PurchaseStep::Sell(purchase) => purchase,
         };
         if self.full_disk.refuses(Instant::now()) {
-            let why = "the disk of this order replica is full; nothing was bought".into();
-            return Err(Refused::NotNow { status: 507, why });
+            let reason = "the disk of this order replica is full; nothing was bought".into();
+            return Err(Refused::NotNow { status: 507, reason });
         }
         let CommittedSale { sale, at, items } = self.catalogs.sell(&purchase, pace).await?;
         let stored = self.store_confirmed(RecordedSale::new(sale, at)).await;
@@ -127,8 +127,8 @@ impl Checkout {
         // If this write fails, the sale is still in the catalog's journal, and `roll_forward` stores the order.
         let stored = self.store_order(placed, true).await;
         self.full_disk.note(&stored, Instant::now());
-        let stored = stored.map_err(|error| Refused::Unsure { why: error.to_string() })?;
-        stored.ok_or_else(|| Refused::Unsure { why: "the catalog replica that sold it is being retired".into() })
+        let stored = stored.map_err(|error| Refused::Unsure { reason: error.to_string() })?;
+        stored.ok_or_else(|| Refused::Unsure { reason: "the catalog replica that sold it is being retired".into() })
     }
 
     /// Stores the order of a sale, with its steps; `None` if the catalog that wrote them is being retired, because they may not
@@ -178,7 +178,7 @@ impl Checkout {
     async fn load_orders(&self, orders: &[OrderId]) -> Result<BTreeMap<OrderId, StoredOrder>, Refused> {
         self.confirmed_orders(orders.to_vec()).await.map_err(|error| {
             tracing::error!(%error, "the orders can't be read");
-            Refused::NotNow { status: 503, why: "this order replica can't read its data; try again".into() }
+            Refused::NotNow { status: 503, reason: "this order replica can't read its data; try again".into() }
         })
     }
 

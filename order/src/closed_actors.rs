@@ -42,8 +42,9 @@ impl ClosedActors {
     /// them are accepted again.
     pub(crate) async fn apply_retirements(&self, retired: &Retired) {
         let is_known = |closed: &Closed| {
-            let known = |(actor, end): (&ActorId, &Head)| closed.get(actor).is_some_and(|(after, _)| *after == end.seq);
-            retired.iter().all(known) && closed.len() == retired.len()
+            let is_applied =
+                |(actor, end): (&ActorId, &Head)| closed.get(actor).is_some_and(|(after, _)| *after == end.seq);
+            retired.iter().all(is_applied) && closed.len() == retired.len()
         };
         if is_known(&*self.0.read().await) {
             return;

@@ -22,8 +22,8 @@ impl Checkout {
         let recorded =
             self.catalogs.advance_order(AdvanceOrder { order, from: stored.order.fulfilment(), to, by, lines }).await?;
         // The step is in the catalog's journal, where an order replica will find it.
-        let unsure = |why: String| {
-            Problem::uncertain(503, ProblemKind::StepNotStored, format!("{why}; look at the order again"))
+        let unsure = |reason: String| {
+            Problem::uncertain(503, ProblemKind::StepNotStored, format!("{reason}; look at the order again"))
         };
         let stored = self.store_order(recorded, false).await.map_err(|error| unsure(error.to_string()))?;
         let stored = stored.ok_or_else(|| unsure("the catalog replica that decided is being retired".into()))?;

@@ -30,8 +30,8 @@ pub(crate) async fn serve(config: ReplicaConfig, room: Option<SizeLimit>) -> Res
     readiness.set_roster(&roster);
     let caller = Caller::new(&secrets, &member.name);
     let peers: Vec<Member> = roster.peers_of(&member.name).into_iter().cloned().collect();
-    let catalogs: Vec<Member> = roster.of(Tier::Catalog).cloned().collect();
-    let homes = Homes::of(roster.store().is_some());
+    let catalogs: Vec<Member> = roster.in_tier(Tier::Catalog).cloned().collect();
+    let homes = Homes::new(roster.store().is_some());
 
     let tables = OrderTables::new(member.name.clone());
     let (replica, writer) = Replica::start(setup, tables, caller.clone(), readiness.clone())?;

@@ -49,7 +49,7 @@ fn copy_customers(copied: &Copied<OrderTables>, sources: &[Source]) -> Result<()
 }
 
 fn check(copied: &Copied<OrderTables>) -> Result<CopiedOrders, Fatal> {
-    let store = Store::of(&copied.replica);
+    let store = Store::from_replica(&copied.replica);
     let report = copied.wait(store.check())?;
     if let Some(difference) = report.differences.first() {
         return Err(Fatal::Failed(format!("the copied orders differ from their journals: {difference}")));

@@ -128,7 +128,7 @@ impl Cluster {
     pub async fn connect_order_replicas(&self, item: u32) -> Vec<Bought> {
         let desks = self.names(Tier::Order);
         // Without a standby, shared tables are one copy.
-        let wanted = if self.roster().store().is_some() { 1 } else { desks.len() as u64 };
+        let expected = if self.roster().store().is_some() { 1 } else { desks.len() as u64 };
         let mut bought = Vec::new();
         for desk in &desks {
             wait_until(SETTLES_WITHIN, "an order has a copy at every order replica", async || {
@@ -136,7 +136,7 @@ impl Cluster {
                 let order = self.operator().buys(desk, item, 1, &key).await.map_err(|answer| answer.to_string())?;
                 let copies = order.copies;
                 bought.push(order);
-                if copies == wanted { Ok(()) } else { Err(format!("the last one had {copies}")) }
+                if copies == expected { Ok(()) } else { Err(format!("the last one had {copies}")) }
             })
             .await;
         }
@@ -189,14 +189,14 @@ impl Cluster {
     /// With the missing orders.
     pub async fn keeps(&self, confirmed: &[Bought]) {
         self.wait_for_agreement(SETTLES_WITHIN).await;
-        let told: BTreeSet<OrderRow> = confirmed.iter().map(Bought::row).collect();
-        assert_eq!(told.len(), confirmed.len(), "one order was confirmed to two customers");
+        let confirmed_rows: BTreeSet<OrderRow> = confirmed.iter().map(Bought::row).collect();
+        assert_eq!(confirmed_rows.len(), confirmed.len(), "one order was confirmed to two customers");
         for name in self.names(Tier::Order) {
             let kept = self.orders(name).await.expect("the order replica answers");
             let listed =
                 |row: &OrderRow| kept.iter().filter(|other| other.uuid == row.uuid).cloned().collect::<Vec<_>>();
-            let lost: Vec<_> = told.difference(&kept).map(|row| (row, listed(row))).collect();
-            let (missing, all) = (lost.len(), told.len());
+            let lost: Vec<_> = confirmed_rows.difference(&kept).map(|row| (row, listed(row))).collect();
+            let (missing, all) = (lost.len(), confirmed_rows.len());
             assert!(
                 lost.is_empty(),
                 "{name} lacks {missing} of {all} orders; confirmed, and listed instead: {lost:#?}"
@@ -225,10 +225,10 @@ impl Cluster {
     /// With the missing or additional orders.
     pub async fn assert_only_orders(&self, confirmed: &[Bought]) {
         self.keeps(confirmed).await;
-        let told: BTreeSet<OrderRow> = confirmed.iter().map(Bought::row).collect();
+        let confirmed_rows: BTreeSet<OrderRow> = confirmed.iter().map(Bought::row).collect();
         for name in self.names(Tier::Order) {
             let kept = self.orders(name).await.expect("the order replica answers");
-            let extra: Vec<_> = kept.difference(&told).collect();
+            let extra: Vec<_> = kept.difference(&confirmed_rows).collect();
             assert!(extra.is_empty(), "{name} has orders that were never confirmed: {extra:?}");
         }
     }

@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 /// # Panics
 /// If the program does not exist.
 pub fn bookend() -> Program {
-    Program::in_directory(&programs()).unwrap_or_else(|why| panic!("{why}"))
+    Program::in_directory(&programs()).unwrap_or_else(|error| panic!("{error}"))
 }
 
 /// Returns the directory of the program.

@@ -32,7 +32,7 @@ pub struct Browser<'a> {
     driver: &'a Driver,
     session: Session,
     /// The capabilities of its session.
-    wanted: Value,
+    capabilities: Value,
 }
 
 impl Browser<'_> {
@@ -47,7 +47,7 @@ impl Browser<'_> {
     /// Restarts the browser with the same profile.
     pub async fn restarts(&mut self) {
         self.session.ends().await;
-        self.session.begins(&self.wanted).await;
+        self.session.begins(&self.capabilities).await;
     }
 
     /// Opens an address and waits until the page has loaded.
@@ -134,15 +134,15 @@ impl Browser<'_> {
     }
 
     /// Waits until the matching elements have exactly these texts, in any order.
-    pub async fn shows(&self, selector: &str, wanted: &[&str]) {
-        let mut wanted: Vec<&str> = wanted.to_vec();
-        wanted.sort_unstable();
+    pub async fn shows(&self, selector: &str, expected: &[&str]) {
+        let mut expected: Vec<&str> = expected.to_vec();
+        expected.sort_unstable();
         let is_it = |texts: &[String]| {
             let mut texts: Vec<&str> = texts.iter().map(String::as_str).collect();
             texts.sort_unstable();
-            texts == wanted
+            texts == expected
         };
-        self.shows_where(selector, is_it, &format!("{wanted:?}")).await;
+        self.shows_where(selector, is_it, &format!("{expected:?}")).await;
     }
 
     async fn shows_where(&self, selector: &str, is_it: impl Fn(&[String]) -> bool, what: &str) {
@@ -156,8 +156,8 @@ impl Browser<'_> {
     /// Sends a command to the first matching element. Repeats it until it succeeds, because the page may be about to change.
     async fn does(&self, selector: &str, command: &str, body: &Value) {
         wait_until(SHOWN_WITHIN, &format!("{selector} is there"), async || {
-            let wanted = json!({"using": "css selector", "value": selector});
-            let found = self.session.tried("POST", "/element", Some(&wanted)).await?;
+            let locator = json!({"using": "css selector", "value": selector});
+            let found = self.session.tried("POST", "/element", Some(&locator)).await?;
             let element = found[ELEMENT].as_str().ok_or("it has no name")?;
             self.session.tried("POST", &format!("/element/{element}/{command}"), Some(body)).await
         })

@@ -125,8 +125,8 @@ impl Builder {
 
     /// Starts a PostgreSQL for this shop if `TEST_STORE=postgres`, which runs the tests with the other storage engine.
     async fn database(&mut self) -> Option<Database> {
-        let is_wanted = std::env::var("TEST_STORE").is_ok_and(|store| store == "postgres");
-        if !is_wanted || self.only_files || self.store.is_some() {
+        let is_requested = std::env::var("TEST_STORE").is_ok_and(|store| store == "postgres");
+        if !is_requested || self.only_files || self.store.is_some() {
             return None;
         }
         let ports = Ports::reserve(2).expect("free ports");

@@ -26,11 +26,11 @@ pub struct Ledger {
 impl Crowd {
     /// Starts `customers`, who buy single units of `items` in turn, each starting at a different one.
     pub fn start(shop: &Cluster, customers: usize, items: &[u32]) -> Self {
-        Self::of((0..customers).map(|_| shop.customer()), items)
+        Self::start_with((0..customers).map(|_| shop.customer()), items)
     }
 
     /// Like [`Self::start`], with these customers.
-    pub fn of(customers: impl IntoIterator<Item = Customer>, items: &[u32]) -> Self {
+    pub fn start_with(customers: impl IntoIterator<Item = Customer>, items: &[u32]) -> Self {
         let (bought, closing) = (Arc::<AtomicUsize>::default(), Arc::<AtomicBool>::default());
         let mut set = JoinSet::new();
         for (nth, customer) in customers.into_iter().enumerate() {
@@ -43,10 +43,10 @@ impl Crowd {
 
     /// Waits until `more` further orders have been confirmed.
     pub async fn buys(&self, more: usize) {
-        let wanted = self.bought.load(Ordering::Relaxed) + more;
+        let target = self.bought.load(Ordering::Relaxed) + more;
         wait_until(Duration::from_secs(30), &format!("{more} more orders"), async || {
             let bought = self.bought.load(Ordering::Relaxed);
-            if bought >= wanted { Ok(()) } else { Err(format!("{} are missing", wanted - bought)) }
+            if bought >= target { Ok(()) } else { Err(format!("{} are missing", target - bought)) }
         })
         .await;
     }

@@ -41,7 +41,7 @@ impl Customer {
     }
 
     /// Returns a customer who knows only the address of a frontend.
-    pub fn of(frontend: String) -> Self {
+    pub fn from_address(frontend: String) -> Self {
         Self::new(crate::shop::client(), frontend)
     }
 
@@ -66,7 +66,7 @@ impl Customer {
     pub async fn buys_with_key(&self, item: u32, quantity: u64, key: &str) -> Result<Bought, Answer> {
         let request = self.request(Method::POST, "/buy").header("Idempotency-Key", key);
         let answer = self.send(request.json(&json!({"id": item, "quantity": quantity}))).await;
-        Bought::of(item, quantity, answer)
+        Bought::from_answer(item, quantity, answer)
     }
 
     /// Looks up a book.
@@ -159,7 +159,7 @@ impl Bought {
     ///
     /// # Panics
     /// If an answer with status 200 does not have exactly the published form.
-    pub fn of(item: u32, quantity: u64, answer: Answer) -> Result<Self, Answer> {
+    pub fn from_answer(item: u32, quantity: u64, answer: Answer) -> Result<Self, Answer> {
         if answer.status != 200 {
             return Err(answer);
         }

@@ -51,7 +51,7 @@ pub fn endpoints() -> &'static [Endpoint] {
         let listed: Value = serde_json::from_slice(&listed.stdout).expect("it prints JSON");
         let of = |tier: Tier| {
             let operations = listed[tier.as_str()].as_array().expect("a list for each tier").iter();
-            operations.map(move |operation| Endpoint::of(tier, operation)).collect::<Vec<_>>()
+            operations.map(move |operation| Endpoint::from_listing(tier, operation)).collect::<Vec<_>>()
         };
         Tier::START_ORDER.into_iter().flat_map(of).collect()
     });
@@ -59,7 +59,7 @@ pub fn endpoints() -> &'static [Endpoint] {
 }
 
 impl Endpoint {
-    fn of(tier: Tier, listed: &Value) -> Self {
+    fn from_listing(tier: Tier, listed: &Value) -> Self {
         let text = |value: &Value| value.as_str().expect("a text").to_owned();
         Self {
             tier,

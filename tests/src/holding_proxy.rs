@@ -37,7 +37,7 @@ impl HoldingProxy {
     ///
     /// # Panics
     /// If no port is free.
-    pub async fn of(frontend: &str, begin: &'static str) -> Self {
+    pub async fn start(frontend: &str, begin: &'static str) -> Self {
         let inside = frontend.strip_prefix("http://").expect("the address of a frontend").to_owned();
         let door = TcpListener::bind("127.0.0.1:0").await.expect("a port is free");
         let url = format!("http://{}", door.local_addr().expect("it is bound"));

@@ -127,8 +127,8 @@ impl Source {
 
     /// Returns a request based on `endpoint`.
     pub fn request(&mut self, endpoint: &Endpoint) -> Noise {
-        let known: Vec<&str> = endpoint.methods.iter().map(String::as_str).collect();
-        let method = if self.often(75) { self.one(&known) } else { self.one(&METHODS) };
+        let methods: Vec<&str> = endpoint.methods.iter().map(String::as_str).collect();
+        let method = if self.often(75) { self.one(&methods) } else { self.one(&METHODS) };
         let (target, is_routed, mut is_http) = self.target(endpoint);
         let mut headers: Vec<(String, Vec<u8>)> = self.credentials_headers(endpoint.guard);
         let body = self.body(endpoint);
@@ -200,12 +200,12 @@ impl Source {
         let cluster = |id: &str| ("Bookend-Cluster".to_owned(), id.as_bytes().to_vec());
         match self.credentials.clone() {
             // Most requests have valid credentials.
-            Some(known) if self.often(95) => match guard {
+            Some(credentials) if self.often(95) => match guard {
                 Guard::Open => Vec::new(),
-                Guard::Operator => vec![bearer(&known.token)],
-                Guard::Insider => vec![bearer(&known.token), cluster(&known.cluster)],
+                Guard::Operator => vec![bearer(&credentials.token)],
+                Guard::Insider => vec![bearer(&credentials.token), cluster(&credentials.cluster)],
             },
-            Some(known) => vec![bearer(&known.token[1..]), cluster(&known.cluster)],
+            Some(credentials) => vec![bearer(&credentials.token[1..]), cluster(&credentials.cluster)],
             None if self.often(30) => vec![bearer(&"0".repeat(64)), cluster(&"0".repeat(32))],
             None if self.often(30) => vec![bearer("")],
             None => Vec::new(),

@@ -36,6 +36,6 @@ impl<'s> Operator<'s> {
     /// Any answer except 200.
     pub async fn buys(&self, order: &str, item: u32, quantity: u64, key: &str) -> Result<Bought, Answer> {
         let request = self.request(Method::POST, order, &format!("/buy/{item}")).header("Idempotency-Key", key);
-        Bought::of(item, quantity, Answer::to(request.json(&json!({"quantity": quantity}))).await)
+        Bought::from_answer(item, quantity, Answer::to(request.json(&json!({"quantity": quantity}))).await)
     }
 }

@@ -16,7 +16,7 @@ impl Process {
     ///
     /// # Errors
     /// The error of the operating system.
-    pub fn of(command: &mut Command) -> io::Result<Self> {
+    pub fn from_command(command: &mut Command) -> io::Result<Self> {
         Ok(Self { child: command.spawn()? })
     }
 
@@ -24,7 +24,7 @@ impl Process {
     pub(crate) fn start(command: &mut Command, log: &Path) -> io::Result<Self> {
         let output = OpenOptions::new().create(true).append(true).open(log)?;
         let errors = output.try_clone()?;
-        Self::of(command.stdin(Stdio::null()).stdout(output).stderr(errors))
+        Self::from_command(command.stdin(Stdio::null()).stdout(output).stderr(errors))
     }
 
     /// Returns the process id.

@@ -100,7 +100,7 @@ impl Cluster {
 
     /// Returns the names of a tier's replicas.
     pub fn names(&self, tier: Tier) -> Vec<&str> {
-        self.roster.of(tier).map(|member| member.name.as_str()).collect()
+        self.roster.in_tier(tier).map(|member| member.name.as_str()).collect()
     }
 
     /// Returns the data directory of a replica.
@@ -285,7 +285,8 @@ impl Cluster {
 
     /// Like [`Cluster::command`], but with another `env.cfg`.
     pub async fn command_at(&self, config: &Path, tier: &str, arguments: &[&str]) -> Output {
-        let tier = Tier::START_ORDER.into_iter().find(|known| known.as_str() == tier).expect("the name of a tier");
+        let tier =
+            Tier::START_ORDER.into_iter().find(|candidate| candidate.as_str() == tier).expect("the name of a tier");
         let mut command = tokio::process::Command::from(bookend().tier_command(tier));
         command.args(arguments).env("ENV_CFG", config).env("DATA_DIR", self.paths.root()).kill_on_drop(true);
         let output = tokio::time::timeout(Duration::from_mins(1), command.output());

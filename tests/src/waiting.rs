@@ -20,7 +20,7 @@ pub async fn wait_until<T>(deadline: Duration, what: &str, mut probe: impl Async
         match probe().await {
             Ok(found) if in_time => return found,
             Ok(_) => panic!("{what}: succeeded, but later than {deadline:?}"),
-            Err(why) if !in_time => panic!("{what}: not within {deadline:?}. {why}"),
+            Err(error) if !in_time => panic!("{what}: not within {deadline:?}. {error}"),
             Err(_) => tokio::time::sleep((began.elapsed() / 10).clamp(MIN_PAUSE, MAX_PAUSE)).await,
         }
     }

@@ -80,14 +80,14 @@ impl ZooKeeper {
     async fn serves(&self) {
         wait_until(SERVES_WITHIN, "ZooKeeper serves", async || {
             let socket = self.socket();
-            let said = tokio::task::spawn_blocking(move || read_status(socket))
+            let status = tokio::task::spawn_blocking(move || read_status(socket))
                 .await
                 .expect("the status request does not panic");
             let log = || fs::read_to_string(self.directory.path().join("log")).unwrap_or_default();
-            if said.contains("Mode: standalone") {
+            if status.contains("Mode: standalone") {
                 Ok(())
             } else {
-                Err(format!("it says {said:?}; its log:\n{}", log()))
+                Err(format!("it says {status:?}; its log:\n{}", log()))
             }
         })
         .await;
@@ -96,14 +96,14 @@ impl ZooKeeper {
 
 /// Returns the server's status report, or an empty text if it does not answer.
 fn read_status(socket: SocketAddr) -> String {
-    let asked = || {
+    let query_status = || {
         let mut connection = TcpStream::connect_timeout(&socket, ANSWERS_WITHIN)?;
         connection.set_read_timeout(Some(ANSWERS_WITHIN))?;
         connection.write_all(b"srvr")?;
-        let mut said = String::new();
-        connection.read_to_string(&mut said).map(|_| said)
+        let mut response = String::new();
+        connection.read_to_string(&mut response).map(|_| response)
     };
-    asked().unwrap_or_default()
+    query_status().unwrap_or_default()
 }
 
 fn start_process(command: &mut Command, directory: &Path) -> Process {

@@ -61,10 +61,10 @@ def before_call(context, case, kwargs):
         of_ada(case)
     query = case.query or {}
     if case.path == "/search":
-        asked = [name for name in ("topic", "q", "id") if name in query]
-        for name in asked[1:]:
+        present = [name for name in ("topic", "q", "id") if name in query]
+        for name in present[1:]:
             del query[name]
-        if not asked:
+        if not present:
             query["topic"] = "novels"
             case.query = query
     # A cursor is valid for one query only. CURSOR is that of a list by id.

@@ -121,7 +121,7 @@ const take = ({ row, holds }) => {
 try {
   const places = await prepared(browser, shop);
   const all = pagesOf(places);
-  const unknown = named.filter((name) => !all.some(([known]) => known === name));
+  const unknown = named.filter((name) => !all.some(([candidate]) => candidate === name));
   if (unknown.length > 0) throw new Error(`There is no page called ${unknown.join(', ')}: ${all.map(([name]) => name).join(', ')}.`);
   console.log(lines.join('\n'));
   for (const page of all.filter(([name]) => named.length === 0 || named.includes(name))) take(await judged(browser, page));

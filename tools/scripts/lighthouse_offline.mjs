@@ -31,8 +31,8 @@ async function reloads(page) {
 /** @param {string} what @param {number[]} took in milliseconds, the fastest first @param {number} most */
 function row(what, took, most) {
   const holds = took[Math.floor(took.length / 2)] <= most;
-  const said = (ms) => `${(ms / 1000).toFixed(2)} s`;
-  return { row: `| ${what} | ≤ ${most / 1000} s ${holds ? '✓' : '✗'} | ${said(took[Math.floor(took.length / 2)])} | ${said(took.at(-1))} |`, holds };
+  const inSeconds = (ms) => `${(ms / 1000).toFixed(2)} s`;
+  return { row: `| ${what} | ≤ ${most / 1000} s ${holds ? '✓' : '✗'} | ${inSeconds(took[Math.floor(took.length / 2)])} | ${inSeconds(took.at(-1))} |`, holds };
 }
 
 /** Sends a signal to replicas by their process ids. */

@@ -84,14 +84,14 @@ impl Change {
         let names = |names: &'s [String]| names.iter().map(String::as_str).collect();
         let add = self.add.iter().map(added).collect::<Result<_, Fatal>>()?;
         let difference = LayoutDiff { add, remove: names(&self.remove), lost: names(&self.lost) };
-        let mut wanted = layouts.differing(&difference).map_err(|error| Fatal::Usage(format!("--{error}")))?;
+        let mut request = layouts.differing(&difference).map_err(|error| Fatal::Usage(format!("--{error}")))?;
         for ReplicaWeight { name, weight } in &self.weight {
-            let holder = wanted.holders.get_mut(name);
+            let holder = request.holders.get_mut(name);
             let holder = holder.ok_or_else(|| Fatal::Usage(format!("--weight: {name} is not in this layout")))?;
             holder.weight = weight.fixed();
         }
-        wanted.by = self.placed_by(layouts.latest())?;
-        Ok(wanted)
+        request.by = self.placed_by(layouts.latest())?;
+        Ok(request)
     }
 
     fn placed_by(&self, layout: &Layout) -> Result<PlacedBy, Fatal> {

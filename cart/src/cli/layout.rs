@@ -16,16 +16,16 @@ pub(super) async fn layout(configs: &[ReplicaConfig], change: &Change, dry_run: 
     if change.is_empty() || dry_run {
         return map(configs, change).await;
     }
-    let replicas = CartReplicas::of(configs)?;
+    let replicas = CartReplicas::from_configs(configs)?;
     let (layouts, source) = replicas.layouts().await?;
-    let wanted = change.to_request(&layouts, &replicas.members)?;
-    let planned = layouts.change(wanted.clone()).map_err(invalid_layout)?;
+    let request = change.to_request(&layouts, &replicas.members)?;
+    let planned = layouts.change(request.clone()).map_err(invalid_layout)?;
     if let Some(next) = layouts.next() {
         eprintln!("Layout {} is not complete yet, and this one replaces it.", next.version);
     }
     print_moves(&moves(layouts.now(), planned.latest())?, "will move");
     let before = replicas.bucket_counts().await;
-    let report: Result<LayoutReport, _> = replicas.caller.put(source, "/layout", &wanted, TIMEOUT).await;
+    let report: Result<LayoutReport, _> = replicas.caller.put(source, "/layout", &request, TIMEOUT).await;
     let version = report.map_err(|error| Fatal::Failed(error.to_string()))?.layouts.latest().version;
     wait_until_settled(&replicas, version).await?;
     let places = Places::under(&replicas.layouts().await?.0).map_err(invalid_layout)?;

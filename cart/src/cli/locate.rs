@@ -48,7 +48,7 @@ pub(super) fn print_placements(file: &Path, rule: &str, replicas: u16, input: In
 
 /// Prints the holders of an object under each active layout, and the state that each replica has.
 pub(super) async fn print_holders(configs: &[ReplicaConfig], key: &Key) -> Result<(), Fatal> {
-    let replicas = CartReplicas::of(configs)?;
+    let replicas = CartReplicas::from_configs(configs)?;
     let (layouts, _) = replicas.layouts().await?;
     let bucket = Places::bucket_of(key);
     println!("{key} is in bucket {bucket}.");

@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use wire::cart::{BucketCounts, COPIES, Layout, LayoutChangeError};
 
 pub(super) async fn map(configs: &[ReplicaConfig], change: &Change) -> Result<(), Fatal> {
-    let replicas = CartReplicas::of(configs)?;
+    let replicas = CartReplicas::from_configs(configs)?;
     let (layouts, _) = replicas.layouts().await?;
     let counts = replicas.bucket_counts().await;
     print_layout(layouts.now(), &counts)?;
@@ -20,8 +20,8 @@ pub(super) async fn map(configs: &[ReplicaConfig], change: &Change) -> Result<()
         println!("Not finished yet: {}.", lacking.join(", "));
     }
     if !change.is_empty() {
-        let wanted = change.to_request(&layouts, &replicas.members)?;
-        let planned = layouts.change(wanted).map_err(invalid_layout)?;
+        let request = change.to_request(&layouts, &replicas.members)?;
+        let planned = layouts.change(request).map_err(invalid_layout)?;
         println!();
         print_layout(planned.latest(), &[])?;
         print_moves(&moves(layouts.now(), planned.latest())?, "would move");

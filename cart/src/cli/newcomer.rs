@@ -126,7 +126,7 @@ mod tests {
         assert_eq!([&first, &second].map(|one| one.config.member.name.as_str()), ["cartB", "cartD"]);
         assert_ne!(first.config.member.port, second.config.member.port);
         assert!(first.config.member.ip.is_loopback(), "the others are on this machine");
-        assert_eq!(first.config.roster.of(Tier::Cart).map(|one| one.letter).collect::<String>(), "ABC");
+        assert_eq!(first.config.roster.in_tier(Tier::Cart).map(|one| one.letter).collect::<String>(), "ABC");
         drop(first);
         assert_eq!(start().config.member.name.as_str(), "cartB");
 

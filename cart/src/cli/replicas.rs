@@ -17,7 +17,7 @@ pub(super) struct CartReplicas<'a> {
 }
 
 impl<'a> CartReplicas<'a> {
-    pub(super) fn of(configs: &'a [ReplicaConfig]) -> Result<Self, Fatal> {
+    pub(super) fn from_configs(configs: &'a [ReplicaConfig]) -> Result<Self, Fatal> {
         let first = configs.first().ok_or_else(|| Fatal::Usage("env.cfg has no cart replica".into()))?;
         let caller = Caller::new(&first.secrets, &first.member.name);
         Ok(Self { caller, members: configs.iter().map(|config| &config.member).collect() })
@@ -29,9 +29,9 @@ impl<'a> CartReplicas<'a> {
         let answers = join_all(requests).await;
         let errors: Vec<String> =
             answers.iter().filter_map(|answer| answer.as_ref().err()).map(CallError::to_string).collect();
-        let known =
+        let reported =
             self.members.iter().zip(answers).filter_map(|(member, answer)| Some((answer.ok()?.layouts, *member)));
-        known
+        reported
             .max_by_key(|(layouts, _)| layouts.epoch())
             .ok_or_else(|| Fatal::Failed(format!("no cart replica knows a layout: {}", errors.join("; "))))
     }

@@ -42,7 +42,7 @@ async fn compare_once(peers: &Peers, with: &Member) -> Result<usize, HealError> 
     let Some((layout_status, whole)) = layouts::exchange(peers, with).await? else { return Ok(0) };
     let app = &peers.app;
     let shared = |bucket| layout_status.places().share(bucket, app.me.name.as_str(), with.name.as_str());
-    let mine = app.objects.digests().of(shared);
+    let mine = app.objects.digests().select(shared);
     let path = format!("{}?with={}&root={}", paths::BUCKET_DIGESTS, app.me.name, digests::root(&mine));
     let theirs: BucketDigests = peers.caller.get(with, &path, REQUEST_TIMEOUT).await?;
     let mut fetched = 0;
@@ -58,8 +58,8 @@ async fn compare_once(peers: &Peers, with: &Member) -> Result<usize, HealError> 
 async fn fetch_bucket(peers: &Peers, with: &Member, bucket: u16) -> Result<usize, HealError> {
     let theirs: ObjectDigests = peers.caller.get(with, &paths::object_digests(bucket), REQUEST_TIMEOUT).await?;
     let mine = peers.app.objects.bucket(bucket).await?;
-    let wanted = lacking(&mine, &theirs);
-    for keys in wanted.chunks(PORTION) {
+    let missing_keys = lacking(&mine, &theirs);
+    for keys in missing_keys.chunks(PORTION) {
         let asks: Vec<ReadRequest> = keys.iter().map(|key| ReadRequest { key: key.clone(), epoch: None }).collect();
         let had: Vec<ReadReply> = peers.caller.post(with, paths::READ_OBJECTS, &asks, REQUEST_TIMEOUT).await?;
         let found = had.into_iter().map(|had| match had {
@@ -70,10 +70,10 @@ async fn fetch_bucket(peers: &Peers, with: &Member, bucket: u16) -> Result<usize
         let merges = merges(keys, found.collect());
         let outcomes = peers.app.objects.merge(merges.clone()).await?;
         for (merge, outcome) in merges.iter().zip(&outcomes) {
-            if let Merged::Refused(why) = outcome {
-                return Err(HealError::Refused { key: merge.key.clone(), why: why.clone() });
+            if let Merged::Refused(reason) = outcome {
+                return Err(HealError::Refused { key: merge.key.clone(), reason: reason.clone() });
             }
         }
     }
-    Ok(wanted.len())
+    Ok(missing_keys.len())
 }

@@ -50,8 +50,8 @@ async fn forget_once(peers: &Peers, layout_status: &LayoutStatus, after: Duratio
         let confirmed = confirmed(peers, layout_status, candidates).await?;
         forgotten += confirmed.len();
         let others = peers.fleet.members().iter();
-        let told = others.map(|to| peers.caller.post::<_, ()>(to, paths::FORGET_OBJECTS, &confirmed, REQUEST_TIMEOUT));
-        try_join_all(told).await?;
+        let calls = others.map(|to| peers.caller.post::<_, ()>(to, paths::FORGET_OBJECTS, &confirmed, REQUEST_TIMEOUT));
+        try_join_all(calls).await?;
         peers.app.objects.forget(confirmed, None).await?;
     }
     Ok(forgotten)
@@ -66,10 +66,10 @@ async fn confirmed(
     let asks: Vec<ReadRequest> =
         candidates.iter().map(|forget| ReadRequest { key: forget.key.clone(), epoch: None }).collect();
     let others = peers.fleet.members();
-    let asked = others
+    let calls = others
         .iter()
         .map(|other| peers.caller.post::<_, Vec<ReadReply>>(other, paths::READ_OBJECTS, &asks, REQUEST_TIMEOUT));
-    let answers = try_join_all(asked).await?;
+    let answers = try_join_all(calls).await?;
     let agrees = |at: usize, forget: &DeleteRequest| {
         others.iter().zip(&answers).all(|(other, had)| match had.get(at) {
             Some(ReadReply::Copy { object: Some(object), .. }) => Digest(object.digest()) == forget.digest,

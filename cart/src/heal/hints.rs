@@ -45,9 +45,9 @@ async fn send(peers: &Peers, due: &Due<String, Key>) -> Result<(), HealError> {
     let merges = peers.states(due.keys.iter().map(|(key, _)| key.clone()).collect()).await?;
     let answers: Vec<Merged> = peers.caller.post(to, paths::MERGE_OBJECTS, &merges, REQUEST_TIMEOUT).await?;
     for (merge, answer) in merges.iter().zip(&answers) {
-        if let Merged::Refused(why) = answer {
+        if let Merged::Refused(reason) = answer {
             let (kind, bucket) = (merge.key.kind(), Places::bucket_of(&merge.key));
-            tracing::warn!(to = due.to, kind, bucket, why, "the peer refused a hinted object");
+            tracing::warn!(to = due.to, kind, bucket, why = reason, "the peer refused a hinted object");
         }
     }
     Ok(())

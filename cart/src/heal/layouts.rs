@@ -51,8 +51,8 @@ impl Compared {
 
 /// Exchanges the known layouts with another replica.
 async fn ask(peers: &Peers, with: &Member) -> Result<LayoutKnowledge, HealError> {
-    let known = peers.app.known(peers.app.objects.layout_status().as_deref());
-    Ok(peers.caller.post(with, paths::EXCHANGE_LAYOUTS, &known, REQUEST_TIMEOUT).await?)
+    let knowledge = peers.app.layout_knowledge(peers.app.objects.layout_status().as_deref());
+    Ok(peers.caller.post(with, paths::EXCHANGE_LAYOUTS, &knowledge, REQUEST_TIMEOUT).await?)
 }
 
 /// Exchanges layouts, so that both replicas know the same ones. Returns `None` if neither knows any, otherwise also whether the
@@ -158,7 +158,7 @@ pub(crate) async fn join_layout(peers: &Peers, members: &[Member]) {
             let add = [(me.as_str(), host.clone())].into();
             let share = LayoutDiff { add, remove: Vec::new(), lost: Vec::new() };
             match layouts.differing(&share) {
-                Ok(wanted) => match peers.app.objects.learn(LayoutEvent::Change(wanted)).await {
+                Ok(request) => match peers.app.objects.learn(LayoutEvent::Change(request)).await {
                     Ok(Ok(_)) => tracing::info!("joined the layout"),
                     Ok(Err(error)) => tracing::error!(%error, "can't join the layout"),
                     Err(error) => tracing::warn!(%error, "can't join the layout; will retry"),

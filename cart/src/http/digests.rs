@@ -30,7 +30,7 @@ pub(super) async fn buckets(
         with.parse().map_err(|error: cluster::InvalidReplicaName| Problem::invalid("with", error.to_string()))?;
     let layout_status = app.layout_status()?;
     let shared = |bucket| layout_status.places().share(bucket, app.me.name.as_str(), with.as_str());
-    let mine = app.objects.digests().of(shared);
+    let mine = app.objects.digests().select(shared);
     Ok(Json(if digests::root(&mine) == root { BucketDigests::new() } else { mine }))
 }
 

@@ -31,13 +31,13 @@ pub(super) async fn show(_: Operator, app: Data<AppState>) -> Result<HttpRespons
 pub(super) async fn change(
     _: Operator,
     app: Data<AppState>,
-    wanted: input::Json<LayoutRequest>,
+    request: input::Json<LayoutRequest>,
 ) -> Result<Json<LayoutReport>, Refusal> {
     app.layout_status()?;
     if app.objects.is_shared() {
         return Err(shared_store().into());
     }
-    let layout_status = learn(&app, LayoutEvent::Change(wanted.into_inner())).await?;
+    let layout_status = learn(&app, LayoutEvent::Change(request.into_inner())).await?;
     let layout_status = layout_status.map_or_else(|| app.layout_status(), Ok)?;
     let layouts = layout_status.layouts();
     tracing::info!(epoch = %layouts.epoch(), by = %layouts.latest().by, "the layout changes");
@@ -53,17 +53,17 @@ pub(super) async fn objects(_: Operator, app: Data<AppState>) -> Json<BucketCoun
 pub(super) async fn exchange(
     _: Insider,
     app: Data<AppState>,
-    known: input::Json<LayoutKnowledge>,
+    knowledge: input::Json<LayoutKnowledge>,
 ) -> Result<Json<LayoutKnowledge>, Refusal> {
     // Replicas that share their data never call this, so the caller has files of its own.
     if app.objects.is_shared() {
         return Err(shared_store().into());
     }
-    let layout_status = match known.into_inner().layouts {
+    let layout_status = match knowledge.into_inner().layouts {
         Some(theirs) => learn(&app, LayoutEvent::Heard(theirs)).await?,
         None => app.objects.layout_status(),
     };
-    Ok(Json(app.known(layout_status.as_deref())))
+    Ok(Json(app.layout_knowledge(layout_status.as_deref())))
 }
 
 async fn learn(app: &AppState, news: LayoutEvent) -> Result<Option<Arc<LayoutStatus>>, Problem> {

@@ -15,7 +15,7 @@ use wire::cart::{
 };
 
 fn key((kind, name): &(String, String)) -> Result<Key, Problem> {
-    Key::of(kind, name).map_err(|error| Problem::invalid("key", format!("key is wrong: {error}.")))
+    Key::from_parts(kind, name).map_err(|error| Problem::invalid("key", format!("key is wrong: {error}.")))
 }
 
 /// `GET /objects/{kind}/{name}`: this replica's copy of an object.

@@ -58,7 +58,7 @@ mod tests {
         let mut cart = CounterMap::new();
         cart.add(Actor::from_bits(1), "1", 1).expect("an edit");
         cart.set(Actor::from_bits(1), "1", CATEGORY, "poetry", 1).expect("an edit");
-        let key = Key::of("cart", "c").expect("a key");
+        let key = Key::from_parts("cart", "c").expect("a key");
         let change = Change { key, before: None, listed_in: [].into(), after: Some(Object::Counters(cart)) };
         tables::save(&database.writer, &[change], 7).expect("saves");
         assert_eq!(compare(&database.writer).expect("reads"), (1, Vec::new()));

@@ -35,12 +35,12 @@ on_each_engine! {
 async fn objects_are_merged_listed_and_forgotten_and_stay_after_a_restart(engine: Engine) {
     let directory = tempfile::tempdir().expect("a directory");
     let opened = open(&engine, directory.path());
-    let key = Key::of("cart", "c").expect("a key");
+    let key = Key::from_parts("cart", "c").expect("a key");
     for (actor, item) in [(2, "1"), (3, "2")] {
         let mut cart = CounterMap::new();
         cart.add(Actor::from_bits(actor), item, 1).expect("an edit");
         cart.set(Actor::from_bits(actor), item, CATEGORY, "poetry", 1).expect("an edit");
-        let merged = opened.0.merge(vec![Merge::of(key.clone(), Object::Counters(cart))]).await;
+        let merged = opened.0.merge(vec![Merge::new(key.clone(), Object::Counters(cart))]).await;
         assert_eq!(merged.expect("written"), [Merged::Stored]);
     }
     close(opened).await;

@@ -108,7 +108,7 @@ pub(crate) fn stand(objects: &dyn Data, layout_status: &LayoutStatus) -> sql::Re
 pub(crate) fn layout_status(objects: &dyn Data) -> sql::Result<Option<LayoutStatus>> {
     let found = first(objects, STANDING, (), |row| Ok((read_json(row, "layouts")?, row.get("whole")?)))?;
     found
-        .map(|(layouts, whole)| LayoutStatus::of(layouts, whole).map_err(|error| damaged("layouts", error)))
+        .map(|(layouts, whole)| LayoutStatus::restore(layouts, whole).map_err(|error| damaged("layouts", error)))
         .transpose()
 }
 
@@ -209,7 +209,7 @@ mod tests {
     #[test]
     fn the_indexes_of_categories_and_of_empty_carts_follow_the_cart() {
         let (objects, actor) = (tables(), Actor::from_bits(1));
-        let key = Key::of("cart", "c").expect("a key");
+        let key = Key::from_parts("cart", "c").expect("a key");
         let mut cart = CounterMap::new();
         let saved = |cart: &CounterMap| {
             let mut batch = crate::machine::Batch::begin(None);

@@ -234,11 +234,11 @@ impl Writer {
 
     /// Runs one transaction: load, decide, store. If the commit fails, nothing has changed, and every caller gets the error.
     fn commit(&mut self, work: Vec<Work>) {
-        let (mut work, mut told, mut owed) = (work, Vec::<Outcome>::new(), Vec::new());
-        let (known, me, actor) = (self.stands.borrow().clone(), &self.me, self.actor);
+        let (mut work, mut outcomes, mut owed) = (work, Vec::<Outcome>::new(), Vec::new());
+        let (status, me, actor) = (self.stands.borrow().clone(), &self.me, self.actor);
         let committed = self.database.transact(|data| {
-            let mut batch = load_batch(data, &work, known)?;
-            told = work.drain(..).filter_map(|work| decide(&mut batch, work, (me, actor), &mut owed)).collect();
+            let mut batch = load_batch(data, &work, status)?;
+            outcomes = work.drain(..).filter_map(|work| decide(&mut batch, work, (me, actor), &mut owed)).collect();
             let layout_status = batch.changed_layout_status();
             let changes = batch.changes();
             let after = tables::save(data, &changes, clock::now_ms())?;
@@ -257,8 +257,8 @@ impl Writer {
                 if layout_status.is_some() {
                     self.stands.send_replace(layout_status);
                 }
-                for told in told {
-                    told.reply();
+                for outcome in outcomes {
+                    outcome.reply();
                 }
                 if changes.iter().any(Change::needs_scrub) {
                     self.database.scrub();
@@ -269,8 +269,8 @@ impl Writer {
                 for work in work {
                     work.refuse(&error);
                 }
-                for told in told {
-                    told.refuse(&error);
+                for outcome in outcomes {
+                    outcome.refuse(&error);
                 }
             }
         }

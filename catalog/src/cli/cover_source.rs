@@ -90,7 +90,7 @@ fn allowed(url: Url) -> Result<Url, String> {
 async fn fetched(mut url: Url) -> Result<Vec<u8>, String> {
     for _ in 0..=MAX_REDIRECTS {
         let address = public_address(&url).await?;
-        match asked(&url, address).await? {
+        match request_from(&url, address).await? {
             Response::Bytes(bytes) => return Ok(bytes),
             Response::Redirect(next) => url = allowed(Url::parse(&next).map_err(|error| error.to_string())?)?,
         }
@@ -123,7 +123,7 @@ enum Response {
 }
 
 /// Sends one request to this address only.
-async fn asked(url: &Url, address: IpAddr) -> Result<Response, String> {
+async fn request_from(url: &Url, address: IpAddr) -> Result<Response, String> {
     let port = url.port_or_known_default().unwrap_or(443);
     let (host, most) = (url.host_str().unwrap_or_default(), Cover::MAX_BYTES.to_string());
     let address = if address.is_ipv6() { format!("[{address}]") } else { address.to_string() };
@@ -141,20 +141,20 @@ async fn asked(url: &Url, address: IpAddr) -> Result<Response, String> {
     curl.args(["--", url.as_str()]);
     let curl = curl.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::piped()).kill_on_drop(true).spawn();
     let mut curl = curl.map_err(|error| format!("curl can't be started: {error}"))?;
-    let (Some(out), Some(told)) = (curl.stdout.take(), curl.stderr.take()) else {
+    let (Some(out), Some(stderr)) = (curl.stdout.take(), curl.stderr.take()) else {
         return Err("the output of curl can't be read".into());
     };
-    let (bytes, told) = futures::try_join!(read_limited(out), read_limited(told))?;
+    let (bytes, stderr_output) = futures::try_join!(read_limited(out), read_limited(stderr))?;
     if bytes.len() > Cover::MAX_BYTES {
         // The caller rejects a cover that is too large. Do not wait for the rest.
         return Ok(Response::Bytes(bytes));
     }
     let ended = curl.wait().await.map_err(|error| error.to_string())?;
-    let told = String::from_utf8_lossy(&told);
-    let last = told.lines().last().unwrap_or_default();
+    let stderr_output = String::from_utf8_lossy(&stderr_output);
+    let last = stderr_output.lines().last().unwrap_or_default();
     let (status, next) = last.split_once(' ').unwrap_or((last, ""));
     match (ended.success(), status) {
-        (false, _) => Err(told.lines().next().unwrap_or("curl failed").to_owned()),
+        (false, _) => Err(stderr_output.lines().next().unwrap_or("curl failed").to_owned()),
         (true, "200") => Ok(Response::Bytes(bytes)),
         (true, "301" | "302" | "303" | "307" | "308") if !next.is_empty() => Ok(Response::Redirect(next.to_owned())),
         (true, status) => Err(format!("the answer is {status}")),
@@ -253,8 +253,8 @@ mod tests {
         let port = here.local_addr().expect("an address").port();
         for host in ["127.0.0.1", "localhost", "[::1]", "[::ffff:127.0.0.1]", "0x7f000001", "2130706433"] {
             let source = Source::read(&format!("https://{host}:{port}/x.png"), Path::new("/")).expect(host);
-            let why = source.fetched().await.expect_err(host);
-            assert!(why.contains("is not a public address"), "{host}: {why}");
+            let error = source.fetched().await.expect_err(host);
+            assert!(error.contains("is not a public address"), "{host}: {error}");
         }
         let none = tokio::time::timeout(Duration::from_millis(50), here.accept()).await;
         assert!(none.is_err(), "there was a connection");

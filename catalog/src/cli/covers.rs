@@ -27,7 +27,7 @@ pub(super) struct Covers {
 
 impl Covers {
     /// Starts the import of `number` covers that a file of books names.
-    pub(super) fn of(file: &Path, number: u64) -> Self {
+    pub(super) fn new(file: &Path, number: u64) -> Self {
         let directory = file.parent().unwrap_or(Path::new("")).to_owned();
         let progress = Progress::new("covers", "covers", number);
         Self { directory, progress, brought: 0, failed: 0, shown: Vec::new() }
@@ -40,17 +40,17 @@ impl Covers {
             let directory = &directory;
             async move {
                 let brought = one(to, item, &place, directory).await;
-                brought.map_err(|why| format!("item {item}, {place}: {why}"))
+                brought.map_err(|error| format!("item {item}, {place}: {error}"))
             }
         });
         let mut brought = std::pin::pin!(brought.buffer_unordered(MAX_CONCURRENT));
         while let Some(one) = brought.next().await {
             match one {
                 Ok(()) => self.brought += 1,
-                Err(why) => {
+                Err(error) => {
                     self.failed += 1;
                     if self.shown.len() < MAX_SHOWN {
-                        self.shown.push(why);
+                        self.shown.push(error);
                     }
                 }
             }
@@ -62,8 +62,8 @@ impl Covers {
     pub(super) fn done(self) -> u64 {
         self.progress.done();
         println!("{} covers imported, {} not.", self.brought, self.failed);
-        for why in &self.shown {
-            eprintln!("no cover: {why}");
+        for reason in &self.shown {
+            eprintln!("no cover: {reason}");
         }
         if self.failed > MAX_SHOWN as u64 {
             eprintln!("… and {} more without a cover", self.failed - MAX_SHOWN as u64);
@@ -74,6 +74,6 @@ impl Covers {
 
 async fn one(to: &Importer, item: ItemId, place: &str, directory: &Path) -> Result<(), String> {
     let bytes = Source::read(place, directory)?.fetched().await?;
-    let image = examined(bytes).map_err(|why| why.to_string())?;
+    let image = examined(bytes).map_err(|error| error.to_string())?;
     to.cover(item, image.bytes.to_vec()).await.map_err(|error| error.to_string())
 }

@@ -25,25 +25,25 @@ pub(crate) struct Generate {
     output: Option<PathBuf>,
 }
 
-pub(crate) fn generate(wanted: &Generate) -> Result<(), Fatal> {
-    let (to, name): (Box<dyn Write>, String) = match &wanted.output {
+pub(crate) fn generate(options: &Generate) -> Result<(), Fatal> {
+    let (to, name): (Box<dyn Write>, String) = match &options.output {
         Some(path) => {
             let name = path.display().to_string();
             (Box::new(File::create(path).map_err(|error| Fatal::Failed(format!("{name}: {error}")))?), name)
         }
         None => (Box::new(io::stdout().lock()), "standard output".into()),
     };
-    let target = if wanted.onix { Target::Onix { currency: wanted.currency.clone() } } else { Target::Csv };
-    match write(wanted, target, BufWriter::with_capacity(1 << 16, to)) {
+    let target = if options.onix { Target::Onix { currency: options.currency.clone() } } else { Target::Csv };
+    match write(options, target, BufWriter::with_capacity(1 << 16, to)) {
         // The reader has closed the pipe: `catalog generate 1000000 | head`.
         Err(error) if error.kind() == io::ErrorKind::BrokenPipe => Ok(()),
         written => written.map_err(|error| Fatal::Failed(format!("{name}: {error}"))),
     }
 }
 
-fn write(wanted: &Generate, target: Target, to: impl Write) -> io::Result<()> {
+fn write(options: &Generate, target: Target, to: impl Write) -> io::Result<()> {
     let mut writer = Writer::begin(to, target)?;
-    for book in BookGenerator::new(wanted.number, wanted.seed) {
+    for book in BookGenerator::new(options.number, options.seed) {
         writer.write(&book)?;
     }
     writer.end()

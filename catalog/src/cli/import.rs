@@ -102,7 +102,7 @@ pub(crate) async fn import(
         return preview(&checked, file, importer, books()?).await;
     }
     let mut importer = importer?;
-    let mut covers = (choices.task == Task::ImportWithCovers).then(|| Covers::of(file, checked.covers));
+    let mut covers = (choices.task == Task::ImportWithCovers).then(|| Covers::new(file, checked.covers));
     let ticket = importer.ticket();
     ticket.wait_for_turn(waiting_message()).await?;
     let brought = Box::pin(bring(books()?, good, &mut importer, covers.as_mut()));
@@ -144,8 +144,8 @@ fn list_rest(file: &Path, tally: &Tally) {
     if more > 0 {
         eprintln!("… and {more} more");
     }
-    for why in &tally.count.failures {
-        eprintln!("not counted: {why}");
+    for reason in &tally.count.failures {
+        eprintln!("not counted: {reason}");
     }
 }
 
@@ -174,7 +174,7 @@ async fn preview(
 ) -> Result<(), Fatal> {
     println!("{} good rows, {} bad ones. Nothing was imported.", checked.good, checked.bad);
     match importer {
-        Err(why) => eprintln!("The file was not compared with the shop: {why}"),
+        Err(error) => eprintln!("The file was not compared with the shop: {error}"),
         Ok(importer) => {
             let mut preview = Preview::default();
             let mut progress = Progress::new("comparing", "books", checked.good);
@@ -215,12 +215,12 @@ async fn preview(
 
 /// Returns a callback for each poll while another import runs. It prints one message.
 fn waiting_message() -> impl FnMut() -> bool {
-    let mut said = false;
+    let mut is_printed = false;
     move || {
-        if !said {
+        if !is_printed {
             eprintln!("another import is running: waiting until it is done (Ctrl-C to give up)");
         }
-        said = true;
+        is_printed = true;
         true
     }
 }
@@ -273,8 +273,8 @@ async fn bring(
 }
 
 impl From<Stopped> for Fatal {
-    fn from(why: Stopped) -> Self {
-        Self::Failed(why.to_string())
+    fn from(stopped: Stopped) -> Self {
+        Self::Failed(stopped.to_string())
     }
 }
 

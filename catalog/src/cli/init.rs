@@ -29,13 +29,13 @@ pub(crate) async fn init(config: &ReplicaConfig, seed: Option<&Path>) -> Result<
     // Existing data needs the same checks as at any other start.
     let (replica, writer) = Replica::start(Setup::new(config, JOURNALLED, None), tables, caller, readiness)?;
     let mut total = Shelved::default();
-    let is_open = replica.is_shared() && !Store::of(&replica).newest(1).await?.is_empty();
+    let is_open = replica.is_shared() && !Store::from_replica(&replica).newest(1).await?.is_empty();
     // Shared tables get the whole opening stock in one batch, or none of it: another machine may have added the existing books.
     let size = if replica.is_shared() { books.len().max(1) } else { BATCH };
     for batch in books.chunks(size).filter(|_| !is_open) {
         // Existing books stay unchanged: an operator may have edited them.
         let ids: Vec<ItemId> = batch.iter().map(|book| book.id).collect();
-        let there = Store::of(&replica).states(ids).await?;
+        let there = Store::from_replica(&replica).states(ids).await?;
         let new = batch.iter().filter(|book| !there.contains_key(&book.id)).cloned().collect();
         let shelved = replica.execute(Command::Shelve(new)).await.map(Reply::shelved);
         let shelved = shelved.map_err(|error| Fatal::Failed(error.to_string()))?;
@@ -64,7 +64,7 @@ fn read(seed: Option<&Path>, shop_currency: Option<String>) -> Result<Vec<NewBoo
     };
     let books =
         book_files::open(path, &ReadOptions { shop_currency, ..ReadOptions::default() }).map_err(Fatal::Failed)?;
-    numbered(books, |why| Fatal::Failed(format!("{}: {why}", path.display())))
+    numbered(books, |error| Fatal::Failed(format!("{}: {error}", path.display())))
 }
 
 fn numbered(mut books: Books, failed: impl Fn(String) -> Fatal) -> Result<Vec<NewBook>, Fatal> {

@@ -16,10 +16,10 @@ pub(super) async fn covers(config: &ReplicaConfig) -> Result<(), Fatal> {
     let setup = Setup::new(config, JOURNALLED, None);
     let peers: Vec<Member> = config.roster.peers_of(name).into_iter().cloned().collect();
     let (replica, writer) = Replica::start(setup, tables, caller.clone(), Readiness::new(name))?;
-    let mended = fetch_missing_covers(&replica, &caller, &peers, &BTreeSet::new()).await;
+    let result = fetch_missing_covers(&replica, &caller, &peers, &BTreeSet::new()).await;
     replica.stop().await;
     writer.finished().await;
-    let FetchResult { found, left } = mended.map_err(Fatal::Failed)?;
+    let FetchResult { found, left } = result.map_err(Fatal::Failed)?;
     if found > 0 {
         println!("{name} has read {found} covers.");
     }

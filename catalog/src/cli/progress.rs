@@ -14,7 +14,7 @@ pub(crate) struct Progress {
     bar: Option<ProgressBar>,
     length: u64,
     done: u64,
-    told: Instant,
+    printed_at: Instant,
     pace: Duration,
 }
 
@@ -28,7 +28,7 @@ impl Progress {
                 .with_message(what)
                 .with_style(style.unwrap_or_else(|_| ProgressStyle::default_bar()))
         });
-        Self { what, unit, bar, length, done: 0, told: Instant::now(), pace: PACE }
+        Self { what, unit, bar, length, done: 0, printed_at: Instant::now(), pace: PACE }
     }
 
     /// Sets the number of finished units.
@@ -36,9 +36,9 @@ impl Progress {
         self.done = done;
         match &self.bar {
             Some(bar) => bar.set_position(done),
-            None if self.told.elapsed() >= self.pace => {
+            None if self.printed_at.elapsed() >= self.pace => {
                 eprintln!("{}: {done} of {} {}", self.what, self.length, self.unit);
-                self.told = Instant::now();
+                self.printed_at = Instant::now();
                 // Double the interval, so that a long task does not fill the log.
                 self.pace = (self.pace * 2).min(Duration::from_mins(1));
             }

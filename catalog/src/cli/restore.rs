@@ -16,7 +16,7 @@ pub(super) fn restore(shop: &ShopArgs, copies: BackupCommand) -> Result<(), Fata
     let before = current_actor(&place);
     copies.run(shop, KIND)?;
     let name = place.name();
-    let replaced = ReplacedData::of(&place.directory());
+    let replaced = ReplacedData::in_directory(&place.directory());
     let noted = before.map_or(Ok(()), |actor| replaced.note(actor));
     if noted.is_ok() && !replaced.actors().is_empty() {
         println!("Next: bookend up. A few seconds later the units of the replaced data can be sold.");

@@ -33,20 +33,20 @@ pub(super) async fn retire(configs: &[ReplicaConfig], retire: Retire) -> Result<
     }
     let replicas = named(&retire.replicas).map_err(Fatal::Usage)?;
     let Retire { dry_run, although_it_answers, by, .. } = retire;
-    let wanted = RetirementRequest { replicas, dry_run, although_it_answers, by, actors: BTreeSet::new() };
-    let taker = taker(members.iter().map(|member| member.name.as_str()), &wanted.replicas);
+    let request = RetirementRequest { replicas, dry_run, although_it_answers, by, actors: BTreeSet::new() };
+    let taker = taker(members.iter().map(|member| member.name.as_str()), &request.replicas);
     let taker = taker.and_then(|name| members.iter().find(|member| member.name.as_str() == name));
     let taker = taker.ok_or_else(|| Fatal::Usage("there is no catalog replica".into()))?;
-    let total = until_finished(taker, &caller, &wanted).await?;
-    tell(&total, taker, dry_run);
+    let total = until_finished(taker, &caller, &request).await?;
+    print_result(&total, taker, dry_run);
     Ok(())
 }
 
-async fn until_finished(taker: &Member, caller: &Caller, wanted: &RetirementRequest) -> Result<Done, Fatal> {
+async fn until_finished(taker: &Member, caller: &Caller, request: &RetirementRequest) -> Result<Done, Fatal> {
     let began = Instant::now();
     let mut total = Done::default();
     loop {
-        let done: Result<Done, _> = caller.post(taker, paths::RETIRE, wanted, REQUEST_TIMEOUT).await;
+        let done: Result<Done, _> = caller.post(taker, paths::RETIRE, request, REQUEST_TIMEOUT).await;
         total = total.and(done.map_err(|error| Fatal::Failed(error.to_string()))?);
         if !total.unfinished {
             return Ok(total);
@@ -57,7 +57,7 @@ async fn until_finished(taker: &Member, caller: &Caller, wanted: &RetirementRequ
     }
 }
 
-fn tell(total: &Done, taker: &Member, dry_run: bool) {
+fn print_result(total: &Done, taker: &Member, dry_run: bool) {
     for ended in &total.actors {
         println!("{}, actor {}: ends at entry {}", ended.replica, ended.actor, ended.end);
     }

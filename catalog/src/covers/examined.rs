@@ -39,7 +39,7 @@ pub(crate) fn examined(bytes: Vec<u8>) -> Result<Image, CoverError> {
     if bytes.len() > Cover::MAX_BYTES {
         return Err(CoverError::TooLarge);
     }
-    let media = Media::of(&bytes).ok_or(CoverError::OtherKind)?;
+    let media = Media::detect(&bytes).ok_or(CoverError::OtherKind)?;
     let sides = match media {
         Media::Png => png(&bytes),
         Media::Jpeg => jpeg(&bytes),
@@ -187,7 +187,7 @@ mod tests {
     #[test]
     fn complete_images_of_each_format_are_accepted_with_their_size() {
         for (bytes, sides) in samples() {
-            let image = examined(bytes.clone()).unwrap_or_else(|why| panic!("{why}: {bytes:02x?}"));
+            let image = examined(bytes.clone()).unwrap_or_else(|error| panic!("{error}: {bytes:02x?}"));
             assert_eq!((image.cover.width, image.cover.height), sides, "{bytes:02x?}");
             assert_eq!((image.cover.hash, &*image.bytes), (hash_of(&bytes), &*bytes));
         }

@@ -43,8 +43,8 @@ pub(crate) async fn repair_covers(peers: Peers) {
                     due = Instant::now() + rest;
                 }
             }
-            Err(why) => {
-                tracing::warn!(why, "can't synchronise covers; will retry");
+            Err(error) => {
+                tracing::warn!(why = error, "can't synchronise covers; will retry");
                 tokio::time::sleep(RETRY_DELAY.1).await;
             }
         }
@@ -80,25 +80,25 @@ pub(crate) async fn fetch_missing_covers(
     peers: &[Member],
     unasked: &BTreeSet<Hash>,
 ) -> Result<FetchResult, String> {
-    let (mut mended, mut after) = (FetchResult { found: 0, left: BTreeSet::new() }, None);
+    let (mut result, mut after) = (FetchResult { found: 0, left: BTreeSet::new() }, None);
     loop {
-        let missing = Store::of(replica).missing_covers(after, PART).await;
+        let missing = Store::from_replica(replica).missing_covers(after, PART).await;
         let missing = missing.map_err(|error| error.to_string())?;
         let Some(last) = missing.last() else { break };
         after = Some(*last);
         for hash in missing.into_iter().filter(|hash| !unasked.contains(hash)) {
             if let Some(image) = ask(hash, caller, peers).await {
                 drop(replica.execute(Command::Keep(image)).await.map_err(|error| error.to_string())?);
-                mended.found += 1;
+                result.found += 1;
             } else {
-                mended.left.insert(hash);
+                result.left.insert(hash);
             }
         }
     }
-    if mended.found > 0 || !mended.left.is_empty() {
-        tracing::info!(found = mended.found, left = mended.left.len(), "requested missing covers from peers");
+    if result.found > 0 || !result.left.is_empty() {
+        tracing::info!(found = result.found, left = result.left.len(), "requested missing covers from peers");
     }
-    Ok(mended)
+    Ok(result)
 }
 
 async fn ask(hash: Hash, caller: &Caller, peers: &[Member]) -> Option<Image> {

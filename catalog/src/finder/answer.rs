@@ -43,8 +43,8 @@ impl Finder {
     ///
     /// # Errors
     /// 422 for an invalid search, 503 if this replica can't answer now.
-    pub(crate) async fn answer(&self, store: &Store, wanted: SearchRequest) -> Result<Answer, Problem> {
-        let ask = IndexRequest::try_from(&wanted)?;
+    pub(crate) async fn answer(&self, store: &Store, request: SearchRequest) -> Result<Answer, Problem> {
+        let ask = IndexRequest::try_from(&request)?;
         let (query, store) = (ask.query.clone(), store.clone());
         let with_states = move |found: search::IndexHits| {
             let states = store.states_blocking(&found.ids)?;
@@ -53,13 +53,13 @@ impl Finder {
         let found: Result<_, ReadError> = self.search(ask, with_states).await?;
         let (found, mut states) = found?;
         let books: Vec<String> = found.ids.iter().filter_map(|id| states.remove(id)).collect();
-        let best = books.first().filter(|_| found.lenient && wanted.cursor.is_none());
+        let best = books.first().filter(|_| found.lenient && request.cursor.is_none());
         let best = best.and_then(|state| serde_json::from_str::<ItemState>(state).ok());
         let rest = SearchResult {
             books: Vec::new(),
             total: found.total,
             unfiltered: found.unfiltered,
-            facets: facets(found.facets, wanted.topic.as_deref()),
+            facets: facets(found.facets, request.topic.as_deref()),
             next: found.next.map(|next| next.to_string()),
             meant: best.as_ref().and_then(document).and_then(|book| meant(&query, &book)),
             partial: found.partial,

@@ -56,8 +56,8 @@ type Merge = Pin<Box<dyn Future<Output = ()>>>;
 /// Waits for a merge. A merge fails, for example, if one of its segments has lost its last book meanwhile. The index stays
 /// valid, and the next merge follows after a pause.
 async fn wait_for_merge(gathering: impl Future<Output = Result<(), IndexError>>) {
-    if let Err(why) = gathering.await {
-        tracing::info!(%why, "can't merge the segments of the search index");
+    if let Err(error) = gathering.await {
+        tracing::info!(why = %error, "can't merge the segments of the search index");
         tokio::time::sleep(PAUSE.1).await;
     }
 }
@@ -95,21 +95,22 @@ impl Keeper {
         directory: PathBuf,
     ) -> Result<KeeperThread, std::io::Error> {
         let (published, runtime) = (replica.follow(), Handle::current());
-        let mut keeper = Self { finder, store: Store::of(replica), directory, published, runtime, ended: false };
+        let mut keeper =
+            Self { finder, store: Store::from_replica(replica), directory, published, runtime, ended: false };
         std::thread::Builder::new().name("search".into()).spawn(move || keeper.run()).map(KeeperThread)
     }
 
     fn run(&mut self) {
         // The data can't be read before the replica knows its own actor.
-        let known = self.runtime.block_on(self.published.wait_for(|published| published.me.is_some())).is_ok();
+        let has_actor = self.runtime.block_on(self.published.wait_for(|published| published.me.is_some())).is_ok();
         let mut fresh = false;
-        while known && !self.ended {
+        while has_actor && !self.ended {
             let kept = self.opened(fresh).and_then(|(index, writer, position)| self.keep(&index, writer, position));
             self.finder.set(State::Opening);
-            if let Err(why) = kept {
-                tracing::warn!(%why, "the search index failed; will retry");
+            if let Err(error) = kept {
+                tracing::warn!(why = %error, "the search index failed; will retry");
                 // If the tables could not be read, the index itself is still good.
-                fresh = !matches!(why, KeeperError::Data(_));
+                fresh = !matches!(error, KeeperError::Data(_));
                 self.rest(RETRY_DELAY.min(PAUSE.0 * 10));
             }
         }
@@ -128,7 +129,7 @@ impl Keeper {
                     }
                     tracing::warn!("the search index does not match the data: rebuilding it");
                 }
-                Err(why) => tracing::info!(%why, "the search index can't be opened: it is built"),
+                Err(error) => tracing::info!(why = %error, "the search index can't be opened: it is built"),
             }
         }
         self.build()
@@ -141,7 +142,7 @@ impl Keeper {
         self.finder.set(State::Building(Arc::clone(&progress), began));
         let position = self.held();
         let titles = self.runtime.block_on(self.store.titles())?;
-        progress.of.store(titles, Ordering::Relaxed);
+        progress.total.store(titles, Ordering::Relaxed);
         let (index, mut writer) = Index::create(&self.directory)?;
         let mut after: Option<ItemId> = None;
         loop {

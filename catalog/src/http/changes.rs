@@ -40,8 +40,9 @@ fn describe_entry(entry: WantedEntry, Names { titles, numbers, replicas }: &Name
     let WantedEntry { place, item, op } = entry;
     let named = |actor: ActorId| replicas.get(&actor).cloned().unwrap_or_else(|| actor.to_string());
     // Every entry in the index of changes has a cause.
-    let why = op.why().cloned();
-    let (before, cause) = why.map_or((None, None), |why| (Some((why.units, why.fields)), Some(why.cause)));
+    let provenance = op.provenance().cloned();
+    let (before, cause) = provenance
+        .map_or((None, None), |provenance| (Some((provenance.units, provenance.fields)), Some(provenance.cause)));
     let (units, fields) = before.unwrap_or_default();
     let was = units.unwrap_or(0);
     let what = match op {
@@ -138,12 +139,15 @@ mod tests {
     #[test]
     fn a_price_change_is_shown_as_such_and_other_changes_by_field_names() {
         let (was, now) = (priced(1000), priced(1250));
-        let told = describe_set(Some(&was), &now);
-        assert!(matches!(told, Changed::Price { was, now } if (was.cents(), now.cents()) == (1000, 1250)), "{told:?}");
+        let changes = describe_set(Some(&was), &now);
+        assert!(
+            matches!(changes, Changed::Price { was, now } if (was.cents(), now.cents()) == (1000, 1250)),
+            "{changes:?}"
+        );
         let now = Fields { description: Some("x".repeat(4000)), ..now };
         let Changed::Fields(fields) = describe_set(Some(&was), &now) else { panic!("fields") };
-        let told: Vec<_> = fields.iter().map(|one| (one.field.as_str(), one.was.as_str(), one.now.len())).collect();
-        assert_eq!(told, [("description", "", 200), ("price", "10.00", 5)]);
+        let changes: Vec<_> = fields.iter().map(|one| (one.field.as_str(), one.was.as_str(), one.now.len())).collect();
+        assert_eq!(changes, [("description", "", 200), ("price", "10.00", 5)]);
         let new = Fields { title: Some("Emma".into()), ..now };
         assert_eq!(describe_set(None, &new), Changed::Added { title: "Emma".into() });
     }

@@ -21,9 +21,9 @@ pub(super) async fn put(
     body: Bytes,
 ) -> Result<Json<Cover>, Refusal> {
     let item = parse(&item)?;
-    let image = examined(body.into()).map_err(|why| {
-        let status = if why == CoverError::TooLarge { 413 } else { 422 };
-        let detail = format!("This can't be a cover: {why}.");
+    let image = examined(body.into()).map_err(|error| {
+        let status = if error == CoverError::TooLarge { 413 } else { 422 };
+        let detail = format!("This can't be a cover: {error}.");
         Refusal(Problem { status, ..Problem::invalid("cover", detail) })
     })?;
     let cover = image.cover;
@@ -46,7 +46,7 @@ pub(super) async fn show(_: Insider, app: Data<AppState>, hash: Path<String>) ->
     let none = || Refusal(Problem::definite(404, ProblemKind::NoSuchCover, "this replica has no cover of this hash"));
     let hash: Hash = hash.parse().map_err(|_| none())?;
     let bytes = app.store.cover(hash).await?.ok_or_else(none)?;
-    let media = Media::of(&bytes).map_or("application/octet-stream", Media::media_type);
+    let media = Media::detect(&bytes).map_or("application/octet-stream", Media::media_type);
     Ok(HttpResponse::Ok().insert_header((CONTENT_TYPE, media)).body(bytes))
 }
 

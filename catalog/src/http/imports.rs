@@ -26,7 +26,7 @@ pub(super) async fn import(
     books: input::Json<Vec<NewBook>>,
 ) -> Result<Json<Shelved>, Refusal> {
     for (index, book) in books.0.iter().enumerate() {
-        book.check().map_err(|(field, why)| Refusal(Problem::invalid(&format!("[{index}].{field}"), why)))?;
+        book.check().map_err(|(field, reason)| Refusal(Problem::invalid(&format!("[{index}].{field}"), reason)))?;
     }
     if let Some(book) = books.0.iter().find(|book| app.peers.home_of(book.id).name != app.peers.me.name) {
         // If two replicas added a new book, its units would exist twice.
@@ -57,9 +57,9 @@ pub(super) async fn leave(_: Insider, app: Data<AppState>, id: Path<String>) -> 
 pub(super) async fn open(
     _: Insider,
     app: Data<AppState>,
-    wanted: input::Json<ImportOptions>,
+    options: input::Json<ImportOptions>,
 ) -> Result<Json<Uuid>, Refusal> {
-    app.imports.open(wanted.0, clock::now_ms()).map(Json).map_err(Refusal)
+    app.imports.open(options.0, clock::now_ms()).map(Json).map_err(Refusal)
 }
 
 /// Lists the uploaded files that this replica remembers.
@@ -96,9 +96,9 @@ pub(super) async fn begin_again(
     _: Insider,
     app: Data<AppState>,
     id: Path<String>,
-    wanted: input::Json<ImportOptions>,
+    options: input::Json<ImportOptions>,
 ) -> Result<HttpResponse, Refusal> {
-    app.imports.begin_again(named(&id)?, wanted.0).map_err(Refusal)?;
+    app.imports.begin_again(named(&id)?, options.0).map_err(Refusal)?;
     Ok(HttpResponse::NoContent().finish())
 }
 

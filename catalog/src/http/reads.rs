@@ -56,9 +56,9 @@ pub(super) struct Books {
 pub(super) async fn books(
     _: Insider,
     app: Data<AppState>,
-    asked: input::Query<Books>,
+    query: input::Query<Books>,
 ) -> Result<HttpResponse, Refusal> {
-    let Books { topic, below, after, limit } = asked.into_inner();
+    let Books { topic, below, after, limit } = query.into_inner();
     let limit = limit.min(MAX_BOOKS);
     states(match topic {
         Some(topic) if below => app.store.books_below(topic, after, limit).await,
@@ -77,9 +77,9 @@ pub(super) struct Related {
 pub(super) async fn related(
     _: Insider,
     app: Data<AppState>,
-    asked: input::Query<Related>,
+    query: input::Query<Related>,
 ) -> Result<HttpResponse, Refusal> {
-    let Related { item, limit } = asked.into_inner();
+    let Related { item, limit } = query.into_inner();
     let Some(book) = app.store.book(item).await? else { return states(Ok(Vec::new())) };
     let named =
         app.finder.named(book.state.author_names().next().unwrap_or_default(), MAX_HITS).await.unwrap_or_default();
@@ -140,9 +140,9 @@ pub(super) struct Ids {
 pub(super) async fn ids(
     _: Insider,
     app: Data<AppState>,
-    asked: input::Query<Ids>,
+    query: input::Query<Ids>,
 ) -> Result<Json<Vec<ItemId>>, Refusal> {
-    let Ids { from, below } = asked.into_inner();
+    let Ids { from, below } = query.into_inner();
     if below.saturating_sub(from) > WIDEST {
         return Err(Refusal(Problem::invalid("below", format!("a range has at most {WIDEST} ids"))));
     }
@@ -159,9 +159,9 @@ pub(super) struct Ranges {
 pub(super) async fn id_ranges(
     _: Insider,
     app: Data<AppState>,
-    asked: input::Query<Ranges>,
+    query: input::Query<Ranges>,
 ) -> Result<Json<Vec<u32>>, Refusal> {
-    let size = asked.0.size;
+    let size = query.0.size;
     if size < NARROWEST {
         return Err(Refusal(Problem::invalid("size", format!("a range has at least {NARROWEST} ids"))));
     }

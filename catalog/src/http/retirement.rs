@@ -9,9 +9,9 @@ use wire::retirement::{Done, RetirementRequest, Stranded};
 pub(super) async fn retire(
     _: Operator,
     app: Data<AppState>,
-    wanted: input::Json<RetirementRequest>,
+    request: input::Json<RetirementRequest>,
 ) -> Result<Json<Done>, Refusal> {
-    app.retirements.retire(&wanted.0).await.map(Json).map_err(Refusal)
+    app.retirements.retire(&request.0).await.map(Json).map_err(Refusal)
 }
 
 /// Whether a retirement runs here. Then no other replica may begin one.

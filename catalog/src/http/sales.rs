@@ -88,19 +88,19 @@ pub(super) async fn read(
     for (order, step) in steps.into_iter().filter(|(_, step)| is_published(&step.at)) {
         advances.entry(order).or_default().push(step);
     }
-    let recorded = |known: KnownSale| RecordedSale {
-        advances: advances.get(&known.sale.order).cloned().unwrap_or_default(),
-        sale: known.sale,
-        at: known.at,
+    let recorded = |stored: KnownSale| RecordedSale {
+        advances: advances.get(&stored.sale.order).cloned().unwrap_or_default(),
+        sale: stored.sale,
+        at: stored.at,
     };
-    Ok(Json(sales.into_iter().filter(|known| is_published(&known.at)).map(recorded).collect()))
+    Ok(Json(sales.into_iter().filter(|stored| is_published(&stored.at)).map(recorded).collect()))
 }
 
 /// Advances an order, if this replica decides about it.
 pub(super) async fn advance_order(
     _: Insider,
     app: Data<AppState>,
-    asked: input::Json<AdvanceOrder>,
+    request: input::Json<AdvanceOrder>,
 ) -> Result<Json<RecordedSale>, Refusal> {
-    app.seller.advance_order(asked.0).await.map(Json).map_err(Refusal)
+    app.seller.advance_order(request.0).await.map(Json).map_err(Refusal)
 }

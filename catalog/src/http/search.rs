@@ -11,8 +11,8 @@ use wire::search::SearchRequest;
 pub(super) async fn search(
     _: Insider,
     app: Data<AppState>,
-    wanted: input::Json<SearchRequest>,
+    request: input::Json<SearchRequest>,
 ) -> Result<HttpResponse, Refusal> {
-    let answer = app.finder.answer(&app.store, wanted.0).await.map_err(Refusal)?;
+    let answer = app.finder.answer(&app.store, request.0).await.map_err(Refusal)?;
     Ok(HttpResponse::Ok().content_type(ContentType::json()).body(answer.json()))
 }

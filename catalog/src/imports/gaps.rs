@@ -16,7 +16,7 @@ impl Fleet {
                 break;
             }
             let matches = self.matches(&batch).await?;
-            let id = |book: &FiledBook| match matches.of(book) {
+            let id = |book: &FiledBook| match matches.match_book(book) {
                 Match::Known(id) => Some(id),
                 Match::None | Match::Conflict(_) => None,
             };

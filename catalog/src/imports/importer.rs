@@ -193,12 +193,12 @@ impl Importer {
         {
             let lost = match self.record_answers(part).await {
                 Ok(lost) => lost,
-                Err(why) => {
+                Err(error) => {
                     // The other batches in flight are imported anyway, and belong into the tally.
                     while let Some(part) = self.in_flight.pop_front() {
                         drop(self.record_answers(part).await);
                     }
-                    return Err(self.stopped(&why));
+                    return Err(self.stopped(&error));
                 }
             };
             if lost.is_empty() {
@@ -215,9 +215,9 @@ impl Importer {
         Ok(())
     }
 
-    fn stopped(&self, why: &dyn Display) -> Stopped {
+    fn stopped(&self, reason: &dyn Display) -> Stopped {
         let sent = self.tally.added + self.tally.changed;
-        Stopped(format!("stopped after {sent} books: {why}. {AGAIN}"))
+        Stopped(format!("stopped after {sent} books: {reason}. {AGAIN}"))
     }
 
     /// Returns the books with their ids, and their rows. Rows that can't bring a book are left out.
@@ -226,7 +226,7 @@ impl Importer {
         let mut with_ids = Vec::with_capacity(books.len());
         let mut deleted = BTreeMap::new();
         for book in books {
-            let (id, drawn) = match matches.of(&book) {
+            let (id, drawn) = match matches.match_book(&book) {
                 Match::Known(id) if book.withdrawn => {
                     deleted.insert(id, book.at);
                     continue;
@@ -272,12 +272,12 @@ impl Importer {
     }
 
     async fn highest(&self) -> Result<Option<ItemId>, CallError> {
-        let asked = self.fleet.members.iter().map(|member| async move {
+        let calls = self.fleet.members.iter().map(|member| async move {
             let newest: Result<Vec<ItemState>, _> =
                 self.fleet.caller.get(member, &format!("{}?limit=1", paths::NEWEST), REQUEST_TIMEOUT).await;
             newest
         });
-        let newest = try_join_all(asked).await?;
+        let newest = try_join_all(calls).await?;
         Ok(newest.into_iter().flatten().map(|state| state.id).max())
     }
 
@@ -370,13 +370,13 @@ impl Importer {
 
     async fn wait_until_synced(&self) {
         let began = Instant::now();
-        let mut wanted: BTreeMap<ActorId, u64> = BTreeMap::new();
+        let mut targets: BTreeMap<ActorId, u64> = BTreeMap::new();
         for _ in 0..2 {
             for member in &self.fleet.members {
                 while let Ok(report) = self.heads(member).await {
                     let held = |actor| report.held.heads.get(actor).map_or(0, |head| head.seq);
-                    if wanted.iter().all(|(actor, seq)| held(actor) >= *seq) || began.elapsed() > SYNC_TIMEOUT {
-                        wanted.extend(report.held.heads.iter().map(|(actor, head)| (*actor, head.seq)));
+                    if targets.iter().all(|(actor, seq)| held(actor) >= *seq) || began.elapsed() > SYNC_TIMEOUT {
+                        targets.extend(report.held.heads.iter().map(|(actor, head)| (*actor, head.seq)));
                         break;
                     }
                     tokio::time::sleep(Duration::from_millis(20)).await;

@@ -23,33 +23,33 @@ const MAX_MESSAGES: usize = 20;
 ///
 /// # Errors
 /// The invalid field, and the reason.
-pub(super) fn check(wanted: &ImportOptions) -> Result<(), Problem> {
-    reading(wanted).map_err(|(field, why)| Problem::invalid(field, why)).map(drop)
+pub(super) fn check(options: &ImportOptions) -> Result<(), Problem> {
+    reading(options).map_err(|(field, reason)| Problem::invalid(field, reason)).map(drop)
 }
 
 /// Parses the options for reading the file.
-fn reading(wanted: &ImportOptions) -> Result<ReadOptions, (&'static str, String)> {
-    let mapping: Mapping = wanted.map.parse().map_err(|why| ("map", why))?;
-    let currency = wanted.currency.trim();
+fn reading(options: &ImportOptions) -> Result<ReadOptions, (&'static str, String)> {
+    let mapping: Mapping = options.map.parse().map_err(|error| ("map", error))?;
+    let currency = options.currency.trim();
     let is_code = currency.len() == 3 && currency.bytes().all(|byte| byte.is_ascii_uppercase());
     if !currency.is_empty() && !is_code {
         return Err(("currency", "a currency has three capital letters, such as EUR".into()));
     }
-    if wanted.name.chars().count() > MAX_NAME || wanted.name.chars().any(char::is_control) {
+    if options.name.chars().count() > MAX_NAME || options.name.chars().any(char::is_control) {
         return Err(("name", format!("the name of a file has at most {MAX_NAME} characters")));
     }
-    let price = match wanted.price.trim() {
+    let price = match options.price.trim() {
         "" => None,
         price => Some(price.replace(',', ".").parse().map_err(|error: domain::NotValid| ("price", error.to_string()))?),
     };
     let currency = Some(currency.to_owned()).filter(|code| !code.is_empty());
-    let encoding = Some(wanted.encoding.trim()).filter(|name| !name.is_empty()).map(book_files::encoding);
+    let encoding = Some(options.encoding.trim()).filter(|name| !name.is_empty()).map(book_files::encoding);
     let encoding = encoding.transpose().map_err(|reason| ("encoding", reason))?;
     let today = book_files::day_of(clock::now_ms());
     Ok(ReadOptions {
         mapping,
         encoding,
-        is_typed: wanted.is_typed,
+        is_typed: options.is_typed,
         price,
         currency,
         shop_currency: None,
@@ -80,8 +80,9 @@ pub(super) fn no_room(error: &io::Error) -> Problem {
 fn written(file: &Path, end: u64, bytes: &[u8]) -> Result<(), Problem> {
     if end > MAX_BYTES {
         let mib = MAX_BYTES >> 20;
-        let why = format!("The file has more than {mib} MiB. Import it in parts, or with `bookend catalog import`.");
-        return Err(Problem::definite(413, ProblemKind::TooLarge, why));
+        let message =
+            format!("The file has more than {mib} MiB. Import it in parts, or with `bookend catalog import`.");
+        return Err(Problem::definite(413, ProblemKind::TooLarge, message));
     }
     let written = OpenOptions::new().create(true).append(true).open(file).and_then(|mut file| file.write_all(bytes));
     written.map_err(|error| no_room(&error))
@@ -107,10 +108,10 @@ struct State {
 }
 
 impl Job {
-    pub(super) fn new(id: Uuid, wanted: ImportOptions, path: PathBuf, now_ms: u64) -> Self {
+    pub(super) fn new(id: Uuid, options: ImportOptions, path: PathBuf, now_ms: u64) -> Self {
         let status = Status {
             id,
-            wanted,
+            options,
             began_ms: now_ms,
             phase: Phase::Arriving,
             bytes: 0,
@@ -166,17 +167,18 @@ impl Job {
 
     /// Opens the uploaded file from its beginning. Blocks.
     pub(super) fn books(&self) -> Result<book_files::Books, String> {
-        let reading = reading(&self.status().wanted).map_err(|(_, why)| why)?;
+        let reading = reading(&self.status().options).map_err(|(_, reason)| reason)?;
         let reading = ReadOptions { shop_currency: self.shop_currency.clone(), ..reading };
         let file = self.file();
         book_files::check_settings()?;
-        let nameless = |why: String| why.strip_prefix(&format!("{}: ", file.display())).unwrap_or(&why).to_owned();
+        let nameless =
+            |reason: String| reason.strip_prefix(&format!("{}: ", file.display())).unwrap_or(&reason).to_owned();
         book_files::open(&file, &reading).map_err(nameless)
     }
 
     /// The key of the file, if it is a stock count. Blocks.
     pub(super) fn count_key(&self) -> Result<Option<IdempotencyKey>, String> {
-        let key = self.status().wanted.is_count.then(|| super::count_key(&self.file()));
+        let key = self.status().options.is_count.then(|| super::count_key(&self.file()));
         key.transpose().map_err(|error| format!("The file could not be read: {error}"))
     }
 
@@ -187,8 +189,8 @@ impl Job {
 
     /// The columns of the file, if it is a table and the operator has not mapped any. Blocks.
     pub(super) fn columns(&self) -> Option<Vec<FileColumn>> {
-        let wanted = self.status().wanted;
-        let reading = reading(&wanted).ok().filter(|_| wanted.map.is_empty())?;
+        let options = self.status().options;
+        let reading = reading(&options).ok().filter(|_| options.map.is_empty())?;
         book_files::columns(&self.file(), &reading).filter(|columns| columns.len() > 1)
     }
 
@@ -230,15 +232,15 @@ impl Job {
     }
 
     /// Starts again with other options, if the file is still here.
-    pub(super) fn begin_again(&self, wanted: ImportOptions) -> Result<(), Problem> {
+    pub(super) fn begin_again(&self, options: ImportOptions) -> Result<(), Problem> {
         let mut state = self.state();
         if !state.status.is_kept {
-            let why = "This catalog no longer has the file. Send it again.";
-            return Err(Problem::definite(409, ProblemKind::ImportBegun, why));
+            let message = "This catalog no longer has the file. Send it again.";
+            return Err(Problem::definite(409, ProblemKind::ImportBegun, message));
         }
         let Status { id, began_ms, bytes, .. } = state.status;
-        let name = state.status.wanted.name.clone();
-        let new = Self::new(id, ImportOptions { name, ..wanted }, PathBuf::new(), began_ms);
+        let name = state.status.options.name.clone();
+        let new = Self::new(id, ImportOptions { name, ..options }, PathBuf::new(), began_ms);
         let status = Status { phase: Phase::Checking, bytes, ..new.status() };
         *state = State { status, bad_rows: Vec::new(), touched: Instant::now() };
         Ok(())
@@ -397,13 +399,13 @@ mod tests {
 
     #[test]
     fn invalid_options_are_rejected_by_field() {
-        let wanted = |map: &str, currency: &str, name: &str| ImportOptions {
+        let options = |map: &str, currency: &str, name: &str| ImportOptions {
             map: map.into(),
             currency: currency.into(),
             name: name.into(),
             ..ImportOptions::default()
         };
-        assert_eq!(check(&wanted("title=Titel", "EUR", "books.csv")), Ok(()));
+        assert_eq!(check(&options("title=Titel", "EUR", "books.csv")), Ok(()));
         let long = "x".repeat(201);
         for (map, currency, name, field) in [
             ("title", "", "", "map"),
@@ -411,7 +413,7 @@ mod tests {
             ("", "", long.as_str(), "name"),
             ("", "", "\n", "name"),
         ] {
-            assert_eq!(check(&wanted(map, currency, name)).expect_err(field).field.as_deref(), Some(field));
+            assert_eq!(check(&options(map, currency, name)).expect_err(field).field.as_deref(), Some(field));
         }
     }
 }

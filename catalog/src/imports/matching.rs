@@ -59,12 +59,12 @@ impl Fleet {
         if keys.is_empty() {
             return Ok(found);
         }
-        let asked = self.members.iter().map(|member| async move {
+        let calls = self.members.iter().map(|member| async move {
             let found: Result<BTreeMap<K, ItemId>, _> = self.caller.post(member, path, keys, REQUEST_TIMEOUT).await;
             found
         });
-        for (key, item) in try_join_all(asked).await?.into_iter().flatten() {
-            found.entry(key).and_modify(|known| *known = item.min(*known)).or_insert(item);
+        for (key, item) in try_join_all(calls).await?.into_iter().flatten() {
+            found.entry(key).and_modify(|lowest| *lowest = item.min(*lowest)).or_insert(item);
         }
         Ok(found)
     }
@@ -117,7 +117,7 @@ impl Fleet {
 }
 
 impl Matches {
-    pub(super) fn of(&self, book: &FiledBook) -> Match {
+    pub(super) fn match_book(&self, book: &FiledBook) -> Match {
         let isbn = book.fields.isbn;
         let by_isbn = isbn.and_then(|isbn| self.isbns.get(&isbn)).copied();
         match (book.id, &book.fields.sku) {
@@ -187,7 +187,7 @@ mod tests {
             (row(Some(6), ONE, ""), Match::Known(ItemId(6))),
             (row(None, "9780140449136", ""), Match::None),
         ] {
-            assert_eq!(matches.of(&book), found, "{book:?}");
+            assert_eq!(matches.match_book(&book), found, "{book:?}");
         }
     }
 }

@@ -20,14 +20,14 @@ impl Fleet {
         preview: &mut Preview,
     ) -> Result<(), CallError> {
         let matches = self.matches(books).await?;
-        let found: Vec<(&FiledBook, Match)> = books.iter().map(|book| (book, matches.of(book))).collect();
-        let known = |found: &(&FiledBook, Match)| if let Match::Known(id) = found.1 { Some(id) } else { None };
-        let ids: BTreeSet<ItemId> = found.iter().filter_map(known).collect();
+        let found: Vec<(&FiledBook, Match)> = books.iter().map(|book| (book, matches.match_book(book))).collect();
+        let matched_id = |found: &(&FiledBook, Match)| if let Match::Known(id) = found.1 { Some(id) } else { None };
+        let ids: BTreeSet<ItemId> = found.iter().filter_map(matched_id).collect();
         let states = self.states(&ids).await?;
         let shelves = if is_count { self.shelves(&ids).await? } else { BTreeMap::new() };
         for row in &found {
-            let ordered = known(row).and_then(|id| shelves.get(&id)).map_or(0, |shelf| shelf.ordered);
-            let state = known(row).and_then(|id| states.get(&id));
+            let ordered = matched_id(row).and_then(|id| shelves.get(&id)).map_or(0, |shelf| shelf.ordered);
+            let state = matched_id(row).and_then(|id| states.get(&id));
             add(preview, row.0, state, ordered, matches!(row.1, Match::Conflict(_)));
         }
         Ok(())

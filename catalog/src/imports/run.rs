@@ -23,7 +23,7 @@ pub(super) async fn run(job: &Arc<Job>, peers: &Peers) {
     }
     let done = Box::pin(check_and_import(job, peers)).await;
     let phase = final_phase(job, &done);
-    if phase == Phase::Done && job.status().wanted.check_only {
+    if phase == Phase::Done && job.status().options.check_only {
         job.keep();
     }
     job.is(phase);
@@ -34,7 +34,7 @@ fn final_phase(job: &Job, done: &Result<(), Stopped>) -> Phase {
     match done {
         Ok(()) if job.is_cancelled() => Phase::Cancelled,
         Ok(()) => Phase::Done,
-        Err(Stopped(why)) => Phase::Stopped(why.clone()),
+        Err(Stopped(reason)) => Phase::Stopped(reason.clone()),
     }
 }
 
@@ -47,24 +47,24 @@ async fn check_and_import(job: &Arc<Job>, peers: &Peers) -> Result<(), Stopped> 
     }
     let members = peers.catalogs.clone();
     let caller = peers.caller.clone();
-    let wanted = job.status().wanted;
-    let importer = Importer::connect(members, caller, highest, wanted.by.clone(), count_key).await;
+    let options = job.status().options;
+    let importer = Importer::connect(members, caller, highest, options.by.clone(), count_key).await;
     if let Ok(importer) = &importer {
         importer.mark_new(&mut additions.gaps).await?;
-        let mut bad: Vec<_> = additions.gaps.bad_rows().map(|row| told(&row)).collect();
+        let mut bad: Vec<_> = additions.gaps.bad_rows().map(|row| to_wire_row(&row)).collect();
         let Status { read, good, .. } = job.status();
         job.found(read, good - bad.len() as u64, &mut bad, &mut Vec::new());
     }
     let status = job.status();
-    if status.bad > 0 && !wanted.check_only && !wanted.skip_bad {
-        let why = "It has bad rows, and nothing of it was imported. Correct them, or import the good ones.";
-        return Err(Stopped(why.into()));
+    if status.bad > 0 && !options.check_only && !options.skip_bad {
+        let message = "It has bad rows, and nothing of it was imported. Correct them, or import the good ones.";
+        return Err(Stopped(message.into()));
     }
-    if wanted.check_only {
+    if options.check_only {
         match importer {
             Ok(importer) => compare(job, &importer, additions).await?,
-            Err(why) => {
-                job.skipped(0, std::iter::empty(), vec![format!("The file was not compared with the shop: {why}")]);
+            Err(error) => {
+                job.skipped(0, std::iter::empty(), vec![format!("The file was not compared with the shop: {error}")]);
             }
         }
         return Ok(());
@@ -174,7 +174,7 @@ fn check(job: &Job) -> Result<Checked, String> {
                 odd.extend(books.lost().iter().map(ToString::to_string));
             }
             Err(row) if row.ends_file => return Err(format!("{row}. Nothing was imported")),
-            Err(row) => bad.push(told(&row)),
+            Err(row) => bad.push(to_wire_row(&row)),
         }
         rows += 1_u64;
         if rows.is_multiple_of(CHECK_EVERY) {
@@ -188,7 +188,7 @@ fn check(job: &Job) -> Result<Checked, String> {
     let notes = books.notes();
     let left_out = books.left_out();
     job.skipped(left_out.number, left_out.first.iter().map(ToString::to_string), notes);
-    if books.has_unknown_columns() && job.status().wanted.check_only {
+    if books.has_unknown_columns() && job.status().options.check_only {
         let columns = job.columns().unwrap_or_default();
         job.update(|status| status.columns = columns);
     }
@@ -196,13 +196,13 @@ fn check(job: &Job) -> Result<Checked, String> {
     Ok(Checked { highest: books.highest(), count_key: job.count_key()?, additions })
 }
 
-fn told(row: &book_files::BadRow) -> BadRow {
-    BadRow { place: row.at.to_string(), field: row.field.clone().unwrap_or_default(), why: row.why.clone() }
+fn to_wire_row(row: &book_files::BadRow) -> BadRow {
+    BadRow { place: row.at.to_string(), field: row.field.clone().unwrap_or_default(), reason: row.reason.clone() }
 }
 
 /// The name of the import in the history of changes.
 fn named(status: &Status) -> String {
-    match status.wanted.name.as_str() {
+    match status.options.name.as_str() {
         "" => "Import".to_owned(),
         name => format!("Import of {name}"),
     }
@@ -224,7 +224,7 @@ fn ended(status: &Status, final_phase: &Phase) -> String {
 /// Writes a note into the history of changes. If that fails, the import continues, because each book has its own entry.
 async fn note(job: &Job, peers: &Peers, text: String) {
     let Ok(text) = text.try_into() else { return };
-    let cause = Cause { by: job.status().wanted.by, way: ChangeKind::Import };
+    let cause = Cause { by: job.status().options.by, way: ChangeKind::Import };
     if let Err(error) = peers.replica.execute(Command::Note { item: None, text }.caused(cause)).await {
         tracing::warn!(%error, "can't add an import to the record of changes");
     }
@@ -238,11 +238,11 @@ mod tests {
 
     #[test]
     fn the_final_note_has_the_result_and_the_books_without_a_stock_take() {
-        let wanted = ImportOptions { name: "spring.csv".into(), ..ImportOptions::default() };
-        let job = Job::new(Uuid::from_u128(1), wanted, "file".into(), 7);
+        let options = ImportOptions { name: "spring.csv".into(), ..ImportOptions::default() };
+        let job = Job::new(Uuid::from_u128(1), options, "file".into(), 7);
         let status = Status { added: 3, recounted: 2, bad: 1, ..job.status() };
         let did = "3 books added, 0 changed, 2 counted anew";
-        for (final_phase, uncounted, said) in [
+        for (final_phase, uncounted, expected) in [
             (Phase::Done, 0, format!("Import of spring.csv: {did}, 1 bad rows left out.")),
             (Phase::Cancelled, 0, format!("Import of spring.csv was cancelled: {did}, 1 bad rows left out.")),
             (
@@ -253,7 +253,7 @@ mod tests {
                 ),
             ),
         ] {
-            assert_eq!(ended(&Status { uncounted, ..status.clone() }, &final_phase), said);
+            assert_eq!(ended(&Status { uncounted, ..status.clone() }, &final_phase), expected);
         }
     }
 }

@@ -23,10 +23,10 @@ pub(crate) struct Tally {
 }
 
 impl Tally {
-    pub(super) fn leave_out(&mut self, at: &Position, why: &str) {
+    pub(super) fn leave_out(&mut self, at: &Position, reason: &str) {
         self.left_out += 1;
         if self.left_out_first.len() < MAX_LEFT_OUT {
-            self.left_out_first.push(format!("{at}: {why}"));
+            self.left_out_first.push(format!("{at}: {reason}"));
         }
     }
 }

@@ -60,7 +60,7 @@ impl Ticket {
                 () = tokio::time::sleep(RENEW_INTERVAL) => match self.ask().await {
                     Ok(true) => (),
                     Ok(false) => break Err(lost_turn().into()),
-                    Err(why) => break Err(why.into()),
+                    Err(error) => break Err(error.into()),
                 },
                 done = &mut work => break done,
             }

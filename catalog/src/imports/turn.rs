@@ -14,11 +14,11 @@ const WAIT_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// The imports in order of arrival. It is the turn of the first one.
 #[derive(Debug, Default)]
-pub(super) struct Line(Vec<Place>);
+pub(super) struct Line(Vec<WaitingImport>);
 
 #[derive(Debug)]
-struct Place {
-    of: Uuid,
+struct WaitingImport {
+    id: Uuid,
     /// When the place expires without a new request.
     until: Instant,
 }
@@ -27,19 +27,19 @@ impl Line {
     /// Whether it is this import's turn. A new import is added to the end of the queue.
     pub(super) fn ask(&mut self, who: Uuid, now: Instant) -> bool {
         self.0.retain(|place| place.until > now);
-        let at = self.0.iter().position(|place| place.of == who).unwrap_or(self.0.len());
+        let at = self.0.iter().position(|place| place.id == who).unwrap_or(self.0.len());
         let is_up = at == 0;
         let until = now + if is_up { TURN_TIMEOUT } else { WAIT_TIMEOUT };
         match self.0.get_mut(at) {
             Some(place) => place.until = until,
-            None => self.0.push(Place { of: who, until }),
+            None => self.0.push(WaitingImport { id: who, until }),
         }
         is_up
     }
 
     /// Removes an import.
     pub(super) fn leave(&mut self, who: Uuid) {
-        self.0.retain(|place| place.of != who);
+        self.0.retain(|place| place.id != who);
     }
 }
 

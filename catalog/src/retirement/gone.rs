@@ -30,19 +30,19 @@ pub(super) struct Answers {
 }
 
 impl Answers {
-    /// Reads the journals of all replicas. Only those that are `wanted` may be missing.
-    pub(super) async fn read_all_journals(peers: &Peers, wanted: &RetirementRequest) -> Result<Self, Problem> {
+    /// Reads the journals of all replicas. Only those that are `request` may be missing.
+    pub(super) async fn read_all_journals(peers: &Peers, request: &RetirementRequest) -> Result<Self, Problem> {
         let mut answers = Self::default();
         let me = peers.replica.published().me.ok_or_else(starting)?;
         answers.living.insert(me, peers.me.name.to_string());
         for peer in peers.fleet.members() {
-            let missing_is_fine = wanted.replicas.contains(peer.name.as_str());
+            let missing_is_fine = request.replicas.contains(peer.name.as_str());
             match read(peers, peer, if missing_is_fine { MAX_ATTEMPTS } else { 1 }).await {
                 Ok(report) => {
                     // Each replica sets its own flag before it asks the others, so of two concurrent retirements at most one
                     // continues.
                     let under_way = peers.caller.get::<bool>(peer, paths::RETIREMENT_TURN, REQUEST_TIMEOUT).await;
-                    if under_way.map_err(|why| missing(peer, &why.to_string()))? {
+                    if under_way.map_err(|error| missing(peer, &error.to_string()))? {
                         return Err(refused(format!("another retirement is under way at {}; wait for it", peer.name)));
                     }
                     let actor = report.me.ok_or_else(|| missing(peer, "it is still checking its identity"))?;
@@ -50,7 +50,7 @@ impl Answers {
                     answers.reports.push(report);
                 }
                 Err(_) if missing_is_fine => (),
-                Err(why) => return Err(missing(peer, &why)),
+                Err(error) => return Err(missing(peer, &error)),
             }
         }
         Ok(answers)
@@ -73,9 +73,9 @@ async fn read(peers: &Peers, peer: &Member, most: u32) -> Result<HeadsReport, St
     }
 }
 
-fn missing(peer: &Member, why: &str) -> Problem {
+fn missing(peer: &Member, reason: &str) -> Problem {
     let detail = format!(
-        "{} may hold the last entries of the actor to retire, and could not be read: {why}. Start it, or retire it in \
+        "{} may hold the last entries of the actor to retire, and could not be read: {reason}. Start it, or retire it in \
          the same call",
         peer.name
     );
@@ -92,14 +92,14 @@ pub(super) struct UnusedActors {
 }
 
 impl UnusedActors {
-    pub(super) async fn find(peers: &Peers, answers: &Answers, wanted: &RetirementRequest) -> Result<Self, Problem> {
+    pub(super) async fn find(peers: &Peers, answers: &Answers, request: &RetirementRequest) -> Result<Self, Problem> {
         let incarnations = peers.store.incarnations().await?;
-        let of_wanted = |actor: &&ActorId| {
-            (wanted.actors.is_empty() || wanted.actors.contains(*actor))
-                && incarnations.get(*actor).is_some_and(|name| wanted.replicas.contains(name))
+        let is_requested = |actor: &&ActorId| {
+            (request.actors.is_empty() || request.actors.contains(*actor))
+                && incarnations.get(*actor).is_some_and(|name| request.replicas.contains(name))
         };
-        for name in &wanted.replicas {
-            if !incarnations.values().any(|known| known == name) {
+        for name in &request.replicas {
+            if !incarnations.values().any(|candidate| candidate == name) {
                 return Err(Problem::definite(
                     404,
                     ProblemKind::NeverMember,
@@ -107,16 +107,17 @@ impl UnusedActors {
                 ));
             }
         }
-        let dead =
-            |actor: &&ActorId| wanted.although_it_answers && of_wanted(actor) || !answers.living.contains_key(actor);
+        let dead = |actor: &&ActorId| {
+            request.although_it_answers && is_requested(actor) || !answers.living.contains_key(actor)
+        };
         let published = peers.replica.published();
         let end =
             |actor: &ActorId| published.held.retired.get(actor).copied().unwrap_or_else(|| published.held.head(*actor));
         let ends: BTreeMap<_, _> = incarnations.keys().filter(dead).map(|actor| (*actor, end(actor))).collect();
-        let group: BTreeSet<ActorId> = ends.keys().filter(of_wanted).copied().collect();
+        let group: BTreeSet<ActorId> = ends.keys().filter(is_requested).copied().collect();
         let gone = Self { group, ends, incarnations };
         gone.reject_forks(&published, answers)?;
-        gone.reject_running_replicas(answers, wanted)?;
+        gone.reject_running_replicas(answers, request)?;
         Ok(gone)
     }
 
@@ -138,21 +139,21 @@ impl UnusedActors {
     fn reject_forks(&self, published: &Published, answers: &Answers) -> Result<(), Problem> {
         for actor in &self.group {
             let frozen = |held: &journal::Held| held.frozen.contains_key(actor) && !held.retired.contains_key(actor);
-            let told = answers.reports.iter().any(|report| frozen(&report.held));
-            let forked = frozen(&published.held) || told;
+            let is_reported = answers.reports.iter().any(|report| frozen(&report.held));
+            let forked = frozen(&published.held) || is_reported;
             let mine = published.held.head(*actor);
             let differs = |report: &HeadsReport| report.held.heads.get(actor).is_some_and(|head| *head != mine);
             if forked && answers.reports.iter().any(differs) {
-                let why = "has two histories, and the catalogs do not all hold the same one: count its books again";
-                return Err(refused(format!("the journal of actor {actor} ({}) {why}", self.replica_of(*actor))));
+                let reason = "has two histories, and the catalogs do not all hold the same one: count its books again";
+                return Err(refused(format!("the journal of actor {actor} ({}) {reason}", self.replica_of(*actor))));
             }
         }
         Ok(())
     }
 
     /// Rejects a running replica without any earlier actor: it is not gone.
-    fn reject_running_replicas(&self, answers: &Answers, wanted: &RetirementRequest) -> Result<(), Problem> {
-        for name in &wanted.replicas {
+    fn reject_running_replicas(&self, answers: &Answers, request: &RetirementRequest) -> Result<(), Problem> {
+        for name in &request.replicas {
             let runs = answers.living.iter().find(|(_, living)| *living == name);
             let was_another = self.group.iter().any(|actor| self.replica_of(*actor) == *name);
             if let (Some((actor, _)), false) = (runs, was_another) {

@@ -16,7 +16,7 @@ use stock::ConservationError;
 
 /// The data before the takeover.
 #[derive(Debug)]
-pub(super) struct Known<'a> {
+pub(super) struct TakeoverInputs<'a> {
     /// The actors to retire.
     pub(super) group: &'a BTreeSet<ActorId>,
     /// The remaining units of all unused actors, including those of `group`.
@@ -102,24 +102,24 @@ impl Sums {
 ///
 /// # Errors
 /// [`PlanError`] if the takeover could sell a unit twice.
-pub(super) fn plan(known: &Known<'_>) -> Result<Plan, PlanError> {
+pub(super) fn plan(inputs: &TakeoverInputs<'_>) -> Result<Plan, PlanError> {
     let mut books: BTreeMap<ItemId, Sums> = BTreeMap::new();
-    for Rights { item, actor, units } in known.rights {
+    for Rights { item, actor, units } in inputs.rights {
         *books.entry(*item).or_default().left.entry(*actor).or_default() += i128::from(*units);
     }
-    for RecordedSale { sale, at, .. } in known.sales {
+    for RecordedSale { sale, at, .. } in inputs.sales {
         for line in &sale.lines {
             let units = i128::from(line.quantity.units());
             *books.entry(line.item).or_default().sold.entry(at.actor).or_default() += units;
         }
     }
-    let taken = |at: &&RecordedSale| known.group.contains(&at.at.actor);
-    let mut plan = Plan { sales: known.sales.iter().filter(taken).count() as u64, ..Plan::default() };
+    let taken = |at: &&RecordedSale| inputs.group.contains(&at.at.actor);
+    let mut plan = Plan { sales: inputs.sales.iter().filter(taken).count() as u64, ..Plan::default() };
     for (item, sums) in &books {
-        let units = remaining_units(known, *item, sums)?;
+        let units = remaining_units(inputs, *item, sums)?;
         plan.titles += u64::from(units > 0);
         plan.units += units;
-        if sums.lacks_a_delivery(known.group) {
+        if sums.lacks_a_delivery(inputs.group) {
             plan.lost_deliveries.insert(*item);
         }
     }
@@ -127,10 +127,10 @@ pub(super) fn plan(known: &Known<'_>) -> Result<Plan, PlanError> {
 }
 
 /// The remaining units of one book after the sales.
-fn remaining_units(known: &Known<'_>, item: ItemId, sums: &Sums) -> Result<u64, PlanError> {
+fn remaining_units(inputs: &TakeoverInputs<'_>, item: ItemId, sums: &Sums) -> Result<u64, PlanError> {
     let units = |units: i128| u64::try_from(units).unwrap_or(0);
     let (ours, theirs) =
-        (|actor: &ActorId| known.group.contains(actor), |actor: &ActorId| !known.group.contains(actor));
+        (|actor: &ActorId| inputs.group.contains(actor), |actor: &ActorId| !inputs.group.contains(actor));
     let (left, sold) = (sums.left(ours), sums.sold(ours));
     if left > 0 {
         if let Some(short) = sums.left.values().copied().find(|left| *left < 0) {
@@ -141,9 +141,9 @@ fn remaining_units(known: &Known<'_>, item: ItemId, sums: &Sums) -> Result<u64, 
             return Err(PlanError::OthersFirst { item, actor: *actor });
         }
     }
-    let own = i128::from(known.own.get(&item).copied().unwrap_or(0));
+    let own = i128::from(inputs.own.get(&item).copied().unwrap_or(0));
     if sold > left + own
-        && let Some(actor) = sums.holder_outside(known.group)
+        && let Some(actor) = sums.holder_outside(inputs.group)
     {
         return Err(PlanError::UnitsElsewhere { item, actor });
     }
@@ -179,7 +179,7 @@ mod tests {
 
     fn planned(group: &[ActorId], rights: &[Rights], sales: &[RecordedSale], own: u64) -> Result<Plan, PlanError> {
         let (group, own) = (group.iter().copied().collect(), BTreeMap::from([(BOOK, own)]));
-        plan(&Known { group: &group, rights, sales, own: &own })
+        plan(&TakeoverInputs { group: &group, rights, sales, own: &own })
     }
 
     #[test]

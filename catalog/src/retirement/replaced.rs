@@ -27,7 +27,7 @@ pub(crate) struct ReplacedData(PathBuf);
 
 impl ReplacedData {
     /// The record in this directory, whether or not it exists.
-    pub(crate) fn of(directory: &Path) -> Self {
+    pub(crate) fn in_directory(directory: &Path) -> Self {
         Self(directory.join(FILE))
     }
 
@@ -77,8 +77,11 @@ pub(crate) async fn retire_replaced(replaced: ReplacedData, peers: Peers) {
                 tracing::info!("the units of the data that a restore replaced can be sold again");
                 return replaced.forget();
             }
-            Err(why) => {
-                tracing::warn!(why, "the units of the data that a restore replaced can't be sold yet; trying again");
+            Err(error) => {
+                tracing::warn!(
+                    why = error,
+                    "the units of the data that a restore replaced can't be sold yet; trying again"
+                );
                 tokio::time::sleep(pause).await;
                 pause = (pause * 2).min(PAUSE.1);
             }
@@ -92,8 +95,8 @@ async fn ask_to_retire(peers: &Peers, actors: BTreeSet<ActorId>) -> Result<Done,
     let name = taker(members().map(|member| member.name.as_str()), &replicas).unwrap_or_default().to_owned();
     let taker = members().find(|member| member.name.as_str() == name).unwrap_or(&peers.me);
     let by = "catalog restore".parse().unwrap_or_default();
-    let wanted = RetirementRequest { replicas, dry_run: false, although_it_answers: false, by, actors };
-    let done: Result<Done, _> = peers.caller.post(taker, paths::RETIRE, &wanted, REQUEST_TIMEOUT).await;
+    let request = RetirementRequest { replicas, dry_run: false, although_it_answers: false, by, actors };
+    let done: Result<Done, _> = peers.caller.post(taker, paths::RETIRE, &request, REQUEST_TIMEOUT).await;
     done.map_err(|error| error.to_string())
 }
 
@@ -104,7 +107,7 @@ mod tests {
     #[test]
     fn actors_of_replaced_data_are_remembered_until_they_are_retired() {
         let directory = tempfile::tempdir().expect("a directory");
-        let replaced = ReplacedData::of(directory.path());
+        let replaced = ReplacedData::in_directory(directory.path());
         assert_eq!(replaced.actors(), BTreeSet::new());
         let actors = [1, 2].map(ActorId::from_bits);
         for actor in actors {

@@ -82,7 +82,7 @@ impl Takeover<'_> {
                 let adjust = Command::Adjust { item, delta, reference }.caused(cause.clone());
                 let adjusted = self.replica.execute(adjust).await.map(Reply::adjusted);
                 let adjusted = adjusted.map_err(|error| error.problem())?;
-                adjusted.map_err(|why| refused(format!("interrupted: {why}; run it again to continue")))?;
+                adjusted.map_err(|error| refused(format!("interrupted: {error}; run it again to continue")))?;
             }
             sold += 1;
         }
@@ -99,6 +99,6 @@ impl Takeover<'_> {
 
     async fn ask(&self, command: Command) -> Result<u64, Problem> {
         let answer = self.replica.execute(command).await.map(Reply::taken_over).map_err(|error| error.problem())?;
-        answer.map_err(|why| refused(format!("interrupted: {why}; run it again to continue")))
+        answer.map_err(|error| refused(format!("interrupted: {error}; run it again to continue")))
     }
 }

@@ -33,7 +33,7 @@ fn open(engine: &Engine, directory: &Path) -> Opened {
     let setup = Setup::new(&config, JOURNALLED, None);
     let caller = Caller::new(&config.secrets, name);
     let (replica, writer) = Replica::start(setup, tables, caller, Readiness::new(name)).expect("it starts");
-    Opened { store: Store::of(&replica), replica, writer }
+    Opened { store: Store::from_replica(&replica), replica, writer }
 }
 
 impl Opened {
@@ -112,7 +112,7 @@ async fn the_last_copy_is_sold_once_and_stays_sold_after_a_restart(engine: Engin
     assert!(catalog.buy(12, 1).await.sold().is_err());
     assert_eq!(catalog.units(1).await, 0);
     let (sales, _) = catalog.store.sales_and_steps(vec![sold.sale.order]).await.expect("read");
-    assert_eq!(sales.iter().map(|known| (known.at, known.live)).collect::<Vec<_>>(), [(sold.at, true)]);
+    assert_eq!(sales.iter().map(|stored| (stored.at, stored.live)).collect::<Vec<_>>(), [(sold.at, true)]);
     let after = catalog.store.sales_after(sold.at.actor, 0, 9).await.expect("read");
     assert_eq!(after.iter().map(|listed| listed.seq).collect::<Vec<_>>(), [sold.at.seq]);
     catalog.close().await;
@@ -147,7 +147,7 @@ async fn a_change_is_listed_with_its_cause_and_the_old_value(engine: Engine) {
     catalog.ask(Command::Set { item: ItemId(1), fields }.caused(cause)).await.adjusted().expect("changed");
     let changes = catalog.store.changes(Some(ItemId(1)), None, 9).await.expect("read");
     let [entry] = &changes.entries[..] else { panic!("one change: {changes:?}") };
-    let before = entry.op.why().and_then(|why| why.fields.as_ref()).expect("the old fields");
+    let before = entry.op.provenance().and_then(|provenance| provenance.fields.as_ref()).expect("the old fields");
     assert_eq!(before.cost, Money::from_cents(1000).ok());
     assert_eq!(changes.titles.get(&ItemId(1)).map(String::as_str), Some("Emma"));
     catalog.close().await;

@@ -25,19 +25,19 @@ pub struct BadRow {
     /// The field with the error: `column 7 (price)`, `ISBN`.
     pub field: Option<String>,
     /// The message for the operator.
-    pub why: String,
+    pub reason: String,
     /// Whether the rest of the file can't be read.
     pub ends_file: bool,
 }
 
 impl BadRow {
-    pub(crate) fn at(at: Position, why: impl Into<String>) -> Self {
-        Self { at, why: why.into(), ..Self::default() }
+    pub(crate) fn at(at: Position, reason: impl Into<String>) -> Self {
+        Self { at, reason: reason.into(), ..Self::default() }
     }
 
     /// An error of the whole file.
-    pub(crate) fn of_file(why: impl Into<String>) -> Self {
-        Self { ends_file: true, ..Self::at(Position::default(), why) }
+    pub(crate) fn of_file(reason: impl Into<String>) -> Self {
+        Self { ends_file: true, ..Self::at(Position::default(), reason) }
     }
 }
 
@@ -54,12 +54,12 @@ impl fmt::Display for Position {
 impl fmt::Display for BadRow {
     fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
         if self.at == Position::default() {
-            return to.write_str(&self.why);
+            return to.write_str(&self.reason);
         }
         self.at.fmt(to)?;
         if let Some(field) = &self.field {
             write!(to, ", {field}")?;
         }
-        write!(to, ": {}", self.why)
+        write!(to, ": {}", self.reason)
     }
 }

@@ -32,8 +32,8 @@ impl<R> Bounded<R> {
 impl<R: BufRead> BufRead for Bounded<R> {
     fn fill_buf(&mut self) -> io::Result<&[u8]> {
         if self.read - self.mark > MAX {
-            let why = format!("a book of more than {} MiB: something in it is not closed", MAX >> 20);
-            return Err(io::Error::new(io::ErrorKind::FileTooLarge, why));
+            let message = format!("a book of more than {} MiB: something in it is not closed", MAX >> 20);
+            return Err(io::Error::new(io::ErrorKind::FileTooLarge, message));
         }
         self.inner.fill_buf()
     }

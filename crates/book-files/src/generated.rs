@@ -197,8 +197,9 @@ mod tests {
         // Pinned, so that later versions generate the same file.
         let first = &books(7)[0].fields;
         assert_eq!(first.isbn.map(|isbn| isbn.to_string()).as_deref(), Some("9799000000004"));
-        let told = format!("{} by {}", first.title.as_deref().unwrap_or(""), first.authors.as_deref().unwrap_or(""));
-        assert_eq!(told, "A Short History of the Sparrow by Magnus Lockwood");
+        let description =
+            format!("{} by {}", first.title.as_deref().unwrap_or(""), first.authors.as_deref().unwrap_or(""));
+        assert_eq!(description, "A Short History of the Sparrow by Magnus Lockwood");
     }
 
     #[test]

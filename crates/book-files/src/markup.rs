@@ -14,7 +14,7 @@ const INLINE: &str = "a abbr b big body center cite code em font html i img link
 const BREAK: char = '\u{1}';
 
 fn is_among(names: &str, name: &str) -> bool {
-    names.split(' ').any(|known| known.eq_ignore_ascii_case(name))
+    names.split(' ').any(|candidate| candidate.eq_ignore_ascii_case(name))
 }
 
 /// Adds a line break if an XHTML element inside a text starts a new line.

@@ -108,7 +108,7 @@ impl Records {
                 Event::Decl(_) if fresh => (),
                 Event::Decl(_) => return Err(Stop::File("an XML declaration in the middle of the file".into())),
                 Event::DocType(declared) => declaration(&declared)?,
-                Event::Start(tag) => match tags::known(tag.local_name().as_ref()) {
+                Event::Start(tag) => match tags::reference_name(tag.local_name().as_ref()) {
                     Some("ONIXMessage") if !self.begun => {
                         release(&tag)?;
                         self.begun = true;
@@ -170,7 +170,7 @@ impl Records {
                     markup -= 1;
                     text::close(&mut here.text, tag.local_name().as_ref());
                 }
-                Event::Start(tag) => match tags::known(tag.local_name().as_ref()) {
+                Event::Start(tag) => match tags::reference_name(tag.local_name().as_ref()) {
                     Some(_) if above.len() >= MAX_DEPTH => {
                         return Err(Stop::File("elements are nested too deeply".into()));
                     }
@@ -186,7 +186,7 @@ impl Records {
                         std::mem::swap(&mut parent, &mut here);
                         here.inside.push(parent);
                     }
-                    None => return wrong.map_or(Ok(here), |why| Err(Stop::Record(why))),
+                    None => return wrong.map_or(Ok(here), |reason| Err(Stop::Record(reason))),
                 },
                 Event::Text(piece) => here.text.push_str(&piece),
                 Event::CData(piece) => here.text.push_str(&piece),
@@ -219,19 +219,19 @@ impl Iterator for Records {
                 Some((at(""), Found::Broken(RELEASE_2.to_owned())))
             }
             Ok(Some(record)) => {
-                let named = |(field, why): Wrong| (Some(field.to_owned()), why);
+                let named = |(field, reason): Wrong| (Some(field.to_owned()), reason);
                 let found = match record::book(&record, &self.taking) {
                     Ok((book, lost)) => Found::Book(Box::new(book), lost.into_iter().map(named).collect()),
-                    Err(Refused::LeftOut(why)) => Found::LeftOut(named(why)),
+                    Err(Refused::LeftOut(reason)) => Found::LeftOut(named(reason)),
                     Err(Refused::Bad(wrong)) => Found::Bad(named(wrong)),
                 };
                 Some((at(record.says("RecordReference")), found))
             }
-            Err(Stop::Record(why)) => Some((at(""), Found::Bad((None, why)))),
-            Err(Stop::File(why)) => {
+            Err(Stop::Record(reason)) => Some((at(""), Found::Bad((None, reason)))),
+            Err(Stop::File(reason)) => {
                 self.over = true;
                 let read = self.number.saturating_sub(1);
-                Some((at(""), Found::Broken(format!("{why}. Reading stopped after {read} records"))))
+                Some((at(""), Found::Broken(format!("{reason}. Reading stopped after {read} records"))))
             }
         }
     }

@@ -59,5 +59,5 @@ pub fn country(text: &str) -> Result<String, String> {
 /// # Errors
 /// The reason.
 pub fn check_settings() -> Result<(), String> {
-    country_of_shop().map_or(Ok(()), |code| country(&code).map(drop).map_err(|why| format!("SHOP_COUNTRY: {why}")))
+    country_of_shop().map_or(Ok(()), |code| country(&code).map(drop).map_err(|error| format!("SHOP_COUNTRY: {error}")))
 }

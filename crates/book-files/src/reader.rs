@@ -1,6 +1,6 @@
 //! Detects the format of a file, and iterates over its books.
 
-use crate::known::{Known, Occurrence};
+use crate::identifiers::{Occurrence, SeenIdentifiers};
 use crate::source::{Content, Source};
 use crate::table::{Opened, Table};
 use crate::{BadRow, FiledBook, Gaps, Position, ReadOptions, Repeated, onix};
@@ -19,7 +19,7 @@ enum Format {
 /// Iterates over the books of a file. Only their numbers stay in memory.
 pub struct Books {
     format: Format,
-    known: Known,
+    identifiers: SeenIdentifiers,
     gaps: Gaps,
     /// The fields of the last book that were omitted or changed.
     lost: Vec<BadRow>,
@@ -105,7 +105,14 @@ impl Books {
     }
 
     fn from_format(format: Format, gaps: Gaps, read: Arc<AtomicU64>) -> Self {
-        Self { format, known: Known::default(), gaps, lost: Vec::new(), left_out: LeftOut::default(), read }
+        Self {
+            format,
+            identifiers: SeenIdentifiers::default(),
+            gaps,
+            lost: Vec::new(),
+            left_out: LeftOut::default(),
+            read,
+        }
     }
 
     /// The fields of the last book that were omitted or changed. The book is valid without them.
@@ -120,7 +127,7 @@ impl Books {
 
     /// What further rows say about the books of earlier ones.
     pub fn repeated(&self) -> &Repeated {
-        self.known.repeated()
+        self.identifiers.repeated()
     }
 
     /// Returns the rows so far with an empty title or price.
@@ -148,29 +155,30 @@ impl Books {
 
     /// The highest id so far.
     pub fn highest(&self) -> Option<ItemId> {
-        self.known.highest()
+        self.identifiers.highest()
     }
 
     /// Checks that the book is not in an earlier row, and adds its position.
     fn checked(&mut self, book: FiledBook, at: Position, lost: Vec<Wrong>) -> Option<Result<FiledBook, BadRow>> {
         let is_table = matches!(self.format, Format::Table(_));
-        match self.known.add(&book, &at, is_table) {
+        match self.identifiers.add(&book, &at, is_table) {
             Occurrence::New => {
-                self.lost.extend(lost.into_iter().map(|(field, why)| BadRow { field, ..BadRow::at(at.clone(), why) }));
+                self.lost
+                    .extend(lost.into_iter().map(|(field, reason)| BadRow { field, ..BadRow::at(at.clone(), reason) }));
                 let book = FiledBook { at, ..book };
                 self.gaps.add(&book);
                 Some(Ok(book))
             }
-            Occurrence::Merged(why) => {
-                self.left_out.add(BadRow::at(at, why));
+            Occurrence::Merged(reason) => {
+                self.left_out.add(BadRow::at(at, reason));
                 None
             }
-            Occurrence::Bad(name, why) => {
+            Occurrence::Bad(name, reason) => {
                 let field = match &self.format {
                     Format::Table(table) => table.column(name),
                     Format::Onix(_) => Some(name.to_owned()),
                 };
-                Some(Err(BadRow { field, ..BadRow::at(at, why) }))
+                Some(Err(BadRow { field, ..BadRow::at(at, reason) }))
             }
         }
     }
@@ -186,7 +194,7 @@ impl Iterator for Books {
                 Format::Table(rows) => rows.next()?,
                 Format::Onix(records) => records.next()?,
             };
-            let bad = |(field, why): Wrong| BadRow { field, ..BadRow::at(at.clone(), why) };
+            let bad = |(field, reason): Wrong| BadRow { field, ..BadRow::at(at.clone(), reason) };
             match found {
                 Found::Book(book, lost) => {
                     if let Some(book) = self.checked(*book, at, lost) {
@@ -195,7 +203,7 @@ impl Iterator for Books {
                 }
                 Found::LeftOut(wrong) => self.left_out.add(bad(wrong)),
                 Found::Bad(wrong) => return Some(Err(bad(wrong))),
-                Found::Broken(why) => return Some(Err(BadRow { ends_file: true, ..bad((None, why)) })),
+                Found::Broken(reason) => return Some(Err(BadRow { ends_file: true, ..bad((None, reason)) })),
             }
         }
     }

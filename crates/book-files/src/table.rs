@@ -45,7 +45,7 @@ impl Rows {
             }
             Self::Workbook { first, others } => match first.pop_front() {
                 Some(row) => Ok(Some(row)),
-                None => others.next().map_err(|why| Broken { line: 0, why }),
+                None => others.next().map_err(|error| Broken { line: 0, reason: error }),
             },
         }
     }
@@ -241,9 +241,9 @@ impl Iterator for Table {
         loop {
             let row = match self.rows.next() {
                 Ok(row) => row?,
-                Err(Broken { line, why }) => {
+                Err(Broken { line, reason }) => {
                     self.is_over = true;
-                    return Some((Position::Line(line), Found::Broken(why)));
+                    return Some((Position::Line(line), Found::Broken(reason)));
                 }
             };
             if self.is_empty(&row) {
@@ -264,8 +264,8 @@ impl Iterator for Table {
 }
 
 impl From<Broken> for BadRow {
-    fn from(Broken { line, why }: Broken) -> Self {
-        Self { ends_file: true, ..Self::at(Position::Line(line), why) }
+    fn from(Broken { line, reason }: Broken) -> Self {
+        Self { ends_file: true, ..Self::at(Position::Line(line), reason) }
     }
 }
 

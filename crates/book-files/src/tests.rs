@@ -80,7 +80,7 @@ fn workbooks_and_packed_files_are_read() {
 #[test]
 fn files_without_books_are_refused_with_the_cause() {
     let whole = zipped(&[("books.csv", &TABLE.repeat(1000))]);
-    for (content, why) in [
+    for (content, expected) in [
         (&b""[..], "this file is empty"),
         (b" \r\n\r\n", "this file is empty"),
         (b"%PDF-1.7", "this is a PDF"),
@@ -88,7 +88,7 @@ fn files_without_books_are_refused_with_the_cause() {
         (&whole[..whole.len() / 2], "archive"),
         (&workbook()[..900], "archive"),
     ] {
-        let told = read(content).expect_err(why);
-        assert!(told.contains(why), "{why}: {told}");
+        let error = read(content).expect_err(expected);
+        assert!(error.contains(expected), "{expected}: {error}");
     }
 }

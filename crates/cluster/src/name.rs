@@ -95,11 +95,11 @@ impl ReplicaName {
 
     /// Returns all possible names, in start order.
     pub(crate) fn all() -> impl Iterator<Item = Self> {
-        Tier::START_ORDER.into_iter().flat_map(Self::of)
+        Tier::START_ORDER.into_iter().flat_map(Self::all_in_tier)
     }
 
     /// Returns all possible names of a tier, by letter.
-    pub fn of(tier: Tier) -> impl Iterator<Item = Self> {
+    pub fn all_in_tier(tier: Tier) -> impl Iterator<Item = Self> {
         ('A'..='Z').map(move |letter| Self::new(tier, letter))
     }
 

@@ -117,7 +117,7 @@ impl Roster {
 
     /// Returns the names of a tier that no member has, by letter.
     pub fn free_names(&self, tier: Tier) -> impl Iterator<Item = ReplicaName> {
-        ReplicaName::of(tier).filter(|name| self.member(name.as_str()).is_none())
+        ReplicaName::all_in_tier(tier).filter(|name| self.member(name.as_str()).is_none())
     }
 
     /// Returns all members in start order: catalogs, orders, carts, frontends, each by letter.
@@ -126,7 +126,7 @@ impl Roster {
     }
 
     /// Returns the members of a tier, by letter.
-    pub fn of(&self, tier: Tier) -> impl Iterator<Item = &Member> + Clone {
+    pub fn in_tier(&self, tier: Tier) -> impl Iterator<Item = &Member> + Clone {
         self.members.iter().filter(move |member| member.tier == tier)
     }
 
@@ -179,6 +179,6 @@ impl Roster {
         if self.store().is_some() {
             return Vec::new();
         }
-        self.of(name.tier()).filter(|member| member.name != *name).collect()
+        self.in_tier(name.tier()).filter(|member| member.name != *name).collect()
     }
 }

@@ -18,7 +18,7 @@ pub struct Line {
 
 impl Line {
     /// A line with this count and no fields.
-    pub const fn of(count: i64) -> Self {
+    pub const fn from_count(count: i64) -> Self {
         Self { count, fields: BTreeMap::new() }
     }
 }
@@ -50,10 +50,10 @@ mod tests {
     fn a_count_is_read_from_every_json_form_of_a_whole_number() {
         for count in ["2", "2.0", "2e0"] {
             let line: Line = serde_json::from_str(&format!(r#"{{"count":{count}}}"#)).expect(count);
-            assert_eq!(line, Line::of(2));
+            assert_eq!(line, Line::from_count(2));
             let text = format!(r#"{{"type":"counters","items":{{"a":{{"count":{count}}}}}}}"#);
             let content: Content = serde_json::from_str(&text).expect(count);
-            assert_eq!(content, Content::Counters { items: [("a".to_owned(), Line::of(2))].into() });
+            assert_eq!(content, Content::Counters { items: [("a".to_owned(), Line::from_count(2))].into() });
         }
         for count in ["2.5", "1e300", "\"2\"", "null", "true", "9007199254740993.0"] {
             assert!(serde_json::from_str::<Line>(&format!(r#"{{"count":{count}}}"#)).is_err(), "{count}");

@@ -8,7 +8,7 @@ const B: Actor = Actor::from_bits(0xb);
 const C: Actor = Actor::from_bits(0xc);
 
 fn lines(all: &[(&str, i64)]) -> Lines {
-    all.iter().map(|(item, count)| ((*item).to_owned(), Line::of(*count))).collect()
+    all.iter().map(|(item, count)| ((*item).to_owned(), Line::from_count(*count))).collect()
 }
 
 /// A map in which an actor has counted these items.

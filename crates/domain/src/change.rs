@@ -24,7 +24,7 @@ impl OperatorName {
     }
 
     /// Whether no name was given.
-    pub fn is_unsaid(&self) -> bool {
+    pub fn is_anonymous(&self) -> bool {
         self.0.is_empty()
     }
 }
@@ -179,7 +179,7 @@ mod tests {
     #[test]
     fn a_name_is_one_short_line_and_may_be_empty() {
         assert_eq!("  Ann O’Neill ".parse::<OperatorName>().expect("a name").as_str(), "Ann O’Neill");
-        assert!("".parse::<OperatorName>().expect("unsaid").is_unsaid());
+        assert!("".parse::<OperatorName>().expect("unsaid").is_anonymous());
         for wrong in ["x".repeat(61), "a\nb".into(), "a\u{0}".into()] {
             assert!(wrong.parse::<OperatorName>().is_err() && OperatorName::try_from(wrong).is_err());
         }

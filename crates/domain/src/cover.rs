@@ -17,7 +17,7 @@ pub enum Media {
 
 impl Media {
     /// Detects the type from the first bytes.
-    pub fn of(bytes: &[u8]) -> Option<Self> {
+    pub fn detect(bytes: &[u8]) -> Option<Self> {
         if bytes.starts_with(b"\x89PNG\r\n\x1a\n") {
             Some(Self::Png)
         } else if bytes.starts_with(b"\xff\xd8\xff") {
@@ -96,23 +96,23 @@ mod tests {
     #[test]
     fn a_cover_is_read_as_it_was_written_and_an_invalid_one_is_refused() {
         let cover = Cover { hash: hash_of(b"x"), media: Media::Webp, width: 640, height: 4096 };
-        let told = serde_json::to_string(&cover).expect("JSON");
-        assert!(told.ends_with(r#""media":"webp","width":640,"height":4096}"#), "{told}");
-        assert_eq!(serde_json::from_str::<Cover>(&told).expect("a cover"), cover);
+        let json = serde_json::to_string(&cover).expect("JSON");
+        assert!(json.ends_with(r#""media":"webp","width":640,"height":4096}"#), "{json}");
+        assert_eq!(serde_json::from_str::<Cover>(&json).expect("a cover"), cover);
         for (from, to) in [("640", "0"), ("4096", "4097"), ("webp", "svg"), ("\"hash\":\"", "\"hash\":\"0")] {
-            assert!(serde_json::from_str::<Cover>(&told.replace(from, to)).is_err(), "{to}");
+            assert!(serde_json::from_str::<Cover>(&json.replace(from, to)).is_err(), "{to}");
         }
     }
 
     #[test]
     fn the_first_bytes_determine_the_type() {
-        assert_eq!(Media::of(b"\x89PNG\r\n\x1a\n..."), Some(Media::Png));
-        assert_eq!(Media::of(b"RIFF\0\0\0\0WEBPVP8 "), Some(Media::Webp));
-        assert_eq!(Media::of(b"\xff\xd8\xff\xe0"), Some(Media::Jpeg));
+        assert_eq!(Media::detect(b"\x89PNG\r\n\x1a\n..."), Some(Media::Png));
+        assert_eq!(Media::detect(b"RIFF\0\0\0\0WEBPVP8 "), Some(Media::Webp));
+        assert_eq!(Media::detect(b"\xff\xd8\xff\xe0"), Some(Media::Jpeg));
         for other in
             [&b"<svg xmlns='http://www.w3.org/2000/svg'/>"[..], b"GIF89a", b"RIFF\0\0\0\0WAVE", b"", b"\xff\xd8"]
         {
-            assert_eq!(Media::of(other), None);
+            assert_eq!(Media::detect(other), None);
         }
     }
 }

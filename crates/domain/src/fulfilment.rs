@@ -59,8 +59,8 @@ impl std::str::FromStr for Fulfilment {
     type Err = crate::NotValid;
 
     fn from_str(text: &str) -> Result<Self, Self::Err> {
-        let known = Self::ALL.into_iter().find(|one| one.as_str() == text);
-        known.ok_or(crate::NotValid("an order is placed, packed, shipped or cancelled"))
+        let found = Self::ALL.into_iter().find(|one| one.as_str() == text);
+        found.ok_or(crate::NotValid("an order is placed, packed, shipped or cancelled"))
     }
 }
 

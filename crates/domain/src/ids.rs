@@ -98,7 +98,7 @@ impl OrderId {
     /// without asking.
     ///
     /// `shop` is the namespace. Each shop has its own secret one, so an id can't be guessed from a key.
-    pub fn of(shop: Uuid, buyer: &Buyer, key: &IdempotencyKey) -> Self {
+    pub fn from_key(shop: Uuid, buyer: &Buyer, key: &IdempotencyKey) -> Self {
         // With the length, ("a", "bc") and ("ab", "c") differ.
         let name = format!("{}:{}{}", buyer.as_str().len(), buyer.as_str(), key.as_str());
         Self(Uuid::new_v5(&shop, name.as_bytes()))
@@ -298,7 +298,7 @@ mod tests {
     fn only_the_same_buyer_and_key_have_the_same_order_id() {
         let shop = Uuid::from_u128(1);
         let order = |shop, buyer: &str, key: &str| {
-            OrderId::of(shop, &buyer.parse().expect("valid"), &key.parse().expect("valid"))
+            OrderId::from_key(shop, &buyer.parse().expect("valid"), &key.parse().expect("valid"))
         };
         assert_eq!(order(shop, "b", "k"), order(shop, "b", "k"));
         assert_ne!(order(shop, "b", "kk"), order(shop, "bk", "k"));
@@ -328,7 +328,7 @@ mod tests {
 
     #[test]
     fn the_order_id_of_a_key_never_changes() {
-        let order = |key: &str| OrderId::of(Uuid::from_u128(1), &Buyer::default(), &key.parse().expect("a key"));
+        let order = |key: &str| OrderId::from_key(Uuid::from_u128(1), &Buyer::default(), &key.parse().expect("a key"));
         assert_eq!(order("order-1").to_string(), "ee98daf3-694a-58b6-b44e-be238ddb672a");
         assert_eq!(order(r#""order-1""#).to_string(), "4ac2cb3b-d592-5e5e-9834-c1d9978c2edd");
     }

@@ -234,7 +234,7 @@ mod tests {
     const OLD_FORM: &str = r#"{"id":1,"title":{"v":"Emma","t":[5,"00000000000000000000000000000001"]},"authors":{"v":"","t":[0,"00000000000000000000000000000000"]},"year":{"v":null,"t":[0,"00000000000000000000000000000000"]},"language":{"v":"","t":[0,"00000000000000000000000000000000"]},"topic":{"v":"novels","t":[5,"00000000000000000000000000000001"]},"cost":{"v":12.5,"t":[5,"00000000000000000000000000000001"]},"parts":{}}"#;
 
     #[test]
-    fn a_book_is_written_with_the_common_stamp_once_and_the_old_form_can_still_be_read() {
+    fn common_stamp_is_written_once_and_the_old_form_is_read() {
         let old: ItemState = serde_json::from_str(OLD_FORM).expect("the old format parses");
         let written = r#"{"id":1,"t":[5,"00000000000000000000000000000001"],"title":["Emma"],"topic":["novels"],"cost":[12.5],"parts":{}}"#;
         assert_eq!(serde_json::to_string(&old).expect("JSON"), written);
@@ -242,10 +242,10 @@ mod tests {
         let new = ItemState { isbn, format: register(None, 6, 2), ..old.clone() };
         assert_eq!(joined(old.clone(), &new), new);
         assert_eq!(joined(new.clone(), &old), new);
-        let told = serde_json::to_string(&new).expect("JSON");
+        let json = serde_json::to_string(&new).expect("JSON");
         let own = r#""isbn":["9780306406157",1,"00000000000000000000000000000002"],"format":[null,6,"00000000000000000000000000000002"]"#;
-        assert!(told.contains(own), "{told}");
-        assert_eq!(serde_json::from_str::<ItemState>(&told).expect("a state"), new);
+        assert!(json.contains(own), "{json}");
+        assert_eq!(serde_json::from_str::<ItemState>(&json).expect("a state"), new);
     }
 
     #[test]

@@ -172,9 +172,11 @@ mod tests {
         for sign in ["€", "EUR", "$", "¥", "JPY", "KRW", "kr", "Fr.", "XYZ"] {
             assert_eq!(shop_currency(sign).as_deref(), Ok(sign));
         }
-        for (code, why) in [("KWD", "more than two decimals"), ("TND", "more than two decimals"), ("IRR", "10000000")] {
+        for (code, expected) in
+            [("KWD", "more than two decimals"), ("TND", "more than two decimals"), ("IRR", "10000000")]
+        {
             let refused = shop_currency(code).expect_err(code);
-            assert!(refused.contains(code) && refused.contains(why), "{refused}");
+            assert!(refused.contains(code) && refused.contains(expected), "{refused}");
         }
     }
 

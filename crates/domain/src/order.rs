@@ -115,7 +115,7 @@ pub struct ListPosition(pub u64, pub OrderId);
 
 impl ListPosition {
     /// The position of this order.
-    pub fn of(order: &Order) -> Self {
+    pub fn from_order(order: &Order) -> Self {
         Self(order.created_ms, order.id)
     }
 }

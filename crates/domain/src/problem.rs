@@ -97,10 +97,10 @@ impl Problem {
     }
 
     /// 422, for a sentence that starts with the name of the field and a colon.
-    pub fn named(why: impl Into<String>) -> Self {
-        let why = why.into();
-        let field = why.split(':').next().unwrap_or_default().to_owned();
-        Self::invalid(&field, why)
+    pub fn named(reason: impl Into<String>) -> Self {
+        let reason = reason.into();
+        let field = reason.split(':').next().unwrap_or_default().to_owned();
+        Self::invalid(&field, reason)
     }
 
     /// 422: a parameter has the wrong type or is out of range.

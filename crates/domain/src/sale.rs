@@ -230,19 +230,21 @@ pub enum Refused {
         /// The HTTP status: 503, or 507 if the disk is full.
         status: u16,
         /// The reason.
-        why: String,
+        #[serde(rename = "why")]
+        reason: String,
     },
     /// The purchase may have happened: a replica did not answer. Ask again for the same order.
     Unsure {
         /// The reason.
-        why: String,
+        #[serde(rename = "why")]
+        reason: String,
     },
 }
 
 impl Refused {
     /// A refusal because of one line.
-    pub fn short(item: ItemId, wanted: Quantity, left: Option<u64>) -> Self {
-        Self::Short { lines: vec![Shortfall { item, wanted, left }] }
+    pub fn short(item: ItemId, requested: Quantity, left: Option<u64>) -> Self {
+        Self::Short { lines: vec![Shortfall { item, requested, left }] }
     }
 
     /// Whether the remaining units belong to lost data of a catalog. Trying again does not help: they can be sold after an
@@ -279,11 +281,11 @@ impl Refused {
                 ProblemKind::NeedsPatience,
                 format!("The item with id {item} is not at this replica; try again in a moment"),
             ),
-            Self::NotNow { status, why } => Problem::definite(*status, ProblemKind::NotNow, why.clone()),
-            Self::Unsure { why } => Problem::uncertain(
+            Self::NotNow { status, reason } => Problem::definite(*status, ProblemKind::NotNow, reason.clone()),
+            Self::Unsure { reason } => Problem::uncertain(
                 503,
                 ProblemKind::NoAnswer,
-                format!("It may have been bought all the same ({why}); ask again with the same Idempotency-Key"),
+                format!("It may have been bought all the same ({reason}); ask again with the same Idempotency-Key"),
             ),
         }
     }
@@ -308,8 +310,8 @@ mod tests {
     #[test]
     fn the_refusal_of_a_used_key_does_not_contain_the_id_of_its_order() {
         let order = OrderId(uuid::Uuid::from_u128(0x5e1f));
-        let told = serde_json::to_string(&Refused::OtherBasket { order }.problem()).expect("JSON");
-        assert!(told.contains("other-basket") && !told.contains(&order.to_string()), "{told}");
+        let json = serde_json::to_string(&Refused::OtherBasket { order }.problem()).expect("JSON");
+        assert!(json.contains("other-basket") && !json.contains(&order.to_string()), "{json}");
     }
 
     #[test]

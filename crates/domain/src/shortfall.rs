@@ -13,7 +13,8 @@ pub struct Shortfall {
     /// The requested book.
     pub item: ItemId,
     /// The requested units.
-    pub wanted: Quantity,
+    #[serde(rename = "wanted")]
+    pub requested: Quantity,
     /// The units in stock, as far as known at any replica; `null` if the shop does not have this book.
     #[serde(deserialize_with = "range::count_if_any")]
     #[cfg_attr(feature = "openapi", schema(required = true))]
@@ -38,11 +39,11 @@ impl Shortfall {
     }
 
     fn words(&self) -> String {
-        let Self { item, wanted, left } = self;
+        let Self { item, requested, left } = self;
         match left {
             None => format!("there is no item with id {item}"),
             Some(0) => format!("item {item} is sold out"),
-            Some(left) => format!("item {item} has only {left} left of the {} wanted", wanted.units()),
+            Some(left) => format!("item {item} has only {left} left of the {} wanted", requested.units()),
         }
     }
 }
@@ -86,7 +87,7 @@ mod tests {
     use serde_json::json;
 
     fn short(item: u32, left: Option<u64>) -> Shortfall {
-        Shortfall { item: ItemId(item), wanted: Quantity::try_from(3).expect("a quantity"), left }
+        Shortfall { item: ItemId(item), requested: Quantity::try_from(3).expect("a quantity"), left }
     }
 
     #[test]

@@ -10,8 +10,8 @@ pub struct Uncertainty(Option<String>);
 
 impl Uncertainty {
     /// Records that a replica may have sold, with the reason for the doubt. A later reason replaces it.
-    pub fn note(&mut self, why: String) {
-        self.0 = Some(why);
+    pub fn note(&mut self, reason: String) {
+        self.0 = Some(reason);
     }
 
     /// Whether a replica may have sold without answering.
@@ -29,7 +29,7 @@ impl Uncertainty {
             // know of the doubt.
             (sold @ (Ok(_) | Err(Refused::OtherBasket { .. })), _) | (sold, None) => sold,
             (Err(Refused::NeedsPatience { item, .. }), _) => Err(Refused::NeedsPatience { item, unsure: true }),
-            (Err(_), Some(why)) => Err(Refused::Unsure { why: why.clone() }),
+            (Err(_), Some(reason)) => Err(Refused::Unsure { reason: reason.clone() }),
         }
     }
 }
@@ -46,7 +46,7 @@ mod tests {
         assert_eq!(doubt.apply_to::<()>(sold_out()), sold_out());
         doubt.note("catalogA broke off".into());
         assert_eq!(doubt.apply_to(Ok(7)), Ok(7));
-        let unsure = Err(Refused::Unsure { why: "catalogA broke off".into() });
+        let unsure = Err(Refused::Unsure { reason: "catalogA broke off".into() });
         assert_eq!(doubt.apply_to::<()>(sold_out()), unsure);
     }
 }

@@ -61,7 +61,7 @@ pub struct Claim {
 impl Claim {
     /// Compares a peer's report with this replica's data: `theirs` is how far the peer holds the journal, `mine` is the hash
     /// here at that number, and `ended` is whether the peer knows the actor as frozen or retired.
-    pub fn of(theirs: Option<Head>, mine: Option<Hash>, ended: bool) -> Self {
+    pub fn from_heads(theirs: Option<Head>, mine: Option<Hash>, ended: bool) -> Self {
         match theirs {
             None => Self { seq: 0, agrees: !ended },
             Some(theirs) => Self { seq: theirs.seq, agrees: mine == Some(theirs.hash) && !ended },

@@ -27,7 +27,8 @@ impl Settings {
     ///
     /// `now_ms` returns the Unix time in milliseconds. It is only stored and displayed, never compared.
     pub fn new(roster: &Roster, tier: Tier, cluster: ClusterId, now_ms: fn() -> u64) -> Self {
-        let accepted = AcceptedReplicas { tier, members: roster.of(tier).cloned().collect(), accepts_others: false };
+        let accepted =
+            AcceptedReplicas { tier, members: roster.in_tier(tier).cloned().collect(), accepts_others: false };
         let source = roster.membership().clone();
         Self { source, cluster, accepted, own: None, file: None, pace: Timing::default(), now_ms }
     }

@@ -64,7 +64,7 @@ impl PurchaseError {
     pub fn uncertain_if_unanswered<R: Ord + Clone>(self, requests: &PurchaseRequests<'_, R>) -> Self {
         match self {
             Self::Refused(refused) => match requests.outcome_of(refused) {
-                Refused::Unsure { why: reason } => Self::Uncertain(reason),
+                Refused::Unsure { reason } => Self::Uncertain(reason),
                 refused => Self::Refused(refused),
             },
             Self::Unreachable(reason) if requests.has_unanswered() => Self::Uncertain(reason),
@@ -75,7 +75,7 @@ impl PurchaseError {
 
 /// The next step of the driver.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Step<R> {
+pub enum BuyingStep<R> {
     /// Ask this order replica.
     Ask {
         /// The replica.
@@ -113,16 +113,16 @@ struct Failures {
 
 impl<R: Clone> Buying<R> {
     /// Starts a purchase. `ranked` are the order replicas that can be asked, the order's home first.
-    pub fn begin(ranked: Vec<R>) -> (Self, Step<R>) {
+    pub fn begin(ranked: Vec<R>) -> (Self, BuyingStep<R>) {
         let mut buying = Self { to_ask: ranked.into(), pending: None, rounds: 0, failures: Failures::default() };
         let step = buying.next(Duration::ZERO);
         (buying, step)
     }
 
     /// Handles an answer, `elapsed` after the start.
-    pub fn answered(&mut self, outcome: Outcome, elapsed: Duration) -> Step<R> {
+    pub fn answered(&mut self, outcome: Outcome, elapsed: Duration) -> BuyingStep<R> {
         let refused = match outcome {
-            Ok(receipt) => return Step::Done(Ok(Box::new(receipt))),
+            Ok(receipt) => return BuyingStep::Done(Ok(Box::new(receipt))),
             Err(refused) => refused,
         };
         match (refused, self.pending.take()) {
@@ -131,31 +131,33 @@ impl<R: Clone> Buying<R> {
                     self.failures.uncertain = Some("a catalog replica did not answer".into());
                 }
                 self.pending = Some((replica.clone(), Pace::Patient));
-                return Step::Ask { replica, pace: Pace::Patient, again: false };
+                return BuyingStep::Ask { replica, pace: Pace::Patient, again: false };
             }
-            (Refused::Unsure { why: reason }, _) => self.failures.uncertain = Some(reason),
-            (Refused::NotNow { status: NO_ROOM, why: reason }, _) => self.failures.full = Some(reason),
+            (Refused::Unsure { reason }, _) => self.failures.uncertain = Some(reason),
+            (Refused::NotNow { status: NO_ROOM, reason }, _) => self.failures.full = Some(reason),
             // This refusal is final, whatever earlier requests did.
-            (refused @ Refused::OtherBasket { .. }, _) => return Step::Done(Err(PurchaseError::Refused(refused))),
+            (refused @ Refused::OtherBasket { .. }, _) => {
+                return BuyingStep::Done(Err(PurchaseError::Refused(refused)));
+            }
             // After a request without an answer, another replica may know the order.
             (refused, _) if elsewhere_may_help(&refused) || self.failures.uncertain.is_some() => {
                 self.failures.refused = Some(refused);
             }
-            (refused, _) => return Step::Done(Err(PurchaseError::Refused(refused))),
+            (refused, _) => return BuyingStep::Done(Err(PurchaseError::Refused(refused))),
         }
         self.next(elapsed)
     }
 
     /// Handles a request without an answer. `certain` is whether it surely did not buy; `elsewhere` is whether another replica
     /// may answer.
-    pub fn unanswered(&mut self, certain: bool, elsewhere: bool, reason: String, elapsed: Duration) -> Step<R> {
+    pub fn unanswered(&mut self, certain: bool, elsewhere: bool, reason: String, elapsed: Duration) -> BuyingStep<R> {
         let slot = if certain { &mut self.failures.unreachable } else { &mut self.failures.uncertain };
         *slot = Some(reason);
         if elsewhere { self.next(elapsed) } else { self.give_up() }
     }
 
     /// Handles the end of a wait. `came` is whether a replica is ready; `ranked` are the replicas that can be asked now.
-    pub fn waited(&mut self, came: bool, ranked: Vec<R>, elapsed: Duration) -> Step<R> {
+    pub fn waited(&mut self, came: bool, ranked: Vec<R>, elapsed: Duration) -> BuyingStep<R> {
         if !came {
             return self.give_up();
         }
@@ -166,8 +168,8 @@ impl<R: Clone> Buying<R> {
 
     /// Ends the purchase. A request without an answer outweighs every refusal: only a repetition with the same key is safe
     /// after it.
-    pub fn give_up(&self) -> Step<R> {
-        Step::Done(Err(match self.failures.clone() {
+    pub fn give_up(&self) -> BuyingStep<R> {
+        BuyingStep::Done(Err(match self.failures.clone() {
             Failures { uncertain: Some(error), .. } => PurchaseError::Uncertain(error),
             Failures { refused: Some(refused), .. } => PurchaseError::Refused(refused),
             Failures { unreachable, full, .. } => {
@@ -176,7 +178,7 @@ impl<R: Clone> Buying<R> {
         }))
     }
 
-    fn next(&mut self, elapsed: Duration) -> Step<R> {
+    fn next(&mut self, elapsed: Duration) -> BuyingStep<R> {
         if elapsed > MAX_AGE {
             return self.give_up();
         }
@@ -185,7 +187,7 @@ impl<R: Clone> Buying<R> {
             // A replica with a full disk refuses without work, so asking the next one adds no load.
             let again = unreachable.is_some() || uncertain.is_some() || refused.is_some();
             self.pending = Some((replica.clone(), Pace::Quick));
-            return Step::Ask { replica, pace: Pace::Quick, again };
+            return BuyingStep::Ask { replica, pace: Pace::Quick, again };
         }
         // A replica that refused would refuse again. After a request without an answer, another round is useful: the same
         // purchase ends the doubt as soon as a replica shows the order.
@@ -193,7 +195,7 @@ impl<R: Clone> Buying<R> {
         if self.rounds > 0 || refused.is_some() || left.is_zero() {
             return self.give_up();
         }
-        Step::Wait(left)
+        BuyingStep::Wait(left)
     }
 }
 
@@ -224,8 +226,8 @@ mod tests {
         PurchaseError::Refused(refused)
     }
 
-    fn quickly(replica: &'static str, again: bool) -> Step<&'static str> {
-        Step::Ask { replica, pace: Pace::Quick, again }
+    fn quickly(replica: &'static str, again: bool) -> BuyingStep<&'static str> {
+        BuyingStep::Ask { replica, pace: Pace::Quick, again }
     }
 
     #[test]
@@ -233,8 +235,8 @@ mod tests {
         let (mut buying, step) = Buying::begin(vec!["A", "B"]);
         assert_eq!(step, quickly("A", false));
         assert_eq!(buying.unanswered(false, true, "A is silent".into(), AT_ONCE), quickly("B", true));
-        let not_now = Refused::NotNow { status: 503, why: "full".into() };
-        let Step::Done(Err(error)) = buying.answered(Err(not_now), AT_ONCE) else {
+        let not_now = Refused::NotNow { status: 503, reason: "full".into() };
+        let BuyingStep::Done(Err(error)) = buying.answered(Err(not_now), AT_ONCE) else {
             panic!("no replica is left to ask")
         };
         assert_eq!(error, PurchaseError::Uncertain("A is silent".into()));
@@ -248,7 +250,9 @@ mod tests {
         let (mut buying, _) = Buying::begin(vec!["A", "B", "C"]);
         assert_eq!(buying.unanswered(false, true, "A is silent".into(), AT_ONCE), quickly("B", true));
         assert_eq!(buying.answered(Err(sold_out()), AT_ONCE), quickly("C", true), "it may know the order");
-        let Step::Done(Err(error)) = buying.answered(Err(sold_out()), AT_ONCE) else { panic!("no replica is left") };
+        let BuyingStep::Done(Err(error)) = buying.answered(Err(sold_out()), AT_ONCE) else {
+            panic!("no replica is left")
+        };
         let problem = Problem::from(&error);
         assert_eq!((problem.status, problem.definite), (503, false));
         assert!(problem.detail.contains("same Idempotency-Key"));
@@ -258,21 +262,21 @@ mod tests {
     fn sold_out_after_a_replica_that_could_not_be_reached_is_certain() {
         let (mut buying, _) = Buying::begin(vec!["A", "B"]);
         assert_eq!(buying.unanswered(true, true, "A is gone".into(), AT_ONCE), quickly("B", true));
-        assert_eq!(buying.answered(Err(sold_out()), AT_ONCE), Step::Done(Err(no(sold_out()))));
+        assert_eq!(buying.answered(Err(sold_out()), AT_ONCE), BuyingStep::Done(Err(no(sold_out()))));
     }
 
     #[test]
     fn a_suspended_frontend_asks_no_other_replica_for_a_customer_who_has_left() {
         let (mut buying, _) = Buying::begin(vec!["A", "B"]);
         let step = buying.unanswered(false, true, "A is silent".into(), MAX_AGE * 2);
-        assert_eq!(step, Step::Done(Err(PurchaseError::Uncertain("A is silent".into()))));
+        assert_eq!(step, BuyingStep::Done(Err(PurchaseError::Uncertain("A is silent".into()))));
     }
 
     #[test]
     fn a_shop_that_can_not_be_reached_has_sold_nothing() {
         let (mut buying, _) = Buying::begin(vec!["A"]);
-        assert_eq!(buying.unanswered(true, true, "A is gone".into(), AT_ONCE), Step::Wait(MAX_WAIT));
-        let Step::Done(Err(error)) = buying.waited(false, vec![], MAX_WAIT) else { panic!("no replica came") };
+        assert_eq!(buying.unanswered(true, true, "A is gone".into(), AT_ONCE), BuyingStep::Wait(MAX_WAIT));
+        let BuyingStep::Done(Err(error)) = buying.waited(false, vec![], MAX_WAIT) else { panic!("no replica came") };
         let problem = Problem::from(&error);
         assert_eq!((problem.status, problem.definite), (503, true));
     }
@@ -280,12 +284,12 @@ mod tests {
     #[test]
     fn buyer_waits_for_another_replica_when_the_only_one_is_silent() {
         let (mut buying, _) = Buying::begin(vec!["A"]);
-        assert_eq!(buying.unanswered(false, true, "A broke off".into(), AT_ONCE), Step::Wait(MAX_WAIT));
+        assert_eq!(buying.unanswered(false, true, "A broke off".into(), AT_ONCE), BuyingStep::Wait(MAX_WAIT));
         assert_eq!(buying.waited(true, vec!["B"], AT_ONCE), quickly("B", true));
         let step = buying.unanswered(true, true, "B is gone".into(), AT_ONCE);
         assert_eq!(
             step,
-            Step::Done(Err(PurchaseError::Uncertain("A broke off".into()))),
+            BuyingStep::Done(Err(PurchaseError::Uncertain("A broke off".into()))),
             "there is one more round, not two"
         );
     }
@@ -294,42 +298,44 @@ mod tests {
     fn a_silence_that_took_all_the_patience_is_the_end() {
         let (mut buying, _) = Buying::begin(vec!["A"]);
         let step = buying.unanswered(false, true, "A is silent".into(), MAX_WAIT);
-        assert_eq!(step, Step::Done(Err(PurchaseError::Uncertain("A is silent".into()))));
+        assert_eq!(step, BuyingStep::Done(Err(PurchaseError::Uncertain("A is silent".into()))));
     }
 
     #[test]
     fn undecided_quick_purchase_is_retried_alone_and_stays_uncertain() {
         let (mut buying, _) = Buying::begin(vec!["A"]);
         let step = buying.answered(Err(Refused::NeedsPatience { item: ItemId(1), unsure: true }), AT_ONCE);
-        assert_eq!(step, Step::Ask { replica: "A", pace: Pace::Patient, again: false });
+        assert_eq!(step, BuyingStep::Ask { replica: "A", pace: Pace::Patient, again: false });
         let step = buying.answered(Err(sold_out()), AT_ONCE);
-        assert!(matches!(step, Step::Done(Err(PurchaseError::Uncertain(_)))), "{step:?}");
+        assert!(matches!(step, BuyingStep::Done(Err(PurchaseError::Uncertain(_)))), "{step:?}");
     }
 
     #[test]
     fn a_refusal_that_no_other_replica_would_change_is_final() {
         let (mut buying, _) = Buying::begin(vec!["A", "B"]);
-        assert_eq!(buying.answered(Err(sold_out()), AT_ONCE), Step::Done(Err(no(sold_out()))));
+        assert_eq!(buying.answered(Err(sold_out()), AT_ONCE), BuyingStep::Done(Err(no(sold_out()))));
     }
 
     #[test]
     fn a_refusal_that_another_replica_may_change_is_tried_there_once() {
         let (mut buying, _) = Buying::begin(vec!["A", "B"]);
-        let not_now = Refused::NotNow { status: 503, why: "no catalog replica answers".into() };
+        let not_now = Refused::NotNow { status: 503, reason: "no catalog replica answers".into() };
         assert_eq!(buying.answered(Err(not_now.clone()), AT_ONCE), quickly("B", true));
-        assert_eq!(buying.answered(Err(not_now.clone()), AT_ONCE), Step::Done(Err(no(not_now))));
+        assert_eq!(buying.answered(Err(not_now.clone()), AT_ONCE), BuyingStep::Done(Err(no(not_now))));
     }
 
     #[test]
     fn full_replica_is_skipped_without_ending_the_purchase() {
-        let full = || Err(Refused::NotNow { status: NO_ROOM, why: "A is full".into() });
+        let full = || Err(Refused::NotNow { status: NO_ROOM, reason: "A is full".into() });
         let (mut buying, _) = Buying::begin(vec!["A", "B"]);
         assert_eq!(buying.answered(full(), AT_ONCE), quickly("B", false));
-        assert_eq!(buying.unanswered(true, true, "B is gone".into(), AT_ONCE), Step::Wait(MAX_WAIT));
+        assert_eq!(buying.unanswered(true, true, "B is gone".into(), AT_ONCE), BuyingStep::Wait(MAX_WAIT));
         assert_eq!(buying.waited(true, vec!["B", "A"], AT_ONCE), quickly("B", true));
         let (mut buying, _) = Buying::begin(vec!["A"]);
-        assert_eq!(buying.answered(full(), AT_ONCE), Step::Wait(MAX_WAIT));
-        let Step::Done(Err(error)) = buying.waited(false, vec![], MAX_WAIT) else { panic!("no other replica came") };
+        assert_eq!(buying.answered(full(), AT_ONCE), BuyingStep::Wait(MAX_WAIT));
+        let BuyingStep::Done(Err(error)) = buying.waited(false, vec![], MAX_WAIT) else {
+            panic!("no other replica came")
+        };
         assert_eq!(error, PurchaseError::Unreachable("A is full".into()));
         let problem = Problem::from(&error);
         assert_eq!((problem.status, problem.definite), (503, true));

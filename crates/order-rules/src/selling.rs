@@ -26,7 +26,7 @@ const fn max_age(pace: Pace) -> Duration {
 
 /// The next step of the driver.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Step<R> {
+pub enum SellingStep<R> {
     /// Ask this catalog.
     Ask(R),
     /// Wait, then start a new round.
@@ -58,7 +58,7 @@ pub struct Selling<R> {
 
 impl<R> Selling<R> {
     /// Starts a sale. `ranked` are the catalogs that can be asked, the basket's home first.
-    pub fn begin(pace: Pace, ranked: Vec<R>) -> (Self, Step<R>) {
+    pub fn begin(pace: Pace, ranked: Vec<R>) -> (Self, SellingStep<R>) {
         let mut selling = Self {
             pace,
             rounds: 0,
@@ -71,18 +71,18 @@ impl<R> Selling<R> {
     }
 
     /// Handles an answer, `elapsed` after the start.
-    pub fn answered(&mut self, answer: Result<CommittedSale, Refused>, elapsed: Duration) -> Step<R> {
+    pub fn answered(&mut self, answer: Result<CommittedSale, Refused>, elapsed: Duration) -> SellingStep<R> {
         match answer {
             Err(not_now @ Refused::NotNow { .. }) => self.last_refusal = not_now,
             Err(away @ Refused::HeldElsewhere { .. }) if self.pace == Pace::Patient => self.last_refusal = away,
-            Err(Refused::Unsure { why: reason }) if self.pace == Pace::Patient => self.doubt.note(reason),
-            answer => return Step::Done(self.doubt.apply_to(answer)),
+            Err(Refused::Unsure { reason }) if self.pace == Pace::Patient => self.doubt.note(reason),
+            answer => return SellingStep::Done(self.doubt.apply_to(answer)),
         }
         self.next(elapsed)
     }
 
     /// Handles a request without an answer; `certain` is whether the catalog surely has not sold.
-    pub fn unanswered(&mut self, certain: bool, reason: String, elapsed: Duration) -> Step<R> {
+    pub fn unanswered(&mut self, certain: bool, reason: String, elapsed: Duration) -> SellingStep<R> {
         if !certain {
             self.doubt.note(reason);
         }
@@ -90,7 +90,7 @@ impl<R> Selling<R> {
     }
 
     /// Handles the end of a wait. `came` is whether a catalog is ready; `ranked` are the catalogs that can be asked now.
-    pub fn waited(&mut self, came: bool, ranked: Vec<R>, elapsed: Duration) -> Step<R> {
+    pub fn waited(&mut self, came: bool, ranked: Vec<R>, elapsed: Duration) -> SellingStep<R> {
         let holder = matches!(self.last_refusal, Refused::HeldElsewhere { .. });
         if !came && !holder {
             return self.give_up();
@@ -104,16 +104,16 @@ impl<R> Selling<R> {
     }
 
     /// Ends the sale, because waiting would not help.
-    pub fn give_up(&self) -> Step<R> {
-        Step::Done(self.doubt.apply_to(Err(self.last_refusal.clone())))
+    pub fn give_up(&self) -> SellingStep<R> {
+        SellingStep::Done(self.doubt.apply_to(Err(self.last_refusal.clone())))
     }
 
-    fn next(&mut self, elapsed: Duration) -> Step<R> {
+    fn next(&mut self, elapsed: Duration) -> SellingStep<R> {
         if elapsed > max_age(self.pace) {
             return self.give_up();
         }
         if let Some(catalog) = self.to_ask.pop_front() {
-            return Step::Ask(catalog);
+            return SellingStep::Ask(catalog);
         }
         let left = MAX_WAIT.saturating_sub(elapsed);
         let more = match self.pace {
@@ -124,7 +124,7 @@ impl<R> Selling<R> {
             return self.give_up();
         }
         let pause = if self.pace == Pace::Patient { PAUSE.min(left) } else { Duration::ZERO };
-        Step::Wait(match &self.last_refusal {
+        SellingStep::Wait(match &self.last_refusal {
             Refused::HeldElsewhere { holder, .. } => Wait { holder: Some(holder.clone()), most: left, pause },
             _ => Wait { holder: None, most: MAX_CATALOG_WAIT.min(left), pause },
         })
@@ -132,7 +132,10 @@ impl<R> Selling<R> {
 }
 
 fn no_catalog_answered() -> Refused {
-    Refused::NotNow { status: 503, why: "no catalog replica answers; nothing was bought; try again in a moment".into() }
+    Refused::NotNow {
+        status: 503,
+        reason: "no catalog replica answers; nothing was bought; try again in a moment".into(),
+    }
 }
 
 #[cfg(test)]
@@ -145,18 +148,21 @@ mod tests {
     #[test]
     fn a_catalog_that_broke_off_makes_every_refusal_after_it_uncertain() {
         let (mut selling, step) = Selling::begin(Pace::Quick, vec!["A", "B"]);
-        assert_eq!(step, Step::Ask("A"));
-        assert_eq!(selling.unanswered(false, "A broke off".into(), AT_ONCE), Step::Ask("B"));
+        assert_eq!(step, SellingStep::Ask("A"));
+        assert_eq!(selling.unanswered(false, "A broke off".into(), AT_ONCE), SellingStep::Ask("B"));
         let sold_out = Err(Refused::short(ItemId(1), Quantity::ONE, Some(0)));
-        assert_eq!(selling.answered(sold_out, AT_ONCE), Step::Done(Err(Refused::Unsure { why: "A broke off".into() })));
+        assert_eq!(
+            selling.answered(sold_out, AT_ONCE),
+            SellingStep::Done(Err(Refused::Unsure { reason: "A broke off".into() }))
+        );
     }
 
     #[test]
     fn a_catalog_that_could_not_be_reached_leaves_no_doubt() {
         let (mut selling, _) = Selling::begin(Pace::Quick, vec!["A", "B"]);
-        assert_eq!(selling.unanswered(true, "A is gone".into(), AT_ONCE), Step::Ask("B"));
+        assert_eq!(selling.unanswered(true, "A is gone".into(), AT_ONCE), SellingStep::Ask("B"));
         let sold_out = Err(Refused::short(ItemId(1), Quantity::ONE, Some(0)));
-        assert_eq!(selling.answered(sold_out.clone(), AT_ONCE), Step::Done(sold_out));
+        assert_eq!(selling.answered(sold_out.clone(), AT_ONCE), SellingStep::Done(sold_out));
     }
 
     #[test]
@@ -164,7 +170,7 @@ mod tests {
         for pace in [Pace::Quick, Pace::Patient] {
             let (mut selling, _) = Selling::begin(pace, vec!["A", "B"]);
             let step = selling.unanswered(false, "A broke off".into(), max_age(pace) * 2);
-            assert_eq!(step, Step::Done(Err(Refused::Unsure { why: "A broke off".into() })));
+            assert_eq!(step, SellingStep::Done(Err(Refused::Unsure { reason: "A broke off".into() })));
         }
     }
 
@@ -174,25 +180,25 @@ mod tests {
         let away = || Err(Refused::HeldElsewhere { item: ItemId(1), holder: "catalogB".into() });
         let step = selling.answered(away(), AT_ONCE);
         let wait = Wait { holder: Some("catalogB".into()), most: MAX_WAIT, pause: PAUSE };
-        assert_eq!(step, Step::Wait(wait));
-        assert_eq!(selling.waited(false, vec!["A"], MAX_WAIT), Step::Ask("A"));
-        assert_eq!(selling.answered(away(), MAX_WAIT), Step::Done(away()));
+        assert_eq!(step, SellingStep::Wait(wait));
+        assert_eq!(selling.waited(false, vec!["A"], MAX_WAIT), SellingStep::Ask("A"));
+        assert_eq!(selling.answered(away(), MAX_WAIT), SellingStep::Done(away()));
     }
 
     #[test]
     fn a_sale_whose_holder_can_not_return_can_be_given_up_at_once() {
         let (mut selling, _) = Selling::begin(Pace::Patient, vec!["A"]);
         let lost = Err(Refused::HeldElsewhere { item: ItemId(1), holder: "the lost data of catalogB".into() });
-        assert!(matches!(selling.answered(lost.clone(), AT_ONCE), Step::Wait(_)));
-        assert_eq!(selling.give_up(), Step::Done(lost));
+        assert!(matches!(selling.answered(lost.clone(), AT_ONCE), SellingStep::Wait(_)));
+        assert_eq!(selling.give_up(), SellingStep::Done(lost));
     }
 
     #[test]
     fn a_quick_sale_has_two_rounds_and_waits_for_any_catalog() {
         let (mut selling, _) = Selling::begin(Pace::Quick, vec!["A"]);
         let step = selling.unanswered(true, "gone".into(), AT_ONCE);
-        assert_eq!(step, Step::Wait(Wait { holder: None, most: MAX_CATALOG_WAIT, pause: Duration::ZERO }));
-        assert_eq!(selling.waited(true, vec!["B"], AT_ONCE), Step::Ask("B"));
-        assert_eq!(selling.unanswered(true, "gone".into(), AT_ONCE), Step::Done(Err(no_catalog_answered())));
+        assert_eq!(step, SellingStep::Wait(Wait { holder: None, most: MAX_CATALOG_WAIT, pause: Duration::ZERO }));
+        assert_eq!(selling.waited(true, vec!["B"], AT_ONCE), SellingStep::Ask("B"));
+        assert_eq!(selling.unanswered(true, "gone".into(), AT_ONCE), SellingStep::Done(Err(no_catalog_answered())));
     }
 }

@@ -129,7 +129,7 @@ impl<R: Ord + Clone> PurchaseRequests<'_, R> {
     pub fn outcome_of(&self, refused: Refused) -> Refused {
         match refused {
             Refused::Short { .. } | Refused::HeldElsewhere { .. } | Refused::NotNow { .. } if self.has_unanswered() => {
-                Refused::Unsure { why: "an earlier request for this order has no answer yet".into() }
+                Refused::Unsure { reason: "an earlier request for this order has no answer yet".into() }
             }
             refused => refused,
         }
@@ -192,7 +192,7 @@ mod tests {
         let memory = Unanswered::default();
         assert!(!is_final(&memory, &[("A", None), ("B", Some(sold_out()))]));
         assert!(!is_final(&memory, &[("B", Some(sold_out()))]), "asked again while A is away");
-        let not_now = Err(Refused::NotNow { status: 507, why: "its disk is full".into() });
+        let not_now = Err(Refused::NotNow { status: 507, reason: "its disk is full".into() });
         assert!(!is_final(&memory, &[("A", Some(not_now))]), "it did not look for the order");
         assert!(is_final(&memory, &[("A", Some(sold_out()))]));
         assert!(is_final(&memory, &[("B", Some(sold_out()))]));

@@ -14,7 +14,7 @@ pub enum Homes {
 
 impl Homes {
     /// The homes of replicas that share one database, or that have data of their own.
-    pub fn of(share_database: bool) -> Self {
+    pub fn new(share_database: bool) -> Self {
         if share_database { Self::Same } else { Self::Spread }
     }
 

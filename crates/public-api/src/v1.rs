@@ -56,19 +56,19 @@ pub struct Book {
 
 impl From<&ItemState> for Book {
     fn from(state: &ItemState) -> Self {
-        let known = |text: &String| Some(text.clone()).filter(|text| !text.is_empty());
+        let non_empty = |text: &String| Some(text.clone()).filter(|text| !text.is_empty());
         Self {
             id: state.id,
             title: state.title.value.clone(),
             authors: state.author_names().map(str::to_owned).collect(),
             year: state.year.value,
-            language: known(&state.language.value),
-            topic: known(&state.topic.value),
+            language: non_empty(&state.language.value),
+            topic: non_empty(&state.topic.value),
             isbn: state.isbn.value,
-            publisher: known(&state.publisher.value),
+            publisher: non_empty(&state.publisher.value),
             published: state.published.value,
             format: state.format.value,
-            description: known(&state.description.value),
+            description: non_empty(&state.description.value),
             price_cents: state.cost.value.cents(),
             available: state.count(),
         }

@@ -39,7 +39,7 @@ mod tests {
         let actor = "f0000000000000000000000000000001";
         let sync = |number: &str| {
             let text = format!(r#"{{"actor":"{actor}","since":{{"{actor}":{number}}}}}"#);
-            serde_json::from_str::<ListSync>(&text).ok().map(|asked| asked.since.get(asked.actor))
+            serde_json::from_str::<ListSync>(&text).ok().map(|request| request.since.get(request.actor))
         };
         for number in ["3", "3.0", "0.3e1"] {
             assert_eq!((cart(number), sync(number)), (Some(3), Some(3)), "{number}");

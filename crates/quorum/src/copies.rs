@@ -10,7 +10,7 @@ pub struct Copies<R> {
 
 impl<R: Clone + PartialEq> Copies<R> {
     /// The replicas of one layout, in order of preference.
-    pub fn of(replicas: Vec<R>) -> Self {
+    pub fn from_replicas(replicas: Vec<R>) -> Self {
         Self { sets: vec![replicas], are_shared: false }
     }
 
@@ -53,11 +53,11 @@ mod tests {
     #[test]
     fn more_than_half_is_enough_and_half_is_not() {
         for (of, enough) in [(1, 1), (2, 2), (3, 2), (4, 3), (5, 3)] {
-            let copies = Copies::of((0..of).collect());
+            let copies = Copies::from_replicas((0..of).collect());
             assert!(copies.are_enough(|replica| *replica < enough), "{enough} of {of}");
             assert!(!copies.are_enough(|replica| *replica < enough - 1), "{} of {of}", enough - 1);
         }
-        assert!(!Copies::<u8>::of(vec![]).are_enough(|_| true));
+        assert!(!Copies::<u8>::from_replicas(vec![]).are_enough(|_| true));
     }
 
     #[test]
@@ -68,7 +68,7 @@ mod tests {
 
     #[test]
     fn during_a_change_of_layout_both_sets_need_a_quorum() {
-        let copies = Copies::of(vec!["A", "B", "C"]).and(vec!["B", "C", "D"]);
+        let copies = Copies::from_replicas(vec!["A", "B", "C"]).and(vec!["B", "C", "D"]);
         assert_eq!(copies.all(), ["A", "B", "C", "D"]);
         assert!(copies.are_enough(|replica| ["B", "C"].contains(replica)));
         assert!(!copies.are_enough(|replica| ["A", "B"].contains(replica)));

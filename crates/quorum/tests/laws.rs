@@ -21,7 +21,7 @@ fn outcomes() -> impl Strategy<Value = (Vec<bool>, Vec<usize>)> {
 }
 
 fn copies(n: usize) -> Copies<usize> {
-    Copies::of((0..n).collect())
+    Copies::from_replicas((0..n).collect())
 }
 
 /// Runs a write to its end. Returns its steps and the replicas that stored it.

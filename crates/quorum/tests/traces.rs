@@ -47,7 +47,7 @@ impl Trace {
         let words: Vec<&str> = line.split_whitespace().collect();
         let names = |words: &[&str]| words.iter().map(|&word| word.to_owned()).collect::<Vec<_>>();
         match words.as_slice() {
-            ["replicas", replicas @ ..] => self.copies = Some(Copies::of(names(replicas))),
+            ["replicas", replicas @ ..] => self.copies = Some(Copies::from_replicas(names(replicas))),
             ["and", replicas @ ..] => self.copies = self.copies.take().map(|copies| copies.and(names(replicas))),
             ["spare", replicas @ ..] => self.spare = names(replicas),
             ["read"] => {

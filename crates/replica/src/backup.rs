@@ -29,12 +29,12 @@ pub(crate) enum CopyError {
     #[error(transparent)]
     Open(#[from] OpenError),
     /// A file can't be read or written.
-    #[error("{}: {why}", path.display())]
+    #[error("{}: {error}", path.display())]
     File {
         /// The file.
         path: PathBuf,
         /// The error of the operating system.
-        why: io::Error,
+        error: io::Error,
     },
     /// The file exists already, and would be lost.
     #[error("{} is there already: {advice}", path.display())]
@@ -45,20 +45,20 @@ pub(crate) enum CopyError {
         advice: &'static str,
     },
     /// The database reported an error.
-    #[error("{}: {why}", path.display())]
+    #[error("{}: {error}", path.display())]
     Database {
         /// The file.
         path: PathBuf,
         /// The error.
-        why: rusqlite::Error,
+        error: rusqlite::Error,
     },
     /// The file is no usable backup.
-    #[error("{} can't be used: {why}", path.display())]
+    #[error("{} can't be used: {reason}", path.display())]
     Unfit {
         /// The file.
         path: PathBuf,
         /// The reason.
-        why: String,
+        reason: String,
     },
 }
 
@@ -90,7 +90,7 @@ pub(crate) fn back_up(
     let draft = beside(to, ".unfinished");
     let file = |path: &Path| {
         let path = path.to_owned();
-        move |why| CopyError::File { path, why }
+        move |error| CopyError::File { path, error }
     };
     if let Some(parent) = to.parent() {
         fs::create_dir_all(parent).map_err(file(parent))?;
@@ -100,13 +100,13 @@ pub(crate) fn back_up(
     let from = read_only(directory, kind.file)?;
     let size = fs::metadata(directory.join(kind.file)).map_or(0, |data| data.len());
     let copied = with_progress(&draft, size, progress, || from.execute(COPY, [draft.to_string_lossy()]));
-    copied.map_err(|why| CopyError::Database { path: draft.clone(), why })?;
+    copied.map_err(|error| CopyError::Database { path: draft.clone(), error })?;
     let done = remove_identity(&draft, kind).and_then(|()| {
         // Sync before the rename: a file with the final name must be complete, even after a power failure.
         sync(&draft).map_err(file(&draft))?;
-        rename_without_replacing(&draft, to, |draft, to| fs::hard_link(draft, to)).map_err(|why| match why.kind() {
+        rename_without_replacing(&draft, to, |draft, to| fs::hard_link(draft, to)).map_err(|error| match error.kind() {
             io::ErrorKind::AlreadyExists => there(),
-            _ => CopyError::File { path: to.to_owned(), why },
+            _ => CopyError::File { path: to.to_owned(), error },
         })
     });
     // If this fails, the next attempt removes the draft.
@@ -133,7 +133,7 @@ pub(crate) fn restore(directory: &Path, kind: Kind, from: &Path, replace: bool) 
     let draft = beside(&to, ".restored");
     let file = |path: &Path| {
         let path = path.to_owned();
-        move |why| CopyError::File { path, why }
+        move |error| CopyError::File { path, error }
     };
     remove_database(&draft).map_err(file(&draft))?;
     let copied = copy_with_log(from, &draft).map_err(file(from)).and_then(|()| remove_identity(&draft, kind));
@@ -174,8 +174,8 @@ fn rename_without_replacing(draft: &Path, to: &Path, link: impl Fn(&Path, &Path)
 
 /// Checks a copy, and removes the replica's identity from it.
 fn remove_identity(copy: &Path, kind: Kind) -> Result<(), CopyError> {
-    let broken = |why| CopyError::Database { path: copy.to_owned(), why };
-    let unfit = |why: String| CopyError::Unfit { path: copy.to_owned(), why };
+    let broken = |error| CopyError::Database { path: copy.to_owned(), error };
+    let unfit = |reason: String| CopyError::Unfit { path: copy.to_owned(), reason };
     let flags = OpenFlags::SQLITE_OPEN_READ_WRITE | OpenFlags::SQLITE_OPEN_NO_MUTEX;
     let database = Connection::open_with_flags(copy, flags).map_err(broken)?;
     let verdict: String = database.query_row(INTEGRITY, (), |row| row.get(0)).map_err(broken)?;
@@ -187,14 +187,14 @@ fn remove_identity(copy: &Path, kind: Kind) -> Result<(), CopyError> {
     }
     let version: usize = database.query_row(VERSION, (), |row| row.get(0)).map_err(broken)?;
     if version > kind.tables.len() {
-        let known = kind.tables.len();
-        return Err(unfit(format!("it has tables of version {version}, this program knows up to {known}")));
+        let table_count = kind.tables.len();
+        return Err(unfit(format!("it has tables of version {version}, this program knows up to {table_count}")));
     }
     // `kind.identity_table` is a constant of this program, so this is no SQL injection.
     database.execute(&format!("delete from {}", kind.identity_table), ()).map_err(broken)?;
     // Apply a copied log here, where errors are reported. Closing the database would ignore them.
     database.query_row(ONE_FILE, (), |row| row.get::<_, String>(0)).map_err(broken)?;
-    database.close().map_err(|(_, why)| broken(why))
+    database.close().map_err(|(_, error)| broken(error))
 }
 
 /// Runs `copy`, and reports the size of the file `draft` meanwhile.
@@ -229,7 +229,7 @@ pub(crate) fn move_aside(path: &Path) -> Result<Option<PathBuf>, CopyError> {
     if there.is_empty() {
         return Ok(None);
     }
-    let failed = |why| CopyError::File { path: path.to_owned(), why };
+    let failed = |error| CopyError::File { path: path.to_owned(), error };
     let free =
         (1..=u32::MAX).map(|n| path.with_file_name(format!("replaced-{n}"))).find(|directory| !directory.exists());
     let directory = free.expect("there are more numbers than directories");
@@ -280,7 +280,7 @@ mod tests {
     };
 
     #[test]
-    fn a_backup_of_a_running_replica_has_all_data_but_its_identity_and_replaces_no_file() {
+    fn live_backup_omits_the_identity_and_overwrites_nothing() {
         let directory = tempfile::tempdir().expect("a directory");
         let (data, copy) = (directory.path().join("data"), directory.path().join("backup/test.db"));
         let running = Database::open(&data, KIND.file, TABLES).expect("opens");

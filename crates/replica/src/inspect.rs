@@ -53,9 +53,9 @@ impl ChainCheck {
     /// Records the retired actor if this entry retires one.
     pub fn retires(&mut self, op: &impl Operation) {
         if let Some((actor, end)) = op.retires() {
-            let known = self.retired.entry(actor).or_insert(end);
-            if end.seq < known.seq {
-                *known = end;
+            let recorded_end = self.retired.entry(actor).or_insert(end);
+            if end.seq < recorded_end.seq {
+                *recorded_end = end;
             }
         }
     }
@@ -83,8 +83,8 @@ impl ChainCheck {
         for actor in held.retired.keys().chain(self.retired.keys()).collect::<BTreeSet<_>>() {
             let (table, journal) = (held.retired.get(actor), self.retired.get(actor));
             if table != journal && !(ended && journal.is_none()) {
-                let said = |end: Option<&Head>| end.map_or("nothing".into(), |end| format!("entry {}", end.seq));
-                let (table, journal) = (said(table), said(journal));
+                let describe = |end: Option<&Head>| end.map_or("nothing".into(), |end| format!("entry {}", end.seq));
+                let (table, journal) = (describe(table), describe(journal));
                 found.push(format!("end of {actor}: the table of retired actors says {table}, the journals {journal}"));
             }
         }

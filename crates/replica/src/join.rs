@@ -76,8 +76,9 @@ pub(crate) async fn join<M: Stored>(
         return Err(JoinError::Retired);
     }
     if joined.read.is_empty() {
-        let why: Vec<String> = read.into_iter().filter_map(|read| read.err().map(|error| error.to_string())).collect();
-        return Err(JoinError::NoAnswer(why.join("; ")));
+        let errors: Vec<String> =
+            read.into_iter().filter_map(|read| read.err().map(|error| error.to_string())).collect();
+        return Err(JoinError::NoAnswer(errors.join("; ")));
     }
     Ok(joined)
 }

@@ -146,7 +146,7 @@ impl<M: Stored> Links<M> {
         let published = self.replica.published();
         let ahead = |actor: &ActorId| theirs.get(actor).is_some_and(|head| head.seq > published.seq(*actor));
         let now = frozen.iter().filter(|(actor, _)| published.me == Some(**actor) || !ahead(actor));
-        now.map(|(actor, why)| (*actor, why.clone())).collect()
+        now.map(|(actor, reason)| (*actor, reason.clone())).collect()
     }
 
     /// Pulls until this replica has everything up to the peer's heads `theirs`.

@@ -57,7 +57,7 @@ impl DataPlace {
 
     /// The tables in `store`, or else all files of the tier in the data directory, also of replicas that env.cfg does not name.
     pub fn all(kind: Kind, paths: &Paths, store: Option<&StoreAddress>) -> Vec<Self> {
-        let places = ReplicaName::of(kind.tier).map(|name| Self::new(kind, paths, &name, store));
+        let places = ReplicaName::all_in_tier(kind.tier).map(|name| Self::new(kind, paths, &name, store));
         let most = if store.is_some() { 1 } else { usize::MAX };
         places.filter(|place| place.store.is_some() || place.path().exists()).take(most).collect()
     }

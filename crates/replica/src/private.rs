@@ -26,7 +26,7 @@ pub fn restrict_files(paths: &Paths) {
         // It may be a volume that belongs to another user. Then its content is private all the same.
         drop(restrict(paths.root(), &root));
     }
-    let names = Tier::START_ORDER.into_iter().flat_map(ReplicaName::of);
+    let names = Tier::START_ORDER.into_iter().flat_map(ReplicaName::all_in_tier);
     let witness = paths.witness(&Tier::Catalog.first());
     let shared = [paths.logs(), paths.run()].into_iter().chain(witness.parent().map(Path::to_owned));
     for directory in names.map(|name| paths.replica_dir(&name)).chain(shared) {

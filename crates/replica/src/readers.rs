@@ -211,16 +211,16 @@ impl Pool {
 impl Readers {
     pub(crate) fn open(path: &Path) -> rusqlite::Result<Self> {
         let idle = (0..READERS).map(|_| reader(path).map(Reader::File)).collect::<rusqlite::Result<Vec<_>>>()?;
-        Ok(Self::of(Source::File(path.to_owned()), idle))
+        Ok(Self::from_source(Source::File(path.to_owned()), idle))
     }
 
     /// Readers of shared tables. They connect when they are needed. With a `lock`, they have a [`Barrier`].
     pub(crate) fn shared(servers: Servers, tables: SharedTables, lock: Option<&'static str>) -> Self {
         let barrier = lock.map(|lock| Arc::new(Barrier { lock, passed: Mutex::default() }));
-        Self::of(Source::Shared(servers, tables, barrier), Vec::new())
+        Self::from_source(Source::Shared(servers, tables, barrier), Vec::new())
     }
 
-    fn of(source: Source, idle: Vec<Reader>) -> Self {
+    fn from_source(source: Source, idle: Vec<Reader>) -> Self {
         Self(Arc::new(Pool { source, idle: Mutex::new(idle), turns: Arc::new(Semaphore::new(READERS)) }))
     }
 
@@ -278,6 +278,6 @@ impl Readers {
     }
 }
 
-fn busy(why: impl Into<String>) -> sql::Error {
-    sql::Error::Busy(why.into())
+fn busy(reason: impl Into<String>) -> sql::Error {
+    sql::Error::Busy(reason.into())
 }

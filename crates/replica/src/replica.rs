@@ -211,10 +211,10 @@ impl<M: Stored> Replica<M> {
 
     /// Freezes actors that a peer has found to be forked.
     pub(crate) fn freeze(&self, frozen: Frozen) {
-        let known = self.published();
-        for (actor, why) in frozen.into_iter().filter(|(actor, _)| !known.held.frozen.contains_key(actor)) {
+        let published = self.published();
+        for (actor, reason) in frozen.into_iter().filter(|(actor, _)| !published.held.frozen.contains_key(actor)) {
             // If the queue is full, the peer reports it again in a second.
-            drop(self.enqueue(Work::Freeze(actor, why)));
+            drop(self.enqueue(Work::Freeze(actor, reason)));
         }
     }
 

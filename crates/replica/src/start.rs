@@ -48,7 +48,7 @@ impl Setup {
     /// The replica at `config`, with `data` of this kind, limited to `room`; without a limit if that is `None`.
     pub fn new(config: &ReplicaConfig, data: Journalled, room: Option<SizeLimit>) -> Self {
         let ReplicaConfig { roster, paths, member, .. } = config;
-        let evidence = data.evidence.map(|tier| roster.of(tier).cloned().collect());
+        let evidence = data.evidence.map(|tier| roster.in_tier(tier).cloned().collect());
         Self {
             member: member.clone(),
             peers: roster.peers_of(&member.name).into_iter().cloned().collect(),
@@ -177,11 +177,11 @@ impl<M: Stored> Replica<M> {
 async fn hold_readiness_when_actor_ends(mut follow: watch::Receiver<Arc<Published>>, readiness: Readiness) {
     let end = |published: &Arc<Published>| published.me.and_then(|me| published.held.end_reason(me));
     if let Ok(published) = follow.wait_for(|published| end(published).is_some()).await
-        && let Some(why) = end(&published)
+        && let Some(reason) = end(&published)
     {
         readiness.hold(
             "ended",
-            format!("{why}; make sure that no other process writes as this actor, then restart this replica"),
+            format!("{reason}; make sure that no other process writes as this actor, then restart this replica"),
         );
     }
 }
@@ -194,10 +194,10 @@ async fn choose_actor<M: Stored>(
     caller: &Caller,
     published: watch::Sender<Arc<Published>>,
 ) -> Writer<M> {
-    let known = published.borrow().clone();
+    let snapshot = published.borrow().clone();
     let same = match (files.rejoin, files.actor) {
         (Rejoin::Same, Some(_)) => true,
-        (Rejoin::Ask, Some(actor)) => all_members_agree(&files.database, setup, caller, actor, &known).await,
+        (Rejoin::Ask, Some(actor)) => all_members_agree(&files.database, setup, caller, actor, &snapshot).await,
         _ => false,
     };
     let me = match files.actor {
@@ -214,7 +214,7 @@ async fn choose_actor<M: Stored>(
             me
         }
     };
-    let head = known.held.head(me);
+    let head = snapshot.held.head(me);
     if same
         && files.rejoin == Rejoin::Ask
         && let Err(error) = files.witness.write(&Witness { actor: me, head })
@@ -242,10 +242,10 @@ async fn all_members_agree(
     setup: &Setup,
     caller: &Caller,
     actor: ActorId,
-    known: &Published,
+    snapshot: &Published,
 ) -> bool {
     tracing::warn!(%actor, "there is no witness of this data: asking all members whether it is the latest");
-    let mine = known.held.head(actor);
+    let mine = snapshot.held.head(actor);
     let mut answers: BTreeMap<String, Claim> = BTreeMap::new();
     let began = Instant::now();
     let member_count = setup.peers.len() + setup.evidence.len();
@@ -278,5 +278,5 @@ async fn all_members_agree(
 fn claim(database: &Connection, actor: ActorId, report: &HeadsReport) -> Claim {
     let theirs = report.held.heads.get(&actor).copied();
     let mine = theirs.and_then(|theirs| store::hash_at(database, actor, theirs.seq).ok().flatten());
-    Claim::of(theirs, mine, report.held.has_ended(actor))
+    Claim::from_heads(theirs, mine, report.held.has_ended(actor))
 }

@@ -57,9 +57,9 @@ pub(crate) fn held(from: &dyn Data) -> sql::Result<Held> {
 
 /// Saves the actors that were frozen or retired since `before`.
 pub(crate) fn save_ends(to: &dyn Data, before: &Held, after: &Held) -> sql::Result<()> {
-    for (actor, why) in after.frozen.iter().filter(|(actor, _)| !before.frozen.contains_key(actor)) {
-        tracing::error!(%actor, %why, "this actor is frozen: its further entries are rejected");
-        each(to, FREEZE, [(actor.to_string(), why)])?;
+    for (actor, reason) in after.frozen.iter().filter(|(actor, _)| !before.frozen.contains_key(actor)) {
+        tracing::error!(%actor, why = %reason, "this actor is frozen: its further entries are rejected");
+        each(to, FREEZE, [(actor.to_string(), reason)])?;
     }
     for (actor, end) in after.retired.iter().filter(|(actor, end)| before.retired.get(actor) != Some(end)) {
         tracing::warn!(%actor, end = end.seq, "this actor is retired: its journal ends here");
@@ -99,8 +99,8 @@ pub fn hash_at(from: &dyn Data, of: ActorId, at: u64) -> sql::Result<Option<Hash
 /// The run ends with the stored hash. If a body was damaged on this disk, the hash does not match, so the receiver detects the
 /// damage and does not mistake it for a fork.
 pub(crate) fn run_after(from: &dyn Data, of: ActorId, after: u64, upto: u64, most: u32) -> sql::Result<Option<Run>> {
-    let asked = (of.to_string(), after, upto, most);
-    let entries = all(from, AFTER, asked, |row| Ok((head(row)?, body(row)?)))?;
+    let parameters = (of.to_string(), after, upto, most);
+    let entries = all(from, AFTER, parameters, |row| Ok((head(row)?, body(row)?)))?;
     let (Some((head, _)), Some(before)) = (entries.last(), hash_at(from, of, after)?) else { return Ok(None) };
     let (head, after) = (*head, Head { seq: after, hash: before });
     Ok(Some(Run { actor: of, after, bodies: entries.into_iter().map(|(_, body)| body).collect(), head }))

@@ -66,13 +66,13 @@ impl<M: Stored> Writer<M> {
     pub(crate) fn run(mut self, mut queue: mpsc::Receiver<Work<M>>) {
         let mut work = Vec::with_capacity(MAX_BATCH);
         // An empty batch writes the first entry of a new actor before any command arrives.
-        if let Err(error) = self.commit(&mut Batch::of(std::iter::empty())) {
+        if let Err(error) = self.commit(&mut Batch::from_work(std::iter::empty())) {
             self.database.handle_batch_error(&error);
         }
         while queue.blocking_recv_many(&mut work, MAX_BATCH) > 0 {
             let started = Instant::now();
             metrics::histogram!("journal_batch_size").record(u32::try_from(work.len()).unwrap_or(u32::MAX));
-            let mut batch = Batch::of(work.drain(..));
+            let mut batch = Batch::from_work(work.drain(..));
             if batch.stop {
                 queue.close();
             }
@@ -109,19 +109,19 @@ impl<M: Stored> Writer<M> {
             before = Arc::new(Published { me: Some(self.me), held, standbys: before.standbys });
         }
         let mut draft = Draft::new(self.me, before.held.clone());
-        for (actor, why) in std::mem::take(&mut batch.freezes) {
-            draft.freeze(actor, why);
+        for (actor, reason) in std::mem::take(&mut batch.freezes) {
+            draft.freeze(actor, reason);
         }
         let mut accepted = Vec::with_capacity(batch.runs.len());
         for runs in batch.runs.drain(..) {
             accepted.push(accept_runs(&mut draft, data, &runs)?);
         }
         let commands = std::mem::take(&mut batch.commands);
-        if let Some((why, held)) = draft.state_if_actor_ended(&before.held) {
+        if let Some((reason, held)) = draft.state_if_actor_ended(&before.held) {
             store::save_ends(data, &before.held, &held)?;
             let standbys = transaction.commit()?;
             self.publish(held, standbys);
-            return Ok(Answers::ended(&why, commands.len(), accepted.len()));
+            return Ok(Answers::ended(&reason, commands.len(), accepted.len()));
         }
         let mut machine = self.tables.load(data, self.me, &commands, draft.arrived())?;
         let decided = journal::decide(&mut machine, draft, || self.tables.opening(), commands);
@@ -184,15 +184,15 @@ fn accept_runs<O: Operation>(
 }
 
 impl<M: Stored> Answers<M> {
-    fn ended(why: &str, replies: usize, accepted: usize) -> Self {
-        let ended = WriteError::Ended(why.to_owned());
+    fn ended(reason: &str, replies: usize, accepted: usize) -> Self {
+        let ended = WriteError::Ended(reason.to_owned());
         let replies = (0..replies).map(|_| Err(ended.clone())).collect();
         Self { replies, accepted: vec![Err(ended); accepted] }
     }
 }
 
 impl<M: Stored> Batch<M> {
-    fn of(work: impl Iterator<Item = Work<M>>) -> Self {
+    fn from_work(work: impl Iterator<Item = Work<M>>) -> Self {
         let mut batch = Self {
             commands: Vec::new(),
             callers: Vec::new(),
@@ -219,8 +219,8 @@ impl<M: Stored> Batch<M> {
                     batch.senders.push(sender);
                 }
                 Work::Stop => batch.stop = true,
-                Work::Freeze(actor, why) => {
-                    batch.freezes.entry(actor).or_insert(why);
+                Work::Freeze(actor, reason) => {
+                    batch.freezes.entry(actor).or_insert(reason);
                 }
             }
         }

@@ -158,15 +158,15 @@ fn log(response: &ServiceResponse<BoxBody>, duration: Duration) {
     let explanation = extensions.get::<Explanation>();
     let problem = explanation.map(|refused| refused.kind.as_str());
     let field = explanation.and_then(|refused| refused.field.as_deref());
-    let why = explanation.and_then(|refused| refused.why.as_deref());
+    let reason = explanation.and_then(|refused| refused.reason.as_deref());
     if PROBES.contains(&path) {
         tracing::debug!(%method, route = route(), status, ms = ms(), peer = peer(), "probe");
     } else if status >= 500 {
-        tracing::warn!(%method, route = route(), status, ms = ms(), peer = peer(), problem, field, why, "request");
+        tracing::warn!(%method, route = route(), status, ms = ms(), peer = peer(), problem, field, why = reason, "request");
     } else if path.starts_with(INTERNAL_PREFIX) || (succeeded && duration < MIN_SLOW && is_frequent()) {
-        tracing::debug!(%method, route = route(), status, ms = ms(), peer = peer(), problem, field, why, "request");
+        tracing::debug!(%method, route = route(), status, ms = ms(), peer = peer(), problem, field, why = reason, "request");
     } else {
-        tracing::info!(%method, route = route(), status, ms = ms(), peer = peer(), problem, field, why, "request");
+        tracing::info!(%method, route = route(), status, ms = ms(), peer = peer(), problem, field, why = reason, "request");
     }
 }
 
@@ -178,7 +178,7 @@ struct Meter {
 }
 
 impl Meter {
-    fn of(route: &str, class: &'static str) -> Self {
+    fn new(route: &str, class: &'static str) -> Self {
         Self {
             seconds: metrics::histogram!("http_request_seconds", "route" => route.to_owned(), "status" => class),
             requests: metrics::counter!("http_requests_total", "route" => route.to_owned(), "status" => class),
@@ -201,15 +201,15 @@ thread_local! {
 fn measure(request: &HttpRequest, status: StatusCode, duration: Duration) {
     let (class, name) = class(status);
     METERS.with_borrow_mut(|meters| {
-        let known = meters.iter().position(|(route, _)| route == request.path());
-        if let Some(Some(meter)) = known.map(|at| &meters[at].1[class]) {
+        let position = meters.iter().position(|(route, _)| route == request.path());
+        if let Some(Some(meter)) = position.map(|at| &meters[at].1[class]) {
             return meter.record(duration);
         }
         let route = route(request);
-        let meter = Meter::of(&route, name);
+        let meter = Meter::new(&route, name);
         meter.record(duration);
         if route == request.path() {
-            let at = known.unwrap_or_else(|| {
+            let at = position.unwrap_or_else(|| {
                 meters.push((route, Default::default()));
                 meters.len() - 1
             });
@@ -277,8 +277,8 @@ mod tests {
     async fn a_write_is_logged_once_with_its_route_and_without_its_path() {
         let lines = logged(Method::PUT, "/item/shibboleth?token=swordfish").await;
         let [line] = lines.as_slice() else { panic!("{lines:?}") };
-        let said = (&line["method"], &line["route"], &line["status"]);
-        assert_eq!(said, (&"PUT".into(), &"/item/{id}".into(), &200.into()));
+        let fields = (&line["method"], &line["route"], &line["status"]);
+        assert_eq!(fields, (&"PUT".into(), &"/item/{id}".into(), &200.into()));
         assert_eq!((&line["request_id"], &line["peer"]), (&"trip-1".into(), &"orderB".into()));
         assert!(line["ms"].is_f64());
         assert!(!line.to_string().contains("swordfish") && !line.to_string().contains("shibboleth"));

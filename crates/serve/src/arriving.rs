@@ -110,7 +110,7 @@ pub(crate) fn end_with<B>(response: &mut ServiceResponse<B>) {
 /// Returns the problem for a body timeout; `None` for other errors.
 pub(crate) fn too_slow(error: &PayloadError) -> Option<Problem> {
     match error {
-        PayloadError::Io(why) if why.kind() == io::ErrorKind::TimedOut => Some(Problem::definite(
+        PayloadError::Io(cause) if cause.kind() == io::ErrorKind::TimedOut => Some(Problem::definite(
             408,
             ProblemKind::BodyTimeout,
             "The body did not arrive in time; nothing was done with it.",

@@ -95,7 +95,7 @@ where
             Err(_) if taken.swap(true, Ordering::AcqRel) => answered.await,
             Err(_) => return Err(self.busy()),
         };
-        let gone = || CallError::Broken { to: self.to.name.clone(), why: "the process is stopping".into() };
+        let gone = || CallError::Broken { to: self.to.name.clone(), reason: "the process is stopping".into() };
         outcome.unwrap_or_else(|_| Err(gone()))
     }
 
@@ -136,10 +136,10 @@ where
     // Release the slot before the callers get their answers, so that their next requests can start at once.
     drop(slot);
     match outcome {
-        Ok(said) => {
-            for (answer, said) in answers.into_iter().zip(said) {
+        Ok(replies) => {
+            for (answer, reply) in answers.into_iter().zip(replies) {
                 // This fails only if the caller has dropped its future.
-                let _ = answer.send(Ok(said));
+                let _ = answer.send(Ok(reply));
             }
         }
         Err(error) => {

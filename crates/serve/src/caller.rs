@@ -223,7 +223,7 @@ impl Caller {
         let body = if answer.body.is_empty() { b"null".as_slice() } else { &answer.body };
         // One UTF-8 check for the whole body is faster than one for each string: a page of books has hundreds.
         let read = str::from_utf8(body).map_or_else(|_| serde_json::from_slice(body), serde_json::from_str);
-        read.map_err(|why| CallError::malformed(to, &why))
+        read.map_err(|error| CallError::malformed(to, &error))
     }
 
     async fn exchange(&self, to: &Member, request: RequestBuilder, deadline: Duration) -> Result<Answer, CallError> {
@@ -232,7 +232,7 @@ impl Caller {
             None => request,
         };
         let exchange = async {
-            let response = request.send().await.map_err(|why| CallError::unsent(to, why))?;
+            let response = request.send().await.map_err(|error| CallError::unsent(to, error))?;
             let status = response.status().as_u16();
             Ok(Answer { status, body: self.body(to, response).await? })
         };
@@ -246,7 +246,7 @@ impl Caller {
             return Err(too_large());
         }
         let mut body = Vec::with_capacity(announced);
-        while let Some(chunk) = response.chunk().await.map_err(|why| CallError::broken(to, why))? {
+        while let Some(chunk) = response.chunk().await.map_err(|error| CallError::broken(to, error))? {
             if body.len() + chunk.len() > self.answer_bytes {
                 return Err(too_large());
             }
@@ -261,7 +261,7 @@ fn with_json(request: RequestBuilder, body: Bytes) -> RequestBuilder {
 }
 
 fn json_body<B: Serialize + ?Sized>(to: &Member, body: &B) -> Result<Bytes, CallError> {
-    serde_json::to_vec(body).map(Bytes::from).map_err(|why| CallError::malformed(to, &why))
+    serde_json::to_vec(body).map(Bytes::from).map_err(|error| CallError::malformed(to, &error))
 }
 
 /// Converts an id, token or name, which consist of letters and digits.

@@ -36,10 +36,10 @@ struct Current {
 
 /// Why a certificate can't be used.
 #[derive(Debug, thiserror::Error)]
-#[error("{}: {why}", file.display())]
+#[error("{}: {reason}", file.display())]
 pub struct CertificateError {
     file: PathBuf,
-    why: String,
+    reason: String,
 }
 
 impl Certificate {
@@ -98,16 +98,16 @@ fn changes(files: &CertificateFiles) -> [Option<Change>; 2] {
 }
 
 fn load(files: &CertificateFiles) -> Result<Arc<CertifiedKey>, CertificateError> {
-    let wrong = |file: &Path, why: String| CertificateError { file: file.to_owned(), why };
+    let wrong = |file: &Path, reason: String| CertificateError { file: file.to_owned(), reason };
     let CertificateFiles { certificate, key } = files;
     let chain = CertificateDer::pem_file_iter(certificate).and_then(Iterator::collect::<Result<Vec<_>, _>>);
-    let chain = chain.map_err(|why| wrong(certificate, why.to_string()))?;
+    let chain = chain.map_err(|error| wrong(certificate, error.to_string()))?;
     if chain.is_empty() {
         return Err(wrong(certificate, "it has no certificate in PEM format".to_owned()));
     }
-    let private = PrivateKeyDer::from_pem_file(key).map_err(|why| wrong(key, why.to_string()))?;
+    let private = PrivateKeyDer::from_pem_file(key).map_err(|error| wrong(key, error.to_string()))?;
     let loaded = CertifiedKey::from_der(chain, private, &cryptography());
-    loaded.map(Arc::new).map_err(|why| wrong(key, format!("it does not fit the certificate: {why}")))
+    loaded.map(Arc::new).map_err(|error| wrong(key, format!("it does not fit the certificate: {error}")))
 }
 
 #[cfg(test)]

@@ -117,7 +117,7 @@ impl ShopArgs {
     pub fn configs(&self, tier: Tier, name: Option<&str>) -> Result<Vec<ReplicaConfig>, Fatal> {
         match name {
             Some(name) => Ok(vec![self.config(tier, name)?]),
-            None => self.roster()?.of(tier).map(|member| self.config(tier, member.name.as_str())).collect(),
+            None => self.roster()?.in_tier(tier).map(|member| self.config(tier, member.name.as_str())).collect(),
         }
     }
 }

@@ -57,7 +57,7 @@ impl Uptimes {
 
 impl Validity {
     /// Reads the validity from the headers of a request; `None` if it is missing or invalid.
-    pub(crate) fn of(headers: &HeaderMap) -> Option<Self> {
+    pub(crate) fn from_headers(headers: &HeaderMap) -> Option<Self> {
         let (sent, lasts) = headers.get(HEADER)?.to_str().ok()?.split_once('+')?;
         Some(Self { sent: sent.parse().ok()?, lasts: lasts.parse().ok()? })
     }
@@ -70,7 +70,7 @@ impl Validity {
 
 /// Returns the check to run when the body of `request` has arrived.
 pub(crate) fn check(request: &HttpRequest) -> impl FnOnce() -> Result<(), Problem> + use<> {
-    let validity = Validity::of(request.headers());
+    let validity = Validity::from_headers(request.headers());
     let readiness = validity.and_then(|_| request.app_data::<web::Data<Readiness>>().cloned());
     move || match validity.zip(readiness) {
         Some((validity, readiness)) if !validity.includes(readiness.uptime_ms()) => {

@@ -45,7 +45,8 @@ impl FromRequest for Insider {
 
     fn from_request(request: &HttpRequest, _: &mut Payload) -> Self::Future {
         ready(
-            authenticate(request, Wanted::Replica).map(|()| Self { peer: peer(request.headers()).map(str::to_owned) }),
+            authenticate(request, Audience::Replica)
+                .map(|()| Self { peer: peer(request.headers()).map(str::to_owned) }),
         )
     }
 }
@@ -55,28 +56,32 @@ impl FromRequest for Operator {
     type Future = Ready<Result<Self, Self::Error>>;
 
     fn from_request(request: &HttpRequest, _: &mut Payload) -> Self::Future {
-        ready(authenticate(request, Wanted::Operator).map(|()| Self(())))
+        ready(authenticate(request, Audience::Operator).map(|()| Self(())))
     }
 }
 
 /// The callers that an endpoint accepts.
 #[derive(Clone, Copy)]
-enum Wanted {
+enum Audience {
     /// Only replicas, which send the cluster's id too.
     Replica,
     /// Also people.
     Operator,
 }
 
-fn authenticate(request: &HttpRequest, wanted: Wanted) -> Result<(), actix_web::Error> {
+fn authenticate(request: &HttpRequest, audience: Audience) -> Result<(), actix_web::Error> {
     if request.conn_data::<Link>().is_some_and(|link| !link.takes_tokens) {
         let detail = "In a shop on several machines, this works only on one of its machines.";
-        return Err(ErrorStyle::of(request).refuse(Problem::definite(403, ProblemKind::NotEncrypted, detail)));
+        return Err(ErrorStyle::from_request(request).refuse(Problem::definite(
+            403,
+            ProblemKind::NotEncrypted,
+            detail,
+        )));
     }
     let verdict = request
         .app_data::<web::Data<Secrets>>()
-        .map_or_else(no_secrets, |secrets| check_headers(request.headers(), secrets, wanted));
-    verdict.map_err(|problem| ErrorStyle::of(request).refuse(problem))
+        .map_or_else(no_secrets, |secrets| check_headers(request.headers(), secrets, audience));
+    verdict.map_err(|problem| ErrorStyle::from_request(request).refuse(problem))
 }
 
 fn no_secrets() -> Result<(), Problem> {
@@ -84,9 +89,9 @@ fn no_secrets() -> Result<(), Problem> {
     Err(Problem::definite(500, ProblemKind::Internal, "This server does not know its cluster's token."))
 }
 
-fn check_headers(headers: &HeaderMap, secrets: &Secrets, wanted: Wanted) -> Result<(), Problem> {
+fn check_headers(headers: &HeaderMap, secrets: &Secrets, audience: Audience) -> Result<(), Problem> {
     let named = same_cluster(headers, &secrets.cluster)?;
-    if !named && matches!(wanted, Wanted::Replica) {
+    if !named && matches!(audience, Audience::Replica) {
         let detail = "Only replicas of this cluster may call this: the Bookend-Cluster header is missing.";
         return Err(Problem::definite(401, ProblemKind::MissingCluster, detail));
     }
@@ -96,7 +101,7 @@ fn check_headers(headers: &HeaderMap, secrets: &Secrets, wanted: Wanted) -> Resu
     };
     // The comparison takes constant time, so that an attacker can't guess the token piece by piece.
     let is = |right: &Token| bool::from(token.as_bytes().ct_eq(right.expose().as_bytes()));
-    if is(&secrets.token) || (matches!(wanted, Wanted::Operator) && is(&secrets.operator)) {
+    if is(&secrets.token) || (matches!(audience, Audience::Operator) && is(&secrets.operator)) {
         Ok(())
     } else {
         Err(Problem::definite(401, ProblemKind::WrongToken, "That is not the token of this cluster."))

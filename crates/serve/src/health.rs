@@ -42,7 +42,8 @@ pub struct Reason {
     /// A short, stable name, such as `catching-up`.
     pub topic: String,
     /// One sentence for operators.
-    pub why: String,
+    #[serde(rename = "why")]
+    pub message: String,
 }
 
 /// The body of `/healthz`.
@@ -92,12 +93,12 @@ impl Readiness {
         Self(Arc::new(inner))
     }
 
-    /// Makes the replica not ready until `topic` is released. `why` is one sentence for operators.
-    pub fn hold(&self, topic: &'static str, why: impl Into<String>) {
-        let why = why.into();
-        let before = lock(&self.0.held).insert(topic, why.clone());
+    /// Makes the replica not ready until `topic` is released. `message` is one sentence for operators.
+    pub fn hold(&self, topic: &'static str, message: impl Into<String>) {
+        let message = message.into();
+        let before = lock(&self.0.held).insert(topic, message.clone());
         if before.is_none() {
-            tracing::info!(topic, why, "held back from traffic");
+            tracing::info!(topic, why = message, "held back from traffic");
         }
     }
 
@@ -120,7 +121,7 @@ impl Readiness {
     /// Returns why the replica is not ready, by topic; empty if it is.
     pub fn reasons(&self) -> Vec<Reason> {
         let held = lock(&self.0.held);
-        held.iter().map(|(topic, why)| Reason { topic: (*topic).to_owned(), why: why.clone() }).collect()
+        held.iter().map(|(topic, message)| Reason { topic: (*topic).to_owned(), message: message.clone() }).collect()
     }
 
     /// Sets the function that returns the tier's part of `/readyz`.
@@ -225,7 +226,7 @@ mod tests {
         readiness.release("starting");
         readiness.hold("catching-up", "40 entries behind");
         readiness.hold("catching-up", "2 entries behind");
-        assert_eq!(readiness.reasons()[0].why, "2 entries behind");
+        assert_eq!(readiness.reasons()[0].message, "2 entries behind");
         readiness.release("catching-up");
         assert!(readiness.is_ready());
     }

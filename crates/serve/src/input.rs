@@ -79,20 +79,20 @@ impl<T: DeserializeOwned> FromRequest for Query<T> {
 
     fn from_request(request: &HttpRequest, _: &mut Payload) -> Self::Future {
         let parsed = parse_pairs(request.query_string().as_bytes());
-        ready(parsed.map(Self).map_err(|problem| ErrorStyle::of(request).refuse(problem)))
+        ready(parsed.map(Self).map_err(|problem| ErrorStyle::from_request(request).refuse(problem)))
     }
 }
 
 fn read<T: 'static>(
     request: &HttpRequest,
     payload: &mut Payload,
-    wanted: &'static str,
-    is_wanted: fn(&str) -> bool,
+    expected: &'static str,
+    is_accepted: fn(&str) -> bool,
     parse: fn(&[u8]) -> Result<T, Problem>,
 ) -> LocalBoxFuture<'static, Result<T, actix_web::Error>> {
-    let style = ErrorStyle::of(request);
-    if !is_wanted(request.content_type()) {
-        return Box::pin(ready(Err(style.refuse(wrong_media_type(wanted)))));
+    let style = ErrorStyle::from_request(request);
+    if !is_accepted(request.content_type()) {
+        return Box::pin(ready(Err(style.refuse(wrong_media_type(expected)))));
     }
     let (still_awaited, body) = (expiry::check(request), Bytes::from_request(request, payload));
     Box::pin(async move {
@@ -166,8 +166,8 @@ fn join(parent: &str, name: &str) -> String {
     }
 }
 
-fn wrong_media_type(wanted: &str) -> Problem {
-    Problem::definite(415, ProblemKind::WrongMediaType, format!("The body must be sent as Content-Type: {wanted}."))
+fn wrong_media_type(expected: &str) -> Problem {
+    Problem::definite(415, ProblemKind::WrongMediaType, format!("The body must be sent as Content-Type: {expected}."))
 }
 
 pub(crate) fn too_large() -> Problem {
@@ -196,7 +196,7 @@ pub fn extractor_config(style: ErrorStyle) -> impl FnOnce(&mut ServiceConfig) {
 /// [`extractor_config`] with bodies of at most `body_bytes`, for a scope that accepts larger ones.
 pub fn extractor_config_sized(style: ErrorStyle, body_bytes: usize) -> impl FnOnce(&mut ServiceConfig) {
     // The style is read for each error, because an inner scope can have its own.
-    let refuse = |problem, request: &HttpRequest| ErrorStyle::of(request).refuse(problem);
+    let refuse = |problem, request: &HttpRequest| ErrorStyle::from_request(request).refuse(problem);
     move |config| {
         config
             .app_data(style)

@@ -62,11 +62,11 @@ pub fn reject_cross_site(request: &HttpRequest) -> Result<(), Problem> {
         purpose: text(SEC_PURPOSE).or_else(|| text(PURPOSE)),
         is_from_shop: page.map(|page| path_in_shop(request, page).is_some()),
     };
-    check_origin(origin).map_err(|why| {
-        if site.is_none() && why == IntentError::OtherSite {
+    check_origin(origin).map_err(|error| {
+        if site.is_none() && error == IntentError::OtherSite {
             log_rejected_origin(page.unwrap_or_default());
         }
-        Problem::definite(403, ProblemKind::CrossSite, format!("{why}."))
+        Problem::definite(403, ProblemKind::CrossSite, format!("{error}."))
     })
 }
 

@@ -187,9 +187,10 @@ mod tests {
 
     #[test]
     fn the_configured_address_has_priority_over_request_headers() {
-        let said = [("Host", "127.0.0.1:8010"), ("X-Forwarded-Host", "other.example"), ("X-Forwarded-Proto", "http")];
+        let headers =
+            [("Host", "127.0.0.1:8010"), ("X-Forwarded-Host", "other.example"), ("X-Forwarded-Proto", "http")];
         let configured: ShopUrl = "https://shop.example".parse().expect("an address");
-        let request = request(LOCAL, &said).app_data(configured).to_http_request();
+        let request = request(LOCAL, &headers).app_data(configured).to_http_request();
         assert_eq!(public_origin(&request).as_deref(), Some("https://shop.example"));
         assert!(is_https(&request));
         assert_eq!(path_in_shop(&request, "https://shop.example/books/7?x=1"), Some("/books/7?x=1"));

@@ -22,14 +22,14 @@ pub const MAX_LIMIT: usize = 1_000;
 /// The parameters of a request, by name.
 #[derive(Debug, Default)]
 pub struct Params {
-    given: Vec<(String, Given)>,
+    given: Vec<(String, RawParam)>,
     /// Names whose value in the JSON body is `null`. They count as missing, but [`Params::only`] still rejects unknown ones.
     nulls: Vec<String>,
 }
 
 /// The value of a parameter as it was sent.
 #[derive(Clone, Debug)]
-enum Given {
+enum RawParam {
     /// Text. Query strings and forms have nothing else.
     Text(String),
     /// A number of a JSON body.
@@ -38,7 +38,7 @@ enum Given {
     Other,
 }
 
-impl Given {
+impl RawParam {
     /// Whether two values are equal. The text `1` of a query string equals the number 1 of a JSON body.
     fn equals(&self, other: &Self) -> bool {
         match (self, other) {
@@ -80,7 +80,7 @@ impl Params {
             return Ok(());
         }
         let pairs: Vec<(String, String)> = parse_pairs(text)?;
-        pairs.into_iter().try_for_each(|(name, value)| self.add(name, Given::Text(value)))
+        pairs.into_iter().try_for_each(|(name, value)| self.add(name, RawParam::Text(value)))
     }
 
     fn add_json(&mut self, text: &[u8]) -> Result<(), Problem> {
@@ -90,13 +90,13 @@ impl Params {
                 self.nulls.push(name);
                 Ok(())
             }
-            Value::String(text) => self.add(name, Given::Text(text)),
-            Value::Number(number) => self.add(name, Given::Number(number_text(&number))),
-            Value::Bool(_) | Value::Array(_) | Value::Object(_) => self.add(name, Given::Other),
+            Value::String(text) => self.add(name, RawParam::Text(text)),
+            Value::Number(number) => self.add(name, RawParam::Number(number_text(&number))),
+            Value::Bool(_) | Value::Array(_) | Value::Object(_) => self.add(name, RawParam::Other),
         })
     }
 
-    fn add(&mut self, name: String, given: Given) -> Result<(), Problem> {
+    fn add(&mut self, name: String, given: RawParam) -> Result<(), Problem> {
         match self.get(&name) {
             Some(before) if before.equals(&given) => Ok(()),
             Some(_) => Err(Problem::invalid(&name, format!("{} is given twice.", printable(&name)))),
@@ -112,7 +112,7 @@ impl Params {
         self.get(name).is_some()
     }
 
-    fn get(&self, name: &str) -> Option<&Given> {
+    fn get(&self, name: &str) -> Option<&RawParam> {
         self.given.iter().find(|(other, _)| other == name).map(|(_, given)| given)
     }
 
@@ -170,11 +170,13 @@ impl Params {
     pub fn text(&self, name: &str) -> Result<Option<&str>, Problem> {
         match self.get(name) {
             None => Ok(None),
-            Some(Given::Text(text)) if text.chars().count() <= MAX_TEXT_LENGTH => Ok(Some(text)),
-            Some(Given::Text(_)) => {
+            Some(RawParam::Text(text)) if text.chars().count() <= MAX_TEXT_LENGTH => Ok(Some(text)),
+            Some(RawParam::Text(_)) => {
                 Err(Problem::invalid(name, format!("{name} is longer than {MAX_TEXT_LENGTH} characters.")))
             }
-            Some(Given::Number(_) | Given::Other) => Err(Problem::invalid(name, format!("{name} must be a text."))),
+            Some(RawParam::Number(_) | RawParam::Other) => {
+                Err(Problem::invalid(name, format!("{name} must be a text.")))
+            }
         }
     }
 
@@ -185,11 +187,11 @@ impl Params {
     pub fn parsed<T: FromStr<Err: Display>>(&self, name: &str) -> Result<Option<T>, Problem> {
         match self.get(name) {
             None => Ok(None),
-            Some(Given::Text(text) | Given::Number(text)) => {
-                let wrong = |why: T::Err| Problem::invalid(name, format!("{name} is wrong: {why}."));
+            Some(RawParam::Text(text) | RawParam::Number(text)) => {
+                let wrong = |error: T::Err| Problem::invalid(name, format!("{name} is wrong: {error}."));
                 text.parse().map(Some).map_err(wrong)
             }
-            Some(Given::Other) => Err(Problem::invalid(name, format!("{name} must be a number."))),
+            Some(RawParam::Other) => Err(Problem::invalid(name, format!("{name} must be a number."))),
         }
     }
 }
@@ -228,14 +230,14 @@ fn printable(name: &str) -> String {
 /// # Errors
 /// 422 if it is not a valid [`IdempotencyKey`], or if there are two.
 pub fn idempotency_key(request: &HttpRequest) -> Result<Option<IdempotencyKey>, Problem> {
-    let invalid = |why: &str| Problem::invalid("Idempotency-Key", format!("Idempotency-Key is wrong: {why}."));
+    let invalid = |reason: &str| Problem::invalid("Idempotency-Key", format!("Idempotency-Key is wrong: {reason}."));
     let mut given = request.headers().get_all(&IDEMPOTENCY_KEY);
     let Some(first) = given.next() else { return Ok(None) };
     if given.any(|other| other != first) {
         return Err(invalid("it is given twice"));
     }
     let text = first.to_str().map_err(|_| invalid("an Idempotency-Key has ASCII characters only"))?;
-    text.parse().map(Some).map_err(|why: domain::NotValid| invalid(&why.to_string()))
+    text.parse().map(Some).map_err(|error: domain::NotValid| invalid(&error.to_string()))
 }
 
 #[cfg(test)]

@@ -35,7 +35,7 @@ pub enum ErrorStyle {
 
 impl ErrorStyle {
     /// Returns the style of the scope that `request` was routed to.
-    pub fn of(request: &HttpRequest) -> Self {
+    pub fn from_request(request: &HttpRequest) -> Self {
         request.app_data::<Self>().copied().unwrap_or_default()
     }
 
@@ -133,7 +133,7 @@ pub(crate) struct Explanation {
     /// The invalid field of the request.
     pub(crate) field: Option<String>,
     /// The cause, if known.
-    pub(crate) why: Option<String>,
+    pub(crate) reason: Option<String>,
 }
 
 /// Adds `problem` to the access log entry of this response.
@@ -141,8 +141,8 @@ pub(crate) struct Explanation {
 /// The detail of a client error is not logged, because it may contain input of the client.
 pub fn explain(mut answer: HttpResponse, problem: &Problem) -> HttpResponse {
     let detail = || Some(problem.detail.clone()).filter(|_| status(problem).is_server_error());
-    let why = problem.reason.as_ref().map(|reason| reason.0.clone()).or_else(detail);
-    let explanation = Explanation { kind: problem.kind.clone(), field: problem.field.clone(), why };
+    let reason = problem.reason.as_ref().map(|reason| reason.0.clone()).or_else(detail);
+    let explanation = Explanation { kind: problem.kind.clone(), field: problem.field.clone(), reason };
     answer.extensions_mut().insert(explanation);
     answer
 }
@@ -174,7 +174,7 @@ pub fn restyle(response: ServiceResponse<BoxBody>) -> ServiceResponse<BoxBody> {
     }
     let (request, old) = response.into_parts();
     let problem = framework_problem(&request, &old);
-    let mut new = ErrorStyle::of(&request).answer(&problem);
+    let mut new = ErrorStyle::from_request(&request).answer(&problem);
     for (name, value) in old.headers() {
         if name != header::CONTENT_TYPE && name != header::CONTENT_LENGTH {
             new.headers_mut().append(name.clone(), value.clone());

@@ -137,7 +137,7 @@ impl Server {
             unread::bound(connection, limits.unread);
             slots.occupy(kept);
         };
-        let listening = |why| ServeError::listening(&member, why);
+        let listening = |error| ServeError::listening(&member, error);
         let listener = listen(listens_at).map_err(listening)?;
         let address = listener.local_addr().unwrap_or_else(|_| member.address());
         let http = connection::serve(app, listener, encryption, limits, connected).map_err(listening)?;
@@ -197,7 +197,7 @@ impl Bound {
     /// [`ServeError::Failed`] if the server fails.
     pub async fn run(self) -> Result<(), ServeError> {
         let Self { replica, address, readiness, mut http, stopper } = self;
-        let failed = |why| ServeError::Failed { replica: replica.clone(), why };
+        let failed = |error| ServeError::Failed { replica: replica.clone(), error };
         let mut stop_signals = StopSignals::listen(stopper).map_err(failed)?;
         let handle = http.handle();
         let upkeep = tokio::spawn(telemetry::upkeep());
@@ -205,8 +205,8 @@ impl Bound {
 
         let outcome = tokio::select! {
             ended = &mut http => ended,
-            why = stop_signals.next() => {
-                tracing::info!(why, "stopping");
+            signal = stop_signals.next() => {
+                tracing::info!(why = signal, "stopping");
                 readiness.hold("stopping", "the replica is stopping");
                 finish(&handle, http, &mut stop_signals).await
             }
@@ -226,8 +226,8 @@ async fn finish(
     let stop = handle.stop(true);
     tokio::select! {
         (ended, ()) = futures::future::join(serving, stop) => ended,
-        why = stop_signals.next() => {
-            tracing::warn!(why, "second stop signal: dropping unfinished requests");
+        signal = stop_signals.next() => {
+            tracing::warn!(why = signal, "second stop signal: dropping unfinished requests");
             Ok(())
         }
     }

@@ -40,7 +40,7 @@ pub fn start(replica: &str) {
     }
     match recorder(replica) {
         Ok(handle) => METRICS.set((handle, Instant::now())).unwrap_or_default(),
-        Err(why) => tracing::error!(%why, "no metrics: the recorder could not be installed"),
+        Err(error) => tracing::error!(why = %error, "no metrics: the recorder could not be installed"),
     }
 }
 

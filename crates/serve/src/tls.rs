@@ -37,7 +37,7 @@ struct Identity {
 }
 
 impl Authority {
-    fn of(secrets: &Secrets) -> Self {
+    fn from_secrets(secrets: &Secrets) -> Self {
         let seed = blake3::derive_key(KEY_PURPOSE, secrets.token.expose().as_bytes());
         let key = PrivatePkcs8KeyDer::from([PKCS8_HEADER.as_slice(), &seed].concat());
         let key = KeyPair::from_pkcs8_der_and_sign_algo(&key, &PKCS_ED25519).expect("any 32 bytes are an Ed25519 key");
@@ -66,7 +66,7 @@ impl Authority {
 /// The configuration of a replica's server, which others reach at `address`. It accepts only clients with a certificate of the
 /// cluster.
 pub(crate) fn server(secrets: &Secrets, address: IpAddr) -> ServerConfig {
-    let authority = Authority::of(secrets);
+    let authority = Authority::from_secrets(secrets);
     let verifier = WebPkiClientVerifier::builder_with_provider(authority.roots.clone(), cryptography());
     let Identity { chain, key } = authority.issue(Some(address));
     let mut config = ServerConfig::builder_with_provider(cryptography())
@@ -81,7 +81,7 @@ pub(crate) fn server(secrets: &Secrets, address: IpAddr) -> ServerConfig {
 
 /// The configuration of a client, which accepts only servers of the cluster.
 pub(crate) fn client(secrets: &Secrets) -> ClientConfig {
-    let authority = Authority::of(secrets);
+    let authority = Authority::from_secrets(secrets);
     let Identity { chain, key } = authority.issue(None);
     let mut config = ClientConfig::builder_with_provider(cryptography())
         .with_protocol_versions(&[&rustls::version::TLS13])

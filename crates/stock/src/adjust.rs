@@ -60,9 +60,9 @@ impl Shelf {
         let held = book.units_of(self.me);
         match delta {
             0 => Ok(Adjusted::Now(Vec::new())),
-            1.. => Ok(Adjusted::Now(vec![Op::Mint { item, n, reference, why: None }])),
+            1.. => Ok(Adjusted::Now(vec![Op::Mint { item, n, reference, provenance: None }])),
             _ if held < n => Err(AdjustError::Short { item, held, missing: n - held }),
-            _ => Ok(Adjusted::Now(vec![Op::Burn { item, n, reference, why: None }])),
+            _ => Ok(Adjusted::Now(vec![Op::Burn { item, n, reference, provenance: None }])),
         }
     }
 
@@ -77,7 +77,7 @@ impl Shelf {
         }
         let book = self.book(item).filter(|book| book.exists()).ok_or(AdjustError::NoSuchItem { item })?;
         match difference.max(0_i64.saturating_sub_unsigned(book.total())) {
-            0 => Ok(Adjusted::Now(vec![Op::Mint { item, n: 0, reference: reference.to_owned(), why: None }])),
+            0 => Ok(Adjusted::Now(vec![Op::Mint { item, n: 0, reference: reference.to_owned(), provenance: None }])),
             delta => self.adjust(item, delta, reference),
         }
     }
@@ -114,6 +114,6 @@ impl Shelf {
         }
         // Other replicas refuse a stamp beyond the range. At its end, the larger actor wins.
         let hlc = now_ms.max(book.state.latest().saturating_add(1)).min(range::MAX);
-        Ok(Adjusted::Now(vec![Op::Set { item, hlc, fields, why: None }]))
+        Ok(Adjusted::Now(vec![Op::Set { item, hlc, fields, provenance: None }]))
     }
 }

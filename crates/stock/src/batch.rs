@@ -128,16 +128,16 @@ impl Batch {
         let mut record =
             Provenance { cause: cause.clone(), at_ms: self.now_ms.min(LAST_MS), units: None, fields: None };
         match op {
-            Op::Mint { item, why: provenance, .. } | Op::Burn { item, why: provenance, .. } => {
+            Op::Mint { item, provenance, .. } | Op::Burn { item, provenance, .. } => {
                 // Limited to the range of JSON numbers.
                 let units = self.shelf.book(*item).map_or(0, Book::total).min(MAX);
                 *provenance = Some(Box::new(Provenance { units: Some(units), ..record }));
             }
-            Op::Set { item, fields, why: provenance, .. } => {
+            Op::Set { item, fields, provenance, .. } => {
                 record.fields = self.shelf.book(*item).filter(|book| book.exists()).map(|book| book.before(fields));
                 *provenance = Some(Box::new(record));
             }
-            Op::Advance { why: provenance, .. } | Op::Retire { why: provenance, .. } => {
+            Op::Advance { provenance, .. } | Op::Retire { provenance, .. } => {
                 *provenance = Some(Box::new(record));
             }
             // Transfers and sales have no cause.
@@ -182,7 +182,7 @@ impl Batch {
         let me = self.shelf.me();
         let lack = |missing: &Missing| {
             let holders = self.shelf.book(missing.item).map_or_else(Vec::new, |book| book.holders(Some(me)));
-            Lack { item: missing.item, held: missing.held, wanted: missing.wanted, holders }
+            Lack { item: missing.item, held: missing.held, required: missing.required, holders }
         };
         missing.iter().map(lack).collect()
     }
@@ -316,7 +316,7 @@ impl Machine for Batch {
             }
             Command::Shelve(books) => Reply::Shelved(self.shelve(books, entry_writer)),
             Command::Retire { actor, end } => {
-                self.write(entry_writer, Op::Retire { actor, end, why: None });
+                self.write(entry_writer, Op::Retire { actor, end, provenance: None });
                 Reply::TakenOver(Ok(0))
             }
             Command::Inherit { from, items } => Reply::TakenOver(self.inherit(from, &items, entry_writer)),
@@ -331,7 +331,7 @@ impl Machine for Batch {
             Command::Note { item, text } => {
                 let cause = self.cause.clone().unwrap_or(Cause { by: OperatorName::default(), way: ChangeKind::Other });
                 let provenance = Provenance { cause, at_ms: self.now_ms.min(LAST_MS), units: None, fields: None };
-                self.write(entry_writer, Op::Note { item, text, why: Box::new(provenance) });
+                self.write(entry_writer, Op::Note { item, text, provenance: Box::new(provenance) });
                 Reply::Adjusted(Ok(()))
             }
             Command::Caused { cause, command } => {

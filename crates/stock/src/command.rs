@@ -274,7 +274,7 @@ pub struct Lack {
     /// The number of units here.
     pub held: u64,
     /// The number of wanted units.
-    pub wanted: u64,
+    pub required: u64,
     /// The actors that hold units; the one with most units first.
     pub holders: Vec<Holder>,
 }

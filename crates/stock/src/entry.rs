@@ -27,8 +27,8 @@ pub enum Op {
         #[serde(rename = "ref")]
         reference: String,
         /// The cause of the change, if known.
-        #[serde(default, skip_serializing_if = "Option::is_none")]
-        why: Option<Box<Provenance>>,
+        #[serde(rename = "why", default, skip_serializing_if = "Option::is_none")]
+        provenance: Option<Box<Provenance>>,
     },
     /// Removes units that were not sold.
     Burn {
@@ -41,8 +41,8 @@ pub enum Op {
         #[serde(rename = "ref")]
         reference: String,
         /// The cause of the change, if known.
-        #[serde(default, skip_serializing_if = "Option::is_none")]
-        why: Option<Box<Provenance>>,
+        #[serde(rename = "why", default, skip_serializing_if = "Option::is_none")]
+        provenance: Option<Box<Provenance>>,
     },
     /// Transfers units to another actor. The amount is a running total, so a lost answer can be asked for again.
     Give {
@@ -71,8 +71,8 @@ pub enum Op {
         #[serde(deserialize_with = "range::moment")]
         at_ms: u64,
         /// The cause of the change, if known.
-        #[serde(default, skip_serializing_if = "Option::is_none")]
-        why: Option<Box<Provenance>>,
+        #[serde(rename = "why", default, skip_serializing_if = "Option::is_none")]
+        provenance: Option<Box<Provenance>>,
     },
     /// Cancels one line of an order, and returns its units of the writer's own sale to the stock.
     CancelLine {
@@ -91,8 +91,8 @@ pub enum Op {
         /// The last entry of its journal that counts.
         end: Head,
         /// The cause of the change, if known.
-        #[serde(default, skip_serializing_if = "Option::is_none")]
-        why: Option<Box<Provenance>>,
+        #[serde(rename = "why", default, skip_serializing_if = "Option::is_none")]
+        provenance: Option<Box<Provenance>>,
     },
     /// Takes over units of an actor that this writer has retired.
     Inherit {
@@ -114,8 +114,8 @@ pub enum Op {
         /// The changed fields.
         fields: Fields,
         /// The cause of the change, if known.
-        #[serde(default, skip_serializing_if = "Option::is_none")]
-        why: Option<Box<Provenance>>,
+        #[serde(rename = "why", default, skip_serializing_if = "Option::is_none")]
+        provenance: Option<Box<Provenance>>,
     },
     /// Skips order numbers after a restore, because sales that the data lacks may have them.
     Skip {
@@ -131,7 +131,8 @@ pub enum Op {
         /// The text.
         text: Text,
         /// The cause.
-        why: Box<Provenance>,
+        #[serde(rename = "why")]
+        provenance: Box<Provenance>,
     },
 }
 
@@ -265,14 +266,14 @@ impl Op {
     }
 
     /// The cause of the entry, if known.
-    pub fn why(&self) -> Option<&Provenance> {
+    pub fn provenance(&self) -> Option<&Provenance> {
         match self {
-            Self::Mint { why: provenance, .. }
-            | Self::Burn { why: provenance, .. }
-            | Self::Advance { why: provenance, .. }
-            | Self::Set { why: provenance, .. }
-            | Self::Retire { why: provenance, .. } => provenance.as_deref(),
-            Self::Note { why: provenance, .. } => Some(provenance),
+            Self::Mint { provenance, .. }
+            | Self::Burn { provenance, .. }
+            | Self::Advance { provenance, .. }
+            | Self::Set { provenance, .. }
+            | Self::Retire { provenance, .. } => provenance.as_deref(),
+            Self::Note { provenance, .. } => Some(provenance),
             _ => None,
         }
     }
@@ -311,11 +312,14 @@ mod tests {
     fn provenance_is_stored_and_absent_from_old_entries() {
         let old = r#"{"op":"mint","item":1,"n":2,"ref":"key-x"}"#;
         let op: Op = serde_json::from_str(old).expect("the old format parses");
-        assert_eq!((op.why(), serde_json::to_string(&op).expect("JSON").as_str()), (None, old));
+        assert_eq!((op.provenance(), serde_json::to_string(&op).expect("JSON").as_str()), (None, old));
         let new = r#"{"op":"set","item":1,"hlc":7,"fields":{"cost":12.5},"why":{"by":"Ann","way":"edit","at":9,"fields":{"cost":10}}}"#;
         let op: Op = serde_json::from_str(new).expect("an entry");
         assert_eq!(serde_json::to_string(&op).expect("JSON"), new);
-        assert_eq!(op.why().map(|provenance| (provenance.cause.by.as_str(), provenance.at_ms)), Some(("Ann", 9)));
+        assert_eq!(
+            op.provenance().map(|provenance| (provenance.cause.by.as_str(), provenance.at_ms)),
+            Some(("Ann", 9))
+        );
         let note = |text: &str| format!(r#"{{"op":"note","text":"{text}","why":{{"by":"","way":"other","at":9}}}}"#);
         assert!(serde_json::from_str::<Op>(&note("A layout was changed.")).is_ok());
         for wrong in [String::new(), "x".repeat(501)] {

@@ -139,7 +139,7 @@ impl Shelf {
         if !now.next().contains(&to) {
             return Err(AdvanceError::NoSuchStep { now, to });
         }
-        let mut ops = vec![Op::Advance { order, to, at_ms: now_ms, why: None }];
+        let mut ops = vec![Op::Advance { order, to, at_ms: now_ms, provenance: None }];
         if to == Fulfilment::Cancelled && seller != self.me {
             ops.extend(self.open_lines(stands).map(|line| mint_cancelled(order, line)));
         }
@@ -187,5 +187,5 @@ impl Shelf {
 /// Adds the units of a line that a retired actor has sold.
 fn mint_cancelled(order: OrderId, line: &SoldLine) -> Op {
     let reference = format!("cancelled-{order}-{}", line.item);
-    Op::Mint { item: line.item, n: line.quantity.units().into(), reference, why: None }
+    Op::Mint { item: line.item, n: line.quantity.units().into(), reference, provenance: None }
 }

@@ -26,12 +26,12 @@ pub enum ConservationError {
         short: u64,
     },
     /// An order contains a sale that needs more units than are left.
-    #[error("item {item}: a confirmed order needs {wanted} units, but only {held} are left to take over")]
+    #[error("item {item}: a confirmed order needs {required} units, but only {held} are left to take over")]
     Oversold {
         /// The book.
         item: ItemId,
         /// The number of units in that sale.
-        wanted: u64,
+        required: u64,
         /// The number of units that the retired actors and this replica have left.
         held: u64,
     },
@@ -96,10 +96,10 @@ impl Shelf {
             let own = self.book(item).map_or(0, |book| book.units_of(self.me));
             if own < missing {
                 if !lost_deliveries.contains(&item) {
-                    return Err(ConservationError::Oversold { item, wanted: required, held: required - missing + own });
+                    return Err(ConservationError::Oversold { item, required, held: required - missing + own });
                 }
                 let reference = format!("{LOST_DELIVERY_PREFIX}{order}-{item}");
-                ops.push(Op::Mint { item, n: missing - own, reference, why: None });
+                ops.push(Op::Mint { item, n: missing - own, reference, provenance: None });
             }
         }
         ops.push(Op::Sell(placed.sale.clone()));

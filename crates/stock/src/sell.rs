@@ -24,7 +24,7 @@ pub struct Missing {
     /// The number of units here.
     pub held: u64,
     /// The number of wanted units.
-    pub wanted: u64,
+    pub required: u64,
 }
 
 /// The result of a purchase.
@@ -93,9 +93,9 @@ impl Shelf {
     fn missing(&self, basket: &Basket) -> Vec<Missing> {
         let lines = basket.lines().iter().map(|line| {
             let held = self.book(line.item).map_or(0, |book| book.units_of(self.me));
-            Missing { item: line.item, held, wanted: line.quantity.units().into() }
+            Missing { item: line.item, held, required: line.quantity.units().into() }
         });
-        lines.filter(|line| line.held < line.wanted).collect()
+        lines.filter(|line| line.held < line.required).collect()
     }
 
     /// Each line that no replica can sell, as far as known here.
@@ -103,7 +103,7 @@ impl Shelf {
         let short = |line: &Line| {
             let book = self.book(line.item).filter(|book| book.exists());
             let left = book.map(|book| book.accounts.values().map(Account::units).sum::<u64>());
-            let shortfall = Shortfall { item: line.item, wanted: line.quantity, left };
+            let shortfall = Shortfall { item: line.item, requested: line.quantity, left };
             left.is_none_or(|left| left < line.quantity.units().into()).then_some(shortfall)
         };
         basket.lines().iter().filter_map(short).collect()

@@ -48,7 +48,7 @@ pub struct ChangeRow {
 impl ChangeRow {
     /// The row for entry `seq` of `actor`; `None` without a cause.
     pub fn from_entry(actor: ActorId, seq: u64, op: &Op) -> Option<Self> {
-        let provenance = op.why()?;
+        let provenance = op.provenance()?;
         let item = match op {
             Op::Note { item, .. } => *item,
             op => op.items().first().copied(),

@@ -46,7 +46,7 @@ impl Key {
     ///
     /// # Errors
     /// [`NotValid`] if the key would be invalid.
-    pub fn of(kind: &str, name: impl fmt::Display) -> Result<Self, NotValid> {
+    pub fn from_parts(kind: &str, name: impl fmt::Display) -> Result<Self, NotValid> {
         format!("{kind}/{name}").try_into()
     }
 
@@ -167,7 +167,7 @@ pub struct Merge {
 
 impl Merge {
     /// A request without owed replicas and without an epoch.
-    pub fn of(key: Key, object: Object) -> Self {
+    pub fn new(key: Key, object: Object) -> Self {
         Self { key, object, owed: Vec::new(), epoch: None }
     }
 }
@@ -271,7 +271,7 @@ mod tests {
     fn a_key_has_a_kind_and_a_name() {
         let key: Key = "cart/7d0c".parse().expect("a key");
         assert_eq!((key.kind(), key.name(), key.to_string().as_str()), ("cart", "7d0c", "cart/7d0c"));
-        assert_eq!(Key::of("list", "a/b").expect("a name may have slashes").name(), "a/b");
+        assert_eq!(Key::from_parts("list", "a/b").expect("a name may have slashes").name(), "a/b");
         let long = format!("cart/{}", "x".repeat(Key::MAX));
         for wrong in
             ["", "cart", "cart/", "/x", "Cart/x", "cart/a b", "cart/ä", "averyveryverylongkind/x", long.as_str()]

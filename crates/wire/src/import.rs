@@ -117,7 +117,8 @@ pub struct Status {
     /// Its id.
     pub id: Uuid,
     /// The options.
-    pub wanted: ImportOptions,
+    #[serde(rename = "wanted")]
+    pub options: ImportOptions,
     /// The start of the upload, in Unix milliseconds.
     pub began_ms: u64,
     /// The phase.
@@ -183,5 +184,6 @@ pub struct BadRow {
     /// The invalid field; empty if it is the whole row.
     pub field: String,
     /// The reason.
-    pub why: String,
+    #[serde(rename = "why")]
+    pub reason: String,
 }

@@ -71,8 +71,8 @@ impl Done {
         } else {
             ""
         };
-        let why = "Orders contain more copies of them than the journals show, so deliveries were lost.";
-        (!named.is_empty()).then(|| format!("Count these books: {}{more}. {why}", named.join(", ")))
+        let reason = "Orders contain more copies of them than the journals show, so deliveries were lost.";
+        (!named.is_empty()).then(|| format!("Count these books: {}{more}. {reason}", named.join(", ")))
     }
 }
 
@@ -157,7 +157,7 @@ mod tests {
     }
 
     #[test]
-    fn the_results_of_several_calls_add_up_and_the_last_one_decides_whether_more_are_needed() {
+    fn results_add_up_and_the_last_call_decides_on_more() {
         let step = |units, unfinished| Done { titles: 1, units, unfinished, ..Done::default() };
         let all = step(3, true).and(step(4, false));
         assert_eq!((all.titles, all.units, all.unfinished), (2, 7, false));

@@ -11,7 +11,7 @@ mod list;
 mod single_flight;
 
 pub use book::{Book, list_body};
-pub use freshness::{Age, BookUpdate, Known};
+pub use freshness::{Age, BookUpdate, CachedBook};
 pub use list::{BookList, ListKey};
 pub use single_flight::{Flight, SingleFlight};
 
@@ -64,7 +64,7 @@ impl FromStr for CacheMode {
 /// Books and lists of books, as this frontend knows them.
 pub struct Cache {
     mode: CacheMode,
-    books: Moka<ItemId, Known>,
+    books: Moka<ItemId, CachedBook>,
     unknown: Moka<ItemId, ()>,
     topics: Moka<String, Arc<BookList>>,
     lists: Moka<ListKey, Arc<BookList>>,
@@ -112,7 +112,7 @@ impl Cache {
             mode,
             books: Moka::builder()
                 .max_capacity(BOOKS_BYTES)
-                .weigher(move |_, known: &Known| weight(known.book.weight()))
+                .weigher(move |_, cached: &CachedBook| weight(cached.book.weight()))
                 .time_to_idle(IDLE)
                 .build(),
             unknown: Moka::builder().max_capacity(MAX_UNKNOWN).time_to_live(UNKNOWN_TTL).build(),
@@ -132,18 +132,18 @@ impl Cache {
     }
 
     /// Returns the cached book. The caller checks its age.
-    pub fn book(&self, item: ItemId) -> Option<Known> {
+    pub fn book(&self, item: ItemId) -> Option<CachedBook> {
         self.books.get(&item)
     }
 
     /// Merges a state into the cache and returns the merged book.
     ///
     /// Returns `None` for a push of a book that is not cached. All states enter the cache through this function.
-    pub fn absorb(&self, news: BookUpdate) -> Option<Known> {
+    pub fn absorb(&self, news: BookUpdate) -> Option<CachedBook> {
         if self.mode == CacheMode::Off {
             return match join(None, news) {
                 Joined::NotWanted => None,
-                Joined::Same(known) | Joined::Changed(known) => Some(known),
+                Joined::Same(cached) | Joined::Changed(cached) => Some(cached),
             };
         }
         let item = news.state.id;
@@ -152,10 +152,10 @@ impl Cache {
             let old = old.map(moka::Entry::into_value);
             match join(old.clone(), news) {
                 Joined::NotWanted => Op::Nop,
-                Joined::Same(known) => Op::Put(known),
-                Joined::Changed(known) => {
-                    changed = Some((old, known.clone()));
-                    Op::Put(known)
+                Joined::Same(cached) => Op::Put(cached),
+                Joined::Changed(cached) => {
+                    changed = Some((old, cached.clone()));
+                    Op::Put(cached)
                 }
             }
         });
@@ -176,7 +176,7 @@ impl Cache {
         let mut books = Vec::with_capacity(states.len());
         for state in states {
             // An answer to a request is always kept.
-            books.extend(self.absorb(BookUpdate { state, asked_at: Some(asked_at) }).map(|known| known.book));
+            books.extend(self.absorb(BookUpdate { state, asked_at: Some(asked_at) }).map(|cached| cached.book));
         }
         books
     }
@@ -187,7 +187,7 @@ impl Cache {
         let mut books = Vec::with_capacity(states.len());
         for state in states {
             if self.books.contains_key(&state.id) {
-                books.extend(self.absorb(BookUpdate { state, asked_at: Some(asked_at) }).map(|known| known.book));
+                books.extend(self.absorb(BookUpdate { state, asked_at: Some(asked_at) }).map(|cached| cached.book));
             } else {
                 books.push(Arc::new(Book::new(state)));
             }
@@ -196,7 +196,7 @@ impl Cache {
     }
 
     /// Marks the rendered body of the book's topic as outdated, and that of its former topic.
-    fn mark_outdated(&self, old: Option<&Known>, new: &Known) {
+    fn mark_outdated(&self, old: Option<&CachedBook>, new: &CachedBook) {
         let topic = &new.book.state().topic.value;
         if let Some(list) = self.topics.get(topic.as_str()) {
             list.mark_outdated();
@@ -248,7 +248,7 @@ impl Cache {
     pub fn current(&self, list: &BookList) -> Vec<Arc<Book>> {
         let mut books = Vec::with_capacity(list.books().len());
         for book in list.books() {
-            books.push(self.book(book.id()).map_or_else(|| Arc::clone(book), |known| known.book));
+            books.push(self.book(book.id()).map_or_else(|| Arc::clone(book), |cached| cached.book));
         }
         books
     }
@@ -283,7 +283,7 @@ mod tests {
     use super::*;
     use fixtures::state;
 
-    fn asked(state: ItemState) -> BookUpdate {
+    fn fetched_update(state: ItemState) -> BookUpdate {
         BookUpdate { state, asked_at: Some(Instant::now()) }
     }
 
@@ -296,14 +296,14 @@ mod tests {
             .map(|(actor, seq)| {
                 let cache = Arc::clone(&cache);
                 let net = 100 - i64::try_from(seq).expect("small");
-                std::thread::spawn(move || cache.absorb(asked(state(1, &[(actor, seq, net)]))))
+                std::thread::spawn(move || cache.absorb(fetched_update(state(1, &[(actor, seq, net)]))))
             })
             .collect();
         for answer in coming {
             answer.join().expect("no panic");
         }
-        let known = cache.book(ItemId(1)).expect("it was asked for");
-        assert_eq!(*known.book.state(), state(1, &[(1, 50, 50), (2, 50, 50)]));
+        let cached = cache.book(ItemId(1)).expect("it was asked for");
+        assert_eq!(*cached.book.state(), state(1, &[(1, 50, 50), (2, 50, 50)]));
     }
 
     #[test]
@@ -326,14 +326,14 @@ mod tests {
         let cache = Cache::new(CacheMode::Join);
         cache.note_unknown(ItemId(9));
         assert!(cache.is_unknown(ItemId(9)));
-        cache.absorb(asked(state(9, &[])));
+        cache.absorb(fetched_update(state(9, &[])));
         assert!(!cache.is_unknown(ItemId(9)));
     }
 
     #[test]
     fn a_disabled_cache_keeps_nothing() {
         let cache = Cache::new(CacheMode::Off);
-        assert!(cache.absorb(asked(state(1, &[]))).is_some());
+        assert!(cache.absorb(fetched_update(state(1, &[]))).is_some());
         assert!(cache.book(ItemId(1)).is_none());
     }
 
@@ -341,7 +341,7 @@ mod tests {
     fn clear_on_buy_forgets_everything_and_join_nothing() {
         for (mode, stays) in [(CacheMode::ClearOnBuy, false), (CacheMode::Join, true)] {
             let cache = Cache::new(mode);
-            cache.absorb(asked(state(1, &[])));
+            cache.absorb(fetched_update(state(1, &[])));
             cache.clear_after_purchase();
             assert_eq!(cache.book(ItemId(1)).is_some(), stays, "{mode:?}");
         }
@@ -351,7 +351,7 @@ mod tests {
     fn memory_is_bounded_by_weight() {
         let cache = Cache::new(CacheMode::Join);
         for id in 0..40_000 {
-            cache.absorb(asked(state(id, &[(1, 1, 1)])));
+            cache.absorb(fetched_update(state(id, &[(1, 1, 1)])));
         }
         cache.books.run_pending_tasks();
         assert!(cache.books.weighted_size() <= BOOKS_BYTES);

@@ -43,10 +43,10 @@ impl CatalogsError {
 }
 
 impl From<CatalogsError> for Problem {
-    fn from(CatalogsError(why): CatalogsError) -> Self {
+    fn from(CatalogsError(error): CatalogsError) -> Self {
         // The failure of each replica is for the log, not for customers.
         let detail = "The catalog does not answer at the moment; try again in a moment.";
-        Self::definite(503, ProblemKind::CatalogUnavailable, detail).because(why)
+        Self::definite(503, ProblemKind::CatalogUnavailable, detail).because(error)
     }
 }
 
@@ -89,13 +89,13 @@ impl Catalogs {
 
     /// Returns the state of this book at each catalog, as they answer.
     pub fn item_everywhere(&self, item: ItemId) -> impl futures::Stream<Item = ItemState> + '_ {
-        let asked: futures::stream::FuturesUnordered<_> = self
+        let calls: futures::stream::FuturesUnordered<_> = self
             .fleet()
             .ready()
             .into_iter()
             .map(|member| async move { self.replicas.ask(&member, item).await.ok().flatten() })
             .collect();
-        futures::StreamExt::filter_map(asked, std::future::ready)
+        futures::StreamExt::filter_map(calls, std::future::ready)
     }
 
     /// Returns the topics by name, each with its number of titles.
@@ -222,9 +222,9 @@ impl Catalogs {
     ///
     /// # Errors
     /// [`CatalogsError`].
-    pub async fn search(&self, wanted: &SearchRequest) -> Result<Result<SearchResult, Problem>, CatalogsError> {
+    pub async fn search(&self, request: &SearchRequest) -> Result<Result<SearchResult, Problem>, CatalogsError> {
         let ask = |member: Member| async move {
-            let answer = self.replicas.caller().post(&member, paths::SEARCH, wanted, SEARCH_TIMEOUT).await;
+            let answer = self.replicas.caller().post(&member, paths::SEARCH, request, SEARCH_TIMEOUT).await;
             match answer {
                 Ok(found) => Ok(CatalogAnswer::Answer(Ok(found))),
                 Err(CallError::Refused { problem, .. }) if problem.status < 500 => {
@@ -257,17 +257,17 @@ impl Catalogs {
         F: Future<Output = Result<CatalogAnswer<T>, CallError>>,
     {
         self.replicas.first_try();
-        let (mut perhaps, mut why) = (None, None);
+        let (mut perhaps, mut last_error) = (None, None);
         for round in 0..2 {
             for member in self.fleet().ready() {
-                if why.is_some() && !self.replicas.may_retry() {
+                if last_error.is_some() && !self.replicas.may_retry() {
                     break;
                 }
                 let name = member.name.clone();
                 match ask(member).await {
-                    Ok(said) => {
+                    Ok(response) => {
                         self.replicas.answered(&name);
-                        match said {
+                        match response {
                             CatalogAnswer::Answer(answer) => return Ok(answer),
                             CatalogAnswer::Perhaps(answer) => perhaps = Some(answer),
                         }
@@ -278,7 +278,7 @@ impl Catalogs {
                         if !error.worth_another_replica() {
                             return perhaps.ok_or_else(|| CatalogsError(error.to_string()));
                         }
-                        why = Some(CatalogsError(error.to_string()));
+                        last_error = Some(CatalogsError(error.to_string()));
                     }
                 }
             }
@@ -289,7 +289,7 @@ impl Catalogs {
                 break;
             }
         }
-        Err(why.unwrap_or_else(|| CatalogsError(format!("no catalog is ready: {}", self.fleet().summary()))))
+        Err(last_error.unwrap_or_else(|| CatalogsError(format!("no catalog is ready: {}", self.fleet().summary()))))
     }
 }
 

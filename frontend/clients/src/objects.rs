@@ -49,8 +49,8 @@ pub enum ObjectsError {
 }
 
 impl From<ObjectsError> for Problem {
-    fn from(why: ObjectsError) -> Self {
-        match why {
+    fn from(error: ObjectsError) -> Self {
+        match error {
             ObjectsError::None => Self::definite(404, ProblemKind::NoCarts, "This shop has no carts and no lists."),
             ObjectsError::Unreachable => Self::definite(
                 503,
@@ -272,10 +272,10 @@ impl Objects {
         if self.replicas.is_empty() {
             return Err(ObjectsError::None);
         }
-        let (tell, told) = oneshot::channel();
+        let (sender, receiver) = oneshot::channel();
         // A separate task: it continues with repairs after the reader has the result.
-        tokio::spawn(carried(read_and_repair(Arc::clone(&self.replicas), key.clone(), tell)));
-        match told.await {
+        tokio::spawn(carried(read_and_repair(Arc::clone(&self.replicas), key.clone(), sender)));
+        match receiver.await {
             Ok(found) if found.answers > 0 => Ok(found),
             _ => Err(ObjectsError::Unreachable),
         }
@@ -300,10 +300,10 @@ impl Objects {
     }
 
     async fn try_write(&self, key: &Key, object: &Object) -> Result<Written, QuorumWriteError> {
-        let (tell, told) = oneshot::channel();
-        let merge = Merge::of(key.clone(), object.clone());
+        let (sender, receiver) = oneshot::channel();
+        let merge = Merge::new(key.clone(), object.clone());
         // A separate task: it continues until the slower replicas have their copies, and leaves hints for those that fail.
-        tokio::spawn(carried(write_and_hint(Arc::clone(&self.replicas), merge, tell)));
-        told.await.unwrap_or(Err(QuorumWriteError { definite: false }))
+        tokio::spawn(carried(write_and_hint(Arc::clone(&self.replicas), merge, sender)));
+        receiver.await.unwrap_or(Err(QuorumWriteError { definite: false }))
     }
 }

@@ -17,7 +17,7 @@ use full::FullReplicas;
 use futures::future;
 use futures::stream::{FuturesUnordered, StreamExt as _};
 use order_rules::Pace;
-use order_rules::buying::{Buying, Step};
+use order_rules::buying::{Buying, BuyingStep};
 use order_rules::{PurchaseRequests, Unanswered};
 use placement::home::Homes;
 use serve::{CallError, Caller, Fleet};
@@ -49,8 +49,8 @@ pub enum OrderLookupError {
 }
 
 impl From<OrderLookupError> for Problem {
-    fn from(why: OrderLookupError) -> Self {
-        match why {
+    fn from(error: OrderLookupError) -> Self {
+        match error {
             OrderLookupError::Unknown => Self::definite(
                 404,
                 ProblemKind::NoSuchOrder,
@@ -108,7 +108,7 @@ impl Orders {
         loop {
             let mut requests = self.unanswered.begin(purchase.order, self.started.elapsed());
             let bought = self.buy_anywhere(purchase, &mut requests).await;
-            let bought = bought.map_err(|why| why.uncertain_if_unanswered(&requests));
+            let bought = bought.map_err(|error| error.uncertain_if_unanswered(&requests));
             let left = UNCERTAIN_RETRY_WINDOW.saturating_sub(began.elapsed());
             tries += 1;
             if !matches!(bought, Err(PurchaseError::Uncertain(_)))
@@ -122,8 +122,9 @@ impl Orders {
     }
 
     /// The result of a purchase that no replica could be asked for: uncertain if an earlier request for the order has no answer.
-    pub fn unsent_purchase_error(&self, order: OrderId, why: String) -> PurchaseError {
-        PurchaseError::Unreachable(why).uncertain_if_unanswered(&self.unanswered.begin(order, self.started.elapsed()))
+    pub fn unsent_purchase_error(&self, order: OrderId, reason: String) -> PurchaseError {
+        PurchaseError::Unreachable(reason)
+            .uncertain_if_unanswered(&self.unanswered.begin(order, self.started.elapsed()))
     }
 
     /// Waits until one of the replicas with unanswered requests is ready, or all of them; returns false if that takes too long.
@@ -153,8 +154,8 @@ impl Orders {
         let (mut buying, mut step) = Buying::begin(self.ranked_for(purchase, requests));
         loop {
             step = match step {
-                Step::Ask { again: true, .. } if !self.replicas.may_retry() => buying.give_up(),
-                Step::Ask { replica, pace, .. } => match self.buy_at(&replica, purchase, pace, requests).await {
+                BuyingStep::Ask { again: true, .. } if !self.replicas.may_retry() => buying.give_up(),
+                BuyingStep::Ask { replica, pace, .. } => match self.buy_at(&replica, purchase, pace, requests).await {
                     Ok(outcome) => buying.answered(outcome, began.elapsed()),
                     Err(error) => {
                         self.fleet().failed(&replica.name, &error);
@@ -163,14 +164,14 @@ impl Orders {
                         buying.unanswered(error.definite(), elsewhere, error.to_string(), began.elapsed())
                     }
                 },
-                Step::Wait(most) => {
+                BuyingStep::Wait(most) => {
                     let came = self.until_any_has_room(most).await;
                     if !came {
                         tracing::warn!(replicas = self.fleet().summary(), "no order replica is ready");
                     }
                     buying.waited(came, self.ranked_for(purchase, requests), began.elapsed())
                 }
-                Step::Done(receipt) => return receipt.map(|receipt| *receipt),
+                BuyingStep::Done(receipt) => return receipt.map(|receipt| *receipt),
             };
         }
     }
@@ -258,9 +259,9 @@ impl Orders {
         }
         // Replicas that count as down are asked if no other answers: their state may be outdated.
         let (others, ready) = (self.others(&candidates), candidates.len());
-        let mut why = OrderLookupError::Unreachable;
+        let mut last_error = OrderLookupError::Unreachable;
         for (place, member) in candidates.into_iter().chain(others).enumerate() {
-            if place >= ready && why == OrderLookupError::Unknown {
+            if place >= ready && last_error == OrderLookupError::Unknown {
                 break;
             }
             match self.replicas.caller().get(&member, &paths::receipt(order), READ_TIMEOUT).await {
@@ -271,7 +272,7 @@ impl Orders {
                 // The order may still be in transit from the replica that stored it.
                 Err(CallError::Refused { problem, .. }) if problem.status == 404 => {
                     self.replicas.answered(&member.name);
-                    why = OrderLookupError::Unknown;
+                    last_error = OrderLookupError::Unknown;
                 }
                 Err(error) => {
                     self.fleet().failed(&member.name, &error);
@@ -279,6 +280,6 @@ impl Orders {
                 }
             }
         }
-        Err(why)
+        Err(last_error)
     }
 }

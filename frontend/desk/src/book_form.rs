@@ -153,9 +153,9 @@ async fn find(shop: &Shop, fields: &[Field]) -> Result<Option<ItemId>, Problem> 
 /// Stores the book, and returns the address of the next page.
 async fn store(shop: &Shop, by: &OperatorName, edited: Option<ItemId>, fields: &[Field]) -> Result<String, Problem> {
     if edited.is_none()
-        && let Some(known) = find(shop, fields).await?
+        && let Some(existing) = find(shop, fields).await?
     {
-        return Ok(format!("/desk/books/{known}?done=exists"));
+        return Ok(format!("/desk/books/{existing}?done=exists"));
     }
     let filled = fields.iter().filter(|field| !field.value.is_empty());
     let cells = filled.map(|field| (field.name, format!("\"{}\"", field.value.replace('"', "\"\""))));
@@ -168,8 +168,8 @@ async fn store(shop: &Shop, by: &OperatorName, edited: Option<ItemId>, fields: &
             shop.browse.refill(id).await;
             Ok(format!("/desk/books/{id}?done=saved"))
         }
-        BookImport::Refused(column, why) => {
-            Err(Problem::invalid(names.into_iter().find(|name| column.contains(name)).unwrap_or("book"), why))
+        BookImport::Refused(column, reason) => {
+            Err(Problem::invalid(names.into_iter().find(|name| column.contains(name)).unwrap_or("book"), reason))
         }
         BookImport::Open(catalog, id) => Ok(format!("/desk/imports/{catalog}/{id}")),
     }

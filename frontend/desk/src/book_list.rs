@@ -44,7 +44,7 @@ struct Row {
 }
 
 #[derive(Deserialize)]
-struct Asked {
+struct BookListQuery {
     #[serde(default)]
     q: String,
     cursor: Option<String>,
@@ -52,10 +52,10 @@ struct Asked {
 
 pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
     let Some(session) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
-    let asked: Asked = parse_pairs(request.query_string().as_bytes())?;
-    let (query, texts) = (asked.q.trim(), visitor::texts(&request));
+    let params: BookListQuery = parse_pairs(request.query_string().as_bytes())?;
+    let (query, texts) = (params.q.trim(), visitor::texts(&request));
     // Numbers work also while the search index is built.
-    let found = search(&shop, query, asked.cursor).await;
+    let found = search(&shop, query, params.cursor).await;
     if let Some(id) = exact_match(&shop, query, found.as_ref().map_or(&[], |(books, _)| books)).await? {
         return Ok(see_other(&format!("/desk/books/{id}")));
     }
@@ -70,7 +70,7 @@ pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpR
     let encoded = |text: &str| utf8_percent_encode(text, NON_ALPHANUMERIC).to_string();
     let page = BooksPage {
         frame: frame(&request, texts.desk().stock()),
-        desk: DeskFrame::of(&shop, &session, "books"),
+        desk: DeskFrame::new(&shop, &session, "books"),
         query: query.to_owned(),
         isbn: query.parse().ok(),
         books: books.iter().map(|book| row(book.state())).collect(),
@@ -96,11 +96,11 @@ async fn exact_match(shop: &Shop, query: &str, found: &[Arc<Book>]) -> Result<Op
 async fn search(shop: &Shop, query: &str, cursor: Option<String>) -> Result<(Vec<Arc<Book>>, Option<String>), Problem> {
     if query.is_empty() {
         let after = cursor.map(|text| text.parse::<Cursor>()).transpose();
-        let after = after.map_err(|why| Problem::invalid("cursor", format!("{why}.")))?.map(|cursor| cursor.0);
+        let after = after.map_err(|error| Problem::invalid("cursor", format!("{error}.")))?.map(|cursor| cursor.0);
         let part = shop.browse.books(None, after, PAGE, &Seen::default()).await?.value;
         return Ok((part.books, part.next.map(|last| Cursor(last).to_string())));
     }
-    let wanted = SearchRequest { q: query.into(), limit: PAGE, cursor, ..SearchRequest::default() };
-    let found = shop.browse.search(wanted, &Seen::default()).await?.value;
+    let request = SearchRequest { q: query.into(), limit: PAGE, cursor, ..SearchRequest::default() };
+    let found = shop.browse.search(request, &Seen::default()).await?.value;
     Ok((found.books, found.next))
 }

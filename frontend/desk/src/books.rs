@@ -56,7 +56,7 @@ struct BookPage {
 }
 
 #[derive(Deserialize)]
-struct Asked {
+struct BookQuery {
     /// The change that was just made, after a form.
     done: Option<String>,
     /// After a count: the copies on the shelf, and the ordered ones.
@@ -67,7 +67,7 @@ struct Asked {
 /// The content of a form.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(super) struct Sent {
+pub(super) struct BookChangeForm {
     token: String,
     key: String,
     what: ChangedValue,
@@ -81,7 +81,7 @@ pub(super) struct Sent {
     expected: Option<u64>,
 }
 
-impl Sent {
+impl BookChangeForm {
     /// Returns the old and the new price in cents, if the operator still has to confirm this change.
     fn unconfirmed_prices(&self) -> Option<(u32, u32)> {
         let (old, new) = (self.was?, Money::typed(&self.value).ok()?.cents());
@@ -110,7 +110,7 @@ enum Change {
 impl Change {
     fn read(texts: Texts, what: ChangedValue, value: &str) -> Result<Self, Problem> {
         let value = value.trim();
-        let wrong = |why: &str| Problem::invalid("value", why.to_owned());
+        let wrong = |message: &str| Problem::invalid("value", message.to_owned());
         match what {
             ChangedValue::Price => {
                 let price = Money::typed(value).map(Self::Price);
@@ -140,7 +140,7 @@ struct Typed {
 }
 
 /// Returns the message after a change, by its name in the address.
-fn done(texts: Texts, query: &Asked) -> Option<Notice> {
+fn done(texts: Texts, query: &BookQuery) -> Option<Notice> {
     let text = match query.done.as_deref()? {
         "price" => texts.desk_books().price_set(),
         "count" => return Some(count_notice(texts, query.counted?, query.ordered?)),
@@ -172,9 +172,9 @@ pub(super) async fn show(
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
     let Some(session) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
-    let asked: Asked = parse_pairs(request.query_string().as_bytes())?;
-    let desk = DeskFrame::of(&shop, &session, "books");
-    let notice = done(visitor::texts(&request), &asked);
+    let query: BookQuery = parse_pairs(request.query_string().as_bytes())?;
+    let desk = DeskFrame::new(&shop, &session, "books");
+    let notice = done(visitor::texts(&request), &query);
     render(&shop, &request, StatusCode::OK, parse_book_id(&id)?, desk, notice, None).await
 }
 
@@ -183,9 +183,9 @@ pub(super) async fn change(
     shop: Data<Shop>,
     id: Path<String>,
     request: HttpRequest,
-    sent: Form<Sent>,
+    form: Form<BookChangeForm>,
 ) -> Result<HttpResponse, PageRefusal> {
-    let Form(sent) = sent;
+    let Form(sent) = form;
     let session = form_session(&shop, &request, &sent.token)?;
     let id = parse_book_id(&id)?;
     let (texts, unconfirmed) = (visitor::texts(&request), sent.unconfirmed_prices());
@@ -236,7 +236,7 @@ async fn show_again(
     problem: Problem,
     typed: Option<Typed>,
 ) -> Result<HttpResponse, PageRefusal> {
-    let (status, desk) = (status_of(&problem), DeskFrame::of(shop, session, "books"));
+    let (status, desk) = (status_of(&problem), DeskFrame::new(shop, session, "books"));
     render(shop, request, status, id, desk, Some(Notice { text: problem.detail, refused: true }), typed).await
 }
 
@@ -245,19 +245,19 @@ async fn apply(
     shop: &Shop,
     id: ItemId,
     change: Change,
-    sent: &Sent,
+    form: &BookChangeForm,
     by: &OperatorName,
     texts: Texts,
 ) -> Result<String, Problem> {
     let inventory = &shop.inventory;
-    let key = sent.key.parse::<IdempotencyKey>();
+    let key = form.key.parse::<IdempotencyKey>();
     let key = key.map_err(|_| Problem::missing("key", "The form has no key: open the book again."));
     match change {
         Change::Price(price) => inventory.set_price(id, price, by).await.map(|_| "price".into()),
         Change::Difference(units) => inventory.add_units(id, units, Some(&key?), by).await.map(|_| "difference".into()),
         Change::Count(counted) => {
-            let count = BookCount { counted, expected: sent.expected };
-            match inventory.count_shelf(id, count, key?, sent.force.is_some(), by).await? {
+            let count = BookCount { counted, expected: form.expected };
+            match inventory.count_shelf(id, count, key?, form.force.is_some(), by).await? {
                 CountOutcome::Booked(booked) => {
                     Ok(format!("count&counted={counted}&ordered={}", booked.before.ordered))
                 }
@@ -282,7 +282,7 @@ async fn render(
 ) -> Result<HttpResponse, PageRefusal> {
     let seen = Seen::default();
     let (found, rights, shelf) =
-        futures::join!(shop.browse.book(id, &seen), Rights::of(shop, id), shop.inventory.shelf_stock(id));
+        futures::join!(shop.browse.book(id, &seen), Rights::load(shop, id), shop.inventory.shelf_stock(id));
     let found = found.map_err(Problem::from)?;
     let state = found.value.state();
     let texts = visitor::texts(request);

@@ -82,13 +82,13 @@ impl Line {
 }
 
 #[derive(Deserialize)]
-struct Asked {
+struct ChangeLogQuery {
     #[serde(default)]
     book: String,
     cursor: Option<String>,
 }
 
-impl Asked {
+impl ChangeLogQuery {
     fn read(request: &HttpRequest) -> Result<Self, Problem> {
         parse_pairs(request.query_string().as_bytes())
     }
@@ -103,7 +103,7 @@ impl Asked {
 
     fn before(&self) -> Result<Option<ChangePlace>, Problem> {
         let cursor = self.cursor.as_ref().map(|text| text.parse::<ChangeCursor>()).transpose();
-        Ok(cursor.map_err(|why| Problem::invalid("cursor", format!("{why}.")))?.map(|cursor| cursor.0))
+        Ok(cursor.map_err(|error| Problem::invalid("cursor", format!("{error}.")))?.map(|cursor| cursor.0))
     }
 }
 
@@ -112,17 +112,17 @@ const NO_NUMBER: &str = "A book's number is a whole number, such as 48.";
 
 pub(super) async fn list(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
     let Some(session) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
-    let asked = Asked::read(&request)?;
-    let desk = DeskFrame::of(&shop, &session, "changes");
-    let (Ok(item), before) = (asked.item(), asked.before()?) else {
-        let page = ChangesPage { notice: Some(NO_NUMBER), ..page(desk, asked.book, None) };
+    let query = ChangeLogQuery::read(&request)?;
+    let desk = DeskFrame::new(&shop, &session, "changes");
+    let (Ok(item), before) = (query.item(), query.before()?) else {
+        let page = ChangesPage { notice: Some(NO_NUMBER), ..page(desk, query.book, None) };
         return Ok(private_page(StatusCode::UNPROCESSABLE_ENTITY, &page));
     };
     let mut changes = shop.changes.list(item, before, PAGE + 1).await?;
     let more = changes.len() > PAGE;
     changes.truncate(PAGE);
     let last = changes.last().filter(|_| more).map(|last| ChangeCursor(last.place));
-    let empty = page(desk, asked.book, item);
+    let empty = page(desk, query.book, item);
     let page = ChangesPage {
         next: last.map(|last| format!("/desk/changes?book={}&cursor={last}", number(item))),
         later: before.is_some(),
@@ -184,7 +184,7 @@ fn words(change: Change, currency: &str) -> Row {
         _ => change.title,
     };
     Row {
-        when: Moment::of(change.place.at_ms),
+        when: Moment::from_ms(change.place.at_ms),
         who: change.cause.by.to_string(),
         book: change.item,
         title,
@@ -216,7 +216,7 @@ fn way(way: ChangeKind) -> &'static str {
 /// Returns the file with all changes, or with those of one book, latest first.
 pub(super) async fn csv(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
     let Some(_) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
-    let item = Asked::read(&request)?.item()?;
+    let item = ChangeLogQuery::read(&request)?.item()?;
     // The first part is loaded before the response starts, so that an error is shown as a page.
     let first = shop.changes.list(item, None, EXPORT_BATCH).await?;
     let name = item.map_or_else(|| "changes.csv".to_owned(), |item| format!("changes-{item}.csv"));
@@ -242,7 +242,7 @@ fn rows(change: &Change) -> String {
     let row = |what: &str, was: &str, now: &str| {
         let entry = change.place.seq.to_string();
         csv::row([
-            Moment::of(change.place.at_ms).machine.as_str(),
+            Moment::from_ms(change.place.at_ms).machine.as_str(),
             change.cause.by.as_str(),
             machine_way(change.cause.way),
             &number(change.item),
@@ -305,8 +305,8 @@ mod tests {
         let begins = "2025-11-21T03:32:09Z,Ann,edit,1,\"Emma, a novel\"";
         assert_eq!(text, format!("{begins},title,old,new,catalogA,7\r\n{begins},authors,,new,catalogA,7\r\n"));
         let row = words(change, "€");
-        let wanted = [Line::new("title", "old".to_owned(), "new".into()), Line::new("authors", None, "new".into())];
-        assert_eq!(row.lines, wanted);
+        let expected = [Line::new("title", "old".to_owned(), "new".into()), Line::new("authors", None, "new".into())];
+        assert_eq!(row.lines, expected);
     }
 
     #[test]

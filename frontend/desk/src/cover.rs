@@ -18,7 +18,7 @@ const MAX_FIELD_BYTES: usize = 512;
 
 /// The content of the form.
 #[derive(Debug, Default, PartialEq, Eq)]
-struct Sent {
+struct CoverForm {
     token: String,
     /// Whether to remove the cover.
     remove: bool,
@@ -37,7 +37,7 @@ pub(super) async fn change(
         // Without a session, the server does not read the body.
         form_session(&shop, &request, "")?;
     }
-    let Sent { token, remove, picture } = read(form).await.map_err(back)?;
+    let CoverForm { token, remove, picture } = read(form).await.map_err(back)?;
     let session = form_session(&shop, &request, &token)?;
     let changed = match (remove, picture.is_empty()) {
         (true, _) => shop.inventory.remove_cover(item, session.who()).await,
@@ -54,8 +54,8 @@ pub(super) async fn change(
 }
 
 /// Reads the form part by part. Stops at the first part that is too large.
-async fn read(mut form: Multipart) -> Result<Sent, Problem> {
-    let mut sent = Sent::default();
+async fn read(mut form: Multipart) -> Result<CoverForm, Problem> {
+    let mut fields = CoverForm::default();
     while let Some(part) = form.next().await {
         let mut part = part.map_err(|error| unreadable(&error))?;
         let name = part.name().unwrap_or_default().to_owned();
@@ -70,13 +70,13 @@ async fn read(mut form: Multipart) -> Result<Sent, Problem> {
             bytes.extend_from_slice(&piece);
         }
         match name.as_str() {
-            "cover" => sent.picture = bytes,
-            "token" => sent.token = String::from_utf8(bytes).unwrap_or_default(),
-            "remove" => sent.remove = true,
+            "cover" => fields.picture = bytes,
+            "token" => fields.token = String::from_utf8(bytes).unwrap_or_default(),
+            "remove" => fields.remove = true,
             _ => return Err(Problem::invalid("cover", "The form has an unknown field.")),
         }
     }
-    Ok(sent)
+    Ok(fields)
 }
 
 fn unreadable(error: &actix_multipart::MultipartError) -> Problem {

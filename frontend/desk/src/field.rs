@@ -59,7 +59,7 @@ impl FormPage {
     ) -> Self {
         Self {
             frame: frame(request, title),
-            desk: DeskFrame::of(shop, session, here),
+            desk: DeskFrame::new(shop, session, here),
             title,
             action: request.path().into(),
             fields: Vec::new(),

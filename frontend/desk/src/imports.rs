@@ -24,7 +24,7 @@ use std::collections::BTreeMap;
 use text::ENGLISH;
 use text::formats::Moment;
 use uuid::Uuid;
-use web::events::{Told, event, going_on, no_place};
+use web::events::{LiveUpdate, event, going_on, no_place};
 use web::failure::PageRefusal;
 use web::page::{Frame, private_page, see_other, status_of};
 use web::static_files::{DESK_SCRIPT_HREF, DESK_STYLE_HREF};
@@ -42,7 +42,7 @@ struct ImportsPage {
     desk: DeskFrame,
     notice: Option<Notice>,
     /// The content of the form.
-    wanted: ImportOptions,
+    options: ImportOptions,
     /// The encodings that can be chosen, with their names.
     encodings: &'static [(&'static str, &'static str)],
     most_mib: u64,
@@ -82,7 +82,7 @@ struct Progress {
     /// The fields that a column can have, with their names.
     fields: &'static [(&'static str, &'static str)],
     /// The options of the import.
-    wanted: ImportOptions,
+    options: ImportOptions,
     /// Whether a checked file can be imported without sending it again.
     can_import: bool,
     notes: Vec<String>,
@@ -117,7 +117,7 @@ struct Progress {
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(super) struct Sent {
+pub(super) struct ImportTokenForm {
     token: String,
 }
 
@@ -167,7 +167,7 @@ fn href(catalog: &str, id: Uuid) -> String {
 }
 
 impl Progress {
-    fn of(token: String, catalog: &str, status: &Status, rows: Vec<wire::import::BadRow>) -> Self {
+    fn from_status(token: String, catalog: &str, status: &Status, rows: Vec<wire::import::BadRow>) -> Self {
         let facts = [
             ("Good rows", status.good),
             ("Bad rows", status.bad),
@@ -175,13 +175,13 @@ impl Progress {
             ("Books changed", status.changed),
             ("Recounted", status.recounted),
         ];
-        let only_checks = status.wanted.check_only;
+        let only_checks = status.options.check_only;
         let deleted = status.preview.as_ref().map_or(&status.deletions, |preview| &preview.deletions);
         Self {
             token,
             columns: if status.is_kept { status.columns.clone() } else { Vec::new() },
             fields: &FIELDS,
-            wanted: status.wanted.clone(),
+            options: status.options.clone(),
             can_import: status.phase == Phase::Done && status.is_kept && status.good > 0,
             notes: status.notes.clone(),
             preview: status.preview.clone(),
@@ -193,8 +193,8 @@ impl Progress {
             state: state(status),
             failed: matches!(status.phase, Phase::Stopped(_)),
             percent: percent(status),
-            who: status.wanted.by.to_string(),
-            when: Moment::of(status.began_ms),
+            who: status.options.by.to_string(),
+            when: Moment::from_ms(status.began_ms),
             catalog: catalog.to_owned(),
             facts: facts
                 .into_iter()
@@ -214,7 +214,7 @@ impl Progress {
     async fn ask(shop: &Shop, session: &OperatorSession, catalog: &str, id: Uuid) -> Result<(Status, Self), Problem> {
         let status = shop.imports.status(catalog, id).await?;
         let rows = if status.bad > 0 { shop.imports.bad_rows(catalog, id, MAX_SHOWN).await? } else { Vec::new() };
-        let progress = Self::of(shop.desk.gate.form_token(session), catalog, &status, rows);
+        let progress = Self::from_status(shop.desk.gate.form_token(session), catalog, &status, rows);
         Ok((status, progress))
     }
 }
@@ -230,14 +230,19 @@ pub(super) async fn list(shop: Data<Shop>, request: HttpRequest) -> HttpResponse
 }
 
 /// Shows the form and the list of imports, with the reason why the last request failed.
-async fn page(shop: &Shop, session: &OperatorSession, wanted: ImportOptions, refused: Option<Problem>) -> HttpResponse {
+async fn page(
+    shop: &Shop,
+    session: &OperatorSession,
+    options: ImportOptions,
+    refused: Option<Problem>,
+) -> HttpResponse {
     let status = refused.as_ref().map_or(StatusCode::OK, status_of);
     let imports = shop.imports.list().await;
     let listed = |(catalog, status): &(String, Status)| Listed {
         href: href(catalog, status.id),
         name: file_name(status),
-        who: status.wanted.by.to_string(),
-        when: Moment::of(status.began_ms),
+        who: status.options.by.to_string(),
+        when: Moment::from_ms(status.began_ms),
         state: state(status),
     };
     private_page(
@@ -245,9 +250,9 @@ async fn page(shop: &Shop, session: &OperatorSession, wanted: ImportOptions, ref
         &ImportsPage {
             frame: Frame::new("Import · Desk · Bookend").unlisted(),
             style: &DESK_STYLE_HREF,
-            desk: DeskFrame::of(shop, session, "imports"),
+            desk: DeskFrame::new(shop, session, "imports"),
             notice: refused.map(|problem| Notice { text: problem.detail, refused: true }),
-            wanted,
+            options,
             encodings: &ENCODINGS,
             most_mib: MAX_BYTES >> 20,
             imports: imports.iter().map(listed).collect(),
@@ -262,13 +267,13 @@ pub(super) async fn send(shop: Data<Shop>, request: HttpRequest, form: Multipart
         // Without a session, the server does not read the body.
         return form_session(&shop, &request, "").map(|_| redirect_to_sign_in());
     };
-    let mut wanted = new_form(&session);
-    Ok(match upload::receive(&shop, &session, &request, form, &mut wanted).await {
+    let mut options = new_form(&session);
+    Ok(match upload::receive(&shop, &session, &request, form, &mut options).await {
         Ok((catalog, id)) => {
             tracing::info!(operator = session.name(), who = %session.who(), catalog, %id, "a file was sent at the desk");
             see_other(&href(&catalog, id))
         }
-        Err(problem) => page(&shop, &session, wanted, Some(problem)).await,
+        Err(problem) => page(&shop, &session, options, Some(problem)).await,
     })
 }
 
@@ -280,7 +285,7 @@ pub(super) async fn show(
     let Some(session) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
     let (catalog, id) = parse_place(&place)?;
     let (status, progress) = match Progress::ask(&shop, &session, catalog, id).await {
-        Ok(asked) => asked,
+        Ok(progress) => progress,
         Err(problem) => return Ok(page(&shop, &session, new_form(&session), Some(problem)).await),
     };
     Ok(private_page(
@@ -289,7 +294,7 @@ pub(super) async fn show(
             frame: Frame::new(format!("{} · Desk · Bookend", file_name(&status))).unlisted(),
             style: &DESK_STYLE_HREF,
             script: &DESK_SCRIPT_HREF,
-            desk: DeskFrame::of(&shop, &session, "imports"),
+            desk: DeskFrame::new(&shop, &session, "imports"),
             href: href(catalog, id),
             name: file_name(&status),
             over: has_ended(&status.phase),
@@ -302,9 +307,9 @@ pub(super) async fn cancel(
     shop: Data<Shop>,
     place: Path<(String, String)>,
     request: HttpRequest,
-    sent: Form<Sent>,
+    form: Form<ImportTokenForm>,
 ) -> Result<HttpResponse, PageRefusal> {
-    let session = form_session(&shop, &request, &sent.0.token)?;
+    let session = form_session(&shop, &request, &form.0.token)?;
     let (catalog, id) = parse_place(&place)?;
     shop.imports.cancel(catalog, id).await.map_err(back)?;
     tracing::info!(operator = session.name(), who = %session.who(), catalog, %id, "an import is cancelled at the desk");
@@ -321,23 +326,23 @@ pub(super) async fn import_again(
     shop: Data<Shop>,
     place: Path<(String, String)>,
     request: HttpRequest,
-    sent: Form<BTreeMap<String, String>>,
+    form: Form<BTreeMap<String, String>>,
 ) -> Result<HttpResponse, PageRefusal> {
-    let value = |name: &str| sent.0.get(name).map(String::as_str).unwrap_or_default();
+    let value = |name: &str| form.0.get(name).map(String::as_str).unwrap_or_default();
     let session = form_session(&shop, &request, value("token"))?;
     let (catalog, id) = parse_place(&place)?;
     let status = shop.imports.status(catalog, id).await.map_err(back)?;
-    let map = if status.columns.is_empty() { status.wanted.map.clone() } else { mapping(&status.columns, &sent.0) };
-    let wanted = ImportOptions {
+    let map = if status.columns.is_empty() { status.options.map.clone() } else { mapping(&status.columns, &form.0) };
+    let options = ImportOptions {
         by: session.who().clone(),
         map,
         check_only: value("what") != "import",
         skip_bad: !value("skip_bad").is_empty(),
         is_count: !value("is_count").is_empty(),
         price: value("price").trim().to_owned(),
-        ..status.wanted
+        ..status.options
     };
-    shop.imports.import_again(catalog, id, &wanted).await.map_err(back)?;
+    shop.imports.import_again(catalog, id, &options).await.map_err(back)?;
     tracing::info!(operator = session.name(), who = %session.who(), catalog, %id, "a file is imported with other options");
     Ok(see_other(&href(catalog, id)))
 }
@@ -366,13 +371,15 @@ pub(super) async fn events(
     let mut over = false;
     Ok(going_on(place, async move || {
         if over || role(&shop, &session).is_none() {
-            return Told::Over;
+            return LiveUpdate::Over;
         }
         // The catalog may answer again in a second, and the browser reconnects.
-        let Ok((status, progress)) = Progress::ask(&shop, &session, &catalog, id).await else { return Told::Over };
+        let Ok((status, progress)) = Progress::ask(&shop, &session, &catalog, id).await else {
+            return LiveUpdate::Over;
+        };
         over = has_ended(&status.phase);
         let name = if over { "over" } else { "picture" };
-        progress.render().map_or(Told::Over, |html| Told::Event(event(name, &html)))
+        progress.render().map_or(LiveUpdate::Over, |html| LiveUpdate::Event(event(name, &html)))
     }))
 }
 
@@ -386,7 +393,7 @@ pub(super) async fn bad_rows(
     let (catalog, id) = parse_place(&place)?;
     let rows = shop.imports.bad_rows(catalog, id, MAX_BAD).await.map_err(back)?;
     let mut text = csv::row(["place", "field", "why"]);
-    text.extend(rows.iter().map(|row| csv::row([row.place.as_str(), &row.field, &row.why])));
+    text.extend(rows.iter().map(|row| csv::row([row.place.as_str(), &row.field, &row.reason])));
     Ok(csv::file("bad-rows.csv", stream::once(std::future::ready(Ok(Bytes::from(text))))))
 }
 

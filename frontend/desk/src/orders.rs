@@ -75,7 +75,7 @@ struct Row {
 }
 
 #[derive(Deserialize)]
-struct Asked {
+struct OrderListQuery {
     #[serde(default)]
     state: String,
     /// The name of a to-do list, instead of a state.
@@ -102,7 +102,9 @@ const fn state_name(texts: Texts, state: Fulfilment) -> &'static str {
 fn parse_state(state: &str) -> Result<Option<Fulfilment>, Problem> {
     match state {
         "" => Ok(None),
-        state => state.parse().map(Some).map_err(|why: domain::NotValid| Problem::invalid("state", format!("{why}."))),
+        state => {
+            state.parse().map(Some).map_err(|error: domain::NotValid| Problem::invalid("state", format!("{error}.")))
+        }
     }
 }
 
@@ -149,7 +151,7 @@ async fn latest(
     cursor: Option<&str>,
 ) -> Result<Listing, Problem> {
     let after = cursor.map(str::parse::<OrderCursor>).transpose();
-    let after = after.map_err(|why| Problem::invalid("cursor", format!("{why}.")))?.map(|cursor| cursor.0);
+    let after = after.map_err(|error| Problem::invalid("cursor", format!("{error}.")))?.map(|cursor| cursor.0);
     let OrdersPart { receipts, next, stale } = shop.orders.latest(&Latest { fulfilment, after, limit: PAGE }).await?;
     let state = fulfilment.map_or_else(String::new, |state| format!("state={state}&"));
     let href = |place| format!("/desk/orders?{state}cursor={}", OrderCursor(without_secret(place)));
@@ -162,18 +164,18 @@ async fn latest(
 
 pub(super) async fn list(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
     let Some(session) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
-    let asked: Asked = parse_pairs(request.query_string().as_bytes())?;
-    if !asked.number.is_empty() {
-        return Ok(see_other(&format!("/desk/orders/{}", parsed(&asked.number)?)));
+    let query: OrderListQuery = parse_pairs(request.query_string().as_bytes())?;
+    if !query.number.is_empty() {
+        return Ok(see_other(&format!("/desk/orders/{}", parsed(&query.number)?)));
     }
-    let fulfilment = parse_state(&asked.state)?;
-    let to_do = asked.to_do.as_deref().map(work_lists::parse_to_do).transpose()?;
-    let open_state = fulfilment.filter(|state| !state.next().is_empty() && asked.cursor.is_none());
+    let fulfilment = parse_state(&query.state)?;
+    let to_do = query.to_do.as_deref().map(work_lists::parse_to_do).transpose()?;
+    let open_state = fulfilment.filter(|state| !state.next().is_empty() && query.cursor.is_none());
     let work_list = to_do.map(WorkList::ToDo).or(open_state.map(WorkList::State));
     let texts = visitor::texts(&request);
     let Listing { orders, next, stale } = match work_list {
-        Some(list) => oldest(&shop, texts, list, asked.after.as_deref()).await?,
-        None => latest(&shop, texts, fulfilment, asked.cursor.as_deref()).await?,
+        Some(list) => oldest(&shop, texts, list, query.after.as_deref()).await?,
+        None => latest(&shop, texts, fulfilment, query.cursor.as_deref()).await?,
     };
     let row = |order: &Order| Row {
         number: order.number,
@@ -190,7 +192,7 @@ pub(super) async fn list(shop: Data<Shop>, request: HttpRequest) -> Result<HttpR
     let state = fulfilment.map_or_else(String::new, |state| format!("?state={state}"));
     let page = OrdersPage {
         frame: frame(&request, texts.desk().orders()),
-        desk: DeskFrame::of(&shop, &session, "orders"),
+        desk: DeskFrame::new(&shop, &session, "orders"),
         states: std::iter::once(None).chain(Fulfilment::ALL.map(Some)).map(choice).collect(),
         heading: work_list.map(|list| work_lists::heading(texts, list)),
         orders: orders.iter().map(row).collect(),
@@ -210,8 +212,8 @@ pub(super) async fn table(shop: Data<Shop>, request: HttpRequest) -> Result<Http
     if session(&shop, &request).is_none() {
         return Ok(redirect_to_sign_in());
     }
-    let asked: Asked = parse_pairs(request.query_string().as_bytes())?;
-    let latest = Latest { fulfilment: parse_state(&asked.state)?, after: None, limit: CHUNK };
+    let query: OrderListQuery = parse_pairs(request.query_string().as_bytes())?;
+    let latest = Latest { fulfilment: parse_state(&query.state)?, after: None, limit: CHUNK };
     // The first chunk is loaded before the response starts, so that an error is shown as a page and not as half a table.
     let first = shop.orders.latest(&latest).await.map_err(Problem::from)?;
     let begin = (Some(first), csv::row(COLUMNS));
@@ -225,8 +227,8 @@ pub(super) async fn table(shop: Data<Shop>, request: HttpRequest) -> Result<Http
                 None => None,
                 // An error aborts the download, so that an incomplete file does not look complete.
                 after => {
-                    let asked = Latest { after, ..latest };
-                    Some(shop.orders.latest(&asked).await.map_err(io::Error::other)?)
+                    let query = Latest { after, ..latest };
+                    Some(shop.orders.latest(&query).await.map_err(io::Error::other)?)
                 }
             };
             Ok(Some((Bytes::from(text), (next, String::new()))))
@@ -242,9 +244,9 @@ async fn rows(shop: &Shop, order: &Order) -> String {
     let row = |(line, book): (&domain::sale::SoldLine, Option<_>)| {
         csv::row([
             order.number.to_string().as_str(),
-            &Moment::of(order.created_ms).machine,
+            &Moment::from_ms(order.created_ms).machine,
             if order.is_line_cancelled(line.item) { Fulfilment::Cancelled } else { order.fulfilment() }.as_str(),
-            &Moment::of(order.reached_ms()).machine,
+            &Moment::from_ms(order.reached_ms()).machine,
             &line.item.to_string(),
             &title(line.item, book.as_ref()),
             &line.quantity.units().to_string(),

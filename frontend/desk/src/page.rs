@@ -21,7 +21,7 @@ pub(crate) struct DeskFrame {
 }
 
 impl DeskFrame {
-    pub(crate) fn of(shop: &Shop, session: &OperatorSession, here: &'static str) -> Self {
+    pub(crate) fn new(shop: &Shop, session: &OperatorSession, here: &'static str) -> Self {
         Self {
             token: shop.desk.gate.form_token(session),
             here,

@@ -65,7 +65,7 @@ impl From<Holding> for Holder {
 
 impl Rights {
     /// Returns what each catalog holds of this book, and the copies that no catalog can sell.
-    pub(super) async fn of(shop: &Shop, item: ItemId) -> Self {
+    pub(super) async fn load(shop: &Shop, item: ItemId) -> Self {
         Self::drawn(shop.inventory.holdings(item).await.into_iter().map(Holder::from).collect())
     }
 

@@ -82,7 +82,7 @@ fn page(
 ) -> FormPage {
     let texts = visitor::texts(request);
     let filled = |setting| {
-        let error = errors.iter().find(|error| error.setting == setting).map(|error| error.why.clone());
+        let error = errors.iter().find(|error| error.setting == setting).map(|error| error.message.clone());
         let mut field = Field { error: error.unwrap_or_default(), ..field(texts, setting) };
         if setting == Setting::SmtpPassword {
             return password_field(texts, draft, form, field);
@@ -136,12 +136,12 @@ fn read_form(mut sent: BTreeMap<String, String>) -> Result<SettingsForm, Problem
 /// Saves the settings that the administrator has changed, all or none. Those that the form omits stay.
 pub(super) async fn change(
     shop: Data<Shop>,
-    Form(mut sent): Form<BTreeMap<String, String>>,
+    Form(mut form): Form<BTreeMap<String, String>>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    let session = form_session(&shop, &request, &sent.remove("token").unwrap_or_default())?;
-    let is_test = sent.remove("test").is_some();
-    let form = read_form(sent)?;
+    let session = form_session(&shop, &request, &form.remove("token").unwrap_or_default())?;
+    let is_test = form.remove("test").is_some();
+    let form = read_form(form)?;
     let texts = visitor::texts(&request);
     shop.settings.loaded().await.map_err(Problem::from)?;
     let again = |status, notice: &str, draft: &Draft, errors: &[SettingError]| {

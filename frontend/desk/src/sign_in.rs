@@ -48,7 +48,7 @@ struct Refused {
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(super) struct Given {
+pub(super) struct DeskSignInForm {
     #[serde(default)]
     name: String,
     token: String,
@@ -70,7 +70,7 @@ fn parse_name(texts: Texts, name: &str) -> Result<OperatorName, Refused> {
     let who: Result<OperatorName, _> = name.parse();
     let refused = |text: &str| Refused { text: text.to_owned(), name: true };
     match who {
-        Ok(who) if who.is_unsaid() => Err(refused(texts.desk().name_missing())),
+        Ok(who) if who.is_anonymous() => Err(refused(texts.desk().name_missing())),
         Ok(who) => Ok(who),
         Err(_) => Err(refused(texts.desk().name_too_long())),
     }
@@ -91,11 +91,11 @@ pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> HttpResponse
 pub(super) async fn sign_in(
     shop: Data<Shop>,
     request: HttpRequest,
-    given: Form<Given>,
+    form: Form<DeskSignInForm>,
 ) -> Result<HttpResponse, PageRefusal> {
     serve::intent::reject_cross_site(&request)?;
     let from = visitor::address(&request);
-    let Given { name, token } = given.0;
+    let DeskSignInForm { name, token } = form.0;
     let texts = visitor::texts(&request);
     let who = match parse_name(texts, &name) {
         Ok(who) => who,
@@ -119,10 +119,14 @@ pub(super) async fn sign_in(
             tracing::warn!("a sign-in at the desk failed: wrong token or password");
             Ok(answer(&request, StatusCode::UNAUTHORIZED, name, refused(texts.desk().wrong_credentials().into())))
         }
-        Err(DeskSignInError::RateLimited(why)) => {
-            let mut answer =
-                answer(&request, StatusCode::TOO_MANY_REQUESTS, name, refused(texts.desk().rate_limited(why.after_s)));
-            answer.headers_mut().insert(RETRY_AFTER, why.after_s.get().into());
+        Err(DeskSignInError::RateLimited(error)) => {
+            let mut answer = answer(
+                &request,
+                StatusCode::TOO_MANY_REQUESTS,
+                name,
+                refused(texts.desk().rate_limited(error.after_s)),
+            );
+            answer.headers_mut().insert(RETRY_AFTER, error.after_s.get().into());
             Ok(answer)
         }
     }
@@ -132,9 +136,9 @@ pub(super) async fn sign_in(
 pub(super) async fn sign_out(
     shop: Data<Shop>,
     request: HttpRequest,
-    given: Form<Leaving>,
+    form: Form<Leaving>,
 ) -> Result<HttpResponse, PageRefusal> {
-    let session = form_session(&shop, &request, &given.0.token)?;
+    let session = form_session(&shop, &request, &form.0.token)?;
     shop.desk.sign_outs.end(&session).await;
     tracing::info!(operator = session.name(), "signed out of the desk");
     let cookie = Gate::ended(visitor::is_https(&request));

@@ -28,7 +28,7 @@ struct StaffPage {
 
 #[derive(Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]
-pub(super) struct Sent {
+pub(super) struct StaffForm {
     token: String,
     name: String,
     password: String,
@@ -39,7 +39,7 @@ pub(super) struct Sent {
 fn page(shop: &Shop, request: &HttpRequest, session: &OperatorSession, notice: Option<Notice>) -> StaffPage {
     StaffPage {
         frame: frame(request, visitor::texts(request).desk().staff()),
-        desk: DeskFrame::of(shop, session, "staff"),
+        desk: DeskFrame::new(shop, session, "staff"),
         accounts: staff::all(shop),
         notice,
     }
@@ -54,30 +54,30 @@ pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> HttpResponse
 
 pub(super) async fn change(
     shop: Data<Shop>,
-    Form(sent): Form<Sent>,
+    Form(form): Form<StaffForm>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    let session = form_session(&shop, &request, &sent.token)?;
-    if let Err(problem) = apply(&shop, visitor::texts(&request), &sent).await {
+    let session = form_session(&shop, &request, &form.token)?;
+    if let Err(problem) = apply(&shop, visitor::texts(&request), &form).await {
         return Ok(private_page(
             status_of(&problem),
             &page(&shop, &request, &session, Some(Notice::refusal(problem.detail))),
         ));
     }
-    tracing::info!(operator = session.name(), who = %session.who(), account = sent.name, removed = sent.remove, "a staff account was changed");
+    tracing::info!(operator = session.name(), who = %session.who(), account = form.name, removed = form.remove, "a staff account was changed");
     Ok(see_other("/desk/staff?saved"))
 }
 
-async fn apply(shop: &Shop, texts: Texts, sent: &Sent) -> Result<(), Problem> {
-    let name = sent.name.parse::<OperatorName>().ok().filter(|name| !name.is_unsaid());
+async fn apply(shop: &Shop, texts: Texts, form: &StaffForm) -> Result<(), Problem> {
+    let name = form.name.parse::<OperatorName>().ok().filter(|name| !name.is_anonymous());
     let name = name.ok_or_else(|| Problem::invalid("name", texts.desk().name_too_long()))?;
-    if sent.remove {
+    if form.remove {
         return staff::remove(shop, &name).await;
     }
-    let password = sent
+    let password = form
         .password
         .clone()
         .try_into()
         .map_err(|_| Problem::invalid("password", texts.accounts().invalid_password()))?;
-    staff::save(shop, name, sent.role.unwrap_or(Role::Seller), password).await
+    staff::save(shop, name, form.role.unwrap_or(Role::Seller), password).await
 }

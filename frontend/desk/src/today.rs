@@ -78,7 +78,7 @@ pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> HttpResponse
     let sold_out = sold.iter().map(|(book, _)| book.state()).filter(|state| state.count() == 0);
     let page = TodayPage {
         frame: frame(&request, texts.desk().today()),
-        desk: DeskFrame::of(&shop, &session, "today"),
+        desk: DeskFrame::new(&shop, &session, "today"),
         alarms,
         lists: lists.ok(),
         sums,

@@ -24,20 +24,20 @@ const MAX_FORM_OVERHEAD: u64 = 64 << 10;
 const MAX_FIELDS: usize = 12;
 
 /// The catalog that received a file, and the id of the import there.
-pub(super) type Place = (String, Uuid);
+pub(super) type ImportLocation = (String, Uuid);
 
-/// Reads the form into `wanted` and sends its file to a catalog, which then starts the import. The token is checked before the
+/// Reads the form into `options` and sends its file to a catalog, which then starts the import. The token is checked before the
 /// file is read.
 ///
 /// # Errors
-/// Why nothing is imported. `wanted` has the fields that were read until then.
+/// Why nothing is imported. `options` has the fields that were read until then.
 pub(super) async fn receive(
     shop: &Shop,
     session: &OperatorSession,
     request: &HttpRequest,
     mut form: Multipart,
-    wanted: &mut ImportOptions,
-) -> Result<Place, Problem> {
+    options: &mut ImportOptions,
+) -> Result<ImportLocation, Problem> {
     let announced = request.headers().get(CONTENT_LENGTH).and_then(|length| length.to_str().ok()?.parse::<u64>().ok());
     if announced.is_some_and(|bytes| bytes > MAX_BYTES + MAX_FORM_OVERHEAD) {
         return Err(too_large());
@@ -50,20 +50,21 @@ pub(super) async fn receive(
             "token" => {
                 let_in = shop.desk.gate.is_form_token(session, text(field).await?.trim());
             }
-            "map" => wanted.map = text(field).await?,
-            "currency" => text(field).await?.trim().clone_into(&mut wanted.currency),
-            "encoding" => text(field).await?.trim().clone_into(&mut wanted.encoding),
-            "what" => wanted.check_only = text(field).await? != "import",
-            "price" => text(field).await?.trim().clone_into(&mut wanted.price),
-            "is_count" => wanted.is_count = !text(field).await?.is_empty(),
-            "skip_bad" => wanted.skip_bad = !text(field).await?.is_empty(),
+            "map" => options.map = text(field).await?,
+            "currency" => text(field).await?.trim().clone_into(&mut options.currency),
+            "encoding" => text(field).await?.trim().clone_into(&mut options.encoding),
+            "what" => options.check_only = text(field).await? != "import",
+            "price" => text(field).await?.trim().clone_into(&mut options.price),
+            "is_count" => options.is_count = !text(field).await?.is_empty(),
+            "skip_bad" => options.skip_bad = !text(field).await?.is_empty(),
             "file" if !let_in => {
-                let why = "This form does not belong to your session, so nothing was imported. Send the file again.";
-                return Err(Problem::definite(403, ProblemKind::WrongToken, why));
+                let message =
+                    "This form does not belong to your session, so nothing was imported. Send the file again.";
+                return Err(Problem::definite(403, ProblemKind::WrongToken, message));
             }
             "file" => {
-                wanted.name = named(&field);
-                return send(shop, wanted, field).await;
+                options.name = named(&field);
+                return send(shop, options, field).await;
             }
             other => {
                 let other: String = other.chars().take(40).collect();
@@ -74,12 +75,12 @@ pub(super) async fn receive(
     Err(Problem::missing("file", "Choose a file."))
 }
 
-async fn send(shop: &Shop, wanted: &ImportOptions, mut file: Field) -> Result<Place, Problem> {
+async fn send(shop: &Shop, options: &ImportOptions, mut file: Field) -> Result<ImportLocation, Problem> {
     let first = file.try_next().await.map_err(unreadable)?;
     let Some(first) = first.filter(|first| !first.is_empty()) else {
         return Err(Problem::missing("file", "Choose a file that is not empty."));
     };
-    let mut sending = shop.imports.begin_upload(wanted).await?;
+    let mut sending = shop.imports.begin_upload(options).await?;
     if let Err(problem) = send_all(&mut sending, &first, file).await {
         sending.give_up().await;
         return Err(problem);
@@ -114,10 +115,10 @@ async fn text(field: Field) -> Result<String, Problem> {
 
 fn too_large() -> Problem {
     let mib = MAX_BYTES >> 20;
-    let why = format!(
+    let message = format!(
         "A file has at most {mib} MiB here. Send it in parts, or use `bookend catalog import`, which takes any size."
     );
-    Problem::definite(413, ProblemKind::TooLarge, why)
+    Problem::definite(413, ProblemKind::TooLarge, message)
 }
 
 #[expect(clippy::needless_pass_by_value, reason = "it is what a stream fails with")]
@@ -127,8 +128,8 @@ fn unreadable(error: MultipartError) -> Problem {
             Problem::definite(415, ProblemKind::WrongMediaType, "The form must be sent as multipart/form-data.")
         }
         error => {
-            let why = format!("The upload was incomplete, and nothing was imported: {error}.");
-            Problem::definite(400, ProblemKind::BrokenForm, why)
+            let message = format!("The upload was incomplete, and nothing was imported: {error}.");
+            Problem::definite(400, ProblemKind::BrokenForm, message)
         }
     }
 }

@@ -141,13 +141,13 @@ pub fn replicas(fleet: &Fleet, last: Option<&ReplicaName>) -> Vec<Replica> {
 pub fn for_operators(seen: &Seen, last: Option<&ReplicaName>, now_ms: u64) -> Replica {
     let mut replica = replica(ENGLISH, seen, last, now_ms);
     replica.href = format!("/desk/replicas/{}", seen.member.name);
-    if let State::NotReady(why) = &seen.state {
-        replica.state = format!("{}: {why}", replica.state);
+    if let State::NotReady(reason) = &seen.state {
+        replica.state = format!("{}: {reason}", replica.state);
     }
     let layout = CartDetail::from_json(&seen.detail).layout;
     let journals = JournalDetail::from_json(&seen.detail);
     replica.facts.extend(layout.map(|epoch| format!("layout {epoch}")));
-    replica.facts.extend(frozen(&journals).map(|(journal, why)| format!("journal {journal}: {why}")));
+    replica.facts.extend(frozen(&journals).map(|(journal, reason)| format!("journal {journal}: {reason}")));
     replica
 }
 

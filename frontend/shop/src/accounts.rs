@@ -92,8 +92,8 @@ impl From<AccountError> for ClassicRefusal {
 }
 
 impl From<AccountError> for Problem {
-    fn from(why: AccountError) -> Self {
-        match why {
+    fn from(error: AccountError) -> Self {
+        match error {
             AccountError::Taken => {
                 Self::definite(409, ProblemKind::AccountExists, "There is an account of this e-mail address.")
                     .at("email")
@@ -104,7 +104,7 @@ impl From<AccountError> for Problem {
             AccountError::NotSignedIn => {
                 Self::definite(401, ProblemKind::NotSignedIn, "You are not signed in; sign in first.")
             }
-            AccountError::RateLimited(why) => why.into(),
+            AccountError::RateLimited(error) => error.into(),
             AccountError::Busy => {
                 Self::definite(503, ProblemKind::Busy, "Too many people are signing in; nothing was done. Try again.")
             }
@@ -348,5 +348,5 @@ impl Accounts {
 fn key(name: [u8; 32]) -> Key {
     let name = blake3::Hash::from_bytes(name).to_hex();
     // A kind and 64 hexadecimal digits always form a valid key.
-    Key::of("account", name).unwrap_or_else(|_| unreachable!("a hash is short and visible"))
+    Key::from_parts("account", name).unwrap_or_else(|_| unreachable!("a hash is short and visible"))
 }

@@ -57,10 +57,10 @@ pub enum BrowseError {
 }
 
 impl From<BrowseError> for Problem {
-    fn from(why: BrowseError) -> Self {
-        match why {
+    fn from(error: BrowseError) -> Self {
+        match error {
             BrowseError::NoSuchItem(item) => domain::shortfall::no_such_item(item),
-            BrowseError::Catalogs(why) => why.into(),
+            BrowseError::Catalogs(error) => error.into(),
         }
     }
 }
@@ -131,11 +131,11 @@ impl Browse {
     /// # Errors
     /// [`BrowseError`].
     pub async fn book(&self, item: ItemId, seen: &Seen) -> Answer<Found<Arc<Book>>> {
-        let known = self.0.cache.book(item).map(|known| (known.book, known.asked_at));
+        let cached = self.0.cache.book(item).map(|cached| (cached.book, cached.asked_at));
         // The slow paths are boxed, to keep the future of a cache hit small.
-        let found = match self.fresh_cached(known.as_ref(), || self.fetch_book(item)) {
+        let found = match self.fresh_cached(cached.as_ref(), || self.fetch_book(item)) {
             Some(found) => found,
-            None => Box::pin(self.book_fetched(item, known, seen)).await?,
+            None => Box::pin(self.book_fetched(item, cached, seen)).await?,
         };
         if seen.allows(found.value.state()) {
             return Ok(found);
@@ -149,31 +149,31 @@ impl Browse {
     async fn book_fetched(
         &self,
         item: ItemId,
-        known: Option<(Arc<Book>, Instant)>,
+        cached: Option<(Arc<Book>, Instant)>,
         seen: &Seen,
     ) -> Answer<Found<Arc<Book>>> {
-        if known.is_none() && !seen.knows(item) && self.0.cache.is_unknown(item) {
+        if cached.is_none() && !seen.knows(item) && self.0.cache.is_unknown(item) {
             self.0.cache.count_hit();
             return Err(BrowseError::NoSuchItem(item));
         }
-        self.fetched(known, self.fetch_book(item)).await
+        self.fetched(cached, self.fetch_book(item)).await
     }
 
     /// Returns the cached value if it is fresh enough. Otherwise calls `fetch`, and falls back to the cached value.
-    async fn fresh<T: Clone, F>(&self, known: Option<(T, Instant)>, fetch: impl Fn() -> F) -> Answer<Found<T>>
+    async fn fresh<T: Clone, F>(&self, cached: Option<(T, Instant)>, fetch: impl Fn() -> F) -> Answer<Found<T>>
     where
         F: Future<Output = Answer<T>>,
     {
-        match self.fresh_cached(known.as_ref(), &fetch) {
+        match self.fresh_cached(cached.as_ref(), &fetch) {
             Some(found) => Ok(found),
-            None => self.fetched(known, fetch()).await,
+            None => self.fetched(cached, fetch()).await,
         }
     }
 
     /// Returns the cached value if it is fresh enough. If it expires soon, `fetch` is called to refresh it in the background.
-    fn fresh_cached<T: Clone, F>(&self, known: Option<&(T, Instant)>, fetch: impl Fn() -> F) -> Option<Found<T>> {
-        let (value, asked_at) = known?;
-        match Age::of(*asked_at, Instant::now()) {
+    fn fresh_cached<T: Clone, F>(&self, cached: Option<&(T, Instant)>, fetch: impl Fn() -> F) -> Option<Found<T>> {
+        let (value, asked_at) = cached?;
+        match Age::since(*asked_at, Instant::now()) {
             Age::Fresh => (),
             Age::Ageing => drop(fetch()),
             Age::Expired | Age::TooOld => return None,
@@ -185,17 +185,17 @@ impl Browse {
     /// Returns the result of `fetch`. If no catalog answers, returns the cached value, unless it is too old.
     async fn fetched<T>(
         &self,
-        known: Option<(T, Instant)>,
+        cached: Option<(T, Instant)>,
         fetch: impl Future<Output = Answer<T>>,
     ) -> Answer<Found<T>> {
         self.0.cache.count_miss();
-        let shown = |asked_at: Instant| Age::of(asked_at, Instant::now()) < Age::TooOld;
-        match (fetch.await, known) {
+        let shown = |asked_at: Instant| Age::since(asked_at, Instant::now()) < Age::TooOld;
+        match (fetch.await, cached) {
             (Ok(value), _) => Ok(Found { value, hit: false, stale: false }),
             (Err(BrowseError::Catalogs(_)), Some((value, asked_at))) if shown(asked_at) => {
                 Ok(Found { value, hit: true, stale: true })
             }
-            (Err(why), _) => Err(why),
+            (Err(error), _) => Err(error),
         }
     }
 
@@ -207,8 +207,8 @@ impl Browse {
                 inner.cache.note_unknown(item);
                 return Err(BrowseError::NoSuchItem(item));
             };
-            let known = inner.cache.absorb(BookUpdate { state, asked_at: Some(asked_at) });
-            known.map(|known| known.book).ok_or(BrowseError::NoSuchItem(item))
+            let cached = inner.cache.absorb(BookUpdate { state, asked_at: Some(asked_at) });
+            cached.map(|cached| cached.book).ok_or(BrowseError::NoSuchItem(item))
         }))
     }
 
@@ -222,8 +222,8 @@ impl Browse {
                 while let Some(mut state) = states.next().await {
                     // Merge here too: the cache may be disabled or full.
                     state.join(best.state().clone());
-                    if let Some(known) = self.0.cache.absorb(BookUpdate { state, asked_at: Some(asked_at) }) {
-                        best = known.book;
+                    if let Some(cached) = self.0.cache.absorb(BookUpdate { state, asked_at: Some(asked_at) }) {
+                        best = cached.book;
                     }
                     if seen.allows(best.state()) {
                         return;

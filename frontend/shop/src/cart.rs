@@ -53,14 +53,14 @@ pub enum CartError {
 }
 
 impl From<CartError> for Problem {
-    fn from(why: CartError) -> Self {
-        match why {
+    fn from(error: CartError) -> Self {
+        match error {
             CartError::Book(problem) => problem,
             CartError::NotInIt(item) => {
                 Self::definite(404, ProblemKind::NotInCart, format!("Item {item} is not in the cart."))
             }
-            CartError::TooMuch(why) => Self::definite(409, ProblemKind::CartFull, why).at("quantity"),
-            CartError::Objects(why) => why.into(),
+            CartError::TooMuch(error) => Self::definite(409, ProblemKind::CartFull, error).at("quantity"),
+            CartError::Objects(error) => error.into(),
         }
     }
 }
@@ -80,14 +80,14 @@ enum Unchanged {
 }
 
 impl From<CartError> for Unchanged {
-    fn from(why: CartError) -> Self {
-        Self::Cart(why)
+    fn from(error: CartError) -> Self {
+        Self::Cart(error)
     }
 }
 
 impl From<ObjectsError> for Unchanged {
-    fn from(why: ObjectsError) -> Self {
-        Self::Cart(why.into())
+    fn from(error: ObjectsError) -> Self {
+        Self::Cart(error.into())
     }
 }
 
@@ -105,7 +105,7 @@ fn key(buyer: &Buyer) -> Key {
 
 fn key_of(owner: impl Display) -> Key {
     // A buyer is at most 64 visible characters, and so is the id of a session.
-    Key::of("cart", owner).unwrap_or_else(|_| unreachable!("a session has an id"))
+    Key::from_parts("cart", owner).unwrap_or_else(|_| unreachable!("a session has an id"))
 }
 
 impl Carts {
@@ -150,17 +150,17 @@ impl Carts {
         }
         let to = key(&session.buyer());
         let joins = session.joins().iter().map(|guest| self.join(key_of(guest), &to));
-        let mut met = CartMerge::default();
+        let mut merged = CartMerge::default();
         match join_all(joins).await.into_iter().collect::<Result<Vec<_>, _>>() {
             Ok(joined) => {
                 if joined.iter().all(|(whole, _)| *whole) {
                     session.joined(now_s);
                 }
-                met = joined.into_iter().fold(met, |all, (_, met)| all.and(met));
+                merged = joined.into_iter().fold(merged, |all, (_, merged)| all.and(merged));
             }
             Err(error) => tracing::warn!(%error, "a guest's cart could not be merged yet"),
         }
-        (session, met)
+        (session, merged)
     }
 
     /// Merges one cart into another. Returns whether a quorum was read for the first cart, and the titles that both had. If
@@ -176,7 +176,7 @@ impl Carts {
         let before = there.object.unwrap_or_else(empty_map);
         let mut joined = before.clone();
         let is_news = merge(&mut joined)?;
-        let met = CartMerge::of(&guest, &before, &joined);
+        let merged = CartMerge::from_carts(&guest, &before, &joined);
         if is_news || !there.quorum || !cart_orders.is_known(counters(&mut joined)?) {
             let edit = |object: &mut Object, author: Author| {
                 merge(object)?;
@@ -185,7 +185,7 @@ impl Carts {
             };
             self.objects.change(to, empty_map, edit).await?;
         }
-        Ok((guests.quorum, met))
+        Ok((guests.quorum, merged))
     }
 
     /// Adds units of a book to the cart.
@@ -193,11 +193,11 @@ impl Carts {
     /// # Errors
     /// [`CartError`], also if the book is sold out as far as the catalogs know.
     pub async fn add(&self, buyer: &Buyer, item: ItemId, quantity: Quantity, seen: &Seen) -> Result<Cart, CartError> {
-        let book = self.browse.book(item, seen).await.map_err(|why: BrowseError| CartError::Book(why.into()))?;
+        let book = self.browse.book(item, seen).await.map_err(|error: BrowseError| CartError::Book(error.into()))?;
         let state = book.value.state();
         if state.count() == 0 {
-            let why = format!("No unit of item {item} is left.");
-            return Err(CartError::Book(Problem::definite(409, ProblemKind::SoldOut, why).at("item")));
+            let message = format!("No unit of item {item} is left.");
+            return Err(CartError::Book(Problem::definite(409, ProblemKind::SoldOut, message).at("item")));
         }
         let edit = |object: &mut Object, author: Author| put_in(counters(object)?, author, state, quantity);
         self.changed_and_shown(buyer, edit, seen).await
@@ -225,20 +225,20 @@ impl Carts {
     pub async fn set_all(
         &self,
         buyer: &Buyer,
-        wanted: &[(ItemId, Option<Quantity>)],
+        quantities: &[(ItemId, Option<Quantity>)],
         seen: &Seen,
     ) -> Result<Cart, CartError> {
         let seen_book = async |(item, quantity): &(ItemId, Option<Quantity>)| match quantity {
             Some(_) => self.browse.book(*item, seen).await.ok(),
             None => None,
         };
-        let books = join_all(wanted.iter().map(seen_book)).await;
+        let books = join_all(quantities.iter().map(seen_book)).await;
         let edit = |object: &mut Object, author: Author| {
             let cart = counters(object)?;
-            if let Some((item, _)) = wanted.iter().find(|(item, _)| cart.count(&item.to_string()) == 0) {
+            if let Some((item, _)) = quantities.iter().find(|(item, _)| cart.count(&item.to_string()) == 0) {
                 return Err(CartError::NotInIt(*item));
             }
-            for ((item, quantity), book) in wanted.iter().zip(&books) {
+            for ((item, quantity), book) in quantities.iter().zip(&books) {
                 let name = item.to_string();
                 let units = quantity.map_or(0, |quantity| i64::from(quantity.units()));
                 cart.add(author.actor, &name, units - cart.count(&name))?;
@@ -277,7 +277,7 @@ impl Carts {
         };
         let changed = match self.objects.change(&key, empty_map, first).await {
             Ok(changed) => changed,
-            Err(Unchanged::Cart(why)) => return Err(why),
+            Err(Unchanged::Cart(error)) => return Err(error),
             Err(Unchanged::Open(cart)) => {
                 // The customer edits the cart as it is shown, without the books that were bought, so those are removed first.
                 // If no order replica can tell, the cart is edited anyway.

@@ -68,9 +68,9 @@ impl Checkout {
     /// # Errors
     /// [`PurchaseError`] says whether the purchase may have succeeded.
     pub async fn buy(&self, purchase: &KeyedPurchase, seen: &mut Seen) -> Result<Receipt, PurchaseError> {
-        let order = OrderId::of(self.shop, &purchase.buyer, &purchase.key);
-        let asked = Purchase::new(order, purchase.buyer.clone(), purchase.basket.clone());
-        self.buy_with_id(asked, purchase.recipient.as_ref(), seen).await
+        let order = OrderId::from_key(self.shop, &purchase.buyer, &purchase.key);
+        let request = Purchase::new(order, purchase.buyer.clone(), purchase.basket.clone());
+        self.buy_with_id(request, purchase.recipient.as_ref(), seen).await
     }
 
     /// Stores the data of a customer before the purchase, so that no order lacks them. Returns the order's terms.
@@ -80,7 +80,7 @@ impl Checkout {
         recipient: &Recipient,
         seen: &Seen,
     ) -> Result<Terms, PurchaseError> {
-        let unsent_purchase_error = |why: String| self.orders.unsent_purchase_error(purchase.order, why);
+        let unsent_purchase_error = |reason: String| self.orders.unsent_purchase_error(purchase.order, reason);
         // Only a delivery has a price that depends on the books.
         let books_cents = match recipient.cost {
             Some(_) => self
@@ -89,8 +89,11 @@ impl Checkout {
                 .ok_or_else(|| unsent_purchase_error("a price is not known".into()))?,
             None => 0,
         };
-        let id =
-            self.customers.store(&recipient.customer).await.map_err(|why| unsent_purchase_error(why.to_string()))?;
+        let id = self
+            .customers
+            .store(&recipient.customer)
+            .await
+            .map_err(|error| unsent_purchase_error(error.to_string()))?;
         Ok(recipient.terms(id, books_cents))
     }
 
@@ -152,10 +155,10 @@ impl Checkout {
     /// # Errors
     /// [`PurchaseError::Unreachable`] if no order replica answers.
     pub async fn has_order(&self, purchase: &KeyedPurchase) -> Result<bool, PurchaseError> {
-        match self.orders.order(OrderId::of(self.shop, &purchase.buyer, &purchase.key)).await {
+        match self.orders.order(OrderId::from_key(self.shop, &purchase.buyer, &purchase.key)).await {
             Ok(_) => Ok(true),
             Err(OrderLookupError::Unknown) => Ok(false),
-            Err(why @ OrderLookupError::Unreachable) => Err(PurchaseError::Unreachable(why.to_string())),
+            Err(error @ OrderLookupError::Unreachable) => Err(PurchaseError::Unreachable(error.to_string())),
         }
     }
 

@@ -35,7 +35,7 @@ impl Attempt {
 
 /// The next step of a claimant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Step {
+pub(crate) enum ClaimStep {
     /// Write the claimant's own attempt.
     Write,
     /// Mark the claimant's own attempt as sure.
@@ -51,24 +51,24 @@ pub(crate) enum Step {
 }
 
 /// Returns the next step of the claimant `mine`. `seen` was read at a quorum and has the earliest attempt first.
-pub(crate) fn next(seen: &[Attempt], mine: Uuid, now_ms: u64) -> Step {
+pub(crate) fn next(seen: &[Attempt], mine: Uuid, now_ms: u64) -> ClaimStep {
     let own = seen.iter().find(|one| one.id == mine);
     let others = || seen.iter().filter(|one| one.id != mine);
     if others().any(|other| other.sure) {
-        return own.map_or(Step::Taken, |_| Step::Remove(mine));
+        return own.map_or(ClaimStep::Taken, |_| ClaimStep::Remove(mine));
     }
     if own.is_some_and(|own| own.sure) {
-        return Step::Done;
+        return ClaimStep::Done;
     }
     if let Some(abandoned) = others().find(|other| other.created_ms + ABANDONED_MS <= now_ms) {
-        return Step::Remove(abandoned.id);
+        return ClaimStep::Remove(abandoned.id);
     }
     match (own, seen.first()) {
-        (None, None) => Step::Write,
-        (Some(_), _) if seen.len() == 1 => Step::Confirm,
+        (None, None) => ClaimStep::Write,
+        (Some(_), _) if seen.len() == 1 => ClaimStep::Confirm,
         // `seen` is sorted, so another attempt is earlier.
-        (Some(_), Some(first)) if first.id != mine => Step::Remove(mine),
-        _ => Step::Wait,
+        (Some(_), Some(first)) if first.id != mine => ClaimStep::Remove(mine),
+        _ => ClaimStep::Wait,
     }
 }
 
@@ -87,50 +87,50 @@ mod tests {
         Attempt { sure: true, ..attempt }
     }
 
-    fn next_of(seen: &[Attempt], mine: u128) -> Step {
+    fn next_of(seen: &[Attempt], mine: u128) -> ClaimStep {
         next(seen, Uuid::from_u128(mine), NOW)
     }
 
     #[test]
     fn a_single_claimant_writes_then_confirms_then_is_done() {
         let mine = attempt(7, NOW);
-        assert_eq!(next_of(&[], 7), Step::Write);
-        assert_eq!(next_of(&[mine], 7), Step::Confirm);
-        assert_eq!(next_of(&[sure(mine)], 7), Step::Done);
+        assert_eq!(next_of(&[], 7), ClaimStep::Write);
+        assert_eq!(next_of(&[mine], 7), ClaimStep::Confirm);
+        assert_eq!(next_of(&[sure(mine)], 7), ClaimStep::Done);
     }
 
     #[test]
     fn of_two_the_earlier_waits_and_the_later_withdraws_and_both_end() {
         let (first, second) = (attempt(9, NOW - 5), attempt(7, NOW));
         let both = [first, second];
-        assert_eq!((next_of(&both, 9), next_of(&both, 7)), (Step::Wait, Step::Remove(Uuid::from_u128(7))));
-        assert_eq!(next_of(&[first], 7), Step::Wait, "not yet sure, and not to be crowded");
-        assert_eq!(next_of(&[sure(first)], 7), Step::Taken);
+        assert_eq!((next_of(&both, 9), next_of(&both, 7)), (ClaimStep::Wait, ClaimStep::Remove(Uuid::from_u128(7))));
+        assert_eq!(next_of(&[first], 7), ClaimStep::Wait, "not yet sure, and not to be crowded");
+        assert_eq!(next_of(&[sure(first)], 7), ClaimStep::Taken);
     }
 
     #[test]
     fn a_sure_attempt_is_never_taken_over() {
         let account = sure(attempt(9, NOW));
-        assert_eq!(next_of(&[account], 7), Step::Taken);
+        assert_eq!(next_of(&[account], 7), ClaimStep::Taken);
         let mine = attempt(7, NOW - 5);
-        assert_eq!(next_of(&[mine, account], 7), Step::Remove(mine.id));
-        assert_eq!(next_of(&[sure(mine), account], 7), Step::Remove(mine.id), "neither was told");
-        assert_eq!(next(&[sure(attempt(9, 0))], mine.id, NOW), Step::Taken, "however old it is");
+        assert_eq!(next_of(&[mine, account], 7), ClaimStep::Remove(mine.id));
+        assert_eq!(next_of(&[sure(mine), account], 7), ClaimStep::Remove(mine.id), "neither was told");
+        assert_eq!(next(&[sure(attempt(9, 0))], mine.id, NOW), ClaimStep::Taken, "however old it is");
     }
 
     #[test]
     fn abandoned_attempts_are_removed() {
         let left = attempt(9, NOW - ABANDONED_MS);
-        assert_eq!(next_of(&[left], 7), Step::Remove(left.id));
-        assert_eq!(next_of(&[left, attempt(7, NOW)], 7), Step::Remove(left.id));
-        assert_eq!(next_of(&[attempt(9, NOW - ABANDONED_MS + 1)], 7), Step::Wait);
+        assert_eq!(next_of(&[left], 7), ClaimStep::Remove(left.id));
+        assert_eq!(next_of(&[left, attempt(7, NOW)], 7), ClaimStep::Remove(left.id));
+        assert_eq!(next_of(&[attempt(9, NOW - ABANDONED_MS + 1)], 7), ClaimStep::Wait);
     }
 
     /// A claimant: what it has read and not yet acted on, and its result.
     #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
     struct Claimant {
         read: Option<Vec<(u128, bool)>>,
-        told: Option<bool>,
+        has_won: Option<bool>,
     }
 
     /// The stored attempts by id, and whether they are sure. Lower ids began earlier.
@@ -158,20 +158,20 @@ mod tests {
                 next.all[who].read = None;
                 let mut worlds = Vec::new();
                 match super::next(&seen, Uuid::from_u128(mine), *now) {
-                    Step::Write => drop(next.attempts.insert(mine, false)),
-                    Step::Confirm => {
+                    ClaimStep::Write => drop(next.attempts.insert(mine, false)),
+                    ClaimStep::Confirm => {
                         // A concurrent removal may not have seen the mark. Then the attempt is there again.
                         if !next.attempts.contains_key(&mine) {
                             worlds.push(next.clone());
                         }
                         next.attempts.insert(mine, true);
                     }
-                    Step::Remove(id) if id.as_u128() == mine => drop(next.attempts.remove(&mine)),
+                    ClaimStep::Remove(id) if id.as_u128() == mine => drop(next.attempts.remove(&mine)),
                     // A removal spares an attempt that has become sure.
-                    Step::Remove(id) => next.attempts.retain(|one, sure| *one != id.as_u128() || *sure),
-                    Step::Wait => (),
-                    Step::Done => next.all[who].told = Some(true),
-                    Step::Taken => next.all[who].told = Some(false),
+                    ClaimStep::Remove(id) => next.attempts.retain(|one, sure| *one != id.as_u128() || *sure),
+                    ClaimStep::Wait => (),
+                    ClaimStep::Done => next.all[who].has_won = Some(true),
+                    ClaimStep::Taken => next.all[who].has_won = Some(false),
                 }
                 worlds.push(next);
                 worlds
@@ -182,10 +182,10 @@ mod tests {
 
     /// Returns every state that any order of moves leads to. A claimant that makes no more moves has stopped.
     fn worlds(how_many: usize, clocks: &[u64]) -> BTreeSet<World> {
-        let begin = World { attempts: BTreeMap::new(), all: vec![Claimant { read: None, told: None }; how_many] };
+        let begin = World { attempts: BTreeMap::new(), all: vec![Claimant { read: None, has_won: None }; how_many] };
         let (mut found, mut open) = (BTreeSet::from([begin.clone()]), vec![begin]);
         while let Some(world) = open.pop() {
-            for who in (0..how_many).filter(|who| world.all[*who].told.is_none()) {
+            for who in (0..how_many).filter(|who| world.all[*who].has_won.is_none()) {
                 for next in world.moves(who, clocks) {
                     if found.insert(next.clone()) {
                         open.push(next);
@@ -197,12 +197,12 @@ mod tests {
     }
 
     fn winners(world: &World) -> Vec<u128> {
-        let told = world.all.iter().enumerate().filter(|(_, one)| one.told == Some(true));
-        told.map(|(who, _)| who as u128).collect()
+        let winners = world.all.iter().enumerate().filter(|(_, one)| one.has_won == Some(true));
+        winners.map(|(who, _)| who as u128).collect()
     }
 
     #[test]
-    fn in_no_order_of_events_do_two_claimants_succeed_and_the_one_that_does_has_a_sure_attempt() {
+    fn at_most_one_claimant_succeeds_in_any_order_of_events() {
         for (how_many, clocks) in [(3, vec![NOW]), (2, vec![NOW, u64::MAX])] {
             let worlds = worlds(how_many, &clocks);
             println!("{how_many} who want it, clocks {clocks:?}: {} worlds", worlds.len());

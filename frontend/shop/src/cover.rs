@@ -33,12 +33,12 @@ struct Drawing<'a> {
 }
 
 impl Drawing<'_> {
-    fn of(state: &ItemState) -> Self {
+    fn from_state(state: &ItemState) -> Self {
         let hash = blake3::hash(state.title.value.as_bytes());
         let bytes = hash.as_bytes();
         let cloth = if bytes[1].is_multiple_of(3) { Cloth::Light } else { Cloth::Dark };
         Self {
-            palette: Palette::of(hue(&state.topic.value, bytes[2]), cloth),
+            palette: Palette::from_hue(hue(&state.topic.value, bytes[2]), cloth),
             topic: typeset::shortened(&state.topic.value.to_uppercase(), 30),
             title: typeset(&state.title.value, TITLE, &[31.0, 28.0, 25.0, 22.0, 19.5, 17.0, 15.0]),
             authors: typeset(&state.authors.value.replace("; ", ", "), AUTHORS, &[13.0, 11.5]),
@@ -102,7 +102,7 @@ const PATTERNS: [Pattern; 6] = [
 /// Returns the cover of a book as an SVG document.
 pub fn draw(state: &ItemState) -> String {
     // Only writing can fail, and writing to a string does not.
-    Drawing::of(state).render().unwrap_or_default()
+    Drawing::from_state(state).render().unwrap_or_default()
 }
 
 /// Returns a short hash of everything that a cover shows. A cover's address includes it, so browsers may cache the cover

@@ -43,7 +43,7 @@ pub struct Gift {
     /// The line's item: a book, which can be bought here, or a text.
     pub item: Item,
     /// The number of wanted copies.
-    pub wanted: u64,
+    pub requested: u64,
 }
 
 /// Maximum cancelled orders of one book on one list. Each is read before the next copy can be given.
@@ -61,7 +61,7 @@ impl Gift {
     /// Returns the order ids of the copies, from the first. There are more than wanted copies, because a cancelled order gives
     /// nothing.
     fn orders(&self, shop: Uuid) -> impl Iterator<Item = (ItemId, OrderId)> + use<> {
-        let (list, most) = (self.list, self.wanted.min(Quantity::MAX.into()).saturating_add(MAX_CANCELLED));
+        let (list, most) = (self.list, self.requested.min(Quantity::MAX.into()).saturating_add(MAX_CANCELLED));
         let of_book = move |item| (1..=most).map(move |nth| (item, OrderId::of_gift(shop, list, item, nth)));
         self.book().into_iter().flat_map(of_book)
     }
@@ -77,9 +77,9 @@ impl Gift {
                 Ok(receipt) => bought.extend(Some(receipt).filter(gives)),
                 // Orders are made in sequence, so there are no more.
                 Err(OrderLookupError::Unknown) => break,
-                Err(why @ OrderLookupError::Unreachable) => return Err(why),
+                Err(error @ OrderLookupError::Unreachable) => return Err(error),
             }
-            if bought.len() as u64 >= self.wanted {
+            if bought.len() as u64 >= self.requested {
                 break;
             }
         }
@@ -96,7 +96,7 @@ impl Gift {
     /// # Errors
     /// [`PurchaseError::Unreachable`] if no order replica can tell.
     pub async fn is_bought_by(&self, checkout: &Checkout, giver: &Buyer) -> Result<bool, PurchaseError> {
-        let bought = self.bought(checkout).await.map_err(|why| PurchaseError::Unreachable(why.to_string()))?;
+        let bought = self.bought(checkout).await.map_err(|error| PurchaseError::Unreachable(error.to_string()))?;
         Ok(bought.iter().any(|receipt| receipt.order.buyer == *giver))
     }
 
@@ -114,7 +114,7 @@ impl Gift {
     ) -> Result<Receipt, GiftError> {
         let mut taken = marked.givers(&self.item);
         for (item, order) in self.orders(checkout.namespace()) {
-            if taken >= self.wanted {
+            if taken >= self.requested {
                 break;
             }
             let basket = Basket::single(item, Quantity::ONE);
@@ -141,13 +141,13 @@ impl Gift {
     pub async fn mark(&self, checkout: &Checkout, marks: &Marks, giver: &Buyer) -> Result<(), GiftError> {
         let marked = marks.take(self, giver).await?.ok_or(GiftError::AllGiven)?;
         let bought = self.bought(checkout).await.map(|bought| bought.len() as u64);
-        let why = match bought {
-            Ok(bought) if bought + marked.givers(&self.item) <= self.wanted => return Ok(()),
+        let error = match bought {
+            Ok(bought) if bought + marked.givers(&self.item) <= self.requested => return Ok(()),
             Ok(_) => GiftError::AllGiven,
-            Err(why) => why.into(),
+            Err(error) => error.into(),
         };
         marks.take_back(self, giver).await?;
-        Err(why)
+        Err(error)
     }
 }
 

@@ -82,9 +82,9 @@ impl Imports {
                 phase if !phase.is_over() => (),
                 _ if status.bad > 0 => {
                     let Some(row) = self.bad_rows(catalog, id, 1).await?.pop() else { break };
-                    return Ok(BookImport::Refused(row.field, row.why));
+                    return Ok(BookImport::Refused(row.field, row.reason));
                 }
-                Phase::Stopped(why) => return Ok(BookImport::Refused(String::new(), why)),
+                Phase::Stopped(reason) => return Ok(BookImport::Refused(String::new(), reason)),
                 Phase::Done if status.odd + status.skipped == 0 => return Ok(BookImport::Done),
                 _ => break,
             }

@@ -47,33 +47,33 @@ pub enum ListError {
 }
 
 impl From<ForeignContext> for ListError {
-    fn from(why: ForeignContext) -> Self {
-        Self::Wrong(why.to_string())
+    fn from(error: ForeignContext) -> Self {
+        Self::Wrong(error.to_string())
     }
 }
 
 impl From<SyncError> for ListError {
-    fn from(why: SyncError) -> Self {
-        Self::Wrong(why.to_string())
+    fn from(error: SyncError) -> Self {
+        Self::Wrong(error.to_string())
     }
 }
 
 impl From<ListEditError> for ListError {
-    fn from(why: ListEditError) -> Self {
-        Self::Wrong(why.to_string())
+    fn from(error: ListEditError) -> Self {
+        Self::Wrong(error.to_string())
     }
 }
 
 impl From<ListError> for Problem {
-    fn from(why: ListError) -> Self {
-        match why {
+    fn from(error: ListError) -> Self {
+        match error {
             ListError::Unknown => {
                 Self::definite(404, ProblemKind::NoSuchList, "There is no such list, or its replicas do not answer.")
             }
-            ListError::Wrong(why) => Self::named(why),
-            ListError::Gap(why) => Self::invalid("delta", format!("delta: {why}.")),
-            ListError::RateLimited(why) => why.into(),
-            ListError::Objects(why) => why.into(),
+            ListError::Wrong(error) => Self::named(error),
+            ListError::Gap(error) => Self::invalid("delta", format!("delta: {error}.")),
+            ListError::RateLimited(error) => error.into(),
+            ListError::Objects(error) => error.into(),
         }
     }
 }
@@ -89,7 +89,7 @@ pub struct Lists {
 
 fn key(id: Uuid) -> Key {
     // A kind and 36 visible characters always form a valid key.
-    Key::of("list", id).unwrap_or_else(|_| unreachable!("a UUID is short and visible"))
+    Key::from_parts("list", id).unwrap_or_else(|_| unreachable!("a UUID is short and visible"))
 }
 
 impl Lists {
@@ -189,14 +189,14 @@ impl Lists {
     pub async fn sync(
         &self,
         id: Uuid,
-        asked: &ListSync,
+        request: &ListSync,
         limit_new_objects: impl FnOnce() -> Result<(), RateLimited>,
     ) -> Result<ListSynced, ListError> {
         let now_ms = clock::now_ms();
-        sync::check(asked, now_ms)?;
+        sync::check(request, now_ms)?;
         let there = self.objects.read(&key(id)).await?;
-        let there = there.or_else(|| sync::begins(asked).then(empty_map)).ok_or(ListError::Unknown)?;
-        let (mut object, taken, acks) = match &asked.delta {
+        let there = there.or_else(|| sync::begins(request).then(empty_map)).ok_or(ListError::Unknown)?;
+        let (mut object, taken, acks) = match &request.delta {
             None => (there, true, 0),
             Some(delta) => {
                 let edit = |object: &mut Object, _: Author| {
@@ -209,12 +209,12 @@ impl Lists {
                 match self.objects.change(&key(id), empty_map, edit).await {
                     Ok(changed) => (changed.object, true, changed.acks),
                     Err(ListError::Gap(_)) => (there, false, 0),
-                    Err(why) => return Err(why),
+                    Err(error) => return Err(error),
                 }
             }
         };
         let context = self.contexts.seal(&key(id), &object.context());
-        let others = self.presence.asks(id, asked.actor, now_ms);
-        Ok(ListSynced { others, ..sync::answer(counters(&mut object)?, asked, taken, context, acks) })
+        let others = self.presence.asks(id, request.actor, now_ms);
+        Ok(ListSynced { others, ..sync::answer(counters(&mut object)?, request, taken, context, acks) })
     }
 }

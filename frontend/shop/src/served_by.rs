@@ -23,7 +23,7 @@ impl ServedBy {
     }
 
     /// Returns the value for an answer that came from the cache, or not.
-    pub fn of(&self, hit: bool) -> HeaderValue {
+    pub fn header_value(&self, hit: bool) -> HeaderValue {
         if hit { self.hit.clone() } else { self.miss.clone() }
     }
 }

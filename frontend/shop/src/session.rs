@@ -269,10 +269,10 @@ mod tests {
     #[test]
     fn a_session_keeps_the_units_in_its_cart_until_a_user_signs_in() {
         let mut session = session();
-        for (seen, known) in [(0, 0), (3, 3), (254, 254), (255, 254), (u64::MAX, 254)] {
+        for (seen, expected) in [(0, 0), (3, 3), (254, 254), (255, 254), (u64::MAX, 254)] {
             session.saw_in_cart(seen);
             let read = signer().open(signer().seal(&session, false), 1002).expect("our cookie");
-            assert_eq!(read.in_cart(), Some(known));
+            assert_eq!(read.in_cart(), Some(expected));
         }
         let signed_in = session.signed_in(Uuid::from_u128(8), member(1));
         assert_eq!((signed_in.in_cart(), signed_in.signed_out(Uuid::from_u128(9)).in_cart()), (None, None));
@@ -302,8 +302,8 @@ mod tests {
     #[test]
     fn scripts_and_other_sites_cannot_use_the_cookie() {
         let plain = signer().seal(&session(), false).to_string();
-        for wanted in ["HttpOnly", "SameSite=Lax", "Path=/", "Max-Age=7776000"] {
-            assert!(plain.contains(wanted), "{plain}");
+        for expected in ["HttpOnly", "SameSite=Lax", "Path=/", "Max-Age=7776000"] {
+            assert!(plain.contains(expected), "{plain}");
         }
         assert!(!plain.contains("Secure"), "{plain}");
         assert!(signer().seal(&session(), true).to_string().contains("Secure"));

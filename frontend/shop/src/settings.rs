@@ -174,12 +174,12 @@ fn normalise(text: &str) -> String {
 
 /// Why a setting is refused.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("{why}")]
+#[error("{message}")]
 pub struct SettingError {
     /// The setting.
     pub setting: Setting,
     /// The error message.
-    pub why: String,
+    pub message: String,
 }
 
 /// The settings of a shop. The default has none.
@@ -207,18 +207,19 @@ impl ShopSettings {
         for (setting, text) in &texts {
             let most = setting.max_bytes();
             if text.len() > most {
-                let why = format!("This text has {} bytes; at most {most}.", text.len());
-                errors.push(SettingError { setting: *setting, why });
+                let message = format!("This text has {} bytes; at most {most}.", text.len());
+                errors.push(SettingError { setting: *setting, message });
             }
         }
         let text = |setting| texts.get(&setting).map_or("", String::as_str);
-        let mut note = |setting, why: String| errors.push(SettingError { setting, why });
+        let mut note = |setting, message: String| errors.push(SettingError { setting, message });
         let country = Some(text(Setting::Country))
             .filter(|text| !text.is_empty())
-            .and_then(|text| read_country(text).map_err(|why| note(Setting::Country, why)).ok());
-        let delivery = text(Setting::Delivery).parse().map_err(|why| note(Setting::Delivery, why)).unwrap_or_default();
-        let vat = text(Setting::Vat).parse().map_err(|why| note(Setting::Vat, why)).unwrap_or_default();
-        let mails = text(Setting::Mails).parse().map_err(|why| note(Setting::Mails, why)).unwrap_or_default();
+            .and_then(|text| read_country(text).map_err(|error| note(Setting::Country, error)).ok());
+        let delivery =
+            text(Setting::Delivery).parse().map_err(|error| note(Setting::Delivery, error)).unwrap_or_default();
+        let vat = text(Setting::Vat).parse().map_err(|error| note(Setting::Vat, error)).unwrap_or_default();
+        let mails = text(Setting::Mails).parse().map_err(|error| note(Setting::Mails, error)).unwrap_or_default();
         if !text(Setting::Smtp).is_empty() {
             let needs = [
                 (Setting::Smtp, text(Setting::Smtp).parse::<mail::Server>().is_ok(), "Write it like mail.example:587."),
@@ -228,7 +229,7 @@ impl ShopSettings {
             needs
                 .into_iter()
                 .filter(|(_, is_valid, _)| !is_valid)
-                .for_each(|(setting, _, why)| note(setting, why.into()));
+                .for_each(|(setting, _, message)| note(setting, message.into()));
         }
         if errors.is_empty() { Ok(Self { texts, country, delivery, vat, mails }) } else { Err(errors) }
     }
@@ -342,7 +343,7 @@ impl Recipient {
             customer: id,
             handover: if self.cost.is_some() { Handover::Delivery } else { Handover::Collection },
             payment: self.customer.payment,
-            delivery: self.cost.as_ref().map_or(Money::default(), |cost| cost.of(books_cents)),
+            delivery: self.cost.as_ref().map_or(Money::default(), |cost| cost.price_for(books_cents)),
             vat: self.vat,
             language: self.language.tag().into(),
             books: Vec::new(),

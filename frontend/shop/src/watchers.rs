@@ -31,7 +31,7 @@ struct Taken {
 }
 
 /// The place of one page. Dropping it frees the place.
-pub struct Place {
+pub struct WatcherPermit {
     taken: Arc<Mutex<Taken>>,
     by: Address,
     readiness: Readiness,
@@ -44,7 +44,7 @@ impl Watchers {
     }
 
     /// Returns a place for a page that a visitor at this address has opened; `None` if a limit is reached.
-    pub fn place(&self, by: Address) -> Option<Place> {
+    pub fn place(&self, by: Address) -> Option<WatcherPermit> {
         let mut taken = self.taken.lock().unwrap_or_else(PoisonError::into_inner);
         let at_address = taken.at.get(&by).copied().unwrap_or(0);
         if taken.in_all >= self.most.in_all || at_address >= self.most.at_one_address {
@@ -52,11 +52,11 @@ impl Watchers {
         }
         taken.in_all += 1;
         taken.at.insert(by, at_address + 1);
-        Some(Place { taken: Arc::clone(&self.taken), by, readiness: self.readiness.clone() })
+        Some(WatcherPermit { taken: Arc::clone(&self.taken), by, readiness: self.readiness.clone() })
     }
 }
 
-impl Drop for Place {
+impl Drop for WatcherPermit {
     fn drop(&mut self) {
         let mut taken = self.taken.lock().unwrap_or_else(PoisonError::into_inner);
         taken.in_all -= 1;
@@ -67,7 +67,7 @@ impl Drop for Place {
     }
 }
 
-impl Place {
+impl WatcherPermit {
     /// Whether the server is stopping. All streams must end then, because the server waits for them.
     pub fn is_closing(&self) -> bool {
         self.readiness.reasons().iter().any(|reason| reason.topic == "stopping")
@@ -98,7 +98,7 @@ mod tests {
     fn one_address_cannot_take_all_places() {
         let readiness = Readiness::new(&"frontend".parse().expect("a name"));
         let watchers = Watchers::new(Most { in_all: 3, at_one_address: 2 }, readiness);
-        let mut greedy: Vec<Place> = (0..5).filter_map(|_| watchers.place(address(1))).collect();
+        let mut greedy: Vec<WatcherPermit> = (0..5).filter_map(|_| watchers.place(address(1))).collect();
         assert_eq!(greedy.len(), 2);
         let other = watchers.place(address(2));
         assert!(other.is_some() && watchers.place(address(3)).is_none());

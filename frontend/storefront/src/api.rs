@@ -107,7 +107,7 @@ fn ready(shop: &Shop, found: Found<Bytes>) -> HttpResponse {
     let mut answer = HttpResponse::Ok();
     answer
         .insert_header((header::CONTENT_TYPE, header::HeaderValue::from_static("application/json")))
-        .insert_header((headers::SERVED_BY, shop.served_by.of(found.hit)));
+        .insert_header((headers::SERVED_BY, shop.served_by.header_value(found.hit)));
     visitor::mark_stale(&mut answer, found.stale);
     answer.body(found.value)
 }

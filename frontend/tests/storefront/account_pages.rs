@@ -83,12 +83,16 @@ async fn a_guests_cart_is_merged_into_the_members_and_the_page_says_so() {
     assert_eq!(signed_in.header("location"), "/checkout?joined=1-1-2");
     let checkout = guest.follows(&signed_in).await;
     assert!(checkout.body.contains("are now in your account’s cart") && checkout.body.contains("class=\"count\">5<"));
-    let met = "You had 1 here and 2 in your account: 3 now.";
-    assert!(checkout.body.contains(met) && checkout.body.contains("href=\"/cart#quantity-1\""), "{}", checkout.body);
+    let merge_notice = "You had 1 here and 2 in your account: 3 now.";
+    assert!(
+        checkout.body.contains(merge_notice) && checkout.body.contains("href=\"/cart#quantity-1\""),
+        "{}",
+        checkout.body
+    );
     let cart = guest.opens("/cart?joined=1-1-2.3-1-1.nonsense").await;
     assert!(!cart.body.contains(" in your account: "), "a malformed query shows no merge notice");
     let cart = guest.opens("/cart?joined=1-1-2.3-1-1").await;
-    assert!(cart.body.contains(met) && cart.body.contains("href=\"#quantity-1\""), "{}", cart.body);
+    assert!(cart.body.contains(merge_notice) && cart.body.contains("href=\"#quantity-1\""), "{}", cart.body);
     assert_eq!(cart.body.matches(" in your account: ").count(), 1, "only notices that match the cart are shown");
     assert_eq!(quantities(&guest.opens("/cart").await), [(1, 3), (2, 1), (3, 1)]);
     assert_eq!(quantities(&home.opens("/cart").await), [(1, 3), (2, 1), (3, 1)]);

@@ -36,8 +36,8 @@ impl Browser<'_> {
     }
 
     async fn puts_aside(&mut self, item: u32, quantity: u32) {
-        let wanted = json!({"item": item, "quantity": quantity});
-        let answer = self.calls(Method::POST, "/api/v1/cart/items", Some(wanted)).await;
+        let line = json!({"item": item, "quantity": quantity});
+        let answer = self.calls(Method::POST, "/api/v1/cart/items", Some(line)).await;
         assert_eq!(answer.status, 200, "{}", answer.body);
     }
 
@@ -106,7 +106,7 @@ async fn enters(stage: &Stage, frontend: usize, path: &str, email: &str) -> u16 
 const SPELLINGS: [&str; 3] = ["ada@example.org", "ADA@Example.org", "Ada@example.org"];
 
 #[actix_web::test]
-async fn an_account_is_found_under_every_spelling_of_its_address_and_none_makes_a_second_one() {
+async fn all_spellings_of_an_address_share_one_account() {
     for made in SPELLINGS {
         let stage = Stage::open().await;
         assert_eq!(enters(&stage, 0, "/api/v1/accounts", made).await, 201);
@@ -126,7 +126,7 @@ async fn older_and_newer_frontends_find_the_accounts_of_each_other() {
     assert_eq!(enters(&stage, 0, "/api/v1/accounts", "Ada@example.org").await, 201);
     // The first release looks for an account under the address exactly as typed.
     let names = blake3::derive_key("bookend frontend account name v1", stage.secrets.token.expose().as_bytes());
-    let key = Key::of("account", blake3::keyed_hash(&names, b"Ada@example.org").to_hex()).expect("a key");
+    let key = Key::from_parts("account", blake3::keyed_hash(&names, b"Ada@example.org").to_hex()).expect("a key");
     let found = stage.world.object("cartA", &key).or_else(|| stage.world.object("cartB", &key)).expect("an account");
     let Content::Counters { items } = found.content() else { panic!("{found:?}") };
     assert!(items.values().any(|line| line.fields.contains_key("password") && line.fields.contains_key("sure")));
@@ -154,12 +154,12 @@ async fn a_wrong_password_and_an_unknown_address_get_the_same_answer() {
     let wrong = Browser::new(&stage).signs_in("battery staple").await;
     let unregistered = json!({"email": "bob@example.org", "password": "battery staple"});
     let unknown = Browser::new(&stage).calls(Method::POST, SESSION, Some(unregistered)).await;
-    let said = |answer: &Answer| {
+    let comparable = |answer: &Answer| {
         let mut body = body(answer);
         body.as_object_mut().expect("a problem").remove("request_id");
         (answer.status, body)
     };
-    assert_eq!(said(&wrong), said(&unknown));
+    assert_eq!(comparable(&wrong), comparable(&unknown));
     assert_eq!((wrong.status, wrong.cookie().as_str(), unknown.cookie().as_str()), (401, "", ""));
 }
 
@@ -218,7 +218,7 @@ async fn another_site_can_not_sign_visitors_up_in_or_out() {
 }
 
 #[actix_web::test]
-async fn accounts_work_with_one_replica_down_and_answer_neither_yes_nor_no_with_two_down() {
+async fn accounts_work_with_one_replica_down_and_are_undecided_with_two() {
     let stage = Stage::open().await;
     stage.world.set_mood("cartB", ReplicaBehaviour::DiesMidway);
     let mut browser = Browser::new(&stage);

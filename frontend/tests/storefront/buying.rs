@@ -15,14 +15,14 @@ async fn a_purchase_answers_the_published_bytes_and_its_replay_the_same() {
     let first = stage.buy(1, "key-1").await;
     assert_eq!(first.status, 200, "{first:?}");
     let uuid = first.body.split("\"uuid\":\"").nth(1).and_then(|rest| rest.get(..36)).expect("a UUID");
-    let wanted = format!(
+    let expected = format!(
         r#"{{"message":"Item with id 1 bought successfully.","order":{{"id":196,"uuid":"{uuid}","copies":2}},"status":"Success","validation_code":200}}"#
     );
-    assert_eq!(first.body, wanted);
+    assert_eq!(first.body, expected);
     assert_eq!(first.header("idempotency-key"), "key-1");
     assert_eq!(first.header("cache-control"), "no-store");
     let again = stage.buy(1, "key-1").await;
-    assert_eq!((again.status, again.body), (200, wanted));
+    assert_eq!((again.status, again.body), (200, expected));
     assert_eq!(stage.world.sold(1), 1);
 }
 
@@ -69,7 +69,7 @@ async fn a_refusal_has_the_published_message() {
 #[actix_web::test]
 async fn a_full_disk_is_reported_as_a_temporary_failure() {
     let stage = Stage::open().await;
-    stage.world.refuse(Refused::NotNow { status: 507, why: "the disk is full".into() });
+    stage.world.refuse(Refused::NotNow { status: 507, reason: "the disk is full".into() });
     let answer = stage.get("/buy?id=1").await;
     assert_eq!((answer.status, answer.header("retry-after")), (503, "1"));
 }
@@ -146,6 +146,6 @@ async fn a_purchase_that_needs_other_replicas_is_sent_alone() {
     stage.world.alone.lock().expect("no panic").insert(ItemId(1));
     assert_eq!(stage.buy(1, "k").await.status, 200);
     assert_eq!(stage.world.sold(1), 1);
-    let asked = stage.world.purchases.lock().expect("no panic").len();
-    assert_eq!(asked, 1, "the same replica was asked alone");
+    let request_count = stage.world.purchases.lock().expect("no panic").len();
+    assert_eq!(request_count, 1, "the same replica was asked alone");
 }

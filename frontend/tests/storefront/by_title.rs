@@ -13,9 +13,9 @@ fn body(answer: &Answer) -> Value {
 
 /// Returns the status and the message of an error in the classic format.
 fn refused(answer: &Answer) -> (u16, String) {
-    let said = body(answer);
-    assert_eq!((&said["status"], &said["validation_code"]), (&json!("Failed"), &json!(answer.status)));
-    (answer.status, said["message"].as_str().expect("a message").to_owned())
+    let problem = body(answer);
+    assert_eq!((&problem["status"], &problem["validation_code"]), (&json!("Failed"), &json!(answer.status)));
+    (answer.status, problem["message"].as_str().expect("a message").to_owned())
 }
 
 fn item(user: &str, title: &str) -> Value {
@@ -47,11 +47,11 @@ async fn a_user_adds_books_to_a_cart_by_title_and_removes_them_one_by_one() {
         assert_eq!((answer.status, &body(&answer)["status"]), (200, &json!("Success")), "{}", answer.body);
     }
     ada.calls(Method::POST, "/api/insert", Some(item(&id, "rpcs FOR dummies."))).await;
-    let wanted = json!({"response": [
+    let expected = json!({"response": [
         {"name": FIRST, "price": 10, "category": "distributed systems", "qty": 2},
         {"name": "RPCs for Dummies.", "price": 20, "category": "distributed systems", "qty": 1},
     ]});
-    assert_eq!(ada.lists(&id).await, wanted);
+    assert_eq!(ada.lists(&id).await, expected);
     for status in [200, 200, 404] {
         let answer = ada.calls(Method::POST, "/api/delete", Some(item(&id, FIRST))).await;
         assert_eq!(answer.status, status, "{}", answer.body);
@@ -157,7 +157,7 @@ async fn a_user_without_a_password_can_not_sign_in_until_one_is_set() {
 }
 
 #[actix_web::test]
-async fn products_are_listed_by_title_a_part_at_a_time_and_shown_with_quantity_and_version() {
+async fn products_are_paged_by_title_with_quantity_and_version() {
     let stage = Stage::open().await;
     let all = body(&stage.get("/productslist").await);
     assert_eq!(all["products"].as_array().map(Vec::len), Some(5));

@@ -93,7 +93,7 @@ async fn a_script_gets_the_carts_message_and_the_data_to_undo_the_change() {
     let stage = Stage::open().await;
     let mut browser = Browser::new(&stage);
     let token = browser.opens("/books/1").await.field("token");
-    let mut said = Vec::new();
+    let mut messages = Vec::new();
     for (path, fields) in [
         ("/cart/items", [("quantity", "2"), ("item", "1")]),
         ("/cart/items", [("quantity", "3"), ("item", "1")]),
@@ -102,18 +102,18 @@ async fn a_script_gets_the_carts_message_and_the_data_to_undo_the_change() {
     ] {
         let form: Vec<_> = [("token", token.as_str())].into_iter().chain(fields).collect();
         let request = stage.request(Method::POST, path).header("Cookie", &browser.cookie);
-        let told = Stage::send(request.header("Accept", "text/html;part=toast").form(&form)).await;
-        browser.cookie = told.cookie();
-        assert_eq!((told.status, told.header("cache-control")), (200, "private, no-store"), "{told:?}");
-        assert!(!told.body.contains("<html"), "{told:?}");
-        let undo = told.body.split("action=\"").nth(1).and_then(|rest| rest.split('"').next()).unwrap_or_default();
-        said.push((undo.to_owned(), told.field("quantity"), told.field("was")));
-        let count = told.body.split("class=\"count\">").nth(1).and_then(|rest| rest.split('<').next());
-        assert_eq!(count.is_some(), path != "/cart/items/1/remove", "{told:?}");
+        let response = Stage::send(request.header("Accept", "text/html;part=toast").form(&form)).await;
+        browser.cookie = response.cookie();
+        assert_eq!((response.status, response.header("cache-control")), (200, "private, no-store"), "{response:?}");
+        assert!(!response.body.contains("<html"), "{response:?}");
+        let undo = response.body.split("action=\"").nth(1).and_then(|rest| rest.split('"').next()).unwrap_or_default();
+        messages.push((undo.to_owned(), response.field("quantity"), response.field("was")));
+        let count = response.body.split("class=\"count\">").nth(1).and_then(|rest| rest.split('<').next());
+        assert_eq!(count.is_some(), path != "/cart/items/1/remove", "{response:?}");
     }
-    let [added, more, fewer, gone] = &said[..] else { panic!("{said:?}") };
-    let is = |(undo, copies, now): &(String, String, String), wanted: [&str; 3]| {
-        assert_eq!([undo.as_str(), copies.as_str(), now.as_str()], wanted);
+    let [added, more, fewer, gone] = &messages[..] else { panic!("{messages:?}") };
+    let is = |(undo, copies, now): &(String, String, String), expected: [&str; 3]| {
+        assert_eq!([undo.as_str(), copies.as_str(), now.as_str()], expected);
     };
     is(added, ["/cart/items/1/remove", "2", "2"]);
     is(more, ["/cart/items/1", "2", "5"]);

@@ -118,7 +118,7 @@ async fn every_line_without_enough_stock_is_named_with_a_remedy_and_nothing_is_b
     let page = browser.opens("/checkout").await;
     assert!(!page.body.contains("Not enough copies"));
     let three: Quantity = "3".parse().expect("a quantity");
-    let short = |item, left| Shortfall { item: ItemId(item), wanted: three, left };
+    let short = |item, left| Shortfall { item: ItemId(item), requested: three, left };
     stage.world.refuse(Refused::Short { lines: vec![short(1, Some(2)), short(3, Some(0))] });
     let refused = presses(&mut browser, &page).await;
     assert_eq!(refused.status, 409, "{refused:?}");
@@ -140,9 +140,9 @@ async fn every_line_without_enough_stock_is_named_with_a_remedy_and_nothing_is_b
     stage.world.refusals.lock().expect("no panic").clear();
     let key = refused.field("key");
     let typed = [("key", key.as_str()), ("handover", "collection"), ("name", "Ada Lovelace")];
-    let mends = |change| [typed[0], typed[1], typed[2], ("mend", change)];
-    browser.posts("/checkout", &refused, &mends("1 2")).await;
-    let page = browser.posts("/checkout", &refused, &mends("3 0")).await;
+    let correction = |change| [typed[0], typed[1], typed[2], ("mend", change)];
+    browser.posts("/checkout", &refused, &correction("1 2")).await;
+    let page = browser.posts("/checkout", &refused, &correction("3 0")).await;
     assert!(page.status == 200 && page.body.contains("value=\"Ada Lovelace\""), "the form keeps its input: {page:?}");
     assert!(page.body.contains("class=\"total\" tabindex=\"-1\" autofocus"), "{}", page.body);
     assert_eq!(presses(&mut browser, &page).await.status, 303);
@@ -153,10 +153,10 @@ async fn every_line_without_enough_stock_is_named_with_a_remedy_and_nothing_is_b
 async fn becomes_dearer(stage: &Stage) {
     let dearer = {
         let mut books = stage.world.books.lock().expect("no panic");
-        let known = books.get_mut(&ItemId(1)).expect("it is there");
-        known.cost.value = book(1, "", "", 1100, 0).cost.value;
-        known.cost.stamp.0 += 1;
-        known.clone()
+        let stored = books.get_mut(&ItemId(1)).expect("it is there");
+        stored.cost.value = book(1, "", "", 1100, 0).cost.value;
+        stored.cost.stamp.0 += 1;
+        stored.clone()
     };
     stage.push(&[dearer]).await;
 }
@@ -179,7 +179,7 @@ async fn a_price_that_changed_since_the_page_was_seen_is_shown_before_it_is_paid
 }
 
 #[actix_web::test]
-async fn a_cart_that_another_tab_has_changed_is_shown_before_it_is_bought_even_at_the_same_price() {
+async fn cart_changed_in_another_tab_is_shown_before_purchase() {
     let stage = Stage::open().await;
     let mut browser = Browser::new(&stage);
     browser.puts_in(1, 2).await;
@@ -196,7 +196,7 @@ async fn a_cart_that_another_tab_has_changed_is_shown_before_it_is_bought_even_a
 }
 
 #[actix_web::test]
-async fn an_order_whose_answer_was_lost_is_found_by_a_retry_even_if_prices_have_changed() {
+async fn retry_finds_the_order_even_after_a_price_change() {
     let stage = Stage::open().await;
     let mut browser = Browser::new(&stage);
     browser.puts_in(1, 2).await;

@@ -52,16 +52,16 @@ async fn lookup_answers_one_item_in_the_published_bytes() {
 #[actix_web::test]
 async fn a_json_body_is_understood_even_on_a_get() {
     let stage = Stage::open().await;
-    for (body, wanted) in [
+    for (body, expected) in [
         (r#"{"topic": "distributed systems"}"#, found(&[FIRST, SECOND])),
         (r#"{"id": 1}"#, found(&[FIRST])),
         (r#"{"id": "1"}"#, found(&[FIRST])),
     ] {
-        let asked = stage.request(Method::GET, "/search").header("Content-Type", "application/json").body(body);
-        assert_eq!(Stage::send(asked).await.body, wanted, "{body}");
+        let request = stage.request(Method::GET, "/search").header("Content-Type", "application/json").body(body);
+        assert_eq!(Stage::send(request).await.body, expected, "{body}");
     }
-    let asked = stage.request(Method::GET, "/lookup").header("Content-Type", "application/json").body(r#"{"id": 1}"#);
-    assert_eq!(Stage::send(asked).await.body, found(&[FIRST]));
+    let request = stage.request(Method::GET, "/lookup").header("Content-Type", "application/json").body(r#"{"id": 1}"#);
+    assert_eq!(Stage::send(request).await.body, found(&[FIRST]));
 }
 
 #[actix_web::test]

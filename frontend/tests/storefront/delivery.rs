@@ -152,8 +152,8 @@ async fn the_shop_has_its_own_name_address_and_pages() {
     let (mut operator, mut guest) = (Browser::new(&stage), Browser::new(&stage));
     let wrong = sets(&mut operator, &stage, &[("country", "Germany"), ("vat", "DE x"), ("name", "Lantern")]).await;
     assert_eq!(wrong.status, 422, "{wrong:?}");
-    for why in ["“Germany” is no country", "“DE x” is no VAT rate", "value=\"Lantern\""] {
-        assert!(wrong.body.contains(why), "{why}: {}", wrong.body);
+    for expected in ["“Germany” is no country", "“DE x” is no VAT rate", "value=\"Lantern\""] {
+        assert!(wrong.body.contains(expected), "{expected}: {}", wrong.body);
     }
     assert_eq!(guest.opens("/shop/imprint").await.status, 404);
     let imprint = "# Who we are\nAda <b>Lovelace</b>\n\nBerlin";

@@ -91,9 +91,9 @@ async fn both_order_replicas_down_is_503_within_a_second_and_works_again_with_on
     stage.stop("orderA").await;
     stage.stop("orderB").await;
     for attempt in 0..3 {
-        let asked = Instant::now();
+        let started = Instant::now();
         let answer = stage.buy(1, "k").await;
-        assert!(asked.elapsed() < MAX_WAIT, "attempt {attempt}: {:?}", asked.elapsed());
+        assert!(started.elapsed() < MAX_WAIT, "attempt {attempt}: {:?}", started.elapsed());
         assert_eq!((answer.status, answer.header("retry-after")), (503, "1"), "{answer:?}");
         assert!(answer.body.contains("nothing was bought"), "{}", answer.body);
         assert_eq!(answer.header("idempotency-key"), "k");
@@ -122,14 +122,14 @@ async fn sold_out_is_uncertain_until_the_order_replica_that_was_silent_says_so_t
     let stage = Stage::open().await;
     stage.world.set_mood("orderA", ReplicaBehaviour::Silent);
     let keys: Vec<String> = (0..8).map(|key| format!("key-{key}")).collect();
-    let told = async || join_all(keys.iter().map(async |key| stage.buy(5, key).await.status)).await;
-    let first = told().await;
+    let statuses = async || join_all(keys.iter().map(async |key| stage.buy(5, key).await.status)).await;
+    let first = statuses().await;
     assert!(first.contains(&503) && first.contains(&404), "some were sent to orderA: {first:?}");
-    let again = told().await;
+    let again = statuses().await;
     let stays_uncertain = |(first, again): (&u16, &u16)| *first != 503 || *again == 503;
     assert!(first.iter().zip(&again).all(stays_uncertain), "asked again, while orderA is silent: {first:?} {again:?}");
     stage.world.set_mood("orderA", ReplicaBehaviour::Well);
-    stage.eventually(async || told().await.iter().all(|status| *status == 404)).await;
+    stage.eventually(async || statuses().await.iter().all(|status| *status == 404)).await;
 }
 
 #[actix_web::test]
@@ -160,21 +160,21 @@ async fn a_purchase_waits_for_a_replica_that_is_just_coming_back() {
 #[actix_web::test]
 async fn both_catalogs_down_is_503_within_a_second_but_known_books_are_shown_as_old() {
     let mut stage = Stage::open().await;
-    let known = stage.get("/lookup?id=1").await;
+    let cached = stage.get("/lookup?id=1").await;
     let shelf = stage.get("/search?topic=distributed%20systems").await;
     stage.stop("catalogA").await;
     stage.stop("catalogB").await;
     for path in ["/lookup?id=3", "/search?topic=novels", "/search?q=xen"] {
-        let asked = Instant::now();
+        let started = Instant::now();
         let answer = stage.get(path).await;
-        assert!(asked.elapsed() < MAX_WAIT, "{path}: {:?}", asked.elapsed());
+        assert!(started.elapsed() < MAX_WAIT, "{path}: {:?}", started.elapsed());
         assert_eq!((answer.status, answer.header("retry-after")), (503, "1"), "{path}");
     }
     stage.eventually(async || stage.get("/lookup?id=1").await.header("x-stale") == "1").await;
-    for (path, before) in [("/lookup?id=1", known), ("/search?topic=distributed%20systems", shelf)] {
-        let asked = Instant::now();
+    for (path, before) in [("/lookup?id=1", cached), ("/search?topic=distributed%20systems", shelf)] {
+        let started = Instant::now();
         let answer = stage.get(path).await;
-        assert!(asked.elapsed() < MAX_WAIT, "{path}: {:?}", asked.elapsed());
+        assert!(started.elapsed() < MAX_WAIT, "{path}: {:?}", started.elapsed());
         assert_eq!((answer.status, answer.body), (200, before.body), "{path}");
     }
     let page = Browser::new(&stage).opens("/books/1").await;
@@ -213,7 +213,7 @@ async fn a_browser_that_could_not_buy_gets_a_form_with_the_same_key() {
 }
 
 #[actix_web::test]
-async fn the_page_promises_no_quick_return_of_units_that_only_an_operator_can_make_sellable() {
+async fn page_promises_no_quick_return_of_stranded_units() {
     let stage = Stage::open().await;
     for (holder, heading) in [
         ("catalogB", "This copy is unavailable right now"),

@@ -145,25 +145,25 @@ impl World {
     }
 
     fn sell(&self, purchase: &Purchase) -> Outcome {
-        let wanted = purchase.basket.lines();
+        let requested = purchase.basket.lines();
         let mut orders = self.orders.lock().expect("no panic");
         if let Some(receipt) = orders.get(&purchase.order) {
             let same = receipt.order.lines.iter().map(|line| (line.item, line.quantity));
-            return if same.eq(wanted.iter().map(|line| (line.item, line.quantity))) {
+            return if same.eq(requested.iter().map(|line| (line.item, line.quantity))) {
                 Ok(receipt.clone())
             } else {
                 Err(Refused::OtherBasket { order: purchase.order })
             };
         }
         let refusals = self.refusals.lock().expect("no panic");
-        if let Some(refused) = wanted.iter().find_map(|line| refusals.get(&line.item)) {
+        if let Some(refused) = requested.iter().find_map(|line| refusals.get(&line.item)) {
             return Err(refused.clone());
         }
         let mut books = self.books.lock().expect("no panic");
-        let short = wanted.iter().filter_map(|line| {
+        let short = requested.iter().filter_map(|line| {
             let left = books.get(&line.item).map(ItemState::count);
             let short = left.is_none_or(|left| left < line.quantity.units().into());
-            short.then_some(Shortfall { item: line.item, wanted: line.quantity, left })
+            short.then_some(Shortfall { item: line.item, requested: line.quantity, left })
         });
         let short: Vec<_> = short.collect();
         if !short.is_empty() {
@@ -172,7 +172,7 @@ impl World {
         // A sale is one entry of one journal, so its number is higher than any that a book has seen.
         let seq = 1 + books.values().map(|book| book.parts[&actor()].seq).max().unwrap_or_default();
         let (mut lines, mut items) = (Vec::new(), Vec::new());
-        for Line { item, quantity } in wanted {
+        for Line { item, quantity } in requested {
             let book = books.get_mut(item).expect("it is not short");
             let part = book.parts.get_mut(&actor()).expect("every book has a part");
             *part = Part { seq, net: part.net - i64::from(quantity.units()) };
@@ -266,7 +266,7 @@ async fn topics(replica: Data<Replica>, _: Insider) -> HttpResponse {
 }
 
 #[derive(Deserialize)]
-struct Asked {
+struct FakeBooksQuery {
     topic: Option<String>,
     #[serde(default)]
     below: bool,
@@ -277,23 +277,23 @@ struct Asked {
     limit: Option<usize>,
 }
 
-async fn listed(replica: &Replica, asked: &Asked, wanted: impl Fn(&ItemState) -> bool) -> HttpResponse {
+async fn listed(replica: &Replica, query: &FakeBooksQuery, matches: impl Fn(&ItemState) -> bool) -> HttpResponse {
     let books = replica.world.shown(&replica.name).into_values();
-    let after = books.filter(|book| asked.after.is_none_or(|after| book.id > after) && wanted(book));
-    let found: Vec<_> = after.take(asked.limit.unwrap_or(usize::MAX)).collect();
+    let after = books.filter(|book| query.after.is_none_or(|after| book.id > after) && matches(book));
+    let found: Vec<_> = after.take(query.limit.unwrap_or(usize::MAX)).collect();
     replica.answer(json(&found)).await
 }
 
-async fn books(replica: Data<Replica>, _: Insider, asked: Query<Asked>) -> HttpResponse {
-    let within = |topic: &String, of: &str| of == topic || asked.below && domain::topic::child(topic, of).is_some();
-    listed(&replica, &asked, |book| asked.topic.as_ref().is_none_or(|topic| within(topic, &book.topic.value))).await
+async fn books(replica: Data<Replica>, _: Insider, query: Query<FakeBooksQuery>) -> HttpResponse {
+    let within = |topic: &String, of: &str| of == topic || query.below && domain::topic::child(topic, of).is_some();
+    listed(&replica, &query, |book| query.topic.as_ref().is_none_or(|topic| within(topic, &book.topic.value))).await
 }
 
 /// Returns the other books of the same topic.
-async fn related(replica: Data<Replica>, _: Insider, asked: Query<Asked>) -> HttpResponse {
+async fn related(replica: Data<Replica>, _: Insider, query: Query<FakeBooksQuery>) -> HttpResponse {
     let books = replica.world.shown(&replica.name);
-    let of = asked.item.and_then(|item| books.get(&item)).map(|book| (book.id, book.topic.value.clone()));
-    listed(&replica, &asked, |book| of.as_ref().is_some_and(|(id, topic)| book.id != *id && book.topic.value == *topic))
+    let of = query.item.and_then(|item| books.get(&item)).map(|book| (book.id, book.topic.value.clone()));
+    listed(&replica, &query, |book| of.as_ref().is_some_and(|(id, topic)| book.id != *id && book.topic.value == *topic))
         .await
 }
 
@@ -303,15 +303,15 @@ async fn holders(replica: Data<Replica>, _: Insider, item: Path<ItemId>) -> Http
     replica.answer(json(&holders)).await
 }
 
-async fn find(replica: Data<Replica>, _: Insider, asked: Query<Asked>) -> HttpResponse {
+async fn find(replica: Data<Replica>, _: Insider, query: Query<FakeBooksQuery>) -> HttpResponse {
     let text = |book: &ItemState| format!("{} {}", book.title.value, book.authors.value).to_lowercase();
-    let words: Vec<String> = asked.q.split_whitespace().map(str::to_lowercase).collect();
-    listed(&replica, &asked, |book| words.iter().all(|word| text(book).contains(word))).await
+    let words: Vec<String> = query.q.split_whitespace().map(str::to_lowercase).collect();
+    listed(&replica, &query, |book| words.iter().all(|word| text(book).contains(word))).await
 }
 
-async fn newest(replica: Data<Replica>, _: Insider, asked: Query<Asked>) -> HttpResponse {
+async fn newest(replica: Data<Replica>, _: Insider, query: Query<FakeBooksQuery>) -> HttpResponse {
     let books = replica.world.shown(&replica.name);
-    let found: Vec<_> = books.into_values().rev().take(asked.limit.unwrap_or(usize::MAX)).collect();
+    let found: Vec<_> = books.into_values().rev().take(query.limit.unwrap_or(usize::MAX)).collect();
     replica.answer(json(&found)).await
 }
 
@@ -342,7 +342,7 @@ async fn buy(replica: Data<Replica>, _: Insider, purchases: Json<Vec<Purchase>>)
     let outcome = |purchase: &Purchase| -> Outcome {
         let item = purchase.basket.first();
         if world.behaviour(&replica.name) == ReplicaBehaviour::Full {
-            return Err(Refused::NotNow { status: 507, why: "the disk is full; nothing was bought".into() });
+            return Err(Refused::NotNow { status: 507, reason: "the disk is full; nothing was bought".into() });
         }
         if world.alone.lock().expect("no panic").contains(&item) {
             return Err(Refused::NeedsPatience { item, unsure: false });
@@ -358,13 +358,13 @@ async fn buy_patiently(replica: Data<Replica>, _: Insider, purchase: Json<Purcha
     replica.answer(json(&outcome)).await
 }
 
-async fn of_buyer(replica: Data<Replica>, _: Insider, asked: Json<OrdersOf>) -> HttpResponse {
+async fn of_buyer(replica: Data<Replica>, _: Insider, query: Json<OrdersOf>) -> HttpResponse {
     let mut listed: Vec<Receipt> = replica.world.orders.lock().expect("no panic").values().cloned().collect();
-    let place = |receipt: &Receipt| ListPosition::of(&receipt.order);
+    let place = |receipt: &Receipt| ListPosition::from_order(&receipt.order);
     listed
-        .retain(|receipt| receipt.order.buyer == asked.buyer && asked.after.is_none_or(|after| place(receipt) < after));
+        .retain(|receipt| receipt.order.buyer == query.buyer && query.after.is_none_or(|after| place(receipt) < after));
     listed.sort_by_key(|receipt| std::cmp::Reverse(place(receipt)));
-    listed.truncate(asked.limit as usize);
+    listed.truncate(query.limit as usize);
     replica.answer(json(&listed)).await
 }
 

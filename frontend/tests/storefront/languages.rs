@@ -40,12 +40,12 @@ fn english_literals(source: &str) -> Vec<String> {
 
 /// Returns the visible and read-out texts of a page with two words or more, without tags.
 fn texts(page: &str) -> BTreeSet<String> {
-    let mut said: Vec<&str> = page.split('<').filter_map(|part| part.split_once('>')).map(|(_, text)| text).collect();
+    let mut pieces: Vec<&str> = page.split('<').filter_map(|part| part.split_once('>')).map(|(_, text)| text).collect();
     for attribute in ["aria-label=\"", "placeholder=\"", "alt=\""] {
-        said.extend(page.split(attribute).skip(1).filter_map(|part| part.split('"').next()));
+        pieces.extend(page.split(attribute).skip(1).filter_map(|part| part.split('"').next()));
     }
     let words = |text: &&str| text.split(|letter: char| !letter.is_alphabetic()).filter(|word| word.len() > 1).count();
-    said.into_iter().filter(|text| words(text) >= 2).map(|text| text.trim().to_owned()).collect()
+    pieces.into_iter().filter(|text| words(text) >= 2).map(|text| text.trim().to_owned()).collect()
 }
 
 /// Whether a text is data of a book or a customer, which is the same in every language.
@@ -225,8 +225,8 @@ async fn a_language_that_is_chosen_by_a_form_is_remembered_and_overrides_the_bro
     let answer = Stage::send(chooses(&[("language", "de"), ("next", "/books/4?from=there")])).await;
     assert_eq!((answer.status, answer.header("location")), (303, "/books/4?from=there"));
     let set = answer.header("set-cookie");
-    for wanted in ["language=de", "HttpOnly", "SameSite=Lax", "Path=/", "Max-Age=31536000"] {
-        assert!(set.contains(wanted), "{wanted}: {set}");
+    for expected in ["language=de", "HttpOnly", "SameSite=Lax", "Path=/", "Max-Age=31536000"] {
+        assert!(set.contains(expected), "{expected}: {set}");
     }
     let request = stage.request(Method::GET, "/books/4").header("Cookie", answer.cookie());
     let german = Stage::send(request.header("Accept-Language", "en")).await;
@@ -282,7 +282,7 @@ async fn technical_pages_and_the_api_are_always_in_english() {
 }
 
 #[actix_web::test]
-async fn the_manifest_and_the_search_of_a_browser_come_in_the_language_of_their_address() {
+async fn manifest_and_opensearch_follow_the_language_of_the_url() {
     let stage = Stage::open().await;
     let manifest = stage.get("/manifest.webmanifest?language=de").await.json();
     assert_eq!((&manifest["lang"], &manifest["shortcuts"][0]["name"]), (&"de".into(), &"Listen".into()));

@@ -38,10 +38,10 @@ async fn a_list_is_made_and_edited_by_forms_each_of_which_leads_back_to_it() {
     let path = made(&stage, &mut browser, &[("what", "4")]).await;
     let page = browser.opens(&path).await;
     assert_eq!(page.status, 200);
-    for wanted in
+    for expected in
         ["<h1 id=\"name\" dir=\"auto\">For Ada</h1>", "Gift list", "Cooking for the Impatient", "href=\"/books/4\""]
     {
-        assert!(page.body.contains(wanted), "{wanted}: {}", page.body);
+        assert!(page.body.contains(expected), "{expected}: {}", page.body);
     }
     let edits: [&[(&str, &str)]; 5] = [
         &[("do", "add"), ("what", "rpcs for dummies.")],
@@ -55,7 +55,7 @@ async fn a_list_is_made_and_edited_by_forms_each_of_which_leads_back_to_it() {
         assert_eq!((answer.status, answer.header("location")), (303, path.as_str()), "{form:?}: {}", answer.body);
     }
     let page = browser.opens(&path).await;
-    for wanted in [
+    for expected in [
         "RPCs for Dummies.",
         "A &#60;b&#62;kite",
         "Added by <bdi>Ann &#60;i&#62;Lee",
@@ -63,7 +63,7 @@ async fn a_list_is_made_and_edited_by_forms_each_of_which_leads_back_to_it() {
         "the &#34;blue&#34; one",
         "For Ada &#38; Ben",
     ] {
-        assert!(page.body.contains(wanted), "{wanted}: {}", page.body);
+        assert!(page.body.contains(expected), "{expected}: {}", page.body);
     }
     let answer = sends(&stage, &mut browser, &path, &page, &[("do", "remove"), ("item", "2")]).await;
     assert_eq!(answer.status, 303);
@@ -86,10 +86,14 @@ async fn an_invalid_change_is_explained_on_the_page_and_changes_nothing() {
         (&[("do", "add"), ("what", "4"), ("by", &long[..41])], "at most 40 characters"),
         (&[("do", "sell")], "The form is incomplete"),
     ];
-    for (form, why) in wrong {
+    for (form, expected) in wrong {
         let answer = sends(&stage, &mut browser, &path, &page, form).await;
         assert_eq!(answer.status, 422, "{form:?}: {}", answer.body);
-        assert!(answer.body.contains("role=\"alert\"") && answer.body.contains(why), "{why}: {}", answer.body);
+        assert!(
+            answer.body.contains("role=\"alert\"") && answer.body.contains(expected),
+            "{expected}: {}",
+            answer.body
+        );
     }
     let form = [("do", "add"), ("what", "@list"), ("by", "Ann")];
     let refused = sends(&stage, &mut browser, &path, &page, &form).await;

@@ -32,8 +32,8 @@ async fn shown(stage: &Stage, list: &str) -> List {
     read(&stage.get(&format!("/api/v1/lists/{list}")).await, 200)
 }
 
-async fn sync(stage: &Stage, list: &str, asked: &ListSync) -> Answer {
-    Stage::send(stage.request(Method::POST, &format!("/api/v1/lists/{list}/sync")).json(asked)).await
+async fn sync(stage: &Stage, list: &str, request: &ListSync) -> Answer {
+    Stage::send(stage.request(Method::POST, &format!("/api/v1/lists/{list}/sync")).json(request)).await
 }
 
 fn with(item: &str) -> Value {
@@ -66,12 +66,12 @@ struct Copy {
     actor: Actor,
     map: CounterMap,
     /// The edits that the browser knows to be in the shop.
-    known: VersionVector,
+    synced: VersionVector,
 }
 
 impl Copy {
     fn new(bits: u128) -> Self {
-        Self { actor: Actor::from_bits(bits | 1 << 127), map: CounterMap::new(), known: VersionVector::new() }
+        Self { actor: Actor::from_bits(bits | 1 << 127), map: CounterMap::new(), synced: VersionVector::new() }
     }
 
     fn adds(&mut self, item: &str, count: i64) {
@@ -79,7 +79,7 @@ impl Copy {
     }
 
     fn asks(&self) -> ListSync {
-        let delta = self.map.delta_since(&self.known);
+        let delta = self.map.delta_since(&self.synced);
         ListSync { actor: self.actor, since: self.map.version().clone(), delta }
     }
 
@@ -90,9 +90,9 @@ impl Copy {
         }
         if let Some(object) = &synced.object {
             self.map.merge(object);
-            self.known = object.version().clone();
+            self.synced = object.version().clone();
         } else {
-            self.known = self.map.version().clone();
+            self.synced = self.map.version().clone();
         }
         synced
     }
@@ -124,9 +124,9 @@ async fn two_browsers_have_the_same_list_after_they_sync_and_a_removal_stays() {
     assert_eq!(phone.syncs(&stage, &list).await.delta, None, "nothing is new");
     // The answer was lost. The repeated request changes nothing.
     phone.adds("ulysses", 1);
-    let asked = phone.asks();
+    let request = phone.asks();
     for _ in 0..2 {
-        assert!(read::<ListSynced>(&sync(&stage, &list, &asked).await, 200).taken);
+        assert!(read::<ListSynced>(&sync(&stage, &list, &request).await, 200).taken);
     }
     assert_eq!(phone.map.count("ulysses"), 1);
     let over = json!({"object": with("kim"), "context": phone.syncs(&stage, &list).await.context});
@@ -160,10 +160,10 @@ async fn a_browser_writes_only_as_its_own_actor() {
     let forged = ListSync { actor: mine.actor, ..theirs.asks() };
     assert_eq!(refused(&sync(&stage, &list, &forged).await), (422, json!("delta")));
     let gateway = mine.map.version().iter().next().expect("the frontend wrote").actor;
-    let known = mine.map.version().clone();
+    let version = mine.map.version().clone();
     let mut copy = mine.map.clone();
     copy.add(gateway, "faust", 1).expect("an edit");
-    let forged = ListSync { actor: gateway, since: known.clone(), delta: copy.delta_since(&known) };
+    let forged = ListSync { actor: gateway, since: version.clone(), delta: copy.delta_since(&version) };
     assert_eq!(refused(&sync(&stage, &list, &forged).await), (422, json!("actor")));
     assert_eq!(shown(&stage, &list).await, before);
     let nowhere = "00000000-0000-4000-8000-000000000001";
@@ -202,8 +202,8 @@ async fn a_browser_whose_edits_were_lost_gets_the_whole_list_and_sends_them_agai
     }
     stage.eventually(async || stage.get(&format!("/api/v1/lists/{list}")).await.status == 200).await;
     copy.adds("emma", 1);
-    let told = copy.syncs(&stage, &list).await;
-    assert!(!told.taken && told.object.is_some() && told.acks == 0);
+    let response = copy.syncs(&stage, &list).await;
+    assert!(!response.taken && response.object.is_some() && response.acks == 0);
     assert!(copy.syncs(&stage, &list).await.taken);
     let content = shown(&stage, &list).await.object;
     assert_eq!(content, crdt::Content::Counters { items: copy.map.lines() });

@@ -112,7 +112,7 @@ fn to_read(page: &Answer) -> String {
 }
 
 #[actix_web::test]
-async fn a_session_from_before_a_new_password_buys_nothing_and_is_redirected_to_sign_in() {
+async fn session_from_before_a_password_change_cannot_buy() {
     let stage = Stage::open().await;
     let mut owner = Browser::new(&stage);
     owner.calls(Method::POST, "/api/v1/accounts", Some(who("ada"))).await;
@@ -160,7 +160,7 @@ async fn without_a_quorum_of_cart_replicas_a_member_can_buy_but_not_list_orders(
 }
 
 #[actix_web::test]
-async fn with_an_order_replica_down_orders_are_listed_and_the_page_says_that_the_newest_may_be_missing() {
+async fn order_list_warns_of_gaps_while_a_replica_is_down() {
     let mut stage = Stage::open().await;
     let mut browser = Browser::new(&stage);
     browser.buys_one(1).await;

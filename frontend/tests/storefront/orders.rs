@@ -30,7 +30,7 @@ async fn several_lines_are_one_order_and_its_replay_and_its_address_show_the_sam
     assert_eq!(first.status, 201, "{first:?}");
     let order = first.json();
     let uuid = order["uuid"].as_str().expect("a UUID").to_owned();
-    let wanted = json!({
+    let expected = json!({
         "number": 196, "short_number": "O7", "uuid": uuid,
         "created_ms": 1_763_695_929_123_u64, "state": "settled", "copies": 2,
         "fulfilment": "placed",
@@ -41,7 +41,7 @@ async fn several_lines_are_one_order_and_its_replay_and_its_address_show_the_sam
         ],
         "total_cents": 3000,
     });
-    assert_eq!(order, wanted);
+    assert_eq!(order, expected);
     let place = first.header("location").to_owned();
     assert_eq!(place, format!("/api/v1/orders/{uuid}"));
     assert_eq!((first.header("idempotency-key"), first.header("cache-control")), ("basket-1", "no-store"));

@@ -43,14 +43,14 @@ async fn every_page_is_html_under_the_strict_policy() {
 }
 
 #[actix_web::test]
-async fn a_browser_that_comes_encrypted_is_told_to_keep_to_it() {
+async fn https_response_has_hsts() {
     let stage = Stage::open().await;
-    let told = async |proto: &str| {
+    let tags_for = async |proto: &str| {
         let page = stage.request(Method::GET, "/").header("X-Forwarded-Proto", proto).send().await.expect("an answer");
         page.headers().get("strict-transport-security").map(|value| value.to_str().expect("text").to_owned())
     };
-    assert_eq!(told("https").await.as_deref(), Some("max-age=15552000"));
-    assert_eq!(told("http").await, None);
+    assert_eq!(tags_for("https").await.as_deref(), Some("max-age=15552000"));
+    assert_eq!(tags_for("http").await, None);
 }
 
 #[actix_web::test]
@@ -162,7 +162,7 @@ async fn an_invalid_form_is_explained_and_buys_nothing() {
 }
 
 #[actix_web::test]
-async fn the_second_buyer_of_the_last_copy_is_told_on_the_books_page() {
+async fn second_buyer_of_the_last_copy_sees_sold_out() {
     let stage = Stage::open().await;
     let (mut quick, mut slow) = (Browser::new(&stage), Browser::new(&stage));
     let (first, second) = (quick.opens("/books/4").await, slow.opens("/books/4").await);
@@ -221,10 +221,10 @@ async fn a_long_topic_is_shown_a_shelf_at_a_time() {
     let mut browser = Browser::new(&stage);
     let mut next = "/topics/novels".to_owned();
     let mut seen = Vec::new();
-    for wanted in [48, 48, 4] {
+    for expected in [48, 48, 4] {
         let page = browser.opens(&next).await;
         seen.push(page.body.matches("class=\"card\"").count());
-        assert_eq!(seen.last(), Some(&wanted), "{next}");
+        assert_eq!(seen.last(), Some(&expected), "{next}");
         let link = page.body.split("rel=\"next\" href=\"").nth(1).and_then(|rest| rest.split('"').next());
         next = link.unwrap_or_default().to_owned();
     }

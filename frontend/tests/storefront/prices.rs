@@ -50,7 +50,7 @@ async fn a_book_that_has_become_dearer_is_bought_once_its_buyer_has_seen_the_new
 }
 
 #[actix_web::test]
-async fn a_visitor_who_gives_a_book_sees_its_price_and_is_told_when_it_changes() {
+async fn giver_sees_the_price_and_its_changes() {
     let stage = Stage::open().await;
     let (mut owner, mut giver) = (Browser::new(&stage), Browser::new(&stage));
     let lists = owner.opens("/lists").await;

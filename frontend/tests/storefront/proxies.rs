@@ -33,8 +33,11 @@ async fn a_shop_sells_behind_a_proxy_that_hides_its_address_if_that_is_configure
     assert_eq!(buys(&stage, 1, "http://evil.example", &[]).await.status, 403);
     assert_eq!(stage.world.sold(1), 2);
     for path in ["/sitemap-topics.xml", "/robots.txt", "/opds", "/opds1/books", "/opensearch.xml", "/books/1"] {
-        let told = stage.get_from(1, path).await;
-        assert!(told.body.contains(&format!("{shop}/")) && !told.body.contains(&direct), "{path}: {told:?}");
+        let response = stage.get_from(1, path).await;
+        assert!(
+            response.body.contains(&format!("{shop}/")) && !response.body.contains(&direct),
+            "{path}: {response:?}"
+        );
     }
 }
 

@@ -133,16 +133,16 @@ async fn after_my_purchase_i_never_see_the_old_count_on_any_frontend_in_any_mode
 }
 
 #[actix_web::test]
-async fn if_no_replica_has_the_versions_i_have_seen_the_best_is_shown_in_time_and_marked_as_stale() {
+async fn unmet_versions_show_the_best_state_marked_as_stale() {
     let mut stage = Stage::open().await;
     stage.add_frontend("frontendB", CacheMode::Join).await;
     let cookie = stage.buy(1, "k").await.cookie();
     stage.world.set_mood("catalogA", ReplicaBehaviour::Lags);
     stage.world.set_mood("catalogB", ReplicaBehaviour::Lags);
-    let asked = Instant::now();
+    let started = Instant::now();
     let answer = Stage::send(stage.request_to(1, Method::GET, "/lookup?id=1").header("Cookie", &cookie)).await;
     assert_eq!((answer.status, count(&answer.body), answer.header("x-stale")), (200, 15, "1"));
-    assert!(asked.elapsed().as_millis() >= 300 && asked.elapsed() < WAIT_TIMEOUT, "{:?}", asked.elapsed());
+    assert!(started.elapsed().as_millis() >= 300 && started.elapsed() < WAIT_TIMEOUT, "{:?}", started.elapsed());
 }
 
 #[actix_web::test]

@@ -46,7 +46,7 @@ async fn v1_filters_sorts_counts_and_suggests_corrections() {
         "the closest title match comes first"
     );
     assert_eq!(all["facets"]["topics"].as_array().map(Vec::len), Some(3));
-    for (query, wanted) in [
+    for (query, expected) in [
         ("q=war&sort=-price", vec![3, 4, 1]),
         ("q=war&min_price=9.01&max_price=15", vec![4]),
         ("topic=novels&available=true", vec![1]),
@@ -54,7 +54,7 @@ async fn v1_filters_sorts_counts_and_suggests_corrections() {
         ("sort=title&limit=2", vec![2, 4]),
         ("q=", vec![1, 2, 3, 4]),
     ] {
-        assert_eq!(ids(&json(&stage, &format!("/api/v1/books?{query}")).await, "books"), wanted, "{query}");
+        assert_eq!(ids(&json(&stage, &format!("/api/v1/books?{query}")).await, "books"), expected, "{query}");
     }
     let meant = json(&stage, "/api/v1/books?q=pease").await;
     assert_eq!((ids(&meant, "books"), meant["did_you_mean"].as_str()), (vec![1], Some("peace")));
@@ -190,7 +190,7 @@ async fn while_a_catalog_builds_its_index_another_one_searches() {
 }
 
 #[actix_web::test]
-async fn a_browser_is_told_how_to_search_and_gets_the_script_that_helps() {
+async fn browser_gets_opensearch_and_the_search_script() {
     let stage = Stage::open_with(shelf()).await;
     let page = stage.get("/find?q=war").await.body;
     let script = page.split("<script type=\"module\" src=\"").nth(1).and_then(|rest| rest.split('"').next());

@@ -202,8 +202,8 @@ impl Stage {
 
     /// Waits until the frontend reports this state of a replica: `ready`, `down`.
     pub(crate) async fn until(&self, name: &str, state: &str) {
-        let wanted = format!("\"{name}\":\"{state}\"");
-        self.eventually(async || self.get("/readyz").await.body.contains(&wanted)).await;
+        let expected = format!("\"{name}\":\"{state}\"");
+        self.eventually(async || self.get("/readyz").await.body.contains(&expected)).await;
     }
 
     /// Returns the address of the first frontend, as in a browser's `Host` header.

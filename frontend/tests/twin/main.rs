@@ -92,8 +92,8 @@ fn run_vectors(twin: &str) -> (u32, Vec<String>) {
     }
     let output = Command::new("node").arg(directory.path().join("run.mjs")).arg(vectors()).output().expect(NODE_HINT);
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
-    let said = String::from_utf8(output.stdout).expect("UTF-8");
-    let mut lines = said.lines().map(str::to_owned);
+    let stdout = String::from_utf8(output.stdout).expect("UTF-8");
+    let mut lines = stdout.lines().map(str::to_owned);
     let steps = lines.next().and_then(|steps| steps.parse().ok()).expect("the number of steps");
     (steps, lines.collect())
 }
@@ -116,8 +116,8 @@ fn forms_change_a_browsers_copy_like_the_list_with_node() {
     }
     let output = Command::new("node").arg("run.js").current_dir(directory.path()).output().expect(NODE_HINT);
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
-    let said = String::from_utf8(output.stdout).expect("UTF-8");
-    assert!(said.lines().count() > 8 && said.lines().all(|line| line == "same"), "{said}");
+    let stdout = String::from_utf8(output.stdout).expect("UTF-8");
+    assert!(stdout.lines().count() > 8 && stdout.lines().all(|line| line == "same"), "{stdout}");
 }
 
 #[test]

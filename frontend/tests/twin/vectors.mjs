@@ -87,9 +87,9 @@ class Stage {
       return {};
     }
     if (what.op === 'delta') {
-      const known = this.contexts.get(what.since) ?? this.at(what.since).vv;
-      const since = Object.fromEntries(known);
-      const delta = this.crdt.deltaToJson(this.crdt.deltaSince(state, known));
+      const base = this.contexts.get(what.since) ?? this.at(what.since).vv;
+      const since = Object.fromEntries(base);
+      const delta = this.crdt.deltaToJson(this.crdt.deltaSince(state, base));
       this.deltas.set(what.name, delta);
       return { since, delta };
     }
@@ -142,7 +142,7 @@ class Stage {
   /** Replaces everything that a context has seen by these lines. @param {any} state @param {string} actor @param {any} what */
   puts(state, actor, { context, items, stamp }) {
     const { Refused, merge, own } = this.crdt;
-    const refuse = (/** @type {string} */ why) => { throw new Refused(why); };
+    const refuse = (/** @type {string} */ reason) => { throw new Refused(reason); };
     if (stamp > Number.MAX_SAFE_INTEGER) refuse('stamp');
     const edited = structuredClone(state);
     merge(edited, { vv: this.contexts.get(context), items: new Map() });

@@ -26,7 +26,7 @@ pub struct Moment {
 
 impl Moment {
     /// Formats a time in Unix milliseconds, in English.
-    pub fn of(ms: u64) -> Self {
+    pub fn from_ms(ms: u64) -> Self {
         ENGLISH.moment(ms)
     }
 }

@@ -41,8 +41,8 @@ pub(crate) const fn one_or_other(number: u64) -> PluralCategory {
 
 /// Returns the form that goes with a number. A test checks that texts have all forms of their language.
 pub(crate) fn select<T: Clone + Default>(language: Language, forms: &[(PluralCategory, T)], number: u64) -> T {
-    let wanted = language.plural_category(number);
-    let form = forms.iter().find(|(category, _)| *category == wanted);
+    let required = language.plural_category(number);
+    let form = forms.iter().find(|(category, _)| *category == required);
     form.map(|(_, form)| form.clone()).unwrap_or_default()
 }
 

@@ -22,7 +22,7 @@ pub enum StockWords {
 
 impl StockWords {
     /// Returns the wording for `units` left.
-    pub fn of(units: u64) -> Self {
+    pub fn from_units(units: u64) -> Self {
         match units {
             0 => Self::SoldOut,
             1 => Self::LastCopy,
@@ -83,13 +83,13 @@ mod tests {
             (4, "In stock", "Vorrätig"),
             (500, "In stock", "Vorrätig"),
         ] {
-            let stock = StockWords::of(units);
+            let stock = StockWords::from_units(units);
             assert_eq!(
                 (ENGLISH.stock_label(&stock), GERMAN.stock_label(&stock)),
                 (english.to_owned(), german.to_owned())
             );
         }
-        assert!(!StockWords::of(0).can_buy());
-        assert!(StockWords::of(1).can_buy());
+        assert!(!StockWords::from_units(0).can_buy());
+        assert!(StockWords::from_units(1).can_buy());
     }
 }

@@ -75,9 +75,9 @@ impl Dialog {
 
     /// Binds the form to a customer's session.
     #[must_use]
-    pub fn of(mut self, shop: &Shop, session: &Session) -> Self {
+    pub fn with_session(mut self, shop: &Shop, session: &Session) -> Self {
         self.hidden.push(("token", shop.signer.form_token(session)));
-        Self { frame: self.frame.of(shop, session), ..self }
+        Self { frame: self.frame.with_session(shop, session), ..self }
     }
 
     /// Returns the page.

@@ -7,7 +7,7 @@ use actix_web::web::Bytes;
 use domain::{Problem, ProblemKind};
 use futures::stream;
 use serve::reply;
-use shop::watchers::Place;
+use shop::watchers::WatcherPermit;
 use std::convert::Infallible;
 use std::fmt::Write as _;
 use std::time::Duration;
@@ -22,7 +22,7 @@ const MAX_SECONDS: u32 = 300;
 const MAX_QUIET_SECONDS: u32 = 15;
 
 /// The update of one second.
-pub enum Told {
+pub enum LiveUpdate {
     /// An event, made by [`event`].
     Event(Bytes),
     /// Nothing new.
@@ -32,7 +32,7 @@ pub enum Told {
 }
 
 struct Updates<F> {
-    place: Place,
+    place: WatcherPermit,
     seconds: Interval,
     passed: u32,
     quiet: u32,
@@ -40,7 +40,7 @@ struct Updates<F> {
 }
 
 /// Returns a response that streams what `tell` returns every second.
-pub fn going_on(place: Place, tell: impl AsyncFnMut() -> Told + 'static) -> HttpResponse {
+pub fn going_on(place: WatcherPermit, tell: impl AsyncFnMut() -> LiveUpdate + 'static) -> HttpResponse {
     let updates = Updates { place, seconds: tokio::time::interval(INTERVAL), passed: 0, quiet: 0, tell };
     let events = stream::unfold(updates, async |mut updates| {
         loop {
@@ -50,12 +50,12 @@ pub fn going_on(place: Place, tell: impl AsyncFnMut() -> Told + 'static) -> Http
                 return None;
             }
             match (updates.tell)().await {
-                Told::Over => return None,
-                Told::Event(event) => {
+                LiveUpdate::Over => return None,
+                LiveUpdate::Event(event) => {
                     updates.quiet = 0;
                     return Some((Ok::<_, Infallible>(event), updates));
                 }
-                Told::Nothing => updates.quiet += 1,
+                LiveUpdate::Nothing => updates.quiet += 1,
             }
             if updates.quiet >= MAX_QUIET_SECONDS {
                 updates.quiet = 0;
@@ -71,10 +71,10 @@ pub fn going_on(place: Place, tell: impl AsyncFnMut() -> Told + 'static) -> Http
 
 /// Returns the response if too many pages are being updated. The page works without updates.
 pub fn no_place() -> HttpResponse {
-    let why = "Too many pages are being kept up to date.";
+    let message = "Too many pages are being kept up to date.";
     let mut answer = HttpResponse::ServiceUnavailable();
-    let answer = answer.insert_header(NOT_KEPT).insert_header((RETRY_AFTER, 10)).body(why);
-    reply::explain(answer, &Problem::definite(503, ProblemKind::TooManyWatchers, why))
+    let answer = answer.insert_header(NOT_KEPT).insert_header((RETRY_AFTER, 10)).body(message);
+    reply::explain(answer, &Problem::definite(503, ProblemKind::TooManyWatchers, message))
 }
 
 /// Returns an event with any number of lines.

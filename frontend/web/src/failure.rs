@@ -184,9 +184,9 @@ struct FailurePage<'a> {
 
 /// Returns the problem of a purchase that was not made. Its page must not promise that stranded units are back within seconds,
 /// so they have a problem type of their own here. In the API they are `held-elsewhere`, as in the first release.
-pub fn of_purchase(why: &PurchaseError) -> Problem {
-    let problem = Problem::from(why);
-    match why {
+pub fn of_purchase(error: &PurchaseError) -> Problem {
+    let problem = Problem::from(error);
+    match error {
         PurchaseError::Refused(refused) if refused.is_stranded() => Problem { kind: ProblemKind::Stranded, ..problem },
         _ => problem,
     }

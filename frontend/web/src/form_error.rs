@@ -11,7 +11,7 @@ pub struct Error {
 
 impl Error {
     /// Creates an error about a field.
-    pub fn of(field: &'static str, text: impl Into<String>) -> Self {
+    pub fn in_field(field: &'static str, text: impl Into<String>) -> Self {
         Self { field, text: text.into() }
     }
 }

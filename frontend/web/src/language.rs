@@ -50,7 +50,7 @@ mod tests {
 
     #[test]
     fn a_browser_gets_the_supported_language_that_it_prefers() {
-        for (accepted, wanted) in [
+        for (accepted, expected) in [
             ("", "en"),
             ("de", "de"),
             ("DE", "de"),
@@ -67,7 +67,7 @@ mod tests {
             ("de, de, de;q=0.1", "de"),
             ("nonsense;;;q=x, ,de", "de"),
         ] {
-            assert_eq!(tag(None, accepted), wanted, "{accepted:?}");
+            assert_eq!(tag(None, accepted), expected, "{accepted:?}");
         }
         assert_eq!(negotiate(None, None), Language::English);
     }

@@ -85,7 +85,7 @@ impl Frame {
     /// Adds the visitor's cart and account, so that the visitor can add books to the cart from this page. Both come from the
     /// session's cookie, so that no page waits for the cart tier.
     #[must_use]
-    pub fn of(mut self, shop: &Shop, session: &Session) -> Self {
+    pub fn with_session(mut self, shop: &Shop, session: &Session) -> Self {
         self.in_cart = session.in_cart().filter(|units| *units > 0).map(format_units).unwrap_or_default();
         self.member = Some(session.member().is_some());
         self.carts = shop.carts.are_enabled();
@@ -188,8 +188,8 @@ pub fn unnamed(item: ItemId) -> String {
 
 /// Returns the title of a book, which may be slightly out of date, or a replacement if no catalog answers.
 pub async fn title_of(shop: &Shop, texts: Texts, item: ItemId) -> String {
-    let known = shop.browse.book(item, &Seen::default()).await.ok();
-    known.map_or_else(|| texts.unnamed_book(item), |found| found.value.state().title.value.clone())
+    let book = shop.browse.book(item, &Seen::default()).await.ok();
+    book.map_or_else(|| texts.unnamed_book(item), |found| found.value.state().title.value.clone())
 }
 
 /// Returns the address of a book's cover. Another picture or drawing has another address.

@@ -46,7 +46,7 @@ async fn bought(
     let params = Params::read(request, body)?;
     params.only(&["quantity"])?;
     let buyer = Buyer::default();
-    let order = OrderId::of(app.namespace, &buyer, key);
+    let order = OrderId::from_key(app.namespace, &buyer, key);
     let purchase = Purchase {
         request_id: request_id::current().map(|id| id.to_string()).unwrap_or_default(),
         ..Purchase::new(order, buyer, Basket::single(item, params.quantity()?))

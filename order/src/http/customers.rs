@@ -26,5 +26,5 @@ pub(super) async fn show(_: Insider, app: Data<AppState>, id: Path<String>) -> R
 }
 
 fn parse(id: &str) -> Result<CustomerId, Problem> {
-    id.parse().map_err(|why: domain::NotValid| Problem::invalid("id", why.to_string()))
+    id.parse().map_err(|error: domain::NotValid| Problem::invalid("id", error.to_string()))
 }

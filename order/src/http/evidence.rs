@@ -38,9 +38,9 @@ pub(super) async fn sales(
 }
 
 /// The sale of an order by `actor` after entry `after`, with the order's number and prices.
-fn made_by(known: &StoredOrder, actor: ActorId, after: u64) -> Option<RecordedSale> {
-    let at = known.sales.keys().find(|at| at.actor == actor && at.seq > after)?;
-    Some(RecordedSale { at: *at, ..sale_of(&known.order) })
+fn made_by(stored: &StoredOrder, actor: ActorId, after: u64) -> Option<RecordedSale> {
+    let at = stored.sales.keys().find(|at| at.actor == actor && at.seq > after)?;
+    Some(RecordedSale { at: *at, ..sale_of(&stored.order) })
 }
 
 /// Accepts sales of an actor again that was not retired after all.

@@ -51,9 +51,9 @@ async fn page(app: &AppState, Next { after, left }: Next, shows_ids: bool) -> Re
     app.checkout.wait_for_standbys(&page).await?;
     let left = left.map(|left| left.saturating_sub(page.len()));
     let goes_on = page.len() == most && left != Some(0);
-    let last = page.last().map(|known| known.order.number.0);
+    let last = page.last().map(|stored| stored.order.number.0);
     let next = last.filter(|_| goes_on).map(|after| Next { after, left });
-    Ok(Page { rows: page.into_iter().map(|known| rows(app, &known, shows_ids)).collect(), next })
+    Ok(Page { rows: page.into_iter().map(|stored| rows(app, &stored, shows_ids)).collect(), next })
 }
 
 /// The lines of one order as rows of the list.
@@ -98,9 +98,9 @@ pub(super) async fn receipt(_: Insider, app: Data<AppState>, name: Path<String>)
 pub(super) async fn of_buyer(
     _: Insider,
     app: Data<AppState>,
-    asked: input::Json<OrdersOf>,
+    query: input::Json<OrdersOf>,
 ) -> Result<Json<Vec<Receipt>>, Refusal> {
-    let OrdersOf { buyer, after, limit } = asked.into_inner();
+    let OrdersOf { buyer, after, limit } = query.into_inner();
     let limit = limit.min(MAX_LISTED);
     receipts(&app, app.checkout.store.of_buyer(buyer, after, limit).await?).await
 }
@@ -109,9 +109,9 @@ pub(super) async fn of_buyer(
 pub(super) async fn latest(
     _: Insider,
     app: Data<AppState>,
-    asked: input::Json<Latest>,
+    query: input::Json<Latest>,
 ) -> Result<Json<Vec<Receipt>>, Refusal> {
-    let Latest { fulfilment, after, limit } = asked.into_inner();
+    let Latest { fulfilment, after, limit } = query.into_inner();
     let limit = limit.min(MAX_LISTED);
     receipts(&app, app.checkout.store.latest(fulfilment, after, limit).await?).await
 }

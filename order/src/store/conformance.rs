@@ -71,7 +71,7 @@ fn open(engine: &Engine, directory: &Path) -> Opened {
     let caller = Caller::new(&config.secrets, name);
     let started = Replica::start(setup, OrderTables::new(name.clone()), caller, Readiness::new(name));
     let (replica, writer) = started.expect("it starts");
-    Opened { store: Store::of(&replica), replica, writer }
+    Opened { store: Store::from_replica(&replica), replica, writer }
 }
 
 /// The order with this id and number, sold by entry `number` of the catalog.
@@ -104,7 +104,7 @@ async fn an_order_is_stored_once_and_listed_after_a_restart(engine: Engine) {
     let tier = open(&engine, directory.path());
     let store = &tier.store;
     let numbers =
-        |orders: Vec<order_rules::StoredOrder>| orders.iter().map(|known| known.order.number.0).collect::<Vec<_>>();
+        |orders: Vec<order_rules::StoredOrder>| orders.iter().map(|stored| stored.order.number.0).collect::<Vec<_>>();
     assert_eq!(store.count().await.expect("read"), 3);
     assert_eq!(numbers(store.after_number(1, 9).await.expect("read")), [2, 3]);
     assert_eq!(numbers(store.latest(Some(Fulfilment::Placed), None, 2).await.expect("read")), [3, 2]);
@@ -134,7 +134,7 @@ async fn the_sales_of_a_catalog_are_found_by_its_entries(engine: Engine) {
     let (mut found, mut from) = (Vec::new(), Some(0));
     while let Some(position) = from {
         let part = store.sold_by(CATALOG, position, 2).await.expect("read");
-        found.extend(part.orders.into_iter().map(|known| known.order.number.0));
+        found.extend(part.orders.into_iter().map(|stored| stored.order.number.0));
         from = part.next;
     }
     assert_eq!(found, [2, 5, 9], "every order of the actor, in parts of two");

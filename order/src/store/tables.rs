@@ -119,7 +119,7 @@ const STATEMENTS: &[&str] = &[
     COUNT,
 ];
 
-fn known(row: &Row<'_>) -> sql::Result<StoredOrder> {
+fn read_order(row: &Row<'_>) -> sql::Result<StoredOrder> {
     let sales: Vec<(SaleRef, bool)> = read_json(row, "sales")?;
     let (order, placed) = (read_json(row, "body")?, read_json(row, "placed")?);
     Ok(StoredOrder { order, placed, sales: sales.into_iter().collect() })
@@ -143,7 +143,7 @@ impl order_rules::Rows for Tables<'_> {
 /// Loads these orders. Unknown orders are omitted.
 fn load<'a>(from: &dyn Data, orders: impl IntoIterator<Item = &'a OrderId>) -> sql::Result<Vec<StoredOrder>> {
     let ids: Vec<String> = orders.into_iter().map(ToString::to_string).collect();
-    of_each(from, LOAD, &ids, known)
+    of_each(from, LOAD, &ids, read_order)
 }
 
 /// Saves the changes of a batch.
@@ -167,7 +167,7 @@ pub(crate) fn save(to: &dyn Data, ledger: &Ledger, compared: &BTreeMap<ActorId, 
 
 /// These orders, by id. Unknown orders are omitted.
 pub(crate) fn stored(from: &dyn Data, ids: &[OrderId]) -> sql::Result<BTreeMap<OrderId, StoredOrder>> {
-    Ok(load(from, ids)?.into_iter().map(|known| (known.order.id, known)).collect())
+    Ok(load(from, ids)?.into_iter().map(|stored| (stored.order.id, stored)).collect())
 }
 
 /// The order that has, or had, this number.
@@ -177,7 +177,7 @@ pub(crate) fn by_number(from: &dyn Data, number: OrderNumber) -> sql::Result<Opt
 
 /// At most `limit` orders with numbers above `after`, by number.
 pub(crate) fn page(from: &dyn Data, after: u64, limit: u32) -> sql::Result<Vec<StoredOrder>> {
-    all(from, PAGE, (signed(after), limit), known)
+    all(from, PAGE, (signed(after), limit), read_order)
 }
 
 /// Every number, and the order that it leads to.
@@ -217,7 +217,7 @@ impl ListedOrder {
 pub(crate) fn every_order(from: &dyn Data, after: &str, limit: u32) -> sql::Result<Vec<ListedOrder>> {
     all(from, EVERY, (after, limit), |row| {
         Ok(ListedOrder {
-            stored: known(row)?,
+            stored: read_order(row)?,
             number: row.get("number")?,
             buyer: row.get("buyer")?,
             created_ms: row.get("created_ms")?,
@@ -241,7 +241,7 @@ pub(crate) fn sold_by(
 ) -> sql::Result<(Vec<StoredOrder>, Option<u64>)> {
     let actor = actor.to_string();
     let upto = first(from, NTH_SALE, (&actor, signed(after), limit.saturating_sub(1)), |row| row.get("seq"))?;
-    let orders = all(from, SOLD_BY, (&actor, signed(after), signed(upto.unwrap_or(u64::MAX))), known)?;
+    let orders = all(from, SOLD_BY, (&actor, signed(after), signed(upto.unwrap_or(u64::MAX))), read_order)?;
     Ok((orders, upto))
 }
 
@@ -253,7 +253,7 @@ pub(crate) fn of_buyer(
     limit: u32,
 ) -> sql::Result<Vec<StoredOrder>> {
     let (ms, id) = before_of(before);
-    all(from, OF_BUYER, (buyer.as_str(), ms, id, limit), known)
+    all(from, OF_BUYER, (buyer.as_str(), ms, id, limit), read_order)
 }
 
 /// At most `limit` orders before `before`, the latest first: those in this state, or all.
@@ -265,8 +265,8 @@ pub(crate) fn latest(
 ) -> sql::Result<Vec<StoredOrder>> {
     let (ms, id) = before_of(before);
     match fulfilment {
-        Some(fulfilment) => all(from, LATEST_THAT_CAME, (fulfilment.as_str(), ms, id, limit), known),
-        None => all(from, LATEST, (ms, id, limit), known),
+        Some(fulfilment) => all(from, LATEST_THAT_CAME, (fulfilment.as_str(), ms, id, limit), read_order),
+        None => all(from, LATEST, (ms, id, limit), read_order),
     }
 }
 

@@ -44,9 +44,9 @@ impl Driver {
     async fn with(&self, scripts: bool) -> Browser<'_> {
         match self.tries(scripts).await {
             Ok(browser) => browser,
-            Err(why) => {
-                eprintln!("a browser did not open, so another one is tried: {why}");
-                self.tries(scripts).await.unwrap_or_else(|why| panic!("no browser: {why}"))
+            Err(error) => {
+                eprintln!("a browser did not open, so another one is tried: {error}");
+                self.tries(scripts).await.unwrap_or_else(|error| panic!("no browser: {error}"))
             }
         }
     }
@@ -56,9 +56,9 @@ impl Driver {
         let home = self.directory.path().join(self.made.fetch_add(1, Ordering::Relaxed).to_string());
         let profile = home.join("profile");
         std::fs::create_dir_all(&profile).expect("a directory can be made in a new one");
-        let wanted = self.engine.capabilities(&profile, scripts);
-        let session = Session::start(self.engine, &home.join("log"), &wanted).await?;
-        Ok(Browser { driver: self, session, wanted })
+        let capabilities = self.engine.capabilities(&profile, scripts);
+        let session = Session::start(self.engine, &home.join("log"), &capabilities).await?;
+        Ok(Browser { driver: self, session, capabilities })
     }
 
     /// Returns the command lines of the running browsers of this driver, found by its directory.

@@ -90,7 +90,7 @@ impl Engine {
     /// Returns the capabilities of a new session, with this profile and with or without JavaScript.
     pub(super) fn capabilities(self, profile: &Path, scripts: bool) -> Value {
         let profile = profile.to_string_lossy();
-        let mut wanted = match self {
+        let mut capabilities = match self {
             Self::Chromium => {
                 let own = [format!("--user-data-dir={profile}")];
                 let arguments: Vec<String> = FLAGS.iter().map(|&flag| flag.to_owned()).chain(own).collect();
@@ -110,8 +110,8 @@ impl Engine {
             }),
         };
         // The accessibility checks of one page can take half a minute.
-        wanted["timeouts"] = json!({"script": 150_000});
-        json!({"capabilities": {"alwaysMatch": wanted}})
+        capabilities["timeouts"] = json!({"script": 150_000});
+        json!({"capabilities": {"alwaysMatch": capabilities}})
     }
 }
 

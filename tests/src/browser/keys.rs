@@ -87,17 +87,17 @@ impl Browser<'_> {
             // outline.
             self.cdp("Emulation.setFocusEmulationEnabled", json!({"enabled": true})).await;
         }
-        let said = self.at_once(FOCUS, &[]).await;
-        if said.is_null() {
+        let result = self.at_once(FOCUS, &[]).await;
+        if result.is_null() {
             return None;
         }
         assert!(
-            said["rim"] == true && said["inView"] == true,
-            "the focus can't be seen at {}: {said}",
+            result["rim"] == true && result["inView"] == true,
+            "the focus can't be seen at {}: {result}",
             self.address().await
         );
-        let what = said["what"].as_str().unwrap_or_default().to_owned();
-        Some(Focus { what, place: said["place"].as_u64().unwrap_or_default() })
+        let what = result["what"].as_str().unwrap_or_default().to_owned();
+        Some(Focus { what, place: result["place"].as_u64().unwrap_or_default() })
     }
 
     /// Whether an element that matches has the focus.
@@ -140,13 +140,13 @@ impl Browser<'_> {
             const to = document.querySelector(arguments[0]);
             const at = document.activeElement ?? document.body;
             return to && { there: to === at, behind: Boolean(at.compareDocumentPosition(to) & Node.DOCUMENT_POSITION_PRECEDING) };";
-        let said = crate::wait_until(super::SHOWN_WITHIN, &format!("{selector} is there"), async || {
-            let said = self.at_once(asks, &[json!(selector)]).await;
-            if said.is_null() { Err(self.address().await) } else { Ok(said) }
+        let result = crate::wait_until(super::SHOWN_WITHIN, &format!("{selector} is there"), async || {
+            let result = self.at_once(asks, &[json!(selector)]).await;
+            if result.is_null() { Err(self.address().await) } else { Ok(result) }
         })
         .await;
-        let key = if said["behind"] == true { Key::TabBack } else { Key::Tab };
-        (said["there"] != true).then_some(key)
+        let key = if result["behind"] == true { Key::TabBack } else { Key::Tab };
+        (result["there"] != true).then_some(key)
     }
 
     /// Presses a key that sends a form or follows a link, and waits until the next page has loaded.

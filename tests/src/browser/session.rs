@@ -32,12 +32,12 @@ pub(super) struct Session {
 }
 
 impl Session {
-    /// Starts a driver and a browser with the capabilities `wanted`. Both write their output to `log` and use its directory
+    /// Starts a driver and a browser with the capabilities `capabilities`. Both write their output to `log` and use its directory
     /// as home.
     ///
     /// # Errors
     /// If the browser does not open.
-    pub(super) async fn start(engine: Engine, log: &Path, wanted: &Value) -> Result<Self, String> {
+    pub(super) async fn start(engine: Engine, log: &Path, capabilities: &Value) -> Result<Self, String> {
         let ports = Ports::reserve(1).expect("free ports");
         let port = ports.port(0);
         let home = log.parent().expect("a log is in a directory");
@@ -51,7 +51,7 @@ impl Session {
             answer.map(|_| ()).map_err(|error| format!("{error}\n{}", tail(&session.log)))
         })
         .await;
-        let begun = tokio::time::timeout(OPENS_WITHIN, session.open_browser(wanted)).await;
+        let begun = tokio::time::timeout(OPENS_WITHIN, session.open_browser(capabilities)).await;
         begun.unwrap_or_else(|_| Err(format!("nothing opened within {OPENS_WITHIN:?}\n{}", tail(&session.log))))?;
         Ok(session)
     }
@@ -60,12 +60,12 @@ impl Session {
     ///
     /// # Panics
     /// If the browser does not open.
-    pub(super) async fn begins(&mut self, wanted: &Value) {
-        self.open_browser(wanted).await.unwrap_or_else(|why| panic!("no browser: {why}"));
+    pub(super) async fn begins(&mut self, capabilities: &Value) {
+        self.open_browser(capabilities).await.unwrap_or_else(|error| panic!("no browser: {error}"));
     }
 
-    async fn open_browser(&mut self, wanted: &Value) -> Result<(), String> {
-        let made = self.asks("POST", "/session", Some(wanted)).await;
+    async fn open_browser(&mut self, capabilities: &Value) -> Result<(), String> {
+        let made = self.asks("POST", "/session", Some(capabilities)).await;
         let made = made.map_err(|error| format!("{error}\n{}", tail(&self.log)))?;
         made["sessionId"].as_str().ok_or_else(|| format!("no session: {made}"))?.clone_into(&mut self.id);
         self.browser = made["capabilities"]["moz:processID"].as_u64();

@@ -41,12 +41,12 @@ async fn what_is_wrong_on_purpose_is_an_error_in_the_console(engine: Engine) {
     let browser = driver.browser().await;
     browser.opens(&format!("{}/about", shop.url("frontend"))).await;
     assert_eq!(browser.errors().await, [""; 0]);
-    let is_said = async |script: &str, what: &str| {
+    let is_reported = async |script: &str, what: &str| {
         browser.runs(script, &[]).await;
         wait_for_console_message(&browser, what).await;
     };
-    is_said("setTimeout(() => { throw new Error('on purpose'); })", "on purpose").await;
-    is_said("document.body.setAttribute('style', 'color: red')", "style").await;
+    is_reported("setTimeout(() => { throw new Error('on purpose'); })", "on purpose").await;
+    is_reported("document.body.setAttribute('style', 'color: red')", "style").await;
 }
 
 /// Waits until the console has exactly one message, which contains `what`.

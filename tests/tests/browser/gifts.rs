@@ -1,7 +1,7 @@
 //! Gift lists as givers see them: gifts from elsewhere, and accessibility of every state of the page. The test of two givers
 //! of the same gift is in `journeys`.
 
-use crate::journeys::{makes_gift_list, opens_again, told_to_owner};
+use crate::journeys::{makes_gift_list, opens_again, visible_to_owner};
 use crate::shopping::{wrong_summary, wrongs};
 use crate::{both_ways, shop};
 use serde_json::json;
@@ -21,7 +21,7 @@ async fn a_gift_from_elsewhere_is_marked_and_taken_back_by_who_has_it_and_the_ow
     let owner = driver.browser().await;
     both_ways(&driver, async |giver, way| {
         let (path, to_give) = makes_gift_list(&owner, &shop, &format!("Winter {}", way.name())).await;
-        let before = told_to_owner(&owner, &path).await;
+        let before = visible_to_owner(&owner, &path).await;
         let other = driver.browser().await;
         other.opens(&format!("{}{to_give}", shop.url("frontend"))).await;
         other.says(".mark button", "I have it from elsewhere: Dubliners").await;
@@ -34,12 +34,12 @@ async fn a_gift_from_elsewhere_is_marked_and_taken_back_by_who_has_it_and_the_ow
         other.says(".given", "Given already").await;
         assert_eq!(other.texts(".line button").await, [""; 0], "nothing is left to give");
         opens_again(&owner, &shop, &path).await;
-        assert_eq!(told_to_owner(&owner, &path).await, before, "the owner's browser is told of it");
+        assert_eq!(visible_to_owner(&owner, &path).await, before, "the owner's browser is told of it");
         giver.clicks(".mark button").await;
         giver.says(".give button", "Buy as a gift: Dubliners").await;
         assert_eq!(giver.texts(".given").await, [""; 0]);
         opens_again(&owner, &shop, &path).await;
-        assert_eq!(told_to_owner(&owner, &path).await, before, "the owner's browser is told that it was taken back");
+        assert_eq!(visible_to_owner(&owner, &path).await, before, "the owner's browser is told that it was taken back");
     })
     .await;
 }

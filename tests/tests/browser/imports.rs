@@ -24,7 +24,7 @@ async fn a_file_is_sent_and_its_page_says_by_itself_that_it_is_in_or_what_is_wro
     both_ways(&driver, async |browser, way| {
         goes_to_the_desk(&browser, &shop).await;
         let mut paths = BTreeSet::from(["/desk/imports".to_owned(), "/desk/changes".to_owned()]);
-        for (file, what, said) in [
+        for (file, what, expected) in [
             (&bad, "check", "Checked: 3,000 good rows and 2 bad ones; nothing was imported"),
             (&good, "import", "Imported 3,000 books"),
         ] {
@@ -32,7 +32,7 @@ async fn a_file_is_sent_and_its_page_says_by_itself_that_it_is_in_or_what_is_wro
             browser.clicks(&format!("input[value={what}]")).await;
             browser.chooses("input[type=file]", file).await;
             browser.clicks("main .change button").await;
-            browser.says("#picture p", said).await;
+            browser.says("#picture p", expected).await;
             browser.keeps_picture(&format!("desk-import-{what}-{}", way.name())).await;
             paths.insert(browser.address().await.replace(&shop.url("frontend"), ""));
         }

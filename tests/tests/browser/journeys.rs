@@ -47,7 +47,7 @@ async fn left(shop: &Cluster, item: u32) -> u64 {
 /// Returns everything that the browser of a list's owner gets, line by line: the page as sent and as shown, the list from
 /// the API, and a first sync. Leaves out what changes by itself: form tokens and the number of browsers that have the list
 /// open.
-pub(crate) async fn told_to_owner(owner: &Browser<'_>, path: &str) -> Vec<String> {
+pub(crate) async fn visible_to_owner(owner: &Browser<'_>, path: &str) -> Vec<String> {
     let asks = "
         const [path] = given;
         const page = await (await fetch(path)).text();
@@ -62,8 +62,8 @@ pub(crate) async fn told_to_owner(owner: &Browser<'_>, path: &str) -> Vec<String
         if (!told) throw new Error(texts.join('\\n'));
         const moment = /name=\"token\" value=\"[^\"]*\"|<span id=\"others\">[^<]*|\"others\": [0-9]+/g;
         return texts.flatMap((text) => text.replaceAll(moment, '').split('\\n'));";
-    let told = owner.runs(asks, &[json!(path)]).await;
-    told.as_array().expect("a list").iter().map(|line| line.as_str().unwrap_or_default().to_owned()).collect()
+    let result = owner.runs(asks, &[json!(path)]).await;
+    result.as_array().expect("a list").iter().map(|line| line.as_str().unwrap_or_default().to_owned()).collect()
 }
 
 /// Creates a gift list with Dubliners and reopens it. Returns its path and the path of the read-only link.
@@ -93,20 +93,20 @@ pub(crate) async fn opens_again(owner: &Browser<'_>, shop: &Cluster, path: &str)
 /// the purchase can't complete earlier. For the order tier, kills the replica that got the purchase.
 async fn kill_during_checkout(shop: &Cluster, door: &HoldingProxy, tier: Tier) -> String {
     let checkout = door.comes().await;
-    let before = asked(shop).await;
+    let before = purchase_counts(shop).await;
     let desks = shop.names(Tier::Order);
     for desk in &desks {
         shop.pause(desk);
     }
     let checkout = checkout.goes_in();
     let is_asked = wait_until(TIMEOUT, "an order replica is asked", async || {
-        let now = asked(shop).await;
+        let now = purchase_counts(shop).await;
         let new = now.iter().find(|(to, times)| before.get(*to) != Some(*times));
         new.map(|(to, _)| to.clone()).ok_or_else(|| format!("{now:?}"))
     });
     // A slow frontend may have given up on the paused replicas by now. It then waits until one answers again.
-    let asked = tokio::time::timeout(GIVEN_UP_AFTER, is_asked).await.unwrap_or_else(|_| desks[0].to_owned());
-    let victim = if tier == Tier::Order { asked } else { shop.names(tier)[0].to_owned() };
+    let contacted = tokio::time::timeout(GIVEN_UP_AFTER, is_asked).await.unwrap_or_else(|_| desks[0].to_owned());
+    let victim = if tier == Tier::Order { contacted } else { shop.names(tier)[0].to_owned() };
     shop.kill(&victim).await;
     assert!(!checkout.is_answered(), "the checkout was over before {victim} died");
     for desk in desks.iter().filter(|desk| **desk != victim) {
@@ -116,7 +116,7 @@ async fn kill_during_checkout(shop: &Cluster, door: &HoldingProxy, tier: Tier) -
 }
 
 /// Returns how often the frontend has sent purchases to each order replica.
-async fn asked(shop: &Cluster) -> BTreeMap<String, String> {
+async fn purchase_counts(shop: &Cluster) -> BTreeMap<String, String> {
     let metrics = shop.get("frontend", "/metrics").await.text;
     let calls =
         metrics.lines().filter(|line| line.starts_with("lane_batch_size_count") && line.contains("/internal/orders"));
@@ -217,7 +217,7 @@ async fn of_two_who_give_the_same_gift_the_second_is_told_in_time_and_the_owner_
         first.opens(&format!("{}{to_give}", shop.url("frontend"))).await;
         second.opens(&format!("{}{to_give}", shop.url("frontendB"))).await;
         second.says(".line .title", "Dubliners").await;
-        let before = told_to_owner(&owner, &path).await;
+        let before = visible_to_owner(&owner, &path).await;
         first.clicks(".give button").await;
         first.clicks(".ask button").await;
         first.says(".stamp", "Sold").await;
@@ -228,7 +228,7 @@ async fn of_two_who_give_the_same_gift_the_second_is_told_in_time_and_the_owner_
         second.keeps_picture(&format!("journey-gift-{}", way.name())).await;
         opens_again(&owner, &shop, &path).await;
         assert_eq!(owner.texts(".given").await, [""; 0], "the owner sees nothing of it");
-        let after = told_to_owner(&owner, &path).await;
+        let after = visible_to_owner(&owner, &path).await;
         let new: Vec<&String> = after.iter().filter(|line| !before.contains(line)).collect();
         assert!(new.is_empty() && after.len() == before.len(), "the gift is revealed to the owner's browser: {new:#?}");
     })
@@ -256,10 +256,10 @@ async fn what_an_operator_puts_on_the_shelf_is_on_the_open_page_of_the_book_by_i
 async fn a_checkout_succeeds_while_a_replica_is_killed(engine: Engine) {
     let (shop, driver) = shop(engine).await;
     shop.wait_for_agreement(TIMEOUT).await;
-    let door = HoldingProxy::of(&shop.url("frontend"), "POST /checkout ").await;
+    let door = HoldingProxy::start(&shop.url("frontend"), "POST /checkout ").await;
     for tier in [Tier::Catalog, Tier::Order, Tier::Cart] {
         both_ways(&driver, async |browser, way| {
-            let (left, known) = (left(&shop, 1).await, shop.orders("orderA").await.expect("an answer"));
+            let (left, stored) = (left(&shop, 1).await, shop.orders("orderA").await.expect("an answer"));
             put_in_cart_from_page(&browser, way, door.url(), 1).await;
             browser.clicks("main button[value='/checkout']").await;
             browser.says("h1", "Checkout").await;
@@ -269,7 +269,7 @@ async fn a_checkout_succeeds_while_a_replica_is_killed(engine: Engine) {
             shop.is_ready(&victim).await;
             shop.wait_for_agreement(TIMEOUT).await;
             let orders = shop.orders("orderB").await.expect("an answer");
-            let [order] = orders.difference(&known).collect::<Vec<_>>()[..] else { panic!("{victim}: {orders:?}") };
+            let [order] = orders.difference(&stored).collect::<Vec<_>>()[..] else { panic!("{victim}: {orders:?}") };
             assert_eq!((order.item, order.quantity, id(&receipt)), (1, 1, Some(order.uuid)), "{victim}");
             assert_eq!(self::left(&shop, 1).await, left - 1, "{victim}: one copy is sold");
         })

@@ -245,13 +245,13 @@ async fn the_focus_gets_to_everything_on_a_page_and_out_of_it_both_ways(engine: 
     for path in shop_pages.into_iter().chain(desk_pages) {
         browser.opens(&format!("{}{path}", shop.url("frontend"))).await;
         browser.is_ready().await;
-        let wanted = browser.at_once(everything, &[]).await;
-        let wanted: Vec<u64> = wanted.as_array().expect("a list").iter().filter_map(Value::as_u64).collect();
-        assert!(wanted.len() > 5, "{path}: {wanted:?}");
+        let expected = browser.at_once(everything, &[]).await;
+        let expected: Vec<u64> = expected.as_array().expect("a list").iter().filter_map(Value::as_u64).collect();
+        assert!(expected.len() > 5, "{path}: {expected:?}");
         let there = browser.stops(Key::Tab).await;
         let places: Vec<u64> = there.iter().map(|stop| stop.place).collect();
         assert!(places.is_sorted(), "{path}: the focus jumps: {there:#?}");
-        let missed: Vec<&u64> = wanted.iter().filter(|place| !places.contains(place)).collect();
+        let missed: Vec<&u64> = expected.iter().filter(|place| !places.contains(place)).collect();
         assert!(missed.is_empty(), "{path}: the focus does not get to {missed:?}, only to {there:#?}");
         // Reloads and tabs only as far as the last control, so that the focus stays in the page. Then tabs backwards.
         browser.reloads().await;

@@ -252,19 +252,19 @@ async fn whether_lists_may_stay_for_good_is_asked_once_and_after_the_first_edit(
     ben.opens(&format!("{}{path}", shop.url("frontend"))).await;
     ben.says("#status", SAVED).await;
     let counts = "window.asked = 0; navigator.storage.persist = async () => (window.asked += 1) > 0; return 0";
-    let asked = "return window.asked";
+    let read_requests = "return window.asked";
     ben.runs(counts, &[]).await;
     for (what, all) in [("Momo", vec!["Momo"]), ("Emma", vec!["Emma", "Momo"])] {
         puts(&ben, what).await;
         ben.shows("#lines .title", &all).await;
     }
-    assert_eq!(ben.runs(asked, &[]).await, json!(1));
+    assert_eq!(ben.runs(read_requests, &[]).await, json!(1));
     ben.reloads().await;
     ben.is_ready().await;
     ben.runs(counts, &[]).await;
     puts(&ben, "Kim").await;
     ben.shows("#lines .title", &["Emma", "Kim", "Momo"]).await;
-    assert_eq!(ben.runs(asked, &[]).await, json!(0));
+    assert_eq!(ben.runs(read_requests, &[]).await, json!(0));
 }
 
 async fn lists_come_back_when_the_browser_has_deleted_its_copies_or_closed_its_database(engine: Engine) {

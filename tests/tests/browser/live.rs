@@ -46,11 +46,11 @@ async fn the_page_of_a_replica_says_by_itself_that_it_went_and_leads_to_what_is_
     browser.types("input[name=confirm]", "catalogB").await;
     browser.clicks("main .change button").await;
     wait_until(Duration::from_secs(20), "it is retired", async || {
-        let said = browser.texts("#why").await;
-        if said.first().is_some_and(|said| said.starts_with("Done: catalogA took over")) {
+        let notices = browser.texts("#why").await;
+        if notices.first().is_some_and(|notice| notice.starts_with("Done: catalogA took over")) {
             Ok(())
         } else {
-            Err(format!("{said:?}"))
+            Err(format!("{notices:?}"))
         }
     })
     .await;
@@ -63,10 +63,10 @@ async fn the_desk_draws_by_itself_who_lacks_what_was_written_and_that_they_have_
     goes_to_the_desk(&browser, &shop).await;
     browser.clicks(".desk-nav a[href='/desk']").await;
     browser.says("#live", "Live.").await;
-    let lines = async |wanted: &str| {
+    let lines = async |expected: &str| {
         let ask = "return document.querySelector('#picture .spread')?.getAttribute('aria-label') ?? ''";
         let words = browser.runs(ask, &[]).await;
-        if words.as_str().is_some_and(|words| words.contains(wanted)) { Ok(()) } else { Err(words.to_string()) }
+        if words.as_str().is_some_and(|words| words.contains(expected)) { Ok(()) } else { Err(words.to_string()) }
     };
     let soon = Duration::from_secs(20);
     shop.kill("catalogB").await;

@@ -44,8 +44,12 @@ pub(crate) async fn wrong_summary(browser: &Browser<'_>, state: &str) -> Vec<Str
         const links = [...summary.querySelectorAll('a')].map((link) => link.getAttribute('href'));
         return [document.activeElement === summary, document.title.startsWith('Please look again'),
             links.length > 0 && links.every((href) => document.querySelector(href) !== null)];";
-    let said = browser.runs(looks, &[]).await;
-    if said == json!([true, true, true]) { Vec::new() } else { vec![format!("{state}: focus, title, links: {said}")] }
+    let result = browser.runs(looks, &[]).await;
+    if result == json!([true, true, true]) {
+        Vec::new()
+    } else {
+        vec![format!("{state}: focus, title, links: {result}")]
+    }
 }
 
 async fn without_a_script_a_guest_finds_puts_aside_checks_out_and_sees_the_order_again(engine: Engine) {
@@ -165,8 +169,8 @@ async fn a_title_in_two_merged_carts_is_explained_without_a_script(engine: Engin
     start("/sign-in").await;
     browser.says("h1", "Your cart").await;
     let title = "How to get a good grade in 677 in 20 minutes a day.";
-    let met = format!("{title}: You had 2 here and 3 in your account: 5 now.");
-    browser.says(".notice li", &met).await;
+    let merge_notice = format!("{title}: You had 2 here and 3 in your account: 5 now.");
+    browser.says(".notice li", &merge_notice).await;
     browser.keeps_picture("cart-met").await;
     assert_message_not_repeated(&browser, &url).await;
 }

@@ -31,7 +31,7 @@ async fn the_twin_does_in_a_browser_what_the_crate_does(engine: Engine) {
         check.replace("export function", "function")
     );
     // Sent as text, because an item called `__proto__` would be lost in a value.
-    let said = browser.runs(&plays, &[json!(Value::Object(files).to_string())]).await;
-    assert_eq!(said["wrong"], json!([]));
-    assert!(said["steps"].as_u64().is_some_and(|steps| steps > 600), "{said}");
+    let result = browser.runs(&plays, &[json!(Value::Object(files).to_string())]).await;
+    assert_eq!(result["wrong"], json!([]));
+    assert!(result["steps"].as_u64().is_some_and(|steps| steps > 600), "{result}");
 }

@@ -1,6 +1,6 @@
 //! `check` finds and names every kind of damage.
 
-use super::{buys, done, passes_its_checks, said, shares, shop_with};
+use super::{buys, done, output_text, passes_its_checks, shares, shop_with};
 use rusqlite::Connection;
 use serde_json::json;
 use std::fs;
@@ -19,9 +19,9 @@ async fn assert_damage_found(shop: &Cluster, tier: &str, name: &str, damages: &[
         };
         assert!(changed > 0, "{damage} changes nothing");
         let output = shop.command(tier, &["check", "--name", name]).await;
-        let said = said(&output);
-        assert_eq!(output.status.code(), Some(1), "{damage}\n{said}");
-        assert!(said.contains(words) && said.contains("differences between"), "{damage}\n{said}");
+        let printed = output_text(&output);
+        assert_eq!(output.status.code(), Some(1), "{damage}\n{printed}");
+        assert!(printed.contains(words) && printed.contains("differences between"), "{damage}\n{printed}");
         for beside in ["-wal", "-shm"] {
             let _ = fs::remove_file(data.with_extension(format!("db{beside}")));
         }

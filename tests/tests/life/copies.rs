@@ -25,14 +25,14 @@ fn path(shop: &Cluster, file: &str) -> String {
 }
 
 #[tokio::test]
-async fn a_backup_of_a_busy_shop_is_restored_as_a_new_actor_and_no_unit_is_lost_or_sold_twice() {
+async fn live_backup_restores_as_a_new_actor_with_exact_stock() {
     let shop = shop_with(60).await;
     let crowd = Crowd::start(&shop, 4, &TITLES);
     crowd.buys(20).await;
     let directory = path(&shop, "backup");
     for (tier, name) in [("catalog", "catalogB"), ("order", "orderB")] {
-        let told = done(&shop, tier, &["backup", "--name", name, &directory]).await;
-        assert!(told.contains("checked"), "{told}");
+        let output = done(&shop, tier, &["backup", "--name", name, &directory]).await;
+        assert!(output.contains("checked"), "{output}");
         let again = refused(&shop, tier, &["backup", "--name", name, &directory]).await;
         assert!(again.contains("is there already"), "{again}");
     }
@@ -52,8 +52,8 @@ async fn a_backup_of_a_busy_shop_is_restored_as_a_new_actor_and_no_unit_is_lost_
         let other = format!("{directory}/{}.db", if tier == "order" { "catalogB" } else { "orderB" });
         let unfit = refused(&shop, tier, &["restore", "--name", name, &other, "--replace"]).await;
         assert!(unfit.contains("not a database of this tier"), "{unfit}");
-        let told = done(&shop, tier, &["restore", "--name", name, &file, "--replace"]).await;
-        assert!(told.contains("replaced-1"), "{told}");
+        let output = done(&shop, tier, &["restore", "--name", name, &file, "--replace"]).await;
+        assert!(output.contains("replaced-1"), "{output}");
         shop.restart(name).await;
     }
     assert_ne!(actor_of(&shop, "catalogB").await, before);
@@ -69,7 +69,7 @@ async fn a_backup_of_a_busy_shop_is_restored_as_a_new_actor_and_no_unit_is_lost_
 }
 
 #[tokio::test]
-async fn a_cart_replica_that_is_restored_lacks_something_until_the_others_have_filled_it() {
+async fn restored_cart_replica_is_incomplete_until_filled() {
     let shop = Cluster::builder().catalogs(1).orders(1).carts(3).start().await;
     let write = async |list: u8| {
         let body = serde_json::json!({"object": {"type": "counters", "items": {"momo": {"count": 1}}}});
@@ -87,8 +87,8 @@ async fn a_cart_replica_that_is_restored_lacks_something_until_the_others_have_f
     write(1).await;
     holds(1).await;
     let directory = path(&shop, "backup");
-    let told = done(&shop, "cart", &["backup", "--name", "cartC", &directory]).await;
-    assert!(told.contains("checked"), "{told}");
+    let output = done(&shop, "cart", &["backup", "--name", "cartC", &directory]).await;
+    assert!(output.contains("checked"), "{output}");
     write(2).await;
     holds(2).await;
     shop.kill("cartC").await;
@@ -98,12 +98,12 @@ async fn a_cart_replica_that_is_restored_lacks_something_until_the_others_have_f
     assert_eq!(readyz(&shop, "cartC").await["detail"]["whole"], false, "cartB may have data that no other replica has");
     shop.resume("cartB");
     holds(2).await;
-    let told = done(&shop, "cart", &["check", "--name", "cartC"]).await;
-    assert!(told.contains("2 objects"), "{told}");
+    let output = done(&shop, "cart", &["check", "--name", "cartC"]).await;
+    assert!(output.contains("2 objects"), "{output}");
 }
 
 #[tokio::test]
-async fn when_every_catalog_is_lost_a_backup_and_the_orders_bring_the_shop_back_without_selling_twice() {
+async fn backup_and_orders_restore_lost_catalogs_without_overselling() {
     let shop = shop_with(15).await;
     let mut bought = buys(&shop, "orderA", 2).await;
     shop.wait_for_agreement(AGREEMENT).await;
@@ -140,8 +140,11 @@ async fn when_every_catalog_is_lost_a_backup_and_the_orders_bring_the_shop_back_
     })
     .await;
     assert_eq!(readyz(&shop, "frontend").await["detail"]["stranded"], alarm);
-    let told = done(&shop, "catalog", &["retire", "catalogA", "catalogB"]).await;
-    assert!(told.contains("and 21 sales that only orders knew") && told.contains("Count these books: 5."), "{told}");
+    let output = done(&shop, "catalog", &["retire", "catalogA", "catalogB"]).await;
+    assert!(
+        output.contains("and 21 sales that only orders knew") && output.contains("Count these books: 5."),
+        "{output}"
+    );
     wait_for_stranded(&shop, "catalogA", 0).await;
     bought.extend(buys_the_rest(&shop, "orderA").await);
     let mut stocked = stock(15);
@@ -166,7 +169,7 @@ fn copy_files(from: &Path, to: &Path) {
 }
 
 #[tokio::test]
-async fn data_and_witness_restored_together_sell_at_most_their_units_and_raise_an_alarm() {
+async fn restoring_data_with_its_witness_is_bounded_and_alerts() {
     let shop = shop_with(8).await;
     shares(&shop).await;
     let (data, old) = (shop.data_of("catalogA"), shop.paths().root().join("old"));

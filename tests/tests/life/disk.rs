@@ -34,11 +34,11 @@ impl<'s> Disk<'s> {
         disk
     }
 
-    /// Returns the database files whose names are `wanted`.
-    fn files(&self, wanted: impl Fn(&str) -> bool) -> Vec<String> {
+    /// Returns the database files whose names are `matches`.
+    fn files(&self, matches: impl Fn(&str) -> bool) -> Vec<String> {
         let files = fs::read_dir(self.shop.data_of(self.name)).expect("it has data");
         let files = files.map(|file| file.expect("a file").path().to_string_lossy().into_owned());
-        files.filter(|name| name.contains(".db") && wanted(name)).collect()
+        files.filter(|name| name.contains(".db") && matches(name)).collect()
     }
 
     fn launch_replica(&self) {
@@ -55,10 +55,14 @@ impl<'s> Disk<'s> {
     }
 
     /// Waits until the replica has ended by itself and logged the reason.
-    async fn wait_for_end(&self, why: &str) {
+    async fn wait_for_end(&self, reason: &str) {
         wait_until(ENDS_WITHIN, &format!("{} ends", self.name), async || {
             let log = self.shop.log_of(self.name);
-            if log.contains(why) && self.shop.has_ended(self.name) { Ok(()) } else { Err(self.shop.tail_of(self.name)) }
+            if log.contains(reason) && self.shop.has_ended(self.name) {
+                Ok(())
+            } else {
+                Err(self.shop.tail_of(self.name))
+            }
         })
         .await;
         self.shop.kill(self.name).await;

@@ -19,8 +19,11 @@ async fn a_shop_gets_a_third_catalog_and_a_third_order_replica_and_no_purchase_f
     shop.env_cfg_gains(&["catalogC", "orderC"]);
     for (tier, name) in [("catalog", "catalogC"), ("order", "orderC")] {
         for _ in 0..2 {
-            let told = done(&shop, tier, &["join", "--name", name]).await;
-            assert!(told.contains("entries from") && told.contains("catalogA, catalogB, orderA, orderB"), "{told}");
+            let output = done(&shop, tier, &["join", "--name", name]).await;
+            assert!(
+                output.contains("entries from") && output.contains("catalogA, catalogB, orderA, orderB"),
+                "{output}"
+            );
         }
     }
     let joined = |dump: &str| dump.lines().count();
@@ -31,8 +34,8 @@ async fn a_shop_gets_a_third_catalog_and_a_third_order_replica_and_no_purchase_f
         shop.restart(name).await;
         crowd.buys(10).await;
     }
-    let told = done(&shop, "catalog", &["join", "--name", "catalogC"]).await;
-    assert!(told.contains("before it is started: frontend."), "only the frontend has not been restarted: {told}");
+    let output = done(&shop, "catalog", &["join", "--name", "catalogC"]).await;
+    assert!(output.contains("before it is started: frontend."), "only the frontend has not been restarted: {output}");
     for name in ["catalogC", "orderC"] {
         shop.restart(name).await;
     }

@@ -69,7 +69,7 @@ impl Shop {
     /// Buys a copy of book 1 from the customers' machine, and returns how many order replicas have the order.
     fn sells(&self, frontend: &str) -> u64 {
         let url = self.url(frontend);
-        let bought = self.machines.run(CUSTOMERS, async || Customer::of(url).buys(1, 1).await);
+        let bought = self.machines.run(CUSTOMERS, async || Customer::from_address(url).buys(1, 1).await);
         bought.unwrap_or_else(|refused| panic!("{frontend} sells: {refused}")).copies
     }
 
@@ -102,7 +102,8 @@ impl Shop {
         let is_over = AtomicBool::new(false);
         let customers = || {
             self.machines.run(CUSTOMERS, async || {
-                let crowd = Crowd::of((0..4).map(|_| Customer::of(self.url(frontend))), &[1, 2, 3, 4]);
+                let crowd =
+                    Crowd::start_with((0..4).map(|_| Customer::from_address(self.url(frontend))), &[1, 2, 3, 4]);
                 crowd.buys(20).await;
                 begun.send(()).expect("it is waited for");
                 while !is_over.load(Ordering::Relaxed) {
@@ -193,7 +194,7 @@ fn three_machines_sell_while_one_is_lost_with_namespaces_with_ssh() {
     // Secrets are encrypted on the network.
     let password = "correct horse battery";
     let traffic = shop.machines.record(3, || {
-        let customer = Customer::of(shop.url("frontend"));
+        let customer = Customer::from_address(shop.url("frontend"));
         shop.machines.run(CUSTOMERS, async || {
             let account = json!({"email": "ada@example.org", "password": password});
             customer.send(customer.request(Method::POST, "/api/v1/accounts").json(&account)).await.has_status(201);

@@ -43,22 +43,22 @@ async fn shares(shop: &Cluster) {
 }
 
 /// Returns the stdout and stderr of a command.
-fn said(output: &Output) -> String {
+fn output_text(output: &Output) -> String {
     format!("{}{}", String::from_utf8_lossy(&output.stdout), String::from_utf8_lossy(&output.stderr))
 }
 
 /// Runs a command that must succeed, and returns its output.
 async fn done(shop: &Cluster, tier: &str, arguments: &[&str]) -> String {
     let output = shop.command(tier, arguments).await;
-    assert!(output.status.success(), "{tier} {arguments:?}: {}", said(&output));
-    said(&output)
+    assert!(output.status.success(), "{tier} {arguments:?}: {}", output_text(&output));
+    output_text(&output)
 }
 
 /// Runs a command that must fail with status 1, and returns its output.
 async fn refused(shop: &Cluster, tier: &str, arguments: &[&str]) -> String {
     let output = shop.command(tier, arguments).await;
-    assert_eq!(output.status.code(), Some(1), "{tier} {arguments:?}: {}", said(&output));
-    said(&output)
+    assert_eq!(output.status.code(), Some(1), "{tier} {arguments:?}: {}", output_text(&output));
+    output_text(&output)
 }
 
 /// Runs a command of `bookend` that must be refused with status 2, and returns its output.
@@ -67,9 +67,9 @@ async fn objection(shop: &Cluster, arguments: &[&str]) -> String {
     if output.status.code() != Some(2) {
         // It may have started replicas.
         shop.bookend(&["down"]).await;
-        panic!("{arguments:?} is not refused: {}", said(&output));
+        panic!("{arguments:?} is not refused: {}", output_text(&output));
     }
-    said(&output)
+    output_text(&output)
 }
 
 /// Fails unless `bookend up` and the first replica of each tier with data refuse to start, with these words.

@@ -1,6 +1,6 @@
 //! `store copy`: only one of the two places of a shop can be opened, whatever happens to the copy.
 
-use super::{assert_start_refused, objection, readyz, said, stock};
+use super::{assert_start_refused, objection, output_text, readyz, stock};
 use pg_cluster::Cluster as Database;
 use std::fs;
 use std::time::Duration;
@@ -29,7 +29,7 @@ impl Move {
 
     async fn succeeds(&self, arguments: &[&str]) {
         let output = self.shop.bookend(arguments).await;
-        assert!(output.status.success(), "{arguments:?}: {}", said(&output));
+        assert!(output.status.success(), "{arguments:?}: {}", output_text(&output));
     }
 
     /// Opens the shop, sells a copy, and returns the number of its orders.
@@ -76,7 +76,7 @@ async fn after_a_failed_copy_the_shop_stays_and_can_be_copied_again_with_postgre
     let (data, away) = (shop.data_of("cartB"), shop.paths().root().join("away"));
     fs::rename(&data, &away).expect("renamed");
     let failed = shop.bookend(&["store", "copy", "--to", address]).await;
-    assert!(said(&failed).contains("the data of cartB is missing"), "{failed:?}");
+    assert!(output_text(&failed).contains("the data of cartB is missing"), "{failed:?}");
     fs::rename(&away, &data).expect("renamed");
     shop.stores_in(Some(address));
     assert_start_refused(shop, "is an unfinished copy").await;

@@ -12,41 +12,41 @@ use tests::{Answer, Cluster};
 
 const DATA: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/data");
 
-/// Whether `found` contains everything in `wanted`.
-fn has(found: &Value, wanted: &Value) -> bool {
-    match (found, wanted) {
-        (Value::Object(found), Value::Object(wanted)) => {
-            wanted.iter().all(|(name, wanted)| found.get(name).is_some_and(|found| has(found, wanted)))
+/// Whether `found` contains everything in `expected`.
+fn has(found: &Value, expected: &Value) -> bool {
+    match (found, expected) {
+        (Value::Object(found), Value::Object(expected)) => {
+            expected.iter().all(|(name, expected)| found.get(name).is_some_and(|found| has(found, expected)))
         }
-        (Value::Array(found), Value::Array(wanted)) => {
-            found.len() == wanted.len() && found.iter().zip(wanted).all(|(found, wanted)| has(found, wanted))
+        (Value::Array(found), Value::Array(expected)) => {
+            found.len() == expected.len() && found.iter().zip(expected).all(|(found, expected)| has(found, expected))
         }
-        (Value::Number(found), Value::Number(wanted)) => found.as_f64() == wanted.as_f64(),
-        _ => found == wanted,
+        (Value::Number(found), Value::Number(expected)) => found.as_f64() == expected.as_f64(),
+        _ => found == expected,
     }
 }
 
-async fn reads_orders(shop: &Cluster, wanted: &Value) {
+async fn reads_orders(shop: &Cluster, expected: &Value) {
     let numbers = |orders: &[Value]| orders.iter().filter_map(Value::as_u64).collect::<BTreeSet<_>>();
-    let wanted_numbers = numbers(wanted["orders"].as_array().expect("a list"));
+    let expected_numbers = numbers(expected["orders"].as_array().expect("a list"));
     for name in shop.names(Tier::Order) {
         let listed = shop.orders(name).await.expect("orders");
-        assert_eq!(listed.iter().map(|row| row.number).collect::<BTreeSet<_>>(), wanted_numbers, "{name}");
-        let key = wanted["guest_order"]["key"].as_str().expect("a key");
+        assert_eq!(listed.iter().map(|row| row.number).collect::<BTreeSet<_>>(), expected_numbers, "{name}");
+        let key = expected["guest_order"]["key"].as_str().expect("a key");
         let again = shop.operator().buys(name, 1, 2, key).await.expect("the order is known by its key");
-        assert!(has(&again.answer.json(), &wanted["guest_order"]["answer"]), "{}", again.answer);
+        assert!(has(&again.answer.json(), &expected["guest_order"]["answer"]), "{}", again.answer);
     }
 }
 
-async fn reads_a_members_things(shop: &Cluster, wanted: &Value) {
+async fn reads_a_members_things(shop: &Cluster, expected: &Value) {
     let member = shop.customer();
-    let signs_in = member.request(Method::POST, "/api/v1/session").json(&wanted["account"]);
+    let signs_in = member.request(Method::POST, "/api/v1/session").json(&expected["account"]);
     member.send(signs_in).await.has_status(200);
     let orders = member.get("/api/v1/orders").await;
-    assert!(has(&orders.has_status(200).json()["orders"], &json!([wanted["member_order"]])), "{orders}");
+    assert!(has(&orders.has_status(200).json()["orders"], &json!([expected["member_order"]])), "{orders}");
     let cart = member.get("/api/v1/cart").await;
     let lines = cart.has_status(200).json()["lines"].as_array().expect("lines").clone();
-    assert_eq!(json!(lines.iter().map(|line| &line["item"]).collect::<Vec<_>>()), wanted["cart_after"]);
+    assert_eq!(json!(lines.iter().map(|line| &line["item"]).collect::<Vec<_>>()), expected["cart_after"]);
 }
 
 /// Returns the text of a page without tags and white space.
@@ -67,13 +67,13 @@ async fn reads_customers_and_documents(shop: &Cluster, orders: &Value) {
     }
 }
 
-async fn reads_staff_and_settings(shop: &Cluster, wanted: &Value) {
-    let staff = |field: &str| wanted["staff"][field].as_str().expect("a text");
+async fn reads_staff_and_settings(shop: &Cluster, expected: &Value) {
+    let staff = |field: &str| expected["staff"][field].as_str().expect("a text");
     let browser = shop.customer();
     until_status(303, async || signs_in_as(&browser, staff("name"), staff("password")).await).await;
     browser.opens("/desk/today").await.has_status(200);
     let page = tests::desk::at_desk(shop, "Ann").await.opens("/desk/settings").await;
-    for (name, value) in wanted["settings"].as_object().expect("settings") {
+    for (name, value) in expected["settings"].as_object().expect("settings") {
         let value = value.as_str().expect("a text");
         let field = page.text.split_once(&format!("name=\"{name}\"")).expect(name).1;
         let field = field.split(" name=").next().unwrap_or_default();
@@ -86,25 +86,25 @@ async fn reads_staff_and_settings(shop: &Cluster, wanted: &Value) {
 
 /// Opens the data of a release, and checks what all releases have. Returns the shop and what its data must contain.
 async fn open_release(commit: &str) -> (Cluster, Value) {
-    let wanted = fs::read_to_string(format!("{DATA}/{commit}.json")).expect("it can be read");
-    let wanted: Value = serde_json::from_str(&wanted).expect("it is JSON");
+    let expected = fs::read_to_string(format!("{DATA}/{commit}.json")).expect("it can be read");
+    let expected: Value = serde_json::from_str(&expected).expect("it is JSON");
     let shop = Cluster::builder().carts(3).archive(format!("{DATA}/{commit}.tar.gz")).bare();
     shop.opens().await;
     for name in shop.names(Tier::Catalog) {
         let shelf = json!(shop.shelf(name).await.expect("books"));
-        assert!(has(&shelf, &wanted["items"]), "{name}: {shelf}");
+        assert!(has(&shelf, &expected["items"]), "{name}: {shelf}");
     }
-    reads_orders(&shop, &wanted).await;
-    reads_a_members_things(&shop, &wanted).await;
-    let classic = &wanted["classic_cart"];
+    reads_orders(&shop, &expected).await;
+    reads_a_members_things(&shop, &expected).await;
+    let classic = &expected["classic_cart"];
     let path = format!("/user?email={}", classic["email"].as_str().expect("a text"));
     let user = Answer::to(shop.operator().request(Method::GET, "frontend", &path)).await;
     assert!(has(&user.has_status(200).json()["user"], classic), "{user}");
-    let list = shop.customer().get(&format!("/api/v1/lists/{}", wanted["list"]["id"].as_str().expect("an id"))).await;
-    let items = wanted["list"]["items"].as_object().expect("items");
+    let list = shop.customer().get(&format!("/api/v1/lists/{}", expected["list"]["id"].as_str().expect("an id"))).await;
+    let items = expected["list"]["items"].as_object().expect("items");
     let counts: Value = items.iter().map(|(item, count)| (item.clone(), json!({"count": count}))).collect();
     assert!(has(&list.has_status(200).json()["object"]["items"], &counts), "{list}");
-    (shop, wanted)
+    (shop, expected)
 }
 
 async fn sells_and_passes_its_checks(shop: &Cluster) {
@@ -125,8 +125,8 @@ async fn data_of_format_1_opens_whole() {
 
 #[tokio::test]
 async fn data_of_format_2_opens_whole() {
-    let (shop, wanted) = open_release("2260fd5").await;
-    reads_customers_and_documents(&shop, &wanted["customer_orders"]).await;
-    reads_staff_and_settings(&shop, &wanted).await;
+    let (shop, expected) = open_release("2260fd5").await;
+    reads_customers_and_documents(&shop, &expected["customer_orders"]).await;
+    reads_staff_and_settings(&shop, &expected).await;
     sells_and_passes_its_checks(&shop).await;
 }

@@ -23,8 +23,8 @@ async fn what_a_lost_replica_had_left_can_be_sold_to_the_last_unit_once_it_is_re
     assert!(plan.contains("catalogA would take over"), "{plan}");
     let before = done(&shop, "catalog", &["retire", "--list"]).await;
     assert!(before.contains("catalogB was actor") && before.contains("not retired"), "nothing was changed: {before}");
-    let told = done(&shop, "catalog", &["retire", "catalogB"]).await;
-    assert_eq!(told.replace("took over", "would take over"), plan, "the retirement matches its dry run");
+    let output = done(&shop, "catalog", &["retire", "catalogB"]).await;
+    assert_eq!(output.replace("took over", "would take over"), plan, "the retirement matches its dry run");
     let after = done(&shop, "catalog", &["retire", "--list"]).await;
     assert!(after.contains(": 0 units") && after.contains("retired at entry"), "{after}");
     let late = serde_json::json!([{"item": 1, "to": lost, "at_least": 100, "mode": {"balance": {"keep": 0}}}]);
@@ -43,7 +43,7 @@ async fn what_a_lost_replica_had_left_can_be_sold_to_the_last_unit_once_it_is_re
 }
 
 #[tokio::test]
-async fn sales_of_a_lost_replica_that_no_catalog_had_read_are_kept_once_with_their_ids_and_numbers() {
+async fn unread_sales_of_a_lost_replica_are_kept_once() {
     let shop = shop_with(20).await;
     let mut bought = buys(&shop, "orderA", 1).await;
     shop.wait_for_agreement(AGREEMENT).await;
@@ -52,8 +52,8 @@ async fn sales_of_a_lost_replica_that_no_catalog_had_read_are_kept_once_with_the
     shop.kill("catalogA").await;
     shop.wipe("catalogA");
     shop.restart("catalogB").await;
-    let told = done(&shop, "catalog", &["retire", "catalogA"]).await;
-    assert!(told.contains("and 16 sales that only orders knew"), "{told}");
+    let output = done(&shop, "catalog", &["retire", "catalogA"]).await;
+    assert!(output.contains("and 16 sales that only orders knew"), "{output}");
     let key = "after";
     let once = shop.operator().buys("orderB", 1, 1, key).await.expect("enough units are in stock");
     bought.extend(unread);
@@ -68,7 +68,7 @@ async fn sales_of_a_lost_replica_that_no_catalog_had_read_are_kept_once_with_the
 }
 
 #[tokio::test]
-async fn sales_from_deliveries_that_were_lost_with_the_disk_are_kept_and_their_books_are_named_for_a_recount() {
+async fn sales_from_lost_deliveries_are_kept_and_flagged_for_recount() {
     let shop = shop_with(4).await;
     shares(&shop).await;
     shop.kill("catalogB").await;
@@ -86,8 +86,11 @@ async fn sales_from_deliveries_that_were_lost_with_the_disk_are_kept_and_their_b
 
     let page = at_desk(&shop, "Ann").await.opens("/desk/replicas/catalogA/leave").await.text;
     assert!(page.contains("Count these books: 1."), "{page}");
-    let told = done(&shop, "catalog", &["retire", "catalogA"]).await;
-    assert!(told.contains("and 2 sales that only orders knew") && told.contains("Count these books: 1."), "{told}");
+    let output = done(&shop, "catalog", &["retire", "catalogA"]).await;
+    assert!(
+        output.contains("and 2 sales that only orders knew") && output.contains("Count these books: 1."),
+        "{output}"
+    );
 
     shop.restart("catalogA").await;
     bought.extend(buys_the_rest(&shop, "orderA").await);
@@ -137,8 +140,8 @@ async fn a_retirement_is_refused_while_a_replica_that_may_know_more_is_down() {
     assert!(list.contains("not retired"), "nothing was changed: {list}");
     done(&shop, "catalog", retire).await;
     let elsewhere = shop.operator().request(Method::POST, taker[1], "/internal/retire");
-    let wanted = serde_json::json!({"replicas": ["catalogC"], "dry_run": true, "although_it_answers": false});
-    let elsewhere = tests::Answer::to(elsewhere.json(&wanted)).await;
+    let request = serde_json::json!({"replicas": ["catalogC"], "dry_run": true, "although_it_answers": false});
+    let elsewhere = tests::Answer::to(elsewhere.json(&request)).await;
     assert!(
         elsewhere.status == 409 && elsewhere.text.contains(taker[0]),
         "the refusal names the responsible catalog: {elsewhere}"
@@ -153,9 +156,9 @@ async fn a_running_replica_that_is_retired_sells_at_most_its_units_and_raises_an
     shares(&shop).await;
     let actor = actor_of(&shop, "catalogA").await;
     shop.kill("catalogA").await;
-    let told = done(&shop, "catalog", &["retire", "catalogA"]).await;
+    let output = done(&shop, "catalog", &["retire", "catalogA"]).await;
     let held: u64 =
-        told.split("took over ").nth(1).and_then(|rest| rest.split(' ').next()?.parse().ok()).expect("units");
+        output.split("took over ").nth(1).and_then(|rest| rest.split(' ').next()?.parse().ok()).expect("units");
     assert_eq!(held, 16, "half of everything");
     buys_the_rest(&shop, "orderA").await;
     // catalogA was only cut off. It returns while the catalog that retired it is down.
@@ -193,8 +196,8 @@ async fn a_running_replica_that_is_retired_sells_at_most_its_units_and_raises_an
     let browser = at_desk(&shop, "Ann").await;
     wait_until(AGREEMENT, "the desk says so", async || {
         let page = browser.opens("/desk").await.text;
-        let told = page.contains("it was retired at entry") && page.contains("went on to entry");
-        if told { Ok(()) } else { Err(page) }
+        let is_reported = page.contains("it was retired at entry") && page.contains("went on to entry");
+        if is_reported { Ok(()) } else { Err(page) }
     })
     .await;
     shop.stop("catalogA").await;
@@ -285,8 +288,8 @@ async fn a_sale_that_a_lost_replica_should_have_taken_back_leaves_no_unit_missin
     sell_at(&shop, other, order).await;
     shop.restart("catalogC").await;
     for _ in 0..2 {
-        let told = done(&shop, "catalog", &["retire", lost]).await;
-        assert!(told.contains("1 orders were sold twice"), "{told}");
+        let output = done(&shop, "catalog", &["retire", lost]).await;
+        assert!(output.contains("1 orders were sold twice"), "{output}");
     }
     shop.restart(lost).await;
     shop.conserves(&stock(30)).await;
@@ -297,7 +300,7 @@ async fn a_sale_that_a_lost_replica_should_have_taken_back_leaves_no_unit_missin
 }
 
 #[tokio::test]
-async fn a_retirement_that_breaks_off_is_finished_by_the_next_one_and_does_nothing_twice() {
+async fn interrupted_retirement_is_resumed_without_repeats() {
     let titles = 1..=3000;
     let shop = Cluster::builder().stock(seed::books(titles.clone().map(|item| (item, 4)))).start().await;
     wait_until(Duration::from_mins(1), "catalogB has its share", async || {
@@ -321,7 +324,7 @@ async fn a_retirement_that_breaks_off_is_finished_by_the_next_one_and_does_nothi
     let (first, ()) = tokio::join!(retire, crash);
     shop.restart("catalogB").await;
     let second = done(&shop, "catalog", &["retire", "catalogA"]).await;
-    println!("first: {}\nsecond: {second}", super::said(&first));
+    println!("first: {}\nsecond: {second}", super::output_text(&first));
     let list = done(&shop, "catalog", &["retire", "--list"]).await;
     assert!(list.contains(": 0 units"), "{list}");
     shop.restart("catalogA").await;

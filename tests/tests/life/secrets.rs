@@ -1,6 +1,6 @@
 //! Data opens only with its own secrets, and only its owner can read it.
 
-use super::{assert_start_refused, done, objection, said};
+use super::{assert_start_refused, done, objection, output_text};
 use cluster::SECRET_FILES;
 use pg_cluster::Cluster as Database;
 use std::fs;
@@ -22,7 +22,7 @@ fn move_secrets(from: &Path, to: &Path) {
 
 async fn succeeds(shop: &Cluster, arguments: &[&str]) {
     let output = shop.bookend(arguments).await;
-    assert!(output.status.success(), "{arguments:?}: {}", said(&output));
+    assert!(output.status.success(), "{arguments:?}: {}", output_text(&output));
 }
 
 /// Fills the shop, and closes it. Returns the id of a list.

@@ -75,11 +75,11 @@ async fn of_many_who_sign_up_with_one_address_at_once_exactly_one_has_it_and_get
 }
 
 #[tokio::test]
-async fn members_sign_up_and_in_and_have_their_carts_while_any_one_replica_is_dead_or_paused() {
+async fn accounts_and_carts_survive_one_dead_or_paused_replica() {
     let shop = shop(1).await;
     let home = shop.customer();
     sign_up(&home, "ada", PASSWORD).await.has_status(201);
-    let mut wanted = BTreeMap::new();
+    let mut expected = BTreeMap::new();
     for (round, name) in (0..).zip(CARTS.iter().flat_map(|name| [name, name])) {
         let dies = round % 2 == 0;
         if dies {
@@ -91,8 +91,12 @@ async fn members_sign_up_and_in_and_have_their_carts_while_any_one_replica_is_de
         let phone = shop.customer();
         add_to_cart(&phone, item).await.has_status(200);
         sign_in(&phone, "ada", PASSWORD).await.has_status(200);
-        *wanted.entry(u64::from(item)).or_default() += 1;
-        assert_eq!((cart(&phone).await, cart(&home).await), (wanted.clone(), wanted.clone()), "{name}, dies: {dies}");
+        *expected.entry(u64::from(item)).or_default() += 1;
+        assert_eq!(
+            (cart(&phone).await, cart(&home).await),
+            (expected.clone(), expected.clone()),
+            "{name}, dies: {dies}"
+        );
         assert_eq!(home.get("/api/v1/session").await.has_status(200).json()["email"], "ada@example.org");
         sign_up(&shop.customer(), &format!("bob-{round}"), PASSWORD).await.has_status(201);
         sign_in(&shop.customer(), "ada", "battery staple").await.has_status(401);
@@ -106,7 +110,7 @@ async fn members_sign_up_and_in_and_have_their_carts_while_any_one_replica_is_de
     for name in &CARTS {
         shop.crashes(name, Duration::ZERO).await;
     }
-    assert_eq!(cart(&home).await, wanted);
+    assert_eq!(cart(&home).await, expected);
 }
 
 #[tokio::test]

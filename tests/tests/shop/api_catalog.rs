@@ -63,7 +63,7 @@ async fn an_operator_changes_price_and_stock_on_either_replica() {
 }
 
 #[tokio::test]
-async fn a_delta_with_a_key_said_again_is_added_once() {
+async fn delta_with_a_repeated_key_is_added_once() {
     let shop = Cluster::start().await;
     let repeat = async |catalog: &str, delta: i64| -> Answer {
         let request = shop.operator().request(Method::PUT, catalog, "/item/3").header("Idempotency-Key", "delivery-7");

@@ -81,7 +81,7 @@ async fn a_search_by_words_looks_in_titles_and_authors_and_goes_on_page_by_page(
 }
 
 #[tokio::test]
-async fn a_lookup_finds_one_book_and_bad_questions_are_told_what_is_wrong() {
+async fn lookup_finds_one_book_and_explains_bad_requests() {
     let shop = Cluster::start().await;
     let customer = shop.customer();
     customer.get("/lookup?id=2").await.is(200, &found(&[RPCS]));
@@ -140,7 +140,7 @@ async fn a_buy_by_get_form_json_or_query_answers_the_published_body_and_takes_a_
     let mut keys = BTreeSet::new();
     for (quantity, answer) in answers {
         assert!(keys.insert(answer.header("idempotency-key").to_owned()), "a key of its own: {answer}");
-        let bought = Bought::of(1, quantity, answer).expect("enough units are in stock");
+        let bought = Bought::from_answer(1, quantity, answer).expect("enough units are in stock");
         assert_eq!(bought.copies, 2, "both order replicas have it: {}", bought.answer);
         numbers.push(bought.number);
         orders.push(bought);
@@ -233,13 +233,13 @@ async fn looking_ahead_another_site_and_a_head_never_buy() {
     assert_eq!(customer.looks_up(1).await.expect("it is there").count, 20);
     for site in ["same-origin", "none"] {
         let answer = customer.send(customer.request(Method::GET, "/buy?id=1").header("Sec-Fetch-Site", site)).await;
-        Bought::of(1, 1, answer).expect("the request is not cross-site");
+        Bought::from_answer(1, 1, answer).expect("the request is not cross-site");
     }
     assert_eq!(customer.looks_up(1).await.expect("it is there").count, 18);
 }
 
 #[tokio::test]
-async fn a_key_said_again_gets_the_same_answer_and_never_another_order() {
+async fn repeated_key_replays_the_answer() {
     let stock = seed::books([(1, 15), (2, 15), (3, 1_000)]);
     let shop = Cluster::builder().frontends(2).stock(stock).start().await;
     shop.connect_order_replicas(3).await;

@@ -14,8 +14,8 @@ async fn an_order_replica_sells_by_get_and_post_as_the_frontend_does() {
     let by_get = Answer::to(operator.request(Method::GET, "orderA", "/buy/1")).await;
     let by_post = Answer::to(operator.request(Method::POST, "orderB", "/buy/1")).await;
     let orders = [
-        Bought::of(1, 1, by_get).expect("enough units are in stock"),
-        Bought::of(1, 1, by_post).expect("enough units are in stock"),
+        Bought::from_answer(1, 1, by_get).expect("enough units are in stock"),
+        Bought::from_answer(1, 1, by_post).expect("enough units are in stock"),
     ];
     shop.assert_only_orders(&orders).await;
 
@@ -64,16 +64,20 @@ async fn orders_are_listed_in_full_and_page_by_page_and_found_by_number_and_by_u
         }
         assert_eq!(paged, rows, "all pages together are the whole");
 
-        for wanted in &bought {
-            for name in [wanted.number.to_string(), wanted.uuid.to_string()] {
+        for expected in &bought {
+            for name in [expected.number.to_string(), expected.uuid.to_string()] {
                 let found = shop.get(order, &format!("/orders/{name}")).await;
                 assert_eq!(found.status, 200, "{found}");
                 let row = match &found.json()["order"] {
                     Value::Array(rows) => rows.first().cloned().expect("one order"),
                     row => row.clone(),
                 };
-                assert_eq!(row["uuid"], json!(wanted.uuid), "{found}");
-                assert_eq!((&row["id"], &row["quantity"]), (&json!(wanted.number), &json!(wanted.quantity)), "{found}");
+                assert_eq!(row["uuid"], json!(expected.uuid), "{found}");
+                assert_eq!(
+                    (&row["id"], &row["quantity"]),
+                    (&json!(expected.number), &json!(expected.quantity)),
+                    "{found}"
+                );
             }
         }
     }

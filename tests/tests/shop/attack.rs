@@ -165,7 +165,7 @@ async fn send_form(shop: &Cluster, cookie: &str, token: &str, key: &str, more: &
 }
 
 #[tokio::test]
-async fn a_form_with_a_forged_cookie_another_sessions_token_or_from_another_site_buys_nothing() {
+async fn forged_or_cross_site_form_buys_nothing() {
     let (shop, other) = (shop().await, shop().await);
     let (cookie, token, key) = page(&shop).await;
     let (stranger, strangers_token, _) = page(&shop).await;
@@ -234,9 +234,9 @@ async fn send_slowly(address: std::net::SocketAddr, begin: &'static str) -> bool
             }
             std::future::pending::<()>().await;
         };
-        let mut said = Vec::new();
+        let mut response = Vec::new();
         tokio::select! {
-            read = reader.read_to_end(&mut said) => read.map(drop),
+            read = reader.read_to_end(&mut response) => read.map(drop),
             () = drip => Ok(()),
         }
     };
@@ -349,9 +349,9 @@ async fn thousands_of_distinct_keys_cookies_topics_and_addresses_leave_nothing_b
         ]
     };
     for chunk in (0..EACH).collect::<Vec<_>>().chunks(20) {
-        let asked = chunk.iter().flat_map(|nth| ask(*nth));
+        let requests = chunk.iter().flat_map(|nth| ask(*nth));
         for (status, answer) in
-            join_all(asked.map(|(status, request)| async move { (status, Answer::to(request).await) })).await
+            join_all(requests.map(|(status, request)| async move { (status, Answer::to(request).await) })).await
         {
             assert_eq!(answer.status, status, "{answer}");
         }

@@ -36,7 +36,7 @@ fn shortfalls(answer: &Answer) -> Vec<(u32, u64, Option<u64>)> {
     answer.is_problem(409, "not-enough");
     let problem: Problem = serde_json::from_str(&answer.text).expect("a problem");
     assert!(problem.definite && problem.field.as_deref() == Some("lines"), "{answer}");
-    problem.lines.iter().map(|line| (line.item.0, line.wanted.into(), line.left)).collect()
+    problem.lines.iter().map(|line| (line.item.0, line.requested.into(), line.left)).collect()
 }
 
 /// Returns the rows that an order replica must list.
@@ -50,10 +50,10 @@ fn rows(order: &Order) -> impl Iterator<Item = OrderRow> {
 }
 
 /// Fails unless every order replica has exactly these orders.
-async fn assert_only_orders(shop: &Cluster, told: &[Order]) {
-    let told: BTreeSet<OrderRow> = told.iter().flat_map(rows).collect();
+async fn assert_only_orders(shop: &Cluster, confirmed: &[Order]) {
+    let confirmed: BTreeSet<OrderRow> = confirmed.iter().flat_map(rows).collect();
     for name in shop.names(Tier::Order) {
-        assert_eq!(shop.orders(name).await.expect("the order replica answers"), told, "the orders of {name}");
+        assert_eq!(shop.orders(name).await.expect("the order replica answers"), confirmed, "the orders of {name}");
     }
 }
 
@@ -110,12 +110,12 @@ async fn several_lines_are_one_order_under_one_key_and_its_id_opens_it() {
 }
 
 #[tokio::test]
-async fn one_short_line_leaves_every_line_on_the_shelf_of_every_replica_and_each_one_is_named() {
+async fn short_line_sells_nothing_and_all_short_lines_are_named() {
     let stock = Basket::from([(1, 9), (2, 2), (3, 1), (4, 9)]);
     let shop = Cluster::builder().stock(seed::books(stock.clone())).start().await;
     let customer = shop.customer();
     let gone = Basket::from([(3, 1)]);
-    let mut told = vec![bought(&orders(&customer, &gone, "gone").await, &gone)];
+    let mut confirmed = vec![bought(&orders(&customer, &gone, "gone").await, &gone)];
     shop.wait_for_agreement(AGREEMENT).await;
     let before = left(&shop).await;
     let basket = Basket::from([(1, 5), (2, 3), (3, 2), (4, 9), (99, 1)]);
@@ -126,18 +126,18 @@ async fn one_short_line_leaves_every_line_on_the_shelf_of_every_replica_and_each
     assert_eq!(shortfalls(&orders(&customer, &Basket::from([(1, 1), (2, 3)]), "two").await), [(2, 3, Some(2))]);
     shop.wait_for_agreement(AGREEMENT).await;
     assert_eq!(left(&shop).await, before, "nothing of the other lines is taken");
-    assert_only_orders(&shop, &told).await;
+    assert_only_orders(&shop, &confirmed).await;
     // The refused purchase did not use up the key: the corrected basket is sold under it.
-    let mended = Basket::from([(1, 5), (2, 2), (4, 9)]);
-    told.push(bought(&orders(&customer, &mended, "basket").await, &mended));
+    let corrected = Basket::from([(1, 5), (2, 2), (4, 9)]);
+    confirmed.push(bought(&orders(&customer, &corrected, "basket").await, &corrected));
     shop.wait_for_agreement(AGREEMENT).await;
-    assert_only_orders(&shop, &told).await;
+    assert_only_orders(&shop, &confirmed).await;
     shop.conserves(&stock).await;
     assert_eq!(shop.sold().await, Basket::from([(1, 5), (2, 2), (3, 1), (4, 9)]));
 }
 
 #[tokio::test]
-async fn lines_whose_units_are_spread_over_two_catalogs_are_gathered_and_sold_to_the_last() {
+async fn units_spread_over_two_catalogs_are_gathered_and_sold_out() {
     let items: Vec<u32> = (1..=6).collect();
     let stock: Basket = items.iter().map(|item| (*item, 1)).collect();
     let shop = shop_with_units_at_both(&stock, &items).await;
@@ -150,7 +150,7 @@ async fn lines_whose_units_are_spread_over_two_catalogs_are_gathered_and_sold_to
 }
 
 #[tokio::test]
-async fn a_basket_whose_units_are_out_of_reach_is_refused_whole_and_sold_under_the_same_key_when_they_are_back() {
+async fn unreachable_basket_is_refused_whole_and_sold_on_retry() {
     let stock = Basket::from([(1, 5), (2, 1)]);
     let shop = shop_with_units_at_both(&stock, &[2]).await;
     let customer = shop.customer();
@@ -181,15 +181,15 @@ async fn order_patiently(customer: &Customer, basket: &Basket, key: &str) -> Ans
 /// Buys baskets of three items, without those that fell short, until all are sold out. Fails on any other refusal.
 async fn buy_baskets(shop: &Cluster, nth: u32, items: u32) -> Vec<Order> {
     let customer = shop.customer();
-    let mut told = Vec::new();
-    let mut wanted: Vec<u32> = (0..items).map(|shift| 1 + (nth * 3 + shift) % items).collect();
-    while !wanted.is_empty() {
-        let mut basket: Basket = wanted.iter().take(3).map(|item| (*item, u64::from(1 + (nth + item) % 2))).collect();
+    let mut confirmed = Vec::new();
+    let mut in_stock: Vec<u32> = (0..items).map(|shift| 1 + (nth * 3 + shift) % items).collect();
+    while !in_stock.is_empty() {
+        let mut basket: Basket = in_stock.iter().take(3).map(|item| (*item, u64::from(1 + (nth + item) % 2))).collect();
         let key = Uuid::new_v4().to_string();
         while !basket.is_empty() {
             let answer = order_patiently(&customer, &basket, &key).await;
             if answer.status == 201 {
-                told.push(bought(&answer, &basket));
+                confirmed.push(bought(&answer, &basket));
                 break;
             }
             for (item, units, left) in shortfalls(&answer) {
@@ -197,24 +197,24 @@ async fn buy_baskets(shop: &Cluster, nth: u32, items: u32) -> Vec<Order> {
                 basket.remove(&item);
                 match left.filter(|left| *left > 0) {
                     Some(left) => drop(basket.insert(item, left)),
-                    None => wanted.retain(|wanted| *wanted != item),
+                    None => in_stock.retain(|other| *other != item),
                 }
             }
         }
     }
-    told
+    confirmed
 }
 
 #[tokio::test]
-async fn a_crowd_with_baskets_that_overlap_buys_everything_to_the_unit_and_nothing_twice() {
+async fn overlapping_baskets_sell_every_unit_exactly_once() {
     const ITEMS: u32 = 8;
     let stock: Basket = (1..=ITEMS).map(|item| (item, 50)).collect();
     let shop = Cluster::builder().catalogs(3).orders(3).stock(seed::books(stock.clone())).start().await;
-    let told: Vec<Order> =
+    let confirmed: Vec<Order> =
         join_all((0..24).map(|nth| buy_baskets(&shop, nth, ITEMS))).await.into_iter().flatten().collect();
-    assert!(told.iter().any(|order| order.lines.len() > 1), "baskets of several lines were sold");
+    assert!(confirmed.iter().any(|order| order.lines.len() > 1), "baskets of several lines were sold");
     shop.wait_for_agreement(AGREEMENT).await;
-    assert_only_orders(&shop, &told).await;
+    assert_only_orders(&shop, &confirmed).await;
     shop.conserves(&stock).await;
     assert_eq!(shop.sold().await, stock);
 }

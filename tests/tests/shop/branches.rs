@@ -8,7 +8,7 @@ use tests::{Cluster, seed, wait_until};
 const TITLES: u32 = 16;
 
 #[tokio::test]
-async fn a_page_says_of_a_book_that_the_other_branch_has_it_exactly_while_it_can_not_be_sold() {
+async fn page_names_the_other_branch_only_while_the_book_is_unsellable() {
     let shop = Cluster::builder().in_files().stock(seed::books((1..=TITLES).map(|item| (item, 1)))).start().await;
     let customer = shop.customer();
     wait_until(Duration::from_secs(10), "each branch has its share", async || {

@@ -36,21 +36,21 @@ fn names(of: &[&str]) -> BTreeSet<String> {
 }
 
 /// Waits until these replicas show exactly these items with equal versions.
-async fn all_show(shop: &Cluster, replicas: &[&str], key: &str, wanted: &[&str]) {
-    let wanted = names(wanted);
+async fn all_show(shop: &Cluster, replicas: &[&str], key: &str, expected: &[&str]) {
+    let expected = names(expected);
     wait_until(TIMEOUT, "the replicas are equal", async || {
         let mut seen = Vec::new();
         for name in replicas {
             seen.push(get(shop, name, key).await);
         }
         let equal = seen.windows(2).all(|pair| pair[0] == pair[1]);
-        if equal && seen.iter().all(|object| shown(object) == wanted) { Ok(()) } else { Err(format!("{seen:?}")) }
+        if equal && seen.iter().all(|object| shown(object) == expected) { Ok(()) } else { Err(format!("{seen:?}")) }
     })
     .await;
 }
 
 #[tokio::test]
-async fn what_is_put_on_one_replica_is_soon_on_all_and_a_put_replaces_exactly_what_it_had_seen() {
+async fn put_replicates_and_replaces_only_what_it_saw() {
     let shop = shop().await;
     let first = put(&shop, "cartA", "list/one", &json!({"object": items(&["momo", "emma"])})).await;
     let context = first.has_status(200).json()["context"].clone();
@@ -207,8 +207,8 @@ async fn every_list_is_read_and_written_while_any_one_replica_is_dead_or_paused(
             }
         }
     }
-    let wanted: Vec<&str> = written.iter().map(String::as_str).collect();
-    all_show(&shop, &NAMES, &format!("list/{id}"), &wanted).await;
+    let expected: Vec<&str> = written.iter().map(String::as_str).collect();
+    all_show(&shop, &NAMES, &format!("list/{id}"), &expected).await;
 }
 
 #[tokio::test]
@@ -233,15 +233,15 @@ async fn a_cart_keeps_its_items_and_stays_private_while_any_one_replica_is_down(
         customer.send(customer.request(Method::POST, "/api/v1/cart/items").json(&body)).await
     };
     assert_eq!(in_the_cart(&customer.get("/api/v1/cart").await), []);
-    let mut wanted = Vec::new();
+    let mut expected = Vec::new();
     for (name, item) in NAMES.into_iter().zip([2, 3, 4]) {
         shop.kill(name).await;
-        wanted.push((u64::from(item), 2));
+        expected.push((u64::from(item), 2));
         add(item, 1).await.has_status(200);
-        assert_eq!(in_the_cart(&add(item, 1).await), wanted);
+        assert_eq!(in_the_cart(&add(item, 1).await), expected);
         shop.restart(name).await;
     }
-    assert_eq!(in_the_cart(&customer.get("/api/v1/cart").await), wanted);
+    assert_eq!(in_the_cart(&customer.get("/api/v1/cart").await), expected);
     assert_eq!(in_the_cart(&other.get("/api/v1/cart").await), []);
 
     let line = async |method: Method, item: u32, body: Value| {
@@ -269,7 +269,7 @@ async fn objects(shop: &Cluster, name: &str) -> u64 {
 }
 
 #[tokio::test]
-async fn a_cart_that_is_empty_for_long_is_forgotten_when_every_replica_agrees_and_not_before() {
+async fn long_empty_cart_is_forgotten_only_when_all_replicas_agree() {
     let shop = shop().await;
     for name in NAMES {
         shop.stop(name).await;

@@ -90,9 +90,9 @@ async fn a_cart_is_bought_while_any_one_cart_replica_or_order_replica_is_dead() 
     let shop = shop(1, &[(1, 90), (2, 90)]).await;
     let before = all_orders(&shop).await;
     let customer = shop.customer();
-    let mut told = BTreeSet::new();
+    let mut confirmed = BTreeSet::new();
     for (number, name) in CARTS.into_iter().chain(["orderA", "orderB"]).enumerate() {
-        let wanted = Units::from([(1, 1 + number as u64), (2, 1)]);
+        let expected = Units::from([(1, 1 + number as u64), (2, 1)]);
         add_to_cart(&customer, 1, 1).await.has_status(200);
         shop.kill(name).await;
         if number > 0 {
@@ -101,18 +101,18 @@ async fn a_cart_is_bought_while_any_one_cart_replica_or_order_replica_is_dead() 
         add_to_cart(&customer, 2, 1).await.has_status(200);
         let key = Uuid::new_v4().to_string();
         let first = check_out(&customer, &key).await;
-        assert_eq!(units(&order(&first)), wanted, "{name} is dead");
+        assert_eq!(units(&order(&first)), expected, "{name} is dead");
         assert_eq!(cart(&customer).await, Units::new(), "{name} is dead");
         shop.restart(name).await;
         assert_eq!(order(&check_out(&customer, &key).await).uuid, order(&first).uuid, "{name} is back");
         assert_eq!(cart(&customer).await, Units::new());
-        told.insert(order(&first).uuid.0);
+        confirmed.insert(order(&first).uuid.0);
     }
-    assert_eq!(ids(&orders_since(&shop, &before).await), told);
+    assert_eq!(ids(&orders_since(&shop, &before).await), confirmed);
 }
 
 #[tokio::test]
-async fn every_line_that_falls_short_is_named_and_neither_the_stock_nor_the_cart_changes() {
+async fn short_lines_are_named_and_nothing_changes() {
     let shop = shop(1, &[(1, 90), (2, 3), (3, 2)]).await;
     let customer = shop.customer();
     for (item, quantity) in [(1, 5), (2, 4), (3, 3)] {
@@ -122,7 +122,7 @@ async fn every_line_that_falls_short_is_named_and_neither_the_stock_nor_the_cart
     let before = (shop.shelf("catalogA").await, shop.shelf("catalogB").await);
     let refused = check_out(&customer, "k").await;
     let problem: Problem = serde_json::from_str(&refused.is_problem(409, "not-enough").text).expect("a problem");
-    let short: Vec<_> = problem.lines.iter().map(|l| (l.item.0, u64::from(l.wanted), l.left)).collect();
+    let short: Vec<_> = problem.lines.iter().map(|l| (l.item.0, u64::from(l.requested), l.left)).collect();
     assert_eq!((short, problem.definite), (vec![(2, 4, Some(3)), (3, 3, Some(2))], true));
     assert_eq!(cart(&customer).await, Units::from([(1, 5), (2, 4), (3, 3)]));
     shop.wait_for_agreement(AGREEMENT).await;
@@ -140,7 +140,7 @@ async fn two_frontends_that_check_out_one_cart_at_once_make_one_order_of_it() {
     let before = all_orders(&shop).await;
     let customer = shop.customer();
     let other = customer.at(shop.url("frontendB"));
-    let mut told = BTreeSet::new();
+    let mut confirmed = BTreeSet::new();
     for round in 0..15 {
         add_to_cart(&customer, 1, 1).await.has_status(200);
         add_to_cart(&other, 2, 2).await.has_status(200);
@@ -151,14 +151,14 @@ async fn two_frontends_that_check_out_one_cart_at_once_make_one_order_of_it() {
         let ids: BTreeSet<_> = bought.iter().map(|answer| order(answer).uuid.0).collect();
         assert_eq!((ids.len(), units(&order(&bought[0]))), (1, Units::from([(1, 1), (2, 2)])), "round {round}");
         assert_eq!(cart(&customer).await, Units::new(), "round {round}");
-        told.extend(ids);
+        confirmed.extend(ids);
     }
     let made = orders_since(&shop, &before).await;
-    assert_eq!((ids(&made), sold(&made)), (told, Units::from([(1, 15), (2, 30)])));
+    assert_eq!((ids(&made), sold(&made)), (confirmed, Units::from([(1, 15), (2, 30)])));
 }
 
 #[tokio::test]
-async fn what_is_added_while_a_cart_is_checked_out_stays_in_it_or_is_bought_and_is_never_lost() {
+async fn items_added_during_checkout_are_never_lost() {
     let shop = shop(2, &[(1, 100), (2, 100), (3, 100)]).await;
     let before = all_orders(&shop).await;
     let customer = shop.customer();
@@ -192,13 +192,13 @@ fn chance() -> SmallRng {
 }
 
 #[tokio::test]
-async fn a_frontend_that_is_killed_during_a_checkout_leaves_one_order_and_a_cart_without_it() {
+async fn frontend_killed_during_checkout_leaves_one_order() {
     const ROUNDS: usize = 25;
     let shop = shop(2, &[(1, 400), (2, 400), (3, 400)]).await;
     let before = all_orders(&shop).await;
     let mut chance = chance();
     let customer = shop.customer();
-    let (mut put_in, mut told, mut broken, mut bought) = (Units::new(), BTreeSet::new(), 0, 0);
+    let (mut put_in, mut confirmed, mut broken, mut bought) = (Units::new(), BTreeSet::new(), 0, 0);
     for round in 0..ROUNDS {
         let names = if chance.random_bool(0.5) { ["frontend", "frontendB"] } else { ["frontendB", "frontend"] };
         let [dying, living] = names.map(|name| customer.at(shop.url(name)));
@@ -207,7 +207,7 @@ async fn a_frontend_that_is_killed_during_a_checkout_leaves_one_order_and_a_cart
             add_to_cart(&dying, more.0, more.1).await.has_status(200);
             put(&mut put_in, &Units::from([more]));
         }
-        let (key, known) = (format!("k-{round}"), ids(&all_orders(&shop).await).len());
+        let (key, orders_before) = (format!("k-{round}"), ids(&all_orders(&shop).await).len());
         // About the duration of a checkout with unoptimised programs.
         let after = Duration::from_micros(chance.random_range(0..90_000));
         let killing = async {
@@ -217,7 +217,7 @@ async fn a_frontend_that_is_killed_during_a_checkout_leaves_one_order_and_a_cart
         };
         let (first, ()) = join(check_out(&dying, &key), killing).await;
         broken += usize::from(first.status == 0);
-        bought += usize::from(first.status == 0 && ids(&all_orders(&shop).await).len() > known);
+        bought += usize::from(first.status == 0 && ids(&all_orders(&shop).await).len() > orders_before);
         if chance.random_bool(0.5) {
             let item = chance.random_range(1..4);
             add_to_cart(&living, item, 1).await.has_status(200);
@@ -230,12 +230,12 @@ async fn a_frontend_that_is_killed_during_a_checkout_leaves_one_order_and_a_cart
         .await;
         let made = order(&again);
         assert!(first.status == 0 || order(&first).uuid == made.uuid, "round {round}: {first}, {again}");
-        assert!(told.insert(made.uuid.0), "round {round}: a new key, a new order");
+        assert!(confirmed.insert(made.uuid.0), "round {round}: a new key, a new order");
         shop.restart(names[0]).await;
         let orders = orders_since(&shop, &before).await;
         let mut all = sold(&orders);
         put(&mut all, &cart(&living).await);
-        assert_eq!((ids(&orders), all), (told.clone(), put_in.clone()), "round {round}, killed after {after:?}");
+        assert_eq!((ids(&orders), all), (confirmed.clone(), put_in.clone()), "round {round}, killed after {after:?}");
         // Items still in the cart belong to the next round. Repeating the request returns the earlier order.
         assert_eq!(order(&check_out(&living, &key).await).uuid, made.uuid, "round {round}");
     }
@@ -269,7 +269,7 @@ async fn many_carts_that_want_the_same_last_units_are_bought_whole_or_stay_whole
 }
 
 #[tokio::test]
-async fn a_cart_of_which_an_order_was_made_outlives_empty_ones_and_the_same_books_again_are_a_new_order() {
+async fn ordered_cart_outlives_empty_ones_and_can_order_again() {
     let shop = Cluster::builder().in_files().carts(3).stock(seed::books([(1, 90), (2, 90)])).start().await;
     for name in CARTS {
         shop.stop(name).await;

@@ -59,7 +59,7 @@ async fn titles(shop: &Cluster) -> [(String, String); 2] {
 }
 
 #[tokio::test]
-async fn the_operator_finds_who_has_a_category_in_the_cart_while_any_one_replica_is_dead_and_removals_keep_it_true() {
+async fn category_lookup_in_carts_survives_one_dead_replica() {
     let shop = shop().await;
     let [(title, category), (other, elsewhere)] = titles(&shop).await;
     let (ada, ada_id) = user(&shop, "ada").await;
@@ -93,10 +93,10 @@ async fn the_operator_lists_all_users_and_reads_and_fills_any_cart() {
     let made = operator(&shop, Method::POST, "/createuser", Some(json!({"email": "eve@example.org"}))).await;
     assert_eq!((made.status, made.header("set-cookie")), (201, ""), "the operator gets no session cookie: {made}");
     user(&shop, "bob").await;
-    let wanted: BTreeSet<String> = ["ada", "bob", "eve"].map(|name| format!("{name}@example.org")).into();
+    let expected: BTreeSet<String> = ["ada", "bob", "eve"].map(|name| format!("{name}@example.org")).into();
     for name in CARTS {
         shop.kill(name).await;
-        assert_eq!(names(&operator(&shop, Method::GET, "/userslist", None).await, "email"), wanted);
+        assert_eq!(names(&operator(&shop, Method::GET, "/userslist", None).await, "email"), expected);
         shop.restart(name).await;
         shop.wait_for_complete_carts(AGREEMENT).await;
     }

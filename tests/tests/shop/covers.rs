@@ -38,8 +38,8 @@ async fn put_cover(shop: &Cluster, catalog: &str, item: u32, picture: Vec<u8>) -
 
 async fn wait_for_cover(shop: &Cluster, catalog: &str, hash: &str) {
     wait_until(TIMEOUT, &format!("{catalog} has the cover {hash}"), async || {
-        let asked = shop.operator().as_replica(Method::GET, catalog, &format!("/internal/covers/{hash}"));
-        let answer = Answer::to(asked).await;
+        let request = shop.operator().as_replica(Method::GET, catalog, &format!("/internal/covers/{hash}"));
+        let answer = Answer::to(request).await;
         if answer.status == 200 { Ok(()) } else { Err(answer.text) }
     })
     .await;
@@ -87,8 +87,12 @@ async fn a_cover_handed_in_at_the_desk_is_shown_by_its_hash_and_taken_away_again
     for catalog in ["catalogA", "catalogB"] {
         wait_for_cover(&shop, catalog, &hash).await;
     }
-    let told = shop.get("frontend", "/opds/books/1").await.has_status(200).json();
-    assert_eq!((&told["images"][0]["type"], &told["images"][0]["width"]), (&"image/png".into(), &192.into()), "{told}");
+    let publication = shop.get("frontend", "/opds/books/1").await.has_status(200).json();
+    assert_eq!(
+        (&publication["images"][0]["type"], &publication["images"][0]["width"]),
+        (&"image/png".into(), &192.into()),
+        "{publication}"
+    );
     // A cover exists only with the file extension of its format.
     for wrong in [format!("/covers/{hash}.webp?of=2"), format!("/covers/{}.png?of=1", "0".repeat(64))] {
         shop.get("frontend", &wrong).await.has_status(404);
@@ -134,15 +138,15 @@ async fn what_is_no_cover_is_refused_and_changes_nothing() {
     assert_eq!(post_form(&shop.customer(), 1, cover()).await.status, 403);
     assert_eq!(post_form(&browser, 1, cover()).await.status, 403);
     assert_eq!(post_form(&browser, 1, b"token=x&cover=y".to_vec()).await.status, 400);
-    let asked = shop.request(Method::PUT, "catalogA", "/internal/items/1/cover").body(whole.clone());
-    assert_eq!(Answer::to(asked).await.status, 401);
+    let request = shop.request(Method::PUT, "catalogA", "/internal/items/1/cover").body(whole.clone());
+    assert_eq!(Answer::to(request).await.status, 401);
     let none = shop.operator().request(Method::PUT, "catalogA", "/internal/items/4294967000/cover").body(whole);
     Answer::to(none).await.has_status(404);
     assert_eq!(cover_address(&shop, 1).await, drawn);
 }
 
 #[tokio::test]
-async fn a_replica_that_was_away_lost_its_disk_or_is_restored_has_the_covers_that_it_missed() {
+async fn returning_replica_fetches_the_covers_it_missed() {
     let mut shop = Cluster::builder().in_files().start().await;
     let first = put_cover(&shop, "catalogA", 1, picture("icon-192.png")).await;
     wait_for_cover(&shop, "catalogB", &first).await;
@@ -170,12 +174,12 @@ async fn a_replica_that_was_away_lost_its_disk_or_is_restored_has_the_covers_tha
     shop.restart("catalogA").await;
     // A new replica reads the covers before it serves requests.
     shop.env_cfg_gains(&["catalogC"]);
-    let told = command(&shop, &["join", "--name", "catalogC"]).await;
-    assert!(told.contains("has read 2 covers"), "{told}");
+    let output = command(&shop, &["join", "--name", "catalogC"]).await;
+    assert!(output.contains("has read 2 covers"), "{output}");
     shop.closes().await;
     for name in ["catalogA", "catalogB", "catalogC"] {
-        let told = command(&shop, &["check", "--name", name]).await;
-        assert!(!told.contains("not here yet"), "{told}");
+        let output = command(&shop, &["check", "--name", name]).await;
+        assert!(!output.contains("not here yet"), "{output}");
     }
 }
 
@@ -191,8 +195,8 @@ async fn the_drawing_replaces_a_cover_that_no_reachable_catalog_has() {
     let data = Connection::open(file).expect("its data");
     data.execute("update cover set bytes = null", ()).expect("writes");
     data.close().expect("closes");
-    let told = command(&shop, &["check", "--name", "catalogB"]).await;
-    assert!(told.contains("1 covers are not here yet"), "{told}");
+    let output = command(&shop, &["check", "--name", "catalogB"]).await;
+    assert!(output.contains("1 covers are not here yet"), "{output}");
     shop.launch("catalogB");
     shop.is_ready("catalogB").await;
     let cover = format!("/covers/{hash}.png?of=1");
@@ -214,7 +218,7 @@ async fn the_drawing_replaces_a_cover_that_no_reachable_catalog_has() {
 }
 
 #[tokio::test]
-async fn an_import_brings_covers_in_when_it_is_told_to_and_lists_those_that_it_can_not_have() {
+async fn import_fetches_covers_on_request_and_lists_failures() {
     let shop = Cluster::start().await;
     let root = shop.paths().root().to_owned();
     fs::create_dir(root.join("pictures")).expect("a directory");
@@ -242,16 +246,16 @@ async fn an_import_brings_covers_in_when_it_is_told_to_and_lists_those_that_it_c
     let first = u32::try_from(ids[0]).expect("an id");
     assert!(cover_address(&shop, first).await.contains(".svg"), "covers are imported only on request");
     let output = shop.command("catalog", &["import", &file, "--covers"]).await;
-    let said = format!("{}{}", String::from_utf8_lossy(&output.stdout), String::from_utf8_lossy(&output.stderr));
-    assert_eq!(output.status.code(), Some(1), "{said}");
-    assert!(said.contains("1 covers imported, 4 not."), "{said}");
-    for why in [
+    let printed = format!("{}{}", String::from_utf8_lossy(&output.stdout), String::from_utf8_lossy(&output.stderr));
+    assert_eq!(output.status.code(), Some(1), "{printed}");
+    assert!(printed.contains("1 covers imported, 4 not."), "{printed}");
+    for expected in [
         "neither PNG nor JPEG nor WebP",
         "127.0.0.1 is not a public address",
         "this is no file",
         "../secret.png: write an address",
     ] {
-        assert!(said.contains(why), "{why}: {said}");
+        assert!(printed.contains(expected), "{expected}: {printed}");
     }
     wait_until(TIMEOUT, "the page has the cover", async || {
         let cover = cover_address(&shop, first).await;

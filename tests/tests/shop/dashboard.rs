@@ -9,7 +9,7 @@ use std::time::Duration;
 use tests::{Cluster, new_list, repository, wait_until};
 
 /// The labels of each metric.
-type Told = BTreeMap<String, BTreeSet<String>>;
+type MetricLabels = BTreeMap<String, BTreeSet<String>>;
 
 /// Keywords of the query language that are followed by labels in parentheses.
 const GROUPING: [&str; 3] = ["by", "without", "on"];
@@ -76,25 +76,25 @@ fn names(query: &str) -> (BTreeSet<String>, BTreeSet<String>) {
 }
 
 /// Returns the metrics and labels on a metrics page.
-fn told(figures: &str) -> Told {
-    let mut told = Told::new();
+fn parse_metrics(figures: &str) -> MetricLabels {
+    let mut exported = MetricLabels::new();
     for line in figures.lines().filter(|line| !line.starts_with('#') && !line.is_empty()) {
         let (name, rest) = line.split_at(line.find(['{', ' ']).expect("a name ends"));
         let labels = rest.strip_prefix('{').and_then(|rest| rest.rsplit_once('}')).map(|(labels, _)| labels);
         let labels =
             labels.unwrap_or_default().split("\",").filter_map(|label| label.split_once('=').map(|(name, _)| name));
-        told.entry(name.to_owned()).or_default().extend(labels.map(str::to_owned));
+        exported.entry(name.to_owned()).or_default().extend(labels.map(str::to_owned));
     }
-    told
+    exported
 }
 
 /// Returns the metrics and labels of all replicas.
-async fn collect_metrics(shop: &Cluster) -> Told {
-    let mut all = Told::new();
+async fn collect_metrics(shop: &Cluster) -> MetricLabels {
+    let mut all = MetricLabels::new();
     for member in shop.roster().members() {
         let figures = shop.operator().request(reqwest::Method::GET, member.name.as_str(), "/metrics").send().await;
         let Ok(figures) = figures else { continue };
-        for (name, labels) in told(&figures.text().await.expect("a text")) {
+        for (name, labels) in parse_metrics(&figures.text().await.expect("a text")) {
             all.entry(name).or_default().extend(labels);
         }
     }
@@ -119,39 +119,44 @@ async fn the_dashboard_asks_for_what_the_tiers_tell_and_for_all_of_it() {
         }
     })
     .await;
-    let told = collect_metrics(&shop).await;
-    let (mut wrong, mut asked) = (Vec::new(), BTreeSet::new());
+    let exported = collect_metrics(&shop).await;
+    let (mut wrong, mut queried) = (Vec::new(), BTreeSet::new());
     for (query, legend) in queries(&dashboard()) {
         let (metrics, mut labels) = names(&query);
         labels.extend(legend.split("{{").skip(1).filter_map(|rest| rest.split("}}").next()).map(str::to_owned));
-        let known: BTreeSet<_> = metrics.iter().filter_map(|metric| told.get(metric)).flatten().collect();
+        let exported_labels: BTreeSet<_> = metrics.iter().filter_map(|metric| exported.get(metric)).flatten().collect();
         wrong.extend(
-            metrics.iter().filter(|metric| !told.contains_key(*metric)).map(|metric| format!("{metric}: {query}")),
+            metrics.iter().filter(|metric| !exported.contains_key(*metric)).map(|metric| format!("{metric}: {query}")),
         );
         wrong.extend(
-            labels.iter().filter(|label| !known.contains(label)).map(|label| format!("label {label}: {query}")),
+            labels
+                .iter()
+                .filter(|label| !exported_labels.contains(label))
+                .map(|label| format!("label {label}: {query}")),
         );
-        asked.extend(metrics);
+        queried.extend(metrics);
     }
     let stem = |name: &str| {
         let ends = ["_bucket", "_sum", "_count"];
         ends.iter().find_map(|end| name.strip_suffix(end)).unwrap_or(name).to_owned()
     };
-    let shown: BTreeSet<String> = asked.iter().map(|name| stem(name)).collect();
-    let hidden: BTreeSet<String> = told.keys().map(|name| stem(name)).filter(|name| !shown.contains(name)).collect();
-    assert!(asked.len() > 15, "{asked:?}");
+    let shown: BTreeSet<String> = queried.iter().map(|name| stem(name)).collect();
+    let hidden: BTreeSet<String> =
+        exported.keys().map(|name| stem(name)).filter(|name| !shown.contains(name)).collect();
+    assert!(queried.len() > 15, "{queried:?}");
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
     assert!(hidden.is_empty(), "the dashboard does not show {hidden:?}");
 }
 
 #[test]
-fn names_in_a_query_are_told_from_the_words_of_the_language() {
+fn query_names_are_distinguished_from_keywords() {
     let query = "histogram_quantile(0.99, sum by (le, to) (rate(a_bucket{replica=~\"$r\", status=\"5xx\"}[$__rate_interval]))) / b_total";
     let (metrics, labels) = names(query);
     assert_eq!(metrics.iter().collect::<Vec<_>>(), ["a_bucket", "b_total"]);
     assert_eq!(labels.iter().collect::<Vec<_>>(), ["le", "replica", "status", "to"]);
-    let told =
-        told("# TYPE a histogram\na_bucket{replica=\"x\",le=\"+Inf\"} 3\nb 1\n\nc{path=\"/a,b=c\",to=\"y\"} 1\n");
-    let labels = |name: &str| told[name].iter().map(String::as_str).collect::<Vec<_>>();
+    let exported = parse_metrics(
+        "# TYPE a histogram\na_bucket{replica=\"x\",le=\"+Inf\"} 3\nb 1\n\nc{path=\"/a,b=c\",to=\"y\"} 1\n",
+    );
+    let labels = |name: &str| exported[name].iter().map(String::as_str).collect::<Vec<_>>();
     assert_eq!((labels("a_bucket"), labels("b"), labels("c")), (vec!["le", "replica"], vec![], vec!["path", "to"]));
 }

@@ -166,11 +166,11 @@ async fn the_picture_comes_again_and_again_and_shows_who_is_down() {
 async fn the_picture_shows_when_each_catalog_had_what_one_of_them_wrote() {
     let shop = Cluster::builder().catalogs(3).start().await;
     let browser = operator(&shop).await;
-    let tells = async |wanted: &str| {
+    let tells = async |expected: &str| {
         let page = browser.opens("/desk").await;
         let words = page.text.split("class=\"spread\"").nth(1).and_then(|rest| rest.split("aria-label=\"").nth(1));
         let words = words.and_then(|rest| rest.split('"').next()).unwrap_or_default();
-        if words.contains(wanted) { Ok(()) } else { Err(format!("{wanted}: {words}")) }
+        if words.contains(expected) { Ok(()) } else { Err(format!("{expected}: {words}")) }
     };
     shop.operator().puts("catalogA", 4, &serde_json::json!({"cost": 3.5})).await.has_status(201);
     wait_until(KNOWN, "the write is at all catalogs", async || {

@@ -25,7 +25,7 @@ async fn wait_for_page(browser: &Customer, path: &str, words: &str) -> Answer {
 }
 
 #[tokio::test]
-async fn who_changed_what_is_shown_the_latest_first_at_every_catalog_and_outlives_the_one_that_wrote_it() {
+async fn change_log_is_newest_first_and_outlives_its_catalog() {
     let shop = Cluster::builder().catalogs(2).start().await;
     let (ann, bob) = (at_desk(&shop, "Ann <b>O’Neill</b>").await, at_desk(&shop, "Bob").await);
     assert!(ann.opens("/desk/changes").await.text.contains("No changes are recorded"));
@@ -55,7 +55,7 @@ async fn who_changed_what_is_shown_the_latest_first_at_every_catalog_and_outlive
 }
 
 #[tokio::test]
-async fn what_programs_change_is_recorded_too_without_a_name_and_what_changes_nothing_is_not() {
+async fn api_changes_are_logged_without_a_name_and_no_ops_are_not() {
     let shop = Cluster::start().await;
     let ann = at_desk(&shop, "Ann").await;
     shop.operator().puts("catalogA", 1, &json!({"cost": 13})).await.has_status(201);
@@ -143,14 +143,14 @@ async fn two_administrators_undo_nothing_of_each_other_and_their_changes_are_rec
     let columns = |row: &str| [1, 5, 6, 7].map(|at| row.split(',').nth(at).expect("a cell")).join("|");
     let mut rows: Vec<String> = file.lines().skip(1).map(columns).collect();
     rows.sort();
-    let wanted = [
+    let expected = [
         "Ann|setting bank|Account <2>|Account 3",
         "Ann|setting bank||Account 1",
         "Ann|setting hours||9 to 5",
         "Bob|setting bank|Account 1|Account <2>",
         "Bob|setting smtp_password||(new)",
     ];
-    assert_eq!(rows, wanted);
+    assert_eq!(rows, expected);
 }
 
 #[tokio::test]

@@ -66,13 +66,13 @@ async fn wait_for_record(browser: &Customer, words: &str) {
 }
 
 /// Waits until the shop shows exactly these titles for a topic.
-async fn wait_for_titles(shop: &Cluster, topic: &str, wanted: &[&str]) {
-    wait_until(TIMEOUT, &format!("{wanted:?}"), async || {
+async fn wait_for_titles(shop: &Cluster, topic: &str, expected: &[&str]) {
+    wait_until(TIMEOUT, &format!("{expected:?}"), async || {
         let books = shop.get("frontend", &format!("/api/v1/books?topic={topic}")).await.has_status(200).json();
         let books = books["books"].as_array().expect("books").iter();
         let mut titles: Vec<&str> = books.map(|book| book["title"].as_str().expect("a title")).collect();
         titles.sort_unstable();
-        if titles == wanted { Ok(()) } else { Err(format!("{titles:?}")) }
+        if titles == expected { Ok(()) } else { Err(format!("{titles:?}")) }
     })
     .await;
 }
@@ -85,7 +85,7 @@ async fn books_of(shop: &Cluster, catalog: &str) -> usize {
 }
 
 #[tokio::test]
-async fn a_file_is_only_checked_unless_more_is_said_and_then_its_books_are_in_and_the_record_says_who() {
+async fn import_only_checks_by_default_and_records_its_author() {
     let shop = Cluster::start().await;
     let browser = at_desk(&shop, "Ann").await;
     let map = ("map", "title=Titel");
@@ -128,7 +128,7 @@ async fn columns_with_unknown_names_are_chosen_at_the_desk_after_the_upload() {
 }
 
 #[tokio::test]
-async fn a_field_that_its_book_can_do_without_is_left_out_and_told_of() {
+async fn bad_optional_field_is_left_out_and_reported() {
     let shop = Cluster::start().await;
     let browser = at_desk(&shop, "Ann").await;
     let file = "title,isbn,topic,price,year\nOdd,9780306406157,poems,12,17x\nEven,9780140449136,poems,12,1799\n";
@@ -139,19 +139,19 @@ async fn a_field_that_its_book_can_do_without_is_left_out_and_told_of() {
 }
 
 #[tokio::test]
-async fn a_file_with_bad_rows_changes_nothing_unless_the_good_ones_are_wanted_and_every_bad_one_is_listed() {
+async fn bad_rows_are_listed_and_block_the_import_unless_skipped() {
     let shop = Cluster::start().await;
     let browser = at_desk(&shop, "Ann").await;
     let books = books_of(&shop, "catalogA").await;
     let path = start_at_desk(&browser, &[("what", "import")], BAD).await;
     let page = wait_for_state(&browser, &path, "It has bad rows, and nothing of it was imported").await;
     assert_eq!(books_of(&shop, "catalogA").await, books);
-    for told in [
+    for expected in [
         "<td>line 3</td><td>column 2 (isbn)</td>",
         "line 4</td><td>column 4 (price)",
         "line 5</td><td>column 5 (units)",
     ] {
-        assert!(page.text.contains(told), "{told}: {page}");
+        assert!(page.text.contains(expected), "{expected}: {page}");
     }
     assert!(!page.text.contains("<b>Loud"), "HTML in a file is escaped: {page}");
     let table = browser.opens(&format!("{path}/bad.csv")).await;
@@ -192,15 +192,15 @@ async fn an_import_needs_a_desk_session_and_a_valid_form() {
     let token = hidden(&page.text, "token").expect("a token");
     let behind = with_file(&[("file", GOOD.as_bytes()), ("token", token.as_bytes())], "file", "x.csv");
     sends_file(&browser, "/desk/imports", behind).await.has_status(403);
-    for (fields, file, status, said) in [
+    for (fields, file, status, expected) in [
         (&[("map", "title")][..], GOOD, 422, "title"),
         (&[("currency", "euro")][..], GOOD, 422, "currency"),
         (&[("color", "red")][..], GOOD, 422, "color"),
         (&[][..], "", 400, "Choose a file"),
     ] {
         let sent = send_file(&browser, fields, file).await;
-        let why = sent.text.split("id=\"why\">").nth(1).and_then(|rest| rest.split('<').next());
-        assert!(sent.status == status && why.is_some_and(|why| why.contains(said)), "{fields:?}: {sent}");
+        let notice = sent.text.split("id=\"why\">").nth(1).and_then(|rest| rest.split('<').next());
+        assert!(sent.status == status && notice.is_some_and(|notice| notice.contains(expected)), "{fields:?}: {sent}");
         for (_, value) in fields.iter().filter(|(name, _)| *name != "color") {
             assert!(sent.text.contains(&format!("value=\"{value}\"")), "the form keeps what was typed: {sent}");
         }
@@ -214,8 +214,8 @@ async fn an_import_needs_a_desk_session_and_a_valid_form() {
     huge.has_status(413);
     assert!(browser.opens("/desk/imports").await.text.contains("No file was sent"), "nothing was begun");
     for path in ["/desk/imports", "/desk/imports/catalogA/x", "/desk/imports/catalogA/x/bad.csv"] {
-        let asked = stranger.opens(path).await;
-        assert_eq!((asked.status, asked.header("location")), (303, "/desk/sign-in"), "{asked}");
+        let response = stranger.opens(path).await;
+        assert_eq!((response.status, response.header("location")), (303, "/desk/sign-in"), "{response}");
     }
     for path in
         ["catalogA/x", "catalogA/00000000-0000-4000-8000-000000000001", "nobody/00000000-0000-4000-8000-000000000001"]
@@ -266,8 +266,8 @@ async fn an_import_needs_every_catalog_and_ends_with_the_one_that_has_its_file()
     assert!(!changes.text.contains("Import of"), "an import that never began is not recorded: {changes}");
     shop.restart("catalogB").await;
     shop.kill("catalogA").await;
-    let asked = browser.opens(&path).await;
-    assert!(asked.status == 503 && asked.text.contains("does not answer"), "{asked}");
+    let response = browser.opens(&path).await;
+    assert!(response.status == 503 && response.text.contains("does not answer"), "{response}");
     shop.restart("catalogA").await;
     browser.opens(&path).await.has_status(404);
     let left = shop.data_of("catalogA").join("imports");
@@ -314,7 +314,7 @@ fn start_on_command_line(shop: &Cluster, text: &str, more: &[&str]) -> Child {
 }
 
 #[tokio::test]
-async fn an_import_waits_for_one_that_is_made_elsewhere_says_so_and_can_be_cancelled_meanwhile() {
+async fn import_waits_for_another_and_can_be_cancelled() {
     let shop = Cluster::start().await;
     let browser = at_desk(&shop, "Ann").await;
     let books = books_of(&shop, "catalogA").await;
@@ -329,9 +329,9 @@ async fn an_import_waits_for_one_that_is_made_elsewhere_says_so_and_can_be_cance
 
     send_import_turn(&shop, Method::PUT).await.is(200, "true");
     let mut import = start_on_command_line(&shop, GOOD, &["--map", "title=Titel"]);
-    let mut said = BufReader::new(import.stderr.take().expect("it is piped")).lines();
+    let mut stderr_lines = BufReader::new(import.stderr.take().expect("it is piped")).lines();
     let waits = async {
-        while let Some(line) = said.next_line().await.expect("a text") {
+        while let Some(line) = stderr_lines.next_line().await.expect("a text") {
             if line.contains("another import is running") {
                 return;
             }
@@ -348,7 +348,7 @@ async fn an_import_waits_for_one_that_is_made_elsewhere_says_so_and_can_be_cance
 }
 
 #[tokio::test]
-async fn an_import_that_is_broken_off_at_its_command_line_lets_the_next_one_begin_at_once() {
+async fn interrupted_cli_import_frees_the_queue_at_once() {
     let shop = Cluster::start().await;
     let books = books_of(&shop, "catalogA").await;
     let mut import = start_on_command_line(&shop, &many_books(), &[]);

@@ -196,7 +196,7 @@ async fn shop_with_full_replica(name: &str) -> (Cluster, Vec<Bought>) {
 }
 
 #[tokio::test]
-async fn a_catalog_without_room_says_507_reads_on_loses_nothing_and_sells_again_when_it_has_room() {
+async fn full_catalog_answers_507_and_recovers_without_loss() {
     let (shop, mut bought) = shop_with_full_replica("catalogA").await;
     let mut stocked = stock(100_000);
     // Entries smaller than a purchase may still fit for a while.
@@ -237,8 +237,8 @@ async fn room_that_is_no_number_is_refused_with_status_two_and_named() {
     let shop = Cluster::builder().bare();
     for wrong in ["0", "lots"] {
         let refused = shop.command("catalog", &["serve", "--name", "catalogA", "--most-data-mib", wrong]).await;
-        let said = String::from_utf8_lossy(&refused.stderr);
-        assert!(refused.status.code() == Some(2) && said.contains("--most-data-mib"), "{said}");
+        let stderr = String::from_utf8_lossy(&refused.stderr);
+        assert!(refused.status.code() == Some(2) && stderr.contains("--most-data-mib"), "{stderr}");
     }
 }
 
@@ -263,15 +263,15 @@ async fn data_that_is_in_use_and_a_port_that_is_in_use_are_refused_in_a_clear_se
     fs::write(&elsewhere, usual.env_cfg(&ports)).expect("a file can be written");
     for (tier, name) in [("catalog", "catalogA"), ("order", "orderB")] {
         let second = shop.command_at(&elsewhere, tier, &["serve", "--name", name]).await;
-        let said = format!("{}{}", String::from_utf8_lossy(&second.stdout), String::from_utf8_lossy(&second.stderr));
+        let printed = format!("{}{}", String::from_utf8_lossy(&second.stdout), String::from_utf8_lossy(&second.stderr));
         assert!(matches!(second.status.code(), Some(1 | 2)), "{second:?}");
-        assert!(said.contains(&*shop.data_of(name).to_string_lossy()), "it names the directory: {said}");
+        assert!(printed.contains(&*shop.data_of(name).to_string_lossy()), "it names the directory: {printed}");
     }
     let port = shop.roster().member("frontend").expect("a member").port.to_string();
     let second = shop.command("frontend", &["serve", "--name", "frontend"]).await;
-    let said = format!("{}{}", String::from_utf8_lossy(&second.stdout), String::from_utf8_lossy(&second.stderr));
+    let printed = format!("{}{}", String::from_utf8_lossy(&second.stdout), String::from_utf8_lossy(&second.stderr));
     assert!(matches!(second.status.code(), Some(1 | 2)), "{second:?}");
-    assert!(said.contains(&port) && said.contains("in use"), "it names the port: {said}");
+    assert!(printed.contains(&port) && printed.contains("in use"), "it names the port: {printed}");
     // The running replicas are not affected.
     shop.customer().buys(1, 1).await.expect("the shop still sells");
 }
@@ -284,10 +284,10 @@ async fn a_wrong_name_and_a_wrong_env_cfg_end_with_status_two_and_name_every_mis
     fs::write(&wrong, text).expect("a file can be written");
     for (tier, name) in [("catalog", "catalogA"), ("order", "orderA"), ("frontend", "frontend")] {
         let refused = shop.command_at(&wrong, tier, &["serve", "--name", name]).await;
-        let said = String::from_utf8_lossy(&refused.stderr).into_owned();
+        let stderr = String::from_utf8_lossy(&refused.stderr).into_owned();
         assert_eq!(refused.status.code(), Some(2), "{refused:?}");
         for line in [2, 4, 5] {
-            assert!(said.contains(&line.to_string()), "the mistake in line {line} is named: {said}");
+            assert!(stderr.contains(&line.to_string()), "the mistake in line {line} is named: {stderr}");
         }
         let stranger = shop.command(tier, &["serve", "--name", "catalogZ"]).await;
         assert_eq!(stranger.status.code(), Some(2), "{stranger:?}");

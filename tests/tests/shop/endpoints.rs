@@ -51,10 +51,10 @@ async fn assert_parameters_used(shop: &Cluster) {
 }
 
 #[tokio::test]
-async fn every_address_of_the_table_answers_to_its_methods_and_to_no_others_and_names_its_caching() {
+async fn every_route_has_its_methods_and_caching() {
     let shop = Cluster::builder().carts(1).start().await;
     for endpoint in endpoints() {
-        let member = shop.roster().of(endpoint.tier).next().expect("a replica of each tier");
+        let member = shop.roster().in_tier(endpoint.tier).next().expect("a replica of each tier");
         let routed = methods(endpoint.tier, &sound(endpoint));
         for method in ["GET", "HEAD", "POST", "PUT", "DELETE", "PATCH"] {
             let request = raw::request(method, sound(endpoint).as_bytes(), &[], b"");
@@ -88,7 +88,7 @@ fn is_public(endpoint: &Endpoint) -> bool {
 }
 
 #[tokio::test]
-async fn the_document_describes_every_address_for_programs_and_every_address_in_it_answers() {
+async fn openapi_document_matches_the_api_routes() {
     let shop = Cluster::builder().carts(1).start().await;
     let document = shop.get("frontend", "/api/openapi.json").await;
     let document = document.has_status(200).json();

@@ -187,7 +187,7 @@ async fn assert_sells_to_many(shop: &Cluster) {
 }
 
 #[tokio::test]
-async fn without_order_replicas_a_buy_is_503_within_a_second_and_one_that_is_back_sells_again() {
+async fn buy_without_order_replicas_is_503_within_a_second() {
     let shop = shop_with_plenty().await;
     let customer = shop.customer();
     customer.buys(1, 1).await.expect("all are up");
@@ -210,7 +210,7 @@ async fn without_order_replicas_a_buy_is_503_within_a_second_and_one_that_is_bac
 }
 
 #[tokio::test]
-async fn without_catalogs_a_buy_is_503_within_a_second_and_one_that_is_back_sells_again() {
+async fn buy_without_catalogs_is_503_within_a_second() {
     let shop = shop_with_plenty().await;
     let customer = shop.customer();
     customer.buys(1, 1).await.expect("all are up");
@@ -270,7 +270,7 @@ async fn a_catalog_that_hangs_keeps_only_its_own_units_from_being_sold() {
 }
 
 #[tokio::test]
-async fn a_customer_who_was_told_sold_out_gets_no_order_when_a_silent_order_replica_goes_on() {
+async fn sold_out_stays_final_when_a_silent_replica_resumes() {
     let shop = Cluster::builder().stock(seed::books([(1, 1), (2, 1)])).start().await;
     let customer = shop.customer();
     let mut bought = vec![customer.buys(1, 1).await.expect("there is one copy")];

@@ -11,12 +11,13 @@ fn places(map: &str) -> Vec<String> {
 }
 
 #[tokio::test]
-async fn robots_find_every_book_and_every_topic_by_the_map_that_they_are_told_of() {
+async fn sitemap_leads_robots_to_every_book_and_topic() {
     let shop = Cluster::start().await;
     let robots = shop.get("frontend", "/robots.txt").await;
     let origin = shop.url("frontend");
-    let told = robots.has_status(200).text.lines().find_map(|line| line.strip_prefix("Sitemap: ").map(str::to_owned));
-    assert_eq!(told.as_deref(), Some(format!("{origin}/sitemap.xml").as_str()), "{robots}");
+    let sitemap_url =
+        robots.has_status(200).text.lines().find_map(|line| line.strip_prefix("Sitemap: ").map(str::to_owned));
+    assert_eq!(sitemap_url.as_deref(), Some(format!("{origin}/sitemap.xml").as_str()), "{robots}");
     let index = shop.get("frontend", "/sitemap.xml").await;
     assert_eq!(index.has_status(200).header("content-type"), "application/xml; charset=utf-8");
     let mut pages = BTreeSet::new();
@@ -57,7 +58,7 @@ fn link(document: &Value, rel: &str) -> Option<String> {
 }
 
 #[tokio::test]
-async fn a_reading_system_walks_the_catalogue_from_its_start_to_every_book_and_to_what_it_looks_for() {
+async fn opds_reader_reaches_every_book_and_can_search() {
     let shop = Cluster::start().await;
     let origin = shop.url("frontend");
     let opened = async |address: &str| {

@@ -30,7 +30,7 @@ async fn every_replica_is_ready_within_a_second_of_its_start() {
 
 #[tokio::test]
 #[cfg(target_os = "linux")]
-async fn an_idle_replica_has_less_than_fifteen_megabytes_and_a_catalog_with_its_index_less_than_forty() {
+async fn idle_replicas_stay_within_their_memory_budgets() {
     let shop = Cluster::start().await;
     let customer = shop.customer();
     customer.searches("novels").await.expect("found");

@@ -14,10 +14,10 @@ const SEARCH_TIMEOUT: Duration = Duration::from_secs(20);
 /// Fails unless every catalog shows the price and count of a book within one second, and every frontend within two. The
 /// requests have no session.
 async fn assert_shown_soon(shop: &Cluster, item: u32, cost: &str, count: u64) {
-    let wanted = format!(r#""cost":{cost},"count":{count}}}"#);
+    let expected = format!(r#""cost":{cost},"count":{count}}}"#);
     let shown_by = async |name: &str, path: &str| {
         let answer = shop.get(name, path).await;
-        if answer.text.contains(&wanted) { Ok(()) } else { Err(format!("{name} shows {answer}")) }
+        if answer.text.contains(&expected) { Ok(()) } else { Err(format!("{name} shows {answer}")) }
     };
     wait_until(SECOND, "every catalog shows the change", async || {
         for name in shop.names(Tier::Catalog) {
@@ -37,7 +37,7 @@ async fn assert_shown_soon(shop: &Cluster, item: u32, cost: &str, count: u64) {
 }
 
 #[tokio::test]
-async fn a_change_on_any_catalog_shows_on_all_within_one_second_and_on_the_frontends_within_two() {
+async fn change_reaches_catalogs_within_one_second_and_frontends_in_two() {
     let builder = Cluster::builder().catalogs(3).frontends(2);
     let shop = builder.stock(seed::books((1..=9).map(|item| (item, 20)))).start().await;
     let operator = shop.operator();
@@ -158,18 +158,18 @@ async fn a_price_is_that_of_the_moment_of_the_sale() {
 }
 
 #[tokio::test]
-async fn an_open_page_is_told_when_the_last_copy_is_sold_and_when_more_have_come() {
+async fn open_page_shows_sell_out_and_restock() {
     let shop = Cluster::builder().frontends(2).stock(seed::books([(1, 1)])).start().await;
     let mut open = shop.request(Method::GET, "frontendB", "/books/1/events").send().await.expect("an answer");
     assert_eq!(open.headers()["content-type"], "text/event-stream");
-    let mut said = String::new();
+    let mut received = String::new();
     // Reads the stream until it contains the words.
     let mut hears = async |words: &str| {
-        while !said.contains(words) {
+        while !received.contains(words) {
             let part = open.chunk().await.expect("it can be read").expect("it goes on");
-            said.push_str(&String::from_utf8_lossy(&part));
+            received.push_str(&String::from_utf8_lossy(&part));
         }
-        std::mem::take(&mut said)
+        std::mem::take(&mut received)
     };
     let first = hears("Last copy").await;
     assert!(first.starts_with("event: offer\ndata: ") && first.contains("class=\"price\""), "{first}");

@@ -18,8 +18,8 @@ async fn wait_for_state(shop: &Cluster, order: &Bought, state: &str) {
     wait_until(KNOWN, "every order replica knows", async || {
         for name in ["orderA", "orderB"] {
             let request = shop.operator().as_replica(Method::POST, name, "/internal/orders/latest");
-            let asked = serde_json::json!({ "fulfilment": state, "after": null, "limit": 1000 });
-            let answer = request.json(&asked).send().await.map_err(|error| error.to_string())?;
+            let query = serde_json::json!({ "fulfilment": state, "after": null, "limit": 1000 });
+            let answer = request.json(&query).send().await.map_err(|error| error.to_string())?;
             let text = answer.text().await.map_err(|error| error.to_string())?;
             if !text.contains(&order.uuid.to_string()) {
                 return Err(format!("{name}: {text}"));
@@ -35,7 +35,7 @@ async fn count(shop: &Cluster) -> u64 {
 }
 
 #[tokio::test]
-async fn an_order_is_packed_and_shipped_and_one_that_is_cancelled_gives_its_copies_back_once() {
+async fn orders_are_shipped_and_cancelling_restocks_once() {
     let shop = Cluster::builder().catalogs(2).orders(2).start().await;
     let (desk, customer) = (at_desk(&shop, "Ann").await, shop.customer());
     let before = count(&shop).await;
@@ -57,8 +57,8 @@ async fn an_order_is_packed_and_shipped_and_one_that_is_cancelled_gives_its_copi
     }
     // A cancellation must be confirmed on a page that explains it. Before that, nothing changes.
     let ask = format!("/desk/orders/{}/cancel", cancelled.number);
-    let asked = advance_order(&desk, cancelled.number, "cancelled").await;
-    assert_eq!((asked.status, asked.header("location")), (303, ask.as_str()), "{asked}");
+    let response = advance_order(&desk, cancelled.number, "cancelled").await;
+    assert_eq!((response.status, response.header("location")), (303, ask.as_str()), "{response}");
     let question = desk.opens(&ask).await;
     assert!(question.has_status(200).text.contains("go back on the shelf at once: 2."), "{question}");
     assert_eq!(count(&shop).await, before - 3, "nothing is cancelled yet");
@@ -83,10 +83,10 @@ async fn an_order_is_packed_and_shipped_and_one_that_is_cancelled_gives_its_copi
     let order = customer.get(&format!("/api/v1/orders/{}", kept.uuid)).await;
     assert!(order.has_status(200).text.contains("\"fulfilment\":\"shipped\""), "{order}");
     // The record names the operator and the order's number.
-    let said = format!("Order {} is cancelled.", domain::OrderNumber(cancelled.number).short());
+    let expected = format!("Order {} is cancelled.", domain::OrderNumber(cancelled.number).short());
     let record = wait_until(KNOWN, "it is on record", async || {
         let record = desk.opens("/desk/changes").await;
-        if record.text.contains(&said) && record.text.contains("Ann") { Ok(record) } else { Err(record.text) }
+        if record.text.contains(&expected) && record.text.contains("Ann") { Ok(record) } else { Err(record.text) }
     })
     .await;
     assert!(!record.text.contains(&cancelled.uuid.to_string()), "{record}");
@@ -101,7 +101,7 @@ async fn an_order_is_packed_and_shipped_and_one_that_is_cancelled_gives_its_copi
 }
 
 #[tokio::test]
-async fn a_step_survives_the_order_replica_that_wrote_it_down_and_waits_for_the_catalog_that_decides() {
+async fn fulfilment_step_survives_its_replica_and_waits_for_the_catalog() {
     let shop = Cluster::builder().catalogs(2).orders(2).start().await;
     let (desk, customer) = (at_desk(&shop, "Ann").await, shop.customer());
     let order = customer.buys(1, 1).await.expect("it is bought");

@@ -24,13 +24,13 @@ fn setting<T: std::str::FromStr>(name: &str, usual: T) -> T {
 }
 
 /// A request with its replica and endpoint.
-struct Sent {
+struct FuzzRequest {
     replica: String,
     endpoint: &'static Endpoint,
     noise: Noise,
 }
 
-impl Display for Sent {
+impl Display for FuzzRequest {
     fn fmt(&self, to: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         let bytes = &self.noise.bytes;
         let shown = String::from_utf8_lossy(&bytes[..bytes.len().min(1500)]);
@@ -38,10 +38,10 @@ impl Display for Sent {
     }
 }
 
-impl Sent {
+impl FuzzRequest {
     /// Returns the answer, or the reason why it is wrong.
     fn judge(&self, outcome: Result<Answer, String>) -> Result<Answer, String> {
-        let answer = outcome.map_err(|why| format!("{why}\nto {self}"))?;
+        let answer = outcome.map_err(|error| format!("{error}\nto {self}"))?;
         let wrong = |what: &str| Err(format!("{what}: {answer}\nto {self}"));
         match answer.status {
             200..=499 | 503 => (),
@@ -89,12 +89,12 @@ fn is_problem(answer: &Answer) -> bool {
 }
 
 /// Returns all requests: `rounds` for each endpoint and replica.
-fn all_requests(shop: &Cluster, source: &mut Source, rounds: usize) -> Vec<Sent> {
+fn all_requests(shop: &Cluster, source: &mut Source, rounds: usize) -> Vec<FuzzRequest> {
     let mut all = Vec::new();
     // Excludes endless streams.
     for endpoint in endpoints().iter().filter(|endpoint| !endpoint.is_stream()) {
         for replica in shop.names(endpoint.tier) {
-            let sent = || Sent { replica: replica.to_owned(), endpoint, noise: source.request(endpoint) };
+            let sent = || FuzzRequest { replica: replica.to_owned(), endpoint, noise: source.request(endpoint) };
             all.extend(std::iter::repeat_with(sent).take(rounds));
         }
     }
@@ -102,7 +102,7 @@ fn all_requests(shop: &Cluster, source: &mut Source, rounds: usize) -> Vec<Sent>
 }
 
 /// Sends all requests. Returns the number of answers by status, and the wrong answers.
-async fn send(shop: &Cluster, all: Vec<Sent>) -> (BTreeMap<u16, usize>, Vec<String>) {
+async fn send(shop: &Cluster, all: Vec<FuzzRequest>) -> (BTreeMap<u16, usize>, Vec<String>) {
     let outcomes = stream::iter(all).map(|sent| async move {
         let member = shop.roster().member(&sent.replica).expect("a replica of this shop");
         let then = if sent.noise.is_http { raw::Then::Waits } else { raw::Then::Ends };
@@ -115,7 +115,7 @@ async fn send(shop: &Cluster, all: Vec<Sent>) -> (BTreeMap<u16, usize>, Vec<Stri
     for outcome in outcomes {
         match outcome {
             Ok(answer) => *statuses.entry(answer.map_or(0, |answer| answer.status)).or_default() += 1,
-            Err(why) => wrong.push(why),
+            Err(error) => wrong.push(error),
         }
     }
     (statuses, wrong)
@@ -150,11 +150,11 @@ async fn assert_unharmed(shop: &Cluster, bought: &mut Vec<Bought>) {
     let page = shop.customer().presses_buy(STOCK[0].0).await;
     assert_eq!(page.status, 303, "the page sells: {page}");
     shop.wait_for_agreement(Duration::from_secs(10)).await;
-    let told: BTreeSet<OrderRow> = bought.iter().map(Bought::row).collect();
+    let confirmed: BTreeSet<OrderRow> = bought.iter().map(Bought::row).collect();
     for desk in shop.names(Tier::Order) {
         let rows = ordered(shop, desk).await;
-        let others: Vec<_> = rows.difference(&told).collect();
-        assert!(told.is_subset(&rows), "{desk} lost orders");
+        let others: Vec<_> = rows.difference(&confirmed).collect();
+        assert!(confirmed.is_subset(&rows), "{desk} lost orders");
         // A purchase on the page does not return the order's number.
         assert!(others.iter().all(|row| (row.item, row.quantity) == (STOCK[0].0, 1)), "{desk} made orders: {others:?}");
         for (item, stocked) in STOCK {
@@ -187,7 +187,7 @@ async fn survives(shop: &Cluster, source: &mut Source, rounds: usize, seed: u64)
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn random_requests_without_secrets_are_refused_in_the_style_of_their_route_and_change_nothing() {
+async fn random_requests_without_secrets_are_refused_and_harmless() {
     let seed = setting("FUZZ_SEED", 677);
     println!("FUZZ_SEED={seed}");
     let shop = Cluster::builder().carts(1).stock(seed::books(STOCK)).start().await;
@@ -203,7 +203,7 @@ async fn random_requests_with_the_secrets_break_nothing_and_replicas_still_agree
     let shop = Cluster::builder().carts(1).stock(seed::books(STOCK)).start().await;
     let mut bought = shop.connect_order_replicas(STOCK[0].0).await;
     let secrets = shop.secrets();
-    let known = Credentials { cluster: secrets.cluster.to_string(), token: secrets.token.expose().to_owned() };
-    survives(&shop, &mut Source::new(seed, Some(known)), setting("FUZZ_ROUNDS", ROUNDS), seed).await;
+    let credentials = Credentials { cluster: secrets.cluster.to_string(), token: secrets.token.expose().to_owned() };
+    survives(&shop, &mut Source::new(seed, Some(credentials)), setting("FUZZ_ROUNDS", ROUNDS), seed).await;
     assert_unharmed(&shop, &mut bought).await;
 }

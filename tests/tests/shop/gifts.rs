@@ -24,11 +24,11 @@ async fn send_form(customer: &Customer, path: &str, page: &Answer, form: &[(&str
 }
 
 /// Returns everything that the owner of a list gets: its page, the list from the API, and a first sync.
-async fn told_to_owner(owner: &Customer, path: &str) -> [String; 3] {
+async fn visible_to_owner(owner: &Customer, path: &str) -> [String; 3] {
     let knows_nothing = json!({"actor": "f".repeat(32), "since": {}});
     let sync = owner.request(Method::POST, &format!("/api/v1{path}/sync")).json(&knows_nothing);
-    let told = [owner.opens(path).await, owner.get(&format!("/api/v1{path}")).await, owner.send(sync).await];
-    told.map(|answer| answer.has_status(200).text.clone())
+    let responses = [owner.opens(path).await, owner.get(&format!("/api/v1{path}")).await, owner.send(sync).await];
+    responses.map(|answer| answer.has_status(200).text.clone())
 }
 
 /// Creates a gift list with one item. Returns the owner's path and the path for givers.
@@ -61,7 +61,7 @@ async fn of_many_who_give_the_same_copy_at_once_one_buys_it_and_the_owner_sees_n
     let shop = Cluster::builder().carts(3).frontends(2).start().await;
     let owner = shop.customer();
     let (own, to_give) = list(&owner, "4").await;
-    let before = told_to_owner(&owner, &own).await;
+    let before = visible_to_owner(&owner, &own).await;
     let stock = owner.looks_up(4).await.expect("a book").count;
     let givers: Vec<_> =
         (0..10).map(|at| shop.customer_at(if at % 2 == 0 { "frontend" } else { "frontendB" })).collect();
@@ -82,15 +82,15 @@ async fn of_many_who_give_the_same_copy_at_once_one_buys_it_and_the_owner_sees_n
     let left = shop.customer().looks_up(4).await.expect("a book").count;
     assert_eq!(left, stock - 1, "one copy is sold");
     assert!(shop.customer().opens(&to_give).await.text.contains("Given already"));
-    assert_eq!(told_to_owner(&owner, &own).await, before, "the owner's view is unchanged");
+    assert_eq!(visible_to_owner(&owner, &own).await, before, "the owner's view is unchanged");
 }
 
 #[tokio::test]
-async fn of_many_who_mark_the_same_gift_from_elsewhere_at_once_one_gives_it_and_the_owner_sees_nothing() {
+async fn concurrent_givers_have_one_winner_hidden_from_the_owner() {
     let shop = Cluster::builder().carts(3).frontends(2).start().await;
     let owner = shop.customer();
     let (own, to_give) = list(&owner, "A red kite").await;
-    let before = told_to_owner(&owner, &own).await;
+    let before = visible_to_owner(&owner, &own).await;
     let givers: Vec<_> =
         (0..8).map(|at| shop.customer_at(if at % 2 == 0 { "frontend" } else { "frontendB" })).collect();
     let pages = join_all(givers.iter().map(|giver| giver.opens(&to_give))).await;
@@ -107,7 +107,7 @@ async fn of_many_who_mark_the_same_gift_from_elsewhere_at_once_one_gives_it_and_
         seen[0].text.contains("You are giving this, from elsewhere") && seen[1].text.contains("Given already"),
         "{seen:?}"
     );
-    assert_eq!(told_to_owner(&owner, &own).await, before, "the owner's view is unchanged");
+    assert_eq!(visible_to_owner(&owner, &own).await, before, "the owner's view is unchanged");
     // A giver marks an item only once, and only that giver can undo it.
     mark_item(first, &to_give, first_page, "A red kite").await.has_status(303);
     let (second, second_page) = (&givers[(given[0] + 1) % 8], &pages[(given[0] + 1) % 8]);
@@ -115,7 +115,7 @@ async fn of_many_who_mark_the_same_gift_from_elsewhere_at_once_one_gives_it_and_
     mark_item(second, &to_give, second_page, "A red kite").await.has_status(409);
     unmark_item(first, &to_give, first_page, "A red kite").await.has_status(303);
     mark_item(second, &to_give, second_page, "A red kite").await.has_status(303);
-    assert_eq!(told_to_owner(&owner, &own).await, before, "the owner's view is unchanged");
+    assert_eq!(visible_to_owner(&owner, &own).await, before, "the owner's view is unchanged");
     let page = owner.opens(&own).await;
     send_form(&owner, &own, &page, &[("do", "mark"), ("item", "A red kite")]).await.has_status(422);
 }
@@ -149,7 +149,7 @@ async fn a_book_is_either_bought_or_marked_and_never_given_twice() {
 }
 
 #[tokio::test]
-async fn while_two_of_three_cart_replicas_are_down_no_giver_is_told_to_be_the_only_one() {
+async fn no_gift_is_confirmed_while_two_cart_replicas_are_down() {
     let shop = Cluster::builder().in_files().carts(3).start().await;
     let (owner, ada) = (shop.customer(), shop.customer());
     let (_, to_give) = list(&owner, "A red kite").await;

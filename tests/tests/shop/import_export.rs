@@ -55,7 +55,7 @@ async fn export(shop: &Cluster, name: &str) -> String {
 }
 
 #[tokio::test]
-async fn an_export_is_the_opening_stock_field_by_field_and_importing_it_changes_nothing() {
+async fn export_round_trips_the_opening_stock() {
     let shop = Cluster::start().await;
     let stock = fs::read_to_string(seed::opening_stock()).expect("the seed is in the repository");
     for name in ["catalogA", "catalogB"] {
@@ -104,7 +104,7 @@ async fn an_import_brings_new_books_and_changed_ones_to_the_frontend() {
 }
 
 #[tokio::test]
-async fn bad_rows_are_named_by_line_and_column_and_nothing_of_the_file_is_imported_unless_told_so() {
+async fn bad_rows_are_located_and_block_the_import_by_default() {
     let shop = Cluster::builder().stock(seed::books([(1, 5)])).start().await;
     let before = export(&shop, "catalogA").await;
     let csv = format!(
@@ -113,11 +113,11 @@ async fn bad_rows_are_named_by_line_and_column_and_nothing_of_the_file_is_import
     );
     let refused = import(&shop, &csv, &[]).await;
     assert!(!refused.status.success(), "{refused:?}");
-    let told = output_text(&refused);
+    let output = output_text(&refused);
     for (line, column) in [(3, "price"), (4, "units"), (5, "id"), (6, "year"), (7, "title"), (8, ""), (10, "id")] {
         // A wrong year is reported too, although the book can be imported without it.
-        let named = told.lines().any(|row| row.contains(&format!("line {line}")) && row.contains(column));
-        assert!(named, "line {line}, column {column}: {told}");
+        let named = output.lines().any(|row| row.contains(&format!("line {line}")) && row.contains(column));
+        assert!(named, "line {line}, column {column}: {output}");
     }
     assert_eq!(export(&shop, "catalogA").await, before);
 
@@ -150,7 +150,7 @@ async fn titled(shop: &Cluster, title: &str) -> Vec<[String; 5]> {
 }
 
 #[tokio::test]
-async fn books_without_an_id_are_found_again_by_their_isbn_and_new_ones_get_the_next_ids() {
+async fn books_without_id_match_by_isbn_or_get_the_next_id() {
     let shop = Cluster::builder().stock(seed::books([(7, 5)])).start().await;
     let csv = "title,topic,price,isbn,units\nOne,fiction / crime,12.50,978-0-306-40615-7,2\nTwo,poetry,8,080442957X,\n";
     let imported = import(&shop, csv, &[]).await;
@@ -184,8 +184,8 @@ async fn what_a_file_says_of_a_book_last_holds_whichever_part_of_it_says_so() {
         let file = (101..101 + between).fold(first, |file, id| file + &format!("{id},New {id},novels,5,,1\n"));
         let file = file + ",One,novels,20,9780306406157,\n";
         let imported = import(&shop, &file, &[]).await;
-        let told = format!("{} books added, 1 changed, 0 counted", between + 1);
-        assert!(output_text(&imported).contains(&told), "{imported:?}");
+        let expected = format!("{} books added, 1 changed, 0 counted", between + 1);
+        assert!(output_text(&imported).contains(&expected), "{imported:?}");
         let one = ["50", "20.00", "2", "9780306406157", "novels"].map(str::to_owned);
         assert_eq!(titled(&shop, "One").await, [one]);
     }
@@ -209,7 +209,7 @@ async fn books_of_a_large_shop_are_found_by_their_words_and_come_by_their_number
 }
 
 #[tokio::test]
-async fn an_onix_message_updates_the_books_that_it_names_and_a_bad_record_of_it_is_named() {
+async fn onix_import_updates_books_and_names_bad_records() {
     let shop = Cluster::builder().stock(seed::books([(1, 5)])).start().await;
     let made = shop.command("catalog", &["generate", "30", "--seed", "9", "--onix"]).await;
     let onix = String::from_utf8(made.stdout).expect("ONIX is UTF-8");
@@ -260,20 +260,20 @@ async fn a_file_changes_only_what_it_names_and_never_brings_back_sold_copies() {
     shop.customer().buys(8, 1).await.expect("sold");
 
     // The file is older than the sale.
-    let (price, units, told) = after_import(&shop, &file.replace("9.50", "12"), &[], title).await;
+    let (price, units, output) = after_import(&shop, &file.replace("9.50", "12"), &[], title).await;
     assert_eq!((price.as_str(), units.as_str()), ("12.00", "3"));
-    assert!(told.contains("add --count"), "{told}");
+    assert!(output.contains("add --count"), "{output}");
     let (price, units, _) = after_import(&shop, "EAN;Preis\n9780306406157;13,50 €\n", &[], title).await;
     assert_eq!((price.as_str(), units.as_str()), ("13.50", "3"));
-    let (_, units, told) = after_import(&shop, "isbn,units\n9780306406157,9\n", &["--count"], title).await;
-    assert!(units == "8" && told.contains("9 counted, 1 ordered, 8 for sale"), "{told}");
+    let (_, units, output) = after_import(&shop, "isbn,units\n9780306406157,9\n", &["--count"], title).await;
+    assert!(units == "8" && output.contains("9 counted, 1 ordered, 8 for sale"), "{output}");
 
     let before = export(&shop, "catalogA").await;
     let other = "ID,SKU,Name,Price,Stock\n7,9780306406157,Wax Sun,1,1\n8,9780804429573,Tin Sun,2,2\n";
     let checked = import(&shop, other, &["--check"]).await;
-    let told = output_text(&checked);
-    assert!(checked.status.success() && told.contains("1 books are new, 1 known ones would change"), "{told}");
-    assert!(told.contains("\"Wax Moon\" becomes \"Wax Sun\""), "{told}");
+    let output = output_text(&checked);
+    assert!(checked.status.success() && output.contains("1 books are new, 1 known ones would change"), "{output}");
+    assert!(output.contains("\"Wax Moon\" becomes \"Wax Sun\""), "{output}");
     assert_eq!(export(&shop, "catalogA").await, before);
     let unknown = import(&shop, "isbn,price\n9780804429573,2\n", &[]).await;
     assert!(
@@ -286,9 +286,9 @@ async fn a_file_changes_only_what_it_names_and_never_brings_back_sold_copies() {
 async fn used_books_are_found_again_by_the_number_that_the_shop_gave_them() {
     let shop = Cluster::builder().stock(seed::books([(7, 5)])).start().await;
     let file = "sku,isbn,title,price,units\nA-17,,Wax Moon (1931),45.00,1\nA-18,9780306406157,Rain,4.50,1\nA-19,0306406152,Rain,2.50,1\n";
-    for told in ["3 books added, 0 changed", "0 books added, 0 changed"] {
+    for expected in ["3 books added, 0 changed", "0 books added, 0 changed"] {
         let imported = import(&shop, file, &[]).await;
-        assert!(output_text(&imported).contains(told), "{imported:?}");
+        assert!(output_text(&imported).contains(expected), "{imported:?}");
     }
     let prices: Vec<_> = titled(&shop, "Rain").await.into_iter().map(|book| book[1].clone()).collect();
     assert_eq!(prices, ["4.50", "2.50"]);

@@ -57,7 +57,7 @@ async fn wait_for_layout(shop: &Cluster, lists: &[String]) {
         // The end of a change reaches this replica a moment later.
         let places = Places::under(&layouts(shop, "cartA").await).expect("places");
         for list in lists {
-            let key = Key::of("list", list).expect("a key");
+            let key = Key::from_parts("list", list).expect("a key");
             for name in ["cartA", "cartB", "cartC", "cartD"] {
                 let (is, should) = (has_object(shop, name, &key).await, places.holds(Places::bucket_of(&key), name));
                 if is != should {
@@ -78,7 +78,7 @@ fn percent(text: &str, sentence: &str) -> f64 {
 }
 
 #[tokio::test]
-async fn a_fourth_replica_takes_the_share_that_placement_says_while_lists_are_read_and_written() {
+async fn fourth_replica_takes_its_share_under_load() {
     let mut shop = shop().await;
     let mut lists = Vec::new();
     for _ in 0..200 {
@@ -105,12 +105,12 @@ async fn a_fourth_replica_takes_the_share_that_placement_says_while_lists_are_re
         number
     };
     let (changed, written) = tokio::join!(change, writes);
-    let said = text(&changed);
-    assert!(changed.status.success() && written > 10, "{written} written: {said}");
-    let (planned, actual) = (percent(&said, "will move"), percent(&said, "were moved"));
+    let output = text(&changed);
+    assert!(changed.status.success() && written > 10, "{written} written: {output}");
+    let (planned, actual) = (percent(&output, "will move"), percent(&output, "were moved"));
     println!("planned {planned} %, actual {actual} % of 200 lists, {written} written meanwhile");
     // The share of objects differs slightly from the share of buckets.
-    assert!((planned - actual).abs() < 6.0 && (15.0..45.0).contains(&planned), "{said}");
+    assert!((planned - actual).abs() < 6.0 && (15.0..45.0).contains(&planned), "{output}");
 
     wait_for_layout(&shop, &lists).await;
     shop.kill("cartA").await;
@@ -129,8 +129,9 @@ async fn a_change_waits_for_a_replica_that_died_and_nothing_else_does() {
     let change = async { shop.command("cart", &["layout", "--add", "cartD", "--by", "ring"]).await };
     let meanwhile = async {
         wait_until(TIMEOUT, "all replicas know of the change", async || {
-            let known = [layouts(&shop, "cartA").await, layouts(&shop, "cartB").await, layouts(&shop, "cartC").await];
-            if known.iter().all(|known| known.next().is_some()) { Ok(()) } else { Err(format!("{known:?}")) }
+            let reported =
+                [layouts(&shop, "cartA").await, layouts(&shop, "cartB").await, layouts(&shop, "cartC").await];
+            if reported.iter().all(|layouts| layouts.next().is_some()) { Ok(()) } else { Err(format!("{reported:?}")) }
         })
         .await;
         for number in 0..20 {
@@ -164,12 +165,12 @@ async fn a_replica_that_is_taken_away_leaves_everything_to_the_others() {
     for (number, list) in lists.iter().enumerate() {
         assert_eq!(items(&shop, list).await, BTreeSet::from([format!("book-{number}")]));
     }
-    let known = layouts(&shop, "cartA").await;
-    assert_eq!(known.now().holders.len(), COPIES);
+    let reported = layouts(&shop, "cartA").await;
+    assert_eq!(reported.now().holders.len(), COPIES);
 }
 
 #[tokio::test]
-async fn a_replica_that_lost_its_disk_says_that_it_lacks_something_until_it_has_heard_all_others() {
+async fn replica_with_a_lost_disk_is_incomplete_until_synced() {
     let shop = shop().await;
     let list = new_list(&shop, "frontend").await;
     let whole = async |name: &str| shop.get(name, "/readyz").await.json()["detail"]["whole"].clone();
@@ -182,11 +183,11 @@ async fn a_replica_that_lost_its_disk_says_that_it_lacks_something_until_it_has_
     assert!(items(&shop, &list).await.contains("momo"));
     shop.resume("cartB");
     shop.wait_for_complete_carts(TIMEOUT).await;
-    assert!(has_object(&shop, "cartC", &Key::of("list", &list).expect("a key")).await);
+    assert!(has_object(&shop, "cartC", &Key::from_parts("list", &list).expect("a key")).await);
 }
 
 #[tokio::test]
-async fn an_operator_is_shown_who_holds_an_object_and_is_told_what_is_wrong_with_a_layout() {
+async fn operator_sees_holders_and_layout_errors() {
     let shop = shop().await;
     let list = new_list(&shop, "frontend").await;
     // The write was confirmed by a quorum; the third replica gets it a moment later.

@@ -6,7 +6,7 @@ use std::time::Duration;
 use tests::Cluster;
 
 #[tokio::test(flavor = "multi_thread")]
-async fn customers_of_the_classic_mix_notice_no_crash_and_find_that_the_shop_keeps_its_word() {
+async fn classic_mix_notices_no_crash_and_passes_the_audit() {
     let shop = Cluster::start().await;
     let plan = plan(&shop, Scenario::Mixed, Load::Clients(8));
     let customers = client::run(&plan, Progress::Silent, std::future::pending());

@@ -56,7 +56,7 @@ async fn assert_failures_logged(shop: &Cluster, customer: &Customer, [list, orde
 }
 
 #[tokio::test]
-async fn logs_state_why_a_request_failed_and_never_the_id_that_opens_an_order_or_writes_a_list() {
+async fn logs_have_failure_reasons_but_no_secret_ids() {
     let shop = Cluster::builder().carts(1).stock(seed::books([(1, 20)])).start().await;
     let customer = shop.customer();
     let form = customer.opens("/books/1").await;

@@ -17,17 +17,17 @@ struct Site {
 }
 
 /// The output and exit status of a command.
-struct Said {
+struct CommandOutput {
     code: Option<i32>,
     text: String,
 }
 
 impl Site {
     fn new() -> Self {
-        Self::of(&Cluster::builder())
+        Self::with_replicas(&Cluster::builder())
     }
 
-    fn of(replicas: &Builder) -> Self {
+    fn with_replicas(replicas: &Builder) -> Self {
         let site = Self {
             directory: TempDir::with_prefix("bookend-runme-").expect("a directory"),
             ports: Ports::reserve(1).expect("free ports"),
@@ -45,22 +45,22 @@ impl Site {
     }
 
     /// Runs `./runme.sh` with these arguments and additional environment variables.
-    fn runs(&self, arguments: &[&str], more: &[(&str, &str)]) -> Said {
+    fn runs(&self, arguments: &[&str], more: &[(&str, &str)]) -> CommandOutput {
         let mut command = Command::new(repository().join("runme.sh"));
         command.args(arguments).env("ENV_CFG", self.config()).env("DATA_DIR", self.data()).env("BIN_DIR", programs());
         command.env_remove("SUPERVISE").envs(more.iter().copied());
         let Output { status, stdout, stderr } = command.output().expect("runme.sh can be run");
         let text = format!("{}{}", String::from_utf8_lossy(&stdout), String::from_utf8_lossy(&stderr));
-        Said { code: status.code(), text }
+        CommandOutput { code: status.code(), text }
     }
 
     /// Runs a subcommand of `catalog`.
-    fn catalog(&self, arguments: &[&str]) -> Said {
+    fn catalog(&self, arguments: &[&str]) -> CommandOutput {
         let mut command = bookend().tier_command(Tier::Catalog);
         command.args(arguments).env("ENV_CFG", self.config()).env("DATA_DIR", self.data());
         let Output { status, stdout, stderr } = command.output().expect("catalog can be run");
         let text = format!("{}{}", String::from_utf8_lossy(&stdout), String::from_utf8_lossy(&stderr));
-        Said { code: status.code(), text }
+        CommandOutput { code: status.code(), text }
     }
 
     fn pid(&self, name: &str) -> Option<u32> {
@@ -86,14 +86,14 @@ impl Site {
 
 impl Drop for Site {
     fn drop(&mut self) {
-        let said = self.runs(&["down"], &[]);
+        let output = self.runs(&["down"], &[]);
         if std::thread::panicking() {
-            eprintln!("{}", said.text);
+            eprintln!("{}", output.text);
         }
     }
 }
 
-impl Said {
+impl CommandOutput {
     #[track_caller]
     fn ended_with(&self, code: i32) -> &Self {
         assert_eq!(self.code, Some(code), "{}", self.text);
@@ -125,7 +125,7 @@ const FRONTEND: usize = 4;
 const NAMES: [&str; 5] = ["catalogA", "catalogB", "orderA", "orderB", "frontend"];
 
 #[tokio::test]
-async fn up_and_down_can_be_said_twice_and_the_data_survives_both() {
+async fn up_and_down_are_idempotent_and_keep_the_data() {
     let site = Site::new();
     site.runs(&["status"], &[]).ended_with(1).says(5, "stopped");
     site.runs(&["up"], &[]).ended_with(0).says(5, "started (pid").says(1, "All 5 replicas are ready");
@@ -188,7 +188,7 @@ async fn without_supervision_a_killed_replica_stays_dead_until_the_next_up() {
 }
 
 #[tokio::test]
-async fn what_keeps_the_shop_from_starting_is_told_in_a_sentence_and_nothing_is_left_running() {
+async fn failed_start_is_explained_and_leaves_nothing_running() {
     let site = Site::new();
     let busy = TcpListener::bind(("127.0.0.1", site.ports.port(1))).expect("the port is free");
     site.runs(&["up"], &[]).ended_with(1).says(1, &format!("Port {}", site.ports.port(1))).says(0, "started");
@@ -204,7 +204,7 @@ async fn what_keeps_the_shop_from_starting_is_told_in_a_sentence_and_nothing_is_
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn reload_restarts_one_after_the_other_who_has_not_read_env_cfg_and_starts_what_is_new_while_the_shop_sells() {
+async fn reload_restarts_outdated_replicas_in_turn_while_selling() {
     let site = Site::new();
     // The stock must not run out: while a replica restarts, the shop can't give a definite "sold out".
     let stock = site.directory.path().join("plenty.csv");
@@ -228,14 +228,14 @@ async fn reload_restarts_one_after_the_other_who_has_not_read_env_cfg_and_starts
         }
         bought
     };
-    let (bought, said) = std::thread::scope(|scope| {
+    let (bought, output) = std::thread::scope(|scope| {
         let runtime = tokio::runtime::Handle::current();
         let buyer = scope.spawn(move || runtime.block_on(buying));
-        let said = tokio::task::block_in_place(|| site.runs(&["reload"], &[]));
+        let output = tokio::task::block_in_place(|| site.runs(&["reload"], &[]));
         over.store(true, std::sync::atomic::Ordering::Relaxed);
-        (buyer.join().expect("no purchase was refused"), said)
+        (buyer.join().expect("no purchase was refused"), output)
     });
-    said.ended_with(0).says(4, "restarted (pid").says(2, " started (pid").says(1, "is the only frontend");
+    output.ended_with(0).says(4, "restarted (pid").says(2, " started (pid").says(1, "is the only frontend");
     assert!(bought > 0, "purchases succeeded during the reload");
     let after = NAMES.map(|name| site.pid(name));
     let same: Vec<_> =
@@ -252,7 +252,7 @@ async fn reload_restarts_one_after_the_other_who_has_not_read_env_cfg_and_starts
 
 #[tokio::test]
 async fn a_catalog_is_taken_away_and_nothing_of_the_stock_goes_with_it() {
-    let site = Site::of(&Cluster::builder().catalogs(3));
+    let site = Site::with_replicas(&Cluster::builder().catalogs(3));
     let frontend = FRONTEND + 1;
     site.runs(&["up"], &[]).ended_with(0);
     site.get(frontend, "/buy?id=1").await.has_status(200);
@@ -282,7 +282,7 @@ async fn a_catalog_is_taken_away_and_nothing_of_the_stock_goes_with_it() {
 }
 
 #[tokio::test]
-async fn after_the_documented_restore_all_units_can_be_sold_and_lost_data_raise_an_alarm_with_the_command_that_helps() {
+async fn restore_recovers_all_units_and_alerts_on_lost_data() {
     let site = Site::new();
     site.runs(&["up"], &[]).ended_with(0).says(0, "ALARM");
     can_sell_all(&site).await;

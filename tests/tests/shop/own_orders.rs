@@ -52,10 +52,10 @@ async fn list_orders(customer: &Customer) -> Vec<Uuid> {
 }
 
 /// Waits until these orders are listed. Orders taken by a dead replica may have to come from the catalogs.
-async fn wait_for_orders(customer: &Customer, wanted: &[Uuid]) {
+async fn wait_for_orders(customer: &Customer, expected: &[Uuid]) {
     wait_until(AGREEMENT, "every order is listed, latest first", async || {
         let there = list_orders(customer).await;
-        if there == wanted { Ok(()) } else { Err(format!("{there:?} instead of {wanted:?}")) }
+        if there == expected { Ok(()) } else { Err(format!("{there:?} instead of {expected:?}")) }
     })
     .await;
 }
@@ -106,13 +106,13 @@ async fn a_buyer_sees_exactly_the_own_orders_while_any_one_order_replica_is_down
 async fn orders_are_listed_after_everything_was_stopped_and_started() {
     let shop = shop().await;
     let ada = member(&shop, "ada").await;
-    let mut wanted = Vec::new();
+    let mut expected = Vec::new();
     for item in 1..=5 {
-        wanted.insert(0, buy_book(&ada, item).await);
+        expected.insert(0, buy_book(&ada, item).await);
     }
     shop.closes().await;
     shop.opens().await;
-    wait_for_orders(&ada, &wanted).await;
+    wait_for_orders(&ada, &expected).await;
 }
 
 #[tokio::test]

@@ -47,8 +47,8 @@ async fn a_guest_buys_by_forms_alone_while_a_replica_of_each_tier_is_dead() {
     shop.connect_order_replicas(1).await;
     // Units of a dead catalog can't be sold, so the other one needs some.
     wait_until(TIMEOUT, "the other catalog holds some of book 1", async || {
-        let asked = shop.operator().as_replica(Method::GET, "catalogB", "/internal/items/1/holders");
-        let holders = Answer::to(asked).await;
+        let request = shop.operator().as_replica(Method::GET, "catalogB", "/internal/items/1/holders");
+        let holders = Answer::to(request).await;
         if holders.json()["catalogB"].as_u64() > Some(0) { Ok(()) } else { Err(holders.text) }
     })
     .await;

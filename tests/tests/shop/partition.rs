@@ -81,8 +81,8 @@ impl Parted {
     }
 
     /// Waits until both frontends and all replicas show exactly these items.
-    async fn all_show(&self, id: &str, wanted: &[&str]) {
-        let wanted: BTreeSet<String> = wanted.iter().map(|&item| item.to_owned()).collect();
+    async fn all_show(&self, id: &str, expected: &[&str]) {
+        let expected: BTreeSet<String> = expected.iter().map(|&item| item.to_owned()).collect();
         wait_until(TIMEOUT, "all frontends and replicas show the same list", async || {
             let mut seen = Vec::new();
             for frontend in self.shop.names(Tier::Frontend) {
@@ -97,7 +97,7 @@ impl Parted {
                 seen.push(Answer::to(request).await.has_status(200).json());
             }
             let equal = seen.windows(2).all(|pair| pair[0] == pair[1]);
-            if equal && seen.iter().all(|list| shown(list) == wanted) { Ok(()) } else { Err(format!("{seen:?}")) }
+            if equal && seen.iter().all(|list| shown(list) == expected) { Ok(()) } else { Err(format!("{seen:?}")) }
         })
         .await;
     }
@@ -124,14 +124,14 @@ async fn write_on_both_sides(trouble: LinkFault) {
         let (lists, other) = (parted.list("frontend", &id).await, parted.list("frontendB", &id).await);
         assert!(!shown(&lists).contains(off) && shown(&lists).contains(&here) && !shown(&lists).contains(&there));
         assert!(shown(&other).contains(off) && shown(&other).contains(&there) && !shown(&other).contains(&here));
-        parted.links.mend();
+        parted.links.repair();
         let all: Vec<&str> = kept.into_iter().chain([here.as_str(), there.as_str()]).collect();
         parted.all_show(&id, &all).await;
     }
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_frontend_cut_off_with_one_replica_and_the_other_with_two_both_write_and_nothing_is_missing_after_it() {
+async fn writes_on_both_sides_of_a_partition_survive() {
     write_on_both_sides(LinkFault::Cut).await;
 }
 

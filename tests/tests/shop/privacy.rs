@@ -84,8 +84,8 @@ impl Member {
     fn secrets(&self) -> Vec<String> {
         let session = self.browser.cookie("bookend").expect("a session");
         let own = [&self.list, &self.to_read, &self.account, &session, &self.order];
-        let said = [EMAIL, "zerlina", PASSWORD, TITLE, "Zacharias", WORDS, "umbrella", NOTE];
-        let mut all: Vec<String> = said.map(str::to_owned).into();
+        let entered = [EMAIL, "zerlina", PASSWORD, TITLE, "Zacharias", WORDS, "umbrella", NOTE];
+        let mut all: Vec<String> = entered.map(str::to_owned).into();
         all.extend(own.into_iter().cloned());
         all
     }
@@ -143,7 +143,7 @@ async fn first_event(shop: &Cluster, browser: &Customer, path: &str) -> String {
 }
 
 #[tokio::test]
-async fn the_desk_shows_nothing_of_a_member_their_list_and_their_cart_and_of_an_order_only_what_is_sent() {
+async fn desk_shows_only_shipping_data_of_members() {
     let shop = shop().await;
     let zerlina = Member::signs_up(&shop).await;
     let number = zerlina.number;

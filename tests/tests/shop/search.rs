@@ -24,8 +24,8 @@ fn stock() -> String {
     format!("{}\n{}", seed::HEADER, STOCK.map(row).concat())
 }
 
-async fn asked(shop: &Cluster, catalog: &str, wanted: Value) -> Result<Value, String> {
-    let request = shop.operator().as_replica(reqwest::Method::POST, catalog, "/internal/search").json(&wanted);
+async fn search_at(shop: &Cluster, catalog: &str, query: Value) -> Result<Value, String> {
+    let request = shop.operator().as_replica(reqwest::Method::POST, catalog, "/internal/search").json(&query);
     let answer = tests::Answer::to(request).await;
     if answer.status == 200 { Ok(answer.json()) } else { Err(answer.to_string()) }
 }
@@ -35,9 +35,9 @@ fn ids(found: &Value, list: &str) -> Vec<u64> {
 }
 
 /// Waits until this catalog finds exactly these books.
-async fn wait_for_results(shop: &Cluster, catalog: &str, wanted: Value, books: &[u64]) {
-    wait_until(TIMEOUT, &format!("{catalog} finds {books:?} for {wanted}"), async || {
-        let found = ids(&asked(shop, catalog, wanted.clone()).await?, "books");
+async fn wait_for_results(shop: &Cluster, catalog: &str, request: Value, books: &[u64]) {
+    wait_until(TIMEOUT, &format!("{catalog} finds {books:?} for {request}"), async || {
+        let found = ids(&search_at(shop, catalog, request.clone()).await?, "books");
         if found == books { Ok(()) } else { Err(format!("it finds {found:?}")) }
     })
     .await;
@@ -52,7 +52,7 @@ async fn a_customer_finds_books_misspelt_unaccented_unfinished_and_by_topic() {
     let shop = Cluster::builder().stock(stock()).start().await;
     shop.wait_for_search_index(TIMEOUT).await;
     let customer = shop.customer();
-    for (q, wanted) in [
+    for (q, expected) in [
         ("tolstoi", vec![2, 1]),
         ("bronte", vec![3]),
         ("karenina", vec![2]),
@@ -65,7 +65,7 @@ async fn a_customer_finds_books_misspelt_unaccented_unfinished_and_by_topic() {
         ("iron wizardry", vec![6]),
     ] {
         let found = customer.get(&format!("/search?q={}", q.replace(' ', "%20"))).await;
-        assert_eq!(ids(&found.has_status(200).json(), "item"), wanted, "{q}: {found}");
+        assert_eq!(ids(&found.has_status(200).json(), "item"), expected, "{q}: {found}");
     }
     let counted = customer.get("/api/v1/books?q=war&sort=price").await.json();
     assert_eq!(ids(&counted, "books"), [1, 4, 5]);
@@ -110,7 +110,7 @@ fn index_of(shop: &Cluster, catalog: &str) -> PathBuf {
 }
 
 #[tokio::test]
-async fn an_index_that_is_gone_damaged_or_of_other_data_is_built_again_and_nothing_is_lost() {
+async fn missing_damaged_or_foreign_index_is_rebuilt() {
     let shop = Cluster::builder().stock(stock()).start().await;
     wait_for_results(&shop, "catalogA", words("peace"), &[1]).await;
 
@@ -172,7 +172,7 @@ async fn when_a_catalog_dies_the_other_one_answers_searches() {
 async fn a_catalog_names_what_is_wrong_with_a_question_and_survives_hostile_ones() {
     let shop = Cluster::builder().stock(stock()).start().await;
     wait_for_results(&shop, "catalogA", words("peace"), &[1]).await;
-    for (wanted, field) in [
+    for (request, field) in [
         (json!({"q": "x".repeat(10_240), "limit": 1}), "q"),
         (json!({"q": (0..40).map(|n| format!("w{n}")).collect::<Vec<_>>().join(" "), "limit": 1}), "q"),
         (json!({"q": "a", "limit": 0}), "limit"),
@@ -181,8 +181,8 @@ async fn a_catalog_names_what_is_wrong_with_a_question_and_survives_hostile_ones
         (json!({"q": "a", "limit": 1, "cursor": "0"}), "cursor"),
         (json!({"q": "a", "limit": 1, "page": 2}), "page"),
     ] {
-        let refused = asked(&shop, "catalogA", wanted.clone()).await.expect_err("refused");
-        assert!(refused.contains("422") && refused.contains(field), "{wanted}: {refused}");
+        let refused = search_at(&shop, "catalogA", request.clone()).await.expect_err("refused");
+        assert!(refused.contains("422") && refused.contains(field), "{request}: {refused}");
     }
     for q in [
         "\"",
@@ -198,7 +198,7 @@ async fn a_catalog_names_what_is_wrong_with_a_question_and_survives_hostile_ones
         "ﷺﷺﷺ",
         "ΰ\u{301}",
     ] {
-        asked(&shop, "catalogA", words(q)).await.unwrap_or_else(|why| panic!("{q:?}: {why}"));
+        search_at(&shop, "catalogA", words(q)).await.unwrap_or_else(|error| panic!("{q:?}: {error}"));
     }
     wait_for_results(&shop, "catalogA", words("peace"), &[1]).await;
 }

@@ -97,7 +97,7 @@ async fn three_catalogs_and_three_order_replicas_sell_to_the_unit_as_well() {
 }
 
 #[tokio::test]
-async fn one_key_ten_times_at_once_at_both_order_replicas_is_one_order_and_ten_equal_answers() {
+async fn concurrent_purchases_with_one_key_make_one_order() {
     let shop = Cluster::builder().stock(seed::books([(1, 10), (2, 1), (3, 1_000)])).start().await;
     shop.connect_order_replicas(3).await;
     let operator = shop.operator();

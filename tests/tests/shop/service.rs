@@ -95,7 +95,7 @@ async fn each_order_replica_is_killed_at_every_step_and_no_mail_or_number_is_mis
 }
 
 #[tokio::test]
-async fn an_unconfirmed_mail_is_repeated_with_its_id_after_all_crashed_and_a_refused_one_is_listed() {
+async fn unconfirmed_mail_is_resent_and_refused_mail_is_listed() {
     let service = Service::start().await;
     service.smtp.drop_answers(true);
     orders(&service.shop.customer(), "ada@example.org").await;
@@ -157,8 +157,8 @@ async fn a_member_resets_the_password_exports_the_account_and_leaves_no_trace() 
         .await
         .has_status(303);
     let posts = async |path: &str, field, value| sends_from(&member, path, path, &[(field, value)]).await;
-    let known = posts("/password", "email", "countess@example.org").await;
-    assert_eq!(known.has_status(200).text, posts("/password", "email", "other@example.org").await.text);
+    let registered = posts("/password", "email", "countess@example.org").await;
+    assert_eq!(registered.has_status(200).text, posts("/password", "email", "other@example.org").await.text);
     let link = service.link(&service.mail(EMAIL, "/password/").await);
     posts(&link.replacen('-', "-9", 1), "password", "correct horse").await.has_status(410);
     posts(&link, "password", "correct horse").await.has_status(303);

@@ -128,8 +128,8 @@ async fn every_page_weighs_what_it_may() {
             ("scripts", weight.scripts, scripts),
             ("all of it", weight.all(), ALL),
         ];
-        let said = parts.map(|(what, is, _)| format!("{what} {is}")).join(", ");
-        println!("{path}: {said}, {} pictures {}", weight.pictures.len(), weight.pictures());
+        let summary = parts.map(|(what, is, _)| format!("{what} {is}")).join(", ");
+        println!("{path}: {summary}, {} pictures {}", weight.pictures.len(), weight.pictures());
         let over = parts.into_iter().filter(|(_, is, most)| is > most);
         wrong.extend(over.map(|(what, is, most)| format!("{path}: {what} {is} bytes, at most {most}")));
     }

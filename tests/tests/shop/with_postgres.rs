@@ -79,7 +79,7 @@ async fn assert_replica_with_files_is_refused(shop: &Cluster) {
     shop.kill("cartC").await;
     let mut command = bookend().tier_command(Tier::Cart);
     command.args(["serve", "--name", "cartC"]).env("DATA_DIR", &data).env("ENV_CFG", wrong);
-    let mut replica = Process::of(&mut command).expect("started");
+    let mut replica = Process::from_command(&mut command).expect("started");
     wait_until(Duration::from_secs(20), "the replica says why it is not ready", async || {
         let answer =
             shop.request(reqwest::Method::GET, "cartC", "/readyz").send().await.map_err(|error| error.to_string())?;

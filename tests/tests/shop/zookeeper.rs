@@ -113,8 +113,8 @@ async fn write_lists(shop: Arc<Cluster>, answered: Arc<AtomicUsize>, over: Arc<A
 async fn wait_for_members(shop: &Cluster, at: &str, fresh: bool, present: &[&str]) {
     wait_until(MEMBERSHIP_TIMEOUT, &format!("{at} hears of {present:?}, fresh: {fresh}"), async || {
         let detail = shop.get(at, "/readyz").await.json()["detail"].clone();
-        let wanted = detail["present"] == json!(present) && detail["present_fresh"] == json!(fresh);
-        if wanted && detail["present_by"] == "zoo_keeper" { Ok(()) } else { Err(detail.to_string()) }
+        let is_expected = detail["present"] == json!(present) && detail["present_fresh"] == json!(fresh);
+        if is_expected && detail["present_by"] == "zoo_keeper" { Ok(()) } else { Err(detail.to_string()) }
     })
     .await;
 }
@@ -186,11 +186,12 @@ async fn unlisted_cart_replicas_get_their_share_and_are_asked_with_zookeeper() {
     let mut command = bookend().tier_command(Tier::Cart);
     let env_cfg = shop.paths().root().with_file_name("env.cfg");
     command.args(["serve", "--name", "auto"]).env("DATA_DIR", shop.paths().root()).env("ENV_CFG", env_cfg);
-    let _fourth = Process::of(command.stdout(Stdio::null())).expect("started");
+    let _fourth = Process::from_command(command.stdout(Stdio::null())).expect("started");
     let address = format!("127.0.0.1:{}", port.port(0));
     let mut command = bookend().tier_command(Tier::Cart);
     command.args(["serve", "--name", "cartE", "--address", &address, "--zookeeper", &zookeeper.address()]);
-    let mut newcomer = Process::of(command.env("DATA_DIR", data.path()).stdout(Stdio::null())).expect("started");
+    let mut newcomer =
+        Process::from_command(command.env("DATA_DIR", data.path()).stdout(Stdio::null())).expect("started");
 
     let detail = async |url: String| {
         let answer = web_client::plain().build().expect("a client").get(format!("{url}/readyz")).send().await;

@@ -36,7 +36,7 @@ pub(crate) struct Captured {
 
 impl Captured {
     /// Captures the shop's answer for `path`, which may have a query.
-    pub(crate) async fn of(http: &reqwest::Client, origin: &str, path: &str) -> Result<Self, BenchError> {
+    pub(crate) async fn fetch(http: &reqwest::Client, origin: &str, path: &str) -> Result<Self, BenchError> {
         let doing = format!("asking the shop for {path}");
         let answer = http.get(format!("{origin}{path}")).send().await.during(&doing)?;
         if !answer.status().is_success() {

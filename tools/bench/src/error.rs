@@ -15,8 +15,8 @@ impl BenchError {
 }
 
 impl From<pg_cluster::ClusterError> for BenchError {
-    fn from(why: pg_cluster::ClusterError) -> Self {
-        Self(why.to_string())
+    fn from(error: pg_cluster::ClusterError) -> Self {
+        Self(error.to_string())
     }
 }
 
@@ -28,6 +28,6 @@ pub(crate) trait While<T> {
 
 impl<T, E: Display> While<T> for Result<T, E> {
     fn during(self, doing: impl Display) -> Result<T, BenchError> {
-        self.map_err(|why| BenchError(format!("{doing}: {why}")))
+        self.map_err(|error| BenchError(format!("{doing}: {error}")))
     }
 }

@@ -122,7 +122,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_goal_is_of_the_median_ratio_where_there_is_a_reference_and_of_the_value_where_there_is_none() {
+    fn goal_uses_the_median_ratio_or_else_the_value() {
         let rate = Figure::beside("x", Unit::PerSecond, vec![96.0, 10.0, 99.0], "y", vec![100.0; 3]);
         assert_eq!(rate.clone().aims(Goal::AtLeast(0.95)).reached(), Some(true));
         assert_eq!(rate.aims(Goal::AtLeast(0.97)).reached(), Some(false));

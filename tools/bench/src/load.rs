@@ -112,7 +112,7 @@ fn plan(origin: &str, ask: Ask, load: Load, span: Duration) -> Plan {
 /// Runs a plan. Fails if the audit fails, because figures of a shop that sold too much are worthless.
 async fn run_audited(plan: &Plan) -> Result<Outcome, BenchError> {
     let outcome = client::run(plan, Progress::Silent, std::future::pending()).await;
-    let outcome = outcome.map_err(|why| BenchError::new(why.to_string()))?;
+    let outcome = outcome.map_err(|error| BenchError::new(error.to_string()))?;
     match outcome.audit.checks.iter().find(|check| !check.held) {
         Some(broken) => Err(BenchError::new(format!("failed check: {}: {}", broken.says, broken.detail))),
         None => Ok(outcome),
@@ -127,8 +127,8 @@ pub(crate) fn all_answered(outcome: &Outcome) -> Result<&Series, BenchError> {
     if failed(outcome) == 0 {
         return Ok(series);
     }
-    let why = series.failures.first().map_or("unknown reason", |(why, _)| why.as_str());
-    Err(BenchError::new(format!("{} of {} requests failed: {why}", series.failed, series.answered + series.failed)))
+    let reason = series.failures.first().map_or("unknown reason", |(reason, _)| reason.as_str());
+    Err(BenchError::new(format!("{} of {} requests failed: {reason}", series.failed, series.answered + series.failed)))
 }
 
 /// Returns the latency of requests of this kind. Fails if any request failed.

@@ -93,7 +93,7 @@ fn measure(options: Run) -> Result<(), BenchError> {
         // Dropping the run stops all processes that it started.
         tokio::select! {
             done = run::run(options) => done,
-            why = run::wait_for_stop_signal() => why,
+            signal = run::wait_for_stop_signal() => signal,
         }
     })
 }

@@ -16,7 +16,7 @@ mod shared;
 use crate::error::BenchError;
 use crate::figures::Figure;
 use crate::postgres::Install;
-use crate::shop::Place;
+use crate::shop::ShopPaths;
 use clap::ValueEnum;
 use std::fmt;
 use std::time::Duration;
@@ -91,7 +91,7 @@ impl fmt::Display for Name {
 #[derive(Clone, Debug)]
 pub(crate) struct Setting {
     /// The shop's program and the directory for data.
-    pub(crate) place: Place,
+    pub(crate) place: ShopPaths,
     /// Number of rounds.
     pub(crate) rounds: u32,
     /// Length of each measurement.

@@ -5,7 +5,7 @@ use crate::figures::Part;
 use crate::parts::{self, Name, Setting};
 use crate::postgres::Install;
 use crate::publish::Page;
-use crate::shop::Place;
+use crate::shop::ShopPaths;
 use crate::{Run, table};
 use launch::Program;
 use std::fs;
@@ -33,7 +33,7 @@ pub(crate) async fn run(options: Run) -> Result<(), BenchError> {
     fs::create_dir_all(&scratch).during(format!("making {}", scratch.display()))?;
     let programs = absolute(&programs.unwrap_or_else(|| repository.join("target/release")))?;
     let program = Program::in_directory(&programs).during("looking for the program of the shop")?;
-    let place = Place { program, scratch: absolute(&scratch)? };
+    let place = ShopPaths { program, scratch: absolute(&scratch)? };
     let postgres = Install::find();
     if postgres.is_none() && parts.contains(&Name::Sale) {
         eprintln!("PostgreSQL is not installed (Debian: apt-get install postgresql): its figures are skipped");

@@ -28,7 +28,7 @@ const SECOND: &str = "frontendB";
 
 /// The shop's program and the directory for data.
 #[derive(Clone, Debug)]
-pub(crate) struct Place {
+pub(crate) struct ShopPaths {
     /// The program of the shop.
     pub(crate) program: Program,
     /// Directory for temporary data, on the disk that is measured.
@@ -37,7 +37,7 @@ pub(crate) struct Place {
 
 /// A running shop. Dropping it stops it and removes its data.
 pub(crate) struct Shop {
-    place: Place,
+    place: ShopPaths,
     http: reqwest::Client,
     ports: BTreeMap<&'static str, u16>,
     // This directory must outlive the shop, which `drop` stops.
@@ -65,22 +65,22 @@ pub(crate) struct SecondFrontend {
 
 impl Shop {
     /// Starts a shop with two catalogs, two order replicas and a frontend, and waits until all are ready.
-    pub(crate) async fn open(place: &Place) -> Result<Self, BenchError> {
+    pub(crate) async fn open(place: &ShopPaths) -> Result<Self, BenchError> {
         Self::open_with(place, &[]).await
     }
 
     /// Like [`Self::open`], with the data in the PostgreSQL at this address.
-    pub(crate) async fn open_in(place: &Place, store: &str) -> Result<Self, BenchError> {
+    pub(crate) async fn open_in(place: &ShopPaths, store: &str) -> Result<Self, BenchError> {
         Self::open_as(place, &[], &format!("store={store}\n")).await
     }
 
     /// Like [`Self::open`], with these cart replicas.
-    pub(crate) async fn open_with(place: &Place, carts: &[&'static str]) -> Result<Self, BenchError> {
+    pub(crate) async fn open_with(place: &ShopPaths, carts: &[&'static str]) -> Result<Self, BenchError> {
         Self::open_as(place, carts, "").await
     }
 
     /// Starts a shop with these cart replicas and further lines in `env.cfg`.
-    async fn open_as(place: &Place, carts: &[&'static str], settings: &str) -> Result<Self, BenchError> {
+    async fn open_as(place: &ShopPaths, carts: &[&'static str], settings: &str) -> Result<Self, BenchError> {
         let directory = tempfile::Builder::new().prefix("shop-").tempdir_in(&place.scratch);
         let directory = directory.during("making the directory of the shop")?;
         let names: Vec<_> = opening::REPLICAS.iter().chain(carts).chain([&SECOND]).copied().collect();
@@ -102,8 +102,8 @@ impl Shop {
 
     /// Starts all replicas that are not running, and waits until all are ready.
     pub(crate) async fn up(&self) -> Result<(), BenchError> {
-        let said = self.directory.path().join("up.log");
-        let output = File::create(&said).during("making a log")?;
+        let log_path = self.directory.path().join("up.log");
+        let output = File::create(&log_path).during("making a log")?;
         let errors = output.try_clone().during("making a log")?;
         let mut up = UpCommand(self.bookend("up").stdout(output).stderr(errors).spawn().during("bookend up")?);
         let status = loop {
@@ -115,8 +115,8 @@ impl Shop {
         if status.success() {
             return Ok(());
         }
-        let said = std::fs::read_to_string(said).unwrap_or_default();
-        Err(BenchError::new(format!("the shop did not open: {}", said.trim())))
+        let log_text = std::fs::read_to_string(log_path).unwrap_or_default();
+        Err(BenchError::new(format!("the shop did not open: {}", log_text.trim())))
     }
 
     /// Stops all replicas in order.
@@ -187,8 +187,9 @@ impl Shop {
         let mut command = Command::from(self.place.program.tier_command(Tier::Catalog));
         command.args(arguments).envs(self.environment()).stdin(Stdio::null()).stdout(Stdio::null()).kill_on_drop(true);
         let status = command.status().await.during("running a command of the catalog tier")?;
-        let said = || format!("catalog {} ended with {status}", arguments.first().unwrap_or(&OsStr::new("")).display());
-        if status.success() { Ok(()) } else { Err(BenchError::new(said())) }
+        let message =
+            || format!("catalog {} ended with {status}", arguments.first().unwrap_or(&OsStr::new("")).display());
+        if status.success() { Ok(()) } else { Err(BenchError::new(message())) }
     }
 
     /// Returns the sum and count of a replica's histogram, from its `/metrics`.

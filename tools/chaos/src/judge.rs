@@ -195,7 +195,7 @@ impl Case {
     /// answer.
     fn order_of(&self, key: Uuid) -> Uuid {
         let key = IdempotencyKey::try_from(key.to_string()).expect("a UUID is a key");
-        OrderId::of(self.namespace, &Buyer::default(), &key).0
+        OrderId::from_key(self.namespace, &Buyer::default(), &key).0
     }
 
     /// Returns the title and units of each order that any order replica lists.

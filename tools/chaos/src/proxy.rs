@@ -68,7 +68,7 @@ impl Proxies {
     }
 
     /// Ends all faults.
-    pub fn mend(&self) {
+    pub fn repair(&self) {
         for proxy in self.links.values() {
             proxy.trouble.send_replace(None);
         }

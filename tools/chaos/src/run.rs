@@ -154,7 +154,7 @@ async fn acts(
             lasted_ms
         };
         let (lasted_ms, (), ()) = tokio::join!(ends, faults, retirer.works(&run_context, &quiet, &over));
-        shop.proxies.mend();
+        shop.proxies.repair();
         close.send_replace(true);
         while let Some(done) = people.join_next().await {
             done.during("running a customer")??;

@@ -23,15 +23,15 @@ pub(crate) async fn audit(run_context: &RunContext, before: &Stock, most: usize)
     let mut replays: Vec<Replay> = Vec::new();
     let sample = run_context.ledger().sample(MAX_REPLAYS);
     let began = Instant::now();
-    let wanted = sample.len();
+    let sample_size = sample.len();
     for bought in sample {
         if began.elapsed() > SETTLE_TIMEOUT {
             break;
         }
         let answer = connection.ask(&Question::Buy(bought.purchase.clone())).await;
         // A failed request says nothing about the order.
-        if !matches!(answer.said, Err(Failed { definite: false, .. })) {
-            replays.push((bought, answer.said));
+        if !matches!(answer.reply, Err(Failed { definite: false, .. })) {
+            replays.push((bought, answer.reply));
         }
     }
     let began = Instant::now();
@@ -43,7 +43,7 @@ pub(crate) async fn audit(run_context: &RunContext, before: &Stock, most: usize)
         }
         tokio::time::sleep(POLL_INTERVAL).await;
     };
-    Ok(run_context.ledger().audit(before, &after, &replays, wanted))
+    Ok(run_context.ledger().audit(before, &after, &replays, sample_size))
 }
 
 /// Repeats purchases without a definite answer, with the same keys.
@@ -56,7 +56,7 @@ async fn settle(run_context: &RunContext, connection: &mut Connection) {
         }
         for (at, purchase) in unsure.iter().enumerate() {
             if began.elapsed() > SETTLE_TIMEOUT {
-                let unknown = Failed { why: String::new(), definite: false };
+                let unknown = Failed { reason: String::new(), definite: false };
                 unsure[at..]
                     .iter()
                     .for_each(|purchase| run_context.ledger().note(purchase.clone(), &Err(unknown.clone())));

@@ -88,7 +88,7 @@ pub fn main() -> ExitCode {
     let runtime = tokio::runtime::Builder::new_multi_thread().enable_all().build();
     let done = match runtime {
         Ok(runtime) => runtime.block_on(execute(*options)),
-        Err(why) => Err(ClientError::during("starting", why)),
+        Err(error) => Err(ClientError::during("starting", error)),
     };
     match done {
         Ok(true) => ExitCode::SUCCESS,
@@ -104,8 +104,8 @@ pub fn main() -> ExitCode {
 async fn execute(options: Run) -> Result<bool, ClientError> {
     let plan = options.plan();
     if !options.elsewhere && !Shop::at(&plan.target).await?.is_here() {
-        let why = "it is not on this machine. If the shop is yours, use --elsewhere";
-        return Err(ClientError::during(format!("target {}", plan.target), why));
+        let reason = "it is not on this machine. If the shop is yours, use --elsewhere";
+        return Err(ClientError::during(format!("target {}", plan.target), reason));
     }
     let interrupted = async {
         // Without a handler, Ctrl-C ends the process at once; that is acceptable too.
@@ -129,7 +129,7 @@ async fn execute(options: Run) -> Result<bool, ClientError> {
 }
 
 fn written(directory: &Path, outcome: &Outcome) -> Result<(), ClientError> {
-    let written = report::write(directory, outcome).map_err(|why| ClientError::new(why.to_string()))?;
+    let written = report::write(directory, outcome).map_err(|error| ClientError::new(error.to_string()))?;
     println!("\nReport: {} ({})", written.page.display(), written.json.display());
     Ok(())
 }
@@ -137,7 +137,7 @@ fn written(directory: &Path, outcome: &Outcome) -> Result<(), ClientError> {
 impl Run {
     /// Returns the plan. Ends the process if the options conflict.
     fn plan(&self) -> Plan {
-        let misuse = |why: &str| -> ! { Cli::command().error(ErrorKind::ArgumentConflict, why).exit() };
+        let misuse = |reason: &str| -> ! { Cli::command().error(ErrorKind::ArgumentConflict, reason).exit() };
         if self.rate.is_some() && self.scenario.is_experiment() {
             misuse("an experiment generates its own load: use --clients, not --rate");
         }
@@ -170,7 +170,7 @@ mod tests {
 
     fn plan(line: &str) -> Plan {
         let words = ["client", "run"].into_iter().chain(line.split_whitespace());
-        let Command::Run(run) = Cli::try_parse_from(words).unwrap_or_else(|why| panic!("{line}: {why}")).command;
+        let Command::Run(run) = Cli::try_parse_from(words).unwrap_or_else(|error| panic!("{line}: {error}")).command;
         run.plan()
     }
 
@@ -180,7 +180,7 @@ mod tests {
     }
 
     #[test]
-    fn experiments_have_one_client_and_the_others_sixteen_when_nothing_is_said() {
+    fn default_is_one_client_for_experiments_and_sixteen_otherwise() {
         assert_eq!(plan("hit-miss").load, Load::Clients(1));
         assert_eq!(plan("browse").load, Load::Clients(16));
         assert_eq!(plan("mixed --rate 500").load, Load::Rate(500));

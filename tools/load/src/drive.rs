@@ -6,7 +6,7 @@
 
 use crate::ledger::Ledger;
 use crate::outcome::Load;
-use crate::question::{Answer, Failed, Purchase, Question, Said};
+use crate::question::{Answer, Failed, Purchase, Question, ShopReply};
 use crate::recorder::{Done, Recorder};
 use crate::script::{Crowd, Customer};
 use crate::shop::{Connection, REQUEST_TIMEOUT, Shop};
@@ -101,9 +101,9 @@ impl RunContext {
     /// Sends a request. A filled cart is bought at once, and the answer is that of its checkout.
     pub(crate) async fn ask(&self, connection: &mut Connection, question: &Question) -> Answer {
         let answer = self.ask_once(connection, question).await;
-        let (Question::FillCart(purchase), Ok(Said::Read)) = (question, &answer.said) else { return answer };
+        let (Question::FillCart(purchase), Ok(ShopReply::Read)) = (question, &answer.reply) else { return answer };
         if answer.cookie.is_none() {
-            return Failed { why: "a new cart came without a cookie".to_owned(), definite: true }.into();
+            return Failed { reason: "a new cart came without a cookie".to_owned(), definite: true }.into();
         }
         self.ask_once(connection, &Question::Buy(Purchase { cart: answer.cookie, ..*purchase })).await
     }
@@ -112,7 +112,7 @@ impl RunContext {
     async fn ask_once(&self, connection: &mut Connection, question: &Question) -> Answer {
         let answer = connection.ask(question).await;
         if let Question::Buy(purchase) = question {
-            self.ledger().note(purchase.clone(), &answer.said);
+            self.ledger().note(purchase.clone(), &answer.reply);
         }
         answer
     }
@@ -120,7 +120,7 @@ impl RunContext {
     /// Counts an answer that has just arrived, to a request that was due at `due`.
     pub(crate) fn count(&self, name: &'static str, due: Instant, answer: &Answer) {
         let now = Instant::now();
-        let failed = answer.said.as_ref().err().map(|failed| failed.why.as_str());
+        let failed = answer.reply.as_ref().err().map(|failed| failed.reason.as_str());
         let at = now.saturating_duration_since(self.starts);
         self.recorder().note(Done { name, at, took: now.saturating_duration_since(due), failed });
     }
@@ -145,7 +145,7 @@ impl RunContext {
                     if Instant::now() >= run_context.starts {
                         run_context.count(question.kind(), due, &answer);
                     }
-                    if answer.said.is_err() {
+                    if answer.reply.is_err() {
                         // Limits the request rate while the shop refuses requests at once.
                         tokio::time::sleep(Duration::from_millis(10)).await;
                     }
@@ -191,8 +191,8 @@ impl RunContext {
     /// Counts an arrival that was given up without a request.
     fn count_given_up(&self, due: Instant) {
         if due >= self.starts {
-            let why = "not sent: too many requests were waiting".to_owned();
-            let answer = Answer::from(Failed { why, definite: true });
+            let reason = "not sent: too many requests were waiting".to_owned();
+            let answer = Answer::from(Failed { reason, definite: true });
             self.count("not sent", due, &answer);
         }
     }

@@ -13,7 +13,7 @@ impl ClientError {
     }
 
     /// `doing` is the beginning of the sentence, such as `listing the shop's books`.
-    pub(crate) fn during(doing: impl Display, why: impl Display) -> Self {
-        Self(format!("{doing}: {why}"))
+    pub(crate) fn during(doing: impl Display, reason: impl Display) -> Self {
+        Self(format!("{doing}: {reason}"))
     }
 }

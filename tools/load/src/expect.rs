@@ -50,7 +50,7 @@ impl Figure {
         !matches!(self, Self::PerSecond | Self::Answered | Self::Failed)
     }
 
-    fn of(self, series: &Series) -> f64 {
+    fn value_in(self, series: &Series) -> f64 {
         use report::words::float;
         let latency = series.latency;
         match self {
@@ -109,10 +109,10 @@ impl Expectation {
         if self.figure.is_latency() && series.answered == 0 {
             return Some(format!("{self}: no request was answered"));
         }
-        let found = self.figure.of(&series);
-        let met = if self.below { found < self.bound } else { found > self.bound };
+        let found = self.figure.value_in(&series);
+        let is_satisfied = if self.below { found < self.bound } else { found > self.bound };
         let shown = if self.figure.is_latency() { format!("{:.3} ms", found / 1e3) } else { format!("{found:.1}") };
-        (!met).then(|| format!("{self}: it was {shown}"))
+        (!is_satisfied).then(|| format!("{self}: it was {shown}"))
     }
 }
 
@@ -122,27 +122,29 @@ mod tests {
     use crate::report::testing::{failover, silence};
 
     fn missed(text: &str, outcome: &Outcome) -> Option<String> {
-        text.parse::<Expectation>().unwrap_or_else(|why| panic!("{text}: {why}")).missed(outcome)
+        text.parse::<Expectation>().unwrap_or_else(|error| panic!("{text}: {error}")).missed(outcome)
     }
 
     #[test]
-    fn what_is_met_is_silent_and_what_is_missed_says_what_it_was() {
+    fn only_missed_expectations_are_reported() {
         let outcome = failover();
         for text in ["max<1000s", "lookup:failed<1", "buy:p50>1us", "failed<15", "answered > 100000"] {
             assert_eq!(missed(text, &outcome), None, "{text}");
         }
         assert_eq!(missed("buy:failed<1", &outcome).as_deref(), Some("buy:failed<1: it was 13.0"));
-        assert!(missed("p50<1us", &outcome).is_some_and(|why| why.contains(" ms")));
+        assert!(missed("p50<1us", &outcome).is_some_and(|message| message.contains(" ms")));
     }
 
     #[test]
     fn a_latency_of_nothing_is_not_below_anything() {
         assert!(missed("p99<50ms", &silence()).is_some());
-        assert!(missed("refund:p99<50ms", &silence()).is_some_and(|why| why.contains("no requests of this kind")));
+        assert!(
+            missed("refund:p99<50ms", &silence()).is_some_and(|message| message.contains("no requests of this kind"))
+        );
     }
 
     #[test]
-    fn what_is_no_expectation_is_told_how_to_write_one() {
+    fn invalid_expectation_gets_a_usage_hint() {
         for text in ["", "p99", "p99=5ms", "p98<5ms", "p99<5", "p99<fast", "failed<-1", "failed<5ms", "p99<NaNms"] {
             assert!(text.parse::<Expectation>().is_err(), "{text:?}");
         }

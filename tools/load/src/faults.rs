@@ -20,14 +20,15 @@ impl Faults {
         let status = self.says(&["status"]).await?;
         let text = String::from_utf8_lossy(&status.stdout).into_owned();
         if !status.status.success() {
-            let why = String::from_utf8_lossy(&status.stderr);
+            let stderr = String::from_utf8_lossy(&status.stderr);
             return Err(ClientError::new(format!(
-                "{} status: not all replicas are ready:\n{text}{why}",
+                "{} status: not all replicas are ready:\n{text}{stderr}",
                 self.runme.display()
             )));
         }
-        let known = |victim: &&String| text.lines().any(|line| line.split_whitespace().next() == Some(victim.as_str()));
-        match self.victims.iter().find(|victim| !known(victim)) {
+        let is_listed =
+            |victim: &&String| text.lines().any(|line| line.split_whitespace().next() == Some(victim.as_str()));
+        match self.victims.iter().find(|victim| !is_listed(victim)) {
             Some(stranger) => {
                 Err(ClientError::new(format!("victim {stranger}: the shop has no such replica:\n{text}")))
             }
@@ -72,7 +73,7 @@ impl Faults {
     async fn says(&self, arguments: &[&str]) -> Result<Output, ClientError> {
         let mut command = Command::new(&self.runme);
         command.args(arguments).envs(self.environment.iter().cloned()).stdin(Stdio::null()).kill_on_drop(true);
-        command.output().await.map_err(|why| ClientError::during(format!("running {}", self.runme.display()), why))
+        command.output().await.map_err(|error| ClientError::during(format!("running {}", self.runme.display()), error))
     }
 }
 

@@ -1,7 +1,7 @@
 //! The ledger of a load test: all purchases as the customers know them, and the promises that the shop must keep. Pure.
 
 use crate::outcome::{Audit, Check, NOT_OVERSOLD, SAME_ORDER_AGAIN, STOCK_DECREASED, UNIQUE_ORDERS};
-use crate::question::{Failed, Purchase, Said};
+use crate::question::{Failed, Purchase, ShopReply};
 use crate::title_picker::Stock;
 use domain::ItemId;
 use public_api::classic::BoughtOrder;
@@ -25,14 +25,14 @@ pub(crate) struct Ledger {
 }
 
 /// A confirmed order, and the answer to a repeated request for it.
-pub(crate) type Replay = (Confirmed, Result<Said, Failed>);
+pub(crate) type Replay = (Confirmed, Result<ShopReply, Failed>);
 
 impl Ledger {
     /// Records the answer to a purchase.
-    pub(crate) fn note(&mut self, purchase: Purchase, said: &Result<Said, Failed>) {
-        match said {
-            Ok(Said::Bought(order)) => self.confirmed.push(Confirmed { purchase, order: *order }),
-            Ok(Said::SoldOut | Said::Read) | Err(Failed { definite: true, .. }) => {}
+    pub(crate) fn note(&mut self, purchase: Purchase, reply: &Result<ShopReply, Failed>) {
+        match reply {
+            Ok(ShopReply::Bought(order)) => self.confirmed.push(Confirmed { purchase, order: *order }),
+            Ok(ShopReply::SoldOut | ShopReply::Read) | Err(Failed { definite: true, .. }) => {}
             Err(Failed { definite: false, .. }) => self.unsure.push(purchase),
         }
     }
@@ -53,8 +53,8 @@ impl Ledger {
         self.excess_units(before, after).is_empty()
     }
 
-    /// Checks all promises. `wanted` orders were to be requested again, and `replays` are the answers.
-    pub(crate) fn audit(&self, before: &Stock, after: &Stock, replays: &[Replay], wanted: usize) -> Audit {
+    /// Checks all promises. `sample_size` orders were to be requested again, and `replays` are the answers.
+    pub(crate) fn audit(&self, before: &Stock, after: &Stock, replays: &[Replay], sample_size: usize) -> Audit {
         let count = |part: usize| u64::try_from(part).unwrap_or(u64::MAX);
         let orders = count(self.confirmed.len());
         Audit {
@@ -66,7 +66,7 @@ impl Ledger {
                 self.check_unique_orders(),
                 self.check_oversold(before),
                 self.check_stock_left(before, after),
-                check_replays(replays, wanted),
+                check_replays(replays, sample_size),
             ],
         }
     }
@@ -129,27 +129,27 @@ impl Ledger {
 }
 
 /// Checks that repeated requests lead to the same orders. Without any answer, the check fails.
-fn check_replays(replays: &[Replay], wanted: usize) -> Check {
-    let same = |(before, said): &&Replay| match said {
-        Ok(Said::Bought(order)) => (order.id, order.uuid) == (before.order.id, before.order.uuid),
+fn check_replays(replays: &[Replay], sample_size: usize) -> Check {
+    let same = |(before, reply): &&Replay| match reply {
+        Ok(ShopReply::Bought(order)) => (order.id, order.uuid) == (before.order.id, before.order.uuid),
         _ => false,
     };
     let mut other: Vec<String> = replays
         .iter()
         .filter(|replay| !same(replay))
-        .map(|(Confirmed { purchase, order }, said)| {
-            let said = match said {
-                Ok(Said::Bought(other)) => format!("order {} ({})", other.id, other.uuid),
-                Ok(Said::SoldOut | Said::Read) => "sold out".to_owned(),
-                Err(failed) => failed.why.clone(),
+        .map(|(Confirmed { purchase, order }, reply)| {
+            let description = match reply {
+                Ok(ShopReply::Bought(other)) => format!("order {} ({})", other.id, other.uuid),
+                Ok(ShopReply::SoldOut | ShopReply::Read) => "sold out".to_owned(),
+                Err(failed) => failed.reason.clone(),
             };
-            format!("key {}: order {} ({}) before, then {said}", purchase.key, order.id, order.uuid)
+            format!("key {}: order {} ({}) before, then {description}", purchase.key, order.id, order.uuid)
         })
         .collect();
-    if replays.is_empty() && wanted > 0 {
-        other.push(format!("none of {wanted} repeated purchases got an answer"));
+    if replays.is_empty() && sample_size > 0 {
+        other.push(format!("none of {sample_size} repeated purchases got an answer"));
     }
-    let looked = format!("{} of {wanted} purchases repeated", replays.len());
+    let looked = format!("{} of {sample_size} purchases repeated", replays.len());
     check(SAME_ORDER_AGAIN, &other, looked)
 }
 
@@ -177,8 +177,8 @@ mod tests {
         BoughtOrder { id: OrderNumber(number), uuid: OrderId(Uuid::from_u128(number.into())), copies }
     }
 
-    fn unclear() -> Result<Said, Failed> {
-        Err(Failed { why: "connection reset".to_owned(), definite: false })
+    fn unclear() -> Result<ShopReply, Failed> {
+        Err(Failed { reason: "connection reset".to_owned(), definite: false })
     }
 
     /// Returns two orders of title 1 and one of title 2. One of them is stored on only one order replica.
@@ -186,10 +186,10 @@ mod tests {
         let mut ledger = Ledger::default();
         for (key, item, copies) in [(1, 1, 2), (2, 1, 1), (3, 2, 2)] {
             let number = u64::try_from(key).expect("small");
-            ledger.note(purchase(key, item), &Ok(Said::Bought(order(number, copies))));
+            ledger.note(purchase(key, item), &Ok(ShopReply::Bought(order(number, copies))));
         }
-        ledger.note(purchase(4, 1), &Ok(Said::SoldOut));
-        ledger.note(purchase(5, 1), &Err(Failed { why: "422".to_owned(), definite: true }));
+        ledger.note(purchase(4, 1), &Ok(ShopReply::SoldOut));
+        ledger.note(purchase(5, 1), &Err(Failed { reason: "422".to_owned(), definite: true }));
         ledger
     }
 
@@ -205,7 +205,7 @@ mod tests {
     fn a_shop_that_kept_its_word_holds() {
         let ledger = ledger();
         let replays: Vec<Replay> =
-            ledger.sample(10).into_iter().map(|bought| (bought.clone(), Ok(Said::Bought(bought.order)))).collect();
+            ledger.sample(10).into_iter().map(|bought| (bought.clone(), Ok(ShopReply::Bought(bought.order)))).collect();
         let audit = ledger.audit(&stock(&[(1, 5), (2, 1)]), &stock(&[(1, 3), (2, 0)]), &replays, 3);
         assert!(audit.holds(), "{audit:?}");
         assert_eq!((audit.orders, audit.replicated, audit.unsure, replays.len()), (3, 2, 0, 3));
@@ -231,9 +231,9 @@ mod tests {
     }
 
     #[test]
-    fn one_order_told_to_two_buyers_is_named() {
+    fn order_confirmed_to_two_buyers_is_reported() {
         let mut ledger = ledger();
-        ledger.note(purchase(9, 2), &Ok(Said::Bought(order(3, 2))));
+        ledger.note(purchase(9, 2), &Ok(ShopReply::Bought(order(3, 2))));
         let audit = ledger.audit(&stock(&[(1, 5), (2, 5)]), &stock(&[(1, 3), (2, 3)]), &[], 0);
         assert_eq!(broken(&audit), [UNIQUE_ORDERS]);
     }
@@ -242,8 +242,8 @@ mod tests {
     fn a_replay_that_is_another_order_or_none_is_named() {
         let bought = ledger().sample(1).pop().expect("there are orders");
         let (before, after) = (stock(&[(1, 5), (2, 1)]), stock(&[(1, 3), (2, 0)]));
-        for said in [Ok(Said::Bought(order(77, 2))), Ok(Said::SoldOut)] {
-            let audit = ledger().audit(&before, &after, &[(bought.clone(), said)], 1);
+        for reply in [Ok(ShopReply::Bought(order(77, 2))), Ok(ShopReply::SoldOut)] {
+            let audit = ledger().audit(&before, &after, &[(bought.clone(), reply)], 1);
             assert_eq!(broken(&audit), [SAME_ORDER_AGAIN]);
         }
         assert!(ledger().audit(&before, &after, &[], 0).holds(), "no purchase had to be repeated");
@@ -257,19 +257,19 @@ mod tests {
         ledger.note(purchase(1, 1), &unclear());
         ledger.note(purchase(2, 1), &unclear());
         assert_eq!(ledger.audit(&stock(&[(1, 1)]), &stock(&[(1, 1)]), &[], 0).unsure, 2);
-        let asked = ledger.take_unsure();
-        assert_eq!(asked.len(), 2);
-        ledger.note(purchase(1, 1), &Ok(Said::Bought(order(1, 2))));
+        let unsure = ledger.take_unsure();
+        assert_eq!(unsure.len(), 2);
+        ledger.note(purchase(1, 1), &Ok(ShopReply::Bought(order(1, 2))));
         ledger.note(purchase(2, 1), &unclear());
         let audit = ledger.audit(&stock(&[(1, 1)]), &stock(&[(1, 0)]), &[], 0);
         assert_eq!((audit.orders, audit.unsure, audit.holds()), (1, 1, true));
     }
 
     #[test]
-    fn a_sample_goes_from_the_first_order_to_the_last_and_is_no_larger_than_asked_for() {
+    fn sample_spans_all_orders_within_its_size() {
         let mut ledger = Ledger::default();
         for number in 1..=1000_u64 {
-            ledger.note(purchase(number.into(), 1), &Ok(Said::Bought(order(number, 2))));
+            ledger.note(purchase(number.into(), 1), &Ok(ShopReply::Bought(order(number, 2))));
         }
         let sample = ledger.sample(30);
         assert!((25..=30).contains(&sample.len()), "{}", sample.len());

@@ -51,7 +51,7 @@ impl Question {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Answer {
     /// The content, or the reason for the failure.
-    pub(crate) said: Result<Said, Failed>,
+    pub(crate) reply: Result<ShopReply, Failed>,
     /// Whether it came from the frontend's cache, according to its header.
     pub(crate) cached: bool,
     /// The cookie that it sets, as `name=value`.
@@ -60,13 +60,13 @@ pub(crate) struct Answer {
 
 impl From<Failed> for Answer {
     fn from(failed: Failed) -> Self {
-        Self { said: Err(failed), cached: false, cookie: None }
+        Self { reply: Err(failed), cached: false, cookie: None }
     }
 }
 
 /// A valid answer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Said {
+pub(crate) enum ShopReply {
     /// A read or write succeeded.
     Read,
     /// The purchase is confirmed.
@@ -79,7 +79,7 @@ pub(crate) enum Said {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Failed {
     /// The reason. Failures of one kind have the same text.
-    pub(crate) why: String,
+    pub(crate) reason: String,
     /// For a purchase: whether it surely did not happen.
     pub(crate) definite: bool,
 }

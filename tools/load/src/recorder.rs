@@ -68,19 +68,19 @@ impl Recorder {
             None => second.took.record(took).expect(GROWS),
         }
         let kind = self.kind(done.name);
-        let Some(why) = done.failed else {
+        let Some(reason) = done.failed else {
             kind.took.record(took).expect(GROWS);
             kind.in_time += in_time;
             return;
         };
         kind.failed += 1;
-        let known = kind.reasons.len() < MAX_COUNTED_REASONS || kind.reasons.contains_key(why);
-        *kind.reasons.entry(if known { why } else { "other reasons" }.to_owned()).or_default() += 1;
+        let is_counted = kind.reasons.len() < MAX_COUNTED_REASONS || kind.reasons.contains_key(reason);
+        *kind.reasons.entry(if is_counted { reason } else { "other reasons" }.to_owned()).or_default() += 1;
     }
 
     fn kind(&mut self, name: &'static str) -> &mut Kind {
-        let known = self.kinds.iter().position(|kind| kind.name == name);
-        let at = known.unwrap_or_else(|| {
+        let position = self.kinds.iter().position(|kind| kind.name == name);
+        let at = position.unwrap_or_else(|| {
             self.kinds.push(Kind {
                 name,
                 took: Histogram::new(KIND_DIGITS).expect("three digits are allowed"),
@@ -129,7 +129,7 @@ impl Recorder {
 impl Kind {
     fn series(&self, counted: Duration) -> Series {
         let at = |quantile| self.took.value_at_quantile(quantile);
-        let mut failures: Vec<_> = self.reasons.iter().map(|(why, count)| (why.clone(), *count)).collect();
+        let mut failures: Vec<_> = self.reasons.iter().map(|(reason, count)| (reason.clone(), *count)).collect();
         failures.sort_by(|one, other| (other.1, &one.0).cmp(&(one.1, &other.0)));
         failures.truncate(MAX_REPORTED_REASONS);
         #[expect(clippy::cast_precision_loss, reason = "no run has 2^52 requests")]
@@ -178,7 +178,7 @@ mod tests {
     }
 
     #[test]
-    fn percentiles_are_of_answers_and_kinds_stand_in_the_order_of_their_first_request() {
+    fn percentiles_cover_answers_and_kinds_keep_their_order() {
         let series = recorder().series(Duration::from_secs(2));
         let [lookup, buy] = series.as_slice() else { panic!("{series:?}") };
         assert_eq!((lookup.name.as_str(), lookup.answered, lookup.failed), ("lookup", 100, 0));
@@ -206,7 +206,7 @@ mod tests {
     }
 
     #[test]
-    fn reasons_without_end_are_told_as_a_few() {
+    fn number_of_reported_reasons_is_bounded() {
         let mut recorder = Recorder::new(Duration::from_secs(1));
         for number in 0..500 {
             recorder.note(done("buy", 1, 1, Some(&format!("reason {number}"))));

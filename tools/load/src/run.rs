@@ -34,7 +34,7 @@ pub async fn run(
     if let Some(topic) = &plan.topic {
         books.retain(|book| book.topic.as_deref() == Some(topic));
     }
-    let title_picker = TitlePicker::of(&books, plan.seed)
+    let title_picker = TitlePicker::from_books(&books, plan.seed)
         .ok_or_else(|| ClientError::new("the shop has no books, or none with this topic"))?;
     let crowd = crowd(plan, &title_picker, &books)?;
     let began_ms = now_ms() + u64::try_from(plan.warm_up.as_millis()).unwrap_or(u64::MAX);
@@ -63,7 +63,7 @@ pub async fn run(
     let ((), faults, (), ended) = tokio::join!(customers, faults, progress.follow(&run_context), stopped);
     let faults = faults?;
     progress.says("auditing the orders");
-    let audit = audit::audit(&run_context, &before, plan.titles).await.unwrap_or_else(|why| failed_audit(&why));
+    let audit = audit::audit(&run_context, &before, plan.titles).await.unwrap_or_else(|error| failed_audit(&error));
     let counted = ended.saturating_duration_since(run_context.starts).min(plan.span);
     let recorder = run_context.recorder();
     let (series, timeline) = (recorder.series(counted), recorder.timeline());
@@ -91,9 +91,9 @@ pub fn now_ms() -> u64 {
 }
 
 /// Returns the audit of a shop that can't be reached after the run: its check fails.
-fn failed_audit(why: &ClientError) -> Audit {
+fn failed_audit(error: &ClientError) -> Audit {
     let says = "the stock can be read after the run".to_owned();
-    Audit { checks: vec![Check { says, held: false, detail: why.to_string() }], ..Audit::default() }
+    Audit { checks: vec![Check { says, held: false, detail: error.to_string() }], ..Audit::default() }
 }
 
 /// Creates the customers of the plan, with the title and topic that the scenario needs.

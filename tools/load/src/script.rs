@@ -25,7 +25,7 @@ enum Behaviour {
     Always(Question),
     Browse,
     /// The title that was found, and the next step for it.
-    Mixed(Option<(ItemId, Step)>),
+    Mixed(Option<(ItemId, ScriptStep)>),
     BuyOne(ItemId),
     BuyAny,
     CheckOutAny,
@@ -34,7 +34,7 @@ enum Behaviour {
 }
 
 #[derive(Clone, Copy, Debug)]
-enum Step {
+enum ScriptStep {
     Lookup,
     Buy,
 }
@@ -92,14 +92,14 @@ impl Customer {
             Behaviour::Mixed(at) => match at.take() {
                 None => {
                     let title = title_picker.popular(&mut self.choices);
-                    *at = Some((title.id, if title.topic.is_some() { Step::Lookup } else { Step::Buy }));
+                    *at = Some((title.id, if title.topic.is_some() { ScriptStep::Lookup } else { ScriptStep::Buy }));
                     title.topic.clone().map_or(Question::Lookup(title.id), Question::Search)
                 }
-                Some((id, Step::Lookup)) => {
-                    *at = Some((id, Step::Buy));
+                Some((id, ScriptStep::Lookup)) => {
+                    *at = Some((id, ScriptStep::Buy));
                     Question::Lookup(id)
                 }
-                Some((id, Step::Buy)) => self.buy(id),
+                Some((id, ScriptStep::Buy)) => self.buy(id),
             },
             Behaviour::BuyOne(id) => {
                 let id = *id;
@@ -141,7 +141,7 @@ mod tests {
 
     fn title_picker() -> TitlePicker {
         let books: Vec<_> = (1..=20).map(|id| book(id, if id == 20 { None } else { Some("measuring") }, 5)).collect();
-        TitlePicker::of(&books, 3).expect("there are books")
+        TitlePicker::from_books(&books, 3).expect("there are books")
     }
 
     fn crowd(scenario: Scenario, nonce: u64) -> Crowd {
@@ -171,14 +171,14 @@ mod tests {
 
     #[test]
     fn a_title_without_a_topic_is_looked_up_and_bought_without_a_search() {
-        let asked = questions(Scenario::Mixed, 1, 1);
-        let without = asked.windows(2).find(|pair| pair[0] == Question::Lookup(ItemId(20)));
+        let sequence = questions(Scenario::Mixed, 1, 1);
+        let without = sequence.windows(2).find(|pair| pair[0] == Question::Lookup(ItemId(20)));
         assert!(matches!(without, Some([_, Question::Buy(bought)]) if bought.item == ItemId(20)), "{without:?}");
     }
 
     #[test]
     fn about_one_question_in_ten_of_those_who_look_around_is_a_search() {
-        let searches = questions(Scenario::Browse, 1, 1).iter().filter(|asked| asked.kind() == "search").count();
+        let searches = questions(Scenario::Browse, 1, 1).iter().filter(|question| question.kind() == "search").count();
         assert!((30..100).contains(&searches), "{searches}");
     }
 
@@ -186,7 +186,8 @@ mod tests {
     fn a_run_repeated_wants_the_same_books_under_other_keys() {
         let (once, again) = (questions(Scenario::LongTail, 1, 1), questions(Scenario::LongTail, 1, 2));
         let items = |questions: &[Question]| {
-            let item = |asked: &Question| if let Question::Buy(purchase) = asked { purchase.item } else { ItemId(0) };
+            let item =
+                |question: &Question| if let Question::Buy(purchase) = question { purchase.item } else { ItemId(0) };
             questions.iter().map(item).collect::<Vec<_>>()
         };
         assert_eq!(items(&once), items(&again));
@@ -196,11 +197,11 @@ mod tests {
 
     #[test]
     fn a_list_is_its_customers_own_and_read_after_each_write() {
-        let asked = questions(Scenario::Lists, 1, 1);
-        let Question::WriteList(own) = asked[0] else { panic!("{:?}", asked[0]) };
+        let sequence = questions(Scenario::Lists, 1, 1);
+        let Question::WriteList(own) = sequence[0] else { panic!("{:?}", sequence[0]) };
         let pair = [Question::WriteList(own), Question::ReadList(own)];
-        assert!(asked.chunks(2).all(|asked| asked == pair));
-        assert_ne!(questions(Scenario::Lists, 2, 1)[0], asked[0]);
+        assert!(sequence.chunks(2).all(|sequence| sequence == pair));
+        assert_ne!(questions(Scenario::Lists, 2, 1)[0], sequence[0]);
     }
 
     #[test]

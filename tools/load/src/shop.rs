@@ -49,7 +49,7 @@ impl Shop {
     /// # Errors
     /// When `target` has another form, or the host name can't be resolved.
     pub(crate) async fn at(target: &str) -> Result<Self, ClientError> {
-        let wrong = |why: &str| ClientError::new(format!("target {target}: {why}: write http://HOST:PORT"));
+        let wrong = |reason: &str| ClientError::new(format!("target {target}: {reason}: write http://HOST:PORT"));
         let uri: Uri = target.parse().map_err(|_| wrong("this is no URL"))?;
         if uri.scheme_str() != Some("http") || uri.path().len() > 1 || uri.query().is_some() {
             return Err(wrong("the URL must not have another scheme, a path or a query"));
@@ -57,7 +57,7 @@ impl Shop {
         let authority: &Authority = uri.authority().ok_or_else(|| wrong("the host is missing"))?;
         let host = HeaderValue::from_str(authority.as_str()).map_err(|_| wrong("this is no host"))?;
         let place = (authority.host().trim_matches(['[', ']']), authority.port_u16().unwrap_or(80));
-        let mut found = tokio::net::lookup_host(place).await.map_err(|why| ClientError::during(target, why))?;
+        let mut found = tokio::net::lookup_host(place).await.map_err(|error| ClientError::during(target, error))?;
         let address = found.next().ok_or_else(|| wrong("the host has no address"))?;
         Ok(Self { address, host })
     }
@@ -75,20 +75,20 @@ impl Connection {
 
     /// Sends a request and reads the whole answer.
     pub(crate) async fn ask(&mut self, question: &Question) -> Answer {
-        let asked = self.send(reading::request(question));
-        match tokio::time::timeout(REQUEST_TIMEOUT, asked).await {
+        let response = self.send(reading::request(question));
+        match tokio::time::timeout(REQUEST_TIMEOUT, response).await {
             Ok(Ok(raw)) => {
-                Answer { said: reading::read(question, raw.status, &raw.body), cached: raw.cached, cookie: raw.cookie }
+                Answer { reply: reading::read(question, raw.status, &raw.body), cached: raw.cached, cookie: raw.cookie }
             }
-            Ok(Err(why)) => {
+            Ok(Err(error)) => {
                 self.sender = None;
-                Failed { why, definite: false }.into()
+                Failed { reason: error, definite: false }.into()
             }
             Err(_) => {
                 // The rest of this answer must not be taken for that of the next request.
                 self.sender = None;
-                let why = format!("no answer within {} s", REQUEST_TIMEOUT.as_secs());
-                Failed { why, definite: false }.into()
+                let reason = format!("no answer within {} s", REQUEST_TIMEOUT.as_secs());
+                Failed { reason, definite: false }.into()
             }
         }
     }
@@ -105,11 +105,11 @@ impl Connection {
             let path = format!("/api/v1/books?limit={limit}{cursor}");
             let sent = tokio::time::timeout(REQUEST_TIMEOUT, self.send(reading::Line::get(path))).await;
             let raw = sent.map_err(|_| ClientError::during(doing, "no answer"))?;
-            let raw = raw.map_err(|why| ClientError::during(doing, why))?;
+            let raw = raw.map_err(|error| ClientError::during(doing, error))?;
             if raw.status != StatusCode::OK {
                 return Err(ClientError::during(doing, format!("{} {}", raw.status, reading::clipped(&raw.body))));
             }
-            let part: Books = serde_json::from_slice(&raw.body).map_err(|why| ClientError::during(doing, why))?;
+            let part: Books = serde_json::from_slice(&raw.body).map_err(|error| ClientError::during(doing, error))?;
             books.extend(part.books);
             match part.next {
                 Some(next) => cursor = format!("&cursor={next}"),
@@ -134,13 +134,13 @@ impl Connection {
         if !body.is_empty() {
             request = request.header(CONTENT_TYPE, "application/json");
         }
-        let request = request.body(Full::new(body)).map_err(|why| why.to_string())?;
+        let request = request.body(Full::new(body)).map_err(|error| error.to_string())?;
         let sender = self.sender().await?;
-        let response = sender.send_request(request).await.map_err(|why| words(&why))?;
+        let response = sender.send_request(request).await.map_err(|error| words(&error))?;
         let (head, body) = response.into_parts();
         let cached = head.headers.get("x-served-by").is_some_and(|by| by.as_bytes().ends_with(b"cache=hit"));
         let cookie = head.headers.get(SET_COOKIE).and_then(|set| set.to_str().ok()?.split(';').next()).map(Arc::from);
-        let body = body.collect().await.map_err(|why| words(&why))?.to_bytes();
+        let body = body.collect().await.map_err(|error| words(&error))?.to_bytes();
         Ok(Raw { status: head.status, cached, cookie, body })
     }
 
@@ -158,9 +158,9 @@ impl Connection {
     }
 
     async fn connect(&self) -> Result<SendRequest<Full<Bytes>>, String> {
-        let stream = TcpStream::connect(self.shop.address).await.map_err(|why| why.to_string())?;
-        stream.set_nodelay(true).map_err(|why| why.to_string())?;
-        let (sender, connection) = handshake(TokioIo::new(stream)).await.map_err(|why| words(&why))?;
+        let stream = TcpStream::connect(self.shop.address).await.map_err(|error| error.to_string())?;
+        stream.set_nodelay(true).map_err(|error| error.to_string())?;
+        let (sender, connection) = handshake(TokioIo::new(stream)).await.map_err(|error| words(&error))?;
         // The task ends when the sender is dropped. Earlier errors are reported by the open request.
         tokio::spawn(async move { drop(connection.await) });
         Ok(sender)
@@ -170,7 +170,7 @@ impl Connection {
 /// Formats an error with its cause.
 fn words(error: &hyper::Error) -> String {
     match std::error::Error::source(error) {
-        Some(why) => format!("{error}: {why}"),
+        Some(source) => format!("{error}: {source}"),
         None => error.to_string(),
     }
 }

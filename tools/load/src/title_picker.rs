@@ -40,7 +40,7 @@ pub(crate) struct TitlePicker {
 
 impl TitlePicker {
     /// Creates the titles from these books; `None` if there are none.
-    pub(crate) fn of(books: &[Book], seed: u64) -> Option<Self> {
+    pub(crate) fn from_books(books: &[Book], seed: u64) -> Option<Self> {
         let mut topics: BTreeMap<&str, Arc<str>> = BTreeMap::new();
         let mut title = |book| {
             let Book { id, topic, available, .. }: &Book = book;
@@ -101,7 +101,7 @@ pub(crate) mod tests {
 
     #[test]
     fn the_same_seed_wants_the_same_books_and_another_seed_others() {
-        let order = |seed| TitlePicker::of(&shelf(), seed).expect("there are books").titles().to_vec();
+        let order = |seed| TitlePicker::from_books(&shelf(), seed).expect("there are books").titles().to_vec();
         assert_eq!(order(1), order(1));
         assert_ne!(order(1), order(2));
         assert_eq!(order(2).len(), 100);
@@ -109,13 +109,13 @@ pub(crate) mod tests {
 
     #[test]
     fn the_most_popular_title_is_wanted_about_twice_as_often_as_the_next() {
-        let title_picker = TitlePicker::of(&shelf(), 1).expect("there are books");
+        let title_picker = TitlePicker::from_books(&shelf(), 1).expect("there are books");
         let mut rng = SmallRng::seed_from_u64(1);
-        let mut wanted = BTreeMap::<ItemId, u32>::new();
+        let mut quantities = BTreeMap::<ItemId, u32>::new();
         for _ in 0..20_000 {
-            *wanted.entry(title_picker.popular(&mut rng).id).or_default() += 1;
+            *quantities.entry(title_picker.popular(&mut rng).id).or_default() += 1;
         }
-        let of = |rank: usize| f64::from(wanted.get(&title_picker.titles()[rank].id).copied().unwrap_or(0));
+        let of = |rank: usize| f64::from(quantities.get(&title_picker.titles()[rank].id).copied().unwrap_or(0));
         let ratio = of(0) / of(1);
         assert!((1.7..2.4).contains(&ratio), "{ratio}");
         assert!(of(0) > 20.0 * of(90), "{} {}", of(0), of(90));
@@ -123,7 +123,7 @@ pub(crate) mod tests {
 
     #[test]
     fn the_fullest_title_has_the_most_units_and_no_books_are_no_wares() {
-        assert_eq!(TitlePicker::of(&shelf(), 1).expect("there are books").fullest().available, 6);
-        assert!(TitlePicker::of(&[], 1).is_none());
+        assert_eq!(TitlePicker::from_books(&shelf(), 1).expect("there are books").fullest().available, 6);
+        assert!(TitlePicker::from_books(&[], 1).is_none());
     }
 }

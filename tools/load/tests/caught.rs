@@ -61,7 +61,7 @@ async fn each_way_of_breaking_the_promise_is_named() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_purchase_whose_answer_was_lost_is_asked_for_again_under_its_key_and_counted_once() {
+async fn purchase_with_a_lost_answer_is_retried_and_counted_once() {
     let shop = Shop::open(1_000_000, Some(Fault::LosesAnswers));
     let outcome = run(&plan(&shop, Scenario::FlashSale, Load::Clients(4))).await;
     assert_eq!(broken(&outcome), Vec::<&str>::new(), "{:?}", outcome.audit);
@@ -70,7 +70,7 @@ async fn a_purchase_whose_answer_was_lost_is_asked_for_again_under_its_key_and_c
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_shop_that_hangs_is_seen_by_all_who_would_have_come_and_not_only_by_those_who_waited() {
+async fn hang_counts_for_all_scheduled_arrivals() {
     let hang = Duration::from_millis(400);
     let slow = async |load| {
         let shop = Shop::open(1_000_000, Some(Fault::HangsOnce(hang)));
@@ -98,7 +98,7 @@ fn program(shop: &Shop, arguments: &[&str]) -> Output {
 }
 
 #[test]
-fn the_program_ends_with_one_when_the_shop_broke_its_word_or_an_expectation_was_missed() {
+fn exit_status_is_one_after_a_violation_or_missed_expectation() {
     let honest = Shop::open(1_000_000, None);
     let output = program(&honest, &["flash-sale", "--clients", "2", "--expect", "buy:failed<1", "--expect", "p99<10s"]);
     assert_eq!(output.status.code(), Some(0), "{}", String::from_utf8_lossy(&output.stderr));
@@ -117,8 +117,8 @@ fn a_shop_that_is_not_there_and_one_that_is_not_ours_are_named_in_a_sentence() {
     for (target, word) in [("http://127.0.0.1:1", "listing the shop's books"), ("http://192.0.2.1:80", "--elsewhere")] {
         let mut command = Command::new(env!("CARGO_BIN_EXE_client"));
         let output = command.args(["run", "lookup", "--no-report", "--target", target]).output().expect("it runs");
-        let said = String::from_utf8_lossy(&output.stderr);
-        assert_eq!(output.status.code(), Some(1), "{said}");
-        assert!(said.contains(word), "{said}");
+        let stderr = String::from_utf8_lossy(&output.stderr);
+        assert_eq!(output.status.code(), Some(1), "{stderr}");
+        assert!(stderr.contains(word), "{stderr}");
     }
 }

@@ -165,7 +165,7 @@ impl Stage {
                 let other = peers.contains(&other.as_str()).then(|| &self.replicas[other].disk)?;
                 let theirs = other.held.heads.get(&actor).copied();
                 let mine = theirs.and_then(|theirs| replica.disk.hash_at(actor, theirs.seq));
-                Some(Claim::of(theirs, mine, other.held.has_ended(actor)))
+                Some(Claim::from_heads(theirs, mine, other.held.has_ended(actor)))
             };
             let others = self.replicas.keys().filter(|other| *other != name);
             let seen = self.confirmed.iter().filter(|placed| placed.at.actor == actor).map(|placed| placed.at.seq);

@@ -93,7 +93,7 @@ pub(crate) fn named_changes(
     let titles = books::states(from, &items)?.iter().filter_map(|(item, state)| Some((*item, title(state)?))).collect();
     let orders: Vec<OrderId> = entries.iter().filter_map(|entry| entry.op.order()).collect();
     let sales = ledger::sales(from, &orders)?;
-    let numbers = sales.into_iter().map(|known| (known.sale.order, known.sale.number)).collect();
+    let numbers = sales.into_iter().map(|stored| (stored.sale.order, stored.sale.number)).collect();
     Ok(NamedChanges { titles, numbers, replicas: ledger::incarnations(from)?, entries })
 }
 

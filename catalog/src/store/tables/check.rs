@@ -115,8 +115,8 @@ impl Fold {
                 self.differences.push(differs(&format!("adjustment {name}"), table, journal));
             }
         }
-        let wanted: BTreeSet<_> = self.shelf.new_changes().iter().copied().collect();
-        for row in changes::every_change(with)?.symmetric_difference(&wanted) {
+        let expected: BTreeSet<_> = self.shelf.new_changes().iter().copied().collect();
+        for row in changes::every_change(with)?.symmetric_difference(&expected) {
             let stock::ChangeRow { place, .. } = row;
             let what = format!("change {} of {}", place.seq, place.actor);
             self.differences.push(format!("{what} differs between table and journals"));
@@ -204,9 +204,9 @@ impl Fold {
     fn compare_sales(&mut self, with: &dyn Data) -> sql::Result<()> {
         let mut sold: BTreeMap<SaleRef, (OrderId, bool)> = BTreeMap::new();
         let mut numbers: BTreeMap<u64, BTreeSet<OrderId>> = BTreeMap::new();
-        for known in self.shelf.new_sales() {
-            sold.insert(known.at, (known.sale.order, known.live));
-            numbers.entry(known.sale.number.0).or_default().insert(known.sale.order);
+        for stored in self.shelf.new_sales() {
+            sold.insert(stored.at, (stored.sale.order, stored.live));
+            numbers.entry(stored.sale.number.0).or_default().insert(stored.sale.order);
         }
         let stored = whole::every_sale(with)?;
         for at in stored.keys().chain(sold.keys()).collect::<BTreeSet<_>>() {
@@ -235,7 +235,7 @@ impl Fold {
 }
 
 fn differs<A: Debug, B: Debug>(what: &str, table: Option<&A>, journal: Option<&B>) -> String {
-    let said = |side: Option<String>| side.unwrap_or_else(|| "nothing".into());
+    let describe = |side: Option<String>| side.unwrap_or_else(|| "nothing".into());
     let (table, journal) = (table.map(|a| format!("{a:?}")), journal.map(|b| format!("{b:?}")));
-    format!("{what}: the table says {}, the journals {}", said(table), said(journal))
+    format!("{what}: the table says {}, the journals {}", describe(table), describe(journal))
 }

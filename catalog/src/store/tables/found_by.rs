@@ -44,7 +44,7 @@ pub(crate) fn by_sku(from: &dyn Data, skus: &[String]) -> sql::Result<BTreeMap<S
 fn lowest_ids<K: Ord>(rows: Vec<(K, ItemId)>) -> BTreeMap<K, ItemId> {
     let mut lowest: BTreeMap<K, ItemId> = BTreeMap::new();
     for (key, item) in rows {
-        lowest.entry(key).and_modify(|known| *known = item.min(*known)).or_insert(item);
+        lowest.entry(key).and_modify(|id| *id = item.min(*id)).or_insert(item);
     }
     lowest
 }

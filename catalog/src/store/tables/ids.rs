@@ -51,7 +51,7 @@ mod tests {
         for item in [0, 9, 10, 25, u32::MAX] {
             books.shelve(item, fields("T", "", "t"));
         }
-        books.apply(Op::Mint { item: ItemId(77), n: 1, reference: "only units".into(), why: None });
+        books.apply(Op::Mint { item: ItemId(77), n: 1, reference: "only units".into(), provenance: None });
         let found = |least, below| ids(books.tables(), least, below).expect("reads");
         assert_eq!(found(0, 10), [ItemId(0), ItemId(9)]);
         assert_eq!(found(70, 80), []);

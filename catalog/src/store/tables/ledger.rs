@@ -61,12 +61,12 @@ fn sale(row: &Row<'_>) -> sql::Result<Sale> {
 
 /// The sales of these orders.
 pub(crate) fn sales<'a>(from: &dyn Data, orders: impl IntoIterator<Item = &'a OrderId>) -> sql::Result<Vec<KnownSale>> {
-    let known = |row: &Row<'_>| {
+    let read_sale = |row: &Row<'_>| {
         let at = SaleRef { actor: parsed(row, "actor")?, seq: row.get("seq")? };
         Ok(KnownSale { at, sale: sale(row)?, live: row.get("live")? })
     };
     let orders: Vec<String> = orders.into_iter().map(ToString::to_string).collect();
-    of_each(from, SALES, &orders, known)
+    of_each(from, SALES, &orders, read_sale)
 }
 
 /// The fulfilment steps of these orders.
@@ -74,7 +74,7 @@ pub(crate) fn advances<'a>(
     from: &dyn Data,
     orders: impl IntoIterator<Item = &'a OrderId>,
 ) -> sql::Result<Vec<(OrderId, FulfilmentStep)>> {
-    let known = |row: &Row<'_>| {
+    let read_advance = |row: &Row<'_>| {
         let at = SaleRef { actor: parsed(row, "actor")?, seq: row.get("seq")? };
         match read_json(row, "body")? {
             Op::Advance { order, to, at_ms, .. } => Ok((order, FulfilmentStep { at, to, at_ms, cancelled_line: None })),
@@ -85,7 +85,7 @@ pub(crate) fn advances<'a>(
         }
     };
     let orders: Vec<String> = orders.into_iter().map(ToString::to_string).collect();
-    of_each(from, ADVANCES, &orders, known)
+    of_each(from, ADVANCES, &orders, read_advance)
 }
 
 /// The positions of the sales and fulfilment steps of `actor` after entry `after`.
@@ -107,8 +107,8 @@ pub(crate) fn numbers(from: &dyn Data, me: ActorId, letter: char) -> sql::Result
         // With shared tables, losing a replica loses no order number.
         return Ok((highest, true));
     }
-    let asked = (me.to_string(), Numbers::LANES, Numbers::lane(letter));
-    let drawn = only(from, HAS_DRAWN, asked, |row| row.get("drawn"))?;
+    let parameters = (me.to_string(), Numbers::LANES, Numbers::lane(letter));
+    let drawn = only(from, HAS_DRAWN, parameters, |row| row.get("drawn"))?;
     Ok((highest, drawn))
 }
 

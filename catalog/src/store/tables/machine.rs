@@ -16,13 +16,13 @@ pub(crate) struct CatalogTables {
     replica: ReplicaName,
     changes: ChangedBooks,
     /// Loaded with the first batch, and updated with each one.
-    known: Option<Known>,
+    cached: Option<CachedFacts>,
     /// The clock of this machine, for sales and stamps.
     now_ms: fn() -> u64,
 }
 
 /// The data that every batch needs.
-struct Known {
+struct CachedFacts {
     incarnations: BTreeMap<ActorId, String>,
     /// The highest known order number.
     highest: u64,
@@ -33,7 +33,7 @@ struct Known {
 impl CatalogTables {
     /// Creates the tables of `replica`, which reports changed books to `changes`.
     pub(crate) fn new(replica: ReplicaName, changes: ChangedBooks, now_ms: fn() -> u64) -> Self {
-        Self { replica, changes, known: None, now_ms }
+        Self { replica, changes, cached: None, now_ms }
     }
 }
 
@@ -47,16 +47,16 @@ impl Stored for CatalogTables {
         commands: &[Command],
         arrived: &[Arrived<Op>],
     ) -> sql::Result<Batch> {
-        let known = if let Some(known) = &self.known {
-            known
+        let cached = if let Some(cached) = &self.cached {
+            cached
         } else {
             let (highest, has_issued_number) = ledger::numbers(database, me, self.replica.letter())?;
             let incarnations = ledger::incarnations(database)?;
-            self.known.insert(Known { incarnations, highest, has_issued_number })
+            self.cached.insert(CachedFacts { incarnations, highest, has_issued_number })
         };
         let before = |(actor, replica): (&ActorId, &String)| *actor != me && replica == self.replica.as_str();
-        let may_have_unseen_numbers = !known.has_issued_number && known.incarnations.iter().any(before);
-        let numbers = Numbers::new(self.replica.letter(), known.highest, may_have_unseen_numbers);
+        let may_have_unseen_numbers = !cached.has_issued_number && cached.incarnations.iter().any(before);
+        let numbers = Numbers::new(self.replica.letter(), cached.highest, may_have_unseen_numbers);
         Batch::load(&Tables(database), me, numbers, (self.now_ms)(), commands, arrived)
     }
 
@@ -66,24 +66,24 @@ impl Stored for CatalogTables {
         books.check().map_err(|overdrawn| sql::Error::Refused(Box::new(overdrawn)))?;
         write_books(database, &books.changed_books().collect::<Vec<_>>())?;
         covers::keep(database, batch.images())?;
-        let highest_before = self.known.as_ref().map_or(0, |known| known.highest);
+        let highest_before = self.cached.as_ref().map_or(0, |cached| cached.highest);
         ledger::write_ledger(database, &ledger::LedgerChanges { shelf: books, opened: batch.opened(), highest_before })
     }
 
     fn forget(&mut self) {
-        self.known = None;
+        self.cached = None;
     }
 
     fn committed(&mut self, batch: Batch) {
-        let Some(known) = &mut self.known else { return };
+        let Some(cached) = &mut self.cached else { return };
         let books = batch.shelf();
         let me = books.me();
-        known.incarnations.extend(batch.opened().iter().cloned());
-        known.highest = known.highest.max(books.highest_number());
+        cached.incarnations.extend(batch.opened().iter().cloned());
+        cached.highest = cached.highest.max(books.highest_number());
         let lane = Numbers::lane(self.replica.letter());
         let is_issued_here =
             |sale: &stock::KnownSale| sale.at.actor == me && sale.sale.number.0 % Numbers::LANES == lane;
-        known.has_issued_number |= books.new_sales().any(is_issued_here);
+        cached.has_issued_number |= books.new_sales().any(is_issued_here);
         self.changes.note(me, books.changed_books().filter(|book| book.exists()));
     }
 

@@ -69,7 +69,7 @@ pub(crate) fn changed_since(from: &dyn Data, position: &Heads, held: &Heads) -> 
     if !taken_back.is_empty() {
         let orders: Vec<OrderId> = taken_back.into_iter().collect();
         let sales = ledger::sales(from, &orders)?;
-        changed.counted.extend(sales.iter().flat_map(|known| known.sale.lines.iter().map(|line| line.item)));
+        changed.counted.extend(sales.iter().flat_map(|stored| stored.sale.lines.iter().map(|line| line.item)));
     }
     let ids: Vec<ItemId> = changed.described.union(&changed.counted).copied().collect();
     let states = books::states(from, &ids)?;

@@ -38,7 +38,7 @@ impl Shelved {
     /// Adds or changes a book.
     pub(super) fn shelve(&mut self, item: u32, fields: Fields) {
         let hlc = self.seq + 1;
-        self.apply(Op::Set { item: ItemId(item), hlc, fields, why: None });
+        self.apply(Op::Set { item: ItemId(item), hlc, fields, provenance: None });
     }
 
     pub(super) fn apply(&mut self, op: Op) {

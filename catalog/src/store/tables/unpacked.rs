@@ -39,9 +39,9 @@ impl UnpackedOrders {
         let orders: BTreeSet<OrderId> =
             items.iter().filter_map(|item| self.by_book.get(item)).flatten().copied().collect();
         let lines = unpacked_lines(data, &Vec::from_iter(orders))?;
-        let known = books::books(data, items)?.into_iter().filter(stock::Book::exists);
+        let existing = books::books(data, items)?.into_iter().filter(stock::Book::exists);
         let mut shelves: BTreeMap<ItemId, ShelfStock> =
-            known.map(|book| (book.state.id, ShelfStock { for_sale: book.total(), ordered: 0 })).collect();
+            existing.map(|book| (book.state.id, ShelfStock { for_sale: book.total(), ordered: 0 })).collect();
         // An order never becomes unpacked again, so only the remaining ones stay in the index.
         for item in shelves.keys() {
             self.by_book.remove(item);

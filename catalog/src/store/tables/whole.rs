@@ -36,9 +36,9 @@ pub(crate) fn items(from: &dyn Data, after: Option<ItemId>, limit: u32) -> sql::
         let (id, topic, words, _) = row(&state);
         let found = topic == stored.get::<String>("topic")? && words == stored.get::<String>("words")?;
         let by: (Option<String>, Option<String>) = (stored.get("isbn")?, stored.get("sku")?);
-        let wanted = (!words.is_empty()).then(|| found_by::row(&state)).map(|(_, isbn, sku)| (isbn, sku)).unzip();
+        let expected = (!words.is_empty()).then(|| found_by::row(&state)).map(|(_, isbn, sku)| (isbn, sku)).unzip();
         let stored_id: u32 = stored.get("id")?;
-        Ok((ItemId(stored_id), found && by == wanted && id == stored_id))
+        Ok((ItemId(stored_id), found && by == expected && id == stored_id))
     };
     all(from, ITEMS, (after, limit), read)
 }

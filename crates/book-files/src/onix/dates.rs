@@ -57,8 +57,8 @@ mod tests {
             ("06", "2024051720240601", "2024-05-17"),
             ("07", "202405202406", "2024-05"),
         ] {
-            let (taken, why) = read(form, text);
-            assert_eq!((taken.map(|date| date.to_string()).as_deref(), why), (Some(date), None), "{form} {text}");
+            let (taken, warning) = read(form, text);
+            assert_eq!((taken.map(|date| date.to_string()).as_deref(), warning), (Some(date), None), "{form} {text}");
         }
         assert_eq!(read("", ""), (None, None));
     }
@@ -77,8 +77,8 @@ mod tests {
             ("00", "24", None),
             ("20", "14451011", None),
         ] {
-            let (taken, why) = read(form, text);
-            assert_eq!((taken.map(Published::year), why.is_some()), (year, true), "{form} {text}");
+            let (taken, warning) = read(form, text);
+            assert_eq!((taken.map(Published::year), warning.is_some()), (year, true), "{form} {text}");
         }
     }
 }

@@ -57,9 +57,9 @@ mod tests {
         for (code, ours) in [("ENG", "en"), ("en", "en"), ("haw", "haw"), ("deu", "de"), ("fra", "fr")] {
             assert_eq!(of_onix(code).0.as_deref(), Some(ours));
         }
-        for (code, told) in [("und", false), ("", false), ("xxx", true), ("engl", true)] {
-            let (taken, why) = of_onix(code);
-            assert_eq!((taken, why.is_some()), (None, told), "{code}");
+        for (code, warns) in [("und", false), ("", false), ("xxx", true), ("engl", true)] {
+            let (taken, warning) = of_onix(code);
+            assert_eq!((taken, warning.is_some()), (None, warns), "{code}");
         }
     }
 }

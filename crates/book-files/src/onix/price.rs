@@ -103,7 +103,7 @@ fn in_country<'a>(record: &'a Element, country: Option<&str>) -> (Vec<&'a Elemen
 /// # Errors
 /// Why the record has no such price.
 pub(super) fn price(record: &Element, taking: &RecordOptions) -> Result<Option<Money>, Refused> {
-    let left_out = |why: &str| Refused::LeftOut(("price", why.to_owned()));
+    let left_out = |reason: &str| Refused::LeftOut(("price", reason.to_owned()));
     let (valid, is_unsure) = in_country(record, taking.country.as_deref());
     let valid: Vec<&Element> = valid.into_iter().filter(|price| !price.says("PriceAmount").is_empty()).collect();
     if valid.is_empty() {
@@ -156,8 +156,8 @@ pub(super) fn price(record: &Element, taking: &RecordOptions) -> Result<Option<M
     match amounts.as_slice() {
         [] => Err(left_out("there is none for consumers today, only others, such as those that the shop itself pays")),
         [first, others @ ..] if is_unsure && others.iter().any(|other| other != first) => {
-            let why = "it depends on the country: set SHOP_COUNTRY, or name the country with --country";
-            Err(Refused::Bad(("price", why.to_owned())))
+            let reason = "it depends on the country: set SHOP_COUNTRY, or name the country with --country";
+            Err(Refused::Bad(("price", reason.to_owned())))
         }
         [first, ..] if first.cents() == 0 => Err(left_out("it is free of charge")),
         [first, ..] => Ok(Some(*first)),
@@ -206,9 +206,9 @@ fn taxed(price: &Element, taking: &RecordOptions) -> Result<Money, Refused> {
 fn other_currencies(others: &BTreeSet<String>, ours: Option<&str>) -> String {
     let Some(other) = others.first() else { return "there is none".into() };
     let named = others.iter().map(|other| format!("{other:.3}")).collect::<Vec<_>>().join(" and ");
-    let why = match ours {
+    let reason = match ours {
         Some(ours) => format!("there is none in {ours}, only in {named}"),
         None => format!("there is one in {named}, and the currency of the shop is not known"),
     };
-    format!("{why}; --currency {other:.3} would take its number as it is")
+    format!("{reason}; --currency {other:.3} would take its number as it is")
 }

@@ -56,7 +56,7 @@ impl RecordOptions {
 /// # Errors
 /// The invalid or missing field, and the reason.
 pub(super) fn book(record: &Element, taking: &RecordOptions) -> Result<(FiledBook, Vec<Wrong>), Refused> {
-    let left_out = |field, why: &str| Err(Refused::LeftOut((field, why.to_owned())));
+    let left_out = |field, reason: &str| Err(Refused::LeftOut((field, reason.to_owned())));
     // List 1.
     let is_update = match record.says("NotificationType") {
         "05" => {
@@ -98,8 +98,8 @@ pub(super) fn book(record: &Element, taking: &RecordOptions) -> Result<(FiledBoo
 }
 
 /// Returns the parsed value, and adds the reason to `lost` if the field was omitted or changed.
-fn noted<T>(lost: &mut Vec<Wrong>, field: &'static str, (taken, why): Taken<T>) -> Option<T> {
-    lost.extend(why.map(|why| (field, why)));
+fn noted<T>(lost: &mut Vec<Wrong>, field: &'static str, (taken, warning): Taken<T>) -> Option<T> {
+    lost.extend(warning.map(|warning| (field, warning)));
     taken
 }
 
@@ -108,9 +108,9 @@ fn by_code<'a>(elements: &[&'a Element], name: &'static str, codes: &[&str]) -> 
     codes.iter().find_map(|code| elements.iter().find(|element| element.says(name) == *code)).copied()
 }
 
-pub(super) fn wrong(field: &'static str, text: &str, why: &NotValid) -> Wrong {
+pub(super) fn wrong(field: &'static str, text: &str, error: &NotValid) -> Wrong {
     let shown: String = text.chars().take(100).collect();
-    (field, format!("{shown:?}: {why}"))
+    (field, format!("{shown:?}: {error}"))
 }
 
 fn isbn(record: &Element) -> Result<Isbn, Refused> {
@@ -125,8 +125,8 @@ fn isbn(record: &Element) -> Result<Isbn, Refused> {
         }
     }
     if let Some(number) = by_code(&named, "ProductIDType", &["03"]).map(|number| number.says("IDValue")) {
-        let why = format!("the number {number:.20} is not that of a book");
-        return Err(Refused::LeftOut(("ProductIdentifier", why)));
+        let reason = format!("the number {number:.20} is not that of a book");
+        return Err(Refused::LeftOut(("ProductIdentifier", reason)));
     }
     Err(Refused::Bad((
         "ISBN",
@@ -177,16 +177,16 @@ fn name_of(part: &Element) -> String {
 fn authors(record: &Element) -> String {
     // List 17.
     let roles: [fn(&str) -> bool; 3] = [|role| role == "A01", |role| role == "B01", |role| role.starts_with('A')];
-    let mut named = roles.into_iter().map(|wanted| contributors(record, wanted));
+    let mut named = roles.into_iter().map(|has_role| contributors(record, has_role));
     named.find(|named| !named.is_empty()).unwrap_or_default()
 }
 
 /// The names of the contributors with a matching role, sorted by sequence number. A contributor may have several roles.
-fn contributors(record: &Element, wanted: fn(&str) -> bool) -> String {
+fn contributors(record: &Element, has_role: fn(&str) -> bool) -> String {
     let mut named: Vec<(u32, String)> = record
         .at(&["DescriptiveDetail", "Contributor"])
         .into_iter()
-        .filter(|who| who.all("ContributorRole").any(|role| wanted(role.text.trim())))
+        .filter(|who| who.all("ContributorRole").any(|role| has_role(role.text.trim())))
         .map(|who| (who.says("SequenceNumber").parse().unwrap_or(u32::MAX), name(who)))
         .filter(|(_, name)| !name.is_empty())
         .collect();

@@ -58,7 +58,7 @@ mod tests {
         Element { name: "Subject", inside, ..Element::default() }
     }
 
-    fn of(subjects: &[Element]) -> String {
+    fn topic_from(subjects: &[Element]) -> String {
         topic(&subjects.iter().collect::<Vec<_>>()).unwrap_or_default()
     }
 
@@ -67,30 +67,30 @@ mod tests {
         let code = subject("93", "FFC", "", true);
         let words = subject("10", "FIC022000", "FICTION / Mystery & Detective", false);
         let main = subject("10", "", "Novels", true);
-        assert_eq!(of(&[code, words]), "fiction / mystery & detective");
-        assert_eq!(of(&[subject("10", "", "Others", false), main]), "novels");
+        assert_eq!(topic_from(&[code, words]), "fiction / mystery & detective");
+        assert_eq!(topic_from(&[subject("10", "", "Others", false), main]), "novels");
     }
 
     #[test]
     fn codes_without_headings_are_converted_and_keywords_are_ignored() {
-        assert_eq!(of(&[subject("93", "FFC", "", true)]), "fiction / crime");
-        assert_eq!(of(&[subject("10", "COM051000", "", false)]), "computing");
+        assert_eq!(topic_from(&[subject("93", "FFC", "", true)]), "fiction / crime");
+        assert_eq!(topic_from(&[subject("10", "COM051000", "", false)]), "computing");
         let keywords = subject("20", "", "murder; butler", true);
-        assert_eq!(of(&[keywords, subject("93", "1KBB", "", false)]), "");
-        assert_eq!(of(&[]), "");
+        assert_eq!(topic_from(&[keywords, subject("93", "1KBB", "", false)]), "");
+        assert_eq!(topic_from(&[]), "");
     }
 
     #[test]
     fn a_long_path_is_shortened_and_a_long_name_is_rejected() {
         let long = "x".repeat(60);
-        assert_eq!(of(&[subject("10", "", &format!("{long} / {long} / y"), true)]), long);
-        assert_eq!(of(&[subject("10", "", &long.repeat(2), true)]), "");
+        assert_eq!(topic_from(&[subject("10", "", &format!("{long} / {long} / y"), true)]), long);
+        assert_eq!(topic_from(&[subject("10", "", &long.repeat(2), true)]), "");
     }
 
     #[test]
     fn a_heading_is_the_same_topic_in_any_spelling() {
         for heading in ["FICTION / Crime", "Fiction  / crime", "fiction / CRIME"] {
-            assert_eq!(of(&[subject("10", "FIC022000", heading, true)]), "fiction / crime");
+            assert_eq!(topic_from(&[subject("10", "FIC022000", heading, true)]), "fiction / crime");
         }
     }
 }

@@ -3,7 +3,7 @@
 macro_rules! tags {
     ($($reference:ident: $short:literal,)*) => {
         /// Returns the reference name of an element, or `None` if the import does not read it.
-        pub(super) fn known(tag: &str) -> Option<&'static str> {
+        pub(super) fn reference_name(tag: &str) -> Option<&'static str> {
             match tag {
                 $(stringify!($reference) | $short => Some(stringify!($reference)),)*
                 _ => None,

@@ -134,8 +134,8 @@ fn declared_encodings_and_byte_order_marks_are_respected() {
 
 #[test]
 fn a_declaration_in_the_middle_of_a_message_is_an_error() {
-    let told = bad("<ONIXMessage release=\"3.0\"><?xml version=\"1.0\" encoding=\"ISO-8859-1\"?></ONIXMessage>");
-    assert!(told.contains("in the middle"), "{told}");
+    let error = bad("<ONIXMessage release=\"3.0\"><?xml version=\"1.0\" encoding=\"ISO-8859-1\"?></ONIXMessage>");
+    assert!(error.contains("in the middle"), "{error}");
 }
 
 #[test]
@@ -143,10 +143,10 @@ fn entity_declarations_are_rejected_before_any_expansion() {
     let laughs = r#"<?xml version="1.0"?>
         <!DOCTYPE ONIXMessage [<!ENTITY a "ha"><!ENTITY b "&a;&a;&a;&a;&a;&a;"><!ENTITY c "&b;&b;&b;&b;&b;&b;">]>
         <ONIXMessage release="3.0"><Product><RecordReference>&c;</RecordReference></Product></ONIXMessage>"#;
-    let told = bad(laughs);
-    assert!(told.contains("declares entities of its own"), "{told}");
-    let told = bad(&record("", "", "<TextContent><TextType>03</TextType><Text>&c;</Text></TextContent>", ""));
-    assert!(told.starts_with("record 1") && told.contains("&c; is no character"), "{told}");
+    let error = bad(laughs);
+    assert!(error.contains("declares entities of its own"), "{error}");
+    let error = bad(&record("", "", "<TextContent><TextType>03</TextType><Text>&c;</Text></TextContent>", ""));
+    assert!(error.starts_with("record 1") && error.contains("&c; is no character"), "{error}");
     let file = r#"<!DOCTYPE ONIXMessage SYSTEM "file:///etc/passwd"><ONIXMessage release="3.0"/>"#;
     assert_eq!(read(file), []);
 }
@@ -166,8 +166,8 @@ fn a_truncated_file_is_an_error_wherever_it_ends() {
 fn a_bad_record_is_reported_and_the_next_one_is_read() {
     let wrong = SAMPLE.replace("978-0-306-40615-7", "978-0-306-40615-8");
     let rows = read(&wrong);
-    let told = rows[0].as_ref().expect_err("a wrong check digit");
-    assert!(told.starts_with("record 1 (org.example.1), ISBN: \"978-0-306-40615-8\": the check digit"), "{told}");
+    let error = rows[0].as_ref().expect_err("a wrong check digit");
+    assert!(error.starts_with("record 1 (org.example.1), ISBN: \"978-0-306-40615-8\": the check digit"), "{error}");
     assert!(rows[1].is_ok());
     let price = "<Price><PriceAmount>5</PriceAmount><CurrencyCode>EUR</CurrencyCode></Price>";
     let numbered = |kind: &str, number: &str| {
@@ -190,8 +190,8 @@ fn a_bad_record_is_reported_and_the_next_one_is_read() {
         (record("", "", "", &price.replace('5', "5.001")), "record 1 (r), price: \"5.001\""),
     ];
     for (file, expected) in cases {
-        let told = bad(&file);
-        assert!(told.starts_with(expected), "{expected}: {told}");
+        let error = bad(&file);
+        assert!(error.starts_with(expected), "{expected}: {error}");
     }
 }
 
@@ -264,7 +264,7 @@ fn an_odd_date_is_reported_and_the_book_is_imported() {
         )
     };
     let more = |more: &str| record("", "", "", "").replace("<CollateralDetail>", &format!("{more}<CollateralDetail>"));
-    for (odd, published, told) in [
+    for (odd, published, warning) in [
         (date("<Date dateformat=\"03\">20243</Date>"), Some("2024"), "\"20243\" was taken as 2024"),
         (date("<DateFormat>02</DateFormat><Date>202405</Date>"), Some("2024"), "\"202405\" was taken as 2024"),
         (date("<Date dateformat=\"12\">when it is done</Date>"), None, "\"when it is done\" was left out"),
@@ -274,7 +274,10 @@ fn an_odd_date_is_reported_and_the_book_is_imported() {
         let book = books.next().expect("a record").expect("a good one");
         assert_eq!(book.fields.published.map(|date| date.to_string()).as_deref(), published);
         let lost: Vec<_> = books.lost().iter().map(ToString::to_string).collect();
-        assert!(lost.len() == 1 && lost[0].starts_with(&format!("record 1 (r), PublishingDate: {told}")), "{lost:?}");
+        assert!(
+            lost.len() == 1 && lost[0].starts_with(&format!("record 1 (r), PublishingDate: {warning}")),
+            "{lost:?}"
+        );
     }
 }
 
@@ -287,8 +290,8 @@ fn a_huge_field_is_shortened_or_rejected_without_filling_the_memory() {
     let rows = read(&text(100_000));
     let description = rows[0].as_ref().expect("a good record").fields.description.as_deref().expect("there is one");
     assert!(description.len() <= 4000 && description.ends_with("word …"), "{}", description.len());
-    let told = bad(&text(9_000_000));
-    assert!(told.contains("more than 4 MiB"), "{told}");
+    let error = bad(&text(9_000_000));
+    assert!(error.contains("more than 4 MiB"), "{error}");
     let deep = record("", "", &"<Subject>".repeat(1000), "");
     assert!(bad(&deep).contains("nested too deeply"));
 }
@@ -302,8 +305,8 @@ fn other_formats_and_releases_are_rejected_with_a_clear_message() {
         ("<?xml version=\"1.0\"?>", "no ONIX message"),
         ("<ONIXMessage release=\"3.0\"><Product></Header></ONIXMessage>", "Header"),
     ] {
-        let told = bad(file);
-        assert!(told.contains(words), "{file}: {told}");
+        let error = bad(file);
+        assert!(error.contains(words), "{file}: {error}");
     }
 }
 
@@ -355,7 +358,7 @@ fn the_price_is_that_for_consumers_in_this_country_today() {
     let game =
         "<ProductIdentifier><ProductIDType>03</ProductIDType><IDValue>4006381333931</IDValue></ProductIdentifier>";
     assert!(left_out(&record(game, "", "", ""), None).contains("not that of a book"));
-    for (supply, why) in [
+    for (supply, expected) in [
         (austria, "none for the country of this shop"),
         (price("05", "6.10", ""), "none for consumers"),
         (price("01", "20.00", ""), "without tax"),
@@ -364,8 +367,8 @@ fn the_price_is_that_for_consumers_in_this_country_today() {
         ("<UnpricedItemType>02</UnpricedItemType>".to_owned(), "no price yet"),
         ("<Stock><OnHand>1</OnHand></Stock>".to_owned(), "there is none"),
     ] {
-        let told = left_out(&record("", "", "", &supply), Some("DE"));
-        assert!(told.starts_with("record 1 (r), price: ") && told.contains(why), "{told}");
+        let message = left_out(&record("", "", "", &supply), Some("DE"));
+        assert!(message.starts_with("record 1 (r), price: ") && message.contains(expected), "{message}");
     }
 }
 
@@ -428,9 +431,9 @@ fn one_wrong_character_never_loses_a_record() {
         let reading = ReadOptions::default();
         let Ok(mut books) = Books::read(bytes.as_slice(), &reading) else { continue };
         let rows: Vec<_> = books.by_ref().collect();
-        let is_told = rows.iter().any(Result::is_err) || books.left_out().number > 0;
+        let is_reported = rows.iter().any(Result::is_err) || books.left_out().number > 0;
         assert!(
-            is_told || rows.len() == 2,
+            is_reported || rows.len() == 2,
             "byte {at}: {}",
             String::from_utf8_lossy(&bytes[at.saturating_sub(20)..at + 20])
         );

@@ -145,7 +145,7 @@ impl Mapping {
                 for (ours, place) in system.columns(header) {
                     columns.add(ours, place);
                 }
-                columns.checked(header).map_err(|why| format!("as an export of {}: {why}", system.name))
+                columns.checked(header).map_err(|error| format!("as an export of {}: {error}", system.name))
             }
             None if self.names.is_empty() => by_usual_names(header)?.checked(header),
             None => self.mapped(header)?.checked(header),

@@ -10,7 +10,7 @@ use std::io::BufRead;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Broken {
     pub(super) line: u64,
-    pub(super) why: String,
+    pub(super) reason: String,
 }
 
 /// Reads rows.
@@ -80,7 +80,7 @@ impl<R: BufRead> Delimited<R> {
         let row = Row { line, whole: true, ..Row::default() };
         let mut open = Open { row, cell: Vec::new(), state: State::Start, quote: line };
         loop {
-            let buffer = self.input.fill_buf().map_err(|error| Broken { line, why: error.to_string() })?;
+            let buffer = self.input.fill_buf().map_err(|error| Broken { line, reason: error.to_string() })?;
             if buffer.is_empty() {
                 return end(open);
             }
@@ -131,11 +131,11 @@ fn step(open: &mut Open, byte: u8, delimiter: u8, line: u64) -> Result<bool, Bro
         (State::Closed, b' ') if open.cell.contains(&b'\n') => (),
         // On one line, a quote within the text harms only this text. Over several lines, it probably opens another cell.
         (State::Closed, _) if open.cell.contains(&b'\n') => {
-            let why = format!(
+            let reason = format!(
                 "a quote opens in line {}, and a text goes on behind the next one: a quote is missing",
                 open.quote
             );
-            return Err(Broken { line: open.quote, why });
+            return Err(Broken { line: open.quote, reason });
         }
         (State::Start, b'"') => {
             open.cell.clear();
@@ -153,8 +153,8 @@ fn step(open: &mut Open, byte: u8, delimiter: u8, line: u64) -> Result<bool, Bro
 /// The last row of a file, whose last line has no end.
 fn end(mut open: Open) -> Result<Option<Row>, Broken> {
     if open.state == State::Quoted {
-        let why = "a quote opens in this line and is never closed".to_owned();
-        return Err(Broken { line: open.quote, why });
+        let reason = "a quote opens in this line and is never closed".to_owned();
+        return Err(Broken { line: open.quote, reason });
     }
     if open.row.cells.is_empty() && open.cell.is_empty() && open.state == State::Start {
         return Ok(None);

@@ -180,9 +180,9 @@ pub(super) fn own(name: &str) -> Option<&'static str> {
 pub(super) fn usual(name: &str) -> Option<(&'static str, usize)> {
     let name = folded(name);
     own(&name).map(|own| (own, 0)).or_else(|| {
-        NAMES
-            .iter()
-            .find_map(|(ours, names)| names.iter().position(|known| *known == name).map(|place| (*ours, place + 1)))
+        NAMES.iter().find_map(|(ours, names)| {
+            names.iter().position(|candidate| *candidate == name).map(|place| (*ours, place + 1))
+        })
     })
 }
 

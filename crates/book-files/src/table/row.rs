@@ -70,9 +70,9 @@ impl<'a> Row<'a> {
         Ok(FiledBook { id, fields, units: self.units()?, cover, ..FiledBook::default() })
     }
 
-    fn bad(&self, name: &'static str, why: impl Into<String>) -> Wrong {
+    fn bad(&self, name: &'static str, reason: impl Into<String>) -> Wrong {
         let number = self.columns.places(name).first().map_or(0, |place| place + 1);
-        (Some(format!("column {number} ({name})")), why.into())
+        (Some(format!("column {number} ({name})")), reason.into())
     }
 
     /// The first value of a field; empty if there is none.
@@ -154,7 +154,7 @@ impl<'a> Row<'a> {
             {
                 Some(isbn)
             }
-            text => Some(values::isbn(text).map_err(|why| self.bad("isbn", why))?),
+            text => Some(values::isbn(text).map_err(|error| self.bad("isbn", error))?),
         };
         let sku = Some(self.line(self.get("sku"))).filter(|sku| !self.is_nothing(sku));
         if let Some(sku) = sku.as_ref().filter(|_| !self.layout.is_typed) {
@@ -183,7 +183,7 @@ impl<'a> Row<'a> {
             if self.numbers.contains(place) && cell.contains('.') {
                 return Err(self.bad("units", format!("{cell:.40}: units are a whole number")));
             }
-            let more = values::units(cell, decimal_sign).map_err(|why| self.bad("units", why))?;
+            let more = values::units(cell, decimal_sign).map_err(|error| self.bad("units", error))?;
             units = Some(units.unwrap_or(0) + self.noted("units", more).unwrap_or(0));
         }
         Ok(units)

@@ -114,8 +114,8 @@ fn each_error_names_its_line_and_column() {
         (",T,,,,t,1,1,,,,,", "line 3, column 9 (isbn): a book needs"),
     ] {
         for end in ["\n", "\r\n"] {
-            let told = wrong(&format!("{header}|5,\"Two\",,,,t,1,1,,,,,|{row}|").replace('|', end));
-            assert!(told.starts_with(expected), "{row}: {told}");
+            let error = wrong(&format!("{header}|5,\"Two\",,,,t,1,1,,,,,|{row}|").replace('|', end));
+            assert!(error.starts_with(expected), "{row}: {error}");
         }
     }
 }
@@ -127,9 +127,9 @@ fn an_odd_optional_field_is_omitted_and_reported() {
     let fields = books.next().expect("a row").expect("a good one").fields;
     let published = fields.published.map(|date| date.to_string());
     assert_eq!((fields.year, published.as_deref(), fields.format, fields.topic), (None, Some("2024"), None, None));
-    let told: Vec<_> = books.lost().iter().map(ToString::to_string).collect();
-    assert_eq!(told.len(), 4, "{told:?}");
-    assert!(told[0].starts_with("line 2, column 3 (year): \"17x\" was left out"), "{told:?}");
+    let messages: Vec<_> = books.lost().iter().map(ToString::to_string).collect();
+    assert_eq!(messages.len(), 4, "{messages:?}");
+    assert!(messages[0].starts_with("line 2, column 3 (year): \"17x\" was left out"), "{messages:?}");
     let second = books.next().expect("a row").expect("a good one");
     assert!(second.fields.format == Some(Format::Hardback) && books.lost().is_empty());
 }

@@ -157,8 +157,8 @@ pub(crate) fn description(text: &str) -> Taken<String> {
     let lines: Vec<String> = text.replace("\r\n", "\n").split('\n').map(shown).collect();
     let text = lines.join("\n");
     let cut = text.len() > MAX_DESCRIPTION;
-    let why = cut.then(|| format!("has {} bytes and was cut: at most {MAX_DESCRIPTION}", text.len()));
-    (filled(if cut { shortened(&text, MAX_DESCRIPTION) } else { text }), why)
+    let warning = cut.then(|| format!("has {} bytes and was cut: at most {MAX_DESCRIPTION}", text.len()));
+    (filled(if cut { shortened(&text, MAX_DESCRIPTION) } else { text }), warning)
 }
 
 /// Shortens a text that is longer than `most` bytes.
@@ -180,7 +180,7 @@ mod tests {
 
     #[test]
     fn an_unknown_date_format_is_reduced_to_the_year() {
-        for (text, date_of, told) in [
+        for (text, date_of, warns) in [
             ("2024-05", "2024-05", false),
             ("2024-05-17 00:00:00", "2024-05-17", false),
             ("2024-05-17T09:00Z", "2024-05-17", false),
@@ -190,10 +190,10 @@ mod tests {
             ("20241317", "", true),
             ("soon", "", true),
         ] {
-            let (taken, why) = date(text, || None);
+            let (taken, warning) = date(text, || None);
             assert_eq!(
-                (taken.map(|date| date.to_string()).unwrap_or_default().as_str(), why.is_some()),
-                (date_of, told)
+                (taken.map(|date| date.to_string()).unwrap_or_default().as_str(), warning.is_some()),
+                (date_of, warns)
             );
         }
         assert_eq!((year("-44"), year("c. 1998").0, year("long ago").0), ((Some(-44), None), Some(1998), None));
@@ -214,8 +214,8 @@ mod tests {
         ] {
             assert_eq!(format(text), (Some(form), None), "{text}");
         }
-        let (form, why) = format("scroll");
-        assert!(form.is_none() && why.expect("told").starts_with("\"scroll\" was left out: a format is"));
+        let (form, warning) = format("scroll");
+        assert!(form.is_none() && warning.expect("told").starts_with("\"scroll\" was left out: a format is"));
     }
 
     #[test]
@@ -224,17 +224,17 @@ mod tests {
         let cut = shortened(&"é".repeat(100), 50);
         assert!(cut.len() <= 50 && cut.ends_with('…') && cut.starts_with("éé"), "{cut}");
         assert_eq!(description("One.\r\n\r\nTwo,\tthree\u{7}."), (Some("One.\n\nTwo, three.".into()), None));
-        let (cut, why) = description(&"word ".repeat(1000));
+        let (cut, warning) = description(&"word ".repeat(1000));
         assert!(cut.is_some_and(|cut| cut.len() <= MAX_DESCRIPTION && cut.ends_with("word …")));
-        assert!(why.expect("told").contains("5000 bytes"));
+        assert!(warning.expect("told").contains("5000 bytes"));
     }
 
     #[test]
     fn a_long_list_of_names_is_cut_between_names() {
         assert_eq!(names("A; B"), (Some("A; B".into()), None));
-        let (taken, why) = names(&["Ann Example"; 200].join("; "));
+        let (taken, warning) = names(&["Ann Example"; 200].join("; "));
         let taken = taken.expect("some");
-        assert!(taken.len() <= MAX_TITLE && taken.split("; ").all(|name| name == "Ann Example") && why.is_some());
+        assert!(taken.len() <= MAX_TITLE && taken.split("; ").all(|name| name == "Ann Example") && warning.is_some());
         assert_eq!(names(&"x".repeat(1001)).0, None);
         assert!(short(&"x".repeat(36), 35).0.is_none() && short("en", 35) == (Some("en".into()), None));
     }

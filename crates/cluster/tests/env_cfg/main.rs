@@ -74,7 +74,7 @@ fn a_member_knows_its_tier_letter_and_peers() {
     let frontend = roster.member("frontend").expect("it is in the file");
     assert_eq!((frontend.tier, frontend.letter), (Tier::Frontend, 'A'));
     assert!(roster.peers_of(&frontend.name).is_empty());
-    assert_eq!(roster.of(Tier::Catalog).count(), 2);
+    assert_eq!(roster.in_tier(Tier::Catalog).count(), 2);
     assert!(roster.member("catalogB").is_none());
 }
 

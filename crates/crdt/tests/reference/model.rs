@@ -81,7 +81,7 @@ impl Model {
         }
         let mut lines = Lines::new();
         for (item, writes) in items.into_iter().filter(|(_, writes)| self.sum(*writes) > 0) {
-            let mut line = Line::of(self.sum(writes));
+            let mut line = Line::from_count(self.sum(writes));
             for name in members(writes).flat_map(|at| self.writes[at].fields.keys()) {
                 let (_, _, value) = self.winner(writes, name).expect("an edit wrote it");
                 line.fields.insert(name.clone(), value.to_owned());

@@ -154,7 +154,7 @@ impl World<'_> {
         let mut lines = Lines::new();
         for item in ITEMS {
             if self.chance.once_in(2) {
-                let mut line = Line::of(1 + i64::try_from(self.chance.below(2)).expect("small"));
+                let mut line = Line::from_count(1 + i64::try_from(self.chance.below(2)).expect("small"));
                 if self.chance.once_in(3) {
                     let name = (*self.chance.pick(&FIELDS)).to_owned();
                     line.fields.insert(name, self.model.size().to_string());

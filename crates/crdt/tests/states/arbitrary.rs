@@ -133,6 +133,6 @@ fn unknown_fields_of_content_are_refused() {
         serde_json::from_str::<Content>(text).expect_err(text);
     }
     let text = r#"{"type":"counters","items":{"a":{"count":1}}}"#;
-    let items = [("a".to_owned(), Line::of(1))].into();
+    let items = [("a".to_owned(), Line::from_count(1))].into();
     assert_eq!(serde_json::from_str::<Content>(text).expect("content"), Content::Counters { items });
 }

@@ -55,7 +55,7 @@ fn apply_step(all: &mut [CounterMap], number: usize, step: HistoryStep) -> Resul
         },
         HistoryStep::Put(at, seen, item) => {
             let context = all[seen].context();
-            let lines: Lines = item.map(|item| (item.to_owned(), Line::of(1))).into_iter().collect();
+            let lines: Lines = item.map(|item| (item.to_owned(), Line::from_count(1))).into_iter().collect();
             all[at].put(actor(at), &context, &lines, 3).map(drop)
         }
         HistoryStep::Take(at, order, item) => {

@@ -47,7 +47,7 @@ impl ItemState {
         }
         let stamps = with_registers!(stamps);
         let written = stamps.iter().filter(|stamp| stamp.0 > 0);
-        let fields_with_stamp = |wanted: &Stamp| stamps.iter().filter(|stamp| *stamp == wanted).count();
+        let fields_with_stamp = |candidate: &Stamp| stamps.iter().filter(|stamp| *stamp == candidate).count();
         written.copied().max_by_key(fields_with_stamp).unwrap_or(self.title.stamp)
     }
 }

@@ -273,7 +273,7 @@ fn start_process(zookeeper: &str, name: &str, boot: u64) -> Process {
     command.args(["--exact", "with_zookeeper::member_process", "--ignored", "--nocapture"]);
     command.env("MEMBER", format!("{zookeeper} {name} {boot}"));
     command.stdin(std::process::Stdio::piped()).stdout(std::process::Stdio::null());
-    Process::of(&mut command).expect("this program starts")
+    Process::from_command(&mut command).expect("this program starts")
 }
 
 #[tokio::test(flavor = "multi_thread")]

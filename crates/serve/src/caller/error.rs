@@ -10,12 +10,12 @@ use std::time::Duration;
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum CallError {
     /// No connection, so nothing happened. Ask another replica.
-    #[error("{to} cannot be reached: {why}")]
+    #[error("{to} cannot be reached: {reason}")]
     Unreachable {
         /// The replica that was called.
         to: ReplicaName,
         /// The error of the operating system.
-        why: String,
+        reason: String,
     },
     /// No complete response in time. The call may have had an effect: retry with the same key.
     #[error("{to} did not answer within {after_ms} ms")]
@@ -26,12 +26,12 @@ pub enum CallError {
         after_ms: u64,
     },
     /// The connection was lost during the call. The call may have had an effect: retry with the same key.
-    #[error("the call to {to} broke off: {why}")]
+    #[error("the call to {to} broke off: {reason}")]
     Broken {
         /// The replica that was called.
         to: ReplicaName,
         /// The cause.
-        why: String,
+        reason: String,
     },
     /// An error response. Its problem states whether it is certain that nothing happened.
     #[error("{to} refused: {problem}")]
@@ -42,12 +42,12 @@ pub enum CallError {
         problem: Box<Problem>,
     },
     /// An invalid response, from another version or another program. The call may have had an effect.
-    #[error("the answer of {to} cannot be read: {why}")]
+    #[error("the answer of {to} cannot be read: {reason}")]
     Malformed {
         /// The replica that was called.
         to: ReplicaName,
         /// What is invalid.
-        why: String,
+        reason: String,
     },
     /// The caller's queue to that replica is full, so nothing was sent. Ask another replica.
     #[error("too many calls to {to} are waiting")]
@@ -97,16 +97,16 @@ impl CallError {
     }
 
     /// An error before the head of a response.
-    pub(super) fn unsent(to: &Member, why: reqwest::Error) -> Self {
+    pub(super) fn unsent(to: &Member, error: reqwest::Error) -> Self {
         // This includes a connection timeout, after which nothing was sent.
-        if why.is_connect() || why.is_builder() {
-            return Self::Unreachable { to: to.name.clone(), why: root_cause(&why) };
+        if error.is_connect() || error.is_builder() {
+            return Self::Unreachable { to: to.name.clone(), reason: root_cause(&error) };
         }
-        Self::broken(to, why)
+        Self::broken(to, error)
     }
 
-    pub(super) fn broken(to: &Member, why: reqwest::Error) -> Self {
-        Self::Broken { to: to.name.clone(), why: root_cause(&why.without_url()) }
+    pub(super) fn broken(to: &Member, error: reqwest::Error) -> Self {
+        Self::Broken { to: to.name.clone(), reason: root_cause(&error.without_url()) }
     }
 
     /// The error of a call that was abandoned after this time.
@@ -114,8 +114,8 @@ impl CallError {
         Self::TimedOut { to: to.name.clone(), after_ms: u64::try_from(deadline.as_millis()).unwrap_or(u64::MAX) }
     }
 
-    pub(crate) fn malformed(to: &Member, why: &impl ToString) -> Self {
-        Self::Malformed { to: to.name.clone(), why: why.to_string() }
+    pub(crate) fn malformed(to: &Member, reason: &impl ToString) -> Self {
+        Self::Malformed { to: to.name.clone(), reason: reason.to_string() }
     }
 
     pub(super) fn refused(to: &Member, status: u16, body: &[u8]) -> Self {
@@ -192,17 +192,17 @@ mod tests {
     #[test]
     fn calls_that_were_not_sent_are_definite_and_interrupted_ones_are_not() {
         let to = || "orderB".parse().expect("a name");
-        let why = || "why".to_owned();
+        let reason = || "why".to_owned();
         let refused = |status, definite| CallError::Refused {
             to: to(),
             problem: Box::new(Problem { definite, ..Problem::definite(status, ProblemKind::Refused, "x") }),
         };
         // error, definite, worth another replica, shows it is down
         let table = [
-            (CallError::Unreachable { to: to(), why: why() }, true, true, true),
+            (CallError::Unreachable { to: to(), reason: reason() }, true, true, true),
             (CallError::TimedOut { to: to(), after_ms: 1 }, false, true, true),
-            (CallError::Broken { to: to(), why: why() }, false, true, true),
-            (CallError::Malformed { to: to(), why: why() }, false, false, false),
+            (CallError::Broken { to: to(), reason: reason() }, false, true, true),
+            (CallError::Malformed { to: to(), reason: reason() }, false, false, false),
             (CallError::Busy { to: to() }, true, true, false),
             (refused(404, true), true, false, false),
             (refused(503, true), true, true, false),

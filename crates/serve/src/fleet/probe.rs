@@ -36,7 +36,7 @@ pub(super) async fn probe(caller: &Caller, member: &Member) -> Finding {
     let started = Instant::now();
     let answer = match caller.get_any_status(member, "/readyz", PROBE_TIMEOUT).await {
         Ok(answer) => answer,
-        Err(error) => return Finding::Down { why: error.to_string() },
+        Err(error) => return Finding::Down { reason: error.to_string() },
     };
     let rtt_us = u64::try_from(started.elapsed().as_micros()).unwrap_or(u64::MAX);
     let state = serde_json::from_slice::<Ready>(&answer.body);
@@ -46,16 +46,16 @@ pub(super) async fn probe(caller: &Caller, member: &Member) -> Finding {
     match state {
         // Another replica of this cluster uses that port. It must not get requests for this one's stock.
         Ok(state) if state.replica != member.name.as_str() => {
-            Finding::NotReady { why: format!("{} answers at its address", state.replica), detail: None }
+            Finding::NotReady { reason: format!("{} answers at its address", state.replica), detail: None }
         }
         Ok(state) if state.ready => Finding::Ready { detail: state.detail, rtt_us },
-        Ok(state) => Finding::NotReady { why: reasons(&state), detail: Some(state.detail) },
-        Err(_) => Finding::NotReady { why: unexpected_status(answer.status), detail: None },
+        Ok(state) => Finding::NotReady { reason: reasons(&state), detail: Some(state.detail) },
+        Err(_) => Finding::NotReady { reason: unexpected_status(answer.status), detail: None },
     }
 }
 
 fn reasons(state: &Ready) -> String {
-    let causes: Vec<&str> = state.reasons.iter().map(|reason| reason.why.as_str()).collect();
+    let causes: Vec<&str> = state.reasons.iter().map(|reason| reason.message.as_str()).collect();
     causes.join("; ")
 }
 

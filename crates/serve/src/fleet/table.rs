@@ -24,8 +24,8 @@ impl fmt::Display for State {
         match self {
             Self::Unknown => to.write_str("has not been asked yet"),
             Self::Ready => to.write_str("is ready"),
-            Self::NotReady(why) => write!(to, "is not ready ({why})"),
-            Self::Down(why) => write!(to, "is down ({why})"),
+            Self::NotReady(reason) => write!(to, "is not ready ({reason})"),
+            Self::Down(reason) => write!(to, "is down ({reason})"),
         }
     }
 }
@@ -48,8 +48,8 @@ pub struct Seen {
 /// The result of a probe.
 pub(super) enum Finding {
     Ready { detail: Value, rtt_us: u64 },
-    NotReady { why: String, detail: Option<Value> },
-    Down { why: String },
+    NotReady { reason: String, detail: Option<Value> },
+    Down { reason: String },
 }
 
 impl Seen {
@@ -66,11 +66,11 @@ impl Seen {
                 self.rtt_us = Some(rtt_us);
                 State::Ready
             }
-            Finding::NotReady { why, detail } => {
+            Finding::NotReady { reason, detail } => {
                 self.detail = detail.unwrap_or_else(|| json!({}));
-                State::NotReady(why)
+                State::NotReady(reason)
             }
-            Finding::Down { why } => State::Down(why),
+            Finding::Down { reason } => State::Down(reason),
         }
     }
 }
@@ -118,11 +118,11 @@ impl Table {
         if ready.is_empty() { in_state(&State::Unknown) } else { ready }
     }
 
-    /// Waits until `wanted` is true for any member.
-    pub(super) async fn until(&self, wanted: impl Fn(&Seen) -> bool) {
+    /// Waits until `condition` is true for any member.
+    pub(super) async fn until(&self, condition: impl Fn(&Seen) -> bool) {
         let mut changes = self.rows.subscribe();
         // This fails only if the sender is dropped, and `self` owns it.
-        let _ = changes.wait_for(|rows| rows.iter().any(|row| wanted(&row.seen))).await;
+        let _ = changes.wait_for(|rows| rows.iter().any(|row| condition(&row.seen))).await;
     }
 
     /// Returns how often callers have marked this member down. A probe reads it when it starts, for [`Self::record`].
@@ -154,10 +154,10 @@ impl Table {
         recorded
     }
 
-    pub(super) fn mark_down(&self, name: &ReplicaName, why: &str) {
+    pub(super) fn mark_down(&self, name: &ReplicaName, reason: &str) {
         self.with_row(name, |row| {
             row.marks += 1;
-            row.enter(State::Down(why.to_owned()))
+            row.enter(State::Down(reason.to_owned()))
         });
     }
 
@@ -190,8 +190,8 @@ impl Row {
             let replica = self.seen.member.name.to_string();
             match &state {
                 State::Ready => tracing::info!(replica, "is ready"),
-                State::NotReady(why) => tracing::info!(replica, why, "is not ready"),
-                State::Down(why) => tracing::warn!(replica, why, "is down"),
+                State::NotReady(reason) => tracing::info!(replica, why = reason, "is not ready"),
+                State::Down(reason) => tracing::warn!(replica, why = reason, "is down"),
                 State::Unknown => {}
             }
             metrics::gauge!("peer_ready", "peer" => replica).set(if state == State::Ready { 1.0 } else { 0.0 });
@@ -237,9 +237,9 @@ mod tests {
         assert_eq!(names(&table), ["orderA", "orderB"]);
         table.record(1, good(), 0);
         assert_eq!(names(&table), ["orderB"]);
-        table.record(1, Finding::Down { why: "gone".into() }, 0);
+        table.record(1, Finding::Down { reason: "gone".into() }, 0);
         assert_eq!(names(&table), ["orderA"]);
-        table.record(0, Finding::NotReady { why: "starting".into(), detail: None }, 0);
+        table.record(0, Finding::NotReady { reason: "starting".into(), detail: None }, 0);
         assert_eq!(names(&table), Vec::<String>::new());
     }
 
@@ -255,14 +255,14 @@ mod tests {
     }
 
     #[test]
-    fn a_successful_call_marks_a_new_member_ready_but_not_one_that_is_down_or_stopping() {
+    fn successful_call_marks_only_a_new_member_ready() {
         let table = pair();
         table.heard_from(&name("orderA"));
         assert!(table.is_ready(&name("orderA")));
         table.mark_down(&name("orderA"), "broke off");
         table.heard_from(&name("orderA"));
         assert!(!table.is_ready(&name("orderA")));
-        table.record(1, Finding::NotReady { why: "stopping".into(), detail: None }, 0);
+        table.record(1, Finding::NotReady { reason: "stopping".into(), detail: None }, 0);
         table.heard_from(&name("orderB"));
         assert_eq!(table.view()[1].state, State::NotReady("stopping".into()));
     }

@@ -38,33 +38,33 @@ pub enum ServeError {
         address: SocketAddr,
     },
     /// Another error while it tried to listen.
-    #[error("{replica} cannot listen on {address}: {why}")]
+    #[error("{replica} cannot listen on {address}: {error}")]
     CannotListen {
         /// The replica.
         replica: ReplicaName,
         /// Its address.
         address: SocketAddr,
         /// The error of the operating system. It is part of the message, so it is not the `source`.
-        why: io::Error,
+        error: io::Error,
     },
     /// The server failed while it was serving.
-    #[error("the server of {replica} failed: {why}")]
+    #[error("the server of {replica} failed: {error}")]
     Failed {
         /// The replica.
         replica: ReplicaName,
         /// The cause.
-        why: io::Error,
+        error: io::Error,
     },
 }
 
 impl ServeError {
-    pub(super) fn listening(member: &Member, why: io::Error) -> Self {
+    pub(super) fn listening(member: &Member, error: io::Error) -> Self {
         let (replica, address) = (member.name.clone(), member.address());
-        match why.kind() {
+        match error.kind() {
             io::ErrorKind::AddrInUse => Self::PortInUse { replica, address },
             io::ErrorKind::AddrNotAvailable => Self::AddressNotHere { replica, address },
             io::ErrorKind::PermissionDenied => Self::Forbidden { replica, address },
-            _ => Self::CannotListen { replica, address, why },
+            _ => Self::CannotListen { replica, address, error },
         }
     }
 }

@@ -87,7 +87,7 @@ async fn an_answer_that_is_too_large_or_invalid_is_malformed() {
     let shop = start(member("catalogA", 0), &secrets, routes);
     let caller = caller(&secrets).with_answers_up_to(64 * 1024);
     let endless = caller.get::<Value>(&shop.member, "/endless", LONG).await.unwrap_err();
-    assert!(matches!(&endless, CallError::Malformed { why, .. } if why.contains("65536")), "{endless}");
+    assert!(matches!(&endless, CallError::Malformed { reason, .. } if reason.contains("65536")), "{endless}");
     let strange = caller.get::<Vec<u8>>(&shop.member, "/healthz", LONG).await.unwrap_err();
     assert!(matches!(strange, CallError::Malformed { .. }), "{strange}");
     shop.stop().await;
@@ -103,7 +103,7 @@ async fn a_replica_that_does_not_listen_is_unreachable_and_the_error_is_definite
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_replica_that_accepts_but_does_not_respond_times_out_and_the_error_is_not_definite() {
+async fn silent_replica_times_out_with_an_indefinite_error() {
     let (_listener, port) = listener().await;
     let paused = member("catalogB", port);
     let deadline = Duration::from_millis(50);

@@ -28,7 +28,7 @@ async fn form(Form(basket): Form<Basket>) -> impl Responder {
     basket.quantity.to_string()
 }
 
-async fn asked(Query(basket): Query<Basket>) -> impl Responder {
+async fn read_basket(Query(basket): Query<Basket>) -> impl Responder {
     basket.quantity.to_string()
 }
 
@@ -61,7 +61,7 @@ fn routes(config: &mut ServiceConfig) {
                 .service(web::resource("/ours").route(web::post().to(ours)))
                 .service(web::resource("/plain").route(web::post().to(plain)))
                 .service(web::resource("/form").route(web::post().to(form)))
-                .service(web::resource("/asked").route(get_or_head(asked)))
+                .service(web::resource("/asked").route(get_or_head(read_basket)))
                 .service(web::resource("/plainly_asked").route(get_or_head(plainly_asked)))
                 .service(web::resource("/item/{id}").route(get_or_head(numbered)).route(web::put().to(numbered)))
                 .service(web::resource("/whole").route(web::post().to(whole)))

@@ -17,12 +17,12 @@ fn watch(secrets: &Secrets, members: &[&Member]) -> Fleet {
     Fleet::watch(caller(secrets), members.iter().map(|&member| member.clone()).collect())
 }
 
-/// Waits until the first member is in a state that `wanted` accepts, and returns it.
-async fn wait_for_state(fleet: &Fleet, wanted: impl Fn(&State) -> bool) -> State {
+/// Waits until the first member is in a state that `condition` accepts, and returns it.
+async fn wait_for_state(fleet: &Fleet, condition: impl Fn(&State) -> bool) -> State {
     let seen = async {
         loop {
             let state = fleet.view()[0].state.clone();
-            if wanted(&state) {
+            if condition(&state) {
                 return state;
             }
             tokio::task::yield_now().await;

@@ -88,10 +88,10 @@ async fn each_request_gets_its_own_answer_and_requests_are_sent_in_batches() {
 async fn requests_that_wait_for_a_slot_are_sent_as_one_batch_in_order() {
     let squarer = Squarer::new(0);
     let (running, batch_queue) = squarer.start();
-    let mut asked = Vec::new();
+    let mut calls = Vec::new();
     // Two single requests are sent at once, in separate calls, and take both slots.
     for number in [1, 2] {
-        asked.push(tokio::spawn({
+        calls.push(tokio::spawn({
             let batch_queue = batch_queue.clone();
             async move { batch_queue.ask(number).await }
         }));
@@ -103,8 +103,8 @@ async fn requests_that_wait_for_a_slot_are_sent_as_one_batch_in_order() {
     assert!(futures::poll!(&mut rest).is_pending());
     squarer.open.add_permits(3);
     assert_eq!(timeout(WAIT_TIMEOUT, rest).await.unwrap(), [9, 16, 25, 36, 49].map(Ok));
-    for (asked, square) in asked.into_iter().zip([1, 4]) {
-        assert_eq!(asked.await.unwrap(), Ok(square));
+    for (call, square) in calls.into_iter().zip([1, 4]) {
+        assert_eq!(call.await.unwrap(), Ok(square));
     }
     assert_eq!(squarer.batches(), [vec![1], vec![2], vec![3, 4, 5, 6, 7]]);
     running.stop().await;
@@ -185,7 +185,7 @@ async fn an_error_of_a_call_is_returned_to_all_its_callers_and_the_queue_continu
         );
     }
     for answer in short.await {
-        assert!(matches!(&answer, Err(CallError::Malformed { why, .. }) if why == "2 answers to 3 requests"));
+        assert!(matches!(&answer, Err(CallError::Malformed { reason, .. }) if reason == "2 answers to 3 requests"));
     }
     assert_eq!((first.await, batch_queue.ask(5).await), (Ok(1), Ok(25)));
     running.stop().await;

@@ -38,7 +38,7 @@ async fn slow(gate: Data<Gate>) -> &'static str {
 async fn a_server_that_is_stopping_finishes_accepted_requests_and_accepts_no_others() {
     let gate = Gate::closed();
     let shop = start(member("orderA", 0), &secrets(), gate.routes());
-    let asked = tokio::spawn(client().get(shop.url("/slow")).send());
+    let request = tokio::spawn(client().get(shop.url("/slow")).send());
     timeout(WAIT_TIMEOUT, gate.begun.acquire()).await.unwrap().unwrap().forget();
 
     shop.stopper.stop();
@@ -47,7 +47,7 @@ async fn a_server_that_is_stopping_finishes_accepted_requests_and_accepts_no_oth
     assert!(!shop.ended.is_finished());
 
     gate.open.add_permits(1);
-    let answer = timeout(WAIT_TIMEOUT, asked).await.unwrap().unwrap().unwrap();
+    let answer = timeout(WAIT_TIMEOUT, request).await.unwrap().unwrap().unwrap();
     assert_eq!(answer.text().await.unwrap(), "done");
     timeout(WAIT_TIMEOUT, shop.ended).await.unwrap().unwrap().unwrap();
 }
@@ -56,14 +56,14 @@ async fn a_server_that_is_stopping_finishes_accepted_requests_and_accepts_no_oth
 async fn a_second_stop_signal_ends_a_server_at_once() {
     let gate = Gate::closed();
     let shop = start(member("orderA", 0), &secrets(), gate.routes());
-    let asked = tokio::spawn(client().get(shop.url("/slow")).send());
+    let request = tokio::spawn(client().get(shop.url("/slow")).send());
     timeout(WAIT_TIMEOUT, gate.begun.acquire()).await.unwrap().unwrap().forget();
 
     shop.stopper.stop();
     refused(shop.member.address()).await;
     shop.stopper.stop();
     timeout(WAIT_TIMEOUT, shop.ended).await.unwrap().unwrap().unwrap();
-    assert!(timeout(WAIT_TIMEOUT, asked).await.unwrap().unwrap().is_err(), "its request was cut off");
+    assert!(timeout(WAIT_TIMEOUT, request).await.unwrap().unwrap().is_err(), "its request was cut off");
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -37,7 +37,7 @@ async fn read_part(stream: &mut TcpStream) -> String {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_connection_is_closed_if_the_client_does_not_read_but_not_if_the_stream_is_idle() {
+async fn unread_connection_is_closed_but_an_idle_stream_is_not() {
     let (left, speak) = (Arc::new(Notify::new()), Arc::new(Notify::new()));
     let (leaves, speaks) = (Arc::clone(&left), Arc::clone(&speak));
     let limits = Limits { workers: 1, unread: LIMIT, stop: Duration::ZERO, ..Limits::default() };

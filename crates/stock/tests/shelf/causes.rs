@@ -34,7 +34,7 @@ fn written(commands: Vec<Command>) -> (Vec<Op>, Batch) {
 }
 
 fn reasons(ops: &[Op]) -> Vec<&Provenance> {
-    ops.iter().filter_map(Op::why).collect()
+    ops.iter().filter_map(Op::provenance).collect()
 }
 
 #[test]

@@ -120,8 +120,8 @@ proptest! {
         let mut shelf = Shelf::new(ME, Numbers::new('A', 0, false));
         let mut seq = 0;
         let title = Fields { title: Some("A book".into()), ..Fields::default() };
-        write(&mut shelf, &mut seq, Op::Set { item: ItemId(1), hlc: 1, fields: title, why: None })?;
-        write(&mut shelf, &mut seq, Op::Mint { item: ItemId(1), n: 5, reference: "opening-1".into(), why: None })?;
+        write(&mut shelf, &mut seq, Op::Set { item: ItemId(1), hlc: 1, fields: title, provenance: None })?;
+        write(&mut shelf, &mut seq, Op::Mint { item: ItemId(1), n: 5, reference: "opening-1".into(), provenance: None })?;
         let mut own = Own { mine: 5, ..Own::default() };
         for (at, (writer, text)) in (1_u64..).zip(&theirs) {
             let Some(op) = read(text) else { continue };

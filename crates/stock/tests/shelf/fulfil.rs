@@ -23,8 +23,8 @@ impl Replica {
     fn new(me: ActorId) -> Self {
         let mut replica = Self { shelf: Shelf::new(me, Numbers::new('A', 0, false)), written: Vec::new() };
         let fields = Fields { title: Some("Emma".into()), cost: Money::from_cents(100).ok(), ..Fields::default() };
-        replica.write(Op::Set { item: BOOK, hlc: 1, fields, why: None });
-        replica.write(Op::Mint { item: BOOK, n: 2, reference: format!("opening-{me}"), why: None });
+        replica.write(Op::Set { item: BOOK, hlc: 1, fields, provenance: None });
+        replica.write(Op::Mint { item: BOOK, n: 2, reference: format!("opening-{me}"), provenance: None });
         replica
     }
 
@@ -70,8 +70,8 @@ impl Replica {
     fn sells_two(me: ActorId) -> Self {
         let (mut replica, other) = (Self::new(me), ItemId(2));
         let fields = Fields { title: Some("Kim".into()), ..Fields::default() };
-        replica.write(Op::Set { item: other, hlc: 1, fields, why: None });
-        replica.write(Op::Mint { item: other, n: 1, reference: format!("other-{me}"), why: None });
+        replica.write(Op::Set { item: other, hlc: 1, fields, provenance: None });
+        replica.write(Op::Mint { item: other, n: 1, reference: format!("other-{me}"), provenance: None });
         let basket =
             [BOOK, other].map(|item| Line { item, quantity: Quantity::ONE }).to_vec().try_into().expect("a basket");
         let Sold::Now(op) = replica.shelf.sell(&Purchase::new(ORDER, Buyer::default(), basket), 0) else {

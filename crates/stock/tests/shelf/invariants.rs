@@ -105,7 +105,7 @@ impl Replica {
         let short = |line: &Line| {
             let book = self.shelf.book(line.item).expect("the opening stock is known");
             let left: u64 = (10..13).map(|actor| book.units_of(ActorId::from_bits(actor))).sum();
-            let shortfall = Shortfall { item: line.item, wanted: line.quantity, left: Some(left) };
+            let shortfall = Shortfall { item: line.item, requested: line.quantity, left: Some(left) };
             (left < line.quantity.units().into()).then_some(shortfall)
         };
         basket.lines().iter().filter_map(short).collect()
@@ -124,8 +124,13 @@ impl Shop {
                 cost: Some(Money::from_cents(100).expect("a price")),
                 ..stock::Fields::default()
             };
-            shop.0[0].write(Op::Set { item: ItemId(item), hlc: 1, fields, why: None });
-            shop.0[0].write(Op::Mint { item: ItemId(item), n: 3, reference: format!("opening-{item}"), why: None });
+            shop.0[0].write(Op::Set { item: ItemId(item), hlc: 1, fields, provenance: None });
+            shop.0[0].write(Op::Mint {
+                item: ItemId(item),
+                n: 3,
+                reference: format!("opening-{item}"),
+                provenance: None,
+            });
         }
         for to in 1..replicas {
             shop.read(0, to, usize::MAX);

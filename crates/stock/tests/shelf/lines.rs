@@ -5,7 +5,7 @@ use domain::{Buyer, ItemId, OrderId, Quantity, Shortfall};
 use journal::ActorId;
 use std::time::Duration;
 use stock::command::{Holder, Lack, NotSold, TransferAnswer};
-use stock::help::{Ask, SaleWithPeers, Step};
+use stock::peer_sales::{Ask, PeerSaleStep, SaleWithPeers};
 use stock::{Fields, Granted, Missing, Numbers, Op, Shelf, Sold, TransferMode};
 use uuid::Uuid;
 
@@ -43,11 +43,11 @@ impl Shop {
         };
         for (item, at_a, at_b) in stock {
             let fields = Fields { title: Some(format!("Book {item}")), ..Fields::default() };
-            shop.write(A, &Op::Set { item: ItemId(*item), hlc: 1, fields, why: None });
+            shop.write(A, &Op::Set { item: ItemId(*item), hlc: 1, fields, provenance: None });
             for (actor, n) in [(A, at_a), (B, at_b)] {
                 shop.write(
                     actor,
-                    &Op::Mint { item: ItemId(*item), n: *n, reference: format!("{item} {actor:?}"), why: None },
+                    &Op::Mint { item: ItemId(*item), n: *n, reference: format!("{item} {actor:?}"), provenance: None },
                 );
             }
         }
@@ -71,7 +71,7 @@ impl Shop {
 fn every_line_that_falls_short_is_named_and_no_other() {
     let mut shop = Shop::with(&[(1, 5, 0), (2, 1, 1), (3, 0, 0), (4, 0, 9)]);
     let purchase = purchase(&[(1, 5), (2, 3), (3, 1), (4, 9), (99, 2)]);
-    let short = |item, requested, left| Shortfall { item: ItemId(item), wanted: units(requested), left };
+    let short = |item, requested, left| Shortfall { item: ItemId(item), requested: units(requested), left };
     let lines = vec![short(2, 3, Some(2)), short(3, 1, Some(0)), short(99, 2, None)];
     for shelf in [&mut shop.a, &mut shop.b] {
         assert_eq!(shelf.sell(&purchase, 0), Sold::Refused(Refused::Short { lines: lines.clone() }));
@@ -81,7 +81,7 @@ fn every_line_that_falls_short_is_named_and_no_other() {
 #[test]
 fn a_basket_that_only_this_replica_lacks_is_not_refused() {
     let mut shop = Shop::with(&[(1, 5, 0), (2, 1, 1), (4, 0, 9)]);
-    let missing = |item, held, required| Missing { item: ItemId(item), held, wanted: required };
+    let missing = |item, held, required| Missing { item: ItemId(item), held, required };
     let sold = shop.a.sell(&purchase(&[(1, 5), (2, 2), (4, 1)]), 0);
     assert_eq!(sold, Sold::NeedsUnits(vec![missing(2, 1, 2), missing(4, 0, 1)]));
 }
@@ -92,18 +92,18 @@ fn units_of_all_lines_are_fetched_in_one_request() {
     let purchase = purchase(&[(1, 2), (2, 2), (3, 1)]);
     let lack = |item, held, required| {
         let holders = vec![Holder { actor: B, units: 1, given: 0 }];
-        Lack { item: ItemId(item), held, wanted: required, holders }
+        Lack { item: ItemId(item), held, required, holders }
     };
     let mut peer_sale = SaleWithPeers::new(purchase.clone());
     let step = peer_sale.decided(Err(NotSold::NeedsUnits(vec![lack(2, 1, 2), lack(3, 0, 1)])), AT_ONCE);
     // `Gather` takes even the last unit, because the sale is made here and can't use units at the holder.
     let requests = [2, 3].map(|item| Ask { item: ItemId(item), at_least: 1, mode: TransferMode::Gather });
-    assert_eq!(step, Step::Ask { from: B, requests: requests.to_vec() });
+    assert_eq!(step, PeerSaleStep::Ask { from: B, requests: requests.to_vec() });
     for request in requests {
         let Granted::Now(give) = shop.b.grant(&request.by(A)) else { panic!("B has one") };
         shop.write(B, &give);
     }
-    assert_eq!(peer_sale.answered(B, &[TransferAnswer::Given; 2]), Step::Decide);
+    assert_eq!(peer_sale.answered(B, &[TransferAnswer::Given; 2]), PeerSaleStep::Decide);
     let Sold::Now(sell) = shop.a.sell(&purchase, 0) else { panic!("everything is here") };
     shop.write(A, &sell);
     assert_eq!([1, 2, 3].map(|item| shop.count(item)), [0, 0, 0]);
@@ -115,15 +115,18 @@ fn another_holder_is_asked_for_the_units_of_a_silent_one() {
     let third = ActorId::from_bits(3);
     let lack = |item, actors: &[ActorId]| {
         let holders = actors.iter().map(|actor| Holder { actor: *actor, units: 1, given: 0 }).collect();
-        Lack { item: ItemId(item), held: 0, wanted: 1, holders }
+        Lack { item: ItemId(item), held: 0, required: 1, holders }
     };
     let ask = |item| Ask { item: ItemId(item), at_least: 1, mode: TransferMode::Gather };
     let mut peer_sale = SaleWithPeers::new(purchase(&[(1, 1), (2, 1), (3, 1)]));
     let lacks = vec![lack(1, &[B, third]), lack(2, &[third]), lack(3, &[B])];
     let step = peer_sale.decided(Err(NotSold::NeedsUnits(lacks)), AT_ONCE);
-    assert_eq!(step, Step::Ask { from: B, requests: vec![ask(1), ask(3)] });
-    assert_eq!(peer_sale.answered(B, &[]), Step::Ask { from: third, requests: vec![ask(1), ask(2)] });
-    assert_eq!(peer_sale.answered(third, &[TransferAnswer::Given; 2]), Step::Away { item: ItemId(3), holder: B });
+    assert_eq!(step, PeerSaleStep::Ask { from: B, requests: vec![ask(1), ask(3)] });
+    assert_eq!(peer_sale.answered(B, &[]), PeerSaleStep::Ask { from: third, requests: vec![ask(1), ask(2)] });
+    assert_eq!(
+        peer_sale.answered(third, &[TransferAnswer::Given; 2]),
+        PeerSaleStep::Away { item: ItemId(3), holder: B }
+    );
 }
 
 #[test]
@@ -136,7 +139,7 @@ fn a_basket_that_falls_short_after_units_were_gathered_leaves_them_on_the_shelf(
     let other = Purchase { order: OrderId(Uuid::from_u128(2)), ..purchase(&[(2, 1)]) };
     let Sold::Now(sell) = shop.a.sell(&other, 0) else { panic!("A has it") };
     shop.write(A, &sell);
-    let short = vec![Shortfall { item: ItemId(2), wanted: Quantity::ONE, left: Some(0) }];
+    let short = vec![Shortfall { item: ItemId(2), requested: Quantity::ONE, left: Some(0) }];
     assert_eq!(shop.a.sell(&purchase(&[(1, 1), (2, 1)]), 0), Sold::Refused(Refused::Short { lines: short }));
     assert_eq!(shop.count(1), 1);
 }

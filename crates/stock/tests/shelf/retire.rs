@@ -18,7 +18,7 @@ const NONE: BTreeSet<ItemId> = BTreeSet::new();
 fn shelf(units: &[(ActorId, u64)]) -> Shelf {
     let mut shelf = Shelf::new(ME, Numbers::new('A', 0, false));
     for (actor, n) in units {
-        shelf.apply(*actor, 1, Op::Mint { item: BOOK, n: *n, reference: format!("opening-{actor}"), why: None });
+        shelf.apply(*actor, 1, Op::Mint { item: BOOK, n: *n, reference: format!("opening-{actor}"), provenance: None });
     }
     shelf
 }
@@ -69,7 +69,7 @@ fn units_that_lost_actors_gave_each_other_unseen_are_found_among_all_of_them() {
 fn a_sale_without_units_for_it_is_not_adopted_and_says_how_many_there_are() {
     let shelf = shelf(&[(ME, 1), (LOST, 3)]);
     let refused = shelf.adopt(&placed(1, LOST, 5), &[LOST], &NONE);
-    assert_eq!(refused, Err(ConservationError::Oversold { item: BOOK, wanted: 5, held: 4 }));
+    assert_eq!(refused, Err(ConservationError::Oversold { item: BOOK, required: 5, held: 4 }));
 }
 
 #[test]

@@ -22,9 +22,9 @@ impl Shop {
         let shelf = |index| Shelf::new(actor(index), Numbers::new('A', 0, false));
         let mut shop = Self { shelves: (0..held.len()).map(shelf).collect(), seqs: vec![0; held.len()] };
         let fields = Fields { title: Some("A book".into()), ..Fields::default() };
-        shop.write(0, &Op::Set { item: ITEM, hlc: 1, fields, why: None });
+        shop.write(0, &Op::Set { item: ITEM, hlc: 1, fields, provenance: None });
         for (index, n) in held.iter().enumerate() {
-            shop.write(index, &Op::Mint { item: ITEM, n: *n, reference: format!("opening-{index}"), why: None });
+            shop.write(index, &Op::Mint { item: ITEM, n: *n, reference: format!("opening-{index}"), provenance: None });
         }
         shop
     }

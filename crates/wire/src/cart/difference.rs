@@ -18,10 +18,10 @@ pub struct LayoutDiff<'a> {
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum LayoutDiffError {
     /// The replica can't be removed, because it holds nothing.
-    #[error("{wanted}: {name} holds nothing under this layout")]
+    #[error("{option}: {name} holds nothing under this layout")]
     HoldsNothing {
         /// `remove` or `lost`.
-        wanted: &'static str,
+        option: &'static str,
         /// The replica.
         name: String,
     },
@@ -36,7 +36,7 @@ impl Layouts {
     /// # Errors
     /// See [`LayoutDiffError`].
     pub fn differing(&self, difference: &LayoutDiff<'_>) -> Result<LayoutRequest, LayoutDiffError> {
-        let holds_nothing = |wanted, name: &str| LayoutDiffError::HoldsNothing { wanted, name: name.to_owned() };
+        let holds_nothing = |option, name: &str| LayoutDiffError::HoldsNothing { option, name: name.to_owned() };
         let mut holders = self.latest().holders.clone();
         for name in &difference.remove {
             holders.remove(*name).ok_or_else(|| holds_nothing("remove", name))?;
@@ -71,21 +71,21 @@ mod tests {
         Layouts::first(Layout::first(members), BTreeSet::new())
     }
 
-    fn names(wanted: &LayoutRequest) -> Vec<&str> {
-        wanted.holders.keys().map(String::as_str).collect()
+    fn names(request: &LayoutRequest) -> Vec<&str> {
+        request.holders.keys().map(String::as_str).collect()
     }
 
     #[test]
     fn a_difference_adds_removes_and_gives_up_replicas_and_keeps_the_others() {
         let now = layouts(&["cartA", "cartB", "cartC"]);
         let difference = LayoutDiff { add: vec![("cartD", "host".into())], remove: vec!["cartA"], lost: vec!["cartB"] };
-        let wanted = now.differing(&difference).expect("a layout");
-        assert_eq!((names(&wanted), wanted.lost.len()), (vec!["cartC", "cartD"], 1));
+        let request = now.differing(&difference).expect("a layout");
+        assert_eq!((names(&request), request.lost.len()), (vec!["cartC", "cartD"], 1));
         // A change that replaces an unfinished one keeps its lost replica.
-        let coming = now.change(wanted).expect("a change");
-        let wanted = coming.differing(&LayoutDiff { add: vec![("cartA", "a".into())], ..LayoutDiff::default() });
-        let wanted = wanted.expect("a layout");
-        assert_eq!((names(&wanted), wanted.lost.contains("cartB")), (vec!["cartA", "cartC", "cartD"], true));
+        let coming = now.change(request).expect("a change");
+        let request = coming.differing(&LayoutDiff { add: vec![("cartA", "a".into())], ..LayoutDiff::default() });
+        let request = request.expect("a layout");
+        assert_eq!((names(&request), request.lost.contains("cartB")), (vec!["cartA", "cartC", "cartD"], true));
         let back = coming.differing(&LayoutDiff { add: vec![("cartB", "b".into())], ..LayoutDiff::default() });
         assert!(back.expect("a layout").lost.is_empty(), "a replica that is back is not lost");
         let again = coming.differing(&LayoutDiff { lost: vec!["cartB"], ..LayoutDiff::default() });

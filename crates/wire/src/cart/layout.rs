@@ -217,9 +217,9 @@ impl Layouts {
     ///
     /// # Errors
     /// See [`LayoutChangeError`].
-    pub fn change(&self, wanted: LayoutRequest) -> Result<Self, LayoutChangeError> {
+    pub fn change(&self, request: LayoutRequest) -> Result<Self, LayoutChangeError> {
         let version = self.latest().version.checked_add(1).ok_or(LayoutChangeError::Spent)?;
-        let LayoutRequest { holders, by, lost } = wanted;
+        let LayoutRequest { holders, by, lost } = request;
         if let Some(both) = lost.iter().find(|name| holders.contains_key(*name)) {
             return Err(LayoutChangeError::LostHolds(both.clone()));
         }

@@ -90,10 +90,10 @@ mod tests {
         let books = [Book::new(state(1, &[(1, 1, 7)])), Book::new(hostile)];
         for count in 0..=2 {
             let books = &books[..count];
-            let wanted = Items::found(books.iter().map(|book| Item::from(book.state())).collect());
-            assert_eq!(list_body(books.iter()), serde_json::to_vec(&wanted).expect("plain data"));
+            let expected = Items::found(books.iter().map(|book| Item::from(book.state())).collect());
+            assert_eq!(list_body(books.iter()), serde_json::to_vec(&expected).expect("plain data"));
         }
-        let wanted = Items::found(vec![Item::from(books[0].state())]);
-        assert_eq!(*books[0].lookup(), serde_json::to_vec(&wanted).expect("plain data"));
+        let expected = Items::found(vec![Item::from(books[0].state())]);
+        assert_eq!(*books[0].lookup(), serde_json::to_vec(&expected).expect("plain data"));
     }
 }

@@ -32,7 +32,7 @@ impl Age {
     /// Returns the age at `now` of the answer to a request that was sent at `asked_at`.
     ///
     /// The age counts from the request, because changes after it may be missing in the answer.
-    pub fn of(asked_at: Instant, now: Instant) -> Self {
+    pub fn since(asked_at: Instant, now: Instant) -> Self {
         match now.saturating_duration_since(asked_at) {
             age if age < FRESH => Self::Fresh,
             age if age < TTL => Self::Ageing,
@@ -44,7 +44,7 @@ impl Age {
 
 /// A cached book.
 #[derive(Clone, Debug)]
-pub struct Known {
+pub struct CachedBook {
     /// The book.
     pub book: Arc<Book>,
     /// Time of the latest request whose answer is merged into the book.
@@ -67,30 +67,30 @@ pub enum Joined {
     /// The book is not cached and was not requested. Pushes must not fill the cache with books that customers do not open.
     NotWanted,
     /// The state is the same; the book may be fresher.
-    Same(Known),
+    Same(CachedBook),
     /// The state has changed.
-    Changed(Known),
+    Changed(CachedBook),
 }
 
 /// Merges a new state into the cached book. All states enter the cache through this function.
-pub fn join(old: Option<Known>, news: BookUpdate) -> Joined {
+pub fn join(old: Option<CachedBook>, news: BookUpdate) -> Joined {
     let Some(old) = old else {
         return match news.asked_at {
-            Some(asked_at) => Joined::Changed(Known { book: Arc::new(Book::new(news.state)), asked_at }),
+            Some(asked_at) => Joined::Changed(CachedBook { book: Arc::new(Book::new(news.state)), asked_at }),
             None => Joined::NotWanted,
         };
     };
     let asked_at = news.asked_at.map_or(old.asked_at, |asked_at| asked_at.max(old.asked_at));
     if news.state == *old.book.state() {
         // Most incoming states are already known, above all in search results. This path copies nothing.
-        return Joined::Same(Known { book: old.book, asked_at });
+        return Joined::Same(CachedBook { book: old.book, asked_at });
     }
     let mut state = old.book.state().clone();
     state.join(news.state);
     if state == *old.book.state() {
-        Joined::Same(Known { book: old.book, asked_at })
+        Joined::Same(CachedBook { book: old.book, asked_at })
     } else {
-        Joined::Changed(Known { book: Arc::new(Book::new(state)), asked_at })
+        Joined::Changed(CachedBook { book: Arc::new(Book::new(state)), asked_at })
     }
 }
 
@@ -106,27 +106,27 @@ mod tests {
         state(1, &[(1, a, net(a)), (2, b, net(b))])
     }
 
-    fn merged(old: Option<Known>, news: BookUpdate) -> Option<Known> {
+    fn merged(old: Option<CachedBook>, news: BookUpdate) -> Option<CachedBook> {
         match join(old.clone(), news) {
             Joined::NotWanted => old,
-            Joined::Same(known) | Joined::Changed(known) => Some(known),
+            Joined::Same(cached) | Joined::Changed(cached) => Some(cached),
         }
     }
 
     prop_compose! {
-        fn news(base: Instant)(a in 1_u64..6, b in 1_u64..6, asked in prop::option::of(0_u64..2000)) -> BookUpdate {
-            BookUpdate { state: at(a, b), asked_at: asked.map(|ms| base + Duration::from_millis(ms)) }
+        fn news(base: Instant)(a in 1_u64..6, b in 1_u64..6, sent_ms in prop::option::of(0_u64..2000)) -> BookUpdate {
+            BookUpdate { state: at(a, b), asked_at: sent_ms.map(|ms| base + Duration::from_millis(ms)) }
         }
     }
 
     proptest! {
         #[test]
         fn a_book_never_returns_to_an_older_state(all in prop::collection::vec(news(Instant::now()), 1..12)) {
-            let mut known = None;
+            let mut cached = None;
             for news in all {
-                let before = known.clone();
-                known = merged(known, news);
-                if let (Some(before), Some(after)) = (before, &known) {
+                let before = cached.clone();
+                cached = merged(cached, news);
+                if let (Some(before), Some(after)) = (before, &cached) {
                     prop_assert!(after.book.state().contains(&before.book.state().versions()));
                     prop_assert!(after.asked_at >= before.asked_at);
                 }
@@ -171,16 +171,16 @@ mod tests {
         let start = Instant::now();
         let filled = merged(None, BookUpdate { state: at(1, 1), asked_at: Some(start) }).expect("filled");
         let again = join(Some(filled.clone()), BookUpdate { state: at(1, 1), asked_at: Some(start + TTL) });
-        let Joined::Same(known) = again else { panic!("nothing has changed: {again:?}") };
-        assert!(Arc::ptr_eq(&known.book, &filled.book));
-        assert_eq!(known.asked_at, start + TTL);
+        let Joined::Same(cached) = again else { panic!("nothing has changed: {again:?}") };
+        assert!(Arc::ptr_eq(&cached.book, &filled.book));
+        assert_eq!(cached.asked_at, start + TTL);
     }
 
     #[test]
     fn an_answer_ages_from_fresh_to_too_old() {
         let start = Instant::now();
-        let ages = [Duration::ZERO, FRESH, TTL, STALE].map(|age| Age::of(start, start + age));
+        let ages = [Duration::ZERO, FRESH, TTL, STALE].map(|age| Age::since(start, start + age));
         assert_eq!(ages, [Age::Fresh, Age::Ageing, Age::Expired, Age::TooOld]);
-        assert_eq!(Age::of(start + TTL, start), Age::Fresh, "asked in the future: clocks of two threads may differ");
+        assert_eq!(Age::since(start + TTL, start), Age::Fresh, "asked in the future: clocks of two threads may differ");
     }
 }

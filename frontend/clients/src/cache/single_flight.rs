@@ -64,11 +64,11 @@ where
         let removal = RemoveOnDrop { in_progress: Arc::clone(&self.in_progress), key };
         let question = ask();
         tokio::spawn(async move {
-            let said = question.await;
+            let result = question.await;
             // Remove the key first: a caller that has this answer and asks again needs a new request.
             drop(removal);
             // Fails if no caller waits any more.
-            let _ = answer.send(said);
+            let _ = answer.send(result);
         });
         flight
     }
@@ -83,12 +83,12 @@ mod tests {
     #[tokio::test]
     async fn a_hundred_callers_share_one_request_and_the_next_starts_another() {
         let flights: SingleFlight<u32, usize> = SingleFlight::default();
-        let (asked, go) = (Arc::new(AtomicUsize::new(0)), Arc::new(Notify::new()));
+        let (calls, go) = (Arc::new(AtomicUsize::new(0)), Arc::new(Notify::new()));
         let question = || {
-            let (asked, go) = (Arc::clone(&asked), Arc::clone(&go));
+            let (calls, go) = (Arc::clone(&calls), Arc::clone(&go));
             async move {
                 go.notified().await;
-                asked.fetch_add(1, Ordering::SeqCst) + 1
+                calls.fetch_add(1, Ordering::SeqCst) + 1
             }
         };
         let waiting: Vec<_> = (0..100).map(|_| flights.ask(1, question)).collect();

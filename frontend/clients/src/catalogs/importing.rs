@@ -31,10 +31,10 @@ impl Catalogs {
     ///
     /// # Errors
     /// The catalog's refusal, or 503.
-    pub async fn begin_upload(&self, wanted: &ImportOptions) -> Result<Sending<'_>, Problem> {
+    pub async fn begin_upload(&self, options: &ImportOptions) -> Result<Sending<'_>, Problem> {
         let mut answer = Err(Problem::from(CatalogsError("none is ready".into())));
         for to in self.fleet().ready() {
-            match self.replicas.caller().post(&to, paths::IMPORTS, wanted, REQUEST_TIMEOUT).await {
+            match self.replicas.caller().post(&to, paths::IMPORTS, options, REQUEST_TIMEOUT).await {
                 Ok(id) => return Ok(Sending { catalogs: self, to, id, sent: 0, rest: BytesMut::new() }),
                 Err(CallError::Refused { problem, .. }) if problem.status == 422 => return Err(*problem),
                 Err(error) => answer = Err(to_problem(error)),
@@ -63,10 +63,10 @@ impl Catalogs {
     ///
     /// # Errors
     /// As [`Self::import`], or the catalog's refusal.
-    pub async fn import_again(&self, catalog: &str, id: Uuid, wanted: &ImportOptions) -> Result<(), Problem> {
+    pub async fn import_again(&self, catalog: &str, id: Uuid, options: &ImportOptions) -> Result<(), Problem> {
         let member = self.named(catalog)?;
         let path = paths::repeat_import(id);
-        self.replicas.caller().post(member, &path, wanted, REQUEST_TIMEOUT).await.map_err(to_problem)
+        self.replicas.caller().post(member, &path, options, REQUEST_TIMEOUT).await.map_err(to_problem)
     }
 
     /// Stops an import.
@@ -82,11 +82,11 @@ impl Catalogs {
     /// Returns the imports that the ready catalogs remember, each with the catalog's name, newest first.
     pub async fn imports(&self) -> Vec<(String, Status)> {
         let ready = self.fleet().ready();
-        let asked = ready.iter().map(|member| async move {
+        let calls = ready.iter().map(|member| async move {
             let all: Result<Vec<Status>, _> = self.replicas.caller().get(member, paths::IMPORTS, REQUEST_TIMEOUT).await;
             all.unwrap_or_default().into_iter().map(|status| (member.name.to_string(), status)).collect::<Vec<_>>()
         });
-        let mut all: Vec<_> = futures::future::join_all(asked).await.into_iter().flatten().collect();
+        let mut all: Vec<_> = futures::future::join_all(calls).await.into_iter().flatten().collect();
         all.sort_by_key(|(_, status)| std::cmp::Reverse(status.began_ms));
         all
     }
@@ -186,8 +186,8 @@ fn to_problem(error: CallError) -> Problem {
     match error {
         CallError::Refused { problem, .. } => *problem,
         error => {
-            let why = "The catalog that has this file does not answer. If it was restarted, the import has ended: send the file again.";
-            Problem { definite: error.definite(), ..Problem::uncertain(503, ProblemKind::ImportUnavailable, why) }
+            let message = "The catalog that has this file does not answer. If it was restarted, the import has ended: send the file again.";
+            Problem { definite: error.definite(), ..Problem::uncertain(503, ProblemKind::ImportUnavailable, message) }
                 .because(error.to_string())
         }
     }
@@ -202,11 +202,11 @@ mod tests {
     async fn an_import_fails_only_if_it_has_certainly_not_begun() {
         let to = || "catalogA".parse().expect("a name");
         let lost = || Err(CallError::TimedOut { to: to(), after_ms: 1 });
-        let away = || Err(CallError::Unreachable { to: to(), why: "why".into() });
+        let away = || Err(CallError::Unreachable { to: to(), reason: "why".into() });
         let refused = |status, kind| {
             Err(CallError::Refused { to: to(), problem: Box::new(Problem::definite(status, kind, "why")) })
         };
-        for (answers, begun_or_why) in [
+        for (answers, expected) in [
             ([Ok(()), refused(500, ProblemKind::Internal)], Ok(())),
             ([lost(), Ok(())], Ok(())),
             ([lost(), refused(409, ProblemKind::ImportBegun)], Ok(())),
@@ -220,7 +220,7 @@ mod tests {
             let case = format!("{answers:?}");
             let answers = RefCell::new(answers.into_iter());
             let answer = begin_import(async || answers.borrow_mut().next().expect("it is asked twice at most")).await;
-            assert_eq!(answer.map_err(|problem| problem.kind), begun_or_why, "{case}");
+            assert_eq!(answer.map_err(|problem| problem.kind), expected, "{case}");
         }
     }
 }

@@ -26,8 +26,8 @@ impl Catalogs {
     ) -> Result<Vec<Change>, CatalogsError> {
         let query = &ChangeQuery { item, before, limit: u32::try_from(limit).unwrap_or(u32::MAX) };
         let ask = |member: Member| async move {
-            let told = self.replicas.caller().post(&member, paths::READ_CHANGES, query, REQUEST_TIMEOUT).await;
-            told.map(CatalogAnswer::Answer)
+            let result = self.replicas.caller().post(&member, paths::READ_CHANGES, query, REQUEST_TIMEOUT).await;
+            result.map(CatalogAnswer::Answer)
         };
         self.first_answer(ask).await
     }

@@ -26,14 +26,14 @@ impl Catalogs {
         let at = taker(names, &replicas).and_then(|taker| self.member(taker));
         let at =
             at.ok_or_else(|| Problem::definite(503, ProblemKind::CatalogUnavailable, "This shop has no catalogs."))?;
-        let wanted = RetirementRequest {
+        let request = RetirementRequest {
             replicas,
             dry_run,
             although_it_answers: false,
             by: by.clone(),
             actors: BTreeSet::new(),
         };
-        let done: Result<Done, _> = self.replicas.caller().post(at, paths::RETIRE, &wanted, REQUEST_TIMEOUT).await;
+        let done: Result<Done, _> = self.replicas.caller().post(at, paths::RETIRE, &request, REQUEST_TIMEOUT).await;
         match done {
             Ok(done) => Ok((at.name.to_string(), done)),
             Err(CallError::Refused { problem, .. }) => Err(*problem),

@@ -155,8 +155,8 @@ impl Catalogs {
         let read: Result<Vec<Option<ItemState>>, _> =
             self.replicas.caller().post(member, paths::READ_ITEMS, &[item], REQUEST_TIMEOUT).await;
         let unseen = |reason: String| {
-            let why = "The change was saved, but the book can't be read now. If the request had an Idempotency-Key, a retry with it is safe.";
-            Problem::uncertain(503, ProblemKind::SavedButUnreadable, why).because(reason)
+            let message = "The change was saved, but the book can't be read now. If the request had an Idempotency-Key, a retry with it is safe.";
+            Problem::uncertain(503, ProblemKind::SavedButUnreadable, message).because(reason)
         };
         let state = read.map_err(|error| unseen(error.to_string()))?.into_iter().flatten().next();
         state.ok_or_else(|| unseen(format!("{} does not have the book that it has just changed", member.name)))
@@ -182,8 +182,9 @@ fn to_problem(to: &Member, error: CallError) -> Problem {
         CallError::Refused { problem, .. } => *problem,
         error => {
             let name = &to.name;
-            let why = format!("{name} does not answer. Check the book, or retry with the same key if you sent one.");
-            Problem { definite: error.definite(), ..Problem::uncertain(503, ProblemKind::HomeUnavailable, why) }
+            let message =
+                format!("{name} does not answer. Check the book, or retry with the same key if you sent one.");
+            Problem { definite: error.definite(), ..Problem::uncertain(503, ProblemKind::HomeUnavailable, message) }
                 .because(error.to_string())
         }
     }
@@ -200,7 +201,7 @@ mod tests {
             to: to(),
             problem: Problem::definite(status, ProblemKind::Refused, "no").into(),
         };
-        assert!(may_try_another_catalog(&CallError::Unreachable { to: to(), why: "gone".into() }));
+        assert!(may_try_another_catalog(&CallError::Unreachable { to: to(), reason: "gone".into() }));
         assert!(may_try_another_catalog(&refused(507)));
         assert!(!may_try_another_catalog(&refused(409)));
         assert!(!may_try_another_catalog(&CallError::TimedOut { to: to(), after_ms: 5000 }));

@@ -110,7 +110,7 @@ mod tests {
 
     #[test]
     fn an_actor_continues_only_if_its_last_edit_was_read() {
-        let (actors, key) = (Actors::default(), Key::of("cart", "c").expect("a key"));
+        let (actors, key) = (Actors::default(), Key::from_parts("cart", "c").expect("a key"));
         let empty = Object::Counters(CounterMap::new());
         let first = actors.actor_for_write(&key, &empty);
         let mut cart = CounterMap::new();
@@ -120,13 +120,13 @@ mod tests {
         assert_eq!(actors.actor_for_write(&key, &written), first);
         assert!(actors.has_last_edit(&key, &written) && !actors.has_last_edit(&key, &empty));
         assert_ne!(actors.actor_for_write(&key, &empty), first, "what was read has missed the first edit");
-        let other = Key::of("cart", "d").expect("a key");
+        let other = Key::from_parts("cart", "d").expect("a key");
         assert_ne!(actors.actor_for_write(&other, &empty), first, "an actor writes to one object only");
     }
 
     #[test]
     fn each_key_of_each_process_has_its_own_actor() {
-        let key = |name: &str| Key::of("cart", name).expect("a key");
+        let key = |name: &str| Key::from_parts("cart", name).expect("a key");
         let (one, other, empty) = (Actors::default(), Actors::default(), Object::Counters(CounterMap::new()));
         let writer = one.actor_for_write(&key("c"), &empty);
         assert_eq!(one.actor_for_write(&key("c"), &empty), writer);
@@ -138,7 +138,7 @@ mod tests {
     fn two_objects_of_one_process_merge_without_loss_and_repeatedly() {
         let (actors, empty) = (Actors::default(), Object::Counters(CounterMap::new()));
         let cart = |name: &str, items: &[(&str, i64)]| {
-            let actor = actors.actor_for_write(&Key::of("cart", name).expect("a key"), &empty);
+            let actor = actors.actor_for_write(&Key::from_parts("cart", name).expect("a key"), &empty);
             let mut cart = CounterMap::new();
             for (item, count) in items {
                 cart.add(actor, item, *count).expect("an edit");

@@ -31,14 +31,14 @@ impl Objects {
         let fleet = self.fleet();
         let members = fleet.members();
         let caller = self.replicas.caller();
-        let asked = members.iter().map(|member| caller.get::<LayoutReport>(member, "/layout", READ_TIMEOUT));
-        let told = members.iter().zip(join_all(asked).await);
-        let told = told.filter_map(|(member, stands)| Some((stands.ok()?.layouts, member.clone())));
+        let calls = members.iter().map(|member| caller.get::<LayoutReport>(member, "/layout", READ_TIMEOUT));
+        let responses = members.iter().zip(join_all(calls).await);
+        let reported = responses.filter_map(|(member, stands)| Some((stands.ok()?.layouts, member.clone())));
         let none = || {
-            let why = "No cart replica reports a layout.";
-            Problem::definite(503, ProblemKind::CartReplicasUnavailable, why).because(fleet.summary())
+            let message = "No cart replica reports a layout.";
+            Problem::definite(503, ProblemKind::CartReplicasUnavailable, message).because(fleet.summary())
         };
-        told.max_by_key(|(layouts, _)| layouts.epoch()).ok_or_else(none)
+        reported.max_by_key(|(layouts, _)| layouts.epoch()).ok_or_else(none)
     }
 
     /// Returns the current layouts, and what a change would move.
@@ -47,8 +47,8 @@ impl Objects {
     /// The reason why the new layout is invalid, or 503 if no replica answers.
     pub async fn would_move(&self, difference: &LayoutDiff<'_>) -> Result<(Layouts, Moves), Problem> {
         let now = self.layouts().await?;
-        let wanted = now.differing(difference).map_err(|error| Problem::invalid("layout", error.to_string()))?;
-        let would = now.change(wanted).map_err(|error| Problem::invalid("layout", error.to_string()))?;
+        let request = now.differing(difference).map_err(|error| Problem::invalid("layout", error.to_string()))?;
+        let would = now.change(request).map_err(|error| Problem::invalid("layout", error.to_string()))?;
         let moves = movement(&placement_of(now.now())?, &placement_of(would.latest())?, COPIES);
         Ok((now, moves))
     }
@@ -59,9 +59,9 @@ impl Objects {
     /// The reason why the new layout is invalid, or 503 if no replica answers.
     pub async fn lay_out(&self, difference: &LayoutDiff<'_>) -> Result<Layouts, Problem> {
         let (now, at) = self.latest().await?;
-        let wanted = now.differing(difference).map_err(|error| Problem::invalid("layout", error.to_string()))?;
+        let request = now.differing(difference).map_err(|error| Problem::invalid("layout", error.to_string()))?;
         let stands: Result<LayoutReport, _> =
-            self.replicas.caller().put(&at, "/layout", &wanted, REQUEST_TIMEOUT).await;
+            self.replicas.caller().put(&at, "/layout", &request, REQUEST_TIMEOUT).await;
         match stands {
             Ok(stands) => Ok(stands.layouts),
             Err(CallError::Refused { problem, .. }) => Err(*problem),

@@ -30,7 +30,7 @@ pub struct Page {
 impl Page {
     /// Merges the replicas' parts. A full part may continue with keys that other replicas have listed already, so the result
     /// ends where the first of the full parts ends.
-    fn of(parts: Vec<Vec<Key>>, full: usize) -> Self {
+    fn from_parts(parts: Vec<Vec<Key>>, full: usize) -> Self {
         let next = parts.iter().filter(|part| part.len() >= full).filter_map(|part| part.last()).min().cloned();
         let keys: BTreeSet<Key> = parts.into_iter().flatten().collect();
         let keys = keys.into_iter().filter(|key| next.as_ref().is_none_or(|next| key <= next)).collect();
@@ -54,7 +54,7 @@ impl Objects {
         };
         let after = after.map(|key| format!("?after={}", encoded(key.as_str()))).unwrap_or_default();
         let parts = self.replicas.listed(&format!("{address}{after}")).await.ok_or(ObjectsError::Unreachable)?;
-        Ok(Page::of(parts, usize::try_from(MAX_LISTED).unwrap_or(usize::MAX)))
+        Ok(Page::from_parts(parts, usize::try_from(MAX_LISTED).unwrap_or(usize::MAX)))
     }
 }
 
@@ -63,15 +63,15 @@ mod tests {
     use super::*;
 
     fn keys(names: &[&str]) -> Vec<Key> {
-        names.iter().map(|name| Key::of("cart", name).expect("a key")).collect()
+        names.iter().map(|name| Key::from_parts("cart", name).expect("a key")).collect()
     }
 
     #[test]
     fn a_key_is_listed_once_and_no_key_is_left_out() {
-        let page = Page::of(vec![keys(&["a", "c"]), keys(&["b", "c"]), keys(&[])], 3);
+        let page = Page::from_parts(vec![keys(&["a", "c"]), keys(&["b", "c"]), keys(&[])], 3);
         assert_eq!(page, Page { keys: keys(&["a", "b", "c"]), next: None });
         // The first part is full, so its next keys may come before those of the second.
-        let page = Page::of(vec![keys(&["a", "b", "c"]), keys(&["b", "d"])], 3);
+        let page = Page::from_parts(vec![keys(&["a", "b", "c"]), keys(&["b", "d"])], 3);
         assert_eq!((page.keys, page.next), (keys(&["a", "b", "c"]), Some(keys(&["c"])[0].clone())));
     }
 
@@ -82,7 +82,7 @@ mod tests {
         loop {
             let part =
                 |keys: &Vec<Key>| keys.iter().filter(|key| Some(*key) > after.as_ref()).take(2).cloned().collect();
-            let page = Page::of(replicas.iter().map(part).collect(), 2);
+            let page = Page::from_parts(replicas.iter().map(part).collect(), 2);
             found.extend(page.keys);
             after = page.next;
             if after.is_none() {

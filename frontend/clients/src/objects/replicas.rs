@@ -23,7 +23,7 @@ pub struct Replicas {
     /// Whether all replicas share their data.
     are_shared: bool,
     connected: RwLock<Arc<Connected>>,
-    known: RwLock<Arc<Known>>,
+    cached: RwLock<Arc<CachedLayouts>>,
 }
 
 /// The replicas that can be asked.
@@ -39,13 +39,13 @@ struct Queues {
 }
 
 /// The latest layouts that a replica has reported.
-struct Known {
+struct CachedLayouts {
     layouts: Layouts,
     places: Option<Places>,
 }
 
 /// The replicas of a key, for one read or write.
-pub(super) struct Place {
+pub(super) struct KeyReplicas {
     /// The replicas that hold the key.
     pub(super) copies: Copies<ReplicaName>,
     /// The next replicas in order of preference. They keep copies for holders that are down.
@@ -82,8 +82,8 @@ impl ReplicaError {
     }
 }
 
-impl Known {
-    fn of(layouts: Layouts) -> Self {
+impl CachedLayouts {
+    fn from_layouts(layouts: Layouts) -> Self {
         let places = Places::under(&layouts).inspect_err(|error| {
             // A shop without cart replicas has nothing to place.
             if !layouts.latest().holders.is_empty() {
@@ -119,9 +119,9 @@ impl Replicas {
     /// Outside a tokio runtime.
     pub fn watch(caller: &Caller, members: Vec<Member>, are_shared: bool) -> Self {
         let assumed = Layout::first(members.iter().map(|member| (member.name.to_string(), member.ip.to_string())));
-        let known = Known::of(Layouts::first(assumed, BTreeSet::new()).assumed());
+        let cached = CachedLayouts::from_layouts(Layouts::first(assumed, BTreeSet::new()).assumed());
         let connected = RwLock::new(Arc::new(Connected::to(caller, members)));
-        Self { are_shared, connected, known: RwLock::new(Arc::new(known)) }
+        Self { are_shared, connected, cached: RwLock::new(Arc::new(cached)) }
     }
 
     /// Asks these replicas from now on. Some are only listed in ZooKeeper, so all calls are encrypted.
@@ -155,32 +155,32 @@ impl Replicas {
     }
 
     /// Returns the replicas of this key under the latest known layouts.
-    pub(super) fn place(&self, key: &Key) -> Place {
-        let known = self.known();
+    pub(super) fn place(&self, key: &Key) -> KeyReplicas {
+        let cached = self.cached_layouts();
         let bucket = Places::bucket_of(key);
         if self.are_shared {
-            return self.place_shared(bucket, known.layouts.epoch());
+            return self.place_shared(bucket, cached.layouts.epoch());
         }
-        let mut sets = known.places.iter().flat_map(|places| places.sets(bucket)).map(names);
-        let first = Copies::of(sets.next().unwrap_or_default());
+        let mut sets = cached.places.iter().flat_map(|places| places.sets(bucket)).map(names);
+        let first = Copies::from_replicas(sets.next().unwrap_or_default());
         let copies = sets.fold(first, Copies::and);
-        let after = known.places.as_ref().map(|places| names(places.after(bucket))).unwrap_or_default();
+        let after = cached.places.as_ref().map(|places| names(places.after(bucket))).unwrap_or_default();
         let connected = self.connected();
         let down: Vec<_> = copies.all().into_iter().filter(|name| connected.fleet.is_down(name)).collect();
         // Replicas that are down are not asked while enough others seem to be up.
         let spared = if copies.are_enough(|name| !down.contains(name)) { down } else { Vec::new() };
-        Place { copies, after, spared, is_shared: false, epoch: known.layouts.epoch() }
+        KeyReplicas { copies, after, spared, is_shared: false, epoch: cached.layouts.epoch() }
     }
 
     /// Chooses one replica that seems to be up. The others are asked if it fails.
-    fn place_shared(&self, bucket: u16, epoch: Epoch) -> Place {
+    fn place_shared(&self, bucket: u16, epoch: Epoch) -> KeyReplicas {
         let connected = self.connected();
         let mut all: Vec<ReplicaName> = connected.queues.keys().cloned().collect();
         let count = all.len().max(1);
         all.rotate_left(usize::from(bucket) % count);
         let chosen = all.iter().position(|name| !connected.fleet.is_down(name)).unwrap_or(0);
         let spared = all.iter().enumerate().filter(|(at, _)| *at != chosen).map(|(_, name)| name.clone()).collect();
-        Place { copies: Copies::shared(all), after: Vec::new(), spared, is_shared: true, epoch }
+        KeyReplicas { copies: Copies::shared(all), after: Vec::new(), spared, is_shared: true, epoch }
     }
 
     /// Reads a replica's copy of this key, and whether the answer counts towards a quorum.
@@ -188,7 +188,7 @@ impl Replicas {
         &self,
         from: &ReplicaName,
         key: &Key,
-        place: &Place,
+        place: &KeyReplicas,
     ) -> Result<(Option<Object>, bool), ReplicaError> {
         let queues = self.queues(from)?;
         let ask = ReadRequest { key: key.clone(), epoch: Some(place.epoch) };
@@ -199,22 +199,22 @@ impl Replicas {
     }
 
     /// Sends a state to a replica, which merges and stores it. After a refusal, the state is certainly not stored.
-    pub(super) async fn merge(&self, to: &ReplicaName, merge: Merge, place: &Place) -> Result<(), ReplicaError> {
+    pub(super) async fn merge(&self, to: &ReplicaName, merge: Merge, place: &KeyReplicas) -> Result<(), ReplicaError> {
         let queues = self.queues(to)?;
         let merge = Merge { epoch: Some(place.epoch), ..merge };
         match self.record_result(to, queues.merges.ask(merge).await)? {
             Merged::Stored => Ok(()),
             Merged::Behind(layouts) => Err(self.behind(&layouts)),
-            Merged::Refused(why) => {
-                tracing::warn!(%to, why, "a cart replica refuses a state");
-                let problem = Box::new(Problem::definite(422, ProblemKind::Refused, why));
+            Merged::Refused(reason) => {
+                tracing::warn!(%to, why = reason, "a cart replica refuses a state");
+                let problem = Box::new(Problem::definite(422, ProblemKind::Refused, reason));
                 Err(CallError::Refused { to: to.clone(), problem }.into())
             }
         }
     }
 
-    fn known(&self) -> Arc<Known> {
-        Arc::clone(&self.known.read().unwrap_or_else(PoisonError::into_inner))
+    fn cached_layouts(&self) -> Arc<CachedLayouts> {
+        Arc::clone(&self.cached.read().unwrap_or_else(PoisonError::into_inner))
     }
 
     fn behind(&self, layouts: &Layouts) -> ReplicaError {
@@ -224,11 +224,11 @@ impl Replicas {
 
     /// Merges the layouts that a replica knows into the known ones.
     fn learn(&self, layouts: &Layouts) {
-        let mut known = self.known.write().unwrap_or_else(PoisonError::into_inner);
-        let mut joined = known.layouts.clone();
+        let mut cached = self.cached.write().unwrap_or_else(PoisonError::into_inner);
+        let mut joined = cached.layouts.clone();
         if joined.join(layouts) {
             tracing::info!(epoch = %joined.epoch(), "learnt newer layouts of the cart tier");
-            *known = Arc::new(Known::of(joined));
+            *cached = Arc::new(CachedLayouts::from_layouts(joined));
         }
     }
 
@@ -237,32 +237,32 @@ impl Replicas {
     /// Returns `None` if too few replicas answer to have seen every write that met its quorum.
     pub(super) async fn listed(&self, path: &str) -> Option<Vec<Vec<Key>>> {
         let Connected { caller, fleet, .. } = &*self.connected();
-        let asked = fleet.members().iter().map(async |member| {
+        let calls = fleet.members().iter().map(async |member| {
             let answer = caller.get::<KeyPage>(member, path, REQUEST_TIMEOUT).await;
             answer
                 .inspect_err(|error| tracing::warn!(%error, "a cart replica did not list its keys"))
                 .ok()
                 .map(|listed| (&member.name, listed))
         });
-        let answers: Vec<_> = join_all(asked).await.into_iter().flatten().collect();
+        let answers: Vec<_> = join_all(calls).await.into_iter().flatten().collect();
         for (_, listed) in &answers {
             self.learn(&listed.layouts);
         }
-        let known = self.known();
-        let epoch = known.layouts.epoch();
+        let cached = self.cached_layouts();
+        let epoch = cached.layouts.epoch();
         let whole = |listed: &KeyPage| listed.whole && listed.layouts.epoch() == epoch;
         let counts = |name: &ReplicaName| answers.iter().any(|(of, listed)| *of == name && whole(listed));
         // A write meets its quorum under every active layout, so checking the first layout is enough.
-        let holders = |bucket| known.places.iter().flat_map(move |places| places.sets(bucket)).next().map(names);
+        let holders = |bucket| cached.places.iter().flat_map(move |places| places.sets(bucket)).next().map(names);
         let covered = |bucket| {
             (self.are_shared && !answers.is_empty())
-                || Copies::of(holders(bucket).unwrap_or_default()).are_enough(counts)
+                || Copies::from_replicas(holders(bucket).unwrap_or_default()).are_enough(counts)
         };
         Places::buckets().all(covered).then(|| answers.into_iter().map(|(_, listed)| listed.keys).collect())
     }
 
     fn queues(&self, name: &ReplicaName) -> Result<Arc<Queues>, CallError> {
-        let unknown = || CallError::Unreachable { to: name.clone(), why: "its address is not known".into() };
+        let unknown = || CallError::Unreachable { to: name.clone(), reason: "its address is not known".into() };
         self.connected().queues.get(name).cloned().ok_or_else(unknown)
     }
 

@@ -1,7 +1,7 @@
 //! Executes the steps of one quorum read or write: requests to the holders of a key, then repairs and hints.
 
 use super::Copy;
-use super::replicas::{Place, ReplicaError, Replicas};
+use super::replicas::{KeyReplicas, ReplicaError, Replicas};
 use cluster::ReplicaName;
 use futures::stream::{FuturesUnordered, StreamExt as _};
 use quorum::{Found, QuorumWriteError, Read, ReadStep, Write, WriteStep, Written};
@@ -58,7 +58,11 @@ impl<'a> Patience<'a> {
 
 /// Returns the next result; `None` if no call is pending. If the caller `has_spared` replicas left to ask, also `None` when the
 /// result is late. Replicas that share their data are spared to save work, so they are asked only after a failure.
-async fn next_result<F: Future>(calls: &mut FuturesUnordered<F>, place: &Place, has_spared: bool) -> Option<F::Output> {
+async fn next_result<F: Future>(
+    calls: &mut FuturesUnordered<F>,
+    place: &KeyReplicas,
+    has_spared: bool,
+) -> Option<F::Output> {
     if has_spared && !place.is_shared {
         return tokio::time::timeout(HEDGE_DELAY, calls.next()).await.ok().flatten();
     }
@@ -76,10 +80,10 @@ fn log_failure(replica: &ReplicaName, error: &ReplicaError, call: &'static str) 
 }
 
 /// Reads a key, sends the result to `tell`, and repairs copies that differ.
-pub(super) async fn read_and_repair(replicas: Arc<Replicas>, key: Key, tell: oneshot::Sender<Found<Copy>>) {
-    let mut tell = Some(tell);
+pub(super) async fn read_and_repair(replicas: Arc<Replicas>, key: Key, sender: oneshot::Sender<Found<Copy>>) {
+    let mut sender = Some(sender);
     for _ in 0..MAX_ATTEMPTS {
-        if read_once(&replicas, &key, &mut tell).await.is_ok() {
+        if read_once(&replicas, &key, &mut sender).await.is_ok() {
             return;
         }
     }
@@ -88,7 +92,7 @@ pub(super) async fn read_and_repair(replicas: Arc<Replicas>, key: Key, tell: one
 async fn read_once(
     replicas: &Replicas,
     key: &Key,
-    tell: &mut Option<oneshot::Sender<Found<Copy>>>,
+    sender: &mut Option<oneshot::Sender<Found<Copy>>>,
 ) -> Result<(), Behind> {
     let place = &replicas.place(key);
     let (mut read, mut steps) = Read::begin(place.copies.clone(), place.after.clone());
@@ -96,42 +100,42 @@ async fn read_once(
     let ask = |replica: ReplicaName| async move {
         (patience.wait_for(&replica, replicas.read(&replica, key, place)).await, replica)
     };
-    let (mut asked, mut held, mut spared) = (FuturesUnordered::new(), Vec::new(), place.spared.clone());
+    let (mut pending, mut held, mut spared) = (FuturesUnordered::new(), Vec::new(), place.spared.clone());
     loop {
         for step in steps {
             match step {
                 ReadStep::Ask(replica) if spared.contains(&replica) => held.push(replica),
-                ReadStep::Ask(replica) => asked.push(ask(replica)),
+                ReadStep::Ask(replica) => pending.push(ask(replica)),
                 ReadStep::Tell(found) => {
                     // Fails if the reader has gone away.
-                    let _ = tell.take().map(|tell| tell.send(found));
+                    let _ = sender.take().map(|sender| sender.send(found));
                 }
                 // The replica is down. The background comparison repairs it when it is back.
                 ReadStep::Repair(replica, _) if spared.contains(&replica) => (),
                 ReadStep::Repair(replica, Copy(object)) => {
-                    let repair = Merge::of(key.clone(), object);
+                    let repair = Merge::new(key.clone(), object);
                     if let Err(error) = replicas.merge(&replica, repair, place).await {
                         tracing::debug!(%replica, %error, "a copy could not be repaired; the background comparison repairs it");
                     }
                 }
             }
         }
-        steps = match next_result(&mut asked, place, tell.is_some() && !held.is_empty()).await {
+        steps = match next_result(&mut pending, place, sender.is_some() && !held.is_empty()).await {
             Some((Ok((copy, true)), replica)) => read.answered(&replica, copy.map(Copy)),
             Some((Ok((copy, false)), replica)) => read.answered_in_part(&replica, copy.map(Copy)),
             // After the reader has the result, newer layouts no longer matter.
-            Some((Err(ReplicaError::Behind), _)) if tell.is_some() => return Err(Behind),
+            Some((Err(ReplicaError::Behind), _)) if sender.is_some() => return Err(Behind),
             Some((Err(error), replica)) => {
                 log_failure(&replica, &error, "read");
                 // The replicas in `spared` may be up again, and now each answer counts.
                 spared.clear();
-                asked.extend(held.drain(..).map(ask));
+                pending.extend(held.drain(..).map(ask));
                 read.failed(&replica)
             }
             // The other answers are late, or were not enough for a quorum.
-            None if tell.is_some() && !held.is_empty() => {
+            None if sender.is_some() && !held.is_empty() => {
                 spared.clear();
-                asked.extend(held.drain(..).map(ask));
+                pending.extend(held.drain(..).map(ask));
                 Vec::new()
             }
             None => match held.pop() {
@@ -146,12 +150,12 @@ async fn read_once(
 pub(super) async fn write_and_hint(
     replicas: Arc<Replicas>,
     merge: Merge,
-    tell: oneshot::Sender<Result<Written, QuorumWriteError>>,
+    sender: oneshot::Sender<Result<Written, QuorumWriteError>>,
 ) {
-    let mut tell = Some(tell);
+    let mut sender = Some(sender);
     for _ in 0..MAX_ATTEMPTS {
         // Storing the same state repeatedly has no further effect.
-        if write_once(&replicas, &merge, &mut tell).await.is_ok() {
+        if write_once(&replicas, &merge, &mut sender).await.is_ok() {
             return;
         }
     }
@@ -160,7 +164,7 @@ pub(super) async fn write_and_hint(
 async fn write_once(
     replicas: &Replicas,
     merge: &Merge,
-    tell: &mut Option<oneshot::Sender<Result<Written, QuorumWriteError>>>,
+    sender: &mut Option<oneshot::Sender<Result<Written, QuorumWriteError>>>,
 ) -> Result<(), Behind> {
     let place = &replicas.place(&merge.key);
     let (mut write, mut steps) = Write::begin(place.copies.clone(), place.after.clone());
@@ -178,23 +182,23 @@ async fn write_once(
                 WriteStep::Send { to, keeps_for } => under_way.push(send((to, keeps_for))),
                 WriteStep::Hint { at, missing } => hints.push((at, missing)),
                 WriteStep::Tell(written) => {
-                    let _ = tell.take().map(|tell| tell.send(written));
+                    let _ = sender.take().map(|sender| sender.send(written));
                 }
             }
         }
-        steps = match next_result(&mut under_way, place, tell.is_some() && !held.is_empty()).await {
+        steps = match next_result(&mut under_way, place, sender.is_some() && !held.is_empty()).await {
             Some((Ok(()), replica)) => write.stored(&replica),
-            Some((Err(ReplicaError::Behind), _)) if tell.is_some() => return Err(Behind),
+            Some((Err(ReplicaError::Behind), _)) if sender.is_some() => return Err(Behind),
             Some((Err(error), replica)) => {
                 log_failure(&replica, &error, "write");
                 under_way.extend(held.drain(..).map(send));
                 write.failed(&replica, error.definite())
             }
-            None if tell.is_some() && !held.is_empty() => {
+            None if sender.is_some() && !held.is_empty() => {
                 under_way.extend(held.drain(..).map(send));
                 Vec::new()
             }
-            None if place.is_shared && tell.is_none() => return Ok(()),
+            None if place.is_shared && sender.is_none() => return Ok(()),
             None => match held.pop() {
                 // It got no request, so the write has certainly not happened there.
                 Some((replica, _)) => write.failed(&replica, true),

@@ -61,7 +61,7 @@ impl Orders {
         body: &impl Serialize,
         timeout: Duration,
     ) -> Result<T, Problem> {
-        let mut why = Problem::from(OrderLookupError::Unreachable).because(self.fleet().summary());
+        let mut last_error = Problem::from(OrderLookupError::Unreachable).because(self.fleet().summary());
         for member in self.ranked(b"") {
             let problem = match self.replicas.caller().post(&member, path, body, timeout).await {
                 Ok(answer) => return Ok(answer),
@@ -77,10 +77,10 @@ impl Orders {
                 }
             };
             // An uncertain result takes precedence over later refusals.
-            if why.definite {
-                why = problem;
+            if last_error.definite {
+                last_error = problem;
             }
         }
-        Err(why)
+        Err(last_error)
     }
 }

@@ -64,9 +64,9 @@ mod tests {
         };
         let name = &members()[0].name;
         assert_eq!(first_asked(now), "orderA");
-        full.note(name, &Err(Refused::NotNow { status: 503, why: "no catalog answers".into() }), now);
+        full.note(name, &Err(Refused::NotNow { status: 503, reason: "no catalog answers".into() }), now);
         assert_eq!(first_asked(now), "orderA");
-        full.note(name, &Err(Refused::NotNow { status: 507, why: "full".into() }), now);
+        full.note(name, &Err(Refused::NotNow { status: 507, reason: "full".into() }), now);
         assert_eq!([first_asked(now), first_asked(now + ASKED_LAST_FOR)], ["orderB", "orderA"]);
         full.note(name, &Ok(receipt_of(1, 1, 1)), now);
         assert_eq!(first_asked(now), "orderA");

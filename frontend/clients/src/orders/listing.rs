@@ -30,19 +30,19 @@ impl Orders {
     ///
     /// # Errors
     /// [`OrderLookupError::Unreachable`] if no order replica answers.
-    pub async fn of_buyer(&self, asked: &OrdersOf) -> Result<OrdersPart, OrderLookupError> {
+    pub async fn of_buyer(&self, query: &OrdersOf) -> Result<OrdersPart, OrderLookupError> {
         // One order more than requested shows whether there is a next part.
-        let one_more = OrdersOf { limit: asked.limit.saturating_add(1), ..asked.clone() };
-        self.part(paths::ORDERS_OF_BUYER, &one_more, asked.limit as usize).await
+        let one_more = OrdersOf { limit: query.limit.saturating_add(1), ..query.clone() };
+        self.part(paths::ORDERS_OF_BUYER, &one_more, query.limit as usize).await
     }
 
     /// Returns a part of all orders.
     ///
     /// # Errors
     /// [`OrderLookupError::Unreachable`] if no order replica answers.
-    pub async fn latest(&self, asked: &Latest) -> Result<OrdersPart, OrderLookupError> {
-        let one_more = Latest { limit: asked.limit.saturating_add(1), ..*asked };
-        self.part(paths::LATEST_ORDERS, &one_more, asked.limit as usize).await
+    pub async fn latest(&self, query: &Latest) -> Result<OrdersPart, OrderLookupError> {
+        let one_more = Latest { limit: query.limit.saturating_add(1), ..*query };
+        self.part(paths::LATEST_ORDERS, &one_more, query.limit as usize).await
     }
 
     /// Returns a part of a list that staff work off, and whether orders may be missing because a replica did not answer.
@@ -89,14 +89,14 @@ impl Orders {
     }
 
     /// Returns the page of each of these replicas that answers.
-    async fn pages<Q: Serialize, T: DeserializeOwned>(&self, members: &[Member], path: &str, asked: &Q) -> Vec<T> {
-        let pages = join_all(members.iter().map(|member| self.page(member, path, asked))).await;
+    async fn pages<Q: Serialize, T: DeserializeOwned>(&self, members: &[Member], path: &str, query: &Q) -> Vec<T> {
+        let pages = join_all(members.iter().map(|member| self.page(member, path, query))).await;
         pages.into_iter().flatten().collect()
     }
 
     /// Returns the page of one replica; `None` if it does not answer.
-    async fn page<Q: Serialize, T: DeserializeOwned>(&self, member: &Member, path: &str, asked: &Q) -> Option<T> {
-        match self.replicas.caller().post(member, path, asked, READ_TIMEOUT).await {
+    async fn page<Q: Serialize, T: DeserializeOwned>(&self, member: &Member, path: &str, query: &Q) -> Option<T> {
+        match self.replicas.caller().post(member, path, query, READ_TIMEOUT).await {
             Ok(page) => {
                 self.replicas.answered(&member.name);
                 Some(page)
@@ -117,15 +117,15 @@ fn merged(pages: Vec<Vec<Receipt>>, limit: usize) -> (Vec<Receipt>, Option<ListP
         // Replicas may know different steps of an order, or different sales. The receipt with more steps wins, then the one
         // with more copies.
         let rank = |receipt: &Receipt| (receipt.order.advances.len(), receipt.copies);
-        if all.get(&receipt.order.id).is_none_or(|known| rank(known) < rank(&receipt)) {
+        if all.get(&receipt.order.id).is_none_or(|existing| rank(existing) < rank(&receipt)) {
             all.insert(receipt.order.id, receipt);
         }
     }
     let mut receipts: Vec<Receipt> = all.into_values().collect();
-    receipts.sort_by_key(|receipt| std::cmp::Reverse(ListPosition::of(&receipt.order)));
+    receipts.sort_by_key(|receipt| std::cmp::Reverse(ListPosition::from_order(&receipt.order)));
     let more = receipts.len() > limit;
     receipts.truncate(limit);
-    let next = receipts.last().filter(|_| more).map(|last| ListPosition::of(&last.order));
+    let next = receipts.last().filter(|_| more).map(|last| ListPosition::from_order(&last.order));
     (receipts, next)
 }
 
@@ -144,7 +144,7 @@ mod tests {
         let other = vec![receipt_of(3, 30, 1), receipt_of(2, 20, 2), receipt_of(1, 10, 2)];
         let (first, next) = merged(vec![one.clone(), other.clone()], 3);
         assert_eq!(numbers(&first), [(4, 1), (3, 1), (2, 2)]);
-        assert_eq!(next, Some(ListPosition::of(&receipt_of(2, 20, 1).order)));
+        assert_eq!(next, Some(ListPosition::from_order(&receipt_of(2, 20, 1).order)));
         let (whole, next) = merged(vec![one, other], 4);
         assert_eq!((whole.len(), next), (4, None));
     }

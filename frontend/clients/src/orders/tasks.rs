@@ -73,8 +73,8 @@ impl Orders {
     async fn if_open(&self, members: &[Member], mut order: Order, task: Task) -> Option<(Order, Task)> {
         let path = paths::receipt(order.id);
         for member in members {
-            if let Ok(Receipt { order: known, .. }) = self.replicas.caller().get(member, &path, QUICK_TIMEOUT).await {
-                order = join(order, known);
+            if let Ok(Receipt { order: stored, .. }) = self.replicas.caller().get(member, &path, QUICK_TIMEOUT).await {
+                order = join(order, stored);
             }
         }
         is_open(&order, task).then_some((order, task))

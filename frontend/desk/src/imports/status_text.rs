@@ -6,11 +6,11 @@ use wire::import::{Deletions, MAX_BAD, Phase, Status};
 
 /// Returns the name of the file.
 pub(super) fn file_name(status: &Status) -> String {
-    if status.wanted.name.is_empty() { "A file without a name".to_owned() } else { status.wanted.name.clone() }
+    if status.options.name.is_empty() { "A file without a name".to_owned() } else { status.options.name.clone() }
 }
 
 pub(super) fn state(status: &Status) -> String {
-    let check_only = status.wanted.check_only;
+    let check_only = status.options.check_only;
     match &status.phase {
         Phase::Arriving => format!("Arriving: {} KiB so far", status.bytes >> 10),
         Phase::Columns => "Choose the columns of this file".to_owned(),
@@ -35,7 +35,7 @@ pub(super) fn state(status: &Status) -> String {
             format!("Cancelled after {}: they stay", counted(status.done, "book", "books"))
         }
         Phase::Cancelled => "Cancelled: nothing was imported".to_owned(),
-        Phase::Stopped(why) => why.clone(),
+        Phase::Stopped(reason) => reason.clone(),
     }
 }
 
@@ -87,9 +87,9 @@ pub(super) fn deletions(deletions: &Deletions) -> String {
 }
 
 /// Says how many entries of a list are shown; empty if all are.
-fn first(told: &[String], all: u64) -> String {
-    let told = told.len() as u64;
-    if all > told { format!(" These are the first {told}:") } else { String::new() }
+fn first(listed: &[String], all: u64) -> String {
+    let listed = listed.len() as u64;
+    if all > listed { format!(" These are the first {listed}:") } else { String::new() }
 }
 
 pub(super) fn percent(status: &Status) -> Option<u64> {
@@ -136,11 +136,11 @@ mod tests {
         let one = Status { uncounted: 1, not_counted: vec!["why".to_owned()], ..status(Phase::Done) };
         assert_eq!(uncounted(&one), "1 book could not be counted: count them, or import the file again.");
         let many = Status { uncounted: 1_137, ..one };
-        let said = "1,137 books could not be counted: count them, or import the file again. These are the first 1:";
-        assert_eq!(uncounted(&many), said);
+        let expected = "1,137 books could not be counted: count them, or import the file again. These are the first 1:";
+        assert_eq!(uncounted(&many), expected);
         let odd_ones =
             Status { odd: 2, left_out: vec!["line 7, column 3 (year): why".to_owned()], ..status(Phase::Done) };
-        let said = "2 fields were left out or shortened; the books are still valid. These are the first 1:";
-        assert_eq!(odd(&odd_ones), said);
+        let expected = "2 fields were left out or shortened; the books are still valid. These are the first 1:";
+        assert_eq!(odd(&odd_ones), expected);
     }
 }

@@ -142,7 +142,7 @@ pub(super) async fn render(
     };
     let page = OrderPage {
         frame: frame(request, texts.order_name(order)),
-        desk: DeskFrame::of(shop, session, "orders"),
+        desk: DeskFrame::new(shop, session, "orders"),
         title: format!("{}: {}", texts.order_name(order), state_name(texts, order.fulfilment())),
         href: href(order),
         also: (!also.is_empty()).then(|| texts.orders().other_numbers(also.join(", "))),
@@ -219,7 +219,7 @@ fn history(texts: Texts, currency: &str, order: &Order, lines: &[OrderLine]) -> 
     }));
     for Event { at_ms, kind, by } in &order.events {
         let what = describe(texts, currency, order, kind, title);
-        history.push((*at_ms, if by.is_unsaid() { what } else { format!("{what} ({by})") }));
+        history.push((*at_ms, if by.is_anonymous() { what } else { format!("{what} ({by})") }));
     }
     history.sort_by_key(|(ms, _)| *ms);
     history.into_iter().map(|(ms, what)| (texts.moment(ms), what)).collect()

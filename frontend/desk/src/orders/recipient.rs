@@ -84,9 +84,9 @@ pub(crate) async fn erase(
     shop: Data<Shop>,
     number: Path<String>,
     request: HttpRequest,
-    sent: Form<Confirmed>,
+    form: Form<Confirmed>,
 ) -> Result<HttpResponse, PageRefusal> {
-    let session = form_session(&shop, &request, &sent.0.token)?;
+    let session = form_session(&shop, &request, &form.0.token)?;
     let order = load(&shop, &number).await?;
     shop.orders.erase_customer(&order, session.who()).await?;
     tracing::info!(operator = session.name(), who = %session.who(), number = %order.number, "a customer's data were erased");

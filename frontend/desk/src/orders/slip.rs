@@ -120,13 +120,13 @@ pub(crate) async fn pick(shop: Data<Shop>, request: HttpRequest) -> Result<HttpR
     let list = WorkList::State(Fulfilment::Placed);
     let after = query.after.as_deref().map(parse_position).transpose()?;
     let (part, stale) = shop.orders.work_list(&WorkQuery { list, after, limit: MAX_ORDERS }).await?;
-    let (texts, mut wanted) = (visitor::texts(&request), BTreeMap::<ItemId, Vec<(OrderNumber, u32)>>::new());
+    let (texts, mut picks) = (visitor::texts(&request), BTreeMap::<ItemId, Vec<(OrderNumber, u32)>>::new());
     for order in &part.orders {
         for line in order.open_lines().filter(|line| !order.is_withdrawn(line.item)) {
-            wanted.entry(line.item).or_default().push((order.number, line.quantity.units()));
+            picks.entry(line.item).or_default().push((order.number, line.quantity.units()));
         }
     }
-    let mut books = join_all(wanted.into_iter().map(|(item, orders)| picked(&shop, texts, item, orders))).await;
+    let mut books = join_all(picks.into_iter().map(|(item, orders)| picked(&shop, texts, item, orders))).await;
     books.sort_by(|one, other| one.title.cmp(&other.title));
     let withdrawn = part.orders.iter().filter(|order| ToDo::Withdrawal.applies_to(order));
     let to_pick = part.orders.iter().filter(|order| lines_to_pack(order) > 0).count();

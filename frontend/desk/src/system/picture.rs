@@ -25,7 +25,7 @@ use shop::about::{Replica, replicas, stranded};
 use spread::Spread;
 use std::collections::BTreeMap;
 use text::ENGLISH;
-use web::events::{Told, event, going_on, no_place};
+use web::events::{LiveUpdate, event, going_on, no_place};
 use web::failure::PageRefusal;
 use web::page::{Frame, private_page, see_other, title_of};
 use web::static_files::{DESK_SCRIPT_HREF, DESK_STYLE_HREF};
@@ -77,13 +77,13 @@ struct Tier {
 }
 
 #[derive(Deserialize)]
-struct Asked {
+struct PictureQuery {
     /// The id of a book, as it was typed.
     #[serde(default)]
     book: String,
 }
 
-impl Asked {
+impl PictureQuery {
     fn read(request: &HttpRequest) -> Result<Option<ItemId>, Problem> {
         let Self { book } = parse_pairs(request.query_string().as_bytes())?;
         let wrong = |_| Problem::invalid("book", "book is wrong: the number of a book.");
@@ -92,7 +92,7 @@ impl Asked {
 }
 
 impl Picture {
-    async fn of(system: &System, book: Option<ItemId>) -> Self {
+    async fn load(system: &System, book: Option<ItemId>) -> Self {
         let (catalogs, orders, carts) =
             (&system.clients.catalogs, &system.clients.orders, system.clients.objects.fleet());
         let tiers = [
@@ -112,13 +112,13 @@ impl Picture {
         let share = |beat: &Counts| (beat.hits * 100).checked_div(beat.hits + beat.misses);
         Self {
             stranded: stranded(catalogs.fleet()),
-            map: Map::of(system.shop.about.name(), &tiers),
-            spread: Spread::of(&system.trails.latest(), &names, clock::now_ms()),
-            buys: Curve::of(beats.iter().map(|beat| Some(beat.buys)), None),
-            hits: Curve::of(beats.iter().map(share), Some(100)),
+            map: Map::from_tiers(system.shop.about.name(), &tiers),
+            spread: Spread::from_trails(&system.trails.latest(), &names, clock::now_ms()),
+            buys: Curve::from_values(beats.iter().map(|beat| Some(beat.buys)), None),
+            hits: Curve::from_values(beats.iter().map(share), Some(100)),
             cached: system.clients.cache.tally().items,
             copies: match book {
-                Some(item) => Some(Copies::of(system, item).await),
+                Some(item) => Some(Copies::load(system, item).await),
                 None => None,
             },
             tiers,
@@ -127,8 +127,8 @@ impl Picture {
 }
 
 impl Copies {
-    async fn of(system: &System, item: ItemId) -> Self {
-        let (title, rights) = futures::join!(title_of(&system.shop, ENGLISH, item), Rights::of(&system.shop, item));
+    async fn load(system: &System, item: ItemId) -> Self {
+        let (title, rights) = futures::join!(title_of(&system.shop, ENGLISH, item), Rights::load(&system.shop, item));
         Self { href: format!("/desk/books/{item}"), title, rights }
     }
 }
@@ -152,7 +152,7 @@ pub(crate) async fn show(system: Data<System>, request: HttpRequest) -> Result<H
             redirect_to_sign_in()
         });
     };
-    let book = Asked::read(&request)?;
+    let book = PictureQuery::read(&request)?;
     let query = book.map_or_else(String::new, |book| format!("?book={book}"));
     Ok(private_page(
         StatusCode::OK,
@@ -160,25 +160,28 @@ pub(crate) async fn show(system: Data<System>, request: HttpRequest) -> Result<H
             frame: Frame::new("The shop now · Desk · Bookend").unlisted(),
             style: &DESK_STYLE_HREF,
             script: &DESK_SCRIPT_HREF,
-            desk: DeskFrame::of(&system.shop, &session, "picture"),
+            desk: DeskFrame::new(&system.shop, &session, "picture"),
             book: book.map_or_else(String::new, |book| book.to_string()),
             events: format!("/desk/events{query}"),
-            picture: Picture::of(&system, book).await,
+            picture: Picture::load(&system, book).await,
         },
     ))
 }
 
 /// Streams the drawing until the operator's session ends.
 pub(crate) async fn events(system: Data<System>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
-    let problem = |status, kind, why: &str| PageRefusal::from(Problem::definite(status, kind, why.to_owned()));
+    let problem = |status, kind, message: &str| PageRefusal::from(Problem::definite(status, kind, message.to_owned()));
     let session = session(&system.shop, &request)
         .ok_or_else(|| problem(401, ProblemKind::NotSignedIn, "Sign in at the desk first."))?;
-    let book = Asked::read(&request)?;
+    let book = PictureQuery::read(&request)?;
     let Some(place) = system.shop.desk.watchers.place(visitor::address(&request)) else { return Ok(no_place()) };
     Ok(going_on(place, async move || {
         if role(&system.shop, &session).is_none() {
-            return Told::Over;
+            return LiveUpdate::Over;
         }
-        Picture::of(&system, book).await.render().map_or(Told::Over, |html| Told::Event(event("picture", &html)))
+        Picture::load(&system, book)
+            .await
+            .render()
+            .map_or(LiveUpdate::Over, |html| LiveUpdate::Event(event("picture", &html)))
     }))
 }

@@ -71,14 +71,14 @@ impl Check {
 
 /// A step that the operator takes on a machine.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Step {
+pub(crate) struct OperatorStep {
     /// What the step does.
     pub(crate) says: String,
     /// The lines to enter.
     pub(crate) lines: Vec<String>,
 }
 
-impl Step {
+impl OperatorStep {
     fn new(says: impl Into<String>, lines: &[&str]) -> Self {
         Self { says: says.into(), lines: lines.iter().map(|line| (*line).to_owned()).collect() }
     }
@@ -131,8 +131,8 @@ impl FromStr for Act {
     type Err = NotValid;
 
     fn from_str(text: &str) -> Result<Self, NotValid> {
-        let known = Self::ALL.into_iter().find(|act| act.as_str() == text);
-        known.ok_or(NotValid("a change is retire, remove, give-up or add"))
+        let found = Self::ALL.into_iter().find(|act| act.as_str() == text);
+        found.ok_or(NotValid("a change is retire, remove, give-up or add"))
     }
 }
 
@@ -150,7 +150,7 @@ pub(crate) struct Plan {
     /// The change that the desk makes if the operator confirms it; `None` if it has none to make.
     pub(crate) act: Option<Act>,
     /// The steps that the operator takes on the machines.
-    pub(crate) steps: Vec<Step>,
+    pub(crate) steps: Vec<OperatorStep>,
 }
 
 impl Plan {
@@ -175,7 +175,7 @@ pub(crate) fn answers(status: &ReplicaStatus) -> bool {
     match &status.seen.state {
         State::Ready => true,
         // Another process at this address reports no details.
-        State::NotReady(_) => status.seen.detail.as_object().is_some_and(|told| !told.is_empty()),
+        State::NotReady(_) => status.seen.detail.as_object().is_some_and(|detail| !detail.is_empty()),
         State::Down(_) | State::Unknown => false,
     }
 }
@@ -192,10 +192,10 @@ fn moved(moves: &Moves) -> String {
 }
 
 /// Returns the last steps for a replica that holds nothing any more.
-fn taken_out(name: &str) -> [Step; 2] {
+fn taken_out(name: &str) -> [OperatorStep; 2] {
     [
-        Step::new("Stop its process.", &[&format!("bookend down {name}")]),
-        Step::new(
+        OperatorStep::new("Stop its process.", &[&format!("bookend down {name}")]),
+        OperatorStep::new(
             format!("Take the lines {name}_ip and {name}_port out of env.cfg, and reload the other replicas."),
             &["bookend reload", "bookend reload frontend"],
         ),

@@ -7,7 +7,7 @@ pub(crate) mod change;
 use crate::System;
 use crate::access::{redirect_to_sign_in, role, session};
 use crate::page::DeskFrame;
-use crate::system::plan::{Check, Step, checks, is_settled, next_name, steps};
+use crate::system::plan::{Check, OperatorStep, checks, is_settled, next_name, steps};
 use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
@@ -20,7 +20,7 @@ use serve::{Fleet, clock};
 use shop::about::{MachineText, Replica, describe_machines, for_operators};
 use shop::desk::ReplicaStatus;
 use text::ENGLISH;
-use web::events::{Told, event, going_on, no_place};
+use web::events::{LiveUpdate, event, going_on, no_place};
 use web::failure::PageRefusal;
 use web::page::{Frame, private_page};
 use web::static_files::{DESK_SCRIPT_HREF, DESK_STYLE_HREF};
@@ -71,7 +71,7 @@ struct ReplicaPage {
     wrong: Option<String>,
     notice: Option<&'static str>,
     /// The commands that add the replica to the shop, if it is missing.
-    steps: Vec<Step>,
+    steps: Vec<OperatorStep>,
     /// Possible changes: address and label.
     links: Vec<(String, &'static str)>,
 }
@@ -87,7 +87,7 @@ struct Live {
 }
 
 #[derive(Deserialize)]
-struct Asked {
+struct ReplicasQuery {
     /// The change that was just made, after a form.
     done: Option<String>,
 }
@@ -102,7 +102,7 @@ fn fleet(system: &System, tier: Tier) -> Fleet {
 }
 
 async fn load_statuses(system: &System, tier: Tier) -> Vec<ReplicaStatus> {
-    system.shop.desk.census.of(tier, &fleet(system, tier)).await
+    system.shop.desk.census.statuses(tier, &fleet(system, tier)).await
 }
 
 /// Parses the name of a replica in an address.
@@ -114,7 +114,7 @@ fn named(text: &str) -> Result<ReplicaName, Problem> {
 
 fn describe(status: &ReplicaStatus) -> Replica {
     let mut replica = for_operators(&status.seen, None, clock::now_ms());
-    if !status.known {
+    if !status.in_fleet {
         replica.facts.push("new in env.cfg: this frontend does not ask it yet".into());
     }
     if !status.written {
@@ -140,7 +140,7 @@ pub(crate) async fn list(system: Data<System>, request: HttpRequest) -> Result<H
     let page = ReplicasPage {
         frame: Frame::new("Replicas · Desk · Bookend").unlisted(),
         style: &DESK_STYLE_HREF,
-        desk: DeskFrame::of(&system.shop, &session, "replicas"),
+        desk: DeskFrame::new(&system.shop, &session, "replicas"),
         tiers,
         machines: describe_machines(ENGLISH, members, |_, ip| ip.to_string()),
         wrong: written.err(),
@@ -155,7 +155,7 @@ async fn layouts(system: &System, name: &ReplicaName) -> Option<Layouts> {
 }
 
 impl Live {
-    fn of(name: &ReplicaName, statuses: &[ReplicaStatus], layouts: Option<&Layouts>) -> Self {
+    fn from_statuses(name: &ReplicaName, statuses: &[ReplicaStatus], layouts: Option<&Layouts>) -> Self {
         let checks = checks(name, statuses, layouts);
         let status = statuses.iter().find(|status| status.name() == name.as_str());
         Self { replica: status.map(describe), settled: is_settled(&checks), checks }
@@ -168,13 +168,13 @@ pub(crate) async fn show(
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
     let Some(session) = session(&system.shop, &request) else { return Ok(redirect_to_sign_in()) };
-    let asked: Asked = parse_pairs(request.query_string().as_bytes())?;
+    let query: ReplicasQuery = parse_pairs(request.query_string().as_bytes())?;
     let name = named(&name)?;
     let (statuses, layouts) = futures::join!(load_statuses(&system, name.tier()), layouts(&system, &name));
-    let live = Live::of(&name, &statuses, layouts.as_ref());
+    let live = Live::from_statuses(&name, &statuses, layouts.as_ref());
     let written = system.shop.desk.census.written().await;
     let status = statuses.iter().find(|status| status.name() == name.as_str());
-    let (is_there, is_in) = (status.is_some(), status.is_some_and(|status| status.known && status.written));
+    let (is_there, is_in) = (status.is_some(), status.is_some_and(|status| status.in_fleet && status.written));
     let mut links = Vec::new();
     if layouts.as_ref().is_some_and(|layouts| is_there && !layouts.latest().holders.contains_key(name.as_str())) {
         links.push((format!("/desk/replicas/{name}/join"), "Add it to the cart layout"));
@@ -186,9 +186,9 @@ pub(crate) async fn show(
         frame: Frame::new(format!("{name} · Desk · Bookend")).unlisted(),
         style: &DESK_STYLE_HREF,
         script: &DESK_SCRIPT_HREF,
-        desk: DeskFrame::of(&system.shop, &session, "replicas"),
+        desk: DeskFrame::new(&system.shop, &session, "replicas"),
         live,
-        notice: asked.done.is_some().then_some("The cart layout is changing. The progress is shown below."),
+        notice: query.done.is_some().then_some("The cart layout is changing. The progress is shown below."),
         steps: if is_in { Vec::new() } else { steps(&name, written.as_deref().unwrap_or_default()) },
         wrong: written.err(),
         links,
@@ -209,10 +209,10 @@ pub(crate) async fn events(
     let Some(place) = system.shop.desk.watchers.place(visitor::address(&request)) else { return Ok(no_place()) };
     Ok(going_on(place, async move || {
         if role(&system.shop, &session).is_none() {
-            return Told::Over;
+            return LiveUpdate::Over;
         }
         let (statuses, layouts) = futures::join!(load_statuses(&system, name.tier()), layouts(&system, &name));
-        let live = Live::of(&name, &statuses, layouts.as_ref());
-        live.render().map_or(Told::Over, |html| Told::Event(event("picture", &html)))
+        let live = Live::from_statuses(&name, &statuses, layouts.as_ref());
+        live.render().map_or(LiveUpdate::Over, |html| LiveUpdate::Event(event("picture", &html)))
     }))
 }

@@ -64,7 +64,7 @@ impl Trail {
 
 impl<'a> Report<'a> {
     /// Reads a catalog's report; `None` if it does not answer, since its last report is outdated.
-    fn of(seen: &'a Seen) -> Option<Self> {
+    fn from_seen(seen: &'a Seen) -> Option<Self> {
         if !matches!(seen.state, State::Ready | State::NotReady(_)) {
             return None;
         }
@@ -76,7 +76,7 @@ impl<'a> Report<'a> {
 impl Trails {
     /// Records the catalogs' reports at `now_ms`.
     pub(crate) fn look(&self, now_ms: u64, seen: &[Seen]) {
-        let reports: Vec<Report<'_>> = seen.iter().filter_map(Report::of).collect();
+        let reports: Vec<Report<'_>> = seen.iter().filter_map(Report::from_seen).collect();
         let inner = &mut *self.0.lock().unwrap_or_else(PoisonError::into_inner);
         for one in &reports {
             for (actor, seq) in &one.heads {

@@ -97,12 +97,16 @@ impl Directory {
         let home = self.name_as_typed(&mine.email);
         let claimed = match self.claim(home, mine).await {
             Ok(()) => self.refer_to(mine).await,
-            Err(why) => Err(why),
+            Err(error) => Err(error),
         };
-        let Err(why) = claimed else { return Ok(home) };
+        let Err(error) = claimed else { return Ok(home) };
         let withdrawn = self.remove(mine).await;
         // The removal has reached a quorum, so the account certainly does not exist.
-        if why == AccountError::Unsure && withdrawn.is_ok() { Err(ObjectsError::Unreachable.into()) } else { Err(why) }
+        if error == AccountError::Unsure && withdrawn.is_ok() {
+            Err(ObjectsError::Unreachable.into())
+        } else {
+            Err(error)
+        }
     }
 
     /// Stores a reference, so that an account is found under every spelling of its address.
@@ -134,19 +138,19 @@ impl Directory {
         for _ in 0..MAX_LOOKS {
             let seen = record::attempts(self.see(name).await?.as_ref());
             match claim::next(&seen, mine.id, clock::now_ms()) {
-                claim::Step::Done => return Ok(()),
-                claim::Step::Taken => return Err(AccountError::Taken),
-                claim::Step::Wait => tokio::time::sleep(LOOK_PAUSE).await,
-                claim::Step::Write => {
+                claim::ClaimStep::Done => return Ok(()),
+                claim::ClaimStep::Taken => return Err(AccountError::Taken),
+                claim::ClaimStep::Wait => tokio::time::sleep(LOOK_PAUSE).await,
+                claim::ClaimStep::Write => {
                     // An attempt that is not sure is no account, so a failure here has no effect.
                     let write = |map: &mut _, Author { actor, stamp }| record::write(map, actor, stamp, mine);
                     self.change(name, write).await.map_err(|_| ObjectsError::Unreachable)?;
                 }
-                claim::Step::Remove(id) => {
+                claim::ClaimStep::Remove(id) => {
                     let remove = |map: &mut _, author: Author| record::remove(map, author.actor, id, mine.id);
                     self.change(name, remove).await.map_err(|_| ObjectsError::Unreachable)?;
                 }
-                claim::Step::Confirm => return self.confirm(name, mine).await,
+                claim::ClaimStep::Confirm => return self.confirm(name, mine).await,
             }
         }
         Err(AccountError::Busy)
@@ -158,9 +162,9 @@ impl Directory {
         self.change(name, confirm).await?;
         let seen = self.see(name).await.map_err(|_| AccountError::Unsure)?;
         match claim::next(&record::attempts(seen.as_ref()), mine.id, clock::now_ms()) {
-            claim::Step::Done => Ok(()),
-            claim::Step::Taken | claim::Step::Remove(_) => Err(AccountError::Taken),
-            claim::Step::Write | claim::Step::Confirm | claim::Step::Wait => Err(AccountError::Busy),
+            claim::ClaimStep::Done => Ok(()),
+            claim::ClaimStep::Taken | claim::ClaimStep::Remove(_) => Err(AccountError::Taken),
+            claim::ClaimStep::Write | claim::ClaimStep::Confirm | claim::ClaimStep::Wait => Err(AccountError::Busy),
         }
     }
 
@@ -190,7 +194,7 @@ impl Directory {
 
     /// Adds the references that accounts of the first release lack. Ends when all exist, and records that in the cart tier.
     pub(super) async fn add_references(self) {
-        let Ok(done) = Key::of(REFERENCES_DONE.0, REFERENCES_DONE.1) else { return };
+        let Ok(done) = Key::from_parts(REFERENCES_DONE.0, REFERENCES_DONE.1) else { return };
         for pause in [Duration::ZERO, UPDATE_TIME] {
             tokio::time::sleep(pause).await;
             let mut after = None;
@@ -223,7 +227,7 @@ impl Directory {
             match self.refer_to(&account).await {
                 // The first release created an account for each spelling. Both stay as they are.
                 Ok(()) | Err(AccountError::Taken) => (),
-                Err(why) => return Err(why),
+                Err(error) => return Err(error),
             }
         }
         Ok(page.next)

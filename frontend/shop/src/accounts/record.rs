@@ -55,7 +55,7 @@ impl Record {
             fields.insert(PASSWORD.to_owned(), hash);
             fields.extend(normalised.map(|hash| (NORMALISED_PASSWORD.to_owned(), hash)));
         }
-        Line { fields, ..Line::of(1) }
+        Line { fields, ..Line::from_count(1) }
     }
 
     fn attempt(&self) -> Attempt {

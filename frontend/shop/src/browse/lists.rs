@@ -28,7 +28,7 @@ pub struct Part {
 
 impl Part {
     /// Creates a page of the first `limit` books. `books` has one more if another page follows.
-    fn of(mut books: Vec<Arc<Book>>, limit: usize) -> Self {
+    fn from_books(mut books: Vec<Arc<Book>>, limit: usize) -> Self {
         let more = books.len() > limit;
         books.truncate(limit);
         let next = if more { books.last().map(|book| book.id()) } else { None };
@@ -42,10 +42,10 @@ impl Browse {
     /// # Errors
     /// [`CatalogsError`](super::BrowseError::Catalogs).
     pub async fn topic_body(&self, topic: &str, seen: &Seen) -> Answer<Found<Bytes>> {
-        let known = self.0.cache.topic(topic).map(|list| (Arc::clone(&list), list.asked_at()));
-        let found = match self.fresh_cached(known.as_ref(), || self.fetch_topic(topic)) {
+        let cached = self.0.cache.topic(topic).map(|list| (Arc::clone(&list), list.asked_at()));
+        let found = match self.fresh_cached(cached.as_ref(), || self.fetch_topic(topic)) {
             Some(found) => found,
-            None => Box::pin(self.fetched(known, self.fetch_topic(topic))).await?,
+            None => Box::pin(self.fetched(cached, self.fetch_topic(topic))).await?,
         };
         if let Some(books) = Box::pin(self.newer_books(&found.value, seen)).await {
             let body = clients::cache::list_body(books.iter().map(Arc::as_ref));
@@ -116,7 +116,7 @@ impl Browse {
         // Request one book more, to know whether there is a next page.
         let key = ListKey::Books { topic: topic.map(Into::into), below, after, limit: limit + 1 };
         let found = self.list(key, seen).await?;
-        Ok(found.map(|books| Part::of(books, limit)))
+        Ok(found.map(|books| Part::from_books(books, limit)))
     }
 
     /// Returns at most `limit` other books of the same author or topic.
@@ -136,8 +136,8 @@ impl Browse {
     }
 
     async fn list(&self, key: ListKey, seen: &Seen) -> Answer<Found<Vec<Arc<Book>>>> {
-        let known = self.0.cache.list(&key).map(|list| (Arc::clone(&list), list.asked_at()));
-        let found = self.fresh(known, || self.fetch_list(&key)).await?;
+        let cached = self.0.cache.list(&key).map(|list| (Arc::clone(&list), list.asked_at()));
+        let found = self.fresh(cached, || self.fetch_list(&key)).await?;
         let books = match self.newer_books(&found.value, seen).await {
             Some(books) => books,
             None => self.0.cache.current(&found.value),
@@ -169,7 +169,7 @@ impl Browse {
         let mut replaced = HashMap::new();
         for item in seen.items() {
             let Some(listed) = list.books().iter().find(|book| book.id() == item) else { continue };
-            let current = self.0.cache.book(item).map_or_else(|| Arc::clone(listed), |known| known.book);
+            let current = self.0.cache.book(item).map_or_else(|| Arc::clone(listed), |cached| cached.book);
             if !seen.allows(current.state()) {
                 replaced.insert(item, self.fetch_seen_state(&current, seen).await);
             }
@@ -200,7 +200,7 @@ impl Browse {
             None => list.books().to_vec(),
         };
         let stale = any_is_older(&books, seen);
-        Ok(Found { value: Part::of(books, limit), hit: false, stale })
+        Ok(Found { value: Part::from_books(books, limit), hit: false, stale })
     }
 
     /// Returns the topics, by name.
@@ -208,7 +208,7 @@ impl Browse {
     /// # Errors
     /// [`CatalogsError`](super::BrowseError::Catalogs).
     pub async fn topics(&self) -> Answer<Found<Topics>> {
-        let known = self.0.topics.lock().unwrap_or_else(PoisonError::into_inner).clone();
+        let cached = self.0.topics.lock().unwrap_or_else(PoisonError::into_inner).clone();
         let inner = Arc::clone(&self.0);
         let fetch = || {
             let inner = Arc::clone(&inner);
@@ -219,7 +219,7 @@ impl Browse {
                 Ok(topics)
             }))
         };
-        self.fresh(known, fetch).await
+        self.fresh(cached, fetch).await
     }
 }
 

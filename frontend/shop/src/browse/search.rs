@@ -23,16 +23,16 @@ impl Browse {
     ///
     /// # Errors
     /// A problem with status 422 if the query is invalid, 503 if no catalog answers.
-    pub async fn search(&self, mut wanted: SearchRequest, seen: &Seen) -> Result<Found<Results>, Problem> {
-        let most = wanted.limit;
-        wanted.limit = most.min(MAX_BOOKS_PER_REQUEST);
-        let mut found = self.search_part(&wanted, seen).await?;
+    pub async fn search(&self, mut request: SearchRequest, seen: &Seen) -> Result<Found<Results>, Problem> {
+        let most = request.limit;
+        request.limit = most.min(MAX_BOOKS_PER_REQUEST);
+        let mut found = self.search_part(&request, seen).await?;
         while found.value.books.len() < most
             && let Some(next) = found.value.next.take()
         {
-            wanted.limit = (most - found.value.books.len()).min(MAX_BOOKS_PER_REQUEST);
-            wanted.cursor = Some(next);
-            let part = self.search_part(&wanted, seen).await?;
+            request.limit = (most - found.value.books.len()).min(MAX_BOOKS_PER_REQUEST);
+            request.cursor = Some(next);
+            let part = self.search_part(&request, seen).await?;
             found.stale |= part.stale;
             found.value.next = part.value.next;
             found.value.books.extend(part.value.books);
@@ -40,10 +40,10 @@ impl Browse {
         Ok(found)
     }
 
-    async fn search_part(&self, wanted: &SearchRequest, seen: &Seen) -> Result<Found<Results>, Problem> {
+    async fn search_part(&self, request: &SearchRequest, seen: &Seen) -> Result<Found<Results>, Problem> {
         let asked_at = Instant::now();
         self.0.cache.count_miss();
-        let mut found = self.0.catalogs.search(wanted).await.map_err(BrowseError::from)??;
+        let mut found = self.0.catalogs.search(request).await.map_err(BrowseError::from)??;
         let states = std::mem::take(&mut found.books);
         let list = BookList::new(self.0.cache.found(states, asked_at), asked_at);
         let books = match self.newer_books(&list, seen).await {
@@ -64,8 +64,8 @@ impl Browse {
         if typed.trim().is_empty() {
             return Ok(Vec::new());
         }
-        let wanted = SearchRequest { q: typed.to_owned(), limit: MAX_SUGGESTIONS, ..SearchRequest::default() };
-        let found = self.search_part(&wanted, &Seen::default()).await?;
+        let request = SearchRequest { q: typed.to_owned(), limit: MAX_SUGGESTIONS, ..SearchRequest::default() };
+        let found = self.search_part(&request, &Seen::default()).await?;
         let suggestion = |book: &Arc<Book>| {
             let v1::Book { id, title, authors, .. } = v1::Book::from(book.state());
             Suggestion { id, title, authors }

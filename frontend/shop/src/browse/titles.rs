@@ -18,15 +18,16 @@ impl Browse {
     /// # Errors
     /// [`BrowseError::Catalogs`](super::BrowseError::Catalogs).
     pub async fn titled(&self, title: &str, seen: &Seen) -> Answer<Option<Arc<Book>>> {
-        let wanted = title.trim().to_lowercase();
-        if wanted.is_empty() {
+        let normalized = title.trim().to_lowercase();
+        if normalized.is_empty() {
             return Ok(None);
         }
         let mut after: Option<ItemId> = None;
         for _ in 0..MAX / BOOKS_PER_REQUEST {
             // A search for the words of the title finds every book that has the title.
             let part = self.find(title, after, BOOKS_PER_REQUEST, seen).await?.value;
-            let found = part.books.into_iter().find(|book| book.state().title.value.trim().to_lowercase() == wanted);
+            let found =
+                part.books.into_iter().find(|book| book.state().title.value.trim().to_lowercase() == normalized);
             after = part.next;
             if found.is_some() || after.is_none() {
                 return Ok(found);

@@ -46,16 +46,16 @@ impl Carts {
     ///
     /// # Errors
     /// [`CartError`] of the first book that can't be added.
-    pub async fn add_all(&self, buyer: &Buyer, wanted: &[(Arc<Book>, Quantity)]) -> Result<(), CartError> {
-        for (book, _) in wanted {
+    pub async fn add_all(&self, buyer: &Buyer, additions: &[(Arc<Book>, Quantity)]) -> Result<(), CartError> {
+        for (book, _) in additions {
             if book.state().count() == 0 {
-                let why = format!("No unit of {} is left.", book.state().title.value);
-                return Err(CartError::Book(Problem::definite(409, ProblemKind::SoldOut, why)));
+                let message = format!("No unit of {} is left.", book.state().title.value);
+                return Err(CartError::Book(Problem::definite(409, ProblemKind::SoldOut, message)));
             }
         }
         let edit = |object: &mut Object, author: Author| {
             let cart = counters(object)?;
-            wanted.iter().try_for_each(|(book, quantity)| put_in(cart, author, book.state(), *quantity))
+            additions.iter().try_for_each(|(book, quantity)| put_in(cart, author, book.state(), *quantity))
         };
         self.changed(buyer, edit).await.map(|_| ())
     }
@@ -101,8 +101,8 @@ impl Carts {
 fn named(cart: Cart) -> Result<Vec<InCart>, CartError> {
     let named = cart.lines.into_iter().map(|line| {
         let book = line.book.ok_or_else(|| {
-            let why = "The catalog does not answer at the moment; try again in a moment.";
-            CartError::Book(Problem::definite(503, ProblemKind::CatalogUnavailable, why))
+            let message = "The catalog does not answer at the moment; try again in a moment.";
+            CartError::Book(Problem::definite(503, ProblemKind::CatalogUnavailable, message))
         })?;
         let price = Money::from_cents(book.price_cents.into()).unwrap_or_default();
         Ok(InCart { name: book.title, price, category: book.topic.unwrap_or_default(), qty: line.quantity })

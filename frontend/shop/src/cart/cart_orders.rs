@@ -68,9 +68,9 @@ pub(super) fn basket(cart: &CounterMap) -> Result<Option<Basket>, String> {
     }
     let (there, most) = (lines.len(), Basket::MAX_LINES);
     let basket = Basket::try_from(lines);
-    let why =
+    let too_many =
         |_| format!("An order has at most {most} different books, and there are {there} in the cart: take some out.");
-    basket.map(Some).map_err(why)
+    basket.map(Some).map_err(too_many)
 }
 
 /// Returns whether the cart has all units of the basket.

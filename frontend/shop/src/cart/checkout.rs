@@ -1,7 +1,7 @@
 //! Buys a cart: executes the steps that `purchase.rs` decides, and settles orders that an interrupted checkout left behind.
 
 use super::cart_orders::{CartOrders, Slot};
-use super::purchase::{CartCheckout, Step, Stopped};
+use super::purchase::{CartCheckout, CheckoutStep, Stopped};
 use super::{CartError, CartSnapshot, Carts};
 use crate::session::Seen;
 use crate::settings::Recipient;
@@ -46,9 +46,9 @@ pub enum CheckoutError {
 }
 
 impl From<CheckoutError> for Problem {
-    fn from(why: CheckoutError) -> Self {
-        match why {
-            CheckoutError::Cart(why) => why.into(),
+    fn from(error: CheckoutError) -> Self {
+        match error {
+            CheckoutError::Cart(error) => error.into(),
             CheckoutError::Empty => {
                 Self::definite(409, ProblemKind::CartEmpty, "The cart is empty: there is nothing to buy.")
             }
@@ -62,27 +62,27 @@ impl From<CheckoutError> for Problem {
                 ProblemKind::CheckoutUncertain,
                 "This cart may have been ordered, but no order replica can confirm it now. A retry is safe.",
             ),
-            CheckoutError::Purchase(why) => basket_problem(&why),
+            CheckoutError::Purchase(error) => basket_problem(&error),
         }
     }
 }
 
 /// Describes why a basket was not bought. One problem lists all books that are short, however many lines the basket has.
-pub fn basket_problem(why: &PurchaseError) -> Problem {
-    match why {
+pub fn basket_problem(error: &PurchaseError) -> Problem {
+    match error {
         PurchaseError::Refused(Refused::Short { lines }) => shortfall::not_enough(lines),
-        why => why.into(),
+        error => error.into(),
     }
 }
 
 impl From<Stopped> for CheckoutError {
-    fn from(why: Stopped) -> Self {
-        match why {
+    fn from(stopped: Stopped) -> Self {
+        match stopped {
             Stopped::Empty => Self::Empty,
             Stopped::NotAsSeen => Self::NotAsSeen,
-            Stopped::TooMuch(why) => CartError::TooMuch(why).into(),
+            Stopped::TooMuch(error) => CartError::TooMuch(error).into(),
             Stopped::Unsure => Self::Unsure,
-            Stopped::Purchase(why) => why.into(),
+            Stopped::Purchase(error) => error.into(),
         }
     }
 }
@@ -90,26 +90,26 @@ impl From<Stopped> for CheckoutError {
 /// Why the cart was not written.
 enum Unwritten {
     /// Nothing has to be written. Continue with this step.
-    Do(Step),
+    Do(CheckoutStep),
     /// The cart can't be written.
     Cart(CartError),
 }
 
 impl From<CartError> for Unwritten {
-    fn from(why: CartError) -> Self {
-        Self::Cart(why)
+    fn from(error: CartError) -> Self {
+        Self::Cart(error)
     }
 }
 
 impl From<ObjectsError> for Unwritten {
-    fn from(why: ObjectsError) -> Self {
-        Self::Cart(why.into())
+    fn from(error: ObjectsError) -> Self {
+        Self::Cart(error.into())
     }
 }
 
 impl From<EditError> for Unwritten {
-    fn from(why: EditError) -> Self {
-        Self::Cart(why.into())
+    fn from(error: EditError) -> Self {
+        Self::Cart(error.into())
     }
 }
 
@@ -126,10 +126,10 @@ impl Carts {
     pub async fn checkout(
         &self,
         buyer: &Buyer,
-        asked: &CartPurchase,
+        request: &CartPurchase,
         seen: &mut Seen,
     ) -> Result<Receipt, CheckoutError> {
-        let CartPurchase { key, snapshot, recipient } = asked;
+        let CartPurchase { key, snapshot, recipient } = request;
         let cart = super::key(buyer);
         let cart_orders = self.cart_orders(&cart);
         let (mut purchase, mut step) =
@@ -137,31 +137,33 @@ impl Carts {
         let mut written = None;
         loop {
             step = match step {
-                Step::Decide => {
+                CheckoutStep::Decide => {
                     let (next, changed) = self.decide(&cart, &mut purchase).await?;
                     written = changed;
                     next
                 }
-                Step::Compare(basket) => {
+                CheckoutStep::Compare(basket) => {
                     let is_as_seen = self.is_as_seen(&basket, snapshot, seen).await;
                     purchase.compared(basket, is_as_seen)
                 }
-                Step::LoadOrder(order) => {
+                CheckoutStep::LoadOrder(order) => {
                     purchase.handle_loaded_order(self.checkout.load_and_remember_order(order, seen).await)
                 }
-                Step::Buy(order, basket) => {
-                    let asked = domain::order::Purchase::new(order, buyer.clone(), basket);
-                    purchase.handle_purchase_result(self.checkout.buy_with_id(asked, recipient.as_ref(), seen).await)
+                CheckoutStep::Buy(order, basket) => {
+                    let order_request = domain::order::Purchase::new(order, buyer.clone(), basket);
+                    purchase.handle_purchase_result(
+                        self.checkout.buy_with_id(order_request, recipient.as_ref(), seen).await,
+                    )
                 }
-                Step::Settle(slot, receipt) => {
+                CheckoutStep::Settle(slot, receipt) => {
                     self.settle(&cart, written.take(), &slot, &receipt).await;
                     purchase.written()
                 }
-                Step::Forget(attempt) => {
+                CheckoutStep::Forget(attempt) => {
                     self.forget(&cart, &attempt).await;
                     purchase.written()
                 }
-                Step::Done(done) => return Ok(*done?),
+                CheckoutStep::Done(done) => return Ok(*done?),
             }
         }
     }
@@ -171,7 +173,7 @@ impl Carts {
             let book = self.browse.book(line.item, seen).await.ok();
             (line.item, line.quantity.units().into(), book.map(|found| found.value.state().cost.value.cents()))
         };
-        let now = CartSnapshot::of(join_all(basket.lines().iter().map(price)).await.into_iter());
+        let now = CartSnapshot::from_lines(join_all(basket.lines().iter().map(price)).await.into_iter());
         !snapshot.has_other_lines(&now) && !snapshot.has_other_total(&now)
     }
 
@@ -180,7 +182,11 @@ impl Carts {
     }
 
     /// Returns the next step, and the cart if an attempt was recorded in it.
-    async fn decide(&self, key: &Key, purchase: &mut CartCheckout) -> Result<(Step, Option<Changed>), CheckoutError> {
+    async fn decide(
+        &self,
+        key: &Key,
+        purchase: &mut CartCheckout,
+    ) -> Result<(CheckoutStep, Option<Changed>), CheckoutError> {
         let mut next = None;
         let edit = |object: &mut Object, author: Author| {
             let (step, write) = purchase.decide(counters(object)?, author)?;
@@ -191,13 +197,13 @@ impl Carts {
             Ok(())
         };
         match self.objects.change(key, empty_map, edit).await {
-            Ok(changed) => Ok((next.unwrap_or(Step::Decide), Some(changed))),
+            Ok(changed) => Ok((next.unwrap_or(CheckoutStep::Decide), Some(changed))),
             Err(Unwritten::Do(step)) => Ok((step, None)),
             // The attempt may have been written, but nothing was bought.
             Err(Unwritten::Cart(CartError::Objects(ObjectsError::Uncertain))) => {
                 Err(CartError::from(ObjectsError::Unreachable).into())
             }
-            Err(Unwritten::Cart(why)) => Err(why.into()),
+            Err(Unwritten::Cart(error)) => Err(error.into()),
         }
     }
 
@@ -215,8 +221,8 @@ impl Carts {
         };
         match changed {
             Ok(Changed { object, .. }) => Some(object),
-            Err::<_, CartError>(why) => {
-                tracing::warn!(number = %receipt.order.number, %why, "an order was made, but not yet recorded in its cart");
+            Err::<_, CartError>(error) => {
+                tracing::warn!(number = %receipt.order.number, why = %error, "an order was made, but not yet recorded in its cart");
                 None
             }
         }
@@ -227,8 +233,8 @@ impl Carts {
             counters(object)?.remove(author.actor, attempt)?;
             Ok(())
         };
-        if let Err::<_, CartError>(why) = self.objects.change(key, empty_map, edit).await {
-            tracing::debug!(%why, "a failed checkout attempt could not be removed from its cart");
+        if let Err::<_, CartError>(error) = self.objects.change(key, empty_map, edit).await {
+            tracing::debug!(why = %error, "a failed checkout attempt could not be removed from its cart");
         }
     }
 

@@ -44,13 +44,13 @@ pub struct InvalidCartMerge;
 impl CartMerge {
     /// Returns the titles that both carts had, when `here` was merged into `there` and the result was `joined`. Returns none if
     /// `here` had been merged before.
-    pub(super) fn of(here: &Object, there: &Object, joined: &Object) -> Self {
+    pub(super) fn from_carts(here: &Object, there: &Object, joined: &Object) -> Self {
         let (there, joined) = (books(there), books(joined));
-        let met = books(here).into_iter().filter_map(|(item, here)| {
-            let met = MergedTitle { item, here, there: *there.get(&item)? };
-            (joined.get(&item) == Some(&met.both())).then_some(met)
+        let titles = books(here).into_iter().filter_map(|(item, here)| {
+            let title = MergedTitle { item, here, there: *there.get(&item)? };
+            (joined.get(&item) == Some(&title.both())).then_some(title)
         });
-        Self(met.take(MAX).collect())
+        Self(titles.take(MAX).collect())
     }
 
     /// Adds the titles of another merge.
@@ -67,8 +67,9 @@ impl CartMerge {
 
     /// Returns the titles whose quantity in this cart is still the sum. The others were changed since.
     pub fn still_in<'a>(&'a self, cart: &'a Cart) -> impl Iterator<Item = &'a MergedTitle> {
-        let is_so =
-            |met: &&MergedTitle| cart.lines.iter().any(|line| line.item == met.item && line.quantity == met.both());
+        let is_so = |title: &&MergedTitle| {
+            cart.lines.iter().any(|line| line.item == title.item && line.quantity == title.both())
+        };
         self.0.iter().filter(is_so)
     }
 }
@@ -92,15 +93,15 @@ impl fmt::Display for CartMerge {
 impl FromStr for CartMerge {
     type Err = InvalidCartMerge;
     fn from_str(text: &str) -> Result<Self, InvalidCartMerge> {
-        let met = |text: &str| {
+        let parse_title = |text: &str| {
             let mut parts = text.split('-');
             let item = parts.next()?.parse().ok()?;
             let mut count = || parts.next()?.parse().ok().filter(|count| *count > 0);
-            let met = MergedTitle { item, here: count()?, there: count()? };
-            parts.next().is_none().then_some(met)
+            let title = MergedTitle { item, here: count()?, there: count()? };
+            parts.next().is_none().then_some(title)
         };
-        let met: Option<Vec<MergedTitle>> = text.split('.').take(MAX + 1).map(met).collect();
-        met.filter(|met| met.len() <= MAX).map(Self).ok_or(InvalidCartMerge)
+        let titles: Option<Vec<MergedTitle>> = text.split('.').take(MAX + 1).map(parse_title).collect();
+        titles.filter(|titles| titles.len() <= MAX).map(Self).ok_or(InvalidCartMerge)
     }
 }
 
@@ -118,7 +119,7 @@ mod tests {
         Object::Counters(cart)
     }
 
-    fn met(item: u32, here: u64, there: u64) -> MergedTitle {
+    fn merged_title(item: u32, here: u64, there: u64) -> MergedTitle {
         MergedTitle { item: ItemId(item), here, there }
     }
 
@@ -127,15 +128,15 @@ mod tests {
         let (guest, member) = (cart(1, &[("4", 2), ("5", 1), ("checkout/x", 1)]), cart(2, &[("4", 3), ("7", 1)]));
         let mut joined = member.clone();
         joined.merge(&guest).expect("two carts");
-        let merged = CartMerge::of(&guest, &member, &joined);
-        assert_eq!(merged, CartMerge(vec![met(4, 2, 3)]));
-        assert!(CartMerge::of(&guest, &joined, &joined).is_empty());
-        assert!(CartMerge::of(&cart(3, &[("9", 1)]), &member, &joined).is_empty());
+        let merged = CartMerge::from_carts(&guest, &member, &joined);
+        assert_eq!(merged, CartMerge(vec![merged_title(4, 2, 3)]));
+        assert!(CartMerge::from_carts(&guest, &joined, &joined).is_empty());
+        assert!(CartMerge::from_carts(&cart(3, &[("9", 1)]), &member, &joined).is_empty());
     }
 
     #[test]
     fn merged_titles_can_be_read_back_from_an_address_and_other_texts_are_rejected() {
-        let merged = CartMerge(vec![met(4, 2, 3), met(7, 1, 1)]);
+        let merged = CartMerge(vec![merged_title(4, 2, 3), merged_title(7, 1, 1)]);
         assert_eq!(merged.to_string(), "4-2-3.7-1-1");
         assert_eq!(merged.to_string().parse(), Ok(merged));
         let many = ["4-2-3"; MAX + 1].join(".");
@@ -150,7 +151,7 @@ mod tests {
     fn titles_whose_quantity_has_changed_are_not_reported() {
         let line = |item, quantity| CartLine { item: ItemId(item), quantity, put_in_at_cents: None, book: None };
         let cart = Cart { lines: vec![line(4, 5), line(7, 1)] };
-        let merged = CartMerge(vec![met(4, 2, 3), met(7, 1, 1), met(9, u64::MAX, 1)]);
-        assert_eq!(merged.still_in(&cart).copied().collect::<Vec<_>>(), [met(4, 2, 3)]);
+        let merged = CartMerge(vec![merged_title(4, 2, 3), merged_title(7, 1, 1), merged_title(9, u64::MAX, 1)]);
+        assert_eq!(merged.still_in(&cart).copied().collect::<Vec<_>>(), [merged_title(4, 2, 3)]);
     }
 }

@@ -40,7 +40,7 @@ pub(super) enum Stopped {
 
 /// The next step of a checkout.
 #[derive(Debug)]
-pub(super) enum Step {
+pub(super) enum CheckoutStep {
     /// Read the cart and call [`CartCheckout::decide`], which may change it.
     Decide,
     /// Compare the basket with what the customer saw, and call [`CartCheckout::compared`].
@@ -72,11 +72,11 @@ enum State {
         attempt: Attempt,
         covered: bool,
     },
-    /// The purchase of an attempt's basket. `wanted`: whether it is the current basket, not that of an earlier attempt.
+    /// The purchase of an attempt's basket. `is_current`: whether it is the current basket, not that of an earlier attempt.
     Buying {
         attempt: String,
         new: bool,
-        wanted: bool,
+        is_current: bool,
     },
     Settling(Box<Receipt>),
     Forgetting(Option<PurchaseError>),
@@ -98,130 +98,135 @@ pub(super) struct CartCheckout {
 
 impl CartCheckout {
     /// Begins a checkout with the caller's key. `compares`: whether the customer sent what they saw of the cart.
-    pub(super) fn begin(cart_orders: CartOrders, key: IdempotencyKey, compares: bool) -> (Self, Step) {
+    pub(super) fn begin(cart_orders: CartOrders, key: IdempotencyKey, compares: bool) -> (Self, CheckoutStep) {
         let next = cart_orders.slot(1);
-        (Self { cart_orders, key, next, restarts: 0, compares, seen: None, state: State::Deciding }, Step::Decide)
+        (
+            Self { cart_orders, key, next, restarts: 0, compares, seen: None, state: State::Deciding },
+            CheckoutStep::Decide,
+        )
     }
 
     /// Returns the next step for the current cart, and whether the cart was changed. Store a change before the step.
     ///
     /// # Errors
     /// [`EditError`] if the cart has no room for another edit.
-    pub(super) fn decide(&mut self, cart: &mut CounterMap, author: Author) -> Result<(Step, bool), EditError> {
+    pub(super) fn decide(&mut self, cart: &mut CounterMap, author: Author) -> Result<(CheckoutStep, bool), EditError> {
         let before = std::mem::replace(&mut self.next, self.cart_orders.next(cart));
-        if let Some(asked) = self.cart_orders.asked_for(cart, &self.key).filter(|slot| slot.is_settled(cart)) {
+        if let Some(requested_slot) = self.cart_orders.asked_for(cart, &self.key).filter(|slot| slot.is_settled(cart)) {
             self.state = State::Showing;
-            return Ok((Step::LoadOrder(asked.order), false));
+            return Ok((CheckoutStep::LoadOrder(requested_slot.order), false));
         }
-        let wanted = basket(cart);
-        if let Ok(Some(basket)) = &wanted
+        let current_basket = basket(cart);
+        if let Ok(Some(basket)) = &current_basket
             && self.compares
             && self.seen.as_ref() != Some(basket)
         {
             self.state = State::Comparing { begun: self.cart_orders.is_open(cart) };
-            return Ok((Step::Compare(basket.clone()), false));
+            return Ok((CheckoutStep::Compare(basket.clone()), false));
         }
-        let is_wanted = |attempt: &Attempt| matches!(&wanted, Ok(Some(wanted)) if *wanted == attempt.basket);
-        if let Some(attempt) = CartOrders::attempts(cart, &self.next).into_iter().find(|attempt| !is_wanted(attempt)) {
+        let has_current_basket = |attempt: &Attempt| matches!(&current_basket, Ok(Some(current_basket)) if *current_basket == attempt.basket);
+        if let Some(attempt) =
+            CartOrders::attempts(cart, &self.next).into_iter().find(|attempt| !has_current_basket(attempt))
+        {
             let covered = covers(cart, &attempt.basket);
             self.state = State::Resolving { attempt, covered };
-            return Ok((Step::LoadOrder(self.next.order), false));
+            return Ok((CheckoutStep::LoadOrder(self.next.order), false));
         }
-        let basket = match wanted {
+        let basket = match current_basket {
             Ok(Some(basket)) => basket,
             // Another checkout has bought the cart since the comparison.
             Ok(None) if self.seen.is_some() && before.is_settled(cart) => {
                 self.state = State::Showing;
-                return Ok((Step::LoadOrder(before.order), false));
+                return Ok((CheckoutStep::LoadOrder(before.order), false));
             }
             Ok(None) => return Ok((stop(Stopped::Empty), false)),
-            Err(why) => return Ok((stop(Stopped::TooMuch(why)), false)),
+            Err(error) => return Ok((stop(Stopped::TooMuch(error)), false)),
         };
         let (attempt, new) = self.cart_orders.begin(cart, author, &self.next, &basket, &self.key)?;
-        self.state = State::Buying { attempt, new, wanted: true };
-        Ok((Step::Buy(self.next.order, basket), true))
+        self.state = State::Buying { attempt, new, is_current: true };
+        Ok((CheckoutStep::Buy(self.next.order, basket), true))
     }
 
-    /// Takes the result of [`Step::LoadOrder`].
-    pub(super) fn handle_loaded_order(&mut self, found: Result<Receipt, OrderLookupError>) -> Step {
+    /// Takes the result of [`CheckoutStep::LoadOrder`].
+    pub(super) fn handle_loaded_order(&mut self, found: Result<Receipt, OrderLookupError>) -> CheckoutStep {
         match (self.state.clone(), found) {
-            (State::Showing, Ok(receipt)) => Step::Done(Ok(Box::new(receipt))),
+            (State::Showing, Ok(receipt)) => CheckoutStep::Done(Ok(Box::new(receipt))),
             (_, Ok(receipt)) => self.settle(receipt),
             (State::Comparing { .. }, Err(OrderLookupError::Unknown)) => stop(Stopped::NotAsSeen),
             (State::Resolving { attempt, covered: true }, Err(OrderLookupError::Unknown)) => {
-                self.state = State::Buying { attempt: attempt.name, new: false, wanted: false };
-                Step::Buy(self.next.order, attempt.basket)
+                self.state = State::Buying { attempt: attempt.name, new: false, is_current: false };
+                CheckoutStep::Buy(self.next.order, attempt.basket)
             }
             (State::Resolving { attempt, .. }, Err(OrderLookupError::Unknown)) => self.forget(attempt.name, None),
             (_, Err(_)) => stop(Stopped::Unsure),
         }
     }
 
-    /// Takes the result of [`Step::Compare`]: whether the basket and its price are what the customer saw.
-    pub(super) fn compared(&mut self, basket: Basket, is_as_seen: bool) -> Step {
+    /// Takes the result of [`CheckoutStep::Compare`]: whether the basket and its price are what the customer saw.
+    pub(super) fn compared(&mut self, basket: Basket, is_as_seen: bool) -> CheckoutStep {
         if is_as_seen {
             self.seen = Some(basket);
             return self.again();
         }
         // Another checkout may have bought what the customer saw.
         let begun = matches!(self.state, State::Comparing { begun: true });
-        if begun { Step::LoadOrder(self.next.order) } else { stop(Stopped::NotAsSeen) }
+        if begun { CheckoutStep::LoadOrder(self.next.order) } else { stop(Stopped::NotAsSeen) }
     }
 
-    /// Takes the result of [`Step::Buy`].
-    pub(super) fn handle_purchase_result(&mut self, outcome: Result<Receipt, PurchaseError>) -> Step {
-        let why = match outcome {
+    /// Takes the result of [`CheckoutStep::Buy`].
+    pub(super) fn handle_purchase_result(&mut self, outcome: Result<Receipt, PurchaseError>) -> CheckoutStep {
+        let error = match outcome {
             Ok(receipt) => return self.settle(receipt),
             // Show the order that was made instead.
-            Err(PurchaseError::Refused(Refused::OtherBasket { order })) => return Step::LoadOrder(order),
-            Err(why) => why,
+            Err(PurchaseError::Refused(Refused::OtherBasket { order })) => return CheckoutStep::LoadOrder(order),
+            Err(error) => error,
         };
         match self.state.clone() {
-            State::Buying { attempt, new, wanted } if has_ended_without_order(&why, new) => {
-                self.forget(attempt, wanted.then_some(why))
+            State::Buying { attempt, new, is_current } if has_ended_without_order(&error, new) => {
+                self.forget(attempt, is_current.then_some(error))
             }
-            _ => stop(Stopped::Purchase(why)),
+            _ => stop(Stopped::Purchase(error)),
         }
     }
 
-    /// Continues after [`Step::Settle`] or [`Step::Forget`], whether or not the cart could be written.
-    pub(super) fn written(&mut self) -> Step {
+    /// Continues after [`CheckoutStep::Settle`] or [`CheckoutStep::Forget`], whether or not the cart could be written.
+    pub(super) fn written(&mut self) -> CheckoutStep {
         match std::mem::replace(&mut self.state, State::Deciding) {
-            State::Settling(receipt) => Step::Done(Ok(receipt)),
-            State::Forgetting(Some(why)) => stop(Stopped::Purchase(why)),
+            State::Settling(receipt) => CheckoutStep::Done(Ok(receipt)),
+            State::Forgetting(Some(error)) => stop(Stopped::Purchase(error)),
             _ => self.again(),
         }
     }
 
-    fn again(&mut self) -> Step {
+    fn again(&mut self) -> CheckoutStep {
         if self.restarts == MAX_CHECKOUT_RESTARTS {
             return stop(Stopped::Unsure);
         }
         self.restarts += 1;
-        Step::Decide
+        CheckoutStep::Decide
     }
 
-    fn settle(&mut self, receipt: Receipt) -> Step {
+    fn settle(&mut self, receipt: Receipt) -> CheckoutStep {
         let receipt = Box::new(receipt);
         self.state = State::Settling(receipt.clone());
-        Step::Settle(self.next.clone(), receipt)
+        CheckoutStep::Settle(self.next.clone(), receipt)
     }
 
-    fn forget(&mut self, attempt: String, then: Option<PurchaseError>) -> Step {
+    fn forget(&mut self, attempt: String, then: Option<PurchaseError>) -> CheckoutStep {
         self.state = State::Forgetting(then);
-        Step::Forget(attempt)
+        CheckoutStep::Forget(attempt)
     }
 }
 
-const fn stop(why: Stopped) -> Step {
-    Step::Done(Err(why))
+const fn stop(stopped: Stopped) -> CheckoutStep {
+    CheckoutStep::Done(Err(stopped))
 }
 
 /// Returns whether an attempt has definitely ended without an order. A new attempt has, if nothing was bought. An earlier one
 /// may have succeeded at another replica, unless the books are sold out.
-fn has_ended_without_order(why: &PurchaseError, new: bool) -> bool {
-    let nothing_left = matches!(why, PurchaseError::Refused(Refused::Short { .. }));
-    nothing_left || (new && Problem::from(why).definite)
+fn has_ended_without_order(error: &PurchaseError, new: bool) -> bool {
+    let nothing_left = matches!(error, PurchaseError::Refused(Refused::Short { .. }));
+    nothing_left || (new && Problem::from(error).definite)
 }
 
 #[cfg(test)]

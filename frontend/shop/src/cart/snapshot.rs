@@ -15,7 +15,7 @@ pub struct CartSnapshot {
 
 impl CartSnapshot {
     /// Creates the snapshot of these lines: book, quantity, and price of one unit in cents.
-    pub fn of(lines: impl Iterator<Item = (ItemId, u64, Option<u32>)>) -> Self {
+    pub fn from_lines(lines: impl Iterator<Item = (ItemId, u64, Option<u32>)>) -> Self {
         let mut lines: Vec<_> = lines.collect();
         lines.sort_unstable();
         let sum = |(_, quantity, cents): &(_, u64, Option<u32>)| Some(u64::from((*cents)?).saturating_mul(*quantity));
@@ -45,7 +45,7 @@ fn differs<T: PartialEq>(one: Option<T>, other: Option<T>) -> bool {
 impl From<&Cart> for CartSnapshot {
     fn from(cart: &Cart) -> Self {
         let price = |line: &public_api::v1::CartLine| line.book.as_ref().map(|book| book.price_cents);
-        Self::of(cart.lines.iter().map(|line| (line.item, line.quantity, price(line))))
+        Self::from_lines(cart.lines.iter().map(|line| (line.item, line.quantity, price(line))))
     }
 }
 
@@ -53,26 +53,29 @@ impl From<&Cart> for CartSnapshot {
 mod tests {
     use super::*;
 
-    fn of(lines: &[(u32, u64, Option<u32>)]) -> CartSnapshot {
-        CartSnapshot::of(lines.iter().map(|(item, quantity, cents)| (ItemId(*item), *quantity, *cents)))
+    fn snapshot_of(lines: &[(u32, u64, Option<u32>)]) -> CartSnapshot {
+        CartSnapshot::from_lines(lines.iter().map(|(item, quantity, cents)| (ItemId(*item), *quantity, *cents)))
     }
 
     #[test]
-    fn other_books_with_the_same_total_and_the_same_books_with_another_total_are_noticed() {
-        let one = of(&[(1, 2, Some(1000)), (12, 1, Some(500))]);
+    fn changed_books_or_a_changed_total_are_detected() {
+        let one = snapshot_of(&[(1, 2, Some(1000)), (12, 1, Some(500))]);
         assert_eq!((one.total, one.has_other_lines(&one), one.has_other_total(&one)), (Some(2500), false, false));
-        for other in [of(&[(1, 1, Some(2000)), (12, 1, Some(500))]), of(&[(11, 2, Some(1000)), (2, 1, Some(500))])] {
+        for other in [
+            snapshot_of(&[(1, 1, Some(2000)), (12, 1, Some(500))]),
+            snapshot_of(&[(11, 2, Some(1000)), (2, 1, Some(500))]),
+        ] {
             assert!(one.has_other_lines(&other) && !one.has_other_total(&other), "{other:?}");
         }
-        let dearer = of(&[(1, 2, Some(1001)), (12, 1, Some(500))]);
+        let dearer = snapshot_of(&[(1, 2, Some(1001)), (12, 1, Some(500))]);
         assert!(!one.has_other_lines(&dearer) && one.has_other_total(&dearer));
     }
 
     #[test]
     fn unknown_values_do_not_differ() {
-        let unknown = of(&[(1, 2, None), (12, 1, Some(500))]);
+        let unknown = snapshot_of(&[(1, 2, None), (12, 1, Some(500))]);
         assert_eq!(unknown.total, None);
-        let known = of(&[(1, 2, Some(1000)), (12, 1, Some(500))]);
-        assert!(!unknown.has_other_total(&known) && !CartSnapshot::default().has_other_lines(&known));
+        let priced = snapshot_of(&[(1, 2, Some(1000)), (12, 1, Some(500))]);
+        assert!(!unknown.has_other_total(&priced) && !CartSnapshot::default().has_other_lines(&priced));
     }
 }

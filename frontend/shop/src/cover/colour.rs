@@ -28,15 +28,15 @@ const MIN_CONTRAST: f32 = 5.5;
 
 impl Palette {
     /// Returns the colours for a hue in degrees.
-    pub(super) fn of(hue: u16, cloth: Cloth) -> Self {
+    pub(super) fn from_hue(hue: u16, cloth: Cloth) -> Self {
         let (ink, mut lightness, chroma, step, ornament) = match cloth {
-            Cloth::Dark => (Rgb::of(0.96, 0.02, 85), 0.42, 0.085, -0.01, Rgb::of(0.72, 0.1, hue)),
-            Cloth::Light => (Rgb::of(0.27, 0.05, hue), 0.87, 0.045, 0.01, Rgb::of(0.62, 0.11, hue)),
+            Cloth::Dark => (Rgb::from_oklch(0.96, 0.02, 85), 0.42, 0.085, -0.01, Rgb::from_oklch(0.72, 0.1, hue)),
+            Cloth::Light => (Rgb::from_oklch(0.27, 0.05, hue), 0.87, 0.045, 0.01, Rgb::from_oklch(0.62, 0.11, hue)),
         };
-        let mut ground = Rgb::of(lightness, chroma, hue);
+        let mut ground = Rgb::from_oklch(lightness, chroma, hue);
         while contrast(ground, ink) < MIN_CONTRAST && (0.05..0.95).contains(&lightness) {
             lightness += step;
-            ground = Rgb::of(lightness, chroma, hue);
+            ground = Rgb::from_oklch(lightness, chroma, hue);
         }
         Self { cloth: ground.hex(), ink: ink.hex(), ornament: ornament.hex() }
     }
@@ -48,7 +48,7 @@ struct Rgb([u8; 3]);
 
 impl Rgb {
     /// Converts an Oklch lightness (0 to 1), chroma and hue (degrees), clipped to the range of sRGB.
-    fn of(lightness: f32, chroma: f32, hue: u16) -> Self {
+    fn from_oklch(lightness: f32, chroma: f32, hue: u16) -> Self {
         let angle = f32::from(hue).to_radians();
         let (green_red, blue_yellow) = (chroma * angle.cos(), chroma * angle.sin());
         let long = (lightness + 0.396_337_78 * green_red + 0.215_803_76 * blue_yellow).powi(3);
@@ -107,7 +107,7 @@ mod tests {
     fn letters_can_be_read_on_every_hue() {
         for cloth in [Cloth::Dark, Cloth::Light] {
             for hue in 0..360 {
-                let palette = Palette::of(hue, cloth);
+                let palette = Palette::from_hue(hue, cloth);
                 let contrast = contrast(read(&palette.cloth), read(&palette.ink));
                 assert!(contrast >= 4.5, "{contrast} at {hue}° {cloth:?}");
             }
@@ -116,8 +116,8 @@ mod tests {
 
     #[test]
     fn known_colours_come_out_as_known() {
-        assert_eq!(Rgb::of(1.0, 0.0, 0).hex(), "#ffffff");
-        assert_eq!(Rgb::of(0.0, 0.0, 0).hex(), "#000000");
+        assert_eq!(Rgb::from_oklch(1.0, 0.0, 0).hex(), "#ffffff");
+        assert_eq!(Rgb::from_oklch(0.0, 0.0, 0).hex(), "#000000");
         assert!((contrast(read("#ffffff"), read("#000000")) - 21.0).abs() < 0.01);
         assert!((contrast(read("#767676"), read("#ffffff")) - 4.54).abs() < 0.01);
     }
@@ -125,7 +125,7 @@ mod tests {
     #[test]
     fn a_hue_keeps_its_colours() {
         let of = |cloth| {
-            let Palette { cloth, ink, ornament } = Palette::of(30, cloth);
+            let Palette { cloth, ink, ornament } = Palette::from_hue(30, cloth);
             [cloth, ink, ornament]
         };
         assert_eq!(of(Cloth::Dark), ["#743930", "#f8f1e3", "#dc8c7f"]);

@@ -39,7 +39,7 @@ impl PngCovers {
     ///
     /// # Errors
     /// [`Busy`] if the wait for a turn exceeds the maximum, or the cover can't be drawn.
-    pub async fn of(&self, state: &ItemState) -> Result<Bytes, Busy> {
+    pub async fn render(&self, state: &ItemState) -> Result<Bytes, Busy> {
         let version = version(state);
         if let Some(png) = self.kept.get(&version) {
             return Ok(png);
@@ -50,7 +50,7 @@ impl PngCovers {
         if let Some(png) = self.kept.get(&version) {
             return Ok(png);
         }
-        let drawing = Drawing::of(state);
+        let drawing = Drawing::from_state(state);
         let drawn = tokio::task::spawn_blocking(move || {
             // Held until the work is done, even if the request ends earlier.
             let _turn = turn;
@@ -75,10 +75,10 @@ mod tests {
     async fn a_cover_is_drawn_once() {
         let covers = PngCovers::default();
         let mut book = state(1, &[]);
-        let png = covers.of(&book).await.expect("drawn");
-        assert_eq!(Media::of(&png), Some(Media::Png));
-        assert_eq!(covers.of(&book).await.expect("kept").as_ptr(), png.as_ptr());
+        let png = covers.render(&book).await.expect("drawn");
+        assert_eq!(Media::detect(&png), Some(Media::Png));
+        assert_eq!(covers.render(&book).await.expect("kept").as_ptr(), png.as_ptr());
         book.title = register("Momo".into(), 2);
-        assert_ne!(covers.of(&book).await.expect("drawn"), png);
+        assert_ne!(covers.render(&book).await.expect("drawn"), png);
     }
 }

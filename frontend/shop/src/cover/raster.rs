@@ -171,7 +171,7 @@ mod tests {
     fn drawn(title: &str) -> Pixmap {
         let mut book = state(1, &[]);
         book.title = register(title.into(), 2);
-        Pixmap::decode_png(&png(&Drawing::of(&book)).expect("drawn")).expect("a PNG")
+        Pixmap::decode_png(&png(&Drawing::from_state(&book)).expect("drawn")).expect("a PNG")
     }
 
     #[test]

@@ -21,7 +21,7 @@ pub struct ReplicaStatus {
     /// The state of the replica.
     pub seen: Seen,
     /// Whether this frontend sends requests to it. It does not know replicas that were added to env.cfg after it started.
-    pub known: bool,
+    pub in_fleet: bool,
     /// Whether env.cfg names it now.
     pub written: bool,
 }
@@ -50,18 +50,21 @@ impl Census {
     }
 
     /// Returns all replicas of a tier by name: those of `fleet`, and those that are new in env.cfg.
-    pub async fn of(&self, tier: Tier, fleet: &Fleet) -> Vec<ReplicaStatus> {
+    pub async fn statuses(&self, tier: Tier, fleet: &Fleet) -> Vec<ReplicaStatus> {
         let written = self.written().await.ok();
         // If env.cfg can't be read, treat no replica as removed.
         let is_named = |of: &Member| written.as_ref().is_none_or(|all| all.iter().any(|one| one.name == of.name));
-        let known =
-            fleet.view().into_iter().map(|seen| ReplicaStatus { written: is_named(&seen.member), known: true, seen });
-        let mut statuses: Vec<ReplicaStatus> = known.collect();
-        let is_new = |one: &&Member| one.tier == tier && fleet.members().iter().all(|known| known.name != one.name);
+        let in_fleet = fleet.view().into_iter().map(|seen| ReplicaStatus {
+            written: is_named(&seen.member),
+            in_fleet: true,
+            seen,
+        });
+        let mut statuses: Vec<ReplicaStatus> = in_fleet.collect();
+        let is_new = |one: &&Member| one.tier == tier && fleet.members().iter().all(|member| member.name != one.name);
         let new = written.iter().flatten().filter(is_new).map(|one| Fleet::look_at(&self.caller, one));
         statuses.extend(join_all(new).await.into_iter().map(|seen| ReplicaStatus {
             seen,
-            known: false,
+            in_fleet: false,
             written: true,
         }));
         statuses.sort_by(|one, other| one.seen.member.name.cmp(&other.seen.member.name));
@@ -88,21 +91,21 @@ mod tests {
         let census = Census::new(caller.clone(), Some(path.clone()));
         assert!(census.written().await.is_err(), "there is no file");
         fs::write(&path, CFG).expect("written");
-        let known: Vec<Member> = census.written().await.expect("no mistakes").into_iter().take(1).collect();
-        let fleet = Fleet::watch(caller, known);
+        let members: Vec<Member> = census.written().await.expect("no mistakes").into_iter().take(1).collect();
+        let fleet = Fleet::watch(caller, members);
         // No process listens at these ports.
         fs::write(&path, format!("{CFG}catalogB_ip=127.0.0.1\ncatalogB_port=4\n")).expect("written");
-        let statuses = census.of(Tier::Catalog, &fleet).await;
-        let seen: Vec<_> = statuses.iter().map(|status| (status.name(), status.known, status.written)).collect();
+        let statuses = census.statuses(Tier::Catalog, &fleet).await;
+        let seen: Vec<_> = statuses.iter().map(|status| (status.name(), status.in_fleet, status.written)).collect();
         assert_eq!(seen, [("catalogA", true, true), ("catalogB", false, true)]);
         assert!(matches!(statuses[1].seen.state, State::Down(_)), "{statuses:?}");
         fs::write(&path, CFG.replace("catalogA", "catalogC")).expect("written");
-        let statuses = census.of(Tier::Catalog, &fleet).await;
-        let seen: Vec<_> = statuses.iter().map(|status| (status.name(), status.known, status.written)).collect();
+        let statuses = census.statuses(Tier::Catalog, &fleet).await;
+        let seen: Vec<_> = statuses.iter().map(|status| (status.name(), status.in_fleet, status.written)).collect();
         assert_eq!(seen, [("catalogA", true, false), ("catalogC", false, true)]);
         // An unreadable file removes no replica, and its mistakes are reported.
         fs::write(&path, CFG.replace("orderA_port", "orderA_prot")).expect("written");
         assert!(census.written().await.expect_err("mistakes").contains("orderA_prot"));
-        assert!(census.of(Tier::Catalog, &fleet).await.iter().all(|status| status.written));
+        assert!(census.statuses(Tier::Catalog, &fleet).await.iter().all(|status| status.written));
     }
 }

@@ -193,8 +193,8 @@ mod tests {
         let session = signed_in(&Gate::new("the token", "of the replicas"));
         let other = Gate::new("the token", "of the replicas");
         let cookie = other.seal(&session, true);
-        for wanted in ["HttpOnly", "SameSite=Strict", "Secure", "Path=/desk", "Max-Age=43200"] {
-            assert!(cookie.to_string().contains(wanted), "{cookie}");
+        for expected in ["HttpOnly", "SameSite=Strict", "Secure", "Path=/desk", "Max-Age=43200"] {
+            assert!(cookie.to_string().contains(expected), "{cookie}");
         }
         assert!(!cookie.to_string().contains("token"), "{cookie}");
         let opened = |seconds| other.open(cookie.clone(), NOW_MS / 1000 + seconds);

@@ -5,7 +5,7 @@
 //! hash, because a guest's own id opens their cart. If several givers want the same copy, one gets it: see `claim.rs`.
 
 use super::Gift;
-use crate::claim::{self, Attempt, Step};
+use crate::claim::{self, Attempt, ClaimStep};
 use crate::lists::ListError;
 use crate::lists::edit::{Item, ListEditError};
 use clients::objects::{Author, Objects, ObjectsError, counters, empty_map};
@@ -37,20 +37,20 @@ pub struct Marked(Vec<Mark>);
 /// A giver's mark on a copy, final or not yet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Mark {
-    place: Place,
+    place: GiftCopy,
     by: Attempt,
 }
 
 /// One wanted copy of a line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-struct Place {
+struct GiftCopy {
     /// A hash of the line's item.
     line: Uuid,
     /// The number of the copy, from 1.
     copy: u64,
 }
 
-impl Place {
+impl GiftCopy {
     /// Returns the name of this giver's item.
     fn name(self, giver: Uuid) -> String {
         format!("{}/{}/{giver}", self.line, self.copy)
@@ -60,7 +60,7 @@ impl Place {
 impl Mark {
     fn read(name: &str, line: &Line) -> Option<Self> {
         let mut parts = name.split('/');
-        let place = Place { line: parts.next()?.parse().ok()?, copy: parts.next()?.parse().ok()? };
+        let place = GiftCopy { line: parts.next()?.parse().ok()?, copy: parts.next()?.parse().ok()? };
         let created_ms = line.fields.get(CREATED)?.parse().ok()?;
         let by = Attempt { id: parts.next()?.parse().ok()?, created_ms, sure: line.fields.contains_key(SURE) };
         Some(Self { place, by })
@@ -68,7 +68,7 @@ impl Mark {
 }
 
 impl Marked {
-    fn of(object: Option<&Object>) -> Self {
+    fn from_object(object: Option<&Object>) -> Self {
         let Some(Object::Counters(map)) = object else { return Self::default() };
         let mut marks: Vec<Mark> = map.lines().iter().filter_map(|(name, line)| Mark::read(name, line)).collect();
         marks.sort_by_key(|mark| mark.by.rank());
@@ -85,14 +85,14 @@ impl Marked {
     }
 
     /// Returns the copy to claim: the one that this giver has already begun to claim, or the first without a final mark.
-    fn place(&self, line: Uuid, wanted: u64, giver: Uuid) -> Option<Place> {
+    fn place(&self, line: Uuid, requested: u64, giver: Uuid) -> Option<GiftCopy> {
         let own = self.of_line(line).find(|mark| mark.by.id == giver).map(|mark| mark.place);
-        let is_free = |place: &Place| !self.of_line(line).any(|mark| mark.place == *place && mark.by.sure);
-        own.or_else(|| (1..=wanted).map(|copy| Place { line, copy }).find(is_free))
+        let is_free = |place: &GiftCopy| !self.of_line(line).any(|mark| mark.place == *place && mark.by.sure);
+        own.or_else(|| (1..=requested).map(|copy| GiftCopy { line, copy }).find(is_free))
     }
 
     /// Returns the attempts to claim this copy.
-    fn attempts(&self, place: Place) -> Vec<Attempt> {
+    fn attempts(&self, place: GiftCopy) -> Vec<Attempt> {
         self.0.iter().filter(|mark| mark.place == place).map(|mark| mark.by).collect()
     }
 }
@@ -107,8 +107,8 @@ impl Marks {
     ///
     /// # Errors
     /// [`ObjectsError`].
-    pub async fn of(&self, list: Uuid) -> Result<Marked, ObjectsError> {
-        Ok(Marked::of(self.objects.read(&self.key(list)).await?.as_ref()))
+    pub async fn load(&self, list: Uuid) -> Result<Marked, ObjectsError> {
+        Ok(Marked::from_object(self.objects.read(&self.key(list)).await?.as_ref()))
     }
 
     /// Returns whether this giver has marked a copy of this gift.
@@ -133,32 +133,32 @@ impl Marks {
     async fn claim(&self, gift: &Gift, giver: Uuid) -> Result<Option<Marked>, ListError> {
         let line = line_id(&gift.item);
         for _ in 0..MAX_READS {
-            let marked = Marked::of(self.objects.certain(&self.key(gift.list)).await?.as_ref());
-            let Some(place) = marked.place(line, gift.wanted, giver) else { return Ok(None) };
+            let marked = Marked::from_object(self.objects.certain(&self.key(gift.list)).await?.as_ref());
+            let Some(place) = marked.place(line, gift.requested, giver) else { return Ok(None) };
             let name = place.name(giver);
             match claim::next(&marked.attempts(place), giver, clock::now_ms()) {
-                Step::Done => return Ok(Some(marked)),
+                ClaimStep::Done => return Ok(Some(marked)),
                 // Try the next free copy.
-                Step::Taken => (),
-                Step::Wait => tokio::time::sleep(READ_PAUSE).await,
-                Step::Write => {
+                ClaimStep::Taken => (),
+                ClaimStep::Wait => tokio::time::sleep(READ_PAUSE).await,
+                ClaimStep::Write => {
                     let write = |map: &mut CounterMap, Author { actor, stamp }| {
                         map.add(actor, &name, 1)?;
                         map.set(actor, &name, CREATED, &stamp.to_string(), stamp).map(drop)
                     };
                     self.change(gift.list, write).await?;
                 }
-                Step::Confirm => {
+                ClaimStep::Confirm => {
                     let confirm = |map: &mut CounterMap, Author { actor, stamp }| {
                         match map.set(actor, &name, SURE, "1", stamp) {
                             // Another giver has removed the attempt as abandoned. The next read shows it.
                             Ok(_) | Err(EditError::NotThere) => Ok(()),
-                            Err(why) => Err(why),
+                            Err(error) => Err(error),
                         }
                     };
                     self.change(gift.list, confirm).await?;
                 }
-                Step::Remove(id) => {
+                ClaimStep::Remove(id) => {
                     let remove = |map: &mut CounterMap, author: Author| {
                         let name = place.name(id);
                         // The attempt may have become final since.
@@ -183,7 +183,7 @@ impl Marks {
     async fn remove(&self, gift: &Gift, giver: &Buyer, which: impl Fn(&Mark) -> bool) -> Result<(), ListError> {
         let (line, giver) = (line_id(&gift.item), self.giver(gift.list, giver));
         let remove = |map: &mut CounterMap, author: Author| {
-            let marked = Marked::of(Some(&Object::Counters(map.clone())));
+            let marked = Marked::from_object(Some(&Object::Counters(map.clone())));
             let mut own = marked.of_line(line).filter(|mark| mark.by.id == giver && which(mark));
             own.try_for_each(|mark| map.remove(author.actor, &mark.place.name(giver)).map(drop))
         };
@@ -206,7 +206,7 @@ impl Marks {
 
     fn key(&self, list: Uuid) -> Key {
         // A kind and 64 hexadecimal digits always form a valid key.
-        Key::of("gift", blake3::keyed_hash(&self.name_key, list.as_bytes()))
+        Key::from_parts("gift", blake3::keyed_hash(&self.name_key, list.as_bytes()))
             .unwrap_or_else(|_| unreachable!("a hash is short and visible"))
     }
 
@@ -236,16 +236,16 @@ mod tests {
     /// Creates marks from copy number, giver, and whether the mark is final; the earliest first.
     fn marked(marks: &[(u64, u128, bool)]) -> Marked {
         let mark = |(at, (copy, id, sure)): (u64, &(u64, u128, bool))| Mark {
-            place: Place { line: LINE, copy: *copy },
+            place: GiftCopy { line: LINE, copy: *copy },
             by: Attempt { id: Uuid::from_u128(*id), created_ms: at, sure: *sure },
         };
         Marked((0..).zip(marks).map(mark).collect())
     }
 
     #[test]
-    fn a_giver_continues_with_the_copy_they_began_to_claim_or_takes_the_first_free_one() {
+    fn giver_resumes_their_copy_or_takes_the_first_free_one() {
         let marked = marked(&[(1, 7, true), (2, 8, false), (3, 9, true)]);
-        let copy = |wanted, giver| marked.place(LINE, wanted, Uuid::from_u128(giver)).map(|place| place.copy);
+        let copy = |requested, giver| marked.place(LINE, requested, Uuid::from_u128(giver)).map(|place| place.copy);
         assert_eq!((copy(3, 9), copy(3, 8), copy(3, 5)), (Some(3), Some(2), Some(2)));
         assert_eq!((copy(1, 5), copy(1, 7)), (None, Some(1)));
         let other = marked.place(Uuid::from_u128(2), 1, Uuid::from_u128(5));
@@ -255,14 +255,14 @@ mod tests {
     #[test]
     fn a_mark_is_read_as_it_was_written_and_other_items_are_ignored() {
         let (mut map, actor) = (CounterMap::new(), crdt::Actor::from_bits(1));
-        let name = Place { line: LINE, copy: 2 }.name(Uuid::from_u128(7));
+        let name = GiftCopy { line: LINE, copy: 2 }.name(Uuid::from_u128(7));
         for item in [name.as_str(), "1/2", "x/2/y", &format!("{LINE}/x/{LINE}")] {
             map.add(actor, item, 1).expect("an edit");
             map.set(actor, item, CREATED, "5", 5).expect("it is there");
         }
-        let read = |map: &CounterMap| Marked::of(Some(&Object::Counters(map.clone()))).0;
+        let read = |map: &CounterMap| Marked::from_object(Some(&Object::Counters(map.clone()))).0;
         let by = Attempt { id: Uuid::from_u128(7), created_ms: 5, sure: false };
-        assert_eq!(read(&map), [Mark { place: Place { line: LINE, copy: 2 }, by }]);
+        assert_eq!(read(&map), [Mark { place: GiftCopy { line: LINE, copy: 2 }, by }]);
         map.set(actor, &name, SURE, "1", 6).expect("it is there");
         assert!(read(&map)[0].by.sure);
     }
@@ -271,7 +271,7 @@ mod tests {
     fn every_line_has_a_name_of_its_own_that_fits() {
         let words = |text: &str| line_id(&Item::Words(text.into()));
         assert_ne!(words("A red kite"), words("A red kite."));
-        let long = Place { line: words(&"é".repeat(120)), copy: u64::MAX }.name(LINE);
+        let long = GiftCopy { line: words(&"é".repeat(120)), copy: u64::MAX }.name(LINE);
         assert!(long.len() <= LIST_LIMITS.name, "{long}");
     }
 }

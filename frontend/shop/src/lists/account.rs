@@ -13,7 +13,7 @@ const ADDED: &str = "added";
 
 fn key(account: Uuid) -> Key {
     // A kind and 36 visible characters always form a valid key.
-    Key::of("lists", account).unwrap_or_else(|_| unreachable!("a UUID is short and visible"))
+    Key::from_parts("lists", account).unwrap_or_else(|_| unreachable!("a UUID is short and visible"))
 }
 
 /// Returns the lists in an account's object, the earliest first.
@@ -93,7 +93,7 @@ mod tests {
     use crdt::Actor;
 
     #[test]
-    fn an_account_has_each_list_once_in_the_order_of_adding_and_drops_none_for_another() {
+    fn account_keeps_each_list_once_in_order_of_adding() {
         let (mut map, list) = (CounterMap::new(), Uuid::from_u128);
         let at = |stamp| Author { actor: Actor::from_bits(1), stamp };
         edit(&mut map, at(10), &[list(9)], &[]).expect("an edit");

@@ -287,7 +287,7 @@ mod tests {
     }
 
     /// Returns the edit for a form of the test vectors, as the page of a list reads it.
-    fn asked(form: &std::collections::BTreeMap<String, String>) -> Edit {
+    fn edit_from_form(form: &std::collections::BTreeMap<String, String>) -> Edit {
         let text = |name: &str| form.get(name).cloned().unwrap_or_default();
         match text("do").as_str() {
             "add" => Edit::Add { item: item(&text("what")), title: form.get("title").cloned(), by: text("by") },
@@ -305,7 +305,7 @@ mod tests {
             serde_json::from_str(include_str!("../../../tests/twin/edits.json")).expect("JSON");
         let mut map = CounterMap::new();
         for step in vectors["steps"].as_array().expect("steps") {
-            done(&mut map, &asked(&serde_json::from_value(step["do"].clone()).expect("a form")));
+            done(&mut map, &edit_from_form(&serde_json::from_value(step["do"].clone()).expect("a form")));
             assert_eq!(serde_json::to_value(map.lines()).expect("JSON"), step["then"], "{step}");
         }
         for what in vectors["refused"].as_array().expect("texts") {

@@ -48,7 +48,7 @@ mod tests {
     const LIST: Uuid = Uuid::from_u128(1);
 
     #[test]
-    fn a_browser_is_told_how_many_others_asked_in_the_last_minute_and_never_counts_itself() {
+    fn presence_counts_other_browsers_of_the_last_minute() {
         let (presence, ann, ben) = (Presence::new(), Actor::from_bits(1), Actor::from_bits(2));
         assert_eq!(presence.asks(LIST, ann, 0), 0);
         assert_eq!(presence.asks(LIST, ann, 1_000), 0);

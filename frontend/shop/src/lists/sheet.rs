@@ -31,7 +31,7 @@ pub struct SheetLine {
 
 impl Sheet {
     /// Reads a list from its map. Leaves out items whose names are not valid lines; API clients can store any name.
-    pub fn of(map: &CounterMap) -> Self {
+    pub fn from_map(map: &CounterMap) -> Self {
         let lines = map.lines();
         let about = |field| lines.get(ABOUT).and_then(|line| line.fields.get(field)).map(String::as_str);
         let line = |(id, line): (&String, &crdt::Line)| {
@@ -69,11 +69,11 @@ mod tests {
         map.set(actor, ABOUT, "kind", "reading", 1).expect("it is there");
         map.set(actor, "9", "note", "soon", 1).expect("it is there");
         map.set(actor, "9", "by", &"Ann".repeat(400), 1).expect("it is there");
-        let sheet = Sheet::of(&map);
+        let sheet = Sheet::from_map(&map);
         let items: Vec<String> = sheet.lines.iter().map(|line| line.item.to_string()).collect();
         assert_eq!(items, ["9", "10", "austen", "Zola"]);
         assert_eq!((sheet.name.as_str(), sheet.kind, sheet.lines[0].note.as_str()), ("Mine", Kind::Reading, "soon"));
         assert_eq!(sheet.lines[0].by.chars().count(), BY_MOST);
-        assert_eq!(Sheet::of(&CounterMap::new()), Sheet::default());
+        assert_eq!(Sheet::from_map(&CounterMap::new()), Sheet::default());
     }
 }

@@ -22,16 +22,16 @@ pub(super) enum SyncError {
 }
 
 /// Checks that a delta has only edits that its sender may make.
-pub(super) fn check(asked: &ListSync, now_ms: u64) -> Result<(), SyncError> {
-    if !is_browser_actor(asked.actor) {
+pub(super) fn check(request: &ListSync, now_ms: u64) -> Result<(), SyncError> {
+    if !is_browser_actor(request.actor) {
         return Err(SyncError::Actor("actor: a browser's begins with a digit from 8 to f"));
     }
-    let Some(delta) = &asked.delta else { return Ok(()) };
+    let Some(delta) = &request.delta else { return Ok(()) };
     let mut advanced = delta.advanced().peekable();
     if advanced.peek().is_none() {
         return Err(SyncError::Actor("delta: it has no edit of the actor"));
     }
-    if advanced.any(|actor| actor != asked.actor) {
+    if advanced.any(|actor| actor != request.actor) {
         return Err(SyncError::Actor("delta: it has edits of others than the actor"));
     }
     delta.fits(&LIST_LIMITS).map_err(|error| SyncError::TooMuch(error.to_string()))?;
@@ -42,8 +42,8 @@ pub(super) fn check(asked: &ListSync, now_ms: u64) -> Result<(), SyncError> {
 }
 
 /// Returns whether the list may have begun in this browser: the delta has all edits that were ever made to its copy.
-pub(super) fn begins(asked: &ListSync) -> bool {
-    asked.delta.as_ref().is_some_and(|delta| delta.since().is_empty())
+pub(super) fn begins(request: &ListSync) -> bool {
+    request.delta.as_ref().is_some_and(|delta| delta.since().is_empty())
 }
 
 /// Merges the browser's edits into the list. Fails if earlier edits are missing here.
@@ -52,17 +52,17 @@ pub(super) fn take(map: &mut CounterMap, delta: &Delta) -> Result<(), Gap> {
 }
 
 /// Returns the edits that the browser lacks. The caller adds how many other browsers have the list open.
-pub(super) fn answer(map: &CounterMap, asked: &ListSync, taken: bool, context: String, acks: usize) -> ListSynced {
-    let mut known = asked.since.clone();
+pub(super) fn answer(map: &CounterMap, request: &ListSync, taken: bool, context: String, acks: usize) -> ListSynced {
+    let mut base = request.since.clone();
     if !taken {
         // The browser's edits follow earlier ones that are missing here. It gets the whole list, so that it knows which edits
         // to send.
         return ListSynced { taken, delta: None, object: Some(map.clone()), context, acks, others: 0 };
     }
-    if let Some(delta) = &asked.delta {
-        known.join(delta.version());
+    if let Some(delta) = &request.delta {
+        base.join(delta.version());
     }
-    ListSynced { taken, delta: map.delta_since(&known), object: None, context, acks, others: 0 }
+    ListSynced { taken, delta: map.delta_since(&base), object: None, context, acks, others: 0 }
 }
 
 #[cfg(test)]
@@ -74,7 +74,7 @@ mod tests {
     const MINE: Actor = Actor::from_bits(1 << 127);
     const FRONTEND: Actor = Actor::from_bits(7);
 
-    fn asked(actor: Actor, since: &CounterMap, copy: &CounterMap) -> ListSync {
+    fn sync_request(actor: Actor, since: &CounterMap, copy: &CounterMap) -> ListSync {
         ListSync { actor, since: copy.version().clone(), delta: copy.delta_since(since.version()) }
     }
 
@@ -90,12 +90,12 @@ mod tests {
         let mut copy = server.clone();
         copy.add(MINE, "emma", 2).expect("an edit");
         copy.remove(MINE, "momo").expect("an edit");
-        let asked = asked(MINE, &server, &copy);
+        let request = sync_request(MINE, &server, &copy);
         server.add(FRONTEND, "faust", 1).expect("an edit");
-        assert_eq!(check(&asked, NOW), Ok(()));
-        take(&mut server, asked.delta.as_ref().expect("a delta")).expect("no gap");
-        let told = answer(&server, &asked, true, String::new(), 3);
-        copy.merge_delta(told.delta.as_ref().expect("news")).expect("no gap");
+        assert_eq!(check(&request, NOW), Ok(()));
+        take(&mut server, request.delta.as_ref().expect("a delta")).expect("no gap");
+        let response = answer(&server, &request, true, String::new(), 3);
+        copy.merge_delta(response.delta.as_ref().expect("news")).expect("no gap");
         assert_eq!(copy, server);
         assert_eq!(server.lines().keys().collect::<Vec<_>>(), ["emma", "faust"]);
         let again = ListSync { actor: MINE, since: copy.version().clone(), delta: None };
@@ -105,15 +105,15 @@ mod tests {
     #[test]
     fn a_list_begins_in_a_browser_if_the_delta_has_all_edits_and_only_its_own() {
         let mut copy = CounterMap::new();
-        assert!(!begins(&asked(MINE, &CounterMap::new(), &copy)), "nothing was done to it");
+        assert!(!begins(&sync_request(MINE, &CounterMap::new(), &copy)), "nothing was done to it");
         copy.add(MINE, "emma", 1).expect("an edit");
-        assert!(begins(&asked(MINE, &CounterMap::new(), &copy)));
+        assert!(begins(&sync_request(MINE, &CounterMap::new(), &copy)));
         let before = copy.clone();
         copy.add(MINE, "momo", 1).expect("an edit");
-        assert!(!begins(&asked(MINE, &before, &copy)), "the shop had the first edit");
+        assert!(!begins(&sync_request(MINE, &before, &copy)), "the shop had the first edit");
         let mut theirs = server();
         theirs.add(MINE, "emma", 1).expect("an edit");
-        assert!(!begins(&asked(MINE, &server(), &theirs)), "another actor has written it");
+        assert!(!begins(&sync_request(MINE, &server(), &theirs)), "another actor has written it");
     }
 
     #[test]
@@ -121,12 +121,12 @@ mod tests {
         let base = server();
         let mut forged = base.clone();
         forged.add(FRONTEND, "emma", 1).expect("an edit");
-        let theirs = asked(MINE, &base, &forged);
-        assert!(matches!(check(&theirs, NOW), Err(SyncError::Actor(why)) if why.starts_with("delta")));
+        let theirs = sync_request(MINE, &base, &forged);
+        assert!(matches!(check(&theirs, NOW), Err(SyncError::Actor(error)) if error.starts_with("delta")));
         forged.add(MINE, "emma", 1).expect("an edit");
-        assert!(check(&asked(MINE, &base, &forged), NOW).is_err(), "not beside own ones either");
+        assert!(check(&sync_request(MINE, &base, &forged), NOW).is_err(), "not beside own ones either");
         assert!(
-            matches!(check(&asked(FRONTEND, &base, &forged), NOW), Err(SyncError::Actor(why)) if why.starts_with("actor"))
+            matches!(check(&sync_request(FRONTEND, &base, &forged), NOW), Err(SyncError::Actor(error)) if error.starts_with("actor"))
         );
     }
 
@@ -134,8 +134,8 @@ mod tests {
     fn a_delta_without_an_edit_removes_nothing() {
         let text = r#"{"seen":[["00000000000000000000000000000007",1,1]],"live":{},"items":{}}"#;
         let delta = Some(serde_json::from_str(text).expect("a delta"));
-        let asked = ListSync { actor: MINE, since: VersionVector::new(), delta };
-        assert!(check(&asked, NOW).is_err());
+        let request = ListSync { actor: MINE, since: VersionVector::new(), delta };
+        assert!(check(&request, NOW).is_err());
     }
 
     #[test]
@@ -144,20 +144,20 @@ mod tests {
             let mut copy = CounterMap::new();
             copy.add(MINE, "emma", 1).expect("an edit");
             copy.set(MINE, "emma", "note", "for me", stamp).expect("an edit");
-            check(&asked(MINE, &CounterMap::new(), &copy), NOW)
+            check(&sync_request(MINE, &CounterMap::new(), &copy), NOW)
         };
         assert_eq!(edited(NOW + MAX_CLOCK_LEAD_MS), Ok(()));
         assert!(edited(NOW + MAX_CLOCK_LEAD_MS + 1).is_err());
     }
 
     #[test]
-    fn two_writers_who_set_a_quantity_in_turns_may_each_have_added_far_more_than_is_shown() {
+    fn alternating_writers_may_add_more_than_the_shown_quantity() {
         let (mut copy, mut server) = (CounterMap::new(), CounterMap::new());
         for _ in 0..3 {
             copy.add(MINE, "emma", 100 - copy.count("emma")).expect("an edit");
-            let asked = asked(MINE, &server, &copy);
-            assert_eq!(check(&asked, NOW), Ok(()));
-            take(&mut server, asked.delta.as_ref().expect("a delta")).expect("no gap");
+            let request = sync_request(MINE, &server, &copy);
+            assert_eq!(check(&request, NOW), Ok(()));
+            take(&mut server, request.delta.as_ref().expect("a delta")).expect("no gap");
             server.add(FRONTEND, "emma", -99).expect("an edit");
             copy.merge(&server);
         }
@@ -165,16 +165,16 @@ mod tests {
     }
 
     #[test]
-    fn a_gap_is_answered_with_everything_so_that_the_browser_can_send_what_was_missing() {
+    fn gap_is_answered_with_the_full_state() {
         let (mut server, mut copy) = (server(), server());
         copy.add(MINE, "emma", 1).expect("an edit");
         let lost = copy.clone();
         copy.add(MINE, "faust", 1).expect("an edit");
-        let first = asked(MINE, &lost, &copy);
+        let first = sync_request(MINE, &lost, &copy);
         assert!(take(&mut server, first.delta.as_ref().expect("a delta")).is_err());
-        let told = answer(&server, &first, false, String::new(), 0);
-        let here = told.object.expect("everything");
-        let second = asked(MINE, &here, &copy);
+        let response = answer(&server, &first, false, String::new(), 0);
+        let here = response.object.expect("everything");
+        let second = sync_request(MINE, &here, &copy);
         take(&mut server, second.delta.as_ref().expect("a delta")).expect("no gap");
         assert_eq!(server, copy);
     }

@@ -77,7 +77,7 @@ impl Lookups {
     /// it, so there is only one try.
     pub(crate) async fn keep(&self, order: &Order, email: &Email) -> bool {
         let edit = |object: &mut Object, Author { actor, stamp }: Author| {
-            let line = Line { fields: [(ORDER.to_owned(), order.id.to_string())].into(), ..Line::of(1) };
+            let line = Line { fields: [(ORDER.to_owned(), order.id.to_string())].into(), ..Line::from_count(1) };
             let lines = self.names(order.number, email).map(|name| (name, line.clone())).into();
             let before = object.context();
             let put = counters(object)?.put(actor, &before, &lines, stamp);
@@ -108,7 +108,7 @@ impl Lookups {
 
     fn key(&self, number: OrderNumber) -> Key {
         // A kind and 64 hexadecimal digits always form a valid key.
-        Key::of("lookup", self.hash(&number.to_string()))
+        Key::from_parts("lookup", self.hash(&number.to_string()))
             .unwrap_or_else(|_| unreachable!("a hash is short and visible"))
     }
 

@@ -59,7 +59,7 @@ mod tests {
     use crdt::{Actor, CounterMap};
 
     fn key(name: &str) -> Key {
-        Key::of("list", name).expect("a key")
+        Key::from_parts("list", name).expect("a key")
     }
 
     fn seen(actor: u128) -> Context {

@@ -127,8 +127,8 @@ mod tests {
     #[test]
     fn scripts_cannot_read_the_cookie_and_it_lasts_as_long_as_browsers_allow() {
         let set = signer().seal_lists(&lists(0..1), true, NOW).to_string();
-        for wanted in ["HttpOnly", "SameSite=Lax", "Path=/", "Max-Age=34560000", "Secure"] {
-            assert!(set.contains(wanted), "{set}");
+        for expected in ["HttpOnly", "SameSite=Lax", "Path=/", "Max-Age=34560000", "Secure"] {
+            assert!(set.contains(expected), "{set}");
         }
         assert!(signer().seal_lists(&lists(0..0), false, NOW).to_string().contains("Max-Age=0"));
     }

@@ -18,7 +18,7 @@ pub struct DeliveryCost {
 
 impl DeliveryCost {
     /// The price for books that cost this many cents.
-    pub fn of(&self, books_cents: u64) -> Money {
+    pub fn price_for(&self, books_cents: u64) -> Money {
         let reached = self.steps.iter().take_while(|(from, _)| u64::from(from.cents()) <= books_cents);
         reached.last().map_or(self.price, |(_, price)| *price)
     }
@@ -89,15 +89,15 @@ mod tests {
     #[test]
     fn a_larger_order_has_another_price() {
         let cost: DeliveryCost = "DE 3,90; 0 from 50; 1.90 from 20".parse().expect("a cost");
-        let prices = [0, 1999, 2000, 4999, 5000].map(|cents| cost.of(cents).cents());
+        let prices = [0, 1999, 2000, 4999, 5000].map(|cents| cost.price_for(cents).cents());
         assert_eq!((prices, cost.free_from().map(Money::cents)), ([390, 390, 190, 190, 0], Some(5000)));
     }
 
     #[test]
     fn a_wrong_line_is_named() {
         for wrong in ["DE", "DE three", "DE 3.90 from 30", "DE 3.90;", "DE 3.90; 0 from all"] {
-            let why = format!("DE 3\nAT 5\n{wrong}").parse::<DeliveryCosts>().expect_err(wrong);
-            assert!(why.contains(&format!("“{wrong}”")), "{why}");
+            let error = format!("DE 3\nAT 5\n{wrong}").parse::<DeliveryCosts>().expect_err(wrong);
+            assert!(error.contains(&format!("“{wrong}”")), "{error}");
         }
         assert!("Germany 3".parse::<DeliveryCosts>().expect_err("no code").contains("“Germany” is no country"));
         assert!("ZZ 3".parse::<DeliveryCosts>().is_err(), "no country has this code");

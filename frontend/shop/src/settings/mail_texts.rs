@@ -23,7 +23,11 @@ impl FromStr for MailTexts {
     fn from_str(text: &str) -> Result<Self, String> {
         let heading = |line: &str| {
             let (name, language) = line.strip_prefix('#')?.trim().split_once(' ')?;
-            Some((Self::NAMES.into_iter().find(|known| *known == name)?, language.trim().parse().ok()?, String::new()))
+            Some((
+                Self::NAMES.into_iter().find(|candidate| *candidate == name)?,
+                language.trim().parse().ok()?,
+                String::new(),
+            ))
         };
         let mut texts = Self::default();
         for line in text.lines() {

@@ -25,15 +25,17 @@ pub enum ChangeError {
 }
 
 impl From<ChangeError> for Problem {
-    fn from(why: ChangeError) -> Self {
-        match why {
+    fn from(error: ChangeError) -> Self {
+        match error {
             ChangeError::Objects(ObjectsError::None) => Self::definite(
                 404,
                 ProblemKind::NoCarts,
                 "Settings and staff are stored by cart replicas. Add some to env.cfg.",
             ),
-            ChangeError::Objects(why) => why.into(),
-            ChangeError::Edit(why) => Self::definite(500, ProblemKind::Internal, format!("Nothing was saved: {why}.")),
+            ChangeError::Objects(error) => error.into(),
+            ChangeError::Edit(error) => {
+                Self::definite(500, ProblemKind::Internal, format!("Nothing was saved: {error}."))
+            }
         }
     }
 }
@@ -63,18 +65,18 @@ pub struct SettingsStore {
     objects: Objects,
     cipher: SettingsCipher,
     /// The merge of all states that were read, so that an outdated replica can't undo a change. `None` before the first read.
-    known: watch::Sender<Option<(Object, Arc<ShopSettings>)>>,
+    cached: watch::Sender<Option<(Object, Arc<ShopSettings>)>>,
 }
 
 impl SettingsStore {
     /// Settings that are stored in `objects`, of the shop with this secret. They are empty until [`refresh`](Self::refresh).
     pub(crate) fn new(objects: Objects, secret: &str) -> Self {
-        Self { objects, cipher: SettingsCipher::new(secret), known: watch::Sender::default() }
+        Self { objects, cipher: SettingsCipher::new(secret), cached: watch::Sender::default() }
     }
 
     /// The last known settings, for pages.
     pub fn current(&self) -> Arc<ShopSettings> {
-        self.known.borrow().as_ref().map(|(_, settings)| settings.clone()).unwrap_or_default()
+        self.cached.borrow().as_ref().map(|(_, settings)| settings.clone()).unwrap_or_default()
     }
 
     /// The last known settings, for orders, invoices and mails, which must not take unread settings for empty ones.
@@ -82,7 +84,7 @@ impl SettingsStore {
     /// # Errors
     /// [`ObjectsError`] if this frontend has never read them, and can't now.
     pub async fn loaded(&self) -> Result<Arc<ShopSettings>, ObjectsError> {
-        let is_loaded = || self.objects.is_none() || self.known.borrow().is_some();
+        let is_loaded = || self.objects.is_none() || self.cached.borrow().is_some();
         if !is_loaded() {
             self.refresh().await;
         }
@@ -126,8 +128,8 @@ impl SettingsStore {
     }
 
     fn merge(&self, read: &Object) {
-        self.known.send_modify(|known| {
-            let (object, settings) = known.get_or_insert_with(|| (empty_map(), Arc::default()));
+        self.cached.send_modify(|cached| {
+            let (object, settings) = cached.get_or_insert_with(|| (empty_map(), Arc::default()));
             if object == read || object.merge(read).is_err() {
                 return;
             }
@@ -170,7 +172,7 @@ impl SettingsStore {
 
     /// Calls `look` with the last known object.
     pub(crate) fn inspect<T>(&self, look: impl FnOnce(&CounterMap) -> Option<T>) -> Option<T> {
-        match &*self.known.borrow() {
+        match &*self.cached.borrow() {
             Some((Object::Counters(map), _)) => look(map),
             _ => None,
         }
@@ -191,7 +193,7 @@ impl SettingsStore {
         let edit = |object: &mut Object, author: Author| {
             let map = counters(object)?;
             // The replicas that answered may know less than this frontend.
-            self.inspect(|known| Some(map.merge(known)));
+            self.inspect(|cached| Some(map.merge(cached)));
             edit(map, author)
         };
         self.merge(&self.objects.change(&key(), empty_map, edit).await?.object);
@@ -200,5 +202,5 @@ impl SettingsStore {
 }
 
 fn key() -> Key {
-    Key::of("shop", "settings").unwrap_or_else(|_| unreachable!("a kind and a visible name are a key"))
+    Key::from_parts("shop", "settings").unwrap_or_else(|_| unreachable!("a kind and a visible name are a key"))
 }

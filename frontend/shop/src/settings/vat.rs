@@ -62,8 +62,8 @@ mod tests {
     #[test]
     fn a_wrong_line_is_named() {
         for wrong in ["DE", "DE x", "DE 7 from today", "DE 7 from 2027-02-30", "DE 101"] {
-            let why = format!("AT 10\n{wrong}").parse::<VatRates>().expect_err(wrong);
-            assert!(why.contains(&format!("“{wrong}”")), "{why}");
+            let error = format!("AT 10\n{wrong}").parse::<VatRates>().expect_err(wrong);
+            assert!(error.contains(&format!("“{wrong}”")), "{error}");
         }
     }
 }

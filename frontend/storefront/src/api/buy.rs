@@ -44,9 +44,10 @@ async fn buy_one(
         recipient: None,
     };
     let mut session = visitor::session_or_new(request, &shop.signer);
-    let receipt = shop.checkout.buy(&purchase, &mut session.seen).await.map_err(|why| Problem::from(&why))?;
-    let answer =
-        HttpResponse::Ok().insert_header((SERVED_BY, shop.served_by.of(false))).json(Bought::new(item, &receipt));
+    let receipt = shop.checkout.buy(&purchase, &mut session.seen).await.map_err(|error| Problem::from(&error))?;
+    let answer = HttpResponse::Ok()
+        .insert_header((SERVED_BY, shop.served_by.header_value(false)))
+        .json(Bought::new(item, &receipt));
     // The cookie makes the client's next requests show the new stock.
     Ok(visitor::with_session(shop, request, &session, answer))
 }

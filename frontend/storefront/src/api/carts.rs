@@ -23,7 +23,7 @@ pub(super) fn needed<'p>(params: &'p Params, name: &str) -> Result<&'p str, Clas
 }
 
 /// Reads the parameters of a request and rejects all except `names`.
-pub(super) fn asked(request: &HttpRequest, body: &Bytes, names: &[&str]) -> Result<Params, ClassicRefusal> {
+pub(super) fn read_params(request: &HttpRequest, body: &Bytes, names: &[&str]) -> Result<Params, ClassicRefusal> {
     let params = Params::read(request, body)?;
     params.only(names)?;
     Ok(params)
@@ -38,8 +38,8 @@ fn ok(body: &impl Serialize) -> HttpResponse {
     private(StatusCode::OK, body)
 }
 
-fn refused(why: CartError) -> ClassicRefusal {
-    ClassicRefusal(why.into())
+fn refused(error: CartError) -> ClassicRefusal {
+    ClassicRefusal(error.into())
 }
 
 /// Adds one unit of a book to a cart.
@@ -71,7 +71,7 @@ async fn book_of_cart(
     request: &HttpRequest,
     body: &Bytes,
 ) -> Result<(CartOwner, Arc<Book>), actix_web::Error> {
-    let params = asked(request, body, &["userid", "item_name"])?;
+    let params = read_params(request, body, &["userid", "item_name"])?;
     let (user, title) = (needed(&params, "userid")?, needed(&params, "item_name")?);
     let whose = whose(shop, request, user).await?;
     let book = shop.carts.titled(title, &whose.seen()).await.map_err(refused)?;
@@ -84,7 +84,7 @@ pub(super) async fn list_all(
     request: HttpRequest,
     body: Bytes,
 ) -> Result<HttpResponse, actix_web::Error> {
-    let params = asked(&request, &body, &["userid"])?;
+    let params = read_params(&request, &body, &["userid"])?;
     let whose = whose(&shop, &request, needed(&params, "userid")?).await?;
     let response = shop.carts.lines(&whose.owner, &whose.seen()).await.map_err(refused)?;
     Ok(whose.answer(&shop, &request, ok(&CartLines { response })))
@@ -97,7 +97,7 @@ pub(super) async fn list_category(
     request: HttpRequest,
     body: Bytes,
 ) -> Result<HttpResponse, ClassicRefusal> {
-    let params = asked(&request, &body, &["category", "after"])?;
+    let params = read_params(&request, &body, &["category", "after"])?;
     let category = needed(&params, "category")?;
     let after = after(&params, "cart")?;
     let (response, next) = shop.carts.owners_by_category(category, after.as_ref()).await.map_err(Problem::from)?;
@@ -107,7 +107,7 @@ pub(super) async fn list_category(
 /// Returns where the next page starts: after the object of this kind that the parameter `after` names.
 pub(super) fn after(params: &Params, kind: &str) -> Result<Option<Key>, Problem> {
     let wrong = |error: domain::NotValid| Problem::invalid("after", format!("after is wrong: {error}."));
-    params.text("after")?.map(|name| Key::of(kind, name).map_err(wrong)).transpose()
+    params.text("after")?.map(|name| Key::from_parts(kind, name).map_err(wrong)).transpose()
 }
 
 /// Adds several books to a cart, all or none.
@@ -119,15 +119,15 @@ pub(super) async fn add_to_cart(
     let AddToCart { email, cart } = given.into_inner();
     let whose = whose(&shop, &request, email.as_str()).await?;
     if cart.is_empty() || cart.len() > Basket::MAX_LINES {
-        let why = format!("cart: 1 to {} titles with a quantity each.", Basket::MAX_LINES);
-        return Err(ClassicRefusal(Problem::invalid("cart", why)).into());
+        let message = format!("cart: 1 to {} titles with a quantity each.", Basket::MAX_LINES);
+        return Err(ClassicRefusal(Problem::invalid("cart", message)).into());
     }
-    let mut wanted = Vec::with_capacity(cart.len());
+    let mut additions = Vec::with_capacity(cart.len());
     for (title, quantity) in cart {
-        wanted.push((shop.carts.titled(&title, &whose.seen()).await.map_err(refused)?, quantity));
+        additions.push((shop.carts.titled(&title, &whose.seen()).await.map_err(refused)?, quantity));
     }
     whose.fills(&shop, &request)?;
-    shop.carts.add_all(&whose.owner, &wanted).await.map_err(refused)?;
+    shop.carts.add_all(&whose.owner, &additions).await.map_err(refused)?;
     let by_title = shop.carts.by_title(&whose.owner, &whose.seen(), &shop.contexts).await.map_err(refused)?;
     let userid = whose.owner.as_str().to_owned();
     let user = UserState { email, userid, cart: by_title.cart, context: by_title.context };

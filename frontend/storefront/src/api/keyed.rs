@@ -19,13 +19,13 @@ pub(super) async fn keyed(
         Ok(key) => {
             let key = key.unwrap_or_else(|| IdempotencyKey::fresh(Uuid::new_v4()));
             let named = HeaderValue::from_str(key.as_str());
-            let mut answer = buy(key).await.unwrap_or_else(|why| style.answer(&why));
+            let mut answer = buy(key).await.unwrap_or_else(|error| style.answer(&error));
             if let Ok(key) = named {
                 answer.headers_mut().insert(IDEMPOTENCY_KEY, key);
             }
             answer
         }
-        Err(why) => style.answer(&why),
+        Err(error) => style.answer(&error),
     };
     let (name, value) = NOT_KEPT;
     answer.headers_mut().insert(name, value);

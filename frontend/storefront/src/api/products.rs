@@ -1,6 +1,6 @@
 //! The classic endpoints `/productslist` and `/product`.
 
-use super::carts::{asked, needed, private};
+use super::carts::{needed, private, read_params};
 use actix_web::http::StatusCode;
 use actix_web::http::header::LINK;
 use actix_web::web::{Bytes, Data};
@@ -39,7 +39,7 @@ fn found(status: StatusCode, state: &ItemState) -> HttpResponse {
 
 /// Lists the titles of all books by id. The `Link` header has the address of the next page.
 pub(super) async fn list(shop: Data<Shop>, request: HttpRequest, body: Bytes) -> Result<HttpResponse, ClassicRefusal> {
-    let params = asked(&request, &body, &["limit", "cursor"])?;
+    let params = read_params(&request, &body, &["limit", "cursor"])?;
     let (limit, after) = (params.limit()?.unwrap_or(MAX_LIMIT), params.parsed("cursor")?.map(|Cursor(id)| id));
     let part = shop.browse.books(None, after, limit, &visitor::seen(&request, &shop.signer)).await;
     let part = part.map_err(Problem::from)?;
@@ -55,7 +55,7 @@ pub(super) async fn list(shop: Data<Shop>, request: HttpRequest, body: Bytes) ->
 
 /// Returns a book by its title.
 pub(super) async fn show(shop: Data<Shop>, request: HttpRequest, body: Bytes) -> Result<HttpResponse, ClassicRefusal> {
-    let params = asked(&request, &body, &["name"])?;
+    let params = read_params(&request, &body, &["name"])?;
     let seen = visitor::seen(&request, &shop.signer);
     let book = shop.carts.titled(needed(&params, "name")?, &seen).await.map_err(Problem::from)?;
     Ok(found(StatusCode::OK, book.state()))
@@ -68,7 +68,7 @@ pub(super) async fn add(
     request: HttpRequest,
     body: Bytes,
 ) -> Result<HttpResponse, ClassicRefusal> {
-    let params = asked(&request, &body, &["name", "quantity", "id", "price", "category"])?;
+    let params = read_params(&request, &body, &["name", "quantity", "id", "price", "category"])?;
     let title = needed(&params, "name")?;
     let Units(units) = given(&params, "quantity")?;
     let key = idempotency_key(&request)?;

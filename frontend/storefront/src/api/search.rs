@@ -92,9 +92,9 @@ async fn by_words(
     }
     let seen = visitor::seen(request, &shop.signer);
     let limit = limit.unwrap_or(MAX_FOUND);
-    let wanted =
+    let query =
         SearchRequest { q: words.to_owned(), limit, cursor: cursor.map(str::to_owned), ..SearchRequest::default() };
-    let found = shop.browse.search(wanted, &seen).await?;
+    let found = shop.browse.search(query, &seen).await?;
     let link = next_link("q", words, limit, found.value.next.as_ref());
     Ok(linked(ready(shop, found.map(|results| rendered(&results.books))), link))
 }

@@ -3,7 +3,7 @@
 //! A user created here is an account without a password, so signing in to it is impossible. Its creator is signed in, and may
 //! set a password (`PUT /api/v1/session/password`). An e-mail address alone gives no access.
 
-use super::carts::{after, asked, needed, private};
+use super::carts::{after, needed, private, read_params};
 use super::whose::{is_operator, whose};
 use crate::own_lists;
 use actix_web::http::StatusCode;
@@ -31,11 +31,11 @@ pub(super) async fn create(
     request: HttpRequest,
     body: Bytes,
 ) -> Result<HttpResponse, actix_web::Error> {
-    let params = asked(&request, &body, &["email"])?;
+    let params = read_params(&request, &body, &["email"])?;
     let (email, operator) = (email(&params)?, is_operator(&request).await?);
     if !operator {
         intent::reject_cross_site(&request).map_err(ClassicRefusal)?;
-        visitor::limit_new_objects(&request, &shop).map_err(|why| ClassicRefusal(why.into()))?;
+        visitor::limit_new_objects(&request, &shop).map_err(|error| ClassicRefusal(error.into()))?;
     }
     let member = shop.accounts.sign_up(email.clone(), None).await.map_err(ClassicRefusal::from)?;
     let session = match visitor::session(&request, &shop.signer).filter(|_| !operator) {
@@ -65,11 +65,11 @@ pub(super) async fn show(
     request: HttpRequest,
     body: Bytes,
 ) -> Result<HttpResponse, actix_web::Error> {
-    let params = asked(&request, &body, &["email"])?;
+    let params = read_params(&request, &body, &["email"])?;
     let email = email(&params)?;
     let whose = whose(&shop, &request, email.as_str()).await?;
     let by_title = shop.carts.by_title(&whose.owner, &whose.seen(), &shop.contexts).await;
-    let by_title = by_title.map_err(|why| ClassicRefusal(why.into()))?;
+    let by_title = by_title.map_err(|error| ClassicRefusal(error.into()))?;
     let userid = whose.owner.as_str().to_owned();
     let user = UserState { email, userid, cart: by_title.cart, context: by_title.context };
     Ok(whose.answer(&shop, &request, private(StatusCode::OK, &User::found(200, user))))
@@ -82,7 +82,7 @@ pub(super) async fn list(
     request: HttpRequest,
     body: Bytes,
 ) -> Result<HttpResponse, ClassicRefusal> {
-    let params = asked(&request, &body, &["after"])?;
+    let params = read_params(&request, &body, &["after"])?;
     let (users, next) = shop.accounts.list(after(&params, "account")?.as_ref()).await?;
     let listed = users.into_iter().map(|(email, id)| ListedUser { email, userid: id.to_string() });
     let next = next.map(|key| key.name().to_owned());

@@ -34,7 +34,7 @@ impl CartOwner {
     pub(super) fn fills(&self, shop: &Shop, request: &HttpRequest) -> Result<(), ClassicRefusal> {
         let stranger = self.session.as_ref();
         let counted = stranger.map_or(Ok(()), |session| visitor::newcomer_with_cart(request, shop, session));
-        counted.map_err(|why| ClassicRefusal(why.into()))
+        counted.map_err(|error| ClassicRefusal(error.into()))
     }
 
     /// Adds the visitor's session cookie to a response.

@@ -1,7 +1,7 @@
 //! The shop as an OPDS catalogue for reading apps: topics, new titles, search results, and where to buy each book. The same
 //! handlers serve both versions of OPDS; the path selects the version.
 
-use super::shelf::{Feed, Place, Setting, Version, Way};
+use super::shelf::{Feed, FeedLocation, Setting, Version, Way};
 use super::{opds1, opds2};
 use actix_web::http::header::{CACHE_CONTROL, CONTENT_TYPE, VARY};
 use actix_web::web::{Data, Path};
@@ -31,7 +31,7 @@ type Answer = Result<HttpResponse, Refusal>;
 
 /// Query parameters: search words and the position of a page.
 #[derive(Default, Deserialize)]
-struct Asked {
+struct FeedQuery {
     cursor: Option<String>,
     /// Search words, by the name in the OPDS 2.0 template.
     query: Option<String>,
@@ -39,14 +39,14 @@ struct Asked {
     q: Option<String>,
 }
 
-impl Asked {
+impl FeedQuery {
     fn read(request: &HttpRequest) -> Result<Self, Problem> {
         parse_pairs(request.query_string().as_bytes())
     }
 
     fn after(&self) -> Result<Option<ItemId>, Problem> {
         let after = self.cursor.as_deref().map(str::parse::<Cursor>).transpose();
-        Ok(after.map_err(|why| Problem::invalid("cursor", format!("{why}.")))?.map(|cursor| cursor.0))
+        Ok(after.map_err(|error| Problem::invalid("cursor", format!("{error}.")))?.map(|cursor| cursor.0))
     }
 }
 
@@ -55,30 +55,33 @@ pub(super) async fn start(shop: Data<Shop>, request: HttpRequest) -> Answer {
     let topics = shop.browse.topics().await.map_err(Problem::from)?.value;
     let titles = topics.iter().map(|topic| topic.titles).sum();
     let way = |to, title: &str, titles| Way { to, title: title.into(), titles };
-    let mut ways = vec![way(Place::New, "New titles", None), way(Place::All(None), "All books", Some(titles))];
+    let mut ways =
+        vec![way(FeedLocation::New, "New titles", None), way(FeedLocation::All(None), "All books", Some(titles))];
     ways.extend(below(&topics, None));
-    let feed = Feed { here: Place::Start, title: "Bookend".into(), ways, books: Vec::new(), total: None, next: None };
+    let feed =
+        Feed { here: FeedLocation::Start, title: "Bookend".into(), ways, books: Vec::new(), total: None, next: None };
     Ok(answered(&shop, &request, &feed))
 }
 
 /// Returns the newest books.
 pub(super) async fn new(shop: Data<Shop>, request: HttpRequest) -> Answer {
     let books = shop.browse.newest(PAGE, &Seen::default()).await.map_err(Problem::from)?.value;
-    let feed = Feed { here: Place::New, title: "New titles".into(), ways: Vec::new(), books, total: None, next: None };
+    let feed =
+        Feed { here: FeedLocation::New, title: "New titles".into(), ways: Vec::new(), books, total: None, next: None };
     Ok(answered(&shop, &request, &feed))
 }
 
 /// Returns all books, sorted by id.
 pub(super) async fn all(shop: Data<Shop>, request: HttpRequest) -> Answer {
-    let after = Asked::read(&request)?.after()?;
+    let after = FeedQuery::read(&request)?.after()?;
     let part = shop.browse.books(None, after, PAGE, &Seen::default()).await.map_err(Problem::from)?.value;
     let feed = Feed {
-        here: Place::All(after.map(Cursor)),
+        here: FeedLocation::All(after.map(Cursor)),
         title: "All books".into(),
         ways: Vec::new(),
         books: part.books,
         total: None,
-        next: part.next.map(|last| Place::All(Some(Cursor(last)))),
+        next: part.next.map(|last| FeedLocation::All(Some(Cursor(last)))),
     };
     Ok(answered(&shop, &request, &feed))
 }
@@ -86,7 +89,7 @@ pub(super) async fn all(shop: Data<Shop>, request: HttpRequest) -> Answer {
 /// Returns the books of a topic, with links to its subtopics.
 pub(super) async fn topic(shop: Data<Shop>, topic: Path<String>, request: HttpRequest) -> Answer {
     let topic = topic.into_inner();
-    let after = Asked::read(&request)?.after()?;
+    let after = FeedQuery::read(&request)?.after()?;
     let seen = Seen::default();
     let (part, topics) =
         futures::join!(shop.browse.books_below(Some(&topic), after, PAGE, &seen), shop.browse.topics());
@@ -94,12 +97,12 @@ pub(super) async fn topic(shop: Data<Shop>, topic: Path<String>, request: HttpRe
     if part.books.is_empty() && after.is_none() {
         return Err(Problem::definite(404, ProblemKind::NoSuchTopic, "We have no books under this topic.").into());
     }
-    let next = part.next.map(|last| Place::Topic(topic.clone(), Some(Cursor(last))));
+    let next = part.next.map(|last| FeedLocation::Topic(topic.clone(), Some(Cursor(last))));
     let feed = Feed {
         title: domain::topic::name(&topic).to_owned(),
         // If the topic tree is not available, the books are shown without it.
         ways: topics.map_or_else(|_| Vec::new(), |topics| below(&topics.value, Some(&topic))),
-        here: Place::Topic(topic, after.map(Cursor)),
+        here: FeedLocation::Topic(topic, after.map(Cursor)),
         books: part.books,
         total: None,
         next,
@@ -109,24 +112,24 @@ pub(super) async fn topic(shop: Data<Shop>, topic: Path<String>, request: HttpRe
 
 /// Returns search results, best match first.
 pub(super) async fn find(shop: Data<Shop>, request: HttpRequest) -> Answer {
-    let asked = Asked::read(&request)?;
-    let words = asked.query.or(asked.q).unwrap_or_default().trim().to_owned();
+    let query = FeedQuery::read(&request)?;
+    let words = query.query.or(query.q).unwrap_or_default().trim().to_owned();
     if words.is_empty() {
         return Err(Problem::missing("query", "Give query, the search text.").into());
     }
     if words.len() > MAX_LENGTH {
         return Err(Problem::invalid("query", "That is a very long search: try a few words of it.").into());
     }
-    let wanted =
-        SearchRequest { q: words.clone(), limit: PAGE, cursor: asked.cursor.clone(), ..SearchRequest::default() };
-    let found = shop.browse.search(wanted, &Seen::default()).await?.value;
+    let search =
+        SearchRequest { q: words.clone(), limit: PAGE, cursor: query.cursor.clone(), ..SearchRequest::default() };
+    let found = shop.browse.search(search, &Seen::default()).await?.value;
     let feed = Feed {
         title: words.clone(),
         ways: Vec::new(),
         books: found.books,
         total: Some(found.total),
-        next: found.next.map(|next| Place::Find(words.clone(), Some(next))),
-        here: Place::Find(words, asked.cursor),
+        next: found.next.map(|next| FeedLocation::Find(words.clone(), Some(next))),
+        here: FeedLocation::Find(words, query.cursor),
     };
     Ok(answered(&shop, &request, &feed))
 }
@@ -147,7 +150,7 @@ pub(super) async fn book(shop: Data<Shop>, id: Path<String>, request: HttpReques
 /// Returns links to the topics directly below `topic`, or to the top-level topics.
 fn below(topics: &[TopicCount], topic: Option<&str>) -> Vec<Way> {
     let way = |count: &TopicCount| Way {
-        to: Place::Topic(count.topic.clone(), None),
+        to: FeedLocation::Topic(count.topic.clone(), None),
         title: domain::topic::name(&count.topic).to_owned(),
         titles: Some(count.titles),
     };
@@ -164,7 +167,7 @@ fn answered(shop: &Shop, request: &HttpRequest, feed: &Feed) -> HttpResponse {
     let set = setting(shop, &origin);
     match version(request) {
         Version::V1 => {
-            let media = if feed.here == Place::Start { opds1::NAVIGATION } else { opds1::ACQUISITION };
+            let media = if feed.here == FeedLocation::Start { opds1::NAVIGATION } else { opds1::ACQUISITION };
             cacheable(media, opds1::feed(feed, set, serve::clock::now_ms()))
         }
         Version::V2 => cacheable(opds2::FEED, opds2::feed(feed, set).to_string()),

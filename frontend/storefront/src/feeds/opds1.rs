@@ -2,7 +2,7 @@
 //! This module does no I/O.
 
 use super::opds2::BUY;
-use super::shelf::{Feed, Place, Setting, Version, Way, pictures};
+use super::shelf::{Feed, FeedLocation, Setting, Version, Way, pictures};
 use crate::pages::{paragraphs, preview};
 use domain::ItemState;
 use quick_xml::escape::escape;
@@ -25,20 +25,20 @@ const NAMESPACES: &str = "xmlns=\"http://www.w3.org/2005/Atom\" xmlns:dc=\"http:
 /// Returns a feed. Its date is that of the latest change to its books, or `now_ms` if it has none.
 pub(super) fn feed(feed: &Feed, set: Setting<'_>, now_ms: u64) -> String {
     let changed = feed.books.iter().map(|book| book.state().latest()).max();
-    let updated = Moment::of(changed.unwrap_or(now_ms)).machine;
-    let kind = |place: &Place| if *place == Place::Start { NAVIGATION } else { ACQUISITION };
+    let updated = Moment::from_ms(changed.unwrap_or(now_ms)).machine;
+    let kind = |place: &FeedLocation| if *place == FeedLocation::Start { NAVIGATION } else { ACQUISITION };
     let mut to = format!("{DECLARATION}<feed {NAMESPACES}>\n");
     text_element(&mut to, "id", &feed.here.id(set.ids));
     text_element(&mut to, "title", &feed.title);
     text_element(&mut to, "updated", &updated);
     to.push_str("<author><name>Bookend</name></author>\n");
     link(&mut to, "self", kind(&feed.here), &href(&feed.here, set));
-    link(&mut to, "start", NAVIGATION, &href(&Place::Start, set));
+    link(&mut to, "start", NAVIGATION, &href(&FeedLocation::Start, set));
     link(&mut to, "search", "application/opensearchdescription+xml", &format!("{}/opensearch.xml", set.origin));
     if let Some(next) = &feed.next {
         link(&mut to, "next", ACQUISITION, &href(next, set));
     }
-    if feed.here == Place::Start {
+    if feed.here == FeedLocation::Start {
         feed.ways.iter().for_each(|way| navigation(&mut to, way, set, &updated));
     } else {
         // In a feed of books the links are facets, because Atom entries of such a feed must be books.
@@ -64,22 +64,22 @@ pub(super) fn entry(book: &Book, set: Setting<'_>) -> String {
 fn write_book(to: &mut String, book: &Book, set: Setting<'_>, about: &str) {
     let state = book.state();
     let page = format!("{}/books/{}", set.origin, state.id);
-    text_element(to, "id", &Place::Book(state.id).id(set.ids));
+    text_element(to, "id", &FeedLocation::Book(state.id).id(set.ids));
     text_element(to, "title", &state.title.value);
-    text_element(to, "updated", &Moment::of(state.latest()).machine);
+    text_element(to, "updated", &Moment::from_ms(state.latest()).machine);
     for name in state.author_names() {
         to.push_str("<author>");
         text_element(to, "name", name);
         to.push_str("</author>\n");
     }
-    known(to, state);
+    write_edition(to, state);
     if !about.is_empty() {
         text_element(to, "content", about);
     }
     for picture in pictures(book) {
         link(to, "http://opds-spec.org/image", picture.media, &format!("{}{}", set.origin, picture.path));
     }
-    link(to, "alternate", ENTRY, &href(&Place::Book(state.id), set));
+    link(to, "alternate", ENTRY, &href(&FeedLocation::Book(state.id), set));
     link(to, "alternate", "text/html", &page);
     put(to, format_args!("<link rel=\"{BUY}\" type=\"text/html\" href=\"{}\">", escape_text(&page)));
     if let Some(currency) = set.currency {
@@ -90,14 +90,15 @@ fn write_book(to: &mut String, book: &Book, set: Setting<'_>, about: &str) {
 }
 
 /// Writes the known fields of the edition.
-fn known(to: &mut String, state: &ItemState) {
-    let known = [
+fn write_edition(to: &mut String, state: &ItemState) {
+    let fields = [
         ("dc:identifier", state.isbn.value.map(|isbn| format!("urn:isbn:{isbn}"))),
         ("dc:language", Some(state.language.value.clone())),
         ("dc:publisher", Some(state.publisher.value.clone())),
         ("dc:issued", state.published.value.map(|date| date.to_string())),
     ];
-    for (name, text) in known.into_iter().filter_map(|(name, text)| Some((name, text.filter(|text| !text.is_empty())?)))
+    for (name, text) in
+        fields.into_iter().filter_map(|(name, text)| Some((name, text.filter(|text| !text.is_empty())?)))
     {
         text_element(to, name, &text);
     }
@@ -108,7 +109,7 @@ fn known(to: &mut String, state: &ItemState) {
 }
 
 fn navigation(to: &mut String, way: &Way, set: Setting<'_>, updated: &str) {
-    let rel = if way.to == Place::New { "http://opds-spec.org/sort/new" } else { "subsection" };
+    let rel = if way.to == FeedLocation::New { "http://opds-spec.org/sort/new" } else { "subsection" };
     let href = href(&way.to, set);
     to.push_str("<entry>\n");
     text_element(to, "id", &way.to.id(set.ids));
@@ -156,7 +157,7 @@ fn is_forbidden(letter: char) -> bool {
     matches!(letter, '\u{0}'..='\u{8}' | '\u{b}' | '\u{c}' | '\u{e}'..='\u{1f}' | '\u{fffe}' | '\u{ffff}')
 }
 
-fn href(to: &Place, set: Setting<'_>) -> String {
+fn href(to: &FeedLocation, set: Setting<'_>) -> String {
     format!("{}{}", set.origin, to.path(Version::V1))
 }
 
@@ -203,8 +204,8 @@ mod tests {
 
     #[test]
     fn texts_of_a_book_are_escaped() {
-        let way = Way { to: Place::Topic("<x>".into(), None), title: "<x>".into(), titles: Some(2) };
-        let here = Place::Topic("\"".into(), None);
+        let way = Way { to: FeedLocation::Topic("<x>".into(), None), title: "<x>".into(), titles: Some(2) };
+        let here = FeedLocation::Topic("\"".into(), None);
         let part = Feed {
             here,
             title: "<".into(),
@@ -227,13 +228,13 @@ mod tests {
 
     #[test]
     fn the_start_links_by_entries_and_a_topic_by_facets() {
-        let way = || Way { to: Place::Topic("novels".into(), None), title: "novels".into(), titles: Some(12) };
+        let way = || Way { to: FeedLocation::Topic("novels".into(), None), title: "novels".into(), titles: Some(12) };
         let feed_of =
             |here| Feed { here, title: "T".into(), ways: vec![way()], books: vec![], total: None, next: None };
-        let start = feed(&feed_of(Place::Start), SET, 1_800_000_000_000);
+        let start = feed(&feed_of(FeedLocation::Start), SET, 1_800_000_000_000);
         assert!(start.contains("rel=\"subsection\"") && start.contains("<content>12 titles</content>"), "{start}");
         assert!(start.contains("<updated>2027-01-15T08:00:00Z</updated>"), "{start}");
-        let topic = feed(&feed_of(Place::Topic("fiction".into(), None)), SET, 0);
+        let topic = feed(&feed_of(FeedLocation::Topic("fiction".into(), None)), SET, 0);
         assert!(topic.contains("opds:facetGroup=\"Topics\" thr:count=\"12\"") && !topic.contains("<entry>"), "{topic}");
         elements(&start);
         elements(&topic);
@@ -243,7 +244,7 @@ mod tests {
     fn ids_stay_when_the_address_of_the_shop_changes() {
         let ids = |origin| {
             let part = Feed {
-                here: Place::New,
+                here: FeedLocation::New,
                 title: "T".into(),
                 ways: vec![],
                 books: vec![Arc::new(hostile())],

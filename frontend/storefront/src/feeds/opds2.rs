@@ -1,7 +1,7 @@
 //! Writes a page of the catalogue in OPDS 2.0: JSON, with publications as in the Readium Web Publication Manifest. This module
 //! does no I/O.
 
-use super::shelf::{Feed, Picture, Place, Setting, Version, Way, pictures};
+use super::shelf::{Feed, FeedLocation, Picture, Setting, Version, Way, pictures};
 use crate::pages::preview;
 use domain::ItemState;
 use serde_json::{Map, Value, json};
@@ -22,10 +22,10 @@ pub(super) fn feed(feed: &Feed, set: Setting<'_>) -> Value {
     if let Some(total) = feed.total {
         metadata["numberOfItems"] = total.into();
     }
-    let link = |rel: &str, to: &Place| json!({"rel": rel, "href": href(to, set), "type": FEED});
+    let link = |rel: &str, to: &FeedLocation| json!({"rel": rel, "href": href(to, set), "type": FEED});
     let search = json!({"rel": "search", "href": format!("{}/opds/find{{?query}}", set.origin), "type": FEED,
         "templated": true});
-    let mut links = vec![link("self", &feed.here), link("start", &Place::Start), search];
+    let mut links = vec![link("self", &feed.here), link("start", &FeedLocation::Start), search];
     links.extend(feed.next.as_ref().map(|next| link("next", next)));
     let mut whole = json!({"metadata": metadata, "links": links});
     if !feed.ways.is_empty() {
@@ -39,7 +39,7 @@ pub(super) fn feed(feed: &Feed, set: Setting<'_>) -> Value {
 }
 
 fn navigation(way: &Way, set: Setting<'_>) -> Value {
-    let rel = if way.to == Place::New { "http://opds-spec.org/sort/new" } else { "subsection" };
+    let rel = if way.to == FeedLocation::New { "http://opds-spec.org/sort/new" } else { "subsection" };
     let mut link = json!({"href": href(&way.to, set), "title": way.title, "type": FEED, "rel": rel});
     if let Some(titles) = way.titles {
         link["properties"] = json!({"numberOfItems": titles});
@@ -65,7 +65,7 @@ pub(super) fn publication(book: &Book, set: Setting<'_>, extent: Extent) -> Valu
     if let Some(currency) = set.currency {
         buy["properties"]["price"] = json!({"value": state.cost.value, "currency": currency});
     }
-    let itself = json!({"rel": "self", "href": href(&Place::Book(state.id), set), "type": PUBLICATION});
+    let itself = json!({"rel": "self", "href": href(&FeedLocation::Book(state.id), set), "type": PUBLICATION});
     let images: Vec<Value> = pictures(book)
         .into_iter()
         .map(|Picture { path, media, width, height }| {
@@ -79,10 +79,9 @@ fn metadata(state: &ItemState, set: Setting<'_>, extent: Extent) -> Map<String, 
     let text = |text: &String| (!text.is_empty()).then(|| json!(text));
     let people: Vec<Value> = state.author_names().map(|name| json!({"name": name})).collect();
     let identifier =
-        state.isbn.value.map_or_else(|| Place::Book(state.id).id(set.ids), |isbn| format!("urn:isbn:{isbn}"));
+        state.isbn.value.map_or_else(|| FeedLocation::Book(state.id).id(set.ids), |isbn| format!("urn:isbn:{isbn}"));
     let topic = &state.topic.value;
-    let subject =
-        || json!([{"name": topic, "links": [{"href": href(&Place::Topic(topic.clone(), None), set), "type": FEED}]}]);
+    let subject = || json!([{"name": topic, "links": [{"href": href(&FeedLocation::Topic(topic.clone(), None), set), "type": FEED}]}]);
     let described = !state.description.value.is_empty();
     let description = match extent {
         Extent::Row => described.then(|| json!(preview(ENGLISH, state))),
@@ -90,7 +89,7 @@ fn metadata(state: &ItemState, set: Setting<'_>, extent: Extent) -> Map<String, 
     };
     // OPDS requires a full date; readers would reject a year alone.
     let published = state.published.value.filter(|date| date.day().is_some());
-    let known = [
+    let fields = [
         ("@type", Some(json!("http://schema.org/Book"))),
         ("identifier", Some(json!(identifier))),
         ("title", Some(json!(state.title.value))),
@@ -98,14 +97,14 @@ fn metadata(state: &ItemState, set: Setting<'_>, extent: Extent) -> Map<String, 
         ("language", text(&state.language.value)),
         ("publisher", text(&state.publisher.value)),
         ("published", published.map(|date| json!(date))),
-        ("modified", Some(json!(Moment::of(state.latest()).machine))),
+        ("modified", Some(json!(Moment::from_ms(state.latest()).machine))),
         ("description", description),
         ("subject", (!topic.is_empty()).then(subject)),
     ];
-    known.into_iter().filter_map(|(name, value)| Some((name.to_owned(), value?))).collect()
+    fields.into_iter().filter_map(|(name, value)| Some((name.to_owned(), value?))).collect()
 }
 
-fn href(to: &Place, set: Setting<'_>) -> String {
+fn href(to: &FeedLocation, set: Setting<'_>) -> String {
     format!("{}{}", set.origin, to.path(Version::V2))
 }
 
@@ -131,8 +130,8 @@ mod tests {
 
     #[test]
     fn a_publication_has_the_known_fields_the_price_and_a_link_to_buy() {
-        let told = publication(&book(), SET, Extent::Whole);
-        let about = &told["metadata"];
+        let document = publication(&book(), SET, Extent::Whole);
+        let about = &document["metadata"];
         assert_eq!(about["@type"], "http://schema.org/Book");
         assert_eq!(
             (&about["identifier"], &about["published"]),
@@ -143,16 +142,18 @@ mod tests {
             (&about["subject"][0]["name"], &about["modified"]),
             (&json!("novels"), &json!("1970-01-01T00:00:00Z"))
         );
-        let buy = &told["links"][1];
+        let buy = &document["links"][1];
         assert_eq!((&buy["rel"], &buy["href"]), (&json!(BUY), &json!("https://shop.example/books/7")));
         assert_eq!(buy["properties"]["price"], json!({"value": 12.5, "currency": "EUR"}));
         assert_eq!(buy["properties"]["availability"]["state"], "available");
         assert!(
-            told["images"][0]["href"].as_str().is_some_and(|cover| cover.starts_with("https://shop.example/covers/7"))
+            document["images"][0]["href"]
+                .as_str()
+                .is_some_and(|cover| cover.starts_with("https://shop.example/covers/7"))
         );
         let row = publication(&book(), SET, Extent::Row);
-        let length = |told: &Value| told["metadata"]["description"].as_str().map(str::len);
-        assert!(length(&row) < length(&told), "one of many is told of shortly");
+        let length = |document: &Value| document["metadata"]["description"].as_str().map(str::len);
+        assert!(length(&row) < length(&document), "one of many is told of shortly");
     }
 
     #[test]
@@ -161,31 +162,31 @@ mod tests {
         state.published = register("2024-05".parse().ok(), 1);
         state.topic = register(String::new(), 1);
         state.authors = register(String::new(), 1);
-        let told = publication(&Book::new(state), Setting { currency: None, ..SET }, Extent::Whole);
+        let document = publication(&Book::new(state), Setting { currency: None, ..SET }, Extent::Whole);
         for absent in ["published", "publisher", "description", "subject", "author"] {
-            assert!(told["metadata"].get(absent).is_none(), "{absent}: {told}");
+            assert!(document["metadata"].get(absent).is_none(), "{absent}: {document}");
         }
-        assert_eq!(told["metadata"]["identifier"], Place::Book(ItemId(1)).id(SET.ids).as_str());
-        assert!(told["links"][1]["properties"].get("price").is_none(), "a price without a currency is none");
-        assert_eq!(told["links"][1]["properties"]["availability"]["state"], "unavailable");
+        assert_eq!(document["metadata"]["identifier"], FeedLocation::Book(ItemId(1)).id(SET.ids).as_str());
+        assert!(document["links"][1]["properties"].get("price").is_none(), "a price without a currency is none");
+        assert_eq!(document["links"][1]["properties"]["availability"]["state"], "unavailable");
     }
 
     #[test]
     fn a_feed_links_to_itself_the_start_a_search_and_the_next_page() {
-        let next = Some(Place::Find("a b".into(), Some("xyz".into())));
-        let here = Place::Find("a b".into(), None);
+        let next = Some(FeedLocation::Find("a b".into(), Some("xyz".into())));
+        let here = FeedLocation::Find("a b".into(), None);
         let part =
             Feed { here, title: "a b".into(), ways: vec![], books: vec![Arc::new(book())], total: Some(99), next };
-        let told = feed(&part, SET);
+        let document = feed(&part, SET);
         let rels: Vec<&str> =
-            told["links"].as_array().expect("links").iter().filter_map(|link| link["rel"].as_str()).collect();
+            document["links"].as_array().expect("links").iter().filter_map(|link| link["rel"].as_str()).collect();
         assert_eq!(rels, ["self", "start", "search", "next"]);
-        assert_eq!(told["links"][2]["href"], "https://shop.example/opds/find{?query}");
-        assert_eq!(told["links"][3]["href"], "https://shop.example/opds/find?query=a%20b&cursor=xyz");
+        assert_eq!(document["links"][2]["href"], "https://shop.example/opds/find{?query}");
+        assert_eq!(document["links"][3]["href"], "https://shop.example/opds/find?query=a%20b&cursor=xyz");
         assert_eq!(
-            (&told["metadata"]["numberOfItems"], told["publications"].as_array().map(Vec::len)),
+            (&document["metadata"]["numberOfItems"], document["publications"].as_array().map(Vec::len)),
             (&json!(99), Some(1))
         );
-        assert!(told.get("navigation").is_none());
+        assert!(document.get("navigation").is_none());
     }
 }

@@ -33,7 +33,7 @@ impl Version {
 
 /// A place in the catalogue.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Place {
+pub(super) enum FeedLocation {
     /// The start, with links to the other places.
     Start,
     /// The newest books.
@@ -48,7 +48,7 @@ pub(super) enum Place {
     Book(ItemId),
 }
 
-impl Place {
+impl FeedLocation {
     pub(super) fn path(&self, version: Version) -> String {
         let encoded = |text: &str| utf8_percent_encode(text, NON_ALPHANUMERIC).to_string();
         let behind = |cursor: &Option<Cursor>| cursor.map(|cursor| format!("?cursor={cursor}")).unwrap_or_default();
@@ -80,7 +80,7 @@ impl Place {
 /// A link to another place.
 #[derive(Clone, Debug)]
 pub(super) struct Way {
-    pub(super) to: Place,
+    pub(super) to: FeedLocation,
     pub(super) title: String,
     /// Number of titles there.
     pub(super) titles: Option<u64>,
@@ -89,13 +89,13 @@ pub(super) struct Way {
 /// A page of the catalogue.
 #[derive(Debug)]
 pub(super) struct Feed {
-    pub(super) here: Place,
+    pub(super) here: FeedLocation,
     pub(super) title: String,
     pub(super) ways: Vec<Way>,
     pub(super) books: Vec<Arc<Book>>,
     /// Number of books on all pages, if known.
     pub(super) total: Option<u64>,
-    pub(super) next: Option<Place>,
+    pub(super) next: Option<FeedLocation>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -141,12 +141,15 @@ mod tests {
 
     #[test]
     fn paths_escape_topics_and_search_words() {
-        let path = |place: Place| place.path(Version::V2);
-        assert_eq!(path(Place::Start), "/opds");
-        assert_eq!(path(Place::Book(ItemId(7))), "/opds/books/7");
-        assert_eq!(path(Place::Topic("a / b".into(), None)), "/opds/topics/a%20%2F%20b");
-        assert_eq!(path(Place::Find("c&d=#".into(), Some("x-y".into()))), "/opds/find?query=c%26d%3D%23&cursor=x%2Dy");
-        assert_eq!(Place::New.path(Version::V1), "/opds1/new");
+        let path = |place: FeedLocation| place.path(Version::V2);
+        assert_eq!(path(FeedLocation::Start), "/opds");
+        assert_eq!(path(FeedLocation::Book(ItemId(7))), "/opds/books/7");
+        assert_eq!(path(FeedLocation::Topic("a / b".into(), None)), "/opds/topics/a%20%2F%20b");
+        assert_eq!(
+            path(FeedLocation::Find("c&d=#".into(), Some("x-y".into()))),
+            "/opds/find?query=c%26d%3D%23&cursor=x%2Dy"
+        );
+        assert_eq!(FeedLocation::New.path(Version::V1), "/opds1/new");
     }
 
     #[test]
@@ -165,11 +168,11 @@ mod tests {
     #[test]
     fn an_id_belongs_to_one_place_of_one_shop() {
         let (shop, other) = (Uuid::from_u128(1), Uuid::from_u128(2));
-        let id = Place::Book(ItemId(7)).id(shop);
+        let id = FeedLocation::Book(ItemId(7)).id(shop);
         // Reading apps store ids for years. With another id, they would show every book as new.
         assert_eq!(id, "urn:uuid:03d596c6-f1d3-5d6c-8198-e27aa34c25c6");
-        assert_ne!(id, Place::Book(ItemId(7)).id(other));
-        assert_ne!(id, Place::Book(ItemId(8)).id(shop));
-        assert_eq!(Place::All(Some(Cursor(ItemId(9)))).id(shop), Place::All(None).id(shop));
+        assert_ne!(id, FeedLocation::Book(ItemId(7)).id(other));
+        assert_ne!(id, FeedLocation::Book(ItemId(8)).id(shop));
+        assert_eq!(FeedLocation::All(Some(Cursor(ItemId(9)))).id(shop), FeedLocation::All(None).id(shop));
     }
 }

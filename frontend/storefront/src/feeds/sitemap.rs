@@ -100,8 +100,8 @@ fn pages_above_books(topics: &[TopicCount]) -> Vec<String> {
 
 /// Returns the shop's origin: a sitemap needs absolute addresses.
 fn origin(request: &HttpRequest) -> Result<String, Problem> {
-    let why = "Send a Host header: the addresses in the sitemap begin with it.";
-    visitor::origin(request).ok_or_else(|| Problem::definite(400, ProblemKind::MissingHost, why))
+    let message = "Send a Host header: the addresses in the sitemap begin with it.";
+    visitor::origin(request).ok_or_else(|| Problem::definite(400, ProblemKind::MissingHost, message))
 }
 
 /// Streams the document. Addresses need no XML escaping: they have only letters, digits and characters that are valid in URLs.

@@ -1,7 +1,7 @@
 //! `/account`: the signed-in member, password changes and signing out. Guests are redirected to the sign-in page.
 
 use super::form::{self, verify_form_session};
-use super::sign_in::said;
+use super::sign_in::describe_refusal;
 use actix_web::http::StatusCode;
 use actix_web::http::header::RETRY_AFTER;
 use actix_web::web::Data;
@@ -30,7 +30,7 @@ struct AccountPage {
 }
 
 #[derive(Deserialize)]
-struct Asked {
+struct AccountQuery {
     joined: Option<String>,
     changed: Option<String>,
 }
@@ -54,12 +54,12 @@ pub(super) struct Out {
 }
 
 pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
-    let asked: Asked = parse_pairs(request.query_string().as_bytes())?;
+    let query: AccountQuery = parse_pairs(request.query_string().as_bytes())?;
     let texts = visitor::texts(&request);
-    let notice = match asked {
-        Asked { changed: Some(_), .. } => Some(texts.accounts().password_changed()),
-        Asked { joined: Some(_), .. } => Some(texts.cart().merged()),
-        Asked { .. } => None,
+    let notice = match query {
+        AccountQuery { changed: Some(_), .. } => Some(texts.accounts().password_changed()),
+        AccountQuery { joined: Some(_), .. } => Some(texts.cart().merged()),
+        AccountQuery { .. } => None,
     };
     let session = visitor::session(&request, &shop.signer);
     shown(&shop, &request, session, StatusCode::OK, Vec::new(), notice).await
@@ -87,13 +87,13 @@ async fn shown(
         Err(AccountError::NotSignedIn) => {
             return Ok(form::signed_out(shop, request, session, "/account"));
         }
-        Err(why) => return Err(PageRefusal::from(Problem::from(why)).of_page("/account")),
+        Err(error) => return Err(PageRefusal::from(Problem::from(error)).of_page("/account")),
     };
     let texts = visitor::texts(request);
     let title = texts.accounts().title();
     let title = if errors.is_empty() { title.to_owned() } else { texts.layout().check_form_title(title) };
     let page = AccountPage {
-        frame: Frame::titled(request, title).unlisted().of(shop, &session),
+        frame: Frame::titled(request, title).unlisted().with_session(shop, &session),
         email: visitor.email.map(String::from).unwrap_or_default(),
         errors,
         notice,
@@ -116,14 +116,14 @@ pub(super) async fn sign_out(
 
 pub(super) async fn set_password(
     shop: Data<Shop>,
-    Form(given): Form<Passwords>,
+    Form(form): Form<Passwords>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    let session = verify_form_session(&shop, &request, given.token.as_deref(), "/account")?;
+    let session = verify_form_session(&shop, &request, form.token.as_deref(), "/account")?;
     let Some(member) = session.member().copied() else {
         return Ok(see_other("/sign-in?next=%2Faccount"));
     };
-    let (status, error, after_s) = match changed(&shop, &request, &member, given).await {
+    let (status, error, after_s) = match changed(&shop, &request, &member, form).await {
         Ok(member) => {
             let session = session.renewed(Uuid::new_v4(), member);
             return Ok(visitor::with_session(&shop, &request, &session, see_other("/account?changed=1")));
@@ -159,6 +159,6 @@ async fn changed(
             let text = texts.accounts().wrong_password().to_owned();
             Err((StatusCode::UNAUTHORIZED, Error { field: "old", text }, None))
         }
-        Err(why) => Err(said(texts, why)),
+        Err(error) => Err(describe_refusal(texts, error)),
     }
 }

@@ -1,7 +1,7 @@
 //! `/account/export` and `/account/delete`: a member downloads or deletes all data of the account.
 
 use super::form::verify_form_session;
-use super::sign_in::said;
+use super::sign_in::describe_refusal;
 use actix_web::http::StatusCode;
 use actix_web::http::header::{ContentDisposition, ContentType};
 use actix_web::web::Data;
@@ -21,7 +21,7 @@ use web::visitor;
 
 #[derive(Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]
-pub(super) struct Sent {
+pub(super) struct AccountDataForm {
     token: Option<String>,
     password: String,
     /// Present if the lists are to be emptied.
@@ -59,7 +59,8 @@ fn delete_form(shop: &Shop, request: &HttpRequest, session: &Session) -> Dialog 
             are_checked: false,
         }),
         button: texts.accounts().delete_button().into(),
-        ..Dialog::new(request, texts.accounts().delete(), ("/account", texts.accounts().title())).of(shop, session)
+        ..Dialog::new(request, texts.accounts().delete(), ("/account", texts.accounts().title()))
+            .with_session(shop, session)
     }
 }
 
@@ -70,18 +71,20 @@ pub(super) async fn show_delete(shop: Data<Shop>, request: HttpRequest) -> HttpR
 
 pub(super) async fn delete(
     shop: Data<Shop>,
-    Form(sent): Form<Sent>,
+    Form(fields): Form<AccountDataForm>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    let session = verify_form_session(&shop, &request, sent.token.as_deref(), "/account")?;
+    let session = verify_form_session(&shop, &request, fields.token.as_deref(), "/account")?;
     let Some(member) = session.member() else { return Ok(to_sign_in()) };
     let (texts, form) = (visitor::texts(&request), delete_form(&shop, &request, &session));
-    if let Err(why) = shop.accounts.confirm(member, sent.password.try_into().ok(), visitor::address(&request)).await {
-        let wrong = (why == AccountError::Wrong).then(|| Error::of("password", texts.accounts().wrong_password()));
-        let (status, error, _) = said(texts, why);
+    if let Err(cause) = shop.accounts.confirm(member, fields.password.try_into().ok(), visitor::address(&request)).await
+    {
+        let wrong =
+            (cause == AccountError::Wrong).then(|| Error::in_field("password", texts.accounts().wrong_password()));
+        let (status, error, _) = describe_refusal(texts, cause);
         return Ok(form.refuse(status, wrong.unwrap_or(error)));
     }
-    Ok(match delete_account(&shop, member, &session.buyer(), sent.item.is_some()).await {
+    Ok(match delete_account(&shop, member, &session.buyer(), fields.item.is_some()).await {
         Ok(Deletion::Done) => visitor::with_session(
             &shop,
             &request,
@@ -89,10 +92,10 @@ pub(super) async fn delete(
             see_other("/sign-in?out=deleted"),
         ),
         Ok(Deletion::OpenOrder(number)) => {
-            form.refuse(StatusCode::CONFLICT, Error::of("", texts.accounts().delete_open_order(number.short())))
+            form.refuse(StatusCode::CONFLICT, Error::in_field("", texts.accounts().delete_open_order(number.short())))
         }
         Err(problem) => serve::reply::explain(
-            form.refuse(status_of(&problem), Error::of("", texts.failures().resend_form())),
+            form.refuse(status_of(&problem), Error::in_field("", texts.failures().resend_form())),
             &problem,
         ),
     })

@@ -150,19 +150,19 @@ pub(super) async fn buy(
             }
             // Buying again returns the existing order, whatever the book costs now.
             Ok(true) => shop.checkout.buy(&purchase, &mut session.seen).await,
-            Err(why) => Err(why),
+            Err(error) => Err(error),
         },
     };
     let answer = match outcome {
         Ok(receipt) => see_other(&format!("/orders/{}", receipt.order.id)),
-        Err(why) => refused(&shop, &request, (line, order.price), &purchase.key, &session, why).await?,
+        Err(error) => refused(&shop, &request, (line, order.price), &purchase.key, &session, error).await?,
     };
     Ok(visitor::with_session(&shop, &request, &session, answer))
 }
 
 fn line(item: ItemId, order: &PurchaseForm) -> Result<Line, Problem> {
     let quantity = order.quantity.as_deref().map_or(Ok(Quantity::ONE), str::parse);
-    let quantity = quantity.map_err(|why| Problem::invalid("quantity", format!("The number of copies: {why}.")))?;
+    let quantity = quantity.map_err(|error| Problem::invalid("quantity", format!("The number of copies: {error}.")))?;
     Ok(Line { item, quantity })
 }
 
@@ -185,11 +185,11 @@ async fn refused(
     (line, price): (Line, Option<u64>),
     key: &IdempotencyKey,
     session: &Session,
-    why: PurchaseError,
+    error: PurchaseError,
 ) -> Result<HttpResponse, PageRefusal> {
     let (texts, item) = (visitor::texts(request), line.item);
-    let problem = of_purchase(&why);
-    let refused = match &why {
+    let problem = of_purchase(&error);
+    let refused = match &error {
         PurchaseError::Refused(refused) => Some(refused),
         PurchaseError::Unreachable(_) | PurchaseError::Uncertain(_) => None,
     };
@@ -255,7 +255,7 @@ async fn extras(shop: &Shop, found: &Found<Arc<Book>>, session: &Session, reques
         futures::join!(shop.browse.related(state.id, MAX_RELATED, &session.seen), stock_of(shop, state));
     let related = related.map_or_else(|_| Vec::new(), |related| related.value);
     PageExtras {
-        related: related.iter().map(|book| Card::of(texts, book, &shop.currency)).collect(),
+        related: related.iter().map(|book| Card::from_book(texts, book, &shop.currency)).collect(),
         stock,
         origin: visitor::origin(request),
     }
@@ -263,7 +263,7 @@ async fn extras(shop: &Shop, found: &Found<Arc<Book>>, session: &Session, reques
 
 /// Returns the stock in words. It differs if no catalog with copies of the book answers.
 pub(super) async fn stock_of(shop: &Shop, state: &ItemState) -> StockWords {
-    let stock = StockWords::of(state.count());
+    let stock = StockWords::from_units(state.count());
     let held = stock.can_buy() && shop.browse.is_held_elsewhere(state.id).await;
     if held { StockWords::HeldElsewhere } else { stock }
 }
@@ -298,7 +298,8 @@ fn render(
     page(
         status,
         &BookPage {
-            frame: Frame::titled(request, NewPrice::titled(new_price.as_ref(), request, title)).of(shop, session),
+            frame: Frame::titled(request, NewPrice::titled(new_price.as_ref(), request, title))
+                .with_session(shop, session),
             item: state.id.to_string(),
             title: title.clone(),
             authors: texts.authors(&state.authors.value),
@@ -312,7 +313,7 @@ fn render(
             linked_data: edition::linked_data(state, stock, &shop.currency, origin),
             related,
             cover: cover_href(&found.value),
-            offer: Offer::of(shop, texts, state, stock, FORM),
+            offer: Offer::from_state(shop, texts, state, stock, FORM),
             events: format!("/books/{}/events", state.id),
             script: &BOOK_SCRIPT_HREF,
             stock,

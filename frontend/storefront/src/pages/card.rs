@@ -27,7 +27,7 @@ pub(super) struct Card {
 }
 
 impl Card {
-    pub(super) fn of(texts: Texts, book: &Book, currency: &str) -> Self {
+    pub(super) fn from_book(texts: Texts, book: &Book, currency: &str) -> Self {
         let state = book.state();
         Self {
             item: state.id.to_string(),
@@ -37,7 +37,7 @@ impl Card {
             language: state.language.value.clone(),
             authors: texts.authors(&state.authors.value),
             price: texts.money(state.cost.value.cents().into(), currency),
-            stock: StockWords::of(state.count()),
+            stock: StockWords::from_units(state.count()),
             in_sight: false,
         }
     }

@@ -36,7 +36,7 @@ struct CartPage {
     delivery: Option<String>,
     notice: Option<Notice>,
     /// Books that were in both carts, if a guest's cart has just been merged into a member's.
-    met: Vec<MergeWords>,
+    merged: Vec<MergeWords>,
 }
 
 /// A message above the cart, with an optional undo button.
@@ -105,19 +105,19 @@ pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpR
 /// Returns the cart of this session, for the page at `href`.
 pub(super) async fn load_cart(shop: &Shop, session: &Session, href: &'static str) -> Result<Cart, PageRefusal> {
     let cart = shop.carts.show(&session.buyer(), &session.seen).await;
-    cart.map_err(|why| PageRefusal::from(in_words(why)).of_page(href))
+    cart.map_err(|error| PageRefusal::from(in_words(error)).of_page(href))
 }
 
 /// Returns the problem, with another type than for an unavailable list.
-pub(super) fn in_words(why: CartError) -> Problem {
-    let kind = match &why {
+pub(super) fn in_words(error: CartError) -> Problem {
+    let kind = match &error {
         CartError::Objects(ObjectsError::Unreachable) => ProblemKind::CartUnavailable,
         CartError::Objects(ObjectsError::Uncertain) => ProblemKind::CartUncertain,
         CartError::Objects(ObjectsError::None) | CartError::Book(_) | CartError::NotInIt(_) | CartError::TooMuch(_) => {
-            return why.into();
+            return error.into();
         }
     };
-    Problem { kind, ..why.into() }
+    Problem { kind, ..error.into() }
 }
 
 /// Redirects a reload of an address that only accepts forms to the cart.
@@ -127,18 +127,18 @@ pub(super) async fn back() -> HttpResponse {
 
 pub(super) async fn add(
     shop: Data<Shop>,
-    Form(given): Form<Change>,
+    Form(form): Form<Change>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    let session = form::owner(&shop, &request, given.token.as_deref(), "/cart").await?;
+    let session = form::owner(&shop, &request, form.token.as_deref(), "/cart").await?;
     let missing = || Problem::missing("item", "The form names no book: open the book again and try there.");
-    let item = parse_book_id(given.item.as_deref().ok_or_else(missing)?)?;
+    let item = parse_book_id(form.item.as_deref().ok_or_else(missing)?)?;
     let from = LocalPath::sent_from(&request).filter(|from| !from.as_str().starts_with("/cart"));
     let from = from.map(|from| format!("&from={}", from.encoded())).unwrap_or_default();
-    let quantity = match given.quantity.as_deref().map_or(Ok(Quantity::ONE), str::parse) {
+    let quantity = match form.quantity.as_deref().map_or(Ok(Quantity::ONE), str::parse) {
         Ok(quantity) => quantity,
-        Err(why) => {
-            let problem = Problem::invalid("quantity", format!("The number of copies: {why}."));
+        Err(error) => {
+            let problem = Problem::invalid("quantity", format!("The number of copies: {error}."));
             return Err(PageRefusal::from(problem).with_way_back(format!("/books/{item}")));
         }
     };
@@ -148,8 +148,8 @@ pub(super) async fn add(
         ("quantity", quantity.units().to_string()),
     ];
     let retry = Retry { action: "/cart/items".into(), fields, hint: RetrySafety::NothingChanged };
-    if let Err(why) = visitor::newcomer_with_cart(&request, &shop, &session) {
-        return Err(PageRefusal::from(Problem::from(why)).with_retry(retry));
+    if let Err(error) = visitor::newcomer_with_cart(&request, &shop, &session) {
+        return Err(PageRefusal::from(Problem::from(error)).with_retry(retry));
     }
     let cart = shop.carts.add(&session.buyer(), item, quantity, &session.seen).await;
     let to = format!("/cart?added={item}&copies={}{from}", quantity.units());
@@ -176,8 +176,8 @@ pub(super) async fn change(
             return refused(&shop, &request, &mut session, item, StatusCode::UNPROCESSABLE_ENTITY, text).await;
         }
     };
-    let wanted: Vec<_> = changes.iter().map(|change| (change.item, change.quantity)).collect();
-    let cart = shop.carts.set_all(&session.buyer(), &wanted, &session.seen).await;
+    let quantities: Vec<_> = changes.iter().map(|change| (change.item, change.quantity)).collect();
+    let cart = shop.carts.set_all(&session.buyer(), &quantities, &session.seen).await;
     let fields = vec![("token", shop.signer.form_token(&session)), form.again()];
     let retry = Retry { action: "/cart".into(), fields, hint: RetrySafety::NothingChanged };
     let about = match &cart {
@@ -204,38 +204,38 @@ fn address_after(button: Button, changes: &[numbers::Change]) -> String {
 pub(super) async fn set(
     shop: Data<Shop>,
     item: Path<String>,
-    Form(given): Form<Change>,
+    Form(form): Form<Change>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    let mut session = form::owner(&shop, &request, given.token.as_deref(), "/cart").await?;
+    let mut session = form::owner(&shop, &request, form.token.as_deref(), "/cart").await?;
     let item = parse_book_id(&item)?;
-    let Ok(quantity) = given.quantity.as_deref().unwrap_or_default().parse::<Quantity>() else {
+    let Ok(quantity) = form.quantity.as_deref().unwrap_or_default().parse::<Quantity>() else {
         let text = visitor::texts(&request).cart().invalid_quantity();
         return refused(&shop, &request, &mut session, item, StatusCode::UNPROCESSABLE_ENTITY, text).await;
     };
     let cart = shop.carts.set(&session.buyer(), item, Some(quantity), &session.seen).await;
     let fields = vec![("token", shop.signer.form_token(&session)), ("quantity", quantity.units().to_string())];
     let retry = Retry { action: format!("/cart/items/{item}"), fields, hint: RetrySafety::NothingChanged };
-    let was = given.was.as_deref().and_then(|was| was.parse::<Quantity>().ok()).filter(|was| *was != quantity);
+    let was = form.was.as_deref().and_then(|was| was.parse::<Quantity>().ok()).filter(|was| *was != quantity);
     let undo = was.map(|was| format!("/cart?changed={item}&copies={}", was.units()));
-    let to = undo.as_deref().filter(|_| next(&given) == "/cart").unwrap_or(next(&given));
+    let to = undo.as_deref().filter(|_| next(&form) == "/cart").unwrap_or(next(&form));
     changed(&shop, &request, session, item, cart, to, retry).await
 }
 
 pub(super) async fn remove(
     shop: Data<Shop>,
     item: Path<String>,
-    Form(given): Form<Change>,
+    Form(form): Form<Change>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    let session = form::owner(&shop, &request, given.token.as_deref(), "/cart").await?;
+    let session = form::owner(&shop, &request, form.token.as_deref(), "/cart").await?;
     let item = parse_book_id(&item)?;
     let cart = shop.carts.set(&session.buyer(), item, None, &session.seen).await;
-    let was: Quantity = given.was.as_deref().and_then(|was| was.parse().ok()).unwrap_or(Quantity::ONE);
+    let was: Quantity = form.was.as_deref().and_then(|was| was.parse().ok()).unwrap_or(Quantity::ONE);
     let fields = vec![("token", shop.signer.form_token(&session)), ("was", was.units().to_string())];
     let retry = Retry { action: format!("/cart/items/{item}/remove"), fields, hint: RetrySafety::NothingChanged };
     let undo = format!("/cart?removed={item}&copies={}", was.units());
-    let to = if next(&given) == "/cart" { &undo } else { next(&given) };
+    let to = if next(&form) == "/cart" { &undo } else { next(&form) };
     changed(&shop, &request, session, item, cart, to, retry).await
 }
 
@@ -257,11 +257,11 @@ async fn changed(
 ) -> Result<HttpResponse, PageRefusal> {
     let cart = match cart {
         Ok(cart) => cart,
-        Err(why) => return not_changed(shop, request, &mut session, item, why, retry).await,
+        Err(error) => return not_changed(shop, request, &mut session, item, error, retry).await,
     };
     session.saw_in_cart(cart.units());
     let answer = if toast::is_asked_for(request) {
-        toast::told(shop, request, &session, item, &cart, to).await
+        toast::toast_response(shop, request, &session, item, &cart, to).await
     } else {
         see_other(to)
     };
@@ -274,23 +274,23 @@ async fn not_changed(
     request: &HttpRequest,
     session: &mut Session,
     item: ItemId,
-    why: CartError,
+    error: CartError,
     retry: Retry,
 ) -> Result<HttpResponse, PageRefusal> {
     let cart_texts = visitor::texts(request).cart();
-    let (status, text) = match &why {
+    let (status, text) = match &error {
         CartError::NotInIt(_) => (StatusCode::NOT_FOUND, cart_texts.not_in_cart()),
         CartError::TooMuch(_) => (StatusCode::CONFLICT, cart_texts.full()),
         CartError::Book(problem) if problem.kind == ProblemKind::SoldOut => {
             (StatusCode::CONFLICT, cart_texts.just_sold_out())
         }
         CartError::Objects(ObjectsError::Unreachable) => {
-            return Err(PageRefusal::from(in_words(why)).with_retry(retry));
+            return Err(PageRefusal::from(in_words(error)).with_retry(retry));
         }
-        _ => return Err(PageRefusal::from(in_words(why)).with_way_back("/cart".into())),
+        _ => return Err(PageRefusal::from(in_words(error)).with_way_back("/cart".into())),
     };
     let answer = refused(shop, request, session, item, status, text).await?;
-    Ok(reply::explain(answer, &why.into()))
+    Ok(reply::explain(answer, &error.into()))
 }
 
 /// Shows the unchanged cart with the reason.
@@ -333,12 +333,12 @@ async fn render_page(
     let is_wrong = notice.as_ref().is_some_and(|notice| notice.alert);
     let texts = visitor::texts(request);
     let title = if is_wrong { texts.cart().not_changed() } else { texts.layout().your_cart() };
-    let frame = Frame::titled(request, title).unlisted().of(shop, session);
-    let words = CartWords::of(shop, texts, cart, &[]).await;
-    let told = notice.as_ref().map(|notice| notice.joined.as_str()).unwrap_or_default();
-    let met = words.met(texts, cart, told);
+    let frame = Frame::titled(request, title).unlisted().with_session(shop, session);
+    let words = CartWords::from_cart(shop, texts, cart, &[]).await;
+    let joined = notice.as_ref().map(|notice| notice.joined.as_str()).unwrap_or_default();
+    let merged = words.describe_merge(texts, cart, joined);
     let delivery = delivery(shop, texts, CartSnapshot::from(cart).total.unwrap_or_default());
-    let page = CartPage { frame, cart: words, delivery, notice, met };
+    let page = CartPage { frame, cart: words, delivery, notice, merged };
     visitor::with_session(shop, request, session, private_page(status, &page))
 }
 
@@ -349,7 +349,7 @@ fn delivery(shop: &Shop, texts: Texts, cents: u64) -> Option<String> {
     let money = |amount: Money| texts.money(amount.cents().into(), &shop.currency);
     let free_from = cost.free_from().map(money);
     let country = countries::name(cost.country, texts.language);
-    let price = money(cost.of(cents));
+    let price = money(cost.price_for(cents));
     Some(match free_from {
         Some(total) => texts.cart().delivery_free_from(country, price, total),
         None => texts.cart().delivery(country, price),

@@ -65,7 +65,7 @@ struct CheckoutPage {
     /// Another message.
     notice: Option<&'static str>,
     /// Books that were in both carts, if a guest's cart has just been merged into a member's.
-    met: Vec<MergeWords>,
+    merged: Vec<MergeWords>,
 }
 
 impl CheckoutPage {
@@ -93,9 +93,9 @@ struct Choice {
 
 impl Choice {
     /// `books` is the price of the books in cents, if it is known.
-    fn of(shop: &Shop, texts: Texts, cost: &DeliveryCost, books: Option<u64>, chosen: &str) -> Self {
+    fn from_cost(shop: &Shop, texts: Texts, cost: &DeliveryCost, books: Option<u64>, chosen: &str) -> Self {
         let code = cost.country.to_string();
-        let price = cost.of(books.unwrap_or_default()).cents().into();
+        let price = cost.price_for(books.unwrap_or_default()).cents().into();
         let total = books.map(|books| texts.money(books + price, &shop.currency));
         let country = countries::name(cost.country, texts.language);
         let price = texts.money(price, &shop.currency);
@@ -119,7 +119,7 @@ struct CheckoutProblem<'a> {
     /// Validation errors of the form.
     errors: Vec<Error>,
     /// Whether the customer has just changed a line here.
-    mended: bool,
+    corrected: bool,
 }
 
 pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
@@ -130,46 +130,46 @@ pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpR
         return Ok(visitor::with_session(&shop, &request, &session, see_other("/cart")));
     }
     let before = timeout(MAX_LOOK, shop.orders.last_customer(session.buyer())).await.ok().flatten();
-    let form = CheckoutForm::of(before);
+    let form = CheckoutForm::from_customer(before);
     Ok(render_page(&shop, &request, &session, StatusCode::OK, &cart, &form, CheckoutProblem::default()).await)
 }
 
 /// Buys the cart and redirects to the order, so that a reload buys nothing.
 pub(super) async fn check_out(
     shop: Data<Shop>,
-    Form(sent): Form<CheckoutForm>,
+    Form(form): Form<CheckoutForm>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    let mut session = owner(&shop, &request, sent.token.as_deref(), "/checkout").await?;
-    let key: Result<IdempotencyKey, _> = sent.key.as_deref().unwrap_or_default().parse();
+    let mut session = owner(&shop, &request, form.token.as_deref(), "/checkout").await?;
+    let key: Result<IdempotencyKey, _> = form.key.as_deref().unwrap_or_default().parse();
     let missing =
         |_| Problem::missing("key", "The form has no key: open the checkout again and press the button there.");
     let key = key.map_err(missing)?;
-    if let Some((item, quantity)) = sent.change()? {
-        return change_line(&shop, &request, session, &sent, (item, quantity)).await;
+    if let Some((item, quantity)) = form.change()? {
+        return change_line(&shop, &request, session, &form, (item, quantity)).await;
     }
     let texts = visitor::texts(&request);
     let settings = match shop.settings.loaded().await {
         Ok(settings) => settings,
-        Err(why) => return Err(retry_page(CartError::from(why).into(), &shop, &session, &key, &sent)),
+        Err(error) => return Err(retry_page(CartError::from(error).into(), &shop, &session, &key, &form)),
     };
-    let read = recipient(&settings, texts, &sent).and_then(|recipient| Ok((sent.email(texts)?, recipient)));
+    let read = recipient(&settings, texts, &form).and_then(|recipient| Ok((form.email(texts)?, recipient)));
     let (email, recipient) = match read {
         Ok(read) => read,
         Err(errors) => {
             let cart = load_cart(&shop, &session, "/checkout").await?;
             let wrong = CheckoutProblem { errors, ..CheckoutProblem::default() };
             return Ok(
-                render_page(&shop, &request, &session, StatusCode::UNPROCESSABLE_ENTITY, &cart, &sent, wrong).await
+                render_page(&shop, &request, &session, StatusCode::UNPROCESSABLE_ENTITY, &cart, &form, wrong).await
             );
         }
     };
     if recipient.is_some() {
         visitor::limit_orders(&request, &shop)
-            .map_err(|error| with_retry(error.into(), &shop, &session, &key, &sent))?;
+            .map_err(|error| with_retry(error.into(), &shop, &session, &key, &form))?;
     }
-    let asked = CartPurchase { key, snapshot: sent.snapshot(), recipient };
-    match shop.carts.checkout(&session.buyer(), &asked, &mut session.seen).await {
+    let purchase = CartPurchase { key, snapshot: form.snapshot(), recipient };
+    match shop.carts.checkout(&session.buyer(), &purchase, &mut session.seen).await {
         Ok(receipt) => {
             session.bought_of_cart(&receipt.order);
             let found = match &email {
@@ -179,7 +179,7 @@ pub(super) async fn check_out(
             let to = format!("/orders/{}{}", receipt.order.id, if found { FOUND } else { "" });
             Ok(visitor::with_session(&shop, &request, &session, see_other(&to)))
         }
-        Err(why) => not_bought(&shop, &request, &mut session, &asked.key, &sent, why).await,
+        Err(error) => not_bought(&shop, &request, &mut session, &purchase.key, &form, error).await,
     }
 }
 
@@ -188,36 +188,36 @@ async fn change_line(
     shop: &Shop,
     request: &HttpRequest,
     mut session: Session,
-    sent: &CheckoutForm,
+    form: &CheckoutForm,
     (item, quantity): (ItemId, Option<Quantity>),
 ) -> Result<HttpResponse, PageRefusal> {
     let cart = match shop.carts.set(&session.buyer(), item, quantity, &session.seen).await {
         Ok(cart) => cart,
         // Another tab has removed it.
         Err(CartError::NotInIt(_)) => load_cart(shop, &session, "/checkout").await?,
-        Err(why) => {
-            let mut fields = vec![("token", shop.signer.form_token(&session)), ("mend", sent.mend.clone())];
-            fields.extend(sent.key.iter().map(|key| ("key", key.clone())).chain(sent.again()));
+        Err(error) => {
+            let mut fields = vec![("token", shop.signer.form_token(&session)), ("mend", form.correction.clone())];
+            fields.extend(form.key.iter().map(|key| ("key", key.clone())).chain(form.again()));
             let retry = Retry { action: "/checkout".into(), fields, hint: RetrySafety::NothingChanged };
-            return Err(PageRefusal::from(in_words(why)).with_retry(retry));
+            return Err(PageRefusal::from(in_words(error)).with_retry(retry));
         }
     };
     session.saw_in_cart(cart.units());
     if cart.lines.is_empty() {
         return Ok(visitor::with_session(shop, request, &session, see_other("/cart")));
     }
-    let mended = CheckoutProblem { mended: true, ..CheckoutProblem::default() };
-    Ok(render_page(shop, request, &session, StatusCode::OK, &cart, sent, mended).await)
+    let corrected = CheckoutProblem { corrected: true, ..CheckoutProblem::default() };
+    Ok(render_page(shop, request, &session, StatusCode::OK, &cart, form, corrected).await)
 }
 
 /// Returns the customer with the terms that the page has shown.
-fn recipient(settings: &ShopSettings, texts: Texts, sent: &CheckoutForm) -> Result<Option<Recipient>, Vec<Error>> {
-    let Some(customer) = sent.customer(texts)? else { return Ok(None) };
-    if sent.is_delivery() && sent.prices != settings.delivery().fingerprint() {
-        return Err(vec![Error::of("country", texts.checkout().delivery_price_changed())]);
+fn recipient(settings: &ShopSettings, texts: Texts, form: &CheckoutForm) -> Result<Option<Recipient>, Vec<Error>> {
+    let Some(customer) = form.customer(texts)? else { return Ok(None) };
+    if form.is_delivery() && form.prices != settings.delivery().fingerprint() {
+        return Err(vec![Error::in_field("country", texts.checkout().delivery_price_changed())]);
     }
     let recipient = settings.recipient(with_single_lines(customer), texts.language);
-    recipient.map(Some).map_err(|_| vec![Error::of("country", texts.checkout().no_delivery())])
+    recipient.map(Some).map_err(|_| vec![Error::in_field("country", texts.checkout().no_delivery())])
 }
 
 async fn not_bought(
@@ -225,22 +225,22 @@ async fn not_bought(
     request: &HttpRequest,
     session: &mut Session,
     key: &IdempotencyKey,
-    sent: &CheckoutForm,
-    why: CheckoutError,
+    form: &CheckoutForm,
+    error: CheckoutError,
 ) -> Result<HttpResponse, PageRefusal> {
-    match why {
+    match error {
         CheckoutError::Empty => Ok(visitor::with_session(shop, request, session, see_other("/cart"))),
         CheckoutError::NotAsSeen => {
             let cart = load_cart(shop, session, "/checkout").await?;
             if cart.lines.is_empty() {
                 return Ok(visitor::with_session(shop, request, session, see_other("/cart")));
             }
-            let (was, now) = (sent.snapshot(), CartSnapshot::from(&cart));
+            let (was, now) = (form.snapshot(), CartSnapshot::from(&cart));
             let before = was.total.filter(|_| was.has_other_total(&now));
             // The cart may look the same again by now, but it was different during the checkout.
             let other_lines = was.has_other_lines(&now) || before.is_none();
             let cart_problem = CheckoutProblem { other_lines, before, ..CheckoutProblem::default() };
-            Ok(render_page(shop, request, session, StatusCode::CONFLICT, &cart, sent, cart_problem).await)
+            Ok(render_page(shop, request, session, StatusCode::CONFLICT, &cart, form, cart_problem).await)
         }
         CheckoutError::Cart(CartError::TooMuch(_)) => {
             let cart = load_cart(shop, session, "/checkout").await?;
@@ -251,27 +251,27 @@ async fn not_bought(
             join_all(lines.iter().map(|line| shop.browse.refill(line.item))).await;
             let cart = load_cart(shop, session, "/checkout").await?;
             let cart_problem = CheckoutProblem { refused: &lines, ..CheckoutProblem::default() };
-            Ok(render_page(shop, request, session, StatusCode::CONFLICT, &cart, sent, cart_problem).await)
+            Ok(render_page(shop, request, session, StatusCode::CONFLICT, &cart, form, cart_problem).await)
         }
-        why => Err(retry_page(why, shop, session, key, sent)),
+        error => Err(retry_page(error, shop, session, key, form)),
     }
 }
 
 /// Returns an error page that retries with the same key. Whatever happened, there is only one order.
 fn retry_page(
-    why: CheckoutError,
+    error: CheckoutError,
     shop: &Shop,
     session: &Session,
     key: &IdempotencyKey,
-    sent: &CheckoutForm,
+    form: &CheckoutForm,
 ) -> PageRefusal {
-    let problem = match why {
+    let problem = match error {
         CheckoutError::Cart(CartError::Objects(ObjectsError::Uncertain)) => Problem::from(CheckoutError::Unsure),
-        CheckoutError::Cart(why) => in_words(why),
-        CheckoutError::Purchase(why) => of_purchase(&why),
-        why => why.into(),
+        CheckoutError::Cart(error) => in_words(error),
+        CheckoutError::Purchase(error) => of_purchase(&error),
+        error => error.into(),
     };
-    with_retry(problem, shop, session, key, sent)
+    with_retry(problem, shop, session, key, form)
 }
 
 fn with_retry(
@@ -279,10 +279,10 @@ fn with_retry(
     shop: &Shop,
     session: &Session,
     key: &IdempotencyKey,
-    sent: &CheckoutForm,
+    form: &CheckoutForm,
 ) -> PageRefusal {
     let mut fields = vec![("token", shop.signer.form_token(session)), ("key", key.to_string())];
-    fields.extend(sent.again());
+    fields.extend(form.again());
     let retry = Retry { action: "/checkout".into(), fields, hint: RetrySafety::BuysOnce };
     PageRefusal::from(problem).with_retry(retry).with_way_back("/cart".into())
 }
@@ -298,10 +298,11 @@ async fn render_page(
 ) -> HttpResponse {
     let texts = visitor::texts(request);
     let joined = request.query_string().split('&').find_map(|pair| pair.strip_prefix("joined="));
-    let words = CartWords::of(shop, texts, cart, cart_problem.refused).await;
-    let (met, snapshot, cart) = (words.met(texts, cart, joined.unwrap_or_default()), CartSnapshot::from(cart), words);
+    let words = CartWords::from_cart(shop, texts, cart, cart_problem.refused).await;
+    let (merged, snapshot, cart) =
+        (words.describe_merge(texts, cart, joined.unwrap_or_default()), CartSnapshot::from(cart), words);
     let settings = shop.settings.current();
-    let choice = |cost| Choice::of(shop, texts, cost, snapshot.total, &form.country);
+    let choice = |cost| Choice::from_cost(shop, texts, cost, snapshot.total, &form.country);
     let short = cart.short().count() as u64;
     let shortage = if status == StatusCode::OK {
         texts.checkout().not_enough_copies()
@@ -309,12 +310,12 @@ async fn render_page(
         texts.checkout().not_enough_copies_refused()
     };
     let trouble = if short == 0 { String::new() } else { shortage.format(short) };
-    let CheckoutProblem { other_lines, before, errors, mended, refused: _ } = cart_problem;
+    let CheckoutProblem { other_lines, before, errors, corrected, refused: _ } = cart_problem;
     let is_wrong = short > 0 || other_lines || before.is_some() || !errors.is_empty();
     let title = texts.checkout().title();
     let title = if is_wrong { texts.layout().check_form_title(title) } else { title.to_owned() };
-    let mut frame = Frame::titled(request, title).unlisted().of(shop, session);
-    if mended {
+    let mut frame = Frame::titled(request, title).unlisted().with_session(shop, session);
+    if corrected {
         frame.here = "/checkout?mended".into();
     }
     let answer = private_page(
@@ -340,7 +341,7 @@ async fn render_page(
             shop_address: settings.address().map(str::to_owned).collect(),
             prices: settings.delivery().fingerprint(),
             notice: joined.map(|_| texts.cart().merged()),
-            met,
+            merged,
         },
     );
     visitor::with_session(shop, request, session, answer)

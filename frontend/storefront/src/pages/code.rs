@@ -16,7 +16,7 @@ pub(super) struct Code {
 
 impl Code {
     /// Returns the code of this text; `None` if the text is too long.
-    pub(super) fn of(text: &str) -> Option<Self> {
+    pub(super) fn encode(text: &str) -> Option<Self> {
         let code = QrCode::with_error_correction_level(text, EcLevel::M).ok()?;
         let mut dark = String::new();
         for (row, squares) in code.to_colors().chunks(code.width()).enumerate() {
@@ -40,7 +40,7 @@ mod tests {
     #[test]
     fn every_dark_square_is_drawn_exactly_once() {
         let text = "https://shop.example/lists/00000000-0000-4000-8000-000000000001";
-        let code = Code::of(text).expect("short enough");
+        let code = Code::encode(text).expect("short enough");
         let drawn: Vec<[usize; 3]> = code
             .dark
             .split('M')
@@ -50,15 +50,15 @@ mod tests {
                 [(); 3].map(|()| numbers.next().expect("column, row and length"))
             })
             .collect();
-        let known = QrCode::with_error_correction_level(text, EcLevel::M).expect("short enough");
-        assert_eq!(code.size, known.width() + 8);
-        for row in 0..known.width() {
-            for column in 0..known.width() {
+        let expected = QrCode::with_error_correction_level(text, EcLevel::M).expect("short enough");
+        assert_eq!(code.size, expected.width() + 8);
+        for row in 0..expected.width() {
+            for column in 0..expected.width() {
                 let (x, y) = (column + MARGIN, row + MARGIN);
                 let times = drawn.iter().filter(|[from, at, length]| *at == y && (*from..from + length).contains(&x));
-                assert_eq!(times.count(), usize::from(known[(column, row)] == Color::Dark), "{column}, {row}");
+                assert_eq!(times.count(), usize::from(expected[(column, row)] == Color::Dark), "{column}, {row}");
             }
         }
-        assert!(Code::of(&"long ".repeat(1_000)).is_none());
+        assert!(Code::encode(&"long ".repeat(1_000)).is_none());
     }
 }

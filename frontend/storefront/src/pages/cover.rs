@@ -48,16 +48,16 @@ pub(super) async fn cover(
         }
         File::DrawnPng(id) => {
             let state = load_state(&shop, id).await?;
-            let png = shop.png_covers.of(&state).await.map_err(|cover::Busy| {
-                let why = "Too many covers are being drawn: ask again in a moment.";
-                Problem { after_s: Some(NonZeroU16::MIN), ..Problem::definite(503, ProblemKind::Busy, why) }
+            let png = shop.png_covers.render(&state).await.map_err(|cover::Busy| {
+                let message = "Too many covers are being drawn: ask again in a moment.";
+                Problem { after_s: Some(NonZeroU16::MIN), ..Problem::definite(503, ProblemKind::Busy, message) }
             })?;
             Ok(picture(Media::Png.media_type(), lifetime(&request, &state), png))
         }
         File::Own(hash, media) => {
             // The bytes must have the media type that the address names.
             let bytes = shop.browse.uploaded_cover(hash).await;
-            if let Some(bytes) = bytes.filter(|bytes| Media::of(bytes) == Some(media)) {
+            if let Some(bytes) = bytes.filter(|bytes| Media::detect(bytes) == Some(media)) {
                 return Ok(picture(media.media_type(), CACHE_FOREVER, bytes));
             }
             // No catalog with the picture answers. The drawing replaces it, and must not be cached.

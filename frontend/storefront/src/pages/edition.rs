@@ -27,12 +27,12 @@ pub(super) struct Property {
 
 /// Returns the known facts about the edition, in the order of the page.
 pub(super) fn facts(texts: Texts, state: &ItemState) -> Vec<Fact> {
-    let known = |text: &String| Some(text.clone()).filter(|text| !text.is_empty());
+    let non_empty = |text: &String| Some(text.clone()).filter(|text| !text.is_empty());
     let facts = [
         (texts.book().format(), state.format.value.map(|format| texts.format_name(format).to_owned())),
-        (texts.book().publisher(), known(&state.publisher.value)),
+        (texts.book().publisher(), non_empty(&state.publisher.value)),
         (texts.book().published(), state.published.value.map(|date| texts.date(date))),
-        (texts.book().language(), known(&state.language.value).map(|code| texts.language_name(&code))),
+        (texts.book().language(), non_empty(&state.language.value).map(|code| texts.language_name(&code))),
         (texts.book().isbn(), state.isbn.value.map(|isbn| isbn.to_string())),
     ];
     facts.into_iter().filter_map(|(name, value)| value.map(|value| Fact { name, value })).collect()
@@ -198,8 +198,8 @@ mod tests {
             |origin| open_graph(ENGLISH, &book, origin).iter().map(|property| property.name).collect::<Vec<_>>();
         assert!(names(Some("https://shop.example")).contains(&"og:url"));
         assert!(!names(None).contains(&"og:url") && names(None).contains(&"book:isbn"));
-        let told = open_graph(ENGLISH, &book, Some("https://shop.example"));
-        let cover = told.iter().find(|property| property.name == "og:image").map(|property| property.value.as_str());
+        let tags = open_graph(ENGLISH, &book, Some("https://shop.example"));
+        let cover = tags.iter().find(|property| property.name == "og:image").map(|property| property.value.as_str());
         assert!(cover.is_some_and(|cover| cover.starts_with("https://shop.example/covers/7.png?v=")), "{cover:?}");
     }
 }

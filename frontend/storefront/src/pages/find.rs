@@ -32,7 +32,7 @@ struct FindPage {
     frame: Frame,
     query: String,
     /// Whether the address has a search.
-    asked: bool,
+    has_query: bool,
     /// `12 titles`.
     total: String,
     books: Vec<Card>,
@@ -63,11 +63,11 @@ pub(super) async fn find(shop: Data<Shop>, request: HttpRequest) -> Result<HttpR
     let mut found = if chosen.is_empty() {
         FindPage::empty(&request, &chosen)
     } else {
-        let wanted = SearchRequest { limit: PAGE, ..chosen.wanted()? };
-        let results = shop.browse.search(wanted, &visit.session.seen).await?.value;
-        FindPage::of(&request, texts, &chosen, &results, &shop.currency)
+        let search = SearchRequest { limit: PAGE, ..chosen.to_request()? };
+        let results = shop.browse.search(search, &visit.session.seen).await?.value;
+        FindPage::from_results(&request, texts, &chosen, &results, &shop.currency)
     };
-    found.frame = found.frame.of(&shop, &visit.session);
+    found.frame = found.frame.with_session(&shop, &visit.session);
     Ok(visit.answered(&shop, &request, page(StatusCode::OK, &found)))
 }
 
@@ -76,7 +76,7 @@ impl FindPage {
         Self {
             frame: Frame::titled(request, visitor::texts(request).search().title()).searching(&chosen.q).unlisted(),
             query: String::new(),
-            asked: false,
+            has_query: false,
             total: String::new(),
             books: Vec::new(),
             facets: Vec::new(),
@@ -90,7 +90,7 @@ impl FindPage {
         }
     }
 
-    fn of(request: &HttpRequest, texts: Texts, chosen: &Chosen, results: &Results, currency: &str) -> Self {
+    fn from_results(request: &HttpRequest, texts: Texts, chosen: &Chosen, results: &Results, currency: &str) -> Self {
         let query = chosen.q.trim().to_owned();
         let title = if query.is_empty() { texts.search().books() } else { &query };
         let meant = results.meant.as_ref().map(|words| {
@@ -101,9 +101,9 @@ impl FindPage {
             .then(|| (texts.search().without_filters(texts.titles(results.unfiltered)), chosen.unfiltered().href()));
         Self {
             frame: Frame::titled(request, title).searching(&query).unlisted(),
-            asked: true,
+            has_query: true,
             total: texts.titles(results.total),
-            books: results.books.iter().map(|book| Card::of(texts, book, currency)).collect(),
+            books: results.books.iter().map(|book| Card::from_book(texts, book, currency)).collect(),
             facets: choices::facets(texts, chosen, &results.facets, currency),
             sorting: choices::sorting(texts, chosen),
             meant,

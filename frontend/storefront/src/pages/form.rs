@@ -27,9 +27,9 @@ pub(super) struct Visit {
 impl Visit {
     /// Returns the visitor. Only the cookie is read; no other tier is asked.
     pub(super) fn begin(shop: &Shop, request: &HttpRequest) -> Self {
-        let known = visitor::session(request, &shop.signer);
-        let is_new = known.is_none();
-        Self { session: known.unwrap_or_else(|| Session::new(Uuid::new_v4())), is_new }
+        let existing = visitor::session(request, &shop.signer);
+        let is_new = existing.is_none();
+        Self { session: existing.unwrap_or_else(|| Session::new(Uuid::new_v4())), is_new }
     }
 
     /// Returns the response, with the cookie if the session is new.
@@ -55,9 +55,9 @@ pub(super) fn verify_form_session(
     token: Option<&str>,
     page: &str,
 ) -> Result<Session, PageRefusal> {
-    meant(shop, request, token, ProblemKind::WrongToken).map_err(|why| {
+    meant(shop, request, token, ProblemKind::WrongToken).map_err(|error| {
         let page = LocalPath::sent_from(request).map_or_else(|| page.to_owned(), |from| from.0);
-        PageRefusal::from(why).with_way_back(page)
+        PageRefusal::from(error).with_way_back(page)
     })
 }
 
@@ -72,7 +72,7 @@ pub(super) fn admitted_to_list(
     list: &str,
 ) -> Result<Session, PageRefusal> {
     meant(shop, request, token, ProblemKind::WrongListToken)
-        .map_err(|why| PageRefusal::from(why).with_way_back_to_list(list))
+        .map_err(|error| PageRefusal::from(error).with_way_back_to_list(list))
 }
 
 fn meant(shop: &Shop, request: &HttpRequest, token: Option<&str>, kind: ProblemKind) -> Result<Session, Problem> {

@@ -4,7 +4,7 @@
 //! The owner's page, which can change the list, shows none of this.
 
 use super::form::{admitted_to_list, signed_out};
-use super::list::{Notice, Sent, in_words, shown};
+use super::list::{ListEditForm, Notice, in_words, shown};
 use super::live::Offer;
 use super::price::NewPrice;
 use actix_web::http::StatusCode;
@@ -54,7 +54,7 @@ impl FormAction {
 
 /// How much of a line is given, and what is left.
 #[derive(Default)]
-pub(super) struct Given {
+pub(super) struct GiftProgress {
     /// The number in words; empty if it is zero or unknown.
     pub(super) words: String,
     /// Whether something is left to give.
@@ -66,36 +66,42 @@ pub(super) struct Given {
 }
 
 /// Returns what this visitor may know about each line.
-pub(super) async fn given(shop: &Shop, texts: Texts, list: Uuid, sheet: &Sheet, session: &Session) -> Vec<Given> {
+pub(super) async fn given(
+    shop: &Shop,
+    texts: Texts,
+    list: Uuid,
+    sheet: &Sheet,
+    session: &Session,
+) -> Vec<GiftProgress> {
     // If the marks are not available, the page omits them. Marking and buying still check them.
-    let marked = &shop.marks.of(list).await.unwrap_or_default();
-    let told = async |(at, line): (usize, &SheetLine)| {
+    let marked = &shop.marks.load(list).await.unwrap_or_default();
+    let describe = async |(at, line): (usize, &SheetLine)| {
         let gift = gift_of(list, line);
         let given = if at < MAX_ASKED { gift.given(&shop.checkout, marked).await } else { None };
         let own = shop.marks.is_by(&session.buyer(), &gift, marked);
-        let left = !own && given.is_none_or(|given| given < gift.wanted);
+        let left = !own && given.is_none_or(|given| given < gift.requested);
         let offer = match gift.book().filter(|_| left) {
             Some(book) => offer(shop, texts, book, session).await,
             None => None,
         };
-        let words = if own { texts.gifts().marked().into() } else { given_in_words(texts, given, gift.wanted) };
-        Given { words, left, marked: own, offer }
+        let words = if own { texts.gifts().marked().into() } else { given_in_words(texts, given, gift.requested) };
+        GiftProgress { words, left, marked: own, offer }
     };
-    join_all(sheet.lines.iter().enumerate().map(told)).await
+    join_all(sheet.lines.iter().enumerate().map(describe)).await
 }
 
-fn given_in_words(texts: Texts, given: Option<u64>, wanted: u64) -> String {
+fn given_in_words(texts: Texts, given: Option<u64>, requested: u64) -> String {
     match given {
         None | Some(0) => String::new(),
-        Some(given) if given >= wanted => texts.gifts().given().into(),
-        Some(given) => texts.gifts().partly_given(given, wanted),
+        Some(given) if given >= requested => texts.gifts().given().into(),
+        Some(given) => texts.gifts().partly_given(given, requested),
     }
 }
 
 async fn offer(shop: &Shop, texts: Texts, book: ItemId, session: &Session) -> Option<Offer> {
     let found = shop.browse.book(book, &session.seen).await.ok()?;
     let state = found.value.state();
-    Some(Offer::of(shop, texts, state, StockWords::of(state.count()), form_of(book)))
+    Some(Offer::from_state(shop, texts, state, StockWords::from_units(state.count()), form_of(book)))
 }
 
 /// Returns the id of the form that buys a book of the list.
@@ -104,13 +110,13 @@ fn form_of(book: ItemId) -> String {
 }
 
 fn gift_of(list: Uuid, line: &SheetLine) -> Gift {
-    Gift { list, item: line.item.clone(), wanted: line.count.unsigned_abs() }
+    Gift { list, item: line.item.clone(), requested: line.count.unsigned_abs() }
 }
 
 /// Why nothing was given.
 enum Refused {
     /// The list's page shows the reason.
-    Said(StatusCode, Notice),
+    WithMessage(StatusCode, Notice),
     /// An error page shows the reason.
     Failed(Problem),
 }
@@ -120,23 +126,25 @@ pub(super) async fn give(
     shop: &Shop,
     list: Uuid,
     address: &str,
-    (action, sent): (FormAction, &Sent),
+    (action, form): (FormAction, &ListEditForm),
     request: &HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    let mut session = admitted_to_list(shop, request, sent.token.as_deref(), address)?;
+    let mut session = admitted_to_list(shop, request, form.token.as_deref(), address)?;
     if !shop.accounts.session_is_valid_or_unknown(session.member()).await {
         return Ok(signed_out(shop, request, session, &format!("/lists/{address}")));
     }
-    let sheet = Sheet::of(&shop.lists.state(list).await.map_err(Problem::from)?);
-    let done = match gift(visitor::texts(request), list, &sheet, sent.item.as_deref()) {
-        Ok(gift) => perform(shop, request, action, &gift, sent.price, &mut session).await,
-        Err(why) => Err(Refused::Said(StatusCode::UNPROCESSABLE_ENTITY, why.into())),
+    let sheet = Sheet::from_map(&shop.lists.state(list).await.map_err(Problem::from)?);
+    let done = match gift(visitor::texts(request), list, &sheet, form.item.as_deref()) {
+        Ok(gift) => perform(shop, request, action, &gift, form.price, &mut session).await,
+        Err(error) => Err(Refused::WithMessage(StatusCode::UNPROCESSABLE_ENTITY, error.into())),
     };
     let answer = match done {
         Ok(Some(answer)) => answer,
         Ok(None) => see_other(&format!("/lists/{address}")),
-        Err(Refused::Said(status, why)) => shown(shop, request, Link::Read(list), &session, status, Some(why)).await?,
-        Err(Refused::Failed(why)) => return Err(PageRefusal::from(why).with_way_back_to_list(address)),
+        Err(Refused::WithMessage(status, message)) => {
+            shown(shop, request, Link::Read(list), &session, status, Some(message)).await?
+        }
+        Err(Refused::Failed(error)) => return Err(PageRefusal::from(error).with_way_back_to_list(address)),
     };
     Ok(visitor::with_session(shop, request, &session, answer))
 }
@@ -168,14 +176,15 @@ async fn perform(
         FormAction::Mark => gift.mark(&shop.checkout, &shop.marks, &buyer).await,
         FormAction::TakeBack => shop.marks.take_back(gift, &buyer).await.map_err(GiftError::from),
     };
-    done.map(|()| None).map_err(|why| refused(texts, why, texts.gifts().given_by_other()))
+    done.map(|()| None).map_err(|error| refused(texts, error, texts.gifts().given_by_other()))
 }
 
 /// Shows the book with its current price, and the button that buys it.
 async fn summary(shop: &Shop, request: &HttpRequest, gift: &Gift, session: &Session) -> Result<HttpResponse, Refused> {
     let texts = visitor::texts(request);
-    let item = gift.book().ok_or(Refused::Said(StatusCode::UNPROCESSABLE_ENTITY, texts.gifts().not_a_book().into()))?;
-    let book = shop.browse.book(item, &session.seen).await.map_err(|why| Refused::Failed(why.into()))?.value;
+    let item =
+        gift.book().ok_or(Refused::WithMessage(StatusCode::UNPROCESSABLE_ENTITY, texts.gifts().not_a_book().into()))?;
+    let book = shop.browse.book(item, &session.seen).await.map_err(|error| Refused::Failed(error.into()))?.value;
     let cents = book.state().cost.value.cents();
     let price = texts.money(cents.into(), &shop.currency);
     let dialog = Dialog {
@@ -184,7 +193,7 @@ async fn summary(shop: &Shop, request: &HttpRequest, gift: &Gift, session: &Sess
         button: format!("{} · {price}", texts.checkout().place_order()),
         ..Dialog::new(request, texts.gifts().checkout_title(), (request.path(), texts.failures().back_to_list()))
     };
-    Ok(dialog.of(shop, session).show())
+    Ok(dialog.with_session(shop, session).show())
 }
 
 async fn buy_gift(
@@ -195,32 +204,32 @@ async fn buy_gift(
     session: &mut Session,
 ) -> Result<String, Refused> {
     let (texts, buyer) = (visitor::texts(request), session.buyer());
-    let no = |why: GiftError| refused(texts, why, texts.gifts().all_given());
+    let no = |error: GiftError| refused(texts, error, texts.gifts().all_given());
     let Some(book) = gift.book() else {
-        return Err(Refused::Said(StatusCode::UNPROCESSABLE_ENTITY, texts.gifts().not_a_book().into()));
+        return Err(Refused::WithMessage(StatusCode::UNPROCESSABLE_ENTITY, texts.gifts().not_a_book().into()));
     };
     if let Some(new_price) = NewPrice::if_changed(shop, request, book, price, form_of(book)).await {
         // A repeated purchase returns the existing order, whatever the book costs now.
-        let is_bought = gift.is_bought_by(&shop.checkout, &buyer).await.map_err(|why| no(why.into()))?;
+        let is_bought = gift.is_bought_by(&shop.checkout, &buyer).await.map_err(|error| no(error.into()))?;
         if !is_bought {
-            return Err(Refused::Said(StatusCode::CONFLICT, Notice::NewPrice(new_price)));
+            return Err(Refused::WithMessage(StatusCode::CONFLICT, Notice::NewPrice(new_price)));
         }
     }
-    let marked = shop.marks.of(gift.list).await.map_err(|why| no(ListError::from(why).into()))?;
+    let marked = shop.marks.load(gift.list).await.map_err(|error| no(ListError::from(error).into()))?;
     let receipt = gift.give(&shop.checkout, &marked, &buyer, &mut session.seen).await.map_err(no)?;
     Ok(format!("/orders/{}", receipt.order.id))
 }
 
 /// Returns how to show that nothing was given.
-fn refused(texts: Texts, why: GiftError, all_given: &'static str) -> Refused {
-    let problem = match why {
-        GiftError::AllGiven => return Refused::Said(StatusCode::CONFLICT, all_given.into()),
-        GiftError::Purchase(why) => Problem::from(&why),
-        GiftError::Order(why) => why.into(),
-        GiftError::Mark(why) => in_words(why),
+fn refused(texts: Texts, error: GiftError, all_given: &'static str) -> Refused {
+    let problem = match error {
+        GiftError::AllGiven => return Refused::WithMessage(StatusCode::CONFLICT, all_given.into()),
+        GiftError::Purchase(error) => Problem::from(&error),
+        GiftError::Order(error) => error.into(),
+        GiftError::Mark(error) => in_words(error),
     };
     if problem.status >= 500 {
         return Refused::Failed(problem);
     }
-    Refused::Said(status_of(&problem), wrong(texts, &problem).unwrap_or(texts.gifts().sold_out()).into())
+    Refused::WithMessage(status_of(&problem), wrong(texts, &problem).unwrap_or(texts.gifts().sold_out()).into())
 }

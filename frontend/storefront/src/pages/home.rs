@@ -38,7 +38,7 @@ pub(super) async fn home(shop: Data<Shop>, request: HttpRequest) -> Result<HttpR
     let (topics, newest) = futures::join!(shop.browse.topics(), shop.browse.newest(NEW_TITLES, &visit.session.seen));
     let (topics, newest) = (topics.map_err(Problem::from)?, newest.map_err(Problem::from)?);
     let titles: u64 = topics.value.iter().map(|topic| topic.titles).sum();
-    let cards = newest.value.iter().map(|book| Card::of(texts, book, &shop.currency));
+    let cards = newest.value.iter().map(|book| Card::from_book(texts, book, &shop.currency));
     let topics = children(&topics.value, None);
     let all_topics = (topics.len() > MAX_TOPICS).then(|| texts.browse().all_topics(texts.number(topics.len() as u64)));
     let answer = page(
@@ -46,10 +46,10 @@ pub(super) async fn home(shop: Data<Shop>, request: HttpRequest) -> Result<HttpR
         &Home {
             frame: Frame {
                 title: texts.browse().home_title().into(),
-                ..Frame::titled(&request, "").of(&shop, &visit.session)
+                ..Frame::titled(&request, "").with_session(&shop, &visit.session)
             },
             lede: texts.browse().home_intro(texts.titles(titles)),
-            topics: largest(topics, MAX_TOPICS).iter().map(|topic| Tile::of(texts, topic)).collect(),
+            topics: largest(topics, MAX_TOPICS).iter().map(|topic| Tile::from_topic(texts, topic)).collect(),
             all_topics,
             newest: cards.enumerate().map(|(at, card)| Card { in_sight: at < IN_SIGHT, ..card }).collect(),
         },

@@ -24,7 +24,7 @@ pub(super) struct Chosen {
 /// rejected all the same.
 pub(super) async fn choose(Form(chosen): Form<Chosen>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
     serve::intent::reject_cross_site(&request)?;
-    let unknown = |why: NotValid| Problem::invalid("language", format!("language: {why}."));
+    let unknown = |error: NotValid| Problem::invalid("language", format!("language: {error}."));
     let language: Language = chosen.language.parse().map_err(unknown)?;
     let next: Option<LocalPath> = chosen.next.and_then(|next| next.parse().ok());
     let next = next.or_else(|| LocalPath::sent_from(&request));

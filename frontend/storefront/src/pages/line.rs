@@ -69,8 +69,8 @@ pub(super) struct MergeWords {
 
 impl CartWords {
     /// Returns the cart in words. `refused` are lines that a catalog has just rejected; their stock is more recent.
-    pub(super) async fn of(shop: &Shop, texts: Texts, cart: &Cart, refused: &[Shortfall]) -> Self {
-        let line = |line| LineWords::of(shop, texts, line, refused.iter().find(|short| short.item == line.item));
+    pub(super) async fn from_cart(shop: &Shop, texts: Texts, cart: &Cart, refused: &[Shortfall]) -> Self {
+        let line = |line| LineWords::from_line(shop, texts, line, refused.iter().find(|short| short.item == line.item));
         let lines = join_all(cart.lines.iter().map(line)).await;
         let total = CartSnapshot::from(cart).total.map(|cents| texts.money(cents, &shop.currency));
         Self { lines, copies: texts.cart().total().format(cart.units()), total }
@@ -82,12 +82,16 @@ impl CartWords {
     }
 
     /// Returns what an address says about two merged carts, as far as it still matches the cart.
-    pub(super) fn met(&self, texts: Texts, cart: &Cart, told: &str) -> Vec<MergeWords> {
-        let merge: CartMerge = told.parse().unwrap_or_default();
-        let words = |met: &MergedTitle| {
-            let item = met.item.to_string();
+    pub(super) fn describe_merge(&self, texts: Texts, cart: &Cart, encoded: &str) -> Vec<MergeWords> {
+        let merge: CartMerge = encoded.parse().unwrap_or_default();
+        let words = |merged: &MergedTitle| {
+            let item = merged.item.to_string();
             let title = self.lines.iter().find(|line| line.item == item)?.title.clone();
-            Some(MergeWords { item, title, text: texts.cart().merged_quantities(met.here, met.there, met.both()) })
+            Some(MergeWords {
+                item,
+                title,
+                text: texts.cart().merged_quantities(merged.here, merged.there, merged.both()),
+            })
         };
         merge.still_in(cart).filter_map(words).collect()
     }
@@ -99,10 +103,10 @@ impl CartWords {
 }
 
 impl LineWords {
-    async fn of(shop: &Shop, texts: Texts, line: &CartLine, refused: Option<&Shortfall>) -> Self {
+    async fn from_line(shop: &Shop, texts: Texts, line: &CartLine, refused: Option<&Shortfall>) -> Self {
         let CartLine { item, quantity, put_in_at_cents, ref book } = *line;
         // The cover need not be as recent as the session requires.
-        let known = shop.browse.book(item, &shop::session::Seen::default()).await.ok();
+        let lookup = shop.browse.book(item, &shop::session::Seen::default()).await.ok();
         let (price, sum) = book.as_ref().map_or_else(Default::default, |book| {
             let cents = u64::from(book.price_cents);
             let each = texts.cart().unit_price(texts.money(cents, &shop.currency));
@@ -112,7 +116,7 @@ impl LineWords {
         Self {
             item: item.to_string(),
             href: format!("/books/{item}"),
-            cover: known.as_ref().map(|found| cover_href(&found.value)),
+            cover: lookup.as_ref().map(|found| cover_href(&found.value)),
             title: book.as_ref().map_or_else(|| texts.unnamed_book(item), |book| book.title.clone()),
             authors: book.as_ref().map(|book| texts.authors(&book.authors.join(";"))).unwrap_or_default(),
             price,
@@ -150,22 +154,22 @@ mod tests {
 
     #[test]
     fn a_line_with_too_little_stock_says_how_many_can_be_bought() {
-        let said = |quantity, available| {
+        let describe = |quantity, available| {
             let short = short(ENGLISH, quantity, None, available);
             short.map(|short| (short.text, short.instead.map(|(copies, _)| copies)))
         };
-        assert_eq!((said(3, None), said(3, Some(3))), (None, None));
-        assert_eq!(said(3, Some(2)), Some(("Only 2 left, and 3 are in your cart.".into(), Some(2))));
-        assert_eq!(said(500, Some(200)).and_then(|(_, instead)| instead), Some(100));
-        assert_eq!(said(101, None).and_then(|(_, instead)| instead), Some(100));
-        assert_eq!(said(1, Some(0)).map(|(_, instead)| instead), Some(None));
+        assert_eq!((describe(3, None), describe(3, Some(3))), (None, None));
+        assert_eq!(describe(3, Some(2)), Some(("Only 2 left, and 3 are in your cart.".into(), Some(2))));
+        assert_eq!(describe(500, Some(200)).and_then(|(_, instead)| instead), Some(100));
+        assert_eq!(describe(101, None).and_then(|(_, instead)| instead), Some(100));
+        assert_eq!(describe(1, Some(0)).map(|(_, instead)| instead), Some(None));
     }
 
     #[test]
     fn the_answer_of_a_catalog_overrides_the_known_stock() {
-        let refused = |left| Shortfall { item: ItemId(1), wanted: Quantity::ONE, left };
-        let said = |left| short(ENGLISH, 1, Some(&refused(left)), Some(9)).map(|short| short.text);
-        assert!(said(Some(0)).is_some_and(|text| text.contains("Sold out")));
-        assert!(said(None).is_some_and(|text| text.contains("no longer")));
+        let refused = |left| Shortfall { item: ItemId(1), requested: Quantity::ONE, left };
+        let describe = |left| short(ENGLISH, 1, Some(&refused(left)), Some(9)).map(|short| short.text);
+        assert!(describe(Some(0)).is_some_and(|text| text.contains("Sold out")));
+        assert!(describe(None).is_some_and(|text| text.contains("no longer")));
     }
 }

@@ -6,7 +6,7 @@
 
 use super::code::Code;
 use super::form::{Visit, admitted_to_list};
-use super::give::{self, FormAction, Given};
+use super::give::{self, FormAction, GiftProgress};
 use super::price::NewPrice;
 use crate::own_lists;
 use actix_web::http::StatusCode;
@@ -82,13 +82,13 @@ struct Row {
     /// The name of the visitor who added the line; empty if not given.
     by: String,
     /// How much of the line is given and how much is left, on the page for givers.
-    given: Given,
+    given: GiftProgress,
 }
 
 /// The fields of the forms.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(super) struct Sent {
+pub(super) struct ListEditForm {
     pub(super) token: Option<String>,
     r#do: Option<String>,
     what: Option<String>,
@@ -143,7 +143,7 @@ pub(super) async fn list(
 
 /// Returns the page without any list. The browser stores it, and shows its own copy of a list on it when offline.
 pub(super) async fn shell(request: HttpRequest) -> HttpResponse {
-    let mut page_ = ListPage::of(&request, &Sheet::default(), Vec::new());
+    let mut page_ = ListPage::from_sheet(&request, &Sheet::default(), Vec::new());
     page_.name = page_.frame.texts.lists().list().into();
     // The language can't be changed while the shop is not reachable.
     page_.frame.here = String::new();
@@ -154,55 +154,54 @@ pub(super) async fn shell(request: HttpRequest) -> HttpResponse {
 pub(super) async fn edit(
     shop: Data<Shop>,
     id: Path<String>,
-    sent: Form<Sent>,
+    form: Form<ListEditForm>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    let Form(sent) = sent;
+    let Form(sent) = form;
     let link = linked(&shop, &id)?;
     let list = match (link, sent.r#do.as_deref().and_then(FormAction::named)) {
         (Link::Write(list), _) => list,
         (Link::Read(list), Some(action)) => return give::give(&shop, list, &id, (action, &sent), &request).await,
         (Link::Read(_), None) => {
-            let why = "With this link the list can only be read.";
-            return Err(
-                PageRefusal::from(Problem::definite(403, ProblemKind::ReadOnlyLink, why)).with_way_back_to_list(&id)
-            );
+            let message = "With this link the list can only be read.";
+            return Err(PageRefusal::from(Problem::definite(403, ProblemKind::ReadOnlyLink, message))
+                .with_way_back_to_list(&id));
         }
     };
     let session = admitted_to_list(&shop, &request, sent.token.as_deref(), &list.to_string())?;
-    let told = |why: Problem| {
+    let describe_problem = |problem: Problem| {
         let texts = visitor::texts(&request);
-        let said = wrong(texts, &why).unwrap_or(texts.failures().invalid_value().help);
+        let message = wrong(texts, &problem).unwrap_or(texts.failures().invalid_value().help);
         let typed = |what: &String| Typed { what: what.clone(), by: sent.by.clone().unwrap_or_default() };
-        let notice = sent.what.as_ref().map_or(Notice::Words(said), |what| Notice::NoLine(said, typed(what)));
-        if why.status < 500 { Ok((status_of(&why), Some(notice))) } else { Err(why) }
+        let notice = sent.what.as_ref().map_or(Notice::Words(message), |what| Notice::NoLine(message, typed(what)));
+        if problem.status < 500 { Ok((status_of(&problem), Some(notice))) } else { Err(problem) }
     };
     let edit = match read(&shop, &session.seen, &sent).await {
         Ok(edit) => edit,
-        Err(why) => {
-            let (status, why) = told(why)?;
-            return shown(&shop, &request, link, &session, status, why).await;
+        Err(error) => {
+            let (status, notice) = describe_problem(error)?;
+            return shown(&shop, &request, link, &session, status, notice).await;
         }
     };
     match shop.lists.edit(list, &[edit]).await {
         Ok(()) => Ok(no_store(see_other(&format!("/lists/{list}")))),
-        Err(why @ ListError::Wrong(_)) => {
-            let (status, why) = told(why.into())?;
-            shown(&shop, &request, link, &session, status, why).await
+        Err(error @ ListError::Wrong(_)) => {
+            let (status, notice) = describe_problem(error.into())?;
+            shown(&shop, &request, link, &session, status, notice).await
         }
-        Err(why) => Err(PageRefusal::from(in_words(why)).with_way_back_to_list(&list.to_string())),
+        Err(error) => Err(PageRefusal::from(in_words(error)).with_way_back_to_list(&list.to_string())),
     }
 }
 
 /// Returns the problem. An uncertain change has a type of its own, because otherwise the page would warn about an order.
-pub(super) fn in_words(why: ListError) -> Problem {
-    match why {
+pub(super) fn in_words(error: ListError) -> Problem {
+    match error {
         ListError::Objects(ObjectsError::Uncertain) => Problem::uncertain(
             503,
             ProblemKind::ListUncertain,
             "No answer came in time, so the change may have been made.",
         ),
-        why => why.into(),
+        error => error.into(),
     }
 }
 
@@ -224,34 +223,34 @@ pub(super) fn linked(shop: &Shop, text: &str) -> Result<Link, Problem> {
 }
 
 /// Returns the edit that a form requests.
-async fn read(shop: &Shop, seen: &Seen, sent: &Sent) -> Result<Edit, Problem> {
+async fn read(shop: &Shop, seen: &Seen, form: &ListEditForm) -> Result<Edit, Problem> {
     let text = |name: &'static str, value: &Option<String>| {
         value.clone().ok_or_else(|| Problem::missing(name, format!("The form has no {name}: open the list again.")))
     };
-    let item = || -> Result<Item, Problem> { text("item", &sent.item)?.parse().map_err(|why| named(&why)) };
-    match sent.r#do.as_deref() {
-        Some("add") => add(shop, seen, &text("what", &sent.what)?, sent.by.as_deref().unwrap_or_default()).await,
+    let item = || -> Result<Item, Problem> { text("item", &form.item)?.parse().map_err(|error| named(&error)) };
+    match form.r#do.as_deref() {
+        Some("add") => add(shop, seen, &text("what", &form.what)?, form.by.as_deref().unwrap_or_default()).await,
         Some("count") => {
-            let count: Result<Quantity, _> = text("count", &sent.count)?.parse();
-            let count = count.map_err(|why| Problem::invalid("count", format!("The number of copies: {why}.")))?;
+            let count: Result<Quantity, _> = text("count", &form.count)?.parse();
+            let count = count.map_err(|error| Problem::invalid("count", format!("The number of copies: {error}.")))?;
             Ok(Edit::Count { item: item()?, count })
         }
-        Some("note") => Ok(Edit::Note { item: item()?, note: text("note", &sent.note)? }),
+        Some("note") => Ok(Edit::Note { item: item()?, note: text("note", &form.note)? }),
         Some("remove") => Ok(Edit::Remove { item: item()? }),
-        Some("about") => about(text("name", &sent.name)?, text("kind", &sent.kind)?.as_str()),
+        Some("about") => about(text("name", &form.name)?, text("kind", &form.kind)?.as_str()),
         _ => Err(Problem::invalid("do", "The form needs an action: add, count, note, remove or about.")),
     }
 }
 
 pub(super) fn about(name: String, kind: &str) -> Result<Edit, Problem> {
-    Ok(Edit::About { name, kind: kind.parse().map_err(|why| named(&why))? })
+    Ok(Edit::About { name, kind: kind.parse().map_err(|error| named(&error))? })
 }
 
 /// Returns the edit that adds the book with this id or title, or otherwise the text itself. `by` is the visitor's name, if
 /// given.
 pub(super) async fn add(shop: &Shop, seen: &Seen, what: &str, by: &str) -> Result<Edit, Problem> {
     let by = by.to_owned();
-    let item: Item = what.parse().map_err(|why| named(&why))?;
+    let item: Item = what.parse().map_err(|error| named(&error))?;
     let found = match &item {
         Item::Book(number) => Some(shop.browse.book(*number, seen).await.map_err(not_there)?.value),
         // If no catalog answers, the line stays a text. Lists do not depend on the catalogs.
@@ -266,19 +265,19 @@ pub(super) async fn add(shop: &Shop, seen: &Seen, what: &str, by: &str) -> Resul
     })
 }
 
-fn not_there(why: BrowseError) -> Problem {
-    match why {
+fn not_there(error: BrowseError) -> Problem {
+    match error {
         BrowseError::NoSuchItem(item) => {
             Problem::definite(422, ProblemKind::NoSuchBookForList, format!("There is no book with the number {item}."))
                 .at("what")
         }
-        why @ BrowseError::Catalogs(_) => why.into(),
+        error @ BrowseError::Catalogs(_) => error.into(),
     }
 }
 
 /// Returns the problem of an invalid value in a form.
-fn named(why: &ListEditError) -> Problem {
-    Problem::named(why.to_string())
+fn named(error: &ListEditError) -> Problem {
+    Problem::named(error.to_string())
 }
 
 /// Shows the list, with the reason if a form was rejected.
@@ -292,12 +291,12 @@ pub(super) async fn shown(
 ) -> Result<HttpResponse, PageRefusal> {
     let texts = visitor::texts(request);
     let state = shop.lists.state(link.list()).await.map_err(in_words)?;
-    let sheet = Sheet::of(&state);
+    let sheet = Sheet::from_map(&state);
     let mut rows = join_all(sheet.lines.iter().map(|line| row(shop, texts, &session.seen, line))).await;
     let gives = matches!(link, Link::Read(_)) && sheet.kind == Kind::Gift;
     if gives {
-        let told = give::given(shop, texts, link.list(), &sheet, session).await;
-        rows.iter_mut().zip(told).for_each(|(row, given)| row.given = given);
+        let gifts = give::given(shop, texts, link.list(), &sheet, session).await;
+        rows.iter_mut().zip(gifts).for_each(|(row, given)| row.given = given);
     }
     let (notice, typed, new_price) = match notice {
         Some(Notice::Words(words)) => (Some(words), Typed::default(), None),
@@ -305,9 +304,9 @@ pub(super) async fn shown(
         Some(Notice::NewPrice(price)) => (None, Typed::default(), Some(price)),
         None => (None, Typed::default(), None),
     };
-    let page_ = ListPage::of(request, &sheet, rows);
+    let page_ = ListPage::from_sheet(request, &sheet, rows);
     let title = NewPrice::titled(new_price.as_ref(), request, &page_.name);
-    let page_ = ListPage { frame: Frame::titled(request, title).unlisted().of(shop, session), ..page_ };
+    let page_ = ListPage { frame: Frame::titled(request, title).unlisted().with_session(shop, session), ..page_ };
     let page_ = match link {
         Link::Read(id) => ListPage {
             read_only: true,
@@ -342,12 +341,12 @@ async fn row(shop: &Shop, texts: Texts, seen: &Seen, line: &SheetLine) -> Row {
         count: line.count,
         note: line.note.clone(),
         by: line.by.clone(),
-        given: Given::default(),
+        given: GiftProgress::default(),
     }
 }
 
 impl ListPage {
-    fn of(request: &HttpRequest, sheet: &Sheet, lines: Vec<Row>) -> Self {
+    fn from_sheet(request: &HttpRequest, sheet: &Sheet, lines: Vec<Row>) -> Self {
         let texts = visitor::texts(request);
         let name = if sheet.name.is_empty() { sheet.kind.label(texts).to_owned() } else { sheet.name.clone() };
         Self {
@@ -380,7 +379,7 @@ impl ListPage {
     fn writable(self, id: Uuid, shop: &Shop, session: &Session, request: &HttpRequest) -> Self {
         let (action, read_href) = (format!("/lists/{id}"), format!("/lists/{}", shop.lists.links.to_read(id)));
         let origin = visitor::origin(request);
-        let code = |path: &str| origin.as_ref().and_then(|origin| Code::of(&format!("{origin}{path}")));
+        let code = |path: &str| origin.as_ref().and_then(|origin| Code::encode(&format!("{origin}{path}")));
         Self {
             code: code(&action),
             read_code: code(&read_href),

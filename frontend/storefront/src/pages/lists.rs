@@ -35,11 +35,11 @@ struct ListsPage {
     /// The book to put on a list.
     book: Option<Chosen>,
     /// The visitor's lists.
-    known: Vec<Known>,
+    entries: Vec<OwnListEntry>,
     /// Whether the visitor has the maximum number of lists.
     full: bool,
     /// The template for rows that the script adds.
-    blank: Known,
+    blank: OwnListEntry,
     /// Identifies the visitor's copies in the browser: see [`owner`]. `None` on the page that is stored for offline use.
     owner: Option<String>,
     kinds: [Kind; 3],
@@ -62,7 +62,7 @@ struct Typed {
 
 /// A list of the visitor.
 #[derive(Default)]
-struct Known {
+struct OwnListEntry {
     id: String,
     name: String,
     /// Number of titles, as text; empty if the list can't be loaded.
@@ -79,14 +79,14 @@ struct Chosen {
 /// The query of the address.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(super) struct Asked {
+pub(super) struct ListsQuery {
     book: Option<String>,
 }
 
 /// The fields of the forms.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(super) struct Sent {
+pub(super) struct ListsForm {
     token: Option<String>,
     r#do: Option<String>,
     what: Option<String>,
@@ -99,13 +99,13 @@ pub(super) struct Sent {
 /// the visitor's lists and without a cookie. The cookie could replace that of a session that has just begun on another page.
 pub(super) async fn lists(
     shop: Data<Shop>,
-    asked: Query<Asked>,
+    query: Query<ListsQuery>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
     let visit = Visit::begin(&shop, &request);
-    let book = asked.into_inner().book;
+    let book = query.into_inner().book;
     if is_for_offline_use(&request) {
-        let page_ = ListsPage::of(&shop, &request, book.as_deref(), &visit.session).await?;
+        let page_ = ListsPage::without_lists(&shop, &request, book.as_deref(), &visit.session).await?;
         return Ok(page(StatusCode::OK, &page_));
     }
     let answer = shown(&shop, &request, book.as_deref(), &visit.session, None).await?;
@@ -114,17 +114,17 @@ pub(super) async fn lists(
 
 /// Whether the service worker requests the page to store it. When it loads a page for the visitor, the mode is `navigate`.
 fn is_for_offline_use(request: &HttpRequest) -> bool {
-    let says = |name: &str, value: &str| request.headers().get(name).is_some_and(|said| said == value);
+    let says = |name: &str, value: &str| request.headers().get(name).is_some_and(|actual| actual == value);
     says("sec-fetch-dest", "empty") && !says("sec-fetch-mode", "navigate")
 }
 
 /// Creates or opens a list, puts the chosen book on it, and redirects to it. Or forgets a list.
 pub(super) async fn begin(
     shop: Data<Shop>,
-    sent: Form<Sent>,
+    form: Form<ListsForm>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    let Form(sent) = sent;
+    let Form(sent) = form;
     let session = admitted_to_list(&shop, &request, sent.token.as_deref(), "")?;
     let done = match sent.r#do.as_deref() {
         Some("make") => make(&shop, &request, &session, &sent).await,
@@ -134,24 +134,24 @@ pub(super) async fn begin(
     };
     match done {
         Ok(href) => Ok(no_store(see_other(&href))),
-        Err(why) if why.status < 500 && why.status != 429 => {
+        Err(error) if error.status < 500 && error.status != 429 => {
             let texts = visitor::texts(&request);
-            let said = wrong(texts, &why).unwrap_or(texts.failures().invalid_value().help);
+            let message = wrong(texts, &error).unwrap_or(texts.failures().invalid_value().help);
             let kind = sent.kind.as_deref().and_then(|kind| kind.parse().ok()).unwrap_or_default();
             let (name, list) = (sent.name.unwrap_or_default(), sent.list.unwrap_or_default());
-            let refused = Some((said, Typed { name, kind, list }));
+            let refused = Some((message, Typed { name, kind, list }));
             let mut answer = shown(&shop, &request, sent.what.as_deref(), &session, refused).await?;
-            *answer.status_mut() = status_of(&why);
+            *answer.status_mut() = status_of(&error);
             Ok(answer)
         }
-        Err(why) => Err(PageRefusal::from(why).with_way_back_to_list("")),
+        Err(error) => Err(PageRefusal::from(error).with_way_back_to_list("")),
     }
 }
 
-async fn make(shop: &Shop, request: &HttpRequest, session: &Session, sent: &Sent) -> Result<String, Problem> {
-    let kind = sent.kind.as_deref().unwrap_or(Kind::default().as_str());
-    let mut edits = vec![about(sent.name.clone().unwrap_or_default(), kind)?];
-    if let Some(what) = &sent.what {
+async fn make(shop: &Shop, request: &HttpRequest, session: &Session, form: &ListsForm) -> Result<String, Problem> {
+    let kind = form.kind.as_deref().unwrap_or(Kind::default().as_str());
+    let mut edits = vec![about(form.name.clone().unwrap_or_default(), kind)?];
+    if let Some(what) = &form.what {
         edits.push(add(shop, &session.seen, what, "").await?);
     }
     let id = Uuid::new_v4();
@@ -161,17 +161,17 @@ async fn make(shop: &Shop, request: &HttpRequest, session: &Session, sent: &Sent
 }
 
 /// Removes a list from the visitor's lists. The list itself stays.
-async fn forget(shop: &Shop, request: &HttpRequest, sent: &Sent) -> Result<HttpResponse, PageRefusal> {
-    let list = sent.list.as_deref().and_then(|list| list.parse().ok());
+async fn forget(shop: &Shop, request: &HttpRequest, form: &ListsForm) -> Result<HttpResponse, PageRefusal> {
+    let list = form.list.as_deref().and_then(|list| list.parse().ok());
     let change = own_lists::Change { add: Vec::new(), remove: list.into_iter().collect() };
     let changed = own_lists::change(shop, request, &change).await;
-    let changed = changed.map_err(|why| PageRefusal::from(in_words(why)).with_way_back_to_list(""))?;
+    let changed = changed.map_err(|error| PageRefusal::from(in_words(error)).with_way_back_to_list(""))?;
     Ok(changed.answered(no_store(see_other("/lists"))))
 }
 
 /// Opens the list whose link or id the visitor has pasted.
-async fn open(shop: &Shop, session: &Session, sent: &Sent) -> Result<String, Problem> {
-    let pasted = sent.list.as_deref().unwrap_or_default().trim();
+async fn open(shop: &Shop, session: &Session, form: &ListsForm) -> Result<String, Problem> {
+    let pasted = form.list.as_deref().unwrap_or_default().trim();
     let last = pasted.split(['?', '#']).next().and_then(|address| address.rsplit('/').find(|part| !part.is_empty()));
     let text = last.unwrap_or_default();
     let not_one =
@@ -179,7 +179,7 @@ async fn open(shop: &Shop, session: &Session, sent: &Sent) -> Result<String, Pro
     let link = linked(shop, text).map_err(|_| not_one())?;
     // Checks that the list exists before the redirect.
     shop.lists.state(link.list()).await?;
-    if let Some(what) = &sent.what {
+    if let Some(what) = &form.what {
         let Link::Write(id) = link else {
             return Err(Problem::definite(422, ProblemKind::ReadOnlyLink, "With this link the list can only be read.")
                 .at("list"));
@@ -197,23 +197,23 @@ async fn shown(
     session: &Session,
     refused: Option<(&'static str, Typed)>,
 ) -> Result<HttpResponse, PageRefusal> {
-    let (notice, typed) = refused.map_or_else(Default::default, |(why, typed)| (Some(why), typed));
-    let page_ = ListsPage::of(shop, request, book, session).await?;
-    let (notice, known) = match own_lists::show(shop, request).await {
-        Ok(lists) => (notice, known(shop, page_.frame.texts, lists).await),
+    let (notice, typed) = refused.map_or_else(Default::default, |(message, typed)| (Some(message), typed));
+    let page_ = ListsPage::without_lists(shop, request, book, session).await?;
+    let (notice, entries) = match own_lists::show(shop, request).await {
+        Ok(lists) => (notice, load_entries(shop, page_.frame.texts, lists).await),
         // The browser shows its own copies meanwhile.
         Err(_) => (notice.or(Some(page_.frame.texts.failures().lists_unavailable().title)), Vec::new()),
     };
-    let full = known.len() >= MAX_LISTS;
-    Ok(private_page(StatusCode::OK, &ListsPage { known, full, owner: Some(owner(session)), notice, typed, ..page_ }))
+    let full = entries.len() >= MAX_LISTS;
+    Ok(private_page(StatusCode::OK, &ListsPage { entries, full, owner: Some(owner(session)), notice, typed, ..page_ }))
 }
 
 /// Loads the names of the visitor's lists.
-async fn known(shop: &Shop, texts: Texts, lists: Vec<Uuid>) -> Vec<Known> {
+async fn load_entries(shop: &Shop, texts: Texts, lists: Vec<Uuid>) -> Vec<OwnListEntry> {
     let read = |id: Uuid| async move {
-        let sheet = shop.lists.state(id).await.map(|state| Sheet::of(&state)).ok();
+        let sheet = shop.lists.state(id).await.map(|state| Sheet::from_map(&state)).ok();
         let name = sheet.as_ref().map(|sheet| sheet.name.clone()).filter(|name| !name.is_empty());
-        Known {
+        OwnListEntry {
             id: id.to_string(),
             name: name.unwrap_or_else(|| texts.scripts().unnamed().to_owned()),
             titles: sheet
@@ -226,7 +226,7 @@ async fn known(shop: &Shop, texts: Texts, lists: Vec<Uuid>) -> Vec<Known> {
 
 impl ListsPage {
     /// Returns the page without any lists.
-    async fn of(
+    async fn without_lists(
         shop: &Shop,
         request: &HttpRequest,
         book: Option<&str>,
@@ -238,12 +238,12 @@ impl ListsPage {
         };
         let texts = visitor::texts(request);
         Ok(Self {
-            frame: Frame::titled(request, texts.layout().lists()).of(shop, session),
+            frame: Frame::titled(request, texts.layout().lists()).with_session(shop, session),
             words: texts.scripts().to_json(),
             book,
-            known: Vec::new(),
+            entries: Vec::new(),
             full: false,
-            blank: Known::default(),
+            blank: OwnListEntry::default(),
             owner: None,
             kinds: Kind::ALL,
             token: shop.signer.form_token(session),

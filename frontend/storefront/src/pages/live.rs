@@ -10,7 +10,7 @@ use askama::Template;
 use domain::{ItemState, Problem};
 use shop::Shop;
 use text::{StockWords, Texts};
-use web::events::{Told, event, going_on, no_place};
+use web::events::{LiveUpdate, event, going_on, no_place};
 use web::failure::PageRefusal;
 use web::page::parse_book_id;
 use web::visitor;
@@ -30,7 +30,13 @@ pub(super) struct Offer {
 
 impl Offer {
     /// Returns the offer for a book with this state and stock. `form` is the id of the form that buys it.
-    pub(super) fn of(shop: &Shop, texts: Texts, state: &ItemState, stock: StockWords, form: impl Into<String>) -> Self {
+    pub(super) fn from_state(
+        shop: &Shop,
+        texts: Texts,
+        state: &ItemState,
+        stock: StockWords,
+        form: impl Into<String>,
+    ) -> Self {
         let cents = state.cost.value.cents();
         let price = texts.money(cents.into(), &shop.currency);
         Self { price, stock, words: texts.stock_label(&stock), cents, form: form.into() }
@@ -55,14 +61,14 @@ pub(super) async fn events(
     let mut last = None;
     Ok(going_on(place, async move || {
         // A catalog may answer again in a moment.
-        let Ok(found) = shop.browse.book(id, &seen).await else { return Told::Nothing };
+        let Ok(found) = shop.browse.book(id, &seen).await else { return LiveUpdate::Nothing };
         let state = found.value.state();
-        let offer = Offer::of(&shop, texts, state, stock_of(&shop, state).await, FORM);
+        let offer = Offer::from_state(&shop, texts, state, stock_of(&shop, state).await, FORM);
         if last.as_ref() == Some(&offer) {
-            return Told::Nothing;
+            return LiveUpdate::Nothing;
         }
         let html = offer.render();
         last = Some(offer);
-        html.map_or(Told::Over, |html| Told::Event(event("offer", &html)))
+        html.map_or(LiveUpdate::Over, |html| LiveUpdate::Event(event("offer", &html)))
     }))
 }

@@ -65,7 +65,7 @@ pub(super) async fn order(
     let frame = Frame::titled(&request, texts.order_name(order)).unlisted();
     let (money, total) = (|cents| texts.money(cents, &shop.currency), order.total_cents());
     let page = OrderPage {
-        frame: session.iter().fold(frame, |frame, session| frame.of(&shop, session)),
+        frame: session.iter().fold(frame, |frame, session| frame.with_session(&shop, session)),
         own: session.is_some_and(|session| session.buyer() == order.buyer),
         title: texts.order_name(order),
         also: if also.is_empty() { String::new() } else { texts.orders().other_numbers(also.join(", ")) },

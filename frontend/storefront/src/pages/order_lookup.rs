@@ -27,10 +27,11 @@ pub(super) struct LookupForm {
 impl LookupForm {
     fn read(&self, request: &HttpRequest, needs_name: bool) -> Result<OrderClaim, Vec<Error>> {
         let texts = visitor::texts(request);
-        let number = self.number.parse().map_err(|_| Error::of("number", texts.orders().invalid_number()));
-        let email = self.email.parse().map_err(|_| Error::of("email", texts.accounts().invalid_email()));
+        let number = self.number.parse().map_err(|_| Error::in_field("number", texts.orders().invalid_number()));
+        let email = self.email.parse().map_err(|_| Error::in_field("email", texts.accounts().invalid_email()));
         let lacks_name = needs_name && self.name.trim().is_empty();
-        let name_error = lacks_name.then(|| Error::of("name", texts.checkout().field_missing(texts.checkout().name())));
+        let name_error =
+            lacks_name.then(|| Error::in_field("name", texts.checkout().field_missing(texts.checkout().name())));
         match (number, email, name_error) {
             (Ok(number), Ok(email), None) => {
                 Ok(OrderClaim { number, email, name: self.name.clone(), from: visitor::address(request) })
@@ -83,8 +84,14 @@ pub(super) async fn withdraw(
             Ok(notice(&request, texts.mails().withdrawn_subject(), format!("{received} {receipt}")))
         }
         WithdrawalOutcome::TooLate => {
-            render(&shop, &request, StatusCode::CONFLICT, form, vec![Error::of("", texts.withdrawal().too_late())])
-                .await
+            render(
+                &shop,
+                &request,
+                StatusCode::CONFLICT,
+                form,
+                vec![Error::in_field("", texts.withdrawal().too_late())],
+            )
+            .await
         }
         WithdrawalOutcome::NotFound => not_found(&shop, &request, form).await,
     }
@@ -92,7 +99,8 @@ pub(super) async fn withdraw(
 
 async fn not_found(shop: &Data<Shop>, request: &HttpRequest, form: LookupForm) -> Result<HttpResponse, PageRefusal> {
     let texts = visitor::texts(request);
-    let error = Error::of("number", format!("{} {}", texts.orders().not_found(), texts.orders().lookup_check_name()));
+    let error =
+        Error::in_field("number", format!("{} {}", texts.orders().not_found(), texts.orders().lookup_check_name()));
     render(shop, request, StatusCode::NOT_FOUND, form, vec![error]).await
 }
 

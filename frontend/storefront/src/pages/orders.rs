@@ -68,7 +68,7 @@ struct OrderWords {
 }
 
 #[derive(Deserialize)]
-struct Place {
+struct OrderHistoryQuery {
     cursor: Option<String>,
 }
 
@@ -84,10 +84,10 @@ pub(super) async fn render(
     lookup: LookupForm,
     errors: Vec<Error>,
 ) -> Result<HttpResponse, PageRefusal> {
-    let place: Place = parse_pairs(request.query_string().as_bytes())?;
-    let after = place.cursor.map(|text| text.parse::<OrderCursor>()).transpose();
-    let after = after.map_err(|why| Problem::invalid("cursor", format!("{why}.")))?.map(|cursor| cursor.0);
-    let out_of_reach = |why: OrderLookupError| PageRefusal::from(Problem::from(why)).of_page("/orders");
+    let query: OrderHistoryQuery = parse_pairs(request.query_string().as_bytes())?;
+    let after = query.cursor.map(|text| text.parse::<OrderCursor>()).transpose();
+    let after = after.map_err(|error| Problem::invalid("cursor", format!("{error}.")))?.map(|cursor| cursor.0);
+    let out_of_reach = |error: OrderLookupError| PageRefusal::from(Problem::from(error)).of_page("/orders");
     let session =
         visitor::certain_owner(request, shop).await.map_err(|_| out_of_reach(OrderLookupError::Unreachable))?;
     let (receipts, next, stale) = match &session {
@@ -102,7 +102,7 @@ pub(super) async fn render(
     let title = if errors.is_empty() { title.to_owned() } else { texts.layout().check_form_title(title) };
     let frame = Frame::titled(request, title).unlisted();
     let page = OrdersPage {
-        frame: session.iter().fold(frame, |frame, session| frame.of(shop, session)),
+        frame: session.iter().fold(frame, |frame, session| frame.with_session(shop, session)),
         orders: join_all(receipts.iter().map(|receipt| words(shop, texts, receipt))).await,
         next: next.map(|place| format!("/orders?cursor={}", OrderCursor(place))),
         later: after.is_some(),

@@ -1,7 +1,7 @@
 //! `/password`: sends a link for a forgotten password. `/password/{code}`: sets the new one.
 
 use super::form::{Visit, verify_form_session};
-use super::sign_in::{redirect_member, said};
+use super::sign_in::{describe_refusal, redirect_member};
 use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
@@ -19,7 +19,7 @@ use web::visitor;
 /// The fields of both forms.
 #[derive(Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]
-pub(super) struct Sent {
+pub(super) struct PasswordForm {
     token: Option<String>,
     email: String,
     password: String,
@@ -30,7 +30,7 @@ fn notice(shop: &Shop, request: &HttpRequest, session: &Session, text: &str) -> 
     Dialog {
         paragraphs: vec![text.into()],
         ..Dialog::new(request, texts.accounts().forgot_password(), ("/sign-in", texts.layout().sign_in()))
-            .of(shop, session)
+            .with_session(shop, session)
     }
 }
 
@@ -54,17 +54,22 @@ pub(super) async fn show_forgot(shop: Data<Shop>, request: HttpRequest) -> HttpR
 
 pub(super) async fn send_link(
     shop: Data<Shop>,
-    Form(sent): Form<Sent>,
+    Form(fields): Form<PasswordForm>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    let session = verify_form_session(&shop, &request, sent.token.as_deref(), "/password")?;
-    let (texts, settings, form) =
-        (visitor::texts(&request), shop.settings.current(), forgot_form(&shop, &request, &session, sent.email.clone()));
+    let session = verify_form_session(&shop, &request, fields.token.as_deref(), "/password")?;
+    let (texts, settings, form) = (
+        visitor::texts(&request),
+        shop.settings.current(),
+        forgot_form(&shop, &request, &session, fields.email.clone()),
+    );
     if settings.sender().is_none() {
         return Ok(form.show());
     }
-    let Ok(email) = sent.email.trim().parse() else {
-        return Ok(form.refuse(StatusCode::UNPROCESSABLE_ENTITY, Error::of("email", texts.accounts().invalid_email())));
+    let Ok(email) = fields.email.trim().parse() else {
+        return Ok(
+            form.refuse(StatusCode::UNPROCESSABLE_ENTITY, Error::in_field("email", texts.accounts().invalid_email()))
+        );
     };
     let code = match shop.mailer.limit_link_mail(&email, visitor::address(&request)) {
         Ok(()) => shop.accounts.reset_code(&email).await,
@@ -73,8 +78,8 @@ pub(super) async fn send_link(
     match code {
         Ok(Some((code, to))) => shop.mailer.send_password_link(texts, to.as_str(), &format!("/password/{code}")),
         Ok(None) => (),
-        Err(why) => {
-            let (status, error, _) = said(texts, why);
+        Err(error) => {
+            let (status, error, _) = describe_refusal(texts, error);
             return Ok(form.refuse(status, error));
         }
     }
@@ -93,7 +98,7 @@ fn reset_form(shop: &Shop, request: &HttpRequest, session: &Session) -> Dialog {
         }),
         button: texts.accounts().change_password_button().into(),
         ..Dialog::new(request, texts.accounts().reset_password(), ("/password", texts.accounts().forgot_password()))
-            .of(shop, session)
+            .with_session(shop, session)
     }
 }
 
@@ -106,21 +111,24 @@ pub(super) async fn show_reset(shop: Data<Shop>, request: HttpRequest) -> HttpRe
 pub(super) async fn reset(
     shop: Data<Shop>,
     code: Path<String>,
-    Form(sent): Form<Sent>,
+    Form(fields): Form<PasswordForm>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    let session = verify_form_session(&shop, &request, sent.token.as_deref(), "/password")?;
+    let session = verify_form_session(&shop, &request, fields.token.as_deref(), "/password")?;
     let (texts, form) = (visitor::texts(&request), reset_form(&shop, &request, &session));
-    let Ok(password) = Password::try_from(sent.password) else {
-        return Ok(
-            form.refuse(StatusCode::UNPROCESSABLE_ENTITY, Error::of("password", texts.accounts().invalid_password()))
-        );
+    let Ok(password) = Password::try_from(fields.password) else {
+        return Ok(form.refuse(
+            StatusCode::UNPROCESSABLE_ENTITY,
+            Error::in_field("password", texts.accounts().invalid_password()),
+        ));
     };
     Ok(match shop.accounts.reset_password(&code, password).await {
         Ok(member) => redirect_member(&shop, &request, &session, member, Some("/account?changed=1")).await,
-        Err(AccountError::Wrong) => form.refuse(StatusCode::GONE, Error::of("", texts.accounts().reset_link_expired())),
-        Err(why) => {
-            let (status, error, _) = said(texts, why);
+        Err(AccountError::Wrong) => {
+            form.refuse(StatusCode::GONE, Error::in_field("", texts.accounts().reset_link_expired()))
+        }
+        Err(error) => {
+            let (status, error, _) = describe_refusal(texts, error);
             form.refuse(status, error)
         }
     })

@@ -34,8 +34,8 @@ impl NewPrice {
         form: impl Into<String>,
     ) -> Option<Self> {
         let shown_cents = shown_cents?;
-        let known = shop.browse.book(item, &visitor::seen(request, &shop.signer)).await.ok()?;
-        let (state, texts) = (known.value.state(), visitor::texts(request));
+        let book = shop.browse.book(item, &visitor::seen(request, &shop.signer)).await.ok()?;
+        let (state, texts) = (book.value.state(), visitor::texts(request));
         let now = u64::from(state.cost.value.cents());
         let money = |cents| texts.money(cents, &shop.currency);
         (now != shown_cents).then(|| Self {

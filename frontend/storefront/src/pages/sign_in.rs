@@ -45,7 +45,7 @@ struct SignInPage {
 }
 
 #[derive(Deserialize)]
-struct Asked {
+struct SignInQuery {
     next: Option<String>,
     out: Option<String>,
 }
@@ -53,7 +53,7 @@ struct Asked {
 /// The fields of the forms.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(super) struct Given {
+pub(super) struct SignInForm {
     token: Option<String>,
     #[serde(default)]
     email: String,
@@ -76,62 +76,62 @@ fn form_for(shop: &Shop, request: &HttpRequest, new: bool) -> Result<HttpRespons
     if !shop.carts.are_enabled() {
         return Err(Problem::from(AccountError::Objects(ObjectsError::None)).into());
     }
-    let asked: Asked = parse_pairs(request.query_string().as_bytes())?;
+    let query: SignInQuery = parse_pairs(request.query_string().as_bytes())?;
     let visit = Visit::begin(shop, request);
-    let mut page = empty(shop, request, &visit.session, new, asked.next.as_deref());
-    page.deleted = (asked.out.as_deref() == Some("deleted")).then(|| visitor::texts(request).accounts().deleted());
-    page.out = asked.out.is_some() && visit.session.member().is_none();
+    let mut page = empty(shop, request, &visit.session, new, query.next.as_deref());
+    page.deleted = (query.out.as_deref() == Some("deleted")).then(|| visitor::texts(request).accounts().deleted());
+    page.out = query.out.is_some() && visit.session.member().is_none();
     Ok(visit.answered(shop, request, private_page(StatusCode::OK, &page)))
 }
 
 pub(super) async fn sign_in(
     shop: Data<Shop>,
-    Form(given): Form<Given>,
+    Form(form): Form<SignInForm>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    let session = verify_form_session(&shop, &request, given.token.as_deref(), "/sign-in")?;
-    let credentials = match credentials(visitor::texts(&request), &given) {
+    let session = verify_form_session(&shop, &request, form.token.as_deref(), "/sign-in")?;
+    let credentials = match credentials(visitor::texts(&request), &form) {
         Ok(credentials) => credentials,
         Err(errors) => {
-            return Ok(again(&shop, &request, &session, false, &given, (StatusCode::UNPROCESSABLE_ENTITY, errors)));
+            return Ok(again(&shop, &request, &session, false, &form, (StatusCode::UNPROCESSABLE_ENTITY, errors)));
         }
     };
     match shop.accounts.sign_in(credentials, visitor::address(&request)).await {
-        Ok(member) => Ok(redirect_member(&shop, &request, &session, member, given.next.as_deref()).await),
-        Err(why) => refused(&shop, &request, &session, false, &given, why),
+        Ok(member) => Ok(redirect_member(&shop, &request, &session, member, form.next.as_deref()).await),
+        Err(error) => refused(&shop, &request, &session, false, &form, error),
     }
 }
 
 /// Creates an account and signs the member in.
 pub(super) async fn sign_up(
     shop: Data<Shop>,
-    Form(given): Form<Given>,
+    Form(form): Form<SignInForm>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    let session = verify_form_session(&shop, &request, given.token.as_deref(), "/sign-up")?;
-    let Credentials { email, password } = match credentials(visitor::texts(&request), &given) {
+    let session = verify_form_session(&shop, &request, form.token.as_deref(), "/sign-up")?;
+    let Credentials { email, password } = match credentials(visitor::texts(&request), &form) {
         Ok(credentials) => credentials,
         Err(errors) => {
-            return Ok(again(&shop, &request, &session, true, &given, (StatusCode::UNPROCESSABLE_ENTITY, errors)));
+            return Ok(again(&shop, &request, &session, true, &form, (StatusCode::UNPROCESSABLE_ENTITY, errors)));
         }
     };
-    if let Err(why) = visitor::limit_new_objects(&request, &shop) {
-        return refused(&shop, &request, &session, true, &given, why.into());
+    if let Err(error) = visitor::limit_new_objects(&request, &shop) {
+        return refused(&shop, &request, &session, true, &form, error.into());
     }
     match shop.accounts.sign_up(email, Some(password)).await {
-        Ok(member) => Ok(redirect_member(&shop, &request, &session, member, given.next.as_deref()).await),
-        Err(why) => refused(&shop, &request, &session, true, &given, why),
+        Ok(member) => Ok(redirect_member(&shop, &request, &session, member, form.next.as_deref()).await),
+        Err(error) => refused(&shop, &request, &session, true, &form, error),
     }
 }
 
-fn credentials(texts: Texts, given: &Given) -> Result<Credentials, Vec<Error>> {
-    let email: Result<Email, _> = given.email.parse();
-    let password = Password::try_from(given.password.clone());
+fn credentials(texts: Texts, form: &SignInForm) -> Result<Credentials, Vec<Error>> {
+    let email: Result<Email, _> = form.email.parse();
+    let password = Password::try_from(form.password.clone());
     match (email, password) {
         (Ok(email), Ok(password)) => Ok(Credentials { email, password }),
         (email, password) => {
-            let email = email.err().map(|_| Error::of("email", texts.accounts().invalid_email()));
-            let password = password.err().map(|_| Error::of("password", texts.accounts().invalid_password()));
+            let email = email.err().map(|_| Error::in_field("email", texts.accounts().invalid_email()));
+            let password = password.err().map(|_| Error::in_field("password", texts.accounts().invalid_password()));
             Err(email.into_iter().chain(password).collect())
         }
     }
@@ -147,7 +147,7 @@ pub(super) async fn redirect_member(
     next: Option<&str>,
 ) -> HttpResponse {
     let joins = has_guests_cart(guest);
-    let (mut session, met) = visitor::sign_in_session(request, shop, member).await;
+    let (mut session, merged) = visitor::sign_in_session(request, shop, member).await;
     // For the page header. If the cart tier does not answer, the number appears after the next visit to the cart.
     if let Ok(cart) = shop.carts.show(&session.buyer(), &session.seen).await {
         session.saw_in_cart(cart.units());
@@ -156,8 +156,8 @@ pub(super) async fn redirect_member(
     let to = next.map_or_else(|| "/account".to_owned(), |next| next.to_string());
     let to = match to.as_str() {
         // Books that were in both carts are shown where their number can be changed.
-        "/account" if !met.is_empty() => format!("/cart?joined={met}"),
-        "/cart" | "/checkout" if !met.is_empty() => format!("{to}?joined={met}"),
+        "/account" if !merged.is_empty() => format!("/cart?joined={merged}"),
+        "/cart" | "/checkout" if !merged.is_empty() => format!("{to}?joined={merged}"),
         "/account" | "/cart" | "/checkout" if joins => format!("{to}?joined=1"),
         _ => to,
     };
@@ -171,15 +171,15 @@ fn refused(
     request: &HttpRequest,
     session: &Session,
     new: bool,
-    given: &Given,
-    why: AccountError,
+    form: &SignInForm,
+    error: AccountError,
 ) -> Result<HttpResponse, PageRefusal> {
-    if why == AccountError::Objects(ObjectsError::None) {
-        return Err(Problem::from(why).into());
+    if error == AccountError::Objects(ObjectsError::None) {
+        return Err(Problem::from(error).into());
     }
-    let said = said(visitor::texts(request), why);
-    let after_s = said.2;
-    let mut answer = again(shop, request, session, new, given, (said.0, vec![said.1]));
+    let refusal = describe_refusal(visitor::texts(request), error);
+    let after_s = refusal.2;
+    let mut answer = again(shop, request, session, new, form, (refusal.0, vec![refusal.1]));
     if let Some(seconds) = after_s {
         answer.headers_mut().insert(RETRY_AFTER, seconds.into());
     }
@@ -187,8 +187,8 @@ fn refused(
 }
 
 /// Returns the status, the message, and the seconds until a retry, for a sign-in that failed.
-pub(super) fn said(texts: Texts, why: AccountError) -> (StatusCode, Error, Option<u16>) {
-    let (field, text) = match &why {
+pub(super) fn describe_refusal(texts: Texts, error: AccountError) -> (StatusCode, Error, Option<u16>) {
+    let (field, text) = match &error {
         AccountError::Taken => ("email", texts.accounts().email_taken().into()),
         AccountError::Wrong => ("email", texts.accounts().wrong_credentials().into()),
         AccountError::NotSignedIn => ("", texts.accounts().not_signed_in().into()),
@@ -201,10 +201,10 @@ pub(super) fn said(texts: Texts, why: AccountError) -> (StatusCode, Error, Optio
             ("", texts.accounts().uncertain().into())
         }
     };
-    let problem = Problem::from(why);
+    let problem = Problem::from(error);
     let status = status_of(&problem);
     let after_s = problem.after_s.map(std::num::NonZeroU16::get);
-    (status, Error::of(field, text), after_s.or((problem.status == 503).then_some(1)))
+    (status, Error::in_field(field, text), after_s.or((problem.status == 503).then_some(1)))
 }
 
 fn again(
@@ -212,18 +212,20 @@ fn again(
     request: &HttpRequest,
     session: &Session,
     new: bool,
-    given: &Given,
+    form: &SignInForm,
     (status, errors): (StatusCode, Vec<Error>),
 ) -> HttpResponse {
-    let empty = empty(shop, request, session, new, given.next.as_deref());
+    let empty = empty(shop, request, session, new, form.next.as_deref());
     let texts = visitor::texts(request);
-    let frame = Frame::titled(request, texts.layout().check_form_title(title(texts, new))).unlisted().of(shop, session);
-    private_page(status, &SignInPage { frame, email: given.email.clone(), errors, ..empty })
+    let frame = Frame::titled(request, texts.layout().check_form_title(title(texts, new)))
+        .unlisted()
+        .with_session(shop, session);
+    private_page(status, &SignInPage { frame, email: form.email.clone(), errors, ..empty })
 }
 
 fn empty(shop: &Shop, request: &HttpRequest, session: &Session, new: bool, next: Option<&str>) -> SignInPage {
     SignInPage {
-        frame: Frame::titled(request, title(visitor::texts(request), new)).unlisted().of(shop, session),
+        frame: Frame::titled(request, title(visitor::texts(request), new)).unlisted().with_session(shop, session),
         new,
         email: String::new(),
         next: next.and_then(|next| next.parse().ok()),

@@ -47,7 +47,7 @@ struct Subtopic {
 }
 
 #[derive(Deserialize)]
-struct Place {
+struct TopicQuery {
     cursor: Option<String>,
 }
 
@@ -56,9 +56,9 @@ pub(super) async fn topic(
     topic: Path<String>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    let place: Place = parse_pairs(request.query_string().as_bytes())?;
-    let after = place.cursor.map(|text| text.parse::<Cursor>()).transpose();
-    let after = after.map_err(|why| Problem::invalid("cursor", format!("{why}.")))?.map(|cursor| cursor.0);
+    let query: TopicQuery = parse_pairs(request.query_string().as_bytes())?;
+    let after = query.cursor.map(|text| text.parse::<Cursor>()).transpose();
+    let after = after.map_err(|error| Problem::invalid("cursor", format!("{error}.")))?.map(|cursor| cursor.0);
     let (texts, visit) = (visitor::texts(&request), Visit::begin(&shop, &request));
     let seen = &visit.session.seen;
     let (part, topics) = futures::join!(shop.browse.books_below(Some(&topic), after, PAGE, seen), shop.browse.topics());
@@ -70,13 +70,13 @@ pub(super) async fn topic(
     let answer = page(
         StatusCode::OK,
         &TopicPage {
-            frame: Frame::titled(&request, &topic).of(&shop, &visit.session),
+            frame: Frame::titled(&request, &topic).with_session(&shop, &visit.session),
             above: TopicLink::above(&topic),
             // If the topic tree is not available, the books are shown without it.
             below: topics.map_or_else(|_| Vec::new(), |topics| below(texts, &topics.value, &topic)),
             topic: domain::topic::name(&topic).to_owned(),
             more: texts.browse().more_of_topic(domain::topic::name(&topic)),
-            books: part.books.iter().map(|book| Card::of(texts, book, &shop.currency)).collect(),
+            books: part.books.iter().map(|book| Card::from_book(texts, book, &shop.currency)).collect(),
             next: part.next.map(|last| format!("{href}?cursor={}", Cursor(last))),
             first: after.map(|_| href),
         },

@@ -24,7 +24,7 @@ pub(super) struct Tile {
 }
 
 impl Tile {
-    pub(super) fn of(texts: Texts, topic: &TopicCount) -> Self {
+    pub(super) fn from_topic(texts: Texts, topic: &TopicCount) -> Self {
         Self { href: topic_href(&topic.topic), topic: topic.topic.clone(), titles: texts.titles(topic.titles) }
     }
 }
@@ -42,8 +42,8 @@ pub(super) async fn topics(shop: Data<Shop>, request: HttpRequest) -> Result<Htt
     let answer = page(
         StatusCode::OK,
         &TopicsPage {
-            frame: Frame::titled(&request, texts.layout().topics()).of(&shop, &visit.session),
-            topics: children(&topics.value, None).iter().map(|topic| Tile::of(texts, topic)).collect(),
+            frame: Frame::titled(&request, texts.layout().topics()).with_session(&shop, &visit.session),
+            topics: children(&topics.value, None).iter().map(|topic| Tile::from_topic(texts, topic)).collect(),
         },
     );
     Ok(visit.answered(&shop, &request, answer))

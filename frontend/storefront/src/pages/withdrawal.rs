@@ -93,7 +93,7 @@ impl Undo {
         let texts = visitor::texts(request);
         let is_chosen = |item: &ItemId| chosen.iter().any(|(name, value)| name == "item" && value == item);
         let items: Vec<ItemId> = order.lines.iter().map(|line| line.item).filter(is_chosen).collect();
-        let (status, why) = if !may_change(shop, request, &order) {
+        let (status, message) = if !may_change(shop, request, &order) {
             (StatusCode::FORBIDDEN, self.too_late(request))
         } else if self == Self::Withdraw && !is_past_cancelling(&order) {
             // With the link, such an order is cancelled instead.
@@ -107,7 +107,7 @@ impl Undo {
                 Err(problem) => (status_of(&problem), texts.failures().resend_form()),
             }
         };
-        Ok(self.dialog(shop, request, &order).await.refuse(status, Error::of("", why)))
+        Ok(self.dialog(shop, request, &order).await.refuse(status, Error::in_field("", message)))
     }
 
     async fn apply(self, shop: &Shop, order: &Order, items: Vec<ItemId>) -> Result<(), Problem> {

@@ -48,9 +48,9 @@ impl World {
     }
 }
 
-async fn read(replica: Data<Replica>, _: Insider, asked: Json<Vec<ReadRequest>>) -> HttpResponse {
+async fn read(replica: Data<Replica>, _: Insider, requests: Json<Vec<ReadRequest>>) -> HttpResponse {
     let had = |held: &Held, ask: &ReadRequest| ReadReply::Copy { object: held.get(&ask.key).cloned(), counts: true };
-    let found: Vec<ReadReply> = replica.held(|held| asked.iter().map(|ask| had(held, ask)).collect());
+    let found: Vec<ReadReply> = replica.held(|held| requests.iter().map(|ask| had(held, ask)).collect());
     replica.answer(json(&found)).await
 }
 

@@ -8,15 +8,15 @@ use wire::retirement::{Done, Ended, RetirementRequest};
 
 const EACH: u64 = 5;
 
-pub(super) async fn retire(_: Operator, at: Data<Replica>, wanted: Json<RetirementRequest>) -> Json<Done> {
+pub(super) async fn retire(_: Operator, at: Data<Replica>, request: Json<RetirementRequest>) -> Json<Done> {
     let mut left = at.world.left_behind.lock().expect("no panic");
-    let replica = wanted.replicas.first().cloned().unwrap_or_default();
+    let replica = request.replicas.first().cloned().unwrap_or_default();
     let actors = vec![Ended { actor: actor(), replica, end: 7 }];
-    let units = if wanted.dry_run { *left } else { EACH.min(*left) };
-    if !wanted.dry_run {
+    let units = if request.dry_run { *left } else { EACH.min(*left) };
+    if !request.dry_run {
         *left -= units;
     }
-    let unfinished = !wanted.dry_run && *left > 0;
+    let unfinished = !request.dry_run && *left > 0;
     let lost_deliveries = unfinished.then(|| ItemId(u32::try_from(*left).expect("few"))).into_iter().collect();
     Json(Done { actors, titles: 1, units, lost_deliveries, unfinished, ..Done::default() })
 }

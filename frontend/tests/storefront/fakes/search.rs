@@ -25,12 +25,12 @@ fn document(state: &ItemState) -> Document {
 pub(super) async fn search(
     replica: Data<Replica>,
     _: Insider,
-    wanted: Json<SearchRequest>,
+    request: Json<SearchRequest>,
 ) -> Result<HttpResponse, Refusal> {
     if replica.world.behaviour(&replica.name) == ReplicaBehaviour::Builds {
         return Err(Refusal(Problem::definite(503, ProblemKind::SearchNotReady, "the search index is not ready")));
     }
-    let ask = IndexRequest::try_from(&*wanted).map_err(Refusal)?;
+    let ask = IndexRequest::try_from(&*request).map_err(Refusal)?;
     let books = replica.world.shown(&replica.name);
     let documents: Vec<Document> = books.values().map(document).collect();
     let found = oracle::search(&documents, &ask);

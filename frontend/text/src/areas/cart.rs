@@ -56,9 +56,9 @@ texts! {
             de "Lieferung nach {country}: {price}. Abholung im Laden ist frei.";
         no_longer_sold: en "We no longer sell this book.", de "Dieses Buch führen wir nicht mehr.";
         sold_out: en "Sold out.", de "Ausverkauft.";
-        not_enough_copies(left, wanted):
-            en "Only {left} left, and {wanted} are in your cart.",
-            de "Nur noch {left} da, und {wanted} liegen in Ihrem Warenkorb.";
+        not_enough_copies(left, requested):
+            en "Only {left} left, and {requested} are in your cart.",
+            de "Nur noch {left} da, und {requested} liegen in Ihrem Warenkorb.";
         max_copies(most):
             en "One order takes at most {most} copies of a book.",
             de "In eine Bestellung passen höchstens {most} Exemplare eines Buches.";

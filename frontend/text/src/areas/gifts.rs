@@ -9,7 +9,7 @@ texts! {
             de "Kaufen Sie ein Buch hier, um es zu schenken: Dann kann niemand sonst dasselbe Exemplar schenken. Haben Sie es von woanders, vermerken Sie es, damit es niemand doppelt schenkt. Wer die Liste angelegt hat, sieht auf der eigenen Seite nicht, was geschenkt wird.";
         buy: en "Buy as a gift", de "Als Geschenk kaufen";
         given: en "Given already", de "Schon geschenkt";
-        partly_given(given, wanted): en "{given} of {wanted} given", de "{given} von {wanted} geschenkt";
+        partly_given(given, requested): en "{given} of {requested} given", de "{given} von {requested} geschenkt";
         mark: en "I have it from elsewhere", de "Ich habe es von woanders";
         marked: en "You are giving this, from elsewhere", de "Das schenken Sie, von woanders";
         unmark: en "Take that back", de "Doch nicht";

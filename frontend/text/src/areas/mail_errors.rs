@@ -12,7 +12,7 @@ texts! {
         no_server:
             en "No mail server is set: customers get no mail.",
             de "Kein Mailserver ist eingerichtet: Die Kundschaft erhält keine E-Mails.";
-        last_failure(why): en "The last mail was not sent: {why}.", de "Die letzte E-Mail wurde nicht versandt: {why}.";
+        last_failure(reason): en "The last mail was not sent: {reason}.", de "Die letzte E-Mail wurde nicht versandt: {reason}.";
 
         all_wait:
             en "Mails wait in the outbox and are tried again. Saving the settings tries them at once.",

@@ -61,13 +61,13 @@ impl Fold {
         self.differences.extend(self.chain.differences(with)?);
         self.compare_orders(with)?;
         self.compare_numbers(with)?;
-        let heard = |known: &order_rules::StoredOrder| -> Vec<_> {
-            known
+        let heard = |stored: &order_rules::StoredOrder| -> Vec<_> {
+            stored
                 .sales
                 .keys()
                 .copied()
-                .chain(known.order.advances.iter().map(|step| step.at))
-                .map(|at| (at, known.order.id))
+                .chain(stored.order.advances.iter().map(|step| step.at))
+                .map(|at| (at, stored.order.id))
                 .collect()
         };
         let folded: BTreeSet<_> = self.ledger.orders.values().flat_map(heard).collect();
@@ -116,15 +116,15 @@ impl Fold {
 
     /// Orders are listed by number, so an order whose number leads to another one is in no list.
     fn compare_numbers(&mut self, with: &dyn Data) -> sql::Result<()> {
-        let mut wanted: BTreeMap<u64, BTreeSet<OrderId>> = BTreeMap::new();
-        for known in self.ledger.orders.values() {
-            for number in known.order.also.iter().chain([&known.order.number]) {
-                wanted.entry(number.0).or_default().insert(known.order.id);
+        let mut expected: BTreeMap<u64, BTreeSet<OrderId>> = BTreeMap::new();
+        for stored in self.ledger.orders.values() {
+            for number in stored.order.also.iter().chain([&stored.order.number]) {
+                expected.entry(number.0).or_default().insert(stored.order.id);
             }
         }
         let stored = numbers(with)?;
-        for number in stored.keys().chain(wanted.keys()).collect::<BTreeSet<_>>() {
-            let orders = wanted.get(number).cloned().unwrap_or_default();
+        for number in stored.keys().chain(expected.keys()).collect::<BTreeSet<_>>() {
+            let orders = expected.get(number).cloned().unwrap_or_default();
             let led: BTreeSet<OrderId> = stored.get(number).copied().into_iter().collect();
             if orders.len() > 1 {
                 self.differences.push(format!("number {number} belongs to {} orders: {orders:?}", orders.len()));

@@ -76,11 +76,11 @@ pub(crate) fn report(from: &dyn Data, period: Period) -> sql::Result<Report> {
         let page = latest(from, None, before.take(), PAGE)?;
         for stored in page.iter().take_while(|stored| stored.order.created_ms >= times.start) {
             report.add(&stored.order, period);
-            before = Some(ListPosition::of(&stored.order));
+            before = Some(ListPosition::from_order(&stored.order));
         }
     }
-    let asked = (period.first, period.last, signed(times.start), signed(times.end));
-    let others: Vec<OrderId> = all(from, WITH_EVENTS, asked, |row| parsed(row, "order_id"))?;
+    let parameters = (period.first, period.last, signed(times.start), signed(times.end));
+    let others: Vec<OrderId> = all(from, WITH_EVENTS, parameters, |row| parsed(row, "order_id"))?;
     for ids in others.chunks(PAGE as usize) {
         load(from, ids)?.iter().for_each(|stored| report.add(&stored.order, period));
     }

@@ -31,7 +31,7 @@ fn orders_with_one_forged_number_are_all_listed_whichever_was_heard_of_first() {
             save(&database.writer, &ledger, &BTreeMap::new()).expect("stored");
         }
         let listed = page(&database.writer, 0, 10).expect("read");
-        let ids: Vec<u128> = listed.iter().map(|known| known.order.id.0.as_u128()).collect();
+        let ids: Vec<u128> = listed.iter().map(|stored| stored.order.id.0.as_u128()).collect();
         assert_eq!(ids, [1, 2]);
         let found = by_number(&database.writer, OrderNumber(26)).expect("read");
         assert_eq!(found.map(|id| id.0.as_u128()), Some(1));
@@ -61,14 +61,14 @@ fn a_buyers_orders_come_latest_first_a_page_at_a_time_without_those_of_others() 
     save(&database.writer, &ledger, &BTreeMap::new()).expect("stored");
     let of = |buyer: &Buyer, before, limit| {
         let listed = of_buyer(&database.writer, buyer, before, limit).expect("read");
-        listed.into_iter().map(|known| (known.order.id.0.as_u128(), known.order)).collect::<Vec<_>>()
+        listed.into_iter().map(|stored| (stored.order.id.0.as_u128(), stored.order)).collect::<Vec<_>>()
     };
     let ids = |page: &[(u128, Order)]| page.iter().map(|(id, _)| *id).collect::<Vec<_>>();
     assert_eq!(ids(&of(&ada, None, 10)), [4, 3, 1, 6]);
     let (mut before, mut pages) = (None, Vec::new());
     for _ in 0..3 {
         let page = of(&ada, before, 2);
-        before = page.last().map(|(_, order)| ListPosition::of(order));
+        before = page.last().map(|(_, order)| ListPosition::from_order(order));
         pages.push(ids(&page));
     }
     assert_eq!(pages, [vec![4, 3], vec![1, 6], vec![]]);
@@ -87,7 +87,7 @@ fn a_buyers_orders_are_found_by_an_index_in_its_order() {
 }
 
 #[test]
-fn the_latest_orders_are_found_by_an_index_all_of_them_and_those_that_have_come_so_far() {
+fn latest_orders_use_an_index_with_and_without_a_filter() {
     let directory = tempfile::tempdir().expect("a directory");
     let database = replica::Database::open(directory.path(), KIND.file, KIND.tables).expect("opens");
     for (statement, index) in [(LATEST, "orders_by_moment"), (LATEST_THAT_CAME, "orders_by_fulfilment")] {
@@ -123,14 +123,14 @@ fn an_order_is_listed_by_how_far_it_has_come_and_check_notices_where_it_is_not()
     save(&database.writer, &ledger, &BTreeMap::new()).expect("saved");
     let listed = |fulfilment, before, limit| -> Vec<u64> {
         let listed = latest(&database.writer, fulfilment, before, limit).expect("read");
-        listed.iter().map(|known| known.order.created_ms / 10).collect()
+        listed.iter().map(|stored| stored.order.created_ms / 10).collect()
     };
     assert_eq!(listed(None, None, 10), [4, 3, 2, 1]);
     assert_eq!(listed(Some(Fulfilment::Placed), None, 10), [4, 1]);
     assert_eq!(listed(Some(Fulfilment::Packed), None, 10), [2]);
     assert_eq!(listed(Some(Fulfilment::Cancelled), None, 10), [3]);
     let second = latest(&database.writer, None, None, 2).expect("read").pop().expect("two").order;
-    assert_eq!(listed(None, Some(ListPosition::of(&second)), 1), [2]);
+    assert_eq!(listed(None, Some(ListPosition::from_order(&second)), 1), [2]);
     let mislisted = || {
         let orders = every_order(&database.writer, "", 9).expect("read");
         orders.iter().filter(|listed| !listed.is_found_by_its_columns()).count()
@@ -153,7 +153,7 @@ fn orders_on_the_same_entry_of_two_copies_of_a_catalog_are_both_found() {
     save(&database.writer, &ledger, &BTreeMap::new()).expect("stored");
     let found = |after| {
         let (orders, next) = sold_by(&database.writer, ActorId::from_bits(7), after, 1).expect("read");
-        (orders.iter().map(|known| known.order.id.0.as_u128()).collect::<Vec<_>>(), next)
+        (orders.iter().map(|stored| stored.order.id.0.as_u128()).collect::<Vec<_>>(), next)
     };
     assert_eq!([found(4), found(5), found(6)], [(vec![1, 2], Some(5)), (vec![3], Some(6)), (vec![], None)]);
 }
@@ -167,9 +167,9 @@ fn the_orders_of_earlier_sales_are_known_after_an_update() {
     recorded.advances.push(FulfilmentStep { at: step, to: Fulfilment::Packed, at_ms: 50, cancelled_line: None });
     let (sale, mut ledger) = (recorded.at, Ledger::default());
     ledger.apply(ActorId::from_bits(9), 1, Op::Place { recorded, confirmed });
-    let (id, known) = ledger.orders.pop_first().expect("an order");
-    let sales: Vec<_> = known.sales.iter().collect();
-    let row = (id.to_string(), sql::json(&known.order), sql::json(&sales));
+    let (id, stored) = ledger.orders.pop_first().expect("an order");
+    let sales: Vec<_> = stored.sales.iter().collect();
+    let row = (id.to_string(), sql::json(&stored.order), sql::json(&sales));
     old.writer
         .execute("insert into orders (id, number, body, placed, sales) values (?1, 1, ?2, '[]', ?3)", row)
         .expect("stored");
@@ -188,7 +188,7 @@ fn orders_from_before_there_was_an_index_of_buyers_are_in_it() {
     let mut ledger = Ledger::default();
     ledger.apply(ActorId::from_bits(9), 1, placed(1, &ada, 10));
     ledger.apply(ActorId::from_bits(9), 2, placed(2, &Buyer::default(), 11));
-    for order in ledger.orders.into_values().map(|known| known.order) {
+    for order in ledger.orders.into_values().map(|stored| stored.order) {
         let row = (order.id.to_string(), order.number.0, sql::json(&order));
         let insert = "insert into orders (id, number, body, placed, sales) values (?1, ?2, ?3, '[]', '[]')";
         old.writer.execute(insert, row).expect("stored");

@@ -1,6 +1,6 @@
 //! Reads and counts the orders that wait for staff, the oldest first.
 
-use super::known;
+use super::read_order;
 use order_rules::work_list::{WorkList, WorkPart, WorkQuery};
 use sql::{Data, all, only, signed};
 
@@ -24,7 +24,7 @@ pub(crate) fn part(from: &dyn Data, WorkQuery { list, after, limit }: WorkQuery)
         WorkList::ToDo(to_do) => (TO_DO, COUNT_TO_DO, to_do.queue()),
     };
     let (since_ms, number) = after.map_or((-1, 0), |after| (signed(after.since_ms), signed(after.number.0)));
-    let orders = all(from, select, (name, since_ms, number, limit), |row| Ok(known(row)?.order))?;
+    let orders = all(from, select, (name, since_ms, number, limit), |row| Ok(read_order(row)?.order))?;
     let total: u64 = only(from, count, (name, since_ms, number), |row| row.get("orders"))?;
     Ok(WorkPart { more: total.saturating_sub(orders.len() as u64), orders })
 }

@@ -21,6 +21,6 @@ pub(crate) trait While<T> {
 
 impl<T, E: Display> While<T> for Result<T, E> {
     fn during(self, doing: impl Display) -> Result<T, ClusterError> {
-        self.map_err(|why| ClusterError(format!("{doing}: {why}")))
+        self.map_err(|error| ClusterError(format!("{doing}: {error}")))
     }
 }

@@ -71,8 +71,8 @@ impl Install {
         if status.during("pg_ctl")?.success() {
             return Ok(());
         }
-        let said = std::fs::read_to_string(log).unwrap_or_default();
-        Err(self.failed("pg_ctl", said.trim()))
+        let log_text = std::fs::read_to_string(log).unwrap_or_default();
+        Err(self.failed("pg_ctl", log_text.trim()))
     }
 
     /// Stops the server with this data directory. If this fails, it prints how to stop the server.
@@ -84,9 +84,9 @@ impl Install {
         }
     }
 
-    fn failed(&self, program: &str, why: &str) -> ClusterError {
+    fn failed(&self, program: &str, reason: &str) -> ClusterError {
         let user = if self.run_as.is_some() { ", as the user postgres," } else { "" };
-        ClusterError::new(format!("PostgreSQL's {program}{user} failed: {why}"))
+        ClusterError::new(format!("PostgreSQL's {program}{user} failed: {reason}"))
     }
 
     fn command(&self, program: &str, arguments: &[&str]) -> std::process::Command {

@@ -34,7 +34,8 @@ async fn run_waits_for_a_postgresql_that_starts_later() {
     let shop = Cluster::builder().catalogs(1).orders(1).store(address).bare();
     let launcher = Launcher(&shop);
     let log = shop.paths().logs().join("run.txt");
-    let _run = Process::of(launcher.command("run").stdout(File::create(&log).expect("a file"))).expect("started");
+    let _run =
+        Process::from_command(launcher.command("run").stdout(File::create(&log).expect("a file"))).expect("started");
     let prints = async |words: &str| {
         wait_until(Duration::from_mins(1), words, async || {
             let output = fs::read_to_string(&log).expect("the output");

@@ -24,7 +24,7 @@ pub(super) async fn measure(setting: &Setting) -> Result<Vec<Figure>, BenchError
 async fn measure_misses(setting: &Setting) -> Result<Vec<Figure>, BenchError> {
     let http = client()?;
     let shop = Shop::open(&setting.place).await?;
-    let captured = Captured::of(&http, &shop.origin(), &Ask::Lookup.path()).await?;
+    let captured = Captured::fetch(&http, &shop.origin(), &Ask::Lookup.path()).await?;
     let bare = Bare::start(&[captured]).await?;
     let (mut cold, mut bought, mut hits, mut calls) = (Vec::new(), Vec::new(), Vec::new(), Vec::new());
     // Each round uses its own titles. The captured one is in none of them.

@@ -13,7 +13,7 @@ const PEAK_CLIENTS: u32 = 256;
 
 pub(super) async fn measure(setting: &Setting) -> Result<Vec<Figure>, BenchError> {
     let shop = Shop::open(&setting.place).await?;
-    let captured = Captured::of(&client()?, &shop.origin(), &Ask::Lookup.path()).await?;
+    let captured = Captured::fetch(&client()?, &shop.origin(), &Ask::Lookup.path()).await?;
     let bare = Bare::start(&[captured]).await?;
     let (mut peaks, mut medians, mut tails) = (Vec::new(), Vec::new(), Vec::new());
     let (mut floors, mut floor_tails, mut writes, mut calls) = (Vec::new(), Vec::new(), Vec::new(), Vec::new());

@@ -6,7 +6,7 @@ use super::Setting;
 use crate::error::{BenchError, While};
 use crate::figures::{Figure, Unit};
 use crate::load::{self, Ask, Load};
-use crate::shop::{Place, Shop, write_stock};
+use crate::shop::{Shop, ShopPaths, write_stock};
 use namespaces::Machines;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -20,13 +20,13 @@ const CLIENTS: [u32; 2] = [1, 64];
 
 /// A shop on three machines. Dropping it stops it.
 struct Spread {
-    place: Place,
+    place: ShopPaths,
     machines: Machines,
     directory: TempDir,
 }
 
 impl Spread {
-    fn open(place: &Place) -> Result<Self, BenchError> {
+    fn open(place: &ShopPaths) -> Result<Self, BenchError> {
         let machines = Machines::create(3).filter(Machines::connect_this);
         let machines =
             machines.ok_or_else(|| BenchError::new("the machines can't be created: this part needs root"))?;
@@ -65,8 +65,8 @@ impl Spread {
         bookend.args(["--here", command]).env("ENV_CFG", self.path("env.cfg")).env("DATA_DIR", self.data(machine));
         bookend.env("SEED", self.path("books.csv")).env_remove("SUPERVISE").stdin(Stdio::null());
         let output = bookend.output().during("bookend")?;
-        let said = || String::from_utf8_lossy(&output.stderr).trim().to_owned();
-        if output.status.success() { Ok(()) } else { Err(BenchError::new(format!("bookend {command}: {}", said()))) }
+        let stderr = || String::from_utf8_lossy(&output.stderr).trim().to_owned();
+        if output.status.success() { Ok(()) } else { Err(BenchError::new(format!("bookend {command}: {}", stderr()))) }
     }
 }
 

@@ -103,7 +103,7 @@ impl Times {
 async fn compare_searches(setting: &Setting, shop: &Shop, copy: &Path, file: &Path) -> Result<Vec<Figure>, BenchError> {
     let origin = &shop.origin();
     let (index, _writer, _) = Index::open(copy).during("opening a copy of the index")?;
-    let questions = Arc::new(Questions::of(file, setting.titles)?);
+    let questions = Arc::new(Questions::from_file(file, setting.titles)?);
     let engine = Arc::new(Engine::open(copy).during("opening a copy of the index")?);
     let index = move |ask: &IndexRequest| index.search(ask).map(drop);
     let engine = move |ask: &IndexRequest| engine.search(ask).map(drop);
@@ -163,8 +163,8 @@ where
     clients(questions, seed, span, move |typed| {
         let (search, turns) = (search.clone(), turns.clone());
         async move {
-            let wanted = SearchRequest { q: typed, limit: PAGE, ..SearchRequest::default() };
-            let ask = IndexRequest::try_from(&wanted).map_err(|problem| BenchError::new(problem.to_string()))?;
+            let request = SearchRequest { q: typed, limit: PAGE, ..SearchRequest::default() };
+            let ask = IndexRequest::try_from(&request).map_err(|problem| BenchError::new(problem.to_string()))?;
             let turn = turns.acquire_owned().await.during("waiting for a turn")?;
             let search = move || {
                 let found = search(&ask);
@@ -186,11 +186,11 @@ where
     let mut clients = JoinSet::new();
     let end = Instant::now() + span;
     for client in 0..CLIENTS {
-        let (ask, mut asked) = (ask.clone(), Questions::typed(questions, seed * CLIENTS + client));
+        let (ask, mut queries) = (ask.clone(), Questions::typed(questions, seed * CLIENTS + client));
         clients.spawn(async move {
             let mut waited = Vec::new();
             while Instant::now() < end {
-                let typed = asked.next();
+                let typed = queries.next();
                 let began = Instant::now();
                 ask(typed).await?;
                 waited.push(began.elapsed().as_secs_f64() * 1000.0);

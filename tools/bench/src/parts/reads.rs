@@ -26,7 +26,7 @@ pub(super) async fn measure(setting: &Setting) -> Result<Vec<Figure>, BenchError
     let http = client()?;
     let mut answers = Vec::new();
     for path in [Ask::Lookup.path(), Ask::Search.path(), load::LISTING.to_owned()] {
-        answers.push(Captured::of(&http, &shop.origin(), &path).await?);
+        answers.push(Captured::fetch(&http, &shop.origin(), &path).await?);
     }
     let bare = Bare::start(&answers).await?;
     let mut figures = Vec::new();

@@ -18,10 +18,10 @@ impl Total {
 /// Returns the sum and count of the histogram `name`, for all its labels together.
 pub(super) fn total(text: &str, name: &str) -> Total {
     let sum = |suffix: &str| {
-        let wanted = format!("{name}{suffix}");
+        let full_name = format!("{name}{suffix}");
         let value = |line: &str| {
             let (series, value) = line.rsplit_once(' ')?;
-            (series.split('{').next()? == wanted).then(|| value.parse::<f64>().ok())?
+            (series.split('{').next()? == full_name).then(|| value.parse::<f64>().ok())?
         };
         text.lines().filter_map(value).sum()
     };

@@ -59,10 +59,11 @@ struct Journal {
 /// The entry of an order replica's journal, in the format of the order tier.
 #[derive(Serialize)]
 #[serde(tag = "op", rename = "place")]
-struct Place<'a> {
+struct PlaceEntry<'a> {
     #[serde(flatten)]
     placed: &'a RecordedSale,
-    told: bool,
+    #[serde(rename = "told")]
+    confirmed: bool,
 }
 
 impl Journal {
@@ -114,7 +115,7 @@ impl Replicas {
             catalog_sales.push((at.actor.to_string(), at.seq, sale.order.to_string()));
             order_sales.push((at.actor.to_string(), at.seq, sale.order.to_string()));
             let placed = RecordedSale::new(sale, at);
-            order_journal.push(self.order.write(&Place { placed: &placed, told: true }));
+            order_journal.push(self.order.write(&PlaceEntry { placed: &placed, confirmed: true }));
             orders.push(order(placed, (self.order.actor, self.order.head.seq)));
         }
         // The order tier writes the changed orders of a batch in the order of their ids.
@@ -167,8 +168,8 @@ fn new_book(actor: ActorId, index: u32) -> Book {
         ..Fields::default()
     };
     let mut shelf = Shelf::new(actor, Numbers::new('A', 0, false));
-    shelf.apply(actor, 1, Op::Set { item, hlc: AT_MS, fields, why: None });
-    shelf.apply(actor, 2, Op::Mint { item, n: UNITS, reference, why: None });
+    shelf.apply(actor, 1, Op::Set { item, hlc: AT_MS, fields, provenance: None });
+    shelf.apply(actor, 2, Op::Mint { item, n: UNITS, reference, provenance: None });
     shelf.apply(actor, 3, Op::Give { item, to: ActorId::from_bits(1), cum: UNITS / 2 });
     shelf.book(item).cloned().unwrap_or_else(|| Book::absent(item))
 }

@@ -60,7 +60,7 @@ impl Shop {
 
     async fn objects(&self, replica: Replica, lists: &[Uuid]) -> Result<Vec<Option<Object>>, ChaosError> {
         let doing = || format!("asking {replica} for its lists");
-        let key = |list| Key::of("list", list).map_err(|error| ChaosError::new(error.to_string()));
+        let key = |list| Key::from_parts("list", list).map_err(|error| ChaosError::new(error.to_string()));
         let ask = |list| Ok(ReadRequest { key: key(list)?, epoch: None });
         let asks: Vec<ReadRequest> = lists.iter().map(ask).collect::<Result<_, ChaosError>>()?;
         let request = self.http.post(format!("{}{}", self.url(replica), paths::READ_OBJECTS)).json(&asks);

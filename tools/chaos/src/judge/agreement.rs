@@ -26,7 +26,7 @@ mod tests {
 
     #[test]
     fn ten_seconds_are_in_time_and_more_are_not() {
-        let mut case = Story::of(10, |story| story.sells(1, 1)).case();
+        let mut case = Story::new(10, |story| story.sells(1, 1)).case();
         let repaired_ms = case.closing.agreement.repaired_ms;
         case.closing.agreement.agreed_ms = Some(repaired_ms + 10_000);
         holds(&case);
@@ -36,7 +36,7 @@ mod tests {
 
     #[test]
     fn replicas_that_never_agree_are_found_out() {
-        let mut case = Story::of(10, |story| story.sells(1, 1)).case();
+        let mut case = Story::new(10, |story| story.sells(1, 1)).case();
         case.closing.agreement.agreed_ms = None;
         case.closing.agreement.differs = "1 only at orderA".to_owned();
         breaks(&case, EQUAL, "still differ: 1 only at orderA");

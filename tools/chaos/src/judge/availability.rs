@@ -51,7 +51,7 @@ mod tests {
 
     #[test]
     fn a_second_without_a_purchase_is_found_out_where_there_was_a_path() {
-        let mut case = Story::of(100, |story| story.sells(1, 80)).case();
+        let mut case = Story::new(100, |story| story.sells(1, 80)).case();
         holds(&case);
         case.entries.retain(|entry| entry.answered_ms() / 1000 != 4);
         breaks(&case, SOLD_EACH_SECOND, "in second 4,");
@@ -68,7 +68,7 @@ mod tests {
 
     #[test]
     fn a_second_in_which_the_machine_stood_still_is_not_judged() {
-        let mut case = Story::of(100, |story| story.sells(1, 20)).case();
+        let mut case = Story::new(100, |story| story.sells(1, 20)).case();
         case.seconds += 1;
         breaks(&case, SOLD_EACH_SECOND, "no purchase succeeded in second");
         case.stalled.insert(case.seconds - 1);

@@ -70,7 +70,7 @@ mod tests {
 
     #[test]
     fn a_new_actor_is_as_it_should_be_after_a_loss_and_a_breach_without_one() {
-        let mut case = Story::of(100, |story| story.sells(1, 30)).case();
+        let mut case = Story::new(100, |story| story.sells(1, 30)).case();
         let body = Op::Open { replica: "catalogB".to_owned() };
         case.closing.catalogs[0].journal.push(Entry { actor: ActorId::from_bits(99), seq: 1, body });
         breaks(&case, SAME_IDENTITY, "catalogB had 2 identities, but lost its data 0 times");
@@ -80,7 +80,7 @@ mod tests {
 
     #[test]
     fn what_should_have_been_refused_or_noticed_and_was_not_is_found_out() {
-        let mut case = Story::of(10, |story| story.sells(1, 1)).case();
+        let mut case = Story::new(10, |story| story.sells(1, 1)).case();
         case.deeds.push(deed(Fault::Twice(Replica::OrderA), Outcome::Unnoticed("it runs".to_owned())));
         breaks(&case, SECOND_REFUSED, "it runs");
         case.deeds[0] = deed(Fault::Copied(Replica::OrderA), Outcome::Unnoticed("not frozen".to_owned()));

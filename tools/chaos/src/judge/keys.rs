@@ -63,7 +63,7 @@ mod tests {
 
     #[test]
     fn the_same_answer_to_the_same_key_is_as_it_should_be() {
-        let case = Story::of(10, |story| {
+        let case = Story::new(10, |story| {
             story.sells(1, 2);
             story.asks_again();
         });
@@ -72,7 +72,7 @@ mod tests {
 
     #[test]
     fn a_key_that_became_two_orders_is_found_out() {
-        let mut case = Story::of(10, |story| story.sells(1, 2)).case();
+        let mut case = Story::new(10, |story| story.sells(1, 2)).case();
         let mut again = case.entries[0].clone();
         again.answer = Answer::Bought { uuid: Uuid::from_u128(77), number: 5, copies: 1 };
         case.entries.push(again);
@@ -81,7 +81,7 @@ mod tests {
 
     #[test]
     fn refusal_after_a_confirmation_of_the_same_key_is_detected() {
-        let mut case = Story::of(10, |story| story.sells(1, 2)).case();
+        let mut case = Story::new(10, |story| story.sells(1, 2)).case();
         let mut again = case.entries[0].clone();
         again.answer = Answer::No { status: 404, says: "sold out".to_owned() };
         case.entries.push(again);
@@ -90,14 +90,14 @@ mod tests {
 
     #[test]
     fn a_no_whose_order_is_there_is_found_out() {
-        let mut case = Story::of(10, |story| story.sells(1, 2)).case();
+        let mut case = Story::new(10, |story| story.sells(1, 2)).case();
         case.entries[0].answer = Answer::No { status: 404, says: "sold out".to_owned() };
         breaks(&case, REFUSAL_IS_FINAL, "but its order exists");
     }
 
     #[test]
     fn refusal_that_overtook_a_request_is_reported_but_no_breach() {
-        let mut case = Story::of(10, |story| story.sells(1, 2)).case();
+        let mut case = Story::new(10, |story| story.sells(1, 2)).case();
         let mut earlier = case.entries[0].clone();
         earlier.answer = Answer::Silence { says: "no answer in time".to_owned() };
         case.entries[0].answer = Answer::No { status: 404, says: "sold out".to_owned() };
@@ -115,14 +115,14 @@ mod tests {
 
     #[test]
     fn an_order_out_of_nowhere_is_found_out() {
-        let mut case = Story::of(10, |story| story.sells(1, 2)).case();
+        let mut case = Story::new(10, |story| story.sells(1, 2)).case();
         case.entries.remove(0);
         breaks(&case, ORDER_WAS_REQUESTED, "belongs to no request");
     }
 
     #[test]
     fn unconfirmed_order_is_reported_but_no_breach() {
-        let mut case = Story::of(10, |story| story.sells(1, 2)).case();
+        let mut case = Story::new(10, |story| story.sells(1, 2)).case();
         case.entries[0].answer = Answer::Silence { says: "no answer in time".to_owned() };
         let verdict = holds(&case);
         assert!(

@@ -60,20 +60,20 @@ mod tests {
 
     #[test]
     fn a_shop_that_keeps_its_orders_is_believed() {
-        let case = Story::of(10, |story| story.sells(1, 3)).case();
+        let case = Story::new(10, |story| story.sells(1, 3)).case();
         crate::judge::testing::holds(&case);
     }
 
     #[test]
     fn an_order_that_one_replica_lost_is_found_out() {
-        let mut case = Story::of(10, |story| story.sells(1, 3)).case();
+        let mut case = Story::new(10, |story| story.sells(1, 3)).case();
         case.closing.orders[1].rows.pop_first();
         crate::judge::testing::breaks(&case, PRESENT, "orderB lacks order");
     }
 
     #[test]
     fn an_order_with_other_units_is_found_out() {
-        let mut case = Story::of(10, |story| story.sells(1, 3)).case();
+        let mut case = Story::new(10, |story| story.sells(1, 3)).case();
         let mut row = case.closing.orders[0].rows.pop_first().expect("a row");
         row.quantity += 1;
         case.closing.orders[0].rows.insert(row);
@@ -86,7 +86,7 @@ mod tests {
 
     #[test]
     fn a_number_that_leads_nowhere_is_found_out_and_an_alias_is_not() {
-        let mut case = Story::of(10, |story| story.sells(1, 3)).case();
+        let mut case = Story::new(10, |story| story.sells(1, 3)).case();
         let row = case.closing.orders[0].rows.pop_first().expect("a row");
         case.closing.orders[0].rows.insert(crate::closing::OrderRow { number: 999, ..row });
         crate::judge::testing::breaks(&case, NUMBERS, "is listed as 999");
@@ -96,7 +96,7 @@ mod tests {
 
     #[test]
     fn a_replica_whose_own_check_fails_is_found_out() {
-        let mut case = Story::of(10, |story| story.sells(1, 1)).case();
+        let mut case = Story::new(10, |story| story.sells(1, 1)).case();
         case.closing.checks[0].1 = false;
         crate::judge::testing::breaks(&case, TABLES, "catalogA");
     }

@@ -92,7 +92,7 @@ mod tests {
             ..Served::default()
         };
         let with = |second| {
-            let mut case = Story::of(10, |story| story.sells(1, 2)).case();
+            let mut case = Story::new(10, |story| story.sells(1, 2)).case();
             case.closing.service.orders = vec![served(1), second];
             case
         };

@@ -187,7 +187,7 @@ mod tests {
 
     #[test]
     fn a_count_that_has_one_s_own_purchases_in_it_is_right() {
-        let case = Story::of(10, |story| {
+        let case = Story::new(10, |story| {
             story.sells(OWN, 2);
             story.shows(OWN, 8);
             story.sells(OWN, 1);
@@ -198,7 +198,7 @@ mod tests {
 
     #[test]
     fn a_count_from_before_one_s_own_purchase_is_found_out() {
-        let case = Story::of(10, |story| {
+        let case = Story::new(10, |story| {
             story.sells(OWN, 2);
             story.shows(OWN, 9);
         });
@@ -207,7 +207,7 @@ mod tests {
 
     #[test]
     fn an_uncertain_purchase_may_be_visible_or_not_but_must_not_disappear_again() {
-        let case = Story::of(10, |story| {
+        let case = Story::new(10, |story| {
             story.sells(OWN, 1);
             story.hears_nothing();
             story.shows(OWN, 10);
@@ -215,7 +215,7 @@ mod tests {
             story.shows(OWN, 9);
         });
         holds(&case.case());
-        let case = Story::of(10, |story| {
+        let case = Story::new(10, |story| {
             story.sells(OWN, 1);
             story.hears_nothing();
             story.shows(OWN, 9);
@@ -226,7 +226,7 @@ mod tests {
 
     #[test]
     fn a_count_that_is_too_low_is_found_out() {
-        let case = Story::of(10, |story| {
+        let case = Story::new(10, |story| {
             story.sells(OWN, 1);
             story.shows(OWN, 5);
         });
@@ -235,7 +235,7 @@ mod tests {
 
     #[test]
     fn count_marked_stale_is_reported_but_no_breach() {
-        let case = Story::of(10, |story| {
+        let case = Story::new(10, |story| {
             story.sells(OWN, 2);
             story.shows_as_old(OWN, 10);
         });
@@ -244,7 +244,7 @@ mod tests {
     }
     #[test]
     fn a_count_that_is_too_low_by_a_sale_that_is_taken_back_is_right() {
-        let mut case = Story::of(10, |story| {
+        let mut case = Story::new(10, |story| {
             story.sells(OWN, 2);
             story.shows(OWN, 7);
             story.shows(OWN, 8);
@@ -262,7 +262,7 @@ mod tests {
 
     #[test]
     fn low_count_is_excused_only_by_purchases_during_data_loss() {
-        let mut case = Story::of(10, |story| {
+        let mut case = Story::new(10, |story| {
             story.sells(OWN, 2);
             story.shows(OWN, 7);
         })
@@ -282,7 +282,7 @@ mod tests {
     #[test]
     fn lost_sale_explains_a_low_count_only_after_retirement() {
         let shows_too_few_at = |ms: u64| {
-            let mut case = Story::of(10, |story| {
+            let mut case = Story::new(10, |story| {
                 story.sells(OWN, 3);
                 story.shows(OWN, 6);
             })
@@ -300,7 +300,7 @@ mod tests {
     #[test]
     fn lost_sale_explains_a_high_count_only_until_retirement() {
         let holds_when_shown_after = |ms: u64, retired: bool| {
-            let mut case = Story::of(10, |story| {
+            let mut case = Story::new(10, |story| {
                 story.sells(OWN, 3);
                 story.shows(OWN, 8);
             })
@@ -319,7 +319,7 @@ mod tests {
     #[test]
     fn high_count_is_excused_by_a_lost_sale_and_no_more() {
         let story = |shown| {
-            let mut case = Story::of(10, |story| {
+            let mut case = Story::new(10, |story| {
                 story.sells(OWN, 3);
                 story.shows(OWN, shown);
             })

@@ -30,7 +30,7 @@ pub(super) struct Story {
 
 impl Story {
     /// Creates a history of a shop with `units` of each of two titles, 1 and 1001.
-    pub(super) fn of(units: u64, tell: impl FnOnce(&mut Self)) -> Self {
+    pub(super) fn new(units: u64, tell: impl FnOnce(&mut Self)) -> Self {
         let mut story = Self { units, entries: Vec::new(), sales: Vec::new(), deliveries: Vec::new() };
         tell(&mut story);
         story
@@ -47,7 +47,7 @@ impl Story {
             let number = self.sales.len() as u64 + 1;
             let key = Uuid::from_u128(1_000 + u128::from(number));
             let name = IdempotencyKey::try_from(key.to_string()).expect("a key");
-            let order = OrderId::of(NAMESPACE, &Buyer::default(), &name);
+            let order = OrderId::from_key(NAMESPACE, &Buyer::default(), &name);
             let line =
                 SoldLine { item: ItemId(item), quantity: Quantity::try_from(1).expect("one"), cost: Money::default() };
             let (buyer, lines) = (Buyer::default(), vec![line]);
@@ -81,7 +81,12 @@ impl Story {
     /// Adds a delivery of a title.
     pub(super) fn takes_in(&mut self, item: u32, units: u64) {
         let key = Uuid::from_u128(9_000 + self.deliveries.len() as u128);
-        self.deliveries.push(Op::Mint { item: ItemId(item), n: units, reference: format!("key-{key}"), why: None });
+        self.deliveries.push(Op::Mint {
+            item: ItemId(item),
+            n: units,
+            reference: format!("key-{key}"),
+            provenance: None,
+        });
         self.says(Who::Operator, Ask::Deliver { item, units, key }, Answer::Delivered);
     }
 
@@ -112,7 +117,7 @@ impl Story {
             item: ItemId(*item),
             n: *n,
             reference: format!("opening-{item}"),
-            why: None,
+            provenance: None,
         });
         let sold = self.sales.iter().cloned().map(Op::Sell);
         let wrote = minted.chain(self.deliveries.iter().cloned()).chain(sold).map(|op| (SELLER, op));

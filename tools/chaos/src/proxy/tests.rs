@@ -97,7 +97,7 @@ async fn cut_resets_and_refuses_connections_until_repaired() {
         stage.connects().await.expect_err("refused").kind()
     };
     assert_eq!(refused.await, ErrorKind::ConnectionRefused);
-    stage.proxies.mend();
+    stage.proxies.repair();
     let again = async {
         loop {
             match stage.connects().await {
@@ -119,7 +119,7 @@ async fn a_blackhole_holds_everything_and_lets_it_go_late() {
     stage.set_fault(LinkFault::Blackhole);
     stream.write_u8(5).await.expect("it can be sent");
     stage.gets_nothing().await;
-    stage.proxies.mend();
+    stage.proxies.repair();
     assert_eq!(stream.read_u8().await.expect("late"), 6);
 }
 
@@ -135,7 +135,7 @@ async fn one_way_requests_pass_and_answers_come_late_and_the_other_way_round() {
     assert_eq!(stream.read_u8().await.expect("late"), 6);
     stream.write_u8(8).await.expect("it can be sent");
     stage.gets_nothing().await;
-    stage.proxies.mend();
+    stage.proxies.repair();
     assert_eq!(stream.read_u8().await.expect("late"), 9);
 }
 
@@ -152,7 +152,7 @@ async fn half_open_link_closes_only_the_called_side() {
     let mut another = stage.connects().await.expect("and connecting");
     another.write_u8(7).await.expect("it can be sent");
     stage.gets_nothing().await;
-    stage.proxies.mend();
+    stage.proxies.repair();
     ends_by_reset(&mut stream).await;
     ends_by_reset(&mut another).await;
 }

@@ -16,7 +16,7 @@ pub(super) enum Verdict {
 
 impl Verdict {
     /// Returns the verdict on `audit`.
-    pub(super) fn of(audit: &Audit) -> Self {
+    pub(super) fn from_audit(audit: &Audit) -> Self {
         match audit.holds() {
             _ if audit.checks.is_empty() => Self::Unchecked,
             true => Self::Holds,
@@ -52,7 +52,7 @@ pub(super) fn word(check: &Check) -> &'static str {
 pub(super) fn sentence(audit: &Audit) -> String {
     let all = audit.checks.len();
     let held = audit.checks.iter().filter(|check| check.held).count();
-    match Verdict::of(audit) {
+    match Verdict::from_audit(audit) {
         Verdict::Holds if all == 1 => "The audit passed: its only check passed.".to_owned(),
         Verdict::Holds => format!("The audit passed: all {all} checks passed."),
         Verdict::Broken => format!("The audit FAILED: {} of {all} checks failed.", all - held),
@@ -91,8 +91,8 @@ mod tests {
 
     #[test]
     fn no_check_is_no_verdict() {
-        assert_eq!(Verdict::of(&Audit::default()), Verdict::Unchecked);
-        assert_eq!(Verdict::of(&failover().audit), Verdict::Holds);
+        assert_eq!(Verdict::from_audit(&Audit::default()), Verdict::Unchecked);
+        assert_eq!(Verdict::from_audit(&failover().audit), Verdict::Holds);
     }
 
     #[test]

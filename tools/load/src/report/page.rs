@@ -74,7 +74,7 @@ impl Line {
 /// None in practice: the page is written to a string.
 pub(super) fn render(outcome: &Outcome, json: &str) -> Result<String, askama::Error> {
     let all = rows::together(outcome);
-    let columns = Columns::of(outcome);
+    let columns = Columns::from_outcome(outcome);
     let timelines = columns
         .iter()
         .flat_map(|columns| chart::latency(outcome, columns).into_iter().chain([chart::rate(outcome, columns)]));
@@ -88,7 +88,7 @@ pub(super) fn render(outcome: &Outcome, json: &str) -> Result<String, askama::Er
         load: words::load(outcome.load),
         seconds: words::seconds(outcome.seconds),
         seed: outcome.seed,
-        verdict: Verdict::of(&outcome.audit),
+        verdict: Verdict::from_audit(&outcome.audit),
         sentence: audit::sentence(&outcome.audit),
         purchases: audit::purchases(&outcome.audit),
         figures: figures(outcome, &all),
@@ -109,9 +109,9 @@ pub(super) fn render(outcome: &Outcome, json: &str) -> Result<String, askama::Er
 
 /// Returns the key figures.
 fn figures(outcome: &Outcome, all: &Series) -> Vec<Figure> {
-    let asked = all.answered.saturating_add(all.failed);
+    let total = all.answered.saturating_add(all.failed);
     let note = match outcome.load {
-        Load::Rate(wanted) => format!("of {} a second", words::counted(wanted.into(), "arrival", "arrivals")),
+        Load::Rate(rate) => format!("of {} a second", words::counted(rate.into(), "arrival", "arrivals")),
         Load::Clients(_) => words::counted(all.answered, "answer", "answers"),
     };
     let failed = if all.failed == 0 { "none" } else { "failed" };
@@ -132,7 +132,7 @@ fn figures(outcome: &Outcome, all: &Series) -> Vec<Figure> {
         Figure {
             name: "failed",
             value: words::whole(all.failed),
-            note: format!("{} of {}", words::percent(all.failed, asked), words::counted(asked, "request", "requests")),
+            note: format!("{} of {}", words::percent(all.failed, total), words::counted(total, "request", "requests")),
             style: failed,
         },
     ]

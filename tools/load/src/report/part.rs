@@ -29,7 +29,7 @@ fn render_chart(chart: &Chart, id: &str) -> String {
 ///
 /// `id` is the chart's id in its page.
 pub fn rate(outcome: &Outcome, id: &str) -> Option<String> {
-    Columns::of(outcome).map(|columns| render_chart(&chart::rate(outcome, &columns), id))
+    Columns::from_outcome(outcome).map(|columns| render_chart(&chart::rate(outcome, &columns), id))
 }
 
 /// Returns the chart of time spans in a run of `seconds` seconds, with one lane for each name. `meanings` has the styles of

@@ -1,6 +1,6 @@
 //! Formats requests and parses answers. Pure.
 
-use crate::question::{Failed, Purchase, Question, Said};
+use crate::question::{Failed, Purchase, Question, ShopReply};
 use bytes::Bytes;
 use domain::{OrderId, OrderNumber, Problem, ProblemKind};
 use form_urlencoded::byte_serialize;
@@ -77,42 +77,44 @@ pub(super) fn request(question: &Question) -> Line {
     }
 }
 
-pub(super) fn read(question: &Question, status: StatusCode, body: &Bytes) -> Result<Said, Failed> {
-    let nonsense = || Failed { why: format!("{status} with an invalid body"), definite: false };
+pub(super) fn read(question: &Question, status: StatusCode, body: &Bytes) -> Result<ShopReply, Failed> {
+    let nonsense = || Failed { reason: format!("{status} with an invalid body"), definite: false };
     match (question, status) {
         (Question::Lookup(item), StatusCode::OK) => {
             let expected = format!("{{\"item\":[{{\"id\":{item},");
-            if body.starts_with(expected.as_bytes()) { Ok(Said::Read) } else { Err(nonsense()) }
+            if body.starts_with(expected.as_bytes()) { Ok(ShopReply::Read) } else { Err(nonsense()) }
         }
         (Question::Search(_), StatusCode::OK) => {
             if body.starts_with(b"{\"item\":[") {
-                Ok(Said::Read)
+                Ok(ShopReply::Read)
             } else {
                 Err(nonsense())
             }
         }
         (Question::Buy(_), StatusCode::OK) => {
-            serde_json::from_slice::<Bought>(body).map(|bought| Said::Bought(bought.order)).map_err(|_| nonsense())
+            serde_json::from_slice::<Bought>(body).map(|bought| ShopReply::Bought(bought.order)).map_err(|_| nonsense())
         }
-        (Question::FillCart(_), StatusCode::OK) => Ok(Said::Read),
+        (Question::FillCart(_), StatusCode::OK) => Ok(ShopReply::Read),
         (Question::Buy(_), StatusCode::CREATED) => {
             let Order { number, uuid, copies } = serde_json::from_slice(body).map_err(|_| nonsense())?;
-            Ok(Said::Bought(BoughtOrder { id: number, uuid, copies }))
+            Ok(ShopReply::Bought(BoughtOrder { id: number, uuid, copies }))
         }
-        (Question::FillCart(_) | Question::Buy(_), StatusCode::CONFLICT) if is_sold_out(body) => Ok(Said::SoldOut),
+        (Question::FillCart(_) | Question::Buy(_), StatusCode::CONFLICT) if is_sold_out(body) => Ok(ShopReply::SoldOut),
         (Question::ReadList(_), StatusCode::OK) => {
             // The customer has written the list before, so it must be complete.
             let list: Value = serde_json::from_slice(body).unwrap_or_default();
             let shown = list["object"]["items"].as_object().map_or(0, serde_json::Map::len);
-            if shown == BOOKS_PER_LIST { Ok(Said::Read) } else { Err(nonsense()) }
+            if shown == BOOKS_PER_LIST { Ok(ShopReply::Read) } else { Err(nonsense()) }
         }
         (Question::WriteList(_), StatusCode::OK) => {
             let written: Value = serde_json::from_slice(body).unwrap_or_default();
-            if written["acks"].as_u64() > Some(0) { Ok(Said::Read) } else { Err(nonsense()) }
+            if written["acks"].as_u64() > Some(0) { Ok(ShopReply::Read) } else { Err(nonsense()) }
         }
-        (Question::Buy(_), StatusCode::NOT_FOUND) if message(body).contains("no longer present") => Ok(Said::SoldOut),
+        (Question::Buy(_), StatusCode::NOT_FOUND) if message(body).contains("no longer present") => {
+            Ok(ShopReply::SoldOut)
+        }
         _ => Err(Failed {
-            why: format!("{status}: {}", without_numbers(&message(body))),
+            reason: format!("{status}: {}", without_numbers(&message(body))),
             // Only a 4xx status says that a purchase did not happen. After any other failure it may have.
             definite: status.is_client_error(),
         }),
@@ -160,7 +162,7 @@ mod tests {
         Question::Buy(Purchase { key: Uuid::from_u128(5), item: ItemId(3), cart: None })
     }
 
-    fn said(question: &Question, status: u16, body: &str) -> Result<Said, Failed> {
+    fn read_reply(question: &Question, status: u16, body: &str) -> Result<ShopReply, Failed> {
         read(question, StatusCode::from_u16(status).expect("a status"), &Bytes::copy_from_slice(body.as_bytes()))
     }
 
@@ -192,28 +194,28 @@ mod tests {
         assert_eq!((write.method, write.path), (Method::PUT, format!("/api/v1/lists/{id}")));
         assert_eq!(write.from, Some(Ipv6Addr::from_bits(7)));
         let mut shown: Value = serde_json::from_slice(&write.body).expect("JSON");
-        assert_eq!(said(&list, 200, &shown.to_string()), Ok(Said::Read));
+        assert_eq!(read_reply(&list, 200, &shown.to_string()), Ok(ShopReply::Read));
         shown["object"]["items"].as_object_mut().expect("items").remove("book 3");
-        assert!(said(&list, 200, &shown.to_string()).is_err());
+        assert!(read_reply(&list, 200, &shown.to_string()).is_err());
         let written = Question::WriteList(Uuid::from_u128(7));
-        assert_eq!(said(&written, 200, r#"{"acks":1}"#), Ok(Said::Read));
-        assert!(said(&written, 200, r#"{"acks":0}"#).is_err());
+        assert_eq!(read_reply(&written, 200, r#"{"acks":1}"#), Ok(ShopReply::Read));
+        assert!(read_reply(&written, 200, r#"{"acks":0}"#).is_err());
     }
 
     #[test]
     fn an_order_is_read_with_its_number_its_id_and_its_copies() {
-        let Ok(Said::Bought(order)) = said(&buy(), 200, BOUGHT) else { panic!("an order") };
+        let Ok(ShopReply::Bought(order)) = read_reply(&buy(), 200, BOUGHT) else { panic!("an order") };
         assert_eq!((order.id.0, order.copies), (52, 2));
     }
 
     #[test]
     fn sold_out_is_an_answer_and_an_unknown_title_a_failure() {
         let sold_out = failure(404, "The item with id 3 is no longer present in the catalog server");
-        assert_eq!(said(&buy(), 404, &sold_out), Ok(Said::SoldOut));
+        assert_eq!(read_reply(&buy(), 404, &sold_out), Ok(ShopReply::SoldOut));
         let unknown = failure(404, "Item with id 3 not found in the catalog server.");
-        let failed = said(&buy(), 404, &unknown).expect_err("not found");
+        let failed = read_reply(&buy(), 404, &unknown).expect_err("not found");
         assert_eq!(
-            (failed.definite, failed.why.as_str()),
+            (failed.definite, failed.reason.as_str()),
             (true, "404 Not Found: Item with id # not found in the catalog server.")
         );
     }
@@ -221,7 +223,7 @@ mod tests {
     #[test]
     fn a_purchase_that_may_have_happened_is_never_called_definite() {
         for (status, body) in [(503, failure(503, "Ask again.")), (500, "oops".to_owned()), (200, "{}".to_owned())] {
-            let failed = said(&buy(), status, &body).expect_err("no order");
+            let failed = read_reply(&buy(), status, &body).expect_err("no order");
             assert!(!failed.definite, "{failed:?}");
         }
     }
@@ -229,7 +231,7 @@ mod tests {
     #[test]
     fn a_book_that_was_not_asked_for_is_no_answer() {
         let other = r#"{"item":[{"id":33,"title":"x"}]}"#;
-        assert!(said(&Question::Lookup(ItemId(3)), 200, other).is_err());
-        assert_eq!(said(&Question::Lookup(ItemId(33)), 200, other), Ok(Said::Read));
+        assert!(read_reply(&Question::Lookup(ItemId(3)), 200, other).is_err());
+        assert_eq!(read_reply(&Question::Lookup(ItemId(33)), 200, other), Ok(ShopReply::Read));
     }
 }

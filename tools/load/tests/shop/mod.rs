@@ -42,13 +42,13 @@ struct Shelf {
     fault: Option<Fault>,
     left: Mutex<BTreeMap<u32, u64>>,
     orders: Mutex<BTreeMap<String, u64>>,
-    asked: AtomicU64,
+    requests: AtomicU64,
     hung: AtomicBool,
     hanging: tokio::sync::RwLock<()>,
 }
 
 #[derive(Deserialize)]
-struct Wanted {
+struct LookupQuery {
     id: u32,
 }
 
@@ -64,7 +64,7 @@ impl Shop {
             fault,
             left: Mutex::new((1..=10).map(|id| (id, units)).collect()),
             orders: Mutex::default(),
-            asked: AtomicU64::new(0),
+            requests: AtomicU64::new(0),
             hung: AtomicBool::new(false),
             hanging: tokio::sync::RwLock::default(),
         });
@@ -113,7 +113,7 @@ impl Drop for Shop {
 impl Shelf {
     /// Counts a request and returns its number. Waits while the shop pauses.
     async fn count_request(&self) -> u64 {
-        let number = self.asked.fetch_add(1, Ordering::Relaxed);
+        let number = self.requests.fetch_add(1, Ordering::Relaxed);
         if let Some(Fault::HangsOnce(time)) = self.fault {
             if number >= 10 && !self.hung.swap(true, Ordering::Relaxed) {
                 let _closed = self.hanging.write().await;
@@ -142,9 +142,9 @@ async fn list(shelf: Data<Shelf>) -> HttpResponse {
     HttpResponse::Ok().json(Books { books: left.into_iter().map(book).collect(), ..Books::default() })
 }
 
-async fn lookup(shelf: Data<Shelf>, wanted: Query<Wanted>) -> HttpResponse {
+async fn lookup(shelf: Data<Shelf>, query: Query<LookupQuery>) -> HttpResponse {
     shelf.count_request().await;
-    HttpResponse::Ok().insert_header(("x-served-by", "shop; cache=hit")).json(Items::found(vec![shelf.book(wanted.id)]))
+    HttpResponse::Ok().insert_header(("x-served-by", "shop; cache=hit")).json(Items::found(vec![shelf.book(query.id)]))
 }
 
 async fn search(shelf: Data<Shelf>, listed: Query<Listed>) -> HttpResponse {
@@ -153,20 +153,20 @@ async fn search(shelf: Data<Shelf>, listed: Query<Listed>) -> HttpResponse {
     HttpResponse::Ok().json(Items::found((1..=10).map(|id| shelf.book(id)).collect()))
 }
 
-async fn buy(shelf: Data<Shelf>, wanted: Query<Wanted>, request: HttpRequest) -> HttpResponse {
+async fn buy(shelf: Data<Shelf>, query: Query<LookupQuery>, request: HttpRequest) -> HttpResponse {
     let number = shelf.count_request().await;
     let key = request.headers().get("idempotency-key").and_then(|key| key.to_str().ok()).expect("a key").to_owned();
     let mut orders = shelf.orders.lock().expect("no panic");
     let fresh = orders.len() as u64 + 1;
     let tenth = number % 10 == 9;
-    let known = orders.get(&key).copied().filter(|_| shelf.fault != Some(Fault::ForgetsKeys));
-    let (order, first) = if let Some(order) = known {
+    let existing = orders.get(&key).copied().filter(|_| shelf.fault != Some(Fault::ForgetsKeys));
+    let (order, first) = if let Some(order) = existing {
         (order, false)
     } else {
         let mut left = shelf.left.lock().expect("no panic");
-        let left = left.entry(wanted.id).or_default();
+        let left = left.entry(query.id).or_default();
         if *left == 0 && shelf.fault != Some(Fault::SellsTooMuch) {
-            let gone = format!("The item with id {} is no longer present in the catalog server", wanted.id);
+            let gone = format!("The item with id {} is no longer present in the catalog server", query.id);
             return HttpResponse::NotFound().json(Failure::new(404, gone));
         }
         if shelf.fault != Some(Fault::KeepsTheUnits) {
@@ -180,8 +180,8 @@ async fn buy(shelf: Data<Shelf>, wanted: Query<Wanted>, request: HttpRequest) ->
     if first && tenth && shelf.fault == Some(Fault::LosesAnswers) {
         return HttpResponse::ServiceUnavailable().json(Failure::new(503, "Ask again with the same key."));
     }
-    let told = if first && tenth && shelf.fault == Some(Fault::TellsOneOrderTwice) { order - 1 } else { order };
-    let order = BoughtOrder { id: OrderNumber(told), uuid: OrderId(Uuid::from_u128(told.into())), copies: 2 };
-    let message = format!("Item with id {} bought successfully.", wanted.id);
+    let reported = if first && tenth && shelf.fault == Some(Fault::TellsOneOrderTwice) { order - 1 } else { order };
+    let order = BoughtOrder { id: OrderNumber(reported), uuid: OrderId(Uuid::from_u128(reported.into())), copies: 2 };
+    let message = format!("Item with id {} bought successfully.", query.id);
     HttpResponse::Ok().json(Bought { message, order, status: "Success".into(), validation_code: 200 })
 }

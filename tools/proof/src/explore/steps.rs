@@ -332,7 +332,7 @@ fn others_confirm_identity(world: &World, at: usize, actor: ActorId) -> bool {
     let peers = others.map(|(_, other)| {
         let theirs = other.disk.held.heads.get(&actor).copied();
         let mine = theirs.and_then(|theirs| disk.hash_at(actor, theirs.seq));
-        Some(Claim::of(theirs, mine, other.disk.held.has_ended(actor)))
+        Some(Claim::from_heads(theirs, mine, other.disk.held.has_ended(actor)))
     });
     let sales = world.confirmed.values().flat_map(BTreeMap::keys).filter(|sale| sale.actor == actor);
     let orders = Claim { seq: sales.map(|sale| sale.seq).max().unwrap_or(0), agrees: true };

@@ -14,7 +14,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use std::time::Duration;
 use stock::command::{Command, NotSold, Reply, TransferAnswer};
-use stock::help::{SaleWithPeers, Sent, Step};
+use stock::peer_sales::{ForwardOutcome, PeerSaleStep, SaleWithPeers};
 use stock::{TransferMode, TransferRequest};
 
 const REQUEST_TIMEOUT: Duration = Duration::from_millis(600);
@@ -47,8 +47,8 @@ impl CatalogNode {
     async fn ask_writer(&self, world: &Rc<World>, purchase: Purchase) -> Result<CommittedSale, NotSold> {
         match self.decide(world, Command::Sell(purchase)).await {
             Ok(reply) => reply.sold(),
-            Err(NotWritten::Full) => Err(NotSold::Refused(Refused::NotNow { status: 507, why: "full".into() })),
-            Err(NotWritten::Ended(reason)) => Err(NotSold::Refused(Refused::NotNow { status: 503, why: reason })),
+            Err(NotWritten::Full) => Err(NotSold::Refused(Refused::NotNow { status: 507, reason: "full".into() })),
+            Err(NotWritten::Ended(reason)) => Err(NotSold::Refused(Refused::NotNow { status: 503, reason })),
         }
     }
 
@@ -79,26 +79,26 @@ impl CatalogNode {
         }
         let _book = books.take(purchase.basket.first()).await;
         let began = world.executor.now();
-        let (mut peer_sale, mut step) = (SaleWithPeers::new(purchase), Step::Decide);
+        let (mut peer_sale, mut step) = (SaleWithPeers::new(purchase), PeerSaleStep::Decide);
         loop {
             step = match step {
-                Step::Decide => {
+                PeerSaleStep::Decide => {
                     let decided = self.ask_writer(world, peer_sale.purchase().clone()).await;
                     peer_sale.decided(decided, world.executor.since(began))
                 }
-                Step::Ask { from, requests } => {
+                PeerSaleStep::Ask { from, requests } => {
                     let answers = match self.replica.me() {
                         Some(me) => self.transfer(world, from, requests.iter().map(|ask| ask.by(me)).collect()).await,
                         None => Some(vec![TransferAnswer::Few; requests.len()]),
                     };
                     peer_sale.answered(from, &answers.unwrap_or_default())
                 }
-                Step::Send(holder) => {
+                PeerSaleStep::Send(holder) => {
                     let (sent, seen) = self.send(world, peer_sale.purchase().clone(), holder).await;
                     peer_sale.sent(holder, sent, seen)
                 }
-                Step::Done(sold) => return sold.map(|reserved| *reserved),
-                Step::Away { item, holder } => {
+                PeerSaleStep::Done(sold) => return sold.map(|reserved| *reserved),
+                PeerSaleStep::Away { item, holder } => {
                     world.reach("units were held by an unreachable catalog");
                     return Err(Refused::HeldElsewhere { item, holder: self.name_of(world, holder) });
                 }
@@ -137,15 +137,15 @@ impl CatalogNode {
         Answer::Transferred(answers)
     }
 
-    async fn send(&self, world: &Rc<World>, purchase: Purchase, holder: ActorId) -> (Sent, bool) {
-        let Some(member) = self.replica.node_by_actor(holder) else { return (Sent::Unsent, false) };
+    async fn send(&self, world: &Rc<World>, purchase: Purchase, holder: ActorId) -> (ForwardOutcome, bool) {
+        let Some(member) = self.replica.node_by_actor(holder) else { return (ForwardOutcome::Unsent, false) };
         world.reach("a sale was sent to the holder");
         let sent = world.call(self.replica.node, member, Ask::Purchase(purchase), REQUEST_TIMEOUT).await;
         let seen = self.replica.catch_up_with(world, member).await.is_ok();
         let sent = match sent {
-            Ok(Answer::CommittedSale(answer)) => Sent::Answered(answer.map(Box::new)),
-            Err(Silence::Unreachable) => Sent::Unsent,
-            Ok(_) | Err(Silence::Unknown) => Sent::Silent("the holder did not answer".into()),
+            Ok(Answer::CommittedSale(answer)) => ForwardOutcome::Answered(answer.map(Box::new)),
+            Err(Silence::Unreachable) => ForwardOutcome::Unsent,
+            Ok(_) | Err(Silence::Unknown) => ForwardOutcome::Silent("the holder did not answer".into()),
         };
         (sent, seen)
     }

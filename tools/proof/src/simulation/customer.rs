@@ -83,8 +83,8 @@ async fn buy(world: &Rc<World>, number: u64, order: OrderId, seen: &mut Seen) {
 /// Checks a refusal for lack of units: it names lines of the basket, each with fewer units left than wanted.
 fn short(world: &World, basket: &Basket, short: &[Shortfall]) {
     let wrong = |one: &&Shortfall| {
-        let line = Line { item: one.item, quantity: one.wanted };
-        let enough = one.left.is_some_and(|left| left >= one.wanted.units().into());
+        let line = Line { item: one.item, quantity: one.requested };
+        let enough = one.left.is_some_and(|left| left >= one.requested.units().into());
         enough || !basket.lines().contains(&line)
     };
     if let Some(wrong) = short.iter().find(wrong) {

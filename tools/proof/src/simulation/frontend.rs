@@ -9,7 +9,7 @@ use domain::item::Versions;
 use domain::order::{Purchase, Receipt};
 use domain::{ItemId, ItemState};
 use order_rules::Pace;
-use order_rules::buying::{Buying, PurchaseError, Step};
+use order_rules::buying::{Buying, BuyingStep, PurchaseError};
 use order_rules::{PurchaseRequests, Unanswered};
 use placement::home;
 use std::cell::RefCell;
@@ -59,7 +59,7 @@ impl FrontendNode {
         loop {
             let elapsed = || world.executor.since(began);
             step = match step {
-                Step::Ask { replica, pace, .. } => {
+                BuyingStep::Ask { replica, pace, .. } => {
                     let purchase = Purchase { repeated: requests.is_silent(&replica), ..purchase.clone() };
                     let (ask, patience) = match pace {
                         Pace::Quick => (Ask::Buy(purchase), FAST_TIMEOUT),
@@ -79,18 +79,18 @@ impl FrontendNode {
                         }
                     }
                 }
-                Step::Wait(most) => {
+                BuyingStep::Wait(most) => {
                     world.executor.sleep(most.min(Duration::from_millis(300))).await;
                     let ranked = self.ranked(world, purchase, requests).await;
                     buying.waited(!ranked.is_empty(), ranked, elapsed())
                 }
-                Step::Done(Ok(receipt)) => {
+                BuyingStep::Done(Ok(receipt)) => {
                     for state in &receipt.items {
                         self.join(world, state.clone());
                     }
                     return Ok(*receipt);
                 }
-                Step::Done(Err(error)) => return Err(error),
+                BuyingStep::Done(Err(error)) => return Err(error),
             };
         }
     }

@@ -13,7 +13,7 @@ use domain::sale::{CommittedSale, RecordedSale, Refused, SaleRef};
 use journal::{ActorId, Arrived};
 use order_rules::Pace;
 use order_rules::comparison::{Comparison, is_complete, missing};
-use order_rules::selling::{Selling, Step};
+use order_rules::selling::{Selling, SellingStep};
 use order_rules::{Batch, Command, Op, PurchaseRequests, PurchaseStep, Rows, StoredOrder, Unanswered, purchase_step};
 use placement::home;
 use std::cell::RefCell;
@@ -155,7 +155,7 @@ impl OrderNode {
     ) -> Result<StoredOrder, Refused> {
         let at = placed.at;
         let stored = self.replica.commit(world, Vec::new(), vec![Command::Place { recorded: placed, confirmed }]).await;
-        let unsure = |error: NotWritten| Refused::Unsure { why: format!("{error:?}") };
+        let unsure = |error: NotWritten| Refused::Unsure { reason: format!("{error:?}") };
         let stored = stored.map_err(unsure)?.pop().flatten().expect("the writer answers a Place with the order");
         world.auditor.borrow_mut().seen(at.actor, at.seq);
         Ok(stored)
@@ -221,16 +221,16 @@ impl OrderNode {
         loop {
             let elapsed = || world.executor.since(began);
             step = match step {
-                Step::Ask(catalog) => match self.ask(world, catalog, purchase, pace, requests).await {
+                SellingStep::Ask(catalog) => match self.ask(world, catalog, purchase, pace, requests).await {
                     Ok(answer) => selling.answered(answer, elapsed()),
                     Err(silence) => selling.unanswered(silence.is_certain(), format!("{silence:?}"), elapsed()),
                 },
-                Step::Wait(wait) => {
+                SellingStep::Wait(wait) => {
                     world.executor.sleep(wait.most.min(Duration::from_millis(300)) + wait.pause).await;
                     let ranked = self.ranked(world, purchase, requests).await;
                     selling.waited(!ranked.is_empty(), ranked, elapsed())
                 }
-                Step::Done(sold) => return sold,
+                SellingStep::Done(sold) => return sold,
             };
         }
     }

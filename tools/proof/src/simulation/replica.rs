@@ -261,7 +261,7 @@ impl<M: Tables + 'static> Replica<M> {
                 if let Ok(Answer::Heads(_, held)) = world.call(self.node, *peer, Ask::Heads, REQUEST_TIMEOUT).await {
                     let theirs = held.heads.get(&actor).copied();
                     let mine = theirs.and_then(|theirs| self.disk.borrow().hash_at(actor, theirs.seq));
-                    claims.insert(*peer, Claim::of(theirs, mine, held.has_ended(actor)));
+                    claims.insert(*peer, Claim::from_heads(theirs, mine, held.has_ended(actor)));
                 }
             }
             for member in &evidence {

@@ -12,12 +12,12 @@ fn first(names: &[&str]) -> Layouts {
     Layouts::first(Layout { version: 1, holders, by, lost }, BTreeSet::from(["birth".into()]))
 }
 
-fn wanted(names: &[&str]) -> LayoutRequest {
+fn layout_request(names: &[&str]) -> LayoutRequest {
     LayoutRequest { holders: holders(names), by: PlacedBy::Crush, lost: BTreeSet::new() }
 }
 
 fn changed(layouts: &Layouts, names: &[&str]) -> Layouts {
-    layouts.change(wanted(names)).expect("a change")
+    layouts.change(layout_request(names)).expect("a change")
 }
 
 #[test]
@@ -53,7 +53,7 @@ fn the_weights_of_an_operators_map_are_used() {
         {"name":"A","id":0,"weight":1.0},{"name":"B","id":1,"weight":0.0}]}],
         "rules":{"data":[["take",-1],["choose","firstn",0,"type",0],["emit"]]}}"#;
     let by = PlacedBy::Map { map: map.to_owned(), rule: "data".to_owned() };
-    let change = first(&["A", "B"]).change(LayoutRequest { by, ..wanted(&["A", "B"]) });
+    let change = first(&["A", "B"]).change(LayoutRequest { by, ..layout_request(&["A", "B"]) });
     match change {
         Ok(layouts) => assert_eq!(layouts.lacking().collect::<Vec<_>>(), ["A"]),
         Err(error) => panic!("{error}"),
@@ -62,7 +62,7 @@ fn the_weights_of_an_operators_map_are_used() {
 
 #[test]
 fn a_change_does_not_wait_for_a_replica_of_weight_zero() {
-    let mut emptied = wanted(&["A", "B"]);
+    let mut emptied = layout_request(&["A", "B"]);
     emptied.holders.insert("C".into(), Holder { host: "C".into(), weight: 0 });
     let mut layouts = first(&["A", "B", "C"]).change(emptied).expect("a change");
     layouts.note_whole("A");
@@ -106,9 +106,9 @@ fn an_unfinished_change_can_be_replaced_and_a_completed_one_stays() {
         settled.note_whole(name);
     }
     assert!(settled.epoch() > back.epoch());
-    assert_eq!(stuck.change(wanted(&["A", "B", "C"])), Err(LayoutChangeError::Same));
-    assert!(matches!(from.change(wanted(&[])), Err(LayoutChangeError::Bad(_))));
-    let lost = LayoutRequest { lost: BTreeSet::from(["A".into()]), ..wanted(&["A"]) };
+    assert_eq!(stuck.change(layout_request(&["A", "B", "C"])), Err(LayoutChangeError::Same));
+    assert!(matches!(from.change(layout_request(&[])), Err(LayoutChangeError::Bad(_))));
+    let lost = LayoutRequest { lost: BTreeSet::from(["A".into()]), ..layout_request(&["A"]) };
     assert_eq!(from.change(lost), Err(LayoutChangeError::LostHolds("A".into())));
 }
 

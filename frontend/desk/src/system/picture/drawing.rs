@@ -23,12 +23,12 @@ pub(super) struct Map {
     /// The name of the frontend.
     pub(super) me: String,
     pub(super) middle: u32,
-    pub(super) places: Vec<Place>,
+    pub(super) places: Vec<MapNode>,
 }
 
 /// A replica on the map.
 #[derive(Debug, PartialEq, Eq)]
-pub(super) struct Place {
+pub(super) struct MapNode {
     pub(super) name: String,
     /// `up`, `waiting`, `down` or `unknown`.
     pub(super) style: &'static str,
@@ -46,7 +46,7 @@ pub(super) struct Place {
 
 impl Map {
     /// Returns the map of the frontend `me` and these tiers.
-    pub(super) fn of(me: &str, tiers: &[Tier]) -> Self {
+    pub(super) fn from_tiers(me: &str, tiers: &[Tier]) -> Self {
         let mut places = Vec::new();
         let mut top = ROW;
         for tier in tiers {
@@ -60,7 +60,7 @@ impl Map {
                     0 => "in step".to_owned(),
                     entries => format!("{entries} behind"),
                 });
-                places.push(Place {
+                places.push(MapNode {
                     name: replica.name.clone(),
                     style: replica.style,
                     state,
@@ -94,7 +94,7 @@ pub(super) struct Curve {
 
 impl Curve {
     /// Returns the curve of these values, one per second, the latest last. The top edge is `most`, or the highest value.
-    pub(super) fn of(seconds: impl Iterator<Item = Option<u64>>, most: Option<u64>) -> Self {
+    pub(super) fn from_values(seconds: impl Iterator<Item = Option<u64>>, most: Option<u64>) -> Self {
         let seconds: Vec<Option<u64>> = seconds.collect();
         let most = most.unwrap_or_else(|| seconds.iter().flatten().copied().max().unwrap_or(0)).max(1);
         let step = CURVE.0 / MAX_SECONDS;
@@ -137,24 +137,24 @@ mod tests {
             tier(vec![replica("orderA", "up"), replica("orderB", "waiting")], &[("orderA", 0), ("orderB", 12)]),
             tier((0..9).map(|nth| replica(&format!("cart{nth}"), "up")).collect(), &[]),
         ];
-        let map = Map::of("frontend", &tiers);
+        let map = Map::from_tiers("frontend", &tiers);
         assert_eq!((map.places[0].middle, map.places[1].middle, map.places[1].state.as_str()), (180, 540, "Not ready"));
         let behind: Vec<&str> = map.places[..3].iter().map(|place| place.behind.as_str()).collect();
         assert_eq!(behind, ["in step", "12 behind", ""]);
         assert!(map.places[2].top > map.places[1].top && map.height > map.places[2].top);
         assert!(map.places[2..].windows(2).all(|pair| pair[0].left < pair[1].left && pair[1].middle < WIDTH));
         assert_eq!(map.words, "frontend and 11 replicas behind it, 10 of them up");
-        assert!(Map::of("frontend", &[]).places.is_empty());
+        assert!(Map::from_tiers("frontend", &[]).places.is_empty());
     }
 
     #[test]
     fn a_curve_ends_with_the_latest_value_and_fits_its_frame() {
-        let curve = Curve::of([Some(0), None, Some(10), Some(5)].into_iter(), None);
+        let curve = Curve::from_values([Some(0), None, Some(10), Some(5)].into_iter(), None);
         assert_eq!((curve.points.as_str(), curve.now.as_str(), curve.most), ("300,30 295,0 285,60", "5", 10));
-        let share = Curve::of([Some(150), None].into_iter(), Some(100));
+        let share = Curve::from_values([Some(150), None].into_iter(), Some(100));
         assert_eq!((share.points.as_str(), share.now.as_str()), ("295,0", "–"));
-        assert_eq!(Curve::of([].into_iter(), None).points, "");
-        let long = Curve::of((0..100).map(|_| Some(u64::MAX / 100)), None);
+        assert_eq!(Curve::from_values([].into_iter(), None).points, "");
+        let long = Curve::from_values((0..100).map(|_| Some(u64::MAX / 100)), None);
         assert!(long.points.split(' ').count() == 61 && long.points.ends_with("0,0"), "{}", long.points);
     }
 }

@@ -61,7 +61,7 @@ pub(super) struct Mark {
 
 impl Spread {
     /// Returns the timelines of these writes at `now_ms`. `catalogs` are all that should receive them.
-    pub(super) fn of(trails: &[Trail], catalogs: &[String], now_ms: u64) -> Self {
+    pub(super) fn from_trails(trails: &[Trail], catalogs: &[String], now_ms: u64) -> Self {
         let took = |trail: &Trail| {
             let last = trail.had_ms.values().copied().max().unwrap_or(trail.at_ms);
             let until = if missing(trail, catalogs).next().is_some() { now_ms } else { last };
@@ -70,7 +70,7 @@ impl Spread {
         let span_ms = trails.iter().map(took).max().unwrap_or(0).clamp(SPAN_MS.0, SPAN_MS.1);
         let mut words = String::from("The last writes and who has them.");
         let lines = (0..).zip(trails).map(|(nth, trail)| {
-            let line = Line::of(trail, catalogs, now_ms, span_ms, nth);
+            let line = Line::from_trail(trail, catalogs, now_ms, span_ms, nth);
             // Writing to a string can't fail.
             let _ = write!(words, " {}: {}.", line.who, line.took);
             line
@@ -92,7 +92,7 @@ impl Spread {
 }
 
 impl Line {
-    fn of(trail: &Trail, catalogs: &[String], now_ms: u64, span_ms: u64, nth: u32) -> Self {
+    fn from_trail(trail: &Trail, catalogs: &[String], now_ms: u64, span_ms: u64, nth: u32) -> Self {
         let mut had: Vec<(u64, &str)> = catalogs
             .iter()
             .filter_map(|name| Some((trail.had_ms.get(name)?.saturating_sub(trail.at_ms), name.as_str())))
@@ -171,7 +171,8 @@ mod tests {
 
     #[test]
     fn catalogs_that_had_a_write_at_once_are_next_to_its_writer() {
-        let spread = Spread::of(&[trail(5_000, &[("catalogC", 5_100), ("catalogB", 5_000)])], &catalogs(), 8_000);
+        let spread =
+            Spread::from_trails(&[trail(5_000, &[("catalogC", 5_100), ("catalogB", 5_000)])], &catalogs(), 8_000);
         assert_eq!(marks(&spread.lines[0]), [(170, "A", "wrote"), (198, "B", "had"), (226, "C", "had")]);
         assert_eq!((spread.lines[0].took.as_str(), spread.span.as_str()), ("everywhere at once", "1.0 s"));
         assert_eq!(spread.words, "The last writes and who has them. catalogA, 3 s ago: everywhere at once.");
@@ -181,7 +182,7 @@ mod tests {
     fn late_catalogs_are_further_right_and_those_that_lack_the_write_at_the_end() {
         let late = trail(5_000, &[("catalogB", 5_000), ("catalogC", 7_000)]);
         let lacks = trail(1_000, &[("catalogC", 2_000)]);
-        let spread = Spread::of(&[late, lacks], &catalogs(), 9_000);
+        let spread = Spread::from_trails(&[late, lacks], &catalogs(), 9_000);
         assert_eq!(marks(&spread.lines[0]), [(170, "A", "wrote"), (198, "B", "had"), (227, "C", "had")]);
         assert_eq!(marks(&spread.lines[1]), [(170, "A", "wrote"), (198, "C", "had"), (400, "B", "waits")]);
         let took: Vec<&str> = spread.lines.iter().map(|line| line.took.as_str()).collect();
@@ -192,12 +193,12 @@ mod tests {
     #[test]
     fn nothing_is_drawn_outside_of_the_picture() {
         let many: Vec<String> = ('A'..='Z').map(|letter| format!("catalog{letter}")).collect();
-        let spread = Spread::of(&[trail(0, &[])], &many, u64::MAX);
+        let spread = Spread::from_trails(&[trail(0, &[])], &many, u64::MAX);
         assert!(spread.lines[0].marks.iter().all(|mark| mark.x + RADIUS < DURATION_X), "{spread:?}");
         assert_eq!(spread.lines[0].took, "not at 25 of 26");
-        assert_eq!(Spread::of(&[], &many, 0).height, 0);
+        assert_eq!(Spread::from_trails(&[], &many, 0).height, 0);
         assert_eq!(
-            Spread::of(&[trail(9, &[])], &["catalogA".to_owned()], 0).lines[0].took,
+            Spread::from_trails(&[trail(9, &[])], &["catalogA".to_owned()], 0).lines[0].took,
             "no other replica stores it"
         );
     }

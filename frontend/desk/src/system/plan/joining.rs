@@ -1,6 +1,6 @@
 //! Adding a replica: the commands to enter, and its progress.
 
-use super::{Check, Sign, Step, answers, find, lag, others};
+use super::{Check, OperatorStep, Sign, answers, find, lag, others};
 use cluster::{Member, ReplicaName, Tier};
 use serve::State;
 use shop::desk::ReplicaStatus;
@@ -14,7 +14,7 @@ pub(crate) fn next_name(tier: Tier, statuses: &[ReplicaStatus]) -> Option<Replic
 }
 
 /// Returns the steps to add a replica. `written` has the members that env.cfg names, if known.
-pub(crate) fn steps(name: &ReplicaName, written: &[Member]) -> Vec<Step> {
+pub(crate) fn steps(name: &ReplicaName, written: &[Member]) -> Vec<OperatorStep> {
     let mut steps = Vec::new();
     if written.iter().all(|member| member.name != *name) {
         let ip = written.iter().find(|member| member.tier == name.tier()).or(written.first());
@@ -23,15 +23,15 @@ pub(crate) fn steps(name: &ReplicaName, written: &[Member]) -> Vec<Step> {
         let port = port.map_or_else(|| "PORT".to_owned(), |port| port.to_string());
         let lines = [format!("{name}_ip={ip}"), format!("{name}_port={port}")];
         let says = "Write it into env.cfg, with a port that is free.";
-        steps.push(Step { says: says.into(), lines: lines.into() });
+        steps.push(OperatorStep { says: says.into(), lines: lines.into() });
     }
     if matches!(name.tier(), Tier::Catalog | Tier::Order) {
         let command = format!("bookend {} join --name {name}", name.tier());
-        steps.push(Step::new("On its machine, copy the data from the other replicas.", &[&command]));
+        steps.push(OperatorStep::new("On its machine, copy the data from the other replicas.", &[&command]));
     }
-    steps.push(Step::new("Reload the other replicas, and start it.", &["bookend reload"]));
+    steps.push(OperatorStep::new("Reload the other replicas, and start it.", &["bookend reload"]));
     let alone = "Reload the frontends. With only one frontend, the shop is down for a moment.";
-    steps.push(Step::new(alone, &["bookend reload frontend"]));
+    steps.push(OperatorStep::new(alone, &["bookend reload frontend"]));
     steps
 }
 
@@ -44,12 +44,12 @@ pub(crate) fn checks(name: &ReplicaName, statuses: &[ReplicaStatus], layouts: Op
     if answers(status) {
         checks.extend(others(statuses, name.as_str()).filter(|other| answers(other)).map(|other| meets(other, status)));
         checks.push(match &status.seen.state {
-            State::NotReady(why) => Check::when(false, format!("It takes part: {why}")),
+            State::NotReady(reason) => Check::when(false, format!("It takes part: {reason}")),
             _ => Check::when(true, "It has caught up and is ready"),
         });
         checks.extend(share(status, layouts));
     }
-    checks.push(Check::when(status.known, "This frontend knows of it and asks it"));
+    checks.push(Check::when(status.in_fleet, "This frontend knows of it and asks it"));
     checks
 }
 
@@ -69,8 +69,8 @@ fn written(status: &ReplicaStatus) -> Check {
 fn reachable(status: &ReplicaStatus) -> Check {
     match &status.seen.state {
         State::Unknown => Check::when(false, "It answers: it was not asked yet"),
-        State::Down(why) => Check::when(false, format!("It answers: {why}")),
-        State::NotReady(why) if !answers(status) => Check::new(Sign::Wrong, format!("It answers: {why}")),
+        State::Down(reason) => Check::when(false, format!("It answers: {reason}")),
+        State::NotReady(reason) if !answers(status) => Check::new(Sign::Wrong, format!("It answers: {reason}")),
         State::Ready | State::NotReady(_) => Check::when(true, "It answers, and is of this cluster"),
     }
 }
@@ -133,54 +133,54 @@ mod tests {
 
     #[test]
     fn a_catalog_on_its_way_is_followed_from_the_file_to_its_share() {
-        let known = |lag| status("catalogA", json!({"actor": "a", "lag": {"catalogB": 0, "catalogC": lag}}));
+        let with_lag = |lag| status("catalogA", json!({"actor": "a", "lag": {"catalogB": 0, "catalogC": lag}}));
         let before = status("catalogA", json!({"actor": "a", "lag": {"catalogB": 0}}));
-        let wanted = name("catalogC");
+        let joiner = name("catalogC");
         assert_eq!(
-            says(&checks(&wanted, std::slice::from_ref(&before), None)),
+            says(&checks(&joiner, std::slice::from_ref(&before), None)),
             [("Not yet", "env.cfg names catalogC")]
         );
         let silent = new(silent("catalogC"));
-        let told = checks(&wanted, &[before.clone(), silent], None);
-        assert_eq!(told.iter().map(Check::word).collect::<Vec<_>>(), ["Yes", "Not yet", "Not yet"]);
+        let results = checks(&joiner, &[before.clone(), silent], None);
+        assert_eq!(results.iter().map(Check::word).collect::<Vec<_>>(), ["Yes", "Not yet", "Not yet"]);
         let runs = new(status("catalogC", json!({"actor": "c", "units_held": 0, "lag": {}})));
-        let told = checks(&wanted, &[before, runs.clone()], None);
-        assert!(told[2].says.contains("read an older env.cfg"), "{told:?}");
-        let told = checks(&wanted, &[known(12), runs], None);
-        assert_eq!(told[2].says, "It has all that catalogA wrote: 12 entries are missing");
+        let results = checks(&joiner, &[before, runs.clone()], None);
+        assert!(results[2].says.contains("read an older env.cfg"), "{results:?}");
+        let results = checks(&joiner, &[with_lag(12), runs], None);
+        assert_eq!(results[2].says, "It has all that catalogA wrote: 12 entries are missing");
         let done = status("catalogC", json!({"actor": "c", "units_held": 7, "lag": {"catalogA": 0}}));
-        let told = checks(&wanted, &[known(0), done], None);
-        assert!(is_settled(&told) && told[4].says.contains("7 units"), "{told:?}");
+        let results = checks(&joiner, &[with_lag(0), done], None);
+        assert!(is_settled(&results) && results[4].says.contains("7 units"), "{results:?}");
     }
 
     #[test]
     fn another_clusters_replica_at_its_address_is_wrong_and_its_details_are_ignored() {
         let mut stranger = new(status("orderC", json!({})));
         stranger.seen.state = State::NotReady("a replica of another cluster answers at its address".into());
-        let told = checks(&name("orderC"), &[status("orderA", json!({"lag": {"orderC": 0}})), stranger], None);
-        assert_eq!((told.len(), told[1].word()), (3, "No"));
-        assert!(told[1].says.contains("another cluster"), "{told:?}");
+        let results = checks(&name("orderC"), &[status("orderA", json!({"lag": {"orderC": 0}})), stranger], None);
+        assert_eq!((results.len(), results[1].word()), (3, "No"));
+        assert!(results[1].says.contains("another cluster"), "{results:?}");
     }
 
     #[test]
     fn a_cart_replica_holds_nothing_before_the_layout_says_so() {
         let statuses =
             [status("cartA", json!({"present": ["cartA", "cartD"]})), status("cartD", json!({"objects": 0}))];
-        let told = checks(&name("cartD"), &statuses, Some(&layouts(&["cartA"])));
-        assert!(told[4].word() == "Not yet" && told[4].says.contains("not in layout 1"), "{told:?}");
+        let results = checks(&name("cartD"), &statuses, Some(&layouts(&["cartA"])));
+        assert!(results[4].word() == "Not yet" && results[4].says.contains("not in layout 1"), "{results:?}");
         assert!(is_settled(&checks(&name("cartD"), &statuses, Some(&layouts(&["cartA", "cartD"])))));
         assert!(!is_settled(&checks(&name("cartD"), &statuses, None)));
     }
 
     #[test]
-    fn a_new_replica_gets_a_free_name_and_port_and_reads_the_journals_before_the_others_know_it() {
+    fn new_replica_gets_a_free_name_and_syncs_before_joining() {
         let statuses = [status("catalogA", json!({})), status("catalogC", json!({}))];
         let next = next_name(Tier::Catalog, &statuses).expect("a name");
         assert_eq!(next.as_str(), "catalogB");
         let lines: Vec<String> =
             steps(&next, &written(&["catalogA", "orderA"])).into_iter().flat_map(|step| step.lines).collect();
-        let wanted = ["catalogB_ip=127.0.0.1", "catalogB_port=8012", "bookend catalog join --name catalogB"];
-        assert_eq!(lines[..3], wanted);
+        let expected = ["catalogB_ip=127.0.0.1", "catalogB_port=8012", "bookend catalog join --name catalogB"];
+        assert_eq!(lines[..3], expected);
         assert_eq!(lines[3..], ["bookend reload", "bookend reload frontend"]);
         let cart = steps(&name("cartD"), &written(&["cartD"]));
         assert_eq!(cart[0].lines, ["bookend reload"], "it is in the file, and reads nothing beforehand");

@@ -1,6 +1,6 @@
 //! Removing a replica, for good or because its disk is lost.
 
-use super::{Act, Check, Plan, Sign, Step, answers, find, lag, moved, others, taken_out};
+use super::{Act, Check, OperatorStep, Plan, Sign, answers, find, lag, moved, others, taken_out};
 use domain::{Problem, ProblemKind};
 use placement::Moves;
 use shop::desk::ReplicaStatus;
@@ -75,9 +75,9 @@ pub(crate) fn retired_already(name: &str, runs: bool) -> Plan {
 
 fn would(plan: &mut Plan, taker: &str, done: &Done, retired: &BTreeSet<&str>) {
     for ended in &done.actors {
-        let known = if retired.contains(ended.actor.to_string().as_str()) { "ended" } else { "would end" };
+        let verb = if retired.contains(ended.actor.to_string().as_str()) { "ended" } else { "would end" };
         plan.would
-            .push(format!("The journal of {} (actor {}) {known} at entry {}.", ended.replica, ended.actor, ended.end));
+            .push(format!("The journal of {} (actor {}) {verb} at entry {}.", ended.replica, ended.actor, ended.end));
     }
     let (units, titles) = (counted(done.units, "unit", "units"), counted(done.titles, "title", "titles"));
     plan.would.push(format!("{taker} would take over {units} of {titles}, and may sell them from then on."));
@@ -141,7 +141,7 @@ pub(crate) fn leaving_order(name: &str, orders: &[ReplicaStatus]) -> Plan {
             "{name} does not answer. The others restore orders that only it had from the catalogs' journals, with the \
              same ids and numbers."
         ));
-        plan.steps.push(Step::new(
+        plan.steps.push(OperatorStep::new(
             "To have it back after its disk is lost, start it on an empty directory: it reads everything from the others.",
             &["bookend up"],
         ));
@@ -231,7 +231,7 @@ pub(crate) fn left_cart(name: &str, act: Act, layouts: &Layouts, carts: &[Replic
         // A replica that has not learnt the end of the change still counts on `name`.
         let is_behind = |other: &&ReplicaStatus| {
             let layout = CartDetail::from_json(&other.seen.detail).layout;
-            answers(other) && layout.is_some_and(|known| known != epoch.to_string())
+            answers(other) && layout.is_some_and(|reported| reported != epoch.to_string())
         };
         lacking.extend(others(carts, name).filter(is_behind).map(ReplicaStatus::name));
     }
@@ -270,7 +270,7 @@ mod tests {
     }
 
     #[test]
-    fn a_plan_to_retire_a_lost_catalog_tells_what_moves_and_how_many_units_could_be_sold_twice() {
+    fn retirement_plan_shows_moves_and_oversell_risk() {
         let planned = Ok(("catalogA".to_owned(), done(12)));
         let plan = leaving_catalog("catalogB", &[up("catalogA"), silent("catalogB")], &[up("orderA")], &planned);
         assert_eq!(plan.allowed(), Some(Act::Retire));
@@ -305,7 +305,7 @@ mod tests {
     }
 
     #[test]
-    fn a_catalog_that_is_back_as_a_new_actor_stays_and_its_earlier_actor_is_reported_as_ended() {
+    fn returned_catalog_stays_and_its_old_actor_is_ended() {
         let planned = Ok(("catalogA".to_owned(), done(0)));
         let knows = status("catalogA", json!({"retired": [ACTOR]}));
         let seems_up = [up("catalogA"), status("catalogB", json!({"actor": ACTOR}))];
@@ -327,8 +327,10 @@ mod tests {
         let of = |lag| [status("orderA", json!({"lag": {"orderB": lag}})), up("orderB")];
         let plan = leaving_order("orderA", &of(0));
         assert!(plan.refused.is_none() && plan.steps.len() == 2 && plan.warnings.len() == 1, "{plan:?}");
-        assert!(leaving_order("orderA", &of(3)).refused.is_some_and(|why| why.contains("Wait")));
-        assert!(leaving_order("orderA", &of(0)[..1]).refused.is_some_and(|why| why.contains("only order replica")));
+        assert!(leaving_order("orderA", &of(3)).refused.is_some_and(|reason| reason.contains("Wait")));
+        assert!(
+            leaving_order("orderA", &of(0)[..1]).refused.is_some_and(|reason| reason.contains("only order replica"))
+        );
         let lost = leaving_order("orderB", &[up("orderA"), silent("orderB")]);
         assert!(lost.refused.is_none() && lost.warnings[0].contains("restore orders"), "{lost:?}");
     }
@@ -337,15 +339,15 @@ mod tests {
     fn a_cart_replica_that_is_in_no_layout_may_leave_once_the_others_have_all_data() {
         let now = layouts(&["cartA", "cartB"]);
         assert!(left_cart("cartB", Act::Remove, &now, &[]).is_none());
-        let wanted = now.differing(&wire::cart::LayoutDiff { remove: vec!["cartB"], ..Default::default() });
-        let mut coming = now.change(wanted.expect("a layout")).expect("a change");
+        let request = now.differing(&wire::cart::LayoutDiff { remove: vec!["cartB"], ..Default::default() });
+        let mut coming = now.change(request.expect("a layout")).expect("a change");
         let waits = left_cart("cartB", Act::Remove, &coming, &[]).expect("nothing to be done");
-        assert!(waits.refused.is_some_and(|why| why.contains("must run")) && waits.must.len() == 1);
+        assert!(waits.refused.is_some_and(|reason| reason.contains("must run")) && waits.must.len() == 1);
         assert!(left_cart("cartB", Act::GiveUp, &coming, &[]).is_none(), "it died meanwhile");
         coming.note_whole("cartA");
-        for (known, may_leave) in [("1 to 2", false), ("2", true)] {
-            let plan = left_cart("cartB", Act::Remove, &coming, &[status("cartA", json!({"layout": known}))]);
-            assert_eq!(plan.expect("nothing to be done").refused.is_none(), may_leave, "cartA knows layout {known}");
+        for (layout, may_leave) in [("1 to 2", false), ("2", true)] {
+            let plan = left_cart("cartB", Act::Remove, &coming, &[status("cartA", json!({"layout": layout}))]);
+            assert_eq!(plan.expect("nothing to be done").refused.is_none(), may_leave, "cartA knows layout {layout}");
         }
         let left = left_cart("cartB", Act::GiveUp, &coming, &[]).expect("nothing to be done");
         assert!(left.refused.is_none() && left.steps.len() == 2 && left.act.is_none(), "{left:?}");
@@ -353,7 +355,7 @@ mod tests {
     }
 
     #[test]
-    fn a_cart_replica_that_answers_passes_its_data_on_and_one_that_does_not_is_given_up() {
+    fn live_cart_replica_hands_over_and_a_silent_one_is_given_up() {
         let statuses = [up("cartA"), up("cartB"), up("cartC"), silent("cartD")];
         assert_eq!((cart_act("cartA", &statuses), cart_act("cartD", &statuses)), (Act::Remove, Act::GiveUp));
         let moves = Moves { copies: 3072, moved: 1024, share: 1.0 / 3.0, least_share: 0.25 };

@@ -26,7 +26,7 @@ pub(super) fn written(names: &[&str]) -> Vec<Member> {
 /// Creates a ready replica that reports `detail`.
 pub(super) fn status(name: &str, detail: Value) -> ReplicaStatus {
     let seen = Seen { member: member(name, 8011), state: State::Ready, since_ms: 0, detail, rtt_us: None };
-    ReplicaStatus { seen, known: true, written: true }
+    ReplicaStatus { seen, in_fleet: true, written: true }
 }
 
 /// Creates a replica that does not answer.
@@ -38,7 +38,7 @@ pub(super) fn silent(name: &str) -> ReplicaStatus {
 
 /// Marks a replica as new in env.cfg.
 pub(super) fn new(status: ReplicaStatus) -> ReplicaStatus {
-    ReplicaStatus { known: false, ..status }
+    ReplicaStatus { in_fleet: false, ..status }
 }
 
 pub(super) fn layouts(names: &[&str]) -> Layouts {

@@ -47,7 +47,7 @@ struct ChangePage {
 /// The content of a form.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct Sent {
+pub(crate) struct ReplicaChangeForm {
     token: String,
     /// The change to make.
     #[serde(rename = "do")]
@@ -67,7 +67,7 @@ pub(crate) struct Sent {
     lost_deliveries: String,
 }
 
-impl Sent {
+impl ReplicaChangeForm {
     /// Returns the result of the earlier forms, which is only displayed.
     fn so_far(&self) -> Done {
         let Self { titles, units, sales, twice, .. } = *self;
@@ -76,7 +76,7 @@ impl Sent {
     }
 }
 
-/// Returns the value of [`Sent::lost_deliveries`]: the books that the result names, and one more if it omits some.
+/// Returns the value of [`ReplicaChangeForm::lost_deliveries`]: the books that the result names, and one more if it omits some.
 fn lost_deliveries_field(done: &Done) -> String {
     done.lost_deliveries.iter().take(MAX_NAMED_BOOKS + 1).map(ItemId::to_string).collect::<Vec<_>>().join(" ")
 }
@@ -158,7 +158,7 @@ fn page(
         frame: Frame::new(format!("{heading} · Desk · Bookend")).unlisted(),
         style: &DESK_STYLE_HREF,
         script: &DESK_SCRIPT_HREF,
-        desk: DeskFrame::of(&system.shop, session, "replicas"),
+        desk: DeskFrame::new(&system.shop, session, "replicas"),
         action: format!("/desk/replicas/{name}/{}", direction.word()),
         name: name.clone(),
         heading,
@@ -200,18 +200,18 @@ pub(crate) async fn leave(
     system: Data<System>,
     name: Path<String>,
     request: HttpRequest,
-    sent: Form<Sent>,
+    form: Form<ReplicaChangeForm>,
 ) -> Result<HttpResponse, PageRefusal> {
-    change(&system, &name, Direction::Out, &request, &sent.0).await
+    change(&system, &name, Direction::Out, &request, &form.0).await
 }
 
 pub(crate) async fn join(
     system: Data<System>,
     name: Path<String>,
     request: HttpRequest,
-    sent: Form<Sent>,
+    form: Form<ReplicaChangeForm>,
 ) -> Result<HttpResponse, PageRefusal> {
-    change(&system, &name, Direction::In, &request, &sent.0).await
+    change(&system, &name, Direction::In, &request, &form.0).await
 }
 
 /// Makes the confirmed change, unless the state of the shop now requires another one.
@@ -220,11 +220,11 @@ async fn change(
     name: &str,
     direction: Direction,
     request: &HttpRequest,
-    sent: &Sent,
+    form: &ReplicaChangeForm,
 ) -> Result<HttpResponse, PageRefusal> {
-    let session = form_session(&system.shop, request, &sent.token)?;
+    let session = form_session(&system.shop, request, &form.token)?;
     let name = named(name)?;
-    let act: Act = sent.act.parse().map_err(|why: domain::NotValid| Problem::invalid("do", format!("{why}.")))?;
+    let act: Act = form.act.parse().map_err(|error: domain::NotValid| Problem::invalid("do", format!("{error}.")))?;
     let (plan, difference) = plan(system, &name, direction, session.who()).await?;
     let refuse = |plan: Plan, status, text: String| {
         let page = page(system, &session, &name, direction, plan);
@@ -237,12 +237,12 @@ async fn change(
             "The state has changed, so nothing was done. Check the plan again.".into(),
         );
     }
-    if sent.confirm.trim() != name.as_str() {
+    if form.confirm.trim() != name.as_str() {
         let text = format!("Nothing was done: to confirm it, type {name}.");
         return refuse(plan, StatusCode::UNPROCESSABLE_ENTITY, text);
     }
     let done = match act {
-        Act::Retire => retire(system, &session, &name, sent).await,
+        Act::Retire => retire(system, &session, &name, form).await,
         Act::Remove | Act::GiveUp | Act::Add => lay_out(system, &session, &name, act, &difference).await,
     };
     match done {
@@ -256,10 +256,10 @@ async fn retire(
     system: &System,
     session: &OperatorSession,
     name: &ReplicaName,
-    sent: &Sent,
+    form: &ReplicaChangeForm,
 ) -> Result<HttpResponse, Problem> {
     let (taker, done) = system.clients.catalogs.retire(name.as_str(), false, session.who()).await?;
-    let done = sent.so_far().and(done);
+    let done = form.so_far().and(done);
     tracing::info!(operator = session.name(), who = %session.who(), %name, %taker, ?done, "a catalog was retired at the desk");
     let runs = load_statuses(system, Tier::Catalog)
         .await

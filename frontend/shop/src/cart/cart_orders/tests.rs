@@ -4,7 +4,7 @@ use super::*;
 use domain::Money;
 
 pub(in crate::cart) fn cart_orders(cart: &str) -> CartOrders {
-    CartOrders::new(Uuid::from_u128(1), Key::of("cart", cart).expect("a key"))
+    CartOrders::new(Uuid::from_u128(1), Key::from_parts("cart", cart).expect("a key"))
 }
 
 pub(in crate::cart) fn author(bits: u128) -> Author {
@@ -43,7 +43,7 @@ fn shown(cart: &CounterMap) -> Vec<(u32, i64)> {
 }
 
 #[test]
-fn an_order_takes_its_lines_out_of_the_cart_once_and_what_was_added_meanwhile_stays() {
+fn order_removes_its_lines_once_and_keeps_later_additions() {
     let (cart_orders, mut cart) = (cart_orders("c"), cart(&[(1, 2), (3, 1)]));
     let order = sold(&basket_of(&[(1, 2), (3, 1)]));
     // Two frontends settle the order, and a third adds books without knowing of it.
@@ -75,14 +75,15 @@ fn orders_are_settled_one_after_the_other_and_each_has_an_id_of_its_own() {
 #[test]
 fn an_attempt_is_read_back_with_its_basket_and_keys_and_is_no_book() {
     let (cart_orders, mut cart) = (cart_orders("c"), cart(&[(1, 2), (44, 100)]));
-    let wanted = basket(&cart).expect("it fits").expect("something");
-    let (name, new) = cart_orders.begin(&mut cart, author(2), &cart_orders.slot(1), &wanted, &key("k")).expect("room");
+    let expected = basket(&cart).expect("it fits").expect("something");
+    let (name, new) =
+        cart_orders.begin(&mut cart, author(2), &cart_orders.slot(1), &expected, &key("k")).expect("room");
     assert!(new);
     assert_eq!(
-        cart_orders.begin(&mut cart, author(3), &cart_orders.slot(1), &wanted, &key("l")),
+        cart_orders.begin(&mut cart, author(3), &cart_orders.slot(1), &expected, &key("l")),
         Ok((name.clone(), false))
     );
-    assert_eq!(CartOrders::attempts(&cart, &cart_orders.slot(1)), [Attempt { name, basket: wanted }]);
+    assert_eq!(CartOrders::attempts(&cart, &cart_orders.slot(1)), [Attempt { name, basket: expected }]);
     assert_eq!(
         (cart_orders.asked_for(&cart, &key("k")), cart_orders.asked_for(&cart, &key("l"))),
         (Some(cart_orders.slot(1)), Some(cart_orders.slot(1)))
@@ -92,7 +93,7 @@ fn an_attempt_is_read_back_with_its_basket_and_keys_and_is_no_book() {
 }
 
 #[test]
-fn a_key_is_remembered_for_the_next_orders_and_attempts_of_another_cart_are_forgotten() {
+fn key_is_remembered_and_attempts_of_another_cart_are_dropped() {
     let (cart_orders, other, mut cart) = (cart_orders("c"), cart_orders("guest"), cart(&[(1, 50)]));
     let one = basket_of(&[(1, 1)]);
     other.begin(&mut cart, author(2), &other.slot(1), &one, &key("k1")).expect("room");
@@ -131,11 +132,11 @@ fn a_cart_with_more_than_an_order_holds_says_which_line_is_too_much() {
 /// Puts two copies of book 1 into the cart, and buys them. Returns the order.
 fn buy_again(cart_orders: &CartOrders, cart: &mut CounterMap) -> Slot {
     cart.add(author(1).actor, "1", 2).expect("small numbers");
-    let wanted = basket(cart).expect("it fits").expect("something");
-    assert_eq!(wanted, basket_of(&[(1, 2)]));
+    let expected = basket(cart).expect("it fits").expect("something");
+    assert_eq!(expected, basket_of(&[(1, 2)]));
     let slot = cart_orders.next(cart);
-    cart_orders.begin(cart, author(1), &slot, &wanted, &key("k")).expect("room");
-    CartOrders::settle(cart, author(1), &slot, &sold(&wanted)).expect("in range");
+    cart_orders.begin(cart, author(1), &slot, &expected, &key("k")).expect("room");
+    CartOrders::settle(cart, author(1), &slot, &sold(&expected)).expect("in range");
     slot
 }
 

@@ -60,7 +60,7 @@ impl Desk {
         if self.away {
             return Err(PurchaseError::Unreachable("away".into()));
         }
-        if self.orders.get(&order).is_some_and(|known| known != basket) {
+        if self.orders.get(&order).is_some_and(|stored| stored != basket) {
             return no(Refused::OtherBasket { order });
         }
         if let Some(line) = basket.lines().iter().find(|line| self.gone.contains(&line.item.0)) {
@@ -77,7 +77,7 @@ struct Gateway {
     purchase: CartCheckout,
     /// What the customer says they saw.
     sees: Option<Basket>,
-    step: Option<Step>,
+    step: Option<CheckoutStep>,
     done: Option<Result<Receipt, Stopped>>,
 }
 
@@ -99,27 +99,27 @@ impl Gateway {
     fn go(&mut self, cart: &mut CounterMap, desk: &mut Desk) {
         let Some(step) = self.step.take() else { return };
         let next = match step {
-            Step::Decide => {
+            CheckoutStep::Decide => {
                 let before = cart.clone();
                 let (next, written) = self.purchase.decide(cart, self.author).expect("room");
                 assert!(written || *cart == before, "what is changed is stored");
                 next
             }
-            Step::Compare(basket) => {
+            CheckoutStep::Compare(basket) => {
                 let is_as_seen = self.sees.as_ref() == Some(&basket);
                 self.purchase.compared(basket, is_as_seen)
             }
-            Step::LoadOrder(order) => self.purchase.handle_loaded_order(desk.look(order)),
-            Step::Buy(order, basket) => self.purchase.handle_purchase_result(desk.buy(order, &basket)),
-            Step::Settle(slot, receipt) => {
+            CheckoutStep::LoadOrder(order) => self.purchase.handle_loaded_order(desk.look(order)),
+            CheckoutStep::Buy(order, basket) => self.purchase.handle_purchase_result(desk.buy(order, &basket)),
+            CheckoutStep::Settle(slot, receipt) => {
                 CartOrders::settle(cart, self.author, &slot, &receipt.order.lines).expect("in range");
                 self.purchase.written()
             }
-            Step::Forget(attempt) => {
+            CheckoutStep::Forget(attempt) => {
                 cart.remove(self.author.actor, &attempt).expect("room");
                 self.purchase.written()
             }
-            Step::Done(done) => {
+            CheckoutStep::Done(done) => {
                 self.done = Some(done.map(|receipt| *receipt));
                 return;
             }
@@ -194,7 +194,7 @@ fn a_checkout_buys_the_cart_and_its_key_returns_the_same_order_ever_after() {
 }
 
 #[test]
-fn wherever_a_frontend_stops_the_next_one_finishes_its_order_and_nothing_is_bought_twice_or_lost() {
+fn next_frontend_finishes_an_interrupted_order_exactly_once() {
     for died_after in 0..8 {
         for second in ["k", "another"] {
             let (mut cart, mut desk) = (filled(&[(1, 2), (3, 1)]), Desk::default());
@@ -206,13 +206,13 @@ fn wherever_a_frontend_stops_the_next_one_finishes_its_order_and_nothing_is_boug
             put(&mut cart, 7, 1);
             let then = checkout(&mut cart, &mut desk, 11, second, TO_THE_END).expect("an end").expect("an order");
             let (all_of_it, before) = (basket_of(&[(1, 3), (3, 1), (7, 1)]), basket_of(&[(1, 2), (3, 1)]));
-            let wanted = match (was_settled, was_begun, second) {
+            let expected = match (was_settled, was_begun, second) {
                 // The order is complete and the key is new, so this is another order.
                 (true, _, "another") => basket_of(&[(1, 1), (7, 1)]),
                 (true, _, _) | (_, true, _) => before,
                 _ => all_of_it,
             };
-            assert_eq!(then, wanted, "died after {died_after}, asked again as {second}");
+            assert_eq!(then, expected, "died after {died_after}, asked again as {second}");
             assert!(first.is_none_or(|first| first == Ok(basket_of(&[(1, 2), (3, 1)]))));
             assert_eq!(all(&cart, &desk), counts(&[(1, 3), (3, 1), (7, 1)]), "died after {died_after}");
         }
@@ -227,8 +227,8 @@ fn books_removed_after_a_frontend_stopped_are_bought_only_if_they_were_already()
         let was_bought = !desk.orders.is_empty();
         put(&mut cart, 3, -1);
         let then = checkout(&mut cart, &mut desk, 11, "k", TO_THE_END).expect("an end").expect("an order");
-        let wanted: &[(u32, u32)] = if was_bought { &[(1, 2), (3, 1)] } else { &[(1, 2)] };
-        assert_eq!(then, basket_of(wanted), "died after {died_after}");
+        let expected: &[(u32, u32)] = if was_bought { &[(1, 2), (3, 1)] } else { &[(1, 2)] };
+        assert_eq!(then, basket_of(expected), "died after {died_after}");
         assert_eq!((desk.orders.len(), in_it(&cart)), (1, counts(&[])));
     }
 }
@@ -269,7 +269,7 @@ fn a_guests_unfinished_checkout_buys_once_after_the_cart_is_merged_into_a_member
 }
 
 #[test]
-fn books_removed_after_a_guests_unfinished_checkout_are_bought_only_if_they_were_already() {
+fn books_removed_after_an_unfinished_checkout_are_not_bought_anew() {
     for died_after in 0..8 {
         let mut desk = Desk::default();
         let of = example::cart_orders("guest");
@@ -288,8 +288,8 @@ fn books_removed_after_a_guests_unfinished_checkout_are_bought_only_if_they_were
             let bought = checkout(&mut members, &mut desk, 11 + number as u128, called, TO_THE_END).expect("an end");
             assert!(matches!(bought, Ok(_) | Err(Stopped::Empty)), "{bought:?}");
         }
-        let wanted: &[(u32, u32)] = if was_bought { &[(1, 2), (3, 1)] } else { &[(1, 2)] };
-        assert_eq!(desk.orders.values().collect::<Vec<_>>(), [&basket_of(wanted)], "died after {died_after}");
+        let expected: &[(u32, u32)] = if was_bought { &[(1, 2), (3, 1)] } else { &[(1, 2)] };
+        assert_eq!(desk.orders.values().collect::<Vec<_>>(), [&basket_of(expected)], "died after {died_after}");
         assert_eq!(in_it(&members), counts(&[]));
     }
 }
@@ -311,29 +311,32 @@ fn two_at_once(
         let [one, other] = seen;
         let mut cart = one;
         cart.merge(&other);
-        let told = gateways.map(|gateway| gateway.done.expect("an end").map(|receipt| bought(&receipt)));
-        check(&cart, &desk, told);
+        let results = gateways.map(|gateway| gateway.done.expect("an end").map(|receipt| bought(&receipt)));
+        check(&cart, &desk, results);
     }
 }
 
 #[test]
 fn two_frontends_that_check_out_one_cart_at_once_make_one_order() {
     let cart = filled(&[(1, 2), (3, 1)]);
-    two_at_once(&[cart.clone(), CounterMap::new()], true, |cart, desk, told| {
+    two_at_once(&[cart.clone(), CounterMap::new()], true, |cart, desk, results| {
         let whole = basket_of(&[(1, 2), (3, 1)]);
-        assert!(told.iter().all(|told| *told == Ok(whole.clone()) || *told == Err(Stopped::Empty)), "{told:?}");
+        assert!(
+            results.iter().all(|results| *results == Ok(whole.clone()) || *results == Err(Stopped::Empty)),
+            "{results:?}"
+        );
         assert_eq!((desk.orders.len(), in_it(cart)), (1, counts(&[])));
     });
 }
 
 #[test]
-fn two_frontends_that_read_different_carts_make_one_order_and_the_other_books_stay_in_the_cart() {
+fn frontends_with_different_carts_make_one_order() {
     let old = filled(&[(1, 2), (3, 1)]);
     let mut new = old.clone();
     put(&mut new, 1, 1);
     put(&mut new, 7, 1);
-    two_at_once(&[old, new], false, |cart, desk, told| {
-        let [Ok(one), Ok(other)] = &told else { panic!("{told:?}") };
+    two_at_once(&[old, new], false, |cart, desk, results| {
+        let [Ok(one), Ok(other)] = &results else { panic!("{results:?}") };
         assert_eq!((one, desk.orders.len()), (other, 1));
         assert_eq!(all(cart, desk), counts(&[(1, 3), (3, 1), (7, 1)]));
     });

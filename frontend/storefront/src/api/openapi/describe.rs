@@ -56,75 +56,75 @@ pub(super) fn tags() -> Vec<Tag> {
 /// The schemas that the document refers to, each derived from the type that is sent.
 pub(super) fn components() -> Components {
     type Named = (String, RefOr<Schema>);
-    fn of<T: ToSchema>() -> Named {
+    fn named_schema<T: ToSchema>() -> Named {
         (T::name().into_owned(), T::schema())
     }
     let schemas: &[fn() -> Named] = &[
-        of::<Bought>,
-        of::<BoughtOrder>,
-        of::<OrderId>,
-        of::<OrderNumber>,
-        of::<Failure>,
-        of::<Items>,
-        of::<Item>,
-        of::<Nothing>,
-        of::<ItemId>,
-        of::<Money>,
-        of::<Quantity>,
-        of::<IdempotencyKey>,
-        of::<Books>,
-        of::<Book>,
-        of::<Isbn>,
-        of::<Published>,
-        of::<Format>,
-        of::<Facets>,
-        of::<Choice>,
-        of::<PriceBand>,
-        of::<Suggestions>,
-        of::<Suggestion>,
-        of::<Cart>,
-        of::<CartLine>,
-        of::<NewOrder>,
-        of::<CartOrder>,
-        of::<Customer>,
-        of::<Address>,
-        of::<Country>,
-        of::<Payment>,
-        of::<ShopInfo>,
-        of::<DeliveryPrice>,
-        of::<DeliveryStep>,
-        of::<Line>,
-        of::<Order>,
-        of::<OrderLine>,
-        of::<Orders>,
-        of::<OrderState>,
-        of::<Fulfilment>,
-        of::<Done>,
-        of::<CartLines>,
-        of::<InCart>,
-        of::<Products>,
-        of::<Product>,
-        of::<Stocked>,
-        of::<User>,
-        of::<UserState>,
-        of::<Owners>,
-        of::<Users>,
-        of::<ListedUser>,
-        of::<Credentials>,
-        of::<NewPassword>,
-        of::<Visitor>,
-        of::<Email>,
-        of::<Password>,
-        of::<List>,
-        of::<ListPut>,
-        of::<ListWritten>,
-        of::<ListSync>,
-        of::<ListSynced>,
-        of::<Problem>,
-        of::<Shortfall>,
-        of::<Up>,
-        of::<Ready>,
-        of::<Reason>,
+        named_schema::<Bought>,
+        named_schema::<BoughtOrder>,
+        named_schema::<OrderId>,
+        named_schema::<OrderNumber>,
+        named_schema::<Failure>,
+        named_schema::<Items>,
+        named_schema::<Item>,
+        named_schema::<Nothing>,
+        named_schema::<ItemId>,
+        named_schema::<Money>,
+        named_schema::<Quantity>,
+        named_schema::<IdempotencyKey>,
+        named_schema::<Books>,
+        named_schema::<Book>,
+        named_schema::<Isbn>,
+        named_schema::<Published>,
+        named_schema::<Format>,
+        named_schema::<Facets>,
+        named_schema::<Choice>,
+        named_schema::<PriceBand>,
+        named_schema::<Suggestions>,
+        named_schema::<Suggestion>,
+        named_schema::<Cart>,
+        named_schema::<CartLine>,
+        named_schema::<NewOrder>,
+        named_schema::<CartOrder>,
+        named_schema::<Customer>,
+        named_schema::<Address>,
+        named_schema::<Country>,
+        named_schema::<Payment>,
+        named_schema::<ShopInfo>,
+        named_schema::<DeliveryPrice>,
+        named_schema::<DeliveryStep>,
+        named_schema::<Line>,
+        named_schema::<Order>,
+        named_schema::<OrderLine>,
+        named_schema::<Orders>,
+        named_schema::<OrderState>,
+        named_schema::<Fulfilment>,
+        named_schema::<Done>,
+        named_schema::<CartLines>,
+        named_schema::<InCart>,
+        named_schema::<Products>,
+        named_schema::<Product>,
+        named_schema::<Stocked>,
+        named_schema::<User>,
+        named_schema::<UserState>,
+        named_schema::<Owners>,
+        named_schema::<Users>,
+        named_schema::<ListedUser>,
+        named_schema::<Credentials>,
+        named_schema::<NewPassword>,
+        named_schema::<Visitor>,
+        named_schema::<Email>,
+        named_schema::<Password>,
+        named_schema::<List>,
+        named_schema::<ListPut>,
+        named_schema::<ListWritten>,
+        named_schema::<ListSync>,
+        named_schema::<ListSynced>,
+        named_schema::<Problem>,
+        named_schema::<Shortfall>,
+        named_schema::<Up>,
+        named_schema::<Ready>,
+        named_schema::<Reason>,
     ];
     ComponentsBuilder::new().schemas_from_iter(schemas.iter().map(|of| of())).build()
 }
@@ -290,16 +290,16 @@ impl Described {
 
     /// Adds error responses in the classic envelope.
     pub(super) fn refuses_classic(self, refusals: &[(u16, &str)]) -> Self {
-        refusals.iter().fold(self, |all, (status, why)| {
-            all.add_response(*status, why, "application/json", content(&Failure::new(*status, *why)))
+        refusals.iter().fold(self, |all, (status, description)| {
+            all.add_response(*status, description, "application/json", content(&Failure::new(*status, *description)))
         })
     }
 
     /// Adds error responses with problems.
     pub(super) fn refuses(self, refusals: &[ErrorRow]) -> Self {
-        refusals
-            .iter()
-            .fold(self, |all, (status, kind, why)| all.refuses_as(Problem::definite(*status, kind.clone(), *why)))
+        refusals.iter().fold(self, |all, (status, kind, description)| {
+            all.refuses_as(Problem::definite(*status, kind.clone(), *description))
+        })
     }
 
     /// Adds an error response with this problem.

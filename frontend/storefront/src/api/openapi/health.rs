@@ -29,7 +29,7 @@ fn readyz() -> Described {
         reasons: Vec::new(),
         detail: json!({"cache": {"items": 48}}),
     };
-    let reasons = vec![Reason { topic: "starting".into(), why: "the replica is starting".into() }];
+    let reasons = vec![Reason { topic: "starting".into(), message: "the replica is starting".into() }];
     let starting = Ready { ready: false, reasons, ..ready.clone() };
     Described::new(HEALTH, "readyz", "Readiness", "Whether this frontend accepts requests, with the reasons if not.")
         .answers(200, "Ready.", &ready)

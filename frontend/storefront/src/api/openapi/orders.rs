@@ -24,7 +24,7 @@ pub(super) fn customer() -> Customer {
     serde_json::from_value(customer).expect("a customer")
 }
 
-fn wanted() -> NewOrder {
+fn example_new_order() -> NewOrder {
     let line = |item, units| Line { item: ItemId(item), quantity: quantity(units) };
     NewOrder { lines: Basket::try_from(vec![line(1, 2), line(44, 1)]).expect("a basket"), customer: Some(customer()) }
 }
@@ -64,7 +64,7 @@ pub(super) fn delivered() -> Order {
 
 /// Example of a line with too little stock.
 pub(super) fn short(item: u32, left: Option<u64>) -> Shortfall {
-    Shortfall { item: ItemId(item), wanted: quantity(2), left }
+    Shortfall { item: ItemId(item), requested: quantity(2), left }
 }
 
 pub(in crate::api) fn create() -> Described {
@@ -81,7 +81,7 @@ pub(in crate::api) fn create() -> Described {
          the prices, and other countries are refused (409, `no-delivery`).",
     )
     .takes([key()])
-    .takes_body(json_body(&wanted(), "The books and the numbers of copies."))
+    .takes_body(json_body(&example_new_order(), "The books and the numbers of copies."))
     .answers(201, "Bought. Keep `uuid` secret: it opens the order.", &delivered())
     .refuses(&[
         (400, ProblemKind::Missing, "lines[0].quantity is missing."),

@@ -137,7 +137,7 @@ pub(super) const NO_CARTS: ErrorRow = (
 );
 
 fn on_the_list() -> Content {
-    let line = Line { fields: [("title".to_owned(), "Emma".to_owned())].into(), ..Line::of(1) };
+    let line = Line { fields: [("title".to_owned(), "Emma".to_owned())].into(), ..Line::from_count(1) };
     Content::Counters { items: [("45".to_owned(), line)].into() }
 }
 
@@ -216,7 +216,7 @@ pub(in crate::api) fn put_list() -> Described {
 }
 
 pub(in crate::api) fn sync_list() -> Described {
-    let asked =
+    let request =
         ListSync { actor: BROWSER, since: copy().version().clone(), delta: copy().delta_since(&VersionVector::new()) };
     let synced = ListSynced { taken: true, delta: None, object: None, context: seen(), acks: 3, others: 1 };
     Described::new(
@@ -229,7 +229,7 @@ pub(in crate::api) fn sync_list() -> Described {
          have the format of the crate `crdt`, which has test vectors.",
     )
     .takes([id("The list.", LIST)])
-    .takes_body(json_body(&asked, "The version of the copy, and its changes."))
+    .takes_body(json_body(&request, "The version of the copy, and its changes."))
     .answers(200, "The changes that the copy lacks.", &synced)
     .refuses(&[
         (400, ProblemKind::BrokenJson, "The body is not JSON."),

@@ -33,7 +33,7 @@ pub(super) async fn list(shop: Data<Shop>, request: HttpRequest, body: Bytes) ->
 
 async fn search(shop: &Shop, request: &HttpRequest, params: &Params) -> Result<HttpResponse, Refusal> {
     let text = |name| params.text(name).map(|text| text.map(str::to_owned));
-    let wanted = SearchRequest {
+    let query = SearchRequest {
         q: text("q")?.unwrap_or_default(),
         topic: text("topic")?,
         language: text("language")?,
@@ -44,7 +44,7 @@ async fn search(shop: &Shop, request: &HttpRequest, params: &Params) -> Result<H
         limit: params.limit()?.unwrap_or(DEFAULT_LIMIT),
         cursor: text("cursor")?,
     };
-    let found = shop.browse.search(wanted, &visitor::seen(request, &shop.signer)).await?;
+    let found = shop.browse.search(query, &visitor::seen(request, &shop.signer)).await?;
     let results = found.value;
     let body = Books {
         books: results.books.iter().map(|book| Book::from(book.state())).collect(),
@@ -58,7 +58,7 @@ async fn search(shop: &Shop, request: &HttpRequest, params: &Params) -> Result<H
 
 fn response(shop: &Shop, hit: bool, stale: bool, body: &Books) -> HttpResponse {
     let mut answer = HttpResponse::Ok();
-    answer.insert_header((web::headers::SERVED_BY, shop.served_by.of(hit)));
+    answer.insert_header((web::headers::SERVED_BY, shop.served_by.header_value(hit)));
     visitor::mark_stale(&mut answer, stale);
     answer.json(body)
 }
@@ -74,11 +74,11 @@ pub(super) async fn suggest(shop: Data<Shop>, request: HttpRequest, body: Bytes)
 
 /// Returns one book with all its fields.
 pub(super) async fn show(shop: Data<Shop>, id: Path<String>, request: HttpRequest) -> Result<HttpResponse, Refusal> {
-    let id: ItemId = id.parse().map_err(|why| Problem::invalid("id", format!("id is wrong: {why}.")))?;
+    let id: ItemId = id.parse().map_err(|error| Problem::invalid("id", format!("id is wrong: {error}.")))?;
     let seen = visitor::seen(&request, &shop.signer);
     let found = shop.browse.book(id, &seen).await.map_err(Problem::from)?;
     let mut answer = HttpResponse::Ok();
-    answer.insert_header((web::headers::SERVED_BY, shop.served_by.of(found.hit)));
+    answer.insert_header((web::headers::SERVED_BY, shop.served_by.header_value(found.hit)));
     visitor::mark_stale(&mut answer, found.stale);
     Ok(answer.json(Book::from(found.value.state())))
 }

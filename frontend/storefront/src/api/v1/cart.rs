@@ -1,6 +1,6 @@
 //! `/api/v1/cart`: the cart of the visitor who holds the session's cookie.
 
-use super::orders::told;
+use super::orders::created_response;
 use crate::api::keyed::keyed;
 use actix_web::web::{Bytes, Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
@@ -77,10 +77,10 @@ pub(super) async fn check_out(shop: Data<Shop>, request: HttpRequest, body: Byte
         let recipient = super::orders::recipient(&shop, &request, customer).await?;
         // A visitor without a session has no cart.
         let mut session = visitor::owner(&request, &shop).await.ok_or(CheckoutError::Empty)?;
-        let asked = CartPurchase { key, snapshot: CartSnapshot::default(), recipient };
-        let receipt = shop.carts.checkout(&session.buyer(), &asked, &mut session.seen).await?;
+        let purchase = CartPurchase { key, snapshot: CartSnapshot::default(), recipient };
+        let receipt = shop.carts.checkout(&session.buyer(), &purchase, &mut session.seen).await?;
         session.bought_of_cart(&receipt.order);
-        Ok(told(&shop, &request, &receipt, Some(&session)).await)
+        Ok(created_response(&shop, &request, &receipt, Some(&session)).await)
     };
     keyed(&request, ErrorStyle::Problem, bought).await
 }

@@ -42,10 +42,10 @@ pub(super) async fn sync(
     shop: Data<Shop>,
     request: HttpRequest,
     id: Path<String>,
-    asked: input::Json<ListSync>,
+    sync: input::Json<ListSync>,
 ) -> Result<HttpResponse, Refusal> {
     let limit_new_objects = || visitor::limit_new_objects(&request, &shop);
-    let synced = shop.lists.sync(uuid(&id)?, &asked.into_inner(), limit_new_objects).await.map_err(Problem::from)?;
+    let synced = shop.lists.sync(uuid(&id)?, &sync.into_inner(), limit_new_objects).await.map_err(Problem::from)?;
     Ok(HttpResponse::Ok().insert_header(NOT_KEPT).json(synced))
 }
 

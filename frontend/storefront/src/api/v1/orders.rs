@@ -55,8 +55,8 @@ async fn create_order(
     let seen = session.as_mut().map_or(&mut unseen, |session| &mut session.seen);
     let recipient = recipient(shop, request, order.customer).await?;
     let purchase = KeyedPurchase { basket: order.lines, buyer, key, recipient };
-    let receipt = shop.checkout.buy(&purchase, seen).await.map_err(|why| basket_problem(&why))?;
-    Ok(told(shop, request, &receipt, session.as_ref()).await)
+    let receipt = shop.checkout.buy(&purchase, seen).await.map_err(|error| basket_problem(&error))?;
+    Ok(created_response(shop, request, &receipt, session.as_ref()).await)
 }
 
 /// Returns the customer with the shop's terms. Mails and invoices are in the language of the request.
@@ -71,7 +71,7 @@ pub(super) async fn recipient(
 }
 
 /// Returns the response to the buyer of a new order, with the updated session cookie.
-pub(super) async fn told(
+pub(super) async fn created_response(
     shop: &Shop,
     request: &HttpRequest,
     receipt: &Receipt,
@@ -79,7 +79,7 @@ pub(super) async fn told(
 ) -> HttpResponse {
     let answer = HttpResponse::Created()
         .insert_header((LOCATION, format!("/api/v1/orders/{}", receipt.order.id)))
-        .insert_header((SERVED_BY, shop.served_by.of(false)))
+        .insert_header((SERVED_BY, shop.served_by.header_value(false)))
         .json(with_customer(shop, receipt).await);
     session.into_iter().fold(answer, |answer, session| visitor::with_session(shop, request, session, answer))
 }
@@ -111,7 +111,7 @@ pub(super) async fn list(shop: Data<Shop>, request: HttpRequest) -> Result<HttpR
 pub(super) async fn show(shop: Data<Shop>, id: Path<String>) -> HttpResponse {
     let mut answer = match shop.orders.by_link(&id).await {
         Ok(receipt) => HttpResponse::Ok().json(with_customer(&shop, &receipt).await),
-        Err(why) => ErrorStyle::Problem.answer(&why.into()),
+        Err(error) => ErrorStyle::Problem.answer(&error.into()),
     };
     let (name, value) = NOT_KEPT;
     answer.headers_mut().insert(name, value);

@@ -27,7 +27,7 @@ pub(super) async fn show(shop: Data<Shop>, request: HttpRequest, body: Bytes) ->
     match shop.accounts.who(member).await {
         Ok(visitor) => Ok(answer(StatusCode::OK, &visitor)),
         Err(AccountError::NotSignedIn) => Ok(answer(StatusCode::OK, &Visitor::GUEST)),
-        Err(why) => Err(Problem::from(why).into()),
+        Err(error) => Err(Problem::from(error).into()),
     }
 }
 

@@ -71,7 +71,8 @@ impl CartForm {
 
     fn take(&mut self, name: &str, value: String) -> Result<(), Problem> {
         let number = |text: &str| {
-            text.parse::<ItemId>().map_err(|why: NotValid| Problem::invalid(name, format!("{name} is wrong: {why}.")))
+            text.parse::<ItemId>()
+                .map_err(|error: NotValid| Problem::invalid(name, format!("{name} is wrong: {error}.")))
         };
         if let Some(item) = name.strip_prefix(TYPED) {
             self.typed.insert(number(item)?, value);
@@ -163,7 +164,7 @@ mod tests {
     fn unknown_fields_are_rejected() {
         for wrong in ["coupon=1", "quantity-x=1", "update=x", "was-=1"] {
             let refused = CartForm::read(parse_pairs(wrong.as_bytes()).expect("pairs"));
-            assert_eq!(refused.map_err(|why| why.status), Err(422), "{wrong}");
+            assert_eq!(refused.map_err(|error| error.status), Err(422), "{wrong}");
         }
     }
 }

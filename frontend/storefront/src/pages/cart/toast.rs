@@ -33,7 +33,7 @@ pub(super) fn is_asked_for(request: &HttpRequest) -> bool {
 }
 
 /// Returns the message that the cart would show at `to`, with an undo button.
-pub(super) async fn told(
+pub(super) async fn toast_response(
     shop: &Shop,
     request: &HttpRequest,
     session: &Session,
@@ -44,14 +44,14 @@ pub(super) async fn told(
     let texts = visitor::texts(request);
     let now = cart.lines.iter().find(|line| line.item == item).map_or(0, |line| line.quantity);
     let query = to.split_once('?').map_or("", |(_, query)| query);
-    let mut said = Notice { text: texts.cart().quantity_changed(), ..Notice::default() };
+    let mut content = Notice { text: texts.cart().quantity_changed(), ..Notice::default() };
     if let Ok(done) = parse_pairs::<Done>(query.as_bytes()) {
-        said = notice(shop, texts, &done).await.unwrap_or(said);
+        content = notice(shop, texts, &done).await.unwrap_or(content);
         let added = done.copies.filter(|_| done.added.is_some()).and_then(|copies| copies.parse().ok());
-        said.undo = said.undo.or_else(|| undo_adding(texts, item, now, added?));
+        content.undo = content.undo.or_else(|| undo_adding(texts, item, now, added?));
     }
-    let frame = Frame::titled(request, "").of(shop, session);
-    private_page(StatusCode::OK, &Toast { frame, notice: said, now })
+    let frame = Frame::titled(request, "").with_session(shop, session);
+    private_page(StatusCode::OK, &Toast { frame, notice: content, now })
 }
 
 /// Returns the button that undoes adding `added` copies. `now` is the number since then.

@@ -41,12 +41,13 @@ pub(in crate::pages) struct CheckoutForm {
     pub(super) note: String,
     pub(super) gift_message: String,
     /// A book of the cart and its new number of copies, such as `18 4`, from a button beside a line with too little stock.
-    pub(super) mend: String,
+    #[serde(rename = "mend")]
+    pub(super) correction: String,
 }
 
 impl CheckoutForm {
     /// Prefills the form with a customer's earlier details, except those that applied to that order only.
-    pub(super) fn of(customer: Option<Customer>) -> Self {
+    pub(super) fn from_customer(customer: Option<Customer>) -> Self {
         let empty = Self { handover: COLLECTION.into(), ..Self::default() };
         let Some(Customer { name, email, phone, company, vat_number, address, payment, .. }) = customer else {
             return empty;
@@ -83,8 +84,8 @@ impl CheckoutForm {
             Some((item.parse().ok()?, quantity))
         };
         let wrong = || Problem::invalid("quantity", "The number of copies is not valid.".to_owned());
-        let change = Some(self.mend.as_str()).filter(|mend| !mend.is_empty());
-        change.map(|mend| mend.split_once(' ').and_then(read).ok_or_else(wrong)).transpose()
+        let change = Some(self.correction.as_str()).filter(|correction| !correction.is_empty());
+        change.map(|correction| correction.split_once(' ').and_then(read).ok_or_else(wrong)).transpose()
     }
 
     /// What the customer saw of the cart.
@@ -112,7 +113,7 @@ impl CheckoutForm {
     /// Returns the address that finds the order later, if there is one.
     pub(super) fn email(&self, texts: Texts) -> Result<Option<Email>, Vec<Error>> {
         let email = Some(self.email.trim()).filter(|email| !email.is_empty()).map(str::parse).transpose();
-        email.map_err(|_| vec![Error::of("email", texts.accounts().invalid_email())])
+        email.map_err(|_| vec![Error::in_field("email", texts.accounts().invalid_email())])
     }
 
     /// Returns the customer; `None` for a form of the first release.
@@ -127,7 +128,7 @@ impl CheckoutForm {
         let name = read.needed("name", texts.checkout().name(), &self.name);
         let email = self.email.trim().parse::<Email>().ok();
         if email.is_none() {
-            read.errors.push(Error::of("email", texts.accounts().invalid_email()));
+            read.errors.push(Error::in_field("email", texts.accounts().invalid_email()));
         }
         let address = if self.is_delivery() { read.address(self) } else { None };
         let phone = read.optional("phone", texts.checkout().phone(), &self.phone);
@@ -181,7 +182,7 @@ impl Reader {
     fn needed<const MAX: usize>(&mut self, field: &'static str, label: &str, text: &str) -> Option<PersonalText<MAX>> {
         let read = self.optional(field, label, text);
         if read.is_none() && text.trim().is_empty() {
-            self.errors.push(Error::of(field, self.texts.checkout().field_missing(label)));
+            self.errors.push(Error::in_field(field, self.texts.checkout().field_missing(label)));
         }
         read
     }
@@ -194,7 +195,7 @@ impl Reader {
     ) -> Option<PersonalText<MAX>> {
         let read = text.parse().ok();
         if read.is_none() && !text.trim().is_empty() {
-            self.errors.push(Error::of(field, self.texts.checkout().field_too_long(label)));
+            self.errors.push(Error::in_field(field, self.texts.checkout().field_too_long(label)));
         }
         read
     }
@@ -206,7 +207,7 @@ impl Reader {
         let city = self.needed("city", checkout_texts.city(), &form.city);
         let country = form.country.parse::<Country>().ok();
         if country.is_none() {
-            self.errors.push(Error::of("country", checkout_texts.field_missing(checkout_texts.country())));
+            self.errors.push(Error::in_field("country", checkout_texts.field_missing(checkout_texts.country())));
         }
         Some(Address { street: street?, postal_code: postal_code?, city: city?, country: country? })
     }
@@ -235,7 +236,10 @@ mod tests {
         for form in [filled(), CheckoutForm { handover: COLLECTION.into(), payment: "invoice".into(), ..filled() }] {
             let customer = form.customer(ENGLISH).expect("nothing is wrong").expect("a customer");
             assert_eq!(customer.address.is_some(), form.is_delivery());
-            assert_eq!(CheckoutForm::of(Some(customer.clone())).customer(ENGLISH).expect("valid"), Some(customer));
+            assert_eq!(
+                CheckoutForm::from_customer(Some(customer.clone())).customer(ENGLISH).expect("valid"),
+                Some(customer)
+            );
         }
         assert_eq!(CheckoutForm::default().customer(ENGLISH).expect("a form of the first release"), None);
     }

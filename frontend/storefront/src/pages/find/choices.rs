@@ -80,7 +80,7 @@ impl Chosen {
     }
 
     /// Returns the request to the search index.
-    pub(super) fn wanted(&self) -> Result<SearchRequest, Problem> {
+    pub(super) fn to_request(&self) -> Result<SearchRequest, Problem> {
         if let (Some(least), Some(most)) = (self.min_price, self.max_price)
             && least > most
         {
@@ -142,7 +142,7 @@ impl Chosen {
 }
 
 fn price(field: &str, given: Option<String>) -> Result<Option<Money>, Problem> {
-    let wrong = |why: domain::NotValid| Problem::invalid(field, format!("{field} is wrong: {why}."));
+    let wrong = |error: domain::NotValid| Problem::invalid(field, format!("{field} is wrong: {error}."));
     given.map(|text| text.parse()).transpose().map_err(wrong)
 }
 
@@ -300,7 +300,7 @@ mod tests {
             assert!(Chosen::read(address).expect("readable").is_empty(), "{address}");
         }
         assert_eq!(Chosen::read("min_price=x").expect_err("no price").field.as_deref(), Some("min_price"));
-        let reversed = Chosen::read("min_price=20&max_price=10").expect("readable").wanted();
+        let reversed = Chosen::read("min_price=20&max_price=10").expect("readable").to_request();
         assert_eq!(reversed.expect_err("reversed").field.as_deref(), Some("max_price"));
     }
 

@@ -23,7 +23,7 @@ pub(super) struct Typed {
 
 impl Questions {
     /// Reads books from a file that has `titles` of them.
-    pub(super) fn of(file: &Path, titles: u64) -> Result<Self, BenchError> {
+    pub(super) fn from_file(file: &Path, titles: u64) -> Result<Self, BenchError> {
         let doing = "reading the titles";
         let mut reader = csv::Reader::from_path(file).during(doing)?;
         let names = reader.headers().during(doing)?.clone();

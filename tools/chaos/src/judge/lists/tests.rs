@@ -67,7 +67,7 @@ impl History {
 
     fn happens(&mut self, put: &Put) {
         let context = put.saw.as_ref().map(|seen| seen.context.clone()).unwrap_or_default();
-        let lines = put.items.iter().map(|item| (item.clone(), Line::of(1))).collect();
+        let lines = put.items.iter().map(|item| (item.clone(), Line::from_count(1))).collect();
         self.state.put(GATEWAY, &context, &lines, 1).expect("an edit");
     }
 
@@ -85,7 +85,7 @@ impl History {
 
     /// Returns the input of the checks, with replicas that store these items.
     fn case_with(self, shown: &[&str]) -> Case {
-        let mut case = Story::of(100, |story| story.sells(1, 80)).case();
+        let mut case = Story::new(100, |story| story.sells(1, 80)).case();
         let view = |replica| CartView { replica, lists: [(LIST, set(shown))].into() };
         (case.lists, case.closing.carts) = (self.entries, Replica::CARTS.map(view).into());
         case

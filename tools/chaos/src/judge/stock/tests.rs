@@ -13,7 +13,7 @@ use stock::Op;
 
 #[test]
 fn a_shop_that_sells_out_and_takes_in_more_is_believed() {
-    let story = Story::of(3, |story| {
+    let story = Story::new(3, |story| {
         story.sells(1, 3);
         story.takes_in(1, 5);
         story.sells(1, 4);
@@ -24,33 +24,33 @@ fn a_shop_that_sells_out_and_takes_in_more_is_believed() {
 
 #[test]
 fn the_last_unit_sold_twice_is_found_out() {
-    breaks(&Story::of(3, |story| story.sells(1, 4)).case(), OVER, "title 1: 4 units sold of 3");
+    breaks(&Story::new(3, |story| story.sells(1, 4)).case(), OVER, "title 1: 4 units sold of 3");
 }
 
 #[test]
 fn a_unit_sold_twice_is_found_out_also_when_only_buyers_know() {
-    let mut case = Story::of(3, |story| story.sells(1, 4)).case();
+    let mut case = Story::new(3, |story| story.sells(1, 4)).case();
     case.closing.orders.iter_mut().for_each(|view| view.rows.clear());
     breaks(&case, OVER, "title 1: 4 units sold of 3");
 }
 
 #[test]
 fn a_unit_that_disappeared_is_found_out() {
-    let mut case = Story::of(10, |story| story.sells(1, 2)).case();
+    let mut case = Story::new(10, |story| story.sells(1, 2)).case();
     case.closing.catalogs[1].books[0].parts.get_mut(&SELLER).expect("a part").net -= 1;
     breaks(&case, ADDS_UP, "catalogB: title 1: 7 units are left, expected 8");
 }
 
 #[test]
 fn a_sale_that_no_order_stands_on_is_found_out() {
-    let mut case = Story::of(10, |story| story.sells(1, 2)).case();
+    let mut case = Story::new(10, |story| story.sells(1, 2)).case();
     case.closing.orders.iter_mut().for_each(|view| assert!(view.rows.pop_first().is_some()));
     breaks(&case, ADDS_UP, "which no order replica has");
 }
 
 #[test]
 fn two_live_sales_of_one_order_are_found_out_and_one_that_was_taken_back_is_not() {
-    let mut case = Story::of(10, |story| story.sells(1, 2)).case();
+    let mut case = Story::new(10, |story| story.sells(1, 2)).case();
     let second = ActorId::from_bits(2);
     let sale = case.closing.catalogs[0].journal.last().expect("a sale").body.clone();
     let order = sale.order().expect("a sale is of an order");
@@ -66,14 +66,14 @@ fn two_live_sales_of_one_order_are_found_out_and_one_that_was_taken_back_is_not(
 
 #[test]
 fn a_second_sale_whose_units_a_retirement_brought_back_is_none() {
-    let mut case = Story::of(10, |story| story.sells(1, 2)).case();
+    let mut case = Story::new(10, |story| story.sells(1, 2)).case();
     let second = ActorId::from_bits(2);
     let sale = case.closing.catalogs[0].journal.last().expect("a sale").body.clone();
     let order = sale.order().expect("a sale is of an order");
     let reference = format!("sold-twice-{order}-1-{second}");
     for view in &mut case.closing.catalogs {
         view.journal.push(Entry { actor: second, seq: 2, body: sale.clone() });
-        let body = Op::Mint { item: domain::ItemId(1), n: 1, reference: reference.clone(), why: None };
+        let body = Op::Mint { item: domain::ItemId(1), n: 1, reference: reference.clone(), provenance: None };
         view.journal.push(Entry { actor: SELLER, seq: 99, body });
     }
     holds(&case);
@@ -81,7 +81,7 @@ fn a_second_sale_whose_units_a_retirement_brought_back_is_none() {
 
 #[test]
 fn a_delivery_that_came_in_twice_is_found_out() {
-    let mut case = Story::of(10, |story| story.takes_in(1, 5)).case();
+    let mut case = Story::new(10, |story| story.takes_in(1, 5)).case();
     for view in &mut case.closing.catalogs {
         let mint = view.journal.last().expect("a delivery").clone();
         view.journal.push(mint);
@@ -92,19 +92,19 @@ fn a_delivery_that_came_in_twice_is_found_out() {
 
 #[test]
 fn an_unconfirmed_delivery_counts_only_if_it_was_stored() {
-    let mut case = Story::of(10, |story| story.takes_in(1, 5)).case();
+    let mut case = Story::new(10, |story| story.takes_in(1, 5)).case();
     case.entries[0].answer = Answer::Silence { says: String::new() };
     holds(&case);
-    let mut case = Story::of(10, |_| {}).case();
-    let delivered = Story::of(10, |story| story.takes_in(1, 5)).case().entries.remove(0);
+    let mut case = Story::new(10, |_| {}).case();
+    let delivered = Story::new(10, |story| story.takes_in(1, 5)).case().entries.remove(0);
     case.entries.push(crate::ledger::Entry { answer: Answer::Silence { says: String::new() }, ..delivered });
     holds(&case);
 }
 
 #[test]
 fn a_confirmed_delivery_that_is_not_there_is_found_out() {
-    let mut case = Story::of(10, |_| {}).case();
-    case.entries.push(Story::of(10, |story| story.takes_in(1, 5)).case().entries.remove(0));
+    let mut case = Story::new(10, |_| {}).case();
+    case.entries.push(Story::new(10, |story| story.takes_in(1, 5)).case().entries.remove(0));
     assert!(matches!(case.entries[0].ask, Ask::Deliver { .. }));
     breaks(&case, ADDS_UP, "was confirmed, but is missing");
 }
@@ -112,7 +112,7 @@ fn a_confirmed_delivery_that_is_not_there_is_found_out() {
 #[test]
 fn a_retirement_may_add_units_for_its_sales_only_up_to_the_lost_deliveries() {
     let with_added = |n: u64| {
-        let story = Story::of(1, |story| {
+        let story = Story::new(1, |story| {
             story.takes_in(1, 5);
             story.sells(1, 3);
         });
@@ -124,7 +124,7 @@ fn a_retirement_may_add_units_for_its_sales_only_up_to_the_lost_deliveries() {
             let is_delivery = |op: &Op| matches!(op, Op::Mint { reference, .. } if reference.starts_with("key-"));
             let delivery = view.journal.iter_mut().find(|entry| is_delivery(&entry.body)).expect("a delivery");
             let reference = format!("{}order-1", stock::LOST_DELIVERY_PREFIX);
-            delivery.body = Op::Mint { item: domain::ItemId(1), n, reference, why: None };
+            delivery.body = Op::Mint { item: domain::ItemId(1), n, reference, provenance: None };
             view.books[0].parts.get_mut(&SELLER).expect("a part").net += i64::try_from(n).expect("small") - 5;
         }
         case
@@ -143,7 +143,7 @@ fn lose_sale(case: &mut Case) {
 
 #[test]
 fn lost_sale_is_a_breach_unless_its_seller_lost_data() {
-    let mut case = Story::of(10, |story| story.sells(1, 3)).case();
+    let mut case = Story::new(10, |story| story.sells(1, 3)).case();
     lose_sale(&mut case);
     breaks(&case, ADDS_UP, "has no sale, although no sale was lost");
     let fault = Fault::OldData { replica: Replica::CatalogA, age_ms: 1 };

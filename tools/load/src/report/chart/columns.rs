@@ -51,16 +51,16 @@ pub(super) struct Took {
 
 impl Columns {
     /// Groups the timeline of `outcome`. Returns nothing if it is empty.
-    pub(in super::super) fn of(outcome: &Outcome) -> Option<Self> {
+    pub(in super::super) fn from_outcome(outcome: &Outcome) -> Option<Self> {
         let mut timeline = outcome.timeline.clone();
         timeline.sort_by_key(|second| second.at);
         let last = timeline.last()?.at;
         let end = if outcome.seconds > f64::from(last) { outcome.seconds } else { f64::from(last) + 1.0 };
-        let wanted = last / MAX_COLUMNS + 1;
+        let min_width = last / MAX_COLUMNS + 1;
         let round = [1, 2, 5, 10, 20, 30, 60, 120, 300, 600, 1_200, 1_800, 3_600];
-        let seconds = round.into_iter().find(|round| *round >= wanted).unwrap_or(wanted);
+        let seconds = round.into_iter().find(|round| *round >= min_width).unwrap_or(min_width);
         let groups = timeline.chunk_by(|one, other| one.at / seconds == other.at / seconds);
-        let all = groups.map(|group| Column::of(group, f64::from(seconds), end)).collect();
+        let all = groups.map(|group| Column::from_seconds(group, f64::from(seconds), end)).collect();
         Some(Self { seconds, scale: Scale::upto(end), all })
     }
 
@@ -78,7 +78,7 @@ impl Columns {
 
 impl Column {
     /// Creates a column from consecutive rows; there must be at least one.
-    fn of(group: &[Second], wide: f64, end: f64) -> Self {
+    fn from_seconds(group: &[Second], wide: f64, end: f64) -> Self {
         let begin = group.first().map_or(0.0, |second| (f64::from(second.at) / wide).floor() * wide);
         let answered: Vec<&Second> = group.iter().filter(|second| second.answered > 0).collect();
         let mut medians: Vec<u64> = answered.iter().map(|second| second.p50).collect();
@@ -128,11 +128,11 @@ mod tests {
 
     #[test]
     fn a_short_run_has_a_column_for_every_second() {
-        let columns = Columns::of(&failover()).expect("a timeline");
+        let columns = Columns::from_outcome(&failover()).expect("a timeline");
         assert_eq!((columns.seconds, columns.all.len()), (1, 60));
         assert_eq!(columns.crosses().len(), 4);
         assert!(columns.tips()[21].says.starts_with("21 s: "), "{:?}", columns.tips()[21]);
-        assert!(Columns::of(&emptiness()).is_none());
+        assert!(Columns::from_outcome(&emptiness()).is_none());
     }
 
     #[test]
@@ -141,7 +141,7 @@ mod tests {
             |at: u32| Second { at, answered: 10, failed: u64::from(at == 4_321), p50: 900, p99: 2_000, max: 3_000 };
         let mut timeline: Vec<Second> = (0..7_200).map(row).collect();
         timeline[5_000].max = 9_999_999;
-        let columns = Columns::of(&Outcome { timeline, seconds: 7_200.0, ..failover() }).expect("a timeline");
+        let columns = Columns::from_outcome(&Outcome { timeline, seconds: 7_200.0, ..failover() }).expect("a timeline");
         assert_eq!((columns.seconds, columns.all.len()), (30, 240));
         assert_eq!(columns.all.iter().map(|column| column.answered).sum::<u64>(), 72_000);
         assert_eq!(columns.all.iter().map(|column| column.failed).sum::<u64>(), 1);
@@ -152,13 +152,13 @@ mod tests {
     fn the_last_part_of_a_second_has_the_rate_of_a_part() {
         let row = |at: u32, answered: u64| Second { at, answered, ..Second::default() };
         let outcome = Outcome { timeline: vec![row(0, 100), row(1, 50)], seconds: 1.5, ..failover() };
-        let columns = Columns::of(&outcome).expect("a timeline");
+        let columns = Columns::from_outcome(&outcome).expect("a timeline");
         assert!(columns.all.iter().all(|column| (column.rate(column.answered) - 100.0).abs() < 1e-9));
     }
 
     #[test]
     fn seconds_without_an_answer_have_no_latency() {
-        let columns = Columns::of(&silence()).expect("a timeline");
+        let columns = Columns::from_outcome(&silence()).expect("a timeline");
         assert!(columns.all.iter().all(|column| column.took.is_none() && column.failed == 40));
     }
 }

@@ -46,7 +46,7 @@ mod tests {
     }
 
     #[test]
-    fn what_happened_after_the_run_is_not_drawn_and_the_numbers_are_those_of_the_list() {
+    fn faults_after_the_run_are_not_drawn_and_numbers_match_the_list() {
         let (flags, _) = faults(&[fault(61.0, "later"), fault(3.0, "now")], Scale::upto(60.0), 60.0);
         assert_eq!(flags.iter().map(|flag| flag.short.as_str()).collect::<Vec<_>>(), ["2"]);
     }

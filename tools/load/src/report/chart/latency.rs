@@ -77,7 +77,7 @@ mod tests {
     use crate::report::testing::{failover, silence};
 
     fn chart(outcome: &Outcome) -> Option<Chart> {
-        latency(outcome, &Columns::of(outcome).expect("a timeline"))
+        latency(outcome, &Columns::from_outcome(outcome).expect("a timeline"))
     }
 
     #[test]

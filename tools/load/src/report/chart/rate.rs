@@ -81,7 +81,7 @@ mod tests {
     fn a_single_failure_among_thousands_is_seen() {
         let mut outcome = failover();
         outcome.timeline.iter_mut().for_each(|second| second.failed = u64::from(second.at == 7));
-        let chart = rate(&outcome, &Columns::of(&outcome).expect("a timeline"));
+        let chart = rate(&outcome, &Columns::from_outcome(&outcome).expect("a timeline"));
         assert_eq!(chart.shapes.len(), 2);
         assert!(chart.shapes[1].path.to_string().contains("L116.7 980.0"), "{:?}", chart.shapes[1]);
     }
@@ -90,14 +90,14 @@ mod tests {
     fn seconds_that_are_missing_leave_a_gap() {
         let mut outcome = failover();
         outcome.timeline.retain(|second| second.at != 30);
-        let chart = rate(&outcome, &Columns::of(&outcome).expect("a timeline"));
+        let chart = rate(&outcome, &Columns::from_outcome(&outcome).expect("a timeline"));
         assert_eq!(chart.shapes[0].path.to_string().matches('M').count(), 2);
     }
 
     #[test]
     fn where_everything_failed_the_failures_fill_the_chart() {
         let outcome = silence();
-        let chart = rate(&outcome, &Columns::of(&outcome).expect("a timeline"));
+        let chart = rate(&outcome, &Columns::from_outcome(&outcome).expect("a timeline"));
         assert_eq!(chart.y.last().map(|tick| tick.label.as_str()), Some("40"));
         assert!(chart.says.contains("200 requests failed"), "{}", chart.says);
     }

@@ -166,7 +166,7 @@ mod tests {
     }
 
     #[test]
-    fn the_time_of_a_run_is_told_in_the_unit_that_suits_it() {
+    fn run_time_uses_a_suitable_unit() {
         for (seconds, first, last) in [
             (1.0, "0 s", "1 s"),
             (12.4, "0 s", "12 s"),

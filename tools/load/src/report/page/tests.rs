@@ -52,7 +52,7 @@ fn a_broken_check_is_the_first_thing_one_sees() {
 }
 
 #[test]
-fn a_ledger_that_holds_is_said_to_hold_and_none_to_be_unchecked() {
+fn verdict_is_holds_with_a_sound_ledger_and_unchecked_without() {
     assert!(page(&failover()).contains("The audit passed: all 3 checks passed."));
     assert!(page(&silence()).contains("There was no audit."));
 }

@@ -22,7 +22,7 @@ impl Gateway {
 }
 
 #[test]
-fn books_that_the_customer_did_not_see_are_not_bought_and_an_old_key_returns_its_order() {
+fn unseen_books_are_not_bought_and_an_old_key_replays() {
     let (mut cart, mut desk) = (filled(&[(1, 2)]), Desk::default());
     assert_eq!(begins_checkout("k", 10).ends(&mut cart, &mut desk), Ok(seen()));
     put(&mut cart, 3, 1);
@@ -43,7 +43,7 @@ fn a_retry_after_a_failure_does_not_buy_a_cart_that_has_changed() {
 }
 
 #[test]
-fn the_same_cart_is_bought_although_the_earlier_result_is_unknown_and_each_key_returns_that_order() {
+fn same_cart_after_an_unknown_result_is_one_order_for_each_key() {
     let (mut cart, mut desk) = (filled(&[(1, 2)]), Desk { silent: true, ..Desk::default() });
     assert!(begins_checkout("k", 10).ends(&mut cart, &mut desk).is_err());
     (desk.silent, desk.forgetful) = (false, true);

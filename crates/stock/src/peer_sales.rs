@@ -27,7 +27,7 @@ pub struct Gathering {
 #[derive(Clone, Debug)]
 struct Need {
     item: ItemId,
-    wanted: u64,
+    required: u64,
     missing: u64,
     /// The holders that were not asked yet; the one with most units first.
     holders: Vec<Holder>,
@@ -61,7 +61,7 @@ impl Need {
         let units = holder.units.min(self.missing);
         self.requested = Some(units);
         // This holder can't make the sale alone, so take all that it has instead of forwarding the sale.
-        let mode = if units < self.wanted { TransferMode::Gather } else { mode };
+        let mode = if units < self.required { TransferMode::Gather } else { mode };
         Some(Ask { item: self.item, at_least: holder.given + units, mode })
     }
 }
@@ -69,9 +69,9 @@ impl Need {
 impl Gathering {
     /// Starts to ask for the units in `lacks`.
     pub fn begin(lacks: Vec<Lack>, mode: TransferMode) -> (Self, Gathered) {
-        let need = |Lack { item, held, wanted: required, holders }| Need {
+        let need = |Lack { item, held, required, holders }| Need {
             item,
-            wanted: required,
+            required,
             missing: required.saturating_sub(held),
             holders,
             requested: None,
@@ -116,7 +116,7 @@ impl Gathering {
 
 /// The result of a forwarded sale.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Sent {
+pub enum ForwardOutcome {
     /// It answered.
     Answered(Result<Box<CommittedSale>, Refused>),
     /// It could not be reached, so it has not sold.
@@ -127,7 +127,7 @@ pub enum Sent {
 
 /// The next step of a sale.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Step {
+pub enum PeerSaleStep {
     /// Let this replica's writer decide, then report the result.
     Decide,
     /// Ask for units, read the giver's journal, then report the answers.
@@ -178,7 +178,7 @@ pub struct SaleWithPeers {
 }
 
 impl SaleWithPeers {
-    /// A sale of `purchase`, which starts with [`Step::Decide`].
+    /// A sale of `purchase`, which starts with [`PeerSaleStep::Decide`].
     pub fn new(purchase: Purchase) -> Self {
         Self { purchase, tries: 0, gathering: None, doubt: Uncertainty::default() }
     }
@@ -189,14 +189,14 @@ impl SaleWithPeers {
     }
 
     /// Handles the decision of this replica's writer, `elapsed` after the start of the sale.
-    pub fn decided(&mut self, decided: Result<CommittedSale, NotSold>, elapsed: Duration) -> Step {
+    pub fn decided(&mut self, decided: Result<CommittedSale, NotSold>, elapsed: Duration) -> PeerSaleStep {
         self.tries += 1;
         match decided {
-            Ok(sale) => Step::Done(Ok(Box::new(sale))),
-            Err(NotSold::Refused(refused)) => Step::Done(self.doubt.apply_to(Err(refused))),
+            Ok(sale) => PeerSaleStep::Done(Ok(Box::new(sale))),
+            Err(NotSold::Refused(refused)) => PeerSaleStep::Done(self.doubt.apply_to(Err(refused))),
             Err(NotSold::NeedsUnits(_)) if self.tries > MAX_ATTEMPTS || elapsed > MAX_SALE_DURATION => {
                 let reason = "the last units are moving between replicas; try again in a moment".into();
-                Step::Done(self.doubt.apply_to(Err(Refused::NotNow { status: 503, why: reason })))
+                PeerSaleStep::Done(self.doubt.apply_to(Err(Refused::NotNow { status: 503, reason })))
             }
             Err(NotSold::NeedsUnits(lacks)) => {
                 let is_single = self.purchase.basket.lines().len() == 1;
@@ -209,52 +209,52 @@ impl SaleWithPeers {
     }
 
     /// Handles the answers to a request for units; see [`Gathering::answered`].
-    pub fn answered(&mut self, holder: ActorId, answers: &[TransferAnswer]) -> Step {
+    pub fn answered(&mut self, holder: ActorId, answers: &[TransferAnswer]) -> PeerSaleStep {
         match &mut self.gathering {
             Some(gathering) => {
                 let gathered = gathering.answered(holder, answers);
                 self.after(gathered)
             }
-            None => Step::Decide,
+            None => PeerSaleStep::Decide,
         }
     }
 
     /// Handles the result of a forwarded sale; `seen` is whether the other journal could be read afterwards.
-    pub fn sent(&mut self, holder: ActorId, sent: Sent, seen: bool) -> Step {
+    pub fn sent(&mut self, holder: ActorId, sent: ForwardOutcome, seen: bool) -> PeerSaleStep {
         match sent {
-            Sent::Answered(Ok(sale)) => Step::Done(Ok(sale)),
+            ForwardOutcome::Answered(Ok(sale)) => PeerSaleStep::Done(Ok(sale)),
             // Its units were sold or moved: decide again with what is known now.
-            Sent::Answered(Err(refused)) => {
-                if let Refused::Unsure { why: reason } = refused {
+            ForwardOutcome::Answered(Err(refused)) => {
+                if let Refused::Unsure { reason } = refused {
                     self.doubt.note(reason);
                 }
-                Step::Decide
+                PeerSaleStep::Decide
             }
-            Sent::Unsent => self.away(self.purchase.basket.first(), holder),
-            Sent::Silent(reason) => {
+            ForwardOutcome::Unsent => self.away(self.purchase.basket.first(), holder),
+            ForwardOutcome::Silent(reason) => {
                 // The request may still be in transit, so the journal proves a sale, but not that there is none.
                 self.doubt.note(reason);
-                if seen { Step::Decide } else { self.away(self.purchase.basket.first(), holder) }
+                if seen { PeerSaleStep::Decide } else { self.away(self.purchase.basket.first(), holder) }
             }
         }
     }
 
-    fn after(&self, gathered: Gathered) -> Step {
+    fn after(&self, gathered: Gathered) -> PeerSaleStep {
         match gathered {
-            Gathered::Ask { from, requests } => Step::Ask { from, requests },
-            Gathered::SendTheSale(holder) => Step::Send(holder),
+            Gathered::Ask { from, requests } => PeerSaleStep::Ask { from, requests },
+            Gathered::SendTheSale(holder) => PeerSaleStep::Send(holder),
             Gathered::Done => match self.gathering.iter().flat_map(Gathering::unreachable).next() {
                 Some((item, holder)) => self.away(item, holder),
-                None => Step::Decide,
+                None => PeerSaleStep::Decide,
             },
         }
     }
 
-    fn away(&self, item: ItemId, holder: ActorId) -> Step {
+    fn away(&self, item: ItemId, holder: ActorId) -> PeerSaleStep {
         if self.doubt.may_have_sold() {
-            let refusal = Refused::NotNow { status: 503, why: String::new() };
-            return Step::Done(self.doubt.apply_to(Err(refusal)));
+            let refusal = Refused::NotNow { status: 503, reason: String::new() };
+            return PeerSaleStep::Done(self.doubt.apply_to(Err(refusal)));
         }
-        Step::Away { item, holder }
+        PeerSaleStep::Away { item, holder }
     }
 }

@@ -11,7 +11,7 @@ const MAX_REVISED: usize = 10_000;
 
 /// The identifiers of the books that were read.
 #[derive(Debug, Default)]
-pub(super) struct Known {
+pub(super) struct SeenIdentifiers {
     ids: HashSet<ItemId>,
     skus: HashSet<String>,
     /// The line or record of each ISBN, and whether its book has an id.
@@ -104,7 +104,7 @@ pub(super) enum Occurrence {
     Bad(&'static str, String),
 }
 
-impl Known {
+impl SeenIdentifiers {
     pub(super) fn repeated(&self) -> &Repeated {
         &self.repeated
     }
@@ -122,8 +122,9 @@ impl Known {
             (Some(id), _, _) if !self.ids.insert(id) => Occurrence::Bad("id", twice(&id)),
             (Some(_), _, Some(isbn)) => match self.isbns.insert(isbn.number(), (place, true)) {
                 Some((other, true)) => {
-                    let why = format!("{isbn} is the ISBN of the book in line {other} too: two books can't share one");
-                    Occurrence::Bad("isbn", why)
+                    let reason =
+                        format!("{isbn} is the ISBN of the book in line {other} too: two books can't share one");
+                    Occurrence::Bad("isbn", reason)
                 }
                 _ => Occurrence::New,
             },
