@@ -38,7 +38,7 @@ texts! {
             de "In einen Warenkorb passen höchstens 100 verschiedene Bücher, und höchstens 100 von einem Buch.";
         invalid_quantity:
             en "Nothing was changed. Enter a whole number from 1 to 100, or remove the book.",
-            de "Eine Bestellnummer sieht aus wie B17.";
+            de "Es wurde nichts geändert. Geben Sie eine ganze Zahl von 1 bis 100 ein, oder entfernen Sie das Buch.";
         unknown_price: en "The price is not available right now.", de "Der Preis ist gerade nicht verfügbar.";
         unit_price(price): en "{price} each", de "je {price}";
         previous_price(price): en "{price} when you added it", de "{price}, als Sie es hineinlegten";

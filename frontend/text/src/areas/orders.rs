@@ -63,7 +63,7 @@ texts! {
         lookup_guests_only:
             en "For orders placed as a guest with an e-mail address.",
             de "Für Bestellungen als Gast, bei denen eine E-Mail-Adresse angegeben wurde.";
-        invalid_number: en "An order number looks like B17.", de "Eine Bestellnummer ist eine ganze Zahl.";
+        invalid_number: en "An order number looks like B17.", de "Eine Bestellnummer sieht aus wie B17.";
         not_found:
             en "We found no order with this number and e-mail address.",
             de "Wir haben keine Bestellung mit dieser Nummer und E-Mail-Adresse gefunden.";
