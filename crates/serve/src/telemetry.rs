@@ -28,13 +28,18 @@ const UPKEEP_INTERVAL: Duration = Duration::from_secs(5);
 /// The log filter if `RUST_LOG` is not set. It hides actix's messages about its threads.
 const DEFAULT_FILTER: &str = "info,actix_server=warn";
 
+/// The crates of a frontend. Its logs name them as their targets.
+const FRONTEND_CRATES: [&str; 5] = ["storefront", "desk", "web", "shop", "clients"];
+
 static METRICS: OnceLock<(PrometheusHandle, Instant)> = OnceLock::new();
 
 /// Starts logs and metrics for the process of `replica`. A second call in one process does nothing.
 ///
 /// `RUST_LOG` sets the filter. The default is `info`, and `warn` for actix-server.
 pub fn start(replica: &str) {
-    let filter = EnvFilter::try_from_default_env().unwrap_or_else(|_| EnvFilter::new(DEFAULT_FILTER));
+    let filter =
+        std::env::var(EnvFilter::DEFAULT_ENV).ok().and_then(|text| EnvFilter::try_new(expand_frontend(&text)).ok());
+    let filter = filter.unwrap_or_else(|| EnvFilter::new(DEFAULT_FILTER));
     if tracing::subscriber::set_global_default(subscriber(replica, filter, std::io::stdout)).is_err() {
         return;
     }
@@ -86,6 +91,14 @@ fn resident_kilobytes() -> Option<u32> {
     let status = std::fs::read_to_string("/proc/self/status").ok()?;
     let line = status.lines().find_map(|line| line.strip_prefix("VmRSS:"))?;
     line.trim().strip_suffix("kB")?.trim().parse().ok()
+}
+
+/// Applies a directive for `frontend` to all crates of that tier. Directives that name one of them follow, and so override it.
+fn expand_frontend(filter: &str) -> String {
+    let rests = filter.split(',').filter_map(|directive| directive.strip_prefix("frontend"));
+    let levels = rests.filter(|rest| rest.is_empty() || rest.starts_with('='));
+    let added = levels.flat_map(|level| FRONTEND_CRATES.map(|name| format!("{name}{level}")));
+    added.chain([filter.to_owned()]).collect::<Vec<_>>().join(",")
 }
 
 fn subscriber<W>(replica: &str, filter: EnvFilter, to: W) -> impl Subscriber + Send + Sync
@@ -173,6 +186,13 @@ pub(crate) mod tests {
             let text = String::from_utf8(bytes).expect("log lines are text");
             text.lines().map(|line| serde_json::from_str(line).expect("every line is JSON")).collect()
         }
+    }
+
+    #[test]
+    fn a_filter_for_the_frontend_covers_its_crates() {
+        let expanded = "storefront=debug,desk=debug,web=debug,shop=debug,clients=debug,warn,frontend=debug";
+        assert_eq!(super::expand_frontend("warn,frontend=debug"), expanded);
+        assert_eq!(super::expand_frontend("info,frontend::start=debug"), "info,frontend::start=debug");
     }
 
     #[test]
