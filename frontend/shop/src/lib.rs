@@ -69,7 +69,7 @@ pub struct Shop {
     pub inventory: Inventory,
     /// Imports of files with books.
     pub imports: Imports,
-    /// Who changed what.
+    /// The record of changes to prices, stock and settings.
     pub changes: ChangeRecord,
     /// Lists.
     pub lists: Lists,

@@ -11,7 +11,7 @@ pub struct StaffStep<'a> {
     pub order: &'a Order,
     /// The [`lines_to_pack`] that the page showed.
     pub shown_lines: Option<usize>,
-    /// Who takes the step.
+    /// The member of staff.
     pub by: &'a OperatorName,
 }
 
