@@ -1,4 +1,4 @@
-//! The order tables, and their SQL as named constants. The crate `orders` decides what rows mean.
+//! The order tables, and their SQL as named constants. The crate `order-rules` decides what rows mean.
 
 pub(super) mod check;
 pub(super) mod customers;

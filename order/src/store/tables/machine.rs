@@ -1,4 +1,4 @@
-//! Connects the writer to the order tables: loads and saves the data of a batch. The crate `orders` decides.
+//! Connects the writer to the order tables: loads and saves the data of a batch. The crate `order-rules` decides.
 
 use super::{Tables, customers, events, save};
 use cluster::ReplicaName;
