@@ -7,7 +7,6 @@ use domain::{OrderId, Problem, ProblemKind};
 use order_rules::Command;
 use order_rules::events::EventRequest;
 use serve::clock;
-use std::time::{Duration, UNIX_EPOCH};
 
 /// The events of this replica's orders. Cheap to clone.
 #[derive(Clone)]
@@ -27,7 +26,11 @@ impl Events {
     /// 409 if the order does not accept the event; 503 or 507 if it can't be written.
     pub(crate) async fn record_event(&self, order: OrderId, request: EventRequest) -> Result<Order, Problem> {
         let now_ms = clock::now_ms();
-        let command = Command::Event { order, request: request.clone(), series: self.series(now_ms)?, now_ms };
+        let series = match &request {
+            EventRequest::Issue(draft) => self.series(draft.day.year())?,
+            EventRequest::Record(..) => String::new(),
+        };
+        let command = Command::Event { order, request: request.clone(), series, now_ms };
         let stored = self.checkout.replica.execute(command).await.map_err(|error| error.problem())?;
         let refused = || {
             Problem::definite(409, ProblemKind::OrderChanged, "The order does not allow this now: nothing was changed.")
@@ -39,10 +42,9 @@ impl Events {
 
     /// The series of the numbers of invoices and credit notes, such as `A3F9C1-2026`. It names the actor: after the loss of a disk, no replica knows
     /// which numbers the former actor has used.
-    fn series(&self, now_ms: u64) -> Result<String, Problem> {
+    fn series(&self, year: i16) -> Result<String, Problem> {
         let starting = || Problem::definite(503, ProblemKind::NotNow, "this order replica is starting; try again");
         let actor = self.checkout.replica.published().me.ok_or_else(starting)?.to_string().to_uppercase();
-        let time = humantime::format_rfc3339(UNIX_EPOCH + Duration::from_millis(now_ms)).to_string();
-        Ok(format!("{}{actor:.5}-{time:.4}", self.letter))
+        Ok(format!("{}{actor:.5}-{year}", self.letter))
     }
 }

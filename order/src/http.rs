@@ -73,7 +73,9 @@ pub(crate) fn endpoints() -> Vec<Endpoint> {
         internal(paths::LEASE_TASKS).post(events::lease),
         internal(paths::LEASE_MAILS).post(mails::lease),
         internal(paths::CHANGE_MAIL_LEASES).post(mails::change_leases).example(r#""resume""#),
-        internal(paths::REPORT).post(events::report).example(r#"{"first":20000,"last":20006}"#),
+        internal(paths::REPORT)
+            .post(events::report)
+            .example(r#"{"first":"2027-01-01","last":"2027-01-31","zone":"UTC"}"#),
         internal(paths::CUSTOMER)
             .body_up_to(customers::MAX_BYTES)
             .get(customers::show)

@@ -69,7 +69,7 @@ impl Store {
 
     /// The sales, takings and documents of a period.
     pub(crate) async fn report(&self, period: Period) -> Result<Report, ReadError> {
-        self.0.read(move |data| events::report(data, period)).await
+        self.0.read(move |data| events::report(data, &period)).await
     }
 
     /// At most `limit` customers after `after` whose data orders name, but which are not here.

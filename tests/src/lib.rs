@@ -22,6 +22,7 @@ pub mod raw;
 pub mod seed;
 pub mod service;
 mod shop;
+pub mod trade;
 mod waiting;
 mod zookeeper;
 

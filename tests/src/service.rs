@@ -41,6 +41,7 @@ impl Service {
             ("country", "DE"),
             ("delivery", "DE 3,90"),
             ("vat", "DE 7"),
+            ("tax_number", "DE000000000"),
             ("bank", "Pay to account 12345."),
             ("terms", "# Prices\nThey include VAT."),
             ("mails", "# ready en\nCome by before six."),

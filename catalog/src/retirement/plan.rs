@@ -173,6 +173,7 @@ mod tests {
             lines: vec![SoldLine { item: BOOK, quantity, cost: Money::default() }],
             at_ms: 0,
             terms: None,
+            taxes: None,
         };
         RecordedSale::new(sale, SaleRef { actor, seq: 9 })
     }

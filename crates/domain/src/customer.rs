@@ -3,7 +3,9 @@
 //! Journals are kept for ever, but a customer may ask to be forgotten. So the [`Terms`] in a journal contain no personal data:
 //! they name it by a random id, under which the order replicas keep it.
 
-use crate::{Isbn, Money, NotValid, VatRate};
+use crate::billing::Tariff;
+use crate::tax::TaxRate;
+use crate::{Isbn, Money, NotValid};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::str::FromStr;
@@ -61,9 +63,12 @@ pub struct Terms {
     /// The price of the delivery.
     #[serde(default, skip_serializing_if = "Money::is_zero")]
     pub delivery: Money,
-    /// The VAT rate of the books and the delivery; `None` if the shop has none for the customer's country.
+    /// The prices of the delivery, if they depend on the value of the goods. They apply again after a cancellation.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub vat: Option<VatRate>,
+    pub tariff: Option<Tariff>,
+    /// The one VAT rate of an order of format 2. Later orders have [`Taxes`](crate::tax::Taxes) instead.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub vat: Option<TaxRate>,
     /// The language of mails and invoices, as a tag such as `de`.
     #[serde(default)]
     pub language: String,
@@ -136,7 +141,7 @@ impl<const MAX: usize> From<PersonalText<MAX>> for String {
 }
 
 /// A country by its two letters (ISO 3166-1), such as `DE`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(try_from = "String", into = "String")]
 pub struct Country([u8; 2]);
 

@@ -4,7 +4,9 @@
 //! the same event twice. Each kind is defined so that a repetition changes nothing.
 
 use crate::billing::Document;
+use crate::booking::Booking;
 use crate::order::Order;
+use crate::tax::{Exemption, Taxes};
 use crate::{ItemId, OperatorName, Quantity, range};
 use serde::{Deserialize, Serialize};
 
@@ -24,7 +26,7 @@ pub struct Event {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum EventKind {
-    /// The customer paid this many cents.
+    /// The customer paid this many cents, which settled the order. Only the first such event counts.
     Paid(u64),
     /// The customer withdrew from the purchase of these books.
     Withdrawn(Vec<ItemId>),
@@ -34,6 +36,14 @@ pub enum EventKind {
     Restocked(Return),
     /// Staff paid money back. The cents are the running total of all refunds.
     Refunded(u64),
+    /// Staff recorded a payment or a refund.
+    Booked(Booking),
+    /// Staff took a booking back as a slip.
+    Reversed(Booking),
+    /// The order got these rates, because of its day of supply or a corrected address.
+    Assessed(Box<Taxes>),
+    /// Staff made the order tax-free, or took that back.
+    Exempted(Option<Exemption>),
     /// An invoice or a credit note got its number.
     Issued(Box<Document>),
     /// A mail left the outbox.
@@ -107,33 +117,6 @@ impl Order {
     /// Whether the order has this event.
     pub fn has_event(&self, kind: &EventKind) -> bool {
         self.events.iter().any(|event| event.kind == *kind)
-    }
-
-    /// The time of the payment in Unix milliseconds, and its cents.
-    pub fn payment(&self) -> Option<(u64, u64)> {
-        self.events.iter().find_map(|event| match event.kind {
-            EventKind::Paid(cents) => Some((event.at_ms, cents)),
-            _ => None,
-        })
-    }
-
-    /// The time of each refund in Unix milliseconds, and its cents.
-    pub fn refunds(&self) -> Vec<(u64, u64)> {
-        let (mut refunds, mut before) = (Vec::new(), 0);
-        for event in &self.events {
-            if let EventKind::Refunded(total) = event.kind
-                && total > before
-            {
-                refunds.push((event.at_ms, total - before));
-                before = total;
-            }
-        }
-        refunds
-    }
-
-    /// The total of all refunds, in cents.
-    pub fn refunded_cents(&self) -> u64 {
-        self.refunds().iter().map(|(_, cents)| cents).sum()
     }
 
     /// Whether the customer withdrew from the purchase of this book.

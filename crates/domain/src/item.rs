@@ -95,6 +95,11 @@ pub struct ItemState {
 }
 
 impl ItemState {
+    /// The tax class.
+    pub fn tax_class(&self) -> crate::tax::TaxClass {
+        crate::tax::TaxClass::BOOKS
+    }
+
     /// A book without any data.
     pub fn unknown(id: ItemId) -> Self {
         Self {

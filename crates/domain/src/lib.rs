@@ -5,6 +5,8 @@
 
 pub mod account;
 pub mod billing;
+pub mod booking;
+pub mod calendar;
 pub mod change;
 pub mod cover;
 pub mod customer;
@@ -23,9 +25,9 @@ pub mod sale;
 #[cfg(feature = "openapi")]
 pub mod schema;
 pub mod shortfall;
+pub mod tax;
 pub mod topic;
 mod uncertainty;
-mod vat;
 pub mod whole;
 
 pub use change::{Cause, ChangeKind, OperatorName};
@@ -40,4 +42,3 @@ pub use problem::{Problem, ProblemKind};
 pub use sale::RecordedSale;
 pub use shortfall::Shortfall;
 pub use uncertainty::Uncertainty;
-pub use vat::VatRate;

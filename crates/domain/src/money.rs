@@ -106,6 +106,22 @@ pub fn currency_code(sign: &str) -> Option<&str> {
     }
 }
 
+/// Returns what stands beside an amount in this currency: the sign for a code that has a well-known one.
+pub fn currency_sign(currency: &str) -> &str {
+    match currency {
+        "EUR" => "€",
+        "GBP" => "£",
+        "USD" => "$",
+        "JPY" => "¥",
+        "KRW" => "₩",
+        "INR" => "₹",
+        "CAD" => "CA$",
+        "AUD" => "A$",
+        "NZD" => "NZ$",
+        other => other,
+    }
+}
+
 /// Currencies of ISO 4217 that have no minor unit.
 const WITHOUT_DECIMALS: [&str; 17] = [
     "BIF", "CLP", "DJF", "GNF", "ISK", "JPY", "KMF", "KRW", "PYG", "RWF", "UGX", "UYI", "VND", "VUV", "XAF", "XOF",

@@ -4,6 +4,7 @@ use crate::customer::{Handover, SoldBook, Terms};
 use crate::event::Event;
 use crate::fulfilment::{Fulfilment, FulfilmentStep, reached};
 use crate::sale::{Refused, SaleRef, SoldLine};
+use crate::tax::Taxes;
 use crate::{Buyer, ItemId, ItemState, OrderId, OrderNumber, Quantity};
 use serde::{Deserialize, Serialize};
 
@@ -48,6 +49,9 @@ pub struct Order {
     /// The customer, delivery and payment; `None` for an anonymous order, which is collected by its number.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub terms: Option<Box<Terms>>,
+    /// How it was taxed at its sale. [`taxes`](Self::taxes) has later changes.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub sold_taxes: Option<Box<Taxes>>,
     /// Payments, returns, documents and mails, by time.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub events: Vec<Event>,
@@ -71,8 +75,8 @@ impl Order {
     }
 
     /// The lines that were not cancelled one by one.
-    pub fn open_lines(&self) -> impl Iterator<Item = &SoldLine> {
-        self.lines.iter().filter(|line| !self.is_line_cancelled(line.item))
+    pub fn open_lines(&self) -> impl Iterator<Item = SoldLine> {
+        self.lines.iter().copied().filter(|line| !self.is_line_cancelled(line.item))
     }
 
     /// Whether the line of this book was cancelled while the rest of the order stayed.
@@ -88,11 +92,6 @@ impl Order {
     /// Whether the books go to an address.
     pub fn is_delivery(&self) -> bool {
         self.terms.as_ref().is_some_and(|terms| terms.handover == Handover::Delivery)
-    }
-
-    /// The total of the open lines and the delivery, in cents.
-    pub fn total_cents(&self) -> u64 {
-        self.ordered().total_cents()
     }
 }
 

@@ -28,6 +28,12 @@ pub fn count<'de, D: Deserializer<'de>>(from: D) -> Result<u64, D::Error> {
     }
 }
 
+/// Reads cents that may be negative.
+pub(crate) fn amount<'de, D: Deserializer<'de>>(from: D) -> Result<i64, D::Error> {
+    let cents = i64::deserialize(from)?;
+    count(cents.unsigned_abs().into_deserializer()).map(|_| cents)
+}
+
 /// Reads a count, or `null` for none.
 ///
 /// # Errors

@@ -5,6 +5,7 @@
 
 use crate::customer::Terms;
 use crate::fulfilment::FulfilmentStep;
+use crate::tax::Taxes;
 use crate::{
     Buyer, ItemId, ItemState, Money, NotValid, OrderId, OrderNumber, Problem, ProblemKind, Quantity, Shortfall,
 };
@@ -102,6 +103,9 @@ pub struct Sale {
     /// The customer, delivery and payment; `None` for an anonymous order, which is collected by its number.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub terms: Option<Box<Terms>>,
+    /// How the order is taxed; `None` if the shop has no rates, or the purchase did not come through a frontend.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub taxes: Option<Box<Taxes>>,
 }
 
 impl Sale {
@@ -174,12 +178,15 @@ pub struct Purchase {
     /// The terms of the order.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub terms: Option<Box<Terms>>,
+    /// How the order is taxed; `None` if the shop has no rates, or the purchase did not come through a frontend.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub taxes: Option<Box<Taxes>>,
 }
 
 impl Purchase {
     /// A first request that belongs to no other one.
     pub fn new(order: OrderId, buyer: Buyer, basket: Basket) -> Self {
-        Self { order, buyer, basket, request_id: String::new(), repeated: false, terms: None }
+        Self { order, buyer, basket, request_id: String::new(), repeated: false, terms: None, taxes: None }
     }
 }
 

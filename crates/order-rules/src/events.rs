@@ -1,9 +1,11 @@
 //! Decides which events an order accepts. `domain::event` defines them.
 
 use crate::tasks::DAY_MS;
-use domain::billing::{Document, Letterhead};
+use domain::billing::{Document, DocumentDraft};
+use domain::booking::{Booking, Direction};
 use domain::event::{EventKind, Return};
 use domain::order::Order;
+use domain::tax::Taxes;
 use domain::{Fulfilment, ItemId, OperatorName};
 use serde::{Deserialize, Serialize};
 
@@ -18,8 +20,8 @@ const TRANSIT_DAYS: u64 = 7;
 pub enum EventRequest {
     /// Record this event, by this member of staff.
     Record(EventKind, OperatorName),
-    /// Issue the invoice or credit note that is due, if there is one.
-    Issue(Letterhead),
+    /// Issue this invoice or credit note, if it is the one that is due.
+    Issue(Box<DocumentDraft>),
 }
 
 impl EventRequest {
@@ -27,8 +29,10 @@ impl EventRequest {
     pub fn is_fulfilled(&self, order: &Order) -> bool {
         match self {
             Self::Record(EventKind::Withdrawn(items), _) => items.iter().all(|item| order.is_withdrawn(*item)),
+            Self::Record(EventKind::Assessed(taxes), _) => **taxes == Taxes { exemption: None, ..order.taxes() },
+            Self::Record(EventKind::Exempted(reason), _) => *reason == order.taxes().exemption,
             Self::Record(kind, _) => order.has_event(kind),
-            Self::Issue(_) => order.document_due().is_none(),
+            Self::Issue(draft) => order.valid_document(draft.due.index).is_some(),
         }
     }
 
@@ -45,9 +49,9 @@ impl EventRequest {
         }
         match self {
             Self::Record(kind, by) => accepts(order, &kind, now_ms).then_some((kind, by)),
-            Self::Issue(letterhead) => {
-                let (index, charges) = order.document_due()?;
-                let document = Document { series: series.to_owned(), serial, index, charges, letterhead };
+            Self::Issue(draft) => {
+                order.document_due().filter(|due| *due == draft.due)?;
+                let document = Document::new(order, *draft, series, serial);
                 Some((EventKind::Issued(Box::new(document)), OperatorName::default()))
             }
         }
@@ -57,9 +61,29 @@ impl EventRequest {
 /// Amounts have to be the current ones, so that staff never confirm what an outdated page showed.
 fn accepts(order: &Order, kind: &EventKind, now_ms: u64) -> bool {
     match kind {
+        EventKind::Booked(Booking { before, direction, cents, .. }) => {
+            let is_possible = match direction {
+                Direction::Payment => true,
+                Direction::Refund => order.refunded_cents() + cents <= order.paid_cents(),
+            };
+            is_possible && *cents > 0 && *before == order.bookings().len()
+        }
+        EventKind::Reversed(booking) => {
+            // The shop can't have paid back more than it got, so such a refund is reversed first.
+            let is_possible = match booking.direction {
+                Direction::Payment => order.refunded_cents() + booking.cents <= order.paid_cents(),
+                Direction::Refund => true,
+            };
+            is_possible && order.bookings().iter().any(|one| one.booking == *booking)
+        }
+        EventKind::Assessed(_) | EventKind::Exempted(_) => order.valid_document(0).is_none(),
         EventKind::Paid(cents) => payment_amounts(order).contains(cents),
         EventKind::Refunded(total) => {
-            order.refund_due_cents() > 0 && *total == order.refunded_cents() + order.refund_due_cents()
+            let has_only_marks =
+                order.bookings().iter().all(|one| one.booking.method.is_none() && one.reversed_ms.is_none());
+            has_only_marks
+                && order.refund_due_cents() > 0
+                && *total == order.refunded_cents() + order.refund_due_cents()
         }
         EventKind::Withdrawn(items) => {
             let possible = withdrawable(order, now_ms);
@@ -78,8 +102,11 @@ fn accepts(order: &Order, kind: &EventKind, now_ms: u64) -> bool {
 /// have transferred before a credit note.
 pub fn payment_amounts(order: &Order) -> Vec<u64> {
     let due = order.payment_due_cents();
-    let invoiced = order.valid_document(0).map(|invoice| invoice.charges.total_cents()).filter(|cents| *cents > due);
-    std::iter::once(due).chain(invoiced).filter(|cents| *cents > 0 && order.payment().is_none()).collect()
+    let invoiced = order
+        .valid_document(0)
+        .map(|invoice| order.document_amounts(invoice).total_cents())
+        .filter(|cents| *cents > due);
+    std::iter::once(due).chain(invoiced).filter(|cents| *cents > 0 && order.bookings().is_empty()).collect()
 }
 
 /// The books from whose purchase the customer can withdraw now.

@@ -57,14 +57,15 @@ pub fn order(RecordedSale { sale, at, mut advances }: RecordedSale, confirmed: b
         confirmed,
         advances,
         terms: sale.terms,
+        sold_taxes: sale.taxes,
         events: Vec::new(),
     }
 }
 
 /// Returns the sale that an order shows.
 pub fn sale_of(order: &Order) -> RecordedSale {
-    let Order { id, number, buyer, lines, created_ms, sale: at, terms, .. } = order.clone();
-    RecordedSale::new(Sale { order: id, number, buyer, lines, at_ms: created_ms, terms }, at)
+    let Order { id, number, buyer, lines, created_ms, sale: at, terms, sold_taxes: taxes, .. } = order.clone();
+    RecordedSale::new(Sale { order: id, number, buyer, lines, at_ms: created_ms, terms, taxes }, at)
 }
 
 /// Merges another sale and its steps into an order. A sale that was confirmed to a customer is preferred, then the sale of
@@ -184,6 +185,7 @@ mod tests {
             lines: vec![line],
             at_ms: seq,
             terms: None,
+            taxes: None,
         };
         RecordedSale::new(sale, SaleRef { actor: ActorId::from_bits(actor), seq })
     }

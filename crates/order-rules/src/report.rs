@@ -1,49 +1,75 @@
-//! Sales, takings and documents of a period, summed over orders. Days are those of UTC, counted from 1970.
+//! Sales, takings and documents of a period, summed over orders. Days are those of the shop's time zone.
 
-use crate::tasks::DAY_MS;
+mod takings;
+
+use domain::billing::{Document, RateAmounts};
+use domain::booking::Method;
+use domain::calendar::{Date, Zone};
+use domain::customer::{Country, Payment};
 use domain::order::Order;
-use domain::{ItemId, OrderNumber, VatRate};
+use domain::tax::Tax;
+use domain::{ItemId, OrderNumber};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
 /// A period of whole days, both included.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Period {
     /// The first day.
-    pub first: u32,
+    pub first: Date,
     /// The last day.
-    pub last: u32,
-}
-
-/// The day of a time in Unix milliseconds.
-pub fn day_of(ms: u64) -> u32 {
-    u32::try_from(ms / DAY_MS).unwrap_or(u32::MAX)
+    pub last: Date,
+    /// The time zone of the days.
+    pub zone: Zone,
 }
 
 impl Period {
     /// Its times in Unix milliseconds.
-    pub fn times(self) -> std::ops::Range<u64> {
-        u64::from(self.first) * DAY_MS..(u64::from(self.last) + 1) * DAY_MS
+    pub fn times(&self) -> std::ops::Range<u64> {
+        self.zone.start_ms(self.first)..self.zone.end_ms(self.last)
+    }
+
+    fn contains(&self, day: Date) -> bool {
+        (self.first..=self.last).contains(&day)
     }
 }
 
 /// An amount with tax, and the tax in it, in cents. Refunds and credit notes are negative.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Taxed {
-    /// The VAT rate.
-    pub rate: Option<VatRate>,
+pub struct TaxedAmount {
+    /// The rate.
+    pub tax: Option<Tax>,
     /// The amount with tax.
     pub gross: i64,
     /// The tax.
-    pub tax: i64,
+    pub tax_cents: i64,
 }
 
-impl Taxed {
-    fn from_order(order: &Order, (cents, tax): (u64, u64), sign: i64) -> Self {
-        let signed = |cents: u64| sign * i64::try_from(cents).unwrap_or(i64::MAX);
-        Self { rate: order.vat(), gross: signed(cents), tax: signed(tax) }
+impl From<&RateAmounts> for TaxedAmount {
+    fn from(amounts: &RateAmounts) -> Self {
+        Self { tax: amounts.tax, gross: amounts.gross(), tax_cents: amounts.tax_cents }
     }
+}
+
+/// Where goods went. Orders of format 2 did not record it.
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct PlaceOfSupply {
+    /// The country of the delivery, or else of the shop.
+    pub country: Option<Country>,
+    /// The code of its state or province.
+    pub region: Option<String>,
+}
+
+/// Payments less refunds of one day, for one place, method and rate.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Takings {
+    /// Where the goods went.
+    pub place: PlaceOfSupply,
+    /// How the money was paid.
+    pub method: Option<Method>,
+    /// The sum.
+    pub amount: TaxedAmount,
 }
 
 /// The figures of one day.
@@ -53,23 +79,26 @@ pub struct Day {
     pub orders: u64,
     /// Their value in cents.
     pub sales_cents: u64,
-    /// Payments less refunds, for each VAT rate.
-    pub takings: Vec<Taxed>,
+    /// The takings, sorted by place, rate and method.
+    pub takings: Vec<Takings>,
 }
 
 /// An invoice or credit note in a report.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ListedDocument {
     /// The day of its issue.
-    pub day: u32,
+    pub day: Date,
     /// Its order.
     pub order: OrderNumber,
     /// Whether it is an invoice.
     pub is_invoice: bool,
-    /// Its amount; zero if it is void.
-    pub amount: Taxed,
-    /// Its currency sign; empty from replicas of earlier versions.
-    #[serde(default)]
+    /// Where the goods went.
+    pub place: PlaceOfSupply,
+    /// How the customer chose to pay.
+    pub payment: Option<Payment>,
+    /// Its amount at each rate; zero if it is void.
+    pub amounts: Vec<TaxedAmount>,
+    /// Its currency sign.
     pub currency: String,
     /// The number of the valid document, if this one is void.
     pub replaced_by: Option<String>,
@@ -79,7 +108,7 @@ pub struct ListedDocument {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Report {
     /// The days on which something happened.
-    pub days: BTreeMap<u32, Day>,
+    pub days: BTreeMap<Date, Day>,
     /// The sold copies of each book.
     pub sold: BTreeMap<ItemId, u64>,
     /// The documents by number.
@@ -88,42 +117,74 @@ pub struct Report {
 
 impl Report {
     /// Adds what an order contributes to the period. Call it once for each order.
-    pub fn add(&mut self, order: &Order, period: Period) {
-        let (times, payable) = (period.times(), order.payable());
-        if times.contains(&order.created_ms) && !payable.lines.is_empty() {
-            let day = self.days.entry(day_of(order.created_ms)).or_default();
-            day.orders += 1;
-            day.sales_cents += payable.total_cents();
-            for line in payable.lines {
-                *self.sold.entry(line.item).or_default() += u64::from(line.quantity.units());
+    pub fn add(&mut self, order: &Order, period: &Period) {
+        self.add_sale(order, period);
+        if order.events.is_empty() {
+            return;
+        }
+        let taxes = order.taxes();
+        let place = PlaceOfSupply { country: taxes.country, region: taxes.region };
+        for taking in takings::takings(order) {
+            let day = period.zone.day(taking.at_ms);
+            for amounts in taking.amounts.rates.iter().filter(|_| period.contains(day)) {
+                self.add_takings(day, Takings { place: place.clone(), method: taking.method, amount: amounts.into() });
             }
         }
-        let refunds = order.refunds().into_iter().map(|refund| (refund, -1));
-        let mut kept = 0;
-        for ((at_ms, cents), sign) in order.payment().map(|payment| (payment, 1)).into_iter().chain(refunds) {
-            if times.contains(&at_ms) {
-                self.add_taking(day_of(at_ms), Taxed::from_order(order, (cents, order.tax_in_part(cents, kept)), sign));
+        for (at_ms, document) in order.documents() {
+            let day = document.day_of_issue(at_ms);
+            if period.contains(day) {
+                self.documents.insert(document.number(), ListedDocument::new(order, document, day, place.clone()));
             }
-            kept = if sign > 0 { cents } else { kept.saturating_sub(cents) };
-        }
-        for (at_ms, document) in order.documents().filter(|(at_ms, _)| times.contains(at_ms)) {
-            let (is_invoice, replaced_by) = (document.is_invoice(), order.replacement_of(document));
-            let cents =
-                if replaced_by.is_some() { (0, 0) } else { (document.charges.total_cents(), order.tax_of(document)) };
-            let amount = Taxed::from_order(order, cents, if is_invoice { 1 } else { -1 });
-            let replaced_by = replaced_by.map(domain::billing::Document::number);
-            let currency = document.letterhead.currency.clone();
-            let listed =
-                ListedDocument { day: day_of(at_ms), order: order.number, is_invoice, amount, currency, replaced_by };
-            self.documents.insert(document.number(), listed);
         }
     }
 
-    fn add_taking(&mut self, day: u32, amount: Taxed) {
+    fn add_sale(&mut self, order: &Order, period: &Period) {
+        let day = period.zone.day(order.created_ms);
+        let lines = order.payable().lines;
+        if period.contains(day) && !lines.is_empty() {
+            let day = self.days.entry(day).or_default();
+            day.orders += 1;
+            day.sales_cents += order.payable_amounts().total_cents();
+            for line in lines {
+                *self.sold.entry(line.item).or_default() += u64::from(line.quantity.units());
+            }
+        }
+    }
+
+    fn add_takings(&mut self, day: Date, new: Takings) {
         let takings = &mut self.days.entry(day).or_default().takings;
-        match takings.iter_mut().find(|sum| sum.rate == amount.rate) {
-            Some(sum) => (sum.gross, sum.tax) = (sum.gross + amount.gross, sum.tax + amount.tax),
-            None => takings.push(amount),
+        let key = (&new.place, new.amount.tax, new.method);
+        match takings.binary_search_by(|sum| (&sum.place, sum.amount.tax, sum.method).cmp(&key)) {
+            Ok(position) => {
+                takings[position].amount.gross += new.amount.gross;
+                takings[position].amount.tax_cents += new.amount.tax_cents;
+            }
+            Err(position) => takings.insert(position, new),
+        }
+    }
+}
+
+impl ListedDocument {
+    fn new(order: &Order, document: &Document, day: Date, place: PlaceOfSupply) -> Self {
+        let replaced_by = order.replacement_of(document).map(Document::number);
+        let amount = |amounts: &RateAmounts| match replaced_by {
+            Some(_) => TaxedAmount { tax: amounts.tax, ..TaxedAmount::default() },
+            None => amounts.into(),
+        };
+        let mut amounts: Vec<TaxedAmount> = order.document_amounts(document).rates.iter().map(amount).collect();
+        if amounts.is_empty() {
+            // A credit note for free books has no amount, but its number must not be missing.
+            amounts.push(TaxedAmount::default());
+        }
+        Self {
+            day,
+            order: order.number,
+            is_invoice: document.is_invoice(),
+            place,
+            payment: order.terms.as_ref().map(|terms| terms.payment),
+            amounts,
+            currency: document.letterhead.currency.clone(),
+            replaced_by,
         }
     }
 }

@@ -142,7 +142,7 @@ pub fn last_activity_ms(order: &Order) -> u64 {
 
 /// The next task of each queue, with the time from which it is due, in Unix milliseconds.
 pub fn tasks(order: &Order) -> Vec<(Task, u64)> {
-    let issue = order.document_due().map(|(index, _)| Task::Issue(index));
+    let issue = order.document_due().map(|due| Task::Issue(due.index));
     // Mails wait for documents, which they may carry.
     let mail = || mails(order).into_iter().find(|mail| order.mail_outcome(*mail).is_none()).map(Task::Mail);
     let mut returns = order.lines.iter().flat_map(|line| order.returns(line.item));

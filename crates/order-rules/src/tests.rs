@@ -4,12 +4,16 @@ use crate::events::{EventRequest, withdrawable};
 use crate::ledger::{Ledger, Op, join, sale_of};
 use crate::report::{Period, Report};
 use crate::tasks::{DAY_MS, Task, ToDo, mails, tasks};
-use domain::billing::Letterhead;
+use domain::billing::{DocumentDraft, Letterhead};
+use domain::calendar::{Date, Zone};
 use domain::event::{Disposal, Event, EventKind, MailOutcome, Return};
 use domain::order::Order;
 use domain::{Fulfilment, ItemId, OperatorName, Quantity};
 use journal::ActorId;
 use serde_json::json;
+
+const DAY: Date = Date::constant(1970, 1, 1);
+const PERIOD: Period = Period { first: DAY, last: DAY, zone: Zone::UTC };
 
 /// Three copies at 10.00 and a delivery at 4.00, shipped at time 0.
 fn shipped() -> Order {
@@ -36,7 +40,12 @@ fn record(order: &mut Order, kind: EventKind) -> bool {
 }
 
 fn issue(order: &mut Order, series: &str) -> bool {
-    ask(order, series, EventRequest::Issue(Letterhead::default()))
+    let Some(due) = order.document_due() else { return false };
+    ask(
+        order,
+        series,
+        EventRequest::Issue(Box::new(DocumentDraft { due, day: DAY, letterhead: Letterhead::default() })),
+    )
 }
 
 fn one_back(before: u32, is_credited: bool) -> EventKind {
@@ -59,12 +68,13 @@ fn each_return_is_credited_once_and_the_delivery_with_the_last_copy() {
         assert!(!record(&mut order, EventKind::Refunded(total + 1)) && record(&mut order, EventKind::Refunded(total)));
     }
     assert!(!record(&mut order, one_back(3, true)), "only three were sold");
-    let amounts: Vec<u64> = order.documents().map(|(_, document)| document.charges.total_cents()).collect();
+    let amounts: Vec<u64> =
+        order.documents().map(|(_, document)| order.document_amounts(document).total_cents()).collect();
     assert_eq!(amounts, [3400, 1000, 1000, 1400]);
     let mut report = Report::default();
-    report.add(&order, Period { first: 0, last: 0 });
-    let documented: i64 = report.documents.values().map(|listed| listed.amount.tax).sum();
-    assert_eq!((documented, report.days[&0].takings[0].tax), (0, 0), "rounding leaves no tax behind");
+    report.add(&order, &PERIOD);
+    let documented: i64 = report.documents.values().map(|listed| listed.amounts[0].tax_cents).sum();
+    assert_eq!((documented, report.days[&DAY].takings[0].amount.tax_cents), (0, 0), "rounding leaves no tax behind");
 }
 
 #[test]
@@ -89,9 +99,9 @@ fn work_that_disconnected_replicas_both_did_counts_once() {
         order
     });
     let (order, mut report, mut ledger) = (join(one, other), Report::default(), Ledger::default());
-    report.add(&order, Period { first: 0, last: 0 });
-    let amounts: Vec<i64> = report.documents.values().map(|listed| listed.amount.gross).collect();
-    assert_eq!((amounts, report.days[&0].takings[0].gross), (vec![3400, -1000, 0, 0], 2400));
+    report.add(&order, &PERIOD);
+    let amounts: Vec<i64> = report.documents.values().map(|listed| listed.amounts[0].gross).collect();
+    assert_eq!((amounts, report.days[&DAY].takings[0].amount.gross), (vec![3400, -1000, 0, 0], 2400));
     assert_eq!((order.returned_units(ItemId(1)), order.document_due(), order.refund_due_cents()), (1, None, 0));
     for (seq, event) in (1..).zip(order.events.iter().rev().cloned()) {
         ledger.apply(ActorId::from_bits(9), seq, Op::Event { recorded: sale_of(&order), event });
@@ -137,7 +147,7 @@ fn a_withdrawal_before_packing_is_listed_for_staff() {
 /// Issues all documents that are due, and returns the amounts of the order's documents.
 fn issue_all(order: &mut Order) -> Vec<u64> {
     while issue(order, "A") {}
-    order.documents().map(|(_, document)| document.charges.total_cents()).collect()
+    order.documents().map(|(_, document)| order.document_amounts(document).total_cents()).collect()
 }
 
 #[test]

@@ -5,7 +5,6 @@
 use crate::customer::Customer;
 use crate::given::given;
 use crdt::{Actor, Content, CounterMap, Delta, Limits, VersionVector};
-use domain::customer::Handover;
 use domain::fulfilment::Fulfilment;
 use domain::order::{OrderState, Receipt};
 use domain::sale::Basket;
@@ -201,7 +200,12 @@ impl Order {
             price_cents: line.cost.cents(),
             cancelled: order.is_line_cancelled(line.item),
         });
-        let delivery = order.terms.as_ref().filter(|terms| terms.handover == Handover::Delivery);
+        let delivery = order.is_delivery().then(|| order.ordered().delivery);
+        let amounts = order.ordered_amounts();
+        let only_rate = match amounts.rates.as_slice() {
+            [only] if !amounts.is_tax_added => only.tax,
+            _ => None,
+        };
         Self {
             number: order.number,
             short_number: order.number.short(),
@@ -211,9 +215,9 @@ impl Order {
             copies: *copies,
             fulfilment: order.fulfilment(),
             lines: lines.collect(),
-            total_cents: order.total_cents(),
-            delivery_cents: delivery.map(|terms| terms.delivery.cents()),
-            vat_percent: order.vat().map(|rate| rate.to_string()),
+            total_cents: amounts.total_cents(),
+            delivery_cents: delivery.map(domain::Money::cents),
+            vat_percent: only_rate.map(|tax| tax.rate.to_string()),
             customer: None,
         }
     }

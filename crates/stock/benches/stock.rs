@@ -104,6 +104,7 @@ fn fold_sales_of_another(bencher: Bencher<'_, '_>, sales: u32) {
             lines: vec![line],
             at_ms: AT_MS,
             terms: None,
+            taxes: None,
         })
     };
     let ops: Vec<Op> = (0..sales).map(sell).collect();

@@ -68,7 +68,7 @@ impl Shelf {
         let (order, buyer) = (purchase.order, purchase.buyer.clone());
         let terms =
             purchase.terms.clone().map(|terms| Box::new(Terms { books: self.sold_books(&purchase.basket), ..*terms }));
-        Sold::Now(Op::Sell(Sale { order, number, buyer, lines, at_ms: now_ms, terms }))
+        Sold::Now(Op::Sell(Sale { order, number, buyer, lines, at_ms: now_ms, terms, taxes: purchase.taxes.clone() }))
     }
 
     fn sold_books(&self, basket: &Basket) -> Vec<SoldBook> {

@@ -313,6 +313,6 @@ mod tests {
     fn a_price_change_shows_both_prices_with_their_currency() {
         let cents = |cents| Money::from_cents(cents).expect("small");
         let row = words(change(Changed::Price { was: cents(1000), now: cents(1250) }), "€");
-        assert_eq!(row.lines, [Line::new("price", "10.00\u{a0}€".to_owned(), "12.50\u{a0}€".into())]);
+        assert_eq!(row.lines, [Line::new("price", "€10.00".to_owned(), "€12.50".into())]);
     }
 }

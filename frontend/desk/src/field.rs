@@ -32,6 +32,8 @@ pub(super) struct Field {
     /// The number of lines; a field with one line is no text area.
     pub(super) rows: u8,
     pub(super) value: String,
+    /// The values and labels of a field that is chosen from a list.
+    pub(super) options: Vec<(String, String)>,
     /// Whether the page omits the value.
     pub(super) is_secret: bool,
     /// Empty if the value is valid.

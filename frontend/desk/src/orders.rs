@@ -179,7 +179,7 @@ pub(super) async fn list(shop: Data<Shop>, request: HttpRequest) -> Result<HttpR
     };
     let row = |order: &Order| Row {
         number: order.number,
-        when: texts.moment(order.created_ms),
+        when: texts.moment(order.created_ms, shop.settings.current().zone()),
         reached: state_name(texts, order.fulfilment()),
         lines: texts.titles(order.open_lines().count() as u64),
         total: texts.money(order.total_cents(), &shop.currency),
@@ -237,13 +237,15 @@ pub(super) async fn table(shop: Data<Shop>, request: HttpRequest) -> Result<Http
     Ok(csv::file("orders.csv", pieces))
 }
 
-const COLUMNS: [&str; 9] = ["order", "placed", "state", "since", "book", "title", "quantity", "price", "currency"];
+const COLUMNS: [&str; 11] =
+    ["order", "placed", "state", "since", "book", "title", "quantity", "price", "currency", "number", "country"];
 
 async fn rows(shop: &Shop, order: &Order) -> String {
     let books = shop.orders.books(order).await;
+    let country = order.taxes().country.map(String::from).unwrap_or_default();
     let row = |(line, book): (&domain::sale::SoldLine, Option<_>)| {
         csv::row([
-            order.number.to_string().as_str(),
+            order.number.short().as_str(),
             &Moment::from_ms(order.created_ms).machine,
             if order.is_line_cancelled(line.item) { Fulfilment::Cancelled } else { order.fulfilment() }.as_str(),
             &Moment::from_ms(order.reached_ms()).machine,
@@ -252,6 +254,8 @@ async fn rows(shop: &Shop, order: &Order) -> String {
             &line.quantity.units().to_string(),
             &line.cost.to_string(),
             &shop.currency,
+            &order.number.to_string(),
+            &country,
         ])
     };
     order.lines.iter().zip(books).map(row).collect()

@@ -1,4 +1,4 @@
-//! `/desk/settings`: the name and address of the shop, its prices of deliveries, VAT rates, mail server, and legal texts.
+//! `/desk/settings`: the name and address of the shop, its prices of deliveries, tax rates, mail server, and legal texts.
 
 use crate::access::{form_session, redirect_to_sign_in, session};
 use crate::field::{Checkbox, Field, FormPage};
@@ -7,10 +7,11 @@ use actix_web::http::StatusCode;
 use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
 use domain::Problem;
+use domain::calendar::Zone;
 use serve::input::Form;
 use shop::Shop;
 use shop::desk::OperatorSession;
-use shop::settings::{Draft, MailTexts, SaveError, Setting, SettingError, SettingsForm};
+use shop::settings::{Draft, MailTexts, SaveError, Setting, SettingError, SettingsForm, TAX_ADDED, TAX_INCLUDED};
 use std::collections::BTreeMap;
 use text::Texts;
 use web::failure::PageRefusal;
@@ -35,6 +36,9 @@ pub(super) fn field(texts: Texts, setting: Setting) -> Field {
         Setting::Email => (texts.accounts().email(), texts.desk_settings().email_hint(), 1),
         Setting::Phone => (texts.desk_orders().phone(), "", 1),
         Setting::Country => (texts.checkout().country(), texts.desk_settings().country_hint(), 1),
+        Setting::Region => (texts.desk_settings().region(), texts.desk_settings().region_hint(), 1),
+        Setting::TimeZone => (texts.desk_settings().time_zone(), texts.desk_settings().time_zone_hint(), 1),
+        Setting::TaxMode => (texts.desk_settings().tax_mode(), "", 1),
         Setting::Delivery => (texts.desk_settings().delivery(), texts.desk_settings().delivery_hint(), 4),
         Setting::Vat => (texts.desk_settings().vat(), texts.desk_settings().vat_hint(), 4),
         Setting::Bank => (texts.desk_settings().bank(), texts.desk_settings().bank_hint(), 3),
@@ -49,6 +53,30 @@ pub(super) fn field(texts: Texts, setting: Setting) -> Field {
         }
     };
     Field { name: setting.name(), label, hint: hint.into(), rows, ..Field::default() }
+}
+
+/// Returns the values and labels among which a setting is chosen; none if it is typed.
+fn options(texts: Texts, setting: Setting, current: &str) -> Vec<(String, String)> {
+    let option = |(value, label): (&str, &str)| (value.to_owned(), label.to_owned());
+    let mut options: Vec<(String, String)> = match setting {
+        Setting::TaxMode => [
+            ("", texts.desk_settings().no_tax_mode()),
+            (TAX_INCLUDED, texts.desk_settings().tax_included()),
+            (TAX_ADDED, texts.desk_settings().tax_added()),
+        ]
+        .map(option)
+        .into(),
+        Setting::TimeZone => {
+            let zones = Zone::names().map(|name| (name.clone(), name.replace('_', " ")));
+            std::iter::once(option(("", texts.desk_settings().no_time_zone()))).chain(zones).collect()
+        }
+        _ => return Vec::new(),
+    };
+    // A program may have saved another spelling, which the form must not change.
+    if options.iter().all(|(value, _)| value != current) {
+        options.push(option((current, current)));
+    }
+    options
 }
 
 /// Returns the field of the password, which shows only whether there is one.
@@ -88,6 +116,7 @@ fn page(
             return password_field(texts, draft, form, field);
         }
         field.value.clone_from(&draft.texts[&setting]);
+        field.options = options(texts, setting, &field.value);
         if draft.conflicts.contains(&setting) {
             field.error = format!("{} {}", texts.desk_settings().conflict(), field.error).trim_end().into();
             field.stored = Some(draft.stored[&setting].clone());
@@ -147,7 +176,7 @@ pub(super) async fn change(
     let again = |status, notice: &str, draft: &Draft, errors: &[SettingError]| {
         Ok(page(&shop, &request, &session, (draft, &form), errors).show(status, Some(Notice::refusal(notice))))
     };
-    let draft = match shop.settings.save(&form).await {
+    let draft = match shop.settings.save(&form, &shop.currency, texts).await {
         Ok(draft) => draft,
         Err(SaveError::Refused(draft, errors)) if draft.conflicts.is_empty() => {
             let labels: Vec<&str> = errors.iter().map(|error| field(texts, error.setting).label).collect();

@@ -3,11 +3,12 @@
 use crate::access::{redirect_to_sign_in, session};
 use crate::orders::work_lists;
 use crate::page::{DeskFrame, frame};
-use crate::reports::{date, default_period};
+use crate::reports::default_period;
 use actix_web::http::StatusCode;
 use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
+use domain::calendar::{Date, add_days};
 use domain::order::Order;
 use domain::{ItemId, OrderNumber, Problem};
 use futures::future::try_join_all;
@@ -15,6 +16,7 @@ use order_rules::report::{Period, Report};
 use order_rules::work_list::{WorkList, WorkQuery};
 use shop::Shop;
 use shop::orders::packing::awaits_cancellation;
+use shop::setup::{self, SetupWarning};
 use text::Texts;
 use web::page::{Frame, private_page};
 use web::visitor;
@@ -30,6 +32,7 @@ struct TodayPage {
     frame: Frame,
     desk: DeskFrame,
     alarms: Vec<String>,
+    warnings: Vec<SetupWarning>,
     /// `None` if the orders can't be read.
     lists: Option<Vec<Section>>,
     sums: Vec<Sum>,
@@ -37,7 +40,8 @@ struct TodayPage {
     /// The number of titles that were sold this week and whose stock was not looked up.
     unchecked_titles: usize,
     /// The first and last day in the form for reports.
-    period: (time::Date, time::Date),
+    period: (Date, Date),
+    zone: String,
 }
 
 /// The oldest orders of a work list.
@@ -60,10 +64,12 @@ struct Sum {
 
 pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> HttpResponse {
     let Some(session) = session(&shop, &request) else { return redirect_to_sign_in() };
-    let (texts, Period { first, last: today }) = (visitor::texts(&request), default_period());
-    let monday = today.saturating_sub(date(today).weekday().number_days_from_monday().into());
-    let (lists, week) =
-        futures::join!(sections(&shop, texts), shop.orders.report(Period { first: monday, last: today }));
+    let texts = visitor::texts(&request);
+    let settings = shop.settings.current();
+    let Period { first, last: today, zone } = default_period(&settings);
+    let monday = add_days(today, -i32::from(today.weekday().to_monday_zero_offset()));
+    let this_week = Period { first: monday, last: today, zone };
+    let (lists, week) = futures::join!(sections(&shop, texts), shop.orders.report(&this_week));
     let mut alarms = shop.about.alarms(texts);
     alarms.extend(shop.mailer.alarms(texts));
     alarms.extend((lists.is_err() || week.is_err()).then(|| texts.desk_today().orders_unavailable().into()));
@@ -80,23 +86,25 @@ pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> HttpResponse
         frame: frame(&request, texts.desk().today()),
         desk: DeskFrame::new(&shop, &session, "today"),
         alarms,
+        warnings: setup::warnings(&settings, &shop.currency, texts),
         lists: lists.ok(),
         sums,
         sold_out: sold_out.map(|state| (state.id, state.title.value.clone())).collect(),
         unchecked_titles: week.sold.len() - sold.len(),
-        period: (date(first), date(today)),
+        period: (first, today),
+        zone: this_week.zone.to_string(),
     };
     private_page(StatusCode::OK, &page)
 }
 
-fn sum(texts: Texts, currency: &str, report: &Report, (period, since): (&'static str, u32)) -> Sum {
+fn sum(texts: Texts, currency: &str, report: &Report, (period, since): (&'static str, Date)) -> Sum {
     let days = || report.days.range(since..).map(|(_, day)| day);
-    let takings: i64 = days().flat_map(|day| &day.takings).map(|amount| amount.gross).sum();
+    let takings: i64 = days().flat_map(|day| &day.takings).map(|takings| takings.amount.gross).sum();
     Sum {
         period,
         orders: days().map(|day| day.orders).sum(),
         sales: texts.money(days().map(|day| day.sales_cents).sum(), currency),
-        takings: format!("{}{}", if takings < 0 { "-" } else { "" }, texts.money(takings.unsigned_abs(), currency)),
+        takings: texts.signed_money(takings, currency),
     }
 }
 

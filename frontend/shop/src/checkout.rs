@@ -7,9 +7,10 @@
 pub use clients::orders::PurchaseError;
 
 use crate::browse::Browse;
+use crate::currency::Currency;
 use crate::customers::Customers;
 use crate::session::Seen;
-use crate::settings::Recipient;
+use crate::settings::{Recipient, SettingsStore};
 use clients::orders::{OrderLookupError, Orders};
 use domain::customer::Terms;
 use domain::order::{Purchase, Receipt};
@@ -41,6 +42,8 @@ pub struct Checkout {
     browse: Browse,
     orders: Arc<Orders>,
     customers: Arc<Customers>,
+    settings: Arc<SettingsStore>,
+    currency: Arc<Currency>,
     /// The namespace of the shop's order ids.
     shop: Uuid,
     /// The number of successful purchases.
@@ -49,8 +52,23 @@ pub struct Checkout {
 
 impl Checkout {
     /// Creates a checkout with these order replicas, for the shop with this secret; see [`domain::ids::shop_namespace`].
-    pub(crate) fn new(browse: Browse, orders: Arc<Orders>, customers: Arc<Customers>, secret: &str) -> Self {
-        Self { browse, orders, customers, shop: domain::ids::shop_namespace(secret), purchases: AtomicU64::new(0) }
+    pub(crate) fn new(
+        browse: Browse,
+        orders: Arc<Orders>,
+        customers: Arc<Customers>,
+        settings: Arc<SettingsStore>,
+        currency: Arc<Currency>,
+        secret: &str,
+    ) -> Self {
+        Self {
+            browse,
+            orders,
+            customers,
+            settings,
+            currency,
+            shop: domain::ids::shop_namespace(secret),
+            purchases: AtomicU64::new(0),
+        }
     }
 
     /// Returns the number of successful purchases since the process started.
@@ -82,7 +100,7 @@ impl Checkout {
     ) -> Result<Terms, PurchaseError> {
         let unsent_purchase_error = |reason: String| self.orders.unsent_purchase_error(purchase.order, reason);
         // Only a delivery has a price that depends on the books.
-        let books_cents = match recipient.cost {
+        let books_cents = match recipient.tariff {
             Some(_) => self
                 .price(&purchase.basket, seen)
                 .await
@@ -119,16 +137,23 @@ impl Checkout {
         recipient: Option<&Recipient>,
         seen: &mut Seen,
     ) -> Result<Receipt, PurchaseError> {
-        let Some(recipient) = recipient else { return self.execute(purchase, seen).await };
-        let terms = match self.orders.order(purchase.order).await {
+        let Some(recipient) = recipient else {
+            // Unread settings stop no sale. The order is then assessed when it is paid.
+            let settings = self.settings.current();
+            let taxes = Some(settings.taxes(None, settings.today(), &self.currency));
+            let taxes = taxes.filter(|taxes| !taxes.rates.is_empty()).map(Box::new);
+            return self.execute(Purchase { taxes, ..purchase }, seen).await;
+        };
+        let (terms, taxes) = match self.orders.order(purchase.order).await {
             // A repeated purchase keeps the customer of the first one. It names the terms again, because it may reach replicas
             // that lack the first sale and make another one.
-            Ok(receipt) => receipt.order.terms,
+            Ok(receipt) => (receipt.order.terms, receipt.order.sold_taxes),
             Err(OrderLookupError::Unknown | OrderLookupError::Unreachable) => {
-                Some(Box::new(self.store_recipient(&purchase, recipient, seen).await?))
+                let terms = self.store_recipient(&purchase, recipient, seen).await?;
+                (Some(Box::new(terms)), Some(Box::new(recipient.taxes.clone())))
             }
         };
-        self.execute(Purchase { terms, ..purchase }, seen).await
+        self.execute(Purchase { terms, taxes, ..purchase }, seen).await
     }
 
     async fn execute(&self, purchase: Purchase, seen: &mut Seen) -> Result<Receipt, PurchaseError> {

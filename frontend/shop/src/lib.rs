@@ -24,8 +24,10 @@ pub mod privacy;
 mod served_by;
 pub mod session;
 pub mod settings;
+pub mod setup;
 mod start;
 pub mod topics;
+pub mod totals;
 pub mod watchers;
 
 pub use clients::objects::ObjectsError;

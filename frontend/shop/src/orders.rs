@@ -11,6 +11,7 @@ pub mod packing;
 mod payments;
 mod personal_data;
 mod reports;
+mod taxes;
 pub mod withdrawals;
 pub mod without_link;
 

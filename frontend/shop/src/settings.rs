@@ -8,27 +8,33 @@ mod delivery;
 mod edit;
 mod history;
 mod mail_texts;
+mod mistakes;
+mod quote;
 mod record;
 mod store;
-mod vat;
+mod tax_rates;
+mod typed;
 
-use domain::customer::{Country, CustomerId, Handover, Terms};
-use domain::{Money, Problem, ProblemKind, VatRate};
-use public_api::customer::Customer;
+use domain::calendar::{Date, Zone};
+use domain::customer::Country;
+use domain::tax::TaxClass;
 use serve::{ShopUrl, clock};
 use std::collections::BTreeMap;
-use text::formats::utc;
-use text::{Language, Texts};
-use time::Date;
+use tax_rates::TaxRates;
+use text::Texts;
 
 pub use delivery::{DeliveryCost, DeliveryCosts};
 pub use edit::{Draft, SettingsForm};
 pub use history::SettingChange;
 pub use mail_texts::MailTexts;
+pub use quote::{Destination, NoDelivery, QuoteLine, Recipient};
 pub use store::SaveError;
 pub use store::{ChangeError, SettingsStore};
-pub use vat::VatRates;
-pub use vat::date as parse_date;
+
+/// The value of [`Setting::TaxMode`] for prices that include tax, which is the default.
+pub const TAX_INCLUDED: &str = "included";
+/// The value of [`Setting::TaxMode`] for tax that the checkout adds.
+pub const TAX_ADDED: &str = "added";
 
 /// A setting.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -43,12 +49,18 @@ pub enum Setting {
     Email,
     /// Its phone number.
     Phone,
-    /// Its country, which determines the VAT of collected books.
+    /// Its country, which determines the tax of collected books.
     Country,
+    /// Its state or province, where the tax depends on that.
+    Region,
+    /// Its time zone.
+    TimeZone,
     /// What a delivery costs, one line per country; see [`DeliveryCosts`].
     Delivery,
-    /// The VAT rates of books; see [`VatRates`].
+    /// The tax rates, one on each line.
     Vat,
+    /// Whether tax is [included](TAX_INCLUDED) in the prices or [added](TAX_ADDED).
+    TaxMode,
     /// How customers pay an invoice, such as the bank account.
     Bank,
     /// Its VAT or tax number, for invoices.
@@ -89,15 +101,18 @@ impl Setting {
     }
 
     /// All settings, in the order of the desk.
-    pub const ALL: [Self; 20] = [
+    pub const ALL: [Self; 23] = [
         Self::Name,
         Self::Address,
         Self::Hours,
         Self::Email,
         Self::Phone,
         Self::Country,
+        Self::Region,
+        Self::TimeZone,
         Self::Delivery,
         Self::Vat,
+        Self::TaxMode,
         Self::Bank,
         Self::TaxNumber,
         Self::Url,
@@ -124,6 +139,9 @@ impl Setting {
             Self::Email => "email",
             Self::Phone => "phone",
             Self::Country => "country",
+            Self::Region => "region",
+            Self::TimeZone => "time_zone",
+            Self::TaxMode => "tax_mode",
             Self::Delivery => "delivery",
             Self::Vat => "vat",
             Self::Bank => "bank",
@@ -153,6 +171,9 @@ impl Setting {
             | Self::Email
             | Self::Phone
             | Self::Country
+            | Self::Region
+            | Self::TimeZone
+            | Self::TaxMode
             | Self::TaxNumber
             | Self::Url
             | Self::Smtp
@@ -186,9 +207,12 @@ pub struct SettingError {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ShopSettings {
     texts: BTreeMap<Setting, String>,
-    country: Option<Country>,
+    /// Where the shop is.
+    home: Option<Destination>,
     delivery: DeliveryCosts,
-    vat: VatRates,
+    tax_rates: TaxRates,
+    adds_tax: bool,
+    zone: Zone,
     mails: MailTexts,
 }
 
@@ -196,42 +220,36 @@ impl ShopSettings {
     /// Reads settings as staff type them. Empty ones are omitted.
     ///
     /// # Errors
-    /// The errors of all invalid settings.
-    pub fn read(texts: BTreeMap<Setting, String>) -> Result<Self, Vec<SettingError>> {
-        let mut texts = texts;
-        for text in texts.values_mut() {
+    /// The errors of all settings that can't be read.
+    pub fn read(mut values: BTreeMap<Setting, String>, texts: Texts) -> Result<Self, Vec<SettingError>> {
+        for text in values.values_mut() {
             *text = normalise(text);
         }
-        texts.retain(|_, text| !text.is_empty());
-        let mut errors = Vec::new();
-        for (setting, text) in &texts {
-            let most = setting.max_bytes();
-            if text.len() > most {
-                let message = format!("This text has {} bytes; at most {most}.", text.len());
-                errors.push(SettingError { setting: *setting, message });
-            }
+        values.retain(|_, text| !text.is_empty());
+        let mut reader = Reader { values: &values, errors: Vec::new() };
+        for setting in Setting::ALL {
+            let limit = setting.max_bytes();
+            reader.read(setting, |text| {
+                if text.len() > limit { Err(texts.setup().too_long(text.len(), limit)) } else { Ok(()) }
+            });
         }
-        let text = |setting| texts.get(&setting).map_or("", String::as_str);
-        let mut note = |setting, message: String| errors.push(SettingError { setting, message });
-        let country = Some(text(Setting::Country))
-            .filter(|text| !text.is_empty())
-            .and_then(|text| read_country(text).map_err(|error| note(Setting::Country, error)).ok());
-        let delivery =
-            text(Setting::Delivery).parse().map_err(|error| note(Setting::Delivery, error)).unwrap_or_default();
-        let vat = text(Setting::Vat).parse().map_err(|error| note(Setting::Vat, error)).unwrap_or_default();
-        let mails = text(Setting::Mails).parse().map_err(|error| note(Setting::Mails, error)).unwrap_or_default();
-        if !text(Setting::Smtp).is_empty() {
-            let needs = [
-                (Setting::Smtp, text(Setting::Smtp).parse::<mail::Server>().is_ok(), "Write it like mail.example:587."),
-                (Setting::Email, mail::is_address(text(Setting::Email)), "Mails need a valid sender."),
-                (Setting::Url, text(Setting::Url).parse::<ShopUrl>().is_ok(), "Mails need the shop's web address."),
-            ];
-            needs
-                .into_iter()
-                .filter(|(_, is_valid, _)| !is_valid)
-                .for_each(|(setting, _, message)| note(setting, message.into()));
+        let country = reader.read(Setting::Country, |text| typed::country(text, texts).map(Some));
+        let region = reader.read(Setting::Region, |text| Ok(Some(text.to_uppercase())));
+        let zone = reader.read(Setting::TimeZone, |text| typed::zone(text, texts));
+        let delivery = reader.read(Setting::Delivery, |text| DeliveryCosts::read(text, texts));
+        let tax_rates = reader.read(Setting::Vat, |text| TaxRates::read(text, texts));
+        let adds_tax = reader.read(Setting::TaxMode, |text| match text {
+            TAX_INCLUDED => Ok(false),
+            TAX_ADDED => Ok(true),
+            other => Err(texts.setup().no_tax_mode_value(other)),
+        });
+        let mails = reader.read(Setting::Mails, |text| text.parse().map_err(|line| texts.setup().no_mail_name(line)));
+        reader.check_mail_server(texts);
+        if !reader.errors.is_empty() {
+            return Err(reader.errors);
         }
-        if errors.is_empty() { Ok(Self { texts, country, delivery, vat, mails }) } else { Err(errors) }
+        let home = country.map(|country| Destination { country, region });
+        Ok(Self { texts: values, home, delivery, tax_rates, adds_tax, zone, mails })
     }
 
     /// The text of a setting; empty if there is none.
@@ -287,67 +305,67 @@ impl ShopSettings {
         &self.delivery
     }
 
-    /// The VAT rate of books that are delivered to this country, or collected in the shop.
-    /// A country without a rate gets that of the shop's country.
-    pub fn vat(&self, delivered_to: Option<Country>, on: Date) -> Option<VatRate> {
-        delivered_to.into_iter().chain(self.country).find_map(|country| self.vat.rate(country, on))
+    /// The shop's country.
+    pub fn country(&self) -> Option<Country> {
+        self.home.as_ref().map(|home| home.country)
     }
 
-    /// Returns the customer with the shop's terms.
-    ///
-    /// # Errors
-    /// If the shop does not deliver to the customer's country.
-    pub fn recipient(&self, customer: Customer, language: Language) -> Result<Recipient, NoDelivery> {
-        let country = customer.address.as_ref().map(|address| address.country);
-        let cost = country.map(|country| self.delivery.to(country).cloned().ok_or(NoDelivery(country))).transpose()?;
-        let vat = self.vat(country, utc(clock::now_ms()).date());
-        Ok(Recipient { customer, cost, vat, language })
+    /// The shop's time zone.
+    pub const fn zone(&self) -> &Zone {
+        &self.zone
     }
-}
 
-/// Reads a country that has a name.
-fn read_country(text: &str) -> Result<Country, String> {
-    let country = text.parse::<Country>().ok().filter(|country| text::countries::is_known(*country));
-    country.ok_or_else(|| format!("“{text}” is no country. Use its two capital letters, such as DE."))
-}
+    /// The current day in the shop's time zone.
+    pub fn today(&self) -> Date {
+        self.zone.day(clock::now_ms())
+    }
 
-/// The shop does not deliver to this country.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("the shop does not deliver to {0}")]
-pub struct NoDelivery(pub Country);
+    /// Whether tax is added to the prices at the checkout; otherwise they include it.
+    pub const fn adds_tax(&self) -> bool {
+        self.adds_tax
+    }
 
-impl From<NoDelivery> for Problem {
-    fn from(NoDelivery(country): NoDelivery) -> Self {
-        let detail = format!(
-            "The shop does not deliver to {country}: nothing was bought. GET /api/v1/shop lists the countries."
-        );
-        Self::definite(409, ProblemKind::NoDelivery, detail).at("customer.address.country")
+    /// Whether the shop's own books have the rate zero, and the line does not say why.
+    pub(crate) fn has_zero_without_reason(&self) -> bool {
+        self.home.as_ref().is_some_and(|home| self.tax_rates.has_zero_without_reason(home, self.today()))
+    }
+
+    /// Whether the tax of a delivery to this country depends on its state or province.
+    pub fn taxes_by_region(&self, country: Country) -> bool {
+        self.tax_rates.has_regions(country)
+    }
+
+    /// The tax classes that articles can have: `books`, `standard`, and those that have a rate.
+    pub fn tax_classes(&self) -> Vec<TaxClass> {
+        self.tax_rates.classes()
     }
 }
 
-/// A customer with the shop's terms at the time of the order.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Recipient {
-    /// The customer.
-    pub customer: Customer,
-    /// What the delivery costs; `None` for a collection.
-    pub cost: Option<DeliveryCost>,
-    vat: Option<VatRate>,
-    language: Language,
+/// Reads the texts of settings, and collects their errors.
+struct Reader<'a> {
+    values: &'a SettingTexts,
+    errors: Vec<SettingError>,
 }
 
-impl Recipient {
-    /// The terms of an order whose books cost this many cents.
-    pub fn terms(&self, id: CustomerId, books_cents: u64) -> Terms {
-        Terms {
-            customer: id,
-            handover: if self.cost.is_some() { Handover::Delivery } else { Handover::Collection },
-            payment: self.customer.payment,
-            delivery: self.cost.as_ref().map_or(Money::default(), |cost| cost.price_for(books_cents)),
-            vat: self.vat,
-            language: self.language.tag().into(),
-            books: Vec::new(),
+impl Reader<'_> {
+    /// Returns the default for a setting that is empty or wrong.
+    fn read<T: Default>(&mut self, setting: Setting, read: impl FnOnce(&str) -> Result<T, String>) -> T {
+        let value = self.values.get(&setting).map(|text| read(text)).transpose();
+        value.map_err(|message| self.errors.push(SettingError { setting, message })).ok().flatten().unwrap_or_default()
+    }
+
+    fn check_mail_server(&mut self, texts: Texts) {
+        let text = |setting| self.values.get(&setting).map_or("", String::as_str);
+        if text(Setting::Smtp).is_empty() {
+            return;
         }
+        let needs = [
+            (Setting::Smtp, text(Setting::Smtp).parse::<mail::Server>().is_ok(), texts.setup().no_mail_server()),
+            (Setting::Email, mail::is_address(text(Setting::Email)), texts.setup().no_sender()),
+            (Setting::Url, text(Setting::Url).parse::<ShopUrl>().is_ok(), texts.setup().no_url()),
+        ];
+        let unmet = needs.into_iter().filter(|(_, is_valid, _)| !is_valid);
+        self.errors.extend(unmet.map(|(setting, _, message)| SettingError { setting, message: message.into() }));
     }
 }
 
@@ -356,41 +374,7 @@ mod tests {
     use super::*;
 
     fn settings(texts: &[(Setting, &str)]) -> Result<ShopSettings, Vec<SettingError>> {
-        ShopSettings::read(texts.iter().map(|(setting, text)| (*setting, (*text).to_owned())).collect())
-    }
-
-    fn customer(country: Option<&str>) -> Customer {
-        let mut customer = serde_json::json!({"name": "Ada", "email": "ada@example.org", "payment": "invoice"});
-        if let Some(country) = country {
-            customer["address"] =
-                serde_json::json!({"street": "Main St 1", "postal_code": "1", "city": "X", "country": country});
-        }
-        serde_json::from_value(customer).expect("a customer")
-    }
-
-    #[test]
-    fn an_order_gets_the_terms_of_the_customers_country() {
-        let texts = [
-            (Setting::Country, "DE"),
-            (Setting::Delivery, "DE 3,90; 0 from 30\nAT 7.90"),
-            (Setting::Vat, "DE 7\nAT 10"),
-        ];
-        let settings = settings(&texts).expect("valid settings");
-        let terms = |country: Option<&str>, cents| {
-            let recipient = settings.recipient(customer(country), Language::English).expect("a recipient");
-            let terms = recipient.terms(CustomerId(uuid::Uuid::nil()), cents);
-            (terms.handover, terms.delivery.cents(), terms.vat.map(|rate| rate.to_string()))
-        };
-        assert_eq!(terms(None, 1000), (Handover::Collection, 0, Some("7".into())));
-        assert_eq!(terms(Some("DE"), 2999), (Handover::Delivery, 390, Some("7".into())));
-        assert_eq!(terms(Some("DE"), 3000), (Handover::Delivery, 0, Some("7".into())));
-        assert_eq!(terms(Some("AT"), 3000), (Handover::Delivery, 790, Some("10".into())));
-        let france = "FR".parse().expect("a country");
-        assert_eq!(settings.recipient(customer(Some("FR")), Language::English), Err(NoDelivery(france)));
-        assert!(
-            ShopSettings::default().recipient(customer(Some("DE")), Language::English).is_err(),
-            "a shop without prices does not deliver"
-        );
+        ShopSettings::read(texts.iter().map(|(setting, text)| (*setting, (*text).to_owned())).collect(), text::ENGLISH)
     }
 
     #[test]

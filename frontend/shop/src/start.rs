@@ -47,7 +47,7 @@ pub struct ShopConfig {
     pub frontends: Vec<Member>,
     /// The replicas of all tiers.
     pub members: Vec<Member>,
-    /// The currency sign after prices, if the operator has named one.
+    /// The currency sign of prices, if the operator has named one.
     pub currency: Option<String>,
     /// The file that lists the replicas; `None` if it is not read again.
     pub env_cfg: Option<PathBuf>,
@@ -72,7 +72,14 @@ impl Shop {
         let settings = Arc::new(SettingsStore::new(objects.clone(), secret));
         let mailer = Arc::new(Mailer::new(Arc::clone(&settings)));
         let customers = Arc::new(Customers::new(Arc::clone(orders), secret));
-        let checkout = Arc::new(Checkout::new(browse.clone(), Arc::clone(orders), Arc::clone(&customers), secret));
+        let checkout = Arc::new(Checkout::new(
+            browse.clone(),
+            Arc::clone(orders),
+            Arc::clone(&customers),
+            Arc::clone(&settings),
+            Arc::clone(&currency),
+            secret,
+        ));
         let order_service = OrderService {
             orders: Arc::clone(orders),
             customers,

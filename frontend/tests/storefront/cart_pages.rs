@@ -27,7 +27,7 @@ async fn a_cart_is_filled_changed_and_emptied_and_each_change_can_be_undone() {
     let empty = browser.opens("/cart").await;
     assert!(empty.status == 200 && empty.body.contains("Your cart is empty"), "{}", empty.body);
     let cart = browser.puts_in(1, 2).await;
-    for words in ["Added to your cart", "20.00\u{a0}€", "Total for 2 copies", "class=\"count\">2<"] {
+    for words in ["Added to your cart", "€20.00", "Total for 2 copies", "class=\"count\">2<"] {
         assert!(cart.body.contains(words), "{words}: {}", cart.body);
     }
     assert_eq!(cart.header("cache-control"), "private, no-store");
@@ -63,7 +63,7 @@ async fn changed_quantities_are_saved_by_the_checkout_and_every_other_button() {
     let gone_on = browser.posts("/cart", &cart, &with(("next", "/checkout"))).await;
     assert_eq!(gone_on.header("location"), "/checkout");
     let checkout = browser.follows(&gone_on).await;
-    for words in ["Total for 5 copies", "Order and pay · 50.00\u{a0}€"] {
+    for words in ["Total for 5 copies", "Order and pay · €50.00"] {
         assert!(checkout.body.contains(words), "{words}: {}", checkout.body);
     }
     let typed = [("was-1", "4"), ("quantity-1", "5"), ("was-3", "1"), ("quantity-3", "2")];
@@ -154,8 +154,7 @@ async fn missing_stock_and_changed_prices_are_shown_before_the_customer_pays() {
     stage.push(&[dearer]).await;
     let changed = browser.posts("/cart/items/4", &cart, &[("quantity", "3")]).await;
     let cart = browser.follows(&changed).await;
-    for words in [notice, "10.00\u{a0}€ when you added it", "11.00\u{a0}€ each", "Only 1 left, and 3 are in your cart"]
-    {
+    for words in [notice, "€10.00 when you added it", "€11.00 each", "Only 1 left, and 3 are in your cart"] {
         assert!(cart.body.contains(words), "{words}: {}", cart.body);
     }
     // A customer who sets the quantity has seen the current price.

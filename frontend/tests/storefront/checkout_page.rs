@@ -26,12 +26,12 @@ async fn a_guest_without_javascript_buys_a_book_and_finds_the_receipt_again() {
     let cart = guest.puts_in(3, 2).await;
     assert!(cart.body.contains("name=\"next\" value=\"/checkout\""));
     let checkout = guest.opens("/checkout").await;
-    for words in ["Order and pay · 30.00\u{a0}€", "You don’t need an account", "sign-in?next=%2Fcheckout"] {
+    for words in ["Order and pay · €30.00", "You don’t need an account", "sign-in?next=%2Fcheckout"] {
         assert!(checkout.body.contains(words), "{words}: {}", checkout.body);
     }
     let bought = presses(&mut guest, &checkout).await;
     let receipt = guest.follows(&bought).await;
-    for words in ["Order O7", "How to get a good grade", "2 × 10.00\u{a0}€", "Xen and the Art", "30.00\u{a0}€"] {
+    for words in ["Order O7", "How to get a good grade", "2 × €10.00", "Xen and the Art", "€30.00"] {
         assert!(receipt.body.contains(words), "{words}: {}", receipt.body);
     }
     assert!(!receipt.body.contains("class=\"count\""), "the cart is empty");
@@ -149,7 +149,7 @@ async fn every_line_without_enough_stock_is_named_with_a_remedy_and_nothing_is_b
     assert_eq!((stage.world.sold(1), stage.world.sold(2), stage.world.sold(3)), (2, 3, 0));
 }
 
-/// Raises the price of book 1 to 11.00 €.
+/// Raises the price of book 1 to €11.00.
 async fn becomes_dearer(stage: &Stage) {
     let dearer = {
         let mut books = stage.world.books.lock().expect("no panic");
@@ -170,8 +170,7 @@ async fn a_price_that_changed_since_the_page_was_seen_is_shown_before_it_is_paid
     becomes_dearer(&stage).await;
     let refused = presses(&mut browser, &page).await;
     assert_eq!((refused.status, stage.world.orders()), (409, 0), "{refused:?}");
-    for words in ["The price has changed: nothing was bought", "Your cart cost 20.00\u{a0}€", "costs 22.00\u{a0}€ now"]
-    {
+    for words in ["The price has changed: nothing was bought", "Your cart cost €20.00", "costs €22.00 now"] {
         assert!(refused.body.contains(words), "{words}: {}", refused.body);
     }
     assert_eq!(presses(&mut browser, &refused).await.status, 303);

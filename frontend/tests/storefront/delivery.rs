@@ -40,11 +40,9 @@ async fn a_guest_sees_and_pays_the_delivery_and_types_the_address_once() {
     let saved = sets(&mut operator, &stage, &[("delivery", "DE 3,90; 0 from 30\nAT 8"), ("vat", "DE 7")]).await;
     assert_eq!((saved.status, saved.header("location")), (303, "/desk/settings?saved"), "{saved:?}");
     let cart = guest.puts_in(1, 2).await;
-    assert!(cart.body.contains("Delivery to Germany: 3.90\u{a0}€, free from 30.00\u{a0}€."), "{}", cart.body);
+    assert!(cart.body.contains("Delivery to Germany: €3.90, free from €30.00."), "{}", cart.body);
     let page = guest.opens("/checkout").await;
-    for choice in
-        ["Germany: delivery 3.90\u{a0}€, total 23.90\u{a0}€", "Austria: delivery 8.00\u{a0}€, total 28.00\u{a0}€"]
-    {
+    for choice in ["Germany: delivery €3.90, total €23.90", "Austria: delivery €8.00, total €28.00"] {
         assert!(page.body.contains(choice), "{choice}: {}", page.body);
     }
     let incomplete = orders(&mut guest, &page, &[("handover", "delivery"), ("name", "Ada"), ("country", "DE")]).await;
@@ -54,8 +52,7 @@ async fn a_guest_sees_and_pays_the_delivery_and_types_the_address_once() {
     }
     let bought = orders(&mut guest, &incomplete, &ADA).await;
     let receipt = guest.follows(&bought).await;
-    for words in ["Kurfürstendamm 1<br>10719 Berlin", "3.90\u{a0}€", "23.90\u{a0}€", "includes 7 % VAT: 1.56\u{a0}€"]
-    {
+    for words in ["Kurfürstendamm 1<br>10719 Berlin", "€3.90", "€23.90", "includes 7 % VAT: €1.56"] {
         assert!(receipt.body.contains(words), "{words}: {}", receipt.body);
     }
     let id = bought.header("location").trim_start_matches("/orders/").split('?').next().expect("an id").to_owned();

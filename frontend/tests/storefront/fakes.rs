@@ -190,6 +190,7 @@ impl World {
             confirmed: true,
             advances: Vec::new(),
             terms: purchase.terms.clone(),
+            sold_taxes: purchase.taxes.clone(),
             events: Vec::new(),
         };
         let receipt = Receipt { order, copies: 2, state: OrderState::Settled, items };

@@ -57,9 +57,7 @@ async fn https_response_has_hsts() {
 async fn stock_and_prices_are_shown_as_text() {
     let stage = Stage::open().await;
     let mut browser = Browser::new(&stage);
-    for (id, stock, price) in
-        [(1, "In stock", "10.00\u{a0}€"), (4, "Last copy", "8.00\u{a0}€"), (5, "Sold out", "12.50\u{a0}€")]
-    {
+    for (id, stock, price) in [(1, "In stock", "€10.00"), (4, "Last copy", "€8.00"), (5, "Sold out", "€12.50")] {
         let page = browser.opens(&format!("/books/{id}")).await;
         assert!(page.body.contains(stock) && page.body.contains(price), "{id}: {}", page.body);
         assert_eq!(page.body.contains("name=\"key\""), id != 5, "a sold-out book has no form");
@@ -81,13 +79,9 @@ async fn a_purchase_leads_to_its_order_and_a_double_click_to_the_same_one() {
 
     let order = browser.opens(first.header("location")).await;
     assert_eq!(order.status, 200);
-    for words in [
-        "Order O7",
-        "How to get a good grade",
-        "10.00\u{a0}€",
-        "21 November 2025",
-        "name=\"robots\" content=\"noindex\"",
-    ] {
+    for words in
+        ["Order O7", "How to get a good grade", "€10.00", "21 November 2025", "name=\"robots\" content=\"noindex\""]
+    {
         assert!(order.body.contains(words), "{words}: {}", order.body);
     }
     assert_eq!(order.header("cache-control"), "private, no-store");

@@ -34,8 +34,8 @@ async fn a_book_that_has_become_dearer_is_bought_once_its_buyer_has_seen_the_new
     for words in [
         "<title>Please look again",
         "The price has changed: nothing was bought",
-        "<a href=\"#buy\">“How to get a good grade in 677 in 20 minutes a day.” cost 10.00\u{a0}€</a> when you last looked",
-        "and costs 11.00\u{a0}€ now.",
+        "<a href=\"#buy\">“How to get a good grade in 677 in 20 minutes a day.” cost €10.00</a> when you last looked",
+        "and costs €11.00 now.",
         "value=\"2\"",
     ] {
         assert!(refused.body.contains(words), "{words}: {}", refused.body);
@@ -60,15 +60,14 @@ async fn giver_sees_the_price_and_its_changes() {
     assert!(!own.body.contains("class=\"price\""), "{}", own.body);
     let path = to_read(&own);
     let page = giver.opens(&path).await;
-    assert!(page.body.contains("10.00\u{a0}€") && page.body.contains("In stock"), "{}", page.body);
+    assert!(page.body.contains("€10.00") && page.body.contains("In stock"), "{}", page.body);
     set_price(&stage, 1100).await;
     let gives = async |giver: &mut Browser<'_>, page: &Answer| {
         giver.posts(&path, page, &[("do", "give"), ("item", "1"), ("price", &page.field("price"))]).await
     };
     let refused = gives(&mut giver, &page).await;
     assert_eq!((refused.status, stage.world.orders()), (409, 0), "{refused:?}");
-    for words in
-        ["The price has changed: nothing was bought", "<a href=\"#give-1\">", "id=\"give-1\"", "11.00\u{a0}€ now"]
+    for words in ["The price has changed: nothing was bought", "<a href=\"#give-1\">", "id=\"give-1\"", "€11.00 now"]
     {
         assert!(refused.body.contains(words), "{words}: {}", refused.body);
     }

@@ -24,7 +24,9 @@ mod offline;
 mod orders;
 mod scripts;
 mod search;
+mod setup;
 mod status;
+mod tax;
 mod withdrawal;
 
 pub use accounts::AccountTexts;
@@ -51,5 +53,7 @@ pub use offline::OfflineTexts;
 pub use orders::OrderTexts;
 pub use scripts::ScriptTexts;
 pub use search::SearchTexts;
+pub use setup::SetupTexts;
 pub use status::StatusTexts;
+pub use tax::TaxTexts;
 pub use withdrawal::WithdrawalTexts;

@@ -9,6 +9,11 @@ pub fn is_known(country: Country) -> bool {
     COUNTRIES.name(&country.to_string(), Language::default()).is_some()
 }
 
+/// Returns the country with this name in one of the shop's languages.
+pub fn find(name: &str) -> Option<Country> {
+    COUNTRIES.code(name)?.parse().ok()
+}
+
 /// Returns the name of a country, or its code if it has none.
 pub fn name(country: Country, language: Language) -> String {
     let code = country.to_string();

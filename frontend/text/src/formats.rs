@@ -1,11 +1,12 @@
 //! Formats numbers, money, dates and lists of names in the reader's language. Templates neither count nor compute.
 
 use crate::{ENGLISH, Texts};
-use domain::money::has_decimals;
-use domain::{Published, VatRate};
-use time::OffsetDateTime;
+use domain::Published;
+use domain::calendar::{Date, Zone};
+use domain::money::{currency_sign, has_decimals};
+use domain::tax::TaxRate;
 
-/// Formats `cents` in English: `12.50 €`.
+/// Formats `cents` in English: `€12.50`.
 pub fn money(cents: u64, currency: &str) -> String {
     ENGLISH.money(cents, currency)
 }
@@ -25,17 +26,10 @@ pub struct Moment {
 }
 
 impl Moment {
-    /// Formats a time in Unix milliseconds, in English.
+    /// Formats a time in Unix milliseconds, in English and UTC.
     pub fn from_ms(ms: u64) -> Self {
-        ENGLISH.moment(ms)
+        ENGLISH.moment(ms, &Zone::UTC)
     }
-}
-
-/// Returns a time in Unix milliseconds in UTC. A time after the year 9999 comes from a broken clock. It becomes 1970, which is
-/// obviously wrong.
-pub fn utc(ms: u64) -> OffsetDateTime {
-    OffsetDateTime::from_unix_timestamp(i64::try_from(ms / 1000).unwrap_or(i64::MAX))
-        .unwrap_or(OffsetDateTime::UNIX_EPOCH)
 }
 
 impl Texts {
@@ -57,19 +51,30 @@ impl Texts {
         self.formats().titles().format(titles)
     }
 
-    /// Formats a VAT rate without its sign: `5.5`.
-    pub fn percent(self, rate: VatRate) -> String {
+    /// Formats a tax rate without its sign: `5.5`.
+    pub fn percent(self, rate: TaxRate) -> String {
         rate.to_string().replace('.', self.formats().decimal_separator())
     }
 
-    /// Formats an amount: `12.50 €`, `1,500 ¥`, with a non-breaking space.
+    /// Formats an amount with the sign where the language puts it: `€12.50`, `12,50 €`, `CHF 12.50`, `¥1,500`.
     pub fn money(self, cents: u64, currency: &str) -> String {
-        let (whole, hundredths) = (self.number(cents / 100), cents % 100);
+        let mut amount = self.number(cents / 100);
+        let hundredths = cents % 100;
         // A part of a yen can't be paid, but an operator who entered one has to see it.
-        if hundredths == 0 && !has_decimals(currency) {
-            return format!("{whole}\u{a0}{currency}");
+        if hundredths > 0 || has_decimals(currency) {
+            amount = format!("{amount}{}{hundredths:02}", self.formats().decimal_separator());
         }
-        format!("{whole}{}{hundredths:02}\u{a0}{currency}", self.formats().decimal_separator())
+        match currency_sign(currency) {
+            sign if sign.ends_with(|last: char| last.is_alphabetic() || last == '.') => {
+                self.formats().money_with_letters(sign, amount)
+            }
+            sign => self.formats().money(sign, amount),
+        }
+    }
+
+    /// Formats an amount that may be negative: `-€12.50`.
+    pub fn signed_money(self, cents: i64, currency: &str) -> String {
+        format!("{}{}", if cents < 0 { "-" } else { "" }, self.money(cents.unsigned_abs(), currency))
     }
 
     /// Formats the stored names `A; B; C` as `A, B and C`.
@@ -82,21 +87,17 @@ impl Texts {
         }
     }
 
-    /// Formats the day of a time in Unix milliseconds.
-    pub fn day(self, ms: u64) -> String {
-        let at = utc(ms);
-        self.formats().date(at.day(), self.month(at.month().into()), at.year())
+    /// Formats a day: `17 May 2024`.
+    pub fn day(self, day: Date) -> String {
+        self.formats().date(day.day(), self.month(day.month().unsigned_abs()), day.year())
     }
 
-    /// Formats a time in Unix milliseconds.
-    pub fn moment(self, ms: u64) -> Moment {
-        let at = utc(ms);
-        let (year, month, day) = (at.year(), u8::from(at.month()), at.day());
-        let (hour, minute, second) = (at.hour(), at.minute(), at.second());
-        let date = self.day(ms);
+    /// Formats a time in Unix milliseconds, with the abbreviation of its zone.
+    pub fn moment(self, ms: u64, zone: &Zone) -> Moment {
+        let local = zone.local_time(ms);
         Moment {
-            shown: self.formats().moment(date, format!("{hour:02}:{minute:02}")),
-            machine: format!("{year:04}-{month:02}-{day:02}T{hour:02}:{minute:02}:{second:02}Z"),
+            shown: self.formats().moment(self.day(local.date()), local.strftime("%H:%M"), local.strftime("%Z")),
+            machine: local.timestamp().strftime("%Y-%m-%dT%H:%M:%SZ").to_string(),
         }
     }
 
@@ -140,10 +141,12 @@ mod tests {
     #[test]
     fn money_has_the_decimals_of_its_currency_and_the_separators_of_the_language() {
         for (cents, currency, english, german) in [
-            (150_000, "¥", "1,500\u{a0}¥", "1.500\u{a0}¥"),
-            (150_000, "JPY", "1,500\u{a0}JPY", "1.500\u{a0}JPY"),
-            (150_050, "JPY", "1,500.50\u{a0}JPY", "1.500,50\u{a0}JPY"),
-            (150_000, "kr", "1,500.00\u{a0}kr", "1.500,00\u{a0}kr"),
+            (150_000, "¥", "¥1,500", "1.500\u{a0}¥"),
+            (150_000, "JPY", "¥1,500", "1.500\u{a0}¥"),
+            (150_050, "JPY", "¥1,500.50", "1.500,50\u{a0}¥"),
+            (1_299, "USD", "$12.99", "12,99\u{a0}$"),
+            (1_299, "CHF", "CHF\u{a0}12.99", "12,99\u{a0}CHF"),
+            (150_000, "kr", "kr\u{a0}1,500.00", "1.500,00\u{a0}kr"),
         ] {
             assert_eq!(
                 (ENGLISH.money(cents, currency), GERMAN.money(cents, currency)),
@@ -151,10 +154,10 @@ mod tests {
             );
         }
         for (cents, english, german) in [
-            (1250, "12.50\u{a0}€", "12,50\u{a0}€"),
-            (5, "0.05\u{a0}€", "0,05\u{a0}€"),
-            (99_999, "999.99\u{a0}€", "999,99\u{a0}€"),
-            (123_456_789, "1,234,567.89\u{a0}€", "1.234.567,89\u{a0}€"),
+            (1250, "€12.50", "12,50\u{a0}€"),
+            (5, "€0.05", "0,05\u{a0}€"),
+            (99_999, "€999.99", "999,99\u{a0}€"),
+            (123_456_789, "€1,234,567.89", "1.234.567,89\u{a0}€"),
         ] {
             assert_eq!((ENGLISH.money(cents, "€"), GERMAN.money(cents, "€")), (english.into(), german.into()));
         }
@@ -198,12 +201,15 @@ mod tests {
     }
 
     #[test]
-    fn a_moment_is_shown_in_utc() {
-        let moment = ENGLISH.moment(1_763_695_929_123);
+    fn a_moment_is_shown_in_its_zone() {
+        let in_chicago = ENGLISH.moment(1_763_695_929_123, &"America/Chicago".parse().expect("a zone"));
+        assert_eq!(in_chicago.shown, "20 November 2025, 21:32 CST");
+        assert_eq!(in_chicago.machine, "2025-11-21T03:32:09Z");
+        let moment = ENGLISH.moment(1_763_695_929_123, &Zone::UTC);
         assert_eq!(moment.shown, "21 November 2025, 03:32 UTC");
-        assert_eq!(GERMAN.moment(1_763_695_929_123).shown, "21. November 2025, 03:32 Uhr (UTC)");
+        assert_eq!(GERMAN.moment(1_763_695_929_123, &Zone::UTC).shown, "21. November 2025, 03:32 Uhr (UTC)");
         assert_eq!(moment.machine, "2025-11-21T03:32:09Z");
-        assert_eq!(ENGLISH.moment(u64::MAX).machine, "1970-01-01T00:00:00Z");
+        assert_eq!(ENGLISH.moment(u64::MAX, &Zone::UTC).machine, "1970-01-01T00:00:00Z");
     }
 
     #[test]

@@ -3,6 +3,7 @@
 use crate::names::LANGUAGES;
 use crate::{Language, Texts, countries};
 use domain::order::{Order, OrderState};
+use domain::tax::Exemption;
 use domain::{Format, Fulfilment, ItemId};
 use public_api::customer::Customer;
 
@@ -32,6 +33,18 @@ impl Texts {
             lines.push(countries::name(address.country, self.language));
         }
         lines
+    }
+
+    /// Returns why a supply has no tax, in lower case.
+    pub const fn exemption(self, exemption: Exemption) -> &'static str {
+        match exemption {
+            Exemption::Export => self.tax().export(),
+            Exemption::IntraCommunity => self.tax().intra_community(),
+            Exemption::ReverseCharge => self.tax().reverse_charge(),
+            Exemption::SmallBusiness => self.tax().small_business(),
+            Exemption::ZeroRated => self.tax().zero_rated(),
+            Exemption::ExemptCustomer => self.tax().exempt_customer(),
+        }
     }
 
     /// Returns the name of a book's format.

@@ -18,6 +18,13 @@ impl NameTable {
         let line = lines.find(|line| line.split('|').next() == Some(code))?;
         line.split('|').nth(column)
     }
+
+    /// Returns the code for a name in any language and letter case.
+    pub(crate) fn code(&self, name: &str) -> Option<&'static str> {
+        let name = name.to_lowercase();
+        let line = self.0.lines().skip(1).find(|line| line.split('|').any(|other| other.to_lowercase() == name))?;
+        line.split('|').next()
+    }
 }
 
 #[cfg(test)]

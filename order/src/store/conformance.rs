@@ -3,7 +3,8 @@
 
 use super::{JOURNALLED, OrderTables, Store};
 use cluster::Tier;
-use domain::billing::Letterhead;
+use domain::billing::{DocumentDraft, DueDocument, Letterhead};
+use domain::calendar::{Date, Zone};
 use domain::customer::{CustomerId, Handover, Payment, Terms};
 use domain::event::{EventKind, Mail};
 use domain::sale::{RecordedSale, Sale, SaleRef, SoldLine};
@@ -36,6 +37,7 @@ impl Opened {
             handover: Handover::Delivery,
             payment: Payment::Invoice,
             delivery: Money::from_cents(390).expect("a price"),
+            tariff: None,
             vat: None,
             language: "en".into(),
             books: Vec::new(),
@@ -52,9 +54,21 @@ impl Opened {
             .expect("written");
     }
 
+    /// Asks for the invoice of an order from `place_for`, whether it has one or not.
+    async fn issue(&self, order: OrderId, address: Option<CustomerId>) {
+        let stored = self.store.orders(vec![order]).await.expect("read")[&order].order.clone();
+        let due = DueDocument { index: 0, lines: stored.lines.clone(), amounts: stored.ordered_amounts() };
+        let draft = DocumentDraft { due, day: day(5), letterhead: Letterhead { address, ..Letterhead::default() } };
+        self.ask(order, EventRequest::Issue(Box::new(draft))).await;
+    }
+
     async fn record(&self, order: OrderId, kind: EventKind) {
         self.ask(order, EventRequest::Record(kind, domain::OperatorName::default())).await;
     }
+}
+
+fn day(number: u64) -> Date {
+    Zone::UTC.day(number * DAY_MS)
 }
 
 const CATALOG: ActorId = ActorId::from_bits(7);
@@ -79,7 +93,8 @@ fn sale(number: u64, buyer: &str) -> RecordedSale {
     let line = SoldLine { item: ItemId(1), quantity: Quantity::ONE, cost: Money::default() };
     let order = OrderId(uuid::Uuid::from_u128(number.into()));
     let buyer: Buyer = buyer.parse().expect("a buyer");
-    let sale = Sale { order, number: OrderNumber(number), buyer, lines: vec![line], at_ms: number, terms: None };
+    let sale =
+        Sale { order, number: OrderNumber(number), buyer, lines: vec![line], at_ms: number, terms: None, taxes: None };
     RecordedSale::new(sale, SaleRef { actor: CATALOG, seq: number })
 }
 
@@ -159,7 +174,7 @@ async fn the_data_of_a_customer_are_kept_until_they_are_erased(engine: Engine) {
     assert_eq!(tier.store.missing_customers(None, 9).await.expect("read"), [id(2)]);
     keep(id(3), "on the invoice").await;
     tier.record(order, EventKind::Paid(390)).await;
-    tier.ask(order, EventRequest::Issue(Letterhead { address: Some(id(3)), ..Letterhead::default() })).await;
+    tier.issue(order, Some(id(3))).await;
     tier.record(order, EventKind::Erased).await;
     assert!(read(id(3)).await.is_some(), "an invoice keeps its address");
     tier.record(order, EventKind::InvoiceAddressErased).await;
@@ -182,7 +197,7 @@ async fn tasks_numbers_and_reports_follow_from_events(engine: Engine) {
         orders.push(order);
     }
     assert_eq!(due().await, [Task::Issue(0); 3]);
-    let issue = |order: &OrderId| tier.ask(*order, EventRequest::Issue(Letterhead::default()));
+    let issue = |order: &OrderId| tier.issue(*order, None);
     issue(&orders[0]).await;
     futures::future::join_all(orders.iter().chain(&orders).map(issue)).await;
     assert_eq!(due().await, [Task::Mail(Mail::Received); 3]);
@@ -194,9 +209,10 @@ async fn tasks_numbers_and_reports_follow_from_events(engine: Engine) {
         assert_eq!((numbers(&first), first.more, numbers(&second), second.more), (vec![1, 2], 1, vec![3], 0));
     }
     for (first, days) in [(0, 2), (5, 1)] {
-        let report = tier.store.report(Period { first, last: 5 }).await.expect("read");
+        let report =
+            tier.store.report(Period { first: day(first), last: day(5), zone: Zone::UTC }).await.expect("read");
         assert_eq!(report.documents.keys().collect::<Vec<_>>(), ["A-000001", "A-000002", "A-000003"]);
-        assert_eq!((report.days.len(), report.days[&5].takings[0].gross), (days, 3 * 390));
+        assert_eq!((report.days.len(), report.days[&day(5)].takings[0].amount.gross), (days, 3 * 390));
     }
     tier.replica.stop().await;
     tier.writer.finished().await;

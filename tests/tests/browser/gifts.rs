@@ -77,7 +77,7 @@ async fn no_state_of_a_page_for_those_who_give_breaks_a_rule_of_accessibility(en
     // A script keeps the price of an open page up to date. Without it, the page may send an old price.
     let reader = driver.browser().await;
     reader.opens(&format!("{}/books/11", shop.url("frontend"))).await;
-    reader.says("#offer .price", "9.50 €").await;
+    reader.says("#offer .price", "€9.50").await;
     let is_old =
         "document.querySelector('[name=price]').value = '900'; document.querySelector('.buy .button').click();";
     reader.at_once(is_old, &[]).await;

@@ -107,7 +107,7 @@ async fn a_guest_skips_to_the_page_searches_and_orders_and_is_led_to_what_falls_
         browser.presses(Key::Enter).await;
         browser.has_focus("#mend-18").await;
         browser.sends(Key::Space).await;
-        browser.says("#order", "Order and pay · 75.60 €").await;
+        browser.says("#order", "Order and pay · €75.60").await;
         browser.has_focus(".total").await;
         browser.walks_to("#order").await;
         browser.sends(Key::Space).await;
@@ -192,7 +192,7 @@ async fn an_operator_signs_in_sets_a_price_ticks_a_box_and_signs_out(engine: Eng
         browser.says("h1", "Dubliners").await;
         fill_field(&browser, "form:has([value=price]) [name=value]", "7.50").await;
         browser.sends(Key::Enter).await;
-        browser.says("dl.facts div:nth-child(2) dd", "7.50 €").await;
+        browser.says("dl.facts div:nth-child(2) dd", "€7.50").await;
         fill_field(&browser, "form:has([value=count]) [name=value]", "7").await;
         browser.presses(Key::Tab).await;
         browser.has_focus("[name=force]").await;

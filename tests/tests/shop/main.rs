@@ -43,6 +43,7 @@ mod selling;
 mod service;
 mod staff;
 mod stock_count;
+mod trade;
 mod weight;
 mod with_postgres;
 mod zookeeper;

@@ -32,6 +32,7 @@ fn placed(order: u128, actor: ActorId, units: u64) -> RecordedSale {
         lines: vec![SoldLine { item: BOOK, quantity, cost: Money::default() }],
         at_ms: 0,
         terms: None,
+        taxes: None,
     };
     RecordedSale::new(sale, SaleRef { actor, seq: 9 })
 }

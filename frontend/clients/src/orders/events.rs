@@ -51,8 +51,8 @@ impl Orders {
     }
 
     /// Returns the figures of a period.
-    pub async fn report(&self, period: Period) -> Result<Report, Problem> {
-        self.at_first(paths::REPORT, &period, REPORT_TIMEOUT).await
+    pub async fn report(&self, period: &Period) -> Result<Report, Problem> {
+        self.at_first(paths::REPORT, period, REPORT_TIMEOUT).await
     }
 
     async fn at_first<T: DeserializeOwned>(

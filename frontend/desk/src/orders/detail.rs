@@ -15,6 +15,7 @@ use order_rules::tasks::missed_mails;
 use shop::desk::OperatorSession;
 use shop::orders::document_text;
 use shop::orders::packing::{awaits_cancellation, lines_to_pack};
+use shop::totals::Totals;
 use shop::{Shop, mails};
 use text::Texts;
 use text::formats::Moment;
@@ -33,8 +34,8 @@ struct OrderPage {
     /// A sentence about other numbers of the same order.
     also: Option<String>,
     lines: Vec<OrderLine>,
-    delivery: Option<String>,
-    total: String,
+    totals: Totals,
+    is_delivery: bool,
     /// The customer, delivery and payment; empty for an anonymous order.
     recipient: Vec<recipient::Fact>,
     actions: Vec<Action>,
@@ -146,13 +147,13 @@ pub(super) async fn render(
         title: format!("{}: {}", texts.order_name(order), state_name(texts, order.fulfilment())),
         href: href(order),
         also: (!also.is_empty()).then(|| texts.orders().other_numbers(also.join(", "))),
-        delivery: order.is_delivery().then(|| texts.money(order.ordered().delivery.cents().into(), &shop.currency)),
-        total: texts.money(order.total_cents(), &shop.currency),
+        totals: Totals::from_order(texts, &shop.currency, order),
+        is_delivery: order.is_delivery(),
         recipient: recipient::facts(texts, order, customer.as_ref()),
         actions: actions(shop, texts, order),
         returns: lines.iter().map(return_form).filter(|form| form.max > 0).collect(),
         documents: document::links(texts, order, &href(order)),
-        history: history(texts, &shop.currency, order, &lines),
+        history: history(texts, shop, order, &lines),
         lines,
         notice: notice
             .or_else(|| awaits_cancellation(order).then(|| Notice::refusal(texts.desk_orders().all_withdrawn()))),
@@ -210,7 +211,7 @@ fn actions(shop: &Shop, texts: Texts, order: &Order) -> Vec<Action> {
     steps.iter().map(step).chain(payments).chain(others.into_iter().flatten()).collect()
 }
 
-fn history(texts: Texts, currency: &str, order: &Order, lines: &[OrderLine]) -> Vec<(Moment, String)> {
+fn history(texts: Texts, shop: &Shop, order: &Order, lines: &[OrderLine]) -> Vec<(Moment, String)> {
     let title = |item| lines.iter().find(|line| line.item == item).map_or("", |line| &line.title);
     let mut history = vec![(order.created_ms, texts.desk_orders().placed().to_owned())];
     history.extend(order.advances.iter().map(|step| match step.cancelled_line {
@@ -218,11 +219,12 @@ fn history(texts: Texts, currency: &str, order: &Order, lines: &[OrderLine]) -> 
         None => (step.at_ms, state_name(texts, step.to).into()),
     }));
     for Event { at_ms, kind, by } in &order.events {
-        let what = describe(texts, currency, order, kind, title);
+        let what = describe(texts, &shop.currency, order, kind, title);
         history.push((*at_ms, if by.is_anonymous() { what } else { format!("{what} ({by})") }));
     }
     history.sort_by_key(|(ms, _)| *ms);
-    history.into_iter().map(|(ms, what)| (texts.moment(ms), what)).collect()
+    let settings = shop.settings.current();
+    history.into_iter().map(|(ms, what)| (texts.moment(ms, settings.zone()), what)).collect()
 }
 
 fn describe<'a>(
@@ -236,6 +238,11 @@ fn describe<'a>(
     match event {
         EventKind::Paid(cents) => texts.orders().paid(texts.money(*cents, currency)),
         EventKind::Refunded(cents) => texts.orders().refunded(texts.money(*cents, currency)),
+        EventKind::Booked(booking) => texts.orders().paid(texts.signed_money(booking.takings(), currency)),
+        EventKind::Reversed(booking) => texts.orders().paid(texts.signed_money(-booking.takings(), currency)),
+        EventKind::Assessed(_) => texts.tax().assessed().into(),
+        EventKind::Exempted(Some(reason)) => texts.tax().no_tax(texts.exemption(*reason)),
+        EventKind::Exempted(None) => texts.tax().exemption_removed().into(),
         EventKind::Withdrawn(_) => texts.desk_orders().withdrawal().into(),
         EventKind::Returned(one) => {
             let disposal = match one.disposal {

@@ -83,7 +83,11 @@ async fn slip(shop: &Shop, request: &HttpRequest, number: &str) -> Result<SlipPa
         href: href(&order),
         sender: std::iter::once(settings.name()).chain(settings.address()).collect::<Vec<_>>().join(" · "),
         label: customer.as_ref().map_or(absent, |customer| texts.address_label(customer).join("\n")),
-        title: format!("{} · {}", texts.order_name(&order), texts.day(order.created_ms)),
+        title: format!(
+            "{} · {}",
+            texts.order_name(&order),
+            texts.day(shop.settings.current().zone().day(order.created_ms))
+        ),
         lines: OrderLine::open(shop, texts, &order).await,
         gift_message: customer.and_then(|customer| customer.gift_message).map(String::from),
     })

@@ -3,6 +3,8 @@
 use super::Draft;
 use crate::customers::one_line;
 use crate::settings::{Setting, ShopSettings};
+use crate::totals::Totals;
+use domain::calendar::Zone;
 use domain::event::{EventKind, Mail};
 use domain::order::Order;
 use domain::sale::SoldLine;
@@ -36,7 +38,7 @@ pub(crate) fn order_mail(
     let mut paragraphs = vec![
         texts.mails().greeting(one_line(customer.name.as_str())),
         settings.mails().get(name, texts.language).unwrap_or(default).into(),
-        details(texts, currency, order, mail).join("\n"),
+        details(texts, currency, settings.zone(), order, mail).join("\n"),
     ];
     if order.is_delivery() && matches!(mail, Mail::Received | Mail::Sent) {
         // Without empty lines, which would let a visitor write paragraphs in the shop's name.
@@ -57,7 +59,7 @@ pub(crate) fn order_mail(
 }
 
 /// Returns the books and amounts that a mail is about, line by line.
-fn details(texts: Texts, currency: &str, order: &Order, mail: Mail) -> Vec<String> {
+fn details(texts: Texts, currency: &str, zone: &Zone, order: &Order, mail: Mail) -> Vec<String> {
     let book = |line: &SoldLine| {
         let units = line.quantity.units();
         format!("{units} × {}: {}", texts.sold_title(order, line.item), texts.money(line.cost.times(units), currency))
@@ -71,24 +73,9 @@ fn details(texts: Texts, currency: &str, order: &Order, mail: Mail) -> Vec<Strin
                         && matches!(&event.kind, EventKind::Withdrawn(items) if items.contains(&line.item))
                 })
             };
-            let receipt = texts.withdrawal().received(texts.moment(at_ms).shown);
+            let receipt = texts.withdrawal().received(texts.moment(at_ms, zone).shown);
             order.lines.iter().filter(is_named).map(book).chain([receipt]).collect()
         }
-        _ => {
-            let (charges, total) = (order.ordered(), order.total_cents());
-            let sum = |name: &str, cents| format!("{name}: {}", texts.money(cents, currency));
-            let delivery = order.is_delivery().then(|| sum(texts.orders().delivery(), charges.delivery.cents().into()));
-            let vat = order
-                .vat()
-                .map(|rate| texts.orders().vat(texts.percent(rate), texts.money(rate.within(total), currency)));
-            charges
-                .lines
-                .iter()
-                .map(book)
-                .chain(delivery)
-                .chain([sum(texts.orders().total(), total)])
-                .chain(vat)
-                .collect()
-        }
+        _ => order.ordered().lines.iter().map(book).chain(Totals::from_order(texts, currency, order).lines()).collect(),
     }
 }

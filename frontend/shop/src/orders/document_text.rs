@@ -49,22 +49,24 @@ impl DocumentText {
         let (texts, Document { charges, letterhead, .. }) = (Texts::for_order(order), document);
         let sign = if document.is_invoice() { "" } else { "-" };
         let amount = |cents| format!("{sign}{}", texts.money(cents, &letterhead.currency));
+        let amounts = order.document_amounts(document);
         let row = |line: &SoldLine| {
             let isbn = order.sold_book(line.item).and_then(|book| book.isbn).map(|isbn| format!(", ISBN {isbn}"));
             let (book, units) = (texts.sold_title(order, line.item) + &isbn.unwrap_or_default(), line.quantity.units());
             [book, units.to_string(), amount(line.cost.cents().into()), amount(line.cost.times(units))]
         };
-        let delivery = (!charges.delivery.is_zero()).then(|| {
-            [texts.orders().delivery().into(), String::new(), String::new(), amount(charges.delivery.cents().into())]
+        let delivery = (amounts.delivery() != 0).then(|| {
+            [texts.orders().delivery().into(), String::new(), String::new(), amount(amounts.delivery().unsigned_abs())]
         });
-        let (total, tax) = (charges.total_cents(), order.tax_of(document));
-        let taxes = order.vat().into_iter().flat_map(|rate| {
+        let total = amounts.total_cents();
+        let taxes = amounts.rates.iter().filter_map(|rate| Some((rate.tax?.rate, rate))).flat_map(|(rate, amounts)| {
             [
-                (texts.documents().net().into(), amount(total - tax)),
-                (texts.documents().vat(texts.percent(rate)), amount(tax)),
+                (texts.documents().net().into(), amount(amounts.net.unsigned_abs())),
+                (texts.documents().vat(texts.percent(rate)), amount(amounts.tax_cents.unsigned_abs())),
             ]
         });
-        let mut facts = vec![texts.documents().issued_on(texts.day(at_ms)), texts.order_name(order)];
+        let mut facts =
+            vec![texts.documents().issued_on(texts.day(document.day_of_issue(at_ms))), texts.order_name(order)];
         facts.extend(
             order
                 .valid_document(0)
@@ -122,7 +124,12 @@ impl DocumentText {
 /// Uses only what happened before `issued_ms`, so that the invoice stays the same.
 fn invoice_remarks(texts: Texts, order: &Order, letterhead: &Letterhead, issued_ms: u64) -> String {
     let was_packed = order.advances.iter().any(|step| step.to == Fulfilment::Packed && step.at_ms <= issued_ms);
-    let payment = match order.payment().filter(|(paid_ms, _)| *paid_ms <= issued_ms) {
+    let payment = match order
+        .bookings()
+        .first()
+        .map(|one| (one.at_ms, one.booking.cents))
+        .filter(|(paid_ms, _)| *paid_ms <= issued_ms)
+    {
         Some(_) if !was_packed => return texts.documents().paid_in_advance().into(),
         Some((_, cents)) => texts.orders().paid(texts.money(cents, &letterhead.currency)),
         None => {

@@ -6,7 +6,7 @@
 use super::OrderService;
 use super::document_text::DocumentText;
 use crate::settings::{Setting, ShopSettings};
-use domain::billing::{Document, Letterhead};
+use domain::billing::{DocumentDraft, Letterhead};
 use domain::customer::CustomerId;
 use domain::event::EventKind;
 use domain::order::Order;
@@ -31,28 +31,21 @@ impl OrderService {
 
     /// Issues the document that is due, and returns the order. The first one is the invoice.
     pub(super) async fn issue_document(&self, order: &Order) -> Result<Order, Problem> {
-        match order.valid_document(0) {
-            None => self.issue_invoice(order).await,
-            Some(invoice) => self.issue_credit_note(order, invoice).await,
-        }
-    }
-
-    async fn issue_invoice(&self, order: &Order) -> Result<Order, Problem> {
+        let order = self.assess(order).await?;
+        let Some(due) = order.document_due() else { return Ok(order) };
         let settings = self.settings.loaded().await?;
-        let letterhead = Letterhead {
-            seller: seller(&settings, order),
-            bank: settings.text(Setting::Bank).to_owned(),
-            currency: self.currency.confirmed()?.to_owned(),
-            address: self.store_invoice_address(order).await?,
+        let seller = seller(&settings, &order);
+        let letterhead = match order.valid_document(0) {
+            Some(invoice) => Letterhead { seller, bank: String::new(), ..invoice.letterhead.clone() },
+            None => Letterhead {
+                seller,
+                bank: settings.text(Setting::Bank).to_owned(),
+                currency: self.currency.confirmed()?.to_owned(),
+                address: self.store_invoice_address(&order).await?,
+            },
         };
-        self.orders.record_event(order.number, EventRequest::Issue(letterhead)).await
-    }
-
-    async fn issue_credit_note(&self, order: &Order, invoice: &Document) -> Result<Order, Problem> {
-        let settings = self.settings.loaded().await?;
-        let letterhead =
-            Letterhead { seller: seller(&settings, order), bank: String::new(), ..invoice.letterhead.clone() };
-        self.orders.record_event(order.number, EventRequest::Issue(letterhead)).await
+        let draft = DocumentDraft { due, day: settings.today(), letterhead };
+        self.orders.record_event(order.number, EventRequest::Issue(Box::new(draft))).await
     }
 
     /// Stores the customer's address a second time, without the data that an invoice does not need.

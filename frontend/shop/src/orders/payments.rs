@@ -9,7 +9,9 @@ use domain::{OperatorName, Problem};
 impl OrderService {
     /// Records that the customer has paid. That issues the invoice, if the order has none yet.
     pub async fn record_payment(&self, order: &Order, cents: u64, by: &OperatorName) -> Result<Order, Problem> {
-        self.record_for_staff(order, EventKind::Paid(cents), by).await
+        // An anonymous order gets no invoice, so this is its last chance to get the rates of the day.
+        let order = self.assess(order).await?;
+        self.record_for_staff(&order, EventKind::Paid(cents), by).await
     }
 
     /// Records that books came back. Copies for the shelf go on sale again, and credited ones get a credit note.

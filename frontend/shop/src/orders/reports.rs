@@ -14,7 +14,7 @@ const MAX_LOOKUPS: usize = 64;
 #[expect(clippy::missing_errors_doc, reason = "the type describes them")]
 impl OrderService {
     /// Returns the figures of a period.
-    pub async fn report(&self, period: Period) -> Result<Report, Problem> {
+    pub async fn report(&self, period: &Period) -> Result<Report, Problem> {
         self.orders.report(period).await
     }
 

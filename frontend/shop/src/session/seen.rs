@@ -204,6 +204,7 @@ pub(super) mod tests {
             confirmed: true,
             advances: Vec::new(),
             terms: None,
+            sold_taxes: None,
             events: Vec::new(),
         };
         Receipt { order, copies: 1, state: OrderState::Confirmed, items: Vec::new() }

@@ -1,48 +1,33 @@
 //! What a delivery costs: a line per country, such as `DE 3.90; 0 from 30`.
 
-use super::read_country;
-use domain::Money;
+use super::typed;
+use domain::billing::Tariff;
 use domain::customer::Country;
-use std::str::FromStr;
+use text::Texts;
 
 /// What a delivery to a country costs.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DeliveryCost {
     /// The country.
     pub country: Country,
-    /// The price for any order.
-    pub price: Money,
-    /// Other prices for larger orders: the least total of the books, and the price from there on. Sorted by total.
-    pub steps: Vec<(Money, Money)>,
+    /// The prices.
+    pub tariff: Tariff,
 }
 
 impl DeliveryCost {
-    /// The price for books that cost this many cents.
-    pub fn price_for(&self, books_cents: u64) -> Money {
-        let reached = self.steps.iter().take_while(|(from, _)| u64::from(from.cents()) <= books_cents);
-        reached.last().map_or(self.price, |(_, price)| *price)
-    }
-
-    /// The least total of books that are delivered free of charge, if larger orders are.
-    pub fn free_from(&self) -> Option<Money> {
-        self.steps.iter().find(|(_, price)| price.is_zero()).map(|(from, _)| *from)
-    }
-}
-
-impl FromStr for DeliveryCost {
-    type Err = String;
-    fn from_str(line: &str) -> Result<Self, String> {
-        let wrong = || format!("“{line}” is no price of a delivery. Write it like “DE 3.90” or “DE 3.90; 0 from 30”.");
-        let mut parts = line.split(';').map(str::trim);
-        let (country, price) = parts.next().and_then(|first| first.split_once(' ')).ok_or_else(wrong)?;
-        let price = Money::typed(price).map_err(|_| wrong())?;
+    fn read(line: &str, texts: Texts) -> Result<Self, String> {
+        let wrong = || texts.setup().no_delivery_price(line);
+        let (country, prices) = typed::split_country(line);
+        let mut parts = prices.split(';').map(str::trim).filter(|part| !part.is_empty());
+        let price = parts.next().and_then(typed::amount).ok_or_else(wrong)?;
         let step = |part: &str| {
-            let (price, from) = part.split_once(" from ")?;
-            Some((Money::typed(from).ok()?, Money::typed(price).ok()?))
+            let words: Vec<&str> = part.split(' ').collect();
+            let position = words.iter().position(|word| typed::is_from(word))?;
+            Some((typed::amount(&words[position + 1..].join(" "))?, typed::amount(&words[..position].join(" "))?))
         };
         let mut steps = parts.map(step).collect::<Option<Vec<_>>>().ok_or_else(wrong)?;
         steps.sort();
-        Ok(Self { country: read_country(country)?, price, steps })
+        Ok(Self { country: typed::country(country, texts)?, tariff: Tariff { price, steps } })
     }
 }
 
@@ -51,6 +36,18 @@ impl FromStr for DeliveryCost {
 pub struct DeliveryCosts(Vec<DeliveryCost>);
 
 impl DeliveryCosts {
+    pub(super) fn read(text: &str, texts: Texts) -> Result<Self, String> {
+        let mut costs = Self::default();
+        for line in typed::lines(text) {
+            let cost = DeliveryCost::read(&line, texts)?;
+            if costs.to(cost.country).is_some() {
+                return Err(texts.setup().two_delivery_prices(cost.country));
+            }
+            costs.0.push(cost);
+        }
+        Ok(costs)
+    }
+
     /// The cost of a delivery to this country; `None` if the shop does not deliver there.
     pub fn to(&self, country: Country) -> Option<&DeliveryCost> {
         self.0.iter().find(|cost| cost.country == country)
@@ -67,40 +64,44 @@ impl DeliveryCosts {
     }
 }
 
-impl FromStr for DeliveryCosts {
-    type Err = String;
-    fn from_str(text: &str) -> Result<Self, String> {
-        let mut costs = Self::default();
-        for line in text.lines().map(str::trim).filter(|line| !line.is_empty()) {
-            let cost: DeliveryCost = line.parse()?;
-            if costs.to(cost.country).is_some() {
-                return Err(format!("{} has two lines.", cost.country));
-            }
-            costs.0.push(cost);
-        }
-        Ok(costs)
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
+    use domain::Money;
+    use text::{ENGLISH, Language};
+
+    fn read(text: &str) -> Result<DeliveryCosts, String> {
+        DeliveryCosts::read(text, ENGLISH)
+    }
 
     #[test]
     fn a_larger_order_has_another_price() {
-        let cost: DeliveryCost = "DE 3,90; 0 from 50; 1.90 from 20".parse().expect("a cost");
-        let prices = [0, 1999, 2000, 4999, 5000].map(|cents| cost.price_for(cents).cents());
-        assert_eq!((prices, cost.free_from().map(Money::cents)), ([390, 390, 190, 190, 0], Some(5000)));
+        let tariff = DeliveryCost::read("DE 3,90; 0 from 50; 1.90 from 20", ENGLISH).expect("a cost").tariff;
+        let prices = [0, 1999, 2000, 4999, 5000].map(|cents| tariff.price_for(cents).cents());
+        assert_eq!((prices, tariff.free_from().map(Money::cents)), ([390, 390, 190, 190, 0], Some(5000)));
+    }
+
+    #[test]
+    fn pasted_lines_are_read_like_clean_ones() {
+        for pasted in ["DE\t3,90", "DE\u{a0}3,90", "DE 3,90 €", "de 3.90", "DE 3.90;", "\u{feff}DE;3,90", "DE: €3.90"]
+        {
+            assert_eq!(read(pasted), read("DE 3.90"), "{pasted}");
+        }
+        for pasted in ["DE 3,90; 0 ab 30", "DE 3,90 €; frei ab 30,00 €;", "de\t3.90;free from €30"] {
+            assert_eq!(read(pasted), read("DE 3.90; 0 from 30"), "{pasted}");
+        }
+        assert!(read("DE 3.90").is_ok() && read("DE 3.90; 0 from 30").is_ok());
     }
 
     #[test]
     fn a_wrong_line_is_named() {
-        for wrong in ["DE", "DE three", "DE 3.90 from 30", "DE 3.90;", "DE 3.90; 0 from all"] {
-            let error = format!("DE 3\nAT 5\n{wrong}").parse::<DeliveryCosts>().expect_err(wrong);
+        for wrong in ["DE", "DE three", "DE 3.90 from 30", "DE -3", "DE 3.90; 0 from all"] {
+            let error = read(&format!("DE 3\nAT 5\n{wrong}")).expect_err(wrong);
             assert!(error.contains(&format!("“{wrong}”")), "{error}");
         }
-        assert!("Germany 3".parse::<DeliveryCosts>().expect_err("no code").contains("“Germany” is no country"));
-        assert!("ZZ 3".parse::<DeliveryCosts>().is_err(), "no country has this code");
-        assert_eq!("DE 3\n\n DE 4 ".parse::<DeliveryCosts>(), Err("DE has two lines.".into()));
+        assert!(read("Germany 3").expect_err("no code").contains("“Germany” is no country"));
+        assert!(read("ZZ 3").is_err(), "no country has this code");
+        assert_eq!(read("DE 3\n\n DE 4 "), Err("DE has two lines.".into()));
+        assert_eq!(DeliveryCosts::read("DE 3\nDE 4", Language::German.texts()), Err("DE hat zwei Zeilen.".into()));
     }
 }

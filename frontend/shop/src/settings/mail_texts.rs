@@ -19,6 +19,7 @@ impl MailTexts {
 }
 
 impl FromStr for MailTexts {
+    /// The line that names no mail and language.
     type Err = String;
     fn from_str(text: &str) -> Result<Self, String> {
         let heading = |line: &str| {
@@ -33,7 +34,7 @@ impl FromStr for MailTexts {
         for line in text.lines() {
             match texts.0.last_mut().filter(|_| !line.starts_with('#')) {
                 Some((.., text)) => text.extend([line, "\n"]),
-                None => texts.0.push(heading(line).ok_or_else(|| format!("“{line}” names no mail and language."))?),
+                None => texts.0.push(heading(line).ok_or_else(|| line.to_owned())?),
             }
         }
         Ok(texts)

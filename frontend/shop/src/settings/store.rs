@@ -7,6 +7,7 @@ use crdt::{CounterMap, EditError, Object};
 use domain::{Problem, ProblemKind};
 use std::sync::Arc;
 use std::time::Duration;
+use text::{ENGLISH, Texts};
 use tokio::sync::watch;
 use wire::cart::Key;
 
@@ -134,7 +135,7 @@ impl SettingsStore {
                 return;
             }
             let Object::Counters(map) = object else { return };
-            match ShopSettings::read(record::texts(map, &self.cipher)) {
+            match ShopSettings::read(record::texts(map, &self.cipher), ENGLISH) {
                 Ok(read) => *settings = Arc::new(read),
                 // Another version of the program may have written them.
                 Err(errors) => {
@@ -154,11 +155,14 @@ impl SettingsStore {
     ///
     /// # Errors
     /// [`SaveError`].
-    pub async fn save(&self, form: &SettingsForm) -> Result<Draft, SaveError> {
+    pub async fn save(&self, form: &SettingsForm, currency: &str, texts: Texts) -> Result<Draft, SaveError> {
         let mut saved = None;
         let edit = |map: &mut CounterMap, author| {
             let draft = Draft::new(&self.cipher, &record::texts(map, &self.cipher), form);
-            let errors = ShopSettings::read(draft.texts.clone()).err().unwrap_or_default();
+            let errors = match ShopSettings::read(draft.texts.clone(), texts) {
+                Ok(settings) => settings.new_mistakes(&draft.changed().collect::<Vec<_>>(), currency, texts),
+                Err(errors) => errors,
+            };
             if !errors.is_empty() || !draft.conflicts.is_empty() {
                 return Err(SaveError::Refused(Box::new(draft), errors));
             }

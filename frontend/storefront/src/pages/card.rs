@@ -18,7 +18,7 @@ pub(super) struct Card {
     pub(super) language: String,
     /// The authors; empty if unknown.
     pub(super) authors: String,
-    /// `12.50 €`.
+    /// `€12.50`.
     pub(super) price: String,
     /// The stock in words.
     pub(super) stock: StockWords,

@@ -347,9 +347,9 @@ fn delivery(shop: &Shop, texts: Texts, cents: u64) -> Option<String> {
     let settings = shop.settings.current();
     let cost = settings.delivery().all().first()?;
     let money = |amount: Money| texts.money(amount.cents().into(), &shop.currency);
-    let free_from = cost.free_from().map(money);
+    let free_from = cost.tariff.free_from().map(money);
     let country = countries::name(cost.country, texts.language);
-    let price = money(cost.price_for(cents));
+    let price = money(cost.tariff.price_for(cents));
     Some(match free_from {
         Some(total) => texts.cart().delivery_free_from(country, price, total),
         None => texts.cart().delivery(country, price),

@@ -86,7 +86,7 @@ impl CheckoutPage {
 /// A country to which the shop delivers.
 struct Choice {
     code: String,
-    /// `Germany: delivery 3.90 €, total 23.90 €`.
+    /// `Germany: delivery €3.90, total €23.90`.
     text: String,
     chosen: bool,
 }
@@ -95,7 +95,7 @@ impl Choice {
     /// `books` is the price of the books in cents, if it is known.
     fn from_cost(shop: &Shop, texts: Texts, cost: &DeliveryCost, books: Option<u64>, chosen: &str) -> Self {
         let code = cost.country.to_string();
-        let price = cost.price_for(books.unwrap_or_default()).cents().into();
+        let price = cost.tariff.price_for(books.unwrap_or_default()).cents().into();
         let total = books.map(|books| texts.money(books + price, &shop.currency));
         let country = countries::name(cost.country, texts.language);
         let price = texts.money(price, &shop.currency);
@@ -153,7 +153,7 @@ pub(super) async fn check_out(
         Ok(settings) => settings,
         Err(error) => return Err(retry_page(CartError::from(error).into(), &shop, &session, &key, &form)),
     };
-    let read = recipient(&settings, texts, &form).and_then(|recipient| Ok((form.email(texts)?, recipient)));
+    let read = recipient(&shop, &settings, texts, &form).and_then(|recipient| Ok((form.email(texts)?, recipient)));
     let (email, recipient) = match read {
         Ok(read) => read,
         Err(errors) => {
@@ -211,12 +211,17 @@ async fn change_line(
 }
 
 /// Returns the customer with the terms that the page has shown.
-fn recipient(settings: &ShopSettings, texts: Texts, form: &CheckoutForm) -> Result<Option<Recipient>, Vec<Error>> {
+fn recipient(
+    shop: &Shop,
+    settings: &ShopSettings,
+    texts: Texts,
+    form: &CheckoutForm,
+) -> Result<Option<Recipient>, Vec<Error>> {
     let Some(customer) = form.customer(texts)? else { return Ok(None) };
     if form.is_delivery() && form.prices != settings.delivery().fingerprint() {
         return Err(vec![Error::in_field("country", texts.checkout().delivery_price_changed())]);
     }
-    let recipient = settings.recipient(with_single_lines(customer), texts.language);
+    let recipient = settings.recipient(with_single_lines(customer), texts.language, &shop.currency);
     recipient.map(Some).map_err(|_| vec![Error::in_field("country", texts.checkout().no_delivery())])
 }
 

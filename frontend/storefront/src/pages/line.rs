@@ -18,7 +18,7 @@ pub(super) struct CartWords {
     pub(super) lines: Vec<LineWords>,
     /// `Total for 3 copies`.
     pub(super) copies: String,
-    /// `32.50 €`; `None` if a price is unknown.
+    /// `€32.50`; `None` if a price is unknown.
     pub(super) total: Option<String>,
 }
 
@@ -34,7 +34,7 @@ pub(super) struct LineWords {
     pub(super) title: String,
     /// The authors; empty if unknown.
     pub(super) authors: String,
-    /// `12.50 € each`; empty if unknown.
+    /// `€12.50 each`; empty if unknown.
     pub(super) price: String,
     /// The price of all copies; empty if unknown.
     pub(super) sum: String,
@@ -42,7 +42,7 @@ pub(super) struct LineWords {
     pub(super) quantity: u64,
     /// Maximum of the number field. It exceeds the limit of an order if the line already does.
     pub(super) most: u64,
-    /// `12.50 € when you put it in`, if the price has changed.
+    /// `€12.50 when you put it in`, if the price has changed.
     pub(super) before: Option<String>,
     /// Why the line can't be bought as it is.
     pub(super) short: Option<Short>,

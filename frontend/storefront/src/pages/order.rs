@@ -8,10 +8,12 @@ use actix_web::http::header::{HeaderValue, REFERRER_POLICY};
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
+use domain::calendar::Zone;
 use domain::event::EventKind;
 use domain::order::{Order, Receipt};
 use domain::{Fulfilment, Problem};
 use futures::future::join;
+use shop::totals::Totals;
 use shop::{Shop, payment};
 use text::Texts;
 use text::formats::Moment;
@@ -39,11 +41,7 @@ struct OrderPage {
     /// Whether it can be found by its number and an e-mail address.
     found: bool,
     lines: Vec<OrderLine>,
-    /// The price of the delivery.
-    delivery: Option<String>,
-    total: String,
-    /// `includes 7 % VAT: 1.50 €`.
-    vat: Option<String>,
+    totals: Totals,
     /// The customer's name and address, line by line.
     label: Vec<String>,
     /// Sentences about the handover, the payment, withdrawals and refunds.
@@ -63,23 +61,21 @@ pub(super) async fn order(
     let session = visitor::session(&request, &shop.signer);
     let also: Vec<_> = order.also.iter().map(|number| number.short()).collect();
     let frame = Frame::titled(&request, texts.order_name(order)).unlisted();
-    let (money, total) = (|cents| texts.money(cents, &shop.currency), order.total_cents());
+    let settings = shop.settings.current();
     let page = OrderPage {
         frame: session.iter().fold(frame, |frame, session| frame.with_session(&shop, session)),
         own: session.is_some_and(|session| session.buyer() == order.buyer),
         title: texts.order_name(order),
         also: if also.is_empty() { String::new() } else { texts.orders().other_numbers(also.join(", ")) },
-        when: texts.moment(order.created_ms),
+        when: texts.moment(order.created_ms, settings.zone()),
         reached: texts.fulfilment(order),
-        since: (order.fulfilment() != Fulfilment::Placed).then(|| texts.moment(order.reached_ms())),
+        since: (order.fulfilment() != Fulfilment::Placed).then(|| texts.moment(order.reached_ms(), settings.zone())),
         kept: texts.storage_note(*copies, *state),
         found: request.query_string() == &FOUND[1..],
         lines,
-        delivery: order.is_delivery().then(|| money(order.ordered().delivery.cents().into())),
-        total: money(total),
-        vat: order.vat().map(|rate| texts.orders().vat(texts.percent(rate), money(rate.within(total)))),
+        totals: Totals::from_order(texts, &shop.currency, order),
         label: customer.map(|customer| texts.address_label(&customer)).unwrap_or_default(),
-        progress: progress(texts, order, &shop.currency),
+        progress: progress(texts, order, &shop.currency, settings.zone()),
         links: links(&shop, &request, order),
     };
     let mut answer = private_page(StatusCode::OK, &page);
@@ -87,7 +83,7 @@ pub(super) async fn order(
     Ok(answer)
 }
 
-fn progress(texts: Texts, order: &Order, currency: &str) -> Vec<String> {
+fn progress(texts: Texts, order: &Order, currency: &str, zone: &Zone) -> Vec<String> {
     let money = |cents: u64| (cents > 0).then(|| texts.money(cents, currency));
     let mut sentences: Vec<String> = Vec::new();
     if let Some(terms) = &order.terms {
@@ -100,9 +96,9 @@ fn progress(texts: Texts, order: &Order, currency: &str) -> Vec<String> {
             sentences.push(payment::instructions(terms.payment, texts).into());
         }
     }
-    sentences.extend(order.payment().and_then(|(_, cents)| money(cents)).map(|amount| texts.orders().paid(amount)));
+    sentences.extend(money(order.paid_cents()).map(|amount| texts.orders().paid(amount)));
     let withdrawals = order.events.iter().filter(|event| matches!(event.kind, EventKind::Withdrawn(_)));
-    sentences.extend(withdrawals.map(|event| texts.withdrawal().received(texts.moment(event.at_ms).shown)));
+    sentences.extend(withdrawals.map(|event| texts.withdrawal().received(texts.moment(event.at_ms, zone).shown)));
     sentences.extend(money(order.refunded_cents()).map(|amount| texts.orders().refunded(amount)));
     sentences.extend(money(order.refund_due_cents()).map(|amount| texts.orders().refund_due(amount)));
     sentences

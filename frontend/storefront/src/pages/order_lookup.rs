@@ -79,7 +79,7 @@ pub(super) async fn withdraw(
             Ok(notice(&request, texts.orders().check_mail(), texts.withdrawal().submitted().into()))
         }
         WithdrawalOutcome::Recorded(at_ms) => {
-            let received = texts.withdrawal().received(texts.moment(at_ms).shown);
+            let received = texts.withdrawal().received(texts.moment(at_ms, shop.settings.current().zone()).shown);
             let receipt = texts.withdrawal().receipt(claim.number.short());
             Ok(notice(&request, texts.mails().withdrawn_subject(), format!("{received} {receipt}")))
         }

@@ -124,7 +124,7 @@ async fn words(shop: &Shop, texts: Texts, Receipt { order, .. }: &Receipt) -> Or
     OrderWords {
         href: format!("/orders/{}", order.id),
         number: texts.order_name(order),
-        when: texts.moment(order.created_ms),
+        when: texts.moment(order.created_ms, shop.settings.current().zone()),
         reached: texts.fulfilment(order),
         title: first_title(shop, texts, order).await,
         more: match order.lines.len() {

@@ -12,9 +12,9 @@ use web::visitor;
 pub(super) struct NewPrice {
     /// The id of the form that buys the book at the new price.
     pub(super) form: String,
-    /// `“Emma” cost 12.50 €`
+    /// `“Emma” cost €12.50`
     pub(super) before: String,
-    /// `when you looked, and costs 14.00 € now.`
+    /// `when you looked, and costs €14.00 now.`
     pub(super) now: String,
 }
 

@@ -12,16 +12,29 @@ texts! {
         hours: en "Opening hours", de "Öffnungszeiten";
         email_hint: en "The sender of all mails.", de "Der Absender aller E-Mails.";
         country_hint:
-            en "Its two capital letters, such as DE. The VAT rate of collected books depends on it.",
-            de "Zwei Großbuchstaben, etwa DE. Davon hängt der Steuersatz abgeholter Bücher ab.";
+            en "Its two letters, such as DE. The tax of collected orders depends on it.",
+            de "Zwei Buchstaben, etwa DE. Davon hängt die Steuer abgeholter Bestellungen ab.";
+        region: en "State or province", de "Bundesstaat oder Provinz";
+        region_hint:
+            en "Only if the tax depends on it, as in the United States and Canada. For example NY.",
+            de "Nur wenn die Steuer davon abhängt, wie in den USA und Kanada. Zum Beispiel NY.";
+        time_zone: en "Time zone", de "Zeitzone";
+        time_zone_hint:
+            en "It decides the days of invoices, tax rates and reports.",
+            de "Sie bestimmt die Tage von Rechnungen, Steuersätzen und Berichten.";
+        no_time_zone: en "Not chosen: UTC", de "Nicht gewählt: UTC";
+        tax_mode: en "Prices and tax", de "Preise und Steuer";
+        no_tax_mode: en "Not chosen: prices include the tax", de "Nicht gewählt: Preise enthalten die Steuer";
+        tax_included: en "Prices include the tax (VAT)", de "Preise enthalten die Steuer (Umsatzsteuer)";
+        tax_added: en "The checkout adds the tax (sales tax)", de "Die Kasse schlägt die Steuer auf (Sales Tax)";
         delivery: en "Prices of deliveries", de "Versandkosten";
         delivery_hint:
             en "A line for each country, such as “DE 3.90”, or “DE 3.90; 0 from 30” if larger orders cost less. Without a line, the shop does not deliver.",
-            de "Eine Zeile je Land, etwa „DE 3,90“, oder „DE 3,90; 0 from 30“ für freien Versand ab 30. Ohne Zeile liefert der Laden nicht.";
-        vat: en "VAT rates of books", de "Umsatzsteuersätze für Bücher";
+            de "Eine Zeile je Land, etwa „DE 3,90“, oder „DE 3,90; 0 ab 30“ für freien Versand ab 30. Ohne Zeile liefert der Laden nicht.";
+        vat: en "Tax rates", de "Steuersätze";
         vat_hint:
-            en "A line for each country, such as “DE 7”. For a change, add “DE 9 from 2027-01-01”. All prices include the tax.",
-            de "Eine Zeile je Land, etwa „DE 7“. Für eine Änderung ergänzen Sie „DE 9 from 2027-01-01“. Alle Preise enthalten die Steuer.";
+            en "A line for each rate: “DE 7” for books, “DE standard 19” for other goods, “US-NY 8.875” for a state, “CH 0 export” or “DE 0 small business” for no tax. For a change, add “DE 9 from 2027-01-01”.",
+            de "Eine Zeile je Satz: „DE 7“ für Bücher, „DE standard 19“ für andere Waren, „CH 0 Ausfuhr“ oder „DE 0 Kleinunternehmer“ für keine Steuer. Für eine Änderung ergänzen Sie „DE 9 ab 1.1.2027“.";
         tax_number: en "VAT or tax number", de "USt-IdNr. oder Steuernummer";
         bank: en "Payment of invoices", de "Zahlung von Rechnungen";
         bank_hint: en "The bank account, and the time to pay.", de "Bankverbindung und Zahlungsziel.";

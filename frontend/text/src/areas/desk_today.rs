@@ -22,9 +22,9 @@ texts! {
         check_titles: en "Check all", de "Alle prüfen";
         nothing_to_do: en "Nothing is waiting.", de "Nichts liegt an.";
         figures: en "Sales and takings", de "Umsatz und Einnahmen";
-        figures_hint:
-            en "Sales count on the day of the order, takings on the day of the payment. Days are in UTC.",
-            de "Umsatz zählt am Tag der Bestellung, Einnahmen am Tag der Zahlung. Tage gelten in UTC.";
+        figures_hint(zone):
+            en "Sales count on the day of the order, takings on the day of the payment. Time zone: {zone}.",
+            de "Umsatz zählt am Tag der Bestellung, Einnahmen am Tag der Zahlung. Zeitzone: {zone}.";
         period: en "Period", de "Zeitraum";
         week: en "This week", de "Diese Woche";
         sales: en "Sales", de "Umsatz";

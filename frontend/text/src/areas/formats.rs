@@ -16,7 +16,9 @@ texts! {
                 "November", "Dezember",
             ];
         date(day, month, year): en "{day} {month} {year}", de "{day}. {month} {year}";
-        moment(day, time): en "{day}, {time} UTC", de "{day}, {time} Uhr (UTC)";
+        moment(day, time, zone): en "{day}, {time} {zone}", de "{day}, {time} Uhr ({zone})";
+        money(sign, amount): en "{sign}{amount}", de "{amount}\u{a0}{sign}";
+        money_with_letters(letters, amount): en "{letters}\u{a0}{amount}", de "{amount}\u{a0}{letters}";
         year_bc(year): en "{year} BC", de "{year} v. Chr.";
         last_separator: en " and ", de " und ";
         seconds: en "s", de "s";

@@ -14,7 +14,6 @@ texts! {
         amount: en "Amount", de "Betrag";
         total: en "Total", de "Summe";
         delivery: en "Delivery", de "Lieferung";
-        vat(rate, tax): en "includes {rate} % VAT: {tax}", de "enthält {rate} % USt.: {tax}";
         handover_delivery: en "We deliver the books.", de "Wir liefern die Bücher.";
         handover_collection: en "Collect the books in the shop.", de "Holen Sie die Bücher im Laden ab.";
         pay_on_receipt: en "You pay when you get them.", de "Sie zahlen, wenn Sie sie bekommen.";

@@ -159,6 +159,7 @@ mod tests {
                 lines: vec![line],
                 at_ms: 0,
                 terms: None,
+                taxes: None,
             };
             let at = SaleRef { actor: ActorId::from_bits(order), seq: 1 };
             let op = Op::Place { recorded: RecordedSale::new(sale, at), confirmed: true };
@@ -185,6 +186,7 @@ mod tests {
                 lines: vec![line],
                 at_ms: 7,
                 terms: None,
+                taxes: None,
             };
             let at = SaleRef { actor: ActorId::from_bits(1), seq };
             fold.ledger.apply(

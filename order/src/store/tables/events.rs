@@ -4,8 +4,8 @@ use super::{latest, load};
 use domain::OrderId;
 use domain::order::{ListPosition, Order};
 use order_rules::Ledger;
-use order_rules::report::{Period, Report, day_of};
-use order_rules::tasks::{Task, ToDo, last_activity_ms, tasks};
+use order_rules::report::{Period, Report};
+use order_rules::tasks::{DAY_MS, Task, ToDo, last_activity_ms, tasks};
 use sql::{Data, all, each, json, only, parsed, read_json, signed};
 use uuid::Uuid;
 
@@ -45,8 +45,13 @@ pub(super) fn save(to: &dyn Data, ledger: &Ledger) -> sql::Result<()> {
     each(
         to,
         ADD_DAY,
-        orders().flat_map(|order| order.events.iter().map(|event| (day_of(event.at_ms), order.id.to_string()))),
+        orders().flat_map(|order| order.events.iter().map(|event| (utc_day(event.at_ms), order.id.to_string()))),
     )
+}
+
+/// The day of a time in Unix milliseconds, counted from 1970.
+fn utc_day(ms: u64) -> u32 {
+    u32::try_from(ms.min(domain::range::LAST_MS) / DAY_MS).unwrap_or_default()
 }
 
 fn task_rows(order: &Order) -> impl Iterator<Item = (String, &'static str, String, i64)> {
@@ -69,7 +74,7 @@ pub(crate) fn due(from: &dyn Data, queue: &str, now_ms: u64, limit: u64) -> sql:
 }
 
 /// The report of a period, from the orders that were placed or had events in it.
-pub(crate) fn report(from: &dyn Data, period: Period) -> sql::Result<Report> {
+pub(crate) fn report(from: &dyn Data, period: &Period) -> sql::Result<Report> {
     let (mut report, times) = (Report::default(), period.times());
     let mut before = Some(ListPosition(times.end, OrderId(Uuid::nil())));
     while before.is_some() {
@@ -79,7 +84,9 @@ pub(crate) fn report(from: &dyn Data, period: Period) -> sql::Result<Report> {
             before = Some(ListPosition::from_order(&stored.order));
         }
     }
-    let parameters = (period.first, period.last, signed(times.start), signed(times.end));
+    // A document has the day of the time zone that the shop had then.
+    let parameters =
+        (utc_day(times.start).saturating_sub(2), utc_day(times.end) + 2, signed(times.start), signed(times.end));
     let others: Vec<OrderId> = all(from, WITH_EVENTS, parameters, |row| parsed(row, "order_id"))?;
     for ids in others.chunks(PAGE as usize) {
         load(from, ids)?.iter().for_each(|stored| report.add(&stored.order, period));

@@ -14,7 +14,8 @@ use std::collections::BTreeMap;
 fn forged(order: u128) -> (ActorId, u64, Op) {
     let line = SoldLine { item: ItemId(1), quantity: Quantity::ONE, cost: Money::default() };
     let (id, number) = (OrderId(uuid::Uuid::from_u128(order)), OrderNumber(26));
-    let sale = Sale { order: id, number, buyer: Buyer::default(), lines: vec![line], at_ms: 1, terms: None };
+    let sale =
+        Sale { order: id, number, buyer: Buyer::default(), lines: vec![line], at_ms: 1, terms: None, taxes: None };
     let actor = ActorId::from_bits(order);
     (actor, 1, Op::Place { recorded: RecordedSale::new(sale, SaleRef { actor, seq: 1 }), confirmed: true })
 }
@@ -41,8 +42,15 @@ fn orders_with_one_forged_number_are_all_listed_whichever_was_heard_of_first() {
 fn placed(order: u128, buyer: &Buyer, at_ms: u64) -> Op {
     let line = SoldLine { item: ItemId(1), quantity: Quantity::ONE, cost: Money::default() };
     let (id, seq) = (OrderId(uuid::Uuid::from_u128(order)), u64::try_from(order).expect("small"));
-    let sale =
-        Sale { order: id, number: OrderNumber(seq), buyer: buyer.clone(), lines: vec![line], at_ms, terms: None };
+    let sale = Sale {
+        order: id,
+        number: OrderNumber(seq),
+        buyer: buyer.clone(),
+        lines: vec![line],
+        at_ms,
+        terms: None,
+        taxes: None,
+    };
     Op::Place { recorded: RecordedSale::new(sale, SaleRef { actor: ActorId::from_bits(7), seq }), confirmed: true }
 }
 

@@ -146,6 +146,7 @@ impl Replicas {
             lines: vec![SoldLine { item: ItemId(index), quantity: Quantity::ONE, cost: price() }],
             at_ms: AT_MS,
             terms: None,
+            taxes: None,
         }
     }
 
@@ -204,6 +205,7 @@ fn order(RecordedSale { sale, at, .. }: RecordedSale, placed: (ActorId, u64)) ->
         confirmed: true,
         advances: Vec::new(),
         terms: None,
+        sold_taxes: None,
         events: Vec::new(),
     };
     let fulfilment = order.fulfilment().as_str();

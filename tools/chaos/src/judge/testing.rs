@@ -51,7 +51,15 @@ impl Story {
             let line =
                 SoldLine { item: ItemId(item), quantity: Quantity::try_from(1).expect("one"), cost: Money::default() };
             let (buyer, lines) = (Buyer::default(), vec![line]);
-            self.sales.push(Sale { order, number: OrderNumber(number), buyer, lines, at_ms: 0, terms: None });
+            self.sales.push(Sale {
+                order,
+                number: OrderNumber(number),
+                buyer,
+                lines,
+                at_ms: 0,
+                terms: None,
+                taxes: None,
+            });
             let answer = Answer::Bought { uuid: order.0, number, copies: 2 };
             self.says(Who::Customer(0), Ask::Buy { item, quantity: 1, key }, answer);
         }

@@ -42,6 +42,7 @@ fn receipt(id: OrderId, basket: &Basket) -> Receipt {
         confirmed: true,
         advances: Vec::new(),
         terms: None,
+        sold_taxes: None,
         events: Vec::new(),
     };
     Receipt { order, copies: 2, state: OrderState::Settled, items: Vec::new() }

@@ -67,7 +67,11 @@ pub(super) async fn recipient(
 ) -> Result<Option<Recipient>, Problem> {
     let Some(customer) = customer else { return Ok(None) };
     visitor::limit_orders(request, shop)?;
-    Ok(Some(shop.settings.loaded().await?.recipient(with_single_lines(customer), visitor::language(request))?))
+    Ok(Some(shop.settings.loaded().await?.recipient(
+        with_single_lines(customer),
+        visitor::language(request),
+        &shop.currency,
+    )?))
 }
 
 /// Returns the response to the buyer of a new order, with the updated session cookie.

@@ -30,7 +30,7 @@ fn price(cost: &DeliveryCost) -> DeliveryPrice {
     };
     DeliveryPrice {
         country: cost.country,
-        price_cents: cost.price.cents(),
-        steps: cost.steps.iter().map(step).collect(),
+        price_cents: cost.tariff.price.cents(),
+        steps: cost.tariff.steps.iter().map(step).collect(),
     }
 }

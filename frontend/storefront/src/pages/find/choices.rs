@@ -313,7 +313,7 @@ mod tests {
         let topic = |place: usize| (&facets[1].choices[place].href, facets[1].choices[place].chosen);
         assert_eq!(topic(0), (&"/find?q=war&topic=novels%20%26%20tales".to_owned(), false));
         assert_eq!(topic(1), (&"/find?q=war".to_owned(), true));
-        assert_eq!(facets[2].choices[0].label, "Under 10.00\u{a0}€");
+        assert_eq!(facets[2].choices[0].label, "Under €10.00");
         assert_eq!(facets[2].choices[1].href, "/find?q=war&topic=war&min_price=50%2E00");
     }
 

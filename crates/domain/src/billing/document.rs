@@ -1,0 +1,183 @@
+//! Invoices and credit notes: which one an order needs next, and their amounts.
+
+use super::{Amounts, Charges, RateAmounts, signed};
+use crate::calendar::{Date, Zone};
+use crate::customer::CustomerId;
+use crate::event::EventKind;
+use crate::order::Order;
+use crate::sale::SoldLine;
+use crate::tax::{Tax, Taxes};
+use crate::{Fulfilment, Money, range};
+use serde::{Deserialize, Serialize};
+
+/// The parties of a document at the time of its issue.
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct Letterhead {
+    /// The shop's name, address and tax number, with line breaks.
+    pub seller: String,
+    /// The instructions for the payment.
+    pub bank: String,
+    /// The currency sign.
+    pub currency: String,
+    /// The encrypted address of the customer. It outlives the customer's other data. `None` if those were erased before.
+    pub address: Option<CustomerId>,
+}
+
+/// The document that an order needs next.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct DueDocument {
+    /// Its position among the documents of the order: 0 for the invoice, then the credit notes.
+    pub index: usize,
+    /// The copies that it charges or credits.
+    pub lines: Vec<SoldLine>,
+    /// Its amounts. Those that it credits are negative.
+    pub amounts: Amounts,
+}
+
+/// A document that lacks only its number. An order accepts it only while exactly this one is due.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct DocumentDraft {
+    /// What it charges or credits.
+    pub due: DueDocument,
+    /// The day of its issue in the shop's time zone. Its year is that of the series.
+    pub day: Date,
+    /// The parties.
+    pub letterhead: Letterhead,
+}
+
+/// An invoice or a credit note. It never changes.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct Document {
+    /// The series of its number. One actor writes it, for one year.
+    pub series: String,
+    /// Its position in the series, from 1, without gaps.
+    #[serde(deserialize_with = "range::count")]
+    pub serial: u64,
+    /// Its position among the documents of the order: 0 for the invoice, then the credit notes.
+    pub index: usize,
+    /// The copies that it charges or credits. The delivery is set in format 2 only: see [`Order::document_amounts`].
+    pub charges: Charges,
+    /// The parties.
+    pub letterhead: Letterhead,
+    /// The day of its issue; `None` in format 2.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub day: Option<Date>,
+    /// Its amounts; `None` in format 2.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub amounts: Option<Amounts>,
+    /// How the order is taxed from now on; `None` in credit notes and in format 2.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub taxes: Option<Taxes>,
+}
+
+impl Document {
+    /// Gives a draft for this order its number.
+    pub fn new(order: &Order, draft: DocumentDraft, series: &str, serial: u64) -> Self {
+        let DocumentDraft { due: DueDocument { index, lines, amounts }, day, letterhead } = draft;
+        Self {
+            series: series.to_owned(),
+            serial,
+            index,
+            charges: Charges { lines, delivery: Money::default() },
+            letterhead,
+            day: Some(day),
+            amounts: Some(amounts),
+            taxes: (index == 0).then(|| order.taxes()),
+        }
+    }
+
+    /// The number, such as `A3F9C1-2026-000123`.
+    pub fn number(&self) -> String {
+        format!("{}-{:06}", self.series, self.serial)
+    }
+
+    /// Whether it is the invoice; otherwise it corrects the invoice.
+    pub const fn is_invoice(&self) -> bool {
+        self.index == 0
+    }
+
+    /// The day of its issue. `issued_ms` is the time of its event.
+    pub fn day_of_issue(&self, issued_ms: u64) -> Date {
+        self.day.unwrap_or_else(|| Zone::UTC.day(issued_ms))
+    }
+}
+
+impl Order {
+    /// All documents, also void ones, each with its time in Unix milliseconds.
+    pub fn documents(&self) -> impl Iterator<Item = (u64, &Document)> {
+        self.events.iter().filter_map(|event| match &event.kind {
+            EventKind::Issued(document) => Some((event.at_ms, &**document)),
+            _ => None,
+        })
+    }
+
+    /// The valid document at this position. If disconnected replicas issued one each, the later one is void.
+    pub fn valid_document(&self, index: usize) -> Option<&Document> {
+        self.documents().map(|(_, document)| document).find(|document| document.index == index)
+    }
+
+    /// The invoice and the credit notes that are not void.
+    pub fn valid_documents(&self) -> impl Iterator<Item = &Document> {
+        (0..self.events.len()).map_while(|index| self.valid_document(index))
+    }
+
+    /// The document that replaces this one, if it is void.
+    pub fn replacement_of(&self, document: &Document) -> Option<&Document> {
+        self.valid_document(document.index).filter(|valid| *valid != document)
+    }
+
+    /// The amounts of one of its documents. Those that it credits are negative.
+    pub fn document_amounts(&self, document: &Document) -> Amounts {
+        document.amounts.clone().unwrap_or_else(|| self.format_2_amounts(document))
+    }
+
+    /// Documents of format 2 store no tax. That of a credit note is what it takes off the tax of the earlier documents.
+    fn format_2_amounts(&self, document: &Document) -> Amounts {
+        let rate = self.terms.as_ref().and_then(|terms| terms.vat);
+        let total = document.charges.price_cents();
+        let earlier = self.valid_documents().take(document.index).map(|earlier| earlier.charges.price_cents());
+        let billed = earlier.reduce(u64::saturating_sub).unwrap_or(0).max(total);
+        let tax = rate.map_or(0, |rate| rate.within(billed, 1) - rate.within(billed - total, 1));
+        let sign = if document.is_invoice() { 1 } else { -1 };
+        let amounts = RateAmounts {
+            tax: rate.map(Tax::from),
+            delivery: sign * i64::from(document.charges.delivery.cents()),
+            net: sign * signed(total - tax),
+            tax_cents: sign * signed(tax),
+        };
+        Amounts { is_tax_added: false, rates: vec![amounts] }
+    }
+
+    /// The time that decides the tax rates, in Unix milliseconds: when it was packed, or else paid in full. `None` before that.
+    /// Money that arrives for a cancelled order pays for nothing.
+    pub fn supply_ms(&self) -> Option<u64> {
+        let packed = self.advances.iter().filter(|step| matches!(step.to, Fulfilment::Packed | Fulfilment::Shipped));
+        let paid_ms = || self.paid_in_full_ms();
+        match self.fulfilment() {
+            Fulfilment::Packed | Fulfilment::Shipped => packed.map(|step| step.at_ms).min().or(Some(self.created_ms)),
+            Fulfilment::Placed => paid_ms(),
+            Fulfilment::Cancelled => paid_ms().filter(|paid_ms| *paid_ms <= self.reached_ms()),
+        }
+    }
+
+    /// The next document, if one is due.
+    ///
+    /// An order with a customer gets its invoice when it is packed or paid in full. A credit note follows when its amounts change
+    /// afterwards. An outage can delay the invoice, so it ignores returns and a cancellation: those get their credit note.
+    pub fn document_due(&self) -> Option<DueDocument> {
+        self.terms.as_ref()?;
+        let valid: Vec<&Document> = self.valid_documents().collect();
+        let Some((invoice, credits)) = valid.split_first() else {
+            self.supply_ms()?;
+            return Some(DueDocument { index: 0, lines: self.ordered().lines, amounts: self.ordered_amounts() });
+        };
+        let payable = self.payable();
+        let lines = invoice
+            .charges
+            .reduced(|item| payable.units(item) + credits.iter().map(|credit| credit.charges.units(item)).sum::<u32>());
+        let amounts =
+            valid.iter().fold(self.payable_amounts(), |rest, document| rest.minus(&self.document_amounts(document)));
+        let is_due = !lines.is_empty() || !amounts.rates.is_empty();
+        is_due.then_some(DueDocument { index: valid.len(), lines, amounts })
+    }
+}

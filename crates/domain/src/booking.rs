@@ -1,0 +1,145 @@
+//! Money that staff have received for an order or paid back, and what remains open.
+
+use crate::billing::signed;
+use crate::event::EventKind;
+use crate::order::Order;
+use crate::range;
+use serde::{Deserialize, Serialize};
+
+/// A payment or a refund. Two equal ones are one, so a form that is sent twice counts once.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct Booking {
+    /// The number of earlier bookings of the order, reversed ones included.
+    pub before: usize,
+    /// Who paid whom.
+    pub direction: Direction,
+    /// The amount.
+    #[serde(deserialize_with = "range::count")]
+    pub cents: u64,
+    /// How it was paid; `None` if that was not recorded.
+    pub method: Option<Method>,
+}
+
+/// Who paid whom.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub enum Direction {
+    /// The customer paid.
+    Payment,
+    /// The shop paid back.
+    Refund,
+}
+
+/// How money was paid.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub enum Method {
+    /// In cash.
+    Cash,
+    /// By card, in the shop.
+    Card,
+    /// By bank transfer.
+    Transfer,
+}
+
+impl Method {
+    /// All methods.
+    pub const ALL: [Self; 3] = [Self::Cash, Self::Card, Self::Transfer];
+
+    /// The name as in JSON, forms and reports.
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::Cash => "cash",
+            Self::Card => "card",
+            Self::Transfer => "transfer",
+        }
+    }
+}
+
+impl Booking {
+    /// What it adds to the shop's money, in cents.
+    pub fn takings(self) -> i64 {
+        match self.direction {
+            Direction::Payment => signed(self.cents),
+            Direction::Refund => -signed(self.cents),
+        }
+    }
+}
+
+/// A booking of an order with its times, in Unix milliseconds.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct RecordedBooking {
+    /// The booking.
+    pub booking: Booking,
+    /// When it was recorded.
+    pub at_ms: u64,
+    /// When staff took it back as a slip.
+    pub reversed_ms: Option<u64>,
+}
+
+impl Order {
+    /// All payments and refunds by time, reversed ones included. The events `Paid` and `Refunded` read as bookings without a method.
+    pub fn bookings(&self) -> Vec<RecordedBooking> {
+        let mut bookings: Vec<RecordedBooking> = Vec::new();
+        let mut is_marked_paid = false;
+        let mut marked_refunded = 0;
+        for event in &self.events {
+            let marked = |direction, cents| Booking { before: bookings.len(), direction, cents, method: None };
+            let booking = match event.kind {
+                EventKind::Booked(booking) => booking,
+                EventKind::Paid(cents) if !is_marked_paid => {
+                    is_marked_paid = true;
+                    marked(Direction::Payment, cents)
+                }
+                EventKind::Refunded(total) if total > marked_refunded => {
+                    marked(Direction::Refund, total - std::mem::replace(&mut marked_refunded, total))
+                }
+                _ => continue,
+            };
+            if bookings.iter().all(|other| other.booking != booking) {
+                let reversal = self.events.iter().find(|event| event.kind == EventKind::Reversed(booking));
+                bookings.push(RecordedBooking {
+                    booking,
+                    at_ms: event.at_ms,
+                    reversed_ms: reversal.map(|event| event.at_ms),
+                });
+            }
+        }
+        bookings
+    }
+
+    /// The bookings in one direction that are not reversed.
+    pub fn valid_bookings(&self, direction: Direction) -> impl Iterator<Item = RecordedBooking> {
+        self.bookings().into_iter().filter(move |one| one.reversed_ms.is_none() && one.booking.direction == direction)
+    }
+
+    /// The total of all payments, in cents.
+    pub fn paid_cents(&self) -> u64 {
+        self.valid_bookings(Direction::Payment).map(|one| one.booking.cents).sum()
+    }
+
+    /// The total of all refunds, in cents.
+    pub fn refunded_cents(&self) -> u64 {
+        self.valid_bookings(Direction::Refund).map(|one| one.booking.cents).sum()
+    }
+
+    /// The time of the payment that reached the order's total, in Unix milliseconds.
+    pub fn paid_in_full_ms(&self) -> Option<u64> {
+        let mut paid = 0;
+        let last = self.valid_bookings(Direction::Payment).find(|one| {
+            paid += one.booking.cents;
+            paid >= self.total_cents()
+        });
+        last.map(|one| one.at_ms)
+    }
+
+    /// The cents that the customer still has to pay.
+    pub fn payment_due_cents(&self) -> u64 {
+        (self.payable_amounts().total_cents() + self.refunded_cents()).saturating_sub(self.paid_cents())
+    }
+
+    /// The cents that the shop has to pay back.
+    pub fn refund_due_cents(&self) -> u64 {
+        self.paid_cents().saturating_sub(self.refunded_cents() + self.payable_amounts().total_cents())
+    }
+}

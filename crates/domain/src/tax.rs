@@ -1,0 +1,149 @@
+//! VAT and sales tax: which rate applies to which line of an order. [`crate::billing`] computes the amounts.
+
+mod class;
+mod rate;
+
+use crate::ItemId;
+use crate::customer::Country;
+use crate::event::EventKind;
+use crate::order::Order;
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+
+pub use class::TaxClass;
+pub use rate::TaxRate;
+
+/// Why a supply has no tax. Invoices have to name it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Exemption {
+    /// The goods leave the shop's tax territory.
+    Export,
+    /// The goods go to a business in another member state of the EU.
+    IntraCommunity,
+    /// The customer owes the tax.
+    ReverseCharge,
+    /// The shop is too small to charge tax.
+    SmallBusiness,
+    /// The law sets the rate of these goods to zero.
+    ZeroRated,
+    /// The customer is exempt, as many schools and libraries in the United States are.
+    ExemptCustomer,
+}
+
+impl Exemption {
+    /// All reasons.
+    pub const ALL: [Self; 6] = [
+        Self::Export,
+        Self::IntraCommunity,
+        Self::ReverseCharge,
+        Self::SmallBusiness,
+        Self::ZeroRated,
+        Self::ExemptCustomer,
+    ];
+
+    /// The name as in JSON, forms and reports.
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::Export => "export",
+            Self::IntraCommunity => "intra-community",
+            Self::ReverseCharge => "reverse-charge",
+            Self::SmallBusiness => "small-business",
+            Self::ZeroRated => "zero-rated",
+            Self::ExemptCustomer => "exempt-customer",
+        }
+    }
+}
+
+/// A rate, with its reason if it is zero.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+pub struct Tax {
+    /// The rate.
+    pub rate: TaxRate,
+    /// Why the rate is zero.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub exemption: Option<Exemption>,
+}
+
+impl From<TaxRate> for Tax {
+    fn from(rate: TaxRate) -> Self {
+        Self { rate, exemption: None }
+    }
+}
+
+impl From<Exemption> for Tax {
+    fn from(exemption: Exemption) -> Self {
+        Self { rate: TaxRate::ZERO, exemption: Some(exemption) }
+    }
+}
+
+/// How one order is taxed. The default has no tax.
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(default)]
+pub struct Taxes {
+    /// Whether tax is added to the prices; otherwise they include it.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub is_added: bool,
+    /// Whether the currency has no minor unit.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub has_whole_amounts: bool,
+    /// The country of the delivery, or else of the shop.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub country: Option<Country>,
+    /// The code of its state or province, such as `IL`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub region: Option<String>,
+    /// The rates there. A class without one is taxed like `standard`, and that like `books`.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub rates: BTreeMap<TaxClass, Tax>,
+    /// The articles that are not in the class `books`. The catalog fills this in at the sale.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub classes: Vec<(ItemId, TaxClass)>,
+    /// The reason for which staff have made the whole order tax-free.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub exemption: Option<Exemption>,
+}
+
+impl Taxes {
+    /// The class of an article.
+    pub fn class(&self, item: ItemId) -> TaxClass {
+        self.classes.iter().find(|(other, _)| *other == item).map(|(_, class)| class.clone()).unwrap_or_default()
+    }
+
+    /// The tax of an article; `None` if the shop has no rate for it.
+    pub fn tax(&self, item: ItemId) -> Option<Tax> {
+        let class = self.class(item);
+        let fallbacks: &[TaxClass] = if class.is_books() { &[] } else { &[TaxClass::STANDARD, TaxClass::BOOKS] };
+        let by_class = || std::iter::once(&class).chain(fallbacks).find_map(|class| self.rates.get(class)).copied();
+        self.exemption.map(Tax::from).or_else(by_class)
+    }
+
+    /// The smallest amount that can be paid, in cents.
+    pub const fn unit(&self) -> u64 {
+        if self.has_whole_amounts { 100 } else { 1 }
+    }
+}
+
+impl Order {
+    /// How it is taxed: as on its invoice, or else by its latest assessment and exemption, or else as it was sold.
+    pub fn taxes(&self) -> Taxes {
+        if let Some(invoice) = self.valid_document(0) {
+            return invoice.taxes.clone().unwrap_or_else(|| self.format_2_taxes());
+        }
+        let mut taxes = self.sold_taxes.as_deref().cloned().unwrap_or_else(|| self.format_2_taxes());
+        for event in &self.events {
+            if let EventKind::Assessed(assessed) = &event.kind {
+                taxes = Taxes { exemption: taxes.exemption, ..(**assessed).clone() };
+            } else if let EventKind::Exempted(exemption) = event.kind {
+                taxes.exemption = exemption;
+            }
+        }
+        taxes
+    }
+
+    /// Orders of format 2 have one rate for everything.
+    pub(crate) fn format_2_taxes(&self) -> Taxes {
+        let rate = self.terms.as_ref().and_then(|terms| terms.vat);
+        Taxes { rates: rate.map(|rate| (TaxClass::BOOKS, rate.into())).into_iter().collect(), ..Taxes::default() }
+    }
+}

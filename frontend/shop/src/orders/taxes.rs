@@ -1,0 +1,61 @@
+//! Brings the tax of an order up to date before its invoice, and lets staff exempt it.
+
+use super::OrderService;
+use crate::settings::{Destination, ShopSettings};
+use domain::calendar::Date;
+use domain::event::EventKind;
+use domain::order::Order;
+use domain::tax::{Exemption, Taxes};
+use domain::{OperatorName, Problem};
+use serve::clock;
+
+#[expect(clippy::missing_errors_doc, reason = "the type describes them")]
+impl OrderService {
+    /// Gives an order the rates of its current address and its day of supply, and returns it. An invoice ends this.
+    pub async fn assess(&self, order: &Order) -> Result<Order, Problem> {
+        if order.valid_document(0).is_some() {
+            return Ok(order.clone());
+        }
+        let settings = self.settings.loaded().await?;
+        let destination = if order.is_delivery() {
+            let Some(customer) = self.customer(order).await else { return Ok(order.clone()) };
+            Destination::from_customer(&customer)
+        } else {
+            None
+        };
+        let day = settings.zone().day(order.supply_ms().unwrap_or_else(clock::now_ms));
+        match new_assessment(&settings, order, destination.as_ref(), day, self.currency.confirmed()?) {
+            Some(taxes) => {
+                self.record_event(order, EventKind::Assessed(Box::new(taxes)), OperatorName::default()).await
+            }
+            None => Ok(order.clone()),
+        }
+    }
+
+    /// Makes an order tax-free, or takes that back. Fails with 409 once it has its invoice.
+    pub async fn exempt(&self, order: &Order, reason: Option<Exemption>, by: &OperatorName) -> Result<Order, Problem> {
+        self.record_event(order, EventKind::Exempted(reason), by.clone()).await
+    }
+}
+
+/// Returns how an order is taxed on its day of supply; `None` if that changes nothing.
+///
+/// The total that the customer agreed to stays. So added tax is changed only by a new address, and the order's prices include
+/// tax if they did at the sale.
+fn new_assessment(
+    settings: &ShopSettings,
+    order: &Order,
+    destination: Option<&Destination>,
+    day_of_supply: Date,
+    currency: &str,
+) -> Option<Taxes> {
+    let old = Taxes { exemption: None, ..order.taxes() };
+    let day = if old.is_added { settings.zone().day(order.created_ms) } else { day_of_supply };
+    let new =
+        Taxes { is_added: old.is_added, classes: old.classes.clone(), ..settings.taxes(destination, day, currency) };
+    let has_moved = (new.country, &new.region) != (old.country, &old.region);
+    let has_other_rates = order.lines.iter().any(|line| new.tax(line.item) != old.tax(line.item));
+    // Rates that were removed from the settings by mistake must not make an order tax-free.
+    let takes_rates = has_other_rates && !old.is_added && !new.rates.is_empty();
+    (takes_rates || (has_moved && (old.is_added || !has_other_rates))).then_some(new)
+}

@@ -1,0 +1,92 @@
+//! Finds settings that can be read, but can't be meant.
+//!
+//! The desk refuses to save them. Those that are stored already stay in force, and `/desk/today` warns about them: a shop must not
+//! lose its settings to a stricter check.
+
+use super::{Setting, SettingError, ShopSettings};
+use domain::Money;
+use domain::calendar::Date;
+use domain::money::has_decimals;
+use domain::tax::TaxClass;
+use text::Texts;
+
+/// The settings that decide together whether the tax is right.
+const TAX_SETTINGS: [Setting; 3] = [Setting::Country, Setting::Region, Setting::Vat];
+
+impl ShopSettings {
+    /// Returns the mistakes of these settings on a day.
+    pub(crate) fn mistakes(&self, day: Date, currency: &str, texts: Texts) -> Vec<SettingError> {
+        self.tax_mistake(day, texts).into_iter().chain(self.delivery_mistake(currency, texts)).collect()
+    }
+
+    /// Returns the mistakes that have to do with the changed settings.
+    pub(super) fn new_mistakes(&self, changed: &[Setting], currency: &str, texts: Texts) -> Vec<SettingError> {
+        let is_new = |error: &SettingError| {
+            let is_tax = |setting: &Setting| TAX_SETTINGS.contains(setting);
+            changed.contains(&error.setting) || (is_tax(&error.setting) && changed.iter().any(is_tax))
+        };
+        self.mistakes(self.today(), currency, texts).into_iter().filter(is_new).collect()
+    }
+
+    fn tax_mistake(&self, day: Date, texts: Texts) -> Option<SettingError> {
+        if self.tax_rates.is_empty() {
+            return None;
+        }
+        let (setting, message) = match (self.tax_rates.mistake(texts), &self.home) {
+            (Some(mistake), _) => (Setting::Vat, mistake),
+            (None, None) => (Setting::Country, texts.setup().country_missing().into()),
+            (None, Some(home)) if home.region.is_none() && self.tax_rates.has_regions(home.country) => {
+                (Setting::Region, texts.setup().region_missing().into())
+            }
+            (None, Some(home)) if !self.tax_rates.has_rate(home, &TaxClass::BOOKS, day) => {
+                (Setting::Vat, texts.setup().no_rate_today(home))
+            }
+            (None, Some(_)) => return None,
+        };
+        Some(SettingError { setting, message })
+    }
+
+    fn delivery_mistake(&self, currency: &str, texts: Texts) -> Option<SettingError> {
+        let prices = self
+            .delivery
+            .all()
+            .iter()
+            .flat_map(|cost| cost.tariff.steps.iter().map(|(_, price)| *price).chain([cost.tariff.price]));
+        let mut fractions = prices.map(Money::cents).filter(|cents| !has_decimals(currency) && cents % 100 != 0);
+        let message = texts.setup().fraction_of_coin(texts.money(fractions.next()?.into(), currency));
+        Some(SettingError { setting: Setting::Delivery, message })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use Setting::{Country, Delivery, Hours, Region, Vat};
+    use text::ENGLISH;
+
+    fn refused(values: &[(Setting, &str)], changed: Setting, currency: &str) -> Vec<Setting> {
+        let values = values.iter().map(|(setting, text)| (*setting, (*text).to_owned())).collect();
+        let settings = ShopSettings::read(values, ENGLISH).expect("they can be read");
+        settings.new_mistakes(&[changed], currency, ENGLISH).iter().map(|error| error.setting).collect()
+    }
+
+    #[test]
+    fn rates_need_the_place_of_the_shop_and_a_rate_for_it() {
+        assert_eq!(refused(&[(Vat, "DE 7")], Vat, "€"), [Country]);
+        assert_eq!(refused(&[(Country, "DE"), (Vat, "DE 7 from 2999-01-01")], Vat, "€"), [Vat]);
+        assert_eq!(refused(&[(Country, "DE"), (Vat, "AT 10\nDE standard 19")], Country, "€"), [Vat]);
+        assert_eq!(refused(&[(Country, "US"), (Vat, "US-NY 4")], Vat, "$"), [Region]);
+        assert_eq!(refused(&[(Country, "US"), (Region, "NY"), (Vat, "US-NY 4")], Vat, "$"), []);
+    }
+
+    #[test]
+    fn a_delivery_costs_whole_yen() {
+        assert_eq!(refused(&[(Delivery, "JP 350.50")], Delivery, "JPY"), [Delivery]);
+        assert_eq!(refused(&[(Delivery, "JP 350; 0 from 5000")], Delivery, "JPY"), []);
+    }
+
+    #[test]
+    fn a_stored_mistake_does_not_stop_other_changes() {
+        assert_eq!(refused(&[(Vat, "DE 7\nDE 9 from 27-01-01"), (Hours, "9-5")], Hours, "€"), []);
+    }
+}

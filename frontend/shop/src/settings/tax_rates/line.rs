@@ -1,0 +1,97 @@
+//! One line of the tax rates, such as `DE 7`, `AT standard 20`, `US-NY 8.875`, `CH 0 export` or `DE 9 from 2027-01-01`.
+
+use crate::settings::{Destination, typed};
+use domain::calendar::{Date, parse_day};
+use domain::tax::{Exemption, Tax, TaxClass, TaxRate};
+use text::Texts;
+
+/// A rate of one class at one place.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct RateLine {
+    /// The line, for messages.
+    pub(super) text: String,
+    pub(super) place: Destination,
+    pub(super) class: TaxClass,
+    pub(super) tax: Tax,
+    pub(super) start: Start,
+}
+
+/// When a rate begins. Of two rates that have begun, the greater one applies.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Start {
+    Always,
+    /// The year lacks digits. Such a line is refused, but one that is stored has applied at once, and still does.
+    Unclear,
+    Day(Date),
+}
+
+impl RateLine {
+    pub(super) fn read(text: String, texts: Texts) -> Result<Self, String> {
+        let wrong = || texts.setup().no_rate(&text);
+        let (country, rest) = typed::split_country(&text);
+        let spaced = rest
+            .strip_prefix('-')
+            .filter(|region| region.starts_with(char::is_alphabetic))
+            .unwrap_or(rest)
+            .trim_end_matches([';', ',', ' '])
+            .replace('%', " ");
+        let words: Vec<&str> = spaced.split_whitespace().collect();
+        let rate_position = words.iter().position(|word| word.starts_with(|first: char| first.is_ascii_digit()));
+        let (before, [rate, after @ ..]) = words.split_at(rate_position.ok_or_else(wrong)?) else {
+            return Err(wrong());
+        };
+        let rate: TaxRate = rate.replace(',', ".").parse().map_err(|_| wrong())?;
+        let country = typed::country(country, texts)?;
+
+        let (region, class) = match before {
+            [region, class @ ..] if rest.starts_with('-') => (Some(region.to_uppercase()), class),
+            class => (None, class),
+        };
+        let class = match class {
+            [] => TaxClass::BOOKS,
+            [class] => class.parse().map_err(|_| wrong())?,
+            _ => return Err(wrong()),
+        };
+        let (start, reason) = match after.iter().position(|word| typed::is_from(word)) {
+            Some(position) => {
+                let start = after.get(position + 1).and_then(|day| start(day)).ok_or_else(wrong)?;
+                (start, [&after[..position], &after[position + 2..]].concat())
+            }
+            None => (Start::Always, after.to_vec()),
+        };
+        let exemption = match reason.as_slice() {
+            [] => None,
+            _ if rate != TaxRate::ZERO => return Err(wrong()),
+            words => Some(exemption(&words.join("-")).ok_or_else(|| texts.setup().no_reason(&text))?),
+        };
+        Ok(Self { place: Destination { country, region }, class, tax: Tax { rate, exemption }, start, text })
+    }
+
+    pub(super) fn has_begun(&self, day: Date) -> bool {
+        self.start <= Start::Day(day)
+    }
+
+    /// The percentage that is probably meant, if the rate looks like a fraction: 7 for `0.07`. A percent sign removes the doubt.
+    pub(super) fn rate_as_fraction(&self) -> Option<String> {
+        let thousandths = self.tax.rate.thousandths();
+        let is_doubtful = (1..1000).contains(&thousandths) && !self.text.contains('%');
+        let percent = format!("{}.{}", thousandths / 10, thousandths % 10);
+        is_doubtful.then(|| percent.trim_end_matches(".0").to_owned())
+    }
+}
+
+fn start(text: &str) -> Option<Start> {
+    let numbers: Vec<u16> = text.split(['-', '.']).map(|part| part.parse().ok()).collect::<Option<_>>()?;
+    let has_short_year = numbers.len() == 3 && numbers.iter().all(|number| *number < 1000);
+    if has_short_year { Some(Start::Unclear) } else { parse_day(text).map(Start::Day) }
+}
+
+fn exemption(words: &str) -> Option<Exemption> {
+    match words.trim_matches(['(', ')']).to_lowercase().as_str() {
+        "ausfuhr" => Some(Exemption::Export),
+        "innergemeinschaftlich" => Some(Exemption::IntraCommunity),
+        "kleinunternehmer" => Some(Exemption::SmallBusiness),
+        "nullsatz" => Some(Exemption::ZeroRated),
+        name => Exemption::ALL.into_iter().find(|exemption| exemption.as_str() == name),
+    }
+}

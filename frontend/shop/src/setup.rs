@@ -1,0 +1,47 @@
+//! What the settings lack for correct trade. `/desk/today` shows it, with a link to each setting. This module does no I/O.
+
+use crate::settings::{Setting, SettingError, ShopSettings};
+use text::Texts;
+
+/// Something that the owner should put right.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct SetupWarning {
+    /// The setting to change.
+    pub setting: Setting,
+    /// What goes wrong until then.
+    pub text: String,
+}
+
+impl From<SettingError> for SetupWarning {
+    fn from(SettingError { setting, message }: SettingError) -> Self {
+        Self { setting, text: message }
+    }
+}
+
+/// Returns all warnings about these settings.
+pub fn warnings(settings: &ShopSettings, currency: &str, texts: Texts) -> Vec<SetupWarning> {
+    let mistakes = settings.mistakes(settings.today(), currency, texts);
+    let mut warnings: Vec<SetupWarning> = mistakes.into_iter().map(SetupWarning::from).collect();
+    warnings.extend(tax_warnings(settings, texts));
+    warnings
+}
+
+/// Choices that have a default, which is wrong for many shops. They are asked for once the shop has a country.
+fn tax_warnings(settings: &ShopSettings, texts: Texts) -> Vec<SetupWarning> {
+    let Some(country) = settings.country().map(String::from) else { return Vec::new() };
+    let is_unset = |setting| settings.text(setting).is_empty();
+    let usually_adds_tax = ["US", "CA"].contains(&country.as_str());
+    let has_zero_rated_books = usually_adds_tax || ["GB", "IE", "NO", "CZ"].contains(&country.as_str());
+    let doubts = [
+        (is_unset(Setting::Vat), Setting::Vat, texts.setup().no_rates()),
+        (usually_adds_tax && is_unset(Setting::TaxMode), Setting::TaxMode, texts.setup().no_tax_mode()),
+        (
+            !has_zero_rated_books && settings.has_zero_without_reason(),
+            Setting::Vat,
+            texts.setup().zero_without_reason(),
+        ),
+        (is_unset(Setting::TimeZone), Setting::TimeZone, texts.setup().no_time_zone()),
+    ];
+    let doubts = doubts.into_iter().filter(|(applies, ..)| *applies);
+    doubts.map(|(_, setting, text)| SetupWarning { setting, text: text.into() }).collect()
+}

@@ -1,0 +1,72 @@
+//! The rows under the lines of an order, as the checkout, pages and mails show them. This module does no I/O.
+
+use domain::billing::{Amounts, RateAmounts};
+use domain::order::Order;
+use domain::tax::TaxRate;
+use text::Texts;
+
+/// A label with its amount.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct TotalsRow {
+    /// `Delivery`.
+    pub label: String,
+    /// `€3.90`.
+    pub amount: String,
+}
+
+/// The total of an order, and what it consists of.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Totals {
+    /// The goods, the delivery and added tax; empty if the total is the price of the goods.
+    pub parts: Vec<TotalsRow>,
+    /// The total with tax.
+    pub total: TotalsRow,
+    /// The tax that the total includes at each rate, or why it has none.
+    pub tax_notes: Vec<TotalsRow>,
+}
+
+impl Totals {
+    /// The rows of these amounts. `delivery` is the label of the delivery; `None` for a collection.
+    pub fn new(texts: Texts, currency: &str, amounts: &Amounts, delivery: Option<String>) -> Self {
+        let row = |label: String, cents| TotalsRow { label, amount: texts.signed_money(cents, currency) };
+        let mut parts: Vec<TotalsRow> = delivery.map(|label| row(label, amounts.delivery())).into_iter().collect();
+        let mut tax_notes = Vec::new();
+        for rate in &amounts.rates {
+            let Some(label) = tax_label(texts, currency, amounts, rate) else { continue };
+            let is_part = amounts.is_tax_added && rate.tax.is_some_and(|tax| tax.exemption.is_none());
+            if is_part { &mut parts } else { &mut tax_notes }.push(row(label, rate.tax_cents));
+        }
+        if !parts.is_empty() {
+            parts.insert(0, row(texts.tax().subtotal().into(), amounts.goods()));
+        }
+        Self { parts, total: row(texts.orders().total().into(), amounts.gross()), tax_notes }
+    }
+
+    /// The rows of an order's open lines.
+    pub fn from_order(texts: Texts, currency: &str, order: &Order) -> Self {
+        let delivery = order.is_delivery().then(|| texts.orders().delivery().into());
+        Self::new(texts, currency, &order.ordered_amounts(), delivery)
+    }
+
+    /// All rows as lines of text.
+    pub fn lines(&self) -> impl Iterator<Item = String> {
+        let rows = self.parts.iter().chain([&self.total]).chain(&self.tax_notes);
+        rows.map(|row| format!("{}: {}", row.label, row.amount))
+    }
+}
+
+/// Names the amount that a rate applies to only if there are several rates.
+fn tax_label(texts: Texts, currency: &str, amounts: &Amounts, rate: &RateAmounts) -> Option<String> {
+    let tax = rate.tax.filter(|tax| tax.rate != TaxRate::ZERO || tax.exemption.is_some() || amounts.is_tax_added)?;
+    let price = if amounts.is_tax_added { rate.net } else { rate.gross() };
+    let price = (amounts.rates.len() > 1).then(|| texts.signed_money(price, currency));
+    let percent = texts.percent(tax.rate);
+    Some(match (tax.exemption.map(|exemption| texts.exemption(exemption)), price) {
+        (Some(reason), None) => texts.tax().no_tax(reason),
+        (Some(reason), Some(price)) => texts.tax().no_tax_on(price, reason),
+        (None, None) if amounts.is_tax_added => texts.tax().added(percent),
+        (None, Some(price)) if amounts.is_tax_added => texts.tax().added_on(percent, price),
+        (None, None) => texts.tax().included(percent),
+        (None, Some(price)) => texts.tax().included_in(percent, price),
+    })
+}

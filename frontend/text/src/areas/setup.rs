@@ -1,0 +1,71 @@
+//! Why a setting is refused, and what the settings still lack.
+
+use crate::macros::texts;
+
+texts! {
+    setup: SetupTexts {
+        too_long(bytes, limit):
+            en "This text has {bytes} bytes; at most {limit}.",
+            de "Dieser Text hat {bytes} Bytes; erlaubt sind {limit}.";
+        no_country(text):
+            en "“{text}” is no country. Use its two letters, such as DE.",
+            de "„{text}“ ist kein Land. Schreiben Sie seine zwei Buchstaben, etwa DE.";
+        country_suggestion(text, code, name):
+            en "“{text}” is no country code. Write {code} for {name}.",
+            de "„{text}“ ist kein Ländercode. Schreiben Sie {code} für {name}.";
+        no_zone(text):
+            en "“{text}” is no time zone. Write it like Europe/Berlin.",
+            de "„{text}“ ist keine Zeitzone. Schreiben Sie etwa Europe/Berlin.";
+        no_tax_mode_value(text):
+            en "“{text}” is neither “included” nor “added”.",
+            de "„{text}“ ist weder „included“ noch „added“.";
+        no_delivery_price(line):
+            en "“{line}” is no price of a delivery. Write it like “DE 3.90” or “DE 3.90; 0 from 30”.",
+            de "„{line}“ ist kein Versandpreis. Schreiben Sie etwa „DE 3,90“ oder „DE 3,90; 0 ab 30“.";
+        two_delivery_prices(country): en "{country} has two lines.", de "{country} hat zwei Zeilen.";
+        fraction_of_coin(amount):
+            en "A delivery for {amount} can't be paid: this currency has no decimals.",
+            de "Versandkosten von {amount} sind nicht zahlbar: Diese Währung hat keine Nachkommastellen.";
+        no_rate(line):
+            en "“{line}” is no tax rate. Write it like “DE 7”, “DE standard 19”, “US-NY 8.875” or “DE 9 from 2027-01-01”.",
+            de "„{line}“ ist kein Steuersatz. Schreiben Sie etwa „DE 7“, „DE standard 19“, „US-NY 8,875“ oder „DE 9 ab 1.1.2027“.";
+        no_reason(line):
+            en "“{line}” has an unknown reason. Write “export”, “small business”, “zero-rated” or “reverse charge”.",
+            de "„{line}“ hat einen unbekannten Grund. Schreiben Sie „Ausfuhr“, „Kleinunternehmer“, „Nullsatz“ oder „reverse charge“.";
+        two_rates(place, first, second):
+            en "{place} has two lines for the same goods and day: “{first}” and “{second}”. For goods other than books, write “standard” before the rate.",
+            de "{place} hat zwei Zeilen für dieselben Waren und denselben Tag: „{first}“ und „{second}“. Für andere Waren als Bücher schreiben Sie „standard“ vor den Satz.";
+        short_year(line):
+            en "“{line}”: write the year with four digits, such as 2027-01-01.",
+            de "„{line}“: Schreiben Sie das Jahr mit vier Ziffern, etwa 1.1.2027.";
+        fraction(line, percent, rate):
+            en "“{line}”: Is {percent}\u{a0}% meant? Then write {percent}. If {rate}\u{a0}% is right, add the percent sign.",
+            de "„{line}“: Sind {percent}\u{a0}% gemeint? Dann schreiben Sie {percent}. Wenn {rate}\u{a0}% stimmt, ergänzen Sie das Prozentzeichen.";
+        country_missing:
+            en "The tax rates need the shop's country: it decides the tax of collected orders.",
+            de "Die Steuersätze brauchen das Land des Ladens: Es bestimmt die Steuer abgeholter Bestellungen.";
+        region_missing:
+            en "The tax rates need the shop's state or province: it decides the tax of collected orders.",
+            de "Die Steuersätze brauchen den Bundesstaat des Ladens: Er bestimmt die Steuer abgeholter Bestellungen.";
+        no_rate_today(place):
+            en "There is no rate for today for books in {place}, where the shop is. Add a line without a date.",
+            de "Für Bücher in {place}, wo der Laden ist, gilt heute kein Steuersatz. Ergänzen Sie eine Zeile ohne Datum.";
+        no_mail_name(line): en "“{line}” names no mail and language.", de "„{line}“ nennt keine E-Mail und Sprache.";
+        no_mail_server: en "Write it like mail.example:587.", de "Schreiben Sie etwa mail.example:587.";
+        no_sender: en "Mails need a valid sender.", de "E-Mails brauchen einen gültigen Absender.";
+        no_url: en "Mails need the shop's web address.", de "E-Mails brauchen die Webadresse des Ladens.";
+
+        no_rates:
+            en "The shop has no tax rates, so orders and invoices have no tax.",
+            de "Der Laden hat keine Steuersätze. Bestellungen und Rechnungen haben daher keine Steuer.";
+        no_tax_mode:
+            en "Your prices include the tax. Shops in your country usually add it at the checkout: please choose.",
+            de "Ihre Preise enthalten die Steuer. In Ihrem Land wird sie meist an der Kasse aufgeschlagen: Bitte wählen Sie.";
+        zero_without_reason:
+            en "Invoices call your books “zero-rated”. If you are exempt as a small business, write “small business” after the 0.",
+            de "Rechnungen nennen für Ihre Bücher den „Nullsatz“. Wenn Sie Kleinunternehmer sind, schreiben Sie „Kleinunternehmer“ hinter die 0.";
+        no_time_zone:
+            en "The shop has no time zone, so the days of invoices and reports are those of UTC.",
+            de "Der Laden hat keine Zeitzone. Die Tage von Rechnungen und Berichten gelten daher in UTC.";
+    }
+}

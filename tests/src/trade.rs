@@ -1,0 +1,90 @@
+//! Orders in a [`Service`], and the text of their pages.
+
+use crate::service::{Service, TASK_TIMEOUT, until_status};
+use crate::{Answer, wait_until};
+use reqwest::Method;
+use serde_json::{Value, json};
+
+/// The e-mail address of the customer of a [`PlacedOrder`].
+pub const EMAIL: &str = "ann@example.org";
+
+/// An order.
+pub struct PlacedOrder {
+    /// The path of the customer's page.
+    pub link: String,
+    /// The path of its page at the desk.
+    pub desk: String,
+    /// The answer of the API.
+    pub json: Value,
+}
+
+impl PlacedOrder {
+    /// Orders copies of books for Ann Lee: to this address and by invoice, or else for collection.
+    pub async fn place(service: &Service, lines: &[(u32, u32)], address: Option<Value>) -> Self {
+        let mut customer = json!({"name": "Ann Lee", "email": EMAIL});
+        if let Some(address) = address {
+            customer["address"] = address;
+            customer["payment"] = json!("invoice");
+        }
+        Self::place_for(service, lines, Some(customer)).await
+    }
+
+    /// Orders copies of books through the API, for this customer or anonymously.
+    pub async fn place_for(service: &Service, lines: &[(u32, u32)], customer: Option<Value>) -> Self {
+        let lines: Vec<Value> = lines.iter().map(|(item, copies)| json!({"item": item, "quantity": copies})).collect();
+        let mut body = json!({"lines": lines});
+        if let Some(customer) = customer {
+            body["customer"] = customer;
+        }
+        let buyer = service.shop.customer();
+        let key = uuid::Uuid::new_v4().to_string();
+        let request = || buyer.request(Method::POST, "/api/v1/orders").header("Idempotency-Key", &key).json(&body);
+        Self::from_answer(&until_status(201, async || buyer.send(request()).await).await)
+    }
+
+    /// Returns the order of a customer's page, such as the one that a checkout leads to.
+    pub async fn from_link(service: &Service, link: &str) -> Self {
+        let path = link.split('?').next().unwrap_or(link);
+        Self::from_answer(
+            &until_status(200, async || service.shop.customer().get(&format!("/api/v1{path}")).await).await,
+        )
+    }
+
+    fn from_answer(answer: &Answer) -> Self {
+        Self {
+            link: format!("/orders/{}", answer.string("/uuid")),
+            desk: format!("/desk/orders/{}", answer.integer("/number")),
+            json: answer.json().clone(),
+        }
+    }
+
+    /// Marks it as `packed`, `shipped` or `cancelled`.
+    pub async fn advance(&self, service: &Service, to: &str) {
+        service.submits(&self.desk, &[("to", to)]).await;
+    }
+
+    /// Waits for a document, and returns its page. The invoice is at position 0.
+    pub async fn document(&self, service: &Service, position: usize) -> Answer {
+        let prefix = format!("{}/documents/", self.desk);
+        let number = wait_until(TASK_TIMEOUT, "the document is issued", async || {
+            let page = service.desk.opens(&self.desk).await;
+            let numbers = page.text.split(&prefix).skip(1).filter_map(|rest| rest.split('"').next());
+            let number = numbers.filter(|number| !number.contains('.')).nth(position).map(str::to_owned);
+            number.ok_or_else(|| page.to_string())
+        });
+        service.desk.opens(&format!("{prefix}{}", number.await)).await
+    }
+}
+
+/// Returns the API's JSON for an address in a country.
+pub fn address(postal_code: &str, country: &str) -> Value {
+    json!({"street": "Musterweg 1", "postal_code": postal_code, "city": "Musterstadt", "country": country})
+}
+
+/// Returns the text of a page's main part, with one space in place of tags and white space.
+pub fn plain_text(html: &str) -> String {
+    let main = html.find("<main").map_or(html, |start| &html[start..]);
+    let main = main.split("</main>").next().unwrap_or(main);
+    let texts = main.split('<').map(|part| part.split_once('>').map_or(part, |(_, text)| text));
+    texts.flat_map(str::split_whitespace).collect::<Vec<_>>().join(" ")
+}

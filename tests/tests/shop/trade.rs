@@ -1,0 +1,3 @@
+//! Settings and orders as shops in several countries have them: tax, addresses, payments, cancellations and documents.
+
+mod tax;
