@@ -1,7 +1,8 @@
 """Rules of the API that its OpenAPI document can't express, for the run of Schemathesis in runme.sh.
 
 A search has exactly one of three parameters. A cursor or context comes from an earlier response. A delta fits a copy. A key
-belongs to one basket. An order names each item once. A cart belongs to the client with its cookie, under any name. Valid
+belongs to one basket. An order names each item once. A cart belongs to the client with its cookie, under any name. Mail
+can be sent to an e-mail address, a name is visible, and the country decides whether an address needs a postal code. Valid
 requests are changed to follow these rules, so that no check has to be disabled; invalid ones are sent as they are, except for
 the cookie. Whole numbers in a path are written without a fraction.
 """
@@ -50,6 +51,12 @@ def of_ada(case):
             case.body["item_name"] = TITLES[0]
 
 
+def make_reachable(customer):
+    customer.update(name="Ada", email=ADA)
+    for address in filter(None, (customer.get("address"), customer.get("billing_address"))):
+        address.update(street="Main St 1", postal_code="10115", city="Berlin")
+
+
 @schemathesis.hook
 def before_call(context, case, kwargs):
     if case.path.startswith(CART):
@@ -59,6 +66,10 @@ def before_call(context, case, kwargs):
         return
     if case.path in BY_TITLE:
         of_ada(case)
+    if isinstance(case.body, dict) and "customer" in case.body:
+        make_reachable(case.body["customer"])
+    if case.path == "/api/v1/accounts" and isinstance(case.body, dict):
+        case.body["email"] = f"contract-{next(NUMBERS)}@example.org"
     query = case.query or {}
     if case.path == "/search":
         present = [name for name in ("topic", "q", "id") if name in query]

@@ -4,6 +4,7 @@
 //! they name it by a random id, under which the order replicas keep it.
 
 use crate::billing::Tariff;
+use crate::characters::{is_invisible, is_stray};
 use crate::tax::TaxRate;
 use crate::{Isbn, Money, NotValid};
 use serde::{Deserialize, Serialize};
@@ -87,9 +88,10 @@ pub struct SoldBook {
     pub isbn: Option<Isbn>,
 }
 
-/// Personal text of at most `MAX` characters, such as a name or a note. At least one character is visible.
+/// Personal text of at most `MAX` characters, such as a name or a note. At least one character is no blank.
 ///
-/// Blanks around it are removed, and control characters become spaces, except for line breaks.
+/// Blanks around it are removed, and control characters become spaces, except for line breaks. Stored texts may consist of
+/// other invisible characters, so only [`PersonalText::from_input`] refuses those.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "String", into = "String")]
 pub struct PersonalText<const MAX: usize>(String);
@@ -98,6 +100,23 @@ impl<const MAX: usize> PersonalText<MAX> {
     /// The text.
     pub fn as_str(&self) -> &str {
         &self.0
+    }
+
+    /// Reads what somebody has typed, without stray invisible characters; `None` if nothing is visible.
+    ///
+    /// # Errors
+    /// If the text is too long.
+    pub fn from_input(text: &str) -> Result<Option<Self>, NotValid> {
+        if text.chars().all(is_invisible) {
+            return Ok(None);
+        }
+        // Browsers count a line break as one character, and send two.
+        text.replace(is_stray, "").replace("\r\n", "\n").trim().parse().map(Some)
+    }
+
+    /// Whether any character can be seen.
+    pub fn is_visible(&self) -> bool {
+        !self.0.chars().all(is_invisible)
     }
 }
 
@@ -145,9 +164,16 @@ impl<const MAX: usize> From<PersonalText<MAX>> for String {
 #[serde(try_from = "String", into = "String")]
 pub struct Country([u8; 2]);
 
+impl Country {
+    /// The two letters.
+    pub fn as_str(&self) -> &str {
+        str::from_utf8(&self.0).unwrap_or_default()
+    }
+}
+
 impl fmt::Display for Country {
     fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.0.iter().try_for_each(|letter| write!(to, "{}", char::from(*letter)))
+        to.write_str(self.as_str())
     }
 }
 
@@ -185,6 +211,19 @@ mod tests {
         assert!(read(" \n\u{a0}").is_err(), "nothing is visible");
         assert!(read(&"é".repeat(30)).is_ok() && read(&"é".repeat(31)).is_err());
         assert!(!format!("{:?}", "Ada".parse::<PersonalText<20>>()).contains("Ada"));
+    }
+
+    #[test]
+    fn input_loses_stray_characters_and_keeps_joiners() {
+        let read = |text: &str| PersonalText::<30>::from_input(text).expect("it is short").map(String::from);
+        assert_eq!(read("\u{feff}\u{3000}Ann\u{200b} Lee\u{202e}").as_deref(), Some("Ann Lee"));
+        for name in ["علی\u{200c}رضا", "👩\u{200d}🔬", "❤\u{fe0f}"] {
+            assert_eq!(read(name).as_deref(), Some(name));
+        }
+        for nothing in ["\u{200b}", "\u{3000}", "\u{200d}\u{2800}", "\u{3164}"] {
+            assert_eq!(read(nothing), None);
+            assert!(!nothing.parse::<PersonalText<30>>().expect("a stored text stays readable").is_visible());
+        }
     }
 
     #[test]

@@ -5,10 +5,13 @@
 
 use crate::billing::Document;
 use crate::booking::Booking;
+use crate::correction::Correction;
+use crate::mail_detail::MailDetail;
 use crate::order::Order;
 use crate::tax::{Exemption, Taxes};
 use crate::{ItemId, OperatorName, Quantity, range};
 use serde::{Deserialize, Serialize};
+use std::cmp::Reverse;
 
 /// An event of an order. Events sort by time.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -47,7 +50,9 @@ pub enum EventKind {
     /// An invoice or a credit note got its number.
     Issued(Box<Document>),
     /// A mail left the outbox.
-    Mailed(Mail, MailOutcome),
+    Mailed(Mail, MailOutcome, #[serde(default, skip_serializing_if = "MailDetail::is_empty")] MailDetail),
+    /// Staff corrected the customer's data.
+    Corrected(Correction),
     /// The customer's data were erased, except for the address on the invoice.
     Erased,
     /// The address on the invoice was erased.
@@ -81,7 +86,7 @@ pub enum Disposal {
     Kept,
 }
 
-/// A mail to the customer. An order has each of them at most once.
+/// A mail to the customer. An order has each of them at most once for each e-mail address.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Mail {
@@ -140,12 +145,22 @@ impl Order {
         self.returns(item).map(|one| one.quantity.units()).sum()
     }
 
-    /// The best result that this mail has had; `None` while it is in the outbox.
+    /// The best result that this mail has had at the last address that it went to; `None` while it is in the outbox.
     pub fn mail_outcome(&self, mail: Mail) -> Option<MailOutcome> {
-        let outcomes = self.events.iter().filter_map(|event| match event.kind {
-            EventKind::Mailed(sent, outcome) if sent == mail => Some(outcome),
+        self.mail_result(mail).map(|(outcome, _)| outcome)
+    }
+
+    /// Whether this mail has gone only to addresses that staff have corrected since.
+    pub fn is_mail_misaddressed(&self, mail: Mail) -> bool {
+        self.mail_result(mail).is_some_and(|(_, detail)| detail.correction < self.email_correction_number())
+    }
+
+    /// Like [`Self::mail_outcome`], with the details.
+    pub fn mail_result(&self, mail: Mail) -> Option<(MailOutcome, &MailDetail)> {
+        let results = self.events.iter().filter_map(|event| match &event.kind {
+            EventKind::Mailed(sent, outcome, detail) if *sent == mail => Some((*outcome, detail)),
             _ => None,
         });
-        outcomes.min()
+        results.min_by_key(|(outcome, detail)| (Reverse(detail.correction), *outcome))
     }
 }

@@ -4,10 +4,13 @@
 //! has the messages between tiers, `public-api` those to customers' programs.
 
 pub mod account;
+pub mod address;
 pub mod billing;
 pub mod booking;
 pub mod calendar;
 pub mod change;
+pub mod characters;
+pub mod correction;
 pub mod cover;
 pub mod customer;
 mod edition;
@@ -17,6 +20,7 @@ pub mod ids;
 mod isbn;
 pub mod item;
 pub mod language;
+pub mod mail_detail;
 pub mod money;
 pub mod order;
 pub mod problem;

@@ -37,7 +37,7 @@ impl FromStr for Server {
     }
 }
 
-/// Whether mail can be sent from or to this address.
+/// Whether mail can be sent from or to this address. Sending decides by the same check.
 pub fn is_address(text: &str) -> bool {
     parse_address(text).is_some()
 }
@@ -45,7 +45,10 @@ pub fn is_address(text: &str) -> bool {
 /// Returns an address with its domain in ASCII, which every server accepts.
 fn parse_address(text: &str) -> Option<Address> {
     let (name, domain) = text.rsplit_once('@')?;
-    Address::new(name, ascii_domain(domain)?).ok()
+    let address = Address::new(name, ascii_domain(domain)?).ok()?;
+    // A header is parsed by other rules than an address, and a mail needs both.
+    let mailbox = Mailbox::new(None, address.clone());
+    Message::builder().from(mailbox.clone()).to(mailbox).body(String::new()).ok().map(|_| address)
 }
 
 /// Converts a domain with other letters to Punycode (RFC 5891).

@@ -45,6 +45,14 @@ async fn domains_with_umlauts_are_sent_in_punycode() {
 }
 
 #[tokio::test]
+async fn the_check_of_an_address_agrees_with_sending() {
+    let sink = SmtpSink::start().expect("a free port");
+    for to in ["o'neil+x@example.org", "a..b@example.org", "a@example.org.", "\"a,b\"@example.org", "a@[192.0.2.7]"] {
+        assert_eq!(send(&sink, "shop@example.org", to, "Hello").await.is_ok(), is_address(to), "{to}");
+    }
+}
+
+#[tokio::test]
 async fn without_smtputf8_only_an_umlaut_in_the_recipient_is_final() {
     let sink = SmtpSink::start().expect("a free port");
     assert_eq!(send(&sink, "shop@example.org", "jörg@example.org", "Hello").await, Err(SendError::Address));

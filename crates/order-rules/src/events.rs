@@ -1,5 +1,6 @@
 //! Decides which events an order accepts. `domain::event` defines them.
 
+use crate::corrections;
 use crate::tasks::DAY_MS;
 use domain::billing::{Document, DocumentDraft};
 use domain::booking::{Booking, Direction};
@@ -94,6 +95,7 @@ fn accepts(order: &Order, kind: &EventKind, now_ms: u64) -> bool {
         }
         EventKind::Restocked(one) => order.has_event(&EventKind::Returned(*one)),
         EventKind::Mailed(..) | EventKind::Erased | EventKind::InvoiceAddressErased => order.terms.is_some(),
+        EventKind::Corrected(correction) => corrections::accepts(order, correction),
         EventKind::Issued(_) => false,
     }
 }

@@ -7,6 +7,7 @@
 mod batch;
 pub mod buying;
 pub mod comparison;
+pub mod corrections;
 mod customer_key;
 pub mod events;
 pub mod ledger;

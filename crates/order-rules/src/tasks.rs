@@ -128,9 +128,13 @@ pub fn mails(order: &Order) -> Vec<Mail> {
     of_steps.into_iter().filter_map(|(mail, is_due)| is_due.then_some(mail)).chain(of_events).collect()
 }
 
-/// The mails that left the outbox without reaching a mail server. Staff can send them again.
+/// The mails that left the outbox without reaching a mail server, or for an address that was corrected. Staff can send them
+/// again.
 pub fn missed_mails(order: &Order) -> Vec<Mail> {
-    let is_missed = |mail: &Mail| order.mail_outcome(*mail).is_some_and(|outcome| outcome != MailOutcome::Accepted);
+    let is_missed = |mail: &Mail| {
+        order.is_mail_misaddressed(*mail)
+            || order.mail_outcome(*mail).is_some_and(|outcome| outcome != MailOutcome::Accepted)
+    };
     mails(order).into_iter().filter(is_missed).collect()
 }
 

@@ -7,6 +7,7 @@ use crate::tasks::{DAY_MS, Task, ToDo, mails, tasks};
 use domain::billing::{DocumentDraft, Letterhead};
 use domain::calendar::{Date, Zone};
 use domain::event::{Disposal, Event, EventKind, MailOutcome, Return};
+use domain::mail_detail::MailDetail;
 use domain::order::Order;
 use domain::{Fulfilment, ItemId, OperatorName, Quantity};
 use journal::ActorId;
@@ -16,7 +17,7 @@ const DAY: Date = Date::constant(1970, 1, 1);
 const PERIOD: Period = Period { first: DAY, last: DAY, zone: Zone::UTC };
 
 /// Three copies at 10.00 and a delivery at 4.00, shipped at time 0.
-fn shipped() -> Order {
+pub(crate) fn shipped() -> Order {
     let (at, id) = (json!({"actor": ActorId::from_bits(1), "seq": 1}), uuid::Uuid::from_u128(1));
     let order = json!({
         "id": id, "number": 26, "buyer": "", "created_ms": 0, "sale": at, "told": true,
@@ -35,7 +36,7 @@ fn ask(order: &mut Order, series: &str, request: EventRequest) -> bool {
         .is_some()
 }
 
-fn record(order: &mut Order, kind: EventKind) -> bool {
+pub(crate) fn record(order: &mut Order, kind: EventKind) -> bool {
     ask(order, "", EventRequest::Record(kind, OperatorName::default()))
 }
 
@@ -121,7 +122,7 @@ fn the_time_for_a_withdrawal_ends_and_data_are_erased_after_the_payment() {
     assert!(record(&mut order, EventKind::Paid(3400)));
     for mail in mails(&order) {
         assert_eq!(erasure(&order), Some((Task::Erase, 56)), "a waiting mail does not hold up the erasure");
-        assert!(record(&mut order, EventKind::Mailed(mail, MailOutcome::Accepted)));
+        assert!(record(&mut order, EventKind::Mailed(mail, MailOutcome::Accepted, MailDetail::default())));
     }
     assert_eq!(erasure(&order), Some((Task::Erase, 56)));
     assert!(record(&mut order, EventKind::Erased));

@@ -2,10 +2,12 @@
 
 use crate::given::given;
 use domain::account::Email;
+use domain::address::{AddressFormat, AddressPart, region_code, split_region};
 use domain::customer::{Country, Payment, PersonalText};
 #[cfg(feature = "openapi")]
 use domain::schema::personal_text;
-use serde::{Deserialize, Serialize};
+use serde::de::Error as _;
+use serde::{Deserialize, Deserializer, Serialize};
 
 /// A customer, with the delivery and the payment of an order.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -33,6 +35,14 @@ pub struct Customer {
     #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "openapi", schema(nullable = false))]
     pub address: Option<Address>,
+    /// The name on the invoice, if it is not `name`.
+    #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "openapi", schema(required = false, schema_with = personal_text::<200>))]
+    pub billing_name: Option<PersonalText<200>>,
+    /// The address on the invoice, also for a collection. Without it, the invoice has the address of the delivery.
+    #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "openapi", schema(nullable = false))]
+    pub billing_address: Option<Address>,
     /// How the customer pays.
     #[serde(default)]
     pub payment: Payment,
@@ -65,12 +75,60 @@ pub struct Address {
     /// The street with the number of the house, and further lines if necessary.
     #[cfg_attr(feature = "openapi", schema(schema_with = personal_text::<200>))]
     pub street: PersonalText<200>,
-    /// The postal code.
-    #[cfg_attr(feature = "openapi", schema(schema_with = personal_text::<20>))]
-    pub postal_code: PersonalText<20>,
+    /// A flat, a company, or a "care of".
+    #[serde(default, deserialize_with = "unless_blank", skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "openapi", schema(required = false, value_type = String, max_length = 200))]
+    pub line2: Option<PersonalText<200>>,
+    /// The postal code. It may be empty or omitted in countries where not every address has one.
+    #[serde(default, deserialize_with = "unless_blank", skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "openapi", schema(required = false, value_type = String, max_length = 20))]
+    pub postal_code: Option<PersonalText<20>>,
     /// The town.
     #[cfg_attr(feature = "openapi", schema(schema_with = personal_text::<100>))]
     pub city: PersonalText<100>,
+    /// The state or province, by its code or name. A shop that adds tax needs it for deliveries to the US, Canada and
+    /// Australia, unless `city` ends with it.
+    #[serde(default, deserialize_with = "unless_blank", skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "openapi", schema(required = false, value_type = String, max_length = 100))]
+    pub region: Option<PersonalText<100>>,
     /// The country.
     pub country: Country,
+}
+
+impl Address {
+    /// The code of the region, in a country with a list of them. An address without a region may have it behind the town.
+    pub fn region_code(&self) -> Option<&'static str> {
+        match &self.region {
+            Some(region) => region_code(self.country, region.as_str()),
+            None => split_region(self.country, self.city.as_str()).map(|(_, code)| code),
+        }
+    }
+
+    /// Returns the lines between the recipient's name and the country, as that country writes them.
+    pub fn lines(&self) -> Vec<String> {
+        let format = AddressFormat::from_country(self.country);
+        let postal_code = self.postal_code.as_ref().map(PersonalText::as_str);
+        let normal_code = format.postal_code.and_then(|format| format.normalise(self.country, postal_code?));
+        let region = self.region_code().or(self.region.as_ref().map(PersonalText::as_str));
+        let city = match split_region(self.country, self.city.as_str()) {
+            Some((town, code)) if Some(code) == region => town,
+            _ => self.city.as_str(),
+        };
+        format.label(|part| match part {
+            AddressPart::Street => Some(self.street.as_str()),
+            AddressPart::Line2 => self.line2.as_ref().map(PersonalText::as_str),
+            AddressPart::PostalCode => normal_code.as_deref().or(postal_code),
+            AddressPart::City => Some(city),
+            AddressPart::Region => region,
+        })
+    }
+}
+
+/// Reads a text that counts as omitted if it is blank.
+fn unless_blank<'de, D: Deserializer<'de>, const MAX: usize>(from: D) -> Result<Option<PersonalText<MAX>>, D::Error> {
+    let text = String::deserialize(from)?;
+    if text.trim().is_empty() && text.chars().count() <= MAX {
+        return Ok(None);
+    }
+    text.parse().map(Some).map_err(D::Error::custom)
 }

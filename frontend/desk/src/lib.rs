@@ -56,6 +56,10 @@ pub fn endpoints() -> Vec<Endpoint> {
             .post(orders::record::submit)
             .example("token=x&what=paid&cents=1250"),
         page_at("/desk/orders/{id}/cancel").read(orders::cancel::confirm),
+        page_at("/desk/orders/{id}/customer")
+            .read(orders::correction::show)
+            .post(orders::correction::save)
+            .example("token=x&correction=0&name=Ann&email=ann%40example.org"),
         page_at("/desk/orders/{id}/erase")
             .read(orders::recipient::confirm)
             .post(orders::recipient::erase)

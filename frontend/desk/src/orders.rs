@@ -4,6 +4,7 @@
 //! buyer is not shown either: it is a secret of guests.
 
 pub(super) mod cancel;
+pub(super) mod correction;
 pub(super) mod detail;
 pub(super) mod packing;
 pub(super) mod recipient;

@@ -15,6 +15,7 @@ mod sign_outs;
 mod spelling;
 pub mod staff;
 
+use crate::customers::email;
 use crate::session::Member;
 use crate::session::rate_limiter::{Address, GuessLimiter, RateLimited};
 use clients::objects::{Author, Objects, ObjectsError};
@@ -180,9 +181,14 @@ impl Accounts {
     /// # Errors
     /// [`AccountError`]. Neither the error nor the response time reveals whether the address has an account.
     pub async fn sign_in(&self, given: Credentials, from: Address) -> Result<Member, AccountError> {
-        let guessed = self.directory.common_name(&given.email);
+        // A new account loses the invisible characters of its address. Older ones may have them.
+        let visible = email::parse(given.email.as_str()).filter(|visible| *visible != given.email);
+        let guessed = self.directory.common_name(visible.as_ref().unwrap_or(&given.email));
         self.guesses.take(&guessed, from, clock::now_ms())?;
-        let found = self.directory.find(&given.email).await?;
+        let mut found = self.directory.find(&given.email).await?;
+        if let Some(visible) = &visible {
+            found = found.or(self.directory.find(visible).await?);
+        }
         let kept = found.as_ref().and_then(|(_, account)| account.password.clone());
         let is_right = self.passwords.is_right(given.password, kept).await?;
         let (name, account) = found.filter(|_| is_right).ok_or(AccountError::Wrong)?;

@@ -1,5 +1,8 @@
 //! Tidies the data of customers, and stores it encrypted, so that databases, backups and logs contain no name or address.
 
+pub mod email;
+pub mod request;
+
 use clients::orders::{OrderLookupError, Orders};
 use domain::customer::{CustomerId, PersonalText};
 use order_rules::CustomerKey;
@@ -10,7 +13,7 @@ use std::sync::Arc;
 use uuid::Uuid;
 
 /// Returns a text with a space in place of each run of line breaks.
-pub(crate) fn one_line(text: &str) -> String {
+pub fn one_line(text: &str) -> String {
     let lines = text.split(['\n', '\u{2028}', '\u{2029}']).map(str::trim).filter(|line| !line.is_empty());
     lines.collect::<Vec<_>>().join(" ")
 }
@@ -21,9 +24,12 @@ pub fn with_single_lines(mut customer: Customer) -> Customer {
     customer.phone.iter_mut().for_each(join_lines);
     customer.company.iter_mut().for_each(join_lines);
     customer.vat_number.iter_mut().for_each(join_lines);
-    if let Some(address) = &mut customer.address {
-        join_lines(&mut address.postal_code);
+    customer.billing_name.iter_mut().for_each(join_lines);
+    for address in customer.address.iter_mut().chain(&mut customer.billing_address) {
+        address.line2.iter_mut().for_each(join_lines);
+        address.postal_code.iter_mut().for_each(join_lines);
         join_lines(&mut address.city);
+        address.region.iter_mut().for_each(join_lines);
     }
     customer
 }

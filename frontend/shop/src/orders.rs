@@ -2,6 +2,7 @@
 //!
 //! The crate `order-rules` decides what an order accepts, and which tasks follow from it.
 
+pub mod corrections;
 pub mod document_text;
 mod invoices;
 pub(crate) mod lookups;
@@ -94,7 +95,7 @@ impl OrderService {
 
     /// Returns the customer of an order; `None` if it has none, the data were erased, or no replica that answers has them.
     pub async fn customer(&self, order: &Order) -> Option<Customer> {
-        self.customers.load(order.terms.as_ref()?.customer).await.ok()?
+        self.customers.load(order.customer_id()?).await.ok()?
     }
 
     /// Returns the customer of the buyer's latest order, if it has one. The data fill in the form of the next order.

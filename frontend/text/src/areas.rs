@@ -1,12 +1,14 @@
 //! All texts, with a file for each area of the shop. `macros.rs` describes their syntax.
 
 mod accounts;
+mod addresses;
 mod book;
 mod browse;
 mod cart;
 mod checkout;
 mod desk;
 mod desk_books;
+mod desk_customers;
 mod desk_orders;
 mod desk_settings;
 mod desk_today;
@@ -30,12 +32,14 @@ mod tax;
 mod withdrawal;
 
 pub use accounts::AccountTexts;
+pub use addresses::AddressTexts;
 pub use book::BookTexts;
 pub use browse::BrowseTexts;
 pub use cart::CartTexts;
 pub use checkout::CheckoutTexts;
 pub use desk::DeskTexts;
 pub use desk_books::DeskBookTexts;
+pub use desk_customers::DeskCustomerTexts;
 pub use desk_orders::DeskOrderTexts;
 pub use desk_settings::DeskSettingTexts;
 pub use desk_today::DeskTodayTexts;

@@ -20,6 +20,25 @@ pub fn name(country: Country, language: Language) -> String {
     COUNTRIES.name(&code, language).map_or(code, str::to_owned)
 }
 
+/// Returns all countries in the order of their names.
+pub fn all(language: Language) -> Vec<Country> {
+    let mut countries: Vec<_> = COUNTRIES.all(language).collect();
+    countries.sort_by_cached_key(|(_, name)| name.to_lowercase().chars().map(without_accent).collect::<String>());
+    countries.into_iter().filter_map(|(code, _)| code.parse().ok()).collect()
+}
+
+const fn without_accent(letter: char) -> char {
+    match letter {
+        'ä' | 'å' | 'ã' => 'a',
+        'ç' => 'c',
+        'é' => 'e',
+        'í' => 'i',
+        'ö' | 'ô' => 'o',
+        'ü' => 'u',
+        _ => letter,
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -29,6 +48,13 @@ mod tests {
         let austria = "AT".parse().expect("a code");
         assert_eq!(name(austria, Language::English), "Austria");
         assert_eq!(name(austria, Language::German), "Österreich");
+    }
+
+    #[test]
+    fn an_umlaut_sorts_like_its_vowel() {
+        let names: Vec<String> = all(Language::German).into_iter().map(|code| name(code, Language::German)).collect();
+        assert_eq!(names[..2], ["Afghanistan", "Ägypten"]);
+        assert_eq!((names.len(), names[249].as_str()), (250, "Zypern"));
     }
 
     #[test]

@@ -2,10 +2,11 @@
 
 use crate::names::LANGUAGES;
 use crate::{Language, Texts, countries};
+use domain::customer::Country;
 use domain::order::{Order, OrderState};
 use domain::tax::Exemption;
 use domain::{Format, Fulfilment, ItemId};
-use public_api::customer::Customer;
+use public_api::customer::{Address, Customer};
 
 impl Texts {
     /// The texts for the mails and documents of an order.
@@ -23,13 +24,26 @@ impl Texts {
         order.sold_book(item).map_or_else(|| self.unnamed_book(item), |book| book.title.clone())
     }
 
-    /// Returns the lines of an address label.
+    /// Returns the lines of an address label. The company belongs to the billing address, if there is one.
     pub fn address_label(self, customer: &Customer) -> Vec<String> {
-        let mut lines: Vec<String> =
-            customer.company.iter().chain([&customer.name]).map(|line| line.as_str().into()).collect();
-        if let Some(address) = &customer.address {
-            lines.extend(address.street.as_str().lines().map(str::to_owned));
-            lines.push(format!("{} {}", address.postal_code.as_str(), address.city.as_str()));
+        let company = customer.company.iter().filter(|_| customer.billing_address.is_none());
+        let names = company.chain([&customer.name]).map(|line| line.as_str().to_owned());
+        names.chain(customer.address.iter().flat_map(|address| self.address_lines(address, None))).collect()
+    }
+
+    /// Returns the recipient of an invoice: with the billing address, or else that of the delivery, or else by name alone. The
+    /// shop's own country is left out.
+    pub fn billing_address(self, customer: &Customer, shop_country: Option<Country>) -> Vec<String> {
+        let name = customer.billing_name.as_ref().unwrap_or(&customer.name);
+        let company = customer.company.iter().filter(|company| *company != name);
+        let names = company.chain([name]).map(|line| line.as_str().to_owned());
+        let address = customer.billing_address.as_ref().or(customer.address.as_ref());
+        names.chain(address.into_iter().flat_map(|address| self.address_lines(address, shop_country))).collect()
+    }
+
+    fn address_lines(self, address: &Address, home: Option<Country>) -> Vec<String> {
+        let mut lines = address.lines();
+        if home != Some(address.country) {
             lines.push(countries::name(address.country, self.language));
         }
         lines

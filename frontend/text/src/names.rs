@@ -25,6 +25,13 @@ impl NameTable {
         let line = self.0.lines().skip(1).find(|line| line.split('|').any(|other| other.to_lowercase() == name))?;
         line.split('|').next()
     }
+
+    /// Returns every code with its name.
+    pub(crate) fn all(&self, language: Language) -> impl Iterator<Item = (&'static str, &'static str)> {
+        let mut lines = self.0.lines();
+        let column = lines.next().and_then(|tags| tags.split('|').position(|tag| tag == language.tag()));
+        lines.filter_map(move |line| Some((line.split('|').next()?, line.split('|').nth(column?)?)))
+    }
 }
 
 #[cfg(test)]

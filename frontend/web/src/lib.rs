@@ -1,12 +1,15 @@
 //! What the storefront and the desk share: the visitor of a request, the frame of a page, error pages and static files.
 
+pub mod address_form;
 pub mod compression;
 pub mod cursor;
+pub mod customer_form;
 pub mod dialog;
 pub mod document;
 pub mod events;
 pub mod failure;
 pub mod form_error;
+pub mod form_fields;
 pub mod headers;
 pub mod language;
 pub mod order_lines;

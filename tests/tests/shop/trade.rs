@@ -1,3 +1,4 @@
 //! Settings and orders as shops in several countries have them: tax, addresses, payments, cancellations and documents.
 
+mod addresses;
 mod tax;

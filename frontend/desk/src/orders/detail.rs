@@ -11,7 +11,6 @@ use domain::event::{Disposal, Event, EventKind, MailOutcome};
 use domain::order::Order;
 use domain::{Fulfilment, ItemId, Problem, ProblemKind};
 use order_rules::events::{payment_amounts, returnable};
-use order_rules::tasks::missed_mails;
 use shop::desk::OperatorSession;
 use shop::orders::document_text;
 use shop::orders::packing::{awaits_cancellation, lines_to_pack};
@@ -38,6 +37,7 @@ struct OrderPage {
     is_delivery: bool,
     /// The customer, delivery and payment; empty for an anonymous order.
     recipient: Vec<recipient::Fact>,
+    upkeep: recipient::Upkeep,
     actions: Vec<Action>,
     returns: Vec<ReturnForm>,
     /// The address and the title of each document.
@@ -150,6 +150,7 @@ pub(super) async fn render(
         totals: Totals::from_order(texts, &shop.currency, order),
         is_delivery: order.is_delivery(),
         recipient: recipient::facts(texts, order, customer.as_ref()),
+        upkeep: recipient::Upkeep::new(shop, texts, order),
         actions: actions(shop, texts, order),
         returns: lines.iter().map(return_form).filter(|form| form.max > 0).collect(),
         documents: document::links(texts, order, &href(order)),
@@ -190,21 +191,17 @@ fn actions(shop: &Shop, texts: Texts, order: &Order) -> Vec<Action> {
         hint,
     };
     let (refund, money) = (order.refund_due_cents(), |cents| texts.money(cents, &shop.currency));
-    let can_resend = shop.settings.current().sender().is_some() && !missed_mails(order).is_empty();
     let payments = payment_amounts(order)
         .into_iter()
         .map(|cents| record("paid", cents, texts.desk_orders().mark_paid(money(cents)), ""));
-    let others = [
-        (refund > 0).then(|| {
-            record(
-                "refunded",
-                order.refunded_cents() + refund,
-                texts.desk_orders().mark_refunded(money(refund)),
-                texts.desk_orders().refund_hint(),
-            )
-        }),
-        can_resend.then(|| record("resend", 0, texts.desk_orders().resend().into(), "")),
-    ];
+    let others = [(refund > 0).then(|| {
+        record(
+            "refunded",
+            order.refunded_cents() + refund,
+            texts.desk_orders().mark_refunded(money(refund)),
+            texts.desk_orders().refund_hint(),
+        )
+    })];
     // The first action is the one that the page recommends.
     let mut steps = order.fulfilment().next().to_vec();
     steps.sort_by_key(|to| is_withdrawn && *to != Fulfilment::Cancelled);
@@ -259,9 +256,10 @@ fn describe<'a>(
             }
             None => document_text::title(texts, document),
         },
-        EventKind::Mailed(mail, MailOutcome::Accepted) => texts.desk_orders().mail_sent(subject(*mail)),
-        EventKind::Mailed(mail, MailOutcome::Refused) => texts.desk_orders().mail_refused(subject(*mail)),
-        EventKind::Mailed(mail, MailOutcome::NoServer) => texts.desk_orders().mail_skipped(subject(*mail)),
+        EventKind::Mailed(mail, MailOutcome::Accepted, _) => texts.desk_orders().mail_sent(subject(*mail)),
+        EventKind::Mailed(mail, MailOutcome::Refused, detail) => recipient::refused_mail(texts, *mail, detail),
+        EventKind::Mailed(mail, MailOutcome::NoServer, _) => texts.desk_orders().mail_skipped(subject(*mail)),
+        EventKind::Corrected(correction) => texts.desk_customers().correction(correction),
         EventKind::Erased => texts.desk_orders().erased().into(),
         EventKind::InvoiceAddressErased => texts.desk_orders().address_erased().into(),
     }

@@ -4,11 +4,15 @@ use super::{href, load};
 use crate::access::{form_session, redirect_to_sign_in, session};
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
-use domain::event::EventKind;
+use domain::event::{EventKind, Mail, MailOutcome};
+use domain::mail_detail::MailDetail;
 use domain::order::Order;
+use order_rules::corrections::CorrectionScope;
+use order_rules::tasks::missed_mails;
 use public_api::customer::Customer;
 use serde::Deserialize;
 use serve::input::Form;
+use shop::mails::wording;
 use shop::{Shop, payment};
 use text::Texts;
 use web::dialog::Dialog;
@@ -38,6 +42,9 @@ pub(super) fn facts(texts: Texts, order: &Order, customer: Option<&Customer>) ->
         (texts.checkout().payment(), Some(payment.into())),
         (texts.desk_orders().customer(), Some(label)),
     ];
+    let billed = customer.filter(|customer| customer.billing_address.is_some() || customer.billing_name.is_some());
+    let billing_address = billed.map(|customer| texts.billing_address(customer, None).join("\n"));
+    facts.push((texts.addresses().billing_address(), billing_address));
     if let Some(Customer { email, phone, vat_number, note, gift_message, .. }) = customer.cloned() {
         facts.extend([
             (texts.accounts().email(), Some(email.into())),
@@ -48,6 +55,53 @@ pub(super) fn facts(texts: Texts, order: &Order, customer: Option<&Customer>) ->
         ]);
     }
     facts.into_iter().filter_map(|(name, value)| Some(Fact { name, value: value? })).collect()
+}
+
+/// What staff can do about wrong data and missed mails.
+pub(super) struct Upkeep {
+    /// The mails that the present address has refused, with the reasons.
+    pub(super) refusals: Vec<String>,
+    /// The text of the link to the correction.
+    pub(super) correction: Option<&'static str>,
+    /// The label and the hint of the button that sends the missed mails.
+    pub(super) resend: Option<(&'static str, String)>,
+}
+
+impl Upkeep {
+    pub(super) fn new(shop: &Shop, texts: Texts, order: &Order) -> Self {
+        let missed = missed_mails(order);
+        let refusal = |mail: &Mail| match order.mail_result(*mail)? {
+            (MailOutcome::Refused, detail) if !order.is_mail_misaddressed(*mail) => {
+                Some(refused_mail(texts, *mail, detail))
+            }
+            _ => None,
+        };
+        let label = if missed.iter().any(|mail| order.is_mail_misaddressed(*mail)) {
+            texts.desk_customers().resend()
+        } else {
+            texts.desk_orders().resend()
+        };
+        let subjects: Vec<&str> = missed.iter().map(|mail| wording(texts, *mail).1).collect();
+        let can_resend = shop.settings.current().sender().is_some() && !missed.is_empty();
+        Self {
+            refusals: missed.iter().filter_map(refusal).collect(),
+            correction: match CorrectionScope::from_order(order) {
+                CorrectionScope::Everything => Some(texts.desk_customers().correct()),
+                CorrectionScope::Email => Some(texts.desk_customers().correct_email()),
+                CorrectionScope::Nothing => None,
+            },
+            resend: can_resend.then(|| (label, texts.desk_customers().resend_hint(subjects.join("; ")))),
+        }
+    }
+}
+
+/// Says that a mail was refused, and why if that is known.
+pub(super) fn refused_mail(texts: Texts, mail: Mail, detail: &MailDetail) -> String {
+    let text = texts.desk_orders().mail_refused(wording(texts, mail).1);
+    match &detail.refusal {
+        Some(refusal) => format!("{text}. {}", texts.desk_customers().refusal(refusal)),
+        None => text,
+    }
 }
 
 #[derive(Deserialize)]

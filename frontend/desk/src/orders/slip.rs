@@ -8,6 +8,7 @@ use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
+use domain::customer::Country;
 use domain::{Fulfilment, ItemId, OrderNumber, Problem};
 use futures::future::join_all;
 use order_rules::tasks::ToDo;
@@ -16,8 +17,9 @@ use serde::Deserialize;
 use serve::input::parse_pairs;
 use shop::Shop;
 use shop::orders::packing::lines_to_pack;
+use shop::settings::ShopSettings;
 use std::collections::BTreeMap;
-use text::Texts;
+use text::{Language, Texts, countries};
 use web::failure::PageRefusal;
 use web::order_lines::OrderLine;
 use web::page::{Frame, private_page, title_of};
@@ -70,6 +72,20 @@ struct Picked {
     orders: String,
 }
 
+/// Returns the shop's name and address in one line. A parcel that goes abroad can only come back with the country.
+fn sender(settings: &ShopSettings, texts: Texts, destination: Option<Country>) -> String {
+    let mut lines: Vec<String> =
+        std::iter::once(settings.name()).chain(settings.address()).map(str::to_owned).collect();
+    if let Some(home) = settings.country().filter(|home| destination.is_some_and(|country| country != *home)) {
+        let last_line = settings.address().last().unwrap_or_default().to_lowercase();
+        let is_named = |language: &Language| last_line.ends_with(&countries::name(home, *language).to_lowercase());
+        if !Language::ALL.iter().any(is_named) {
+            lines.push(countries::name(home, texts.language));
+        }
+    }
+    lines.join(" · ")
+}
+
 async fn slip(shop: &Shop, request: &HttpRequest, number: &str) -> Result<SlipPage, Problem> {
     let (order, texts, settings) = (load(shop, number).await?, visitor::texts(request), shop.settings.current());
     let customer = shop.orders.customer(&order).await;
@@ -78,10 +94,11 @@ async fn slip(shop: &Shop, request: &HttpRequest, number: &str) -> Result<SlipPa
     } else {
         texts.desk_orders().by_number(order.number.short())
     };
+    let destination = customer.as_ref().and_then(|customer| customer.address.as_ref()).map(|address| address.country);
     Ok(SlipPage {
         frame: frame(request, texts.order_name(&order)),
         href: href(&order),
-        sender: std::iter::once(settings.name()).chain(settings.address()).collect::<Vec<_>>().join(" · "),
+        sender: sender(&settings, texts, destination),
         label: customer.as_ref().map_or(absent, |customer| texts.address_label(customer).join("\n")),
         title: format!(
             "{} · {}",

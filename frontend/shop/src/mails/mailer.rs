@@ -83,7 +83,7 @@ impl Mailer {
             let deadline = Instant::now() + LINK_RETRY_PERIOD;
             while Instant::now() < deadline {
                 let permit = mailer.permit().await;
-                let verdict = mailer.attempt(&permit, letter.clone(), None).await;
+                let (verdict, _) = mailer.attempt(&permit, letter.clone(), None).await;
                 drop(permit);
                 match verdict {
                     Verdict::Done(_) => return,
@@ -114,18 +114,23 @@ impl Mailer {
         Arc::clone(&self.connections).acquire_owned().await.expect("the semaphore is never closed")
     }
 
-    /// Tries to send a mail, unless the server has a pause.
-    pub(crate) async fn attempt(&self, _: &ConnectionPermit, letter: Letter, order: Option<OrderNumber>) -> Verdict {
+    /// Tries to send a mail, unless the server has a pause. Also returns the error of the attempt.
+    pub(crate) async fn attempt(
+        &self,
+        _: &ConnectionPermit,
+        letter: Letter,
+        order: Option<OrderNumber>,
+    ) -> (Verdict, Option<SendError>) {
         let login = self.login.lock().await;
         let mut resumptions = self.resumptions.subscribe();
         let settings = self.settings.current();
-        let Some(sender) = settings.sender() else { return Verdict::Done(MailOutcome::NoServer) };
+        let Some(sender) = settings.sender() else { return (Verdict::Done(MailOutcome::NoServer), None) };
         if self.is_paused() {
-            return Verdict::WAIT_FOR_SERVER;
+            return (Verdict::WAIT_FOR_SERVER, None);
         }
         let connection = tokio::select! {
             connection = Box::pin(sender.connect()) => connection,
-            _ = resumptions.changed() => return Verdict::WAIT_FOR_SERVER,
+            _ = resumptions.changed() => return (Verdict::WAIT_FOR_SERVER, None),
         };
         let id = letter.id.clone();
         let result = match connection {
@@ -135,7 +140,7 @@ impl Mailer {
             }
             Err(error) => Err(error),
         };
-        self.record(&id, order, result.map_err(Failure::Smtp))
+        (self.record(&id, order, result.clone().map_err(Failure::Smtp)), result.err())
     }
 
     /// Records the result of an attempt.

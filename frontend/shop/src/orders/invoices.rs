@@ -50,12 +50,12 @@ impl OrderService {
 
     /// Stores the customer's address a second time, without the data that an invoice does not need.
     async fn store_invoice_address(&self, order: &Order) -> Result<Option<CustomerId>, Problem> {
-        let Some(terms) = order.terms.as_ref().filter(|_| !order.has_event(&EventKind::Erased)) else {
+        let Some(id) = order.customer_id().filter(|_| !order.has_event(&EventKind::Erased)) else {
             return Ok(None);
         };
-        let Some(customer) = self.customers.load::<Customer>(terms.customer).await? else {
+        let Some(customer) = self.customers.load::<Customer>(id).await? else {
             // An invoice never changes, so it waits for the secret that decrypts its recipient.
-            let is_stored = self.customers.contains(terms.customer).await?;
+            let is_stored = self.customers.contains(id).await?;
             let detail = "The customer's data can't be decrypted with the shop's secrets, so no invoice is issued.";
             return if is_stored { Err(Problem::definite(503, ProblemKind::Unreadable, detail)) } else { Ok(None) };
         };

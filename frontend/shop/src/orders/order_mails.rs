@@ -4,7 +4,8 @@ use super::OrderService;
 use crate::mails::order_mail;
 use domain::account::Email;
 use domain::billing::Document;
-use domain::event::{Mail, MailOutcome};
+use domain::event::{EventKind, Mail, MailOutcome};
+use domain::mail_detail::{MailDetail, MailRefusal};
 use domain::order::Order;
 use domain::{Problem, ProblemKind};
 use mail::{Letter, SendError};
@@ -37,13 +38,17 @@ impl OrderService {
     /// Writes a mail about an order. An error means that it has to be tried again.
     pub(super) async fn prepare_order_mail(&self, order: &Order, mail: Mail) -> Result<OrderMail, Problem> {
         let settings = self.settings.loaded().await?;
-        let Some(terms) = order.terms.as_ref().filter(|_| settings.sender().is_some()) else {
+        let Some(id) = order.customer_id().filter(|_| settings.sender().is_some()) else {
             return Ok(OrderMail::Unsendable(MailOutcome::NoServer));
         };
-        let Some(customer) = self.customers.load(terms.customer).await? else {
+        let Some(customer) = self.customers.load(id).await? else {
             return Ok(OrderMail::Unsendable(MailOutcome::Refused));
         };
         let mut letter = order_mail(&settings, &self.currency, order, &customer, mail);
+        if order.email_correction_number() > 0 {
+            // A mail program drops a Message-ID that it has seen, and both addresses may lead to it.
+            letter.id = format!("{}-{}", letter.id, order.email_correction_number());
+        }
         self.attach_invoices(&mut letter, order, mail).await?;
         Ok(OrderMail::Ready { letter, to: customer.email })
     }
@@ -56,14 +61,16 @@ impl OrderService {
     }
 
     /// Sends a mail about an order at once, because staff ask for it. An error means that they have to try again.
-    pub(super) async fn resend_order_mail(&self, order: &Order, mail: Mail) -> Result<MailOutcome, Problem> {
+    pub(super) async fn resend_order_mail(&self, order: &Order, mail: Mail) -> Result<EventKind, Problem> {
         let letter = match self.prepare_order_mail(order, mail).await? {
             OrderMail::Ready { letter, .. } => letter,
-            OrderMail::Unsendable(outcome) => return Ok(outcome),
+            OrderMail::Unsendable(outcome) => return Ok(mail_event(order, mail, outcome, None)),
         };
         match self.mailer.send(letter).await {
-            Ok(()) => Ok(MailOutcome::Accepted),
-            Err(SendError::Address | SendError::Refused(_)) => Ok(MailOutcome::Refused),
+            Ok(()) => Ok(mail_event(order, mail, MailOutcome::Accepted, None)),
+            Err(error @ (SendError::Address | SendError::Refused(_))) => {
+                Ok(mail_event(order, mail, MailOutcome::Refused, Some(error)))
+            }
             Err(error @ (SendError::Deferred(_) | SendError::Server(_))) => Err(Problem::uncertain(
                 503,
                 ProblemKind::MailNotSent,
@@ -71,6 +78,16 @@ impl OrderService {
             )),
         }
     }
+}
+
+/// Returns the event for a mail that left the outbox while the order was in this state.
+pub(super) fn mail_event(order: &Order, mail: Mail, outcome: MailOutcome, error: Option<SendError>) -> EventKind {
+    let refusal = error.and_then(|error| match error {
+        SendError::Address => Some(MailRefusal::Address),
+        SendError::Refused(reply) | SendError::Deferred(reply) => reply.try_into().ok().map(MailRefusal::Reply),
+        SendError::Server(_) => None,
+    });
+    EventKind::Mailed(mail, outcome, MailDetail { correction: order.email_correction_number(), refusal })
 }
 
 /// Returns the numbers of the documents that a mail carries: the invoice, or all credit notes.

@@ -61,7 +61,7 @@ impl OrderService {
     pub(super) async fn do_task(&self, order: &Order, task: Task) -> Result<Order, Problem> {
         let done = match task {
             Task::Issue(_) => return self.issue_document(order).await,
-            Task::Mail(mail) => EventKind::Mailed(mail, self.resend_order_mail(order, mail).await?),
+            Task::Mail(mail) => self.resend_order_mail(order, mail).await?,
             Task::Restock(one) => self.restock(order, one).await.map(|()| EventKind::Restocked(one))?,
             Task::Erase => self.lookups.forget(order).await.map(|()| EventKind::Erased)?,
             Task::EraseInvoiceAddress => EventKind::InvoiceAddressErased,

@@ -22,13 +22,19 @@ impl OrderService {
         let order = &receipt.order;
         let titles = self.books(order).await.into_iter().map(|book| Some(book?.state().title.value.clone()));
         let mut exported = json!(public_api::v1::Order::new(receipt, titles));
-        let customer =
-            order.terms.as_ref().filter(|_| !order.has_event(&EventKind::Erased)).map(|terms| terms.customer);
+        let customer = order.customer_id().filter(|_| !order.has_event(&EventKind::Erased));
         let address = order.valid_document(0).and_then(|invoice| invoice.letterhead.address);
         for (field, id) in [("customer", customer), ("invoice_address", address)] {
             if let Some(id) = id {
                 exported[field] = self.customers.load(id).await?.unwrap_or_default();
             }
+        }
+        let mut earlier: Vec<Value> = Vec::new();
+        for id in order.customer_ids().filter(|id| customer.is_some_and(|valid| valid != *id)) {
+            earlier.extend(self.customers.load::<Value>(id).await?);
+        }
+        if !earlier.is_empty() {
+            exported["customer_before_corrections"] = earlier.into();
         }
         // Without the names of staff.
         exported["events"] =

@@ -6,6 +6,7 @@
 use super::lookups::FoundOrder;
 use super::{OrderLookupError, OrderService};
 use crate::accounts::{comparison_form, is_same_address};
+use crate::customers::email;
 use crate::mails::order_link_mail;
 use crate::session::rate_limiter::Address;
 use domain::account::Email;
@@ -120,16 +121,23 @@ impl OrderService {
             Err(error @ OrderLookupError::Unreachable) => return Err(error.into()),
         };
         let is_kept = self.lookups.is_kept(&order, *number, email).await;
-        let customer: Option<Customer> = match &order.terms {
-            Some(terms) => self.customers.load(terms.customer).await?,
+        let customer: Option<Customer> = match order.customer_id() {
+            Some(id) => self.customers.load(id).await?,
             None if is_kept.is_none() => return Err(OrderLookupError::Unreachable.into()),
             None => None,
         };
         let mailbox = match &customer {
-            Some(customer) if is_same_address(&customer.email, email) => customer.email.as_str().to_owned(),
-            _ if is_kept == Some(true) => comparison_form(email),
+            Some(customer) if is_meant(&customer.email, email) => customer.email.as_str().to_owned(),
+            // The address from the checkout may be a stranger's, if staff have corrected it.
+            _ if is_kept == Some(true) && order.email_correction_number() == 0 => comparison_form(email),
             _ => return Ok(None),
         };
         Ok(Some(FoundOrder { order, mailbox, customer }))
     }
+}
+
+/// Whether a visitor has typed a stored address. The checkout drops invisible characters, and earlier releases kept them.
+fn is_meant(stored: &Email, typed: &Email) -> bool {
+    let visible = |address: &Email| email::parse(address.as_str()).unwrap_or_else(|| address.clone());
+    is_same_address(&visible(stored), &visible(typed))
 }

@@ -26,7 +26,8 @@ pub struct Destination {
 impl Destination {
     /// The destination of a customer's order; `None` for a collection.
     pub fn from_customer(customer: &Customer) -> Option<Self> {
-        customer.address.as_ref().map(|address| Self { country: address.country, region: None })
+        let address = customer.address.as_ref()?;
+        Some(Self { country: address.country, region: address.region_code().map(str::to_owned) })
     }
 }
 

@@ -13,6 +13,7 @@ use domain::account::{Credentials, Email, Password};
 use serde::Deserialize;
 use serve::input::{Form, parse_pairs};
 use shop::accounts::AccountError;
+use shop::customers::email;
 use shop::session::Session;
 use shop::{ObjectsError, Shop};
 use text::Texts;
@@ -90,7 +91,7 @@ pub(super) async fn sign_in(
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
     let session = verify_form_session(&shop, &request, form.token.as_deref(), "/sign-in")?;
-    let credentials = match credentials(visitor::texts(&request), &form) {
+    let credentials = match credentials(visitor::texts(&request), form.email.parse().ok(), &form) {
         Ok(credentials) => credentials,
         Err(errors) => {
             return Ok(again(&shop, &request, &session, false, &form, (StatusCode::UNPROCESSABLE_ENTITY, errors)));
@@ -109,7 +110,8 @@ pub(super) async fn sign_up(
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
     let session = verify_form_session(&shop, &request, form.token.as_deref(), "/sign-up")?;
-    let Credentials { email, password } = match credentials(visitor::texts(&request), &form) {
+    let Credentials { email, password } = match credentials(visitor::texts(&request), email::parse(&form.email), &form)
+    {
         Ok(credentials) => credentials,
         Err(errors) => {
             return Ok(again(&shop, &request, &session, true, &form, (StatusCode::UNPROCESSABLE_ENTITY, errors)));
@@ -124,13 +126,12 @@ pub(super) async fn sign_up(
     }
 }
 
-fn credentials(texts: Texts, form: &SignInForm) -> Result<Credentials, Vec<Error>> {
-    let email: Result<Email, _> = form.email.parse();
+fn credentials(texts: Texts, email: Option<Email>, form: &SignInForm) -> Result<Credentials, Vec<Error>> {
     let password = Password::try_from(form.password.clone());
     match (email, password) {
-        (Ok(email), Ok(password)) => Ok(Credentials { email, password }),
+        (Some(email), Ok(password)) => Ok(Credentials { email, password }),
         (email, password) => {
-            let email = email.err().map(|_| Error::in_field("email", texts.accounts().invalid_email()));
+            let email = email.is_none().then(|| Error::in_field("email", texts.accounts().invalid_email()));
             let password = password.err().map(|_| Error::in_field("password", texts.accounts().invalid_password()));
             Err(email.into_iter().chain(password).collect())
         }

@@ -3,7 +3,7 @@
 //! Repairs nothing: the journals are authoritative. To repair a replica with different tables, restart it with an empty data
 //! directory. The table `compared`, which only saves work, and the tables of `events.rs` are not checked.
 
-use super::{ListedOrder, every_order, every_sale, numbers};
+use super::{ListedOrder, customers, every_order, every_sale, numbers};
 use domain::OrderId;
 use domain::sale::SaleRef;
 use order_rules::{Ledger, Op};
@@ -90,6 +90,11 @@ impl Fold {
             orders += page.len();
             for listed in &page {
                 self.compare_order(listed);
+                let order = &listed.stored.order;
+                for id in customers::detached(with, order)? {
+                    self.differences
+                        .push(format!("order {}: the customer's data {id} do not follow its erasure", order.id));
+                }
             }
         }
         let folded = self.ledger.orders.len();

@@ -3,6 +3,7 @@
 use cluster::Token;
 use domain::customer::CustomerId;
 use domain::event::EventKind;
+use domain::order::Order;
 use order_rules::{Batch, CustomerKey, SealedCustomer};
 use sql::{Data, all, each, first, parsed};
 use std::collections::BTreeMap;
@@ -21,11 +22,12 @@ const FORGET: &str = "delete from customer where order_id is null and kept_ms < 
 const READ: &str = "select sealed from customer where id = ?1 and sealed is not null";
 const MISSING: &str =
     "select id from customer where sealed is null and is_erased = false and id > ?1 order by id limit ?2";
+const OF_ORDER: &str = "select id from customer where order_id = ?1 and for_invoice = false and is_erased = ?2";
 const PAGE: &str = "select id, sealed from customer where sealed is not null and id > ?1 order by id limit ?2";
 
 /// Every statement. A test prepares them against the tables.
 #[cfg(test)]
-pub(super) const STATEMENTS: &[&str] = &[NAME, KEEP, ERASE, FORGET, READ, MISSING, PAGE];
+pub(super) const STATEMENTS: &[&str] = &[NAME, KEEP, ERASE, FORGET, READ, MISSING, OF_ORDER, PAGE];
 
 /// Saves the changes of a batch.
 pub(super) fn save(to: &dyn Data, batch: &Batch, now_ms: i64) -> sql::Result<()> {
@@ -34,9 +36,16 @@ pub(super) fn save(to: &dyn Data, batch: &Batch, now_ms: i64) -> sql::Result<()>
     let of_invoices = orders().flat_map(|order| {
         order.documents().filter_map(|(_, document)| Some((document.letterhead.address?, (order.id, true))))
     });
+    let of_corrections =
+        orders().flat_map(|order| order.corrections().map(|correction| (correction.customer, (order.id, false))));
     // PostgreSQL changes a row only once in a statement, and credit notes repeat the address of their invoice.
-    let named: BTreeMap<_, _> =
-        ledger.named.iter().map(|(id, order)| (*id, (*order, false))).chain(of_invoices).collect();
+    let named: BTreeMap<_, _> = ledger
+        .named
+        .iter()
+        .map(|(id, order)| (*id, (*order, false)))
+        .chain(of_corrections)
+        .chain(of_invoices)
+        .collect();
     each(to, NAME, named.iter().map(|(id, (order, for_invoice))| (id.to_string(), order.to_string(), *for_invoice)))?;
     each(to, KEEP, kept.iter().map(|customer| (customer.id.to_string(), &*customer.sealed, now_ms)))?;
     // With every change of the order: another sale of it may have named more data since the erasure.
@@ -59,6 +68,16 @@ pub(crate) fn sealed(from: &dyn Data, id: CustomerId) -> sql::Result<Option<Vec<
 pub(crate) fn missing(from: &dyn Data, after: Option<CustomerId>, limit: u32) -> sql::Result<Vec<CustomerId>> {
     let after = after.map(|id| id.to_string()).unwrap_or_default();
     all(from, MISSING, (after, limit), |row| parsed(row, "id"))
+}
+
+/// The data that an order names, but that would not be erased with it, or have not been.
+pub(super) fn detached(from: &dyn Data, order: &Order) -> sql::Result<Vec<CustomerId>> {
+    if order.terms.is_none() {
+        return Ok(Vec::new());
+    }
+    let parameters = (order.id.to_string(), order.has_event(&EventKind::Erased));
+    let attached: Vec<CustomerId> = all(from, OF_ORDER, parameters, |row| parsed(row, "id"))?;
+    Ok(order.customer_ids().filter(|id| !attached.contains(id)).collect())
 }
 
 /// Whether there are customers, and this secret decrypts none in a sample of them.

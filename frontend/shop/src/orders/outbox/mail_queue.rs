@@ -3,8 +3,8 @@
 use super::POLL_INTERVAL;
 use crate::mails::{ConnectionPermit, Failure, Verdict};
 use crate::orders::OrderService;
-use crate::orders::order_mails::OrderMail;
-use domain::event::{EventKind, Mail, MailOutcome};
+use crate::orders::order_mails::{OrderMail, mail_event};
+use domain::event::{Mail, MailOutcome};
 use domain::order::Order;
 use domain::{OperatorName, Problem};
 use order_rules::tasks::Task;
@@ -86,21 +86,21 @@ impl OrderService {
 
     async fn send_order_mail(&self, order: &Order, mail: Mail, permit: &ConnectionPermit) -> Result<Verdict, Problem> {
         let mailer = &self.mailer;
-        let verdict = match self.prepare_order_mail(order, mail).await? {
-            OrderMail::Unsendable(outcome) => Verdict::Done(outcome),
+        let (verdict, error) = match self.prepare_order_mail(order, mail).await? {
+            OrderMail::Unsendable(outcome) => (Verdict::Done(outcome), None),
             OrderMail::Ready { letter, to } if mailer.limits.take_order_mail(&to, mail, clock::now_ms()).is_err() => {
-                mailer.record(&letter.id, Some(order.number), Err(Failure::RecipientLimit))
+                (mailer.record(&letter.id, Some(order.number), Err(Failure::RecipientLimit)), None)
             }
             OrderMail::Ready { letter, to } => {
-                let verdict = mailer.attempt(permit, letter, Some(order.number)).await;
+                let (verdict, error) = mailer.attempt(permit, letter, Some(order.number)).await;
                 if verdict != Verdict::Done(MailOutcome::Accepted) {
                     mailer.limits.give_back_order_mail(&to, mail);
                 }
-                verdict
+                (verdict, error)
             }
         };
         if let Verdict::Done(outcome) = verdict {
-            self.record_event(order, EventKind::Mailed(mail, outcome), OperatorName::default()).await?;
+            self.record_event(order, mail_event(order, mail, outcome, error), OperatorName::default()).await?;
         }
         Ok(verdict)
     }

@@ -8,6 +8,7 @@ use domain::Problem;
 use domain::account::Credentials;
 use serve::{Refusal, input};
 use shop::Shop;
+use shop::customers::request::check_email;
 use web::visitor;
 
 pub(super) async fn make(
@@ -17,6 +18,7 @@ pub(super) async fn make(
 ) -> Result<HttpResponse, Refusal> {
     serve::intent::reject_cross_site(&request)?;
     let Credentials { email, password } = given.into_inner();
+    let email = check_email("email", &email)?;
     visitor::limit_new_objects(&request, &shop).map_err(Problem::from)?;
     let member = shop.accounts.sign_up(email.clone(), Some(password)).await.map_err(Problem::from)?;
     Ok(sign_in_session(&shop, &request, StatusCode::CREATED, member, email).await)

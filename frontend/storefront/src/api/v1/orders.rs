@@ -19,7 +19,7 @@ use serve::{ErrorStyle, Refusal};
 use shop::Shop;
 use shop::cart::basket_problem;
 use shop::checkout::KeyedPurchase;
-use shop::customers::with_single_lines;
+use shop::customers::request::check_customer;
 use shop::orders::OrderLookupError;
 use shop::session::{Seen, Session};
 use shop::settings::Recipient;
@@ -67,11 +67,9 @@ pub(super) async fn recipient(
 ) -> Result<Option<Recipient>, Problem> {
     let Some(customer) = customer else { return Ok(None) };
     visitor::limit_orders(request, shop)?;
-    Ok(Some(shop.settings.loaded().await?.recipient(
-        with_single_lines(customer),
-        visitor::language(request),
-        &shop.currency,
-    )?))
+    let settings = shop.settings.loaded().await?;
+    let customer = check_customer(customer, settings.adds_tax())?;
+    Ok(Some(settings.recipient(customer, visitor::language(request), &shop.currency)?))
 }
 
 /// Returns the response to the buyer of a new order, with the updated session cookie.

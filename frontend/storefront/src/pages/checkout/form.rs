@@ -62,10 +62,10 @@ impl CheckoutForm {
             ..empty
         };
         match address {
-            Some(Address { street, postal_code, city, country }) => Self {
+            Some(Address { street, postal_code, city, country, .. }) => Self {
                 handover: DELIVERY.into(),
                 street: street.into(),
-                postal_code: postal_code.into(),
+                postal_code: postal_code.map(String::from).unwrap_or_default(),
                 city: city.into(),
                 country: country.into(),
                 ..form
@@ -139,9 +139,19 @@ impl CheckoutForm {
         let choice = payment::from_form_value(&self.payment);
         let payment = if self.is_delivery() { payment::for_delivery(choice) } else { choice };
         match (name, email) {
-            (Some(name), Some(email)) if read.errors.is_empty() => {
-                Ok(Some(Customer { name, email, phone, company, vat_number, address, payment, note, gift_message }))
-            }
+            (Some(name), Some(email)) if read.errors.is_empty() => Ok(Some(Customer {
+                name,
+                email,
+                phone,
+                company,
+                vat_number,
+                address,
+                billing_name: None,
+                billing_address: None,
+                payment,
+                note,
+                gift_message,
+            })),
             _ => Err(read.errors),
         }
     }
@@ -209,7 +219,7 @@ impl Reader {
         if country.is_none() {
             self.errors.push(Error::in_field("country", checkout_texts.field_missing(checkout_texts.country())));
         }
-        Some(Address { street: street?, postal_code: postal_code?, city: city?, country: country? })
+        Some(Address { street: street?, line2: None, postal_code, city: city?, region: None, country: country? })
     }
 }
 

@@ -1,0 +1,228 @@
+//! `/desk/orders/{number}/customer`: staff correct the name, the addresses, the phone number and the e-mail address of an order.
+
+use super::detail::show_result;
+use super::{href, load, recipient};
+use crate::access::{form_session, redirect_to_sign_in, session};
+use crate::page::{DeskFrame, frame};
+use actix_web::http::StatusCode;
+use actix_web::web::{Data, Path};
+use actix_web::{HttpRequest, HttpResponse};
+use askama::Template;
+use domain::customer::{Country, Handover};
+use domain::order::Order;
+use domain::{Problem, ProblemKind};
+use order_rules::corrections::CorrectionScope;
+use public_api::customer::Customer;
+use serde::Deserialize;
+use serve::input::Form;
+use shop::Shop;
+use shop::desk::OperatorSession;
+use shop::orders::corrections::CorrectionRequest;
+use text::Texts;
+use web::address_form::AddressKind;
+use web::customer_form::CustomerForm;
+use web::failure::PageRefusal;
+use web::form_error::Error;
+use web::form_fields::{FieldReader, Fields};
+use web::page::{Frame, private_page};
+use web::visitor;
+
+#[derive(Template)]
+#[template(path = "pages/desk/correction.html")]
+struct CorrectionPage {
+    frame: Frame,
+    desk: DeskFrame,
+    title: String,
+    href: String,
+    /// What a correction does not change.
+    notes: Vec<String>,
+    errors: Vec<Error>,
+    /// The number of the correction whose data the form has shown first.
+    shown_number: u32,
+    confirmed_email: String,
+    contact: Fields,
+    /// `None` if only the e-mail address can be corrected.
+    addresses: Option<AddressFields>,
+    /// What the customer entered; empty before the first correction.
+    original: Vec<recipient::Fact>,
+}
+
+struct AddressFields {
+    company: Fields,
+    /// `None` for a collection.
+    delivery: Option<Fields>,
+    uses_billing: bool,
+    billing: Fields,
+}
+
+/// The fields besides those of the customer.
+#[derive(Default, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+struct CorrectionForm {
+    token: String,
+    correction: u32,
+}
+
+/// An order whose customer can be corrected.
+struct Subject {
+    order: Order,
+    customer: Customer,
+    scope: CorrectionScope,
+    /// The countries to which the delivery can go, beginning with its present one.
+    countries: Vec<Country>,
+}
+
+impl Subject {
+    async fn load(shop: &Shop, texts: Texts, order: Order) -> Result<Self, Problem> {
+        let scope = CorrectionScope::from_order(&order);
+        if scope == CorrectionScope::Nothing {
+            return Err(Problem::definite(409, ProblemKind::NotNow, texts.desk_customers().too_late()));
+        }
+        let unreadable = || Problem::definite(503, ProblemKind::Unreadable, texts.desk_orders().data_missing());
+        let customer = shop.orders.customer(&order).await.ok_or_else(unreadable)?;
+        let present = customer.address.as_ref().map(|address| address.country);
+        let settings = shop.settings.current();
+        let others = settings.delivery().all().iter().map(|cost| cost.country).filter(|other| Some(*other) != present);
+        Ok(Self { countries: present.into_iter().chain(others).collect(), order, customer, scope })
+    }
+
+    /// Returns the form with the present data. Their e-mail address needs no confirmation.
+    fn form(&self) -> CustomerForm {
+        let form = CustomerForm::from_customer(&self.customer);
+        CustomerForm { confirmed_email: form.email.clone(), ..form }
+    }
+
+    /// Returns the corrected customer. An address that staff have not touched stays as it is, even if a form would refuse it:
+    /// it may come from the API or from an earlier release.
+    fn read(&self, texts: Texts, form: &CustomerForm) -> Result<Customer, Vec<Error>> {
+        let mut reader = FieldReader::new(texts);
+        let current = self.customer.clone();
+        if self.scope == CorrectionScope::Email {
+            return form.read_email(&mut reader).map(|email| Customer { email, ..current }).ok_or(reader.errors);
+        }
+        let shown = self.form();
+        let keeps_delivery = current.address.is_none() || form.delivery == shown.delivery;
+        let keeps_billing = form.uses_billing() == shown.uses_billing()
+            && form.billing_name == shown.billing_name
+            && (!form.uses_billing() || form.billing == shown.billing);
+        if !keeps_delivery && form.delivery.country().is_some_and(|country| !self.countries.contains(&country)) {
+            reader.refuse("country", texts.desk_customers().no_delivery());
+        }
+        let mut form = form.clone();
+        if keeps_billing {
+            form.has_billing.clear();
+        }
+        let handover = if keeps_delivery { Handover::Collection } else { Handover::Delivery };
+        let Some(typed) = form.read(handover, &mut reader).filter(|_| reader.errors.is_empty()) else {
+            return Err(reader.errors);
+        };
+        Ok(Customer {
+            address: if keeps_delivery { current.address } else { typed.address },
+            billing_name: if keeps_billing { current.billing_name } else { typed.billing_name },
+            billing_address: if keeps_billing { current.billing_address } else { typed.billing_address },
+            payment: current.payment,
+            note: current.note,
+            gift_message: current.gift_message,
+            ..typed
+        })
+    }
+
+    fn notes(&self, texts: Texts) -> Vec<String> {
+        let texts = texts.desk_customers();
+        if self.scope == CorrectionScope::Email {
+            return vec![texts.only_email().into()];
+        }
+        let invoice = self.order.valid_document(0);
+        let mut notes: Vec<String> = invoice.iter().map(|invoice| texts.invoice_stays(invoice.number())).collect();
+        if self.order.is_delivery() {
+            notes.push(if invoice.is_some() { texts.amounts_stay() } else { texts.tax_follows() }.into());
+        }
+        notes
+    }
+}
+
+/// Shows the form, or the order with the reason why its customer can't be corrected.
+pub(crate) async fn show(
+    shop: Data<Shop>,
+    number: Path<String>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
+    let Some(session) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
+    let subject = match Subject::load(&shop, visitor::texts(&request), load(&shop, &number).await?).await {
+        Ok(subject) => subject,
+        Err(problem) => return show_result(&shop, &request, &session, &number, Err(problem), "").await,
+    };
+    let page = page(&shop, &request, &session, &subject, &subject.form(), Vec::new()).await;
+    Ok(private_page(StatusCode::OK, &page))
+}
+
+/// Saves a correction, and redirects to the order.
+pub(crate) async fn save(
+    shop: Data<Shop>,
+    number: Path<String>,
+    request: HttpRequest,
+    Form(pairs): Form<Vec<(String, String)>>,
+) -> Result<HttpResponse, PageRefusal> {
+    let (form, CorrectionForm { token, correction: shown_number }) = CustomerForm::split(pairs)?;
+    let session = form_session(&shop, &request, &token)?;
+    let texts = visitor::texts(&request);
+    let subject = match Subject::load(&shop, texts, load(&shop, &number).await?).await {
+        Ok(subject) => subject,
+        Err(problem) => return show_result(&shop, &request, &session, &number, Err(problem), "").await,
+    };
+    // The order was shipped while the whole form was open. Saving the e-mail address alone would drop the rest unnoticed.
+    if subject.scope == CorrectionScope::Email && !form.name.is_empty() {
+        let problem = Problem::definite(409, ProblemKind::OrderChanged, "");
+        return show_result(&shop, &request, &session, &number, Err(problem), "").await;
+    }
+    let corrected = match subject.read(texts, &form) {
+        Ok(corrected) => corrected,
+        Err(errors) => {
+            let page = page(&shop, &request, &session, &subject, &form, errors).await;
+            return Ok(private_page(StatusCode::UNPROCESSABLE_ENTITY, &CorrectionPage { shown_number, ..page }));
+        }
+    };
+    let correction =
+        CorrectionRequest { current: &subject.customer, corrected: &corrected, shown_number, by: session.who() };
+    let result = shop.orders.correct_customer(&subject.order, correction).await;
+    show_result(&shop, &request, &session, &number, result, "saved").await
+}
+
+async fn page(
+    shop: &Shop,
+    request: &HttpRequest,
+    session: &OperatorSession,
+    subject: &Subject,
+    form: &CustomerForm,
+    errors: Vec<Error>,
+) -> CorrectionPage {
+    let texts = visitor::texts(request);
+    let order = &subject.order;
+    let title = texts.desk_customers().title(order.number.short());
+    let hint = texts.desk_customers().email_hint();
+    let delivery = || form.delivery.fields(AddressKind::Delivery, texts, &subject.countries, &errors);
+    let addresses = (subject.scope == CorrectionScope::Everything).then(|| AddressFields {
+        company: form.company_fields(texts, &errors).without_autocomplete(),
+        delivery: order.is_delivery().then(|| delivery().without_autocomplete()),
+        uses_billing: form.uses_billing(),
+        billing: form.billing_fields(texts, shop.settings.current().country(), &errors).without_autocomplete(),
+    });
+    let contact = match addresses {
+        Some(_) => form.contact_fields(texts, [hint, ""], &errors),
+        None => Fields::new(texts, vec![form.email_field(texts, hint)], &errors),
+    };
+    let original = shop.orders.original_customer(order).await;
+    CorrectionPage {
+        frame: frame(request, &title),
+        desk: DeskFrame::new(shop, session, "orders"),
+        title,
+        href: href(order),
+        notes: subject.notes(texts),
+        shown_number: order.correction_number(),
+        confirmed_email: form.email_to_confirm(&errors).into(),
+        contact: contact.without_autocomplete(),
+        addresses,
+        original: original.map(|customer| recipient::facts(texts, order, Some(&customer))).unwrap_or_default(),
+        errors,
+    }
+}

@@ -1,0 +1,303 @@
+//! The fields of a customer, which the checkout and the desk's correction share: contact, company and both addresses.
+
+use crate::address_form::{AddressForm, AddressKind};
+use crate::form_error::Error;
+use crate::form_fields::{Field, FieldReader, Fields, Width};
+use domain::Problem;
+use domain::account::Email;
+use domain::customer::{Country, Handover, Payment};
+use public_api::customer::Customer;
+use serde::de::DeserializeOwned;
+use serve::input::parse_pairs;
+use shop::customers::email::{self, Doubt};
+use text::{Texts, countries};
+
+/// A customer as typed. The names of the fields are those in the form.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct CustomerForm {
+    /// The full name.
+    pub name: String,
+    /// The e-mail address.
+    pub email: String,
+    /// A hidden field: the doubtful e-mail address about which the page has asked. See [`Self::email_to_confirm`].
+    pub confirmed_email: String,
+    /// The phone number.
+    pub phone: String,
+    /// The company.
+    pub company: String,
+    /// Its VAT number.
+    pub vat_number: String,
+    /// The address of a delivery.
+    pub delivery: AddressForm,
+    /// A checkbox: the billing address counts only if this is not empty.
+    pub has_billing: String,
+    /// The name in the billing address.
+    pub billing_name: String,
+    /// The billing address.
+    pub billing: AddressForm,
+}
+
+impl CustomerForm {
+    /// Splits the fields of a request into those of the customer and the others.
+    ///
+    /// # Errors
+    /// If the others are not a `T`.
+    pub fn split<T: DeserializeOwned>(pairs: Vec<(String, String)>) -> Result<(Self, T), Problem> {
+        let is_collection = pairs.iter().any(|(name, value)| name == "handover" && value == "collection");
+        let has_billing_fields = pairs.iter().any(|(name, _)| name.starts_with("billing_"));
+        let mut form = Self::default();
+        let mut others = form_urlencoded::Serializer::new(String::new());
+        for (name, value) in pairs {
+            if let Some((_, field)) = form.values_mut().find(|(own, _)| *own == name) {
+                *field = value;
+            } else {
+                others.append_pair(&name, &value);
+            }
+        }
+        // Forms of earlier releases have one address. A collection can only mean it for the invoice.
+        let has_address = !form.delivery.street.trim().is_empty() && !form.delivery.city.trim().is_empty();
+        if is_collection && has_address && !has_billing_fields {
+            form.billing = form.delivery.clone();
+            form.has_billing = "yes".into();
+        }
+        Ok((form, parse_pairs(others.finish().as_bytes())?))
+    }
+
+    /// Fills the fields with a customer.
+    pub fn from_customer(customer: &Customer) -> Self {
+        Self {
+            name: customer.name.as_str().into(),
+            email: customer.email.as_str().into(),
+            confirmed_email: String::new(),
+            phone: customer.phone.clone().map(String::from).unwrap_or_default(),
+            company: customer.company.clone().map(String::from).unwrap_or_default(),
+            vat_number: customer.vat_number.clone().map(String::from).unwrap_or_default(),
+            delivery: customer.address.as_ref().map(AddressForm::from_address).unwrap_or_default(),
+            has_billing: if customer.billing_address.is_some() { "yes".into() } else { String::new() },
+            billing_name: customer.billing_name.clone().map(String::from).unwrap_or_default(),
+            billing: customer.billing_address.as_ref().map(AddressForm::from_address).unwrap_or_default(),
+        }
+    }
+
+    fn values_mut(&mut self) -> impl Iterator<Item = (&'static str, &mut String)> {
+        let own = [
+            ("name", &mut self.name),
+            ("email", &mut self.email),
+            ("confirmed_email", &mut self.confirmed_email),
+            ("phone", &mut self.phone),
+            ("company", &mut self.company),
+            ("vat_number", &mut self.vat_number),
+            ("has_billing", &mut self.has_billing),
+            ("billing_name", &mut self.billing_name),
+        ];
+        own.into_iter()
+            .chain(self.delivery.values_mut(AddressKind::Delivery))
+            .chain(self.billing.values_mut(AddressKind::Billing))
+    }
+
+    /// Returns the fields for a form that sends them again.
+    pub fn pairs(&self) -> Vec<(&'static str, String)> {
+        let mut form = self.clone();
+        // Without any billing field, it would be a form of an earlier release.
+        let values = form.values_mut().filter(|(name, value)| !value.is_empty() || *name == "billing_name");
+        values.map(|(name, value)| (name, std::mem::take(value))).collect()
+    }
+
+    /// Whether the invoice has an address of its own.
+    pub const fn uses_billing(&self) -> bool {
+        !self.has_billing.is_empty()
+    }
+
+    /// Returns the value of the hidden field `confirmed_email` on a page with these errors.
+    pub fn email_to_confirm(&self, errors: &[Error]) -> &str {
+        if errors.iter().any(|error| error.field == "email") { &self.email } else { &self.confirmed_email }
+    }
+
+    /// Reads the customer, with the default payment and without messages; `None` if the reader got an error.
+    pub fn read(&self, handover: Handover, reader: &mut FieldReader) -> Option<Customer> {
+        let labels = reader.texts.addresses();
+        let earlier_errors = reader.errors.len();
+        let name = reader.required("name", labels.name(), &self.name);
+        let email = self.read_email(reader);
+        let phone = reader.optional("phone", labels.phone(), &self.phone);
+        let address = match handover {
+            Handover::Delivery => self.delivery.read(AddressKind::Delivery, reader),
+            Handover::Collection => None,
+        };
+        let (mut billing_name, mut billing_address) = (None, None);
+        if self.uses_billing() {
+            billing_name = reader.optional("billing_name", labels.billing_name(), &self.billing_name);
+            billing_address = self.billing.read(AddressKind::Billing, reader);
+        }
+        let company = reader.optional("company", labels.company(), &self.company);
+        let vat_number = reader.optional("vat_number", labels.vat_number(), &self.vat_number);
+        let customer = Customer {
+            name: name?,
+            email: email?,
+            phone,
+            company,
+            vat_number,
+            address,
+            billing_name,
+            billing_address,
+            payment: Payment::default(),
+            note: None,
+            gift_message: None,
+        };
+        (reader.errors.len() == earlier_errors).then_some(customer)
+    }
+
+    /// Reads the e-mail address. A doubtful one is an error until it is sent a second time.
+    pub fn read_email(&self, reader: &mut FieldReader) -> Option<Email> {
+        let texts = reader.texts;
+        let Some(address) = email::parse(&self.email) else {
+            reader.refuse("email", texts.accounts().invalid_email());
+            return None;
+        };
+        let is_confirmed = email::parse(&self.confirmed_email).as_ref() == Some(&address);
+        let question = match email::doubt(&address).filter(|_| !is_confirmed) {
+            None => return Some(address),
+            Some(Doubt::Domain) => texts.addresses().doubtful_domain(address.as_str()),
+            Some(Doubt::Letters) => texts.addresses().doubtful_letters(address.as_str()),
+        };
+        reader.refuse("email", question);
+        None
+    }
+
+    /// Returns the fields for name, e-mail address and phone, with these hints below the last two.
+    pub fn contact_fields(&self, texts: Texts, hints: [&'static str; 2], errors: &[Error]) -> Fields {
+        let labels = texts.addresses();
+        let [email_hint, phone_hint] = hints;
+        let fields = vec![
+            Field { is_required: true, ..text_field("name", labels.name(), &self.name, "name") },
+            self.email_field(texts, email_hint),
+            Field {
+                input_type: "tel",
+                max: 50,
+                hint: phone_hint,
+                ..half_field("phone", labels.phone(), &self.phone, "tel")
+            },
+        ];
+        Fields::new(texts, fields, errors)
+    }
+
+    /// Returns the field for the e-mail address.
+    pub fn email_field(&self, texts: Texts, hint: &'static str) -> Field {
+        Field {
+            input_type: "email",
+            max: Email::MAX,
+            is_required: true,
+            hint,
+            width: Width::Half,
+            ..text_field("email", texts.accounts().email(), &self.email, "email")
+        }
+    }
+
+    /// Returns the fields for the company and its VAT number.
+    pub fn company_fields(&self, texts: Texts, errors: &[Error]) -> Fields {
+        let labels = texts.addresses();
+        let fields = vec![
+            half_field("company", labels.company(), &self.company, "organization"),
+            Field { max: 20, ..half_field("vat_number", labels.vat_number(), &self.vat_number, "off") },
+        ];
+        Fields::new(texts, fields, errors)
+    }
+
+    /// Returns the fields of the billing address with its name. It may be in any country; `home` is offered first.
+    pub fn billing_fields(&self, texts: Texts, home: Option<Country>, errors: &[Error]) -> Fields {
+        let labels = texts.addresses();
+        let mut offered = countries::all(texts.language);
+        offered.sort_by_key(|country| Some(*country) != home);
+        let name = text_field("billing_name", labels.billing_name(), &self.billing_name, "billing name");
+        let mut fields = vec![Field { is_optional: true, hint: labels.billing_name_hint(), ..name }];
+        let mut address = self.billing.field_list(AddressKind::Billing, texts, &offered);
+        if let Some(country) = address.first_mut().filter(|_| home.or(self.billing.country()).is_none()) {
+            country.value.clear();
+            country.choices.insert(0, (String::new(), labels.choose().into()));
+        }
+        fields.extend(address);
+        Fields::new(texts, fields, errors)
+    }
+}
+
+fn text_field(name: &'static str, label: &'static str, value: &str, autocomplete: &str) -> Field {
+    Field { name, label, value: value.into(), autocomplete: autocomplete.into(), max: 200, ..Field::default() }
+}
+
+/// Returns an optional field that takes half a row.
+fn half_field(name: &'static str, label: &'static str, value: &str, autocomplete: &str) -> Field {
+    Field { is_optional: true, width: Width::Half, ..text_field(name, label, value, autocomplete) }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use std::collections::BTreeMap;
+    use text::ENGLISH;
+
+    const ANN: &str = "name=Ann Lee&email=ann@example.org";
+    const BERLIN: &str = "street=Musterweg 1&postal_code=10115&city=Berlin&country=DE";
+
+    fn form(body: &str) -> CustomerForm {
+        let pairs = parse_pairs(body.as_bytes()).expect("pairs");
+        CustomerForm::split::<BTreeMap<String, String>>(pairs).expect("a form").0
+    }
+
+    fn read(form: &CustomerForm, handover: Handover) -> Result<Customer, Vec<Error>> {
+        let mut reader = FieldReader::new(ENGLISH);
+        form.read(handover, &mut reader).ok_or(reader.errors)
+    }
+
+    #[test]
+    fn the_only_address_of_a_collection_is_the_billing_address() {
+        let old = form(&format!("{ANN}&handover=collection&company=Town Library&{BERLIN}"));
+        let customer = read(&old, Handover::Collection).expect("valid");
+        assert_eq!(customer.address, None);
+        assert_eq!(
+            ENGLISH.billing_address(&customer, None),
+            ["Town Library", "Ann Lee", "Musterweg 1", "10115 Berlin", "Germany"]
+        );
+    }
+
+    #[test]
+    fn hidden_addresses_are_ignored_also_when_sent_again() {
+        let first = form(&format!("{ANN}&handover=collection&{BERLIN}&billing_street="));
+        let pairs: Vec<String> = first.pairs().iter().map(|(name, value)| format!("{name}={value}")).collect();
+        assert_eq!(form(&format!("handover=collection&{}", pairs.join("&"))), first);
+        let customer = read(&first, Handover::Collection).expect("valid");
+        assert_eq!((customer.address, customer.billing_address), (None, None));
+    }
+
+    #[test]
+    fn a_gift_and_its_invoice_go_to_different_addresses() {
+        let billing = "has_billing=yes&billing_name=Bo Lee&billing_street=1 Elm St&billing_city=Salem\
+                       &billing_region=OR&billing_postal_code=97301&billing_country=US";
+        let customer = read(&form(&format!("{ANN}&company=Lee Inc&{BERLIN}&{billing}")), Handover::Delivery);
+        let customer = customer.expect("valid");
+        assert_eq!(ENGLISH.address_label(&customer), ["Ann Lee", "Musterweg 1", "10115 Berlin", "Germany"]);
+        assert_eq!(
+            ENGLISH.billing_address(&customer, "US".parse().ok()),
+            ["Lee Inc", "Bo Lee", "1 Elm St", "Salem OR 97301"]
+        );
+        assert_eq!(read(&CustomerForm::from_customer(&customer), Handover::Delivery).expect("valid"), customer);
+    }
+
+    #[test]
+    fn an_invisible_name_is_missing() {
+        for name in ["%E2%80%8B", "%E3%80%80", "%E2%80%8D%E3%85%A4"] {
+            let errors = read(&form(&format!("name={name}&email=ann@example.org")), Handover::Collection);
+            let texts: Vec<String> = errors.expect_err(name).into_iter().map(|error| error.text).collect();
+            assert_eq!(texts, ["Full name: please fill this in."]);
+        }
+    }
+
+    #[test]
+    fn a_doubtful_email_is_accepted_the_second_time() {
+        let first = form("name=Ann&email=ann@gmail");
+        assert_eq!(first.email_to_confirm(&[]), "", "a page that has not asked confirms nothing");
+        let errors = read(&first, Handover::Collection).expect_err("a question");
+        let second = CustomerForm { confirmed_email: first.email_to_confirm(&errors).into(), ..first };
+        assert!(read(&second, Handover::Collection).is_ok());
+        assert!(read(&CustomerForm { email: "ann@gmx".into(), ..second }, Handover::Collection).is_err());
+    }
+}

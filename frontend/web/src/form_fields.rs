@@ -1,0 +1,144 @@
+//! Labelled fields in a grid, and the reading of their texts with errors in the visitor's language.
+
+use crate::form_error::Error;
+use askama::Template;
+use domain::customer::PersonalText;
+use shop::customers::one_line;
+use text::Texts;
+
+/// The share of a row that a field takes on a wide screen.
+#[derive(Clone, Copy, Debug, Default)]
+pub enum Width {
+    /// All of it.
+    #[default]
+    Full,
+    /// A half.
+    Half,
+    /// A third.
+    Third,
+    /// Two thirds.
+    Rest,
+}
+
+impl Width {
+    const fn class(self) -> &'static str {
+        match self {
+            Self::Full => "full",
+            Self::Half => "half",
+            Self::Third => "third",
+            Self::Rest => "rest",
+        }
+    }
+}
+
+/// A text field, or a list to choose from.
+#[derive(Debug, Default)]
+pub struct Field {
+    /// Its name and id.
+    pub name: &'static str,
+    /// Its label.
+    pub label: &'static str,
+    /// Its content.
+    pub value: String,
+    /// The `type` of the input; empty for text.
+    pub input_type: &'static str,
+    /// What browsers may fill in.
+    pub autocomplete: String,
+    /// Maximum characters.
+    pub max: usize,
+    /// Whether its label says that it may stay empty.
+    pub is_optional: bool,
+    /// Whether the browser insists on it. A field that a page can hide must not be required.
+    pub is_required: bool,
+    /// A sentence below it; may be empty.
+    pub hint: &'static str,
+    /// The value and the text of each choice; empty for a text field.
+    pub choices: Vec<(String, String)>,
+    /// Its width.
+    pub width: Width,
+}
+
+/// Fields with their errors, as a part of a page: `{{ fields|safe }}`.
+#[derive(Debug, Template)]
+#[template(path = "parts/fields.html")]
+pub struct Fields {
+    texts: Texts,
+    /// Each field with its error, which may be empty.
+    rows: Vec<(Field, String)>,
+}
+
+impl Fields {
+    /// Puts each error beside its field.
+    pub fn new(texts: Texts, fields: Vec<Field>, errors: &[Error]) -> Self {
+        let with_error = |field: Field| {
+            let error = errors.iter().find(|error| error.field == field.name);
+            (field, error.map(|error| error.text.clone()).unwrap_or_default())
+        };
+        Self { texts, rows: fields.into_iter().map(with_error).collect() }
+    }
+
+    /// Keeps browsers from filling in their user's data, for a form about somebody else.
+    #[must_use]
+    pub fn without_autocomplete(mut self) -> Self {
+        for (field, _) in &mut self.rows {
+            field.autocomplete = "off".into();
+        }
+        self
+    }
+}
+
+/// Reads fields, and collects their errors.
+pub struct FieldReader {
+    /// The language of the errors.
+    pub texts: Texts,
+    /// The errors so far.
+    pub errors: Vec<Error>,
+}
+
+impl FieldReader {
+    /// Creates a reader without errors.
+    pub const fn new(texts: Texts) -> Self {
+        Self { texts, errors: Vec::new() }
+    }
+
+    /// Adds an error.
+    pub fn refuse(&mut self, field: &'static str, text: impl Into<String>) {
+        self.errors.push(Error::in_field(field, text));
+    }
+
+    /// Reads one line that must have a visible character.
+    pub fn required<const MAX: usize>(
+        &mut self,
+        field: &'static str,
+        label: &str,
+        text: &str,
+    ) -> Option<PersonalText<MAX>> {
+        if PersonalText::<MAX>::from_input(text) == Ok(None) {
+            self.refuse(field, self.texts.addresses().missing(label));
+        }
+        self.optional(field, label, text)
+    }
+
+    /// Reads one line that may be empty.
+    pub fn optional<const MAX: usize>(
+        &mut self,
+        field: &'static str,
+        label: &str,
+        text: &str,
+    ) -> Option<PersonalText<MAX>> {
+        self.paragraphs(field, label, &one_line(text))
+    }
+
+    /// Reads a text that may be empty, and keeps its line breaks.
+    pub fn paragraphs<const MAX: usize>(
+        &mut self,
+        field: &'static str,
+        label: &str,
+        text: &str,
+    ) -> Option<PersonalText<MAX>> {
+        PersonalText::from_input(text).unwrap_or_else(|_| {
+            self.refuse(field, self.texts.addresses().too_long(label, MAX));
+            None
+        })
+    }
+}
