@@ -53,8 +53,8 @@ enum Command {
     /// Import the books of a CSV, Excel or ONIX 3 file into the running shop. Known books are updated.
     ///
     /// Tables: the header names the columns, in any order: isbn, sku or id, by which a book is found again; title, price, topic,
-    /// units, authors, year, language, publisher, published, format, description and cover. Other common names such as EAN,
-    /// Author and Qty are recognised, and the exports of Shopify, WooCommerce, Square, Goodreads, LibraryThing, calibre, AbeBooks
+    /// units, authors, year, language, publisher, published, format, description, `tax_class` and cover. Other common names
+    /// such as EAN, Author and Qty are recognised, and the exports of Shopify, WooCommerce, Square, Goodreads, LibraryThing, calibre, AbeBooks
     /// and Biblio. The delimiter, the encoding, titles above the header, the sheet with the books, and zip archives are
     /// recognised too. Other columns are listed as not imported. ONIX: files of any size.
     ///

@@ -6,8 +6,8 @@
 use crate::peers::Peers;
 use crate::store::{CatalogTables, OfflineData, Store};
 use cluster::{Member, Tier};
-use domain::Problem;
-use domain::money::{currency_code, shop_currency};
+use domain::money::{check_price, currency_code, shop_currency};
+use domain::{Money, Problem};
 use futures::future::join_all;
 use replica::{DataPlace, Fact, Replica};
 use serve::command_line::{Fatal, ReplicaConfig};
@@ -133,6 +133,15 @@ impl Currency {
     /// The currency, if one is recorded.
     pub(crate) fn current(&self) -> Option<ShopCurrency> {
         self.current.borrow().clone()
+    }
+
+    /// Checks that a new price, from the `field` of a request, can be paid in the shop's currency.
+    ///
+    /// # Errors
+    /// 422 with the reason.
+    pub(crate) fn check_price(&self, field: &str, price: Option<Money>) -> Result<(), Problem> {
+        let (Some(price), Some(currency)) = (price, self.current()) else { return Ok(()) };
+        check_price(price, &currency.sign).map_err(|reason| Problem::invalid(field, reason))
     }
 
     /// Stores the choice of another catalog if it is later, and then the `named` currency if the shop can still have it.

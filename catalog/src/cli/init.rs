@@ -8,6 +8,7 @@ use crate::followers::ChangedBooks;
 use crate::store::{CatalogTables, JOURNALLED, KIND, Store};
 use book_files::{Books, FiledBook, ReadOptions};
 use domain::ItemId;
+use domain::money::round_price;
 use replica::{Replica, Setup};
 use serve::command_line::{Fatal, ReplicaConfig};
 use serve::{Caller, Readiness, clock};
@@ -60,7 +61,12 @@ pub(crate) async fn init(config: &ReplicaConfig, seed: Option<&Path>) -> Result<
 fn read(seed: Option<&Path>, shop_currency: Option<String>) -> Result<Vec<NewBook>, Fatal> {
     let Some(path) = seed else {
         let books = Books::read(CLASSICS, &ReadOptions::default()).map_err(|bad| Fatal::Failed(bad.to_string()))?;
-        return numbered(books, Fatal::Failed);
+        let mut books = numbered(books, Fatal::Failed)?;
+        let currency = shop_currency.unwrap_or_default();
+        for book in &mut books {
+            book.fields.cost = book.fields.cost.map(|price| round_price(price, &currency));
+        }
+        return Ok(books);
     };
     let books =
         book_files::open(path, &ReadOptions { shop_currency, ..ReadOptions::default() }).map_err(Fatal::Failed)?;

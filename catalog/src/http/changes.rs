@@ -103,6 +103,7 @@ fn words(fields: &Fields) -> BTreeMap<&'static str, String> {
         ("format", text(fields.format.as_ref())),
         ("description", fields.description.as_ref().map(short)),
         ("sku", fields.sku.clone()),
+        ("tax_class", text(fields.tax_class.as_ref())),
         (
             "cover",
             fields.cover.as_ref().map(|cover| cover.as_ref().map(|cover| cover.hash.to_string()).unwrap_or_default()),

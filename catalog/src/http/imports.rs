@@ -27,6 +27,7 @@ pub(super) async fn import(
 ) -> Result<Json<Shelved>, Refusal> {
     for (index, book) in books.0.iter().enumerate() {
         book.check().map_err(|(field, reason)| Refusal(Problem::invalid(&format!("[{index}].{field}"), reason)))?;
+        app.currency.check_price(&format!("[{index}].cost"), book.fields.cost).map_err(Refusal)?;
     }
     if let Some(book) = books.0.iter().find(|book| app.peers.home_of(book.id).name != app.peers.me.name) {
         // If two replicas added a new book, its units would exist twice.

@@ -90,8 +90,8 @@ fn within(field: &str, units: u64) -> Result<(), Problem> {
 
 fn check_update(update: &ItemUpdate) -> Result<(), Problem> {
     match update {
-        ItemUpdate { count: None, cost: None, delta: None, .. } => {
-            Err(Problem::missing("count", "give at least one of count, cost and delta"))
+        ItemUpdate { count: None, cost: None, delta: None, tax_class: None, .. } => {
+            Err(Problem::missing("count", "give at least one of count, cost and delta, or a tax_class"))
         }
         ItemUpdate { count: Some(_), delta: Some(_), .. } => {
             Err(Problem::invalid("delta", "give either count, the new number of units, or delta, the difference"))
@@ -106,7 +106,7 @@ fn check_update(update: &ItemUpdate) -> Result<(), Problem> {
     }
 }
 
-/// `PUT /item/{id}`: an operator changes price or stock.
+/// `PUT /item/{id}`: an operator changes price, tax class or stock.
 pub(super) async fn change_price_or_stock(
     _: Operator,
     request: HttpRequest,
@@ -117,6 +117,7 @@ pub(super) async fn change_price_or_stock(
 ) -> Result<HttpResponse, ClassicRefusal> {
     let (id, change) = (parse(&id)?, change.into_inner());
     check_update(&change).map_err(ClassicRefusal)?;
+    app.currency.check_price("cost", change.cost).map_err(ClassicRefusal)?;
     let key = idempotency_key(&request).map_err(ClassicRefusal)?;
     // The stock first, because that change may be refused.
     if let Some(count) = change.count {
@@ -127,8 +128,8 @@ pub(super) async fn change_price_or_stock(
     if let Some(delta) = change.delta {
         adjust(&app, id, delta, key, &change.by).await.map_err(ClassicRefusal)?;
     }
-    if let Some(cost) = change.cost {
-        let fields = Fields { cost: Some(cost), ..Fields::default() };
+    let fields = Fields { cost: change.cost, tax_class: change.tax_class, ..Fields::default() };
+    if !fields.is_empty() {
         let set = Command::Set { item: id, fields }.caused(edited(&change.by));
         let set = app.peers.replica.execute(set).await.map(Reply::adjusted);
         let only_half = |error: replica::WriteError| match (change.count, change.delta) {
@@ -136,7 +137,7 @@ pub(super) async fn change_price_or_stock(
             _ => Problem::uncertain(
                 503,
                 ProblemKind::PartlyApplied,
-                format!("the stock was changed, the price was not ({error}); send the price alone"),
+                format!("the stock was changed, the price and the tax class were not ({error}); send them alone"),
             ),
         };
         set.map_err(|error| ClassicRefusal(only_half(error)))?.map_err(|_| ClassicRefusal(no_such(id)))?;

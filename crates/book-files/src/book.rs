@@ -41,6 +41,7 @@ impl FiledBook {
             format: state.format.value,
             description: text(&state.description.value),
             sku: text(&state.sku.value),
+            tax_class: Some(state.tax_class.value.clone()),
             cover: None,
         };
         Self { id: Some(state.id), fields, units: Some(state.count()), ..Self::default() }

@@ -61,6 +61,7 @@ fn revise(book: FiledBook, later: FiledBook) -> FiledBook {
         description: new.description.or(old.description),
         cover: old.cover,
         sku: old.sku,
+        tax_class: new.tax_class.or(old.tax_class),
     };
     FiledBook {
         fields,
@@ -87,11 +88,12 @@ fn content_hash(book: &FiledBook) -> u64 {
         description,
         cover: _,
         sku: _,
+        tax_class,
     } = &book.fields;
     let mut hasher = DefaultHasher::new();
     (title, authors, year, language, topic, cost, publisher, description).hash(&mut hasher);
     (published.map(|date| date.to_string()), format.as_ref().map(std::mem::discriminant)).hash(&mut hasher);
-    (book.units, &book.cover, book.withdrawn).hash(&mut hasher);
+    (tax_class, book.units, &book.cover, book.withdrawn).hash(&mut hasher);
     hasher.finish()
 }
 

@@ -29,9 +29,16 @@ pub struct ReadOptions {
     pub with_stock: bool,
 }
 
+impl ReadOptions {
+    /// The sign or code of the shop's currency.
+    pub(crate) fn shop_sign(&self) -> &str {
+        self.shop_currency.as_deref().unwrap_or(wire::currency::DEFAULT_SIGN)
+    }
+}
+
 /// The ISO 4217 code of the shop's currency, if it has one. Selects the prices of a file with several currencies.
 pub(crate) fn currency_of_shop(reading: &ReadOptions) -> Option<String> {
-    currency_code(reading.shop_currency.as_deref().unwrap_or(wire::currency::DEFAULT_SIGN)).map(str::to_owned)
+    currency_code(reading.shop_sign()).map(str::to_owned)
 }
 
 /// The country of the shop, if it is set.

@@ -5,6 +5,7 @@ use crate::source::{Content, Source};
 use crate::table::{Opened, Table};
 use crate::{BadRow, FiledBook, Gaps, Position, ReadOptions, Repeated, onix};
 use domain::ItemId;
+use domain::money::check_price;
 use std::io::BufRead;
 use std::path::Path;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -25,6 +26,8 @@ pub struct Books {
     lost: Vec<BadRow>,
     left_out: LeftOut,
     read: Arc<AtomicU64>,
+    /// The sign or code of the shop's currency.
+    currency: String,
 }
 
 /// Rows and records that are valid, but bring no book.
@@ -86,12 +89,16 @@ impl Books {
 
     /// Detects the format of a file, and reads its header.
     fn new(source: Source, reading: &ReadOptions) -> Result<Self, BadRow> {
+        if let Some(price) = reading.price {
+            let refusal = |reason| BadRow::of_file(format!("the price for new books: {reason}"));
+            check_price(price, reading.shop_sign()).map_err(refusal)?;
+        }
         let read = Arc::default();
         let opened = match source.open(reading.encoding, &read).map_err(BadRow::of_file)? {
             Content::Text(mut text) => {
                 if is_xml(&mut text)? {
                     let records = Box::new(onix::Records::new(text, reading));
-                    return Ok(Self::from_format(Format::Onix(records), Gaps::default(), read));
+                    return Ok(Self::from_format(Format::Onix(records), Gaps::default(), read, reading));
                 }
                 Opened::text(text, &reading.mapping)?
             }
@@ -101,10 +108,10 @@ impl Books {
         let date_order = move || open_table(&source, &options)?.date_order(&options.mapping);
         let table = Table::new(opened, reading, LazyLock::new(Box::new(date_order)))?;
         let gaps = Gaps::new(table.column("title"), table.column("price"), reading.price);
-        Ok(Self::from_format(Format::Table(Box::new(table)), gaps, read))
+        Ok(Self::from_format(Format::Table(Box::new(table)), gaps, read, reading))
     }
 
-    fn from_format(format: Format, gaps: Gaps, read: Arc<AtomicU64>) -> Self {
+    fn from_format(format: Format, gaps: Gaps, read: Arc<AtomicU64>, reading: &ReadOptions) -> Self {
         Self {
             format,
             identifiers: SeenIdentifiers::default(),
@@ -112,6 +119,7 @@ impl Books {
             lost: Vec::new(),
             left_out: LeftOut::default(),
             read,
+            currency: reading.shop_sign().to_owned(),
         }
     }
 
@@ -158,8 +166,11 @@ impl Books {
         self.identifiers.highest()
     }
 
-    /// Checks that the book is not in an earlier row, and adds its position.
+    /// Checks that the price fits the currency and that the book is not in an earlier row, and adds its position.
     fn checked(&mut self, book: FiledBook, at: Position, lost: Vec<Wrong>) -> Option<Result<FiledBook, BadRow>> {
+        if let Some(Err(reason)) = book.fields.cost.map(|price| check_price(price, &self.currency)) {
+            return Some(Err(self.bad_field("price", at, reason)));
+        }
         let is_table = matches!(self.format, Format::Table(_));
         match self.identifiers.add(&book, &at, is_table) {
             Occurrence::New => {
@@ -173,14 +184,16 @@ impl Books {
                 self.left_out.add(BadRow::at(at, reason));
                 None
             }
-            Occurrence::Bad(name, reason) => {
-                let field = match &self.format {
-                    Format::Table(table) => table.column(name),
-                    Format::Onix(_) => Some(name.to_owned()),
-                };
-                Some(Err(BadRow { field, ..BadRow::at(at, reason) }))
-            }
+            Occurrence::Bad(name, reason) => Some(Err(self.bad_field(name, at, reason))),
         }
+    }
+
+    fn bad_field(&self, name: &'static str, at: Position, reason: String) -> BadRow {
+        let field = match &self.format {
+            Format::Table(table) => table.column(name),
+            Format::Onix(_) => Some(name.to_owned()),
+        };
+        BadRow { field, ..BadRow::at(at, reason) }
     }
 }
 

@@ -84,8 +84,8 @@ fn csv_cell(book: &FiledBook, column: &str) -> String {
     text
 }
 
-/// The columns of a file without ids and SKUs.
-fn columns() -> [&'static str; COLUMNS.len() - 2] {
+/// The columns of a file without ids, SKUs and tax classes.
+fn columns() -> [&'static str; COLUMNS.len() - 3] {
     std::array::from_fn(|place| COLUMNS[place + 1])
 }
 

@@ -6,6 +6,7 @@
 
 mod written;
 
+use crate::tax::TaxClass;
 use crate::{Cover, Format, Isbn, ItemId, Money, Published};
 use journal::ActorId;
 use serde::{Deserialize, Serialize};
@@ -90,14 +91,16 @@ pub struct ItemState {
     pub cover: Register<Option<Cover>>,
     /// The shop's own number (stock keeping unit), by which imports find books without an ISBN; empty if it has none.
     pub sku: Register<String>,
+    /// The class by which a sale is taxed.
+    pub tax_class: Register<TaxClass>,
     /// How each actor changed the stock.
     pub parts: BTreeMap<ActorId, Part>,
 }
 
 impl ItemState {
     /// The tax class.
-    pub fn tax_class(&self) -> crate::tax::TaxClass {
-        crate::tax::TaxClass::BOOKS
+    pub fn tax_class(&self) -> TaxClass {
+        self.tax_class.value.clone()
     }
 
     /// A book without any data.
@@ -117,6 +120,7 @@ impl ItemState {
             description: Register::default(),
             cover: Register::default(),
             sku: Register::default(),
+            tax_class: Register::default(),
             parts: BTreeMap::new(),
         }
     }
@@ -142,6 +146,7 @@ impl ItemState {
             self.description.stamp,
             self.cover.stamp,
             self.sku.stamp,
+            self.tax_class.stamp,
         ];
         stamps.into_iter().map(|stamp| stamp.0).max().unwrap_or(0)
     }
@@ -169,6 +174,7 @@ impl ItemState {
         self.description.join(other.description);
         self.cover.join(other.cover);
         self.sku.join(other.sku);
+        self.tax_class.join(other.tax_class);
         for (actor, part) in other.parts {
             let mine = self.parts.entry(actor).or_default();
             if part.seq > mine.seq {

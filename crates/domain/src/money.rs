@@ -137,6 +137,23 @@ pub fn has_decimals(currency: &str) -> bool {
     !currency_code(currency).is_some_and(|code| WITHOUT_DECIMALS.contains(&code))
 }
 
+/// Checks that a new price can be paid in `currency`, a sign or a code. Stored prices are never checked.
+///
+/// # Errors
+/// The reason, if the price has decimals and the currency has none.
+pub fn check_price(price: Money, currency: &str) -> Result<(), String> {
+    if round_price(price, currency) == price {
+        return Ok(());
+    }
+    let code = currency_code(currency).unwrap_or(currency);
+    Err(format!("{price} has decimals, but {code} has none: a price is a whole number"))
+}
+
+/// Rounds a computed price to one that can be paid in `currency`, a sign or a code.
+pub fn round_price(price: Money, currency: &str) -> Money {
+    if has_decimals(currency) { price } else { Money((price.0 + 50) / 100 * 100) }
+}
+
 /// Checks the currency sign or code that the shop shows with its prices (`SHOP_CURRENCY`).
 ///
 /// # Errors
@@ -194,6 +211,16 @@ mod tests {
             let refused = shop_currency(code).expect_err(code);
             assert!(refused.contains(code) && refused.contains(expected), "{refused}");
         }
+    }
+
+    #[test]
+    fn a_price_in_yen_is_whole() {
+        let price = |text: &str| text.parse::<Money>().expect("a price");
+        let reason = "1234.56 has decimals, but JPY has none: a price is a whole number";
+        assert_eq!(check_price(price("1234.56"), "¥"), Err(reason.into()));
+        assert_eq!(check_price(price("1234.00"), "JPY"), Ok(()));
+        assert_eq!(check_price(price("1234.56"), "€"), Ok(()));
+        assert_eq!(round_price(price("1234.50"), "JPY"), price("1235"));
     }
 
     #[test]

@@ -6,6 +6,7 @@
 pub mod carts;
 
 use domain::order::Receipt;
+use domain::tax::TaxClass;
 use domain::{ItemId, ItemState, Money, OrderId, OrderNumber};
 use serde::{Deserialize, Serialize};
 
@@ -23,6 +24,10 @@ pub struct Item {
     pub cost: Money,
     /// Units in stock, as far as known; never negative.
     pub count: u64,
+    /// The tax class, such as `standard`. Missing if it is `books`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "openapi", schema(value_type = Option<String>, nullable = false))]
+    pub tax_class: Option<TaxClass>,
 }
 
 impl From<&ItemState> for Item {
@@ -33,6 +38,7 @@ impl From<&ItemState> for Item {
             topic: state.topic.value.clone(),
             cost: state.cost.value,
             count: state.count(),
+            tax_class: Some(state.tax_class.value.clone()).filter(|class| !class.is_books()),
         }
     }
 }

@@ -10,6 +10,7 @@ use domain::order::{OrderState, Receipt};
 use domain::sale::Basket;
 #[cfg(feature = "openapi")]
 use domain::sale::Line;
+use domain::tax::TaxClass;
 use domain::{Format, Isbn, ItemId, ItemState, OrderId, OrderNumber, Published, Quantity};
 use serde::{Deserialize, Serialize};
 use uuid::Uuid;
@@ -49,6 +50,10 @@ pub struct Book {
     /// Price of one unit, in cents of the shop's currency.
     #[cfg_attr(feature = "openapi", schema(maximum = 1_000_000_000))]
     pub price_cents: u32,
+    /// The class by which a sale is taxed: `books`, `standard`, or a name of the shop's own.
+    #[serde(default)]
+    #[cfg_attr(feature = "openapi", schema(value_type = String, required = true))]
+    pub tax_class: TaxClass,
     /// Units in stock in the whole shop, as far as known.
     pub available: u64,
 }
@@ -69,6 +74,7 @@ impl From<&ItemState> for Book {
             format: state.format.value,
             description: non_empty(&state.description.value),
             price_cents: state.cost.value.cents(),
+            tax_class: state.tax_class.value.clone(),
             available: state.count(),
         }
     }

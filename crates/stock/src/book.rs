@@ -132,6 +132,7 @@ impl Book {
         join(&mut self.state.description, fields.description, stamp);
         join(&mut self.state.cover, fields.cover, stamp);
         join(&mut self.state.sku, fields.sku, stamp);
+        join(&mut self.state.tax_class, fields.tax_class, stamp);
         self.post(actor, seq, |_| ());
     }
 
@@ -161,6 +162,8 @@ impl Book {
             description: description.map(|text| text.chars().take(MAX_RECORDED_CHARS).collect()),
             cover: had(&state.cover, fields.cover.is_some()),
             sku: had(&state.sku, fields.sku.is_some()),
+            // A book whose class was never set has the default one.
+            tax_class: fields.tax_class.is_some().then(|| state.tax_class.value.clone()),
         }
     }
 }
@@ -186,6 +189,7 @@ impl Fields {
             description: other(&state.description.value, self.description.as_ref()),
             cover: other(&state.cover.value, self.cover.as_ref()),
             sku: other(&state.sku.value, self.sku.as_ref()),
+            tax_class: other(&state.tax_class.value, self.tax_class.as_ref()),
         }
     }
 

@@ -1,6 +1,7 @@
 //! The operations in a catalog's journal.
 
 use domain::sale::Sale;
+use domain::tax::TaxClass;
 use domain::{Cause, Cover, Format, Fulfilment, Isbn, ItemId, Money, NotValid, OrderId, Published, range};
 use journal::{ActorId, Head, Operation};
 use serde::{Deserialize, Deserializer, Serialize};
@@ -228,6 +229,9 @@ pub struct Fields {
     /// The shop's own number.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub sku: Option<String>,
+    /// The class by which a sale is taxed.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub tax_class: Option<TaxClass>,
 }
 
 /// Distinguishes `null` from an omitted field.

@@ -3,6 +3,7 @@
 use crate::{Account, Op, Shelf};
 use domain::customer::{SoldBook, Terms};
 use domain::sale::{Basket, Line, Purchase, Refused, Sale, SaleRef, SoldLine};
+use domain::tax::Taxes;
 use domain::{ItemId, ItemState, OrderNumber, Shortfall};
 
 /// A sale in a journal that this replica holds.
@@ -68,7 +69,20 @@ impl Shelf {
         let (order, buyer) = (purchase.order, purchase.buyer.clone());
         let terms =
             purchase.terms.clone().map(|terms| Box::new(Terms { books: self.sold_books(&purchase.basket), ..*terms }));
-        Sold::Now(Op::Sell(Sale { order, number, buyer, lines, at_ms: now_ms, terms, taxes: purchase.taxes.clone() }))
+        Sold::Now(Op::Sell(Sale { order, number, buyer, lines, at_ms: now_ms, terms, taxes: self.taxes(purchase) }))
+    }
+
+    /// The taxes of a purchase, with the classes that its articles have now.
+    fn taxes(&self, purchase: &Purchase) -> Option<Box<Taxes>> {
+        let books = purchase.basket.lines().iter().filter_map(|line| self.book(line.item));
+        let others = books.filter(|book| !book.state.tax_class.value.is_books());
+        let classes: Vec<_> = others.map(|book| (book.state.id, book.state.tax_class())).collect();
+        if purchase.taxes.is_none() && classes.is_empty() {
+            return None;
+        }
+        let mut taxes = purchase.taxes.clone().unwrap_or_default();
+        taxes.classes = classes;
+        Some(taxes)
     }
 
     fn sold_books(&self, basket: &Basket) -> Vec<SoldBook> {

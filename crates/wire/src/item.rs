@@ -1,9 +1,10 @@
 //! Requests that add a book at a catalog, or change its price or stock.
 
+use domain::tax::TaxClass;
 use domain::{ItemId, Money, OperatorName};
 use serde::{Deserialize, Serialize};
 
-/// The body of `PUT /item/{id}`: a new price, and a change of stock by a count or by a difference, not both.
+/// The body of `PUT /item/{id}`: a new price or tax class, and a change of stock by a count or by a difference, not both.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ItemUpdate {
@@ -13,6 +14,9 @@ pub struct ItemUpdate {
     /// The new price.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub cost: Option<Money>,
+    /// The new tax class.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub tax_class: Option<TaxClass>,
     /// The units to add, or to remove if negative.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub delta: Option<i64>,

@@ -4,12 +4,14 @@
 //! texts stay as they were typed.
 
 use crate::access::{form_session, redirect_to_sign_in, session};
+use crate::book_price::{parse_price, tax_class_name};
 use crate::field::{Field, FormPage};
 use crate::page::Notice;
 use actix_web::http::StatusCode;
 use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
-use domain::{Isbn, ItemId, ItemState, Money, OperatorName, Problem};
+use domain::tax::TaxClass;
+use domain::{Isbn, ItemId, ItemState, OperatorName, Problem};
 use serve::input::{Form, parse_pairs};
 use shop::Shop;
 use shop::desk::OperatorSession;
@@ -39,6 +41,7 @@ fn page(shop: &Shop, request: &HttpRequest, session: &OperatorSession, is_new: b
         ("title", texts.desk_books().title(), ""),
         ("authors", texts.desk_books().authors(), texts.desk_books().authors_hint()),
         ("price", texts.desk_books().price(), ""),
+        ("tax_class", texts.desk_books().tax_class(), texts.desk_books().tax_class_hint()),
         ("units", texts.desk_books().units(), ""),
         ("topic", texts.desk_books().topic(), ""),
         ("publisher", texts.desk_books().publisher(), ""),
@@ -53,6 +56,7 @@ fn page(shop: &Shop, request: &HttpRequest, session: &OperatorSession, is_new: b
             label,
             hint: hint.into(),
             rows: if name == "description" { 6 } else { 1 },
+            options: if name == "tax_class" { tax_class_options(shop, texts, &value) } else { Vec::new() },
             value,
             ..Field::default()
         }
@@ -70,10 +74,22 @@ fn page(shop: &Shop, request: &HttpRequest, session: &OperatorSession, is_new: b
     page
 }
 
+/// Returns the classes of the shop, the default first, and the book's own if the settings do not have it.
+fn tax_class_options(shop: &Shop, texts: Texts, current: &str) -> Vec<(String, String)> {
+    let mut classes = vec![TaxClass::default()];
+    for class in shop.settings.current().tax_classes().into_iter().chain(current.parse().ok()) {
+        if !classes.contains(&class) {
+            classes.push(class);
+        }
+    }
+    classes.iter().map(|class| (class.to_string(), tax_class_name(texts, class))).collect()
+}
+
 fn values_of(book: ItemState) -> Values {
     let values = [
         ("isbn", book.isbn.value.map(String::from).unwrap_or_default()),
         ("sku", book.sku.value),
+        ("tax_class", book.tax_class.value.to_string()),
         ("title", book.title.value),
         ("authors", book.authors.value),
         ("topic", book.topic.value),
@@ -109,7 +125,7 @@ pub(super) async fn save(
     let mut page = page(&shop, &request, &session, edited.is_none(), &values);
     let needs_isbn = edited.is_none() && value(&page.fields, "sku").is_none();
     for field in &mut page.fields {
-        field.error = check(texts, field, needs_isbn).into();
+        field.error = check(texts, &shop.currency, field, needs_isbn).into();
     }
     if page.fields.iter().all(|field| field.error.is_empty()) {
         match store(&shop, session.who(), edited, &page.fields).await {
@@ -128,13 +144,14 @@ fn value<'a>(fields: &'a [Field], name: &str) -> Option<&'a str> {
 }
 
 /// Returns the usual mistake in a field, in the operator's language; empty if it has none.
-fn check(texts: Texts, field: &Field, needs_isbn: bool) -> &'static str {
+fn check(texts: Texts, currency: &str, field: &Field, needs_isbn: bool) -> &'static str {
     match (field.name, field.value.as_str()) {
         ("isbn", "") if needs_isbn => texts.desk_books().no_key(),
         ("title" | "price" | "units", "") => texts.desk_books().required(),
         (_, "") => "",
         ("isbn", isbn) if isbn.parse::<Isbn>().is_err() => texts.desk_books().invalid_isbn(),
-        ("price", price) if Money::typed(price).is_err() => texts.desk_books().invalid_price(),
+        ("price", price) => parse_price(texts, currency, price).err().unwrap_or_default(),
+        ("tax_class", class) if class.parse::<TaxClass>().is_err() => texts.desk_books().invalid_tax_class(),
         ("units", units) if units.parse::<u32>().is_err() => texts.desk_books().invalid_count(),
         ("year", year) if year.parse::<i16>().is_err() => texts.desk_books().invalid_year(),
         _ => "",

@@ -3,6 +3,7 @@
 //! Each form has a key that was created with the page. If the form is sent twice, its units are added or counted once.
 
 use crate::access::{form_session, redirect_to_sign_in, session};
+use crate::book_price::{format_price, parse_price, tax_class_name};
 use crate::page::{DeskFrame, Notice, frame};
 use crate::rights::Rights;
 use actix_web::http::StatusCode;
@@ -36,6 +37,7 @@ struct BookPage {
     title: String,
     authors: String,
     price: String,
+    tax_class: String,
     /// The content of the fields: the current price, such as `12.50`, or what a rejected form contained.
     price_typed: String,
     difference_typed: String,
@@ -108,14 +110,11 @@ enum Change {
 }
 
 impl Change {
-    fn read(texts: Texts, what: ChangedValue, value: &str) -> Result<Self, Problem> {
+    fn read(texts: Texts, currency: &str, what: ChangedValue, value: &str) -> Result<Self, Problem> {
         let value = value.trim();
         let wrong = |message: &str| Problem::invalid("value", message.to_owned());
         match what {
-            ChangedValue::Price => {
-                let price = Money::typed(value).map(Self::Price);
-                price.map_err(|_| wrong(texts.desk_books().invalid_price()))
-            }
+            ChangedValue::Price => parse_price(texts, currency, value).map(Self::Price).map_err(wrong),
             ChangedValue::Count => match value.parse() {
                 Ok(count @ 0..=MAX_UNITS) => Ok(Self::Count(count.unsigned_abs())),
                 _ => Err(wrong(texts.desk_books().invalid_count())),
@@ -190,7 +189,7 @@ pub(super) async fn change(
     let id = parse_book_id(&id)?;
     let (texts, unconfirmed) = (visitor::texts(&request), sent.unconfirmed_prices());
     let money = |cents: u32| texts.money(cents.into(), &shop.currency);
-    let changed = match (Change::read(texts, sent.what, &sent.value), unconfirmed) {
+    let changed = match (Change::read(texts, &shop.currency, sent.what, &sent.value), unconfirmed) {
         (Ok(change), None) => {
             apply(&shop, id, change, &sent, session.who(), texts).await.map(|applied| (change, applied))
         }
@@ -300,7 +299,8 @@ async fn render(
             price_to_confirm: typed.as_ref().and_then(|typed| typed.price_to_confirm),
             price: texts.money(cents.into(), &shop.currency),
             price_typed: sent(ChangedValue::Price)
-                .unwrap_or_else(|| format!("{}{}{:02}", cents / 100, texts.formats().decimal_separator(), cents % 100)),
+                .unwrap_or_else(|| format_price(texts, &shop.currency, state.cost.value)),
+            tax_class: tax_class_name(texts, &state.tax_class.value),
             difference_typed: sent(ChangedValue::Difference).unwrap_or_default(),
             count_typed: sent(ChangedValue::Count).unwrap_or_default(),
             count: shelf.map_or_else(|| state.count(), |shelf| shelf.for_sale),
@@ -323,10 +323,10 @@ mod tests {
     #[test]
     fn a_change_needs_a_valid_number() {
         let cents = |cents| Money::from_cents(cents).expect("small");
-        assert_eq!(Change::read(ENGLISH, ChangedValue::Price, " 12.50 ").expect("a price"), Change::Price(cents(1250)));
-        assert_eq!(Change::read(ENGLISH, ChangedValue::Count, "0").expect("a count"), Change::Count(0));
+        assert_eq!(Change::read(ENGLISH, "€", ChangedValue::Price, " 12.50 ").expect("a price"), Change::Price(cents(1250)));
+        assert_eq!(Change::read(ENGLISH, "€", ChangedValue::Count, "0").expect("a count"), Change::Count(0));
         assert_eq!(
-            Change::read(ENGLISH, ChangedValue::Difference, "-3").expect("a difference"),
+            Change::read(ENGLISH, "€", ChangedValue::Difference, "-3").expect("a difference"),
             Change::Difference(-3)
         );
         let wrong = [
@@ -342,7 +342,7 @@ mod tests {
             (ChangedValue::Difference, "99999999999999999999"),
         ];
         for (what, value) in wrong {
-            let problem = Change::read(ENGLISH, what, value).expect_err(value);
+            let problem = Change::read(ENGLISH, "€", what, value).expect_err(value);
             assert_eq!((problem.status, problem.field.as_deref()), (422, Some("value")), "{value}");
         }
     }

@@ -122,13 +122,14 @@ pub(super) struct ImportTokenForm {
 }
 
 /// The fields that a column of a file can have, in the order of the list from which operators choose.
-const FIELDS: [(&str, &str); 14] = [
+const FIELDS: [(&str, &str); 15] = [
     ("isbn", "ISBN"),
     ("sku", "Own number (SKU)"),
     ("id", "Number of the book in this shop"),
     ("title", "Title"),
     ("authors", "Authors"),
     ("price", "Price"),
+    ("tax_class", "Tax class"),
     ("units", "Copies"),
     ("topic", "Topic"),
     ("publisher", "Publisher"),

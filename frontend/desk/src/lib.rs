@@ -6,6 +6,7 @@
 mod access;
 mod book_form;
 mod book_list;
+mod book_price;
 mod books;
 mod changes;
 mod cover;

@@ -37,7 +37,7 @@ async fn the_record_of_a_book_is_whole_for_programs_alone_and_in_lists() {
         "id": 1, "title": "Storms", "authors": ["Somebody", "Else"], "year": 1899, "language": "en",
         "topic": "fiction / crime / cosy", "isbn": "9780306406157", "publisher": "Lantern & Quay",
         "published": "2024-05", "format": "e-book", "description": "One </script><b> line.\n\nAnother one.",
-        "price_cents": 1250, "available": 9,
+        "price_cents": 1250, "tax_class": "books", "available": 9,
     });
     assert_eq!(record.json(), expected);
     assert_eq!(stage.get("/api/v1/books?limit=1").await.json()["books"][0], expected);

@@ -8,7 +8,7 @@ use tests::desk::at_desk;
 use tests::{Cluster, seed, wait_until};
 
 /// The columns of an export in addition to [`seed::HEADER`].
-const MORE: &str = "isbn,publisher,published,format,description,sku";
+const MORE: &str = "isbn,publisher,published,format,description,sku,tax_class";
 
 /// Time limit until the search index has an import.
 const INDEXED: Duration = Duration::from_mins(1);
@@ -28,7 +28,10 @@ fn rows(text: &str) -> Vec<Vec<String>> {
             row.resize(width, String::new());
             let amount: Money = row[price].parse().expect("a price");
             row[price] = amount.to_string();
-            row[width - 6] = row[width - 6].replace('-', "");
+            row[width - 7] = row[width - 7].replace('-', "");
+            if row[width - 1].is_empty() {
+                row[width - 1] = "books".into();
+            }
             row
         })
         .collect();

@@ -4,6 +4,7 @@
 use super::Element;
 use super::record::{RecordOptions, Refused, wrong};
 use domain::Money;
+use domain::money::round_price;
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
@@ -199,7 +200,8 @@ fn taxed(price: &Element, taking: &RecordOptions) -> Result<Money, Refused> {
     if taxes.is_empty() && !is_untaxed {
         return Err(Refused::LeftOut(("price", "it is without tax, and the record does not name the tax".to_owned())));
     }
-    Money::from_cents(cents).map_err(|error| Refused::Bad(("price", error.to_string())))
+    let gross = Money::from_cents(cents).map_err(|error| Refused::Bad(("price", error.to_string())))?;
+    Ok(round_price(gross, taking.currency.as_deref().unwrap_or_default()))
 }
 
 /// The message for a book without a price in our currency. `others` are the currencies that it has.

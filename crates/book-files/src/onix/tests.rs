@@ -439,3 +439,20 @@ fn one_wrong_character_never_loses_a_record() {
         );
     }
 }
+
+#[test]
+fn a_price_in_yen_is_whole_also_with_its_tax() {
+    let read_price = |kind: &str, amount: &str| {
+        let price = format!(
+            "<Price><PriceType>{kind}</PriceType><PriceAmount>{amount}</PriceAmount>\
+             <Tax><TaxRatePercent>10</TaxRatePercent></Tax><CurrencyCode>JPY</CurrencyCode></Price>"
+        );
+        let reading = ReadOptions { shop_currency: Some("¥".into()), ..ReadOptions::default() };
+        let mut books = Books::read(record("", "", "", &price).as_bytes(), &reading).expect("a message");
+        let book = books.next().expect("a record");
+        book.map(|book| book.fields.cost.map(domain::Money::cents)).map_err(|bad| bad.reason)
+    };
+    assert_eq!(read_price("01", "1122"), Ok(Some(123_400)));
+    let reason = "1234.56 has decimals, but JPY has none: a price is a whole number";
+    assert_eq!(read_price("02", "1234.56"), Err(reason.into()));
+}

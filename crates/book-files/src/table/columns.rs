@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use std::str::FromStr;
 
 /// The columns, in output order.
-pub(crate) const COLUMNS: [&str; 14] = [
+pub(crate) const COLUMNS: [&str; 15] = [
     "id",
     "title",
     "authors",
@@ -23,11 +23,14 @@ pub(crate) const COLUMNS: [&str; 14] = [
     "format",
     "description",
     "sku",
+    "tax_class",
 ];
 /// The column with the source of a cover. It is read but never written: backups contain the covers.
 pub(super) const COVER: &str = "cover";
 /// The columns by which a book is found again.
 const KEYS: [&str; 3] = ["id", "isbn", "sku"];
+/// The columns that an export may lack: units are written on request, and earlier versions had no tax classes.
+const OPTIONAL_IN_EXPORTS: [&str; 2] = ["units", "tax_class"];
 
 /// Maps our column names to those of the file, `title=Titel,price=Preis`, or names the system that wrote the file: `shopify`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -190,7 +193,7 @@ fn same(one: &str, other: &str) -> bool {
 fn by_usual_names(header: &[String]) -> Result<Columns, String> {
     let named = || (0..header.len()).filter(|place| !folded(&header[*place]).is_empty());
     // Only a file with our own names has our ids. Other systems number their books too.
-    let is_export = COLUMNS.iter().all(|ours| *ours == "units" || header.iter().any(|name| own(name) == Some(ours)));
+    let is_export = COLUMNS.iter().all(|ours| OPTIONAL_IN_EXPORTS.contains(ours) || header.iter().any(|name| own(name) == Some(ours)));
     let is_ours = is_export || named().all(|place| own(&header[place]).is_some());
     let mut found: BTreeMap<&'static str, Vec<(usize, usize)>> = BTreeMap::new();
     let (mut unknown, mut has_foreign_id) = (Vec::new(), false);
@@ -327,6 +330,7 @@ mod tests {
         assert_eq!(found.cells, [("title", vec![0]), ("isbn", vec![1]), ("price", vec![3])].into());
         assert_eq!(found.ignored, ["Electronic ISBN", "Remarks"]);
         assert!(columns("", &[&COLUMNS[..], &["Remarks"]].concat()).expect("an export").has("id"));
+        assert!(columns("", &[&COLUMNS[..14], &["Remarks"]].concat()).expect("an older export").has("id"));
     }
 
     #[test]

@@ -4,7 +4,7 @@ use super::columns::{COLUMNS, COVER};
 
 /// The names, by our column, in lower case and without anything but letters and digits. Of several columns, the first name
 /// here counts.
-const NAMES: [(&str, &[&str]); 14] = [
+const NAMES: [(&str, &[&str]); 15] = [
     (
         "isbn",
         &[
@@ -161,6 +161,22 @@ const NAMES: [(&str, &[&str]); 14] = [
             "klappentext",
             "inhalt",
             "annotation",
+        ],
+    ),
+    (
+        "tax_class",
+        &[
+            "taxclass",
+            "vatclass",
+            "taxcategory",
+            "vatcategory",
+            "taxgroup",
+            "vatgroup",
+            "steuerklasse",
+            "steuerkategorie",
+            "steuergruppe",
+            "mwstklasse",
+            "ustklasse",
         ],
     ),
     ("cover", &["coverurl", "coverimage", "imageurl", "image", "bild", "coverbild"]),

@@ -64,6 +64,7 @@ impl<'a> Row<'a> {
             format: self.optional("format", optional::format),
             description: self.optional("description", optional::description),
             sku,
+            tax_class: self.optional("tax_class", optional::tax_class),
             cover: None,
         };
         let cover = self.optional("cover", |text| optional::short(text, MAX_PLACE));

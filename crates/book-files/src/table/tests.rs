@@ -243,6 +243,30 @@ fn exported(states: &[ItemState], form: ExportOptions) -> String {
 }
 
 #[test]
+fn a_tax_class_is_a_name_and_an_empty_cell_changes_nothing() {
+    for column in ["tax_class", "Tax Class", "VAT category", "Steuerklasse", "MwSt.-Klasse"] {
+        let read = read_as(&format!("sku;{column}\n1;Standard\n2;\n3;Bücher\n4;toys\n5;19 %\n"), "");
+        let class = |book: &FiledBook| book.fields.tax_class.as_ref().map(ToString::to_string).unwrap_or_default();
+        assert_eq!(read.books.iter().map(class).collect::<Vec<_>>(), ["standard", "", "books", "toys", ""], "{column}");
+        assert_eq!(read.lost.len(), 1, "{:?}", read.lost);
+        assert!(read.lost[0].contains("\"19 %\" was left out: a tax class is one word"), "{:?}", read.lost);
+    }
+}
+
+#[test]
+fn a_price_with_decimals_is_a_bad_row_in_a_shop_with_yen() {
+    let reading = ReadOptions { shop_currency: Some("JPY".into()), ..ReadOptions::default() };
+    let Read { books, bad, .. } = read_with("sku,title,price\n1,A,1234\n2,B,1234.56\n3,C,1234.00\n", &reading);
+    assert_eq!(books.len(), 2);
+    let errors: Vec<_> = bad.iter().map(|row| (row.field.as_deref(), row.reason.as_str())).collect();
+    let reason = "1234.56 has decimals, but JPY has none: a price is a whole number";
+    assert_eq!(errors, [(Some("column 3 (price)"), reason)]);
+
+    let reading = ReadOptions { price: "1234.56".parse().ok(), ..reading };
+    assert_eq!(read_with("sku,title\n1,A\n", &reading).bad[0].reason, format!("the price for new books: {reason}"));
+}
+
+#[test]
 fn an_export_is_read_back_unchanged_and_is_safe_in_a_spreadsheet() {
     let mut state = ItemState::unknown(ItemId(7));
     state.title.value = "=1+1 \"title\", with; everything".into();
@@ -253,6 +277,7 @@ fn an_export_is_read_back_unchanged_and_is_safe_in_a_spreadsheet() {
     state.format.value = Some(Format::SheetMusic);
     state.description.value = "@One.\n\nTwo.".into();
     state.sku.value = "A-17".into();
+    state.tax_class.value = "standard".parse().expect("a class");
     state.cost.value = Money::from_cents(1250).expect("a price");
     for semicolons in [false, true] {
         let text = exported(std::slice::from_ref(&state), ExportOptions { units: true, semicolons });

@@ -87,6 +87,7 @@ pub(crate) fn cell(book: &FiledBook, column: &str) -> String {
         "format" => any(fields.format),
         "description" => text(&fields.description),
         "sku" => text(&fields.sku),
+        "tax_class" => any(fields.tax_class.as_ref()),
         _ => String::new(),
     }
 }

@@ -3,6 +3,7 @@
 //! So an unreadable date does not exclude a book from the shop. The parsers of each format read the required fields.
 
 use super::dates::{self, DateOrder};
+use domain::tax::TaxClass;
 use domain::{Format, NotValid, Published};
 use std::fmt::Display;
 use stock::command::{MAX_DESCRIPTION, MAX_TITLE};
@@ -63,6 +64,11 @@ pub(crate) fn partly<T: Display>(text: &str, understood: Option<T>, expected: im
     let text: String = text.chars().take(100).collect();
     let what = understood.as_ref().map_or("left out".to_owned(), |part| format!("taken as {part}"));
     (understood, Some(format!("{text:?} was {what}: {expected}")))
+}
+
+/// Parses a tax class. A rate in its place is left out, because rates are settings of the shop.
+pub(crate) fn tax_class(text: &str) -> Taken<TaxClass> {
+    text.parse().map_or_else(|expected| partly(text, None, expected), |class| (Some(class), None))
 }
 
 /// The year in a text: four digits that stand alone.

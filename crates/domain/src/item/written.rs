@@ -7,6 +7,7 @@
 //! That form can still be read.
 
 use super::{ItemState, Part, Register, Stamp};
+use crate::tax::TaxClass;
 use crate::{Cover, Format, Isbn, ItemId, Money, Published};
 use journal::ActorId;
 use serde::de::{self, MapAccess, SeqAccess, Visitor};
@@ -19,7 +20,10 @@ use std::marker::PhantomData;
 /// Calls the macro `$do` with the names of all fields that have a stamp.
 macro_rules! with_registers {
     ($do:ident) => {
-        $do!(title, authors, year, language, topic, cost, isbn, publisher, published, format, description, cover, sku)
+        $do!(
+            title, authors, year, language, topic, cost, isbn, publisher, published, format, description, cover, sku,
+            tax_class
+        )
     };
 }
 
@@ -55,7 +59,7 @@ impl ItemState {
 impl Serialize for ItemState {
     fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
         let common = self.common_stamp();
-        let mut state = to.serialize_struct("ItemState", 16)?;
+        let mut state = to.serialize_struct("ItemState", 17)?;
         state.serialize_field("id", &self.id)?;
         state.serialize_field("t", &common)?;
         macro_rules! fields {
@@ -150,6 +154,8 @@ struct Read {
     cover: Field<Option<Cover>>,
     #[serde(default)]
     sku: Field<String>,
+    #[serde(default)]
+    tax_class: Field<TaxClass>,
     parts: BTreeMap<ActorId, Part>,
 }
 

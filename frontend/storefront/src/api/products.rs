@@ -5,6 +5,7 @@ use actix_web::http::StatusCode;
 use actix_web::http::header::LINK;
 use actix_web::web::{Bytes, Data};
 use actix_web::{HttpRequest, HttpResponse};
+use domain::money::check_price;
 use domain::{ItemState, OperatorName, Problem};
 use public_api::classic::carts::{Product, Products, Stocked};
 use serve::params::{MAX_LIMIT, Params, idempotency_key};
@@ -75,7 +76,11 @@ pub(super) async fn add(
     let there = shop.browse.titled(title, &Seen::default()).await.map_err(Problem::from)?;
     let state = match there {
         Some(book) => shop.inventory.add_units(book.id(), units, key.as_ref(), &OperatorName::default()).await?,
-        None => shop.inventory.add_book(&new_book(&params, title, units)?).await?,
+        None => {
+            let book = new_book(&params, title, units)?;
+            check_price(book.price, &shop.currency).map_err(|reason| Problem::invalid("price", reason))?;
+            shop.inventory.add_book(&book).await?
+        }
     };
     Ok(found(StatusCode::CREATED, &state))
 }

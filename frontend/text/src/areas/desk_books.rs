@@ -21,6 +21,15 @@ texts! {
         invalid_price:
             en "A price is a number with at most two decimals, such as 12.50.",
             de "Ein Preis ist eine Zahl mit höchstens zwei Nachkommastellen, etwa 12,50.";
+        whole_price:
+            en "The shop’s currency has no decimals: a price is a whole number, such as 1250.",
+            de "Die Währung des Shops hat keine Nachkommastellen: Ein Preis ist eine ganze Zahl, etwa 1250.";
+        tax_class: en "Tax class", de "Steuerklasse";
+        tax_class_hint:
+            en "Other goods than books usually have the class “standard”. The rates of each class are in the settings.",
+            de "Andere Waren als Bücher haben meist die Klasse „standard“. Die Sätze jeder Klasse stehen in den Einstellungen.";
+        books_class: en "books", de "books (Bücher)";
+        invalid_tax_class: en "Choose a class from the list.", de "Wählen Sie eine Klasse aus der Liste.";
         price_jump(old, new):
             en "From {old} to {new} is a factor of ten or more. Nothing was changed: set the price again to confirm it.",
             de "Von {old} auf {new} ist ein Faktor von zehn oder mehr. Nichts wurde geändert: Setzen Sie den Preis zur Bestätigung noch einmal.";

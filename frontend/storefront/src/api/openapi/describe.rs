@@ -356,6 +356,7 @@ pub(super) fn item() -> Item {
         topic: "distributed systems".into(),
         cost: Money::from_cents(1000).expect("a price"),
         count: 20,
+        tax_class: None,
     }
 }
 

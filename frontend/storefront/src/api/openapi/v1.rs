@@ -25,6 +25,7 @@ pub(super) fn novel() -> Book {
         format: Some(Format::Paperback),
         description: Some("Elizabeth Bennet meets Mr Darcy, and thinks little of him.".into()),
         price_cents: 1250,
+        tax_class: domain::tax::TaxClass::default(),
         available: 15,
     }
 }

@@ -1,0 +1,42 @@
+//! The price and the tax class of a book, as the desk's forms show and read them.
+
+use domain::Money;
+use domain::money::{check_price, has_decimals};
+use domain::tax::TaxClass;
+use text::Texts;
+
+/// Parses a new price. The error is the message for the operator.
+pub(super) fn parse_price(texts: Texts, currency: &str, text: &str) -> Result<Money, &'static str> {
+    let message =
+        if has_decimals(currency) { texts.desk_books().invalid_price() } else { texts.desk_books().whole_price() };
+    Money::typed(text).ok().filter(|price| check_price(*price, currency).is_ok()).ok_or(message)
+}
+
+/// Returns a price as the content of a field: `12.50`, or `1250` in a currency without decimals.
+pub(super) fn format_price(texts: Texts, currency: &str, price: Money) -> String {
+    match (price.cents() / 100, price.cents() % 100) {
+        (whole, 0) if !has_decimals(currency) => whole.to_string(),
+        (whole, cents) => format!("{whole}{}{cents:02}", texts.formats().decimal_separator()),
+    }
+}
+
+/// Returns the name of a class for staff. The shop's own classes have the names of the settings.
+pub(super) fn tax_class_name(texts: Texts, class: &TaxClass) -> String {
+    if class.is_books() { texts.desk_books().books_class().into() } else { class.to_string() }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use text::ENGLISH;
+
+    #[test]
+    fn a_stored_price_in_yen_shows_its_decimals_and_a_new_one_has_none() {
+        let price = |text: &str| text.parse::<Money>().expect("a price");
+        assert_eq!(format_price(ENGLISH, "JPY", price("1234")), "1234");
+        assert_eq!(format_price(ENGLISH, "JPY", price("1234.56")), "1234.56");
+        assert_eq!(format_price(ENGLISH, "€", price("12")), "12.00");
+        assert_eq!(parse_price(ENGLISH, "JPY", "1234"), Ok(price("1234")));
+        assert_eq!(parse_price(ENGLISH, "JPY", "1234.56"), Err(ENGLISH.desk_books().whole_price()));
+    }
+}
