@@ -218,7 +218,7 @@ impl Seller {
         let command = if lines.is_empty() {
             Command::Advance { order: *order, from: *from, to: *to, instead_of }
         } else {
-            Command::CancelLines { order: *order, from: *from, items: lines.clone(), instead_of }
+            Command::CancelLines { order: *order, from: *from, lines: lines.clone(), instead_of }
         };
         let cause = Cause { by: by.clone(), way: ChangeKind::Order };
         let result = self.peers.replica.execute(command.caused(cause)).await;

@@ -12,6 +12,7 @@ use crate::store::tables::{books, changes, covers, found_by, ids, ledger, news, 
 use domain::change::ChangePlace;
 use domain::item::TopicCount;
 use domain::sale::ListedSale;
+use domain::sale::SoldLine;
 use domain::{FulfilmentStep, Isbn, ItemId, ItemState, OrderId};
 use journal::{ActorId, Hash, Heads};
 use replica::{Fact, ReadError, Readers, Replica};
@@ -205,10 +206,16 @@ impl Store {
         self.0.read(move |data| ledger::sales_of(data, actor, after, limit)).await
     }
 
-    /// The sales of `actor` that it would have to cancel, because another actor sold the same orders.
-    pub(crate) async fn sales_sold_twice(&self, actor: ActorId) -> Result<Vec<KnownSale>, ReadError> {
-        let sales = self.0.read(move |data| ledger::sales(data, &stranded::sold_twice(data, actor)?)).await?;
-        Ok(sales.into_iter().filter(|stored| stored.at.actor == actor && stored.live).collect())
+    /// The sales of `actor` that it would have to cancel, because another actor sold the same orders. Their lines are without
+    /// the copies that it has taken back already.
+    pub(crate) async fn sales_sold_twice(&self, actor: ActorId) -> Result<Vec<(OrderId, Vec<SoldLine>)>, ReadError> {
+        self.0
+            .read(move |data| {
+                let orders = stranded::sold_twice(data, actor)?;
+                let sales = ledger::shelf_of_orders(data, &orders)?;
+                Ok(orders.into_iter().map(|order| (order, sales.sold_lines(order, actor))).collect())
+            })
+            .await
     }
 
     /// The replica of each actor.

@@ -28,7 +28,7 @@ impl Events {
         let now_ms = clock::now_ms();
         let series = match &request {
             EventRequest::Issue(draft) => self.series(draft.day.year())?,
-            EventRequest::Record(..) => String::new(),
+            EventRequest::Record(..) | EventRequest::Withdraw(..) => String::new(),
         };
         let command = Command::Event { order, request: request.clone(), series, now_ms };
         let stored = self.checkout.replica.execute(command).await.map_err(|error| error.problem())?;

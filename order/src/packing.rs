@@ -1,7 +1,7 @@
 //! Packs, ships or cancels an order: passes the step to the catalog that sold it, and stores the result.
 
 use crate::checkout::Checkout;
-use domain::fulfilment::{AdvanceOrder, Fulfilment};
+use domain::fulfilment::{AdvanceOrder, Fulfilment, Remainder};
 use domain::order::Receipt;
 use domain::{OperatorName, Problem, ProblemKind};
 use order_rules::StoredOrder;
@@ -16,7 +16,7 @@ impl Checkout {
         stored: StoredOrder,
         to: Fulfilment,
         by: OperatorName,
-        lines: Vec<domain::ItemId>,
+        lines: Vec<Remainder>,
     ) -> Result<Receipt, Problem> {
         let order = stored.order.id;
         let recorded =

@@ -8,7 +8,6 @@ use journal::{ActorId, Head};
 use replica::Replica;
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
-use stock::KnownSale;
 use stock::command::{Command, Reply};
 use wire::retirement::Done;
 
@@ -75,10 +74,10 @@ impl Takeover<'_> {
     /// sale can void it, so the units are added as a correction, with a reference that is used only once.
     async fn return_units(&self, actor: ActorId, cause: &Cause) -> Result<u64, Problem> {
         let mut sold = 0;
-        for KnownSale { sale, .. } in self.store.sales_sold_twice(actor).await? {
-            for line in &sale.lines {
+        for (order, lines) in self.store.sales_sold_twice(actor).await? {
+            for line in &lines {
                 let (item, delta) = (line.item, i64::from(line.quantity.units()));
-                let reference = format!("sold-twice-{}-{item}-{actor}", sale.order);
+                let reference = format!("sold-twice-{order}-{item}-{actor}");
                 let adjust = Command::Adjust { item, delta, reference }.caused(cause.clone());
                 let adjusted = self.replica.execute(adjust).await.map(Reply::adjusted);
                 let adjusted = adjusted.map_err(|error| error.problem())?;

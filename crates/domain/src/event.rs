@@ -9,6 +9,7 @@ use crate::correction::Correction;
 use crate::mail_detail::MailDetail;
 use crate::order::Order;
 use crate::tax::{Exemption, Taxes};
+use crate::withdrawal::Withdrawal;
 use crate::{ItemId, OperatorName, Quantity, range};
 use serde::{Deserialize, Serialize};
 use std::cmp::Reverse;
@@ -31,8 +32,10 @@ pub struct Event {
 pub enum EventKind {
     /// The customer paid this many cents, which settled the order. Only the first such event counts.
     Paid(u64),
-    /// The customer withdrew from the purchase of these books.
-    Withdrawn(Vec<ItemId>),
+    /// The customer withdrew from the purchase of books.
+    Withdrawn(Withdrawal),
+    /// Staff recorded the withdrawal at this time by mistake. The time is in Unix milliseconds.
+    WithdrawalUndone(u64),
     /// Staff recorded a return.
     Returned(Return),
     /// The copies of this return are in stock again.
@@ -92,7 +95,7 @@ pub enum Disposal {
 pub enum Mail {
     /// The shop has the order.
     Received,
-    /// Lines were cancelled, this many in total.
+    /// Copies were cancelled; the number is [`Order::cancellation_count`].
     Changed(usize),
     /// The books can be collected.
     Ready,
@@ -122,11 +125,6 @@ impl Order {
     /// Whether the order has this event.
     pub fn has_event(&self, kind: &EventKind) -> bool {
         self.events.iter().any(|event| event.kind == *kind)
-    }
-
-    /// Whether the customer withdrew from the purchase of this book.
-    pub fn is_withdrawn(&self, item: ItemId) -> bool {
-        self.events.iter().any(|event| matches!(&event.kind, EventKind::Withdrawn(items) if items.contains(&item)))
     }
 
     /// The returns of this book, without repetitions.

@@ -5,7 +5,7 @@
 //! applies, in the order of [`Fulfilment`]. So the state of an order only advances, and replicas that know the same steps
 //! report the same state.
 
-use crate::sale::SaleRef;
+use crate::sale::{SaleRef, SoldLine};
 use crate::{ItemId, OperatorName, OrderId, range};
 use serde::{Deserialize, Serialize};
 
@@ -74,9 +74,43 @@ pub struct FulfilmentStep {
     /// The time in Unix milliseconds, by the writer's clock. It is only shown to people.
     #[serde(deserialize_with = "range::moment")]
     pub at_ms: u64,
-    /// The book whose line this step cancels. The order stays placed.
+    /// The book of which this step cancels copies. The order stays placed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub cancelled_line: Option<ItemId>,
+    /// The copies of that line that remain ordered.
+    #[serde(default, skip_serializing_if = "range::is_zero")]
+    pub remaining: u32,
+}
+
+/// The copies of a line that remain after a cancellation or a withdrawal.
+///
+/// Requests and records name these, not the copies that go. Of several remainders the smallest applies, so a repetition
+/// changes nothing.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Remainder {
+    /// The book.
+    pub item: ItemId,
+    /// The number of copies.
+    pub copies: u32,
+}
+
+impl Remainder {
+    /// The remainder of a line that goes as a whole.
+    pub const fn nothing(item: ItemId) -> Self {
+        Self { item, copies: 0 }
+    }
+
+    /// The fewest copies that one of `remainders` leaves of a book; `None` if none is about it.
+    pub fn smallest(remainders: &[Self], item: ItemId) -> Option<u32> {
+        remainders.iter().filter(|remainder| remainder.item == item).map(|remainder| remainder.copies).min()
+    }
+}
+
+/// Returns what these steps leave of a line; `None` if they cancel all its copies.
+pub fn open_line<'a>(line: &SoldLine, steps: impl IntoIterator<Item = &'a FulfilmentStep>) -> Option<SoldLine> {
+    let cancellations = steps.into_iter().filter(|step| step.cancelled_line == Some(line.item));
+    let units = cancellations.map(|step| step.remaining).fold(line.quantity.units(), u32::min);
+    Some(SoldLine { quantity: u64::from(units).try_into().ok()?, ..*line })
 }
 
 /// Returns the state of an order with these steps.
@@ -97,9 +131,9 @@ pub struct AdvanceOrder {
     /// The operator.
     #[serde(default)]
     pub by: OperatorName,
-    /// The lines to cancel instead of a step to `to`. This is refused once the order is packed.
+    /// The lines to reduce instead of a step to `to`. This is refused once the order is packed.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub lines: Vec<ItemId>,
+    pub lines: Vec<Remainder>,
 }
 
 #[cfg(test)]

@@ -8,6 +8,7 @@ pub mod address;
 pub mod billing;
 pub mod booking;
 pub mod calendar;
+mod cancellation;
 pub mod change;
 pub mod characters;
 pub mod correction;
@@ -33,6 +34,7 @@ pub mod tax;
 pub mod topic;
 mod uncertainty;
 pub mod whole;
+pub mod withdrawal;
 
 pub use change::{Cause, ChangeKind, OperatorName};
 pub use cover::Cover;

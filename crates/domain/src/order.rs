@@ -74,16 +74,6 @@ impl Order {
             .unwrap_or(self.created_ms)
     }
 
-    /// The lines that were not cancelled one by one.
-    pub fn open_lines(&self) -> impl Iterator<Item = SoldLine> {
-        self.lines.iter().copied().filter(|line| !self.is_line_cancelled(line.item))
-    }
-
-    /// Whether the line of this book was cancelled while the rest of the order stayed.
-    pub fn is_line_cancelled(&self, item: ItemId) -> bool {
-        self.advances.iter().any(|step| step.cancelled_line == Some(item))
-    }
-
     /// This book as it was sold; `None` in an anonymous order.
     pub fn sold_book(&self, item: ItemId) -> Option<&SoldBook> {
         self.terms.as_ref()?.books.get(self.lines.iter().position(|line| line.item == item)?)

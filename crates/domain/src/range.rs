@@ -45,6 +45,11 @@ pub fn count_if_any<'de, D: Deserializer<'de>>(from: D) -> Result<Option<u64>, D
     }
 }
 
+/// Whether a number is the default, which is not stored. For `#[serde(skip_serializing_if = "…")]`.
+pub const fn is_zero(number: &u32) -> bool {
+    *number == 0
+}
+
 pub(crate) fn number<'de, D: Deserializer<'de>>(from: D) -> Result<OrderNumber, D::Error> {
     count(from).map(OrderNumber)
 }

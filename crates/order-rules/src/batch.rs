@@ -109,7 +109,7 @@ impl Batch {
     fn decide_event(&mut self, order: OrderId, request: EventRequest, series: &str, now_ms: u64) -> Option<Op> {
         let order = &self.ledger.orders.get(&order)?.order;
         let last = self.serials.entry(series.to_owned()).or_default();
-        let (kind, by) = request.decide(order, (series, *last + 1), now_ms)?;
+        let (kind, by) = request.decide(order, (series, *last + 1))?;
         *last += u64::from(matches!(kind, EventKind::Issued(_)));
         // After all known events, also if the clock was set back.
         let at_ms = order.events.last().map_or(now_ms, |event| now_ms.max(event.at_ms + 1)).min(domain::range::LAST_MS);

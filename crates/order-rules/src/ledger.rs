@@ -197,6 +197,7 @@ mod tests {
             to,
             at_ms: 100 + nth as u64,
             cancelled_line: None,
+            remaining: 0,
         }
     }
 

@@ -19,6 +19,7 @@ pub mod tasks;
 #[cfg(test)]
 mod tests;
 mod unanswered;
+pub mod withdrawals;
 pub mod work_list;
 
 pub use batch::{Batch, Command, Rows, SealedCustomer};

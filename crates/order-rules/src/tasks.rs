@@ -51,7 +51,7 @@ impl Task {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum ToDo {
-    /// The customer withdrew, and not all copies have a recorded return.
+    /// The customer withdrew, and not all withdrawn copies have a recorded return.
     Withdrawal,
     /// The shop has to pay money back.
     Refund,
@@ -84,9 +84,7 @@ impl ToDo {
         match self {
             Self::Withdrawal => {
                 order.fulfilment() != Fulfilment::Cancelled
-                    && order.open_lines().any(|line| {
-                        order.is_withdrawn(line.item) && order.returned_units(line.item) < line.quantity.units()
-                    })
+                    && order.lines.iter().any(|line| order.withdrawn_units(line.item) > 0)
             }
             Self::Refund => order.refund_due_cents() > 0,
             Self::Payment => {
@@ -111,7 +109,7 @@ pub fn mails(order: &Order) -> Vec<Mail> {
     if order.terms.is_none() || order.has_event(&EventKind::Erased) {
         return Vec::new();
     }
-    let (state, cancelled) = (order.fulfilment(), order.lines.len() - order.open_lines().count());
+    let (state, cancelled) = (order.fulfilment(), order.cancellation_count());
     let has_been_packed = matches!(state, Fulfilment::Packed | Fulfilment::Shipped);
     let of_steps = [
         (Mail::Received, true),
@@ -121,7 +119,9 @@ pub fn mails(order: &Order) -> Vec<Mail> {
         (Mail::Cancelled, state == Fulfilment::Cancelled),
     ];
     let of_events = order.events.iter().filter_map(|event| match event.kind {
-        EventKind::Withdrawn(_) => Some(Mail::Withdrawn(event.at_ms)),
+        EventKind::Withdrawn(_) if !order.has_event(&EventKind::WithdrawalUndone(event.at_ms)) => {
+            Some(Mail::Withdrawn(event.at_ms))
+        }
         EventKind::Refunded(total) => Some(Mail::Refunded(total)),
         _ => None,
     });

@@ -1,12 +1,14 @@
-//! Events, documents and tasks of one order: time limits, amounts, and replicas that were disconnected.
+//! Events, documents and tasks of one order: amounts, erasure, and replicas that were disconnected.
 
-use crate::events::{EventRequest, withdrawable};
+use crate::events::EventRequest;
 use crate::ledger::{Ledger, Op, join, sale_of};
 use crate::report::{Period, Report};
 use crate::tasks::{DAY_MS, Task, ToDo, mails, tasks};
+use crate::withdrawals::WithdrawalRequest;
 use domain::billing::{DocumentDraft, Letterhead};
 use domain::calendar::{Date, Zone};
 use domain::event::{Disposal, Event, EventKind, MailOutcome, Return};
+use domain::fulfilment::Remainder;
 use domain::mail_detail::MailDetail;
 use domain::order::Order;
 use domain::{Fulfilment, ItemId, OperatorName, Quantity};
@@ -30,10 +32,7 @@ pub(crate) fn shipped() -> Order {
 /// Returns whether an event was written.
 fn ask(order: &mut Order, series: &str, request: EventRequest) -> bool {
     let at_ms = order.events.len() as u64;
-    request
-        .decide(order, (series, at_ms), at_ms)
-        .map(|(kind, by)| order.events.push(Event { at_ms, kind, by }))
-        .is_some()
+    request.decide(order, (series, at_ms)).map(|(kind, by)| order.events.push(Event { at_ms, kind, by })).is_some()
 }
 
 pub(crate) fn record(order: &mut Order, kind: EventKind) -> bool {
@@ -47,6 +46,11 @@ fn issue(order: &mut Order, series: &str) -> bool {
         series,
         EventRequest::Issue(Box::new(DocumentDraft { due, day: DAY, letterhead: Letterhead::default() })),
     )
+}
+
+fn withdraw(order: &mut Order) -> bool {
+    let request = WithdrawalRequest { lines: vec![Remainder::nothing(ItemId(1))], letter_day: None };
+    ask(order, "", EventRequest::Withdraw(request, OperatorName::default()))
 }
 
 fn one_back(before: u32, is_credited: bool) -> EventKind {
@@ -111,9 +115,8 @@ fn work_that_disconnected_replicas_both_did_counts_once() {
 }
 
 #[test]
-fn the_time_for_a_withdrawal_ends_and_data_are_erased_after_the_payment() {
+fn data_are_erased_after_the_payment() {
     let mut order = shipped();
-    assert_eq!([22 * DAY_MS, 22 * DAY_MS + 1].map(|now| withdrawable(&order, now).len()), [1, 0]);
     let erasure = |order: &Order| {
         tasks(order).into_iter().find(|(task, _)| task.queue() == "erase").map(|(task, ms)| (task, ms / DAY_MS))
     };
@@ -132,7 +135,7 @@ fn the_time_for_a_withdrawal_ends_and_data_are_erased_after_the_payment() {
 #[test]
 fn a_withdrawal_waits_for_all_copies_and_an_invoice_can_be_paid_after_a_return() {
     let mut order = shipped();
-    assert!(issue(&mut order, "A") && record(&mut order, EventKind::Withdrawn(vec![ItemId(1)])));
+    assert!(issue(&mut order, "A") && withdraw(&mut order));
     assert!(record(&mut order, one_back(0, true)) && ToDo::Withdrawal.applies_to(&order));
     assert!(record(&mut order, EventKind::Paid(3400)) && !record(&mut order, EventKind::Paid(2400)));
     assert_eq!(order.refund_due_cents(), 1000);
@@ -141,7 +144,7 @@ fn a_withdrawal_waits_for_all_copies_and_an_invoice_can_be_paid_after_a_return()
 #[test]
 fn a_withdrawal_before_packing_is_listed_for_staff() {
     let mut order = Order { advances: Vec::new(), ..shipped() };
-    assert!(record(&mut order, EventKind::Withdrawn(vec![ItemId(1)])));
+    assert!(withdraw(&mut order));
     assert!(ToDo::Withdrawal.applies_to(&order));
 }
 

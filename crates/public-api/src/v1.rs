@@ -5,7 +5,7 @@
 use crate::customer::Customer;
 use crate::given::given;
 use crdt::{Actor, Content, CounterMap, Delta, Limits, VersionVector};
-use domain::fulfilment::Fulfilment;
+use domain::fulfilment::{Fulfilment, open_line};
 use domain::order::{OrderState, Receipt};
 use domain::sale::Basket;
 #[cfg(feature = "openapi")]
@@ -185,7 +185,7 @@ pub struct OrderLine {
     pub item: ItemId,
     /// The book's current title; `null` if no catalog answers.
     pub title: Option<String>,
-    /// The number of units.
+    /// The number of units, without `cancelled_quantity`.
     pub quantity: Quantity,
     /// Price of one unit at the time of the sale, in cents of the shop's currency.
     #[cfg_attr(feature = "openapi", schema(maximum = 1_000_000_000))]
@@ -193,18 +193,26 @@ pub struct OrderLine {
     /// Present if the customer has cancelled this line. The total is without it.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub cancelled: bool,
+    /// Present if the customer has cancelled some units of this line, but not all: their number.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "openapi", schema(nullable = false))]
+    pub cancelled_quantity: Option<Quantity>,
 }
 
 impl Order {
     /// Creates the response for a receipt. `titles` has the title of each line.
     pub fn new(receipt: &Receipt, titles: impl IntoIterator<Item = Option<String>>) -> Self {
         let Receipt { order, copies, state, .. } = receipt;
-        let lines = order.lines.iter().zip(titles).map(|(line, title)| OrderLine {
-            item: line.item,
-            title,
-            quantity: line.quantity,
-            price_cents: line.cost.cents(),
-            cancelled: order.is_line_cancelled(line.item),
+        let lines = order.lines.iter().zip(titles).map(|(line, title)| {
+            let quantity = open_line(line, &order.advances).map_or(line.quantity, |open| open.quantity);
+            OrderLine {
+                item: line.item,
+                title,
+                quantity,
+                price_cents: line.cost.cents(),
+                cancelled: order.is_line_cancelled(line.item),
+                cancelled_quantity: u64::from(line.quantity.units() - quantity.units()).try_into().ok(),
+            }
         });
         let delivery = order.is_delivery().then(|| order.ordered().delivery);
         let amounts = order.ordered_amounts();

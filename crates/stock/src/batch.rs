@@ -305,8 +305,8 @@ impl Machine for Batch {
                 let steps = self.shelf.advance(order, (from, to), instead_of, self.now_ms);
                 Reply::Advanced(self.write_steps(order, steps, entry_writer))
             }
-            Command::CancelLines { order, from, items, instead_of } => {
-                let steps = self.shelf.cancel_lines(order, (from, &items), instead_of, self.now_ms);
+            Command::CancelLines { order, from, lines, instead_of } => {
+                let steps = self.shelf.cancel_lines(order, (from, &lines), instead_of, self.now_ms);
                 Reply::Advanced(self.write_steps(order, steps, entry_writer))
             }
             Command::Cover { item, image } => Reply::Adjusted(self.cover(item, image, entry_writer)),

@@ -1,5 +1,6 @@
 //! The commands of a catalog's writer, and their replies.
 
+use domain::fulfilment::Remainder;
 use domain::sale::{CommittedSale, Purchase, RecordedSale, Refused};
 use domain::{Cause, Cover, Fulfilment, ItemId, OrderId, OrderNumber};
 use journal::{ActorId, Head};
@@ -62,14 +63,14 @@ pub enum Command {
         /// The retired actor for which this replica decides, if any.
         instead_of: Option<ActorId>,
     },
-    /// Cancel lines of an order that is not packed yet. Repeated, it changes nothing.
+    /// Cancel copies of an order that is not packed yet. Repeated, it changes nothing.
     CancelLines {
         /// The order.
         order: OrderId,
         /// Its state, as the caller knows it.
         from: Fulfilment,
-        /// The books of the lines.
-        items: Vec<ItemId>,
+        /// The copies that remain of each reduced line.
+        lines: Vec<Remainder>,
         /// The retired actor for which this replica decides, if any.
         instead_of: Option<ActorId>,
     },

@@ -1,8 +1,10 @@
 //! The operations in a catalog's journal.
 
-use domain::sale::Sale;
+use domain::sale::{Sale, SaleRef};
 use domain::tax::TaxClass;
-use domain::{Cause, Cover, Format, Fulfilment, Isbn, ItemId, Money, NotValid, OrderId, Published, range};
+use domain::{
+    Cause, Cover, Format, Fulfilment, FulfilmentStep, Isbn, ItemId, Money, NotValid, OrderId, Published, range,
+};
 use journal::{ActorId, Head, Operation};
 use serde::{Deserialize, Deserializer, Serialize};
 
@@ -75,12 +77,15 @@ pub enum Op {
         #[serde(rename = "why", default, skip_serializing_if = "Option::is_none")]
         provenance: Option<Box<Provenance>>,
     },
-    /// Cancels one line of an order, and returns its units of the writer's own sale to the stock.
+    /// Cancels copies of one line of an order, and returns those units of the writer's own sale to the stock.
     CancelLine {
         /// The order.
         order: OrderId,
         /// The book of the line.
         item: ItemId,
+        /// The copies that remain ordered.
+        #[serde(default, skip_serializing_if = "range::is_zero")]
+        remaining: u32,
         /// The time in Unix milliseconds, by the writer's clock. It is only shown to people.
         #[serde(deserialize_with = "range::moment")]
         at_ms: u64,
@@ -282,6 +287,20 @@ impl Op {
         }
     }
 
+    /// The fulfilment step that this operation is as the entry `at`, with its order.
+    pub fn step(&self, at: SaleRef) -> Option<(OrderId, FulfilmentStep)> {
+        match *self {
+            Self::Advance { order, to, at_ms, .. } => {
+                Some((order, FulfilmentStep { at, to, at_ms, cancelled_line: None, remaining: 0 }))
+            }
+            Self::CancelLine { order, item, remaining, at_ms } => Some((
+                order,
+                FulfilmentStep { at, to: Fulfilment::Placed, at_ms, cancelled_line: Some(item), remaining },
+            )),
+            _ => None,
+        }
+    }
+
     /// The order this operation is about, if any.
     pub fn order(&self) -> Option<OrderId> {
         match self {
@@ -303,6 +322,14 @@ mod tests {
         assert_eq!(serde_json::to_string(&op).expect("JSON"), old);
         let Op::Set { fields, .. } = op else { panic!("a Set: {op:?}") };
         assert_eq!((fields.isbn, fields.format, fields.description), (None, None, None));
+    }
+
+    #[test]
+    fn a_cancellation_without_a_remainder_is_of_the_whole_line() {
+        let old = r#"{"op":"cancelline","order":"00000000-0000-0000-0000-000000000007","item":1,"at_ms":5}"#;
+        let op: Op = serde_json::from_str(old).expect("the old format parses");
+        assert!(matches!(op, Op::CancelLine { remaining: 0, .. }), "{op:?}");
+        assert_eq!(serde_json::to_string(&op).expect("JSON"), old);
     }
 
     #[test]

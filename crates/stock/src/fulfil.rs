@@ -7,6 +7,7 @@
 //! in stock.
 
 use crate::{KnownSale, Op, Shelf};
+use domain::fulfilment::{Remainder, open_line};
 use domain::sale::SoldLine;
 use domain::{Fulfilment, FulfilmentStep, ItemId, OrderId};
 use journal::ActorId;
@@ -40,13 +41,13 @@ impl Shelf {
         self.advances.get(&order).into_iter().flatten()
     }
 
-    /// The step by which any actor cancelled this line.
+    /// The step of any actor that leaves the fewest copies of this line.
     fn cancellation(&self, order: OrderId, item: ItemId) -> Option<&FulfilmentStep> {
-        self.steps(order).find(|step| step.cancelled_line == Some(item))
+        self.steps(order).filter(|step| step.cancelled_line == Some(item)).min_by_key(|step| step.remaining)
     }
 
-    fn open_lines<'a>(&'a self, stored: &'a KnownSale) -> impl Iterator<Item = &'a SoldLine> {
-        stored.sale.lines.iter().filter(|line| self.cancellation(stored.sale.order, line.item).is_none())
+    fn open_lines<'a>(&'a self, stored: &'a KnownSale) -> impl Iterator<Item = SoldLine> {
+        stored.sale.lines.iter().filter_map(|line| open_line(line, self.steps(stored.sale.order)))
     }
 
     /// The current state of `order`.
@@ -58,9 +59,7 @@ impl Shelf {
     /// until one takes its sale back.
     pub fn unpacked_lines(&self, order: OrderId) -> Vec<SoldLine> {
         match self.fulfilment(order) {
-            Fulfilment::Placed => {
-                self.live_sales(order).into_iter().flat_map(|sale| self.open_lines(sale)).copied().collect()
-            }
+            Fulfilment::Placed => self.live_sales(order).into_iter().flat_map(|sale| self.open_lines(sale)).collect(),
             Fulfilment::Packed | Fulfilment::Cancelled | Fulfilment::Shipped => Vec::new(),
         }
     }
@@ -87,7 +86,7 @@ impl Shelf {
         self.live_sales(order).first().copied().or_else(cancelled)
     }
 
-    /// Returns the entries that cancel this replica's invalid sales of `orders`, and the lines that other replicas cancelled.
+    /// Returns the entries that cancel this replica's invalid sales of `orders`, and the copies that other replicas cancelled.
     ///
     /// This needs no message: both sides see all entries sooner or later, and decide the same.
     pub fn voids(&self, orders: impl IntoIterator<Item = OrderId>) -> Vec<Op> {
@@ -104,14 +103,16 @@ impl Shelf {
         orders.into_iter().flat_map(entries).collect()
     }
 
-    /// Cancels the lines of the own sale that were cancelled in another sale of the order. Books that are packed here stay
+    /// Cancels the copies of the own sale that were cancelled in another sale of the order. Books that are packed here stay
     /// sold.
     fn follow_line_cancellations(&self, order: OrderId) -> Vec<Op> {
         if self.steps(order).any(|step| step.at.actor == self.me && step.to != Fulfilment::Placed) {
             return Vec::new();
         }
-        let follow =
-            |SoldLine { item, .. }| Some(Op::CancelLine { order, item, at_ms: self.cancellation(order, item)?.at_ms });
+        let follow = |SoldLine { item, quantity, .. }| {
+            let FulfilmentStep { remaining, at_ms, .. } = *self.cancellation(order, item)?;
+            (remaining < quantity.units()).then_some(Op::CancelLine { order, item, remaining, at_ms })
+        };
         self.sold_lines(order, self.me).into_iter().filter_map(follow).collect()
     }
 
@@ -141,27 +142,30 @@ impl Shelf {
         }
         let mut ops = vec![Op::Advance { order, to, at_ms: now_ms, provenance: None }];
         if to == Fulfilment::Cancelled && seller != self.me {
-            ops.extend(self.open_lines(stands).map(|line| mint_cancelled(order, line)));
+            ops.extend(self.open_lines(stands).map(|line| mint_cancelled(order, &line, 0)));
         }
         Ok(ops)
     }
 
-    /// Cancels lines of an order that is not packed yet, and the order itself if no line remains. Lines that were cancelled
-    /// before need no entry. The other arguments are those of [`advance`](Self::advance).
+    /// Reduces lines of an order that is not packed yet, and cancels the order itself if no copy remains. Lines that were
+    /// reduced as far before need no entry. The other arguments are those of [`advance`](Self::advance).
     ///
     /// # Errors
     /// See [`AdvanceError`].
     pub fn cancel_lines(
         &self,
         order: OrderId,
-        (from, items): (Fulfilment, &[ItemId]),
+        (from, remainders): (Fulfilment, &[Remainder]),
         instead_of: Option<ActorId>,
         now_ms: u64,
     ) -> Result<Vec<Op>, AdvanceError> {
         let stands = self.sale_for_replay(order).ok_or(AdvanceError::Unknown)?;
         let (now, to) = (self.fulfilment(order).max(from), Fulfilment::Cancelled);
-        let (chosen, rest): (Vec<&SoldLine>, Vec<_>) =
-            self.open_lines(stands).partition(|line| items.contains(&line.item));
+        let reduction = |line: SoldLine| {
+            let remaining = Remainder::smallest(remainders, line.item)?;
+            (remaining < line.quantity.units()).then_some((line, remaining))
+        };
+        let chosen: Vec<(SoldLine, u32)> = self.open_lines(stands).filter_map(reduction).collect();
         if now == to || chosen.is_empty() {
             return Ok(Vec::new());
         }
@@ -169,11 +173,15 @@ impl Shelf {
         if now != Fulfilment::Placed {
             return Err(AdvanceError::NoSuchStep { now, to });
         }
-        if rest.is_empty() {
+        if self.open_lines(stands).all(|line| Remainder::smallest(remainders, line.item) == Some(0)) {
             return self.advance(order, (from, to), instead_of, now_ms);
         }
-        let cancellations = chosen.iter().map(|line| Op::CancelLine { order, item: line.item, at_ms: now_ms });
-        let mints = chosen.iter().filter(|_| seller != self.me).map(|line| mint_cancelled(order, line));
+        let cancellations =
+            chosen.iter().map(|&(line, remaining)| Op::CancelLine { order, item: line.item, remaining, at_ms: now_ms });
+        let mints = chosen
+            .iter()
+            .filter(|_| seller != self.me)
+            .map(|(line, remaining)| mint_cancelled(order, line, *remaining));
         Ok(cancellations.chain(mints).collect())
     }
 
@@ -184,8 +192,11 @@ impl Shelf {
     }
 }
 
-/// Adds the units of a line that a retired actor has sold.
-fn mint_cancelled(order: OrderId, line: &SoldLine) -> Op {
-    let reference = format!("cancelled-{order}-{}", line.item);
-    Op::Mint { item: line.item, n: line.quantity.units().into(), reference, provenance: None }
+/// Adds the units of a line that a retired actor has sold, except for the `remaining` ones.
+fn mint_cancelled(order: OrderId, line: &SoldLine, remaining: u32) -> Op {
+    let reference = match remaining {
+        0 => format!("cancelled-{order}-{}", line.item),
+        _ => format!("cancelled-{order}-{}-to-{remaining}", line.item),
+    };
+    Op::Mint { item: line.item, n: (line.quantity.units() - remaining).into(), reference, provenance: None }
 }

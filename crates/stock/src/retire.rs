@@ -55,7 +55,7 @@ impl Shelf {
     }
 
     /// Adopts a sale that is in an order but in no journal, because its actor lost its last entries. The order keeps its id,
-    /// number and price. Does nothing if the order is sold already, as far as known here.
+    /// number and price, and its cancelled copies are for sale again. Does nothing if the order is sold already, as far as known here.
     ///
     /// The units come from the retired actors `from`, first from the one that sold, and then from this replica. They are taken
     /// over together with the sale: units that were taken over before could have been sold in between.
@@ -103,6 +103,11 @@ impl Shelf {
             }
         }
         ops.push(Op::Sell(placed.sale.clone()));
+        // Only the seller's own cancellations: it may have packed copies that were cancelled at another catalog.
+        for step in placed.advances.iter().filter(|step| step.at.actor == placed.at.actor) {
+            let (remaining, at_ms) = (step.remaining, step.at_ms);
+            ops.extend(step.cancelled_line.map(|item| Op::CancelLine { order: *order, item, remaining, at_ms }));
+        }
         Ok(ops)
     }
 }

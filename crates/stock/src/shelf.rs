@@ -2,6 +2,7 @@
 
 use crate::{Book, KnownSale, Numbers, Op, Reference};
 use domain::change::ChangePlace;
+use domain::fulfilment::open_line;
 use domain::sale::{Sale, SaleRef, SoldLine};
 use domain::{ChangeKind, Fulfilment, FulfilmentStep, ItemId, OrderId};
 use journal::ActorId;
@@ -162,14 +163,10 @@ impl Shelf {
             Op::Inherit { item, from, cum } => self.touch(item).give(from, actor, cum),
             Op::Sell(sale) => self.apply_sale(at, sale),
             Op::Void { order } => self.cancel_sale(at, order),
-            Op::Advance { order, to, at_ms, .. } => {
-                self.apply_step(order, FulfilmentStep { at, to, at_ms, cancelled_line: None });
-            }
-            Op::CancelLine { order, item, at_ms } => {
-                self.apply_step(
-                    order,
-                    FulfilmentStep { at, to: Fulfilment::Placed, at_ms, cancelled_line: Some(item) },
-                );
+            Op::Advance { .. } | Op::CancelLine { .. } => {
+                if let Some((order, step)) = op.step(at) {
+                    self.apply_step(order, step);
+                }
             }
             Op::Set { item, hlc, fields, .. } => self.touch(item).set(actor, seq, hlc, fields),
         }
@@ -210,7 +207,7 @@ impl Shelf {
         let at = step.at;
         if let Some(line) = self.sold_lines(order, at.actor).iter().find(|line| Some(line.item) == step.cancelled_line)
         {
-            self.restock(at, line);
+            self.restock(at, line.item, line.quantity.units().saturating_sub(step.remaining));
         }
         self.load_advance(order, step);
         self.new_advances.push((order, at));
@@ -222,7 +219,7 @@ impl Shelf {
     /// Cancels the sale that the writer of the entry `at` made of `order`. Its units are in stock again.
     fn cancel_sale(&mut self, at: SaleRef, order: OrderId) {
         for line in self.sold_lines(order, at.actor) {
-            self.restock(at, &line);
+            self.restock(at, line.item, line.quantity.units());
         }
         let mut sales = self.sales.get_mut(&order).into_iter().flatten();
         if let Some(sale) = sales.find(|sale| sale.at.actor == at.actor && sale.live) {
@@ -233,16 +230,14 @@ impl Shelf {
 
     /// The lines of `order` whose units `actor` has sold and not taken back. This depends on its own journal only, so all
     /// replicas agree in whatever order they read the journals.
-    pub(crate) fn sold_lines(&self, order: OrderId, actor: ActorId) -> Vec<SoldLine> {
+    pub fn sold_lines(&self, order: OrderId, actor: ActorId) -> Vec<SoldLine> {
         let mut sales = self.sales.get(&order).into_iter().flatten();
         let Some(sale) = sales.find(|sale| sale.at.actor == actor && sale.live) else { return Vec::new() };
         let own_steps = || self.steps(order).filter(|step| step.at.actor == actor && step.at > sale.at);
-        let is_sold = |line: &&SoldLine| own_steps().all(|step| step.cancelled_line != Some(line.item));
-        sale.sale.lines.iter().filter(is_sold).copied().collect()
+        sale.sale.lines.iter().filter_map(|line| open_line(line, own_steps())).collect()
     }
 
-    fn restock(&mut self, at: SaleRef, line: &SoldLine) {
-        let units = u64::from(line.quantity.units());
-        self.touch(line.item).post(at.actor, at.seq, |account| account.sold = account.sold.saturating_sub(units));
+    fn restock(&mut self, at: SaleRef, item: ItemId, units: u32) {
+        self.touch(item).post(at.actor, at.seq, |account| account.sold = account.sold.saturating_sub(units.into()));
     }
 }

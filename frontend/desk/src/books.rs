@@ -323,7 +323,10 @@ mod tests {
     #[test]
     fn a_change_needs_a_valid_number() {
         let cents = |cents| Money::from_cents(cents).expect("small");
-        assert_eq!(Change::read(ENGLISH, "€", ChangedValue::Price, " 12.50 ").expect("a price"), Change::Price(cents(1250)));
+        assert_eq!(
+            Change::read(ENGLISH, "€", ChangedValue::Price, " 12.50 ").expect("a price"),
+            Change::Price(cents(1250))
+        );
         assert_eq!(Change::read(ENGLISH, "€", ChangedValue::Count, "0").expect("a count"), Change::Count(0));
         assert_eq!(
             Change::read(ENGLISH, "€", ChangedValue::Difference, "-3").expect("a difference"),

@@ -61,6 +61,14 @@ pub fn endpoints() -> Vec<Endpoint> {
             .read(orders::correction::show)
             .post(orders::correction::save)
             .example("token=x&correction=0&name=Ann&email=ann%40example.org"),
+        page_at("/desk/orders/{id}/withdrawal")
+            .read(orders::withdrawal::show)
+            .post(orders::withdrawal::record)
+            .example("token=x&item=1&date=2027-01-04"),
+        page_at("/desk/orders/{id}/withdrawal/undo")
+            .read(orders::detail::show)
+            .post(orders::withdrawal::undo)
+            .example("token=x&at_ms=1"),
         page_at("/desk/orders/{id}/erase")
             .read(orders::recipient::confirm)
             .post(orders::recipient::erase)

@@ -10,6 +10,7 @@ pub(super) mod packing;
 pub(super) mod recipient;
 pub(super) mod record;
 pub(super) mod slip;
+pub(super) mod withdrawal;
 pub(super) mod work_lists;
 
 use crate::access::{redirect_to_sign_in, session};
@@ -71,6 +72,8 @@ struct Row {
     number: OrderNumber,
     when: Moment,
     reached: &'static str,
+    /// Whether it has an open withdrawal that may be late.
+    is_possibly_late: bool,
     lines: String,
     total: String,
 }
@@ -182,6 +185,7 @@ pub(super) async fn list(shop: Data<Shop>, request: HttpRequest) -> Result<HttpR
         number: order.number,
         when: texts.moment(order.created_ms, shop.settings.current().zone()),
         reached: state_name(texts, order.fulfilment()),
+        is_possibly_late: withdrawal::is_possibly_late(order, shop.settings.current().zone()),
         lines: texts.titles(order.open_lines().count() as u64),
         total: texts.money(order.total_cents(), &shop.currency),
     };
@@ -244,22 +248,32 @@ const COLUMNS: [&str; 11] =
 async fn rows(shop: &Shop, order: &Order) -> String {
     let books = shop.orders.books(order).await;
     let country = order.taxes().country.map(String::from).unwrap_or_default();
-    let row = |(line, book): (&domain::sale::SoldLine, Option<_>)| {
+    let row = |line: &domain::sale::SoldLine, title: &str, state: Fulfilment, copies: u32| {
         csv::row([
             order.number.short().as_str(),
             &Moment::from_ms(order.created_ms).machine,
-            if order.is_line_cancelled(line.item) { Fulfilment::Cancelled } else { order.fulfilment() }.as_str(),
+            state.as_str(),
             &Moment::from_ms(order.reached_ms()).machine,
             &line.item.to_string(),
-            &title(line.item, book.as_ref()),
-            &line.quantity.units().to_string(),
+            title,
+            &copies.to_string(),
             &line.cost.to_string(),
             &shop.currency,
             &order.number.to_string(),
             &country,
         ])
     };
-    order.lines.iter().zip(books).map(row).collect()
+    let mut rows = String::new();
+    for (line, book) in order.lines.iter().zip(books) {
+        // The cancelled copies of a line have a row of their own.
+        let open = order.open_units(line.item);
+        for (state, copies) in [(order.fulfilment(), open), (Fulfilment::Cancelled, line.quantity.units() - open)] {
+            if copies > 0 {
+                rows += &row(line, &title(line.item, book.as_ref()), state, copies);
+            }
+        }
+    }
+    rows
 }
 
 #[cfg(test)]

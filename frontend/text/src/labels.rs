@@ -2,9 +2,11 @@
 
 use crate::names::LANGUAGES;
 use crate::{Language, Texts, countries};
+use domain::calendar::Zone;
 use domain::customer::Country;
 use domain::order::{Order, OrderState};
 use domain::tax::Exemption;
+use domain::withdrawal::Withdrawal;
 use domain::{Format, Fulfilment, ItemId};
 use public_api::customer::{Address, Customer};
 
@@ -17,6 +19,14 @@ impl Texts {
     /// Returns `Order B17`.
     pub fn order_name(self, order: &Order) -> String {
         self.orders().title(order.number.short())
+    }
+
+    /// Returns the sentence that confirms a withdrawal, which was recorded at `at_ms`.
+    pub fn withdrawal_receipt(self, at_ms: u64, withdrawal: &Withdrawal, zone: &Zone) -> String {
+        match withdrawal.letter_day() {
+            Some(day) => self.withdrawal().letter_received(self.day(day)),
+            None => self.withdrawal().received(self.moment(at_ms, zone).shown),
+        }
     }
 
     /// Returns the title under which a book was sold to a customer.

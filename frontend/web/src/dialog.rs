@@ -1,5 +1,6 @@
 //! A page with one question: a few sentences, a small form, and a way back.
 
+use crate::copies_form::CopiesField;
 use crate::form_error::Error;
 use crate::page::{Frame, private_page};
 use actix_web::http::StatusCode;
@@ -18,6 +19,8 @@ pub struct Dialog {
     pub title: String,
     /// The sentences above the form.
     pub paragraphs: Vec<String>,
+    /// The names and amounts of a table below them. The last row is the total.
+    pub amounts: Vec<(String, String)>,
     /// Why the form was refused.
     pub errors: Vec<Error>,
     /// The address of the form.
@@ -28,6 +31,8 @@ pub struct Dialog {
     pub input: Option<Input>,
     /// The checkboxes, if there are any.
     pub choices: Option<Choices>,
+    /// The fields for copies of an order.
+    pub copies: Vec<CopiesField>,
     /// The label of the button. Without one, the page has no form.
     pub button: String,
     /// The address and the label of the link back.
@@ -36,7 +41,7 @@ pub struct Dialog {
 
 /// A text field.
 pub struct Input {
-    /// Its type and its name: `email` or `password`.
+    /// Its type and its name: `email`, `password` or `date`.
     pub kind: &'static str,
     /// Its label.
     pub label: &'static str,
@@ -63,11 +68,13 @@ impl Dialog {
             frame: Frame::titled(request, title).unlisted(),
             title: title.into(),
             paragraphs: Vec::new(),
+            amounts: Vec::new(),
             errors: Vec::new(),
             action: request.path().into(),
             hidden: Vec::new(),
             input: None,
             choices: None,
+            copies: Vec::new(),
             button: String::new(),
             back: (href.into(), label),
         }

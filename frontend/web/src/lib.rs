@@ -2,6 +2,7 @@
 
 pub mod address_form;
 pub mod compression;
+pub mod copies_form;
 pub mod cursor;
 pub mod customer_form;
 pub mod dialog;

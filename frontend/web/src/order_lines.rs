@@ -2,6 +2,7 @@
 
 use domain::ItemId;
 use domain::order::Order;
+use domain::sale::SoldLine;
 use shop::Shop;
 use text::Texts;
 
@@ -11,7 +12,7 @@ pub struct OrderLine {
     pub item: ItemId,
     /// The title at the time of the sale; in an anonymous order, the current one.
     pub title: String,
-    /// The ordered copies.
+    /// The copies that are not cancelled; in a cancelled line, those that were ordered.
     pub quantity: u32,
     /// The price of one copy.
     pub price: String,
@@ -19,7 +20,7 @@ pub struct OrderLine {
     pub sum: String,
     /// Whether the line is cancelled.
     pub is_cancelled: bool,
-    /// `cancelled`, `withdrawn`, `1 returned`, or empty.
+    /// `cancelled`, `withdrawn`, `1 cancelled, 1 returned`, or empty.
     pub remark: String,
 }
 
@@ -28,7 +29,9 @@ impl OrderLine {
     pub async fn all(shop: &Shop, texts: Texts, order: &Order) -> Vec<Self> {
         let books = shop.orders.books(order).await;
         let lines = order.lines.iter().zip(books).map(|(line, book)| {
-            let (item, quantity, is_cancelled) = (line.item, line.quantity.units(), order.is_line_cancelled(line.item));
+            let item = line.item;
+            let is_cancelled = order.is_line_cancelled(item);
+            let quantity = if is_cancelled { line.quantity.units() } else { order.open_units(item) };
             let current = book.filter(|_| order.sold_book(item).is_none()).map(|book| book.state().title.value.clone());
             Self {
                 item,
@@ -37,12 +40,7 @@ impl OrderLine {
                 price: texts.money(line.cost.cents().into(), &shop.currency),
                 sum: texts.money(if is_cancelled { 0 } else { line.cost.times(quantity) }, &shop.currency),
                 is_cancelled,
-                remark: match order.returned_units(item) {
-                    0 if is_cancelled => texts.orders().line_cancelled().into(),
-                    0 if order.is_withdrawn(item) => texts.orders().line_withdrawn().into(),
-                    0 => String::new(),
-                    copies => texts.orders().line_returned(copies),
-                },
+                remark: remark(texts, order, line),
             }
         });
         lines.collect()
@@ -57,4 +55,24 @@ impl OrderLine {
     pub fn counted(&self) -> String {
         format!("{} × {}", self.quantity, self.title)
     }
+}
+
+/// Returns what has become of the copies of a line.
+fn remark(texts: Texts, order: &Order, line: &SoldLine) -> String {
+    let open = order.open_units(line.item);
+    let cancelled = match line.quantity.units() - open {
+        0 => None,
+        _ if open == 0 => Some(texts.orders().line_cancelled().into()),
+        copies => Some(texts.withdrawal().copies_cancelled(copies)),
+    };
+    let withdrawn = match order.withdrawn_units(line.item) {
+        0 => None,
+        copies if copies == open => Some(texts.orders().line_withdrawn().into()),
+        copies => Some(texts.withdrawal().copies_withdrawn(copies)),
+    };
+    let returned = match order.returned_units(line.item) {
+        0 => None,
+        copies => Some(texts.orders().line_returned(copies)),
+    };
+    [cancelled, withdrawn, returned].into_iter().flatten().collect::<Vec<String>>().join(", ")
 }

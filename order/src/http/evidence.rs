@@ -37,10 +37,11 @@ pub(super) async fn sales(
     Ok(Json(LastSales { sales: orders.iter().filter_map(|order| made_by(order, actor, after)).collect(), next }))
 }
 
-/// The sale of an order by `actor` after entry `after`, with the order's number and prices.
+/// The sale of an order by `actor` after entry `after`, with the order's number and prices, and its cancelled copies.
 fn made_by(stored: &StoredOrder, actor: ActorId, after: u64) -> Option<RecordedSale> {
     let at = stored.sales.keys().find(|at| at.actor == actor && at.seq > after)?;
-    Some(RecordedSale { at: *at, ..sale_of(&stored.order) })
+    let advances = stored.order.advances.iter().filter(|step| step.cancelled_line.is_some()).copied().collect();
+    Some(RecordedSale { at: *at, advances, ..sale_of(&stored.order) })
 }
 
 /// Accepts sales of an actor again that was not retired after all.

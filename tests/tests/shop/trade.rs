@@ -1,4 +1,5 @@
 //! Settings and orders as shops in several countries have them: tax, addresses, payments, cancellations and documents.
 
 mod addresses;
+mod copies;
 mod tax;

@@ -1,7 +1,7 @@
 //! The tables of sales, fulfilment steps, adjustments, incarnations and order numbers.
 
 use domain::sale::{ListedSale, Sale, SaleRef};
-use domain::{Fulfilment, FulfilmentStep, ItemId, OrderId};
+use domain::{FulfilmentStep, ItemId, OrderId};
 use journal::ActorId;
 use sql::{Data, Row, all, damaged, each, first, of_each, only, parsed, read_json, signed};
 use std::collections::BTreeMap;
@@ -76,16 +76,20 @@ pub(crate) fn advances<'a>(
 ) -> sql::Result<Vec<(OrderId, FulfilmentStep)>> {
     let read_advance = |row: &Row<'_>| {
         let at = SaleRef { actor: parsed(row, "actor")?, seq: row.get("seq")? };
-        match read_json(row, "body")? {
-            Op::Advance { order, to, at_ms, .. } => Ok((order, FulfilmentStep { at, to, at_ms, cancelled_line: None })),
-            Op::CancelLine { order, item, at_ms } => {
-                Ok((order, FulfilmentStep { at, to: Fulfilment::Placed, at_ms, cancelled_line: Some(item) }))
-            }
-            _ => Err(damaged("body", "a row of `advance` points to no step")),
-        }
+        let op: Op = read_json(row, "body")?;
+        op.step(at).ok_or_else(|| damaged("body", "a row of `advance` points to no step"))
     };
     let orders: Vec<String> = orders.into_iter().map(ToString::to_string).collect();
     of_each(from, ADVANCES, &orders, read_advance)
+}
+
+/// A shelf with the sales and steps of these orders, to read from.
+pub(crate) fn shelf_of_orders(from: &dyn Data, orders: &[OrderId]) -> sql::Result<Shelf> {
+    let no_actor = ActorId::from_bits(0);
+    let mut shelf = Shelf::new(no_actor, Numbers::new('A', 0, false));
+    sales(from, orders)?.into_iter().for_each(|sale| shelf.load_sale(sale));
+    advances(from, orders)?.into_iter().for_each(|(order, step)| shelf.load_advance(order, step));
+    Ok(shelf)
 }
 
 /// The positions of the sales and fulfilment steps of `actor` after entry `after`.

@@ -8,7 +8,6 @@ use domain::{ItemId, OrderId};
 use journal::ActorId;
 use sql::{Data, all, only, parsed, signed};
 use std::collections::{BTreeMap, BTreeSet};
-use stock::{Numbers, Shelf};
 use wire::count::ShelfStock;
 
 const LAST_SALE: &str = "select coalesce(max(seq), 0) as seq from sale where actor = ?1";
@@ -78,10 +77,7 @@ struct UnpackedLine {
 fn unpacked_lines(data: &dyn Data, orders: &[OrderId]) -> sql::Result<Vec<UnpackedLine>> {
     let mut lines = Vec::new();
     for orders in orders.chunks(PAGE_SIZE) {
-        let no_actor = ActorId::from_bits(0);
-        let mut shelf = Shelf::new(no_actor, Numbers::new('A', 0, false));
-        ledger::sales(data, orders)?.into_iter().for_each(|sale| shelf.load_sale(sale));
-        ledger::advances(data, orders)?.into_iter().for_each(|(order, step)| shelf.load_advance(order, step));
+        let shelf = ledger::shelf_of_orders(data, orders)?;
         for &order in orders {
             for line in shelf.unpacked_lines(order) {
                 lines.push(UnpackedLine { order, item: line.item, copies: line.quantity.units().into() });

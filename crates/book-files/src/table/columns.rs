@@ -193,7 +193,9 @@ fn same(one: &str, other: &str) -> bool {
 fn by_usual_names(header: &[String]) -> Result<Columns, String> {
     let named = || (0..header.len()).filter(|place| !folded(&header[*place]).is_empty());
     // Only a file with our own names has our ids. Other systems number their books too.
-    let is_export = COLUMNS.iter().all(|ours| OPTIONAL_IN_EXPORTS.contains(ours) || header.iter().any(|name| own(name) == Some(ours)));
+    let is_export = COLUMNS
+        .iter()
+        .all(|ours| OPTIONAL_IN_EXPORTS.contains(ours) || header.iter().any(|name| own(name) == Some(ours)));
     let is_ours = is_export || named().all(|place| own(&header[place]).is_some());
     let mut found: BTreeMap<&'static str, Vec<(usize, usize)>> = BTreeMap::new();
     let (mut unknown, mut has_foreign_id) = (Vec::new(), false);

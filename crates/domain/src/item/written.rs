@@ -21,7 +21,19 @@ use std::marker::PhantomData;
 macro_rules! with_registers {
     ($do:ident) => {
         $do!(
-            title, authors, year, language, topic, cost, isbn, publisher, published, format, description, cover, sku,
+            title,
+            authors,
+            year,
+            language,
+            topic,
+            cost,
+            isbn,
+            publisher,
+            published,
+            format,
+            description,
+            cover,
+            sku,
             tax_class
         )
     };

@@ -1,9 +1,11 @@
 //! Tests the fulfilment of an order: its steps, restocked units, and sales by two disconnected replicas.
 
 use domain::Fulfilment::{Cancelled, Packed, Placed, Shipped};
-use domain::sale::{Basket, Line, Purchase, Sale};
+use domain::fulfilment::Remainder;
+use domain::sale::{Basket, Line, Purchase, RecordedSale, Sale};
 use domain::{Buyer, Fulfilment, ItemId, Money, OrderId, Quantity};
 use journal::ActorId;
+use std::collections::BTreeSet;
 use stock::{AdvanceError, Fields, Numbers, Op, Shelf, Sold};
 use uuid::Uuid;
 
@@ -82,8 +84,25 @@ impl Replica {
     }
 
     fn cancel(&mut self, item: ItemId, instead_of: Option<ActorId>) -> Result<u64, AdvanceError> {
-        self.shelf.cancel_lines(ORDER, (Placed, &[item]), instead_of, 5)?.into_iter().for_each(|op| self.write(op));
+        self.reduce(Remainder::nothing(item), instead_of)
+    }
+
+    /// Cancels copies, and returns the own units of the book.
+    fn reduce(&mut self, line: Remainder, instead_of: Option<ActorId>) -> Result<u64, AdvanceError> {
+        self.shelf.cancel_lines(ORDER, (Placed, &[line]), instead_of, 5)?.into_iter().for_each(|op| self.write(op));
         Ok(self.units())
+    }
+
+    /// Gets two more copies of the book, and sells all four.
+    fn sells_four(me: ActorId) -> Self {
+        let mut replica = Self::new(me);
+        replica.write(Op::Mint { item: BOOK, n: 2, reference: format!("more-{me}"), provenance: None });
+        let basket = Basket::single(BOOK, 4.try_into().expect("a quantity"));
+        let Sold::Now(op) = replica.shelf.sell(&Purchase::new(ORDER, Buyer::default(), basket), 0) else {
+            panic!("not sold")
+        };
+        replica.write(op);
+        replica
     }
 
     fn units(&self) -> u64 {
@@ -200,9 +219,54 @@ fn sold_copies_stand_on_the_shelf_until_they_are_packed_or_cancelled() {
     for step in [Packed, Cancelled] {
         let mut replica = Replica::sells_two(SMALL);
         assert_eq!(unpacked(&replica), [BOOK, ItemId(2)]);
-        replica.write(Op::CancelLine { order: ORDER, item: ItemId(2), at_ms: 1 });
+        replica.write(Op::CancelLine { order: ORDER, item: ItemId(2), remaining: 0, at_ms: 1 });
         assert_eq!(unpacked(&replica), [BOOK]);
         assert_eq!(replica.advance(step), Ok(1));
         assert_eq!(unpacked(&replica), []);
     }
+}
+
+fn keep(copies: u32) -> Remainder {
+    Remainder { item: BOOK, copies }
+}
+
+#[test]
+fn cancelled_copies_return_once_also_for_a_retired_seller() {
+    let (seller, mut heir) = (Replica::sells_four(SMALL), Replica::new(LARGE));
+    heir.read(&seller);
+    for (mut replica, instead_of) in [(seller, None), (heir, Some(SMALL))] {
+        let before = replica.units();
+        for (copies, returned, unpacked) in [(9, 0, 4), (3, 1, 3), (3, 1, 3), (1, 3, 1), (3, 3, 1), (0, 4, 0)] {
+            assert_eq!(replica.reduce(keep(copies), instead_of), Ok(before + returned), "keep {copies}");
+            let lines = replica.shelf.unpacked_lines(ORDER);
+            assert_eq!(lines.iter().map(|line| line.quantity.units()).sum::<u32>(), unpacked, "keep {copies}");
+        }
+        assert_eq!(replica.shelf.fulfilment(ORDER), Cancelled);
+    }
+}
+
+#[test]
+fn of_copies_that_were_cancelled_apart_the_smaller_remainder_applies() {
+    for (at_valid, at_other, units) in [(3, 3, 1), (3, 1, 3), (1, 3, 3)] {
+        let (mut valid, mut other) = (Replica::sells_four(SMALL), Replica::sells_four(LARGE));
+        assert!(valid.reduce(keep(at_valid), None).is_ok() && other.reduce(keep(at_other), None).is_ok());
+        valid.read(&other);
+        other.read(&valid);
+        assert_eq!((valid.units(), other.units()), (units, 4), "{at_valid} and {at_other}");
+    }
+}
+
+#[test]
+fn an_adopted_sale_keeps_its_cancellations() {
+    let (mut seller, mut heir) = (Replica::sells_four(SMALL), Replica::new(LARGE));
+    assert_eq!(seller.reduce(keep(3), None), Ok(1));
+    let sale = seller.shelf.sale_for_replay(ORDER).expect("a sale").clone();
+    let recorded = RecordedSale { sale: sale.sale, at: sale.at, advances: seller.shelf.advances(ORDER) };
+    // The sale and the cancellation are lost with the seller's disk.
+    seller.written.truncate(3);
+    heir.read(&seller);
+    for op in heir.shelf.adopt(&recorded, &[SMALL], &BTreeSet::new()).expect("enough units") {
+        heir.write(op);
+    }
+    assert_eq!(heir.units(), 3, "its own two, and the cancelled one");
 }

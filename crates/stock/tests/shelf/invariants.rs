@@ -3,6 +3,7 @@
 //! Replicas sell, adjust, request units from each other, and read each other's journals late, in part, or not at all. After
 //! every step, the invariants are computed from the union of the journals, not from the state of any replica.
 
+use domain::fulfilment::Remainder;
 use domain::sale::{Basket, Line, Purchase, Refused, Sale};
 use domain::{Buyer, Fulfilment, ItemId, Money, OrderId, Shortfall};
 use journal::ActorId;
@@ -17,20 +18,21 @@ enum StockStep {
     Transfer { from: usize, to: usize, item: u8, need: u64, gather: bool },
     Adjust { at: usize, item: u8, delta: i64, reference: u8 },
     Advance { at: usize, order: u8, to: usize },
-    CancelLine { at: usize, order: u8, item: u8 },
+    CancelLine { at: usize, order: u8, item: u8, remaining: u32 },
     Read { from: usize, to: usize, most: usize },
 }
 
 fn steps() -> impl Strategy<Value = Vec<StockStep>> {
     let step = prop_oneof![
-        4 => (0_usize..3, 0_u8..12, prop::collection::btree_map(0_u8..3, 1_u64..3, 1..3))
+        4 => (0_usize..3, 0_u8..12, prop::collection::btree_map(0_u8..3, 1_u64..4, 1..3))
             .prop_map(|(at, order, lines)| StockStep::Sell { at, order, lines: lines.into_iter().collect() }),
         2 => (0_usize..3, 0_usize..3, 0_u8..3, 1_u64..4, any::<bool>())
             .prop_map(|(from, to, item, need, gather)| StockStep::Transfer { from, to, item, need, gather }),
         1 => (0_usize..3, 0_u8..3, -3_i64..4, 0_u8..6)
             .prop_map(|(at, item, delta, reference)| StockStep::Adjust { at, item, delta, reference }),
         2 => (0_usize..3, 0_u8..12, 1_usize..4).prop_map(|(at, order, to)| StockStep::Advance { at, order, to }),
-        3 => (0_usize..3, 0_u8..12, 0_u8..3).prop_map(|(at, order, item)| StockStep::CancelLine { at, order, item }),
+        5 => (0_usize..3, 0_u8..12, 0_u8..3, 0_u32..3)
+            .prop_map(|(at, order, item, remaining)| StockStep::CancelLine { at, order, item, remaining }),
         4 => (0_usize..3, 0_usize..3, 1_usize..6).prop_map(|(from, to, most)| StockStep::Read { from, to, most }),
     ];
     prop::collection::vec(step, 1..120)
@@ -74,7 +76,7 @@ impl Replica {
     fn sell(&mut self, order: u8, lines: &[(u8, u64)]) {
         let lines = lines
             .iter()
-            .map(|(item, n)| Line { item: ItemId((*item).into()), quantity: (*n).try_into().expect("1 or 2") });
+            .map(|(item, n)| Line { item: ItemId((*item).into()), quantity: (*n).try_into().expect("1 to 3") });
         let purchase = Purchase::new(
             OrderId(Uuid::from_u128(order.into())),
             Buyer::default(),
@@ -127,7 +129,7 @@ impl Shop {
             shop.0[0].write(Op::Set { item: ItemId(item), hlc: 1, fields, provenance: None });
             shop.0[0].write(Op::Mint {
                 item: ItemId(item),
-                n: 3,
+                n: 6,
                 reference: format!("opening-{item}"),
                 provenance: None,
             });
@@ -185,10 +187,16 @@ impl Shop {
                     }
                 }
             }
-            StockStep::CancelLine { at, order, item } => {
+            StockStep::CancelLine { at, order, item, remaining } => {
                 let (replica, order) = (&mut self.0[at % replicas], OrderId(Uuid::from_u128((*order).into())));
-                let ops = replica.shelf.cancel_lines(order, (Fulfilment::Placed, &[ItemId((*item).into())]), None, 0);
-                ops.into_iter().flatten().for_each(|op| replica.write(op));
+                let lines = [Remainder { item: ItemId((*item).into()), copies: *remaining }];
+                let cancel = |shelf: &Shelf| shelf.cancel_lines(order, (Fulfilment::Placed, &lines), None, 0);
+                if let Ok(ops) = cancel(&replica.shelf) {
+                    for op in ops {
+                        replica.write(op);
+                    }
+                    assert_eq!(cancel(&replica.shelf), Ok(Vec::new()), "a repetition changes nothing");
+                }
             }
             StockStep::Read { from, to, most } => self.read(from % replicas, to % replicas, *most),
         }
@@ -207,9 +215,14 @@ impl Shop {
         {
             match op {
                 Op::Sell(sale) => drop(sales.entry(sale.order).or_insert_with(BTreeMap::new).insert(actor, sale)),
-                Op::CancelLine { order, item, .. } => {
+                Op::CancelLine { order, item, remaining, .. } => {
                     let own = sales.get_mut(&order).and_then(|sales| sales.get_mut(&actor)).expect("its own sale");
-                    own.lines.retain(|line| line.item != item);
+                    let index = own.lines.iter().position(|line| line.item == item).expect("an open line");
+                    assert!(remaining < own.lines[index].quantity.units(), "an entry cancels at least one copy");
+                    match u64::from(remaining).try_into() {
+                        Ok(quantity) => own.lines[index].quantity = quantity,
+                        Err(_) => own.lines.retain(|line| line.item != item),
+                    }
                 }
                 Op::Advance { order, to: Fulfilment::Shipped, .. } => drop(shipped.insert((order, actor))),
                 Op::Advance { order, to: Fulfilment::Cancelled, .. } => drop(cancelled.insert(order)),

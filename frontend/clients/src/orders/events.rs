@@ -4,8 +4,9 @@
 //! void invoices stay rare.
 
 use super::{OrderLookupError, Orders, PATIENT_TIMEOUT};
+use domain::fulfilment::Remainder;
 use domain::order::{Order, Receipt};
-use domain::{Fulfilment, ItemId, OperatorName, OrderNumber, Problem, ProblemKind};
+use domain::{Fulfilment, OperatorName, OrderNumber, Problem, ProblemKind};
 use order_rules::events::EventRequest;
 use order_rules::report::{Period, Report};
 use order_rules::work_list::{WorkPart, WorkQuery};
@@ -33,8 +34,8 @@ impl Orders {
         self.at_first(&paths::order_step(number), &step, PATIENT_TIMEOUT).await
     }
 
-    /// Cancels at least one line of an order that is not packed.
-    pub async fn cancel_lines(&self, number: OrderNumber, lines: &[ItemId]) -> Result<Receipt, Problem> {
+    /// Reduces at least one line of an order that is not packed.
+    pub async fn cancel_lines(&self, number: OrderNumber, lines: &[Remainder]) -> Result<Receipt, Problem> {
         let by = "the customer".parse().expect("it is a short line");
         let step = StepRequest { to: Fulfilment::Cancelled, by, lines: lines.to_vec() };
         self.at_first(&paths::order_step(number), &step, PATIENT_TIMEOUT).await

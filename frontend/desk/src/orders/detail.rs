@@ -1,5 +1,6 @@
 //! `/desk/orders/{number}`: an order with its customer, documents and history, and the forms for its next steps.
 
+use super::withdrawal::{self, WithdrawalSection};
 use super::{href, load, recipient, state_name};
 use crate::access::{redirect_to_sign_in, session};
 use crate::page::{DeskFrame, Notice, frame};
@@ -13,7 +14,7 @@ use domain::{Fulfilment, ItemId, Problem, ProblemKind};
 use order_rules::events::{payment_amounts, returnable};
 use shop::desk::OperatorSession;
 use shop::orders::document_text;
-use shop::orders::packing::{awaits_cancellation, lines_to_pack};
+use shop::orders::packing::{awaits_cancellation, copies_to_pack};
 use shop::totals::Totals;
 use shop::{Shop, mails};
 use text::Texts;
@@ -40,6 +41,7 @@ struct OrderPage {
     upkeep: recipient::Upkeep,
     actions: Vec<Action>,
     returns: Vec<ReturnForm>,
+    withdrawals: WithdrawalSection,
     /// The address and the title of each document.
     documents: Vec<(String, String)>,
     history: Vec<(Moment, String)>,
@@ -62,7 +64,8 @@ struct ReturnForm {
     /// The copies that were returned earlier.
     before: u32,
     max: u32,
-    is_withdrawn: bool,
+    /// The copies that the customer has withdrawn from, and not returned yet.
+    withdrawn: u32,
 }
 
 pub(crate) async fn show(
@@ -139,7 +142,7 @@ pub(super) async fn render(
         title: title.clone(),
         before: order.returned_units(*item),
         max: returnable(order, *item),
-        is_withdrawn: order.is_withdrawn(*item),
+        withdrawn: order.withdrawn_units(*item),
     };
     let page = OrderPage {
         frame: frame(request, texts.order_name(order)),
@@ -153,6 +156,7 @@ pub(super) async fn render(
         upkeep: recipient::Upkeep::new(shop, texts, order),
         actions: actions(shop, texts, order),
         returns: lines.iter().map(return_form).filter(|form| form.max > 0).collect(),
+        withdrawals: WithdrawalSection::new(texts, shop.settings.current().zone(), order, &lines),
         documents: document::links(texts, order, &href(order)),
         history: history(texts, shop, order, &lines),
         lines,
@@ -175,7 +179,7 @@ fn actions(shop: &Shop, texts: Texts, order: &Order) -> Vec<Action> {
         };
         Action {
             path: "",
-            hidden: vec![("to", to.to_string()), ("lines", lines_to_pack(order).to_string())],
+            hidden: vec![("to", to.to_string()), ("copies", copies_to_pack(order).to_string())],
             label: label.into(),
             hint: if is_withdrawn && *to != Fulfilment::Cancelled {
                 texts.desk_orders().despite_withdrawal()
@@ -212,7 +216,10 @@ fn history(texts: Texts, shop: &Shop, order: &Order, lines: &[OrderLine]) -> Vec
     let title = |item| lines.iter().find(|line| line.item == item).map_or("", |line| &line.title);
     let mut history = vec![(order.created_ms, texts.desk_orders().placed().to_owned())];
     history.extend(order.advances.iter().map(|step| match step.cancelled_line {
-        Some(item) => (step.at_ms, format!("{}: {}", texts.desk_orders().cancelled(), title(item))),
+        Some(item) => {
+            let copies = order.cancelled_units(step);
+            (step.at_ms, format!("{}: {copies} × {}", texts.desk_orders().cancelled(), title(item)))
+        }
         None => (step.at_ms, state_name(texts, step.to).into()),
     }));
     for Event { at_ms, kind, by } in &order.events {
@@ -240,7 +247,8 @@ fn describe<'a>(
         EventKind::Assessed(_) => texts.tax().assessed().into(),
         EventKind::Exempted(Some(reason)) => texts.tax().no_tax(texts.exemption(*reason)),
         EventKind::Exempted(None) => texts.tax().exemption_removed().into(),
-        EventKind::Withdrawn(_) => texts.desk_orders().withdrawal().into(),
+        EventKind::Withdrawn(one) => withdrawal::describe(texts, order, one, title),
+        EventKind::WithdrawalUndone(_) => texts.desk_withdrawals().undone().into(),
         EventKind::Returned(one) => {
             let disposal = match one.disposal {
                 Disposal::Shelf => texts.desk_orders().shelf(),

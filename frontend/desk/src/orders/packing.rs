@@ -20,6 +20,8 @@ pub(crate) struct StepForm {
     to: String,
     /// The number of wanted lines that the page showed.
     lines: Option<usize>,
+    /// The number of wanted copies that the page showed.
+    copies: Option<u32>,
     /// Present if the operator has confirmed a step that can't be undone.
     sure: Option<String>,
 }
@@ -37,7 +39,7 @@ pub(crate) async fn advance_order(
     if to == Fulfilment::Cancelled && form.sure.is_none() {
         return Ok(see_other(&format!("{}/cancel", href(&order))));
     }
-    let step = StaffStep { order: &order, shown_lines: form.lines, by: session.who() };
+    let step = StaffStep { order: &order, shown_lines: form.lines, shown_copies: form.copies, by: session.who() };
     let result = shop.orders.advance_order(step, to).await;
     show_result(&shop, &request, &session, &number, result, to.as_str()).await
 }

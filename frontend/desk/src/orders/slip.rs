@@ -95,6 +95,12 @@ async fn slip(shop: &Shop, request: &HttpRequest, number: &str) -> Result<SlipPa
         texts.desk_orders().by_number(order.number.short())
     };
     let destination = customer.as_ref().and_then(|customer| customer.address.as_ref()).map(|address| address.country);
+    let mut lines = OrderLine::open(shop, texts, &order).await;
+    if order.fulfilment() != Fulfilment::Shipped {
+        for line in &mut lines {
+            line.quantity = order.wanted_units(line.item);
+        }
+    }
     Ok(SlipPage {
         frame: frame(request, texts.order_name(&order)),
         href: href(&order),
@@ -105,7 +111,7 @@ async fn slip(shop: &Shop, request: &HttpRequest, number: &str) -> Result<SlipPa
             texts.order_name(&order),
             texts.day(shop.settings.current().zone().day(order.created_ms))
         ),
-        lines: OrderLine::open(shop, texts, &order).await,
+        lines,
         gift_message: customer.and_then(|customer| customer.gift_message).map(String::from),
     })
 }
@@ -143,8 +149,8 @@ pub(crate) async fn pick(shop: Data<Shop>, request: HttpRequest) -> Result<HttpR
     let (part, stale) = shop.orders.work_list(&WorkQuery { list, after, limit: MAX_ORDERS }).await?;
     let (texts, mut picks) = (visitor::texts(&request), BTreeMap::<ItemId, Vec<(OrderNumber, u32)>>::new());
     for order in &part.orders {
-        for line in order.open_lines().filter(|line| !order.is_withdrawn(line.item)) {
-            picks.entry(line.item).or_default().push((order.number, line.quantity.units()));
+        for line in order.lines.iter().filter(|line| order.wanted_units(line.item) > 0) {
+            picks.entry(line.item).or_default().push((order.number, order.wanted_units(line.item)));
         }
     }
     let mut books = join_all(picks.into_iter().map(|(item, orders)| picked(&shop, texts, item, orders))).await;

@@ -5,7 +5,7 @@ use crate::customers::one_line;
 use crate::settings::{Setting, ShopSettings};
 use crate::totals::Totals;
 use domain::calendar::Zone;
-use domain::event::{EventKind, Mail};
+use domain::event::Mail;
 use domain::order::Order;
 use domain::sale::SoldLine;
 use mail::Letter;
@@ -67,14 +67,12 @@ fn details(texts: Texts, currency: &str, zone: &Zone, order: &Order, mail: Mail)
     match mail {
         Mail::Refunded(cents) => vec![texts.orders().refunded(texts.money(cents, currency))],
         Mail::Withdrawn(at_ms) => {
-            let is_named = |line: &&SoldLine| {
-                order.events.iter().any(|event| {
-                    event.at_ms == at_ms
-                        && matches!(&event.kind, EventKind::Withdrawn(items) if items.contains(&line.item))
-                })
-            };
-            let receipt = texts.withdrawal().received(texts.moment(at_ms, zone).shown);
-            order.lines.iter().filter(is_named).map(book).chain([receipt]).collect()
+            let mut lines = Vec::new();
+            for (_, withdrawal) in order.withdrawals().filter(|(recorded_ms, _)| *recorded_ms == at_ms) {
+                lines.extend(withdrawal.lines(order).iter().map(book));
+                lines.push(texts.withdrawal_receipt(at_ms, withdrawal, zone));
+            }
+            lines
         }
         _ => order.ordered().lines.iter().map(book).chain(Totals::from_order(texts, currency, order).lines()).collect(),
     }

@@ -9,8 +9,10 @@ use domain::{Fulfilment, OperatorName, Problem, ProblemKind};
 pub struct StaffStep<'a> {
     /// The order.
     pub order: &'a Order,
-    /// The [`lines_to_pack`] that the page showed.
+    /// The [`lines_to_pack`] that the page showed. Forms of earlier versions send only these.
     pub shown_lines: Option<usize>,
+    /// The [`copies_to_pack`] that the page showed.
+    pub shown_copies: Option<u32>,
     /// The member of staff.
     pub by: &'a OperatorName,
 }
@@ -50,16 +52,22 @@ impl OrderService {
 
     async fn take_step(&self, step: StaffStep<'_>, to: Fulfilment) -> Result<Order, Problem> {
         // If the lines have changed, the parcel may contain a book that the customer no longer wants.
-        if step.shown_lines.is_some_and(|lines| lines != lines_to_pack(step.order)) {
+        let has_other_lines = step.shown_lines.is_some_and(|lines| lines != lines_to_pack(step.order));
+        if has_other_lines || step.shown_copies.is_some_and(|copies| copies != copies_to_pack(step.order)) {
             return Err(Problem::definite(409, ProblemKind::OrderChanged, ""));
         }
         Ok(self.orders.advance_order(step.order.number, to, step.by).await?.order)
     }
 }
 
-/// Returns the number of lines that the customer still wants. Forms send it back, so that staff notice a change while they pack.
+/// Returns the number of copies that the customer still wants. Forms send it back, so that staff notice a change while they pack.
+pub fn copies_to_pack(order: &Order) -> u32 {
+    order.lines.iter().map(|line| order.wanted_units(line.item)).sum()
+}
+
+/// Returns the number of lines of which the customer still wants a copy.
 pub fn lines_to_pack(order: &Order) -> usize {
-    order.open_lines().filter(|line| !order.is_withdrawn(line.item)).count()
+    order.lines.iter().filter(|line| order.wanted_units(line.item) > 0).count()
 }
 
 /// Whether the customer has withdrawn from all books before they left the shop.

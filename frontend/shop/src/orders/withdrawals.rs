@@ -1,53 +1,73 @@
-//! A customer cancels books before they are packed, or withdraws from their purchase.
+//! A customer cancels copies before they are packed, or withdraws from their purchase.
 
 use super::OrderService;
+use domain::calendar::Date;
 use domain::event::EventKind;
+use domain::fulfilment::Remainder;
 use domain::order::Order;
 use domain::{Fulfilment, ItemId, OperatorName, Problem};
-use order_rules::events::withdrawable;
-use serve::clock;
+use order_rules::events::EventRequest;
+use order_rules::withdrawals::{WithdrawalRequest, withdrawable};
 
 #[expect(clippy::missing_errors_doc, reason = "the type describes them")]
 impl OrderService {
-    /// Cancels books of an order. Fails with 409 if it is packed.
-    pub async fn cancel_books(&self, order: &Order, books: &[ItemId]) -> Result<(), Problem> {
-        self.orders.cancel_lines(order.number, books).await.map(drop)
+    /// Cancels copies of an order. Fails with 409 if it is packed.
+    pub async fn cancel_copies(&self, order: &Order, lines: &[Remainder]) -> Result<(), Problem> {
+        self.orders.cancel_lines(order.number, lines).await.map(drop)
     }
 
-    /// Records the withdrawal from books of an order. Fails with 409 if it is too late.
-    pub async fn withdraw_books(&self, order: &Order, books: Vec<ItemId>) -> Result<Order, Problem> {
-        self.record_event(order, EventKind::Withdrawn(books), OperatorName::default()).await
+    /// Records the withdrawal from copies of an order. Fails with 409 if they are cancelled or returned.
+    pub async fn withdraw_copies(&self, order: &Order, lines: Vec<Remainder>) -> Result<Order, Problem> {
+        let request = WithdrawalRequest { lines, letter_day: None };
+        self.orders.record_event(order.number, EventRequest::Withdraw(request, OperatorName::default())).await
+    }
+
+    /// Records a withdrawal that the customer sent on `day` by letter, or in another way outside the shop's pages.
+    pub async fn record_withdrawal_letter(
+        &self,
+        order: &Order,
+        lines: Vec<Remainder>,
+        day: Date,
+        by: &OperatorName,
+    ) -> Result<Order, Problem> {
+        let request = WithdrawalRequest { lines, letter_day: Some(day) };
+        self.orders.record_event(order.number, EventRequest::Withdraw(request, by.clone())).await
+    }
+
+    /// Undoes the letter that staff recorded by mistake at this time, in Unix milliseconds.
+    pub async fn undo_withdrawal(&self, order: &Order, at_ms: u64, by: &OperatorName) -> Result<Order, Problem> {
+        self.record_event(order, EventKind::WithdrawalUndone(at_ms), by.clone()).await
     }
 
     /// Records the withdrawal from a whole order. Returns its time, also of an earlier one; `None` if none is possible.
     pub(super) async fn withdraw_order(&self, order: &Order) -> Result<Option<u64>, Problem> {
-        let books = withdrawable(order, clock::now_ms());
-        if books.is_empty() {
-            return Ok(withdrawn_ms(order).filter(|_| order.open_lines().all(|line| order.is_withdrawn(line.item))));
-        }
-        match self.withdraw_books(order, books).await {
-            Ok(order) => Ok(withdrawn_ms(&order)),
+        let lines = order.lines.iter().map(|line| Remainder::nothing(line.item)).collect();
+        match self.withdraw_copies(order, lines).await {
+            Ok(order) => Ok(order.withdrawals().last().map(|(at_ms, _)| at_ms)),
             Err(problem) if problem.status == 409 => Ok(None),
             Err(problem) => Err(problem),
         }
     }
 }
 
-fn withdrawn_ms(order: &Order) -> Option<u64> {
-    order.events.iter().rfind(|event| matches!(event.kind, EventKind::Withdrawn(_))).map(|event| event.at_ms)
+/// Returns the copies of a book that a customer with the order's link can cancel now.
+pub fn cancellable_copies(order: &Order, item: ItemId) -> u32 {
+    if is_past_cancelling(order) { 0 } else { order.open_units(item) }
 }
 
-/// Returns the books that a customer with the order's link can cancel now.
-pub fn cancellable_books(order: &Order) -> Vec<ItemId> {
-    order.open_lines().map(|line| line.item).filter(|_| !is_past_cancelling(order)).collect()
-}
-
-/// Returns the books from whose purchase a customer with the order's link can withdraw now.
-pub fn withdrawable_books(order: &Order) -> Vec<ItemId> {
-    if is_past_cancelling(order) { withdrawable(order, clock::now_ms()) } else { Vec::new() }
+/// Returns the copies of a book from whose purchase a customer with the order's link can withdraw now.
+pub fn withdrawable_copies(order: &Order, item: ItemId) -> u32 {
+    if is_past_cancelling(order) { withdrawable(order, item) } else { 0 }
 }
 
 /// Whether a customer with the order's link has to withdraw instead of cancelling.
 pub fn is_past_cancelling(order: &Order) -> bool {
     order.fulfilment() != Fulfilment::Placed
+}
+
+/// Returns the order as it would be after a cancellation, if that changes the price of its delivery.
+pub fn with_other_delivery_price(order: &Order, lines: &[Remainder]) -> Option<Order> {
+    let changed = order.with_cancellation(lines);
+    let goes_on = !is_past_cancelling(order) && changed.open_lines().next().is_some();
+    (goes_on && changed.ordered().delivery != order.ordered().delivery).then_some(changed)
 }

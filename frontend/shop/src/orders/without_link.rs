@@ -44,8 +44,8 @@ pub enum WithdrawalOutcome {
     Mailed,
     /// The shop sends no mails, and has recorded the withdrawal at this time, in Unix milliseconds.
     Recorded(u64),
-    /// The shop sends no mails, and the order allows no withdrawal.
-    TooLate,
+    /// The shop sends no mails, and all copies of the order are cancelled or returned.
+    NothingLeft,
     /// The shop sends no mails, and no order matches.
     NotFound,
 }
@@ -90,7 +90,7 @@ impl OrderService {
         if settings.sender().is_none() {
             return Ok(match (named, withdrawn_ms) {
                 (_, Some(at_ms)) => WithdrawalOutcome::Recorded(at_ms),
-                (Some(_), None) => WithdrawalOutcome::TooLate,
+                (Some(_), None) => WithdrawalOutcome::NothingLeft,
                 (None, None) => WithdrawalOutcome::NotFound,
             });
         }

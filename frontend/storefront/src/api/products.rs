@@ -76,19 +76,18 @@ pub(super) async fn add(
     let there = shop.browse.titled(title, &Seen::default()).await.map_err(Problem::from)?;
     let state = match there {
         Some(book) => shop.inventory.add_units(book.id(), units, key.as_ref(), &OperatorName::default()).await?,
-        None => {
-            let book = new_book(&params, title, units)?;
-            check_price(book.price, &shop.currency).map_err(|reason| Problem::invalid("price", reason))?;
-            shop.inventory.add_book(&book).await?
-        }
+        None => shop.inventory.add_book(&new_book(&params, title, units, &shop.currency)?).await?,
     };
     Ok(found(StatusCode::CREATED, &state))
 }
 
-fn new_book(params: &Params, title: &str, units: i64) -> Result<NewBook, Problem> {
+fn new_book(params: &Params, title: &str, units: i64, currency: &str) -> Result<NewBook, Problem> {
+    let id = given(params, "id")?;
+    let price = given(params, "price")?;
+    check_price(price, currency).map_err(|reason| Problem::invalid("price", reason))?;
     Ok(NewBook {
-        id: given(params, "id")?,
-        price: given(params, "price")?,
+        id,
+        price,
         topic: params.text("category")?.ok_or_else(|| missing("category"))?.to_owned(),
         title: title.to_owned(),
         units: units.unsigned_abs(),

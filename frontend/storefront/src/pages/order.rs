@@ -9,7 +9,6 @@ use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use domain::calendar::Zone;
-use domain::event::EventKind;
 use domain::order::{Order, Receipt};
 use domain::{Fulfilment, Problem};
 use futures::future::join;
@@ -97,8 +96,7 @@ fn progress(texts: Texts, order: &Order, currency: &str, zone: &Zone) -> Vec<Str
         }
     }
     sentences.extend(money(order.paid_cents()).map(|amount| texts.orders().paid(amount)));
-    let withdrawals = order.events.iter().filter(|event| matches!(event.kind, EventKind::Withdrawn(_)));
-    sentences.extend(withdrawals.map(|event| texts.withdrawal().received(texts.moment(event.at_ms, zone).shown)));
+    sentences.extend(order.withdrawals().map(|(at_ms, withdrawal)| texts.withdrawal_receipt(at_ms, withdrawal, zone)));
     sentences.extend(money(order.refunded_cents()).map(|amount| texts.orders().refunded(amount)));
     sentences.extend(money(order.refund_due_cents()).map(|amount| texts.orders().refund_due(amount)));
     sentences

@@ -83,13 +83,13 @@ pub(super) async fn withdraw(
             let receipt = texts.withdrawal().receipt(claim.number.short());
             Ok(notice(&request, texts.mails().withdrawn_subject(), format!("{received} {receipt}")))
         }
-        WithdrawalOutcome::TooLate => {
+        WithdrawalOutcome::NothingLeft => {
             render(
                 &shop,
                 &request,
                 StatusCode::CONFLICT,
                 form,
-                vec![Error::in_field("", texts.withdrawal().too_late())],
+                vec![Error::in_field("", texts.withdrawal().impossible())],
             )
             .await
         }

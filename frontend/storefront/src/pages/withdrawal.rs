@@ -1,23 +1,28 @@
-//! `/orders/{uuid}/cancel` and `/orders/{uuid}/withdraw`: the customer cancels books before they are packed, or withdraws from
+//! `/orders/{uuid}/cancel` and `/orders/{uuid}/withdraw`: the customer cancels copies before they are packed, or withdraws from
 //! their purchase afterwards. The order's link is the permission, so the forms need no session.
 
 use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
+use domain::fulfilment::Remainder;
 use domain::order::Order;
 use domain::{ItemId, Problem};
 use serve::input::Form;
 use shop::Shop;
-use shop::orders::withdrawals::{cancellable_books, is_past_cancelling, withdrawable_books};
-use web::dialog::{Choices, Dialog};
+use shop::orders::withdrawals::{
+    cancellable_copies, is_past_cancelling, with_other_delivery_price, withdrawable_copies,
+};
+use shop::totals::Totals;
+use web::copies_form::{CopiesField, keep_value, parse_remainders, value};
+use web::dialog::Dialog;
 use web::failure::PageRefusal;
 use web::form_error::Error;
 use web::order_lines::OrderLine;
-use web::page::{no_store, see_other, status_of};
+use web::page::{no_store, private_page, see_other, status_of};
 use web::visitor;
 
-/// The fields of both forms: `item` once for each chosen book.
-type Chosen = Form<Vec<(String, ItemId)>>;
+/// The fields of both forms: those of [`web::copies_form`], and the `total` in cents that the customer has confirmed.
+type Chosen = Form<Vec<(String, String)>>;
 
 /// A way to undo a purchase.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -67,18 +72,30 @@ fn may_change(shop: &Shop, request: &HttpRequest, order: &Order) -> bool {
 }
 
 impl Undo {
-    /// The books that this visitor can choose now.
+    /// The books of which this visitor can choose copies now.
     pub(super) fn books(self, shop: &Shop, request: &HttpRequest, order: &Order) -> Vec<ItemId> {
+        if !may_change(shop, request, order) {
+            return Vec::new();
+        }
+        order.lines.iter().map(|line| line.item).filter(|item| self.copies(order, *item) > 0).collect()
+    }
+
+    fn copies(self, order: &Order, item: ItemId) -> u32 {
         match self {
-            _ if !may_change(shop, request, order) => Vec::new(),
-            Self::Cancel => cancellable_books(order),
-            Self::Withdraw => withdrawable_books(order),
+            Self::Cancel => cancellable_copies(order, item),
+            Self::Withdraw => withdrawable_copies(order, item),
         }
     }
 
     async fn show(self, shop: &Shop, request: &HttpRequest, id: &str) -> Result<HttpResponse, PageRefusal> {
         let order = shop.orders.by_link(id).await.map_err(Problem::from)?.order;
-        Ok(self.dialog(shop, request, &order).await.show())
+        let books = self.books(shop, request, &order);
+        let is_all_chosen = match self {
+            Self::Cancel => books.iter().map(|item| order.open_units(*item)).sum::<u32>() == 1,
+            Self::Withdraw => true,
+        };
+        let chosen: Vec<Remainder> = books.into_iter().filter(|_| is_all_chosen).map(Remainder::nothing).collect();
+        Ok(self.dialog(shop, request, &order, &chosen).await.show())
     }
 
     async fn submit(
@@ -86,43 +103,47 @@ impl Undo {
         shop: &Shop,
         request: &HttpRequest,
         id: &str,
-        Form(chosen): Chosen,
+        Form(form): Chosen,
     ) -> Result<HttpResponse, PageRefusal> {
         serve::intent::reject_cross_site(request)?;
         let order = shop.orders.by_link(id).await.map_err(Problem::from)?.order;
         let texts = visitor::texts(request);
-        let is_chosen = |item: &ItemId| chosen.iter().any(|(name, value)| name == "item" && value == item);
-        let items: Vec<ItemId> = order.lines.iter().map(|line| line.item).filter(is_chosen).collect();
+        let chosen = parse_remainders(&form, &order);
+        let is_confirmed = |changed: &Order| value(&form, "total") == Some(changed.total_cents().to_string().as_str());
         let (status, message) = if !may_change(shop, request, &order) {
-            (StatusCode::FORBIDDEN, self.too_late(request))
+            (StatusCode::FORBIDDEN, self.refusal(request))
         } else if self == Self::Withdraw && !is_past_cancelling(&order) {
             // With the link, such an order is cancelled instead.
-            (StatusCode::CONFLICT, self.too_late(request))
-        } else if items.is_empty() {
+            (StatusCode::CONFLICT, self.refusal(request))
+        } else if chosen.is_empty() {
             (StatusCode::UNPROCESSABLE_ENTITY, texts.withdrawal().choose_a_book())
+        } else if let Some(changed) = with_other_delivery_price(&order, &chosen)
+            && !is_confirmed(&changed)
+        {
+            return Ok(ask_about_delivery(shop, request, &order, &changed, &chosen).await);
         } else {
-            match self.apply(shop, &order, items).await {
+            match self.apply(shop, &order, &chosen).await {
                 Ok(()) => return Ok(no_store(see_other(&format!("/orders/{}", order.id)))),
-                Err(problem) if problem.status == 409 => (StatusCode::CONFLICT, self.too_late(request)),
+                Err(problem) if problem.status == 409 => (StatusCode::CONFLICT, self.refusal(request)),
                 Err(problem) => (status_of(&problem), texts.failures().resend_form()),
             }
         };
-        Ok(self.dialog(shop, request, &order).await.refuse(status, Error::in_field("", message)))
+        Ok(self.dialog(shop, request, &order, &chosen).await.refuse(status, Error::in_field("", message)))
     }
 
-    async fn apply(self, shop: &Shop, order: &Order, items: Vec<ItemId>) -> Result<(), Problem> {
+    async fn apply(self, shop: &Shop, order: &Order, chosen: &[Remainder]) -> Result<(), Problem> {
         match self {
-            Self::Cancel => shop.orders.cancel_books(order, &items).await,
-            Self::Withdraw => shop.orders.withdraw_books(order, items).await.map(drop),
+            Self::Cancel => shop.orders.cancel_copies(order, chosen).await,
+            Self::Withdraw => shop.orders.withdraw_copies(order, chosen.to_vec()).await.map(drop),
         }
     }
 
-    fn too_late(self, request: &HttpRequest) -> &'static str {
+    fn refusal(self, request: &HttpRequest) -> &'static str {
         let texts = visitor::texts(request);
-        if self == Self::Cancel { texts.withdrawal().cancel_too_late() } else { texts.withdrawal().too_late() }
+        if self == Self::Cancel { texts.withdrawal().cancel_too_late() } else { texts.withdrawal().impossible() }
     }
 
-    async fn dialog(self, shop: &Shop, request: &HttpRequest, order: &Order) -> Dialog {
+    async fn dialog(self, shop: &Shop, request: &HttpRequest, order: &Order, chosen: &[Remainder]) -> Dialog {
         let (texts, books) = (visitor::texts(request), self.books(shop, request, order));
         let (title, hint, button) = match self {
             Self::Cancel => (
@@ -136,22 +157,50 @@ impl Undo {
         };
         let dialog = Dialog::new(request, title, (&format!("/orders/{}", order.id), texts.orders().back_to_order()));
         if books.is_empty() {
-            return Dialog { paragraphs: vec![self.too_late(request).into()], ..dialog };
+            return Dialog { paragraphs: vec![self.refusal(request).into()], ..dialog };
         }
         let customer = shop.orders.customer(order).await.filter(|_| shop.settings.current().sender().is_some());
         let receipt =
             customer.map(|customer| texts.withdrawal().receipt_to(customer.name.as_str(), customer.email.as_str()));
-        let lines = OrderLine::all(shop, texts, order).await.into_iter().filter(|line| books.contains(&line.item));
-        let options = lines.map(|line| (line.item.to_string(), line.counted())).collect();
+        let lines = OrderLine::all(shop, texts, order).await;
         Dialog {
             paragraphs: [texts.order_name(order), hint.into()].into_iter().chain(receipt).collect(),
-            choices: Some(Choices {
-                legend: texts.withdrawal().books(),
-                options,
-                are_checked: self == Self::Withdraw || books.len() == 1,
-            }),
+            copies: CopiesField::all(texts, &lines, |item| self.copies(order, item), chosen),
             button: button.into(),
             ..dialog
         }
     }
+}
+
+/// Shows the `changed` order that a cancellation would leave, with its new price of the delivery, and asks for confirmation.
+async fn ask_about_delivery(
+    shop: &Shop,
+    request: &HttpRequest,
+    order: &Order,
+    changed: &Order,
+    chosen: &[Remainder],
+) -> HttpResponse {
+    let texts = visitor::texts(request);
+    let money = |cents: u64| texts.money(cents, &shop.currency);
+    let old_price = order.ordered().delivery;
+    let new_price = money(changed.ordered().delivery.cents().into());
+    let change = if old_price.is_zero() {
+        texts.withdrawal().free_delivery_ends(&new_price)
+    } else {
+        texts.withdrawal().delivery_changes(&new_price, money(old_price.cents().into()))
+    };
+    let lines = OrderLine::open(shop, texts, changed).await;
+    let mut amounts: Vec<_> = lines.into_iter().map(|line| (line.counted(), line.sum)).collect();
+    let totals = Totals::from_order(texts, &shop.currency, changed);
+    amounts.extend(totals.parts.into_iter().chain([totals.total]).map(|row| (row.label, row.amount)));
+    let fields = chosen.iter().map(|remainder| ("keep", keep_value(*remainder)));
+    let back = format!("/orders/{}", order.id);
+    let dialog = Dialog {
+        paragraphs: vec![change, texts.withdrawal().order_would_be().into()],
+        amounts,
+        hidden: fields.chain([("total", changed.total_cents().to_string())]).collect(),
+        button: texts.withdrawal().cancel_for_total(money(changed.total_cents())),
+        ..Dialog::new(request, texts.withdrawal().delivery_title(), (&back, texts.withdrawal().keep_order()))
+    };
+    private_page(StatusCode::CONFLICT, &dialog)
 }

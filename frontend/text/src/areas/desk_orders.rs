@@ -52,7 +52,6 @@ texts! {
         credit: en "Credit the price", de "Preis gutschreiben";
         record_return: en "Record the return", de "Rückgabe speichern";
         history: en "History", de "Verlauf";
-        withdrawal: en "Withdrawal by the customer", de "Widerruf";
         restocked: en "Returned copies are for sale again", de "Zurückgegebene Exemplare sind wieder im Bestand";
         mail_sent(subject): en "Mail sent: {subject}", de "E-Mail versandt: {subject}";
         mail_refused(subject): en "Mail refused: {subject}", de "E-Mail abgewiesen: {subject}";
@@ -96,8 +95,8 @@ texts! {
             en "Copies: {copies}. Orders: {orders}.",
             de "Exemplare: {copies}. Bestellungen: {orders}.";
         pick_withdrawn:
-            en "Books that customers have withdrawn are left out. Cancel them in these orders:",
-            de "Widerrufene Bücher fehlen in dieser Liste. Stornieren Sie sie in diesen Bestellungen:";
+            en "Books that customers have withdrawn are left out. See these orders:",
+            de "Widerrufene Bücher fehlen in dieser Liste. Siehe diese Bestellungen:";
         pick_more:
             en "More orders are open: print the next list after these are packed.",
             de "Weitere Bestellungen sind offen: Drucken Sie die nächste Liste, wenn diese gepackt sind.";

@@ -5,8 +5,8 @@ use crate::macros::texts;
 texts! {
     mails: MailTexts {
         withdrawal_unconfirmed_text:
-            en "We got a withdrawal for your order, but can’t confirm it: the name may differ, or the time may be over. Please open the order to see what you can do. If you sent no withdrawal, ignore this mail.",
-            de "Wir haben einen Widerruf zu Ihrer Bestellung erhalten, können ihn aber nicht bestätigen: Vielleicht weicht der Name ab, oder die Frist ist vorbei. Bitte öffnen Sie die Bestellung, um zu sehen, was Sie tun können. Wenn Sie nichts widerrufen haben, ignorieren Sie diese E-Mail.";
+            en "We got a withdrawal for your order, but can’t confirm it: the name may differ, or the books are cancelled or returned already. Please open the order to see what you can do. If you sent no withdrawal, ignore this mail.",
+            de "Wir haben einen Widerruf zu Ihrer Bestellung erhalten, können ihn aber nicht bestätigen: Vielleicht weicht der Name ab, oder die Bücher sind schon storniert oder zurückgegeben. Bitte öffnen Sie die Bestellung, um zu sehen, was Sie tun können. Wenn Sie nichts widerrufen haben, ignorieren Sie diese E-Mail.";
         withdrawal_unconfirmed_subject: en "Withdrawal not confirmed", de "Widerruf nicht bestätigt";
 
         link_subject: en "Link to your order", de "Link zu Ihrer Bestellung";

@@ -28,7 +28,7 @@ async fn a_withdrawal_is_not_confirmed_until_the_standby_has_it() {
     Answer::to(pack).await.has_status(200);
     let withdraw = || {
         let request = operator.as_replica(Method::POST, "orderA", &format!("{order}/event"));
-        request.json(&json!({"record": [{"withdrawn": [1]}, ""]})).timeout(Duration::from_mins(2))
+        request.json(&json!({"withdraw": [{"lines": [{"item": 1, "copies": 0}]}, ""]})).timeout(Duration::from_mins(2))
     };
     let read = async || Answer::to(operator.as_replica(Method::GET, "orderA", &order)).await;
     // No write of the background may be the one that waits.

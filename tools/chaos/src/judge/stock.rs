@@ -65,7 +65,7 @@ impl<'a> Folded<'a> {
                     *self.rights.entry((actor, line.item.0)).or_default() += signed(line.quantity.into());
                 }
             }
-            // The customers of a run order one line at a time, so they cancel none.
+            // The customers of a run cancel no copies. Units that came back anyway would not add up.
             Op::CancelLine { .. }
             | Op::Advance { .. }
             | Op::Set { .. }

@@ -126,7 +126,14 @@ impl Shelf {
 
     fn book(&self, id: u32) -> Item {
         let count = self.left.lock().expect("no panic").get(&id).copied().unwrap_or(0);
-        Item { id: ItemId(id), title: format!("Book {id}"), topic: "measuring".into(), cost: Money::default(), count, tax_class: None }
+        Item {
+            id: ItemId(id),
+            title: format!("Book {id}"),
+            topic: "measuring".into(),
+            cost: Money::default(),
+            count,
+            tax_class: None,
+        }
     }
 }
 

@@ -32,6 +32,7 @@ fn example_new_order() -> NewOrder {
 pub(super) fn order() -> Order {
     let line = |item, title: &str, units, price_cents| OrderLine {
         cancelled: false,
+        cancelled_quantity: None,
         item: ItemId(item),
         title: Some(title.into()),
         quantity: quantity(units),

@@ -1,0 +1,243 @@
+//! Tax classes and prices of books; cancellations and withdrawals by copies.
+
+use reqwest::Method;
+use serde_json::json;
+use std::fs;
+use std::path::Path;
+use tests::service::{Service, TASK_TIMEOUT, until_status};
+use tests::trade::{EMAIL, PlacedOrder, address, plain_text};
+use tests::{Answer, Cluster, hidden, wait_until};
+
+/// Sends a form of the customer's pages, and expects this status.
+async fn post(service: &Service, status: u16, path: &str, fields: &[(&str, &str)]) -> Answer {
+    let request = || service.shop.request(Method::POST, "frontend", path).form(fields);
+    until_status(status, async || Answer::to(request()).await).await
+}
+
+/// Waits until the text of a page contains these words, and returns it.
+async fn reads(service: &Service, path: &str, words: &str) -> String {
+    wait_until(TASK_TIMEOUT, &format!("{path} reads {words:?}"), async || {
+        let text = plain_text(&service.desk.opens(path).await.text);
+        if text.contains(words) { Ok(text) } else { Err(text) }
+    })
+    .await
+}
+
+/// Changes a book at a catalog.
+async fn put(shop: &Cluster, item: u32, change: serde_json::Value) -> Answer {
+    Answer::to(shop.operator().request(Method::PUT, "catalogA", &format!("/item/{item}")).json(&change)).await
+}
+
+/// Imports a table. Returns whether that succeeded, and the output.
+async fn import(shop: &Cluster, table: &str) -> (bool, String) {
+    let file = shop.paths().root().join("import.csv");
+    fs::write(&file, table).expect("a file can be written");
+    let output = shop.command("catalog", &["import", &file.to_string_lossy()]).await;
+    (output.status.success(), String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned())
+}
+
+async fn passes_checks(shop: &Cluster) {
+    for (tier, name) in [("catalog", "catalogA"), ("catalog", "catalogB"), ("order", "orderA"), ("order", "orderB")] {
+        let check = shop.command(tier, &["check", "--name", name]).await;
+        assert!(check.status.success(), "{check:?}");
+    }
+}
+
+#[tokio::test]
+async fn an_article_has_a_tax_class_that_its_sale_keeps() {
+    let service = Service::start().await;
+    let shop = &service.shop;
+    let lamp = [("sku", "LAMP"), ("title", "Lamp"), ("price", "19.99"), ("units", "5"), ("tax_class", "standard")];
+    service.submits("/desk/books/new", &lamp).await;
+    reads(&service, "/desk/books/3", "Tax class standard").await;
+    service.shows("/api/v1/books/3", r#""tax_class":"standard""#).await;
+    service.shows("/api/v1/books/1", r#""tax_class":"books""#).await;
+    service.posts("/desk/books/3/edit", &[("title", "Lamp"), ("tax_class", "19 %")]).await.has_status(422);
+    // A form without the field keeps the class.
+    service.submits("/desk/books/3/edit", &[("title", "Reading lamp")]).await;
+    shop.wait_for_agreement(TASK_TIMEOUT).await;
+
+    // A lamp that is ordered with a book has its own class, also in an anonymous order.
+    let with_customer = PlacedOrder::place(&service, &[(1, 1), (3, 1)], None).await;
+    let anonymous = PlacedOrder::place_for(&service, &[(1, 1), (3, 1)], None).await;
+    let (is_done, output) = import(shop, "id,tax_class\n1,\n2,Toys\n3,books\n").await;
+    assert!(is_done && output.contains("2 changed"), "{output}");
+    shop.wait_for_agreement(TASK_TIMEOUT).await;
+    for order in [with_customer, anonymous] {
+        let request = shop.operator().as_replica(Method::GET, "orderA", &format!("/internal{}", order.link));
+        assert_eq!(Answer::to(request).await.json()["order"]["sold_taxes"]["classes"], json!([[3, "standard"]]));
+    }
+
+    // The form offers a class that only this book has.
+    service.shows("/desk/books/2/edit", r#"<option value="toys" selected>"#).await;
+    put(shop, 1, json!({"tax_class": "e-books"})).await.has_status(201);
+    assert_eq!(put(shop, 1, json!({"tax_class": "7"})).await.status / 100, 4);
+    assert_eq!(shop.get("catalogA", "/item/1").await.json()["item"][0]["tax_class"], "e-books");
+    service.shows("/desk/changes?book=1", "e-books").await;
+    let export = shop.command("catalog", &["export", "--name", "catalogA"]).await.stdout;
+    let export = String::from_utf8(export).expect("an export is UTF-8");
+    let classes: Vec<&str> = export.lines().filter_map(|row| row.rsplit(',').next()).collect();
+    assert_eq!(classes, ["tax_class", "e-books", "toys", "books"]);
+    passes_checks(shop).await;
+}
+
+#[tokio::test]
+async fn a_shop_with_yen_refuses_new_prices_with_decimals() {
+    const REASON: &str = "1234.56 has decimals, but JPY has none";
+    let service = Service::start().await;
+    let shop = &service.shop;
+    shop.stop("frontend").await;
+    shop.launch_in("frontend", &[("SHOP_CURRENCY", Path::new("JPY"))]);
+    shop.is_ready("frontend").await;
+    wait_until(TASK_TIMEOUT, "the catalogs have the currency", async || {
+        let answers = [shop.get("catalogA", "/readyz").await, shop.get("catalogB", "/readyz").await];
+        answers.iter().find(|answer| !answer.text.contains("JPY")).map_or(Ok(()), |answer| Err(answer.to_string()))
+    })
+    .await;
+
+    let price = |value| [("key", "k"), ("what", "price"), ("value", value)];
+    let book = [("sku", "A"), ("title", "Kokoro"), ("price", "1234.56"), ("units", "1")];
+    for refusal in
+        [service.posts("/desk/books/1", &price("1234.56")).await, service.posts("/desk/books/new", &book).await]
+    {
+        assert!(refusal.has_status(422).text.contains("currency has no decimals"), "{refusal}");
+    }
+    put(shop, 1, json!({"cost": 1234.56, "delta": 1})).await.fails(422, REASON);
+    let product = json!({"name": "Kokoro", "quantity": 1, "id": 9, "price": 1234.56, "category": "novels"});
+    Answer::to(shop.operator().request(Method::POST, "frontend", "/product").json(&product)).await.fails(422, REASON);
+    let (is_done, output) = import(shop, "id,price\n1,1234.56\n").await;
+    assert!(!is_done && output.contains(REASON), "{output}");
+
+    // The stored price stays readable, and does not block other changes.
+    service.submits("/desk/books/1/edit", &[("title", "Emma II")]).await;
+    service.shows("/api/v1/books/1", r#""price_cents":1070,"tax_class":"books","available":20"#).await;
+    service.submits("/desk/books/1", &price("1234")).await;
+    service.shows("/desk/books/1", r#"value="1234""#).await;
+}
+
+#[tokio::test]
+async fn a_customer_cancels_some_copies_and_staff_pack_the_rest() {
+    let service = Service::start().await;
+    let order = PlacedOrder::place(&service, &[(1, 3), (2, 1)], None).await;
+    let cancel = format!("{}/cancel", order.link);
+    service.shows(&cancel, r#"<option value="1:2">1 of 3</option>"#).await;
+    for wrong in ["", "1:3", "1:-1", "1", "9:0"] {
+        post(&service, 422, &cancel, &[("keep", wrong)]).await;
+    }
+    for _ in 0..2 {
+        post(&service, 303, &cancel, &[("keep", "1:2")]).await;
+    }
+    reads(&service, &order.link, "Emma (1 cancelled)").await;
+    reads(&service, "/desk/books/1", "For sale 18 Ordered, not packed 2").await;
+    let mail = service.mail(EMAIL, "Subject: Order changed").await;
+    assert!(mail.text.contains("32.10"), "{}", mail.text);
+    let changed = PlacedOrder::from_link(&service, &order.link).await.json;
+    let line = json!({"item": 1, "title": "Emma", "quantity": 2, "price_cents": 1070, "cancelled_quantity": 1});
+    assert_eq!((&changed["lines"][0], &changed["total_cents"]), (&line, &json!(3210)));
+    reads(&service, "/desk/orders/pick", "Copies: 3. Orders: 1.").await;
+    reads(&service, &format!("{}/slip", order.desk), "2 Emma (1 cancelled)").await;
+    let table = service.shows("/desk/orders.csv", ",cancelled,").await.text;
+    let cells = |row: &str| {
+        row.split(',').enumerate().filter(|(at, _)| [2, 6].contains(at)).map(|(_, cell)| cell.to_owned()).collect()
+    };
+    let rows: Vec<Vec<String>> = table.lines().skip(1).map(cells).collect();
+    assert_eq!(rows, [["placed", "2"], ["cancelled", "1"], ["placed", "1"]]);
+
+    // Staff who saw four copies do not pack them.
+    service.posts(&order.desk, &[("to", "packed"), ("copies", "4")]).await.has_status(409);
+    let page = service.shows(&order.desk, "Cancelled: 1 × Emma").await.text;
+    service.submits(&order.desk, &[("to", "packed"), ("copies", &hidden(&page, "copies").expect("copies"))]).await;
+    post(&service, 409, &cancel, &[("keep", "1:1")]).await;
+    assert!(plain_text(&order.document(&service, 0).await.text).contains("€32.10"));
+    passes_checks(&service.shop).await;
+}
+
+#[tokio::test]
+async fn a_cancellation_that_ends_free_delivery_says_so_first_and_charges_it() {
+    let service = Service::start().await;
+    service.submits("/desk/settings", &[("delivery", "DE 3.90; 0 from 30")]).await;
+    let (is_done, output) = import(&service.shop, "id,price\n1,30.00\n2,1.00\n").await;
+    assert!(is_done, "{output}");
+    service.shows("/api/v1/books/1", r#""price_cents":3000"#).await;
+    let order = PlacedOrder::place(&service, &[(1, 2), (2, 1)], Some(address("10115", "DE"))).await;
+    let cancel = format!("{}/cancel", order.link);
+    let total = async || PlacedOrder::from_link(&service, &order.link).await.json["total_cents"].clone();
+
+    // The rest is still delivered free, so nothing is asked.
+    post(&service, 303, &cancel, &[("keep", "1:1")]).await;
+    post(&service, 409, &cancel, &[("item", "1"), ("total", "100")]).await;
+    let question = post(&service, 409, &cancel, &[("item", "1")]).await.text;
+    for words in ["no longer free: it costs €3.90.", "Delivery €3.90 Total €4.90", "pay €4.90 in total"] {
+        assert!(plain_text(&question).contains(words), "{words}: {question}");
+    }
+    assert_eq!(total().await, 3100);
+    let [keep, confirmed] = ["keep", "total"].map(|name| hidden(&question, name).expect(name));
+    for _ in 0..2 {
+        post(&service, 303, &cancel, &[("keep", &keep), ("total", &confirmed)]).await;
+    }
+    assert_eq!(total().await, 490);
+    service.mail(EMAIL, "4.90").await;
+    order.advance(&service, "packed").await;
+    assert!(plain_text(&order.document(&service, 0).await.text).contains("€4.90"));
+
+    // Without any book there is no delivery to ask about.
+    let other = PlacedOrder::place(&service, &[(1, 1)], Some(address("10115", "DE"))).await;
+    post(&service, 303, &format!("{}/cancel", other.link), &[("item", "1")]).await;
+    assert_eq!(PlacedOrder::from_link(&service, &other.link).await.json["fulfilment"], "cancelled");
+}
+
+#[tokio::test]
+async fn a_customer_withdraws_from_one_of_three_copies() {
+    let service = Service::start().await;
+    let order = PlacedOrder::place(&service, &[(1, 3)], Some(address("10115", "DE"))).await;
+    order.advance(&service, "packed").await;
+    order.advance(&service, "shipped").await;
+    let withdraw = format!("{}/withdraw", order.link);
+    service.shows(&withdraw, r#"<option value="1:0" selected>3 of 3</option>"#).await;
+    for _ in 0..2 {
+        post(&service, 303, &withdraw, &[("keep", "1:2")]).await;
+    }
+    let page = reads(&service, &order.link, "Emma (1 withdrawn)").await;
+    assert_eq!(page.matches("We received your withdrawal").count(), 1, "{page}");
+    let receipt = service.mail(EMAIL, "Subject: Withdrawal received").await.text;
+    assert!(receipt.contains("10.70") && !receipt.contains("32.10"), "{receipt}");
+    service.shows("/desk/today", "Withdrawals").await;
+    let page = service.shows(&order.desk, "Withdrawal by the customer: 1 × Emma").await.text;
+    assert!(page.contains(r#"max="3" value="1""#) && !page.contains("possibly late"), "{page}");
+
+    let returned = [("what", "returned"), ("item", "1"), ("quantity", "1"), ("disposal", "shelf"), ("credit", "true")];
+    service.submits(&format!("{}/record", order.desk), &returned).await;
+    assert!(!service.desk.opens("/desk/today").await.text.contains("Withdrawals"));
+    service.shows(&withdraw, r#"<option value="1:0" selected>2 of 2</option>"#).await;
+    // The form without the link takes the rest.
+    let number = order.json["short_number"].as_str().expect("a number");
+    post(&service, 200, "/withdraw", &[("number", number), ("email", EMAIL), ("name", "Ann Lee")]).await;
+    reads(&service, &order.link, "Emma (2 withdrawn, 1 returned)").await;
+    passes_checks(&service.shop).await;
+}
+
+#[tokio::test]
+async fn staff_record_a_withdrawal_by_letter_and_undo_it() {
+    let service = Service::start().await;
+    let order = PlacedOrder::place(&service, &[(1, 3)], None).await;
+    let letter = format!("{}/withdrawal", order.desk);
+    let form = service.shows(&letter, r#"type="date""#).await.text;
+    let today = form.split(r#"type="date""#).nth(1).and_then(|rest| rest.split(r#"value=""#).nth(1)?.get(..10));
+    let today = today.expect("a day");
+    for (day, keep) in [("2001-01-01", "1:1"), ("9999-01-01", "1:1"), ("", "1:1"), (today, "")] {
+        service.posts(&letter, &[("date", day), ("keep", keep)]).await.has_status(422);
+    }
+    for _ in 0..2 {
+        service.submits(&letter, &[("date", today), ("keep", "1:1")]).await;
+    }
+    service.mail(EMAIL, "We have received your withdrawal of").await;
+    reads(&service, "/desk/orders/pick", "Copies: 1. Orders: 1.").await;
+    reads(&service, &format!("{}/slip", order.desk), "1 Emma (2 withdrawn)").await;
+    let page = service.shows(&order.desk, "Leave them out").await.text;
+    assert_eq!(page.matches("Withdrawal by letter of").count(), 1, "{page}");
+
+    service.submits(&format!("{letter}/undo"), &[("at_ms", &hidden(&page, "at_ms").expect("a time"))]).await;
+    reads(&service, "/desk/orders/pick", "Copies: 3. Orders: 1.").await;
+    assert!(!service.desk.opens(&order.link).await.text.contains("your withdrawal"));
+    assert!(!service.desk.opens("/desk/today").await.text.contains("Withdrawals"));
+}
