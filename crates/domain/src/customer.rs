@@ -41,15 +41,16 @@ pub enum Handover {
 }
 
 /// How a customer pays.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(rename_all = "kebab-case")]
 pub enum Payment {
     /// When the customer gets the books.
-    #[default]
     OnReceipt,
     /// By bank transfer, after an invoice.
     Invoice,
+    /// By bank transfer, before the books are packed.
+    InAdvance,
 }
 
 /// The terms of an order.
@@ -61,6 +62,9 @@ pub struct Terms {
     pub handover: Handover,
     /// How the customer pays.
     pub payment: Payment,
+    /// The deadline of a payment in advance, in Unix milliseconds. An order that has one is packed only when it is paid.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub pay_by_ms: Option<u64>,
     /// The price of the delivery.
     #[serde(default, skip_serializing_if = "Money::is_zero")]
     pub delivery: Money,

@@ -43,9 +43,10 @@ pub struct Customer {
     #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "openapi", schema(nullable = false))]
     pub billing_address: Option<Address>,
-    /// How the customer pays.
-    #[serde(default)]
-    pub payment: Payment,
+    /// How the customer pays. The default is the first way that `GET /api/v1/shop` lists. An order always names it.
+    #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "openapi", schema(nullable = false))]
+    pub payment: Option<Payment>,
     /// A note for the shop.
     #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "openapi", schema(required = false, schema_with = personal_text::<1000>))]

@@ -1,6 +1,6 @@
 //! The shop itself, as programs read it.
 
-use domain::customer::Country;
+use domain::customer::{Country, Payment};
 use serde::{Deserialize, Serialize};
 
 /// The shop.
@@ -21,6 +21,21 @@ pub struct ShopInfo {
     pub currency: String,
     /// What a delivery costs. The shop delivers to these countries only.
     pub delivery: Vec<DeliveryPrice>,
+    /// The ways to pay.
+    pub payments: PaymentMethods,
+}
+
+/// The ways to pay that the shop offers. The first of each list is the default.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
+pub struct PaymentMethods {
+    /// For an order without an address.
+    pub collection: Vec<Payment>,
+    /// For an order with an address.
+    pub delivery: Vec<Payment>,
+    /// The whole days after an order in which a payment in advance has to arrive.
+    #[cfg_attr(feature = "openapi", schema(minimum = 1, maximum = 365))]
+    pub advance_days: u16,
 }
 
 /// What a delivery to a country costs.

@@ -152,6 +152,10 @@ pub struct Order {
     pub lines: Vec<OrderLine>,
     /// The total price with the delivery, in cents of the shop's currency.
     pub total_cents: u64,
+    /// What the customer has paid, in cents. Refunds are not taken off.
+    pub paid_cents: u64,
+    /// What the customer still has to pay after cancellations, credited returns and payments, in cents.
+    pub due_cents: u64,
     /// The price of the delivery, in cents. Missing if the customer collects the books.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "openapi", schema(nullable = false, maximum = 1_000_000_000))]
@@ -230,6 +234,8 @@ impl Order {
             fulfilment: order.fulfilment(),
             lines: lines.collect(),
             total_cents: amounts.total_cents(),
+            paid_cents: order.paid_cents(),
+            due_cents: order.payment_due_cents(),
             delivery_cents: delivery.map(domain::Money::cents),
             vat_percent: only_rate.map(|tax| tax.rate.to_string()),
             customer: None,

@@ -41,6 +41,22 @@ pub(super) struct Field {
     /// The text that somebody else has saved since the page was opened.
     pub(super) stored: Option<String>,
     pub(super) checkbox: Option<Checkbox>,
+    /// The tick boxes that stand in place of the text.
+    pub(super) ticks: Option<Ticks>,
+}
+
+/// A group of tick boxes.
+pub(super) struct Ticks {
+    /// The name of the hidden field with the field's value.
+    pub(super) hidden_name: String,
+    pub(super) boxes: Vec<Tick>,
+}
+
+/// A box of [`Ticks`].
+pub(super) struct Tick {
+    pub(super) name: String,
+    pub(super) label: &'static str,
+    pub(super) is_checked: bool,
 }
 
 /// A checkbox below a field.

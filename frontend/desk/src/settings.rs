@@ -1,5 +1,7 @@
 //! `/desk/settings`: the name and address of the shop, its prices of deliveries, tax rates, mail server, and legal texts.
 
+mod payments;
+
 use crate::access::{form_session, redirect_to_sign_in, session};
 use crate::field::{Checkbox, Field, FormPage};
 use crate::page::Notice;
@@ -11,6 +13,7 @@ use domain::calendar::Zone;
 use serve::input::Form;
 use shop::Shop;
 use shop::desk::OperatorSession;
+use shop::settings::payments::{DEFAULT_ADVANCE_DAYS, DEFAULT_COLLECTION_DAYS};
 use shop::settings::{Draft, MailTexts, SaveError, Setting, SettingError, SettingsForm, TAX_ADDED, TAX_INCLUDED};
 use std::collections::BTreeMap;
 use text::Texts;
@@ -29,6 +32,8 @@ const REMOVE_PASSWORD: &str = "remove_smtp_password";
 /// Returns the empty field of a setting.
 pub(super) fn field(texts: Texts, setting: Setting) -> Field {
     let mails_hint = texts.desk_settings().mails_hint(MailTexts::NAMES.join(", "));
+    let advance_hint = texts.desk_payments().advance_days_hint(DEFAULT_ADVANCE_DAYS);
+    let collection_hint = texts.desk_payments().collection_days_hint(DEFAULT_COLLECTION_DAYS);
     let (label, hint, rows) = match setting {
         Setting::Name => (texts.desk_settings().shop_name(), "", 1),
         Setting::Address => (texts.desk_settings().address(), texts.desk_settings().address_hint(), 4),
@@ -41,6 +46,10 @@ pub(super) fn field(texts: Texts, setting: Setting) -> Field {
         Setting::TaxMode => (texts.desk_settings().tax_mode(), "", 1),
         Setting::Delivery => (texts.desk_settings().delivery(), texts.desk_settings().delivery_hint(), 4),
         Setting::Vat => (texts.desk_settings().vat(), texts.desk_settings().vat_hint(), 4),
+        Setting::CollectionPayments => (texts.desk_payments().for_collection(), "", 1),
+        Setting::DeliveryPayments => (texts.desk_payments().for_delivery(), "", 1),
+        Setting::AdvanceDays => (texts.desk_payments().advance_days(), advance_hint.as_str(), 1),
+        Setting::CollectionDays => (texts.desk_payments().collection_days(), collection_hint.as_str(), 1),
         Setting::Bank => (texts.desk_settings().bank(), texts.desk_settings().bank_hint(), 3),
         Setting::TaxNumber => (texts.desk_settings().tax_number(), "", 1),
         Setting::Url => (texts.desk_settings().url(), texts.desk_settings().url_hint(), 1),
@@ -117,6 +126,7 @@ fn page(
         }
         field.value.clone_from(&draft.texts[&setting]);
         field.options = options(texts, setting, &field.value);
+        field.ticks = payments::ticks(texts, setting, &field.value);
         if draft.conflicts.contains(&setting) {
             field.error = format!("{} {}", texts.desk_settings().conflict(), field.error).trim_end().into();
             field.stored = Some(draft.stored[&setting].clone());
@@ -155,6 +165,7 @@ pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpR
 fn read_form(mut sent: BTreeMap<String, String>) -> Result<SettingsForm, Problem> {
     let baseline = sent.remove(BASELINE).unwrap_or_default();
     let removes_password = sent.remove(REMOVE_PASSWORD).is_some();
+    payments::read_ticks(&mut sent);
     let setting = |(name, text): (String, String)| match Setting::named(&name) {
         Some(setting) => Ok((setting, text)),
         None => Err(Problem::invalid(&name, format!("There is no setting “{name}”."))),

@@ -1,68 +1,102 @@
 //! Everything that depends on how a customer pays.
 //!
 //! Each decision is an exhaustive match, so the compiler lists what a new value of [`Payment`] needs. No other source of the
-//! product names a value; the test `only_one_module_decides_by_payment` checks that.
+//! product names a value; the test `only_one_module_decides_by_payment` checks that. The order tier knows only whether an order
+//! has a time at which it lapses.
 
+use crate::settings::ShopSettings;
 use domain::billing::Letterhead;
-use domain::customer::Payment;
+use domain::customer::{Handover, Payment};
 use text::Texts;
 
 /// The ways to pay, in the order of the checkout. The match stops the compilation until a new one has its place.
-pub const CHOICES: [Payment; 2] = match Payment::OnReceipt {
-    Payment::OnReceipt | Payment::Invoice => [Payment::OnReceipt, Payment::Invoice],
+pub const CHOICES: [Payment; 3] = match Payment::OnReceipt {
+    Payment::OnReceipt | Payment::Invoice | Payment::InAdvance => {
+        [Payment::OnReceipt, Payment::Invoice, Payment::InAdvance]
+    }
 };
 
-/// Returns the value of the checkout's field `payment`.
+/// Returns the name in forms, in the settings and in the API.
 pub const fn form_value(payment: Payment) -> &'static str {
     match payment {
         Payment::OnReceipt => "on-receipt",
         Payment::Invoice => "invoice",
+        Payment::InAdvance => "in-advance",
     }
 }
 
-/// Reads the checkout's field `payment`. A form without a valid one pays on receipt.
-pub fn from_form_value(value: &str) -> Payment {
-    CHOICES.into_iter().find(|payment| form_value(*payment) == value).unwrap_or_default()
+/// Returns the way to pay with this name.
+pub fn from_form_value(value: &str) -> Option<Payment> {
+    CHOICES.into_iter().find(|payment| form_value(*payment) == value)
 }
 
-/// Returns how a customer pays who made this choice at the checkout, and has the books delivered.
-///
-/// There is only one such way, so `static/shop.css` hides the choice for a delivery.
-pub const fn for_delivery(choice: Payment) -> Payment {
-    match choice {
-        Payment::OnReceipt | Payment::Invoice => Payment::Invoice,
-    }
-}
-
-/// Returns the label of the choice at the checkout.
-pub fn checkout_label(payment: Payment, texts: Texts) -> &'static str {
+/// Whether a shop offers this way to pay until its owner chooses.
+pub const fn is_offered_by_default(payment: Payment, handover: Handover) -> bool {
     match payment {
-        Payment::OnReceipt => texts.checkout().on_receipt(),
-        Payment::Invoice => texts.checkout().by_invoice(),
+        Payment::OnReceipt => matches!(handover, Handover::Collection),
+        Payment::Invoice => true,
+        Payment::InAdvance => false,
     }
 }
 
-/// Returns the name on the desk's page of an order.
-pub fn desk_label(payment: Payment, texts: Texts) -> &'static str {
+/// Whether the books are packed only after the payment, and the order lapses without it.
+pub const fn is_in_advance(payment: Payment) -> bool {
     match payment {
-        Payment::OnReceipt => texts.desk_orders().on_receipt(),
-        Payment::Invoice => texts.checkout().by_invoice(),
+        Payment::InAdvance => true,
+        Payment::OnReceipt | Payment::Invoice => false,
     }
 }
 
-/// Returns the sentence on the customer's page of an unpaid order.
-pub fn instructions(payment: Payment, texts: Texts) -> &'static str {
+/// Whether the customer transfers the money, and so needs the shop's bank details.
+pub const fn asks_for_transfer(payment: Payment) -> bool {
     match payment {
-        Payment::OnReceipt => texts.orders().pay_on_receipt(),
-        Payment::Invoice => texts.orders().pay_by_invoice(),
+        Payment::Invoice | Payment::InAdvance => true,
+        Payment::OnReceipt => false,
+    }
+}
+
+/// Whether staff take the money when they hand over the books.
+pub const fn is_taken_at_handover(payment: Payment) -> bool {
+    match payment {
+        Payment::OnReceipt => true,
+        Payment::Invoice | Payment::InAdvance => false,
+    }
+}
+
+/// Returns the name at the checkout and at the desk.
+pub const fn label(payment: Payment, handover: Handover, texts: Texts) -> &'static str {
+    match (payment, handover) {
+        (Payment::OnReceipt, Handover::Collection) => texts.payments().on_collection(),
+        (Payment::OnReceipt, Handover::Delivery) => texts.payments().on_delivery(),
+        (Payment::Invoice, _) => texts.payments().by_invoice(),
+        (Payment::InAdvance, _) => texts.payments().in_advance(),
+    }
+}
+
+/// Returns the sentence below the [`label`] at the checkout.
+pub fn checkout_hint(payment: Payment, handover: Handover, settings: &ShopSettings, texts: Texts) -> String {
+    match (payment, handover) {
+        (Payment::OnReceipt, Handover::Collection) => texts.payments().on_collection_hint().into(),
+        (Payment::OnReceipt, Handover::Delivery) => texts.payments().on_delivery_hint().into(),
+        (Payment::Invoice, _) => texts.payments().by_invoice_hint().into(),
+        (Payment::InAdvance, _) => texts.payments().in_advance_hint(settings.advance_days().into()),
+    }
+}
+
+/// Returns the sentence on the page and in the mails of an unpaid order.
+pub const fn instructions(payment: Payment, texts: Texts) -> &'static str {
+    match payment {
+        Payment::OnReceipt => texts.payments().pay_on_receipt(),
+        Payment::Invoice => texts.payments().pay_by_invoice(),
+        Payment::InAdvance => texts.payments().pay_in_advance(),
     }
 }
 
 /// Returns what an unpaid invoice says about its payment.
 pub(crate) fn invoice_remark(payment: Payment, texts: Texts, letterhead: &Letterhead) -> String {
     match payment {
-        Payment::OnReceipt => instructions(payment, texts).into(),
-        Payment::Invoice => letterhead.bank.clone(),
+        Payment::OnReceipt => texts.orders().pay_on_receipt().into(),
+        Payment::Invoice | Payment::InAdvance => letterhead.bank.clone(),
     }
 }
 
@@ -74,8 +108,8 @@ mod tests {
     fn the_form_names_a_payment_as_the_api_does() {
         for payment in CHOICES {
             assert_eq!(serde_json::json!(payment), form_value(payment));
-            assert_eq!(from_form_value(form_value(payment)), payment);
+            assert_eq!(from_form_value(form_value(payment)), Some(payment));
         }
-        assert_eq!(from_form_value(""), Payment::OnReceipt);
+        assert_eq!(from_form_value(""), None);
     }
 }

@@ -9,6 +9,7 @@ mod edit;
 mod history;
 mod mail_texts;
 mod mistakes;
+pub mod payments;
 mod quote;
 mod record;
 mod store;
@@ -27,7 +28,7 @@ pub use delivery::{DeliveryCost, DeliveryCosts};
 pub use edit::{Draft, SettingsForm};
 pub use history::SettingChange;
 pub use mail_texts::MailTexts;
-pub use quote::{Destination, NoDelivery, QuoteLine, Recipient};
+pub use quote::{Destination, NoDelivery, QuoteLine, Recipient, RecipientError};
 pub use store::SaveError;
 pub use store::{ChangeError, SettingsStore};
 
@@ -61,6 +62,14 @@ pub enum Setting {
     Vat,
     /// Whether tax is [included](TAX_INCLUDED) in the prices or [added](TAX_ADDED).
     TaxMode,
+    /// The ways to pay for a collection; see [`payments`].
+    CollectionPayments,
+    /// The ways to pay for a delivery.
+    DeliveryPayments,
+    /// The days after which an order that is not paid in advance lapses.
+    AdvanceDays,
+    /// The days for which a packed collection is kept.
+    CollectionDays,
     /// How customers pay an invoice, such as the bank account.
     Bank,
     /// Its VAT or tax number, for invoices.
@@ -101,7 +110,7 @@ impl Setting {
     }
 
     /// All settings, in the order of the desk.
-    pub const ALL: [Self; 23] = [
+    pub const ALL: [Self; 27] = [
         Self::Name,
         Self::Address,
         Self::Hours,
@@ -113,6 +122,10 @@ impl Setting {
         Self::Delivery,
         Self::Vat,
         Self::TaxMode,
+        Self::CollectionPayments,
+        Self::DeliveryPayments,
+        Self::AdvanceDays,
+        Self::CollectionDays,
         Self::Bank,
         Self::TaxNumber,
         Self::Url,
@@ -144,6 +157,10 @@ impl Setting {
             Self::TaxMode => "tax_mode",
             Self::Delivery => "delivery",
             Self::Vat => "vat",
+            Self::CollectionPayments => "collection_payments",
+            Self::DeliveryPayments => "delivery_payments",
+            Self::AdvanceDays => "advance_days",
+            Self::CollectionDays => "collection_days",
             Self::Bank => "bank",
             Self::TaxNumber => "tax_number",
             Self::Url => "url",
@@ -174,6 +191,10 @@ impl Setting {
             | Self::Region
             | Self::TimeZone
             | Self::TaxMode
+            | Self::CollectionPayments
+            | Self::DeliveryPayments
+            | Self::AdvanceDays
+            | Self::CollectionDays
             | Self::TaxNumber
             | Self::Url
             | Self::Smtp

@@ -23,6 +23,7 @@ pub fn warnings(settings: &ShopSettings, currency: &str, texts: Texts) -> Vec<Se
     let mistakes = settings.mistakes(settings.today(), currency, texts);
     let mut warnings: Vec<SetupWarning> = mistakes.into_iter().map(SetupWarning::from).collect();
     warnings.extend(tax_warnings(settings, texts));
+    warnings.extend(bank_warning(settings, texts));
     warnings
 }
 
@@ -44,4 +45,9 @@ fn tax_warnings(settings: &ShopSettings, texts: Texts) -> Vec<SetupWarning> {
     ];
     let doubts = doubts.into_iter().filter(|(applies, ..)| *applies);
     doubts.map(|(_, setting, text)| SetupWarning { setting, text: text.into() }).collect()
+}
+
+fn bank_warning(settings: &ShopSettings, texts: Texts) -> Option<SetupWarning> {
+    let warning = || SetupWarning { setting: Setting::Bank, text: texts.desk_payments().no_bank().into() };
+    settings.lacks_bank_details().then(warning)
 }

@@ -5,7 +5,7 @@ use crate::form_error::Error;
 use crate::form_fields::{Field, FieldReader, Fields, Width};
 use domain::Problem;
 use domain::account::Email;
-use domain::customer::{Country, Handover, Payment};
+use domain::customer::{Country, Handover};
 use public_api::customer::Customer;
 use serde::de::DeserializeOwned;
 use serve::input::parse_pairs;
@@ -140,7 +140,7 @@ impl CustomerForm {
             address,
             billing_name,
             billing_address,
-            payment: Payment::default(),
+            payment: None,
             note: None,
             gift_message: None,
         };

@@ -37,6 +37,7 @@ impl Opened {
             customer,
             handover: Handover::Delivery,
             payment: Payment::Invoice,
+            pay_by_ms: None,
             delivery: Money::from_cents(390).expect("a price"),
             tariff: None,
             vat: None,

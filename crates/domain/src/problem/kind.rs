@@ -172,6 +172,8 @@ problem_kinds! {
     SellerUnavailable = "no-catalog-replica",
     /// The shop does not deliver to this country.
     NoDelivery = "no-delivery",
+    /// The shop does not offer this way to pay.
+    PaymentNotOffered = "payment-not-offered",
 
     // Orders.
     /// There is no such order.
@@ -184,6 +186,8 @@ problem_kinds! {
     StepNotAllowed = "no-such-step",
     /// The state of the order no longer allows the change.
     OrderChanged = "order-changed",
+    /// The order is paid in advance, and money is missing.
+    NotPaid = "not-paid",
     /// No order replica answers, so orders can't be shown or changed.
     OrdersUnavailable = "order-out-of-reach",
     /// The order has to be advanced at another catalog replica.
@@ -318,8 +322,8 @@ mod tests {
         busy not-now expired unreachable no-answer member-missing disk-full no-database unreadable not-taken
         no-such-item no-such-title no-such-topic no-such-cover other-book no-catalog search-building home-away
         not-home moving half done-unseen price-jump count-outdated not-noted sold-out not-enough other-basket
-        held-elsewhere stranded ask-alone no-order-replica no-catalog-replica no-delivery no-such-order
-        no-such-customer no-such-document no-such-step order-changed order-out-of-reach decided-elsewhere not-kept
+        held-elsewhere stranded ask-alone no-order-replica no-catalog-replica no-delivery payment-not-offered no-such-order
+        no-such-customer no-such-document no-such-step order-changed not-paid order-out-of-reach decided-elsewhere not-kept
         mail-refused mail-not-sent no-carts no-cart-replica carts-out-of-reach cart-unsure not-in-the-cart too-much
         cart-empty cart-changed checkout-unsure no-such-list no-such-book read-only wrong-list-token list-in-doubt
         no-layout shared no-accounts no-quorum no-such-user account-exists wrong-password no-such-import

@@ -30,7 +30,7 @@ pub(super) struct Fact {
 pub(super) fn facts(texts: Texts, order: &Order, customer: Option<&Customer>) -> Vec<Fact> {
     let Some(terms) = &order.terms else { return Vec::new() };
     let handover = if order.is_delivery() { texts.orders().delivery() } else { texts.desk_orders().collection() };
-    let payment = payment::desk_label(terms.payment, texts);
+    let payment = payment::label(terms.payment, terms.handover, texts);
     let absent = if order.has_event(&EventKind::Erased) {
         texts.desk_orders().erased()
     } else {

@@ -133,8 +133,8 @@ fn invoice_remarks(texts: Texts, order: &Order, letterhead: &Letterhead, issued_
         Some(_) if !was_packed => return texts.documents().paid_in_advance().into(),
         Some((_, cents)) => texts.orders().paid(texts.money(cents, &letterhead.currency)),
         None => {
-            let payment = order.terms.as_ref().map(|terms| terms.payment).unwrap_or_default();
-            payment::invoice_remark(payment, texts, letterhead)
+            let remark = order.terms.as_ref().map(|terms| payment::invoice_remark(terms.payment, texts, letterhead));
+            remark.unwrap_or_default()
         }
     };
     format!("{}\n{payment}", texts.documents().supply_date())

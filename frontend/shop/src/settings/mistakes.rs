@@ -12,18 +12,22 @@ use text::Texts;
 
 /// The settings that decide together whether the tax is right.
 const TAX_SETTINGS: [Setting; 3] = [Setting::Country, Setting::Region, Setting::Vat];
+/// The settings that decide together whether customers can pay.
+const PAYMENT_SETTINGS: [Setting; 3] = [Setting::CollectionPayments, Setting::DeliveryPayments, Setting::Bank];
 
 impl ShopSettings {
     /// Returns the mistakes of these settings on a day.
     pub(crate) fn mistakes(&self, day: Date, currency: &str, texts: Texts) -> Vec<SettingError> {
-        self.tax_mistake(day, texts).into_iter().chain(self.delivery_mistake(currency, texts)).collect()
+        let mistakes = self.tax_mistake(day, texts).into_iter().chain(self.delivery_mistake(currency, texts));
+        mistakes.chain(self.payment_mistakes(texts)).collect()
     }
 
     /// Returns the mistakes that have to do with the changed settings.
     pub(super) fn new_mistakes(&self, changed: &[Setting], currency: &str, texts: Texts) -> Vec<SettingError> {
         let is_new = |error: &SettingError| {
-            let is_tax = |setting: &Setting| TAX_SETTINGS.contains(setting);
-            changed.contains(&error.setting) || (is_tax(&error.setting) && changed.iter().any(is_tax))
+            let is_related =
+                |group: &[Setting; 3]| group.contains(&error.setting) && changed.iter().any(|one| group.contains(one));
+            changed.contains(&error.setting) || [TAX_SETTINGS, PAYMENT_SETTINGS].iter().any(is_related)
         };
         self.mistakes(self.today(), currency, texts).into_iter().filter(is_new).collect()
     }
@@ -83,6 +87,14 @@ mod tests {
     fn a_delivery_costs_whole_yen() {
         assert_eq!(refused(&[(Delivery, "JP 350.50")], Delivery, "JPY"), [Delivery]);
         assert_eq!(refused(&[(Delivery, "JP 350; 0 from 5000")], Delivery, "JPY"), []);
+    }
+
+    #[test]
+    fn bank_details_stay_while_customers_pay_in_advance() {
+        assert_eq!(
+            refused(&[(Setting::DeliveryPayments, "in-advance")], Setting::Bank, "€"),
+            [Setting::DeliveryPayments]
+        );
     }
 
     #[test]

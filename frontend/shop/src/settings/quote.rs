@@ -3,9 +3,10 @@
 use super::ShopSettings;
 use super::tax_rates::Supply;
 use crate::browse::Book;
+use crate::payment;
 use domain::billing::{Amounts, Tariff, goods_cents};
 use domain::calendar::Date;
-use domain::customer::{Country, CustomerId, Handover, Terms};
+use domain::customer::{Country, CustomerId, Handover, Payment, Terms};
 use domain::money::has_decimals;
 use domain::sale::SoldLine;
 use domain::tax::{TaxClass, Taxes};
@@ -95,12 +96,21 @@ impl ShopSettings {
     /// Returns the customer with the shop's terms.
     ///
     /// # Errors
-    /// If the shop does not deliver to the customer's country.
-    pub fn recipient(&self, customer: Customer, language: Language, currency: &str) -> Result<Recipient, NoDelivery> {
+    /// If the shop does not deliver to the customer's country, or does not offer their way to pay.
+    pub fn recipient(
+        &self,
+        customer: Customer,
+        language: Language,
+        currency: &str,
+    ) -> Result<Recipient, RecipientError> {
         let destination = Destination::from_customer(&customer);
         let tariff = self.tariff(destination.as_ref())?.cloned();
         let taxes = self.taxes(destination.as_ref(), self.today(), currency);
-        Ok(Recipient { customer, tariff, taxes, language })
+        let handover = if destination.is_some() { Handover::Delivery } else { Handover::Collection };
+        let payment = self.decide_payment(customer.payment, handover);
+        let payment = payment.map_err(|choice| RecipientError::PaymentNotOffered(choice, handover))?;
+        let customer = Customer { payment: Some(payment), ..customer };
+        Ok(Recipient { customer, tariff, taxes, language, payment, pay_by_ms: self.pay_by_ms(payment) })
     }
 
     fn tariff(&self, destination: Option<&Destination>) -> Result<Option<&Tariff>, NoDelivery> {
@@ -123,6 +133,32 @@ impl From<NoDelivery> for Problem {
     }
 }
 
+/// Why the shop does not take a customer's order.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum RecipientError {
+    /// It does not deliver to their country.
+    #[error(transparent)]
+    NoDelivery(#[from] NoDelivery),
+    /// It does not offer this way to pay with this handover.
+    #[error("the shop does not offer this way to pay")]
+    PaymentNotOffered(Payment, Handover),
+}
+
+impl From<RecipientError> for Problem {
+    fn from(error: RecipientError) -> Self {
+        let (payment, handover) = match error {
+            RecipientError::NoDelivery(error) => return error.into(),
+            RecipientError::PaymentNotOffered(payment, Handover::Collection) => (payment, "collection"),
+            RecipientError::PaymentNotOffered(payment, Handover::Delivery) => (payment, "delivery"),
+        };
+        let detail = format!(
+            "The shop does not offer the payment “{}” for a {handover}: nothing was bought. GET /api/v1/shop lists the ways to pay.",
+            payment::form_value(payment)
+        );
+        Self::definite(409, ProblemKind::PaymentNotOffered, detail).at("customer.payment")
+    }
+}
+
 /// A customer with the shop's terms at the time of the order.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Recipient {
@@ -133,6 +169,8 @@ pub struct Recipient {
     /// How the order is taxed.
     pub taxes: Taxes,
     language: Language,
+    payment: Payment,
+    pay_by_ms: Option<u64>,
 }
 
 impl Recipient {
@@ -141,7 +179,8 @@ impl Recipient {
         Terms {
             customer: id,
             handover: if self.tariff.is_some() { Handover::Delivery } else { Handover::Collection },
-            payment: self.customer.payment,
+            payment: self.payment,
+            pay_by_ms: self.pay_by_ms,
             delivery: self.tariff.as_ref().map_or(Money::default(), |tariff| tariff.price_for(goods_cents)),
             tariff: self.tariff.clone().filter(|tariff| !tariff.steps.is_empty()),
             vat: None,

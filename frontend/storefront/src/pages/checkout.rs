@@ -12,16 +12,18 @@ use actix_web::http::StatusCode;
 use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
+use domain::customer::Handover;
 use domain::sale::Refused;
 use domain::{IdempotencyKey, ItemId, Problem, Quantity, Shortfall};
 use futures::future::join_all;
+use public_api::customer::Customer;
 use public_api::v1::Cart;
 use serve::input::Form;
 use shop::cart::{CartError, CartPurchase, CartSnapshot, CheckoutError};
 use shop::checkout::PurchaseError;
 use shop::customers::with_single_lines;
 use shop::session::Session;
-use shop::settings::{DeliveryCost, Recipient, ShopSettings};
+use shop::settings::{DeliveryCost, Recipient, RecipientError, ShopSettings};
 use shop::{ObjectsError, Shop};
 use std::time::Duration;
 use text::{Texts, countries};
@@ -221,8 +223,16 @@ fn recipient(
     if form.is_delivery() && form.prices != settings.delivery().fingerprint() {
         return Err(vec![Error::in_field("country", texts.checkout().delivery_price_changed())]);
     }
+    let handover = if form.is_delivery() { Handover::Delivery } else { Handover::Collection };
+    let customer = Customer { payment: settings.payment_from_form(handover, &form.payment), ..customer };
     let recipient = settings.recipient(with_single_lines(customer), texts.language, &shop.currency);
-    recipient.map(Some).map_err(|_| vec![Error::in_field("country", texts.checkout().no_delivery())])
+    recipient.map(Some).map_err(|error| match error {
+        RecipientError::NoDelivery(_) => vec![Error::in_field("country", texts.checkout().no_delivery())],
+        RecipientError::PaymentNotOffered(choice, handover) => {
+            let text = texts.payments().not_offered(shop::payment::label(choice, handover, texts));
+            vec![Error::in_field("payment", text)]
+        }
+    })
 }
 
 async fn not_bought(

@@ -65,10 +65,7 @@ texts! {
             en "{country}: delivery {price}, total {total}",
             de "{country}: Lieferung {price}, Summe {total}";
         country_with_price(country, price): en "{country}: delivery {price}", de "{country}: Lieferung {price}";
-        delivery_by_invoice: en "You pay a delivery by invoice.", de "Eine Lieferung zahlen Sie auf Rechnung.";
         payment: en "Payment", de "Bezahlung";
-        on_receipt: en "When you collect the books", de "Beim Abholen";
-        by_invoice: en "By invoice", de "Auf Rechnung";
         optional_fields: en "Company, note or gift message", de "Firma, Anmerkung oder Geschenktext";
         company: en "Company", de "Firma";
         vat_number: en "VAT number", de "USt-IdNr.";

@@ -62,7 +62,6 @@ texts! {
         customer: en "Customer", de "Kundschaft";
         handover: en "Handover", de "Übergabe";
         collection: en "Collected in the shop", de "Abholung im Laden";
-        on_receipt: en "On receipt", de "Bei Erhalt";
         phone: en "Phone", de "Telefon";
         erased: en "The data are erased.", de "Die Daten sind gelöscht.";
         address_erased: en "The address on the invoice is erased.", de "Die Anschrift der Rechnung ist gelöscht.";

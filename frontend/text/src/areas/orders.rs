@@ -17,7 +17,6 @@ texts! {
         handover_delivery: en "We deliver the books.", de "Wir liefern die Bücher.";
         handover_collection: en "Collect the books in the shop.", de "Holen Sie die Bücher im Laden ab.";
         pay_on_receipt: en "You pay when you get them.", de "Sie zahlen, wenn Sie sie bekommen.";
-        pay_by_invoice: en "You pay by invoice.", de "Sie zahlen auf Rechnung.";
         save_link:
             en "Save the link to this page: only people who have it can see your order.",
             de "Bewahren Sie den Link zu dieser Seite auf: Nur wer ihn hat, kann Ihre Bestellung sehen.";

@@ -51,6 +51,8 @@ pub(super) fn order() -> Order {
             line(44, "Pride and Prejudice", 1, 1250),
         ],
         total_cents: 3250,
+        paid_cents: 0,
+        due_cents: 3250,
         delivery_cents: None,
         vat_percent: None,
         customer: None,
@@ -60,7 +62,7 @@ pub(super) fn order() -> Order {
 /// The same order with a customer and a delivery.
 pub(super) fn delivered() -> Order {
     let (delivery_cents, vat_percent) = (Some(390), Some("7".into()));
-    Order { total_cents: 3640, delivery_cents, vat_percent, customer: Some(customer()), ..order() }
+    Order { total_cents: 3640, due_cents: 3640, delivery_cents, vat_percent, customer: Some(customer()), ..order() }
 }
 
 /// Example of a line with too little stock.
@@ -79,7 +81,8 @@ pub(in crate::api) fn create() -> Described {
          the order belongs to that session, and so does the key: repeat the request with the same cookie. \
          A repetition does not change `customer`. Orders with a customer are limited by network address (429: repeat \
          with the same key), and line breaks in a name become spaces. A delivery adds its price to the total; `GET /api/v1/shop` lists \
-         the prices, and other countries are refused (409, `no-delivery`).",
+         the prices, and other countries are refused (409, `no-delivery`). It also lists the ways to pay; others are \
+         refused (409, `payment-not-offered`).",
     )
     .takes([key()])
     .takes_body(json_body(&example_new_order(), "The books and the numbers of copies."))

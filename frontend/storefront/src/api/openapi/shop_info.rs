@@ -3,6 +3,7 @@
 use super::describe::{Described, V1};
 use domain::ProblemKind;
 use public_api::shop::{DeliveryPrice, DeliveryStep, ShopInfo};
+use shop::settings::ShopSettings;
 
 pub(in crate::api) fn show() -> Described {
     let germany = DeliveryPrice {
@@ -18,8 +19,14 @@ pub(in crate::api) fn show() -> Described {
         phone: "+49 30 000000".into(),
         currency: "€".into(),
         delivery: vec![germany],
+        payments: ShopSettings::default().listed_payments(),
     };
-    Described::new(V1, "shop", "Show the shop", "Its address and hours, and the countries to which it delivers.")
-        .answers(200, "The shop.", &shop)
-        .refuses(&[(413, ProblemKind::TooLarge, "The body is larger than this route allows.")])
+    Described::new(
+        V1,
+        "shop",
+        "Show the shop",
+        "Its address and hours, the countries to which it delivers, and the ways to pay.",
+    )
+    .answers(200, "The shop.", &shop)
+    .refuses(&[(413, ProblemKind::TooLarge, "The body is larger than this route allows.")])
 }

@@ -1,4 +1,4 @@
-//! `/api/v1/shop`: the shop itself, and what it charges for deliveries.
+//! `/api/v1/shop`: the shop itself, what it charges for deliveries, and how customers can pay.
 
 use actix_web::HttpResponse;
 use actix_web::http::header::CACHE_CONTROL;
@@ -19,6 +19,7 @@ pub(super) async fn show(shop: Data<Shop>) -> HttpResponse {
         phone: text(Setting::Phone),
         currency: shop.currency.to_string(),
         delivery: settings.delivery().all().iter().map(price).collect(),
+        payments: settings.listed_payments(),
     };
     HttpResponse::Ok().insert_header((CACHE_CONTROL, CACHE_ONE_MINUTE)).json(info)
 }

@@ -1,12 +1,13 @@
 //! The fields of the checkout's form, and the customer that they describe.
 
 use domain::account::Email;
-use domain::customer::{Country, PersonalText};
+use domain::customer::{Country, Handover, PersonalText};
 use domain::{ItemId, Problem, Quantity};
 use public_api::customer::{Address, Customer};
 use serde::Deserialize;
 use shop::cart::CartSnapshot;
 use shop::payment;
+use shop::settings::ShopSettings;
 use text::Texts;
 use web::form_error::Error;
 
@@ -58,7 +59,7 @@ impl CheckoutForm {
             phone: phone.map(String::from).unwrap_or_default(),
             company: company.map(String::from).unwrap_or_default(),
             vat_number: vat_number.map(String::from).unwrap_or_default(),
-            payment: payment::form_value(payment).into(),
+            payment: payment.map(payment::form_value).unwrap_or_default().into(),
             ..empty
         };
         match address {
@@ -99,10 +100,15 @@ impl CheckoutForm {
     }
 
     /// Returns the value and the label of each way to pay, and whether it is the chosen one.
-    pub(super) fn payment_choices(&self, texts: Texts) -> Vec<(&'static str, &'static str, bool)> {
-        let chosen = payment::from_form_value(&self.payment);
-        let choice = |one| (payment::form_value(one), payment::checkout_label(one, texts), one == chosen);
-        payment::CHOICES.map(choice).into()
+    pub(super) fn payment_choices(
+        &self,
+        settings: &ShopSettings,
+        texts: Texts,
+    ) -> Vec<(&'static str, &'static str, bool)> {
+        let offered = [Handover::Collection, Handover::Delivery].map(|handover| settings.payment_methods(handover));
+        let chosen = payment::from_form_value(&self.payment).unwrap_or(offered[0][0]);
+        let choice = |one| (payment::form_value(one), payment::label(one, Handover::Collection, texts), one == chosen);
+        payment::CHOICES.into_iter().filter(|one| offered.concat().contains(one)).map(choice).collect()
     }
 
     /// Whether a field is filled in that most customers leave empty.
@@ -136,8 +142,7 @@ impl CheckoutForm {
         let vat_number = read.optional("vat_number", texts.checkout().vat_number(), &self.vat_number);
         let note = read.optional("note", texts.checkout().note(), &self.note);
         let gift_message = read.optional("gift_message", texts.checkout().gift_message(), &self.gift_message);
-        let choice = payment::from_form_value(&self.payment);
-        let payment = if self.is_delivery() { payment::for_delivery(choice) } else { choice };
+        let payment = payment::from_form_value(&self.payment);
         match (name, email) {
             (Some(name), Some(email)) if read.errors.is_empty() => Ok(Some(Customer {
                 name,

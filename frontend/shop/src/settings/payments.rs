@@ -1,0 +1,213 @@
+//! The ways to pay that the owner offers, and the days for which the shop keeps the books of an order.
+//!
+//! Their texts are checked when they are saved. Reading never fails, because two frontends can each save a valid change whose
+//! merge is not valid.
+
+use super::{Setting, SettingError, ShopSettings};
+use crate::payment;
+use domain::calendar::add_days;
+use domain::customer::{Handover, Payment};
+use public_api::shop::PaymentMethods;
+use text::Texts;
+
+/// The days for a payment in advance, unless the owner sets them.
+pub const DEFAULT_ADVANCE_DAYS: u16 = 7;
+/// The days for which packed books are kept, unless the owner sets them.
+pub const DEFAULT_COLLECTION_DAYS: u16 = 14;
+const MAX_DAYS: u16 = 365;
+/// The text of a choice without any way to pay. An empty text means that the owner has not chosen.
+const NO_METHOD: &str = "none";
+
+/// Returns the setting with the ways to pay.
+pub const fn setting_for(handover: Handover) -> Setting {
+    match handover {
+        Handover::Collection => Setting::CollectionPayments,
+        Handover::Delivery => Setting::DeliveryPayments,
+    }
+}
+
+/// Returns the ways to pay that a setting's text names; the default ones for an empty text.
+pub fn methods_in(text: &str, handover: Handover) -> Vec<Payment> {
+    let is_named = |method: &Payment| match text {
+        "" => payment::is_offered_by_default(*method, handover),
+        _ => names(text).any(|name| name == payment::form_value(*method)),
+    };
+    payment::CHOICES.into_iter().filter(is_named).collect()
+}
+
+/// Returns the setting's text for these ways to pay.
+pub fn methods_text(methods: &[Payment]) -> String {
+    let names: Vec<&str> = methods.iter().map(|method| payment::form_value(*method)).collect();
+    if names.is_empty() { NO_METHOD.into() } else { names.join(" ") }
+}
+
+fn names(text: &str) -> impl Iterator<Item = &str> {
+    text.split([' ', ',', '\n']).filter(|name| !name.is_empty() && *name != NO_METHOD)
+}
+
+fn parse_days(text: &str) -> Option<u16> {
+    text.parse().ok().filter(|days| (1..=MAX_DAYS).contains(days))
+}
+
+impl ShopSettings {
+    /// The ways to pay that the checkout offers, in its order. There is at least one, and the first is the default.
+    pub fn payment_methods(&self, handover: Handover) -> Vec<Payment> {
+        let mut methods = methods_in(self.text(setting_for(handover)), handover);
+        methods.retain(|method| !self.lacks_bank_for(*method));
+        if methods.is_empty() { methods_in("", handover) } else { methods }
+    }
+
+    /// The ways to pay as the API lists them.
+    pub fn listed_payments(&self) -> PaymentMethods {
+        PaymentMethods {
+            collection: self.payment_methods(Handover::Collection),
+            delivery: self.payment_methods(Handover::Delivery),
+            advance_days: self.advance_days(),
+        }
+    }
+
+    /// Reads the checkout's field `payment`; `None` leaves the choice to [`recipient`](Self::recipient).
+    ///
+    /// Until the owner chooses, a method that is not offered counts as no choice: the form of format 2 sends that of a
+    /// collection also with a delivery.
+    pub fn payment_from_form(&self, handover: Handover, value: &str) -> Option<Payment> {
+        let choice = payment::from_form_value(value)?;
+        let is_left_over = !self.has_chosen_payments()
+            && !payment::is_in_advance(choice)
+            && !self.payment_methods(handover).contains(&choice);
+        (!is_left_over).then_some(choice)
+    }
+
+    /// The whole days after an order in which its payment in advance has to arrive.
+    pub fn advance_days(&self) -> u16 {
+        parse_days(self.text(Setting::AdvanceDays)).unwrap_or(DEFAULT_ADVANCE_DAYS)
+    }
+
+    /// The whole days for which a packed collection is kept.
+    pub fn collection_days(&self) -> u16 {
+        parse_days(self.text(Setting::CollectionDays)).unwrap_or(DEFAULT_COLLECTION_DAYS)
+    }
+
+    /// Returns how a customer pays who made this choice. The error is the choice, if the shop does not accept it.
+    pub(super) fn decide_payment(&self, choice: Option<Payment>, handover: Handover) -> Result<Payment, Payment> {
+        let methods = self.payment_methods(handover);
+        let Some(choice) = choice else { return Ok(methods[0]) };
+        // Programs could always order a delivery that is paid on receipt.
+        let is_tolerated = !self.has_chosen_payments() && !payment::is_in_advance(choice);
+        if methods.contains(&choice) || is_tolerated { Ok(choice) } else { Err(choice) }
+    }
+
+    /// The deadline of an order that is placed now, in Unix milliseconds; `None` unless it is paid in advance.
+    pub(super) fn pay_by_ms(&self, method: Payment) -> Option<u64> {
+        payment::is_in_advance(method).then(|| self.zone().end_ms(add_days(self.today(), self.advance_days().into())))
+    }
+
+    /// Whether customers are asked for a transfer, but not told to which account.
+    pub(crate) fn lacks_bank_details(&self) -> bool {
+        let delivers = !self.delivery().all().is_empty();
+        let handovers = std::iter::once(Handover::Collection).chain(delivers.then_some(Handover::Delivery));
+        let mut methods = handovers.flat_map(|handover| self.payment_methods(handover));
+        self.text(Setting::Bank).is_empty() && methods.any(payment::asks_for_transfer)
+    }
+
+    /// Returns why these settings about payments can't be saved.
+    pub(super) fn payment_mistakes(&self, texts: Texts) -> Vec<SettingError> {
+        let mut errors = Vec::new();
+        for handover in [Handover::Collection, Handover::Delivery] {
+            let setting = setting_for(handover);
+            errors.extend(self.methods_error(texts, handover).map(|message| SettingError { setting, message }));
+        }
+        for setting in [Setting::AdvanceDays, Setting::CollectionDays] {
+            if !self.text(setting).is_empty() && parse_days(self.text(setting)).is_none() {
+                errors.push(SettingError { setting, message: texts.desk_payments().invalid_days(MAX_DAYS) });
+            }
+        }
+        errors
+    }
+
+    fn methods_error(&self, texts: Texts, handover: Handover) -> Option<String> {
+        let text = self.text(setting_for(handover));
+        if let Some(name) = names(text).find(|name| payment::from_form_value(name).is_none()) {
+            return Some(
+                texts.desk_payments().unknown_method(name, payment::CHOICES.map(payment::form_value).join(", ")),
+            );
+        }
+        let methods = methods_in(text, handover);
+        if methods.is_empty() {
+            return Some(texts.desk_payments().no_method().into());
+        }
+        methods.into_iter().any(|method| self.lacks_bank_for(method)).then(|| texts.desk_payments().needs_bank().into())
+    }
+
+    fn lacks_bank_for(&self, method: Payment) -> bool {
+        payment::is_in_advance(method) && payment::asks_for_transfer(method) && self.text(Setting::Bank).is_empty()
+    }
+
+    fn has_chosen_payments(&self) -> bool {
+        !self.text(Setting::CollectionPayments).is_empty() || !self.text(Setting::DeliveryPayments).is_empty()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use Handover::{Collection, Delivery};
+    use Setting::{AdvanceDays, Bank, CollectionPayments, DeliveryPayments};
+    use text::ENGLISH;
+
+    fn settings(texts: &[(Setting, &str)]) -> ShopSettings {
+        ShopSettings::read(texts.iter().map(|(setting, text)| (*setting, (*text).to_owned())).collect(), ENGLISH)
+            .expect("readable")
+    }
+
+    /// Returns the decision about a request of the API, and about a form.
+    fn decide(settings: &ShopSettings, handover: Handover, value: &str) -> [Option<&'static str>; 2] {
+        [payment::from_form_value(value), settings.payment_from_form(handover, value)]
+            .map(|choice| settings.decide_payment(choice, handover).ok().map(payment::form_value))
+    }
+
+    #[test]
+    fn a_shop_that_has_not_chosen_takes_what_it_always_took() {
+        let shop = settings(&[(Bank, "IBAN")]);
+        assert_eq!(decide(&shop, Collection, ""), [Some("on-receipt"); 2]);
+        assert_eq!(decide(&shop, Collection, "invoice"), [Some("invoice"); 2]);
+        assert_eq!(decide(&shop, Delivery, ""), [Some("invoice"); 2]);
+        assert_eq!(decide(&shop, Delivery, "on-receipt"), [Some("on-receipt"), Some("invoice")]);
+        assert_eq!(decide(&shop, Delivery, "in-advance"), [None; 2]);
+    }
+
+    #[test]
+    fn a_shop_that_has_chosen_takes_nothing_else() {
+        let shop = settings(&[(Bank, "IBAN"), (DeliveryPayments, "in-advance")]);
+        assert_eq!(decide(&shop, Delivery, ""), [Some("in-advance"); 2]);
+        for value in ["invoice", "on-receipt"] {
+            assert_eq!(decide(&shop, Delivery, value), [None; 2]);
+            assert_eq!(decide(&shop, Collection, value), [Some(value); 2]);
+        }
+    }
+
+    #[test]
+    fn a_choice_that_cannot_work_is_refused_and_never_offered() {
+        for (setting, text) in [
+            (CollectionPayments, "none"),
+            (CollectionPayments, "cheque"),
+            (CollectionPayments, "in-advance"),
+            (AdvanceDays, "0"),
+            (AdvanceDays, "a week"),
+        ] {
+            let shop = settings(&[(setting, text)]);
+            let errors = shop.payment_mistakes(ENGLISH);
+            assert_eq!(errors.iter().map(|error| error.setting).collect::<Vec<_>>(), [setting], "{text}");
+            assert_eq!((shop.payment_methods(Collection), shop.advance_days()), (methods_in("", Collection), 7));
+        }
+    }
+
+    #[test]
+    fn bank_details_are_missed_only_if_somebody_is_to_transfer() {
+        let on_receipt = (CollectionPayments, "on-receipt");
+        assert!(settings(&[]).lacks_bank_details());
+        assert!(settings(&[on_receipt, (Setting::Delivery, "DE 3.90")]).lacks_bank_details());
+        assert!(!settings(&[on_receipt]).lacks_bank_details());
+        assert!(!settings(&[(Bank, "IBAN")]).lacks_bank_details());
+    }
+}
