@@ -2,22 +2,25 @@
 
 use crate::checkout::Checkout;
 use cluster::ReplicaName;
+use domain::event::EventKind;
 use domain::order::Order;
 use domain::{OrderId, Problem, ProblemKind};
 use order_rules::Command;
 use order_rules::events::EventRequest;
-use serve::clock;
+use serve::{KeyedLock, clock};
 
 /// The events of this replica's orders. Cheap to clone.
 #[derive(Clone)]
 pub(crate) struct Events {
-    checkout: Checkout,
+    pub(crate) checkout: Checkout,
+    /// Keeps the bookings of an order apart from its lapse.
+    pub(crate) booking_locks: KeyedLock<OrderId>,
     letter: char,
 }
 
 impl Events {
     pub(crate) fn new(checkout: Checkout, replica: &ReplicaName) -> Self {
-        Self { checkout, letter: replica.letter() }
+        Self { checkout, booking_locks: KeyedLock::default(), letter: replica.letter() }
     }
 
     /// Adds an event to an order, copies it to the peers, and returns the order.
@@ -25,6 +28,13 @@ impl Events {
     /// # Errors
     /// 409 if the order does not accept the event; 503 or 507 if it can't be written.
     pub(crate) async fn record_event(&self, order: OrderId, request: EventRequest) -> Result<Order, Problem> {
+        if matches!(request, EventRequest::Record(EventKind::Booked(_) | EventKind::Paid(_), _)) {
+            return self.booking_locks.run_locked(order, self.write_event(order, request)).await;
+        }
+        self.write_event(order, request).await
+    }
+
+    async fn write_event(&self, order: OrderId, request: EventRequest) -> Result<Order, Problem> {
         let now_ms = clock::now_ms();
         let series = match &request {
             EventRequest::Issue(draft) => self.series(draft.day.year())?,

@@ -67,6 +67,7 @@ pub(crate) fn endpoints() -> Vec<Endpoint> {
             .example(r#"{"fulfilment":"placed","after":null,"limit":10}"#),
         internal(paths::RECEIPT).get(orders::receipt),
         internal(paths::ORDER_EVENT).post(events::record_event).example(r#"{"record":[{"paid":1250},"Ann"]}"#),
+        internal(paths::ORDER_LAPSE).post(events::lapse),
         internal(paths::READ_TASKS)
             .post(events::work_list)
             .example(r#"{"list":{"to-do":"payment"},"after":null,"limit":10}"#),

@@ -3,7 +3,7 @@
 //! The sale in a catalog's journal is the commit of an order. The pure crate `order-rules` decides. This crate has:
 //!
 //! - [`checkout`], which executes a purchase, and [`catalogs`], the client of the catalog tier;
-//! - [`packing`], [`events`] and [`tasks`], which serve an order afterwards;
+//! - [`packing`], [`events`], [`lapse`] and [`tasks`], which serve an order afterwards;
 //! - [`roll_forward`], which finds orders whose customer got no answer;
 //! - [`closed_actors`], whose sales are refused, and [`full_disk`], which refuses purchases without room;
 //! - [`http`], the endpoints; [`store`], the data; and [`transfer`], which copies them to another database.
@@ -15,6 +15,7 @@ mod closed_actors;
 mod events;
 mod full_disk;
 mod http;
+mod lapse;
 mod missing_customers;
 mod packing;
 mod roll_forward;

@@ -4,7 +4,7 @@ use crate::checkout::Checkout;
 use domain::fulfilment::{AdvanceOrder, Fulfilment, Remainder};
 use domain::order::Receipt;
 use domain::{OperatorName, Problem, ProblemKind};
-use order_rules::StoredOrder;
+use order_rules::{StoredOrder, advance_payment};
 
 impl Checkout {
     /// Advances an order: the catalog that sold it decides. The step is stored here and copied to the peers.
@@ -18,6 +18,10 @@ impl Checkout {
         by: OperatorName,
         lines: Vec<Remainder>,
     ) -> Result<Receipt, Problem> {
+        if to == Fulfilment::Packed && advance_payment::is_awaited(&stored.order) {
+            let detail = "This order is paid in advance, and can't be packed until its payment is recorded in full.";
+            return Err(Problem::definite(409, ProblemKind::NotPaid, detail));
+        }
         let order = stored.order.id;
         let recorded =
             self.catalogs.advance_order(AdvanceOrder { order, from: stored.order.fulfilment(), to, by, lines }).await?;

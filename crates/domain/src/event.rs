@@ -52,6 +52,8 @@ pub enum EventKind {
     Exempted(Option<Exemption>),
     /// An invoice or a credit note got its number.
     Issued(Box<Document>),
+    /// This mail carries the document at this position.
+    Enclosed(Mail, usize),
     /// A mail left the outbox.
     Mailed(Mail, MailOutcome, #[serde(default, skip_serializing_if = "MailDetail::is_empty")] MailDetail),
     /// Staff corrected the customer's data.
@@ -105,8 +107,14 @@ pub enum Mail {
     Cancelled,
     /// The receipt of the withdrawal at this time, in Unix milliseconds.
     Withdrawn(u64),
-    /// Money was paid back, this many cents in total.
+    /// Money was paid back. The cents are the total of all refunds up to this one, reversed ones included.
     Refunded(u64),
+    /// A payment in advance has arrived, after this many other bookings.
+    Paid(usize),
+    /// The order was cancelled because it was not paid in time.
+    Lapsed,
+    /// The invoice or credit note at this position, which no other mail carries.
+    Document(usize),
 }
 
 /// The result of a mail.

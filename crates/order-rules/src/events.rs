@@ -1,6 +1,7 @@
 //! Decides which events an order accepts. `domain::event` defines them.
 
 use crate::corrections;
+use crate::tasks::enclosures::unenclosed;
 use crate::withdrawals::{WithdrawalRequest, undoable};
 use domain::billing::{Document, DocumentDraft};
 use domain::booking::{Booking, Direction};
@@ -71,7 +72,7 @@ fn accepts(order: &Order, kind: &EventKind) -> bool {
             is_possible && order.bookings().iter().any(|one| one.booking == *booking)
         }
         EventKind::Assessed(_) | EventKind::Exempted(_) => order.valid_document(0).is_none(),
-        EventKind::Paid(cents) => payment_amounts(order).contains(cents),
+        EventKind::Paid(cents) => order.bookings().is_empty() && payment_amounts(order).contains(cents),
         EventKind::Refunded(total) => {
             let has_only_marks =
                 order.bookings().iter().all(|one| one.booking.method.is_none() && one.reversed_ms.is_none());
@@ -84,6 +85,7 @@ fn accepts(order: &Order, kind: &EventKind) -> bool {
             *before == order.returned_units(*item) && quantity.units() <= returnable(order, *item)
         }
         EventKind::Restocked(one) => order.has_event(&EventKind::Returned(*one)),
+        EventKind::Enclosed(_, index) => unenclosed(order).iter().any(|document| document.index == *index),
         EventKind::Mailed(..) | EventKind::Erased | EventKind::InvoiceAddressErased => order.terms.is_some(),
         EventKind::Corrected(correction) => corrections::accepts(order, correction),
         EventKind::Withdrawn(_) | EventKind::Issued(_) => false,
@@ -98,7 +100,10 @@ pub fn payment_amounts(order: &Order) -> Vec<u64> {
         .valid_document(0)
         .map(|invoice| order.document_amounts(invoice).total_cents())
         .filter(|cents| *cents > due);
-    std::iter::once(due).chain(invoiced).filter(|cents| *cents > 0 && order.bookings().is_empty()).collect()
+    std::iter::once(due)
+        .chain(invoiced)
+        .filter(|cents| *cents > 0 && (*cents == due || order.paid_cents() == 0))
+        .collect()
 }
 
 /// The copies of a book that the customer has got and not returned.

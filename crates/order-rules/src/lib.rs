@@ -4,6 +4,7 @@
 //! is a state machine ([`buying`] in frontends, [`selling`] in order replicas): an answer goes in, the next step comes out. The
 //! tiers wait and send, and a simulation can play any order of answers, timeouts and crashes.
 
+pub mod advance_payment;
 mod batch;
 pub mod buying;
 pub mod comparison;

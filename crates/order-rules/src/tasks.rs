@@ -2,15 +2,20 @@
 //!
 //! Tasks follow from the order alone, and an event ends each of them. So a crash loses none, and every order replica has all.
 
+pub mod enclosures;
 pub mod leases;
 
+use crate::advance_payment;
 use domain::Fulfilment;
+use domain::booking::Direction;
 use domain::event::{Disposal, EventKind, Mail, MailOutcome, Return};
 use domain::order::Order;
 use serde::{Deserialize, Serialize};
 
 /// One day in milliseconds.
 pub const DAY_MS: u64 = 24 * 60 * 60 * 1000;
+/// Time for which a mail waits for a document that is due. The request that made it due is usually issuing it.
+const DOCUMENT_WAIT_MS: u64 = 3_000;
 /// Retention of a customer's data after the last activity of a completed order.
 const CUSTOMER_RETENTION_MS: u64 = 8 * 7 * DAY_MS;
 /// Retention of the address on an invoice: ten years after the end of its year.
@@ -26,6 +31,8 @@ pub enum Task {
     Issue(usize),
     /// Add returned copies to the stock.
     Restock(Return),
+    /// Cancel the order, because its payment in advance has not come.
+    Lapse,
     /// Erase the customer's data.
     Erase,
     /// Erase the address on the invoice.
@@ -34,7 +41,7 @@ pub enum Task {
 
 impl Task {
     /// The names of all queues. Each kind of task has its own, so that an absent mail server blocks no invoice.
-    pub const QUEUES: [&str; 4] = ["mail", "issue", "restock", "erase"];
+    pub const QUEUES: [&str; 5] = ["mail", "issue", "restock", "lapse", "erase"];
 
     /// The name of its queue.
     pub const fn queue(self) -> &'static str {
@@ -42,6 +49,7 @@ impl Task {
             Self::Mail(_) => "mail",
             Self::Issue(_) => "issue",
             Self::Restock(_) => "restock",
+            Self::Lapse => "lapse",
             Self::Erase | Self::EraseInvoiceAddress => "erase",
         }
     }
@@ -55,8 +63,10 @@ pub enum ToDo {
     Withdrawal,
     /// The shop has to pay money back.
     Refund,
-    /// The books have left, and no payment is recorded.
+    /// The books have left, and money is open.
     Payment,
+    /// The order can't be packed until its payment in advance is recorded.
+    AdvancePayment,
     /// The mail server refused a mail.
     RefusedMail,
     /// A mail is in the outbox.
@@ -65,7 +75,8 @@ pub enum ToDo {
 
 impl ToDo {
     /// All reasons.
-    pub const ALL: [Self; 5] = [Self::Withdrawal, Self::Refund, Self::Payment, Self::RefusedMail, Self::WaitingMail];
+    pub const ALL: [Self; 6] =
+        [Self::Withdrawal, Self::Refund, Self::Payment, Self::AdvancePayment, Self::RefusedMail, Self::WaitingMail];
 
     /// The name of its queue.
     pub const fn queue(self) -> &'static str {
@@ -73,6 +84,7 @@ impl ToDo {
             Self::Withdrawal => "withdrawal",
             Self::Refund => "refund",
             Self::Payment => "payment",
+            Self::AdvancePayment => "advance-payment",
             Self::RefusedMail => "refused-mail",
             Self::WaitingMail => "waiting-mail",
         }
@@ -90,6 +102,7 @@ impl ToDo {
             Self::Payment => {
                 order.terms.is_some() && order.fulfilment() == Fulfilment::Shipped && order.payment_due_cents() > 0
             }
+            Self::AdvancePayment => advance_payment::is_awaited(order),
             Self::RefusedMail => has_mail(Some(MailOutcome::Refused)),
             Self::WaitingMail => has_mail(None),
         }
@@ -112,20 +125,48 @@ pub fn mails(order: &Order) -> Vec<Mail> {
     let (state, cancelled) = (order.fulfilment(), order.cancellation_count());
     let has_been_packed = matches!(state, Fulfilment::Packed | Fulfilment::Shipped);
     let of_steps = [
-        (Mail::Received, true),
         (Mail::Changed(cancelled), cancelled > 0),
         (Mail::Ready, has_been_packed && !order.is_delivery()),
         (Mail::Sent, state == Fulfilment::Shipped && order.is_delivery()),
-        (Mail::Cancelled, state == Fulfilment::Cancelled),
+        (cancellation_mail(order), state == Fulfilment::Cancelled),
     ];
     let of_events = order.events.iter().filter_map(|event| match event.kind {
         EventKind::Withdrawn(_) if !order.has_event(&EventKind::WithdrawalUndone(event.at_ms)) => {
             Some(Mail::Withdrawn(event.at_ms))
         }
-        EventKind::Refunded(total) => Some(Mail::Refunded(total)),
         _ => None,
     });
-    of_steps.into_iter().filter_map(|(mail, is_due)| is_due.then_some(mail)).chain(of_events).collect()
+    let mut mails = vec![Mail::Received];
+    mails.extend(payment_mails(order));
+    mails.extend(of_steps.into_iter().filter_map(|(mail, is_due)| is_due.then_some(mail)));
+    mails.extend(of_events);
+    mails.extend(refund_mails(order));
+    mails.extend(enclosures::document_mails(order, &mails));
+    mails
+}
+
+fn cancellation_mail(order: &Order) -> Mail {
+    // A replica may learn of an earlier payment after the mail has left.
+    let is_lapse = order.mail_outcome(Mail::Lapsed).is_some() || advance_payment::has_lapsed(order);
+    if is_lapse { Mail::Lapsed } else { Mail::Cancelled }
+}
+
+/// Only a customer who pays in advance waits for the news that the money has arrived.
+fn payment_mails(order: &Order) -> Vec<Mail> {
+    if advance_payment::deadline_ms(order).is_none() {
+        return Vec::new();
+    }
+    order.valid_bookings(Direction::Payment).map(|one| Mail::Paid(one.booking.before)).collect()
+}
+
+fn refund_mails(order: &Order) -> Vec<Mail> {
+    let mut mails = Vec::new();
+    let mut total_cents = 0;
+    for refund in order.bookings().into_iter().filter(|one| one.booking.direction == Direction::Refund) {
+        total_cents += refund.booking.cents;
+        mails.extend(refund.reversed_ms.is_none().then_some(Mail::Refunded(total_cents)));
+    }
+    mails
 }
 
 /// The mails that left the outbox without reaching a mail server, or for an address that was corrected. Staff can send them
@@ -147,12 +188,13 @@ pub fn last_activity_ms(order: &Order) -> u64 {
 /// The next task of each queue, with the time from which it is due, in Unix milliseconds.
 pub fn tasks(order: &Order) -> Vec<(Task, u64)> {
     let issue = order.document_due().map(|due| Task::Issue(due.index));
-    // Mails wait for documents, which they may carry.
-    let mail = || mails(order).into_iter().find(|mail| order.mail_outcome(*mail).is_none()).map(Task::Mail);
+    let mail = mails(order).into_iter().find(|mail| order.mail_outcome(*mail).is_none());
+    let mail_ms = if issue.is_some() { last_activity_ms(order) + DOCUMENT_WAIT_MS } else { 0 };
     let mut returns = order.lines.iter().flat_map(|line| order.returns(line.item));
     let restock = returns.find(|one| one.disposal == Disposal::Shelf && !order.has_event(&EventKind::Restocked(*one)));
-    let at_once = issue.or_else(mail).into_iter().chain(restock.map(Task::Restock));
-    at_once.map(|task| (task, 0)).chain(erasure(order)).collect()
+    let at_once = issue.into_iter().chain(restock.map(Task::Restock)).map(|task| (task, 0));
+    let lapse = advance_payment::lapse_ms(order).map(|due_ms| (Task::Lapse, due_ms));
+    at_once.chain(mail.map(|mail| (Task::Mail(mail), mail_ms))).chain(lapse).chain(erasure(order)).collect()
 }
 
 /// Whether the order has this task.

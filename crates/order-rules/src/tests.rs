@@ -1,5 +1,7 @@
 //! Events, documents and tasks of one order: amounts, erasure, and replicas that were disconnected.
 
+mod payments;
+
 use crate::events::EventRequest;
 use crate::ledger::{Ledger, Op, join, sale_of};
 use crate::report::{Period, Report};

@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum WorkList {
-    /// The orders in this state, by the time of their sale.
+    /// The orders in this state, by the time of their sale, except those of [`ToDo::AdvancePayment`].
     State(Fulfilment),
     /// The orders with this reason, by the time of their last step or event.
     ToDo(ToDo),

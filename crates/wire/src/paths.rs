@@ -125,6 +125,8 @@ pub const LATEST_ORDERS: &str = "/internal/orders/latest";
 pub const RECEIPT: &str = "/internal/orders/{id}";
 /// Takes a [`StepRequest`](crate::order::StepRequest).
 pub const ORDER_STEP: &str = "/internal/orders/{id}/step";
+/// Cancels an order if its payment in advance is overdue.
+pub const ORDER_LAPSE: &str = "/internal/orders/{id}/lapse";
 /// Adds an event to an order.
 pub const ORDER_EVENT: &str = "/internal/orders/{id}/event";
 /// Stores or returns the sealed data of a customer.
@@ -235,6 +237,11 @@ pub fn receipt(order: impl Display) -> String {
 /// Returns [`ORDER_STEP`] with its parameter.
 pub fn order_step(number: OrderNumber) -> String {
     fill(ORDER_STEP, number)
+}
+
+/// Returns [`ORDER_LAPSE`] with its parameter.
+pub fn order_lapse(number: OrderNumber) -> String {
+    fill(ORDER_LAPSE, number)
 }
 
 /// Returns [`ORDER_EVENT`] with its parameter.

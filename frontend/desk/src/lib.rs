@@ -56,6 +56,10 @@ pub fn endpoints() -> Vec<Endpoint> {
             .read(orders::detail::show)
             .post(orders::record::submit)
             .example("token=x&what=paid&cents=1250"),
+        page_at("/desk/orders/{id}/bookings")
+            .read(orders::detail::show)
+            .post(orders::bookings::submit)
+            .example("token=x&what=paid&before=0&amount=12.50&method=cash"),
         page_at("/desk/orders/{id}/cancel").read(orders::cancel::confirm),
         page_at("/desk/orders/{id}/customer")
             .read(orders::correction::show)

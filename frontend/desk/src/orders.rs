@@ -3,10 +3,12 @@
 //! These pages name orders by number. The id of an order gives access to it, so no address here contains one. The id of the
 //! buyer is not shown either: it is a secret of guests.
 
+pub(super) mod bookings;
 pub(super) mod cancel;
 pub(super) mod correction;
 pub(super) mod detail;
 pub(super) mod packing;
+mod payments;
 pub(super) mod recipient;
 pub(super) mod record;
 pub(super) mod slip;
@@ -24,6 +26,7 @@ use domain::order::{Latest, ListPosition, Order};
 use domain::{Fulfilment, OrderNumber, Problem, ProblemKind};
 use futures::future::join_all;
 use futures::stream;
+use order_rules::tasks::ToDo;
 use order_rules::work_list::{WorkList, WorkQuery};
 use serde::Deserialize;
 use serve::input::parse_pairs;
@@ -99,6 +102,15 @@ const fn state_name(texts: Texts, state: Fulfilment) -> &'static str {
         Fulfilment::Packed => texts.desk_orders().packed(),
         Fulfilment::Shipped => texts.desk_orders().shipped(),
         Fulfilment::Cancelled => texts.desk_orders().cancelled(),
+    }
+}
+
+/// Like [`state_name`], but tells orders apart that wait for their payment in advance.
+fn order_state_name(texts: Texts, order: &Order) -> &'static str {
+    if ToDo::AdvancePayment.applies_to(order) {
+        texts.desk_payments().awaited()
+    } else {
+        state_name(texts, order.fulfilment())
     }
 }
 
@@ -184,7 +196,7 @@ pub(super) async fn list(shop: Data<Shop>, request: HttpRequest) -> Result<HttpR
     let row = |order: &Order| Row {
         number: order.number,
         when: texts.moment(order.created_ms, shop.settings.current().zone()),
-        reached: state_name(texts, order.fulfilment()),
+        reached: order_state_name(texts, order),
         is_possibly_late: withdrawal::is_possibly_late(order, shop.settings.current().zone()),
         lines: texts.titles(order.open_lines().count() as u64),
         total: texts.money(order.total_cents(), &shop.currency),
@@ -194,11 +206,16 @@ pub(super) async fn list(shop: Data<Shop>, request: HttpRequest) -> Result<HttpR
         href: state.map_or("/desk/orders".to_owned(), |state| format!("/desk/orders?state={state}")),
         chosen: to_do.is_none() && state == fulfilment,
     };
+    let awaited = Choice {
+        name: texts.desk_payments().awaited(),
+        href: format!("/desk/orders?to_do={}", ToDo::AdvancePayment.queue()),
+        chosen: to_do == Some(ToDo::AdvancePayment),
+    };
     let state = fulfilment.map_or_else(String::new, |state| format!("?state={state}"));
     let page = OrdersPage {
         frame: frame(&request, texts.desk().orders()),
         desk: DeskFrame::new(&shop, &session, "orders"),
-        states: std::iter::once(None).chain(Fulfilment::ALL.map(Some)).map(choice).collect(),
+        states: std::iter::once(None).chain(Fulfilment::ALL.map(Some)).map(choice).chain([awaited]).collect(),
         heading: work_list.map(|list| work_lists::heading(texts, list)),
         orders: orders.iter().map(row).collect(),
         export: to_do.is_none().then(|| format!("/desk/orders.csv{state}")),

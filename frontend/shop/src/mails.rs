@@ -12,6 +12,7 @@ pub(crate) use order_mail::order_mail;
 pub use order_mail::wording;
 
 use crate::orders::lookups::FoundOrder;
+use crate::settings::legal_text::Paragraph;
 use crate::settings::{Setting, ShopSettings};
 use askama::Template;
 use mail::Letter;
@@ -27,6 +28,8 @@ struct Draft {
     paragraphs: Vec<String>,
     /// The label and the address of its link.
     link: (&'static str, String),
+    /// The title and the content of each legal text below the link.
+    appendices: Vec<(&'static str, Vec<Paragraph>)>,
     signature: String,
 }
 
@@ -38,6 +41,7 @@ impl Draft {
             subject: subject.into(),
             paragraphs: Vec::new(),
             link: (label, settings.link(path)),
+            appendices: Vec::new(),
             signature: signature.join("\n"),
         }
     }
@@ -45,7 +49,13 @@ impl Draft {
     /// Returns the mail, with a random id.
     fn letter(self, to: &str) -> Letter {
         let (label, link) = &self.link;
-        let text = format!("{}\n\n{label}:\n{link}\n\n-- \n{}\n", self.paragraphs.join("\n\n"), self.signature);
+        let mut blocks = self.paragraphs.clone();
+        blocks.push(format!("{label}:\n{link}"));
+        for (title, paragraphs) in &self.appendices {
+            blocks.push(format!("{title}\n{}", "=".repeat(title.chars().count())));
+            blocks.extend(paragraphs.iter().map(|paragraph| paragraph.lines.join("\n")));
+        }
+        let text = format!("{}\n\n-- \n{}\n", blocks.join("\n\n"), self.signature);
         Letter {
             id: Uuid::new_v4().to_string(),
             to: to.into(),

@@ -2,6 +2,7 @@
 //!
 //! The crate `order-rules` decides what an order accepts, and which tasks follow from it.
 
+pub mod balance;
 pub mod corrections;
 pub mod document_text;
 mod invoices;
@@ -11,6 +12,7 @@ mod outbox;
 pub mod packing;
 mod payments;
 mod personal_data;
+pub mod progress;
 mod reports;
 mod taxes;
 pub mod withdrawals;

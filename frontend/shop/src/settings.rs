@@ -7,6 +7,7 @@ mod cipher;
 mod delivery;
 mod edit;
 mod history;
+pub mod legal_text;
 mod mail_texts;
 mod mistakes;
 pub mod payments;

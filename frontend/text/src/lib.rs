@@ -15,6 +15,7 @@ mod macros;
 mod names;
 mod plural;
 mod stock;
+pub mod typed_amounts;
 
 pub use language::Language;
 pub use plural::{Plural, PluralCategory};

@@ -24,6 +24,12 @@ pub(super) async fn record_event(
     Ok(Json(app.events.record_event(stored.order.id, request.into_inner()).await?))
 }
 
+/// Cancels an order if its payment in advance is overdue, and returns the order.
+pub(super) async fn lapse(_: Insider, app: Data<AppState>, name: Path<String>) -> Result<Json<Order>, Refusal> {
+    let stored = find(&app, &name).await?;
+    Ok(Json(app.events.lapse_order(stored.order.id).await?))
+}
+
 /// Leases due tasks to a frontend.
 pub(super) async fn lease(_: Insider, app: Data<AppState>) -> Result<Json<Vec<(Order, Task)>>, Refusal> {
     Ok(Json(app.tasks.lease_tasks().await?))

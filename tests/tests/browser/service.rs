@@ -115,7 +115,15 @@ impl Journey<'_> {
         self.opens_first_work(["Orders to pack", "Zu packen"]).await;
         self.submits("packed", ["is packed", "ist gepackt"]).await;
         self.submits("shipped", ["is shipped", "ist ausgeliefert"]).await;
-        self.submits("paid", ["Paid: ", "Bezahlt: "]).await;
+        self.submits("paid", ["Payment, Transfer: ", "Zahlung, Überweisung: "]).await;
+    }
+
+    async fn staff_hand_over_against_payment(&self) {
+        self.opens_first_work(["Orders to pack", "Zu packen"]).await;
+        self.submits("packed", ["is packed", "ist gepackt"]).await;
+        self.checks(["Hand over and mark as paid", "Aushändigen und als bezahlt markieren"]).await;
+        self.submits("handed-over", ["is shipped", "ist ausgeliefert"]).await;
+        self.checks(["Payment, Card: ", "Zahlung, Karte: "]).await;
     }
 
     async fn guest_withdraws_and_is_refunded(&self, order: &str) {
@@ -139,8 +147,8 @@ impl Journey<'_> {
         self.reads(["(withdrawn)", "(widerrufen)"]).await;
         self.opens_first_work(["Withdrawals", "Widerrufe"]).await;
         self.checks(["Record the return", "Rückgabe speichern"]).await;
-        self.submits("returned", ["Mark as refunded: 14.60", "Als erstattet markieren: 14,60"]).await;
-        self.submits("refunded", ["Refunded in total: ", "Insgesamt erstattet: "]).await;
+        self.submits("returned", ["To be refunded", "Noch zu erstatten"]).await;
+        self.submits("refunded", ["Refund, Transfer: ", "Erstattung, Überweisung: "]).await;
         for text in [
             ["We received your withdrawal", "Ihr Widerruf ist am"],
             ["Refunded in total: 14.60", "Insgesamt erstattet: 14,60"],
@@ -158,7 +166,7 @@ impl Journey<'_> {
         self.begins_checkout(&[1], "member@example.org").await;
         self.browser.clicks("#order").await;
         self.reads(["Cancel books", "Bücher stornieren"]).await;
-        self.staff_pack_hand_over_and_take_the_money().await;
+        self.staff_hand_over_against_payment().await;
         self.service.mail("member@example.org", ["Come by before six.", "zur Abholung bereit"][self.language]).await;
         let downloads = tempfile::tempdir().expect("a directory");
         self.browser

@@ -41,6 +41,11 @@ impl Orders {
         self.at_first(&paths::order_step(number), &step, PATIENT_TIMEOUT).await
     }
 
+    /// Cancels an order if its payment in advance is overdue, and returns it.
+    pub async fn lapse_order(&self, number: OrderNumber) -> Result<Order, Problem> {
+        self.at_first(&paths::order_lapse(number), &(), PATIENT_TIMEOUT).await
+    }
+
     /// Adds an event to an order.
     pub async fn record_event(&self, number: OrderNumber, request: EventRequest) -> Result<Order, Problem> {
         self.at_first(&paths::order_event(number), &request, PATIENT_TIMEOUT).await

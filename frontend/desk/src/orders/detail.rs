@@ -1,7 +1,8 @@
 //! `/desk/orders/{number}`: an order with its customer, documents and history, and the forms for its next steps.
 
+use super::payments::{self, Payments};
 use super::withdrawal::{self, WithdrawalSection};
-use super::{href, load, recipient, state_name};
+use super::{href, load, order_state_name, recipient, state_name};
 use crate::access::{redirect_to_sign_in, session};
 use crate::page::{DeskFrame, Notice, frame};
 use actix_web::http::StatusCode;
@@ -11,7 +12,8 @@ use askama::Template;
 use domain::event::{Disposal, Event, EventKind, MailOutcome};
 use domain::order::Order;
 use domain::{Fulfilment, ItemId, Problem, ProblemKind};
-use order_rules::events::{payment_amounts, returnable};
+use order_rules::advance_payment;
+use order_rules::events::returnable;
 use shop::desk::OperatorSession;
 use shop::orders::document_text;
 use shop::orders::packing::{awaits_cancellation, copies_to_pack};
@@ -40,6 +42,7 @@ struct OrderPage {
     recipient: Vec<recipient::Fact>,
     upkeep: recipient::Upkeep,
     actions: Vec<Action>,
+    payments: Payments,
     returns: Vec<ReturnForm>,
     withdrawals: WithdrawalSection,
     /// The address and the title of each document.
@@ -115,10 +118,10 @@ pub(super) async fn show_result(
             Ok(see_other(&format!("{}?done={done}", href(&order))))
         }
         Err(problem) => {
-            let text = if problem.kind == ProblemKind::OrderChanged {
-                visitor::texts(request).desk_orders().order_changed()
-            } else {
-                &problem.detail
+            let text = match problem.kind {
+                ProblemKind::OrderChanged => visitor::texts(request).desk_orders().order_changed(),
+                ProblemKind::NotPaid => visitor::texts(request).desk_payments().not_packed(),
+                _ => &problem.detail,
             };
             let order = load(shop, number).await?;
             Ok(render(shop, request, session, &order, status_of(&problem), Some(Notice::refusal(text))).await)
@@ -147,14 +150,15 @@ pub(super) async fn render(
     let page = OrderPage {
         frame: frame(request, texts.order_name(order)),
         desk: DeskFrame::new(shop, session, "orders"),
-        title: format!("{}: {}", texts.order_name(order), state_name(texts, order.fulfilment())),
+        title: format!("{}: {}", texts.order_name(order), order_state_name(texts, order)),
         href: href(order),
         also: (!also.is_empty()).then(|| texts.orders().other_numbers(also.join(", "))),
         totals: Totals::from_order(texts, &shop.currency, order),
         is_delivery: order.is_delivery(),
         recipient: recipient::facts(texts, order, customer.as_ref()),
         upkeep: recipient::Upkeep::new(shop, texts, order),
-        actions: actions(shop, texts, order),
+        actions: actions(texts, order),
+        payments: Payments::new(shop, texts, order),
         returns: lines.iter().map(return_form).filter(|form| form.max > 0).collect(),
         withdrawals: WithdrawalSection::new(texts, shop.settings.current().zone(), order, &lines),
         documents: document::links(texts, order, &href(order)),
@@ -166,7 +170,7 @@ pub(super) async fn render(
     private_page(status, &page)
 }
 
-fn actions(shop: &Shop, texts: Texts, order: &Order) -> Vec<Action> {
+fn actions(texts: Texts, order: &Order) -> Vec<Action> {
     let is_withdrawn = awaits_cancellation(order);
     let step = |to: &Fulfilment| {
         let (label, hint) = match to {
@@ -188,28 +192,11 @@ fn actions(shop: &Shop, texts: Texts, order: &Order) -> Vec<Action> {
             },
         }
     };
-    let record = |what: &str, cents: u64, label, hint| Action {
-        path: "/record",
-        hidden: vec![("what", what.into()), ("cents", cents.to_string())],
-        label,
-        hint,
-    };
-    let (refund, money) = (order.refund_due_cents(), |cents| texts.money(cents, &shop.currency));
-    let payments = payment_amounts(order)
-        .into_iter()
-        .map(|cents| record("paid", cents, texts.desk_orders().mark_paid(money(cents)), ""));
-    let others = [(refund > 0).then(|| {
-        record(
-            "refunded",
-            order.refunded_cents() + refund,
-            texts.desk_orders().mark_refunded(money(refund)),
-            texts.desk_orders().refund_hint(),
-        )
-    })];
     // The first action is the one that the page recommends.
     let mut steps = order.fulfilment().next().to_vec();
+    steps.retain(|to| *to != Fulfilment::Packed || !advance_payment::is_awaited(order));
     steps.sort_by_key(|to| is_withdrawn && *to != Fulfilment::Cancelled);
-    steps.iter().map(step).chain(payments).chain(others.into_iter().flatten()).collect()
+    steps.iter().map(step).collect()
 }
 
 fn history(texts: Texts, shop: &Shop, order: &Order, lines: &[OrderLine]) -> Vec<(Moment, String)> {
@@ -219,6 +206,9 @@ fn history(texts: Texts, shop: &Shop, order: &Order, lines: &[OrderLine]) -> Vec
         Some(item) => {
             let copies = order.cancelled_units(step);
             (step.at_ms, format!("{}: {copies} × {}", texts.desk_orders().cancelled(), title(item)))
+        }
+        None if step.to == Fulfilment::Cancelled && advance_payment::has_lapsed(order) => {
+            (step.at_ms, texts.desk_payments().lapsed().into())
         }
         None => (step.at_ms, state_name(texts, step.to).into()),
     }));
@@ -242,8 +232,8 @@ fn describe<'a>(
     match event {
         EventKind::Paid(cents) => texts.orders().paid(texts.money(*cents, currency)),
         EventKind::Refunded(cents) => texts.orders().refunded(texts.money(*cents, currency)),
-        EventKind::Booked(booking) => texts.orders().paid(texts.signed_money(booking.takings(), currency)),
-        EventKind::Reversed(booking) => texts.orders().paid(texts.signed_money(-booking.takings(), currency)),
+        EventKind::Booked(booking) => payments::describe(texts, currency, *booking),
+        EventKind::Reversed(booking) => texts.desk_payments().reversal(payments::describe(texts, currency, *booking)),
         EventKind::Assessed(_) => texts.tax().assessed().into(),
         EventKind::Exempted(Some(reason)) => texts.tax().no_tax(texts.exemption(*reason)),
         EventKind::Exempted(None) => texts.tax().exemption_removed().into(),
@@ -264,6 +254,10 @@ fn describe<'a>(
             }
             None => document_text::title(texts, document),
         },
+        EventKind::Enclosed(mail, index) => {
+            let document = order.valid_document(*index).map(domain::billing::Document::number).unwrap_or_default();
+            texts.desk_payments().enclosed(document, subject(*mail))
+        }
         EventKind::Mailed(mail, MailOutcome::Accepted, _) => texts.desk_orders().mail_sent(subject(*mail)),
         EventKind::Mailed(mail, MailOutcome::Refused, detail) => recipient::refused_mail(texts, *mail, detail),
         EventKind::Mailed(mail, MailOutcome::NoServer, _) => texts.desk_orders().mail_skipped(subject(*mail)),

@@ -1,4 +1,5 @@
-//! `/desk/orders/{number}/record`: staff record a payment, a return or a refund, or send mails again.
+//! `/desk/orders/{number}/record`: staff record a return, or send mails again. Programs also mark an order as paid or
+//! refunded here; the page uses `bookings.rs` for that.
 
 use super::detail::show_result;
 use super::load;
@@ -47,8 +48,8 @@ pub(crate) async fn submit(
     let session = form_session(&shop, &request, &form.token)?;
     let order = load(&shop, &number).await?;
     let result = match (form.what.as_str(), form.returned_copies()) {
-        ("paid", _) => shop.orders.record_payment(&order, form.cents, session.who()).await,
-        ("refunded", _) => shop.orders.record_refund(&order, form.cents, session.who()).await,
+        ("paid", _) => shop.orders.mark_paid(&order, form.cents, session.who()).await,
+        ("refunded", _) => shop.orders.mark_refunded(&order, form.cents, session.who()).await,
         ("returned", Some(copies)) => shop.orders.record_return(&order, copies, session.who()).await,
         ("resend", _) => shop.orders.resend_mails(order).await,
         _ => Err(Problem::missing("what", "The form is incomplete: nothing was recorded.")),

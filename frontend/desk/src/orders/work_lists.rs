@@ -20,6 +20,7 @@ pub(crate) fn heading(texts: Texts, list: WorkList) -> &'static str {
         WorkList::ToDo(ToDo::Withdrawal) => texts.desk_today().withdrawals(),
         WorkList::ToDo(ToDo::Refund) => texts.desk_today().refunds(),
         WorkList::ToDo(ToDo::Payment) => texts.desk_today().unpaid(),
+        WorkList::ToDo(ToDo::AdvancePayment) => texts.desk_payments().awaited(),
         WorkList::ToDo(ToDo::RefusedMail) => texts.desk_today().refused_mails(),
         WorkList::ToDo(ToDo::WaitingMail) => texts.desk_today().waiting_mails(),
     }

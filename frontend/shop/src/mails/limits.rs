@@ -55,8 +55,8 @@ impl RecipientLimits {
 /// Whether a visitor can cause this mail without any step of staff.
 const fn is_counted(mail: Mail) -> bool {
     match mail {
-        Mail::Received | Mail::Changed(_) | Mail::Cancelled | Mail::Withdrawn(_) => true,
-        Mail::Ready | Mail::Sent | Mail::Refunded(_) => false,
+        Mail::Received | Mail::Changed(_) | Mail::Cancelled | Mail::Lapsed | Mail::Withdrawn(_) => true,
+        Mail::Ready | Mail::Sent | Mail::Paid(_) | Mail::Refunded(_) | Mail::Document(_) => false,
     }
 }
 

@@ -2,13 +2,17 @@
 
 use super::Draft;
 use crate::customers::one_line;
-use crate::settings::{Setting, ShopSettings};
+use crate::orders::balance::{Balance, Fact, PaymentRequest};
+use crate::orders::packing::last_day_to_collect;
+use crate::orders::{document_text, progress};
+use crate::settings::{Setting, ShopSettings, legal_text};
 use crate::totals::Totals;
 use domain::calendar::Zone;
 use domain::event::Mail;
 use domain::order::Order;
 use domain::sale::SoldLine;
 use mail::Letter;
+use order_rules::tasks::enclosures::enclosed;
 use public_api::customer::Customer;
 use text::Texts;
 
@@ -22,6 +26,10 @@ pub const fn wording(texts: Texts, mail: Mail) -> (&'static str, &'static str, &
         Mail::Cancelled => ("cancelled", texts.mails().cancelled_subject(), texts.mails().cancelled_text()),
         Mail::Withdrawn(_) => ("withdrawn", texts.mails().withdrawn_subject(), texts.mails().withdrawn_text()),
         Mail::Refunded(_) => ("refunded", texts.mails().refunded_subject(), texts.mails().refunded_text()),
+        Mail::Paid(_) => ("paid", texts.mails().paid_subject(), texts.mails().paid_text()),
+        Mail::Lapsed => ("lapsed", texts.mails().lapsed_subject(), texts.mails().lapsed_text()),
+        Mail::Document(0) => ("invoice", texts.mails().invoice_subject(), texts.mails().invoice_text()),
+        Mail::Document(_) => ("credit", texts.mails().credit_subject(), texts.mails().credit_text()),
     }
 }
 
@@ -38,24 +46,27 @@ pub(crate) fn order_mail(
     let mut paragraphs = vec![
         texts.mails().greeting(one_line(customer.name.as_str())),
         settings.mails().get(name, texts.language).unwrap_or(default).into(),
+        next_step(settings, texts, order, mail),
         details(texts, currency, settings.zone(), order, mail).join("\n"),
+        attachments(texts, order, mail),
     ];
+    paragraphs.extend(payment_paragraphs(settings, texts, currency, order, mail));
+    paragraphs.retain(|paragraph| !paragraph.is_empty());
     if order.is_delivery() && matches!(mail, Mail::Received | Mail::Sent) {
         // Without empty lines, which would let a visitor write paragraphs in the shop's name.
         let lines =
             texts.address_label(customer).into_iter().map(|line| one_line(&line)).filter(|line| !line.is_empty());
         paragraphs.push(lines.collect::<Vec<_>>().join("\n"));
     }
-    if mail == Mail::Received {
-        // The customer gets the terms that were valid at the time, in a form that the shop can't change later.
-        let terms = settings.pages().filter(|page| matches!(page, Setting::Terms | Setting::Withdrawal));
-        paragraphs.extend(terms.map(|page| format!("{}\n{}", page.page_title(texts), settings.text(page))));
-    }
+    // The customer gets the terms that were valid at the time, in a form that the shop can't change later.
+    let terms =
+        settings.pages().filter(|page| mail == Mail::Received && matches!(page, Setting::Terms | Setting::Withdrawal));
+    let appendices = terms.map(|page| (page.page_title(texts), legal_text::paragraphs(settings.text(page)))).collect();
     let subject = format!("{subject}: {}", order.number.short());
     let draft = Draft::new(settings, texts, &subject, (texts.mails().order_link(), &format!("/orders/{}", order.id)));
     // A hash, because mail servers log the Message-ID, and the order's id is a secret.
     let id = blake3::hash(serde_json::json!([order.id, mail]).to_string().as_bytes()).to_hex()[..32].to_owned();
-    Letter { id, ..Draft { paragraphs, ..draft }.letter(customer.email.as_str()) }
+    Letter { id, ..Draft { paragraphs, appendices, ..draft }.letter(customer.email.as_str()) }
 }
 
 /// Returns the books and amounts that a mail is about, line by line.
@@ -65,7 +76,7 @@ fn details(texts: Texts, currency: &str, zone: &Zone, order: &Order, mail: Mail)
         format!("{units} × {}: {}", texts.sold_title(order, line.item), texts.money(line.cost.times(units), currency))
     };
     match mail {
-        Mail::Refunded(cents) => vec![texts.orders().refunded(texts.money(cents, currency))],
+        Mail::Refunded(_) => vec![texts.orders().refunded(texts.money(order.refunded_cents(), currency))],
         Mail::Withdrawn(at_ms) => {
             let mut lines = Vec::new();
             for (_, withdrawal) in order.withdrawals().filter(|(recorded_ms, _)| *recorded_ms == at_ms) {
@@ -74,6 +85,49 @@ fn details(texts: Texts, currency: &str, zone: &Zone, order: &Order, mail: Mail)
             }
             lines
         }
-        _ => order.ordered().lines.iter().map(book).chain(Totals::from_order(texts, currency, order).lines()).collect(),
+        Mail::Received
+        | Mail::Paid(_)
+        | Mail::Changed(_)
+        | Mail::Ready
+        | Mail::Sent
+        | Mail::Cancelled
+        | Mail::Lapsed
+        | Mail::Document(_) => {
+            order.ordered().lines.iter().map(book).chain(Totals::from_order(texts, currency, order).lines()).collect()
+        }
     }
+}
+
+/// Returns what happens next, if the first paragraph can't know it.
+fn next_step(settings: &ShopSettings, texts: Texts, order: &Order, mail: Mail) -> String {
+    match (mail, last_day_to_collect(settings, order)) {
+        (Mail::Ready, Some(day)) => texts.mails().collect_by(texts.day(day)),
+        (Mail::Paid(_), _) => progress::outlook(settings, texts, order).join(" "),
+        _ => String::new(),
+    }
+}
+
+/// Returns a line for each document of a mail.
+fn attachments(texts: Texts, order: &Order, mail: Mail) -> String {
+    let line = |document| texts.mails().attached(document_text::title(texts, document));
+    enclosed(order, mail).into_iter().map(line).collect::<Vec<_>>().join("\n")
+}
+
+/// Returns what is paid and open, and how to pay it.
+fn payment_paragraphs(settings: &ShopSettings, texts: Texts, currency: &str, order: &Order, mail: Mail) -> Vec<String> {
+    let lines = |facts: &[Fact]| {
+        let line =
+            |Fact { label, value }: &Fact| format!("{label}:{}{value}", if value.contains('\n') { "\n" } else { " " });
+        facts.iter().map(line).collect::<Vec<_>>().join("\n")
+    };
+    let Balance { mut settled, refund_due, .. } = Balance::new(texts, currency, order);
+    match mail {
+        Mail::Withdrawn(_) => return Vec::new(),
+        Mail::Refunded(_) => settled.clear(),
+        _ => (),
+    }
+    settled.extend(refund_due);
+    let request = PaymentRequest::new(settings, texts, currency, order);
+    let request = request.map(|request| format!("{}\n{}", request.sentence, lines(&request.facts)));
+    std::iter::once(lines(&settled)).chain(request).collect()
 }

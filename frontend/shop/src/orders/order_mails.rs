@@ -7,8 +7,9 @@ use domain::billing::Document;
 use domain::event::{EventKind, Mail, MailOutcome};
 use domain::mail_detail::{MailDetail, MailRefusal};
 use domain::order::Order;
-use domain::{Problem, ProblemKind};
+use domain::{OperatorName, Problem, ProblemKind};
 use mail::{Letter, SendError};
+use order_rules::tasks::enclosures::{enclosed, is_carrier, unenclosed};
 use order_rules::tasks::{Task, missed_mails};
 use text::ENGLISH;
 
@@ -38,6 +39,7 @@ impl OrderService {
     /// Writes a mail about an order. An error means that it has to be tried again.
     pub(super) async fn prepare_order_mail(&self, order: &Order, mail: Mail) -> Result<OrderMail, Problem> {
         let settings = self.settings.loaded().await?;
+        let order = &self.enclose_documents(order.clone(), mail).await?;
         let Some(id) = order.customer_id().filter(|_| settings.sender().is_some()) else {
             return Ok(OrderMail::Unsendable(MailOutcome::NoServer));
         };
@@ -49,15 +51,30 @@ impl OrderService {
             // A mail program drops a Message-ID that it has seen, and both addresses may lead to it.
             letter.id = format!("{}-{}", letter.id, order.email_correction_number());
         }
-        self.attach_invoices(&mut letter, order, mail).await?;
+        for number in enclosed(order, mail).into_iter().map(Document::number) {
+            letter.pdfs.push((format!("{number}.pdf"), self.document_text(order, &number).await?.to_pdf()));
+        }
         Ok(OrderMail::Ready { letter, to: customer.email })
     }
 
-    async fn attach_invoices(&self, letter: &mut Letter, order: &Order, mail: Mail) -> Result<(), Problem> {
-        for number in attachments(order, mail) {
-            letter.pdfs.push((format!("{number}.pdf"), self.document_text(order, &number).await?.to_pdf()));
+    /// Gives a mail the documents that no other one carries, and returns the order.
+    async fn enclose_documents(&self, mut order: Order, mail: Mail) -> Result<Order, Problem> {
+        if !is_carrier(mail) {
+            return Ok(order);
         }
-        Ok(())
+        while let Some(due) = order.document_due() {
+            match self.issue_document(&order).await {
+                Ok(issued) if issued.valid_document(due.index).is_some() => order = issued,
+                Err(problem) if !problem.definite => return Err(problem),
+                // The document may wait for days. It gets a mail of its own then.
+                Ok(_) | Err(_) => break,
+            }
+        }
+        let indexes: Vec<usize> = unenclosed(&order).into_iter().map(|document| document.index).collect();
+        for index in indexes {
+            order = self.record_event(&order, EventKind::Enclosed(mail, index), OperatorName::default()).await?;
+        }
+        Ok(order)
     }
 
     /// Sends a mail about an order at once, because staff ask for it. An error means that they have to try again.
@@ -88,14 +105,4 @@ pub(super) fn mail_event(order: &Order, mail: Mail, outcome: MailOutcome, error:
         SendError::Server(_) => None,
     });
     EventKind::Mailed(mail, outcome, MailDetail { correction: order.email_correction_number(), refusal })
-}
-
-/// Returns the numbers of the documents that a mail carries: the invoice, or all credit notes.
-fn attachments(order: &Order, mail: Mail) -> Vec<String> {
-    let indexes = match mail {
-        Mail::Ready | Mail::Sent => 0..1,
-        Mail::Cancelled | Mail::Refunded(_) => 1..usize::MAX,
-        Mail::Received | Mail::Changed(_) | Mail::Withdrawn(_) => 0..0,
-    };
-    indexes.map_while(|index| order.valid_document(index)).map(Document::number).collect()
 }

@@ -1,4 +1,4 @@
-//! Does the tasks of orders: mails, invoices and credit notes, restocking and erasure. `order_rules::tasks` decides which are open.
+//! Does the tasks of orders: mails, invoices and credit notes, restocking, lapses and erasure. `order_rules::tasks` decides which are open.
 //!
 //! A task is done first and recorded afterwards. After a crash in between it is done again, with the same Message-ID or
 //! idempotency key.
@@ -61,6 +61,7 @@ impl OrderService {
     pub(super) async fn do_task(&self, order: &Order, task: Task) -> Result<Order, Problem> {
         let done = match task {
             Task::Issue(_) => return self.issue_document(order).await,
+            Task::Lapse => return self.orders.lapse_order(order.number).await,
             Task::Mail(mail) => self.resend_order_mail(order, mail).await?,
             Task::Restock(one) => self.restock(order, one).await.map(|()| EventKind::Restocked(one))?,
             Task::Erase => self.lookups.forget(order).await.map(|()| EventKind::Erased)?,

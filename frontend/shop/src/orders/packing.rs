@@ -1,6 +1,10 @@
 //! Staff pack, ship or cancel an order. The catalog that sold it decides (`crates/stock/src/fulfil.rs`).
 
 use super::OrderService;
+use crate::settings::ShopSettings;
+use domain::booking::Booking;
+use domain::calendar::{Date, add_days};
+use domain::event::EventKind;
 use domain::order::Order;
 use domain::{Fulfilment, OperatorName, Problem, ProblemKind};
 
@@ -17,6 +21,14 @@ pub struct StaffStep<'a> {
     pub by: &'a OperatorName,
 }
 
+impl StaffStep<'_> {
+    /// If the lines have changed, the parcel may contain a book that the customer no longer wants.
+    fn has_other_lines(self) -> bool {
+        self.shown_lines.is_some_and(|lines| lines != lines_to_pack(self.order))
+            || self.shown_copies.is_some_and(|copies| copies != copies_to_pack(self.order))
+    }
+}
+
 #[expect(clippy::missing_errors_doc, reason = "the type describes them")]
 impl OrderService {
     /// Brings an order into another state, and returns it.
@@ -30,6 +42,19 @@ impl OrderService {
         }?;
         self.do_visible_tasks(&order).await;
         Ok(order)
+    }
+
+    /// Records the payment of what is open, and marks the order as handed over. After a failure in between, the same call does
+    /// the rest.
+    pub async fn hand_over_against(&self, step: StaffStep<'_>, payment: Booking) -> Result<Order, Problem> {
+        let is_repetition = step.order.has_event(&EventKind::Booked(payment));
+        let is_as_shown =
+            step.order.fulfilment() == Fulfilment::Packed && payment.cents == step.order.payment_due_cents();
+        if step.has_other_lines() || !(is_repetition || is_as_shown) {
+            return Err(Problem::definite(409, ProblemKind::OrderChanged, ""));
+        }
+        let order = self.record_booking(step.order, payment, step.by).await?;
+        self.advance_order(StaffStep { order: &order, ..step }, Fulfilment::Shipped).await
     }
 
     /// Marks an order as packed. Its invoice is then due, and a customer who collects it gets a mail.
@@ -51,9 +76,7 @@ impl OrderService {
     }
 
     async fn take_step(&self, step: StaffStep<'_>, to: Fulfilment) -> Result<Order, Problem> {
-        // If the lines have changed, the parcel may contain a book that the customer no longer wants.
-        let has_other_lines = step.shown_lines.is_some_and(|lines| lines != lines_to_pack(step.order));
-        if has_other_lines || step.shown_copies.is_some_and(|copies| copies != copies_to_pack(step.order)) {
+        if step.has_other_lines() {
             return Err(Problem::definite(409, ProblemKind::OrderChanged, ""));
         }
         Ok(self.orders.advance_order(step.order.number, to, step.by).await?.order)
@@ -73,4 +96,10 @@ pub fn lines_to_pack(order: &Order) -> usize {
 /// Whether the customer has withdrawn from all books before they left the shop.
 pub fn awaits_cancellation(order: &Order) -> bool {
     order.fulfilment().next().contains(&Fulfilment::Cancelled) && lines_to_pack(order) == 0
+}
+
+/// Returns the day until which the shop keeps an order that is ready for collection; `None` for any other.
+pub fn last_day_to_collect(settings: &ShopSettings, order: &Order) -> Option<Date> {
+    let is_ready = order.fulfilment() == Fulfilment::Packed && !order.is_delivery();
+    is_ready.then(|| add_days(settings.zone().day(order.reached_ms()), settings.collection_days().into()))
 }

@@ -1,17 +1,36 @@
-//! Staff record the payment of an order, returned books, and refunds. `domain::billing` computes the amounts.
+//! Staff record payments, refunds and returned books. `domain::booking` computes what remains open.
 
 use super::OrderService;
+use domain::booking::{Booking, Direction};
 use domain::event::{EventKind, Return};
 use domain::order::Order;
-use domain::{OperatorName, Problem};
+use domain::{OperatorName, Problem, ProblemKind};
+use order_rules::events::payment_amounts;
 
 #[expect(clippy::missing_errors_doc, reason = "the type describes them")]
 impl OrderService {
-    /// Records that the customer has paid. That issues the invoice, if the order has none yet.
-    pub async fn record_payment(&self, order: &Order, cents: u64, by: &OperatorName) -> Result<Order, Problem> {
-        // An anonymous order gets no invoice, so this is its last chance to get the rates of the day.
-        let order = self.assess(order).await?;
-        self.record_for_staff(&order, EventKind::Paid(cents), by).await
+    /// Records a payment or a refund. A payment in full issues the invoice, if the order has none yet.
+    pub async fn record_booking(&self, order: &Order, booking: Booking, by: &OperatorName) -> Result<Order, Problem> {
+        // An anonymous order gets no invoice, so its first payment is the last chance to get the rates of the day.
+        let order = if order.paid_cents() == 0 { self.assess(order).await? } else { order.clone() };
+        self.record_for_staff(&order, EventKind::Booked(booking), by).await
+    }
+
+    /// Takes a booking back as a slip. Its mail is not sent, if it is still in the outbox.
+    pub async fn reverse_booking(&self, order: &Order, booking: Booking, by: &OperatorName) -> Result<Order, Problem> {
+        self.record_for_staff(order, EventKind::Reversed(booking), by).await
+    }
+
+    /// Records the payment of the whole amount, without a method. A form that is sent twice counts once.
+    pub async fn mark_paid(&self, order: &Order, cents: u64, by: &OperatorName) -> Result<Order, Problem> {
+        if order
+            .valid_bookings(Direction::Payment)
+            .any(|one| one.booking.method.is_none() && one.booking.cents == cents)
+        {
+            return Ok(order.clone());
+        }
+        let cents = payment_amounts(order).into_iter().find(|amount| *amount == cents).ok_or_else(outdated)?;
+        self.record_booking(order, next_booking(order, Direction::Payment, cents), by).await
     }
 
     /// Records that books came back. Copies for the shelf go on sale again, and credited ones get a credit note.
@@ -19,9 +38,20 @@ impl OrderService {
         self.record_for_staff(order, EventKind::Returned(copies), by).await
     }
 
-    /// Records a refund. `total_cents` includes the earlier ones, so a form that is sent twice counts once.
-    pub async fn record_refund(&self, order: &Order, total_cents: u64, by: &OperatorName) -> Result<Order, Problem> {
-        self.record_for_staff(order, EventKind::Refunded(total_cents), by).await
+    /// Records the refund that is due, without a method. `total_cents` includes the earlier ones, so a form that is sent twice
+    /// counts once.
+    pub async fn mark_refunded(&self, order: &Order, total_cents: u64, by: &OperatorName) -> Result<Order, Problem> {
+        let mut totals = order.valid_bookings(Direction::Refund).scan(0, |total, one| {
+            *total += one.booking.cents;
+            Some(*total)
+        });
+        if totals.any(|total| total == total_cents) {
+            return Ok(order.clone());
+        }
+        if total_cents != order.refunded_cents() + order.refund_due_cents() {
+            return Err(outdated());
+        }
+        self.record_booking(order, next_booking(order, Direction::Refund, order.refund_due_cents()), by).await
     }
 
     async fn record_for_staff(&self, order: &Order, event: EventKind, by: &OperatorName) -> Result<Order, Problem> {
@@ -29,4 +59,12 @@ impl OrderService {
         self.do_visible_tasks(&order).await;
         Ok(order)
     }
+}
+
+fn next_booking(order: &Order, direction: Direction, cents: u64) -> Booking {
+    Booking { before: order.bookings().len(), direction, cents, method: None }
+}
+
+fn outdated() -> Problem {
+    Problem::definite(409, ProblemKind::OrderChanged, "This amount is not due: nothing was recorded.")
 }

@@ -9,8 +9,20 @@ pub struct MailTexts(Vec<(&'static str, Language, String)>);
 
 impl MailTexts {
     /// The names of the mails.
-    pub const NAMES: [&str; 8] =
-        ["received", "changed", "ready", "sent", "cancelled", "withdrawn", "refunded", "password"];
+    pub const NAMES: [&str; 12] = [
+        "received",
+        "paid",
+        "changed",
+        "ready",
+        "sent",
+        "cancelled",
+        "lapsed",
+        "withdrawn",
+        "refunded",
+        "invoice",
+        "credit",
+        "password",
+    ];
 
     /// The shop's text for this mail, if it has one.
     pub fn get(&self, name: &str, language: Language) -> Option<&str> {

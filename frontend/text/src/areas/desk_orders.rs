@@ -40,11 +40,6 @@ texts! {
         order_changed:
             en "The order has changed meanwhile, so nothing was recorded. Please check it again.",
             de "Die Bestellung hat sich inzwischen geändert, nichts wurde gespeichert. Bitte prüfen Sie sie erneut.";
-        mark_paid(amount): en "Mark as paid: {amount}", de "Als bezahlt markieren: {amount}";
-        mark_refunded(amount): en "Mark as refunded: {amount}", de "Als erstattet markieren: {amount}";
-        refund_hint:
-            en "Pay the money back first. This only records it and tells the customer.",
-            de "Zahlen Sie das Geld zuerst zurück. Hier wird es nur vermerkt und mitgeteilt.";
         return_of(title): en "Return: {title}", de "Rückgabe: {title}";
         shelf: en "Back on the shelf", de "Zurück ins Regal";
         damaged: en "Damaged", de "Beschädigt";

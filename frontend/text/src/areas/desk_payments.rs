@@ -27,6 +27,10 @@ texts! {
             de "Zahlen Sie das Geld zuerst zurück. Hier wird es nur vermerkt und mitgeteilt.";
         reverse: en "Reverse", de "Zurücknehmen";
         reversed: en "reversed", de "zurückgenommen";
+        reversal(booking): en "Reversed: {booking}", de "Zurückgenommen: {booking}";
+        enclosed(document, subject):
+            en "{document} goes with the mail “{subject}”",
+            de "{document} liegt der E-Mail „{subject}“ bei";
         take_at_till: en "Open amount. Take it at your till.", de "Offener Betrag. Kassieren Sie ihn an Ihrer Kasse.";
         hand_over: en "Hand over and mark as paid", de "Aushändigen und als bezahlt markieren";
         kept_until(day):
@@ -39,6 +43,9 @@ texts! {
         refund_too_large(amount):
             en "A refund can’t exceed the {amount} that the shop has of this order. Nothing was recorded.",
             de "Eine Erstattung kann nicht höher sein als die {amount}, die der Laden aus dieser Bestellung hat. Nichts wurde gespeichert.";
+        refund_first:
+            en "Money of this payment is recorded as refunded. Reverse that refund first.",
+            de "Geld aus dieser Zahlung ist als erstattet eingetragen. Nehmen Sie zuerst diese Erstattung zurück.";
         excess_title(amount): en "Record {amount}?", de "{amount} eintragen?";
         excess_payment(due, excess):
             en "The open amount is {due}. The order will be listed for a refund of {excess}.",
@@ -52,6 +59,9 @@ texts! {
         not_paid(amount):
             en "This order is paid in advance, and can’t be packed while {amount} is open.",
             de "Diese Bestellung wird im Voraus bezahlt und lässt sich nicht packen, solange {amount} offen sind.";
+        not_packed:
+            en "The order was not marked as packed. Record its payment first.",
+            de "Die Bestellung wurde nicht als gepackt markiert. Tragen Sie zuerst ihre Zahlung ein.";
         lapses(moment):
             en "Without a payment, it is cancelled on {moment}.",
             de "Ohne Zahlung wird sie am {moment} storniert.";

@@ -14,15 +14,16 @@ texts! {
             en "Here is the link to your order. If you did not ask for it, ignore this mail: nobody else got it.",
             de "Hier ist der Link zu Ihrer Bestellung. Wenn Sie ihn nicht angefordert haben, ignorieren Sie diese E-Mail: Niemand sonst hat ihn erhalten.";
 
+        // In German, the text after the greeting continues its sentence.
         greeting(name): en "Hello {name},", de "Guten Tag {name},";
         received_subject: en "Order received", de "Bestellung eingegangen";
         received_text:
             en "Thank you for your order. We will write again when it is ready.",
-            de "Vielen Dank für Ihre Bestellung. Wir melden uns, sobald sie bereit ist.";
+            de "vielen Dank für Ihre Bestellung. Wir melden uns, sobald sie bereit ist.";
         changed_subject: en "Order changed", de "Bestellung geändert";
         changed_text:
             en "We have cancelled a part of your order. These books remain:",
-            de "Wir haben einen Teil Ihrer Bestellung storniert. Diese Bücher bleiben:";
+            de "wir haben einen Teil Ihrer Bestellung storniert. Diese Bücher bleiben:";
         ready_subject: en "Ready for collection", de "Bereit zur Abholung";
         ready_text:
             en "Your books are ready for collection in the shop.",
@@ -38,7 +39,21 @@ texts! {
         refunded_subject: en "Money refunded", de "Betrag erstattet";
         refunded_text:
             en "We have refunded money for your order.",
-            de "Wir haben Ihnen Geld für Ihre Bestellung erstattet.";
+            de "wir haben Ihnen Geld für Ihre Bestellung erstattet.";
+        paid_subject: en "Payment received", de "Zahlung eingegangen";
+        paid_text: en "Thank you, your payment has reached us.", de "vielen Dank, Ihre Zahlung ist bei uns eingegangen.";
+        lapsed_subject: en "Order cancelled, not paid in time", de "Bestellung storniert, nicht rechtzeitig bezahlt";
+        lapsed_text:
+            en "We have cancelled your order, because no payment reached us in time. If yours is on its way, we will refund it. You are welcome to order again.",
+            de "wir haben Ihre Bestellung storniert, weil die Zahlung nicht rechtzeitig einging. Ist Ihre noch unterwegs, erstatten wir sie. Sie können gern erneut bestellen.";
+        invoice_subject: en "Your invoice", de "Ihre Rechnung";
+        invoice_text: en "Here is the invoice for your order.", de "hier ist die Rechnung zu Ihrer Bestellung.";
+        credit_subject: en "Your credit note", de "Ihre Rechnungskorrektur";
+        credit_text:
+            en "We have corrected the invoice for your order.",
+            de "wir haben die Rechnung zu Ihrer Bestellung korrigiert.";
+        collect_by(day): en "Please collect them by {day}.", de "Bitte holen Sie sie bis zum {day} ab.";
+        attached(document): en "Attached: {document}", de "Im Anhang: {document}";
         order_link:
             en "Your order, with invoices, cancellation and withdrawal",
             de "Ihre Bestellung, mit Rechnungen, Storno und Widerruf";

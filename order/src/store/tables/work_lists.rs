@@ -4,10 +4,14 @@ use super::read_order;
 use order_rules::work_list::{WorkList, WorkPart, WorkQuery};
 use sql::{Data, all, only, signed};
 
+// Orders that wait for their payment in advance have a list of their own: staff can't pack them.
 const IN_STATE: &str = "select body, placed, sales from orders
-    where fulfilment = ?1 and (created_ms, number) > (?2, ?3) order by created_ms, number limit ?4";
-const COUNT_IN_STATE: &str =
-    "select count(*) as orders from orders where fulfilment = ?1 and (created_ms, number) > (?2, ?3)";
+    where fulfilment = ?1 and (created_ms, number) > (?2, ?3)
+    and not exists (select 1 from task where order_id = id and queue = 'advance-payment')
+    order by created_ms, number limit ?4";
+const COUNT_IN_STATE: &str = "select count(*) as orders from orders
+    where fulfilment = ?1 and (created_ms, number) > (?2, ?3)
+    and not exists (select 1 from task where order_id = id and queue = 'advance-payment')";
 const TO_DO: &str = "select orders.body as body, placed, sales from task join orders on id = order_id
     where queue = ?1 and (due_ms, number) > (?2, ?3) order by due_ms, number limit ?4";
 const COUNT_TO_DO: &str = "select count(*) as orders from task join orders on id = order_id

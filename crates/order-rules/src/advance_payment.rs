@@ -1,0 +1,46 @@
+//! Orders that are paid in advance: they are packed only after the payment, and lapse without one.
+
+use crate::tasks::DAY_MS;
+use domain::Fulfilment;
+use domain::order::Order;
+
+/// Delay of a lapse. The catalog stamps the cancellation by its own clock, and [`has_lapsed`] needs that after the deadline.
+const CLOCK_MARGIN_MS: u64 = 60_000;
+/// Time in which staff can record the right amount after they have reversed a wrong one.
+const CORRECTION_MS: u64 = DAY_MS;
+
+/// The end of the time for the payment, in Unix milliseconds; `None` unless the order is paid in advance.
+pub fn deadline_ms(order: &Order) -> Option<u64> {
+    order.terms.as_ref()?.pay_by_ms
+}
+
+/// Whether the order can't be packed because money is missing.
+pub fn is_awaited(order: &Order) -> bool {
+    deadline_ms(order).is_some() && order.fulfilment() == Fulfilment::Placed && order.payment_due_cents() > 0
+}
+
+/// The time from which the order is to be cancelled, in Unix milliseconds.
+///
+/// An order with a part payment has none. The rest may be a bank's fee, and a cancellation needs a refund, so staff decide.
+pub fn lapse_ms(order: &Order) -> Option<u64> {
+    let deadline_ms = deadline_ms(order)?;
+    if !is_awaited(order) || order.paid_cents() > order.refunded_cents() {
+        return None;
+    }
+    let corrections = order.bookings().into_iter().filter_map(|one| one.reversed_ms).map(|ms| ms + CORRECTION_MS);
+    Some(corrections.fold(deadline_ms + CLOCK_MARGIN_MS, u64::max))
+}
+
+/// Whether the order was cancelled after its deadline, with nothing paid until then.
+pub fn has_lapsed(order: &Order) -> bool {
+    let cancelled_ms = order.reached_ms();
+    let takings = || {
+        let earlier = order.bookings().into_iter().filter(|one| one.at_ms <= cancelled_ms);
+        let valid = earlier.filter(|one| one.reversed_ms.is_none_or(|reversed_ms| reversed_ms > cancelled_ms));
+        valid.map(|one| one.booking.takings()).sum::<i64>()
+    };
+    order.fulfilment() == Fulfilment::Cancelled
+        && deadline_ms(order).is_some_and(|deadline_ms| deadline_ms <= cancelled_ms)
+        && order.total_cents() > 0
+        && takings() <= 0
+}

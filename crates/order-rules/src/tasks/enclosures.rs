@@ -1,0 +1,75 @@
+//! Decides which mail carries which invoice or credit note, so that the customer gets each once.
+//!
+//! A mail that can carry documents takes all that no other one has, and the event `Enclosed` records that before it is sent. A
+//! document for which no such mail is to come gets one of its own.
+
+use super::mails;
+use domain::Fulfilment;
+use domain::billing::Document;
+use domain::event::{EventKind, Mail};
+use domain::order::Order;
+
+/// Whether this kind of mail carries documents.
+pub const fn is_carrier(mail: Mail) -> bool {
+    match mail {
+        Mail::Ready | Mail::Sent | Mail::Cancelled | Mail::Lapsed | Mail::Refunded(_) | Mail::Document(_) => true,
+        Mail::Received | Mail::Changed(_) | Mail::Withdrawn(_) | Mail::Paid(_) => false,
+    }
+}
+
+/// The documents of a mail.
+pub fn enclosed(order: &Order, mail: Mail) -> Vec<&Document> {
+    order.valid_documents().filter(|document| carries(order, mail, document)).collect()
+}
+
+/// The documents that no mail has. A mail that is no longer due, like that of a reversed refund, gives its documents back.
+pub fn unenclosed(order: &Order) -> Vec<&Document> {
+    without_mail(order, &mails(order))
+}
+
+fn without_mail<'a>(order: &'a Order, due: &[Mail]) -> Vec<&'a Document> {
+    let done = order.events.iter().filter_map(|event| match event.kind {
+        EventKind::Mailed(mail, ..) => Some(mail),
+        _ => None,
+    });
+    let all: Vec<Mail> = done.chain(due.iter().copied()).collect();
+    order.valid_documents().filter(|document| !all.iter().any(|mail| carries(order, *mail, document))).collect()
+}
+
+fn carries(order: &Order, mail: Mail, document: &Document) -> bool {
+    // Format 2 has no such event: there the kind of a mail decided.
+    let is_implied = match mail {
+        Mail::Ready | Mail::Sent => document.is_invoice(),
+        Mail::Cancelled | Mail::Refunded(_) => !document.is_invoice(),
+        _ => false,
+    };
+    order.has_event(&EventKind::Enclosed(mail, document.index))
+        || is_implied && is_format_2(document) && order.mail_outcome(mail).is_some()
+}
+
+const fn is_format_2(document: &Document) -> bool {
+    document.day.is_none()
+}
+
+/// The mails that are due only for their documents. `others` are the order's other mails.
+pub(super) fn document_mails(order: &Order, others: &[Mail]) -> Vec<Mail> {
+    let mut own: Vec<Mail> = order.valid_documents().map(|document| Mail::Document(document.index)).collect();
+    own.retain(|mail| !enclosed(order, *mail).is_empty());
+    let all = [others, &own].concat();
+    if !all.iter().any(|mail| is_carrier(*mail) && order.mail_outcome(*mail).is_none()) {
+        // A document of format 2 is no news.
+        let needs_mail = |document: &&Document| !is_format_2(document) && !is_carrier_ahead(order, document);
+        own.extend(without_mail(order, &all).into_iter().find(needs_mail).map(|one| Mail::Document(one.index)));
+    }
+    own
+}
+
+/// Whether the next step of staff causes a mail that will carry this document.
+fn is_carrier_ahead(order: &Order, document: &Document) -> bool {
+    let is_step_ahead = match order.fulfilment() {
+        Fulfilment::Placed => true,
+        Fulfilment::Packed => order.is_delivery(),
+        Fulfilment::Shipped | Fulfilment::Cancelled => false,
+    };
+    is_step_ahead || !document.is_invoice() && order.refund_due_cents() > 0
+}

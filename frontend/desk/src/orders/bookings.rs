@@ -1,0 +1,177 @@
+//! `/desk/orders/{number}/bookings`: staff record a payment or a refund, reverse one, or hand over the books against payment.
+
+use super::detail::{render, show_result};
+use super::{href, load};
+use crate::access::form_session;
+use crate::page::Notice;
+use actix_web::http::StatusCode;
+use actix_web::web::{Data, Path};
+use actix_web::{HttpRequest, HttpResponse};
+use domain::booking::{Booking, Direction, Method};
+use domain::order::Order;
+use domain::{Fulfilment, Problem, ProblemKind};
+use serde::Deserialize;
+use serve::input::Form;
+use shop::Shop;
+use shop::desk::OperatorSession;
+use shop::orders::packing::StaffStep;
+use text::Texts;
+use text::typed_amounts::parse_amount;
+use web::dialog::Dialog;
+use web::failure::PageRefusal;
+use web::visitor;
+
+/// The amount in the message about an invalid one, in cents. It is whole in every currency.
+const EXAMPLE_CENTS: u64 = 1200;
+
+#[derive(Clone, Copy, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+enum BookingAction {
+    Paid,
+    Refunded,
+    Reversed,
+    HandedOver,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct BookingForm {
+    token: String,
+    what: BookingAction,
+    /// The number of bookings before this one.
+    before: usize,
+    /// The amount that staff have typed.
+    #[serde(default)]
+    amount: String,
+    /// The amount that the page showed, for a reversal or a handover.
+    #[serde(default)]
+    cents: u64,
+    method: Option<Method>,
+    /// The number of wanted copies that the page showed.
+    copies: Option<u32>,
+    /// Present if staff have confirmed an amount above the one that is due.
+    sure: Option<String>,
+}
+
+/// Takes a form of `parts/desk_payments.html` or `parts/desk_handover.html`.
+pub(crate) async fn submit(
+    shop: Data<Shop>,
+    number: Path<String>,
+    request: HttpRequest,
+    Form(form): Form<BookingForm>,
+) -> Result<HttpResponse, PageRefusal> {
+    let session = form_session(&shop, &request, &form.token)?;
+    let order = load(&shop, &number).await?;
+    let (result, done) = match form.what {
+        BookingAction::Paid => return book(&shop, &request, &session, &order, &form, Direction::Payment).await,
+        BookingAction::Refunded => return book(&shop, &request, &session, &order, &form, Direction::Refund).await,
+        BookingAction::Reversed => (reverse(&shop, visitor::texts(&request), &session, &order, &form).await, "saved"),
+        BookingAction::HandedOver => {
+            let step = StaffStep { order: &order, shown_lines: None, shown_copies: form.copies, by: session.who() };
+            let payment = form.booking(Direction::Payment, form.cents)?;
+            (shop.orders.hand_over_against(step, payment).await, Fulfilment::Shipped.as_str())
+        }
+    };
+    show_result(&shop, &request, &session, &number, result, done).await
+}
+
+impl BookingForm {
+    fn booking(&self, direction: Direction, cents: u64) -> Result<Booking, Problem> {
+        let method = self.method.ok_or_else(|| Problem::missing("method", "Choose how it was paid."))?;
+        Ok(Booking { before: self.before, direction, cents, method: Some(method) })
+    }
+}
+
+async fn reverse(
+    shop: &Shop,
+    texts: Texts,
+    session: &OperatorSession,
+    order: &Order,
+    form: &BookingForm,
+) -> Result<Order, Problem> {
+    let mut bookings = order.bookings().into_iter().map(|one| one.booking);
+    let booking = bookings.find(|booking| (booking.before, booking.cents) == (form.before, form.cents));
+    let booking = booking.ok_or_else(|| Problem::definite(409, ProblemKind::OrderChanged, ""))?;
+    let is_valid = order.valid_bookings(Direction::Payment).any(|one| one.booking == booking);
+    if is_valid && order.refunded_cents() + booking.cents > order.paid_cents() {
+        return Err(Problem::definite(409, ProblemKind::StepNotAllowed, texts.desk_payments().refund_first()));
+    }
+    shop.orders.reverse_booking(order, booking, session.who()).await
+}
+
+async fn book(
+    shop: &Shop,
+    request: &HttpRequest,
+    session: &OperatorSession,
+    order: &Order,
+    form: &BookingForm,
+    direction: Direction,
+) -> Result<HttpResponse, PageRefusal> {
+    let texts = visitor::texts(request);
+    let refuse = async |text: String| {
+        render(shop, request, session, order, StatusCode::UNPROCESSABLE_ENTITY, Some(Notice::refusal(text))).await
+    };
+    let Some(amount) = parse_amount(&form.amount, &shop.currency).filter(|amount| !amount.is_zero()) else {
+        let example = texts.typed_amount(EXAMPLE_CENTS, &shop.currency);
+        return Ok(refuse(texts.desk_payments().invalid_amount(&form.amount, example)).await);
+    };
+    let booking = form.booking(direction, amount.cents().into())?;
+    // The order tier answers a repeated or outdated form, whatever is due by now.
+    if booking.before == order.bookings().len() {
+        let held_cents = order.paid_cents().saturating_sub(order.refunded_cents());
+        if direction == Direction::Refund && booking.cents > held_cents {
+            return Ok(refuse(texts.desk_payments().refund_too_large(texts.money(held_cents, &shop.currency))).await);
+        }
+        if let Some(warning) = excess_warning(texts, &shop.currency, order, booking).filter(|_| form.sure.is_none()) {
+            return Ok(question(shop, request, order, form, booking, warning));
+        }
+    }
+    let result = shop.orders.record_booking(order, booking, session.who()).await;
+    show_result(shop, request, session, &order.number.to_string(), result, "saved").await
+}
+
+/// Says what follows from a booking of more than is due.
+fn excess_warning(texts: Texts, currency: &str, order: &Order, booking: Booking) -> Option<String> {
+    let due_cents = match booking.direction {
+        Direction::Payment => order.payment_due_cents(),
+        Direction::Refund => order.refund_due_cents(),
+    };
+    let excess_cents = booking.cents.checked_sub(due_cents).filter(|cents| *cents > 0)?;
+    let due = texts.money(due_cents, currency);
+    let excess = texts.money(excess_cents, currency);
+    Some(match booking.direction {
+        Direction::Payment => texts.desk_payments().excess_payment(due, excess),
+        Direction::Refund => texts.desk_payments().excess_refund(due, excess),
+    })
+}
+
+fn question(
+    shop: &Shop,
+    request: &HttpRequest,
+    order: &Order,
+    form: &BookingForm,
+    booking: Booking,
+    warning: String,
+) -> HttpResponse {
+    let texts = visitor::texts(request);
+    let amount = texts.money(booking.cents, &shop.currency);
+    let what = match booking.direction {
+        Direction::Payment => "paid",
+        Direction::Refund => "refunded",
+    };
+    let back = (href(order), texts.orders().back_to_order());
+    let dialog = Dialog {
+        paragraphs: vec![warning],
+        hidden: vec![
+            ("token", form.token.clone()),
+            ("what", what.into()),
+            ("before", booking.before.to_string()),
+            ("amount", form.amount.clone()),
+            ("method", booking.method.map_or("", Method::as_str).into()),
+            ("sure", "yes".into()),
+        ],
+        button: texts.desk_payments().excess_yes(&amount),
+        ..Dialog::new(request, &texts.desk_payments().excess_title(&amount), (&back.0, back.1))
+    };
+    dialog.show()
+}

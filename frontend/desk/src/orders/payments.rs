@@ -1,0 +1,177 @@
+//! The payments on the page of an order: what is paid and open, and the forms that `bookings.rs` takes.
+
+use domain::Fulfilment;
+use domain::booking::{Booking, Direction, Method, RecordedBooking};
+use domain::order::Order;
+use order_rules::advance_payment;
+use shop::orders::balance::{Fact, last_day_to_pay};
+use shop::orders::packing::{awaits_cancellation, copies_to_pack, last_day_to_collect};
+use shop::{Shop, payment};
+use text::Texts;
+use text::formats::Moment;
+
+/// The content of `parts/desk_payments.html` and `parts/desk_handover.html`.
+pub(super) struct Payments {
+    /// Why the order can't be packed, or until when it is kept.
+    pub(super) remark: Option<String>,
+    /// Whether the payment is the next step, so that the page recommends no other.
+    pub(super) comes_first: bool,
+    pub(super) handover: Option<HandoverForm>,
+    /// All bookings. The forms send their number back, so that each books once.
+    pub(super) bookings: Vec<BookingRow>,
+    pub(super) sums: Vec<Fact>,
+    pub(super) forms: Vec<AmountForm>,
+}
+
+/// The form that hands over the books and records their payment.
+pub(super) struct HandoverForm {
+    pub(super) shown_amount: String,
+    pub(super) cents: u64,
+    pub(super) copies: u32,
+    pub(super) methods: Vec<MethodChoice>,
+}
+
+pub(super) struct BookingRow {
+    pub(super) when: Moment,
+    /// `Payment, Cash`.
+    pub(super) name: String,
+    pub(super) amount: String,
+    pub(super) before: usize,
+    pub(super) cents: u64,
+    pub(super) is_reversed: bool,
+}
+
+/// The form for a payment or a refund.
+pub(super) struct AmountForm {
+    pub(super) what: &'static str,
+    pub(super) title: &'static str,
+    pub(super) legend: &'static str,
+    pub(super) button: &'static str,
+    pub(super) hint: &'static str,
+    /// The amount that is due, as staff would type it; empty if there is none.
+    pub(super) amount: String,
+    pub(super) methods: Vec<MethodChoice>,
+}
+
+pub(super) struct MethodChoice {
+    pub(super) value: &'static str,
+    pub(super) label: &'static str,
+    pub(super) is_checked: bool,
+}
+
+impl Payments {
+    pub(super) fn new(shop: &Shop, texts: Texts, order: &Order) -> Self {
+        let zone = shop.settings.current().zone().clone();
+        let money = |cents| texts.money(cents, &shop.currency);
+        let row = |RecordedBooking { booking, at_ms, reversed_ms }: RecordedBooking| BookingRow {
+            when: texts.moment(at_ms, &zone),
+            name: booking_name(texts, booking.direction, booking.method),
+            amount: money(booking.cents),
+            before: booking.before,
+            cents: booking.cents,
+            is_reversed: reversed_ms.is_some(),
+        };
+        let refund_due = order.refund_due_cents();
+        let sums = [
+            (texts.desk_payments().payable(), order.payable_amounts().total_cents(), true),
+            (texts.payments().paid(), order.paid_cents(), true),
+            (texts.payments().refunded(), order.refunded_cents(), order.refunded_cents() > 0),
+            (texts.desk_payments().open(), order.payment_due_cents(), refund_due == 0),
+            (texts.payments().refund_due(), refund_due, refund_due > 0),
+        ];
+        let sums = sums.into_iter().filter(|(.., is_shown)| *is_shown);
+        Self {
+            remark: remark(shop, texts, order),
+            comes_first: takes_payment_at_handover(order)
+                || advance_payment::is_awaited(order) && !awaits_cancellation(order),
+            handover: takes_payment_at_handover(order).then(|| HandoverForm {
+                shown_amount: money(order.payment_due_cents()),
+                cents: order.payment_due_cents(),
+                copies: copies_to_pack(order),
+                methods: method_choices(texts, &[Method::Card, Method::Cash], Method::Card),
+            }),
+            bookings: order.bookings().into_iter().map(row).collect(),
+            sums: sums.map(|(label, cents, _)| Fact { label, value: money(cents) }).collect(),
+            forms: forms(texts, &shop.currency, order),
+        }
+    }
+}
+
+/// Returns `Payment, Cash: €5.00`.
+pub(super) fn describe(texts: Texts, currency: &str, booking: Booking) -> String {
+    format!("{}: {}", booking_name(texts, booking.direction, booking.method), texts.money(booking.cents, currency))
+}
+
+/// Returns `Payment, Cash`.
+fn booking_name(texts: Texts, direction: Direction, method: Option<Method>) -> String {
+    let name = match direction {
+        Direction::Payment => texts.desk_payments().payment(),
+        Direction::Refund => texts.desk_payments().refund(),
+    };
+    method.map_or_else(|| name.to_owned(), |method| format!("{name}, {}", method_name(texts, method)))
+}
+
+const fn method_name(texts: Texts, method: Method) -> &'static str {
+    match method {
+        Method::Cash => texts.desk_payments().cash(),
+        Method::Card => texts.desk_payments().card(),
+        Method::Transfer => texts.desk_payments().transfer(),
+    }
+}
+
+fn method_choices(texts: Texts, methods: &[Method], checked: Method) -> Vec<MethodChoice> {
+    let choice = |method: &Method| MethodChoice {
+        value: method.as_str(),
+        label: method_name(texts, *method),
+        is_checked: *method == checked,
+    };
+    methods.iter().map(choice).collect()
+}
+
+/// Whether the next step is that the customer comes, pays and takes the books.
+fn takes_payment_at_handover(order: &Order) -> bool {
+    order.fulfilment() == Fulfilment::Packed
+        && !order.is_delivery()
+        && !awaits_cancellation(order)
+        && order.payment_due_cents() > 0
+        && order.terms.as_ref().is_none_or(|terms| payment::is_taken_at_handover(terms.payment))
+}
+
+fn remark(shop: &Shop, texts: Texts, order: &Order) -> Option<String> {
+    let settings = shop.settings.current();
+    if !advance_payment::is_awaited(order) {
+        return last_day_to_collect(&settings, order).map(|day| texts.desk_payments().kept_until(texts.day(day)));
+    }
+    let outlook = match advance_payment::lapse_ms(order) {
+        Some(ms) => texts.desk_payments().lapses(texts.moment(ms, settings.zone()).shown),
+        None => texts.desk_payments().partly_paid(texts.day(last_day_to_pay(&settings, order)?)),
+    };
+    let open = texts.money(order.payment_due_cents(), &shop.currency);
+    Some(format!("{} {outlook}", texts.desk_payments().not_paid(open)))
+}
+
+fn forms(texts: Texts, currency: &str, order: &Order) -> Vec<AmountForm> {
+    let is_transfer = order.terms.as_ref().is_some_and(|terms| payment::asks_for_transfer(terms.payment));
+    let last_method = order.valid_bookings(Direction::Payment).filter_map(|one| one.booking.method).last();
+    let method = last_method.unwrap_or(if is_transfer { Method::Transfer } else { Method::Card });
+    let typed = |cents| if cents == 0 { String::new() } else { texts.typed_amount(cents, currency) };
+    let payment = AmountForm {
+        what: "paid",
+        title: texts.desk_payments().record_payment(),
+        legend: texts.desk_payments().paid_by(),
+        button: texts.desk_payments().mark_paid(),
+        hint: texts.desk_payments().payment_hint(),
+        amount: typed(order.payment_due_cents()),
+        methods: method_choices(texts, &Method::ALL, method),
+    };
+    let refund = (order.paid_cents() > order.refunded_cents()).then(|| AmountForm {
+        what: "refunded",
+        title: texts.desk_payments().record_refund(),
+        legend: texts.desk_payments().refunded_by(),
+        button: texts.desk_payments().mark_refunded(),
+        hint: texts.desk_payments().refund_hint(),
+        amount: typed(order.refund_due_cents()),
+        methods: method_choices(texts, &Method::ALL, method),
+    });
+    std::iter::once(payment).chain(refund).collect()
+}

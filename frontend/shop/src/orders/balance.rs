@@ -1,0 +1,88 @@
+//! What is paid and open of an order, and how to pay it, as text for pages and mails. This module does no I/O.
+
+use crate::payment;
+use crate::settings::{Setting, ShopSettings};
+use domain::Fulfilment;
+use domain::calendar::Date;
+use domain::order::Order;
+use order_rules::advance_payment;
+use text::Texts;
+
+/// A value with its label. The value may contain line breaks.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Fact {
+    /// The label.
+    pub label: &'static str,
+    /// The value.
+    pub value: String,
+}
+
+/// The way from an order's total to what is open. Amounts of zero are omitted.
+pub struct Balance {
+    /// What is credited, paid and refunded.
+    pub settled: Vec<Fact>,
+    /// What the customer has to pay.
+    pub payment_due: Option<Fact>,
+    /// What the shop has to pay back.
+    pub refund_due: Option<Fact>,
+}
+
+impl Balance {
+    /// The balance of an order.
+    pub fn new(texts: Texts, currency: &str, order: &Order) -> Self {
+        let fact = |label, cents: u64| (cents > 0).then(|| Fact { label, value: texts.money(cents, currency) });
+        let credited_cents = match order.fulfilment() {
+            Fulfilment::Shipped => order.total_cents().saturating_sub(order.payable_amounts().total_cents()),
+            Fulfilment::Placed | Fulfilment::Packed | Fulfilment::Cancelled => 0,
+        };
+        let settled = [
+            fact(texts.payments().credited(), credited_cents),
+            fact(texts.payments().paid(), order.paid_cents()),
+            fact(texts.payments().refunded(), order.refunded_cents()),
+        ];
+        Self {
+            settled: settled.into_iter().flatten().collect(),
+            payment_due: fact(texts.payments().due(), order.payment_due_cents()),
+            refund_due: fact(texts.payments().refund_due(), order.refund_due_cents()),
+        }
+    }
+}
+
+/// How a customer pays the open amount.
+pub struct PaymentRequest {
+    /// The instructions.
+    pub sentence: &'static str,
+    /// The amount, and for a transfer that is due its reference, last day and account.
+    pub facts: Vec<Fact>,
+}
+
+impl PaymentRequest {
+    /// The request for an order with a customer; `None` if nothing is open.
+    pub fn new(settings: &ShopSettings, texts: Texts, currency: &str, order: &Order) -> Option<Self> {
+        let payment = order.terms.as_ref()?.payment;
+        let mut facts = vec![Balance::new(texts, currency, order).payment_due?];
+        let is_awaited = advance_payment::is_awaited(order);
+        let is_transfer_due = is_awaited || order.fulfilment() != Fulfilment::Placed;
+        if payment::asks_for_transfer(payment) && is_transfer_due {
+            let invoice = order.valid_document(0).filter(|_| !is_awaited);
+            let reference = invoice.map_or_else(|| order.number.short(), domain::billing::Document::number);
+            let last_day = last_day_to_pay(settings, order).filter(|_| is_awaited);
+            let transfer = [
+                (texts.payments().reference(), reference),
+                (texts.payments().last_day(), last_day.map(|day| texts.day(day)).unwrap_or_default()),
+                (texts.payments().bank(), settings.text(Setting::Bank).to_owned()),
+            ];
+            let given = transfer.into_iter().filter(|(_, value)| !value.is_empty());
+            facts.extend(given.map(|(label, value)| Fact { label, value }));
+        }
+        // The instructions for a payment in advance announce the lapse.
+        let is_rest = payment::is_in_advance(payment) && advance_payment::lapse_ms(order).is_none();
+        let sentence = if is_rest { texts.payments().pay_rest() } else { payment::instructions(payment, texts) };
+        Some(Self { sentence, facts })
+    }
+}
+
+/// The last day for the payment; `None` unless the order is paid in advance.
+pub fn last_day_to_pay(settings: &ShopSettings, order: &Order) -> Option<Date> {
+    Some(settings.zone().day(advance_payment::deadline_ms(order)?.saturating_sub(1)))
+}

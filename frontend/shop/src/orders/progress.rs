@@ -1,0 +1,90 @@
+//! What pages and mails tell a customer about the next steps of an order. This module does no I/O.
+
+use super::packing::{awaits_cancellation, last_day_to_collect};
+use crate::settings::ShopSettings;
+use domain::Fulfilment;
+use domain::event::MailOutcome;
+use domain::order::Order;
+use order_rules::advance_payment;
+use order_rules::tasks::mails;
+use text::Texts;
+
+/// A step on the way from the order to the books.
+pub struct Milestone {
+    /// Its name.
+    pub name: &'static str,
+    /// Whether the order has come this far.
+    pub is_reached: bool,
+    /// Whether it is the last one that is reached.
+    pub is_current: bool,
+}
+
+/// Whether nothing happens until the customer pays.
+pub fn awaits_payment(order: &Order) -> bool {
+    advance_payment::is_awaited(order)
+}
+
+/// Returns the state of an order in a few words.
+pub fn state(texts: Texts, order: &Order) -> &'static str {
+    if advance_payment::is_awaited(order) { texts.order_page().awaits_payment() } else { texts.fulfilment(order) }
+}
+
+/// Returns the steps of an order; none if it is cancelled.
+pub fn milestones(texts: Texts, order: &Order) -> Vec<Milestone> {
+    let state = order.fulfilment();
+    if state == Fulfilment::Cancelled {
+        return Vec::new();
+    }
+    let (packed, shipped) = if order.is_delivery() {
+        (texts.orders().packed(), texts.orders().shipped())
+    } else {
+        (texts.orders().ready(), texts.orders().collected())
+    };
+    let mut steps = vec![(texts.order_page().ordered(), true)];
+    if advance_payment::deadline_ms(order).is_some() {
+        steps.push((texts.payments().paid(), !advance_payment::is_awaited(order)));
+    }
+    steps.extend([(packed, state >= Fulfilment::Packed), (shipped, state == Fulfilment::Shipped)]);
+    let current = steps.iter().rposition(|(_, is_reached)| *is_reached);
+    let milestone = |(nth, (name, is_reached))| Milestone { name, is_reached, is_current: Some(nth) == current };
+    steps.into_iter().enumerate().map(milestone).collect()
+}
+
+/// Returns the sentences about what happens next, or how the order has ended.
+pub fn outlook(settings: &ShopSettings, texts: Texts, order: &Order) -> Vec<String> {
+    let page = texts.order_page();
+    let is_delivery = order.is_delivery();
+    let sentence: String = match order.fulfilment() {
+        Fulfilment::Cancelled if advance_payment::has_lapsed(order) => page.lapsed().into(),
+        Fulfilment::Cancelled => page.cancelled().into(),
+        Fulfilment::Shipped if is_delivery => page.sent(texts.day(settings.zone().day(order.reached_ms()))),
+        Fulfilment::Shipped => page.collected(texts.day(settings.zone().day(order.reached_ms()))),
+        _ if awaits_cancellation(order) => page.withdrawn().into(),
+        Fulfilment::Packed => match last_day_to_collect(settings, order) {
+            Some(day) => page.collect_by(texts.day(day), order.number.short()),
+            None => page.leaves_soon().into(),
+        },
+        Fulfilment::Placed => return placed(settings, texts, order),
+    };
+    vec![sentence]
+}
+
+fn placed(settings: &ShopSettings, texts: Texts, order: &Order) -> Vec<String> {
+    let page = texts.order_page();
+    let packing = if advance_payment::is_awaited(order) { page.packs_when_paid() } else { page.packs() };
+    let gets_mails = settings.sender().is_some() && !mails(order).is_empty() && !is_mail_refused(order);
+    let news = match (gets_mails, order.is_delivery()) {
+        (true, true) => page.writes_when_sent(),
+        (true, false) => page.writes_when_ready(),
+        (false, true) => page.shows_when_sent(),
+        (false, false) => page.shows_when_ready(),
+    };
+    let keeping = (!order.is_delivery()).then(|| page.keeps(settings.collection_days().into()));
+    [packing.to_owned(), news.to_owned()].into_iter().chain(keeping).collect()
+}
+
+/// Whether a mail to the customer's current address was refused.
+pub fn is_mail_refused(order: &Order) -> bool {
+    let is_refused = |mail| order.mail_outcome(mail) == Some(MailOutcome::Refused) && !order.is_mail_misaddressed(mail);
+    mails(order).into_iter().any(is_refused)
+}

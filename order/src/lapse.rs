@@ -1,0 +1,28 @@
+//! Cancels an order whose payment in advance has not come. `order_rules::advance_payment` decides.
+
+use crate::events::Events;
+use domain::order::Order;
+use domain::{Fulfilment, OrderId, Problem, ProblemKind};
+use order_rules::advance_payment::lapse_ms;
+use serve::clock;
+
+impl Events {
+    /// Cancels the order if it is overdue, and returns it.
+    ///
+    /// Bookings of the order wait meanwhile. So a payment comes either first and keeps the order, or afterwards and is refunded.
+    ///
+    /// # Errors
+    /// The reason, and whether the order may have been cancelled all the same.
+    pub(crate) async fn lapse_order(&self, id: OrderId) -> Result<Order, Problem> {
+        let lapse = async {
+            let unknown = || Problem::definite(404, ProblemKind::NoSuchOrder, "There is no such order.");
+            let stored = self.checkout.confirmed_orders(vec![id]).await?.remove(&id).ok_or_else(unknown)?;
+            if lapse_ms(&stored.order).is_none_or(|due_ms| clock::now_ms() < due_ms) {
+                return Ok(stored.order);
+            }
+            let by = "the payment deadline".parse().expect("it is a short line");
+            Ok(self.checkout.advance_order(stored, Fulfilment::Cancelled, by, Vec::new()).await?.order)
+        };
+        self.booking_locks.run_locked(id, lapse).await
+    }
+}
