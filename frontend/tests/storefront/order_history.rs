@@ -175,7 +175,7 @@ async fn order_list_warns_of_gaps_while_a_replica_is_down() {
         (part.status, part.header("x-stale"), part.json()["orders"][0]["number"].clone()),
         (200, "1", json!(196))
     );
-    assert!(browser.opens("/orders").await.body.contains("An order desk does not answer"));
+    assert!(browser.opens("/orders").await.body.contains("Your latest orders may be missing"));
     stage.world.set_mood("orderB", ReplicaBehaviour::Silent);
     let none = browser.calls(Method::GET, ORDERS, None).await;
     assert_eq!((none.status, none.json()["type"].clone()), (503, json!("order-out-of-reach")));

@@ -4,7 +4,7 @@ use crate::names::LANGUAGES;
 use crate::{Language, Texts, countries};
 use domain::calendar::Zone;
 use domain::customer::Country;
-use domain::order::{Order, OrderState};
+use domain::order::Order;
 use domain::tax::Exemption;
 use domain::withdrawal::Withdrawal;
 use domain::{Format, Fulfilment, ItemId};
@@ -106,14 +106,5 @@ impl Texts {
     /// Returns the name of a book whose title is not known.
     pub fn unnamed_book(self, item: ItemId) -> String {
         self.layout().unnamed_book(item)
-    }
-
-    /// Returns the text that tells a customer how safely their order is stored.
-    pub fn storage_note(self, copies: usize, state: OrderState) -> &'static str {
-        match (state, copies) {
-            (OrderState::Settled, _) => self.orders().stored_everywhere(),
-            (OrderState::Confirmed, 0 | 1) => self.orders().stored_once(),
-            (OrderState::Confirmed, _) => self.orders().stored_twice(),
-        }
     }
 }

@@ -30,12 +30,20 @@ const SCRIPT: &str = "text/javascript; charset=utf-8";
 const SVG: &str = "image/svg+xml";
 const PNG: &str = "image/png";
 
+/// Returns a style sheet with the rules that all pages share before it. One file compresses better than two.
+macro_rules! framed {
+    ($path:literal) => {
+        concat!(include_str!("../../static/frame.css"), include_str!($path)).as_bytes()
+    };
+}
+
 /// All files with their media types. A file comes after those that it names.
-const FILES: [(&str, &str, &[u8]); 18] = [
+const FILES: [(&str, &str, &[u8]); 19] = [
     ("favicon.svg", SVG, include_bytes!("../../static/favicon.svg")),
     ("icon-192.png", PNG, include_bytes!("../../static/icon-192.png")),
     ("icon-512.png", PNG, include_bytes!("../../static/icon-512.png")),
-    ("shop.css", STYLE, include_bytes!("../../static/shop.css")),
+    ("order.css", STYLE, framed!("../../static/order.css")),
+    ("shop.css", STYLE, framed!("../../static/shop.css")),
     ("desk.css", STYLE, include_bytes!("../../static/desk.css")),
     ("live.js", SCRIPT, include_bytes!("../../static/live.js")),
     ("desk.js", SCRIPT, include_bytes!("../../static/desk.js")),
@@ -77,6 +85,8 @@ static SERVED: LazyLock<Vec<File>> = LazyLock::new(|| {
 
 /// The address of the style sheet.
 pub static STYLE_HREF: LazyLock<String> = LazyLock::new(|| address("shop.css"));
+/// The address of the style sheet of an order's page, which takes the place of the shop's.
+pub static ORDER_STYLE_HREF: LazyLock<String> = LazyLock::new(|| address("order.css"));
 /// The address of the icon.
 pub static ICON_HREF: LazyLock<String> = LazyLock::new(|| address("favicon.svg"));
 /// The address of the script of every page.

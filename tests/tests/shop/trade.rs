@@ -2,4 +2,5 @@
 
 mod addresses;
 mod copies;
+mod payments;
 mod tax;

@@ -8,17 +8,21 @@ use actix_web::http::header::{HeaderValue, REFERRER_POLICY};
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
-use domain::calendar::Zone;
 use domain::order::{Order, Receipt};
 use domain::{Fulfilment, Problem};
-use futures::future::join;
+use futures::future::join3;
+use public_api::customer::Customer;
+use shop::Shop;
+use shop::orders::balance::{Balance, Fact, PaymentRequest};
+use shop::orders::progress::{self, Milestone};
+use shop::settings::{Setting, ShopSettings};
 use shop::totals::Totals;
-use shop::{Shop, payment};
 use text::Texts;
 use text::formats::Moment;
 use web::failure::PageRefusal;
 use web::order_lines::OrderLine;
-use web::page::{Frame, private_page};
+use web::page::{Frame, cover_href, private_page};
+use web::static_files::ORDER_STYLE_HREF;
 use web::{document, visitor};
 
 #[derive(Template)]
@@ -32,19 +36,28 @@ struct OrderPage {
     /// A sentence about other numbers of the same order; empty if it has none.
     also: String,
     when: Moment,
-    /// The state of fulfilment.
-    reached: &'static str,
-    /// When the order reached this state; `None` if it has only been placed.
-    since: Option<Moment>,
-    kept: &'static str,
+    /// Its state in a few words.
+    state: &'static str,
+    /// The class of the state's badge.
+    state_style: &'static str,
+    /// Whether the books are still to come.
+    is_open: bool,
+    milestones: Vec<Milestone>,
+    /// Sentences about what happens next, and about withdrawals.
+    outlook: Vec<String>,
+    /// The notice that a mail was refused.
+    mail_notice: Option<String>,
     /// Whether it can be found by its number and an e-mail address.
     found: bool,
-    lines: Vec<OrderLine>,
+    /// Each line with the address of its cover.
+    lines: Vec<(OrderLine, Option<String>)>,
     totals: Totals,
-    /// The customer's name and address, line by line.
-    label: Vec<String>,
-    /// Sentences about the handover, the payment, withdrawals and refunds.
-    progress: Vec<String>,
+    balance: Balance,
+    payment_request: Option<PaymentRequest>,
+    /// What the page says about the payment if the customer owes nothing.
+    payment_note: Option<String>,
+    /// Where the books and the mails go.
+    details: Vec<Fact>,
     /// The addresses and labels of the documents, and of what the customer can do.
     links: Vec<(String, String)>,
 }
@@ -54,12 +67,14 @@ pub(super) async fn order(
     id: Path<String>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    let Receipt { order, copies, state, .. } = &shop.orders.by_link(&id).await.map_err(Problem::from)?;
+    let Receipt { order, .. } = &shop.orders.by_link(&id).await.map_err(Problem::from)?;
     let texts = visitor::texts(&request);
-    let (lines, customer) = join(OrderLine::all(&shop, texts, order), shop.orders.customer(order)).await;
+    let (lines, books, customer) =
+        join3(OrderLine::all(&shop, texts, order), shop.orders.books(order), shop.orders.customer(order)).await;
+    let covers = books.into_iter().map(|book| book.as_deref().map(cover_href));
     let session = visitor::session(&request, &shop.signer);
     let also: Vec<_> = order.also.iter().map(|number| number.short()).collect();
-    let frame = Frame::titled(&request, texts.order_name(order)).unlisted();
+    let frame = Frame { style: &ORDER_STYLE_HREF, ..Frame::titled(&request, texts.order_name(order)).unlisted() };
     let settings = shop.settings.current();
     let page = OrderPage {
         frame: session.iter().fold(frame, |frame, session| frame.with_session(&shop, session)),
@@ -67,14 +82,26 @@ pub(super) async fn order(
         title: texts.order_name(order),
         also: if also.is_empty() { String::new() } else { texts.orders().other_numbers(also.join(", ")) },
         when: texts.moment(order.created_ms, settings.zone()),
-        reached: texts.fulfilment(order),
-        since: (order.fulfilment() != Fulfilment::Placed).then(|| texts.moment(order.reached_ms(), settings.zone())),
-        kept: texts.storage_note(*copies, *state),
+        state: progress::state(texts, order),
+        state_style: match order.fulfilment() {
+            Fulfilment::Cancelled => "ended",
+            _ if progress::awaits_payment(order) => "waiting",
+            Fulfilment::Placed | Fulfilment::Packed | Fulfilment::Shipped => "",
+        },
+        is_open: !order.fulfilment().next().is_empty(),
+        milestones: progress::milestones(texts, order),
+        outlook: outlook(&settings, texts, order),
+        mail_notice: customer
+            .as_ref()
+            .filter(|_| progress::is_mail_refused(order))
+            .map(|customer| texts.order_page().mail_refused(customer.email.as_str())),
         found: request.query_string() == &FOUND[1..],
-        lines,
+        lines: lines.into_iter().zip(covers).collect(),
         totals: Totals::from_order(texts, &shop.currency, order),
-        label: customer.map(|customer| texts.address_label(&customer)).unwrap_or_default(),
-        progress: progress(texts, order, &shop.currency, settings.zone()),
+        balance: Balance::new(texts, &shop.currency, order),
+        payment_request: PaymentRequest::new(&settings, texts, &shop.currency, order),
+        payment_note: payment_note(texts, &shop.currency, order),
+        details: details(&settings, texts, order, customer.as_ref()),
         links: links(&shop, &request, order),
     };
     let mut answer = private_page(StatusCode::OK, &page);
@@ -82,24 +109,38 @@ pub(super) async fn order(
     Ok(answer)
 }
 
-fn progress(texts: Texts, order: &Order, currency: &str, zone: &Zone) -> Vec<String> {
-    let money = |cents: u64| (cents > 0).then(|| texts.money(cents, currency));
-    let mut sentences: Vec<String> = Vec::new();
-    if let Some(terms) = &order.terms {
-        if !order.fulfilment().next().is_empty() {
-            let orders = texts.orders();
-            let handover = if order.is_delivery() { orders.handover_delivery() } else { orders.handover_collection() };
-            sentences.push(handover.into());
-        }
-        if order.payment_due_cents() > 0 {
-            sentences.push(payment::instructions(terms.payment, texts).into());
-        }
-    }
-    sentences.extend(money(order.paid_cents()).map(|amount| texts.orders().paid(amount)));
-    sentences.extend(order.withdrawals().map(|(at_ms, withdrawal)| texts.withdrawal_receipt(at_ms, withdrawal, zone)));
-    sentences.extend(money(order.refunded_cents()).map(|amount| texts.orders().refunded(amount)));
-    sentences.extend(money(order.refund_due_cents()).map(|amount| texts.orders().refund_due(amount)));
+fn outlook(settings: &ShopSettings, texts: Texts, order: &Order) -> Vec<String> {
+    let mut sentences = progress::outlook(settings, texts, order);
+    let receipt = |(at_ms, withdrawal)| texts.withdrawal_receipt(at_ms, withdrawal, settings.zone());
+    sentences.extend(order.withdrawals().map(receipt));
     sentences
+}
+
+fn payment_note(texts: Texts, currency: &str, order: &Order) -> Option<String> {
+    if order.refund_due_cents() > 0 {
+        return Some(texts.orders().refund_due(texts.money(order.refund_due_cents(), currency)));
+    }
+    let is_paid = order.paid_cents() > order.refunded_cents() && order.payment_due_cents() == 0;
+    is_paid.then(|| texts.order_page().paid_in_full().into())
+}
+
+fn details(settings: &ShopSettings, texts: Texts, order: &Order, customer: Option<&Customer>) -> Vec<Fact> {
+    let mut facts = Vec::new();
+    if !order.is_delivery() && !order.fulfilment().next().is_empty() {
+        let hours = settings.text(Setting::Hours).lines();
+        let place: Vec<&str> = std::iter::once(settings.name()).chain(settings.address()).chain(hours).collect();
+        facts.push(Fact { label: texts.order_page().collect_at(), value: place.join("\n") });
+    }
+    if let Some(customer) = customer {
+        let label = if order.is_delivery() { texts.order_page().deliver_to() } else { texts.order_page().ordered_by() };
+        facts.push(Fact { label, value: texts.address_label(customer).join("\n") });
+        if customer.billing_address.is_some() {
+            let value = texts.billing_address(customer, settings.country()).join("\n");
+            facts.push(Fact { label: texts.order_page().invoice_to(), value });
+        }
+        facts.push(Fact { label: texts.order_page().mails_to(), value: customer.email.as_str().to_owned() });
+    }
+    facts
 }
 
 fn links(shop: &Shop, request: &HttpRequest, order: &Order) -> Vec<(String, String)> {

@@ -100,11 +100,11 @@ texts! {
         orders_unavailable:
             en (
                 "Orders are unavailable right now",
-                "The order desks do not answer at the moment. Your orders are safe; try again in a moment.",
+                "We can’t show orders at the moment. Your orders are safe; try again in a moment.",
             ),
             de (
                 "Bestellungen sind gerade nicht verfügbar",
-                "Die Bestellannahmen antworten gerade nicht. Ihre Bestellungen sind sicher; versuchen Sie es gleich noch einmal.",
+                "Wir können Bestellungen gerade nicht anzeigen. Ihre Bestellungen sind sicher; versuchen Sie es gleich noch einmal.",
             );
         list_uncertain:
             en ("No answer came in time", "Your change may have been saved: check the list before you try again."),

@@ -40,6 +40,7 @@ texts! {
         collect_at: en "Collect at", de "Abholung bei";
         deliver_to: en "Delivery to", de "Lieferung an";
         ordered_by: en "Ordered by", de "Bestellt von";
+        invoice_to: en "Invoice to", de "Rechnung an";
         mails_to: en "E-mails go to", de "E-Mails gehen an";
         mail_refused(address):
             en "We could not deliver an e-mail to {address}. If the address is wrong, please tell us the right one. This page has all you need.",

@@ -14,23 +14,14 @@ texts! {
         amount: en "Amount", de "Betrag";
         total: en "Total", de "Summe";
         delivery: en "Delivery", de "Lieferung";
-        handover_delivery: en "We deliver the books.", de "Wir liefern die Bücher.";
-        handover_collection: en "Collect the books in the shop.", de "Holen Sie die Bücher im Laden ab.";
         pay_on_receipt: en "You pay when you get them.", de "Sie zahlen, wenn Sie sie bekommen.";
         save_link:
             en "Save the link to this page: only people who have it can see your order.",
             de "Bewahren Sie den Link zu dieser Seite auf: Nur wer ihn hat, kann Ihre Bestellung sehen.";
         back_to_shop: en "Back to the shop", de "Zurück zum Laden";
-        stored_everywhere:
-            en "Confirmed and saved at every order desk.",
-            de "Bestätigt und in jeder Bestellannahme gespeichert.";
-        stored_once:
-            en "Confirmed. The other order desk gets a copy as soon as it can be reached.",
-            de "Bestätigt. Die andere Bestellannahme bekommt eine Kopie, sobald sie zu erreichen ist.";
-        stored_twice: en "Confirmed and saved twice.", de "Bestätigt und zweimal gespeichert.";
         stale:
-            en "An order desk does not answer right now: your latest orders may be missing here. They are safe.",
-            de "Eine Bestellannahme antwortet gerade nicht: Ihre neuesten Bestellungen fehlen hier vielleicht. Sie sind sicher.";
+            en "Your latest orders may be missing here for a moment. They are safe.",
+            de "Ihre neuesten Bestellungen fehlen hier vielleicht für einen Moment. Sie sind sicher.";
         no_more_orders: en "No more orders.", de "Keine weiteren Bestellungen.";
         none_in_account:
             en "You have not bought anything with this account yet.",

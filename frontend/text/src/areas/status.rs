@@ -14,8 +14,8 @@ texts! {
             de "Wir verkaufen nie mehr Exemplare, als es gibt. Jeder Katalog kann die Exemplare, die er hat, allein verkaufen.";
         orders: en "Orders", de "Bestellungen";
         orders_promise:
-            en "One press is always one order, with one number, at every order desk.",
-            de "Einmal drücken ist immer eine Bestellung, mit einer Nummer, in jeder Bestellannahme.";
+            en "One press is always one order, with one number.",
+            de "Einmal drücken ist immer eine Bestellung, mit einer Nummer.";
         carts: en "Carts and lists", de "Warenkörbe und Listen";
         carts_promise:
             en "Nothing you save is lost: what one replica has accepted reaches the others.",
