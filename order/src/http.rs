@@ -21,6 +21,8 @@ use wire::paths;
 
 /// Maximum size of a request body with many purchases: a full batch with room to spare.
 const BATCH_BYTES: usize = 8 << 20;
+/// Maximum size of an event: an invoice with the longest titles and authors in all its lines, with room to spare.
+const EVENT_BYTES: usize = 2 << 20;
 
 /// The shared state of the handlers.
 #[derive(Clone)]
@@ -66,7 +68,10 @@ pub(crate) fn endpoints() -> Vec<Endpoint> {
             .post(orders::latest)
             .example(r#"{"fulfilment":"placed","after":null,"limit":10}"#),
         internal(paths::RECEIPT).get(orders::receipt),
-        internal(paths::ORDER_EVENT).post(events::record_event).example(r#"{"record":[{"paid":1250},"Ann"]}"#),
+        internal(paths::ORDER_EVENT)
+            .body_up_to(EVENT_BYTES)
+            .post(events::record_event)
+            .example(r#"{"record":[{"paid":1250},"Ann"]}"#),
         internal(paths::ORDER_LAPSE).post(events::lapse),
         internal(paths::READ_TASKS)
             .post(events::work_list)

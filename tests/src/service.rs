@@ -32,6 +32,11 @@ impl Service {
     pub async fn start_with(builder: Builder) -> Self {
         let stock =
             "id,isbn,title,topic,price,units\n1,9780306406157,Emma,novels,10.70,20\n2,,Kim & Co,novels,10.70,20\n";
+        Self::start_with_stock(builder, stock).await
+    }
+
+    /// Like [`Self::start_with`], with the books of a CSV file.
+    pub async fn start_with_stock(builder: Builder, stock: &str) -> Self {
         let shop = builder.carts(3).stock(stock).start().await;
         let (desk, smtp) = (at_desk(&shop, "Ann").await, SmtpSink::start().expect("a free port"));
         let settings = [

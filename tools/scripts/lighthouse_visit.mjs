@@ -10,7 +10,14 @@ import { opened, placeOrder, pressed, saveSettings, signInAtDesk } from './brows
  */
 async function serveOrder(page, shop) {
   await signInAtDesk(page, shop);
-  await saveSettings(page, shop, { country: 'DE', delivery: 'DE 3.90', vat: 'DE 7', terms: 'Prices include VAT.' });
+  await saveSettings(page, shop, {
+    address: '1 Example Street',
+    country: 'DE',
+    delivery: 'DE 3.90',
+    vat: 'DE 7',
+    tax_number: 'DE123456789',
+    terms: 'Prices include VAT.',
+  });
   const customer = { name: 'Ada', email: 'ada@example.org' };
   const { number, uuid } = await placeOrder(shop, { lines: [{ item: 2, quantity: 1 }], customer });
   await page.goto(`${shop}/desk/orders/${number}`);

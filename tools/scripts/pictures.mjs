@@ -21,7 +21,13 @@ const VIEWPORT = { width: 1200, height: 834 };
 /** Every renewed picture stays in the history of the repository. */
 const MAX_BYTES = 200_000;
 
-const SETTINGS = { country: 'DE', delivery: 'DE 3.90; 0 from 30', vat: 'DE 7' };
+const SETTINGS = {
+  address: '1 Example Street',
+  country: 'DE',
+  delivery: 'DE 3.90; 0 from 30',
+  vat: 'DE 7',
+  tax_number: 'DE123456789',
+};
 const ADDRESS = { street: 'Lindenweg 4', postal_code: '04109', city: 'Leipzig', country: 'DE' };
 
 /**

@@ -13,6 +13,7 @@ SKIP=() SKIPPED_NAMES='' MISSING=''
 
 has_chromium() { has chromium && has chromedriver; }
 has_firefox() { has geckodriver && { has firefox-esr || has firefox; }; }
+has_fonts() { [[ -f /usr/share/fonts/truetype/noto/NotoSansArabic-Regular.ttf && -f /usr/share/fonts/opentype/noto/NotoSansCJK-Regular.ttc ]]; }
 has_node() { has node; }
 has_pdftotext() { has pdftotext; }
 has_ssh() { has dropbear && has ssh-keygen && has ip; }
@@ -49,6 +50,8 @@ provide() {
 provide_programs() {
     provide node nodejs
     [ "${REQUIRE_NODE:-}" != 1 ] || has_node || die "REQUIRE_NODE is 1: install nodejs."
+    provide pdftotext poppler-utils
+    provide fonts "fonts-noto-core fonts-noto-cjk"
     if [ "$MODE" = quick ]; then
         SKIP+=(--skip with_postgres --skip with_zookeeper)
         return 0
@@ -57,7 +60,6 @@ provide_programs() {
     [ "${REQUIRE_BROWSER:-}" != 1 ] || has_chromium || die "REQUIRE_BROWSER is 1: install chromium and chromium-driver."
     provide zookeeper zookeeper
     provide postgres postgresql
-    provide pdftotext poppler-utils
     provide ssh "dropbear-bin openssh-client iproute2"
     # No package of Debian provides these two.
     has_firefox || skip firefox "Firefox with geckodriver"

@@ -2,6 +2,7 @@
 //! from here.
 
 mod amounts;
+pub mod content;
 mod document;
 mod tariff;
 
@@ -11,7 +12,7 @@ use crate::{Fulfilment, ItemId, Money};
 use serde::{Deserialize, Serialize};
 
 pub use amounts::{Amounts, RateAmounts, divide, signed};
-pub use document::{Document, DocumentDraft, DueDocument, Letterhead};
+pub use document::{DEFAULT_RETENTION_YEARS, Document, DocumentDraft, DueDocument, Hold, Letterhead};
 pub use tariff::Tariff;
 
 /// Books and a delivery with their prices.

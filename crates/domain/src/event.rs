@@ -3,7 +3,7 @@
 //! Order replicas write them to their journals, so they contain no personal data of customers. Disconnected replicas may record
 //! the same event twice. Each kind is defined so that a repetition changes nothing.
 
-use crate::billing::Document;
+use crate::billing::{Document, Hold};
 use crate::booking::Booking;
 use crate::correction::Correction;
 use crate::mail_detail::MailDetail;
@@ -54,6 +54,10 @@ pub enum EventKind {
     Issued(Box<Document>),
     /// This mail carries the document at this position.
     Enclosed(Mail, usize),
+    /// The document at this position is due, but has to wait.
+    DocumentHeld(usize, Hold),
+    /// A frontend had no font for a character of a document, and so could not write its PDF file.
+    FontMissing,
     /// A mail left the outbox.
     Mailed(Mail, MailOutcome, #[serde(default, skip_serializing_if = "MailDetail::is_empty")] MailDetail),
     /// Staff corrected the customer's data.

@@ -30,6 +30,9 @@ impl EventRequest {
             Self::Withdraw(request, _) => request.is_fulfilled(order),
             Self::Record(EventKind::Assessed(taxes), _) => **taxes == Taxes { exemption: None, ..order.taxes() },
             Self::Record(EventKind::Exempted(reason), _) => *reason == order.taxes().exemption,
+            Self::Record(EventKind::DocumentHeld(_, reason), _) => {
+                order.document_hold().is_some_and(|(_, recorded)| recorded == *reason)
+            }
             Self::Record(kind, _) => order.has_event(kind),
             Self::Issue(draft) => order.valid_document(draft.due.index).is_some(),
         }
@@ -89,6 +92,8 @@ fn accepts(order: &Order, kind: &EventKind) -> bool {
         EventKind::Mailed(..) | EventKind::Erased | EventKind::InvoiceAddressErased => order.terms.is_some(),
         EventKind::Corrected(correction) => corrections::accepts(order, correction),
         EventKind::Withdrawn(_) | EventKind::Issued(_) => false,
+        EventKind::DocumentHeld(index, _) => order.document_due().is_some_and(|due| due.index == *index),
+        EventKind::FontMissing => order.valid_document(0).is_some(),
     }
 }
 

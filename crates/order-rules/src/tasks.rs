@@ -7,6 +7,7 @@ pub mod leases;
 
 use crate::advance_payment;
 use domain::Fulfilment;
+use domain::billing::{DEFAULT_RETENTION_YEARS, Document, Hold};
 use domain::booking::Direction;
 use domain::event::{Disposal, EventKind, Mail, MailOutcome, Return};
 use domain::order::Order;
@@ -18,8 +19,8 @@ pub const DAY_MS: u64 = 24 * 60 * 60 * 1000;
 const DOCUMENT_WAIT_MS: u64 = 3_000;
 /// Retention of a customer's data after the last activity of a completed order.
 const CUSTOMER_RETENTION_MS: u64 = 8 * 7 * DAY_MS;
-/// Retention of the address on an invoice: ten years after the end of its year.
-const INVOICE_RETENTION_MS: u64 = 11 * 366 * DAY_MS;
+/// The longest year, so that no address on an invoice is erased early.
+const YEAR_MS: u64 = 366 * DAY_MS;
 
 /// Work that frontends do by themselves. Doing it twice is harmless.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -71,12 +72,27 @@ pub enum ToDo {
     RefusedMail,
     /// A mail is in the outbox.
     WaitingMail,
+    /// A document waits for the shop's address or tax number.
+    DocumentAwaitsSettings,
+    /// A document waits because the customer's data can't be read.
+    DocumentAwaitsCustomer,
+    /// A document had no PDF file. Only a frontend knows whether its machine has the font by now.
+    MissingFont,
 }
 
 impl ToDo {
     /// All reasons.
-    pub const ALL: [Self; 6] =
-        [Self::Withdrawal, Self::Refund, Self::Payment, Self::AdvancePayment, Self::RefusedMail, Self::WaitingMail];
+    pub const ALL: [Self; 9] = [
+        Self::Withdrawal,
+        Self::Refund,
+        Self::Payment,
+        Self::AdvancePayment,
+        Self::RefusedMail,
+        Self::WaitingMail,
+        Self::DocumentAwaitsSettings,
+        Self::DocumentAwaitsCustomer,
+        Self::MissingFont,
+    ];
 
     /// The name of its queue.
     pub const fn queue(self) -> &'static str {
@@ -87,6 +103,9 @@ impl ToDo {
             Self::AdvancePayment => "advance-payment",
             Self::RefusedMail => "refused-mail",
             Self::WaitingMail => "waiting-mail",
+            Self::DocumentAwaitsSettings => "document-awaits-settings",
+            Self::DocumentAwaitsCustomer => "document-awaits-customer",
+            Self::MissingFont => "missing-font",
         }
     }
 
@@ -105,6 +124,9 @@ impl ToDo {
             Self::AdvancePayment => advance_payment::is_awaited(order),
             Self::RefusedMail => has_mail(Some(MailOutcome::Refused)),
             Self::WaitingMail => has_mail(None),
+            Self::DocumentAwaitsSettings => matches!(order.document_hold(), Some((_, Hold::ShopDetails))),
+            Self::DocumentAwaitsCustomer => matches!(order.document_hold(), Some((_, Hold::Customer))),
+            Self::MissingFont => order.has_event(&EventKind::FontMissing) && !order.has_event(&EventKind::Erased),
         }
     }
 }
@@ -192,7 +214,9 @@ pub fn tasks(order: &Order) -> Vec<(Task, u64)> {
     let mail_ms = if issue.is_some() { last_activity_ms(order) + DOCUMENT_WAIT_MS } else { 0 };
     let mut returns = order.lines.iter().flat_map(|line| order.returns(line.item));
     let restock = returns.find(|one| one.disposal == Disposal::Shelf && !order.has_event(&EventKind::Restocked(*one)));
-    let at_once = issue.into_iter().chain(restock.map(Task::Restock)).map(|task| (task, 0));
+    // Documents that are held come after new ones in their queue.
+    let issue_ms = order.document_hold().map_or(0, |(since_ms, _)| since_ms);
+    let at_once = issue.map(|task| (task, issue_ms)).into_iter().chain(restock.map(|one| (Task::Restock(one), 0)));
     let lapse = advance_payment::lapse_ms(order).map(|due_ms| (Task::Lapse, due_ms));
     at_once.chain(mail.map(|mail| (Task::Mail(mail), mail_ms))).chain(lapse).chain(erasure(order)).collect()
 }
@@ -207,6 +231,9 @@ fn erasure(order: &Order) -> Option<(Task, u64)> {
     if !order.has_event(&EventKind::Erased) {
         return is_completed(order).then(|| (Task::Erase, last_activity_ms(order) + CUSTOMER_RETENTION_MS));
     }
-    let (issued_ms, _) = order.documents().last().filter(|_| !order.has_event(&EventKind::InvoiceAddressErased))?;
-    Some((Task::EraseInvoiceAddress, issued_ms + INVOICE_RETENTION_MS))
+    let end_ms = |(issued_ms, document): (u64, &Document)| {
+        issued_ms + u64::from(document.retention_years.unwrap_or(DEFAULT_RETENTION_YEARS)) * YEAR_MS
+    };
+    let due_ms = order.documents().map(end_ms).max().filter(|_| !order.has_event(&EventKind::InvoiceAddressErased))?;
+    Some((Task::EraseInvoiceAddress, due_ms))
 }

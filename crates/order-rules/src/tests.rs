@@ -7,7 +7,8 @@ use crate::ledger::{Ledger, Op, join, sale_of};
 use crate::report::{Period, Report};
 use crate::tasks::{DAY_MS, Task, ToDo, mails, tasks};
 use crate::withdrawals::WithdrawalRequest;
-use domain::billing::{DocumentDraft, Letterhead};
+use domain::billing::content::Content;
+use domain::billing::{DocumentDraft, Hold, Letterhead};
 use domain::calendar::{Date, Zone};
 use domain::event::{Disposal, Event, EventKind, MailOutcome, Return};
 use domain::fulfilment::Remainder;
@@ -46,7 +47,13 @@ fn issue(order: &mut Order, series: &str) -> bool {
     ask(
         order,
         series,
-        EventRequest::Issue(Box::new(DocumentDraft { due, day: DAY, letterhead: Letterhead::default() })),
+        EventRequest::Issue(Box::new(DocumentDraft {
+            due,
+            day: DAY,
+            letterhead: Letterhead::default(),
+            content: Content::default(),
+            retention_years: 7,
+        })),
     )
 }
 
@@ -173,4 +180,31 @@ fn a_cancelled_order_gets_a_delayed_invoice_only_if_it_was_paid() {
         order.advances[0].to = Fulfilment::Cancelled;
         assert_eq!(issue_all(&mut order), amounts);
     }
+}
+
+#[test]
+fn a_held_document_is_listed_with_its_latest_reason_until_it_is_issued() {
+    let mut order = shipped();
+    let lists = |order: &Order| {
+        [ToDo::DocumentAwaitsSettings, ToDo::DocumentAwaitsCustomer].map(|to_do| to_do.applies_to(order))
+    };
+    assert!(!record(&mut order, EventKind::DocumentHeld(1, Hold::Customer)), "only the invoice is due");
+    assert_eq!(lists(&order), [false, false]);
+    for (reason, expected) in
+        [(Hold::ShopDetails, [true, false]), (Hold::Customer, [false, true]), (Hold::ShopDetails, [true, false])]
+    {
+        assert!(record(&mut order, EventKind::DocumentHeld(0, reason)));
+        assert_eq!(lists(&order), expected);
+        assert!(tasks(&order).iter().any(|(task, _)| *task == Task::Issue(0)));
+    }
+    assert!(issue(&mut order, "A"));
+    assert_eq!(lists(&order), [false, false]);
+}
+
+#[test]
+fn an_invoice_keeps_its_address_for_its_own_retention() {
+    let mut order = shipped();
+    assert!(issue(&mut order, "A") && record(&mut order, EventKind::Erased));
+    let (issued_ms, _) = order.documents().next().expect("an invoice");
+    assert_eq!(tasks(&order), [(Task::EraseInvoiceAddress, issued_ms + 7 * 366 * DAY_MS)]);
 }

@@ -7,6 +7,7 @@ pub(super) mod bookings;
 pub(super) mod cancel;
 pub(super) mod correction;
 pub(super) mod detail;
+pub(crate) mod document_warnings;
 pub(super) mod packing;
 mod payments;
 pub(super) mod recipient;

@@ -51,7 +51,11 @@ pub(super) fn field(texts: Texts, setting: Setting) -> Field {
         Setting::AdvanceDays => (texts.desk_payments().advance_days(), advance_hint.as_str(), 1),
         Setting::CollectionDays => (texts.desk_payments().collection_days(), collection_hint.as_str(), 1),
         Setting::Bank => (texts.desk_settings().bank(), texts.desk_settings().bank_hint(), 3),
-        Setting::TaxNumber => (texts.desk_settings().tax_number(), "", 1),
+        Setting::TaxNumber => (texts.desk_settings().tax_number(), texts.desk_documents().tax_number_hint(), 1),
+        Setting::PaymentDays => (texts.desk_documents().payment_days(), texts.desk_documents().payment_days_hint(), 1),
+        Setting::RetentionYears => {
+            (texts.desk_documents().retention_years(), texts.desk_documents().retention_years_hint(), 1)
+        }
         Setting::Url => (texts.desk_settings().url(), texts.desk_settings().url_hint(), 1),
         Setting::Smtp => (texts.desk_settings().smtp(), texts.desk_settings().smtp_hint(), 1),
         Setting::SmtpUser => (texts.desk_settings().smtp_user(), "", 1),

@@ -1,7 +1,7 @@
 //! `/desk/today`: the first page of the desk, with the open work, the sales and takings, sold-out titles, and alarms.
 
 use crate::access::{redirect_to_sign_in, session};
-use crate::orders::work_lists;
+use crate::orders::{document_warnings, work_lists};
 use crate::page::{DeskFrame, frame};
 use crate::reports::default_period;
 use actix_web::http::StatusCode;
@@ -72,6 +72,7 @@ pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> HttpResponse
     let (lists, week) = futures::join!(sections(&shop, texts), shop.orders.report(&this_week));
     let mut alarms = shop.about.alarms(texts);
     alarms.extend(shop.mailer.alarms(texts));
+    alarms.extend(document_warnings::font_alarm(&shop, texts).await);
     alarms.extend((lists.is_err() || week.is_err()).then(|| texts.desk_today().orders_unavailable().into()));
     let sums = |week| {
         [(texts.desk().today(), today), (texts.desk_today().week(), monday)]

@@ -62,11 +62,6 @@ impl Customers {
     pub(crate) async fn load<T: DeserializeOwned>(&self, id: CustomerId) -> Result<Option<T>, OrderLookupError> {
         Ok(self.orders.customer(id).await?.and_then(|sealed| self.cipher.open(id, &sealed)))
     }
-
-    /// Whether data with this id exist, even if they can't be decrypted.
-    pub(crate) async fn contains(&self, id: CustomerId) -> Result<bool, OrderLookupError> {
-        Ok(self.orders.customer(id).await?.is_some())
-    }
 }
 
 /// Encrypts and decrypts the data of customers.

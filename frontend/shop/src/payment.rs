@@ -5,7 +5,6 @@
 //! has a time at which it lapses.
 
 use crate::settings::ShopSettings;
-use domain::billing::Letterhead;
 use domain::customer::{Handover, Payment};
 use text::Texts;
 
@@ -89,14 +88,6 @@ pub const fn instructions(payment: Payment, texts: Texts) -> &'static str {
         Payment::OnReceipt => texts.payments().pay_on_receipt(),
         Payment::Invoice => texts.payments().pay_by_invoice(),
         Payment::InAdvance => texts.payments().pay_in_advance(),
-    }
-}
-
-/// Returns what an unpaid invoice says about its payment.
-pub(crate) fn invoice_remark(payment: Payment, texts: Texts, letterhead: &Letterhead) -> String {
-    match payment {
-        Payment::OnReceipt => texts.orders().pay_on_receipt().into(),
-        Payment::Invoice | Payment::InAdvance => letterhead.bank.clone(),
     }
 }
 

@@ -5,6 +5,7 @@
 
 mod cipher;
 mod delivery;
+mod documents;
 mod edit;
 mod history;
 pub mod legal_text;
@@ -75,6 +76,10 @@ pub enum Setting {
     Bank,
     /// Its VAT or tax number, for invoices.
     TaxNumber,
+    /// The days from the date of an invoice to its due date.
+    PaymentDays,
+    /// The years for which an invoice keeps the customer's address.
+    RetentionYears,
     /// The shop's address for links in mails. The address in a request can be forged, so it is not used.
     Url,
     /// The host and port of the mail server.
@@ -111,7 +116,7 @@ impl Setting {
     }
 
     /// All settings, in the order of the desk.
-    pub const ALL: [Self; 27] = [
+    pub const ALL: [Self; 29] = [
         Self::Name,
         Self::Address,
         Self::Hours,
@@ -129,6 +134,8 @@ impl Setting {
         Self::CollectionDays,
         Self::Bank,
         Self::TaxNumber,
+        Self::PaymentDays,
+        Self::RetentionYears,
         Self::Url,
         Self::Smtp,
         Self::SmtpUser,
@@ -164,6 +171,8 @@ impl Setting {
             Self::CollectionDays => "collection_days",
             Self::Bank => "bank",
             Self::TaxNumber => "tax_number",
+            Self::PaymentDays => "payment_days",
+            Self::RetentionYears => "retention_years",
             Self::Url => "url",
             Self::Smtp => "smtp",
             Self::SmtpUser => "smtp_user",
@@ -197,6 +206,8 @@ impl Setting {
             | Self::AdvanceDays
             | Self::CollectionDays
             | Self::TaxNumber
+            | Self::PaymentDays
+            | Self::RetentionYears
             | Self::Url
             | Self::Smtp
             | Self::SmtpUser => 200,
@@ -267,6 +278,7 @@ impl ShopSettings {
         });
         let mails = reader.read(Setting::Mails, |text| text.parse().map_err(|line| texts.setup().no_mail_name(line)));
         reader.check_mail_server(texts);
+        reader.check_document_periods(texts);
         if !reader.errors.is_empty() {
             return Err(reader.errors);
         }

@@ -24,7 +24,18 @@ pub fn warnings(settings: &ShopSettings, currency: &str, texts: Texts) -> Vec<Se
     let mut warnings: Vec<SetupWarning> = mistakes.into_iter().map(SetupWarning::from).collect();
     warnings.extend(tax_warnings(settings, texts));
     warnings.extend(bank_warning(settings, texts));
+    warnings.extend(document_warnings(settings, texts));
     warnings
+}
+
+/// Returns the warnings about the settings without which no document is issued.
+pub fn document_warnings(settings: &ShopSettings, texts: Texts) -> Vec<SetupWarning> {
+    let warning = |setting| {
+        let words = texts.desk_documents();
+        let text = if matches!(setting, Setting::Address) { words.needs_address() } else { words.needs_tax_number() };
+        SetupWarning { setting, text: text.into() }
+    };
+    settings.missing_for_documents().map(warning).collect()
 }
 
 /// Choices that have a default, which is wrong for many shops. They are asked for once the shop has a country.

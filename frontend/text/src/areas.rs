@@ -9,6 +9,7 @@ mod checkout;
 mod desk;
 mod desk_books;
 mod desk_customers;
+mod desk_documents;
 mod desk_orders;
 mod desk_payments;
 mod desk_settings;

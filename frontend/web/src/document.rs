@@ -1,22 +1,40 @@
 //! An invoice or a credit note as a page, and with `.pdf` as a file.
 
 use crate::failure::PageRefusal;
-use crate::page::{Frame, no_store, private_page};
+use crate::page::{Frame, no_store, private_page, see_other};
+use crate::static_files::DOCUMENT_STYLE_HREF;
 use actix_web::http::StatusCode;
 use actix_web::http::header::ContentDisposition;
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
+use domain::billing::content::Paper;
 use domain::order::Order;
 use shop::Shop;
-use shop::orders::document_text::{self, DocumentText};
+use shop::orders::document_text::{self, DocumentText, PlainDocument, Sheet};
 use text::Texts;
 
 #[derive(Template)]
 #[template(path = "pages/document.html")]
 struct DocumentPage<'a> {
     frame: Frame,
-    text: DocumentText,
+    /// The address of its own style sheet, which replaces the shop's.
+    style: &'a str,
+    sheet: &'a Sheet,
+    /// The class for the size of the sheet.
+    paper: &'static str,
+    has_pdf: bool,
+    /// The address of the order's page.
+    order: &'a str,
+}
+
+/// The page of a document of format 2.
+#[derive(Template)]
+#[template(path = "pages/plain_document.html")]
+struct PlainDocumentPage<'a> {
+    frame: Frame,
+    text: &'a PlainDocument,
     number: &'a str,
+    has_pdf: bool,
     /// The address of the order's page.
     order: &'a str,
 }
@@ -29,7 +47,8 @@ pub fn links(texts: Texts, order: &Order, base: &str) -> Vec<(String, String)> {
         .collect()
 }
 
-/// Returns the page or the file with this name, below the order's page at `base`.
+/// Returns the page or the file with this name, below the order's page at `base`. A file for which a font is missing redirects to
+/// its page.
 ///
 /// # Errors
 /// 404 if the order has no such document.
@@ -43,11 +62,24 @@ pub async fn render(
     let number = name.strip_suffix(".pdf").unwrap_or(name);
     let text = shop.orders.document_text(order, number).await?;
     if number != name {
+        let Ok(file) = text.to_pdf().await else { return Ok(see_other(&format!("{base}/documents/{number}"))) };
         let disposition = ContentDisposition::attachment(name);
-        return Ok(no_store(
-            HttpResponse::Ok().content_type("application/pdf").insert_header(disposition).body(text.to_pdf()),
-        ));
+        return Ok(no_store(HttpResponse::Ok().content_type("application/pdf").insert_header(disposition).body(file)));
     }
-    let frame = Frame::titled(request, &text.title).unlisted();
-    Ok(private_page(StatusCode::OK, &DocumentPage { frame, text, number, order: base }))
+    let has_pdf = text.to_pdf().await.is_ok();
+    Ok(match &text {
+        DocumentText::Sheet(sheet) => {
+            let frame = Frame::titled(request, sheet.title()).unlisted();
+            let paper = match sheet.content.paper {
+                Paper::A4 => "a4",
+                Paper::Letter => "letter",
+            };
+            let page = DocumentPage { frame, style: &DOCUMENT_STYLE_HREF, sheet, paper, has_pdf, order: base };
+            private_page(StatusCode::OK, &page)
+        }
+        DocumentText::Plain(text) => {
+            let frame = Frame::titled(request, &text.title).unlisted();
+            private_page(StatusCode::OK, &PlainDocumentPage { frame, text, number, has_pdf, order: base })
+        }
+    })
 }

@@ -38,13 +38,14 @@ macro_rules! framed {
 }
 
 /// All files with their media types. A file comes after those that it names.
-const FILES: [(&str, &str, &[u8]); 19] = [
+const FILES: [(&str, &str, &[u8]); 20] = [
     ("favicon.svg", SVG, include_bytes!("../../static/favicon.svg")),
     ("icon-192.png", PNG, include_bytes!("../../static/icon-192.png")),
     ("icon-512.png", PNG, include_bytes!("../../static/icon-512.png")),
     ("order.css", STYLE, framed!("../../static/order.css")),
     ("shop.css", STYLE, framed!("../../static/shop.css")),
     ("desk.css", STYLE, include_bytes!("../../static/desk.css")),
+    ("document.css", STYLE, include_bytes!("../../static/document.css")),
     ("live.js", SCRIPT, include_bytes!("../../static/live.js")),
     ("desk.js", SCRIPT, include_bytes!("../../static/desk.js")),
     ("book.js", SCRIPT, include_bytes!("../../static/book.js")),
@@ -97,6 +98,8 @@ pub static SEARCH_HREF: LazyLock<String> = LazyLock::new(|| address("search.js")
 pub static TOAST_HREF: LazyLock<String> = LazyLock::new(|| address("toast.js"));
 /// The address of the desk's style sheet.
 pub static DESK_STYLE_HREF: LazyLock<String> = LazyLock::new(|| address("desk.css"));
+/// The address of the style sheet of invoices and credit notes.
+pub static DOCUMENT_STYLE_HREF: LazyLock<String> = LazyLock::new(|| address("document.css"));
 /// The address of the script that updates open pages of the desk.
 pub static DESK_SCRIPT_HREF: LazyLock<String> = LazyLock::new(|| address("desk.js"));
 /// The address of the script that updates the offer on a book's page.

@@ -3,6 +3,7 @@
 
 use super::{JOURNALLED, OrderTables, Store};
 use cluster::Tier;
+use domain::billing::content::Content;
 use domain::billing::{DocumentDraft, DueDocument, Letterhead};
 use domain::calendar::{Date, Zone};
 use domain::correction::{Correction, CustomerPart};
@@ -60,7 +61,8 @@ impl Opened {
     async fn issue(&self, order: OrderId, address: Option<CustomerId>) {
         let stored = self.store.orders(vec![order]).await.expect("read")[&order].order.clone();
         let due = DueDocument { index: 0, lines: stored.lines.clone(), amounts: stored.ordered_amounts() };
-        let draft = DocumentDraft { due, day: day(5), letterhead: Letterhead { address, ..Letterhead::default() } };
+        let letterhead = Letterhead { address, ..Letterhead::default() };
+        let draft = DocumentDraft { due, day: day(5), letterhead, content: Content::default(), retention_years: 11 };
         self.ask(order, EventRequest::Issue(Box::new(draft))).await;
     }
 

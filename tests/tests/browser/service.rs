@@ -130,7 +130,7 @@ impl Journey<'_> {
         self.opens(order).await;
         let heading = self.browser.texts("h1").await.concat();
         self.browser.clicks("a[href*='/documents/']").await;
-        self.checks(["VAT 7 %", "USt. 7 %"]).await;
+        self.checks(["All prices include VAT.", "Alle Preise enthalten die Umsatzsteuer."]).await;
         self.browser.clicks("footer a[href='/withdraw']").await;
         self.checks(["all books in this order", "aller Bücher dieser Bestellung"]).await;
         self.browser.clicks("main a[href='/orders#find-order']").await;

@@ -63,6 +63,8 @@ async fn reads_customers_and_documents(shop: &Cluster, orders: &Value) {
         for (number, text) in order["documents"].as_object().expect("documents") {
             let page = shop.customer().opens(&format!("/orders/{id}/documents/{number}")).await;
             assert!(letters(&page.text).contains(&letters(text.as_str().expect("a text"))), "{text}: {page}");
+            let file = shop.customer().opens(&format!("/orders/{id}/documents/{number}.pdf")).await;
+            assert!(file.has_status(200).text.starts_with("%PDF-"), "{number}");
         }
     }
 }

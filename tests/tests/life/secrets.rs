@@ -6,8 +6,8 @@ use pg_cluster::Cluster as Database;
 use std::fs;
 use std::os::unix::fs::PermissionsExt as _;
 use std::path::{Path, PathBuf};
-use tests::service::{Service, TASK_TIMEOUT, orders};
-use tests::{Cluster, Ports, new_list, wait_until};
+use tests::service::{Service, orders};
+use tests::{Cluster, Ports, new_list};
 
 const DATA: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/data");
 const ADVICE: &str = "Copy cluster.id, cluster.token and all other .token files";
@@ -103,13 +103,13 @@ async fn no_invoice_is_issued_for_a_customer_who_cannot_be_decrypted() {
     succeeds(shop, &["secrets", "accept", "--although-customers-are-lost"]).await;
     shop.opens().await;
     service.submits(&page, &[("to", "packed")]).await;
-    wait_until(TASK_TIMEOUT, "the invoice is refused", async || {
-        let is_refused = shop.log_of("frontend").contains("so no invoice is issued");
-        if is_refused { Ok(()) } else { Err(shop.tail_of("frontend")) }
-    })
-    .await;
+    service.shows(&page, "waits, because the customer’s data can’t be read").await;
+    service.shows("/desk/today", "Invoices that wait because the customer’s data can’t be read (1)").await;
     let invoices = service.desk.opens("/desk/reports/invoices.csv").await;
     assert_eq!(invoices.has_status(200).text.lines().count(), 1, "{invoices}");
+    // Staff give the data up, and the invoice is issued without a recipient.
+    service.submits(&format!("{page}/erase"), &[]).await;
+    service.shows(&page, "/documents/").await;
 }
 
 /// Returns the files and directories at `path` for which other users have a permission.

@@ -2,5 +2,6 @@
 
 mod addresses;
 mod copies;
+mod documents;
 mod payments;
 mod tax;

@@ -105,8 +105,14 @@ impl Service {
             smtp: SmtpSink::start().during("starting a mail server")?,
             orders: Mutex::default(),
         };
-        let (settings, began) =
-            ([("email", "shop@example.org"), ("url", &url), ("smtp", &service.smtp.address())], Instant::now());
+        let settings = [
+            ("address", "1 Example Street"),
+            ("tax_number", "DE123456789"),
+            ("email", "shop@example.org"),
+            ("url", &url),
+            ("smtp", &service.smtp.address()),
+        ];
+        let began = Instant::now();
         for frontend in Replica::FRONTENDS {
             while !service.submit(format!("{}/desk/settings", shop.url(frontend)), &settings).await {
                 if began.elapsed() > TIMEOUT {

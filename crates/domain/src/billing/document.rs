@@ -1,5 +1,6 @@
 //! Invoices and credit notes: which one an order needs next, and their amounts.
 
+use super::content::Content;
 use super::{Amounts, Charges, RateAmounts, signed};
 use crate::calendar::{Date, Zone};
 use crate::customer::CustomerId;
@@ -10,12 +11,25 @@ use crate::tax::{Tax, Taxes};
 use crate::{Fulfilment, Money, range};
 use serde::{Deserialize, Serialize};
 
+/// The years for which a document keeps the customer's address, unless the shop has set others.
+pub const DEFAULT_RETENTION_YEARS: u8 = 11;
+
+/// Why a document that is due is not issued.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Hold {
+    /// The settings lack the shop's address or tax number.
+    ShopDetails,
+    /// The customer's data can't be read.
+    Customer,
+}
+
 /// The parties of a document at the time of its issue.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Letterhead {
-    /// The shop's name, address and tax number, with line breaks.
+    /// The shop's name, address and tax number, with line breaks; only in format 2.
     pub seller: String,
-    /// The instructions for the payment.
+    /// The instructions for the payment; only in format 2.
     pub bank: String,
     /// The currency sign.
     pub currency: String,
@@ -43,6 +57,10 @@ pub struct DocumentDraft {
     pub day: Date,
     /// The parties.
     pub letterhead: Letterhead,
+    /// Its wording.
+    pub content: Content,
+    /// The years for which it keeps the customer's address.
+    pub retention_years: u8,
 }
 
 /// An invoice or a credit note. It never changes.
@@ -68,12 +86,19 @@ pub struct Document {
     /// How the order is taxed from now on; `None` in credit notes and in format 2.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub taxes: Option<Taxes>,
+    /// Its wording; `None` in format 2.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub content: Option<Content>,
+    /// The years for which it keeps the customer's address; `None` in format 2.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub retention_years: Option<u8>,
 }
 
 impl Document {
     /// Gives a draft for this order its number.
     pub fn new(order: &Order, draft: DocumentDraft, series: &str, serial: u64) -> Self {
-        let DocumentDraft { due: DueDocument { index, lines, amounts }, day, letterhead } = draft;
+        let DocumentDraft { due: DueDocument { index, lines, amounts }, day, letterhead, content, retention_years } =
+            draft;
         Self {
             series: series.to_owned(),
             serial,
@@ -83,6 +108,8 @@ impl Document {
             day: Some(day),
             amounts: Some(amounts),
             taxes: (index == 0).then(|| order.taxes()),
+            content: Some(content),
+            retention_years: Some(retention_years),
         }
     }
 
@@ -158,6 +185,15 @@ impl Order {
             Fulfilment::Placed => paid_ms(),
             Fulfilment::Cancelled => paid_ms().filter(|paid_ms| *paid_ms <= self.reached_ms()),
         }
+    }
+
+    /// Why the document that is due waits, and since when, in Unix milliseconds. `None` unless an attempt has recorded that.
+    pub fn document_hold(&self) -> Option<(u64, Hold)> {
+        let (at_ms, index, reason) = self.events.iter().rev().find_map(|event| match event.kind {
+            EventKind::DocumentHeld(index, reason) => Some((event.at_ms, index, reason)),
+            _ => None,
+        })?;
+        (self.document_due()?.index == index).then_some((at_ms, reason))
     }
 
     /// The next document, if one is due.

@@ -1,5 +1,6 @@
 //! `/desk/orders/{number}`: an order with its customer, documents and history, and the forms for its next steps.
 
+use super::document_warnings::{self, DocumentWarning};
 use super::payments::{self, Payments};
 use super::withdrawal::{self, WithdrawalSection};
 use super::{href, load, order_state_name, recipient, state_name};
@@ -47,6 +48,7 @@ struct OrderPage {
     withdrawals: WithdrawalSection,
     /// The address and the title of each document.
     documents: Vec<(String, String)>,
+    document_warnings: Vec<DocumentWarning>,
     history: Vec<(Moment, String)>,
     notice: Option<Notice>,
 }
@@ -162,6 +164,7 @@ pub(super) async fn render(
         returns: lines.iter().map(return_form).filter(|form| form.max > 0).collect(),
         withdrawals: WithdrawalSection::new(texts, shop.settings.current().zone(), order, &lines),
         documents: document::links(texts, order, &href(order)),
+        document_warnings: document_warnings::for_order(shop, texts, order).await,
         history: history(texts, shop, order, &lines),
         lines,
         notice: notice
@@ -258,6 +261,8 @@ fn describe<'a>(
             let document = order.valid_document(*index).map(domain::billing::Document::number).unwrap_or_default();
             texts.desk_payments().enclosed(document, subject(*mail))
         }
+        EventKind::DocumentHeld(..) => texts.desk_documents().held().into(),
+        EventKind::FontMissing => texts.desk_documents().font_missing().into(),
         EventKind::Mailed(mail, MailOutcome::Accepted, _) => texts.desk_orders().mail_sent(subject(*mail)),
         EventKind::Mailed(mail, MailOutcome::Refused, detail) => recipient::refused_mail(texts, *mail, detail),
         EventKind::Mailed(mail, MailOutcome::NoServer, _) => texts.desk_orders().mail_skipped(subject(*mail)),

@@ -8,7 +8,9 @@ use text::Texts;
 /// All lists, in the order of the desk.
 pub(crate) fn all() -> impl Iterator<Item = WorkList> {
     let states = [Fulfilment::Placed, Fulfilment::Packed].map(WorkList::State);
-    states.into_iter().chain(ToDo::ALL.map(WorkList::ToDo))
+    // Missing fonts have an alarm instead, which ends when they are installed.
+    let to_dos = ToDo::ALL.into_iter().filter(|to_do| !matches!(to_do, ToDo::MissingFont));
+    states.into_iter().chain(to_dos.map(WorkList::ToDo))
 }
 
 /// The heading of a list.
@@ -23,6 +25,9 @@ pub(crate) fn heading(texts: Texts, list: WorkList) -> &'static str {
         WorkList::ToDo(ToDo::AdvancePayment) => texts.desk_payments().awaited(),
         WorkList::ToDo(ToDo::RefusedMail) => texts.desk_today().refused_mails(),
         WorkList::ToDo(ToDo::WaitingMail) => texts.desk_today().waiting_mails(),
+        WorkList::ToDo(ToDo::DocumentAwaitsSettings) => texts.desk_documents().held_for_shop(),
+        WorkList::ToDo(ToDo::DocumentAwaitsCustomer) => texts.desk_documents().held_for_customer(),
+        WorkList::ToDo(ToDo::MissingFont) => texts.desk_documents().lacked_font(),
     }
 }
 

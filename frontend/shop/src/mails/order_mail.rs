@@ -7,6 +7,7 @@ use crate::orders::packing::last_day_to_collect;
 use crate::orders::{document_text, progress};
 use crate::settings::{Setting, ShopSettings, legal_text};
 use crate::totals::Totals;
+use domain::billing::Document;
 use domain::calendar::Zone;
 use domain::event::Mail;
 use domain::order::Order;
@@ -33,13 +34,14 @@ pub const fn wording(texts: Texts, mail: Mail) -> (&'static str, &'static str, &
     }
 }
 
-/// Returns a mail about an order, without attachments.
+/// Returns a mail about an order, without attachments. It links the documents at the positions `without_file`.
 pub(crate) fn order_mail(
     settings: &ShopSettings,
     currency: &str,
     order: &Order,
     customer: &Customer,
     mail: Mail,
+    without_file: &[usize],
 ) -> Letter {
     let texts = Texts::for_order(order);
     let (name, subject, default) = wording(texts, mail);
@@ -48,7 +50,7 @@ pub(crate) fn order_mail(
         settings.mails().get(name, texts.language).unwrap_or(default).into(),
         next_step(settings, texts, order, mail),
         details(texts, currency, settings.zone(), order, mail).join("\n"),
-        attachments(texts, order, mail),
+        attachments(settings, texts, order, mail, without_file),
     ];
     paragraphs.extend(payment_paragraphs(settings, texts, currency, order, mail));
     paragraphs.retain(|paragraph| !paragraph.is_empty());
@@ -108,8 +110,16 @@ fn next_step(settings: &ShopSettings, texts: Texts, order: &Order, mail: Mail) -
 }
 
 /// Returns a line for each document of a mail.
-fn attachments(texts: Texts, order: &Order, mail: Mail) -> String {
-    let line = |document| texts.mails().attached(document_text::title(texts, document));
+fn attachments(settings: &ShopSettings, texts: Texts, order: &Order, mail: Mail, without_file: &[usize]) -> String {
+    let line = |document: &Document| {
+        let title = document_text::title(texts, document);
+        if without_file.contains(&document.index) {
+            let link = settings.link(&format!("/orders/{}/documents/{}", order.id, document.number()));
+            texts.documents().open_instead(title, link)
+        } else {
+            texts.mails().attached(title)
+        }
+    };
     enclosed(order, mail).into_iter().map(line).collect::<Vec<_>>().join("\n")
 }
 

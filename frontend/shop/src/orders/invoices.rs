@@ -1,19 +1,38 @@
-//! Issues invoices and credit notes.
+//! Issues invoices and credit notes, or holds them back.
 //!
 //! An invoice is due when its order is packed or paid. `order_rules::tasks` derives that task, and `outbox.rs` does it.
-//! `domain::billing` decides the amounts, and an order replica gives the number. `order_mails.rs` mails the invoice.
+//! `domain::billing` decides the amounts, `document_text/wording.rs` writes the content, and an order replica gives the number.
+//! `order_mails.rs` mails the invoice.
 
 use super::OrderService;
-use super::document_text::DocumentText;
-use crate::settings::{Setting, ShopSettings};
-use domain::billing::{DocumentDraft, Letterhead};
+use super::document_text::wording::{ArticleDetails, Wording};
+use super::document_text::{Addressee, DocumentText, MissingCharacters};
+use crate::settings::ShopSettings;
+use domain::billing::{DocumentDraft, Hold, Letterhead};
 use domain::customer::CustomerId;
 use domain::event::EventKind;
 use domain::order::Order;
-use domain::{Problem, ProblemKind};
+use domain::{ItemId, OperatorName, OrderNumber, Problem, ProblemKind};
+use futures::future::join_all;
 use order_rules::events::EventRequest;
+use order_rules::tasks::ToDo;
+use order_rules::work_list::{WorkList, WorkQuery};
 use public_api::customer::Customer;
+use std::collections::BTreeMap;
 use text::Texts;
+
+/// Maximum authors that a document names for a book.
+const MAX_AUTHORS: usize = 3;
+/// Maximum orders whose documents are checked for missing fonts at once.
+const MAX_FONT_CHECKS: u32 = 20;
+
+/// Whether a document can name its customer.
+enum AddresseeState {
+    /// The id of the encrypted [`Addressee`]; `None` if the customer's data were erased before the invoice.
+    Ready(Option<CustomerId>),
+    /// The data are lost, or encrypted with other secrets.
+    Unreadable,
+}
 
 #[expect(clippy::missing_errors_doc, reason = "the type describes them")]
 impl OrderService {
@@ -22,55 +41,117 @@ impl OrderService {
         let none =
             || Problem::definite(404, ProblemKind::NoSuchDocument, "This order has no document with this number.");
         let (at_ms, document) = order.documents().find(|(_, document)| document.number() == number).ok_or_else(none)?;
-        let buyer = match document.letterhead.address {
+        let addressee = match document.letterhead.address {
             Some(id) => self.customers.load(id).await?,
             None => None,
         };
-        Ok(DocumentText::new(order, document, at_ms, buyer.unwrap_or_default()))
+        Ok(DocumentText::new(order, document, at_ms, addressee.unwrap_or_default()))
     }
 
-    /// Issues the document that is due, and returns the order. The first one is the invoice.
+    /// Returns the PDF file of a document; `None` if this machine lacks a font for it. The order records that for staff.
+    pub(super) async fn document_pdf(&self, order: &Order, number: &str) -> Result<Option<Vec<u8>>, Problem> {
+        let file = self.document_text(order, number).await?.to_pdf().await.ok();
+        if file.is_none() && !order.has_event(&EventKind::FontMissing) {
+            self.record_event(order, EventKind::FontMissing, OperatorName::default()).await?;
+        }
+        Ok(file)
+    }
+
+    /// Returns the characters for which the documents of an order still lack a font, if they ever did.
+    pub async fn missing_characters(&self, order: &Order) -> Option<MissingCharacters> {
+        if !order.has_event(&EventKind::FontMissing) {
+            return None;
+        }
+        let mut missing = MissingCharacters::default();
+        for document in order.valid_documents() {
+            let text = self.document_text(order, &document.number()).await.ok()?;
+            missing.0.extend(text.to_pdf().await.err().unwrap_or_default().0);
+        }
+        (!missing.0.is_empty()).then_some(missing)
+    }
+
+    /// Returns orders whose documents have no PDF files, and the characters that they lack; `None` if there are none.
+    pub async fn orders_without_font(&self) -> Option<(Vec<OrderNumber>, MissingCharacters)> {
+        let query = WorkQuery { list: WorkList::ToDo(ToDo::MissingFont), after: None, limit: MAX_FONT_CHECKS };
+        let (part, _) = self.work_list(&query).await.ok()?;
+        let check = async |order: &Order| Some((order.number, self.missing_characters(order).await?.0));
+        let (numbers, characters): (Vec<_>, Vec<_>) =
+            join_all(part.orders.iter().map(check)).await.into_iter().flatten().unzip();
+        (!numbers.is_empty()).then(|| (numbers, MissingCharacters(characters.into_iter().flatten().collect())))
+    }
+
+    /// Issues the document that is due, or records why it has to wait. Returns the order. The first document is the invoice.
     pub(super) async fn issue_document(&self, order: &Order) -> Result<Order, Problem> {
         let order = self.assess(order).await?;
         let Some(due) = order.document_due() else { return Ok(order) };
         let settings = self.settings.loaded().await?;
-        let seller = seller(&settings, &order);
-        let letterhead = match order.valid_document(0) {
-            Some(invoice) => Letterhead { seller, bank: String::new(), ..invoice.letterhead.clone() },
-            None => Letterhead {
-                seller,
-                bank: settings.text(Setting::Bank).to_owned(),
-                currency: self.currency.confirmed()?.to_owned(),
-                address: self.store_invoice_address(&order).await?,
-            },
+        if settings.missing_for_documents().next().is_some() {
+            return self.hold(order, due.index, Hold::ShopDetails).await;
+        }
+        let currency = match order.valid_document(0) {
+            Some(invoice) => invoice.letterhead.currency.as_str(),
+            None => self.currency.confirmed()?,
         };
-        let draft = DocumentDraft { due, day: settings.today(), letterhead };
-        self.orders.record_event(order.number, EventRequest::Issue(Box::new(draft))).await
+        let AddresseeState::Ready(address) = self.addressee(&order, &settings).await? else {
+            return self.hold(order, due.index, Hold::Customer).await;
+        };
+        let day = settings.today();
+        let articles = self.article_details(&order).await;
+        let content =
+            Wording { order: &order, due: &due, settings: &settings, currency, day, articles: &articles }.content();
+        let index = due.index;
+        let letterhead = Letterhead { currency: currency.into(), address, ..Letterhead::default() };
+        let draft = DocumentDraft { due, day, letterhead, content, retention_years: settings.retention_years() };
+        let order = self.orders.record_event(order.number, EventRequest::Issue(Box::new(draft))).await?;
+        // Staff learn of a missing font now, also in a shop that sends no mails.
+        if let Some(document) = order.valid_document(index)
+            && let Err(error) = self.document_pdf(&order, &document.number()).await
+        {
+            tracing::warn!(number = %order.number, %error, "the fonts of a new document could not be checked");
+        }
+        Ok(order)
     }
 
-    /// Stores the customer's address a second time, without the data that an invoice does not need.
-    async fn store_invoice_address(&self, order: &Order) -> Result<Option<CustomerId>, Problem> {
-        let Some(id) = order.customer_id().filter(|_| !order.has_event(&EventKind::Erased)) else {
-            return Ok(None);
-        };
+    /// Records that a document waits, so that staff are told and mails go out without it. Its task stays open.
+    async fn hold(&self, order: Order, index: usize, reason: Hold) -> Result<Order, Problem> {
+        if order.document_hold().is_some_and(|(_, recorded)| recorded == reason) {
+            return Ok(order);
+        }
+        tracing::warn!(number = %order.number, ?reason, "an invoice or a credit note has to wait");
+        self.record_event(&order, EventKind::DocumentHeld(index, reason), OperatorName::default()).await
+    }
+
+    /// Stores the customer a second time for the invoice, without the data that it does not need. Credit notes use that copy.
+    ///
+    /// A document never changes, so it waits for data that may return. After an erasure they can't.
+    async fn addressee(&self, order: &Order, settings: &ShopSettings) -> Result<AddresseeState, Problem> {
+        let is_erased = order.has_event(&EventKind::Erased);
+        if let Some(invoice) = order.valid_document(0) {
+            let address = invoice.letterhead.address;
+            return Ok(match address.filter(|_| !is_erased) {
+                Some(id) if self.customers.load::<Addressee>(id).await?.is_none() => AddresseeState::Unreadable,
+                _ => AddresseeState::Ready(address),
+            });
+        }
+        let Some(id) = order.customer_id().filter(|_| !is_erased) else { return Ok(AddresseeState::Ready(None)) };
         let Some(customer) = self.customers.load::<Customer>(id).await? else {
-            // An invoice never changes, so it waits for the secret that decrypts its recipient.
-            let is_stored = self.customers.contains(id).await?;
-            let detail = "The customer's data can't be decrypted with the shop's secrets, so no invoice is issued.";
-            return if is_stored { Err(Problem::definite(503, ProblemKind::Unreadable, detail)) } else { Ok(None) };
+            return Ok(AddresseeState::Unreadable);
         };
-        let texts = Texts::for_order(order);
-        let mut lines = texts.address_label(&customer);
-        lines.extend(customer.vat_number.map(|number| texts.documents().tax_number(number.as_str())));
-        Ok(Some(self.customers.store(&lines.join("\n")).await?))
+        let address = Texts::for_order(order).billing_address(&customer, settings.country()).join("\n");
+        let addressee = match customer.vat_number {
+            Some(number) => Addressee::Business { address, vat_number: number.as_str().into() },
+            None => Addressee::Address(address),
+        };
+        Ok(AddresseeState::Ready(Some(self.customers.store(&addressee).await?)))
     }
-}
 
-/// Returns the shop's name, address and tax numbers, in the language of the order.
-fn seller(settings: &ShopSettings, order: &Order) -> String {
-    let texts = Texts::for_order(order);
-    let mut lines: Vec<String> =
-        std::iter::once(settings.name()).chain(settings.address()).map(str::to_owned).collect();
-    lines.extend(settings.text(Setting::TaxNumber).lines().map(|number| texts.documents().tax_number(number)));
-    lines.join("\n")
+    /// Returns the details of the articles that a catalog can tell now. A document is complete without them.
+    async fn article_details(&self, order: &Order) -> BTreeMap<ItemId, ArticleDetails> {
+        let books = self.books(order).await;
+        let details = books.iter().flatten().map(|book| book.state()).map(|state| {
+            let authors = state.author_names().take(MAX_AUTHORS).collect::<Vec<_>>().join(";");
+            (state.id, ArticleDetails { authors, sku: state.sku.value.clone() })
+        });
+        details.collect()
+    }
 }

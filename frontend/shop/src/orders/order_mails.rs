@@ -3,7 +3,6 @@
 use super::OrderService;
 use crate::mails::order_mail;
 use domain::account::Email;
-use domain::billing::Document;
 use domain::event::{EventKind, Mail, MailOutcome};
 use domain::mail_detail::{MailDetail, MailRefusal};
 use domain::order::Order;
@@ -46,13 +45,19 @@ impl OrderService {
         let Some(customer) = self.customers.load(id).await? else {
             return Ok(OrderMail::Unsendable(MailOutcome::Refused));
         };
-        let mut letter = order_mail(&settings, &self.currency, order, &customer, mail);
+        let mut pdfs = Vec::new();
+        let mut without_file = Vec::new();
+        for document in enclosed(order, mail) {
+            match self.document_pdf(order, &document.number()).await? {
+                Some(file) => pdfs.push((format!("{}.pdf", document.number()), file)),
+                None => without_file.push(document.index),
+            }
+        }
+        let mut letter =
+            Letter { pdfs, ..order_mail(&settings, &self.currency, order, &customer, mail, &without_file) };
         if order.email_correction_number() > 0 {
             // A mail program drops a Message-ID that it has seen, and both addresses may lead to it.
             letter.id = format!("{}-{}", letter.id, order.email_correction_number());
-        }
-        for number in enclosed(order, mail).into_iter().map(Document::number) {
-            letter.pdfs.push((format!("{number}.pdf"), self.document_text(order, &number).await?.to_pdf()));
         }
         Ok(OrderMail::Ready { letter, to: customer.email })
     }

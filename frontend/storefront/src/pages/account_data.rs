@@ -46,7 +46,10 @@ pub(super) async fn export(shop: Data<Shop>, request: HttpRequest) -> Result<Htt
 fn delete_form(shop: &Shop, request: &HttpRequest, session: &Session) -> Dialog {
     let texts = visitor::texts(request);
     Dialog {
-        paragraphs: vec![texts.accounts().delete_hint().into(), texts.accounts().delete_keeps_invoices().into()],
+        paragraphs: vec![
+            texts.accounts().delete_hint().into(),
+            texts.accounts().delete_keeps_invoices(shop.settings.current().retention_years().into()),
+        ],
         input: Some(Input {
             kind: "password",
             label: texts.accounts().current_password(),

@@ -89,9 +89,15 @@ texts! {
         delete_hint:
             en "This deletes your account, your cart, and your name and address in the orders of this account. It can’t be undone.",
             de "Das löscht Ihr Konto, Ihren Warenkorb und Ihren Namen und Ihre Anschrift in den Bestellungen dieses Kontos. Es lässt sich nicht rückgängig machen.";
-        delete_keeps_invoices:
-            en "Invoices keep your name and address, encrypted, for the period that tax law requires.",
-            de "Rechnungen behalten Ihren Namen und Ihre Anschrift verschlüsselt, solange das Steuerrecht es verlangt.";
+        delete_keeps_invoices(years):
+            en {
+                One: "Invoices keep your name and address, encrypted. We keep new invoices for one year.",
+                Other: "Invoices keep your name and address, encrypted. We keep new invoices for {years} years.",
+            },
+            de {
+                One: "Rechnungen behalten Ihren Namen und Ihre Anschrift verschlüsselt. Neue Rechnungen bewahren wir ein Jahr auf.",
+                Other: "Rechnungen behalten Ihren Namen und Ihre Anschrift verschlüsselt. Neue Rechnungen bewahren wir {years} Jahre auf.",
+            };
         delete_lists:
             en "Also empty my lists, for all people who have their links",
             de "Auch meine Listen leeren, für alle, die ihre Links haben";

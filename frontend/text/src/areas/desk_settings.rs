@@ -37,7 +37,7 @@ texts! {
             de "Eine Zeile je Satz: „DE 7“ für Bücher, „DE standard 19“ für andere Waren, „CH 0 Ausfuhr“ oder „DE 0 Kleinunternehmer“ für keine Steuer. Für eine Änderung ergänzen Sie „DE 9 ab 1.1.2027“.";
         tax_number: en "VAT or tax number", de "USt-IdNr. oder Steuernummer";
         bank: en "Payment of invoices", de "Zahlung von Rechnungen";
-        bank_hint: en "The bank account, and the time to pay.", de "Bankverbindung und Zahlungsziel.";
+        bank_hint: en "The account holder, the account and the bank.", de "Kontoinhaber, IBAN und Bank.";
         url: en "Web address", de "Webadresse";
         url_hint:
             en "Links in mails begin with it, such as https://shop.example.",

@@ -14,7 +14,6 @@ texts! {
         amount: en "Amount", de "Betrag";
         total: en "Total", de "Summe";
         delivery: en "Delivery", de "Lieferung";
-        pay_on_receipt: en "You pay when you get them.", de "Sie zahlen, wenn Sie sie bekommen.";
         save_link:
             en "Save the link to this page: only people who have it can see your order.",
             de "Bewahren Sie den Link zu dieser Seite auf: Nur wer ihn hat, kann Ihre Bestellung sehen.";

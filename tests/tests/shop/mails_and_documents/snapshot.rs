@@ -39,7 +39,8 @@ pub(super) struct Snapshot {
 impl Snapshot {
     /// Begins the snapshot of a shop whose links start with `origin`.
     pub(super) fn new(language: &'static str, origin: &str) -> Self {
-        Self { language, lines: Vec::new(), hidden: vec![(origin.to_owned(), "[shop]")] }
+        let host = origin.split_once("://").map_or(origin, |(_, host)| host);
+        Self { language, lines: Vec::new(), hidden: vec![(origin.to_owned(), "[shop]"), (host.to_owned(), "[host]")] }
     }
 
     /// Replaces a whole word by a placeholder, wherever it occurs.
@@ -77,7 +78,7 @@ impl Snapshot {
         let parts = regex("<title>.*?</title>|<main.*</main>");
         let parts: String = parts.find_iter(&page).map(|part| part.as_str()).collect();
         self.lines.push("======== page".into());
-        self.lines.push(regex("</(title|p|h1|tr)>").replace_all(&parts, "$0\n").into_owned());
+        self.lines.push(regex("</(title|p|h1|h2|dd|tr)>").replace_all(&parts, "$0\n").into_owned());
     }
 
     /// Adds the text that poppler reads in a PDF file. Its versions differ in white space, so each run of it becomes one space.

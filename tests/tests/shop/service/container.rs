@@ -4,12 +4,11 @@ use std::fs;
 use std::os::unix::fs::PermissionsExt as _;
 use std::process::Command;
 
-#[test]
-fn container_images_have_root_certificates() {
+/// Builds the five images, and returns what a shell command prints in the root of each.
+fn in_images(command: &str) -> String {
     let directory = tempfile::tempdir().expect("a directory");
-    let podman =
-        r#"[ "$1" = build ] || exit 0; for context; do :; done; cat "$context/root/etc/ssl/certs/ca-certificates.crt""#;
-    for (program, script) in [("cargo", ""), ("strip", ""), ("podman", podman)] {
+    let podman = format!(r#"[ "$1" = build ] || exit 0; for context; do :; done; cd "$context/root" && {command}"#);
+    for (program, script) in [("cargo", ""), ("strip", ""), ("podman", podman.as_str())] {
         let path = directory.path().join(program);
         fs::write(&path, format!("#!/bin/sh\n{script}\n")).expect("written");
         fs::set_permissions(&path, fs::Permissions::from_mode(0o755)).expect("executable");
@@ -21,5 +20,22 @@ fn container_images_have_root_certificates() {
         .env("SSL_CERT_FILE", roots)
         .output()
         .expect("it runs");
-    assert_eq!(String::from_utf8_lossy(&output.stdout), "roots\n".repeat(5), "{output:?}");
+    assert!(output.status.success(), "{output:?}");
+    String::from_utf8_lossy(&output.stdout).into_owned()
+}
+
+#[test]
+fn container_images_have_root_certificates() {
+    assert_eq!(in_images("cat etc/ssl/certs/ca-certificates.crt"), "roots\n".repeat(5));
+}
+
+#[test]
+fn container_images_can_write_every_script_with_fonts() {
+    let files = [
+        "usr/share/doc/fonts-noto-cjk/copyright",
+        "usr/share/fonts/NotoSansArabic-Regular.ttf",
+        "usr/share/fonts/NotoSansCJK-Regular.ttc",
+    ];
+    let listing = in_images(&format!("ls {}", files.join(" ")));
+    assert_eq!(listing.lines().collect::<Vec<_>>(), files.repeat(5));
 }

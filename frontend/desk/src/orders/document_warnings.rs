@@ -1,0 +1,53 @@
+//! Tells staff why a document waits, or has no PDF file.
+
+use domain::OrderNumber;
+use domain::billing::Hold;
+use domain::order::Order;
+use shop::orders::document_text::MissingCharacters;
+use shop::settings::Setting;
+use shop::{Shop, setup};
+use text::Texts;
+
+/// Maximum characters that a warning names.
+const MAX_CHARACTERS: usize = 12;
+
+/// A warning on the page of an order.
+pub(super) struct DocumentWarning {
+    pub(super) text: String,
+    /// The setting that ends it.
+    pub(super) setting: Option<Setting>,
+}
+
+/// Returns the warnings about the documents of an order.
+pub(super) async fn for_order(shop: &Shop, texts: Texts, order: &Order) -> Vec<DocumentWarning> {
+    let mut warnings = Vec::new();
+    match order.document_hold() {
+        Some((_, Hold::ShopDetails)) => {
+            let missing = setup::document_warnings(&shop.settings.current(), texts).into_iter();
+            warnings.extend(missing.map(|one| DocumentWarning { text: one.text, setting: Some(one.setting) }));
+        }
+        Some((_, Hold::Customer)) => {
+            warnings.push(DocumentWarning { text: texts.desk_documents().needs_customer().into(), setting: None });
+        }
+        None => (),
+    }
+    if let Some(missing) = shop.orders.missing_characters(order).await {
+        warnings.push(DocumentWarning { text: font_warning(texts, &[order.number], &missing), setting: None });
+    }
+    warnings
+}
+
+/// Returns the alarm about all orders whose documents lack a font.
+pub(crate) async fn font_alarm(shop: &Shop, texts: Texts) -> Option<String> {
+    let (numbers, missing) = shop.orders.orders_without_font().await?;
+    Some(font_warning(texts, &numbers, &missing))
+}
+
+fn font_warning(texts: Texts, orders: &[OrderNumber], missing: &MissingCharacters) -> String {
+    let orders: Vec<String> = orders.iter().map(|number| number.short()).collect();
+    // The browser may lack the font too.
+    let name = |character: &char| format!("{character} (U+{:04X})", u32::from(*character));
+    let characters: Vec<String> = missing.0.iter().take(MAX_CHARACTERS).map(name).collect();
+    let packages = Vec::from_iter(missing.packages());
+    texts.desk_documents().install_fonts(orders.join(", "), characters.join(", "), packages.join(", "))
+}
