@@ -54,9 +54,9 @@ enum Command {
     ///
     /// Tables: the header names the columns, in any order: isbn, sku or id, by which a book is found again; title, price, topic,
     /// units, authors, year, language, publisher, published, format, description, `tax_class` and cover. Other common names
-    /// such as EAN, Author and Qty are recognised, and the exports of Shopify, WooCommerce, Square, Goodreads, LibraryThing, calibre, AbeBooks
-    /// and Biblio. The delimiter, the encoding, titles above the header, the sheet with the books, and zip archives are
-    /// recognised too. Other columns are listed as not imported. ONIX: files of any size.
+    /// such as EAN, Author and Qty are recognised, and the exports of Shopify, WooCommerce, Square, Goodreads, LibraryThing,
+    /// calibre, AbeBooks and Biblio. The delimiter, the encoding, titles above the header, the sheet with the books, and zip
+    /// archives are recognised too. Other columns are listed as not imported. ONIX: files of any size.
     ///
     /// A new book needs a title and a price. Without a topic it is unsorted. An empty field changes nothing, and neither does a
     /// column that the file does not have: `isbn,price` updates prices. The units of known books only change with --count. If any
