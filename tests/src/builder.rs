@@ -31,6 +31,7 @@ pub struct Builder {
     only_files: bool,
     stock: Option<String>,
     archive: Option<PathBuf>,
+    variables: Vec<(String, String)>,
 }
 
 impl Builder {
@@ -45,6 +46,7 @@ impl Builder {
             only_files: false,
             stock: None,
             archive: None,
+            variables: Vec::new(),
         }
     }
 
@@ -103,6 +105,13 @@ impl Builder {
         Self { archive: Some(path.into()), ..self }
     }
 
+    /// Sets an environment variable of all replicas, such as `SHOP_CURRENCY`.
+    #[must_use]
+    pub fn variable(mut self, name: &str, value: &str) -> Self {
+        self.variables.push((name.into(), value.into()));
+        self
+    }
+
     /// Imports the opening stock, starts all replicas and waits until they are ready and show the same books.
     pub async fn start(self) -> Cluster {
         let shop = self.furnished().await;
@@ -147,7 +156,7 @@ impl Builder {
                 Command::new("tar").arg("-xzf").arg(archive).arg("-C").arg(directory.path()).arg("data").status();
             assert!(unpacked.is_ok_and(|status| status.success()), "{} can't be unpacked", archive.display());
         }
-        Cluster::new(directory, ports, config, seed)
+        Cluster::new(directory, ports, config, seed, self.variables)
     }
 
     /// Returns the text of `env.cfg`.

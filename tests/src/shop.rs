@@ -33,6 +33,8 @@ pub struct Cluster {
     secrets: Secrets,
     config: PathBuf,
     seed: PathBuf,
+    /// Environment variables of all replicas.
+    variables: Vec<(String, String)>,
     http: Client,
     database: Option<Database>,
     _directory: TempDir,
@@ -51,7 +53,13 @@ impl Cluster {
         Builder::new()
     }
 
-    pub(crate) fn new(directory: TempDir, ports: Ports, config: PathBuf, seed: PathBuf) -> Self {
+    pub(crate) fn new(
+        directory: TempDir,
+        ports: Ports,
+        config: PathBuf,
+        seed: PathBuf,
+        variables: Vec<(String, String)>,
+    ) -> Self {
         let roster = Roster::load(&config).expect("the harness writes a correct env.cfg");
         let paths = Paths::new(directory.path().join("data"));
         fs::create_dir_all(paths.logs()).expect("the data directory can be made");
@@ -64,6 +72,7 @@ impl Cluster {
             secrets,
             config,
             seed,
+            variables,
             http: client(),
             database: None,
             _directory: directory,
@@ -190,7 +199,7 @@ impl Cluster {
         let member = self.member(name);
         let mut command = bookend().serve(&member.name);
         command.env("ENV_CFG", &self.config).env("DATA_DIR", self.paths.root()).env_remove("MOST_DATA_MIB");
-        further(&mut command);
+        further(command.envs(self.variables.iter().cloned()));
         let process = Process::start(&mut command, &self.log(&member.name)).expect("the program starts");
         let before = self.processes().insert(name.to_owned(), process);
         assert!(before.is_none(), "{name} is running already");

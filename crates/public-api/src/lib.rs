@@ -6,5 +6,6 @@ mod given;
 #[cfg(feature = "openapi")]
 mod schema;
 pub mod shop;
+pub mod tax;
 pub mod v1;
 mod whole;

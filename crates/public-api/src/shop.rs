@@ -19,6 +19,10 @@ pub struct ShopInfo {
     pub phone: String,
     /// The currency of all prices, as the shop writes it.
     pub currency: String,
+    /// Whether tax is added to the prices when an order is placed. Otherwise they include it.
+    pub adds_tax: bool,
+    /// The time zone that decides the shop's days, such as `Europe/Berlin`.
+    pub time_zone: String,
     /// What a delivery costs. The shop delivers to these countries only.
     pub delivery: Vec<DeliveryPrice>,
     /// The ways to pay.

@@ -4,6 +4,7 @@
 
 use crate::customer::Customer;
 use crate::given::given;
+use crate::tax::OrderTax;
 use crdt::{Actor, Content, CounterMap, Delta, Limits, VersionVector};
 use domain::fulfilment::{Fulfilment, open_line};
 use domain::order::{OrderState, Receipt};
@@ -150,7 +151,7 @@ pub struct Order {
     /// The bought books, sorted by id.
     #[cfg_attr(feature = "openapi", schema(min_items = 1, max_items = 100))]
     pub lines: Vec<OrderLine>,
-    /// The total price with the delivery, in cents of the shop's currency.
+    /// The total price with the delivery and tax, in cents of the shop's currency.
     pub total_cents: u64,
     /// What the customer has paid, in cents. Refunds are not taken off.
     pub paid_cents: u64,
@@ -160,7 +161,13 @@ pub struct Order {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "openapi", schema(nullable = false, maximum = 1_000_000_000))]
     pub delivery_cents: Option<u32>,
-    /// The VAT rate in percent, such as `5.5`. All prices include the tax. Missing if the shop has set no rate.
+    /// The total by tax rate. Empty if the shop has set no rate.
+    #[serde(default)]
+    pub taxes: Vec<OrderTax>,
+    /// Present if tax was added to the prices of the lines and the delivery. Otherwise they include it.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub tax_added: bool,
+    /// The VAT rate in percent, such as `5.5`, if all prices include this one rate.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "openapi", schema(nullable = false))]
     pub vat_percent: Option<String>,
@@ -237,6 +244,8 @@ impl Order {
             paid_cents: order.paid_cents(),
             due_cents: order.payment_due_cents(),
             delivery_cents: delivery.map(domain::Money::cents),
+            taxes: OrderTax::from_amounts(&amounts),
+            tax_added: amounts.is_tax_added,
             vat_percent: only_rate.map(|tax| tax.rate.to_string()),
             customer: None,
         }

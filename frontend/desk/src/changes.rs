@@ -7,6 +7,7 @@ use actix_web::http::StatusCode;
 use actix_web::web::{Bytes, Data};
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
+use domain::calendar::Zone;
 use domain::change::{Change, ChangePlace, Changed};
 use domain::{ChangeKind, ItemId, OrderNumber, Problem};
 use futures::stream;
@@ -126,7 +127,10 @@ pub(super) async fn list(shop: Data<Shop>, request: HttpRequest) -> Result<HttpR
     let page = ChangesPage {
         next: last.map(|last| format!("/desk/changes?book={}&cursor={last}", number(item))),
         later: before.is_some(),
-        changes: changes.into_iter().map(|change| words(change, &shop.currency)).collect(),
+        changes: changes
+            .into_iter()
+            .map(|change| words(change, &shop.currency, shop.settings.current().zone()))
+            .collect(),
         ..empty
     };
     Ok(private_page(StatusCode::OK, &page))
@@ -158,7 +162,7 @@ fn number(item: Option<ItemId>) -> String {
     item.map(|item| item.to_string()).unwrap_or_default()
 }
 
-fn words(change: Change, currency: &str) -> Row {
+fn words(change: Change, currency: &str, zone: &Zone) -> Row {
     let price = |price: domain::Money| money(price.cents().into(), currency);
     let lines = match change.what {
         Changed::Units { was, now } => vec![Line::new("units", was.to_string(), now.to_string())],
@@ -184,7 +188,7 @@ fn words(change: Change, currency: &str) -> Row {
         _ => change.title,
     };
     Row {
-        when: Moment::from_ms(change.place.at_ms),
+        when: text::ENGLISH.moment(change.place.at_ms, zone),
         who: change.cause.by.to_string(),
         book: change.item,
         title,
@@ -282,6 +286,7 @@ fn machine_way(way: ChangeKind) -> &'static str {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use domain::calendar::Zone;
     use domain::change::FieldChange;
     use domain::{Cause, Money};
 
@@ -304,7 +309,7 @@ mod tests {
         let text = rows(&change);
         let begins = "2025-11-21T03:32:09Z,Ann,edit,1,\"Emma, a novel\"";
         assert_eq!(text, format!("{begins},title,old,new,catalogA,7\r\n{begins},authors,,new,catalogA,7\r\n"));
-        let row = words(change, "€");
+        let row = words(change, "€", &Zone::UTC);
         let expected = [Line::new("title", "old".to_owned(), "new".into()), Line::new("authors", None, "new".into())];
         assert_eq!(row.lines, expected);
     }
@@ -312,7 +317,7 @@ mod tests {
     #[test]
     fn a_price_change_shows_both_prices_with_their_currency() {
         let cents = |cents| Money::from_cents(cents).expect("small");
-        let row = words(change(Changed::Price { was: cents(1000), now: cents(1250) }), "€");
+        let row = words(change(Changed::Price { was: cents(1000), now: cents(1250) }), "€", &Zone::UTC);
         assert_eq!(row.lines, [Line::new("price", "€10.00".to_owned(), "€12.50".into())]);
     }
 }

@@ -13,6 +13,7 @@ use actix_web::http::StatusCode;
 use actix_web::web::{Bytes, Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
+use domain::calendar::Zone;
 use domain::{Problem, ProblemKind};
 use futures::stream;
 use serde::Deserialize;
@@ -168,7 +169,13 @@ fn href(catalog: &str, id: Uuid) -> String {
 }
 
 impl Progress {
-    fn from_status(token: String, catalog: &str, status: &Status, rows: Vec<wire::import::BadRow>) -> Self {
+    fn from_status(
+        token: String,
+        zone: &Zone,
+        catalog: &str,
+        status: &Status,
+        rows: Vec<wire::import::BadRow>,
+    ) -> Self {
         let facts = [
             ("Good rows", status.good),
             ("Bad rows", status.bad),
@@ -195,7 +202,7 @@ impl Progress {
             failed: matches!(status.phase, Phase::Stopped(_)),
             percent: percent(status),
             who: status.options.by.to_string(),
-            when: Moment::from_ms(status.began_ms),
+            when: text::ENGLISH.moment(status.began_ms, zone),
             catalog: catalog.to_owned(),
             facts: facts
                 .into_iter()
@@ -215,7 +222,13 @@ impl Progress {
     async fn ask(shop: &Shop, session: &OperatorSession, catalog: &str, id: Uuid) -> Result<(Status, Self), Problem> {
         let status = shop.imports.status(catalog, id).await?;
         let rows = if status.bad > 0 { shop.imports.bad_rows(catalog, id, MAX_SHOWN).await? } else { Vec::new() };
-        let progress = Self::from_status(shop.desk.gate.form_token(session), catalog, &status, rows);
+        let progress = Self::from_status(
+            shop.desk.gate.form_token(session),
+            shop.settings.current().zone(),
+            catalog,
+            &status,
+            rows,
+        );
         Ok((status, progress))
     }
 }
@@ -243,7 +256,7 @@ async fn page(
         href: href(catalog, status.id),
         name: file_name(status),
         who: status.options.by.to_string(),
-        when: Moment::from_ms(status.began_ms),
+        when: text::ENGLISH.moment(status.began_ms, shop.settings.current().zone()),
         state: state(status),
     };
     private_page(

@@ -60,6 +60,10 @@ pub fn endpoints() -> Vec<Endpoint> {
             .read(orders::detail::show)
             .post(orders::bookings::submit)
             .example("token=x&what=paid&before=0&amount=12.50&method=cash"),
+        page_at("/desk/orders/{id}/exemption")
+            .read(orders::detail::show)
+            .post(orders::exemption::submit)
+            .example("token=x&reason=export"),
         page_at("/desk/orders/{id}/cancel").read(orders::cancel::confirm),
         page_at("/desk/orders/{id}/customer")
             .read(orders::correction::show)

@@ -8,6 +8,7 @@ pub(super) mod cancel;
 pub(super) mod correction;
 pub(super) mod detail;
 pub(crate) mod document_warnings;
+pub(super) mod exemption;
 pub(super) mod packing;
 mod payments;
 pub(super) mod recipient;

@@ -18,6 +18,7 @@ mod store;
 mod tax_rates;
 mod typed;
 
+use domain::address::has_regions;
 use domain::calendar::{Date, Zone};
 use domain::customer::Country;
 use domain::tax::TaxClass;
@@ -267,7 +268,12 @@ impl ShopSettings {
             });
         }
         let country = reader.read(Setting::Country, |text| typed::country(text, texts).map(Some));
-        let region = reader.read(Setting::Region, |text| Ok(Some(text.to_uppercase())));
+        let region = reader.read(Setting::Region, |text| {
+            country
+                .filter(|country| has_regions(*country))
+                .map(|country| typed::region(country, text, texts))
+                .transpose()
+        });
         let zone = reader.read(Setting::TimeZone, |text| typed::zone(text, texts));
         let delivery = reader.read(Setting::Delivery, |text| DeliveryCosts::read(text, texts));
         let tax_rates = reader.read(Setting::Vat, |text| TaxRates::read(text, texts));

@@ -1,6 +1,7 @@
 //! `/desk/orders/{number}`: an order with its customer, documents and history, and the forms for its next steps.
 
 use super::document_warnings::{self, DocumentWarning};
+use super::exemption::TaxPart;
 use super::payments::{self, Payments};
 use super::withdrawal::{self, WithdrawalSection};
 use super::{href, load, order_state_name, recipient, state_name};
@@ -38,6 +39,7 @@ struct OrderPage {
     also: Option<String>,
     lines: Vec<OrderLine>,
     totals: Totals,
+    tax: TaxPart,
     is_delivery: bool,
     /// The customer, delivery and payment; empty for an anonymous order.
     recipient: Vec<recipient::Fact>,
@@ -156,6 +158,7 @@ pub(super) async fn render(
         href: href(order),
         also: (!also.is_empty()).then(|| texts.orders().other_numbers(also.join(", "))),
         totals: Totals::from_order(texts, &shop.currency, order),
+        tax: TaxPart::new(shop, texts, order),
         is_delivery: order.is_delivery(),
         recipient: recipient::facts(texts, order, customer.as_ref()),
         upkeep: recipient::Upkeep::new(shop, texts, order),

@@ -80,12 +80,8 @@ impl TaxRates {
             let lines = self.0.iter().filter(is_there).filter(|line| line.class == *class && line.has_begun(day));
             lines.max_by_key(|line| line.start)
         };
-        let in_region = |region| {
-            [class, &TaxClass::STANDARD, &TaxClass::BOOKS]
-                .into_iter()
-                .filter(|other| !class.is_books() || other.is_books())
-                .find_map(|class| latest(Some(region), class))
-        };
+        let fallbacks: &[TaxClass] = if class.is_books() { &[] } else { &[TaxClass::STANDARD, TaxClass::BOOKS] };
+        let in_region = |region| std::iter::once(class).chain(fallbacks).find_map(|class| latest(Some(region), class));
         place.region.as_ref().and_then(in_region).or_else(|| latest(None, class))
     }
 
@@ -177,7 +173,7 @@ mod tests {
 
     #[test]
     fn added_tax_is_that_of_the_state() {
-        let lines = "US-NY 8.875\nus-il\t6,25 %\nUS-IL e-books 1\nUS-OR 0";
+        let lines = "US New York 8.875\nus-il\t6,25 %\nUS IL e-books 1\nUS-OR 0";
         let to = |state| taxes(lines, "US-NY", state, "2027-01-01");
         assert_eq!([to("US-NY"), to("US-IL")], [["8.875"; 3], ["6.25", "6.25", "1"]]);
         assert_eq!([to("US-OR"), to("US-TX"), to("CA-ON")], [["0"; 3], ["none"; 3], ["none"; 3]]);

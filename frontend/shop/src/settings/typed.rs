@@ -1,6 +1,7 @@
 //! Reads countries, amounts and time zones as people type and paste them. Errors are in the reader's language.
 
 use domain::Money;
+use domain::address::region_code;
 use domain::calendar::Zone;
 use domain::customer::Country;
 use text::{Texts, countries};
@@ -41,6 +42,12 @@ pub(super) fn country(text: &str, texts: Texts) -> Result<Country, String> {
         Some(country) => texts.setup().country_suggestion(text, country, countries::name(country, texts.language)),
         None => texts.setup().no_country(text),
     })
+}
+
+/// Reads the code or name of a state or province, and returns its code.
+pub(super) fn region(country: Country, text: &str, texts: Texts) -> Result<String, String> {
+    let wrong = || texts.setup().no_region(text, countries::name(country, texts.language));
+    region_code(country, text).map(str::to_owned).ok_or_else(wrong)
 }
 
 /// Reads an amount, also with a currency before or after it: `3,90 €`, `$3.90`, `3,-`, `free`.

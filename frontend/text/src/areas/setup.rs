@@ -13,6 +13,9 @@ texts! {
         country_suggestion(text, code, name):
             en "“{text}” is no country code. Write {code} for {name}.",
             de "„{text}“ ist kein Ländercode. Schreiben Sie {code} für {name}.";
+        no_region(text, country):
+            en "“{text}” is no state or province of {country}. The shop knows those of the United States, Canada and Australia, such as NY.",
+            de "„{text}“ ist kein Bundesstaat und keine Provinz von {country}. Der Laden kennt die der USA, Kanadas und Australiens, etwa NY.";
         no_zone(text):
             en "“{text}” is no time zone. Write it like Europe/Berlin.",
             de "„{text}“ ist keine Zeitzone. Schreiben Sie etwa Europe/Berlin.";

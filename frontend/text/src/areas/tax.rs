@@ -19,6 +19,21 @@ texts! {
         small_business: en "exemption for small businesses", de "Steuerbefreiung für Kleinunternehmer";
         zero_rated: en "zero-rated", de "Nullsatz";
         exempt_customer: en "tax-exempt customer", de "steuerbefreiter Kunde";
+        exemption_title: en "Sell without tax", de "Ohne Steuer verkaufen";
+        reason: en "Reason", de "Grund";
+        with_tax: en "none: the order has tax", de "keiner: Die Bestellung wird besteuert";
+        exemption_keeps_total: en "The total stays as the customer agreed to it.", de "Die Summe bleibt wie vereinbart.";
+        exemption_lowers_total: en "The tax is taken off the total.", de "Die Summe sinkt um die Steuer.";
+        exemption_hint:
+            en "The invoice names the reason. Choose it before the order is packed or paid.",
+            de "Die Rechnung nennt den Grund. Wählen Sie ihn, bevor die Bestellung gepackt oder bezahlt ist.";
+        unknown_reason: en "Please choose one of the reasons.", de "Bitte wählen Sie einen der Gründe.";
+        has_invoice:
+            en "The order has its invoice, so its tax can't be changed any more.",
+            de "Die Bestellung hat ihre Rechnung. Ihre Steuer lässt sich nicht mehr ändern.";
+        class_without_rate(class, country):
+            en "The tax class “{class}” has no rate, so an article of this order gets that of another class. Before you pack, add a line “{country} {class}” with its rate to the tax rates in the settings.",
+            de "Die Steuerklasse „{class}“ hat keinen Satz. Ein Artikel dieser Bestellung bekommt daher den einer anderen Klasse. Ergänzen Sie vor dem Packen in den Einstellungen eine Zeile „{country} {class}“ mit dem Steuersatz.";
         assessed: en "The tax rates were brought up to date.", de "Die Steuersätze wurden aktualisiert.";
         exemption_removed: en "The order has tax again.", de "Die Bestellung wird wieder besteuert.";
     }

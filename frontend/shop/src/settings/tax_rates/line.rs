@@ -1,6 +1,7 @@
 //! One line of the tax rates, such as `DE 7`, `AT standard 20`, `US-NY 8.875`, `CH 0 export` or `DE 9 from 2027-01-01`.
 
 use crate::settings::{Destination, typed};
+use domain::address::{has_regions, region_code};
 use domain::calendar::{Date, parse_day};
 use domain::tax::{Exemption, Tax, TaxClass, TaxRate};
 use text::Texts;
@@ -43,10 +44,12 @@ impl RateLine {
         let rate: TaxRate = rate.replace(',', ".").parse().map_err(|_| wrong())?;
         let country = typed::country(country, texts)?;
 
-        let (region, class) = match before {
-            [region, class @ ..] if rest.starts_with('-') => (Some(region.to_uppercase()), class),
-            class => (None, class),
-        };
+        // `US-NY`, `US NY` and `US New York`, each with or without a class behind it.
+        let is_region = |length: &usize| region_code(country, &before[..*length].join(" ")).is_some();
+        let has_code = |word: &&str| rest.starts_with('-') || (has_regions(country) && word.len() == 2);
+        let length = (1..=before.len()).rev().find(is_region).unwrap_or(before.first().is_some_and(has_code).into());
+        let (region, class) = before.split_at(length);
+        let region = (length > 0).then(|| typed::region(country, &region.join(" "), texts)).transpose()?;
         let class = match class {
             [] => TaxClass::BOOKS,
             [class] => class.parse().map_err(|_| wrong())?,

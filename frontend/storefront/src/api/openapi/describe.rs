@@ -16,6 +16,7 @@ use public_api::classic::carts::{
 use public_api::classic::{Bought, BoughtOrder, Failure, Item, Items, Nothing};
 use public_api::customer::{Address, CartOrder, Customer};
 use public_api::shop::{DeliveryPrice, DeliveryStep, ShopInfo};
+use public_api::tax::OrderTax;
 use public_api::v1::{
     Book, Books, Cart, CartLine, List, ListPut, ListSync, ListSynced, ListWritten, NewOrder, Order, OrderLine, Orders,
     Suggestions,
@@ -96,6 +97,7 @@ pub(super) fn components() -> Components {
         named_schema::<Line>,
         named_schema::<Order>,
         named_schema::<OrderLine>,
+        named_schema::<OrderTax>,
         named_schema::<Orders>,
         named_schema::<OrderState>,
         named_schema::<Fulfilment>,

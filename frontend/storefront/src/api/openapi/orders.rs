@@ -6,6 +6,7 @@ use domain::sale::{Basket, Line};
 use domain::shortfall::{Shortfall, not_enough};
 use domain::{Fulfilment, ItemId, OrderId, OrderNumber, ProblemKind, Quantity};
 use public_api::customer::Customer;
+use public_api::tax::OrderTax;
 use public_api::v1::{NewOrder, Order, OrderLine, Orders};
 use serde_json::json;
 use serve::params::MAX_LIMIT;
@@ -54,6 +55,8 @@ pub(super) fn order() -> Order {
         paid_cents: 0,
         due_cents: 3250,
         delivery_cents: None,
+        taxes: Vec::new(),
+        tax_added: false,
         vat_percent: None,
         customer: None,
     }
@@ -62,7 +65,16 @@ pub(super) fn order() -> Order {
 /// The same order with a customer and a delivery.
 pub(super) fn delivered() -> Order {
     let (delivery_cents, vat_percent) = (Some(390), Some("7".into()));
-    Order { total_cents: 3640, due_cents: 3640, delivery_cents, vat_percent, customer: Some(customer()), ..order() }
+    let taxes = vec![OrderTax { percent: "7".into(), net_cents: 3402, tax_cents: 238, exemption: None }];
+    Order {
+        taxes,
+        total_cents: 3640,
+        due_cents: 3640,
+        delivery_cents,
+        vat_percent,
+        customer: Some(customer()),
+        ..order()
+    }
 }
 
 /// Example of a line with too little stock.

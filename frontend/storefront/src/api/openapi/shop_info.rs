@@ -18,6 +18,8 @@ pub(in crate::api) fn show() -> Described {
         email: "books@example.org".into(),
         phone: "+49 30 000000".into(),
         currency: "€".into(),
+        adds_tax: false,
+        time_zone: "Europe/Berlin".into(),
         delivery: vec![germany],
         payments: ShopSettings::default().listed_payments(),
     };

@@ -18,6 +18,8 @@ pub(super) async fn show(shop: Data<Shop>) -> HttpResponse {
         email: text(Setting::Email),
         phone: text(Setting::Phone),
         currency: shop.currency.to_string(),
+        adds_tax: settings.adds_tax(),
+        time_zone: settings.zone().to_string(),
         delivery: settings.delivery().all().iter().map(price).collect(),
         payments: settings.listed_payments(),
     };

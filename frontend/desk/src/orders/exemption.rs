@@ -1,0 +1,90 @@
+//! `/desk/orders/{number}/exemption`: staff make an order tax-free before its invoice, or take that back.
+
+use super::detail::show_result;
+use super::load;
+use crate::access::form_session;
+use actix_web::web::{Data, Path};
+use actix_web::{HttpRequest, HttpResponse};
+use domain::order::Order;
+use domain::tax::{Exemption, Taxes};
+use domain::{Fulfilment, Problem, ProblemKind};
+use serde::Deserialize;
+use serve::input::Form;
+use shop::Shop;
+use shop::settings::Setting;
+use text::Texts;
+use web::failure::PageRefusal;
+use web::visitor;
+
+/// The part of an order's page about its tax.
+pub(super) struct TaxPart {
+    /// The value, the label and the state of each choice; none if the tax can't be changed any more.
+    pub(super) choices: Vec<(&'static str, &'static str, bool)>,
+    /// What an exemption does to the total.
+    pub(super) hint: &'static str,
+    /// A warning about a class of the order that has no rate.
+    pub(super) warning: Option<String>,
+}
+
+impl TaxPart {
+    pub(super) fn new(shop: &Shop, texts: Texts, order: &Order) -> Self {
+        let taxes = order.taxes();
+        let is_open = order.valid_document(0).is_none() && order.fulfilment() != Fulfilment::Cancelled;
+        let choice = |reason: Option<Exemption>| {
+            let label = reason.map_or(texts.tax().with_tax(), |reason| texts.exemption(reason));
+            (reason.map_or("", Exemption::as_str), label, reason == taxes.exemption)
+        };
+        let reasons = [None].into_iter().chain(Exemption::ALL.map(Some));
+        let has_tax = !taxes.rates.is_empty() || !shop.settings.current().text(Setting::Vat).is_empty();
+        Self {
+            choices: if is_open && has_tax { reasons.map(choice).collect() } else { Vec::new() },
+            hint: if taxes.is_added {
+                texts.tax().exemption_lowers_total()
+            } else {
+                texts.tax().exemption_keeps_total()
+            },
+            warning: missing_rate(shop, texts, order, &taxes).filter(|_| is_open),
+        }
+    }
+}
+
+/// The invoice takes the rates of its day, so a rate that has been added since the sale counts.
+fn missing_rate(shop: &Shop, texts: Texts, order: &Order, taxes: &Taxes) -> Option<String> {
+    let settings = shop.settings.current();
+    let own_rates = settings.taxes(None, settings.today(), &shop.currency).rates;
+    let mut classes = order.open_lines().map(|line| taxes.class(line.item));
+    let class = classes.find(|class| !taxes.rates.contains_key(class) && !own_rates.contains_key(class))?;
+    let matters = !taxes.is_added && !taxes.rates.is_empty() && taxes.exemption.is_none();
+    let country = settings.country().filter(|_| matters)?;
+    Some(texts.tax().class_without_rate(&class, country))
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub(crate) struct ExemptionForm {
+    token: String,
+    /// The name of an [`Exemption`]; empty for an order with tax.
+    reason: String,
+}
+
+pub(crate) async fn submit(
+    shop: Data<Shop>,
+    number: Path<String>,
+    request: HttpRequest,
+    Form(form): Form<ExemptionForm>,
+) -> Result<HttpResponse, PageRefusal> {
+    let session = form_session(&shop, &request, &form.token)?;
+    let order = load(&shop, &number).await?;
+    let texts = visitor::texts(&request);
+    let reason = Exemption::ALL.into_iter().find(|reason| reason.as_str() == form.reason);
+    let result = if reason.is_none() && !form.reason.is_empty() {
+        Err(Problem::invalid("reason", texts.tax().unknown_reason()))
+    } else {
+        shop.orders.exempt(&order, reason, session.who()).await
+    };
+    let result = result.map_err(|problem| match problem.kind {
+        ProblemKind::OrderChanged => Problem::definite(409, ProblemKind::NotNow, texts.tax().has_invoice()),
+        _ => problem,
+    });
+    show_result(&shop, &request, &session, &number, result, "saved").await
+}
