@@ -188,7 +188,7 @@ fn words(change: Change, currency: &str, zone: &Zone) -> Row {
         _ => change.title,
     };
     Row {
-        when: text::ENGLISH.moment(change.place.at_ms, zone),
+        when: ENGLISH.moment(change.place.at_ms, zone),
         who: change.cause.by.to_string(),
         book: change.item,
         title,

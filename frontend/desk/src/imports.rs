@@ -202,7 +202,7 @@ impl Progress {
             failed: matches!(status.phase, Phase::Stopped(_)),
             percent: percent(status),
             who: status.options.by.to_string(),
-            when: text::ENGLISH.moment(status.began_ms, zone),
+            when: ENGLISH.moment(status.began_ms, zone),
             catalog: catalog.to_owned(),
             facts: facts
                 .into_iter()
@@ -256,7 +256,7 @@ async fn page(
         href: href(catalog, status.id),
         name: file_name(status),
         who: status.options.by.to_string(),
-        when: text::ENGLISH.moment(status.began_ms, shop.settings.current().zone()),
+        when: ENGLISH.moment(status.began_ms, shop.settings.current().zone()),
         state: state(status),
     };
     private_page(

@@ -2,6 +2,8 @@
 //!
 //! The crate `order-rules` decides what an order accepts, and which tasks follow from it.
 
+#[cfg(test)]
+mod agreement;
 pub mod balance;
 pub mod corrections;
 pub mod document_text;
