@@ -37,6 +37,11 @@ impl Service {
 
     /// Like [`Self::start_with`], with the books of a CSV file.
     pub async fn start_with_stock(builder: Builder, stock: &str) -> Self {
+        Self::start_with_settings(builder, stock, &[]).await
+    }
+
+    /// Like [`Self::start_with_stock`], with settings that replace or complete the usual ones.
+    pub async fn start_with_settings(builder: Builder, stock: &str, own: &[(&str, &str)]) -> Self {
         let shop = builder.carts(3).stock(stock).start().await;
         let (desk, smtp) = (at_desk(&shop, "Ann").await, SmtpSink::start().expect("a free port"));
         let settings = [
@@ -53,6 +58,8 @@ impl Service {
             ("url", &shop.url("frontend")),
             ("smtp", &smtp.address()),
         ];
+        let usual = settings.into_iter().filter(|(name, _)| own.iter().all(|(other, _)| other != name));
+        let settings: Vec<_> = usual.chain(own.iter().copied()).collect();
         let service = Self { shop, desk, smtp };
         service.submits("/desk/settings", &settings).await;
         service

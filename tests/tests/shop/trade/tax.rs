@@ -13,9 +13,7 @@ const STOCK: &str =
 
 async fn start(variables: &[(&str, &str)], settings: &[(&str, &str)]) -> Service {
     let builder = variables.iter().fold(Cluster::builder(), |builder, (name, value)| builder.variable(name, value));
-    let service = Service::start_with_stock(builder, STOCK).await;
-    service.submits("/desk/settings", settings).await;
-    service
+    Service::start_with_settings(builder, STOCK, settings).await
 }
 
 /// Returns the rows of a report without the header, and without their first columns.
