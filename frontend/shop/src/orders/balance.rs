@@ -3,6 +3,7 @@
 use crate::payment;
 use crate::settings::{Setting, ShopSettings};
 use domain::Fulfilment;
+use domain::billing::Document;
 use domain::calendar::Date;
 use domain::order::Order;
 use order_rules::advance_payment;
@@ -65,11 +66,15 @@ impl PaymentRequest {
         let is_transfer_due = is_awaited || order.fulfilment() != Fulfilment::Placed;
         if payment::asks_for_transfer(payment) && is_transfer_due {
             let invoice = order.valid_document(0).filter(|_| !is_awaited);
-            let reference = invoice.map_or_else(|| order.number.short(), domain::billing::Document::number);
-            let last_day = last_day_to_pay(settings, order).filter(|_| is_awaited);
+            let reference = invoice.map_or_else(|| order.number.short(), Document::number);
+            let last_day = match invoice {
+                // An invoice stores its due date as text, in the language of the order.
+                Some(invoice) => invoice.content.as_ref().and_then(|content| Some(content.due.as_ref()?.1.clone())),
+                None => last_day_to_pay(settings, order).filter(|_| is_awaited).map(|day| texts.day(day)),
+            };
             let transfer = [
                 (texts.payments().reference(), reference),
-                (texts.payments().last_day(), last_day.map(|day| texts.day(day)).unwrap_or_default()),
+                (texts.payments().last_day(), last_day.unwrap_or_default()),
                 (texts.payments().bank(), settings.text(Setting::Bank).to_owned()),
             ];
             let given = transfer.into_iter().filter(|(_, value)| !value.is_empty());

@@ -36,7 +36,7 @@ texts! {
             en "A line for each rate: “DE 7” for books, “DE standard 19” for other goods, “US-NY 8.875” for a state, “CH 0 export” or “DE 0 small business” for no tax. For a change, add “DE 9 from 2027-01-01”.",
             de "Eine Zeile je Satz: „DE 7“ für Bücher, „DE standard 19“ für andere Waren, „CH 0 Ausfuhr“ oder „DE 0 Kleinunternehmer“ für keine Steuer. Für eine Änderung ergänzen Sie „DE 9 ab 1.1.2027“.";
         tax_number: en "VAT or tax number", de "USt-IdNr. oder Steuernummer";
-        bank: en "Payment of invoices", de "Zahlung von Rechnungen";
+        bank: en "Bank details", de "Bankverbindung";
         bank_hint: en "The account holder, the account and the bank.", de "Kontoinhaber, IBAN und Bank.";
         url: en "Web address", de "Webadresse";
         url_hint:

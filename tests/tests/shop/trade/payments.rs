@@ -219,7 +219,7 @@ async fn the_customer_of_an_unpaid_order_gets_its_credit_note_and_the_reduced_am
     order.advance(&service, "packed").await;
     order.advance(&service, "shipped").await;
     let (text, attachments) = mail(&service, EMAIL, "Order sent").await;
-    assert_has(&text, &["Attached: Invoice ", "Still to pay: €25.30", "Pay to account 12345."]);
+    assert_has(&text, &["Attached: Invoice ", "Still to pay: €25.30", "To reach us by: ", "Pay to account 12345."]);
     assert_eq!(attachments, 1);
     let returned = [("what", "returned"), ("item", "1"), ("quantity", "1"), ("disposal", "shelf"), ("credit", "true")];
     service.submits(&format!("{}/record", order.desk), &returned).await;
