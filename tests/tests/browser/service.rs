@@ -75,7 +75,7 @@ impl Journey<'_> {
         self.browser.clicks("#order").await;
         let order = self
             .service
-            .link(&self.service.mail("guest@example.org", ["Total: 25.30", "Summe: 25,30"][self.language]).await);
+            .link(&self.service.mail("guest@example.org", ["Total: €25.30", "Summe: 25,30"][self.language]).await);
         self.reads(["80331 Ulm"; 2]).await;
         self.opens(&order).await;
         self.browser.clicks("main a[href$='/cancel']").await;
@@ -151,7 +151,7 @@ impl Journey<'_> {
         self.submits("refunded", ["Refund, Transfer: ", "Erstattung, Überweisung: "]).await;
         for text in [
             ["We received your withdrawal", "Ihr Widerruf ist am"],
-            ["Refunded in total: 14.60", "Insgesamt erstattet: 14,60"],
+            ["Refunded in total: €14.60", "Insgesamt erstattet: 14,60"],
         ] {
             self.service.mail("guest@example.org", text[self.language]).await;
         }

@@ -99,7 +99,7 @@ async fn unconfirmed_mail_is_resent_and_refused_mail_is_listed() {
     let service = Service::start().await;
     service.smtp.drop_answers(true);
     orders(&service.shop.customer(), "ada@example.org").await;
-    let first = service.mail("ada@example.org", "Total: 36.00").await;
+    let first = service.mail("ada@example.org", "Total: €36.00").await;
     assert!(first.text.contains("Kim &#38; Co") && first.text.contains("They include VAT."), "{}", first.text);
     service.shows("/desk/today", "The last mail was not sent").await;
     service.shop.kill_all().await;

@@ -1,6 +1,6 @@
 //! Decides which mail carries which invoice or credit note, so that the customer gets each once.
 //!
-//! A mail that can carry documents takes all that no other one has, and the event `Enclosed` records that before it is sent. A
+//! A mail that can carry documents takes those that no other one has, and the event `Enclosed` records that before it is sent. A
 //! document for which no such mail is to come gets one of its own.
 
 use super::mails;
@@ -23,8 +23,16 @@ pub fn enclosed(order: &Order, mail: Mail) -> Vec<&Document> {
 }
 
 /// The documents that no mail has. A mail that is no longer due, like that of a reversed refund, gives its documents back.
-pub fn unenclosed(order: &Order) -> Vec<&Document> {
+pub(crate) fn unenclosed(order: &Order) -> Vec<&Document> {
     without_mail(order, &mails(order))
+}
+
+/// The positions of the documents that a mail takes before it is sent.
+pub fn to_enclose(order: &Order, mail: Mail) -> Vec<usize> {
+    // A credit note belongs to the mail that explains it, also if an earlier mail is still in the outbox.
+    let fits = |document: &&Document| document.is_invoice() || !matches!(mail, Mail::Ready | Mail::Sent);
+    let free = if is_carrier(mail) { unenclosed(order) } else { Vec::new() };
+    free.into_iter().filter(fits).map(|document| document.index).collect()
 }
 
 fn without_mail<'a>(order: &'a Order, due: &[Mail]) -> Vec<&'a Document> {
@@ -71,5 +79,5 @@ fn is_carrier_ahead(order: &Order, document: &Document) -> bool {
         Fulfilment::Packed => order.is_delivery(),
         Fulfilment::Shipped | Fulfilment::Cancelled => false,
     };
-    is_step_ahead || !document.is_invoice() && order.refund_due_cents() > 0
+    if document.is_invoice() { is_step_ahead } else { order.refund_due_cents() > 0 }
 }

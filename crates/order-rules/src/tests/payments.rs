@@ -2,7 +2,7 @@
 
 use super::{issue, one_back, record, shipped};
 use crate::advance_payment::{has_lapsed, is_awaited, lapse_ms};
-use crate::tasks::enclosures::{enclosed, is_carrier, unenclosed};
+use crate::tasks::enclosures::{enclosed, to_enclose};
 use crate::tasks::{DAY_MS, mails};
 use domain::booking::{Booking, Direction, Method};
 use domain::event::{EventKind, Mail, MailOutcome};
@@ -34,8 +34,7 @@ fn move_last_event(order: &mut Order, at_ms: u64) {
 }
 
 fn enclose(order: &mut Order, mail: Mail) {
-    let indexes: Vec<usize> = unenclosed(order).iter().map(|document| document.index).collect();
-    for index in indexes.into_iter().filter(|_| is_carrier(mail)) {
+    for index in to_enclose(order, mail) {
         assert!(record(order, EventKind::Enclosed(mail, index)));
     }
 }
@@ -110,6 +109,16 @@ fn a_credit_note_of_an_unpaid_order_is_mailed_once() {
     book(&mut order, Direction::Payment, 3400);
     book(&mut order, Direction::Refund, 1000);
     assert_eq!(send_all(&mut order), [(Mail::Refunded(1000), vec![])]);
+}
+
+#[test]
+fn delayed_mails_each_carry_their_own_document() {
+    let mut order = shipped();
+    book(&mut order, Direction::Payment, 3400);
+    assert!(issue(&mut order, "A") && record(&mut order, one_back(0, true)) && issue(&mut order, "A"));
+    book(&mut order, Direction::Refund, 1000);
+    let expected = [(Mail::Received, vec![]), (Mail::Sent, vec![0]), (Mail::Refunded(1000), vec![1])];
+    assert_eq!(send_all(&mut order), expected);
 }
 
 #[test]

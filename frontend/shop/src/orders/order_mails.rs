@@ -8,7 +8,7 @@ use domain::mail_detail::{MailDetail, MailRefusal};
 use domain::order::Order;
 use domain::{OperatorName, Problem, ProblemKind};
 use mail::{Letter, SendError};
-use order_rules::tasks::enclosures::{enclosed, is_carrier, unenclosed};
+use order_rules::tasks::enclosures::{enclosed, is_carrier, to_enclose};
 use order_rules::tasks::{Task, missed_mails};
 use text::ENGLISH;
 
@@ -75,8 +75,7 @@ impl OrderService {
                 Ok(_) | Err(_) => break,
             }
         }
-        let indexes: Vec<usize> = unenclosed(&order).into_iter().map(|document| document.index).collect();
-        for index in indexes {
+        for index in to_enclose(&order, mail) {
             order = self.record_event(&order, EventKind::Enclosed(mail, index), OperatorName::default()).await?;
         }
         Ok(order)

@@ -34,8 +34,8 @@ texts! {
         take_at_till: en "Open amount. Take it at your till.", de "Offener Betrag. Kassieren Sie ihn an Ihrer Kasse.";
         hand_over: en "Hand over and mark as paid", de "Aushändigen und als bezahlt markieren";
         kept_until(day):
-            en "The customer was told to collect it by {day}.",
-            de "Der Kundschaft wurde die Abholung bis {day} genannt.";
+            en "The books are kept for the customer until {day}.",
+            de "Die Bücher sind bis zum {day} zurückgelegt.";
 
         invalid_amount(text, example):
             en "“{text}” is no amount, so nothing was recorded. Type one above zero, such as {example}.",
@@ -57,7 +57,7 @@ texts! {
 
         awaited: en "Waiting for payment", de "Wartet auf Zahlung";
         not_paid(amount):
-            en "This order is paid in advance, and can’t be packed while {amount} is open.",
+            en "This order is to be paid in advance, and can’t be packed while {amount} is open.",
             de "Diese Bestellung wird im Voraus bezahlt und lässt sich nicht packen, solange {amount} offen sind.";
         not_packed:
             en "The order was not marked as packed. Record its payment first.",

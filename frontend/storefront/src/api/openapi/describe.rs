@@ -15,7 +15,7 @@ use public_api::classic::carts::{
 };
 use public_api::classic::{Bought, BoughtOrder, Failure, Item, Items, Nothing};
 use public_api::customer::{Address, CartOrder, Customer};
-use public_api::shop::{DeliveryPrice, DeliveryStep, ShopInfo};
+use public_api::shop::{DeliveryPrice, DeliveryStep, PaymentMethods, ShopInfo};
 use public_api::tax::OrderTax;
 use public_api::v1::{
     Book, Books, Cart, CartLine, List, ListPut, ListSync, ListSynced, ListWritten, NewOrder, Order, OrderLine, Orders,
@@ -92,6 +92,7 @@ pub(super) fn components() -> Components {
         named_schema::<Country>,
         named_schema::<Payment>,
         named_schema::<ShopInfo>,
+        named_schema::<PaymentMethods>,
         named_schema::<DeliveryPrice>,
         named_schema::<DeliveryStep>,
         named_schema::<Line>,
