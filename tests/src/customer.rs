@@ -93,7 +93,7 @@ impl Customer {
         self.send(self.request(Method::GET, path).header(ACCEPT, "text/html")).await
     }
 
-    /// Opens a book's page and sends its purchase form, including the hidden fields.
+    /// Opens a book's page and sends its hidden fields to `/books/{id}/buy`, which buys without a checkout.
     ///
     /// # Panics
     /// If the page has no such form.

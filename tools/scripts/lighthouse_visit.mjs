@@ -33,6 +33,9 @@ export async function prepared(browser, shop) {
   const topic = await page.$eval('.drawers a', (link) => link.getAttribute('href'));
   await opened(page, `${shop}/books/1`);
   await pressed(page, '.buy .button:not(.quiet)');
+  await page.type('#name', 'Ada');
+  await page.type('#email', 'ada@example.org');
+  await pressed(page, '#order');
   await page.waitForSelector('.receipt');
   const order = new URL(page.url()).pathname;
   for (const book of [2, 3]) {

@@ -4,6 +4,8 @@
 //! sold books go into the cache before the response leaves, so the customer's next page does not show the old count.
 //! [`clients::orders`] selects the replicas.
 
+mod total;
+
 pub use clients::orders::PurchaseError;
 
 use crate::browse::Browse;

@@ -10,6 +10,7 @@ use crate::checkout::Checkout;
 use crate::lists::ListError;
 use crate::lists::edit::Item;
 use crate::session::Seen;
+use crate::settings::Recipient;
 use clients::orders::{OrderLookupError, PurchaseError};
 use domain::order::{Purchase, Receipt};
 use domain::sale::Basket;
@@ -91,17 +92,17 @@ impl Gift {
         Some(self.bought(checkout).await.ok()?.len() as u64 + marked.givers(&self.item))
     }
 
-    /// Returns whether this customer has bought a copy here.
+    /// Returns the order with which this customer has bought a copy here, if there is one.
     ///
     /// # Errors
     /// [`PurchaseError::Unreachable`] if no order replica can tell.
-    pub async fn is_bought_by(&self, checkout: &Checkout, giver: &Buyer) -> Result<bool, PurchaseError> {
+    pub async fn order_of(&self, checkout: &Checkout, giver: &Buyer) -> Result<Option<OrderId>, PurchaseError> {
         let bought = self.bought(checkout).await.map_err(|error| PurchaseError::Unreachable(error.to_string()))?;
-        Ok(bought.iter().any(|receipt| receipt.order.buyer == *giver))
+        Ok(bought.iter().find(|receipt| receipt.order.buyer == *giver).map(|receipt| receipt.order.id))
     }
 
     /// Buys the next free copy. If this customer has already bought one, returns that order, so that a repeated request buys
-    /// nothing more.
+    /// nothing more. Without a `recipient`, the order is anonymous.
     ///
     /// # Errors
     /// [`GiftError`].
@@ -110,6 +111,7 @@ impl Gift {
         checkout: &Checkout,
         marked: &Marked,
         giver: &Buyer,
+        recipient: Option<&Recipient>,
         seen: &mut Seen,
     ) -> Result<Receipt, GiftError> {
         let mut taken = marked.givers(&self.item);
@@ -119,7 +121,7 @@ impl Gift {
             }
             let basket = Basket::single(item, Quantity::ONE);
             let purchase = Purchase::new(order, giver.clone(), basket);
-            let receipt = checkout.buy_with_id(purchase, None, seen).await?;
+            let receipt = checkout.buy_with_id(purchase, recipient, seen).await?;
             if !gives(&receipt) {
                 continue;
             }

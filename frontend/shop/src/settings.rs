@@ -15,6 +15,7 @@ pub mod payments;
 mod quote;
 mod record;
 mod store;
+mod tax_in_prices;
 mod tax_rates;
 mod typed;
 
@@ -34,6 +35,7 @@ pub use mail_texts::MailTexts;
 pub use quote::{Destination, NoDelivery, QuoteLine, Recipient, RecipientError};
 pub use store::SaveError;
 pub use store::{ChangeError, SettingsStore};
+pub use tax_in_prices::TaxInPrices;
 
 /// The value of [`Setting::TaxMode`] for prices that include tax, which is the default.
 pub const TAX_INCLUDED: &str = "included";
@@ -335,9 +337,10 @@ impl ShopSettings {
         &self.mails
     }
 
-    /// The pages of the shop that have a text.
+    /// The pages of the shop that have a text. That about shipping needs none if the shop delivers: it lists the costs.
     pub fn pages(&self) -> impl Iterator<Item = Setting> {
-        Setting::PAGES.into_iter().filter(|page| self.texts.contains_key(page))
+        let lists_costs = |page: &Setting| matches!(page, Setting::Shipping) && !self.delivery.all().is_empty();
+        Setting::PAGES.into_iter().filter(move |page| self.texts.contains_key(page) || lists_costs(page))
     }
 
     /// What deliveries cost. There are none if the shop does not deliver.

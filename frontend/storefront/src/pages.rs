@@ -12,6 +12,7 @@ mod cart;
 mod checkout;
 mod code;
 mod cover;
+mod delivery_costs;
 mod docs;
 mod document;
 mod edition;
@@ -32,6 +33,7 @@ mod order_lookup;
 mod orders;
 mod password;
 mod price;
+mod price_note;
 mod sign_in;
 mod topic;
 mod topics;
@@ -39,6 +41,7 @@ mod withdrawal;
 
 pub(crate) use edition::{paragraphs, preview};
 
+use crate::CUSTOMER_BODY_BYTES;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use serve::endpoint::{Endpoint, classic, page_at};
 
@@ -66,6 +69,7 @@ fn books() -> Vec<Endpoint> {
         page_at("/topics/{topic}").read(topic::topic),
         page_at("/books/{id}").read(book::book),
         page_at("/books/{id}/buy").read(book::back).post(book::buy).example("token=x&key=k&quantity=1"),
+        page_at("/books/{id}/checkout").read(book::back).post(book::buy_now).example("quantity=1"),
         page_at("/books/{id}/events").get(live::events),
         page_at("/find").read(find::find),
         page_at("/lists").read(lists::lists).post(lists::begin).example("token=x&do=make&name=n&kind=wish"),
@@ -84,7 +88,11 @@ fn purchases() -> Vec<Endpoint> {
         page_at("/cart/items").read(cart::back).post(cart::add).example("token=x&item=4294967000&quantity=1"),
         page_at("/cart/items/{item}").read(cart::back).post(cart::set).example("token=x&quantity=1&was=2"),
         page_at("/cart/items/{item}/remove").read(cart::back).post(cart::remove).example("token=x&was=2"),
-        page_at("/checkout").read(checkout::show).post(checkout::check_out).example("token=x&key=k&total=1250"),
+        page_at("/checkout")
+            .body_up_to(CUSTOMER_BODY_BYTES)
+            .read(checkout::show)
+            .post(checkout::submit)
+            .example("token=x&key=k&total=1250"),
         page_at("/orders").read(orders::list).post(order_lookup::find).example("number=1&email=nobody%40example.org"),
         page_at("/orders/{id}").read(order::order),
         page_at("/orders/{id}/cancel")

@@ -82,7 +82,7 @@ async fn a_guests_cart_is_merged_into_the_members_and_the_page_says_so() {
     let signed_in = guest.posts("/sign-in", &page, &fields).await;
     assert_eq!(signed_in.header("location"), "/checkout?joined=1-1-2");
     let checkout = guest.follows(&signed_in).await;
-    assert!(checkout.body.contains("are now in your account’s cart") && checkout.body.contains("class=\"count\">5<"));
+    assert!(checkout.body.contains("are now in your account’s cart") && checkout.body.contains("5 items"));
     let merge_notice = "You had 1 here and 2 in your account: 3 now.";
     assert!(
         checkout.body.contains(merge_notice) && checkout.body.contains("href=\"/cart#quantity-1\""),

@@ -11,7 +11,7 @@ use reqwest::Method;
 
 /// Sends the checkout's form unchanged.
 async fn presses(browser: &mut Browser<'_>, page: &Answer) -> Answer {
-    let fields = ["key", "lines", "total"].map(|name| (name, page.field(name)));
+    let fields = ["key", "lines", "total", "amount"].map(|name| (name, page.field(name)));
     let fields: Vec<(&str, &str)> = fields.iter().map(|(name, value)| (*name, value.as_str())).collect();
     browser.posts("/checkout", page, &fields).await
 }
@@ -26,7 +26,7 @@ async fn a_guest_without_javascript_buys_a_book_and_finds_the_receipt_again() {
     let cart = guest.puts_in(3, 2).await;
     assert!(cart.body.contains("name=\"next\" value=\"/checkout\""));
     let checkout = guest.opens("/checkout").await;
-    for words in ["Order and pay · €30.00", "You don’t need an account", "sign-in?next=%2Fcheckout"] {
+    for words in ["Order and pay €30.00", "No account needed", "sign-in?next=%2Fcheckout"] {
         assert!(checkout.body.contains(words), "{words}: {}", checkout.body);
     }
     let bought = presses(&mut guest, &checkout).await;
@@ -128,10 +128,10 @@ async fn every_line_without_enough_stock_is_named_with_a_remedy_and_nothing_is_b
         "tabindex=\"-1\" autofocus aria-labelledby=\"trouble\"",
         "href=\"#mend-1\"",
         "Only 2 left, and 3 are in your cart",
-        "id=\"mend-1\" form=\"checkout\" formnovalidate name=\"mend\" value=\"1 2\"",
+        "id=\"mend-1\" formnovalidate name=\"mend\" value=\"1 2\"",
         "href=\"#mend-3\"",
         "Sold out",
-        "id=\"mend-3\" form=\"checkout\" formnovalidate name=\"mend\" value=\"3 0\"",
+        "id=\"mend-3\" formnovalidate name=\"mend\" value=\"3 0\"",
     ] {
         assert!(refused.body.contains(words), "{words}: {}", refused.body);
     }

@@ -26,7 +26,7 @@ async fn sets(operator: &mut Browser<'_>, stage: &Stage, settings: &[(&str, &str
     operator.posts("/desk/settings", &page, settings).await
 }
 
-/// Sends the form of the checkout with these fields.
+/// Sends the form of the checkout as the second release has it, without the total on its button.
 async fn orders(browser: &mut Browser<'_>, page: &Answer, fields: &[(&str, &str)]) -> Answer {
     let hidden = ["key", "lines", "total", "prices"].map(|name| (name, page.field(name)));
     let hidden = hidden.iter().map(|(name, value)| (*name, value.as_str()));
@@ -42,8 +42,8 @@ async fn a_guest_sees_and_pays_the_delivery_and_types_the_address_once() {
     let cart = guest.puts_in(1, 2).await;
     assert!(cart.body.contains("Delivery to Germany: €3.90, free from €30.00."), "{}", cart.body);
     let page = guest.opens("/checkout").await;
-    for choice in ["Germany: delivery €3.90, total €23.90", "Austria: delivery €8.00, total €28.00"] {
-        assert!(page.body.contains(choice), "{choice}: {}", page.body);
+    for words in ["Free from €30.00 (Germany).", "Order and pay €20.00"] {
+        assert!(page.body.contains(words), "{words}: {}", page.body);
     }
     let incomplete = orders(&mut guest, &page, &[("handover", "delivery"), ("name", "Ada"), ("country", "DE")]).await;
     assert_eq!((incomplete.status, stage.world.orders()), (422, 0), "{incomplete:?}");

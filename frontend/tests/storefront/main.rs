@@ -3,6 +3,7 @@
 mod account_pages;
 mod accounts;
 mod browser;
+mod buy_now;
 mod buying;
 mod by_title;
 mod cart_pages;

@@ -128,6 +128,9 @@ async fn session_from_before_a_password_change_cannot_buy() {
     assert_eq!((bought.status, bought.header("location")), (303, "/sign-in?next=%2Fbooks%2F1"));
     let gave = thief().posts(&gifts, &gift, &[("do", "give"), ("item", "1")]).await;
     assert_eq!(gave.header("location"), format!("/sign-in?next={}", gifts.replace('/', "%2F")), "{gave:?}");
+    let form = [("key", "k"), ("handover", "collection"), ("name", "Eve"), ("email", "eve@example.org")];
+    let ordered = thief().posts("/checkout?book=1", &book, &form).await;
+    assert!(ordered.header("location").starts_with("/sign-in?next=%2Fcheckout"), "{ordered:?}");
     let one = || Some(json!({"lines": [{"item": 1, "quantity": 1}]}));
     let refused = thief().calls(Method::POST, ORDERS, one()).await;
     assert_eq!((refused.status, &refused.json()["type"]), (401, &json!("not-signed-in")));

@@ -6,7 +6,7 @@ use crate::stage::{Answer, Stage};
 use domain::{ItemId, Money};
 
 /// Changes the price of book 1 at the catalogs and in the frontend, with a newer stamp than all earlier prices.
-async fn set_price(stage: &Stage, cents: u64) {
+pub(crate) async fn set_price(stage: &Stage, cents: u64) {
     let dearer = {
         let mut books = stage.world.books.lock().expect("no panic");
         let book = books.get_mut(&ItemId(1)).expect("a book");

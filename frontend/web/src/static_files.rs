@@ -38,17 +38,19 @@ macro_rules! framed {
 }
 
 /// All files with their media types. A file comes after those that it names.
-const FILES: [(&str, &str, &[u8]); 20] = [
+const FILES: [(&str, &str, &[u8]); 22] = [
     ("favicon.svg", SVG, include_bytes!("../../static/favicon.svg")),
     ("icon-192.png", PNG, include_bytes!("../../static/icon-192.png")),
     ("icon-512.png", PNG, include_bytes!("../../static/icon-512.png")),
     ("order.css", STYLE, framed!("../../static/order.css")),
     ("shop.css", STYLE, framed!("../../static/shop.css")),
+    ("checkout.css", STYLE, framed!("../../static/checkout.css")),
     ("desk.css", STYLE, include_bytes!("../../static/desk.css")),
     ("document.css", STYLE, include_bytes!("../../static/document.css")),
     ("live.js", SCRIPT, include_bytes!("../../static/live.js")),
     ("desk.js", SCRIPT, include_bytes!("../../static/desk.js")),
     ("book.js", SCRIPT, include_bytes!("../../static/book.js")),
+    ("checkout.js", SCRIPT, include_bytes!("../../static/checkout.js")),
     ("toast.js", SCRIPT, include_bytes!("../../static/toast.js")),
     ("crdt.js", SCRIPT, include_bytes!("../../static/crdt.js")),
     ("say.js", SCRIPT, include_bytes!("../../static/say.js")),
@@ -104,6 +106,10 @@ pub static DOCUMENT_STYLE_HREF: LazyLock<String> = LazyLock::new(|| address("doc
 pub static DESK_SCRIPT_HREF: LazyLock<String> = LazyLock::new(|| address("desk.js"));
 /// The address of the script that updates the offer on a book's page.
 pub static BOOK_SCRIPT_HREF: LazyLock<String> = LazyLock::new(|| address("book.js"));
+/// The address of the checkout's style sheet, which takes the place of the shop's.
+pub static CHECKOUT_STYLE_HREF: LazyLock<String> = LazyLock::new(|| address("checkout.css"));
+/// The address of the script that lets the checkout follow the customer's choices.
+pub static CHECKOUT_SCRIPT_HREF: LazyLock<String> = LazyLock::new(|| address("checkout.js"));
 /// The address of the script of a list's page.
 pub static LIST_SCRIPT_HREF: LazyLock<String> = LazyLock::new(|| address("list.js"));
 /// The address of the script of the page with all lists.

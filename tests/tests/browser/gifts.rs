@@ -2,7 +2,7 @@
 //! of the same gift is in `journeys`.
 
 use crate::journeys::{makes_gift_list, opens_again, visible_to_owner};
-use crate::shopping::{wrong_summary, wrongs};
+use crate::shopping::{fills_in, wrong_summary, wrongs};
 use crate::{both_ways, shop};
 use serde_json::json;
 use std::time::Duration;
@@ -64,22 +64,27 @@ async fn no_state_of_a_page_for_those_who_give_breaks_a_rule_of_accessibility(en
     giver.says(".line .stock", "Only 3 left").await;
     wrong.extend(wrongs(&giver, "gift").await);
     giver.clicks(".give button").await;
-    giver.says("h1", "Your gift").await;
-    wrong.extend(wrongs(&giver, "gift-summary").await);
+    giver.says("#summary h2", "Your gift").await;
+    wrong.extend(wrongs(&giver, "gift-checkout").await);
+    fills_in(&giver).await;
     set_price(&shop, 9.5, "9.50").await;
-    giver.clicks(".ask button").await;
-    giver.says("#new-price", "The price has changed: nothing was bought").await;
+    giver.clicks("#order").await;
+    giver.says("#trouble", "The price has changed: nothing was bought").await;
     wrong.extend(wrong_summary(&giver, "gift-new-price").await);
     wrong.extend(wrongs(&giver, "gift-new-price").await);
+    giver.clicks(".top nav a").await;
     giver.clicks(".mark button").await;
     giver.says(".given", "You are giving this, from elsewhere").await;
     wrong.extend(wrongs(&giver, "gift-marked").await);
-    // A script keeps the price of an open page up to date. Without it, the page may send an old price.
+    // A page that was opened before an update of the shop still buys at once, and may send an old price.
     let reader = driver.browser().await;
     reader.opens(&format!("{}/books/11", shop.url("frontend"))).await;
     reader.says("#offer .price", "€9.50").await;
-    let is_old =
-        "document.querySelector('[name=price]').value = '900'; document.querySelector('.buy .button').click();";
+    let is_old = "
+        const form = document.querySelector('form.buy');
+        form.elements.price.value = '900';
+        form.action = '/books/11/buy';
+        form.submit();";
     reader.at_once(is_old, &[]).await;
     reader.says("#new-price", "The price has changed: nothing was bought").await;
     wrong.extend(wrong_summary(&reader, "book-new-price").await);

@@ -1,6 +1,7 @@
 //! The shop in German, chosen at the foot of a page.
 
 use crate::pages::wrongs;
+use crate::shopping::buys_now;
 use crate::{has_worker, makes_list, puts, shop};
 use serde_json::{Value, json};
 use tests::{Browser, Cluster, Engine};
@@ -25,7 +26,7 @@ async fn no_page_in_german_breaks_a_rule_of_accessibility_with_chromium() {
     let browser = driver.browser().await;
     switch_to_german(&browser, &shop, "/books/1").await;
     browser.says(".buy .button", "Jetzt kaufen").await;
-    browser.clicks(".buy .button").await;
+    buys_now(&browser).await;
     browser.says(".stamp", "Verkauft").await;
     let order = browser.address().await.replace(&shop.url("frontend"), "");
     browser.opens(&format!("{}/books/4", shop.url("frontend"))).await;

@@ -1,5 +1,6 @@
 //! Open pages that update themselves.
 
+use crate::shopping::buys_now;
 use crate::{goes_to_the_desk, shop};
 use serde_json::{Value, json};
 use std::time::Duration;
@@ -27,7 +28,7 @@ async fn the_last_copy_that_is_bought_in_another_window_is_sold_out_here_and_a_r
     assert_eq!(browser.texts("form.buy").await, [""; 0], "a sold-out book has no form");
     shop.operator().puts("catalogB", 4, &json!({"delta": 20})).await.has_status(201);
     browser.says("#offer .stock", "In stock").await;
-    browser.clicks("form.buy button").await;
+    buys_now(&browser).await;
     browser.says(".stamp", "Sold").await;
     assert_eq!(browser.errors().await, [""; 0]);
 }

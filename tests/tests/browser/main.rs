@@ -21,6 +21,7 @@ macro_rules! in_each_browser {
     )* };
 }
 
+mod checkout;
 mod covers;
 mod engines;
 mod gifts;
@@ -37,6 +38,7 @@ mod service;
 mod shopping;
 mod tabs;
 mod toast;
+mod trade;
 mod twin;
 
 use serde_json::json;

@@ -1,5 +1,6 @@
 //! Pages that a browser shows while the shop is out of reach, and pages that it must never store.
 
+use crate::shopping::buys_now;
 use crate::{has_worker, makes_list, shop};
 use serde_json::json;
 use tests::Engine;
@@ -82,7 +83,7 @@ async fn private_pages_are_not_cached(engine: Engine) {
     has_worker(&browser).await;
     let path = makes_list(&browser, &shop, "Secret").await;
     browser.opens(&format!("{url}/books/1")).await;
-    browser.clicks(".buy button").await;
+    buys_now(&browser).await;
     browser.says(".stamp", "Sold").await;
     let order = browser.address().await;
     browser.runs("await fetch('/api/v1/cart')", &[]).await;
@@ -92,7 +93,7 @@ async fn private_pages_are_not_cached(engine: Engine) {
     let kept = browser.runs(kept, &[]).await;
     let kept: Vec<&str> = kept.as_array().expect("a list").iter().filter_map(|path| path.as_str()).collect();
     assert!(kept.contains(&"/books/1") && kept.contains(&"/lists/shell"), "{kept:?}");
-    for secret in ["/api", "/orders", "/cart", "/buy", &path, &order] {
+    for secret in ["/api", "/orders", "/cart", "/checkout", &path, &order] {
         assert!(!kept.iter().any(|path| path.contains(secret)), "{secret} is in {kept:?}");
     }
     let wrong = browser.errors().await;

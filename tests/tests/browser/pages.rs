@@ -1,6 +1,7 @@
 //! Checks every page of the endpoint table: no violation found by axe-core, in light and dark, narrow and wide, and no error
 //! in the console. Screenshots are in `target/browser/`.
 
+use crate::shopping::buys_now;
 use crate::{goes_to_the_desk, makes_list, puts, shop};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
@@ -36,7 +37,7 @@ async fn paths(browser: &Browser<'_>, shop: &Cluster) -> BTreeSet<String> {
     browser.says("#status", crate::SAVED).await;
     let to_read = browser.runs("return document.querySelector('section:has(#share) a').pathname", &[]).await;
     browser.opens(&format!("{}/books/1", shop.url("frontend"))).await;
-    browser.clicks(".buy button").await;
+    buys_now(browser).await;
     browser.says(".stamp", "Sold").await;
     let order = browser.address().await.replace(&shop.url("frontend"), "");
     let is_page = |one: &&tests::endpoints::Endpoint| {
@@ -47,6 +48,7 @@ async fn paths(browser: &Browser<'_>, shop: &Cluster) -> BTreeSet<String> {
     let mut all: BTreeSet<String> = endpoints().iter().filter(is_page).map(sound).collect();
     let more = ["/books/4", "/topics/novels", "/find?q=the", "/find?q=nowhere", "/lists?book=4", "/nothing/here"];
     all.extend(more.map(str::to_owned));
+    all.insert("/checkout?book=1&quantity=2".into());
     all.extend([list, to_read.as_str().expect("a path").to_owned(), order]);
     all
 }

@@ -22,10 +22,11 @@ async fn no_error_page_breaks_a_rule_of_accessibility_with_chromium() {
     browser.opens(&format!("{url}/books/6")).await;
     browser.says("#offer .stock", "Last copy").await;
     shop.customer_at("frontendB").buys(6, 1).await.expect("sold");
-    // An event may already have removed the button from the page.
+    browser.says("#offer .stock", "Sold out").await;
+    // The event has disabled the button.
     browser.runs("document.querySelector('form.buy').submit()", &[]).await;
-    browser.says(".notice", "The last copy was just sold. Nothing was charged.").await;
-    wrong.extend(wrongs(&browser, "book-too-late").await);
+    browser.says("#trouble", "Not enough copies of one book").await;
+    wrong.extend(wrongs(&browser, "checkout-too-late").await);
     browser.opens(&format!("{url}/books/6")).await;
     browser.says("#offer .stock", "Sold out").await;
     wrong.extend(wrongs(&browser, "book-sold-out").await);

@@ -18,6 +18,13 @@ pub(crate) async fn fills_in(browser: &Browser<'_>) {
     browser.types("#email", "ada@example.org").await;
 }
 
+/// Presses "Buy now" on the open page of a book, and orders at the checkout.
+pub(crate) async fn buys_now(browser: &Browser<'_>) {
+    browser.clicks(".buy button").await;
+    fills_in(browser).await;
+    browser.clicks("#order").await;
+}
+
 /// Returns the problems of the open page in light and dark, narrow and wide.
 pub(crate) async fn wrongs(browser: &Browser<'_>, state: &str) -> Vec<String> {
     let mut wrong = Vec::new();
@@ -76,7 +83,7 @@ async fn without_a_script_a_guest_finds_puts_aside_checks_out_and_sees_the_order
     browser.types("#quantity-1", "3").await;
     browser.clicks("main [name=next]").await;
     browser.says("h1", "Checkout").await;
-    browser.says(".total span", "Total for 4 copies").await;
+    browser.says(".sums dt", "4 items").await;
     fills_in(&browser).await;
     browser.clicks("#order").await;
     browser.says(".stamp", "Sold").await;
@@ -109,7 +116,7 @@ async fn no_state_of_cart_checkout_or_account_breaks_a_rule_of_accessibility(eng
     wrong.extend(wrong_summary(&browser, "checkout-short").await);
     wrong.extend(wrongs(&browser, "checkout-short").await);
     browser.clicks("#mend-1").await;
-    browser.says("#order", "Order and pay · €200.00").await;
+    browser.says("#order", "Order and pay €200.00").await;
     wrong.extend(wrongs(&browser, "checkout").await);
     browser.clicks("main a[href^='/sign-in']").await;
     browser.types("#email", "ada@example.org").await;

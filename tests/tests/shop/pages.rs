@@ -36,6 +36,14 @@ async fn a_shop_without_carts_offers_none_and_sells_as_ever() {
         let page = customer.opens(path).await;
         assert!(page.has_status(404).text.contains("Not in this shop"), "{path}: {page}");
     }
+    let book = customer.opens("/books/1").await;
+    let checkout = send_form(&customer, &book, "/books/1/checkout", &[("quantity", "2")]).await;
+    assert!(!checkout.has_status(200).text.contains("/sign-in"), "{checkout}");
+    let (key, amount) = (field(&checkout, "key"), field(&checkout, "amount"));
+    let form =
+        [("key", &*key), ("amount", &amount), ("handover", "collection"), ("name", "Ann"), ("email", "a@example.org")];
+    let receipt = send_form(&customer, &checkout, "/checkout?book=1&quantity=2", &form).await;
+    assert!(receipt.has_status(200).text.contains("€20.00"), "{receipt}");
     let bought = customer.presses_buy(1).await;
     let place = bought.has_status(303).header("location").to_owned();
     assert!(customer.opens("/orders").await.has_status(200).text.contains(&place), "a guest's own orders are there");

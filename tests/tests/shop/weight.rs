@@ -106,6 +106,7 @@ async fn every_page_weighs_what_it_may() {
     let wide =
         ["/", "/topics/novels", "/find?q=the", "/books/1", "/cart", "/checkout", "/orders", "/sign-in", "/sign-up"];
     let more = [
+        "/checkout?book=1&quantity=2",
         "/about",
         "/offline",
         "/nothing/here",
@@ -163,7 +164,10 @@ async fn the_pages_of_a_delivered_order_weigh_what_they_may() {
     let order = format!("/orders/{}", bought.string("/uuid"));
     let page = service.shows(&order, "/documents/").await.text;
     let invoice = page.split('"').find(|href| href.contains("/documents/")).expect("a link");
-    for path in [&order, invoice, &format!("{order}/withdraw"), "/password", "/shop/terms"] {
+    // This customer's checkout is filled in for a delivery.
+    let checkout = "/checkout?book=1";
+    for path in [&order, invoice, &format!("{order}/withdraw"), "/password", "/shop/terms", "/shop/shipping", checkout]
+    {
         let weight = measure_page(&customer, path).await;
         assert!(
             weight.all() <= ALL && weight.html <= HTML && weight.styles <= STYLES && weight.scripts <= SCRIPTS,

@@ -21,6 +21,8 @@ pub struct CartPurchase {
     pub key: IdempotencyKey,
     /// What the customer saw of the cart.
     pub snapshot: CartSnapshot,
+    /// The total with delivery and tax that the customer saw, in cents; `None` if not sent.
+    pub total_cents: Option<u64>,
     /// The customer with the shop's terms; `None` for an anonymous order.
     pub recipient: Option<Recipient>,
 }
@@ -129,11 +131,11 @@ impl Carts {
         request: &CartPurchase,
         seen: &mut Seen,
     ) -> Result<Receipt, CheckoutError> {
-        let CartPurchase { key, snapshot, recipient } = request;
+        let CartPurchase { key, snapshot, total_cents, recipient } = request;
         let cart = super::key(buyer);
         let cart_orders = self.cart_orders(&cart);
-        let (mut purchase, mut step) =
-            CartCheckout::begin(cart_orders, key.clone(), *snapshot != CartSnapshot::default());
+        let compares = *snapshot != CartSnapshot::default() || total_cents.is_some();
+        let (mut purchase, mut step) = CartCheckout::begin(cart_orders, key.clone(), compares);
         let mut written = None;
         loop {
             step = match step {
@@ -143,7 +145,8 @@ impl Carts {
                     next
                 }
                 CheckoutStep::Compare(basket) => {
-                    let is_as_seen = self.is_as_seen(&basket, snapshot, seen).await;
+                    let is_as_seen = self.is_as_seen(&basket, snapshot, seen).await
+                        && self.checkout.has_total(&basket, recipient.as_ref(), *total_cents, seen).await;
                     purchase.compared(basket, is_as_seen)
                 }
                 CheckoutStep::LoadOrder(order) => {

@@ -9,6 +9,7 @@ mod session;
 mod shop_info;
 
 use super::openapi as docs;
+use crate::CUSTOMER_BODY_BYTES;
 use docs::{account, v1};
 use public_api::v1::LIST_LIMITS;
 use serve::endpoint::{Endpoint, at};
@@ -36,6 +37,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .described(account::set_password)
             .example(r#"{"old":"correct horse","new":"battery staple"}"#),
         at("/orders")
+            .body_up_to(CUSTOMER_BODY_BYTES)
             .log_only_failures()
             .read(orders::list)
             .described(docs::orders::list)
@@ -50,7 +52,11 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
 fn carts_and_lists() -> [Endpoint; 7] {
     [
         at("/cart").read(cart::show).described(docs::cart::show),
-        at("/cart/checkout").log_only_failures().post(cart::check_out).described(docs::cart::check_out),
+        at("/cart/checkout")
+            .body_up_to(CUSTOMER_BODY_BYTES)
+            .log_only_failures()
+            .post(cart::check_out)
+            .described(docs::cart::check_out),
         at("/cart/items").log_only_failures()
             .post(cart::add)
             .described(docs::cart::add)

@@ -1,14 +1,16 @@
-//! `/books/{id}`: a book, and the form that buys it.
+//! `/books/{id}`: a book. "Buy now" leads to the checkout.
 //!
-//! The form has a key that was created with the page. A double click, a reload or the Back button sends the same key, and the
-//! same key never creates a second order.
+//! `POST /books/{id}/buy` places an anonymous order at once. No button does that, but the route is published, so the page's form
+//! still has the key for it. The same key never creates a second order.
 
 use super::TopicLink;
 use super::card::Card;
+use super::checkout::{Source, parse_quantity};
 use super::edition::{self, Fact, Property};
 use super::form::{Visit, signed_out, verify_form_session};
 use super::live::Offer;
 use super::price::NewPrice;
+use super::price_note::PriceNote;
 use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
@@ -54,6 +56,7 @@ struct BookPage {
     related: Vec<Card>,
     cover: String,
     offer: Offer,
+    price_note: PriceNote,
     /// The address of the events that update the offer.
     events: String,
     script: &'static str,
@@ -123,6 +126,15 @@ pub(super) async fn back(id: Path<String>) -> Result<HttpResponse, PageRefusal> 
     Ok(see_other(&format!("/books/{}", parse_book_id(&id)?)))
 }
 
+/// Redirects to the checkout with this book. It changes nothing, and so needs no token. The form is posted because its other
+/// button does, and its token must not get into an address.
+pub(super) async fn buy_now(id: Path<String>, Form(form): Form<PurchaseForm>) -> Result<HttpResponse, PageRefusal> {
+    let item = parse_book_id(&id)?;
+    let line =
+        line(item, &form).map_err(|problem| PageRefusal::from(problem).with_way_back(format!("/books/{item}")))?;
+    Ok(see_other(&Source::Book(line).href()))
+}
+
 /// Buys the book and redirects to the order, so that a reload buys nothing.
 pub(super) async fn buy(
     shop: Data<Shop>,
@@ -161,9 +173,7 @@ pub(super) async fn buy(
 }
 
 fn line(item: ItemId, order: &PurchaseForm) -> Result<Line, Problem> {
-    let quantity = order.quantity.as_deref().map_or(Ok(Quantity::ONE), str::parse);
-    let quantity = quantity.map_err(|error| Problem::invalid("quantity", format!("The number of copies: {error}.")))?;
-    Ok(Line { item, quantity })
+    Ok(Line { item, quantity: parse_quantity(order.quantity.as_deref())? })
 }
 
 fn purchase(line: Line, order: &PurchaseForm, session: &Session) -> Result<KeyedPurchase, Problem> {
@@ -314,11 +324,12 @@ fn render(
             related,
             cover: cover_href(&found.value),
             offer: Offer::from_state(shop, texts, state, stock, FORM),
+            price_note: PriceNote::new(shop, texts, &[state.tax_class()]),
             events: format!("/books/{}/events", state.id),
             script: &BOOK_SCRIPT_HREF,
             stock,
             most: Some(count.min(Quantity::MAX.into())).filter(|most| *most > 1),
-            buy: format!("/books/{}/buy", state.id),
+            buy: format!("/books/{}/checkout", state.id),
             put_on_list: format!("/lists?book={}", state.id),
             key: key.map_or_else(|| Uuid::new_v4().to_string(), |key| key.to_string()),
             token: shop.signer.form_token(session),

@@ -6,6 +6,7 @@ mod toast;
 
 use super::form::{self, LocalPath};
 use super::line::{CartWords, MergeWords};
+use super::price_note::PriceNote;
 use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
@@ -32,6 +33,7 @@ pub(super) const FORM_BYTES: usize = 64 * 1024;
 struct CartPage {
     frame: Frame,
     cart: CartWords,
+    price_note: PriceNote,
     /// What a delivery costs; `None` if the shop does not deliver.
     delivery: Option<String>,
     notice: Option<Notice>,
@@ -338,7 +340,9 @@ async fn render_page(
     let joined = notice.as_ref().map(|notice| notice.joined.as_str()).unwrap_or_default();
     let merged = words.describe_merge(texts, cart, joined);
     let delivery = delivery(shop, texts, CartSnapshot::from(cart).total.unwrap_or_default());
-    let page = CartPage { frame, cart: words, delivery, notice, merged };
+    let classes: Vec<_> = words.lines.iter().filter_map(|line| line.tax_class.clone()).collect();
+    let price_note = PriceNote::new(shop, texts, &classes);
+    let page = CartPage { frame, cart: words, price_note, delivery, notice, merged };
     visitor::with_session(shop, request, session, private_page(status, &page))
 }
 

@@ -1,8 +1,9 @@
 //! The forms on the read-only page of a gift list: buying a gift, and marking one that the visitor has from elsewhere. The page
-//! also shows what others give.
+//! also shows what others give. A gift is bought at the checkout; the published action `give` buys one without a customer.
 //!
 //! The owner's page, which can change the list, shows none of this.
 
+use super::checkout::{GiftSource, Source};
 use super::form::{admitted_to_list, signed_out};
 use super::list::{ListEditForm, Notice, in_words, shown};
 use super::live::Offer;
@@ -12,13 +13,12 @@ use actix_web::{HttpRequest, HttpResponse};
 use domain::{ItemId, Problem};
 use futures::future::join_all;
 use shop::Shop;
-use shop::gifts::{Gift, GiftError};
+use shop::gifts::{Gift, GiftError, Marked};
 use shop::lists::edit::{Item, Kind};
 use shop::lists::{Link, ListError, Sheet, SheetLine};
 use shop::session::Session;
 use text::{StockWords, Texts};
 use uuid::Uuid;
-use web::dialog::Dialog;
 use web::failure::{PageRefusal, wrong};
 use web::page::{see_other, status_of};
 use web::visitor;
@@ -29,9 +29,9 @@ const MAX_ASKED: usize = 60;
 /// An action of a form on this page.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum FormAction {
-    /// Shows the summary before a gift is bought.
+    /// Leads to the checkout with a gift.
     Review,
-    /// Buys a gift.
+    /// Buys a gift at once, in an anonymous order.
     Buy,
     /// Marks a gift that the visitor has from elsewhere.
     Mark,
@@ -114,11 +114,79 @@ fn gift_of(list: Uuid, line: &SheetLine) -> Gift {
 }
 
 /// Why nothing was given.
-enum Refused {
+pub(super) enum GiftRefusal {
     /// The list's page shows the reason.
     WithMessage(StatusCode, Notice),
     /// An error page shows the reason.
     Failed(Problem),
+}
+
+impl GiftRefusal {
+    /// Describes an error. `all_given` is the message if nothing is left to give.
+    pub(super) fn from_error(texts: Texts, error: GiftError, all_given: &'static str) -> Self {
+        let problem = match error {
+            GiftError::AllGiven => return Self::WithMessage(StatusCode::CONFLICT, all_given.into()),
+            GiftError::Purchase(error) => Problem::from(&error),
+            GiftError::Order(error) => error.into(),
+            GiftError::Mark(error) => in_words(error),
+        };
+        if problem.status >= 500 {
+            return Self::Failed(problem);
+        }
+        Self::WithMessage(status_of(&problem), wrong(texts, &problem).unwrap_or(texts.gifts().sold_out()).into())
+    }
+
+    fn unprocessable(message: &'static str) -> Self {
+        Self::WithMessage(StatusCode::UNPROCESSABLE_ENTITY, message.into())
+    }
+
+    /// Shows the list with the reason, or an error page that links to it.
+    pub(super) async fn show(
+        self,
+        shop: &Shop,
+        request: &HttpRequest,
+        list: Uuid,
+        session: &Session,
+    ) -> Result<HttpResponse, PageRefusal> {
+        match self {
+            Self::WithMessage(status, message) => {
+                shown(shop, request, Link::Read(list), session, status, Some(message)).await
+            }
+            Self::Failed(error) => Err(PageRefusal::from(error).with_way_back_to_list(&shop.lists.links.to_read(list))),
+        }
+    }
+}
+
+/// Returns the gift of a checkout as the list has it now, with the list's marks.
+pub(super) async fn load_gift(shop: &Shop, texts: Texts, source: &GiftSource) -> Result<(Gift, Marked), GiftRefusal> {
+    let (state, marked) = futures::join!(shop.lists.state(source.list), shop.marks.load(source.list));
+    let sheet = Sheet::from_map(&state.map_err(|error| GiftRefusal::Failed(in_words(error)))?);
+    let gift = gift(texts, source.list, &sheet, Some(&source.item.to_string())).map_err(GiftRefusal::unprocessable)?;
+    Ok((gift, marked.map_err(|error| GiftRefusal::Failed(in_words(error.into())))?))
+}
+
+/// Returns what a giver sees who could order nothing at the checkout: the own order, or the list with the reason.
+pub(super) async fn instead_of_checkout(
+    shop: &Shop,
+    request: &HttpRequest,
+    source: &GiftSource,
+    session: &Session,
+) -> Result<Option<HttpResponse>, PageRefusal> {
+    let texts = visitor::texts(request);
+    let refusal = match load_gift(shop, texts, source).await {
+        Ok((gift, marked)) => {
+            // If no order replica can tell, the purchase finds out.
+            if let Ok(Some(order)) = gift.order_of(&shop.checkout, &session.buyer()).await {
+                return Ok(Some(see_other(&format!("/orders/{order}"))));
+            }
+            if gift.given(&shop.checkout, &marked).await.is_none_or(|given| given < gift.requested) {
+                return Ok(None);
+            }
+            GiftRefusal::from_error(texts, GiftError::AllGiven, texts.gifts().all_given())
+        }
+        Err(refusal) => refusal,
+    };
+    refusal.show(shop, request, source.list, session).await.map(Some)
 }
 
 /// Handles a form of the page. Redirects to the order of a gift that was bought, and otherwise to the list.
@@ -136,15 +204,12 @@ pub(super) async fn give(
     let sheet = Sheet::from_map(&shop.lists.state(list).await.map_err(Problem::from)?);
     let done = match gift(visitor::texts(request), list, &sheet, form.item.as_deref()) {
         Ok(gift) => perform(shop, request, action, &gift, form.price, &mut session).await,
-        Err(error) => Err(Refused::WithMessage(StatusCode::UNPROCESSABLE_ENTITY, error.into())),
+        Err(error) => Err(GiftRefusal::unprocessable(error)),
     };
     let answer = match done {
         Ok(Some(answer)) => answer,
         Ok(None) => see_other(&format!("/lists/{address}")),
-        Err(Refused::WithMessage(status, message)) => {
-            shown(shop, request, Link::Read(list), &session, status, Some(message)).await?
-        }
-        Err(Refused::Failed(error)) => return Err(PageRefusal::from(error).with_way_back_to_list(address)),
+        Err(refusal) => refusal.show(shop, request, list, &session).await?,
     };
     Ok(visitor::with_session(shop, request, &session, answer))
 }
@@ -166,34 +231,21 @@ async fn perform(
     gift: &Gift,
     price: Option<u64>,
     session: &mut Session,
-) -> Result<Option<HttpResponse>, Refused> {
+) -> Result<Option<HttpResponse>, GiftRefusal> {
     let (texts, buyer) = (visitor::texts(request), session.buyer());
     let done = match action {
         FormAction::Buy => {
             return buy_gift(shop, request, gift, price, session).await.map(|order| Some(see_other(&order)));
         }
-        FormAction::Review => return summary(shop, request, gift, session).await.map(Some),
+        FormAction::Review => {
+            let item = gift.book().ok_or(GiftRefusal::unprocessable(texts.gifts().not_a_book()))?;
+            let source = GiftSource { list: gift.list, link: shop.lists.links.to_read(gift.list), item };
+            return Ok(Some(see_other(&Source::Gift(source).href())));
+        }
         FormAction::Mark => gift.mark(&shop.checkout, &shop.marks, &buyer).await,
         FormAction::TakeBack => shop.marks.take_back(gift, &buyer).await.map_err(GiftError::from),
     };
-    done.map(|()| None).map_err(|error| refused(texts, error, texts.gifts().given_by_other()))
-}
-
-/// Shows the book with its current price, and the button that buys it.
-async fn summary(shop: &Shop, request: &HttpRequest, gift: &Gift, session: &Session) -> Result<HttpResponse, Refused> {
-    let texts = visitor::texts(request);
-    let item =
-        gift.book().ok_or(Refused::WithMessage(StatusCode::UNPROCESSABLE_ENTITY, texts.gifts().not_a_book().into()))?;
-    let book = shop.browse.book(item, &session.seen).await.map_err(|error| Refused::Failed(error.into()))?.value;
-    let cents = book.state().cost.value.cents();
-    let price = texts.money(cents.into(), &shop.currency);
-    let dialog = Dialog {
-        paragraphs: vec![format!("1 × {}: {price}", book.state().title.value), texts.gifts().checkout_hint().into()],
-        hidden: vec![("do", "give".into()), ("item", item.to_string()), ("price", cents.to_string())],
-        button: format!("{} · {price}", texts.checkout().place_order()),
-        ..Dialog::new(request, texts.gifts().checkout_title(), (request.path(), texts.failures().back_to_list()))
-    };
-    Ok(dialog.with_session(shop, session).show())
+    done.map(|()| None).map_err(|error| GiftRefusal::from_error(texts, error, texts.gifts().given_by_other()))
 }
 
 async fn buy_gift(
@@ -202,34 +254,18 @@ async fn buy_gift(
     gift: &Gift,
     price: Option<u64>,
     session: &mut Session,
-) -> Result<String, Refused> {
+) -> Result<String, GiftRefusal> {
     let (texts, buyer) = (visitor::texts(request), session.buyer());
-    let no = |error: GiftError| refused(texts, error, texts.gifts().all_given());
-    let Some(book) = gift.book() else {
-        return Err(Refused::WithMessage(StatusCode::UNPROCESSABLE_ENTITY, texts.gifts().not_a_book().into()));
-    };
+    let no = |error: GiftError| GiftRefusal::from_error(texts, error, texts.gifts().all_given());
+    let book = gift.book().ok_or(GiftRefusal::unprocessable(texts.gifts().not_a_book()))?;
     if let Some(new_price) = NewPrice::if_changed(shop, request, book, price, form_of(book)).await {
         // A repeated purchase returns the existing order, whatever the book costs now.
-        let is_bought = gift.is_bought_by(&shop.checkout, &buyer).await.map_err(|error| no(error.into()))?;
-        if !is_bought {
-            return Err(Refused::WithMessage(StatusCode::CONFLICT, Notice::NewPrice(new_price)));
+        let order = gift.order_of(&shop.checkout, &buyer).await.map_err(|error| no(error.into()))?;
+        if order.is_none() {
+            return Err(GiftRefusal::WithMessage(StatusCode::CONFLICT, Notice::NewPrice(new_price)));
         }
     }
     let marked = shop.marks.load(gift.list).await.map_err(|error| no(ListError::from(error).into()))?;
-    let receipt = gift.give(&shop.checkout, &marked, &buyer, &mut session.seen).await.map_err(no)?;
+    let receipt = gift.give(&shop.checkout, &marked, &buyer, None, &mut session.seen).await.map_err(no)?;
     Ok(format!("/orders/{}", receipt.order.id))
-}
-
-/// Returns how to show that nothing was given.
-fn refused(texts: Texts, error: GiftError, all_given: &'static str) -> Refused {
-    let problem = match error {
-        GiftError::AllGiven => return Refused::WithMessage(StatusCode::CONFLICT, all_given.into()),
-        GiftError::Purchase(error) => Problem::from(&error),
-        GiftError::Order(error) => error.into(),
-        GiftError::Mark(error) => in_words(error),
-    };
-    if problem.status >= 500 {
-        return Refused::Failed(problem);
-    }
-    Refused::WithMessage(status_of(&problem), wrong(texts, &problem).unwrap_or(texts.gifts().sold_out()).into())
 }

@@ -1,11 +1,15 @@
-//! `/shop/{page}`: the shop's own pages, such as the imprint. Their texts are settings of the desk.
+//! `/shop/{page}`: the shop's own pages, such as the imprint. Their texts are settings of the desk. The page about
+//! shipping also lists the costs of a delivery.
 
+use super::delivery_costs::{self, CostRow};
+use super::price_note::tax_sentence;
 use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use domain::{Problem, ProblemKind};
 use shop::Shop;
+use shop::settings::Setting;
 use shop::settings::legal_text::{Paragraph, paragraphs};
 use web::failure::PageRefusal;
 use web::page::{Frame, page};
@@ -16,6 +20,9 @@ use web::visitor;
 struct LegalPage {
     frame: Frame,
     title: &'static str,
+    /// The costs of a delivery, and whether they include tax. Only the page about shipping has them.
+    costs: Vec<CostRow>,
+    tax: &'static str,
     paragraphs: Vec<Paragraph>,
 }
 
@@ -27,8 +34,15 @@ pub(super) async fn show(
     let settings = shop.settings.current();
     let none = || Problem::definite(404, ProblemKind::NoSuchPage, "The shop has no such page.");
     let shown = settings.pages().find(|page| page.name() == *name).ok_or_else(none)?;
-    let title = shown.page_title(visitor::texts(&request));
-    let legal =
-        LegalPage { frame: Frame::titled(&request, title), title, paragraphs: paragraphs(settings.text(shown)) };
+    let texts = visitor::texts(&request);
+    let title = shown.page_title(texts);
+    let is_shipping = matches!(shown, Setting::Shipping);
+    let legal = LegalPage {
+        frame: Frame::titled(&request, title),
+        title,
+        costs: if is_shipping { delivery_costs::rows(&settings, texts, &shop.currency) } else { Vec::new() },
+        tax: tax_sentence(settings.tax_in_prices(&settings.tax_classes(), &shop.currency), texts),
+        paragraphs: paragraphs(settings.text(shown)),
+    };
     Ok(page(StatusCode::OK, &legal))
 }

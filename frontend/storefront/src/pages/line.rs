@@ -3,11 +3,15 @@
 //! The stock on the page may be out of date, so customers may try to buy a line that seems to have too little. Only the
 //! catalogs reject it.
 
+use domain::sale::Line;
+use domain::tax::TaxClass;
 use domain::{Quantity, Shortfall};
 use futures::future::join_all;
 use public_api::v1::{Cart, CartLine};
 use shop::Shop;
 use shop::cart::{CartMerge, CartSnapshot, MergedTitle};
+use shop::session::Seen;
+use shop::settings::QuoteLine;
 use text::Texts;
 use web::page::cover_href;
 
@@ -34,10 +38,12 @@ pub(super) struct LineWords {
     pub(super) title: String,
     /// The authors; empty if unknown.
     pub(super) authors: String,
-    /// `€12.50 each`; empty if unknown.
+    /// The price of one copy; empty if unknown.
     pub(super) price: String,
     /// The price of all copies; empty if unknown.
     pub(super) sum: String,
+    /// The tax class; `None` if the book can't be loaded.
+    pub(super) tax_class: Option<TaxClass>,
     /// Number of copies.
     pub(super) quantity: u64,
     /// Maximum of the number field. It exceeds the limit of an order if the line already does.
@@ -106,11 +112,10 @@ impl LineWords {
     async fn from_line(shop: &Shop, texts: Texts, line: &CartLine, refused: Option<&Shortfall>) -> Self {
         let CartLine { item, quantity, put_in_at_cents, ref book } = *line;
         // The cover need not be as recent as the session requires.
-        let lookup = shop.browse.book(item, &shop::session::Seen::default()).await.ok();
+        let lookup = shop.browse.book(item, &Seen::default()).await.ok();
         let (price, sum) = book.as_ref().map_or_else(Default::default, |book| {
             let cents = u64::from(book.price_cents);
-            let each = texts.cart().unit_price(texts.money(cents, &shop.currency));
-            (each, texts.money(cents.saturating_mul(quantity), &shop.currency))
+            (texts.money(cents, &shop.currency), texts.money(cents.saturating_mul(quantity), &shop.currency))
         });
         let before = book.as_ref().and_then(|book| put_in_at_cents.filter(|cents| *cents != book.price_cents));
         Self {
@@ -121,12 +126,20 @@ impl LineWords {
             authors: book.as_ref().map(|book| texts.authors(&book.authors.join(";"))).unwrap_or_default(),
             price,
             sum,
+            tax_class: lookup.as_ref().map(|found| found.value.state().tax_class()),
             quantity,
             most: quantity.max(Quantity::MAX.into()),
             before: before.map(|cents| texts.cart().previous_price(texts.money(cents.into(), &shop.currency))),
             short: short(texts, quantity, refused, book.as_ref().map(|book| book.available)),
         }
     }
+}
+
+/// Returns the lines with their prices and tax classes; `None` if a book can't be loaded, or a line exceeds an order's limit.
+pub(super) async fn quote_lines(shop: &Shop, cart: &Cart, seen: &Seen) -> Option<Vec<QuoteLine>> {
+    let line = |line: &CartLine| Some(Line { item: line.item, quantity: line.quantity.try_into().ok()? });
+    let lines: Vec<Line> = cart.lines.iter().map(line).collect::<Option<_>>()?;
+    shop.checkout.quote_lines(&lines, seen).await
 }
 
 /// Returns why this number of copies can't be bought: the answer of a catalog, or otherwise the known stock.

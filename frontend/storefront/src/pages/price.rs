@@ -1,7 +1,7 @@
 //! Detects price changes, so that nothing is bought at a price that this frontend knows to be outdated.
 //!
 //! A form sends the price that is shown beside its button. If the price has changed, the response is the page again, with both
-//! prices. The checkout does the same with the total of a cart. A form without a price is not checked.
+//! prices. The checkout has its own check, of the total. A form without a price is not checked.
 
 use actix_web::HttpRequest;
 use domain::ItemId;

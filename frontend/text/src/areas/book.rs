@@ -19,9 +19,6 @@ texts! {
         held_elsewhere_hint:
             en "The branch with this book can’t be reached right now. Try to buy it now, or again in a moment.",
             de "Die Filiale mit diesem Buch ist gerade nicht zu erreichen. Versuchen Sie es jetzt oder gleich noch einmal.";
-        orders_once:
-            en "Pressing “Buy now” twice or reloading the page still places only one order.",
-            de "Auch wenn Sie doppelt auf „Jetzt kaufen“ drücken oder neu laden, wird nur einmal bestellt.";
         all_sold: en "All copies are sold.", de "Alle Exemplare sind verkauft.";
         more_in_topic: en ["See more books in ", "."], de ["Weitere Bücher gibt es unter ", "."];
         add_to_list: en "Add to a list", de "Auf eine Liste setzen";

@@ -34,7 +34,7 @@ texts! {
 
         checkout_title: en "Your gift", de "Ihr Geschenk";
         checkout_hint:
-            en "You collect the book in the shop with your order number, and pay there. The owner of the list is not told.",
-            de "Sie holen das Buch mit Ihrer Bestellnummer im Laden ab und bezahlen dort. Die beschenkte Person erfährt nichts davon.";
+            en "The owner of the list is not told. Others see only that the book is taken.",
+            de "Die beschenkte Person erfährt nichts davon. Andere sehen nur, dass das Buch vergeben ist.";
     }
 }

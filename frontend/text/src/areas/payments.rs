@@ -22,9 +22,6 @@ texts! {
                 One: "Sie erhalten gleich unsere Bankverbindung. Wir reservieren Ihre Bücher bis morgen.",
                 Other: "Sie erhalten gleich unsere Bankverbindung. Wir reservieren Ihre Bücher {days} Tage.",
             };
-        not_offered(method):
-            en "“{method}” is not available for this order. Please choose another way to pay.",
-            de "„{method}“ ist für diese Bestellung nicht möglich. Bitte wählen Sie eine andere Zahlungsart.";
 
         pay_on_receipt: en "You pay when you get the books.", de "Sie zahlen, wenn Sie die Bücher bekommen.";
         pay_by_invoice: en "You pay by invoice.", de "Sie zahlen auf Rechnung.";

@@ -77,7 +77,7 @@ pub(super) async fn check_out(shop: Data<Shop>, request: HttpRequest, body: Byte
         let recipient = super::orders::recipient(&shop, &request, customer).await?;
         // A visitor without a session has no cart.
         let mut session = visitor::owner(&request, &shop).await.ok_or(CheckoutError::Empty)?;
-        let purchase = CartPurchase { key, snapshot: CartSnapshot::default(), recipient };
+        let purchase = CartPurchase { key, snapshot: CartSnapshot::default(), total_cents: None, recipient };
         let receipt = shop.carts.checkout(&session.buyer(), &purchase, &mut session.seen).await?;
         session.bought_of_cart(&receipt.order);
         Ok(created_response(&shop, &request, &receipt, Some(&session)).await)

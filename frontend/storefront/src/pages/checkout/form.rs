@@ -1,78 +1,127 @@
-//! The fields of the checkout's form, and the customer that they describe.
+//! The fields of the checkout's form, and the choices that they stand for. This module does no I/O.
 
-use domain::account::Email;
-use domain::customer::{Country, Handover, PersonalText};
-use domain::{ItemId, Problem, Quantity};
-use public_api::customer::{Address, Customer};
+use domain::customer::{Handover, Payment};
+use domain::{IdempotencyKey, ItemId, Problem, Quantity};
+use public_api::customer::Customer;
 use serde::Deserialize;
 use shop::cart::CartSnapshot;
 use shop::payment;
-use shop::settings::ShopSettings;
-use text::Texts;
-use web::form_error::Error;
+use shop::settings::{DeliveryCost, Destination, ShopSettings};
+use web::customer_form::CustomerForm;
 
 /// Value of `handover` for books that are collected in the shop.
 const COLLECTION: &str = "collection";
 /// Value of `handover` for books that are sent to an address.
 const DELIVERY: &str = "delivery";
+/// Value of `amount` on a page whose button names no total.
+pub(super) const OPEN: &str = "open";
 
-/// The content of the form. `lines`, `total` and `prices` are those that the customer has seen.
+/// The content of the form. `lines`, `total`, `amount` and `prices` are those that the customer has seen.
 ///
 /// Forms of the first release have no `handover`: they place an order without a customer. Their `email` only helps to find it.
-#[derive(Clone, Debug, Default, Deserialize)]
+/// Forms of the second release have no `amount`.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
 #[serde(default, deny_unknown_fields)]
-pub(in crate::pages) struct CheckoutForm {
-    pub(super) token: Option<String>,
-    pub(super) key: Option<String>,
+pub(super) struct CheckoutForm {
+    pub(super) token: String,
+    pub(super) key: String,
     pub(super) lines: Option<String>,
+    /// The price of the goods, in cents.
     pub(super) total: Option<u64>,
-    /// A short hash of the prices of deliveries.
+    /// The total on the button, in cents, or [`OPEN`].
+    pub(super) amount: String,
+    /// A short hash of the prices of deliveries. It protects a form without `amount`.
     pub(super) prices: String,
-    pub(super) name: String,
-    pub(super) email: String,
-    pub(super) phone: String,
+    #[serde(skip)]
+    pub(super) customer: CustomerForm,
     pub(super) handover: String,
-    pub(super) street: String,
-    pub(super) postal_code: String,
-    pub(super) city: String,
-    pub(super) country: String,
     pub(super) payment: String,
-    pub(super) company: String,
-    pub(super) vat_number: String,
     pub(super) note: String,
     pub(super) gift_message: String,
-    /// A book of the cart and its new number of copies, such as `18 4`, from a button beside a line with too little stock.
+    /// A book and its new number of copies, such as `18 4`, from a button beside a line with too little stock.
     #[serde(rename = "mend")]
     pub(super) correction: String,
+    /// Not empty if the form asks for the page that fits its choices, and orders nothing.
+    pub(super) update: String,
+}
+
+/// The total on the button that the customer pressed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum ShownTotal {
+    /// The form is of an earlier release.
+    NotSent,
+    /// The button named none.
+    Open,
+    Cents(u64),
 }
 
 impl CheckoutForm {
-    /// Prefills the form with a customer's earlier details, except those that applied to that order only.
-    pub(super) fn from_customer(customer: Option<Customer>) -> Self {
-        let empty = Self { handover: COLLECTION.into(), ..Self::default() };
-        let Some(Customer { name, email, phone, company, vat_number, address, payment, .. }) = customer else {
-            return empty;
-        };
-        let form = Self {
-            name: name.into(),
-            email: email.into(),
-            phone: phone.map(String::from).unwrap_or_default(),
-            company: company.map(String::from).unwrap_or_default(),
-            vat_number: vat_number.map(String::from).unwrap_or_default(),
-            payment: payment.map(payment::form_value).unwrap_or_default().into(),
-            ..empty
-        };
-        match address {
-            Some(Address { street, postal_code, city, country, .. }) => Self {
-                handover: DELIVERY.into(),
-                street: street.into(),
-                postal_code: postal_code.map(String::from).unwrap_or_default(),
-                city: city.into(),
-                country: country.into(),
-                ..form
-            },
-            None => form,
+    /// Reads the fields of a request.
+    ///
+    /// # Errors
+    /// If a field is unknown, or is not a number where one belongs.
+    pub(super) fn from_fields(fields: Vec<(String, String)>) -> Result<Self, Problem> {
+        let has_billing_fields = fields.iter().any(|(name, _)| name.starts_with("billing_"));
+        let (mut customer, form): (CustomerForm, Self) = CustomerForm::split(fields)?;
+        // The page has the company among the billing fields, and hides it with them. Earlier releases had it apart.
+        if has_billing_fields && !customer.uses_billing() {
+            customer.company.clear();
+            customer.vat_number.clear();
         }
+        Ok(Self { customer, ..form }.with_company_shown())
+    }
+
+    /// Prefills the form with a customer's earlier details, except those that applied to that order only.
+    pub(super) fn from_customer(customer: Option<&Customer>, settings: &ShopSettings) -> Self {
+        let Some(customer) = customer else { return Self { handover: COLLECTION.into(), ..Self::default() } };
+        let can_deliver =
+            customer.address.as_ref().is_some_and(|address| settings.delivery().to(address.country).is_some());
+        let form = Self {
+            customer: CustomerForm::from_customer(customer),
+            handover: if can_deliver { DELIVERY } else { COLLECTION }.into(),
+            payment: customer.payment.map(payment::form_value).unwrap_or_default().into(),
+            ..Self::default()
+        };
+        form.with_company_shown()
+    }
+
+    fn with_company_shown(mut self) -> Self {
+        if self.has_company() {
+            self.customer.has_billing = "yes".into();
+        }
+        self
+    }
+
+    /// Whether a company or its VAT number is filled in.
+    pub(super) fn has_company(&self) -> bool {
+        [&self.customer.company, &self.customer.vat_number].iter().any(|text| !text.trim().is_empty())
+    }
+
+    /// Returns all fields, for a form that sends them again.
+    pub(super) fn into_fields(self) -> Vec<(&'static str, String)> {
+        let own = [
+            ("token", self.token),
+            ("key", self.key),
+            ("lines", self.lines.unwrap_or_default()),
+            ("total", self.total.map(|cents| cents.to_string()).unwrap_or_default()),
+            ("amount", self.amount),
+            ("prices", self.prices),
+            ("handover", self.handover),
+            ("payment", self.payment),
+            ("note", self.note),
+            ("gift_message", self.gift_message),
+            ("mend", self.correction),
+        ];
+        own.into_iter().filter(|(_, value)| !value.is_empty()).chain(self.customer.pairs()).collect()
+    }
+
+    /// Returns the idempotency key.
+    ///
+    /// # Errors
+    /// If the form has no valid one.
+    pub(super) fn key(&self) -> Result<IdempotencyKey, Problem> {
+        let missing = "The form has no key: open the checkout again and press the button there.";
+        self.key.parse().map_err(|_| Problem::missing("key", missing))
     }
 
     /// Returns the change that a button beside a line asks for; `None` for another button. No quantity removes the line.
@@ -89,191 +138,65 @@ impl CheckoutForm {
         change.map(|correction| correction.split_once(' ').and_then(read).ok_or_else(wrong)).transpose()
     }
 
-    /// What the customer saw of the cart.
+    pub(super) const fn is_update(&self) -> bool {
+        !self.update.is_empty()
+    }
+
+    /// What the customer saw of the lines.
     pub(super) fn snapshot(&self) -> CartSnapshot {
         CartSnapshot { lines: self.lines.clone(), total: self.total }
     }
 
-    /// Whether the books are sent to an address.
+    pub(super) fn shown_total(&self) -> ShownTotal {
+        if self.amount.is_empty() {
+            return ShownTotal::NotSent;
+        }
+        self.amount.parse().map_or(ShownTotal::Open, ShownTotal::Cents)
+    }
+
+    /// Whether the customer asks for a delivery.
     pub(super) fn is_delivery(&self) -> bool {
         self.handover == DELIVERY
     }
 
-    /// Returns the value and the label of each way to pay, and whether it is the chosen one.
-    pub(super) fn payment_choices(
-        &self,
-        settings: &ShopSettings,
-        texts: Texts,
-    ) -> Vec<(&'static str, &'static str, bool)> {
-        let offered = [Handover::Collection, Handover::Delivery].map(|handover| settings.payment_methods(handover));
-        let chosen = payment::from_form_value(&self.payment).unwrap_or(offered[0][0]);
-        let choice = |one| (payment::form_value(one), payment::label(one, Handover::Collection, texts), one == chosen);
-        payment::CHOICES.into_iter().filter(|one| offered.concat().contains(one)).map(choice).collect()
-    }
-
-    /// Whether a field is filled in that most customers leave empty.
-    pub(super) fn has_more(&self) -> bool {
-        [&self.company, &self.vat_number, &self.note, &self.gift_message].iter().any(|text| !text.is_empty())
-    }
-
-    /// Returns the address that finds the order later, if there is one.
-    pub(super) fn email(&self, texts: Texts) -> Result<Option<Email>, Vec<Error>> {
-        let email = Some(self.email.trim()).filter(|email| !email.is_empty()).map(str::parse).transpose();
-        email.map_err(|_| vec![Error::in_field("email", texts.accounts().invalid_email())])
-    }
-
-    /// Returns the customer; `None` for a form of the first release.
-    ///
-    /// # Errors
-    /// All validation errors.
-    pub(super) fn customer(&self, texts: Texts) -> Result<Option<Customer>, Vec<Error>> {
-        if self.handover.is_empty() {
-            return Ok(None);
-        }
-        let mut read = Reader { texts, errors: Vec::new() };
-        let name = read.needed("name", texts.checkout().name(), &self.name);
-        let email = self.email.trim().parse::<Email>().ok();
-        if email.is_none() {
-            read.errors.push(Error::in_field("email", texts.accounts().invalid_email()));
-        }
-        let address = if self.is_delivery() { read.address(self) } else { None };
-        let phone = read.optional("phone", texts.checkout().phone(), &self.phone);
-        let company = read.optional("company", texts.checkout().company(), &self.company);
-        let vat_number = read.optional("vat_number", texts.checkout().vat_number(), &self.vat_number);
-        let note = read.optional("note", texts.checkout().note(), &self.note);
-        let gift_message = read.optional("gift_message", texts.checkout().gift_message(), &self.gift_message);
-        let payment = payment::from_form_value(&self.payment);
-        match (name, email) {
-            (Some(name), Some(email)) if read.errors.is_empty() => Ok(Some(Customer {
-                name,
-                email,
-                phone,
-                company,
-                vat_number,
-                address,
-                billing_name: None,
-                billing_address: None,
-                payment,
-                note,
-                gift_message,
-            })),
-            _ => Err(read.errors),
+    /// The handover that the page shows as chosen.
+    pub(super) fn handover(&self, settings: &ShopSettings) -> Handover {
+        if self.is_delivery() && self.delivery_cost(settings).is_some() {
+            Handover::Delivery
+        } else {
+            Handover::Collection
         }
     }
 
-    /// Returns all fields but the token and the key, for a form that sends them again.
-    pub(super) fn again(&self) -> Vec<(&'static str, String)> {
-        let total = self.total.map(|cents| cents.to_string()).unwrap_or_default();
-        let fields = [
-            ("lines", self.lines.as_deref().unwrap_or_default()),
-            ("total", &total),
-            ("prices", &self.prices),
-            ("name", &self.name),
-            ("email", &self.email),
-            ("phone", &self.phone),
-            ("handover", &self.handover),
-            ("street", &self.street),
-            ("postal_code", &self.postal_code),
-            ("city", &self.city),
-            ("country", &self.country),
-            ("payment", &self.payment),
-            ("company", &self.company),
-            ("vat_number", &self.vat_number),
-            ("note", &self.note),
-            ("gift_message", &self.gift_message),
-        ];
-        let sent = fields.into_iter().filter(|(_, value)| !value.is_empty());
-        sent.map(|(name, value)| (name, value.to_owned())).collect()
-    }
-}
-
-/// Reads fields, and collects their validation errors.
-struct Reader {
-    texts: Texts,
-    errors: Vec<Error>,
-}
-
-impl Reader {
-    fn needed<const MAX: usize>(&mut self, field: &'static str, label: &str, text: &str) -> Option<PersonalText<MAX>> {
-        let read = self.optional(field, label, text);
-        if read.is_none() && text.trim().is_empty() {
-            self.errors.push(Error::in_field(field, self.texts.checkout().field_missing(label)));
-        }
-        read
+    /// The cost of a delivery to the country that the page shows as chosen; `None` if the shop does not deliver.
+    pub(super) fn delivery_cost<'a>(&self, settings: &'a ShopSettings) -> Option<&'a DeliveryCost> {
+        let costs = settings.delivery();
+        self.customer.delivery.country().and_then(|country| costs.to(country)).or(costs.all().first())
     }
 
-    fn optional<const MAX: usize>(
-        &mut self,
-        field: &'static str,
-        label: &str,
-        text: &str,
-    ) -> Option<PersonalText<MAX>> {
-        let read = text.parse().ok();
-        if read.is_none() && !text.trim().is_empty() {
-            self.errors.push(Error::in_field(field, self.texts.checkout().field_too_long(label)));
-        }
-        read
+    /// The destination that the page shows as chosen; `None` for a collection.
+    pub(super) fn destination(&self, settings: &ShopSettings) -> Option<Destination> {
+        let country = self.delivery_cost(settings).filter(|_| self.is_delivery())?.country;
+        let address = &self.customer.delivery;
+        let region = address.region_code().filter(|_| address.country() == Some(country));
+        Some(Destination { country, region: region.map(str::to_owned) })
     }
 
-    fn address(&mut self, form: &CheckoutForm) -> Option<Address> {
-        let checkout_texts = self.texts.checkout();
-        let street = self.needed("street", checkout_texts.street(), &form.street);
-        let postal_code = self.needed("postal_code", checkout_texts.postal_code(), &form.postal_code);
-        let city = self.needed("city", checkout_texts.city(), &form.city);
-        let country = form.country.parse::<Country>().ok();
-        if country.is_none() {
-            self.errors.push(Error::in_field("country", checkout_texts.field_missing(checkout_texts.country())));
-        }
-        Some(Address { street: street?, line2: None, postal_code, city: city?, region: None, country: country? })
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use text::ENGLISH;
-
-    fn filled() -> CheckoutForm {
-        CheckoutForm {
-            name: "Ada Lovelace".into(),
-            email: "ada@example.org".into(),
-            handover: DELIVERY.into(),
-            street: "Main St 1".into(),
-            postal_code: "10719".into(),
-            city: "Berlin".into(),
-            country: "DE".into(),
-            ..CheckoutForm::default()
-        }
+    /// The way to pay that the page shows as chosen: the customer's if the shop offers it, otherwise the first.
+    pub(super) fn payment(&self, settings: &ShopSettings) -> Payment {
+        let offered = settings.payment_methods(self.handover(settings));
+        let chosen = payment::from_form_value(&self.payment).filter(|payment| offered.contains(payment));
+        chosen.unwrap_or(offered[0])
     }
 
-    #[test]
-    fn a_form_that_was_filled_in_describes_the_same_customer_the_next_time() {
-        for form in [filled(), CheckoutForm { handover: COLLECTION.into(), payment: "invoice".into(), ..filled() }] {
-            let customer = form.customer(ENGLISH).expect("nothing is wrong").expect("a customer");
-            assert_eq!(customer.address.is_some(), form.is_delivery());
-            assert_eq!(
-                CheckoutForm::from_customer(Some(customer.clone())).customer(ENGLISH).expect("valid"),
-                Some(customer)
-            );
-        }
-        assert_eq!(CheckoutForm::default().customer(ENGLISH).expect("a form of the first release"), None);
+    /// Whether the customer asks for a way to pay that the shop does not offer with this handover.
+    pub(super) fn lacks_offered_payment(&self, settings: &ShopSettings) -> bool {
+        let requested = settings.payment_from_form(self.handover(settings), &self.payment);
+        requested.is_some_and(|requested| requested != self.payment(settings))
     }
 
-    #[test]
-    fn every_missing_field_is_named_and_a_collection_needs_no_address() {
-        let errors = |form: CheckoutForm| {
-            let wrong = form.customer(ENGLISH).err().unwrap_or_default();
-            wrong.iter().map(|error| error.field).collect::<Vec<_>>()
-        };
-        let empty = |handover: &str| CheckoutForm { handover: handover.into(), ..CheckoutForm::default() };
-        assert_eq!(errors(empty(COLLECTION)), ["name", "email"]);
-        assert_eq!(errors(empty(DELIVERY)), ["name", "email", "street", "postal_code", "city", "country"]);
-        assert_eq!(errors(CheckoutForm { note: "x".repeat(1001), ..filled() }), ["note"]);
-    }
-
-    #[test]
-    fn a_form_that_is_sent_again_has_all_that_was_typed() {
-        let again = filled().again();
-        assert!(again.contains(&("city", "Berlin".into())) && again.len() == 7, "{again:?}");
+    /// Whether the note or the gift message is filled in.
+    pub(super) const fn has_messages(&self) -> bool {
+        !self.note.is_empty() || !self.gift_message.is_empty()
     }
 }

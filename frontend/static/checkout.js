@@ -1,0 +1,85 @@
+// @ts-check
+// Lets the checkout follow the customer's choices: sends the form with `update`, and takes the parts that depend on the choices
+// from the page that comes back. The script computes nothing. If it fails, the shop shows a changed total before it takes the
+// order, as it does without the script.
+
+const TIMEOUT_MS = 10_000;
+/** The fields that can change the total, the fields of an address or the ways to pay. */
+const CHOICES = 'select, [type=radio], [name=region]';
+
+const form = /** @type {HTMLFormElement} */ (document.getElementById('checkout'));
+const summary = /** @type {HTMLElement} */ (document.getElementById('summary'));
+const news = /** @type {HTMLElement} */ (document.getElementById('news'));
+
+/** The latest request. The response to an earlier one would undo a choice. */
+let latest = new AbortController();
+
+async function update() {
+  latest.abort();
+  const request = new AbortController();
+  latest = request;
+  summary.ariaBusy = 'true';
+  const page = await loadPage(request.signal).catch(() => null);
+  if (request.signal.aborted) return;
+  summary.ariaBusy = null;
+  const total = page?.getElementById('news')?.dataset.total;
+  if (!page || !total) return announce(news.dataset.failure, 'warning');
+  for (const part of /** @type {NodeListOf<HTMLElement>} */ (form.querySelectorAll('[data-part]'))) {
+    const fresh = page.getElementById(part.id);
+    if (fresh) replacePart(part, fresh);
+  }
+  if (total !== news.dataset.total || news.className === 'warning') announce(total, 'hidden');
+  news.dataset.total = total;
+}
+
+/** Returns the checkout for the form as it is now; `null` if the shop refuses. @param {AbortSignal} cancelled */
+async function loadPage(cancelled) {
+  const body = new URLSearchParams(/** @type {any} */ (new FormData(form)));
+  body.set('update', '1');
+  const signal = AbortSignal.any([cancelled, AbortSignal.timeout(TIMEOUT_MS)]);
+  const response = await fetch(form.action, { method: 'POST', body, signal });
+  return response.ok ? new DOMParser().parseFromString(await response.text(), 'text/html') : null;
+}
+
+/**
+ * Replaces the content of a part. Keeps the focus, and what the customer has typed since the request left.
+ * @param {HTMLElement} part
+ * @param {HTMLElement} fresh
+ */
+function replacePart(part, fresh) {
+  // A part with fields names what they depend on, so that they are not replaced under the customer's hands without need.
+  const version = (/** @type {HTMLElement} */ element) => element.dataset.part || element.innerHTML;
+  if (version(part) === version(fresh)) return;
+  const focused = /** @type {HTMLInputElement} */ (document.activeElement);
+  const { selectionStart, selectionEnd } = focused;
+  const typed = [...part.querySelectorAll('input')].filter((field) => field.selectionStart !== null);
+  part.dataset.part = fresh.dataset.part;
+  part.replaceChildren(...fresh.childNodes);
+  for (const { id, value } of typed) {
+    const field = document.getElementById(id);
+    if (field instanceof HTMLInputElement) field.value = value;
+  }
+  if (focused.isConnected) return;
+  const successor = document.getElementById(focused.id);
+  successor?.focus({ preventScroll: true });
+  if (successor instanceof HTMLInputElement && selectionStart != null) successor.setSelectionRange(selectionStart, selectionEnd);
+}
+
+/** @param {string | undefined} text @param {'hidden' | 'warning'} style `hidden` is for screen readers only. */
+function announce(text, style) {
+  news.className = style;
+  news.textContent = text ?? '';
+}
+
+form.addEventListener('change', ({ target }) => {
+  if (/** @type {Element} */ (target).matches(CHOICES)) update();
+});
+
+form.addEventListener('submit', () => latest.abort());
+
+// The customer may have chosen before this script ran, and browsers restore choices after Back.
+addEventListener('pageshow', () => {
+  if (summary.ariaBusy || form.querySelector(':is([checked], [selected]):not(:checked)')) update();
+});
+
+document.documentElement.dataset.ready = '';

@@ -1,0 +1,105 @@
+//! The options of the checkout: collection or delivery, and the ways to pay. This module does no I/O.
+
+use super::summary::price_or_free;
+use domain::customer::{Handover, Payment};
+use shop::payment;
+use shop::settings::{DeliveryCost, ShopSettings};
+use text::{Texts, countries};
+
+/// The option of a delivery, for the chosen country.
+pub(super) struct DeliveryChoice {
+    /// `Free in Germany from €75.00.`
+    pub(super) hint: String,
+    /// Empty if the price of the goods is unknown.
+    pub(super) price: String,
+}
+
+impl DeliveryChoice {
+    pub(super) fn new(texts: Texts, currency: &str, cost: &DeliveryCost, goods_cents: Option<u64>) -> Self {
+        let country = countries::name(cost.country, texts.language);
+        let hint = match cost.tariff.free_from() {
+            Some(total) => texts.checkout().free_from(country, texts.money(total.cents().into(), currency)),
+            None => texts.checkout().price_for_country(country),
+        };
+        let price =
+            goods_cents.map(|cents| price_or_free(texts, cost.tariff.price_for(cents).cents().into(), currency));
+        Self { hint, price: price.unwrap_or_default() }
+    }
+}
+
+/// Returns the sentences below the option of a collection.
+pub(super) fn collection_hint(settings: &ShopSettings, texts: Texts) -> String {
+    let address = settings.address().collect::<Vec<_>>().join(", ");
+    let address = (!address.is_empty()).then(|| format!("{}.", address.trim_end_matches('.')));
+    let mail = settings.sender().map(|_| texts.checkout().mail_when_ready().to_owned());
+    address.into_iter().chain(mail).collect::<Vec<_>>().join(" ")
+}
+
+/// A way to pay. The page has those of both handovers and its style sheet shows the right ones, so that they follow the
+/// customer's choice without the script too.
+#[derive(Debug, PartialEq, Eq)]
+pub(super) struct PaymentChoice {
+    /// The value in the form; `None` if only the other handover has this way.
+    pub(super) value: Option<&'static str>,
+    pub(super) label: &'static str,
+    pub(super) hint: String,
+    /// The class that ties it to a handover; empty if it is the same for both.
+    pub(super) class: &'static str,
+    pub(super) is_chosen: bool,
+}
+
+/// Returns the ways to pay, those that can't be chosen last. `payment` is chosen for `handover`.
+pub(super) fn payment_choices(
+    settings: &ShopSettings,
+    texts: Texts,
+    handover: Handover,
+    payment: Payment,
+) -> Vec<PaymentChoice> {
+    let delivers = !settings.delivery().all().is_empty();
+    let offer = |method: Payment, with: Handover| {
+        let is_possible = delivers || with == Handover::Collection;
+        (is_possible && settings.payment_methods(with).contains(&method)).then(|| PaymentChoice {
+            value: Some(payment::form_value(method)),
+            label: payment::label(method, with, texts),
+            hint: payment::checkout_hint(method, with, settings, texts),
+            class: class(with),
+            is_chosen: method == payment && with == handover,
+        })
+    };
+    let unavailable = |offer: &PaymentChoice, hint: &str, with: Handover| PaymentChoice {
+        value: None,
+        label: offer.label,
+        hint: hint.into(),
+        class: class(with),
+        is_chosen: false,
+    };
+    let mut choices = Vec::new();
+    for method in payment::CHOICES {
+        match (offer(method, Handover::Collection), offer(method, Handover::Delivery)) {
+            (Some(one), Some(other)) if one.label == other.label && one.hint == other.hint => {
+                choices.push(PaymentChoice { class: "", is_chosen: method == payment, ..one });
+            }
+            (Some(one), Some(other)) => choices.extend([one, other]),
+            (Some(one), None) => {
+                choices.extend(
+                    delivers.then(|| unavailable(&one, texts.checkout().only_collection(), Handover::Delivery)),
+                );
+                choices.push(one);
+            }
+            (None, Some(one)) => {
+                choices.push(unavailable(&one, texts.checkout().only_delivery(), Handover::Collection));
+                choices.push(one);
+            }
+            (None, None) => {}
+        }
+    }
+    choices.sort_by_key(|choice| choice.value.is_none());
+    choices
+}
+
+const fn class(handover: Handover) -> &'static str {
+    match handover {
+        Handover::Collection => "if-collection",
+        Handover::Delivery => "if-delivery",
+    }
+}

@@ -1,0 +1,176 @@
+//! Reads the customer of the checkout's form, with the shop's terms. This module does no I/O.
+
+use super::form::{CheckoutForm, ShownTotal};
+use domain::account::Email;
+use domain::customer::Handover;
+use public_api::customer::Customer;
+use shop::settings::{Recipient, RecipientError, ShopSettings};
+use text::Texts;
+use web::customer_form::CustomerForm;
+use web::form_error::Error;
+use web::form_fields::FieldReader;
+
+/// Whom an order is for.
+#[derive(Debug)]
+pub(super) struct Details {
+    /// The address that finds the order later.
+    pub(super) email: Option<Email>,
+    /// `None` for a form of the first release.
+    pub(super) recipient: Option<Recipient>,
+}
+
+/// Why a form orders nothing.
+#[derive(Debug)]
+pub(super) enum DetailsError {
+    /// All validation errors.
+    Fields(Vec<Error>),
+    /// The way to pay does not go with the handover.
+    PaymentNotOffered,
+}
+
+impl CheckoutForm {
+    /// Reads whom the order is for.
+    ///
+    /// # Errors
+    /// [`DetailsError`].
+    pub(super) fn details(
+        &self,
+        settings: &ShopSettings,
+        texts: Texts,
+        currency: &str,
+    ) -> Result<Details, DetailsError> {
+        if self.handover.is_empty() {
+            return self.anonymous_details(texts);
+        }
+        let mut reader = FieldReader::new(texts);
+        let customer = self.read_customer(settings, &mut reader);
+        self.check_delivery(settings, &mut reader);
+        let Some(customer) = customer.filter(|_| reader.errors.is_empty()) else {
+            return Err(DetailsError::Fields(reader.errors));
+        };
+        if self.lacks_offered_payment(settings) {
+            return Err(DetailsError::PaymentNotOffered);
+        }
+        let email = Some(customer.email.clone());
+        let recipient = settings.recipient(customer, texts.language, currency).map_err(|error| match error {
+            RecipientError::NoDelivery(_) => {
+                DetailsError::Fields(vec![Error::in_field("country", texts.checkout().no_delivery())])
+            }
+            RecipientError::PaymentNotOffered(..) => DetailsError::PaymentNotOffered,
+        })?;
+        Ok(Details { email, recipient: Some(recipient) })
+    }
+
+    fn anonymous_details(&self, texts: Texts) -> Result<Details, DetailsError> {
+        let email = Some(self.customer.email.trim()).filter(|email| !email.is_empty()).map(str::parse).transpose();
+        let invalid = |_| DetailsError::Fields(vec![Error::in_field("email", texts.accounts().invalid_email())]);
+        Ok(Details { email: email.map_err(invalid)?, recipient: None })
+    }
+
+    fn read_customer(&self, settings: &ShopSettings, reader: &mut FieldReader) -> Option<Customer> {
+        let labels = reader.texts.checkout();
+        let handover = if self.is_delivery() { Handover::Delivery } else { Handover::Collection };
+        let has_billing = if self.has_only_company() { String::new() } else { self.customer.has_billing.clone() };
+        let customer = CustomerForm { has_billing, ..self.customer.clone() }.read(handover, reader);
+        // Browsers send a line break as two characters.
+        let note = reader.paragraphs("note", labels.note(), &self.note.replace("\r\n", "\n"));
+        let gift_message = self.gift_message.replace("\r\n", "\n");
+        let gift_message = reader.paragraphs("gift_message", labels.gift_message(), &gift_message);
+        Some(Customer { payment: Some(self.payment(settings)), note, gift_message, ..customer? })
+    }
+
+    /// Whether the billing fields name a company and nothing else. The invoice then has the address of the delivery, if any.
+    fn has_only_company(&self) -> bool {
+        let CustomerForm { billing_name, billing, .. } = &self.customer;
+        let others = [billing_name, &billing.street, &billing.line2, &billing.postal_code, &billing.city];
+        self.has_company() && others.iter().all(|text| text.trim().is_empty())
+    }
+
+    fn check_delivery(&self, settings: &ShopSettings, reader: &mut FieldReader) {
+        let Some(country) = self.customer.delivery.country().filter(|_| self.is_delivery()) else { return };
+        let texts = reader.texts.checkout();
+        if settings.delivery().to(country).is_none() {
+            reader.refuse("country", texts.no_delivery());
+        } else if self.shown_total() == ShownTotal::NotSent && self.prices != settings.delivery().fingerprint() {
+            reader.refuse("country", texts.delivery_price_changed());
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use shop::settings::Setting;
+    use text::ENGLISH;
+
+    const ANN: &str = "name=Ann+Lee&email=ann%40example.org";
+    const DELIVERY: &str = "handover=delivery&amount=1390&street=Musterweg+1&postal_code=10115&city=Berlin&country=DE";
+
+    fn settings() -> ShopSettings {
+        ShopSettings::read([(Setting::Delivery, "DE 3.90".to_owned())].into(), ENGLISH).expect("valid settings")
+    }
+
+    fn form(fields: &str) -> CheckoutForm {
+        CheckoutForm::from_fields(form_urlencoded::parse(fields.as_bytes()).into_owned().collect()).expect("a form")
+    }
+
+    fn customer(form: &CheckoutForm) -> Customer {
+        form.details(&settings(), ENGLISH, "€").expect("nothing is wrong").recipient.expect("a customer").customer
+    }
+
+    fn wrong_fields(fields: &str) -> Vec<&'static str> {
+        match form(fields).details(&settings(), ENGLISH, "€") {
+            Err(DetailsError::Fields(errors)) => errors.iter().map(|error| error.field).collect(),
+            Ok(_) | Err(DetailsError::PaymentNotOffered) => Vec::new(),
+        }
+    }
+
+    #[test]
+    fn the_next_form_describes_the_same_customer() {
+        for fields in [DELIVERY, "handover=collection&payment=invoice&company=Town+Library"] {
+            let first = customer(&form(&format!("{ANN}&{fields}")));
+            let next = CheckoutForm { amount: "1".into(), ..CheckoutForm::from_customer(Some(&first), &settings()) };
+            assert_eq!(customer(&next), first);
+        }
+    }
+
+    #[test]
+    fn a_retry_sends_the_same_form() {
+        let first =
+            form(&format!("token=t&key=k&lines=ab&total=1000&{ANN}&{DELIVERY}&company=X&note=Ring&payment=invoice"));
+        let fields = first.clone().into_fields().into_iter().map(|(name, value)| (name.to_owned(), value));
+        assert_eq!(CheckoutForm::from_fields(fields.collect()).expect("a form"), first);
+    }
+
+    #[test]
+    fn every_missing_field_is_named() {
+        assert_eq!(wrong_fields("handover=collection"), ["name", "email"]);
+        assert_eq!(
+            wrong_fields("handover=delivery&amount=1&country=DE"),
+            ["name", "email", "street", "postal_code", "city"]
+        );
+        assert_eq!(
+            wrong_fields(&format!("{ANN}&handover=collection&has_billing=yes&billing_country=DE")),
+            ["billing_street", "billing_postal_code", "billing_city"]
+        );
+    }
+
+    #[test]
+    fn a_line_break_counts_as_one_character() {
+        let note = |last: &str| format!("{ANN}&handover=collection&note={}{last}", "x%0D%0A".repeat(499));
+        assert_eq!(wrong_fields(&note("yz")), [""; 0]);
+        assert_eq!(wrong_fields(&note("xyz")), ["note"]);
+    }
+
+    #[test]
+    fn a_company_needs_no_second_address_and_counts_only_while_it_is_shown() {
+        let company = |fields: &str| {
+            let customer = customer(&form(&format!("{ANN}&{DELIVERY}&company=Town+Library{fields}")));
+            assert_eq!(customer.billing_address, None);
+            customer.company.is_some()
+        };
+        assert!(company(""), "a form of the second release");
+        assert!(company("&has_billing=yes&billing_country=DE&billing_street="));
+        assert!(!company("&billing_country=DE&billing_street="));
+    }
+}

@@ -1,0 +1,159 @@
+//! The message above the checkout: why nothing was bought, or what stands in the way. This module does no I/O.
+
+use super::Source;
+use super::form::{CheckoutForm, ShownTotal};
+use super::summary::Summary;
+use crate::pages::line::CartWords;
+use actix_web::http::StatusCode;
+use domain::Shortfall;
+use shop::cart::CartSnapshot;
+use shop::payment;
+use shop::settings::ShopSettings;
+use text::Texts;
+use web::form_error::Error;
+
+/// Why the page is shown.
+#[derive(Debug)]
+pub(super) enum Occasion {
+    /// The customer has opened it.
+    Arrival,
+    /// The customer or the script has asked for the page that fits the choices.
+    Update,
+    /// The customer has changed a line.
+    Correction,
+    /// The order has these validation errors.
+    Errors(Vec<Error>),
+    /// The order would not be the one that the customer saw.
+    Review,
+    /// The catalogs have refused these lines.
+    Shortage(Vec<Shortfall>),
+}
+
+impl Occasion {
+    pub(super) const fn status(&self) -> StatusCode {
+        match self {
+            Self::Arrival | Self::Update | Self::Correction => StatusCode::OK,
+            Self::Errors(_) => StatusCode::UNPROCESSABLE_ENTITY,
+            Self::Review | Self::Shortage(_) => StatusCode::CONFLICT,
+        }
+    }
+
+    pub(super) fn errors(&self) -> &[Error] {
+        if let Self::Errors(errors) = self { errors } else { &[] }
+    }
+
+    pub(super) fn shortfalls(&self) -> &[Shortfall] {
+        if let Self::Shortage(lines) = self { lines } else { &[] }
+    }
+}
+
+/// A heading with links to what it is about.
+#[derive(Debug)]
+pub(super) struct Notice {
+    pub(super) heading: String,
+    /// Whether nothing is wrong, and the customer only has to confirm.
+    pub(super) is_calm: bool,
+    pub(super) points: Vec<Point>,
+}
+
+/// A sentence that begins with a link.
+#[derive(Debug)]
+pub(super) struct Point {
+    /// The id of the link's target.
+    pub(super) target: String,
+    pub(super) link: String,
+    /// The rest of the sentence, with the space or colon before it.
+    pub(super) rest: String,
+}
+
+impl Point {
+    fn new(target: &str, link: impl Into<String>) -> Self {
+        Self { target: target.into(), link: link.into(), rest: String::new() }
+    }
+}
+
+/// What the customer sent, and what the page shows now.
+pub(super) struct Comparison<'a> {
+    pub(super) settings: &'a ShopSettings,
+    pub(super) texts: Texts,
+    pub(super) currency: &'a str,
+    pub(super) source: &'a Source,
+    pub(super) form: &'a CheckoutForm,
+    pub(super) cart: &'a CartWords,
+    pub(super) snapshot: &'a CartSnapshot,
+    pub(super) summary: &'a Summary,
+}
+
+impl Comparison<'_> {
+    /// Returns the notice with all that there is to say. The most serious point gives the heading.
+    pub(super) fn notice(&self, occasion: &Occasion) -> Option<Notice> {
+        let texts = self.texts.checkout();
+        let short: Vec<Point> = self.short_lines().collect();
+        let count = short.len() as u64;
+        if occasion.status().is_success() {
+            let heading = texts.not_enough_copies().format(count);
+            return (count > 0).then_some(Notice { heading, is_calm: false, points: short });
+        }
+        let has_other_lines = self.form.snapshot().has_other_lines(self.snapshot);
+        let lines = has_other_lines.then(|| Point::new("in-cart", texts.lines_changed()));
+        let errors = occasion.errors().iter().map(|error| Point::new(error.field, &error.text));
+        let problems = [
+            (texts.not_enough_copies_refused().format(count), short),
+            (texts.cart_changed().into(), lines.into_iter().collect()),
+            (texts.price_changed().into(), self.new_price().into_iter().collect()),
+            (self.texts.layout().check_form().into(), errors.collect()),
+        ];
+        let heading = problems.iter().find(|(_, points)| !points.is_empty()).map(|(heading, _)| heading.clone());
+        let mut points: Vec<Point> = problems.into_iter().flat_map(|(_, points)| points).collect();
+        points.extend(self.new_payment());
+        // The cart may look the same again by now, although it differed during the purchase. Then the total is the only point.
+        if points.is_empty() || (self.has_other_total() && self.new_price().is_none()) {
+            points.push(self.total());
+        }
+        Some(Notice { is_calm: heading.is_none(), heading: heading.unwrap_or_else(|| texts.review().into()), points })
+    }
+
+    fn short_lines(&self) -> impl Iterator<Item = Point> {
+        self.cart.short().map(|(line, short)| Point {
+            target: format!("mend-{}", line.item),
+            link: line.title.clone(),
+            rest: format!(": {}", short.text),
+        })
+    }
+
+    fn new_price(&self) -> Option<Point> {
+        let (before, now) =
+            self.form.snapshot().total.zip(self.snapshot.total).filter(|(before, now)| before != now)?;
+        let texts = self.texts.checkout();
+        let copies = self.source.single_line().map_or(1, |line| u64::from(line.quantity.units()));
+        let price = |cents: u64| self.texts.money(cents / copies, self.currency);
+        let link = match self.source {
+            Source::Cart => texts.previous_total(price(before)),
+            Source::Book(_) | Source::Gift(_) => texts.previous_price(&self.cart.lines.first()?.title, price(before)),
+        };
+        Some(Point { rest: format!(" {}", texts.when_last_seen_and_now(price(now))), ..Point::new("summary", link) })
+    }
+
+    fn new_payment(&self) -> Option<Point> {
+        let handover = self.form.handover(self.settings);
+        let label = payment::label(self.form.payment(self.settings), handover, self.texts);
+        self.form
+            .lacks_offered_payment(self.settings)
+            .then(|| Point::new("payment", self.texts.checkout().payment_changed(label)))
+    }
+
+    fn has_other_total(&self) -> bool {
+        match self.form.shown_total() {
+            ShownTotal::NotSent => false,
+            ShownTotal::Open => self.summary.total_cents.is_some(),
+            ShownTotal::Cents(cents) => self.summary.total_cents != Some(cents),
+        }
+    }
+
+    fn total(&self) -> Point {
+        match self.summary.total_cents {
+            Some(_) => Point::new("summary", self.texts.checkout().new_total(&self.summary.total.amount)),
+            None => Point::new("summary", self.summary.caveat),
+        }
+    }
+}

@@ -1,0 +1,217 @@
+//! Renders the checkout.
+
+use super::choices::{DeliveryChoice, PaymentChoice, collection_hint, payment_choices};
+use super::form::{CheckoutForm, OPEN};
+use super::notice::{Comparison, Notice, Occasion};
+use super::summary::Summary;
+use super::{CheckoutVisit, Source};
+use crate::pages::line::{CartWords, MergeWords, Short, quote_lines};
+use actix_web::HttpResponse;
+use askama::Template;
+use domain::customer::{Country, Handover};
+use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
+use public_api::v1::Cart;
+use shop::cart::CartSnapshot;
+use shop::settings::{Setting, ShopSettings};
+use text::Texts;
+use uuid::Uuid;
+use web::address_form::AddressKind;
+use web::failure::PageRefusal;
+use web::form_error::Error;
+use web::form_fields::Fields;
+use web::page::{Frame, private_page};
+use web::static_files::{CHECKOUT_SCRIPT_HREF, CHECKOUT_STYLE_HREF};
+use web::visitor;
+
+#[derive(Template)]
+#[template(path = "pages/checkout.html")]
+struct CheckoutPage<'a> {
+    frame: Frame,
+    script: &'static str,
+    source: &'a Source,
+    form: &'a CheckoutForm,
+    errors: &'a [Error],
+    token: String,
+    /// The idempotency key of the form.
+    key: String,
+    notice: Option<Notice>,
+    /// Books that were in both carts, if a guest's cart has just been merged into a member's.
+    merge: Option<Vec<MergeWords>>,
+    fields: CustomerFields,
+    collection_hint: String,
+    /// `None` if the shop does not deliver.
+    delivery: Option<DeliveryChoice>,
+    is_delivery: bool,
+    payments: Vec<PaymentChoice>,
+    cart: CartWords,
+    summary: Summary,
+    /// What the form sends back of the summary: the lines, the total, and a hash of the prices of deliveries.
+    snapshot: CartSnapshot,
+    amount: String,
+    prices: String,
+    /// The addresses of the shop's legal pages, each with the sentence around its link.
+    legal: Vec<(String, [&'static str; 3])>,
+    /// Whether the total gets the focus, because the button that changed a line is gone.
+    is_corrected: bool,
+}
+
+/// The fields about the customer.
+struct CustomerFields {
+    contact: Fields,
+    delivery: Fields,
+    /// The country that the fields of the delivery's address are for.
+    delivery_country: String,
+    company: Fields,
+    billing: Fields,
+    billing_country: String,
+}
+
+impl CustomerFields {
+    fn new(form: &CheckoutForm, settings: &ShopSettings, texts: Texts, errors: &[Error]) -> Self {
+        let customer = &form.customer;
+        let offered: Vec<Country> = settings.delivery().all().iter().map(|cost| cost.country).collect();
+        let labels = texts.checkout();
+        let email_hint =
+            if settings.sender().is_some() { labels.email_hint() } else { labels.email_hint_without_mail() };
+        let home = settings.country().or(offered.first().copied());
+        Self {
+            contact: customer.contact_fields(texts, [email_hint, labels.phone_hint()], errors),
+            delivery: customer.delivery.fields(AddressKind::Delivery, texts, &offered, errors),
+            delivery_country: form.delivery_cost(settings).map(|cost| cost.country.into()).unwrap_or_default(),
+            company: customer.company_fields(texts, errors),
+            billing: customer.billing_fields(texts, home, errors),
+            billing_country: customer.billing.country().or(home).map(String::from).unwrap_or_default(),
+        }
+    }
+}
+
+impl CheckoutPage<'_> {
+    /// Returns the error of a field; empty if it has none.
+    fn error(&self, field: &str) -> &str {
+        self.errors.iter().find(|error| error.field == field).map_or("", |error| &error.text)
+    }
+
+    /// Returns the name, the label and the text of the note and of the gift message.
+    fn messages(&self) -> [(&'static str, &'static str, &str); 2] {
+        let labels = self.frame.texts.checkout();
+        [("note", labels.note(), &self.form.note), ("gift_message", labels.gift_message(), &self.form.gift_message)]
+    }
+
+    fn is_short(&self) -> bool {
+        self.cart.short().next().is_some()
+    }
+
+    fn is_cart(&self) -> bool {
+        self.source.single_line().is_none()
+    }
+
+    const fn is_gift(&self) -> bool {
+        matches!(self.source, Source::Gift(_))
+    }
+
+    fn sign_in_href(&self) -> String {
+        format!("/sign-in?next={}", utf8_percent_encode(&self.source.href(), NON_ALPHANUMERIC))
+    }
+}
+
+impl CheckoutVisit<'_> {
+    /// Shows the checkout with everything that was typed, or the cart if that is empty.
+    pub(super) async fn show(mut self, occasion: Occasion) -> Result<HttpResponse, PageRefusal> {
+        let cart = self.source.load(self.shop, &self.session).await?;
+        if self.source.single_line().is_none() {
+            self.session.saw_in_cart(cart.units());
+        }
+        if cart.lines.is_empty() {
+            return Ok(self.redirect("/cart"));
+        }
+        let Self { shop, source, form, .. } = &self;
+        let texts = visitor::texts(self.request);
+        let settings = &shop.settings.current();
+        let currency: &str = &shop.currency;
+        let words = self.words(&cart, &occasion).await;
+        let snapshot = CartSnapshot::from(&cart);
+        let lines = quote_lines(shop, &cart, &self.session.seen).await;
+        let summary = Summary::new(settings, texts, currency, lines.as_deref(), form.destination(settings).as_ref());
+        let comparison = Comparison {
+            settings,
+            texts,
+            currency,
+            source,
+            form,
+            cart: &words,
+            snapshot: &snapshot,
+            summary: &summary,
+        };
+        let notice = comparison.notice(&occasion);
+        let handover = form.handover(settings);
+        let joined = self.request.query_string().split('&').find_map(|pair| pair.strip_prefix("joined="));
+        let page = CheckoutPage {
+            frame: self.frame(notice.as_ref()),
+            script: &CHECKOUT_SCRIPT_HREF,
+            source,
+            form,
+            errors: occasion.errors(),
+            token: shop.signer.form_token(&self.session),
+            key: self.next_key(&occasion),
+            notice,
+            merge: joined.map(|joined| words.describe_merge(texts, &cart, joined)),
+            fields: CustomerFields::new(form, settings, texts, occasion.errors()),
+            collection_hint: collection_hint(settings, texts),
+            delivery: form
+                .delivery_cost(settings)
+                .map(|cost| DeliveryChoice::new(texts, currency, cost, snapshot.total)),
+            is_delivery: matches!(handover, Handover::Delivery),
+            payments: payment_choices(settings, texts, handover, form.payment(settings)),
+            cart: words,
+            amount: summary.total_cents.map_or_else(|| OPEN.into(), |cents| cents.to_string()),
+            summary,
+            snapshot,
+            prices: settings.delivery().fingerprint(),
+            legal: legal_links(settings, texts),
+            is_corrected: matches!(occasion, Occasion::Correction) || self.request.query_string() == "mended",
+        };
+        Ok(self.with_session(private_page(occasion.status(), &page)))
+    }
+
+    async fn words(&self, cart: &Cart, occasion: &Occasion) -> CartWords {
+        let texts = visitor::texts(self.request);
+        let mut words = CartWords::from_cart(self.shop, texts, cart, occasion.shortfalls()).await;
+        // The usual sentence speaks of the cart.
+        if self.source.single_line().is_some()
+            && let Some(Short { text, instead: Some((left, _)) }) =
+                words.lines.first_mut().and_then(|line| line.short.as_mut())
+        {
+            *text = texts.checkout().only_left(*left);
+        }
+        words
+    }
+
+    fn frame(&self, notice: Option<&Notice>) -> Frame {
+        let texts = visitor::texts(self.request);
+        let title = texts.checkout().title();
+        let title = if notice.is_some() { texts.layout().check_form_title(title) } else { title.to_owned() };
+        let frame = Frame::titled(self.request, title).unlisted().with_session(self.shop, &self.session);
+        Frame { here: self.source.href(), style: &CHECKOUT_STYLE_HREF, ..frame }
+    }
+
+    /// Returns the key of the page's form. A single book keeps its key while it is the same purchase, because an earlier
+    /// request may have bought it. A cart knows that by itself, and may have other lines by now.
+    fn next_key(&self, occasion: &Occasion) -> String {
+        let is_same_purchase = match occasion {
+            Occasion::Update | Occasion::Errors(_) | Occasion::Review => self.source.single_line().is_some(),
+            Occasion::Arrival | Occasion::Correction | Occasion::Shortage(_) => false,
+        };
+        if is_same_purchase { self.form.key.clone() } else { Uuid::new_v4().to_string() }
+    }
+}
+
+/// Returns the legal pages that the owner has written, each with the sentence around its link.
+fn legal_links(settings: &ShopSettings, texts: Texts) -> Vec<(String, [&'static str; 3])> {
+    let sentences = [
+        (Setting::Terms, texts.checkout().terms_apply()),
+        (Setting::Withdrawal, texts.checkout().see_withdrawal()),
+        (Setting::Privacy, texts.checkout().see_privacy()),
+    ];
+    let written = sentences.into_iter().filter(|(page, _)| !settings.text(*page).is_empty());
+    written.map(|(page, sentence)| (format!("/shop/{}", page.name()), sentence)).collect()
+}

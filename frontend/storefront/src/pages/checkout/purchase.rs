@@ -1,0 +1,182 @@
+//! Places the order of the checkout's form, and decides what the customer sees if nothing was bought.
+
+use super::customer::{Details, DetailsError};
+use super::form::ShownTotal;
+use super::notice::Occasion;
+use super::{CheckoutVisit, FOUND, GiftSource, Source};
+use crate::pages::cart::{in_words, with_alert};
+use crate::pages::give::{self, GiftRefusal};
+use actix_web::HttpResponse;
+use actix_web::http::StatusCode;
+use domain::order::Receipt;
+use domain::sale::{Basket, Line, Refused};
+use domain::{IdempotencyKey, OrderId, Problem, Quantity, Shortfall};
+use futures::future::join_all;
+use shop::ObjectsError;
+use shop::cart::{CartError, CartPurchase, CheckoutError};
+use shop::checkout::{KeyedPurchase, PurchaseError};
+use shop::gifts::GiftError;
+use shop::settings::Recipient;
+use web::failure::{PageRefusal, RetrySafety, of_purchase};
+use web::visitor;
+
+/// Why a purchase has no receipt.
+enum Failure {
+    /// The lines or the total are not those that the customer saw.
+    NotAsSeen,
+    /// These lines have too little stock.
+    Short(Vec<Shortfall>),
+    /// The cart exceeds the limits of an order.
+    CartFull,
+    /// The key has already made this order, of other books.
+    OtherOrder(OrderId),
+    /// The list has nothing to give.
+    Gift(GiftSource, GiftRefusal),
+    /// The same request may succeed later.
+    Temporary(Problem),
+}
+
+impl From<PurchaseError> for Failure {
+    fn from(error: PurchaseError) -> Self {
+        match error {
+            PurchaseError::Refused(Refused::Short { lines }) => Self::Short(lines),
+            PurchaseError::Refused(Refused::OtherBasket { order }) => Self::OtherOrder(order),
+            error => Self::Temporary(of_purchase(&error)),
+        }
+    }
+}
+
+impl From<CheckoutError> for Failure {
+    fn from(error: CheckoutError) -> Self {
+        match error {
+            CheckoutError::Empty | CheckoutError::NotAsSeen => Self::NotAsSeen,
+            CheckoutError::Cart(CartError::TooMuch(_)) => Self::CartFull,
+            CheckoutError::Unsure | CheckoutError::Cart(CartError::Objects(ObjectsError::Uncertain)) => {
+                Self::Temporary(CheckoutError::Unsure.into())
+            }
+            CheckoutError::Cart(error) => Self::Temporary(in_words(error)),
+            CheckoutError::Purchase(error) => error.into(),
+        }
+    }
+}
+
+impl CheckoutVisit<'_> {
+    /// Buys, and redirects to the order, so that a reload buys nothing.
+    pub(super) async fn order(mut self, key: IdempotencyKey) -> Result<HttpResponse, PageRefusal> {
+        let settings = match self.shop.settings.loaded().await {
+            Ok(settings) => settings,
+            Err(error) => return Err(self.retry_page(in_words(error.into()))),
+        };
+        let texts = visitor::texts(self.request);
+        let Details { email, recipient } = match self.form.details(&settings, texts, &self.shop.currency) {
+            Ok(details) => details,
+            Err(DetailsError::Fields(errors)) => return self.show(Occasion::Errors(errors)).await,
+            Err(DetailsError::PaymentNotOffered) => return self.show(Occasion::Review).await,
+        };
+        let total = match self.form.shown_total() {
+            ShownTotal::NotSent => None,
+            ShownTotal::Open => return self.show(Occasion::Review).await,
+            ShownTotal::Cents(cents) => Some(cents),
+        };
+        if recipient.is_some() {
+            visitor::limit_orders(self.request, self.shop).map_err(|error| self.retry_page(error.into()))?;
+        }
+        let outcome = match self.source.clone() {
+            Source::Cart => self.buy_cart(key, recipient, total).await,
+            Source::Book(line) => self.buy_book(line, key, recipient, total).await,
+            Source::Gift(gift) => self.buy_gift(gift, recipient.as_ref(), total).await,
+        };
+        let order = match outcome {
+            Ok(receipt) => receipt.order,
+            Err(failure) => return self.explain(failure).await,
+        };
+        let is_findable = match &email {
+            Some(email) => self.shop.orders.make_findable(&order, email).await,
+            None => false,
+        };
+        Ok(self.redirect(&format!("/orders/{}{}", order.id, if is_findable { FOUND } else { "" })))
+    }
+
+    async fn buy_cart(
+        &mut self,
+        key: IdempotencyKey,
+        recipient: Option<Recipient>,
+        total_cents: Option<u64>,
+    ) -> Result<Receipt, Failure> {
+        let purchase = CartPurchase { key, snapshot: self.form.snapshot(), total_cents, recipient };
+        let receipt = self.shop.carts.checkout(&self.session.buyer(), &purchase, &mut self.session.seen).await?;
+        self.session.bought_of_cart(&receipt.order);
+        Ok(receipt)
+    }
+
+    async fn buy_book(
+        &mut self,
+        line: Line,
+        key: IdempotencyKey,
+        recipient: Option<Recipient>,
+        total: Option<u64>,
+    ) -> Result<Receipt, Failure> {
+        let checkout = &self.shop.checkout;
+        let basket = Basket::single(line.item, line.quantity);
+        let is_as_seen = checkout.has_total(&basket, recipient.as_ref(), total, &self.session.seen).await;
+        let purchase = KeyedPurchase { basket, buyer: self.session.buyer(), key, recipient };
+        // A repeated purchase returns its order, whatever that would cost now.
+        if !is_as_seen && !checkout.has_order(&purchase).await? {
+            return Err(Failure::NotAsSeen);
+        }
+        Ok(checkout.buy(&purchase, &mut self.session.seen).await?)
+    }
+
+    async fn buy_gift(
+        &mut self,
+        source: GiftSource,
+        recipient: Option<&Recipient>,
+        total: Option<u64>,
+    ) -> Result<Receipt, Failure> {
+        let (shop, texts) = (self.shop, visitor::texts(self.request));
+        let refuse = |refusal| match refusal {
+            GiftRefusal::Failed(problem) => Failure::Temporary(problem),
+            refusal @ GiftRefusal::WithMessage(..) => Failure::Gift(source.clone(), refusal),
+        };
+        let (gift, marked) = give::load_gift(shop, texts, &source).await.map_err(refuse)?;
+        let giver = self.session.buyer();
+        let basket = Basket::single(source.item, Quantity::ONE);
+        let is_as_seen = shop.checkout.has_total(&basket, recipient, total, &self.session.seen).await;
+        if !is_as_seen && gift.order_of(&shop.checkout, &giver).await?.is_none() {
+            return Err(Failure::NotAsSeen);
+        }
+        gift.give(&shop.checkout, &marked, &giver, recipient, &mut self.session.seen).await.map_err(|error| match error
+        {
+            GiftError::Purchase(error) => error.into(),
+            GiftError::AllGiven | GiftError::Order(_) | GiftError::Mark(_) => {
+                refuse(GiftRefusal::from_error(texts, error, texts.gifts().all_given()))
+            }
+        })
+    }
+
+    async fn explain(mut self, failure: Failure) -> Result<HttpResponse, PageRefusal> {
+        match failure {
+            Failure::NotAsSeen => self.show(Occasion::Review).await,
+            Failure::Short(lines) => {
+                join_all(lines.iter().map(|line| self.shop.browse.refill(line.item))).await;
+                self.show(Occasion::Shortage(lines)).await
+            }
+            Failure::CartFull => {
+                let cart = self.source.load(self.shop, &self.session).await?;
+                let text = visitor::texts(self.request).cart().full();
+                Ok(with_alert(self.shop, self.request, &mut self.session, StatusCode::CONFLICT, &cart, text).await)
+            }
+            Failure::OtherOrder(order) => Ok(self.redirect(&format!("/orders/{order}"))),
+            Failure::Gift(gift, refusal) => {
+                let response = refusal.show(self.shop, self.request, gift.list, &self.session).await?;
+                Ok(self.with_session(response))
+            }
+            Failure::Temporary(problem) => Err(self.retry_page(problem)),
+        }
+    }
+
+    /// Returns an error page that retries with the same key. Whatever happened, there is only one order.
+    fn retry_page(&self, problem: Problem) -> PageRefusal {
+        PageRefusal::from(problem).with_retry(self.retry(RetrySafety::BuysOnce)).with_way_back(self.source.origin())
+    }
+}

@@ -1,0 +1,36 @@
+//! The sentence beside prices that says whether they include tax, with the link to the costs of a delivery.
+
+use askama::Template;
+use domain::tax::TaxClass;
+use shop::Shop;
+use shop::settings::TaxInPrices;
+use text::Texts;
+
+/// What a customer has to know about prices before the checkout. It says only what holds in this shop.
+#[derive(Template)]
+#[template(path = "parts/price_note.html")]
+pub(super) struct PriceNote {
+    texts: Texts,
+    /// The sentence about tax; empty if none is charged.
+    tax: &'static str,
+    /// Whether the shop delivers.
+    delivers: bool,
+}
+
+impl PriceNote {
+    /// Creates the note for articles of these classes.
+    pub(super) fn new(shop: &Shop, texts: Texts, classes: &[TaxClass]) -> Self {
+        let settings = shop.settings.current();
+        let tax = tax_sentence(settings.tax_in_prices(classes, &shop.currency), texts);
+        Self { texts, tax, delivers: !settings.delivery().all().is_empty() }
+    }
+}
+
+/// Returns the sentence about tax; empty if none is charged.
+pub(super) const fn tax_sentence(tax: TaxInPrices, texts: Texts) -> &'static str {
+    match tax {
+        TaxInPrices::NotCharged => "",
+        TaxInPrices::Included => texts.checkout().tax_included(),
+        TaxInPrices::Added => texts.checkout().tax_added(),
+    }
+}

@@ -1,0 +1,116 @@
+//! "Buy now" and gifts, which lead through the checkout and leave the cart alone.
+
+use crate::browser::Browser;
+use crate::cart_pages::quantities;
+use crate::fakes::ReplicaBehaviour;
+use crate::list_pages::to_read;
+use crate::prices::set_price;
+use crate::stage::{Answer, Stage};
+use domain::sale::Refused;
+use domain::{ItemId, Shortfall};
+
+const TWO_COPIES: &str = "/checkout?book=1&quantity=2";
+
+/// Sends the form of a checkout for Ann, with these further fields.
+async fn orders(browser: &mut Browser<'_>, action: &str, page: &Answer, more: &[(&str, &str)]) -> Answer {
+    let hidden = ["key", "lines", "total", "amount"].map(|name| (name, page.field(name)));
+    let mut fields: Vec<(&str, &str)> = hidden.iter().map(|(name, value)| (*name, value.as_str())).collect();
+    fields.extend([("handover", "collection"), ("name", "Ann Lee"), ("email", "ann@example.org")]);
+    fields.extend(more);
+    browser.posts(action, page, &fields).await
+}
+
+#[actix_web::test]
+async fn buy_now_orders_that_book_for_a_customer_and_leaves_the_cart_alone() {
+    let stage = Stage::open().await;
+    let mut browser = Browser::new(&stage);
+    browser.puts_in(3, 1).await;
+    let book = browser.opens("/books/1").await;
+    assert!(book.body.contains("action=\"/books/1/checkout\""), "{}", book.body);
+    assert_eq!(browser.posts("/books/1/checkout", &book, &[("quantity", "0")]).await.status, 422);
+    let pressed =
+        browser.posts("/books/1/checkout", &book, &[("key", "k"), ("price", "1000"), ("quantity", "2")]).await;
+    assert_eq!((pressed.header("location"), stage.world.orders()), (TWO_COPIES, 0));
+    let page = browser.follows(&pressed).await;
+    assert!(page.body.contains("Order and pay €20.00"), "{}", page.body);
+    let bought = orders(&mut browser, TWO_COPIES, &page, &[]).await;
+    assert!(browser.follows(&bought).await.body.contains("Ann Lee"));
+    assert_eq!(orders(&mut browser, TWO_COPIES, &page, &[]).await.header("location"), bought.header("location"));
+    assert_eq!((stage.world.orders(), stage.world.sold(1), stage.world.sold(3)), (1, 2, 0));
+    assert!(browser.opens("/books/1").await.body.contains("class=\"count\">1<"));
+    assert_eq!(quantities(&browser.opens("/cart").await), [(3, 1)]);
+    assert_eq!(browser.opens("/checkout?book=999").await.status, 404);
+}
+
+#[actix_web::test]
+async fn a_new_price_is_shown_first_but_a_retry_finds_its_order() {
+    let stage = Stage::open().await;
+    let mut browser = Browser::new(&stage);
+    let page = browser.opens(TWO_COPIES).await;
+    set_price(&stage, 1100).await;
+    let refused = orders(&mut browser, TWO_COPIES, &page, &[]).await;
+    assert_eq!((refused.status, stage.world.orders(), refused.field("key")), (409, 0, page.field("key")));
+    for words in ["cost €10.00</a> when you last looked, and costs €11.00 now.", "Order and pay €22.00", "Ann Lee"]
+    {
+        assert!(refused.body.contains(words), "{words}: {}", refused.body);
+    }
+    for name in ["orderA", "orderB"] {
+        stage.world.set_mood(name, ReplicaBehaviour::DiesMidway);
+    }
+    let lost = orders(&mut browser, TWO_COPIES, &refused, &[]).await;
+    assert_eq!((lost.status, lost.field("key"), lost.field("name")), (503, page.field("key"), "Ann Lee".into()));
+    assert!(lost.body.contains("action=\"/checkout?book=1&#38;quantity=2\""), "{}", lost.body);
+    for name in ["orderA", "orderB"] {
+        stage.world.set_mood(name, ReplicaBehaviour::Well);
+        stage.until(name, "ready").await;
+    }
+    set_price(&stage, 1200).await;
+    assert_eq!(orders(&mut browser, TWO_COPIES, &lost, &[]).await.status, 303);
+    assert_eq!((stage.world.orders(), stage.world.sold(1)), (1, 2));
+}
+
+#[actix_web::test]
+async fn fewer_copies_can_be_taken_at_the_checkout() {
+    let stage = Stage::open().await;
+    let mut browser = Browser::new(&stage);
+    let page = browser.opens(TWO_COPIES).await;
+    let short = Shortfall { item: ItemId(1), requested: "2".parse().expect("a quantity"), left: Some(1) };
+    stage.world.refuse(Refused::Short { lines: vec![short] });
+    let refused = orders(&mut browser, TWO_COPIES, &page, &[]).await;
+    assert!(refused.status == 409 && refused.body.contains("Only 1 left."), "{refused:?}");
+    stage.world.refusals.lock().expect("no panic").clear();
+    let one = orders(&mut browser, TWO_COPIES, &refused, &[("mend", "1 1")]).await;
+    for words in ["action=\"/checkout?book=1&#38;quantity=1\"", "Order and pay €10.00", "Ann Lee"] {
+        assert!(one.body.contains(words), "{words}: {}", one.body);
+    }
+    assert_eq!(orders(&mut browser, "/checkout?book=1&quantity=1", &one, &[]).await.status, 303);
+    assert_eq!(stage.world.sold(1), 1);
+}
+
+#[actix_web::test]
+async fn a_gift_has_a_customer_and_is_given_when_its_order_exists() {
+    let stage = Stage::open().await;
+    let (mut owner, mut first, mut second) = (Browser::new(&stage), Browser::new(&stage), Browser::new(&stage));
+    let lists = owner.opens("/lists").await;
+    let made = owner.posts("/lists", &lists, &[("do", "make"), ("kind", "gift"), ("what", "1")]).await;
+    let list = to_read(&owner.follows(&made).await);
+    let page = first.opens(&list).await;
+    let pressed = first.posts(&list, &page, &[("do", "review"), ("item", "1")]).await;
+    let checkout = pressed.header("location");
+    let (early, late) = (first.opens(checkout).await, second.opens(checkout).await);
+    assert!(!second.opens(&list).await.body.contains("Given already"), "the checkout takes nothing");
+    set_price(&stage, 1100).await;
+    let dearer = orders(&mut first, checkout, &early, &[]).await;
+    assert_eq!((dearer.status, stage.world.orders()), (409, 0), "{dearer:?}");
+    let given = orders(&mut first, checkout, &dearer, &[]).await;
+    assert!(first.follows(&given).await.body.contains("Ann Lee"));
+    set_price(&stage, 1200).await;
+    assert_eq!(orders(&mut first, checkout, &dearer, &[]).await.header("location"), given.header("location"));
+    assert!(given.header("location").starts_with(first.follows(&pressed).await.header("location")));
+    let late = orders(&mut second, checkout, &late, &[]).await;
+    for refused in [orders(&mut second, checkout, &late, &[]).await, second.opens(checkout).await] {
+        assert!(refused.status == 409 && refused.body.contains("This has already been given"), "{refused:?}");
+    }
+    assert_eq!(second.opens(&checkout.replace("book=1", "book=3")).await.status, 422, "it is not on the list");
+    assert_eq!((stage.world.orders(), stage.world.sold(1)), (1, 1));
+}

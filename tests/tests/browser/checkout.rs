@@ -1,0 +1,100 @@
+//! The checkout follows the customer's choices, also with a slow or failing connection, and each of its states is accessible.
+
+use crate::pages::wrongs as wrongs_of_pages;
+use crate::shopping::{fills_in, wrong_summary, wrongs};
+use serde_json::{Value, json};
+use tests::service::Service;
+use tests::{Browser, Driver, Engine, HoldingProxy};
+
+const CHECKOUT: &str = "/checkout?book=1&quantity=1";
+
+/// Starts a shop that adds tax, and delivers to Germany, Hong Kong and the United States.
+async fn start_shop() -> Service {
+    let service = Service::start().await;
+    let settings = [("delivery", "DE 3.90\nHK 20\nUS 10"), ("vat", "DE 7\nUS-IL 6.25"), ("tax_mode", "added")];
+    service.submits("/desk/settings", &settings).await;
+    service
+}
+
+async fn value_of(browser: &Browser<'_>, id: &str) -> Value {
+    browser.at_once("return document.getElementById(arguments[0])?.value ?? null", &[json!(id)]).await
+}
+
+#[tokio::test]
+async fn the_page_follows_choices_over_a_slow_or_failing_connection_with_chromium() {
+    let (service, driver) = (start_shop().await, Driver::new(Engine::Chromium));
+    let proxy = HoldingProxy::start(&service.shop.url("frontend"), "POST /checkout?").await;
+    let browser = driver.browser().await;
+    browser.opens(&format!("{}{CHECKOUT}", proxy.url())).await;
+    browser.is_ready().await;
+    fills_in(&browser).await;
+
+    // The customer chooses again and types on, before either response has come.
+    browser.clicks("#handover [value=delivery]").await;
+    let outdated = proxy.comes().await;
+    browser.clicks("#country [value=HK]").await;
+    let latest = proxy.comes().await;
+    browser.types("#street", "1 Sample").await;
+    latest.goes_in();
+    browser.says("#news", "Total: €30.70.").await;
+    outdated.goes_in();
+    browser.has_focus("#street").await;
+    browser.writes(" Road").await;
+    assert_eq!(value_of(&browser, "street").await, "1 Sample Road");
+    assert_eq!(value_of(&browser, "postal_code").await, Value::Null, "Hong Kong has none");
+    browser.says("#order", "Order and pay €30.70").await;
+    browser.says("#delivery-price", "€20.00").await;
+    browser.says("#payment .option:has(:checked) b", "By invoice").await;
+
+    // Without a response, the button keeps its total, and the shop does not take the order at another.
+    browser.cdp("Network.enable", json!({})).await;
+    browser.cdp("Network.setBlockedURLs", json!({"urls": ["*/checkout?*"]})).await;
+    browser.clicks("#country [value=DE]").await;
+    let failure = "We could not update the total. If it has changed, you will see it before anything is ordered.";
+    browser.says("#news.warning", failure).await;
+    browser.says("#order", "Order and pay €30.70").await;
+    browser.cdp("Network.setBlockedURLs", json!({"urls": []})).await;
+    browser.types("#city", "Berlin").await;
+    futures::join!(browser.clicks("#order"), async { proxy.comes().await.goes_in() });
+    browser
+        .shows(
+            ".notice li",
+            &["Postal code: please fill this in.", "The total is now €15.62. Nothing has been ordered yet."],
+        )
+        .await;
+}
+
+#[tokio::test]
+async fn no_state_of_the_checkout_breaks_a_rule_of_accessibility_with_chromium() {
+    let (service, driver) = (start_shop().await, Driver::new(Engine::Chromium));
+    let browser = driver.browser().await;
+    let pages = ["/books/1", "/shop/shipping"].map(str::to_owned).into();
+    let mut wrong = wrongs_of_pages(&browser, &service.shop, &pages, "trade-").await;
+    browser.opens(&format!("{}{CHECKOUT}", service.shop.url("frontend"))).await;
+    browser.is_ready().await;
+    fills_in(&browser).await;
+    for selector in ["#handover [value=delivery]", "#billing", "summary", "#country [value=US]"] {
+        browser.clicks(selector).await;
+    }
+    browser.says("#order", "Show the total").await;
+    wrong.extend(wrongs(&browser, "checkout-without-state").await);
+
+    browser.clicks("#order").await;
+    browser.says("#trouble", "Please look again").await;
+    wrong.extend(wrong_summary(&browser, "checkout-errors").await);
+    wrong.extend(wrongs(&browser, "checkout-errors").await);
+
+    browser.is_ready().await;
+    browser.clicks("#billing").await;
+    for (field, text) in [("#street", "1 Sample Road"), ("#city", "Springfield"), ("#postal_code", "62701")] {
+        browser.types(field, text).await;
+    }
+    browser.clicks("#region [value=IL]").await;
+    browser.says("#order", "Order and pay €21.99").await;
+    service.submits("/desk/settings", &[("delivery", "US 12")]).await;
+    browser.clicks("#order").await;
+    browser.says("#trouble", "Please check your order once more").await;
+    wrong.extend(wrong_summary(&browser, "checkout-new-total").await);
+    wrong.extend(wrongs(&browser, "checkout-new-total").await);
+    assert!(wrong.is_empty(), "{} violations\n{}", wrong.len(), wrong.join("\n"));
+}
