@@ -39,7 +39,7 @@ texts! {
         address: en "delivery address", de "Lieferadresse";
         billing_address: en "billing address", de "Rechnungsadresse";
         resend: en "Send the mails to the corrected address", de "E-Mails an die korrigierte Adresse senden";
-        resend_hint(subjects): en "Not received there: {subjects}.", de "Dort nicht angekommen: {subjects}.";
+        resend_hint(subjects): en "To be sent: {subjects}.", de "Gesendet wird: {subjects}.";
         unusable_address:
             en "The address can’t be passed to the mail server.",
             de "Die Adresse lässt sich nicht an den Mailserver übergeben.";

@@ -79,6 +79,20 @@ async fn the_api_takes_addresses_as_countries_have_them() {
     let domestic = PlacedOrder::place(&service, &[(1, 1)], Some(address("10115", "DE"))).await;
     assert_eq!(label(&service, &domestic).await.0, "Corner Books · Marktplatz 1 · 10115 Berlin");
 
+    // The parcel goes to a locker, and the invoice to the buyer.
+    let mut locker = address("10115", "DE");
+    locker["street"] = json!("Packstation 123");
+    locker["line2"] = json!("12345678");
+    let buyer = json!({
+        "name": "Ann Lee", "email": EMAIL, "address": locker,
+        "company": "Town Library", "billing_name": "Bo Lee", "billing_address": address("1010", "AT"),
+    });
+    let order = PlacedOrder::place_for(&service, &[(1, 1)], Some(buyer)).await;
+    assert_eq!(label(&service, &order).await.1, "Ann Lee / 12345678 / Packstation 123 / 10115 Musterstadt / Germany");
+    order.advance(&service, "packed").await;
+    let invoice = plain_text(&order.document(&service, 0).await.text);
+    assert!(invoice.contains("Town Library Bo Lee Musterweg 1 1010 Musterstadt Austria"), "{invoice}");
+
     let visitor = service.shop.customer();
     for (customer, field) in [
         (json!({"name": "Ann", "email": EMAIL, "address": address("", "DE")}), "customer.address.postal_code"),
