@@ -64,8 +64,10 @@ async fn a_new_price_is_shown_first_but_a_retry_finds_its_order() {
         stage.world.set_mood(name, ReplicaBehaviour::Well);
         stage.until(name, "ready").await;
     }
+    let bought = orders(&mut browser, TWO_COPIES, &lost, &[]).await;
+    assert_eq!(bought.status, 303, "{bought:?}");
     set_price(&stage, 1200).await;
-    assert_eq!(orders(&mut browser, TWO_COPIES, &lost, &[]).await.status, 303);
+    assert_eq!(orders(&mut browser, TWO_COPIES, &lost, &[]).await.header("location"), bought.header("location"));
     assert_eq!((stage.world.orders(), stage.world.sold(1)), (1, 2));
 }
 

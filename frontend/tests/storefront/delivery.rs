@@ -37,7 +37,8 @@ async fn orders(browser: &mut Browser<'_>, page: &Answer, fields: &[(&str, &str)
 async fn a_guest_sees_and_pays_the_delivery_and_types_the_address_once() {
     let stage = Stage::open().await;
     let (mut operator, mut guest) = (Browser::new(&stage), Browser::new(&stage));
-    let saved = sets(&mut operator, &stage, &[("delivery", "DE 3,90; 0 from 30\nAT 8"), ("vat", "DE 7")]).await;
+    let settings = [("country", "DE"), ("delivery", "DE 3,90; 0 from 30\nAT 8"), ("vat", "DE 7")];
+    let saved = sets(&mut operator, &stage, &settings).await;
     assert_eq!((saved.status, saved.header("location")), (303, "/desk/settings?saved"), "{saved:?}");
     let cart = guest.puts_in(1, 2).await;
     assert!(cart.body.contains("Delivery to Germany: €3.90, free from €30.00."), "{}", cart.body);
@@ -149,7 +150,7 @@ async fn the_shop_has_its_own_name_address_and_pages() {
     let (mut operator, mut guest) = (Browser::new(&stage), Browser::new(&stage));
     let wrong = sets(&mut operator, &stage, &[("country", "Germany"), ("vat", "DE x"), ("name", "Lantern")]).await;
     assert_eq!(wrong.status, 422, "{wrong:?}");
-    for expected in ["“Germany” is no country", "“DE x” is no VAT rate", "value=\"Lantern\""] {
+    for expected in ["“Germany” is no country", "“DE x” is no tax rate", "value=\"Lantern\""] {
         assert!(wrong.body.contains(expected), "{expected}: {}", wrong.body);
     }
     assert_eq!(guest.opens("/shop/imprint").await.status, 404);

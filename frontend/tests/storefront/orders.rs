@@ -39,7 +39,7 @@ async fn several_lines_are_one_order_and_its_replay_and_its_address_show_the_sam
              "price_cents": 1000},
             {"item": 3, "title": "Xen and the Art of Surviving Graduate School.", "quantity": 1, "price_cents": 1000},
         ],
-        "total_cents": 3000, "paid_cents": 0, "due_cents": 3000,
+        "total_cents": 3000, "paid_cents": 0, "due_cents": 3000, "taxes": [],
     });
     assert_eq!(order, expected);
     let place = first.header("location").to_owned();

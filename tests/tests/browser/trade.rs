@@ -44,12 +44,11 @@ struct Journey<'a> {
 
 impl<'a> Journey<'a> {
     async fn start(driver: &'a Driver, way: Way, currency: &str, settings: &[(&str, &str)]) -> Self {
-        let service = Service::start_with(Cluster::builder().stock(STOCK)).await;
+        let service = Service::start_with_settings(Cluster::builder(), STOCK, settings).await;
         service.shop.stop("frontend").await;
         service.shop.launch_in("frontend", &[("SHOP_CURRENCY", Path::new(currency))]);
         service.shop.is_ready("frontend").await;
         service.shows("/desk/settings", "Corner Books").await;
-        service.submits("/desk/settings", settings).await;
         let browser = way.browser(driver).await;
         browser.is_sized(360, 800).await;
         Self { service, browser, way }
