@@ -62,7 +62,7 @@ texts! {
         payment: en "Payment", de "Bezahlung";
         only_collection: en "Only if you collect at the shop.", de "Nur bei Abholung im Laden.";
         only_delivery: en "Only for deliveries.", de "Nur bei Lieferung.";
-        messages: en "Add a note or a gift message", de "Anmerkung oder Geschenktext hinzufügen";
+        messages: en "Add a note or a gift message", de "Anmerkung oder Geschenktext";
         note: en "Note for the shop", de "Anmerkung für den Laden";
         gift_message: en "Gift message", de "Geschenktext";
 
