@@ -138,7 +138,7 @@ fn data_are_erased_after_the_payment() {
     }
     assert_eq!(erasure(&order), Some((Task::Erase, 56)));
     assert!(record(&mut order, EventKind::Erased));
-    assert_eq!(tasks(&order), [(Task::EraseInvoiceAddress, 11 * 366 * DAY_MS)]);
+    assert_eq!(tasks(&order), [(Task::EraseInvoiceAddress, 7 * 366 * DAY_MS)], "the invoice has its own retention");
 }
 
 #[test]
@@ -202,9 +202,10 @@ fn a_held_document_is_listed_with_its_latest_reason_until_it_is_issued() {
 }
 
 #[test]
-fn an_invoice_keeps_its_address_for_its_own_retention() {
+fn an_invoice_without_a_stored_retention_keeps_its_address_for_eleven_years() {
     let mut order = shipped();
     assert!(issue(&mut order, "A") && record(&mut order, EventKind::Erased));
-    let (issued_ms, _) = order.documents().next().expect("an invoice");
-    assert_eq!(tasks(&order), [(Task::EraseInvoiceAddress, issued_ms + 7 * 366 * DAY_MS)]);
+    let EventKind::Issued(invoice) = &mut order.events[0].kind else { panic!("the first event is the invoice") };
+    invoice.retention_years = None;
+    assert_eq!(tasks(&order), [(Task::EraseInvoiceAddress, 11 * 366 * DAY_MS)]);
 }

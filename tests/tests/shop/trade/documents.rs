@@ -68,9 +68,11 @@ impl Document {
     async fn load(service: &Service, order: &PlacedOrder, position: usize) -> Self {
         let page = order.document(service, position).await.text;
         let path = page.split('"').find(|part| part.contains("/documents/")).expect("a link to the file");
-        let response = service.desk.request(Method::GET, path).send().await.expect("an answer");
-        let file = response.bytes().await.expect("the file").to_vec();
         let name = path.rsplit('/').next().expect("a name");
+        let request = service.shop.customer().request(Method::GET, &format!("{}/documents/{name}", order.link));
+        let response = request.send().await.expect("an answer");
+        assert_eq!(response.status(), 200);
+        let file = response.bytes().await.expect("the file").to_vec();
         Self { number: name.trim_end_matches(".pdf").into(), page: plain_text(&page).replace("&#38;", "&"), file }
     }
 
