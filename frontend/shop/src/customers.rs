@@ -19,7 +19,7 @@ pub fn one_line(text: &str) -> String {
 }
 
 /// Joins the lines of every field that has room for one only. The street, the note and the gift message keep theirs.
-pub fn with_single_lines(mut customer: Customer) -> Customer {
+fn with_single_lines(mut customer: Customer) -> Customer {
     join_lines(&mut customer.name);
     customer.phone.iter_mut().for_each(join_lines);
     customer.company.iter_mut().for_each(join_lines);
