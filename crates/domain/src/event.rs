@@ -115,6 +115,8 @@ pub enum Mail {
     Refunded(u64),
     /// A payment in advance has arrived, after this many other bookings.
     Paid(usize),
+    /// The booking with this many before it was a slip, and the customer has had a mail about it.
+    Reversed(usize),
     /// The order was cancelled because it was not paid in time.
     Lapsed,
     /// The invoice or credit note at this position, which no other mail carries.

@@ -38,12 +38,12 @@ impl Money {
         self.0 == 0
     }
 
-    /// Parses an amount as people type it: `12.50` or `12,50`.
+    /// Parses an amount as people type it: `12.50`, `12,50` or `12,50 €`.
     ///
     /// # Errors
     /// If the text is not a valid amount.
     pub fn typed(text: &str) -> Result<Self, NotValid> {
-        text.trim().replacen(',', ".", 1).parse()
+        text.trim().trim_matches(['€', '£', '$', '¥']).trim().replacen(',', ".", 1).parse()
     }
 
     /// Returns the price of this many units, in cents. The type is wider, because a total can exceed the highest price.
@@ -179,6 +179,7 @@ mod tests {
     fn a_typed_amount_may_have_a_decimal_comma_but_no_separator_of_thousands() {
         let typed = |text| Money::typed(text).map(Money::cents);
         assert_eq!((typed(" 19,90 "), typed("19.9"), typed("19")), (Ok(1990), Ok(1990), Ok(1900)));
+        assert_eq!((typed("19,90 €"), typed("$19.90")), (Ok(1990), Ok(1990)));
         assert!(typed("1,000").is_err() && typed("1.000,50").is_err() && typed("").is_err());
     }
 

@@ -78,11 +78,6 @@ impl Order {
         self.withdrawals().filter_map(|(_, withdrawal)| withdrawal.remaining(item)).min()
     }
 
-    /// Whether the customer withdrew from all copies of this book.
-    pub fn is_withdrawn(&self, item: ItemId) -> bool {
-        self.withdrawal_remainder(item) == Some(0)
-    }
-
     /// The copies of a book that are neither cancelled, withdrawn nor returned.
     pub fn wanted_units(&self, item: ItemId) -> u32 {
         self.unreturned_units(item).min(self.withdrawal_remainder(item).unwrap_or(u32::MAX))

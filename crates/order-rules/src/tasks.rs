@@ -8,7 +8,7 @@ pub mod leases;
 use crate::advance_payment;
 use domain::Fulfilment;
 use domain::billing::{DEFAULT_RETENTION_YEARS, Document, Hold};
-use domain::booking::Direction;
+use domain::booking::{Direction, RecordedBooking};
 use domain::event::{Disposal, EventKind, Mail, MailOutcome, Return};
 use domain::order::Order;
 use serde::{Deserialize, Serialize};
@@ -159,6 +159,7 @@ pub fn mails(order: &Order) -> Vec<Mail> {
         _ => None,
     });
     let mut mails = vec![Mail::Received];
+    mails.extend(reversal_mails(order));
     mails.extend(payment_mails(order));
     mails.extend(of_steps.into_iter().filter_map(|(mail, is_due)| is_due.then_some(mail)));
     mails.extend(of_events);
@@ -179,6 +180,25 @@ fn payment_mails(order: &Order) -> Vec<Mail> {
         return Vec::new();
     }
     order.valid_bookings(Direction::Payment).map(|one| Mail::Paid(one.booking.before)).collect()
+}
+
+/// A customer who has been told of a payment or a refund has to learn that it was a slip.
+fn reversal_mails(order: &Order) -> Vec<Mail> {
+    let mut mails = Vec::new();
+    let mut refunded_cents = 0;
+    for RecordedBooking { booking, reversed_ms, .. } in order.bookings() {
+        let mail = match booking.direction {
+            Direction::Payment => Mail::Paid(booking.before),
+            Direction::Refund => {
+                refunded_cents += booking.cents;
+                Mail::Refunded(refunded_cents)
+            }
+        };
+        if reversed_ms.is_some() && order.mail_outcome(mail) == Some(MailOutcome::Accepted) {
+            mails.push(Mail::Reversed(booking.before));
+        }
+    }
+    mails
 }
 
 fn refund_mails(order: &Order) -> Vec<Mail> {

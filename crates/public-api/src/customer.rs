@@ -35,6 +35,10 @@ pub struct Customer {
     #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "openapi", schema(nullable = false))]
     pub address: Option<Address>,
+    /// The name on the parcel, if it is not `name`.
+    #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "openapi", schema(required = false, schema_with = personal_text::<200>))]
+    pub delivery_name: Option<PersonalText<200>>,
     /// The name on the invoice, if it is not `name`.
     #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "openapi", schema(required = false, schema_with = personal_text::<200>))]
@@ -111,9 +115,12 @@ impl Address {
         let postal_code = self.postal_code.as_ref().map(PersonalText::as_str);
         let normal_code = format.postal_code.and_then(|format| format.normalise(self.country, postal_code?));
         let region = self.region_code().or(self.region.as_ref().map(PersonalText::as_str));
-        let city = match split_region(self.country, self.city.as_str()) {
+        // People paste the whole last line of an address as the town.
+        let city = postal_code.and_then(|code| self.city.as_str().strip_suffix(code)?.strip_suffix(' '));
+        let city = city.unwrap_or(self.city.as_str());
+        let city = match split_region(self.country, city) {
             Some((town, code)) if Some(code) == region => town,
-            _ => self.city.as_str(),
+            _ => city,
         };
         format.label(|part| match part {
             AddressPart::Street => Some(self.street.as_str()),

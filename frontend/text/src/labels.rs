@@ -34,10 +34,13 @@ impl Texts {
         order.sold_book(item).map_or_else(|| self.unnamed_book(item), |book| book.title.clone())
     }
 
-    /// Returns the lines of an address label. The company belongs to the billing address, if there is one.
+    /// Returns the lines of an address label. The company belongs to the billing address if there is one, and not on a gift.
     pub fn address_label(self, customer: &Customer) -> Vec<String> {
-        let company = customer.company.iter().filter(|_| customer.billing_address.is_none());
-        let names = company.chain([&customer.name]).map(|line| line.as_str().to_owned());
+        let is_own_address = customer.billing_address.is_none() && customer.delivery_name.is_none();
+        let company = customer.company.iter().filter(|_| is_own_address);
+        let names = company
+            .chain([customer.delivery_name.as_ref().unwrap_or(&customer.name)])
+            .map(|line| line.as_str().to_owned());
         names.chain(customer.address.iter().flat_map(|address| self.address_lines(address, None))).collect()
     }
 

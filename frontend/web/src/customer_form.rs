@@ -27,6 +27,8 @@ pub struct CustomerForm {
     pub company: String,
     /// Its VAT number.
     pub vat_number: String,
+    /// The name on the parcel.
+    pub delivery_name: String,
     /// The address of a delivery.
     pub delivery: AddressForm,
     /// A checkbox: the billing address counts only if this is not empty.
@@ -72,6 +74,7 @@ impl CustomerForm {
             phone: customer.phone.clone().map(String::from).unwrap_or_default(),
             company: customer.company.clone().map(String::from).unwrap_or_default(),
             vat_number: customer.vat_number.clone().map(String::from).unwrap_or_default(),
+            delivery_name: customer.delivery_name.clone().map(String::from).unwrap_or_default(),
             delivery: customer.address.as_ref().map(AddressForm::from_address).unwrap_or_default(),
             has_billing: if customer.billing_address.is_some() { "yes".into() } else { String::new() },
             billing_name: customer.billing_name.clone().map(String::from).unwrap_or_default(),
@@ -87,6 +90,7 @@ impl CustomerForm {
             ("phone", &mut self.phone),
             ("company", &mut self.company),
             ("vat_number", &mut self.vat_number),
+            ("delivery_name", &mut self.delivery_name),
             ("has_billing", &mut self.has_billing),
             ("billing_name", &mut self.billing_name),
         ];
@@ -124,6 +128,9 @@ impl CustomerForm {
             Handover::Delivery => self.delivery.read(AddressKind::Delivery, reader),
             Handover::Collection => None,
         };
+        let delivery_name = address
+            .as_ref()
+            .and_then(|_| reader.optional("delivery_name", labels.delivery_name(), &self.delivery_name));
         let (mut billing_name, mut billing_address) = (None, None);
         if self.uses_billing() {
             billing_name = reader.optional("billing_name", labels.billing_name(), &self.billing_name);
@@ -138,6 +145,7 @@ impl CustomerForm {
             company,
             vat_number,
             address,
+            delivery_name,
             billing_name,
             billing_address,
             payment: None,
@@ -203,13 +211,24 @@ impl CustomerForm {
         Fields::new(texts, fields, errors)
     }
 
+    /// Returns the fields of the delivery address. They have a name of their own if `asks_name`, or if one was typed.
+    pub fn delivery_fields(&self, texts: Texts, offered: &[Country], asks_name: bool, errors: &[Error]) -> Fields {
+        let labels = texts.addresses();
+        let mut fields = self.delivery.field_list(AddressKind::Delivery, texts, offered);
+        if asks_name || !self.delivery_name.is_empty() {
+            let name = text_field("delivery_name", labels.delivery_name(), &self.delivery_name, "shipping name");
+            fields.insert(0, Field { is_optional: true, hint: labels.other_name_hint(), ..name });
+        }
+        Fields::new(texts, fields, errors)
+    }
+
     /// Returns the fields of the billing address with its name. It may be in any country; `home` is offered first.
     pub fn billing_fields(&self, texts: Texts, home: Option<Country>, errors: &[Error]) -> Fields {
         let labels = texts.addresses();
         let mut offered = countries::all(texts.language);
         offered.sort_by_key(|country| Some(*country) != home);
         let name = text_field("billing_name", labels.billing_name(), &self.billing_name, "billing name");
-        let mut fields = vec![Field { is_optional: true, hint: labels.billing_name_hint(), ..name }];
+        let mut fields = vec![Field { is_optional: true, hint: labels.other_name_hint(), ..name }];
         let mut address = self.billing.field_list(AddressKind::Billing, texts, &offered);
         if let Some(country) = address.first_mut().filter(|_| home.or(self.billing.country()).is_none()) {
             country.value.clear();

@@ -13,7 +13,7 @@ use domain::order::Order;
 pub const fn is_carrier(mail: Mail) -> bool {
     match mail {
         Mail::Ready | Mail::Sent | Mail::Cancelled | Mail::Lapsed | Mail::Refunded(_) | Mail::Document(_) => true,
-        Mail::Received | Mail::Changed(_) | Mail::Withdrawn(_) | Mail::Paid(_) => false,
+        Mail::Received | Mail::Changed(_) | Mail::Withdrawn(_) | Mail::Paid(_) | Mail::Reversed(_) => false,
     }
 }
 

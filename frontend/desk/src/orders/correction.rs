@@ -19,7 +19,6 @@ use shop::Shop;
 use shop::desk::OperatorSession;
 use shop::orders::corrections::CorrectionRequest;
 use text::Texts;
-use web::address_form::AddressKind;
 use web::customer_form::CustomerForm;
 use web::failure::PageRefusal;
 use web::form_error::Error;
@@ -101,7 +100,8 @@ impl Subject {
             return form.read_email(&mut reader).map(|email| Customer { email, ..current }).ok_or(reader.errors);
         }
         let shown = self.form();
-        let keeps_delivery = current.address.is_none() || form.delivery == shown.delivery;
+        let keeps_delivery =
+            current.address.is_none() || (form.delivery == shown.delivery && form.delivery_name == shown.delivery_name);
         let keeps_billing = form.uses_billing() == shown.uses_billing()
             && form.billing_name == shown.billing_name
             && (!form.uses_billing() || form.billing == shown.billing);
@@ -118,6 +118,7 @@ impl Subject {
         };
         Ok(Customer {
             address: if keeps_delivery { current.address } else { typed.address },
+            delivery_name: if keeps_delivery { current.delivery_name } else { typed.delivery_name },
             billing_name: if keeps_billing { current.billing_name } else { typed.billing_name },
             billing_address: if keeps_billing { current.billing_address } else { typed.billing_address },
             payment: current.payment,
@@ -185,7 +186,8 @@ pub(crate) async fn save(
     let correction =
         CorrectionRequest { current: &subject.customer, corrected: &corrected, shown_number, by: session.who() };
     let result = shop.orders.correct_customer(&subject.order, correction).await;
-    show_result(&shop, &request, &session, &number, result, "saved").await
+    let has_new_total = result.as_ref().is_ok_and(|order| order.total_cents() != subject.order.total_cents());
+    show_result(&shop, &request, &session, &number, result, if has_new_total { "total" } else { "saved" }).await
 }
 
 async fn page(
@@ -200,7 +202,7 @@ async fn page(
     let order = &subject.order;
     let title = texts.desk_customers().title(order.number.short());
     let hint = texts.desk_customers().email_hint();
-    let delivery = || form.delivery.fields(AddressKind::Delivery, texts, &subject.countries, &errors);
+    let delivery = || form.delivery_fields(texts, &subject.countries, true, &errors);
     let addresses = (subject.scope == CorrectionScope::Everything).then(|| AddressFields {
         company: form.company_fields(texts, &errors).without_autocomplete(),
         delivery: order.is_delivery().then(|| delivery().without_autocomplete()),

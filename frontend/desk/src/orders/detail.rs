@@ -86,6 +86,7 @@ pub(crate) async fn show(
     let state = order.fulfilment();
     let notice = match request.query_string().strip_prefix("done=") {
         Some("saved") => Some(Notice::done(texts.desk().saved())),
+        Some("total") => Some(Notice::done(texts.tax().new_total(texts.money(order.total_cents(), &shop.currency)))),
         Some(done) if done == state.as_str() => {
             Some(Notice::done(texts.desk_orders().order_is(state_name(texts, state).to_lowercase())))
         }

@@ -159,7 +159,7 @@ fn forms(texts: Texts, currency: &str, order: &Order) -> Vec<AmountForm> {
         what: "paid",
         title: texts.desk_payments().record_payment(),
         legend: texts.desk_payments().paid_by(),
-        button: texts.desk_payments().mark_paid(),
+        button: texts.desk_payments().save_payment(),
         hint: texts.desk_payments().payment_hint(),
         amount: typed(order.payment_due_cents()),
         methods: method_choices(texts, &Method::ALL, method),

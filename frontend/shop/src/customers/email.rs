@@ -6,10 +6,14 @@ use domain::characters::{is_invisible, to_half_width};
 /// Slips for `com`. None of them is a top-level domain.
 const SLIPS: [&str; 6] = ["con", "cmo", "ocm", "vom", "xom", "comm"];
 
+/// Slips for the names of large providers.
+const PROVIDER_SLIPS: [&str; 12] =
+    ["gmial", "gmai", "gamil", "gnail", "gmal", "gmaill", "hotmial", "hotmal", "yaho", "yahooo", "outlok", "iclod"];
+
 /// A reason to ask whether a valid address is meant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Doubt {
-    /// The domain has no ending, or one that does not exist: `ann@gmail`.
+    /// The domain has no ending, or is probably mistyped: `ann@gmail`, `ann@gmial.com`.
     Domain,
     /// The part before the `@` is not ASCII, which only some mail servers accept.
     Letters,
@@ -27,8 +31,9 @@ pub fn parse(text: &str) -> Option<Email> {
 /// Returns why an address may not be the one that its writer meant.
 pub fn doubt(email: &Email) -> Option<Doubt> {
     let (name, domain) = email.as_str().split_once('@')?;
-    let ending = domain.rsplit_once(['.', '。']).map_or("", |(_, ending)| ending);
-    if ending.chars().count() < 2 || SLIPS.contains(&ending) || ending.chars().all(|letter| letter.is_ascii_digit()) {
+    let (provider, ending) = domain.rsplit_once(['.', '。']).unwrap_or_default();
+    let is_slip = SLIPS.contains(&ending) || PROVIDER_SLIPS.contains(&provider);
+    if ending.chars().count() < 2 || is_slip || ending.chars().all(|letter| letter.is_ascii_digit()) {
         Some(Doubt::Domain)
     } else {
         (!name.is_ascii()).then_some(Doubt::Letters)
@@ -76,6 +81,7 @@ mod tests {
     #[test]
     fn unusual_addresses_are_doubted() {
         for (text, expected) in [
+            ("ann@gmial.com", Some(Doubt::Domain)),
             ("ann@gmail", Some(Doubt::Domain)),
             ("ann@gmail.c", Some(Doubt::Domain)),
             ("ann@gmail.con", Some(Doubt::Domain)),

@@ -56,7 +56,7 @@ impl RecipientLimits {
 const fn is_counted(mail: Mail) -> bool {
     match mail {
         Mail::Received | Mail::Changed(_) | Mail::Cancelled | Mail::Lapsed | Mail::Withdrawn(_) => true,
-        Mail::Ready | Mail::Sent | Mail::Paid(_) | Mail::Refunded(_) | Mail::Document(_) => false,
+        Mail::Ready | Mail::Sent | Mail::Paid(_) | Mail::Reversed(_) | Mail::Refunded(_) | Mail::Document(_) => false,
     }
 }
 

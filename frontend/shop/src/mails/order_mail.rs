@@ -28,6 +28,7 @@ pub const fn wording(texts: Texts, mail: Mail) -> (&'static str, &'static str, &
         Mail::Withdrawn(_) => ("withdrawn", texts.mails().withdrawn_subject(), texts.mails().withdrawn_text()),
         Mail::Refunded(_) => ("refunded", texts.mails().refunded_subject(), texts.mails().refunded_text()),
         Mail::Paid(_) => ("paid", texts.mails().paid_subject(), texts.mails().paid_text()),
+        Mail::Reversed(_) => ("reversed", texts.mails().reversed_subject(), texts.mails().reversed_text()),
         Mail::Lapsed => ("lapsed", texts.mails().lapsed_subject(), texts.mails().lapsed_text()),
         Mail::Document(0) => ("invoice", texts.mails().invoice_subject(), texts.mails().invoice_text()),
         Mail::Document(_) => ("credit", texts.mails().credit_subject(), texts.mails().credit_text()),
@@ -55,10 +56,10 @@ pub(crate) fn order_mail(
     paragraphs.extend(payment_paragraphs(settings, texts, currency, order, mail));
     paragraphs.retain(|paragraph| !paragraph.is_empty());
     if order.is_delivery() && matches!(mail, Mail::Received | Mail::Sent) {
-        // Without empty lines, which would let a visitor write paragraphs in the shop's name.
-        let lines =
-            texts.address_label(customer).into_iter().map(|line| one_line(&line)).filter(|line| !line.is_empty());
-        paragraphs.push(lines.collect::<Vec<_>>().join("\n"));
+        paragraphs.push(address(texts.addresses().delivery_address(), &texts.address_label(customer)));
+    }
+    if mail == Mail::Received && customer.billing_address.is_some() {
+        paragraphs.push(address(texts.addresses().billing_address(), &texts.billing_address(customer, None)));
     }
     // The customer gets the terms that were valid at the time, in a form that the shop can't change later.
     let terms =
@@ -69,6 +70,12 @@ pub(crate) fn order_mail(
     // A hash, because mail servers log the Message-ID, and the order's id is a secret.
     let id = blake3::hash(serde_json::json!([order.id, mail]).to_string().as_bytes()).to_hex()[..32].to_owned();
     Letter { id, ..Draft { paragraphs, appendices, ..draft }.letter(customer.email.as_str()) }
+}
+
+/// Returns an address without empty lines, which would let a visitor write paragraphs in the shop's name.
+fn address(heading: &str, lines: &[String]) -> String {
+    let lines = lines.iter().map(|line| one_line(line)).filter(|line| !line.is_empty());
+    std::iter::once(format!("{heading}:")).chain(lines).collect::<Vec<_>>().join("\n")
 }
 
 /// Returns the books and amounts that a mail is about, line by line.
@@ -89,6 +96,7 @@ fn details(texts: Texts, currency: &str, zone: &Zone, order: &Order, mail: Mail)
         }
         Mail::Received
         | Mail::Paid(_)
+        | Mail::Reversed(_)
         | Mail::Changed(_)
         | Mail::Ready
         | Mail::Sent

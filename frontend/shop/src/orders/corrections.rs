@@ -58,7 +58,7 @@ fn changed_parts(old: &Customer, new: &Customer) -> BTreeSet<CustomerPart> {
         (CustomerPart::Email, old.email != new.email),
         (CustomerPart::Phone, old.phone != new.phone),
         (CustomerPart::Company, old.company != new.company || old.vat_number != new.vat_number),
-        (CustomerPart::Address, old.address != new.address),
+        (CustomerPart::Address, old.address != new.address || old.delivery_name != new.delivery_name),
         (
             CustomerPart::BillingAddress,
             old.billing_address != new.billing_address || old.billing_name != new.billing_name,

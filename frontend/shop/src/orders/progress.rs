@@ -1,12 +1,12 @@
 //! What pages and mails tell a customer about the next steps of an order. This module does no I/O.
 
 use super::packing::{awaits_cancellation, last_day_to_collect};
-use crate::settings::ShopSettings;
+use crate::settings::{Setting, ShopSettings};
 use domain::Fulfilment;
 use domain::event::MailOutcome;
 use domain::order::Order;
 use order_rules::advance_payment;
-use order_rules::tasks::mails;
+use order_rules::tasks::{ToDo, mails};
 use text::Texts;
 
 /// A step on the way from the order to the books.
@@ -57,6 +57,9 @@ pub fn outlook(settings: &ShopSettings, texts: Texts, order: &Order) -> Vec<Stri
     let sentence: String = match order.fulfilment() {
         Fulfilment::Cancelled if advance_payment::has_lapsed(order) => page.lapsed().into(),
         Fulfilment::Cancelled => page.cancelled().into(),
+        Fulfilment::Shipped if ToDo::Withdrawal.applies_to(order) && !settings.text(Setting::Address).is_empty() => {
+            page.send_back(std::iter::once(settings.name()).chain(settings.address()).collect::<Vec<_>>().join(", "))
+        }
         Fulfilment::Shipped if is_delivery => page.sent(texts.day(settings.zone().day(order.reached_ms()))),
         Fulfilment::Shipped => page.collected(texts.day(settings.zone().day(order.reached_ms()))),
         _ if awaits_cancellation(order) => page.withdrawn().into(),

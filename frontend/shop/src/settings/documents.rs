@@ -1,6 +1,6 @@
 //! The settings of invoices and credit notes.
 
-use super::{Reader, Setting, ShopSettings};
+use super::{Reader, Setting, ShopSettings, typed};
 use domain::billing::DEFAULT_RETENTION_YEARS;
 use std::ops::RangeInclusive;
 use text::Texts;
@@ -13,7 +13,7 @@ impl Reader<'_> {
     pub(super) fn check_document_periods(&mut self, texts: Texts) {
         for (setting, range) in [(Setting::PaymentDays, PAYMENT_DAYS), (Setting::RetentionYears, RETENTION_YEARS)] {
             self.read(setting, |text| {
-                let number = text.parse::<u8>().ok().filter(|number| range.contains(number));
+                let number = typed::number::<u8>(text).filter(|number| range.contains(number));
                 number.ok_or_else(|| texts.desk_documents().no_period(range.start(), range.end()))
             });
         }
@@ -23,12 +23,12 @@ impl Reader<'_> {
 impl ShopSettings {
     /// The days from the date of an invoice to its due date.
     pub fn payment_days(&self) -> u8 {
-        self.text(Setting::PaymentDays).parse().unwrap_or(DEFAULT_PAYMENT_DAYS)
+        typed::number(self.text(Setting::PaymentDays)).unwrap_or(DEFAULT_PAYMENT_DAYS)
     }
 
     /// The years for which a new document keeps the customer's name and address.
     pub fn retention_years(&self) -> u8 {
-        self.text(Setting::RetentionYears).parse().unwrap_or(DEFAULT_RETENTION_YEARS)
+        typed::number(self.text(Setting::RetentionYears)).unwrap_or(DEFAULT_RETENTION_YEARS)
     }
 
     /// The empty settings without which no document is issued.

@@ -9,9 +9,10 @@ pub struct MailTexts(Vec<(&'static str, Language, String)>);
 
 impl MailTexts {
     /// The names of the mails.
-    pub const NAMES: [&str; 12] = [
+    pub const NAMES: [&str; 13] = [
         "received",
         "paid",
+        "reversed",
         "changed",
         "ready",
         "sent",

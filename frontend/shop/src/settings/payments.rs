@@ -3,7 +3,7 @@
 //! Their texts are checked when they are saved. Reading never fails, because two frontends can each save a valid change whose
 //! merge is not valid.
 
-use super::{Setting, SettingError, ShopSettings};
+use super::{Setting, SettingError, ShopSettings, typed};
 use crate::payment;
 use domain::calendar::add_days;
 use domain::customer::{Handover, Payment};
@@ -46,7 +46,7 @@ fn names(text: &str) -> impl Iterator<Item = &str> {
 }
 
 fn parse_days(text: &str) -> Option<u16> {
-    text.parse().ok().filter(|days| (1..=MAX_DAYS).contains(days))
+    typed::number(text).filter(|days| (1..=MAX_DAYS).contains(days))
 }
 
 impl ShopSettings {

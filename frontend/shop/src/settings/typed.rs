@@ -4,6 +4,7 @@ use domain::Money;
 use domain::address::region_code;
 use domain::calendar::Zone;
 use domain::customer::Country;
+use std::str::FromStr;
 use text::{Texts, countries};
 
 /// Returns the lines that are not empty, with one plain space between their words.
@@ -63,6 +64,14 @@ pub(super) fn amount(text: &str) -> Option<Money> {
     Money::typed(number).ok().filter(|_| currency_letters <= 3)
 }
 
+/// Reads a whole number, also with its unit: `14 days`, `14 Tage`.
+pub(super) fn number<T: FromStr>(text: &str) -> Option<T> {
+    let (number, unit) = text.split_at(text.find(|letter: char| !letter.is_ascii_digit()).unwrap_or(text.len()));
+    let is_unit =
+        ["", "day", "days", "tag", "tage", "year", "years", "jahr", "jahre"].contains(&&*unit.trim().to_lowercase());
+    number.parse().ok().filter(|_| is_unit)
+}
+
 /// Reads the name of a time zone, or of the city in it.
 pub(super) fn zone(text: &str, texts: Texts) -> Result<Zone, String> {
     let name = text.replace(' ', "_");
@@ -95,6 +104,14 @@ mod tests {
             assert!(error.contains(&format!("Write {code} for")), "{error}");
         }
         assert!(country("ZZ", ENGLISH).is_err());
+    }
+
+    #[test]
+    fn a_number_may_have_its_unit() {
+        assert_eq!(
+            ["14", "14 Tage", "14days", "2 weeks", "1.5", ""].map(number::<u8>),
+            [Some(14), Some(14), Some(14), None, None, None]
+        );
     }
 
     #[test]

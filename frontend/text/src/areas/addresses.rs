@@ -12,8 +12,9 @@ texts! {
         delivery_address: en "Delivery address", de "Lieferadresse";
         billing_address: en "Billing address", de "Rechnungsadresse";
         use_billing_address: en "Use a separate billing address", de "Eigene Rechnungsadresse angeben";
+        delivery_name: en "Name on the parcel", de "Name auf dem Paket";
         billing_name: en "Name on the invoice", de "Name auf der Rechnung";
-        billing_name_hint: en "If it is not the name above.", de "Falls es nicht der Name oben ist.";
+        other_name_hint: en "If it is not the name above.", de "Falls es nicht der Name oben ist.";
         country: en "Country", de "Land";
         street: en "Street and number", de "Straße und Hausnummer";
         line2: en "Company, flat or c/o", de "Adresszusatz";
@@ -43,8 +44,8 @@ texts! {
             en "{field}: please check it. In this country it looks like {example}.",
             de "{field}: Bitte prüfen Sie die Angabe. In diesem Land sieht sie so aus: {example}.";
         doubtful_domain(email):
-            en "Is {email} right? Most addresses end in something like .com or .org. Correct it, or send the form again to keep it.",
-            de "Stimmt {email}? Die meisten Adressen enden etwa auf .de oder .com. Korrigieren Sie sie, oder senden Sie das Formular noch einmal, um sie zu behalten.";
+            en "Is {email} right? The part after the @ looks mistyped or incomplete. Correct it, or send the form again to keep it.",
+            de "Stimmt {email}? Der Teil nach dem @ sieht vertippt oder unvollständig aus. Korrigieren Sie die Adresse, oder senden Sie das Formular noch einmal, um sie zu behalten.";
         doubtful_letters(email):
             en "Is {email} right? Mail may not arrive with accents or other scripts before the @. Correct it, or send the form again to keep it.",
             de "Stimmt {email}? Mit Umlauten oder anderen Schriften vor dem @ kommt Post oft nicht an. Korrigieren Sie die Adresse, oder senden Sie das Formular noch einmal, um sie zu behalten.";

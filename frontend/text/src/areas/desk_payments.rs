@@ -17,7 +17,7 @@ texts! {
         refunded_by: en "Paid back by", de "Weg der Erstattung";
         record_payment: en "Record a payment", de "Zahlung eintragen";
         record_refund: en "Record a refund", de "Erstattung eintragen";
-        mark_paid: en "Mark as paid", de "Als bezahlt markieren";
+        save_payment: en "Record this payment", de "Diese Zahlung eintragen";
         mark_refunded: en "Mark as refunded", de "Als erstattet markieren";
         payment_hint:
             en "This only records it. Take cash and cards at your till.",

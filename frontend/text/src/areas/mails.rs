@@ -42,6 +42,10 @@ texts! {
             de "wir haben Ihnen Geld für Ihre Bestellung erstattet.";
         paid_subject: en "Payment received", de "Zahlung eingegangen";
         paid_text: en "Thank you, your payment has reached us.", de "vielen Dank, Ihre Zahlung ist bei uns eingegangen.";
+        reversed_subject: en "Correction of a payment", de "Korrektur einer Zahlung";
+        reversed_text:
+            en "We recorded a payment by mistake, and wrote to you about it. We are sorry. This is how your order stands now.",
+            de "wir haben versehentlich eine Zahlung eingetragen und Ihnen dazu geschrieben. Bitte entschuldigen Sie das. So steht Ihre Bestellung jetzt.";
         lapsed_subject: en "Order cancelled, not paid in time", de "Bestellung storniert, nicht rechtzeitig bezahlt";
         lapsed_text:
             en "We have cancelled your order, because no payment reached us in time. If yours is on its way, we will refund it. You are welcome to order again.",

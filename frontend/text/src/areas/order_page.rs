@@ -31,6 +31,9 @@ texts! {
         withdrawn:
             en "You have withdrawn from this order, so we will cancel it.",
             de "Sie haben diese Bestellung widerrufen, deshalb stornieren wir sie.";
+        send_back(address):
+            en "Please send or bring back the copies that you have withdrawn from, and name the order: {address}.",
+            de "Bitte senden oder bringen Sie die widerrufenen Exemplare zurück, und nennen Sie die Bestellung: {address}.";
         cancelled: en "This order is cancelled.", de "Diese Bestellung ist storniert.";
         lapsed:
             en "This order is cancelled, because no payment reached us in time. If yours is on its way, we will refund it.",

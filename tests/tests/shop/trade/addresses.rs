@@ -226,3 +226,28 @@ async fn staff_correct_a_refused_email_address_after_shipping() {
     })
     .await;
 }
+
+#[tokio::test]
+async fn a_gift_has_its_recipient_on_the_parcel_and_its_giver_on_mail_and_invoice() {
+    let service = Service::start_with_settings(
+        tests::Cluster::builder(),
+        "id,title,topic,price,units\n1,Emma,novels,10,5\n",
+        &[("delivery", "US 4")],
+    )
+    .await;
+    let pasted = json!({"street": "1 Elm St", "city": "Portland, OR 97201", "region": "OR", "postal_code": "97201", "country": "US"});
+    let customer = json!({
+        "name": "Ann Lee", "email": EMAIL, "delivery_name": "Mia Jones", "address": pasted, "billing_address": address("10115", "DE"),
+    });
+    let order = PlacedOrder::place_for(&service, &[(1, 1)], Some(customer)).await;
+    let label = plain_text(&service.desk.opens(&format!("{}/label", order.desk)).await.text);
+    assert!(label.contains("Mia Jones 1 Elm St Portland OR 97201 United States"), "{label}");
+    let mail = service.mail(EMAIL, "Hello Ann Lee").await;
+    assert!(mail.text.contains("Billing address:"), "{}", mail.text);
+    order.advance(&service, "packed").await;
+    let invoice = plain_text(&order.document(&service, 0).await.text);
+    assert!(
+        invoice.contains("Ann Lee Musterweg 1") && invoice.contains("Delivered to: OR, United States."),
+        "{invoice}"
+    );
+}

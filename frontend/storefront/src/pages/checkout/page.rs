@@ -15,7 +15,6 @@ use shop::cart::CartSnapshot;
 use shop::settings::{Setting, ShopSettings};
 use text::Texts;
 use uuid::Uuid;
-use web::address_form::AddressKind;
 use web::failure::PageRefusal;
 use web::form_error::Error;
 use web::form_fields::Fields;
@@ -67,7 +66,7 @@ struct CustomerFields {
 }
 
 impl CustomerFields {
-    fn new(form: &CheckoutForm, settings: &ShopSettings, texts: Texts, errors: &[Error]) -> Self {
+    fn new(form: &CheckoutForm, source: &Source, settings: &ShopSettings, texts: Texts, errors: &[Error]) -> Self {
         let customer = &form.customer;
         let offered: Vec<Country> = settings.delivery().all().iter().map(|cost| cost.country).collect();
         let labels = texts.checkout();
@@ -76,7 +75,7 @@ impl CustomerFields {
         let home = settings.country().or(offered.first().copied());
         Self {
             contact: customer.contact_fields(texts, [email_hint, labels.phone_hint()], errors),
-            delivery: customer.delivery.fields(AddressKind::Delivery, texts, &offered, errors),
+            delivery: customer.delivery_fields(texts, &offered, matches!(source, Source::Gift(_)), errors),
             delivery_country: form.delivery_cost(settings).map(|cost| cost.country.into()).unwrap_or_default(),
             company: customer.company_fields(texts, errors),
             billing: customer.billing_fields(texts, home, errors),
@@ -155,7 +154,7 @@ impl CheckoutVisit<'_> {
             key: self.next_key(&occasion),
             notice,
             merge: joined.map(|joined| words.describe_merge(texts, &cart, joined)),
-            fields: CustomerFields::new(form, settings, texts, occasion.errors()),
+            fields: CustomerFields::new(form, &self.source, settings, texts, occasion.errors()),
             collection_hint: collection_hint(settings, texts),
             delivery: form
                 .delivery_cost(settings)
