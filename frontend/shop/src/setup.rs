@@ -24,6 +24,9 @@ pub fn warnings(settings: &ShopSettings, currency: &str, texts: Texts) -> Vec<Se
     let mut warnings: Vec<SetupWarning> = mistakes.into_iter().map(SetupWarning::from).collect();
     warnings.extend(tax_warnings(settings, texts));
     warnings.extend(bank_warning(settings, texts));
+    let mistyped = mistyped_iban(settings.text(Setting::Bank));
+    warnings
+        .extend(mistyped.map(|iban| SetupWarning { setting: Setting::Bank, text: texts.setup().mistyped_iban(iban) }));
     warnings.extend(document_warnings(settings, texts));
     warnings
 }
@@ -36,6 +39,25 @@ pub fn document_warnings(settings: &ShopSettings, texts: Texts) -> Vec<SetupWarn
         SetupWarning { setting, text: text.into() }
     };
     settings.missing_for_documents().map(warning).collect()
+}
+
+/// Returns the first IBAN in a text whose check digits are wrong (ISO 13616). Words may follow an IBAN, so it is right if it is
+/// right up to the end of any word.
+fn mistyped_iban(text: &str) -> Option<String> {
+    let is_right = |iban: &str| {
+        let values = iban[4..].chars().chain(iban[..4].chars()).filter_map(|letter| letter.to_digit(36));
+        values.fold(0, |rest, value| (rest * if value < 10 { 10 } else { 100 } + value) % 97) == 1
+    };
+    let is_start = |word: &&str| matches!(word.as_bytes(), [b'A'..=b'Z', b'A'..=b'Z', b'0'..=b'9', b'0'..=b'9', ..]);
+    text.lines().find_map(|line| {
+        let words = line.split(|letter: char| !letter.is_ascii_alphanumeric()).skip_while(|word| !is_start(word));
+        let beginnings = words.scan(String::new(), |iban, word| {
+            iban.push_str(word);
+            Some(iban.clone())
+        });
+        let candidates: Vec<String> = beginnings.filter(|iban| (15..=34).contains(&iban.len())).collect();
+        candidates.first().filter(|_| !candidates.iter().any(|iban| is_right(iban))).map(|iban| iban[..4].to_owned())
+    })
 }
 
 /// Choices that have a default, which is wrong for many shops. They are asked for once the shop has a country.
@@ -61,4 +83,18 @@ fn tax_warnings(settings: &ShopSettings, texts: Texts) -> Vec<SetupWarning> {
 fn bank_warning(settings: &ShopSettings, texts: Texts) -> Option<SetupWarning> {
     let warning = || SetupWarning { setting: Setting::Bank, text: texts.desk_payments().no_bank().into() };
     settings.lacks_bank_details().then(warning)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_iban_with_wrong_check_digits_is_found() {
+        for right in ["IBAN: DE89 3704 0044 0532 0130 00, BIC COBADEFF", "GB82WEST12345698765432", "Account 12345", ""]
+        {
+            assert_eq!(mistyped_iban(right), None, "{right}");
+        }
+        assert_eq!(mistyped_iban("Bank\nDE89 3704 0044 0532 0130 01").as_deref(), Some("DE89"));
+    }
 }

@@ -34,7 +34,7 @@ impl TaxPart {
             let label = reason.map_or(texts.tax().with_tax(), |reason| texts.exemption(reason));
             (reason.map_or("", Exemption::as_str), label, reason == taxes.exemption)
         };
-        let reasons = [None].into_iter().chain(Exemption::ALL.map(Some));
+        let reasons = [None].into_iter().chain(reasons(taxes.is_added).iter().copied().map(Some));
         let has_tax = !taxes.rates.is_empty() || !shop.settings.current().text(Setting::Vat).is_empty();
         Self {
             choices: if is_open && has_tax { reasons.map(choice).collect() } else { Vec::new() },
@@ -45,6 +45,15 @@ impl TaxPart {
             },
             warning: missing_rate(shop, texts, order, &taxes).filter(|_| is_open),
         }
+    }
+}
+
+/// The reasons that apply to a single order under sales tax, or under VAT.
+const fn reasons(is_tax_added: bool) -> &'static [Exemption] {
+    if is_tax_added {
+        &[Exemption::ExemptCustomer, Exemption::Export]
+    } else {
+        &[Exemption::Export, Exemption::IntraCommunity, Exemption::ReverseCharge, Exemption::ExemptCustomer]
     }
 }
 
@@ -77,8 +86,13 @@ pub(crate) async fn submit(
     let order = load(&shop, &number).await?;
     let texts = visitor::texts(&request);
     let reason = Exemption::ALL.into_iter().find(|reason| reason.as_str() == form.reason);
+    let needs_vat_number = matches!(reason, Some(Exemption::IntraCommunity | Exemption::ReverseCharge));
     let result = if reason.is_none() && !form.reason.is_empty() {
         Err(Problem::invalid("reason", texts.tax().unknown_reason()))
+    } else if needs_vat_number
+        && shop.orders.customer(&order).await.is_none_or(|customer| customer.vat_number.is_none())
+    {
+        Err(Problem::definite(409, ProblemKind::NotNow, texts.tax().needs_vat_number()))
     } else {
         shop.orders.exempt(&order, reason, session.who()).await
     };

@@ -60,7 +60,8 @@ impl TaxRates {
         self.classes().into_iter().filter_map(with_tax).collect()
     }
 
-    /// A place without a rate gets that of the shop's own place, unless tax is added: that is owed only where the goods go.
+    /// A place without a rate gets that of the shop's own place, unless tax is added: that is owed only where the goods go,
+    /// and goods for another country are an export.
     fn tax(&self, supply: Supply<'_>, class: &TaxClass) -> Option<Tax> {
         let at = |place: &Destination| {
             let own = self.line(place, class, supply.day).map(|line| with_reason(line, supply));
@@ -68,7 +69,12 @@ impl TaxRates {
             let of_books = || self.line(place, &TaxClass::BOOKS, supply.day).map(|line| with_reason(line, supply));
             own.or_else(|| of_books().filter(|tax| tax.exemption.is_some_and(|reason| reason != Exemption::ZeroRated)))
         };
-        at(supply.place).or_else(|| at(supply.home.filter(|_| !supply.is_tax_added)?))
+        let otherwise = |home: &Destination| match (supply.is_tax_added, home.country == supply.place.country) {
+            (false, _) => at(home),
+            (true, false) => (class.is_books() && !self.is_empty()).then(|| Exemption::Export.into()),
+            (true, true) => None,
+        };
+        at(supply.place).or_else(|| otherwise(supply.home?))
     }
 
     /// The line of the region, or else of the country. A region that taxes books taxes other goods like them, unless it has a
@@ -176,7 +182,7 @@ mod tests {
         let lines = "US New York 8.875\nus-il\t6,25 %\nUS IL e-books 1\nUS-OR 0";
         let to = |state| taxes(lines, "US-NY", state, "2027-01-01");
         assert_eq!([to("US-NY"), to("US-IL")], [["8.875"; 3], ["6.25", "6.25", "1"]]);
-        assert_eq!([to("US-OR"), to("US-TX"), to("CA-ON")], [["0"; 3], ["none"; 3], ["none"; 3]]);
+        assert_eq!([to("US-OR"), to("US-TX"), to("CA-ON")], [["0"; 3], ["none"; 3], ["export"; 3]]);
     }
 
     #[test]

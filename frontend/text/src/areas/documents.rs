@@ -49,6 +49,7 @@ texts! {
         goods: en "Goods", de "Waren";
         total: en "Total", de "Gesamt";
         total_to_pay: en "Total to pay", de "Zu zahlen";
+        delivered_to(place): en "Delivered to: {place}.", de "Geliefert nach: {place}.";
         no_tax(reason): en "No tax is charged: {reason}.", de "Es wird keine Steuer berechnet: {reason}.";
         no_tax_on(amount, reason):
             en "No tax is charged on {amount}: {reason}.",

@@ -67,6 +67,9 @@ texts! {
         zero_without_reason:
             en "Invoices call your books “zero-rated”. If you are exempt as a small business, write “small business” after the 0.",
             de "Rechnungen nennen für Ihre Bücher den „Nullsatz“. Wenn Sie Kleinunternehmer sind, schreiben Sie „Kleinunternehmer“ hinter die 0.";
+        mistyped_iban(beginning):
+            en "The IBAN that begins with {beginning} has a typing error: its check digits don't fit.",
+            de "Die IBAN, die mit {beginning} beginnt, hat einen Tippfehler: Ihre Prüfziffern passen nicht.";
         no_time_zone:
             en "The shop has no time zone, so the days of invoices and reports are those of UTC.",
             de "Der Laden hat keine Zeitzone. Die Tage von Rechnungen und Berichten gelten daher in UTC.";

@@ -144,6 +144,9 @@ async fn an_order_without_tax_names_the_reason() {
 
     let with_lamp = PlacedOrder::place(&service, &[(2, 1)], None).await;
     service.shows(&with_lamp.desk, "DE standard").await;
+    let without_number =
+        service.posts(&format!("{}/exemption", with_lamp.desk), &[("reason", "intra-community")]).await;
+    assert_has(&without_number.has_status(409).text, &["An invoice with this reason needs"]);
 }
 
 #[tokio::test]

@@ -257,10 +257,20 @@ impl Wording<'_> {
             _ => texts.documents().no_tax(texts.exemption(exemption)),
         };
         let mut notes: Vec<String> = exemptions.into_iter().map(note).collect();
+        notes.extend(self.destination().map(|place| texts.documents().delivered_to(place)));
         if self.is_invoice() && self.order.paid_cents() > 0 && self.open_cents() > 0 {
             notes.push(texts.documents().paid_so_far(self.money(signed(self.order.paid_cents()))));
         }
         notes
+    }
+
+    /// The place that decided the tax, if that is not just the shop's country. The recipient's address may be elsewhere.
+    fn destination(&self) -> Option<String> {
+        let taxes = self.order.taxes();
+        let is_domestic = taxes.country == self.settings.country() && taxes.region.is_none();
+        let country = taxes.country.filter(|_| self.is_invoice() && self.order.is_delivery() && !is_domestic)?;
+        let country = countries::name(country, self.texts().language);
+        Some(join([taxes.region.as_deref().unwrap_or_default(), country.as_str()], ", "))
     }
 
     /// What the customer has to pay after this document. A delayed invoice leaves later returns to their credit note.
