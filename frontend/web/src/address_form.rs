@@ -1,7 +1,6 @@
 //! The part of a form for one postal address. Its fields, their order and their labels follow the chosen country.
 
-use crate::form_error::Error;
-use crate::form_fields::{Field, FieldReader, Fields, Width};
+use crate::form_fields::{Field, FieldReader, Width};
 use domain::address::{AddressFormat, AddressPart, has_regions, region_code, regions, split_region};
 use domain::customer::{Country, PersonalText};
 use public_api::customer::Address;
@@ -161,10 +160,6 @@ impl AddressForm {
 
     /// Returns the fields for a page. `offered` are the countries to choose from. While none of them is chosen, the fields are
     /// those of the first.
-    pub fn fields(&self, kind: AddressKind, texts: Texts, offered: &[Country], errors: &[Error]) -> Fields {
-        Fields::new(texts, self.field_list(kind, texts, offered), errors)
-    }
-
     pub(crate) fn field_list(&self, kind: AddressKind, texts: Texts, offered: &[Country]) -> Vec<Field> {
         let country = self.country().filter(|country| offered.contains(country)).or(offered.first().copied());
         let format = country.map_or(AddressFormat::FREE, AddressFormat::from_country);

@@ -80,6 +80,15 @@ fn a_reversal_after_the_deadline_leaves_a_day_for_the_right_amount() {
 }
 
 #[test]
+fn a_payment_that_was_mailed_is_corrected_after_its_reversal() {
+    let mut order = in_advance();
+    let slip = book(&mut order, Direction::Payment, 340);
+    send_all(&mut order);
+    assert!(record(&mut order, EventKind::Reversed(slip)));
+    assert_eq!(send_all(&mut order), [(Mail::Reversed(0), vec![])]);
+}
+
+#[test]
 fn a_payment_after_the_lapse_is_to_be_refunded_and_gets_no_invoice() {
     let mut order = in_advance();
     cancel(&mut order, 8 * DAY_MS);
