@@ -53,7 +53,7 @@ async fn a_guest_sees_and_pays_the_delivery_and_types_the_address_once() {
     }
     let bought = orders(&mut guest, &incomplete, &ADA).await;
     let receipt = guest.follows(&bought).await;
-    for words in ["Kurfürstendamm 1<br/>10719 Berlin", "€3.90", "€23.90", "Includes 7 % VAT", "€1.56"] {
+    for words in ["Kurfürstendamm 1<br/>10719 Berlin", "€3.90", "€23.90", "Includes 7\u{a0}% VAT", "€1.56"] {
         assert!(receipt.body.contains(words), "{words}: {}", receipt.body);
     }
     let id = bought.header("location").trim_start_matches("/orders/").split('?').next().expect("an id").to_owned();

@@ -95,13 +95,16 @@ fn is_english_alone(path: &Path) -> bool {
     path.contains("/desk") || path.ends_with("docs.html") || path.ends_with("parts/replicas.html")
 }
 
-/// Returns a template without its expressions and tags, only the literal text.
+/// Returns a template without its expressions, tags and comments, only the literal text.
 fn literal_text(template: &str) -> String {
     let mut rest = template;
     let mut text = String::new();
-    while let Some(from) = rest.find("{{").into_iter().chain(rest.find("{%")).min() {
+    let next = |rest: &str| {
+        let places = [("{{", "}}"), ("{%", "%}"), ("{#", "#}")];
+        places.into_iter().filter_map(|(start, end)| Some((rest.find(start)?, end))).min()
+    };
+    while let Some((from, end)) = next(rest) {
         text.push_str(&rest[..from]);
-        let end = if rest[from..].starts_with("{{") { "}}" } else { "%}" };
         rest = rest[from..].split_once(end).expect("a place ends").1;
     }
     text + rest
