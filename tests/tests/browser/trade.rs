@@ -166,7 +166,7 @@ async fn a_library_collects_from_a_british_shop(way: Way) {
         .types(&[("billing_street", "2 Sample Road"), ("billing_city", "London"), ("billing_postal_code", "sw1a1aa")])
         .await;
     journey.chooses("payment", "invoice").await;
-    let sums = ["3 items £72.00", "Collection at the shop Free", "Total £72.00", "No tax: zero-rated £0.00"];
+    let sums = ["3 items £72.00", "Collection at the shop Free", "Total £72.00", "No tax (zero-rated) £0.00"];
     let invoice = journey.orders("library@example.org", "£72.00", &sums).await;
     assert_has(&invoice, &["Town Library", "2 Sample Road London SW1A 1AA", "GB000000000", "Pay to account 12345."]);
     journey.assert_reports(&["0,72.00,0.00,72.00,£,GB,"]).await;
