@@ -73,7 +73,8 @@ pub const KIND: Kind = Kind {
             include_str!("../../tables/postgres/1_catalog.sql"),
             replica::FACT_TABLE,
         ],
-        works_since: 2,
+        // Earlier programs would take the cancellation of some copies for that of the whole line.
+        works_since: 3,
     }),
     own_table: "item",
     any_row: "select 1 from item limit 1",

@@ -117,7 +117,11 @@ fn takings(report: &Report, currency: &str) -> String {
 fn invoices(report: &Report, currency: &str) -> String {
     let mut table = csv::row(["number", "day", "kind", "order", "replaced_by"].into_iter().chain(AMOUNT_COLUMNS));
     for (number, listed) in &report.documents {
-        let kind = if listed.is_invoice { "invoice" } else { "credit note" };
+        let kind = match (listed.is_invoice, listed.amounts.iter().map(|amount| amount.gross).sum::<i64>()) {
+            (true, _) => "invoice",
+            (false, ..=0) => "credit note",
+            (false, 1..) => "correction",
+        };
         let cells = [
             number,
             &listed.day.to_string(),

@@ -44,7 +44,8 @@ pub const KIND: Kind = Kind {
             include_str!("../../tables/postgres/3_events.sql"),
             replica::FACT_TABLE,
         ],
-        works_since: 2,
+        // Earlier programs can't read bookings and corrections.
+        works_since: 5,
     }),
     own_table: "orders",
     any_row: "select 1 from orders limit 1",

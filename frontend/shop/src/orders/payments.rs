@@ -11,9 +11,11 @@ use order_rules::events::payment_amounts;
 impl OrderService {
     /// Records a payment or a refund. A payment in full issues the invoice, if the order has none yet.
     pub async fn record_booking(&self, order: &Order, booking: Booking, by: &OperatorName) -> Result<Order, Problem> {
-        // An anonymous order gets no invoice, so its first payment is the last chance to get the rates of the day.
-        let order = if order.paid_cents() == 0 { self.assess(order).await? } else { order.clone() };
-        self.record_for_staff(&order, EventKind::Booked(booking), by).await
+        // An order that was placed at an order replica has no rates, and no invoice that would bring them.
+        if order.terms.is_none() && order.taxes().rates.is_empty() {
+            self.assess(order).await?;
+        }
+        self.record_for_staff(order, EventKind::Booked(booking), by).await
     }
 
     /// Takes a booking back as a slip. Its mail is not sent, if it is still in the outbox.

@@ -89,7 +89,11 @@ async fn each_line_has_the_rate_of_its_class_country_and_day_of_supply() {
         pay(&service, &PlacedOrder::place(&service, &[(1, 1)], Some(address(postal_code, country))).await).await;
     }
     pay(&service, &PlacedOrder::place_for(&service, &[(2, 1)], None).await).await;
-    let takings = ["10,10.00,1.00,11.00,€,AT,,,", "19,16.81,3.19,20.00,€,DE,,,", "10,10.00,1.00,11.00,€,FI,,,"];
+    // The classic API of an order replica knows no rates.
+    let classic = service.shop.operator().buys("orderA", 2, 1, "classic").await.expect("it is sold");
+    let record = format!("/desk/orders/{}/record", classic.answer.integer("/order/id"));
+    service.submits(&record, &[("what", "paid"), ("cents", "2000")]).await;
+    let takings = ["10,10.00,1.00,11.00,€,AT,,,", "19,33.62,6.38,40.00,€,DE,,,", "10,10.00,1.00,11.00,€,FI,,,"];
     assert_eq!(report(&service, "takings.csv", 1).await, takings);
 
     // Both files call an order what its pages call it.
