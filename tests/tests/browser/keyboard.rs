@@ -200,7 +200,7 @@ async fn an_operator_signs_in_sets_a_price_ticks_a_box_and_signs_out(engine: Eng
         wait_for_property(&browser, "[name=force]", "checked", json!(true)).await;
         browser.presses(Key::Tab).await;
         browser.sends(Key::Enter).await;
-        browser.says("dl.facts div:nth-child(3) dd", "7").await;
+        browser.says("dl.facts div:nth-child(4) dd", "7").await;
         follow_link(&browser, ".desk-nav button").await;
         browser.says("h1", "The operator's desk").await;
         shop.operator().puts("catalogA", 11, &json!({"price": 9.0, "delta": -4})).await;

@@ -141,8 +141,9 @@ async fn the_table_of_orders_has_a_row_for_each_line_and_no_secrets() {
     let table = desk.opens("/desk/orders.csv?state=placed").await;
     assert_eq!(table.has_status(200).header("content-type"), "text/csv; charset=utf-8");
     let rows: Vec<&str> = table.text.lines().collect();
-    assert_eq!(rows[0], "\u{feff}order,placed,state,since,book,title,quantity,price,currency");
-    assert!(rows.len() == 2 && rows[1].starts_with(&format!("{},", order.number)), "{table}");
+    assert_eq!(rows[0], "\u{feff}order,placed,state,since,book,title,quantity,price,currency,number,country");
+    assert!(rows.len() == 2 && rows[1].ends_with(&format!(",{},", order.number)), "{table}");
+    assert!(rows[1].starts_with(&format!("{},", domain::OrderNumber(order.number).short())), "{table}");
     assert!(!table.text.contains(&order.uuid.to_string()), "{table}");
     let none = desk.opens("/desk/orders.csv?state=shipped").await;
     assert_eq!(none.text.lines().count(), 1, "{none}");

@@ -72,6 +72,6 @@ async fn a_guest_buys_by_forms_alone_while_a_replica_of_each_tier_is_dead() {
     let page = customer.opens("/checkout").await;
     let (key, total) = (field(page.has_status(200), "key"), field(&page, "total"));
     let receipt = send_form(&customer, &page, "/checkout", &[("key", &key), ("total", &total)]).await;
-    assert!(receipt.has_status(200).text.contains("Confirmed"), "{receipt}");
+    assert!(receipt.has_status(200).text.contains("Thank you for your order."), "{receipt}");
     assert!(customer.opens("/cart").await.text.contains("Your cart is empty"));
 }
