@@ -53,7 +53,7 @@ async fn a_book_is_entered_once_found_by_its_isbn_and_a_tenfold_price_is_confirm
 
     let price =
         |confirmed| [("key", "k"), ("what", "price"), ("was", "1990"), ("value", "1990"), ("confirmed", confirmed)];
-    assert!(service.posts(page, &price("1")).await.has_status(409).text.contains("<dd>19.90"));
+    assert!(service.posts(page, &price("1")).await.has_status(409).text.contains("<dd>€19.90"));
     service.submits(page, &price("199000")).await;
-    service.shows(page, "<dd>1,990.00").await;
+    service.shows(page, "<dd>€1,990.00").await;
 }
