@@ -99,7 +99,7 @@ impl Texts {
         match order.fulfilment() {
             Fulfilment::Packed if is_collected => self.orders().ready(),
             Fulfilment::Shipped if is_collected => self.orders().collected(),
-            Fulfilment::Placed => self.orders().sold(),
+            Fulfilment::Placed => self.orders().placed(),
             Fulfilment::Packed => self.orders().packed(),
             Fulfilment::Shipped => self.orders().shipped(),
             Fulfilment::Cancelled => self.orders().cancelled(),

@@ -29,7 +29,7 @@ const GIVEN_UP_AFTER: Duration = Duration::from_millis(350);
 async fn orders(browser: &Browser<'_>) -> String {
     fills_in(browser).await;
     browser.clicks("#order").await;
-    browser.says(".stamp", "Sold").await;
+    browser.says(".stamp", "Ordered").await;
     browser.address().await
 }
 
@@ -156,7 +156,7 @@ async fn a_guest_finds_a_book_by_a_misspelt_author_buys_it_and_finds_the_order_a
         elsewhere.types("main #email", "ada@example.org").await;
         elsewhere.types("main #name", "Ada Lovelace").await;
         elsewhere.clicks("section.more form button").await;
-        elsewhere.says(".stamp", "Sold").await;
+        elsewhere.says(".stamp", "Ordered").await;
         assert_eq!(id(&elsewhere.address().await), id(&receipt));
         assert!(id(&receipt).is_some(), "{receipt}");
     })
@@ -301,7 +301,7 @@ async fn the_link_of_an_order_opens_it_anywhere_and_another_link_opens_nothing(e
         anywhere.says(".failure .code", "404").await;
         let answer = shop.customer().opens(&wrong.replace(&shop.url("frontendB"), "")).await;
         answer.has_status(404);
-        for what in [heading.as_str(), secret.as_str(), "RPCs", "10.00", "Sold"] {
+        for what in [heading.as_str(), secret.as_str(), "RPCs", "10.00", "Ordered"] {
             assert!(!answer.text.contains(what), "{what} is visible without the order's link: {answer}");
             assert!(!anywhere.texts("html").await.concat().contains(what), "{what}");
         }

@@ -111,7 +111,7 @@ async fn a_guest_skips_to_the_page_searches_and_orders_and_is_led_to_what_falls_
         browser.has_focus(".total").await;
         browser.walks_to("#order").await;
         browser.sends(Key::Space).await;
-        browser.says(".stamp", "Sold").await;
+        browser.says(".stamp", "Ordered").await;
         shop.operator().puts("catalogA", 18, &json!({"delta": 4})).await.has_status(201);
         shop.wait_for_agreement(TIMEOUT).await;
     })

@@ -27,7 +27,7 @@ async fn no_page_in_german_breaks_a_rule_of_accessibility_with_chromium() {
     switch_to_german(&browser, &shop, "/books/1").await;
     browser.says(".buy .button", "Jetzt kaufen").await;
     buys_now(&browser).await;
-    browser.says(".stamp", "Verkauft").await;
+    browser.says(".stamp", "Bestellt").await;
     let order = browser.address().await.replace(&shop.url("frontend"), "");
     browser.opens(&format!("{}/books/4", shop.url("frontend"))).await;
     browser.clicks(".buy .quiet").await;

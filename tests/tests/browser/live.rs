@@ -29,7 +29,7 @@ async fn the_last_copy_that_is_bought_in_another_window_is_sold_out_here_and_a_r
     shop.operator().puts("catalogB", 4, &json!({"delta": 20})).await.has_status(201);
     browser.says("#offer .stock", "In stock").await;
     buys_now(&browser).await;
-    browser.says(".stamp", "Sold").await;
+    browser.says(".stamp", "Ordered").await;
     assert_eq!(browser.errors().await, [""; 0]);
 }
 

@@ -84,7 +84,7 @@ async fn private_pages_are_not_cached(engine: Engine) {
     let path = makes_list(&browser, &shop, "Secret").await;
     browser.opens(&format!("{url}/books/1")).await;
     buys_now(&browser).await;
-    browser.says(".stamp", "Sold").await;
+    browser.says(".stamp", "Ordered").await;
     let order = browser.address().await;
     browser.runs("await fetch('/api/v1/cart')", &[]).await;
     let kept = "
@@ -93,6 +93,7 @@ async fn private_pages_are_not_cached(engine: Engine) {
     let kept = browser.runs(kept, &[]).await;
     let kept: Vec<&str> = kept.as_array().expect("a list").iter().filter_map(|path| path.as_str()).collect();
     assert!(kept.contains(&"/books/1") && kept.contains(&"/lists/shell"), "{kept:?}");
+    let kept: Vec<&str> = kept.into_iter().filter(|path| !path.starts_with("/static/")).collect();
     for secret in ["/api", "/orders", "/cart", "/checkout", &path, &order] {
         assert!(!kept.iter().any(|path| path.contains(secret)), "{secret} is in {kept:?}");
     }

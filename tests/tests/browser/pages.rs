@@ -38,7 +38,7 @@ async fn paths(browser: &Browser<'_>, shop: &Cluster) -> BTreeSet<String> {
     let to_read = browser.runs("return document.querySelector('section:has(#share) a').pathname", &[]).await;
     browser.opens(&format!("{}/books/1", shop.url("frontend"))).await;
     buys_now(browser).await;
-    browser.says(".stamp", "Sold").await;
+    browser.says(".stamp", "Ordered").await;
     let order = browser.address().await.replace(&shop.url("frontend"), "");
     let is_page = |one: &&tests::endpoints::Endpoint| {
         one.style == Style::Page

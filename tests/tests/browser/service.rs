@@ -71,7 +71,10 @@ impl Journey<'_> {
         for (field, text) in [("#street", "Rechenweg 12"), ("#postal_code", "80331"), ("#city", "Ulm")] {
             self.browser.types(field, text).await;
         }
-        self.checks(["Order and pay", "Zahlungspflichtig bestellen"]).await;
+        if self.way == Way::WithoutScript {
+            self.browser.clicks("#update").await;
+        }
+        self.checks(["Order and pay €25.30", "Zahlungspflichtig bestellen: 25,30"]).await;
         self.browser.clicks("#order").await;
         let order = self
             .service

@@ -86,12 +86,12 @@ async fn without_a_script_a_guest_finds_puts_aside_checks_out_and_sees_the_order
     browser.says(".sums dt", "4 items").await;
     fills_in(&browser).await;
     browser.clicks("#order").await;
-    browser.says(".stamp", "Sold").await;
+    browser.says(".stamp", "Ordered").await;
     let order = browser.address().await;
     browser.clicks(".after a[href='/orders']").await;
     browser.says("h1", "Your orders").await;
     browser.clicks(".orders a").await;
-    browser.says(".stamp", "Sold").await;
+    browser.says(".stamp", "Ordered").await;
     assert_eq!(browser.address().await, order.trim_end_matches("?found=1"));
 }
 
@@ -135,7 +135,7 @@ async fn no_state_of_cart_checkout_or_account_breaks_a_rule_of_accessibility(eng
     wrong.extend(wrongs(&browser, "checkout-joined").await);
     fills_in(&browser).await;
     browser.clicks("#order").await;
-    browser.says(".stamp", "Sold").await;
+    browser.says(".stamp", "Ordered").await;
     wrong.extend(wrongs(&browser, "order-of-member").await);
     for (path, heading) in [("/orders", "Your orders"), ("/account", "Your account")] {
         browser.opens(&format!("{url}{path}")).await;

@@ -4,7 +4,7 @@ use crate::macros::texts;
 
 texts! {
     orders: OrderTexts {
-        sold: en "Sold", de "Verkauft";
+        placed: en "Ordered", de "Bestellt";
         packed: en "Packed", de "Gepackt";
         shipped: en "On its way", de "Unterwegs";
         cancelled: en "Cancelled", de "Storniert";
