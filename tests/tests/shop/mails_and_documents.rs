@@ -152,6 +152,9 @@ async fn returned_order(service: &Service, language: &'static str, handover: Han
     };
     let order = Order::place(service, language, customer).await;
     order.advance("packed").await;
+    if handover == Handover::Collection {
+        order.wait_for_mails(2).await;
+    }
     order.advance("shipped").await;
     order.wait_for_mails(2).await;
     order.record(&[("what", "paid"), ("cents", total)]).await;
