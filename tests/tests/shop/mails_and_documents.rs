@@ -152,7 +152,7 @@ async fn returned_order(service: &Service, language: &'static str, handover: Han
     };
     let order = Order::place(service, language, customer).await;
     order.advance("packed").await;
-    if handover == Handover::Collection {
+    if matches!(handover, Handover::Collection) {
         order.wait_for_mails(2).await;
     }
     order.advance("shipped").await;
