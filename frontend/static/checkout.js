@@ -3,7 +3,7 @@
 // from the page that comes back. The script computes nothing. If it fails, the shop shows a changed total before it takes the
 // order, as it does without the script.
 
-const TIMEOUT_MS = 10_000;
+const UPDATE_TIMEOUT_MS = 10_000;
 /** The fields that can change the total, the fields of an address or the ways to pay. */
 const CHOICES = 'select, [type=radio], [name=region]';
 
@@ -36,7 +36,7 @@ async function update() {
 async function loadPage(cancelled) {
   const body = new URLSearchParams(/** @type {any} */ (new FormData(form)));
   body.set('update', '1');
-  const signal = AbortSignal.any([cancelled, AbortSignal.timeout(TIMEOUT_MS)]);
+  const signal = AbortSignal.any([cancelled, AbortSignal.timeout(UPDATE_TIMEOUT_MS)]);
   const response = await fetch(form.action, { method: 'POST', body, signal });
   return response.ok ? new DOMParser().parseFromString(await response.text(), 'text/html') : null;
 }
