@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 pub struct Booking {
     /// The number of earlier bookings of the order, reversed ones included.
     pub before: usize,
-    /// Who paid whom.
+    /// The direction of the money.
     pub direction: Direction,
     /// The amount.
     #[serde(deserialize_with = "range::count")]
@@ -20,7 +20,7 @@ pub struct Booking {
     pub method: Option<Method>,
 }
 
-/// Who paid whom.
+/// The direction of the money.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Direction {

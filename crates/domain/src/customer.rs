@@ -106,7 +106,7 @@ impl<const MAX: usize> PersonalText<MAX> {
         &self.0
     }
 
-    /// Reads what somebody has typed, without stray invisible characters; `None` if nothing is visible.
+    /// Reads typed text without stray invisible characters; `None` if nothing is visible.
     ///
     /// # Errors
     /// If the text is too long.

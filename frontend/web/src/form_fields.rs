@@ -77,7 +77,7 @@ impl Fields {
         Self { texts, rows: fields.into_iter().map(with_error).collect() }
     }
 
-    /// Keeps browsers from filling in their user's data, for a form about somebody else.
+    /// Keeps browsers from filling in their user's data, for a form in which staff edit a customer.
     #[must_use]
     pub fn without_autocomplete(mut self) -> Self {
         for (field, _) in &mut self.rows {

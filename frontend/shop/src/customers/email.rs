@@ -1,4 +1,4 @@
-//! Checks an e-mail address that somebody has just entered. Stored addresses are never checked again. Pure.
+//! Checks a newly entered e-mail address. Stored addresses are never checked again. Pure.
 
 use domain::account::Email;
 use domain::characters::{is_invisible, to_half_width};

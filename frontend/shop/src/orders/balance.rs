@@ -20,7 +20,7 @@ pub struct Fact {
 
 /// The way from an order's total to what is open. Amounts of zero are omitted.
 pub struct Balance {
-    /// What is credited, paid and refunded.
+    /// The credited, paid and refunded amounts.
     pub settled: Vec<Fact>,
     /// What the customer has to pay.
     pub payment_due: Option<Fact>,
