@@ -5,8 +5,9 @@
 
 use crate::billing::Tariff;
 use crate::characters::{is_invisible, is_stray};
+use crate::order::Order;
 use crate::tax::TaxRate;
-use crate::{Isbn, Money, NotValid};
+use crate::{Buyer, Isbn, Money, NotValid};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::str::FromStr;
@@ -80,6 +81,23 @@ pub struct Terms {
     /// The book of each line at the time of the sale. The catalog fills this in.
     #[serde(default)]
     pub books: Vec<SoldBook>,
+}
+
+/// The buyer of everything that staff hand over at the counter. Sessions and accounts are UUIDs, so none has this name.
+const COUNTER: &str = "counter";
+
+impl Buyer {
+    /// The buyer of sales at the counter.
+    pub fn counter() -> Self {
+        COUNTER.parse().unwrap_or_else(|_| unreachable!("the name is short and visible"))
+    }
+}
+
+impl Order {
+    /// Whether staff sold the books at the counter. A till took the money, so the order has no payment, document or mail.
+    pub fn is_counter_sale(&self) -> bool {
+        self.terms.is_none() && self.buyer.as_str() == COUNTER
+    }
 }
 
 /// A book as it was sold. Later changes of the book do not change an invoice.

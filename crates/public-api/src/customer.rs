@@ -17,8 +17,10 @@ pub struct Customer {
     /// The full name.
     #[cfg_attr(feature = "openapi", schema(schema_with = personal_text::<200>))]
     pub name: PersonalText<200>,
-    /// The e-mail address.
-    pub email: Email,
+    /// The e-mail address. A purchase needs it. Only an order that staff took by phone may lack it.
+    #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "openapi", schema(nullable = false))]
+    pub email: Option<Email>,
     /// The phone number.
     #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "openapi", schema(required = false, schema_with = personal_text::<50>))]
@@ -59,6 +61,13 @@ pub struct Customer {
     #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "openapi", schema(required = false, schema_with = personal_text::<1000>))]
     pub gift_message: Option<PersonalText<1000>>,
+}
+
+impl Customer {
+    /// The e-mail address; empty if there is none.
+    pub fn email_text(&self) -> &str {
+        self.email.as_ref().map_or("", Email::as_str)
+    }
 }
 
 /// A request to buy everything in the cart.

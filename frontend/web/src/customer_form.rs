@@ -39,6 +39,22 @@ pub struct CustomerForm {
     pub billing: AddressForm,
 }
 
+/// Whether a form insists on an e-mail address.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum EmailRule {
+    /// It does.
+    Required,
+    /// A phone number will do, for an order that staff take by phone.
+    OrPhone,
+}
+
+impl EmailRule {
+    /// The rule for correcting this customer. Staff can add an address, but not remove one.
+    pub const fn for_correction(customer: &Customer) -> Self {
+        if customer.email.is_some() { Self::Required } else { Self::OrPhone }
+    }
+}
+
 impl CustomerForm {
     /// Splits the fields of a request into those of the customer and the others.
     ///
@@ -69,7 +85,7 @@ impl CustomerForm {
     pub fn from_customer(customer: &Customer) -> Self {
         Self {
             name: customer.name.as_str().into(),
-            email: customer.email.as_str().into(),
+            email: customer.email_text().into(),
             confirmed_email: String::new(),
             phone: customer.phone.clone().map(String::from).unwrap_or_default(),
             company: customer.company.clone().map(String::from).unwrap_or_default(),
@@ -119,11 +135,19 @@ impl CustomerForm {
 
     /// Reads the customer, with the default payment and without messages; `None` if the reader got an error.
     pub fn read(&self, handover: Handover, reader: &mut FieldReader) -> Option<Customer> {
+        self.read_with(EmailRule::Required, handover, reader)
+    }
+
+    /// Like [`Self::read`], with this rule for the e-mail address.
+    pub fn read_with(&self, rule: EmailRule, handover: Handover, reader: &mut FieldReader) -> Option<Customer> {
         let labels = reader.texts.addresses();
         let earlier_errors = reader.errors.len();
         let name = reader.required("name", labels.name(), &self.name);
-        let email = self.read_email(reader);
-        let phone = reader.optional("phone", labels.phone(), &self.phone);
+        let (email, phone) = if rule == EmailRule::OrPhone && self.email.trim().is_empty() {
+            (None, reader.required("phone", labels.phone(), &self.phone))
+        } else {
+            (self.read_email(reader), reader.optional("phone", labels.phone(), &self.phone))
+        };
         let address = match handover {
             Handover::Delivery => self.delivery.read(AddressKind::Delivery, reader),
             Handover::Collection => None,
@@ -140,7 +164,7 @@ impl CustomerForm {
         let vat_number = reader.optional("vat_number", labels.vat_number(), &self.vat_number);
         let customer = Customer {
             name: name?,
-            email: email?,
+            email,
             phone,
             company,
             vat_number,
@@ -174,14 +198,27 @@ impl CustomerForm {
 
     /// Returns the fields for name, e-mail address and phone, with these hints below the last two.
     pub fn contact_fields(&self, texts: Texts, hints: [&'static str; 2], errors: &[Error]) -> Fields {
+        self.contact_fields_with(EmailRule::Required, texts, hints, errors)
+    }
+
+    /// Like [`Self::contact_fields`], with this rule for the e-mail address.
+    pub fn contact_fields_with(
+        &self,
+        rule: EmailRule,
+        texts: Texts,
+        hints: [&'static str; 2],
+        errors: &[Error],
+    ) -> Fields {
         let labels = texts.addresses();
+        let needs_email = rule == EmailRule::Required;
         let [email_hint, phone_hint] = hints;
         let fields = vec![
             Field { is_required: true, ..text_field("name", labels.name(), &self.name, "name") },
-            self.email_field(texts, email_hint),
+            Field { is_required: needs_email, is_optional: !needs_email, ..self.email_field(texts, email_hint) },
             Field {
                 input_type: "tel",
                 max: 50,
+                is_optional: needs_email,
                 hint: phone_hint,
                 ..half_field("phone", labels.phone(), &self.phone, "tel")
             },
@@ -308,6 +345,20 @@ mod tests {
             let texts: Vec<String> = errors.expect_err(name).into_iter().map(|error| error.text).collect();
             assert_eq!(texts, ["Full name: please fill this in."]);
         }
+    }
+
+    #[test]
+    fn an_order_by_phone_needs_an_email_address_or_a_phone_number() {
+        let wrong_fields = |body: &str| {
+            let mut reader = FieldReader::new(ENGLISH);
+            let customer = form(body).read_with(EmailRule::OrPhone, Handover::Collection, &mut reader);
+            assert_eq!(customer.is_some(), reader.errors.is_empty());
+            reader.errors.iter().map(|error| error.field).collect::<Vec<_>>()
+        };
+        assert_eq!(wrong_fields("name=Ann&phone=030 1234"), [""; 0]);
+        assert_eq!(wrong_fields(ANN), [""; 0]);
+        assert_eq!(wrong_fields("name=Ann"), ["phone"]);
+        assert_eq!(wrong_fields("name=Ann&phone=030 1234&email=ann"), ["email"]);
     }
 
     #[test]

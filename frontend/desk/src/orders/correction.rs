@@ -19,7 +19,7 @@ use shop::Shop;
 use shop::desk::OperatorSession;
 use shop::orders::corrections::CorrectionRequest;
 use text::Texts;
-use web::customer_form::CustomerForm;
+use web::customer_form::{CustomerForm, EmailRule};
 use web::failure::PageRefusal;
 use web::form_error::Error;
 use web::form_fields::{FieldReader, Fields};
@@ -97,7 +97,10 @@ impl Subject {
         let mut reader = FieldReader::new(texts);
         let current = self.customer.clone();
         if self.scope == CorrectionScope::Email {
-            return form.read_email(&mut reader).map(|email| Customer { email, ..current }).ok_or(reader.errors);
+            return form
+                .read_email(&mut reader)
+                .map(|email| Customer { email: Some(email), ..current })
+                .ok_or(reader.errors);
         }
         let shown = self.form();
         let keeps_delivery =
@@ -113,7 +116,8 @@ impl Subject {
             form.has_billing.clear();
         }
         let handover = if keeps_delivery { Handover::Collection } else { Handover::Delivery };
-        let Some(typed) = form.read(handover, &mut reader).filter(|_| reader.errors.is_empty()) else {
+        let typed = form.read_with(EmailRule::for_correction(&current), handover, &mut reader);
+        let Some(typed) = typed.filter(|_| reader.errors.is_empty()) else {
             return Err(reader.errors);
         };
         Ok(Customer {
@@ -210,7 +214,7 @@ async fn page(
         billing: form.billing_fields(texts, shop.settings.current().country(), &errors).without_autocomplete(),
     });
     let contact = match addresses {
-        Some(_) => form.contact_fields(texts, [hint, ""], &errors),
+        Some(_) => form.contact_fields_with(EmailRule::for_correction(&subject.customer), texts, [hint, ""], &errors),
         None => Fields::new(texts, vec![form.email_field(texts, hint)], &errors),
     };
     let original = shop.orders.original_customer(order).await;

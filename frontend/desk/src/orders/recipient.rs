@@ -47,7 +47,7 @@ pub(super) fn facts(texts: Texts, order: &Order, customer: Option<&Customer>) ->
     facts.push((texts.addresses().billing_address(), billing_address));
     if let Some(Customer { email, phone, vat_number, note, gift_message, .. }) = customer.cloned() {
         facts.extend([
-            (texts.accounts().email(), Some(email.into())),
+            (texts.accounts().email(), email.map(String::from)),
             (texts.desk_orders().phone(), phone.map(String::from)),
             (texts.checkout().vat_number(), vat_number.map(String::from)),
             (texts.checkout().note(), note.map(String::from)),

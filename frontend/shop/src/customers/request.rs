@@ -13,11 +13,13 @@ use public_api::customer::{Address, Customer};
 /// Returns the customer as the shop stores it. `adds_tax` says whether the tax depends on the region of a delivery.
 ///
 /// # Errors
-/// 422 with the first field that can't be used.
+/// 400 without an e-mail address, and 422 with the first field that can't be used.
 pub fn check_customer(customer: Customer, adds_tax: bool) -> Result<Customer, Problem> {
     let mut customer = with_single_lines(customer);
     check_visible("customer.name", &customer.name)?;
-    customer.email = check_email("customer.email", &customer.email)?;
+    let email = customer.email.take();
+    let email = email.ok_or_else(|| Problem::missing("customer.email", "customer.email is missing."))?;
+    customer.email = Some(check_email("customer.email", &email)?);
     customer.phone.take_if(|text| !text.is_visible());
     customer.company.take_if(|text| !text.is_visible());
     customer.vat_number.take_if(|text| !text.is_visible());

@@ -69,7 +69,7 @@ pub(crate) fn order_mail(
     let draft = Draft::new(settings, texts, &subject, (texts.mails().order_link(), &format!("/orders/{}", order.id)));
     // A hash, because mail servers log the Message-ID, and the order's id is a secret.
     let id = blake3::hash(serde_json::json!([order.id, mail]).to_string().as_bytes()).to_hex()[..32].to_owned();
-    Letter { id, ..Draft { paragraphs, appendices, ..draft }.letter(customer.email.as_str()) }
+    Letter { id, ..Draft { paragraphs, appendices, ..draft }.letter(customer.email_text()) }
 }
 
 /// Returns an address without empty lines, which would let a visitor write paragraphs in the shop's name.

@@ -59,7 +59,7 @@ impl OrderService {
             // A mail program drops a Message-ID that it has seen, and both addresses may lead to it.
             letter.id = format!("{}-{}", letter.id, order.email_correction_number());
         }
-        Ok(OrderMail::Ready { letter, to: customer.email })
+        Ok(customer.email.map_or(OrderMail::Unsendable(MailOutcome::Refused), |to| OrderMail::Ready { letter, to }))
     }
 
     /// Gives a mail the documents that no other one carries, and returns the order.

@@ -126,8 +126,8 @@ impl OrderService {
             None if is_kept.is_none() => return Err(OrderLookupError::Unreachable.into()),
             None => None,
         };
-        let mailbox = match &customer {
-            Some(customer) if is_meant(&customer.email, email) => customer.email.as_str().to_owned(),
+        let mailbox = match customer.as_ref().and_then(|customer| customer.email.as_ref()) {
+            Some(stored) if is_meant(stored, email) => stored.as_str().to_owned(),
             // The address from the checkout may be a stranger's, if staff have corrected it.
             _ if is_kept == Some(true) && order.email_correction_number() == 0 => comparison_form(email),
             _ => return Ok(None),

@@ -94,7 +94,7 @@ pub(super) async fn order(
         mail_notice: customer
             .as_ref()
             .filter(|_| progress::is_mail_refused(order))
-            .map(|customer| texts.order_page().mail_refused(customer.email.as_str())),
+            .map(|customer| texts.order_page().mail_refused(customer.email_text())),
         found: request.query_string() == &FOUND[1..],
         lines: lines.into_iter().zip(covers).collect(),
         totals: Totals::from_order(texts, &shop.currency, order),
@@ -138,7 +138,9 @@ fn details(settings: &ShopSettings, texts: Texts, order: &Order, customer: Optio
             let value = texts.billing_address(customer, settings.country()).join("\n");
             facts.push(Fact { label: texts.order_page().invoice_to(), value });
         }
-        facts.push(Fact { label: texts.order_page().mails_to(), value: customer.email.as_str().to_owned() });
+        if let Some(email) = &customer.email {
+            facts.push(Fact { label: texts.order_page().mails_to(), value: email.as_str().to_owned() });
+        }
     }
     facts
 }

@@ -160,8 +160,9 @@ impl Undo {
             return Dialog { paragraphs: vec![self.refusal(request).into()], ..dialog };
         }
         let customer = shop.orders.customer(order).await.filter(|_| shop.settings.current().sender().is_some());
-        let receipt =
-            customer.map(|customer| texts.withdrawal().receipt_to(customer.name.as_str(), customer.email.as_str()));
+        let receipt = customer.and_then(|customer| {
+            Some(texts.withdrawal().receipt_to(customer.name.as_str(), customer.email.as_ref()?.as_str()))
+        });
         let lines = OrderLine::all(shop, texts, order).await;
         Dialog {
             paragraphs: [texts.order_name(order), hint.into()].into_iter().chain(receipt).collect(),

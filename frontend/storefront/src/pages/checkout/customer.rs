@@ -51,7 +51,7 @@ impl CheckoutForm {
         if self.lacks_offered_payment(settings) {
             return Err(DetailsError::PaymentNotOffered);
         }
-        let email = Some(customer.email.clone());
+        let email = customer.email.clone();
         let recipient = settings.recipient(customer, texts.language, currency).map_err(|error| match error {
             RecipientError::NoDelivery(_) => {
                 DetailsError::Fields(vec![Error::in_field("country", texts.checkout().no_delivery())])
