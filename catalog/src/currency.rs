@@ -1,7 +1,8 @@
 //! The currency of the shop. Each catalog stores it, and shows it in `/readyz`, where its peers and the frontends read it.
 //!
 //! Orders have no currency of their own, so `SHOP_CURRENCY` can choose one only until the first sale. Data of earlier versions
-//! has sales but no currency: it adopts the first one that is named.
+//! has sales but no currency: it adopts the first one that is named. A choice at the desk outranks that variable; the frontend
+//! decides whether one is still possible.
 
 use crate::peers::Peers;
 use crate::store::{CatalogTables, OfflineData, Store};
@@ -55,18 +56,23 @@ fn choose(
     now_ms: u64,
 ) -> Result<Option<ShopCurrency>, OtherCurrency> {
     match (stored, named) {
-        (None, None) => Ok((!has_sales).then(|| ShopCurrency { chosen_ms: 0, sign: DEFAULT_SIGN.into() })),
+        (None, None) => {
+            Ok((!has_sales).then(|| ShopCurrency { is_from_desk: false, chosen_ms: 0, sign: DEFAULT_SIGN.into() }))
+        }
         (Some(_), None) => Ok(None),
-        (Some(stored), Some(named)) if stored.sign == named => Ok(None),
+        (Some(stored), Some(named)) if stored.is_from_desk || stored.sign == named => Ok(None),
         (Some(stored), Some(named)) if has_sales && !is_same(&stored.sign, named) => {
             Err(OtherCurrency { named: named.into(), stored: stored.sign.clone() })
         }
         (_, Some(named)) => {
-            // The clock of the catalog that stored the last choice may be ahead.
-            let earliest_ms = stored.map_or(0, |stored| stored.chosen_ms.saturating_add(1));
-            Ok(Some(ShopCurrency { chosen_ms: now_ms.max(earliest_ms), sign: named.into() }))
+            Ok(Some(ShopCurrency { is_from_desk: false, chosen_ms: time_after(stored, now_ms), sign: named.into() }))
         }
     }
+}
+
+/// The time of a new choice. The clock of the catalog that stored the last one may be ahead.
+fn time_after(stored: Option<&ShopCurrency>, now_ms: u64) -> u64 {
+    now_ms.max(stored.map_or(0, |stored| stored.chosen_ms.saturating_add(1)))
 }
 
 /// Checks that `SHOP_CURRENCY` fits the data at this place, if it is a catalog's.
@@ -105,9 +111,11 @@ pub(crate) async fn for_command(catalogs: &[ReplicaConfig]) -> Result<Option<Str
     let reported = ask_catalogs(&caller, catalogs.iter().map(|config| &config.member)).await;
     let stored = || catalogs.iter().find_map(|config| OfflineData::open(config).ok()?.currency().ok()?);
     match (reported.or_else(stored), named) {
-        (Some(ShopCurrency { sign, .. }), Some(named)) if !is_same(&sign, &named) => Err(Fatal::Usage(format!(
-            "SHOP_CURRENCY is {named}, but the shop's currency is {sign}: remove the setting, or restart the shop with it"
-        ))),
+        (Some(ShopCurrency { is_from_desk: false, sign, .. }), Some(named)) if !is_same(&sign, &named) => {
+            Err(Fatal::Usage(format!(
+                "SHOP_CURRENCY is {named}, but the shop's currency is {sign}: remove the setting, or restart the shop with it"
+            )))
+        }
         (stored, named) => Ok(stored.map(|stored| stored.sign).or(named)),
     }
 }
@@ -164,6 +172,15 @@ impl Currency {
         Ok(())
     }
 
+    /// Stores the choice of an administrator.
+    ///
+    /// # Errors
+    /// If the data can't be read or written.
+    pub(crate) async fn choose_at_desk(&self, sign: String) -> Result<(), Problem> {
+        let chosen_ms = time_after(self.current().as_ref(), clock::now_ms());
+        self.update(Some(ShopCurrency { is_from_desk: true, chosen_ms, sign }), None).await
+    }
+
     /// Settles the currency at the start, and follows the choices of other catalogs afterwards. Call it after reading the
     /// journals of the `answering` peers: without their sales, an empty replica would take the shop for a new one.
     pub(crate) async fn settle(&self, peers: &Peers, answering: &[Member]) {
@@ -191,7 +208,7 @@ mod tests {
 
     /// The sign that a shop stores next.
     fn next(stored: Option<&str>, named: Option<&str>, has_sales: bool) -> Result<Option<String>, ()> {
-        let stored = stored.map(|sign| ShopCurrency { chosen_ms: 7, sign: sign.into() });
+        let stored = stored.map(|sign| ShopCurrency { is_from_desk: false, chosen_ms: 7, sign: sign.into() });
         let chosen = choose(stored.as_ref(), named, has_sales, 3).map_err(drop)?;
         assert!(chosen.is_none() || chosen > stored, "a new choice wins, also with a slow clock");
         Ok(chosen.map(|chosen| chosen.sign))
@@ -204,6 +221,15 @@ mod tests {
         assert_eq!(next(Some("£"), None, false), Ok(None));
         assert_eq!(next(Some("€"), Some("£"), true), Err(()));
         assert_eq!(next(Some("kr"), Some("zł"), true), Err(()));
+    }
+
+    #[test]
+    fn a_choice_at_the_desk_outranks_the_variable() {
+        let at_desk = ShopCurrency { is_from_desk: true, chosen_ms: 7, sign: "CHF".into() };
+        for has_sales in [false, true] {
+            assert_eq!(choose(Some(&at_desk), Some("£"), has_sales, 9), Ok(None));
+        }
+        assert!(at_desk > ShopCurrency { is_from_desk: false, chosen_ms: 9, sign: "£".into() });
     }
 
     #[test]

@@ -138,6 +138,7 @@ fn operators() -> Vec<Endpoint> {
             .operator()
             .example(r#"{"replicas":["catalogZ"],"dry_run":true,"although_it_answers":false}"#),
         internal(paths::CURRENCY).post(currency::name).example(r#""€""#),
+        internal(paths::DESK_CURRENCY).post(currency::choose).example(r#""EUR""#),
         internal(paths::RETIREMENT_TURN).get(retirement::turn),
         internal(paths::STRANDED).get(retirement::stranded).operator(),
     ]

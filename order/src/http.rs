@@ -77,6 +77,7 @@ pub(crate) fn endpoints() -> Vec<Endpoint> {
             .post(events::work_list)
             .example(r#"{"list":{"to-do":"payment"},"after":null,"limit":10}"#),
         internal(paths::LEASE_TASKS).post(events::lease),
+        internal(paths::TRADE_SO_FAR).post(events::trade_so_far),
         internal(paths::LEASE_MAILS).post(mails::lease),
         internal(paths::CHANGE_MAIL_LEASES).post(mails::change_leases).example(r#""resume""#),
         internal(paths::REPORT)

@@ -20,6 +20,7 @@ use serve::command_line::{Fatal, ReplicaConfig};
 use std::collections::{BTreeMap, BTreeSet};
 use tables::check::{self, CheckReport};
 use tables::{customers, events, work_lists};
+use wire::currency::TradeSoFar;
 
 pub use tables::KIND;
 pub(crate) use tables::customers::page as customers_page;
@@ -70,6 +71,11 @@ impl Store {
     /// The sales, takings and documents of a period.
     pub(crate) async fn report(&self, period: Period) -> Result<Report, ReadError> {
         self.0.read(move |data| events::report(data, &period)).await
+    }
+
+    /// Whether there are any orders, and any documents.
+    pub(crate) async fn trade_so_far(&self) -> Result<TradeSoFar, ReadError> {
+        self.0.read(events::trade_so_far).await
     }
 
     /// At most `limit` customers after `after` whose data orders name, but which are not here.

@@ -51,6 +51,10 @@ pub const COVER: &str = "/internal/covers/{hash}";
 pub const ITEM_COVER: &str = "/internal/items/{id}/cover";
 /// Takes the currency that a frontend names, and returns the shop's.
 pub const CURRENCY: &str = "/internal/currency";
+/// Takes the currency that an administrator has chosen at the desk, and returns the shop's.
+pub const DESK_CURRENCY: &str = "/internal/currency/desk";
+/// Returns the [`TradeSoFar`](crate::currency::TradeSoFar) of an order replica.
+pub const TRADE_SO_FAR: &str = "/internal/trade";
 /// Takes a [`NoteRequest`](crate::change::NoteRequest).
 pub const NOTE_CHANGE: &str = "/internal/changes";
 /// Answers a [`ChangeQuery`](crate::change::ChangeQuery).

@@ -20,8 +20,8 @@ pub struct Currency {
     caller: Caller,
     /// The setting of this frontend.
     named: Option<String>,
-    /// The latest choice that catalogs have reported: its time and its sign.
-    reported: RwLock<Option<(u64, &'static str)>>,
+    /// The latest choice that catalogs have reported: whether it is from the desk, its time and its sign.
+    reported: RwLock<Option<(bool, u64, &'static str)>>,
 }
 
 impl Currency {
@@ -38,6 +38,31 @@ impl Currency {
         let unknown =
             || Problem::definite(503, ProblemKind::NotNow, "No catalog has named the currency yet; try again.");
         self.sign().ok_or_else(unknown)
+    }
+
+    /// Whether anybody has chosen the currency, at the desk or with `SHOP_CURRENCY`.
+    pub fn is_chosen(&self) -> bool {
+        let reported = *self.reported.read().unwrap_or_else(PoisonError::into_inner);
+        self.named.is_some() || reported.is_some_and(|(_, chosen_ms, _)| chosen_ms > 0)
+    }
+
+    /// Stores the ISO 4217 code that an administrator has chosen. The caller checks that the shop can still change it.
+    ///
+    /// # Errors
+    /// 503 if no catalog has confirmed it. A retry is safe.
+    pub async fn choose(&self, code: &str) -> Result<(), Problem> {
+        let mut is_stored = false;
+        // Catalogs would follow each other within seconds, but an import may come sooner.
+        for catalog in self.catalogs.view().iter().filter(|seen| is_ready(seen)) {
+            let response: Result<ShopCurrency, _> =
+                self.caller.post(&catalog.member, paths::DESK_CURRENCY, &code, REQUEST_TIMEOUT).await;
+            if let Ok(stored) = response {
+                self.learn(stored);
+                is_stored = true;
+            }
+        }
+        let detail = "No catalog has confirmed the currency; try again.";
+        if is_stored { Ok(()) } else { Err(Problem::uncertain(503, ProblemKind::NoAnswer, detail)) }
     }
 
     /// Names this frontend's currency to a catalog, and then follows the catalogs as long as the frontend runs.
@@ -63,7 +88,7 @@ impl Currency {
             let response: Result<ShopCurrency, _> =
                 self.caller.post(&catalog.member, paths::CURRENCY, &named, REQUEST_TIMEOUT).await;
             let Ok(stored) = response else { continue };
-            if stored.sign != named {
+            if stored.sign != named && !stored.is_from_desk {
                 tracing::error!(named, stored = stored.sign, "the shop has sold in another currency, which stays");
             }
             self.learn(stored);
@@ -73,7 +98,7 @@ impl Currency {
     }
 
     fn sign(&self) -> Option<&'static str> {
-        let reported = || self.reported.read().unwrap_or_else(PoisonError::into_inner).map(|(_, sign)| sign);
+        let reported = || self.reported.read().unwrap_or_else(PoisonError::into_inner).map(|(.., sign)| sign);
         // The first request may come before the first look at the reports.
         if self.named.is_none() && reported().is_none() {
             self.read_reports();
@@ -87,18 +112,18 @@ impl Currency {
         // A catalog that is not ready may still learn the currency from its peers.
         let unrecorded = || {
             let sign = self.named.as_deref().unwrap_or(DEFAULT_SIGN).to_owned();
-            catalogs.iter().any(is_ready).then_some(ShopCurrency { chosen_ms: 0, sign })
+            catalogs.iter().any(is_ready).then_some(ShopCurrency { is_from_desk: false, chosen_ms: 0, sign })
         };
         if let Some(latest) = choices.max().or_else(unrecorded) {
             self.learn(latest);
         }
     }
 
-    fn learn(&self, ShopCurrency { chosen_ms, sign }: ShopCurrency) {
+    fn learn(&self, ShopCurrency { is_from_desk, chosen_ms, sign }: ShopCurrency) {
         let mut reported = self.reported.write().unwrap_or_else(PoisonError::into_inner);
-        if *reported < Some((chosen_ms, sign.as_str())) {
+        if *reported < Some((is_from_desk, chosen_ms, sign.as_str())) {
             // Pages borrow the sign without a lock, so it is never freed. It changes only when an operator names another.
-            *reported = Some((chosen_ms, sign.leak()));
+            *reported = Some((is_from_desk, chosen_ms, sign.leak()));
         }
     }
 }

@@ -9,6 +9,7 @@ use order_rules::report::{Period, Report};
 use order_rules::tasks::Task;
 use order_rules::work_list::{WorkPart, WorkQuery};
 use serve::{Insider, Refusal, input};
+use wire::currency::TradeSoFar;
 
 /// Maximum orders of one part of a work list.
 const MAX_LISTED: u32 = 1_000;
@@ -51,4 +52,8 @@ pub(super) async fn report(
     period: input::Json<Period>,
 ) -> Result<Json<Report>, Refusal> {
     Ok(Json(app.checkout.store.report(period.into_inner()).await?))
+}
+
+pub(super) async fn trade_so_far(_: Insider, app: Data<AppState>) -> Result<Json<TradeSoFar>, Refusal> {
+    Ok(Json(app.checkout.store.trade_so_far().await?))
 }

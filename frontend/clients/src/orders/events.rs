@@ -14,6 +14,7 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serve::CallError;
 use std::time::Duration;
+use wire::currency::TradeSoFar;
 use wire::order::StepRequest;
 use wire::paths;
 
@@ -59,6 +60,11 @@ impl Orders {
     /// Returns the figures of a period.
     pub async fn report(&self, period: &Period) -> Result<Report, Problem> {
         self.at_first(paths::REPORT, period, REPORT_TIMEOUT).await
+    }
+
+    /// Returns whether the shop has any orders, and any documents.
+    pub async fn trade_so_far(&self) -> Result<TradeSoFar, Problem> {
+        self.at_first(paths::TRADE_SO_FAR, &(), PATIENT_TIMEOUT).await
     }
 
     async fn at_first<T: DeserializeOwned>(

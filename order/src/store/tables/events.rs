@@ -6,8 +6,9 @@ use domain::order::{ListPosition, Order};
 use order_rules::Ledger;
 use order_rules::report::{Period, Report};
 use order_rules::tasks::{DAY_MS, Task, ToDo, last_activity_ms, tasks};
-use sql::{Data, all, each, json, only, parsed, read_json, signed};
+use sql::{Data, all, each, first, json, only, parsed, read_json, signed};
 use uuid::Uuid;
+use wire::currency::TradeSoFar;
 
 /// Orders per query of a report.
 const PAGE: u32 = 500;
@@ -18,13 +19,16 @@ const DUE: &str =
     "select order_id, body from task where queue = ?1 and due_ms <= ?2 order by due_ms, order_id limit ?3";
 const ADD_DOCUMENT: &str = "insert into document (series, serial) values (?1, ?2) on conflict do nothing";
 const LAST_SERIAL: &str = "select coalesce(max(serial), 0) as serial from document where series = ?1";
+const ANY_DOCUMENT: &str = "select 1 from document limit 1";
+const ANY_ORDER: &str = "select 1 from orders limit 1";
 const ADD_DAY: &str = "insert into event_day (day, order_id) values (?1, ?2) on conflict do nothing";
 const WITH_EVENTS: &str = "select distinct order_id from event_day join orders on id = order_id
     where day between ?1 and ?2 and (created_ms < ?3 or created_ms >= ?4)";
 
 /// Every statement. A test prepares them against the tables.
 #[cfg(test)]
-pub(super) const STATEMENTS: &[&str] = &[CLEAR_TASKS, ADD_TASK, DUE, ADD_DOCUMENT, LAST_SERIAL, ADD_DAY, WITH_EVENTS];
+pub(super) const STATEMENTS: &[&str] =
+    &[CLEAR_TASKS, ADD_TASK, DUE, ADD_DOCUMENT, LAST_SERIAL, ANY_DOCUMENT, ANY_ORDER, ADD_DAY, WITH_EVENTS];
 
 /// Saves the changes of a batch.
 pub(super) fn save(to: &dyn Data, ledger: &Ledger) -> sql::Result<()> {
@@ -64,6 +68,13 @@ fn task_rows(order: &Order) -> impl Iterator<Item = (String, &'static str, Strin
 /// The last number in a series of documents; 0 if there is none.
 pub(super) fn last_serial(from: &dyn Data, series: &str) -> sql::Result<u64> {
     only(from, LAST_SERIAL, [series], |row| row.get("serial"))
+}
+
+/// Whether there are any orders, and any documents.
+pub(crate) fn trade_so_far(from: &dyn Data) -> sql::Result<TradeSoFar> {
+    let has_orders = first(from, ANY_ORDER, (), |_| Ok(()))?.is_some();
+    let has_documents = first(from, ANY_DOCUMENT, (), |_| Ok(()))?.is_some();
+    Ok(TradeSoFar { has_orders, has_documents })
 }
 
 /// At most `limit` tasks of a queue that are due.
