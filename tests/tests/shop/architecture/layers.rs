@@ -5,12 +5,14 @@ use std::path::{Path, PathBuf};
 use tests::repository;
 
 /// The crates of the frontend from the top down, each with those of them that it may use.
-const LAYERS: [(&str, &[&str]); 7] = [
+const LAYERS: [(&str, &[&str]); 9] = [
     ("frontend", &["storefront", "desk", "web", "shop", "clients"]),
     ("storefront", &["web", "shop", "text"]),
     ("desk", &["web", "shop", "text", "clients"]),
     ("web", &["shop", "text"]),
-    ("shop", &["clients", "text"]),
+    ("shop", &["settings", "covers", "clients", "text"]),
+    ("settings", &["clients", "text"]),
+    ("covers", &["text"]),
     ("clients", &[]),
     ("text", &[]),
 ];
@@ -101,7 +103,7 @@ fn only_one_module_decides_by_payment() {
     let mut files = files_with(&product, "Payment::");
     // The tests that both databases have to pass.
     files.retain(|path| !path.ends_with("conformance.rs"));
-    assert_eq!(files, ["frontend/shop/src/payment.rs"]);
+    assert_eq!(files, ["frontend/settings/src/payment.rs"]);
 }
 
 #[test]

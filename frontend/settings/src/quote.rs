@@ -2,8 +2,8 @@
 
 use super::ShopSettings;
 use super::tax_rates::Supply;
-use crate::browse::Book;
 use crate::payment;
+use clients::cache::Book;
 use domain::billing::{Amounts, Tariff, goods_cents};
 use domain::calendar::Date;
 use domain::customer::{Country, CustomerId, Handover, Payment, Terms};

@@ -11,6 +11,7 @@ mod history;
 pub mod legal_text;
 mod mail_texts;
 mod mistakes;
+pub mod payment;
 pub mod payments;
 mod quote;
 mod record;
@@ -369,7 +370,7 @@ impl ShopSettings {
     }
 
     /// Whether the shop's own books have the rate zero, and the line does not say why.
-    pub(crate) fn has_zero_without_reason(&self) -> bool {
+    pub fn has_zero_without_reason(&self) -> bool {
         self.home.as_ref().is_some_and(|home| self.tax_rates.has_zero_without_reason(home, self.today()))
     }
 

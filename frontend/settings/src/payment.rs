@@ -4,7 +4,7 @@
 //! product names a value; the test `only_one_module_decides_by_payment` checks that. The order tier knows only whether an order
 //! has a time at which it lapses.
 
-use crate::settings::ShopSettings;
+use crate::ShopSettings;
 use domain::customer::{Handover, Payment};
 use text::Texts;
 

@@ -71,7 +71,7 @@ pub struct SettingsStore {
 
 impl SettingsStore {
     /// Settings that are stored in `objects`, of the shop with this secret. They are empty until [`refresh`](Self::refresh).
-    pub(crate) fn new(objects: Objects, secret: &str) -> Self {
+    pub fn new(objects: Objects, secret: &str) -> Self {
         Self { objects, cipher: SettingsCipher::new(secret), cached: watch::Sender::default() }
     }
 
@@ -175,7 +175,7 @@ impl SettingsStore {
     }
 
     /// Calls `look` with the last known object.
-    pub(crate) fn inspect<T>(&self, look: impl FnOnce(&CounterMap) -> Option<T>) -> Option<T> {
+    pub fn inspect<T>(&self, look: impl FnOnce(&CounterMap) -> Option<T>) -> Option<T> {
         match &*self.cached.borrow() {
             Some((Object::Counters(map), _)) => look(map),
             _ => None,
@@ -183,7 +183,7 @@ impl SettingsStore {
     }
 
     /// Changes the object.
-    pub(crate) async fn edit(
+    pub async fn edit(
         &self,
         edit: impl FnOnce(&mut CounterMap, Author) -> Result<(), EditError>,
     ) -> Result<(), ChangeError> {

@@ -21,7 +21,7 @@ pub struct SettingChange {
 }
 
 impl SettingChange {
-    pub(crate) fn new(setting: Setting, was: &str, now: &str) -> Self {
+    pub fn new(setting: Setting, was: &str, now: &str) -> Self {
         if setting == Setting::SmtpPassword {
             let hide = |password: &str, word: &str| if password.is_empty() { String::new() } else { word.to_owned() };
             return Self { setting, was: hide(was, "(set)"), now: hide(now, "(new)") };
@@ -33,7 +33,7 @@ impl SettingChange {
         candidates.find(|change| change.to_note().chars().count() <= MAX_NOTE).expect("empty excerpts fit")
     }
 
-    pub(crate) fn to_note(&self) -> String {
+    pub fn to_note(&self) -> String {
         format!("{PREFIX}{}", serde_json::json!([self.setting.name(), self.was, self.now]))
     }
 

@@ -1,6 +1,6 @@
 //! One line of the tax rates, such as `DE 7`, `AT standard 20`, `US-NY 8.875`, `CH 0 export` or `DE 9 from 2027-01-01`.
 
-use crate::settings::{Destination, typed};
+use crate::{Destination, typed};
 use domain::address::{has_regions, region_code};
 use domain::calendar::{Date, parse_day};
 use domain::tax::{Exemption, Tax, TaxClass, TaxRate};

@@ -46,7 +46,7 @@ fn has_rate(taxes: &Taxes, class: &TaxClass) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::settings::Setting;
+    use crate::Setting;
 
     #[test]
     fn tax_is_named_only_where_it_is_charged() {

@@ -17,7 +17,7 @@ const PAYMENT_SETTINGS: [Setting; 3] = [Setting::CollectionPayments, Setting::De
 
 impl ShopSettings {
     /// Returns the mistakes of these settings on a day.
-    pub(crate) fn mistakes(&self, day: Date, currency: &str, texts: Texts) -> Vec<SettingError> {
+    pub fn mistakes(&self, day: Date, currency: &str, texts: Texts) -> Vec<SettingError> {
         let mistakes = self.tax_mistake(day, texts).into_iter().chain(self.delivery_mistake(currency, texts));
         mistakes.chain(self.payment_mistakes(texts)).collect()
     }

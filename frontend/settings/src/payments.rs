@@ -103,7 +103,7 @@ impl ShopSettings {
     }
 
     /// Whether customers are asked for a transfer, but not told to which account.
-    pub(crate) fn lacks_bank_details(&self) -> bool {
+    pub fn lacks_bank_details(&self) -> bool {
         let delivers = !self.delivery().all().is_empty();
         let handovers = std::iter::once(Handover::Collection).chain(delivers.then_some(Handover::Delivery));
         let mut methods = handovers.flat_map(|handover| self.payment_methods(handover));
