@@ -6,7 +6,7 @@
 use crate::access::{form_session, redirect_to_sign_in, session};
 use crate::book_price::{parse_price, tax_class_name};
 use crate::field::{Field, FormPage};
-use crate::page::Notice;
+use crate::page::{Notice, Section};
 use actix_web::http::StatusCode;
 use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
@@ -65,7 +65,7 @@ fn page(shop: &Shop, request: &HttpRequest, session: &OperatorSession, is_new: b
         shop,
         request,
         session,
-        "books",
+        Section::Books,
         if is_new { texts.desk_books().new_book() } else { texts.desk_books().edit_book() },
     );
     // Price and units of a known book have their own forms on its page.

@@ -1,7 +1,7 @@
 //! `/desk/books`: lists and finds books. A scanned ISBN, the shop's own number or an id opens its book at once.
 
 use crate::access::{redirect_to_sign_in, session};
-use crate::page::{DeskFrame, frame};
+use crate::page::{DeskFrame, Section, frame};
 use actix_web::http::StatusCode;
 use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
@@ -70,7 +70,7 @@ pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpR
     let encoded = |text: &str| utf8_percent_encode(text, NON_ALPHANUMERIC).to_string();
     let page = BooksPage {
         frame: frame(&request, texts.desk().stock()),
-        desk: DeskFrame::new(&shop, &session, "books"),
+        desk: DeskFrame::new(&shop, &session, Section::Books),
         query: query.to_owned(),
         isbn: query.parse().ok(),
         books: books.iter().map(|book| row(book.state())).collect(),

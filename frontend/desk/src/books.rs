@@ -4,7 +4,7 @@
 
 use crate::access::{form_session, redirect_to_sign_in, session};
 use crate::book_price::{format_price, parse_price, tax_class_name};
-use crate::page::{DeskFrame, Notice, frame};
+use crate::page::{DeskFrame, Notice, Section, frame};
 use crate::rights::Rights;
 use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};
@@ -172,7 +172,7 @@ pub(super) async fn show(
 ) -> Result<HttpResponse, PageRefusal> {
     let Some(session) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
     let query: BookQuery = parse_pairs(request.query_string().as_bytes())?;
-    let desk = DeskFrame::new(&shop, &session, "books");
+    let desk = DeskFrame::new(&shop, &session, Section::Books);
     let notice = done(visitor::texts(&request), &query);
     render(&shop, &request, StatusCode::OK, parse_book_id(&id)?, desk, notice, None).await
 }
@@ -235,7 +235,7 @@ async fn show_again(
     problem: Problem,
     typed: Option<Typed>,
 ) -> Result<HttpResponse, PageRefusal> {
-    let (status, desk) = (status_of(&problem), DeskFrame::new(shop, session, "books"));
+    let (status, desk) = (status_of(&problem), DeskFrame::new(shop, session, Section::Books));
     render(shop, request, status, id, desk, Some(Notice { text: problem.detail, refused: true }), typed).await
 }
 

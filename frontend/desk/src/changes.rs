@@ -1,7 +1,7 @@
 //! `/desk/changes`: the record of changes, latest first, of the whole shop or of one book; also as a CSV file.
 
 use crate::access::{redirect_to_sign_in, session};
-use crate::page::DeskFrame;
+use crate::page::{DeskFrame, Section};
 use crate::{csv, settings};
 use actix_web::http::StatusCode;
 use actix_web::web::{Bytes, Data};
@@ -21,7 +21,6 @@ use text::formats::{Moment, money};
 use web::cursor::ChangeCursor;
 use web::failure::PageRefusal;
 use web::page::{Frame, private_page, unnamed};
-use web::static_files::DESK_STYLE_HREF;
 
 /// Changes per page.
 const PAGE: usize = 50;
@@ -34,7 +33,6 @@ const COLUMNS: [&str; 10] = ["when", "who", "way", "book", "title", "what", "was
 #[template(path = "pages/desk/changes.html")]
 struct ChangesPage {
     frame: Frame,
-    style: &'static str,
     desk: DeskFrame,
     heading: String,
     /// The id of a book, as it was typed.
@@ -114,7 +112,7 @@ const NO_NUMBER: &str = "A book's number is a whole number, such as 48.";
 pub(super) async fn list(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
     let Some(session) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
     let query = ChangeLogQuery::read(&request)?;
-    let desk = DeskFrame::new(&shop, &session, "changes");
+    let desk = DeskFrame::new(&shop, &session, Section::Books);
     let (Ok(item), before) = (query.item(), query.before()?) else {
         let page = ChangesPage { notice: Some(NO_NUMBER), ..page(desk, query.book, None) };
         return Ok(private_page(StatusCode::UNPROCESSABLE_ENTITY, &page));
@@ -144,7 +142,6 @@ fn page(desk: DeskFrame, book: String, item: Option<ItemId>) -> ChangesPage {
     };
     ChangesPage {
         frame: Frame::new(format!("{heading} · Desk · Bookend")).unlisted(),
-        style: &DESK_STYLE_HREF,
         desk,
         heading,
         book,

@@ -1,6 +1,6 @@
 //! A page of the desk with one form of text fields.
 
-use crate::page::{DeskFrame, Notice, frame};
+use crate::page::{DeskFrame, Notice, Section, frame};
 use actix_web::http::StatusCode;
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
@@ -67,17 +67,17 @@ pub(super) struct Checkbox {
 }
 
 impl FormPage {
-    /// A page without fields, in the part `here` of the navigation.
+    /// A page without fields, in this section of the menu.
     pub(super) fn new(
         shop: &Shop,
         request: &HttpRequest,
         session: &OperatorSession,
-        here: &'static str,
+        section: Section,
         title: &'static str,
     ) -> Self {
         Self {
             frame: frame(request, title),
-            desk: DeskFrame::new(shop, session, here),
+            desk: DeskFrame::new(shop, session, section),
             title,
             action: request.path().into(),
             fields: Vec::new(),

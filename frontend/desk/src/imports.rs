@@ -6,7 +6,7 @@
 mod status_text;
 
 use crate::access::{form_session, redirect_to_sign_in, role, session};
-use crate::page::{DeskFrame, Notice};
+use crate::page::{DeskFrame, Notice, Section};
 use crate::{csv, upload};
 use actix_multipart::Multipart;
 use actix_web::http::StatusCode;
@@ -28,7 +28,7 @@ use uuid::Uuid;
 use web::events::{LiveUpdate, event, going_on, no_place};
 use web::failure::PageRefusal;
 use web::page::{Frame, private_page, see_other, status_of};
-use web::static_files::{DESK_SCRIPT_HREF, DESK_STYLE_HREF};
+use web::static_files::DESK_SCRIPT_HREF;
 use web::visitor;
 use wire::import::{FileColumn, ImportOptions, MAX_BAD, MAX_BYTES, Phase, Preview, Status};
 
@@ -39,7 +39,6 @@ const MAX_SHOWN: usize = 50;
 #[template(path = "pages/desk/imports.html")]
 struct ImportsPage {
     frame: Frame,
-    style: &'static str,
     desk: DeskFrame,
     notice: Option<Notice>,
     /// The content of the form.
@@ -62,7 +61,6 @@ struct Listed {
 #[template(path = "pages/desk/import.html")]
 struct ImportPage {
     frame: Frame,
-    style: &'static str,
     script: &'static str,
     desk: DeskFrame,
     href: String,
@@ -263,8 +261,7 @@ async fn page(
         status,
         &ImportsPage {
             frame: Frame::new("Import · Desk · Bookend").unlisted(),
-            style: &DESK_STYLE_HREF,
-            desk: DeskFrame::new(shop, session, "imports"),
+            desk: DeskFrame::new(shop, session, Section::Books),
             notice: refused.map(|problem| Notice { text: problem.detail, refused: true }),
             options,
             encodings: &ENCODINGS,
@@ -306,9 +303,8 @@ pub(super) async fn show(
         StatusCode::OK,
         &ImportPage {
             frame: Frame::new(format!("{} · Desk · Bookend", file_name(&status))).unlisted(),
-            style: &DESK_STYLE_HREF,
             script: &DESK_SCRIPT_HREF,
-            desk: DeskFrame::new(&shop, &session, "imports"),
+            desk: DeskFrame::new(&shop, &session, Section::Books),
             href: href(catalog, id),
             name: file_name(&status),
             over: has_ended(&status.phase),

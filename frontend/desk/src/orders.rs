@@ -19,7 +19,7 @@ pub(super) mod work_lists;
 
 use crate::access::{redirect_to_sign_in, session};
 use crate::csv;
-use crate::page::{DeskFrame, frame};
+use crate::page::{DeskFrame, Section, frame};
 use actix_web::http::StatusCode;
 use actix_web::web::{Bytes, Data};
 use actix_web::{HttpRequest, HttpResponse};
@@ -216,7 +216,7 @@ pub(super) async fn list(shop: Data<Shop>, request: HttpRequest) -> Result<HttpR
     let state = fulfilment.map_or_else(String::new, |state| format!("?state={state}"));
     let page = OrdersPage {
         frame: frame(&request, texts.desk().orders()),
-        desk: DeskFrame::new(&shop, &session, "orders"),
+        desk: DeskFrame::new(&shop, &session, Section::Orders),
         states: std::iter::once(None).chain(Fulfilment::ALL.map(Some)).map(choice).chain([awaited]).collect(),
         heading: work_list.map(|list| work_lists::heading(texts, list)),
         orders: orders.iter().map(row).collect(),

@@ -1,53 +1,81 @@
 //! What all pages of the desk share: the navigation, the title, and the notice after a form.
 
 use crate::access::{is_for_sellers, role};
+use crate::icons::Icon;
 use actix_web::HttpRequest;
 use shop::Shop;
 use shop::accounts::staff::Role;
 use shop::desk::OperatorSession;
+use text::Texts;
 use web::page::Frame;
 use web::visitor;
+
+/// An entry of the desk's menu.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Section {
+    Today,
+    Orders,
+    Scan,
+    Books,
+    Reports,
+    Settings,
+    System,
+}
+
+impl Section {
+    const ALL: [Self; 7] =
+        [Self::Today, Self::Orders, Self::Scan, Self::Books, Self::Reports, Self::Settings, Self::System];
+
+    fn link(self, texts: Texts, current: Self) -> MenuLink {
+        let texts = texts.desk();
+        let (href, name, icon, badge) = match self {
+            Self::Today => ("/desk/today", texts.today(), Icon::Today, None),
+            Self::Orders => ("/desk/orders", texts.orders(), Icon::Orders, Some(("orders", texts.orders_badge()))),
+            Self::Scan => ("/desk/scan", texts.scan(), Icon::Scan, None),
+            Self::Books => ("/desk/books", texts.books(), Icon::Book, None),
+            Self::Reports => ("/desk/reports", texts.reports(), Icon::Chart, None),
+            Self::Settings => ("/desk/settings", texts.settings(), Icon::Sliders, None),
+            Self::System => ("/desk", texts.system(), Icon::Pulse, Some(("system", texts.system_badge()))),
+        };
+        MenuLink { href, name, icon, badge, is_current: self == current }
+    }
+}
+
+/// A link of the menu.
+pub(crate) struct MenuLink {
+    pub(crate) href: &'static str,
+    pub(crate) name: &'static str,
+    pub(crate) icon: Icon,
+    /// The name of its number in `/desk/badges`, and what that number counts.
+    pub(crate) badge: Option<(&'static str, &'static str)>,
+    pub(crate) is_current: bool,
+}
 
 /// Content that all pages of the desk share.
 #[derive(Debug)]
 pub(crate) struct DeskFrame {
     /// The token that the forms must send.
     pub(crate) token: String,
-    /// The name of the current page, for the navigation.
-    pub(crate) here: &'static str,
+    section: Section,
     /// The name that the operator gave at sign-in.
     pub(crate) who: String,
     pub(crate) is_administrator: bool,
 }
 
 impl DeskFrame {
-    pub(crate) fn new(shop: &Shop, session: &OperatorSession, here: &'static str) -> Self {
+    pub(crate) fn new(shop: &Shop, session: &OperatorSession, section: Section) -> Self {
         Self {
             token: shop.desk.gate.form_token(session),
-            here,
+            section,
             who: session.who().to_string(),
             is_administrator: role(shop, session) == Some(Role::Administrator),
         }
     }
 
-    /// Returns the address and the name of each page that this operator may open, and whether it is the current one.
-    pub(crate) fn links(&self, frame: &Frame) -> Vec<(&'static str, &'static str, bool)> {
-        let texts = frame.texts;
-        let all = [
-            ("/desk/today", texts.desk().today()),
-            ("/desk/orders", texts.desk().orders()),
-            ("/desk/books", texts.desk().stock()),
-            ("/desk/imports", texts.desk().import()),
-            ("/desk/changes", texts.desk().changes()),
-            ("/desk/settings", texts.desk().settings()),
-            ("/desk/staff", texts.desk().staff()),
-            ("/desk", texts.desk().system()),
-            ("/desk/replicas", texts.desk().replicas()),
-        ];
-        let allowed = all.into_iter().filter(|(href, _)| self.is_administrator || is_for_sellers(href, true));
-        allowed
-            .map(|(href, name)| (href, name, href.strip_prefix("/desk/").unwrap_or("picture") == self.here))
-            .collect()
+    /// Returns the links to the sections that this operator may open.
+    pub(crate) fn menu(&self, frame: &Frame) -> impl Iterator<Item = MenuLink> {
+        let links = Section::ALL.map(|section| section.link(frame.texts, self.section));
+        links.into_iter().filter(|link| self.is_administrator || is_for_sellers(link.href, true))
     }
 }
 

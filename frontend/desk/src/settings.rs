@@ -4,7 +4,7 @@ mod payments;
 
 use crate::access::{form_session, redirect_to_sign_in, session};
 use crate::field::{Checkbox, Field, FormPage};
-use crate::page::Notice;
+use crate::page::{Notice, Section};
 use actix_web::http::StatusCode;
 use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
@@ -137,7 +137,7 @@ fn page(
         }
         field
     };
-    let mut page = FormPage::new(shop, request, session, "settings", texts.desk().settings());
+    let mut page = FormPage::new(shop, request, session, Section::Settings, texts.desk().settings());
     page.fields = Setting::ALL.map(filled).into();
     page.hidden = Some((BASELINE, draft.baseline.clone()));
     page.second_button = Some(("test", texts.desk_settings().test_mail()));

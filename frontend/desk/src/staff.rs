@@ -1,7 +1,7 @@
 //! `/desk/staff`: creates, replaces and removes staff accounts.
 
 use crate::access::{form_session, redirect_to_sign_in, session};
-use crate::page::{DeskFrame, Notice, frame};
+use crate::page::{DeskFrame, Notice, Section, frame};
 use actix_web::http::StatusCode;
 use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
@@ -39,7 +39,7 @@ pub(super) struct StaffForm {
 fn page(shop: &Shop, request: &HttpRequest, session: &OperatorSession, notice: Option<Notice>) -> StaffPage {
     StaffPage {
         frame: frame(request, visitor::texts(request).desk().staff()),
-        desk: DeskFrame::new(shop, session, "staff"),
+        desk: DeskFrame::new(shop, session, Section::Settings),
         accounts: staff::all(shop),
         notice,
     }

@@ -2,7 +2,7 @@
 
 use crate::access::{redirect_to_sign_in, session};
 use crate::orders::{document_warnings, work_lists};
-use crate::page::{DeskFrame, frame};
+use crate::page::{DeskFrame, Section, frame};
 use crate::reports::default_period;
 use actix_web::http::StatusCode;
 use actix_web::web::Data;
@@ -34,7 +34,7 @@ struct TodayPage {
     alarms: Vec<String>,
     warnings: Vec<SetupWarning>,
     /// `None` if the orders can't be read.
-    lists: Option<Vec<Section>>,
+    lists: Option<Vec<ListSection>>,
     sums: Vec<Sum>,
     sold_out: Vec<(ItemId, String)>,
     /// The number of titles that were sold this week and whose stock was not looked up.
@@ -45,7 +45,7 @@ struct TodayPage {
 }
 
 /// The oldest orders of a work list.
-struct Section {
+struct ListSection {
     name: &'static str,
     /// The number of orders in the whole list.
     total: u64,
@@ -85,7 +85,7 @@ pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> HttpResponse
     let sold_out = sold.iter().map(|(book, _)| book.state()).filter(|state| state.count() == 0);
     let page = TodayPage {
         frame: frame(&request, texts.desk().today()),
-        desk: DeskFrame::new(&shop, &session, "today"),
+        desk: DeskFrame::new(&shop, &session, Section::Today),
         alarms,
         warnings: setup::warnings(&settings, &shop.currency, texts),
         lists: lists.ok(),
@@ -110,13 +110,13 @@ fn sum(texts: Texts, currency: &str, report: &Report, (period, since): (&'static
 }
 
 /// Returns the work lists that have orders.
-async fn sections(shop: &Shop, texts: Texts) -> Result<Vec<Section>, Problem> {
+async fn sections(shop: &Shop, texts: Texts) -> Result<Vec<ListSection>, Problem> {
     let section = async |list| {
         let (part, _) = shop.orders.work_list(&WorkQuery { list, after: None, limit: MAX_ORDERS }).await?;
         // An order that waits for its cancellation is listed with the withdrawals only.
         let is_due = |order: &&Order| matches!(list, WorkList::ToDo(_)) || !awaits_cancellation(order);
         let orders: Vec<OrderNumber> = part.orders.iter().filter(is_due).map(|order| order.number).collect();
-        Ok::<_, Problem>(Section {
+        Ok::<_, Problem>(ListSection {
             name: work_lists::heading(texts, list),
             total: orders.len() as u64 + part.more,
             orders,

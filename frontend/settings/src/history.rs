@@ -21,6 +21,7 @@ pub struct SettingChange {
 }
 
 impl SettingChange {
+    /// Describes the change of a setting from one text to another.
     pub fn new(setting: Setting, was: &str, now: &str) -> Self {
         if setting == Setting::SmtpPassword {
             let hide = |password: &str, word: &str| if password.is_empty() { String::new() } else { word.to_owned() };
@@ -33,6 +34,7 @@ impl SettingChange {
         candidates.find(|change| change.to_note().chars().count() <= MAX_NOTE).expect("empty excerpts fit")
     }
 
+    /// Returns its form in the record of changes.
     pub fn to_note(&self) -> String {
         format!("{PREFIX}{}", serde_json::json!([self.setting.name(), self.was, self.now]))
     }

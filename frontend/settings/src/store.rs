@@ -183,6 +183,9 @@ impl SettingsStore {
     }
 
     /// Changes the object.
+    ///
+    /// # Errors
+    /// If the edit is refused, or too few cart replicas answer.
     pub async fn edit(
         &self,
         edit: impl FnOnce(&mut CounterMap, Author) -> Result<(), EditError>,

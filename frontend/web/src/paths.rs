@@ -28,13 +28,9 @@ pub(crate) const PATHS: [&str; 21] = [
 /// The paths of pages for staff and developers. Their error pages show the problem's own text.
 pub(crate) const INTERNAL: [&str; 2] = ["/desk", "/api/docs"];
 
-/// The pages of the desk that exist in all languages.
-const TRANSLATED: [&str; 6] =
-    ["/desk/today", "/desk/orders", "/desk/books", "/desk/settings", "/desk/staff", "/desk/sign-in"];
-
-/// Whether a page is only in English: the API documentation, and the technical pages of the desk.
+/// Whether a page is only in English: the API documentation.
 pub(crate) fn is_english_only(path: &str) -> bool {
-    is_under(path, &INTERNAL) && !is_under(path, &TRANSLATED)
+    is_under(path, &["/api/docs"])
 }
 
 /// Whether `path` is one of `bases` or below one of them.

@@ -33,22 +33,41 @@ const PNG: &str = "image/png";
 /// Returns a style sheet with the rules that all pages share before it. One file compresses better than two.
 macro_rules! framed {
     ($path:literal) => {
-        concat!(include_str!("../../static/frame.css"), include_str!($path)).as_bytes()
+        concat!(include_str!("../../static/colours.css"), include_str!("../../static/frame.css"), include_str!($path))
+            .as_bytes()
+    };
+}
+
+/// Returns the desk's style sheet from its parts.
+macro_rules! desk_sheet {
+    ($($name:literal),+) => {
+        concat!(include_str!("../../static/colours.css"), $(include_str!(concat!("../../static/desk/", $name, ".css"))),+).as_bytes()
     };
 }
 
 /// All files with their media types. A file comes after those that it names.
-const FILES: [(&str, &str, &[u8]); 22] = [
+const FILES: &[(&str, &str, &[u8])] = &[
     ("favicon.svg", SVG, include_bytes!("../../static/favicon.svg")),
     ("icon-192.png", PNG, include_bytes!("../../static/icon-192.png")),
     ("icon-512.png", PNG, include_bytes!("../../static/icon-512.png")),
     ("order.css", STYLE, framed!("../../static/order.css")),
     ("shop.css", STYLE, framed!("../../static/shop.css")),
     ("checkout.css", STYLE, framed!("../../static/checkout.css")),
-    ("desk.css", STYLE, include_bytes!("../../static/desk.css")),
+    (
+        "desk.css",
+        STYLE,
+        desk_sheet!(
+            "base", "old", "frame", "today", "lists", "order", "counter", "books", "settings", "brand", "access",
+            "system"
+        ),
+    ),
     ("document.css", STYLE, include_bytes!("../../static/document.css")),
     ("live.js", SCRIPT, include_bytes!("../../static/live.js")),
     ("desk.js", SCRIPT, include_bytes!("../../static/desk.js")),
+    ("desk-menu.js", SCRIPT, include_bytes!("../../static/desk-menu.js")),
+    ("desk-orders.js", SCRIPT, include_bytes!("../../static/desk-orders.js")),
+    ("desk-scan.js", SCRIPT, include_bytes!("../../static/desk-scan.js")),
+    ("desk-settings.js", SCRIPT, include_bytes!("../../static/desk-settings.js")),
     ("book.js", SCRIPT, include_bytes!("../../static/book.js")),
     ("checkout.js", SCRIPT, include_bytes!("../../static/checkout.js")),
     ("toast.js", SCRIPT, include_bytes!("../../static/toast.js")),
@@ -79,7 +98,7 @@ struct File {
 
 static SERVED: LazyLock<Vec<File>> = LazyLock::new(|| {
     let mut files: Vec<File> = Vec::new();
-    for (name, media, content) in FILES {
+    for &(name, media, content) in FILES {
         let file = File::new(name, media, named(content, media, &files));
         files.push(file);
     }
@@ -104,6 +123,14 @@ pub static DESK_STYLE_HREF: LazyLock<String> = LazyLock::new(|| address("desk.cs
 pub static DOCUMENT_STYLE_HREF: LazyLock<String> = LazyLock::new(|| address("document.css"));
 /// The address of the script that updates open pages of the desk.
 pub static DESK_SCRIPT_HREF: LazyLock<String> = LazyLock::new(|| address("desk.js"));
+/// The address of the script of the desk's menu.
+pub static DESK_MENU_SCRIPT_HREF: LazyLock<String> = LazyLock::new(|| address("desk-menu.js"));
+/// The address of the script of the desk's lists with ticks.
+pub static DESK_ORDERS_SCRIPT_HREF: LazyLock<String> = LazyLock::new(|| address("desk-orders.js"));
+/// The address of the script of the scanning page.
+pub static DESK_SCAN_SCRIPT_HREF: LazyLock<String> = LazyLock::new(|| address("desk-scan.js"));
+/// The address of the script of the desk's settings.
+pub static DESK_SETTINGS_SCRIPT_HREF: LazyLock<String> = LazyLock::new(|| address("desk-settings.js"));
 /// The address of the script that updates the offer on a book's page.
 pub static BOOK_SCRIPT_HREF: LazyLock<String> = LazyLock::new(|| address("book.js"));
 /// The address of the checkout's style sheet, which takes the place of the shop's.

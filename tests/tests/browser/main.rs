@@ -23,6 +23,7 @@ macro_rules! in_each_browser {
 
 mod checkout;
 mod covers;
+mod desk_work;
 mod engines;
 mod gifts;
 mod imports;

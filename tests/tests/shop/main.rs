@@ -17,6 +17,7 @@ mod desk;
 mod desk_changes;
 mod desk_import;
 mod desk_replicas;
+mod desk_work;
 mod durability;
 mod endpoints;
 mod failover;

@@ -3,7 +3,7 @@
 use super::detail::show_result;
 use super::{href, load, recipient};
 use crate::access::{form_session, redirect_to_sign_in, session};
-use crate::page::{DeskFrame, frame};
+use crate::page::{DeskFrame, Section, frame};
 use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
@@ -220,7 +220,7 @@ async fn page(
     let original = shop.orders.original_customer(order).await;
     CorrectionPage {
         frame: frame(request, &title),
-        desk: DeskFrame::new(shop, session, "orders"),
+        desk: DeskFrame::new(shop, session, Section::Orders),
         title,
         href: href(order),
         notes: subject.notes(texts),

@@ -6,7 +6,7 @@ use super::payments::{self, Payments};
 use super::withdrawal::{self, WithdrawalSection};
 use super::{href, load, order_state_name, recipient, state_name};
 use crate::access::{redirect_to_sign_in, session};
-use crate::page::{DeskFrame, Notice, frame};
+use crate::page::{DeskFrame, Notice, Section, frame};
 use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
@@ -154,7 +154,7 @@ pub(super) async fn render(
     };
     let page = OrderPage {
         frame: frame(request, texts.order_name(order)),
-        desk: DeskFrame::new(shop, session, "orders"),
+        desk: DeskFrame::new(shop, session, Section::Orders),
         title: format!("{}: {}", texts.order_name(order), order_state_name(texts, order)),
         href: href(order),
         also: (!also.is_empty()).then(|| texts.orders().other_numbers(also.join(", "))),

@@ -8,7 +8,7 @@ mod spread;
 
 use crate::System;
 use crate::access::{redirect_to_sign_in, role, session, signed_in};
-use crate::page::DeskFrame;
+use crate::page::{DeskFrame, Section};
 use crate::rights::Rights;
 use crate::system::recent_counters::Counts;
 use actix_web::http::StatusCode;
@@ -28,7 +28,7 @@ use text::ENGLISH;
 use web::events::{LiveUpdate, event, going_on, no_place};
 use web::failure::PageRefusal;
 use web::page::{Frame, private_page, see_other, title_of};
-use web::static_files::{DESK_SCRIPT_HREF, DESK_STYLE_HREF};
+use web::static_files::DESK_SCRIPT_HREF;
 use web::visitor;
 use wire::readiness::JournalDetail;
 use wire::retirement::StrandedAlarm;
@@ -37,7 +37,6 @@ use wire::retirement::StrandedAlarm;
 #[template(path = "pages/desk/picture.html")]
 struct PicturePage {
     frame: Frame,
-    style: &'static str,
     script: &'static str,
     desk: DeskFrame,
     /// The id of the book whose copies are drawn; empty if none is chosen.
@@ -158,9 +157,8 @@ pub(crate) async fn show(system: Data<System>, request: HttpRequest) -> Result<H
         StatusCode::OK,
         &PicturePage {
             frame: Frame::new("The shop now · Desk · Bookend").unlisted(),
-            style: &DESK_STYLE_HREF,
             script: &DESK_SCRIPT_HREF,
-            desk: DeskFrame::new(&system.shop, &session, "picture"),
+            desk: DeskFrame::new(&system.shop, &session, Section::System),
             book: book.map_or_else(String::new, |book| book.to_string()),
             events: format!("/desk/events{query}"),
             picture: Picture::load(&system, book).await,

@@ -6,7 +6,7 @@ pub(crate) mod change;
 
 use crate::System;
 use crate::access::{redirect_to_sign_in, role, session};
-use crate::page::DeskFrame;
+use crate::page::{DeskFrame, Section};
 use crate::system::plan::{Check, OperatorStep, checks, is_settled, next_name, steps};
 use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};
@@ -23,7 +23,7 @@ use text::ENGLISH;
 use web::events::{LiveUpdate, event, going_on, no_place};
 use web::failure::PageRefusal;
 use web::page::{Frame, private_page};
-use web::static_files::{DESK_SCRIPT_HREF, DESK_STYLE_HREF};
+use web::static_files::DESK_SCRIPT_HREF;
 use web::visitor;
 use wire::cart::Layouts;
 use wire::retirement::Stranded;
@@ -39,7 +39,6 @@ const TIERS: [(Tier, &str, &str); 3] = [
 #[template(path = "pages/desk/replicas.html")]
 struct ReplicasPage {
     frame: Frame,
-    style: &'static str,
     desk: DeskFrame,
     tiers: Vec<TierSeen>,
     machines: Vec<MachineText>,
@@ -62,7 +61,6 @@ struct TierSeen {
 #[template(path = "pages/desk/replica.html")]
 struct ReplicaPage {
     frame: Frame,
-    style: &'static str,
     script: &'static str,
     desk: DeskFrame,
     name: ReplicaName,
@@ -139,8 +137,7 @@ pub(crate) async fn list(system: Data<System>, request: HttpRequest) -> Result<H
     let members = written.as_deref().unwrap_or_default();
     let page = ReplicasPage {
         frame: Frame::new("Replicas · Desk · Bookend").unlisted(),
-        style: &DESK_STYLE_HREF,
-        desk: DeskFrame::new(&system.shop, &session, "replicas"),
+        desk: DeskFrame::new(&system.shop, &session, Section::System),
         tiers,
         machines: describe_machines(ENGLISH, members, |_, ip| ip.to_string()),
         wrong: written.err(),
@@ -184,9 +181,8 @@ pub(crate) async fn show(
     }
     let page = ReplicaPage {
         frame: Frame::new(format!("{name} · Desk · Bookend")).unlisted(),
-        style: &DESK_STYLE_HREF,
         script: &DESK_SCRIPT_HREF,
-        desk: DeskFrame::new(&system.shop, &session, "replicas"),
+        desk: DeskFrame::new(&system.shop, &session, Section::System),
         live,
         notice: query.done.is_some().then_some("The cart layout is changing. The progress is shown below."),
         steps: if is_in { Vec::new() } else { steps(&name, written.as_deref().unwrap_or_default()) },

@@ -1,4 +1,4 @@
-//! The texts of the desk's menu, sign-in and staff page. Its pages about replicas, imports and changes are in English.
+//! The texts of the desk's menu, sign-in and staff page.
 
 use crate::macros::texts;
 
@@ -6,7 +6,14 @@ texts! {
     desk: DeskTexts {
         title: en "Desk", de "Verwaltung";
         today: en "Today", de "Heute";
-        system: en "The shop now", de "Systemzustand";
+        scan: en "Scan", de "Scannen";
+        books: en "Books", de "Bücher";
+        reports: en "Reports", de "Berichte";
+        system: en "System", de "System";
+        orders_badge: en "to pack", de "zu packen";
+        system_badge: en "to check", de "zu prüfen";
+        search_hint: en "Order, customer or book", de "Bestellung, Name oder Buch";
+        view_shop: en "View shop", de "Zum Shop";
         orders: en "Orders", de "Bestellungen";
         stock: en "Stock and prices", de "Bestand und Preise";
         replicas: en "Replicas", de "Replikate";
@@ -14,7 +21,6 @@ texts! {
         settings: en "Settings", de "Einstellungen";
         staff: en "Staff", de "Personal";
         changes: en "Changes", de "Änderungen";
-        signed_in_as(name): en "You are {name}", de "Angemeldet als {name}";
         save: en "Save", de "Speichern";
         saved: en "Saved.", de "Gespeichert.";
         not_saved: en "Nothing was saved: see below.", de "Nichts wurde gespeichert: siehe unten.";

@@ -7,7 +7,7 @@
 use super::{DeskFrame, layouts, load_statuses, named};
 use crate::System;
 use crate::access::{form_session, redirect_to_sign_in, session};
-use crate::page::Notice;
+use crate::page::{Notice, Section};
 use crate::system::plan::{
     Act, Plan, answers, cart_act, leaving_cart, leaving_catalog, leaving_order, left_cart, retired_already,
 };
@@ -23,7 +23,7 @@ use shop::desk::OperatorSession;
 use text::formats::counted;
 use web::failure::PageRefusal;
 use web::page::{Frame, private_page, see_other, status_of};
-use web::static_files::{DESK_SCRIPT_HREF, DESK_STYLE_HREF};
+use web::static_files::DESK_SCRIPT_HREF;
 use wire::cart::LayoutDiff;
 use wire::retirement::{Done, MAX_NAMED_BOOKS};
 
@@ -31,7 +31,6 @@ use wire::retirement::{Done, MAX_NAMED_BOOKS};
 #[template(path = "pages/desk/change.html")]
 struct ChangePage {
     frame: Frame,
-    style: &'static str,
     script: &'static str,
     desk: DeskFrame,
     name: ReplicaName,
@@ -156,9 +155,8 @@ fn page(
     };
     ChangePage {
         frame: Frame::new(format!("{heading} · Desk · Bookend")).unlisted(),
-        style: &DESK_STYLE_HREF,
         script: &DESK_SCRIPT_HREF,
-        desk: DeskFrame::new(&system.shop, session, "replicas"),
+        desk: DeskFrame::new(&system.shop, session, Section::System),
         action: format!("/desk/replicas/{name}/{}", direction.word()),
         name: name.clone(),
         heading,

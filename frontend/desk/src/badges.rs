@@ -1,0 +1,16 @@
+//! `/desk/badges`: the numbers in the desk's menu. A script loads them, so that no page waits for the order tier.
+
+use crate::access::{redirect_to_sign_in, session};
+use actix_web::web::Data;
+use actix_web::{HttpRequest, HttpResponse};
+use shop::Shop;
+use web::page::no_store;
+use web::visitor;
+
+pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> HttpResponse {
+    if session(&shop, &request).is_none() {
+        return redirect_to_sign_in();
+    }
+    let alarms = shop.about.alarms(visitor::texts(&request)).len();
+    no_store(HttpResponse::Ok().json(serde_json::json!({ "system": alarms })))
+}

@@ -1,0 +1,64 @@
+//! The icons of the desk. They accompany a text, so screen readers skip them.
+
+use std::fmt;
+
+/// An icon, which displays as an SVG element.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Icon {
+    Today,
+    Orders,
+    Scan,
+    Book,
+    Chart,
+    Sliders,
+    Pulse,
+    Search,
+    Print,
+    Bag,
+    Truck,
+    Warning,
+    Next,
+    Done,
+    Open,
+    Document,
+}
+
+impl Icon {
+    /// Returns the outline in a square of 24 units.
+    const fn path(self) -> &'static str {
+        match self {
+            Self::Today => "M4 6h16v14H4zM4 10.5h16M8.5 3.5v4M15.5 3.5v4",
+            Self::Orders => "M3.5 13l3-8h11l3 8v6h-17zM3.5 13h5l1.5 2.5h4l1.5-2.5h5",
+            Self::Scan => "M3 8V5h3M18 5h3v3M21 16v3h-3M6 19H3v-3M7.5 9v6M10.5 9v6M13.5 9v6M16.5 9v6",
+            Self::Book => "M12 7c-2-1.8-5-2.2-9-2v13c4-.2 7 .2 9 2 2-1.8 5-2.2 9-2V5c-4-.2-7 .2-9 2zv13",
+            Self::Chart => "M4 20h16M7 16.5v-5M12 16.5v-12M17 16.5V8",
+            Self::Sliders => {
+                "M4 8h8M17 8h3M4 16h3M12 16h8M12 8a2.5 2.5 0 105 0 2.5 2.5 0 10-5 0M7 16a2.5 2.5 0 105 0 2.5 2.5 0 10-5 0"
+            }
+            Self::Pulse => "M3 12h4l3-7 4 14 3-7h4",
+            Self::Search => "M4 10.5a6.5 6.5 0 1013 0 6.5 6.5 0 10-13 0M15.5 15.5l5 5",
+            Self::Print => "M7 9V4h10v5M7 17H4V9h16v8h-3M7 14h10v6H7z",
+            Self::Bag => "M6 8h12l1.5 12h-15zM9 11V7a3 3 0 016 0v4",
+            Self::Truck => {
+                "M4.5 17h-2V6H14v11H8.5M14 9.5h4l3.5 4V17h-2M14 17h1.5M4.5 17.5a2 2 0 104 0 2 2 0 10-4 0M15.5 17.5a2 2 0 104 0 2 2 0 10-4 0"
+            }
+            Self::Warning => "M12 4l9 16H3zM12 10v4.5M12 17.2v.1",
+            Self::Next => "M9.5 6.5L15 12l-5.5 5.5",
+            Self::Done => "M3 12a9 9 0 1018 0 9 9 0 10-18 0M8 12.5l3 3 5-6.5",
+            Self::Open => "M3 12a9 9 0 1018 0 9 9 0 10-18 0",
+            Self::Document => "M6 3h8l4 4v14H6zM14 3v4h4M9 12h6M9 16h6",
+        }
+    }
+}
+
+impl fmt::Display for Icon {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(
+            formatter,
+            r#"<svg class="icon" viewBox="0 0 24 24" aria-hidden="true"><path d="{}"/></svg>"#,
+            self.path()
+        )
+    }
+}
+
+impl askama::filters::HtmlSafe for Icon {}

@@ -1,0 +1,30 @@
+//! The route table of the desk, with a file for each area.
+
+mod access;
+mod books;
+mod brand;
+mod counter;
+mod lists;
+mod order;
+mod settings;
+mod system;
+mod today;
+
+use serve::endpoint::Endpoint;
+
+/// Returns the routes of the desk. They need [`shop::Shop`] and [`System`](crate::System) as application data.
+pub fn endpoints() -> Vec<Endpoint> {
+    // The first match wins: `/desk/orders/pick` has to come before `/desk/orders/{id}`.
+    let areas = [
+        today::endpoints(),
+        lists::endpoints(),
+        order::endpoints(),
+        counter::endpoints(),
+        books::endpoints(),
+        settings::endpoints(),
+        brand::endpoints(),
+        access::endpoints(),
+        system::endpoints(),
+    ];
+    areas.into_iter().flatten().collect()
+}

@@ -1,0 +1,31 @@
+//! The routes of books, imports and the record of changes.
+
+use crate::{book_form, book_list, books, changes, cover, imports};
+use serve::endpoint::{Endpoint, page_at};
+
+pub(super) fn endpoints() -> Vec<Endpoint> {
+    vec![
+        page_at("/desk/books").read(book_list::show),
+        page_at("/desk/books/new")
+            .body_up_to(book_form::FORM_BYTES)
+            .read(book_form::show)
+            .post(book_form::save)
+            .example("token=x&title=Emma&price=9"),
+        page_at("/desk/books/{id}/edit")
+            .body_up_to(book_form::FORM_BYTES)
+            .read(book_form::show)
+            .post(book_form::save)
+            .example("token=x&title=Emma"),
+        page_at("/desk/books/{id}").read(books::show).post(books::change).example("token=x&key=k&what=count&value=1"),
+        page_at("/desk/books/{id}/cover").post(cover::change).example("token=x"),
+        page_at("/desk/changes").read(changes::list),
+        page_at("/desk/changes.csv").get(changes::csv),
+        page_at("/desk/imports").read(imports::list).post(imports::send).example("token=x&what=check&file=id"),
+        page_at("/desk/imports/{catalog}/{id}").read(imports::show).post(imports::cancel).example("token=x"),
+        page_at("/desk/imports/{catalog}/{id}/again")
+            .post(imports::import_again)
+            .example("token=x&what=check&column-0=isbn"),
+        page_at("/desk/imports/{catalog}/{id}/events").get(imports::events),
+        page_at("/desk/imports/{catalog}/{id}/bad.csv").get(imports::bad_rows),
+    ]
+}

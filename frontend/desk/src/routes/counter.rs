@@ -1,0 +1,7 @@
+//! The routes of the counter.
+
+use serve::endpoint::Endpoint;
+
+pub(super) fn endpoints() -> Vec<Endpoint> {
+    vec![]
+}

@@ -1,0 +1,43 @@
+//! The routes of one order.
+
+use crate::orders;
+use serve::endpoint::{Endpoint, page_at};
+
+pub(super) fn endpoints() -> Vec<Endpoint> {
+    vec![
+        page_at("/desk/orders/{id}")
+            .read(orders::detail::show)
+            .post(orders::packing::advance_order)
+            .example("token=x&to=packed"),
+        page_at("/desk/orders/{id}/documents/{number}").read(orders::detail::document),
+        page_at("/desk/orders/{id}/record")
+            .read(orders::detail::show)
+            .post(orders::record::submit)
+            .example("token=x&what=paid&cents=1250"),
+        page_at("/desk/orders/{id}/bookings")
+            .read(orders::detail::show)
+            .post(orders::bookings::submit)
+            .example("token=x&what=paid&before=0&amount=12.50&method=cash"),
+        page_at("/desk/orders/{id}/exemption")
+            .read(orders::detail::show)
+            .post(orders::exemption::submit)
+            .example("token=x&reason=export"),
+        page_at("/desk/orders/{id}/cancel").read(orders::cancel::confirm),
+        page_at("/desk/orders/{id}/customer")
+            .read(orders::correction::show)
+            .post(orders::correction::save)
+            .example("token=x&correction=0&name=Ann&email=ann%40example.org"),
+        page_at("/desk/orders/{id}/withdrawal")
+            .read(orders::withdrawal::show)
+            .post(orders::withdrawal::record)
+            .example("token=x&item=1&date=2027-01-04"),
+        page_at("/desk/orders/{id}/withdrawal/undo")
+            .read(orders::detail::show)
+            .post(orders::withdrawal::undo)
+            .example("token=x&at_ms=1"),
+        page_at("/desk/orders/{id}/erase")
+            .read(orders::recipient::confirm)
+            .post(orders::recipient::erase)
+            .example("token=x"),
+    ]
+}

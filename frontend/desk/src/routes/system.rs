@@ -1,0 +1,22 @@
+//! The routes of the System pages.
+
+use crate::system::{picture, replicas};
+use serve::endpoint::{Endpoint, page_at};
+
+pub(super) fn endpoints() -> Vec<Endpoint> {
+    vec![
+        page_at("/desk").read(picture::show),
+        page_at("/desk/events").get(picture::events),
+        page_at("/desk/replicas").read(replicas::list),
+        page_at("/desk/replicas/{name}").read(replicas::show),
+        page_at("/desk/replicas/{name}/events").get(replicas::events),
+        page_at("/desk/replicas/{name}/leave")
+            .read(replicas::change::show_leave)
+            .post(replicas::change::leave)
+            .example("token=x&do=retire&confirm=catalogZ"),
+        page_at("/desk/replicas/{name}/join")
+            .read(replicas::change::show_join)
+            .post(replicas::change::join)
+            .example("token=x&do=add&confirm=cartZ"),
+    ]
+}

@@ -1,0 +1,12 @@
+//! The routes of Today and the reports.
+
+use crate::{badges, reports, today};
+use serve::endpoint::{Endpoint, page_at};
+
+pub(super) fn endpoints() -> Vec<Endpoint> {
+    vec![
+        page_at("/desk/today").read(today::show),
+        page_at("/desk/reports/{file}").get(reports::download),
+        page_at("/desk/badges").get(badges::show),
+    ]
+}

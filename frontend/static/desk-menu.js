@@ -1,0 +1,29 @@
+// @ts-check
+// Runs on every page of the desk: shows the numbers in the menu, and lets the key "/" go to the search box.
+
+export {};
+
+/** Shows the current numbers. If the shop does not answer, the last ones stay. */
+async function showBadges() {
+  const response = await fetch('/desk/badges', { redirect: 'error' }).catch(() => null);
+  /** @type {Record<string, number | null> | null} */
+  const counts = response?.ok ? await response.json().catch(() => null) : null;
+  if (!counts) return;
+  for (const badge of document.querySelectorAll('[data-badge]')) {
+    if (!(badge instanceof HTMLElement) || !badge.firstElementChild) continue;
+    const count = counts[badge.dataset.badge ?? ''] ?? 0;
+    badge.firstElementChild.textContent = count > 999 ? '999+' : String(count);
+    badge.hidden = count === 0;
+  }
+}
+
+showBadges();
+// The desk is often left open all day.
+setInterval(() => document.hidden || showBadges(), 30_000);
+
+document.addEventListener('keydown', (event) => {
+  const isTyping = event.target instanceof Element && event.target.matches('input, textarea, select');
+  if (event.key !== '/' || isTyping || event.ctrlKey || event.metaKey || event.altKey) return;
+  event.preventDefault();
+  document.getElementById('desk-search')?.focus();
+});

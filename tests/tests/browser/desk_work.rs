@@ -1,0 +1,10 @@
+//! A bookseller sets up the shop and does the daily work in a browser.
+
+mod access;
+mod books;
+mod brand;
+mod counter;
+mod lists;
+mod order;
+mod settings;
+mod today;

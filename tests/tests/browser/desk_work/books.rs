@@ -1,0 +1,1 @@
+//! Books, imports and the record of changes.

@@ -1,0 +1,1 @@
+//! Signing in, staff and API tokens.

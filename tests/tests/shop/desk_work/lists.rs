@@ -1,0 +1,1 @@
+//! The lists of orders, and their printed sheets.
