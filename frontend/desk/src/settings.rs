@@ -1,6 +1,9 @@
 //! `/desk/settings`: the name and address of the shop, its prices of deliveries, tax rates, mail server, and legal texts.
 
 mod payments;
+mod section;
+
+pub(crate) use section::tabs;
 
 use crate::access::{form_session, redirect_to_sign_in, session};
 use crate::field::{Checkbox, Field, FormPage};
@@ -64,6 +67,7 @@ pub(super) fn field(texts: Texts, setting: Setting) -> Field {
         Setting::Imprint | Setting::Terms | Setting::Privacy | Setting::Shipping | Setting::Withdrawal => {
             (setting.page_title(texts), texts.desk_settings().page_hint(), 8)
         }
+        _ => (setting.name(), "", 1),
     };
     Field { name: setting.name(), label, hint: hint.into(), rows, ..Field::default() }
 }

@@ -1,6 +1,7 @@
 //! The settings of invoices and credit notes.
 
-use super::{Reader, Setting, ShopSettings, typed};
+use super::reader::Reader;
+use super::{Setting, ShopSettings, typed};
 use domain::billing::DEFAULT_RETENTION_YEARS;
 use std::ops::RangeInclusive;
 use text::Texts;

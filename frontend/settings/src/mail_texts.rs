@@ -9,13 +9,16 @@ pub struct MailTexts(Vec<(&'static str, Language, String)>);
 
 impl MailTexts {
     /// The names of the mails.
-    pub const NAMES: [&str; 13] = [
+    pub const NAMES: [&str; 16] = [
         "received",
         "paid",
         "reversed",
         "changed",
         "ready",
+        "reminder",
+        "uncollected",
         "sent",
+        "tracking",
         "cancelled",
         "lapsed",
         "withdrawn",

@@ -14,12 +14,14 @@ use text::Texts;
 const TAX_SETTINGS: [Setting; 3] = [Setting::Country, Setting::Region, Setting::Vat];
 /// The settings that decide together whether customers can pay.
 const PAYMENT_SETTINGS: [Setting; 3] = [Setting::CollectionPayments, Setting::DeliveryPayments, Setting::Bank];
+/// The settings that decide together whether a reminder comes in time.
+const COLLECTION_SETTINGS: [Setting; 3] = [Setting::CollectionDays, Setting::ReminderDays, Setting::LapseDays];
 
 impl ShopSettings {
     /// Returns the mistakes of these settings on a day.
     pub fn mistakes(&self, day: Date, currency: &str, texts: Texts) -> Vec<SettingError> {
         let mistakes = self.tax_mistake(day, texts).into_iter().chain(self.delivery_mistake(currency, texts));
-        mistakes.chain(self.payment_mistakes(texts)).collect()
+        mistakes.chain(self.payment_mistakes(texts)).chain(self.order_mistakes(texts)).collect()
     }
 
     /// Returns the mistakes that have to do with the changed settings.
@@ -27,7 +29,8 @@ impl ShopSettings {
         let is_new = |error: &SettingError| {
             let is_related =
                 |group: &[Setting; 3]| group.contains(&error.setting) && changed.iter().any(|one| group.contains(one));
-            changed.contains(&error.setting) || [TAX_SETTINGS, PAYMENT_SETTINGS].iter().any(is_related)
+            changed.contains(&error.setting)
+                || [TAX_SETTINGS, PAYMENT_SETTINGS, COLLECTION_SETTINGS].iter().any(is_related)
         };
         self.mistakes(self.today(), currency, texts).into_iter().filter(is_new).collect()
     }

@@ -14,7 +14,7 @@ use text::Texts;
 pub const DEFAULT_ADVANCE_DAYS: u16 = 7;
 /// The days for which packed books are kept, unless the owner sets them.
 pub const DEFAULT_COLLECTION_DAYS: u16 = 14;
-const MAX_DAYS: u16 = 365;
+pub(super) const MAX_DAYS: u16 = 365;
 /// The text of a choice without any way to pay. An empty text means that the owner has not chosen.
 const NO_METHOD: &str = "none";
 
@@ -45,7 +45,7 @@ fn names(text: &str) -> impl Iterator<Item = &str> {
     text.split([' ', ',', '\n']).filter(|name| !name.is_empty() && *name != NO_METHOD)
 }
 
-fn parse_days(text: &str) -> Option<u16> {
+pub(super) fn parse_days(text: &str) -> Option<u16> {
     typed::number(text).filter(|days| (1..=MAX_DAYS).contains(days))
 }
 

@@ -4,6 +4,17 @@ use crate::macros::texts;
 
 texts! {
     desk_settings: DeskSettingTexts {
+        shop_title: en "Shop", de "Laden";
+        delivery_title: en "Delivery", de "Versand";
+        tax_title: en "Tax", de "Steuer";
+        payment_title: en "Payment", de "Zahlung";
+        orders_title: en "Orders", de "Bestellungen";
+        mail_title: en "E-mail", de "E-Mail";
+        legal_title: en "Legal texts", de "Rechtstexte";
+        appearance_title: en "Appearance", de "Gestaltung";
+        tokens_title: en "API tokens", de "API-Token";
+        checklist_title: en "Checklist", de "Checkliste";
+
         shop_name: en "Name of the shop", de "Name des Ladens";
         address: en "Address", de "Anschrift";
         address_hint:

@@ -53,6 +53,12 @@ texts! {
         no_rate_today(place):
             en "There is no rate for today for books in {place}, where the shop is. Add a line without a date.",
             de "Für Bücher in {place}, wo der Laden ist, gilt heute kein Steuersatz. Ergänzen Sie eine Zeile ohne Datum.";
+        no_choice(text, values):
+            en "“{text}” is not possible here. Use {values}, or nothing.",
+            de "„{text}“ ist hier nicht möglich. Erlaubt ist {values} oder nichts.";
+        late_reminder(days):
+            en "The reminder has to come before the last day to collect. Enter a number below {days}.",
+            de "Die Erinnerung muss vor dem letzten Abholtag kommen. Geben Sie eine Zahl unter {days} ein.";
         no_mail_name(line): en "“{line}” names no mail and language.", de "„{line}“ nennt keine E-Mail und Sprache.";
         no_mail_server: en "Write it like mail.example:587.", de "Schreiben Sie etwa mail.example:587.";
         no_sender: en "Mails need a valid sender.", de "E-Mails brauchen einen gültigen Absender.";

@@ -1,0 +1,1 @@
+//! How the shop looks: its logo, its accent colour and the texts of its home page.

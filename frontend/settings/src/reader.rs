@@ -1,0 +1,100 @@
+//! Reads the texts of the settings, and collects the errors of all that can't be read.
+
+use crate::tax_rates::TaxRates;
+use crate::{
+    DeliveryCosts, Destination, Setting, SettingError, SettingTexts, ShopSettings, TAX_ADDED, TAX_INCLUDED, normalise,
+    typed,
+};
+use domain::address::has_regions;
+use serve::ShopUrl;
+use text::Texts;
+
+impl ShopSettings {
+    /// Reads settings as staff type them. Empty ones are omitted.
+    ///
+    /// # Errors
+    /// The errors of all settings that can't be read.
+    pub fn read(mut values: SettingTexts, texts: Texts) -> Result<Self, Vec<SettingError>> {
+        for text in values.values_mut() {
+            *text = normalise(text);
+        }
+        values.retain(|_, text| !text.is_empty());
+        let mut reader = Reader { values: &values, errors: Vec::new() };
+        for setting in Setting::ALL {
+            let limit = setting.max_bytes();
+            reader.read(setting, |text| {
+                if text.len() > limit { Err(texts.setup().too_long(text.len(), limit)) } else { Ok(()) }
+            });
+        }
+        let country = reader.read(Setting::Country, |text| typed::country(text, texts).map(Some));
+        let region = reader.read(Setting::Region, |text| {
+            country
+                .filter(|country| has_regions(*country))
+                .map(|country| typed::region(country, text, texts))
+                .transpose()
+        });
+        let zone = reader.read(Setting::TimeZone, |text| typed::zone(text, texts));
+        let delivery = reader.read(Setting::Delivery, |text| DeliveryCosts::read(text, texts));
+        let tax_rates = reader.read(Setting::Vat, |text| TaxRates::read(text, texts));
+        let adds_tax = reader.read(Setting::TaxMode, |text| match text {
+            TAX_INCLUDED => Ok(false),
+            TAX_ADDED => Ok(true),
+            other => Err(texts.setup().no_tax_mode_value(other)),
+        });
+        let mails = reader.read(Setting::Mails, |text| text.parse().map_err(|line| texts.setup().no_mail_name(line)));
+        reader.check_mail_server(texts);
+        reader.check_document_periods(texts);
+        if !reader.errors.is_empty() {
+            return Err(reader.errors);
+        }
+        let home = country.map(|country| Destination { country, region });
+        Ok(Self { texts: values, home, delivery, tax_rates, adds_tax, zone, mails })
+    }
+}
+
+/// Reads the texts of settings, and collects their errors.
+pub(super) struct Reader<'a> {
+    values: &'a SettingTexts,
+    errors: Vec<SettingError>,
+}
+
+impl Reader<'_> {
+    /// Returns the default for a setting that is empty or wrong.
+    pub(super) fn read<T: Default>(&mut self, setting: Setting, read: impl FnOnce(&str) -> Result<T, String>) -> T {
+        let value = self.values.get(&setting).map(|text| read(text)).transpose();
+        value.map_err(|message| self.errors.push(SettingError { setting, message })).ok().flatten().unwrap_or_default()
+    }
+
+    fn check_mail_server(&mut self, texts: Texts) {
+        let text = |setting| self.values.get(&setting).map_or("", String::as_str);
+        if text(Setting::Smtp).is_empty() {
+            return;
+        }
+        let needs = [
+            (Setting::Smtp, text(Setting::Smtp).parse::<mail::Server>().is_ok(), texts.setup().no_mail_server()),
+            (Setting::Email, mail::is_address(text(Setting::Email)), texts.setup().no_sender()),
+            (Setting::Url, text(Setting::Url).parse::<ShopUrl>().is_ok(), texts.setup().no_url()),
+        ];
+        let unmet = needs.into_iter().filter(|(_, is_valid, _)| !is_valid);
+        self.errors.extend(unmet.map(|(setting, _, message)| SettingError { setting, message: message.into() }));
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn settings(texts: &[(Setting, &str)]) -> Result<ShopSettings, Vec<SettingError>> {
+        ShopSettings::read(texts.iter().map(|(setting, text)| (*setting, (*text).to_owned())).collect(), text::ENGLISH)
+    }
+
+    #[test]
+    fn everything_that_is_wrong_is_reported_at_once() {
+        let long = "x".repeat(201);
+        let errors = settings(&[(Setting::Name, &long), (Setting::Country, "Germany"), (Setting::Vat, "DE")]);
+        let named: Vec<&str> = errors.expect_err("three errors").iter().map(|error| error.setting.name()).collect();
+        assert_eq!(named, ["name", "country", "vat"]);
+        let blank = settings(&[(Setting::Name, " \r\n ")]).expect("valid");
+        assert_eq!((blank.name(), blank.pages().count()), ("Bookend", 0));
+    }
+}
