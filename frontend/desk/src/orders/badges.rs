@@ -1,0 +1,116 @@
+//! The state, the payment and the handover of an order, each in a word or two.
+
+use crate::icons::Icon;
+use askama::Template;
+use domain::Fulfilment;
+use domain::calendar::{Date, add_days};
+use domain::order::Order;
+use order_rules::advance_payment;
+use serve::clock;
+use shop::orders::packing::awaits_cancellation;
+use shop::payment;
+use shop::settings::ShopSettings;
+use text::Texts;
+
+/// A label in a coloured pill. A template renders it with `{{ badge|safe }}`.
+#[derive(Clone, Debug, PartialEq, Eq, Template)]
+#[template(source = r#"<span class="{{ classes }}">{{ label }}</span>"#, ext = "html")]
+pub(crate) struct Badge {
+    pub(crate) label: String,
+    classes: &'static str,
+}
+
+impl Badge {
+    fn new(label: impl Into<String>, classes: &'static str) -> Self {
+        Self { label: label.into(), classes }
+    }
+}
+
+/// Returns what an order waits for, or how it has ended. The badge's circle fills as the order advances.
+pub(crate) fn state_badge(texts: Texts, order: &Order) -> Badge {
+    let words = texts.desk_badges();
+    let (label, classes) = match order.fulfilment() {
+        Fulfilment::Cancelled => (words.cancelled(), "badge state bad full"),
+        Fulfilment::Shipped if order.is_delivery() => (words.shipped(), "badge state full"),
+        Fulfilment::Shipped => (words.handed_over(), "badge state full"),
+        Fulfilment::Placed | Fulfilment::Packed if awaits_cancellation(order) => (words.withdrawn(), "badge state bad"),
+        Fulfilment::Packed if order.is_delivery() => (words.to_ship(), "badge state good half"),
+        Fulfilment::Packed => (words.to_collect(), "badge state good half"),
+        Fulfilment::Placed if advance_payment::is_awaited(order) => (words.on_hold(), "badge state wait"),
+        Fulfilment::Placed => (words.to_pack(), "badge state work"),
+    };
+    Badge::new(label, classes)
+}
+
+/// Returns whether an order is paid, or else how and when it is to be paid.
+pub(crate) fn payment_badge(texts: Texts, order: &Order, settings: &ShopSettings) -> Badge {
+    let words = texts.desk_badges();
+    if order.is_counter_sale() {
+        return Badge::new(words.at_the_till(), "badge");
+    }
+    if order.refund_due_cents() > 0 {
+        return Badge::new(words.refund_due(), "badge bad");
+    }
+    if order.payment_due_cents() > 0 {
+        return open_payment_badge(texts, order, settings.zone().day(clock::now_ms()));
+    }
+    match (order.paid_cents(), order.refunded_cents()) {
+        (0, 0) => Badge::new(words.nothing_due(), "badge"),
+        (_, 0) => Badge::new(words.paid(), "badge good"),
+        (paid, refunded) if refunded < paid => Badge::new(words.partly_refunded(), "badge"),
+        _ => Badge::new(words.refunded(), "badge"),
+    }
+}
+
+fn open_payment_badge(texts: Texts, order: &Order, today: Date) -> Badge {
+    let words = texts.desk_badges();
+    let has_left = order.fulfilment() == Fulfilment::Shipped;
+    let due_day = due_day(order);
+    if due_day.is_some_and(|day| day < today) {
+        return Badge::new(words.overdue(), "badge bad");
+    }
+    if order.paid_cents() > order.refunded_cents() {
+        return Badge::new(words.partly_paid(), "badge wait");
+    }
+    if let Some(day) = due_day {
+        return Badge::new(words.due_on(short_day(texts, day)), "badge wait");
+    }
+    let label = match order.terms.as_ref().map(|terms| terms.payment) {
+        // Staff need not record the payment of an anonymous order.
+        None if has_left => return Badge::new(words.not_recorded(), "badge"),
+        None => words.on_collection(),
+        Some(way) if payment::is_in_advance(way) => words.transfer_due(),
+        Some(way) if payment::asks_for_transfer(way) => words.by_invoice(),
+        Some(_) if has_left => words.unpaid(),
+        Some(_) if order.is_delivery() => words.on_delivery(),
+        Some(_) => words.on_collection(),
+    };
+    Badge::new(label, "badge wait")
+}
+
+/// Returns the last day for the payment that the invoice names. The invoice stores it as text, and the shop's terms may have
+/// changed since, so this looks for the day with that text.
+fn due_day(order: &Order) -> Option<Date> {
+    let invoice = order.valid_document(0)?;
+    let printed = &invoice.content.as_ref()?.due.as_ref()?.1;
+    let day_of_issue = invoice.day?;
+    let texts = Texts::for_order(order);
+    (0..=u8::MAX).map(|days| add_days(day_of_issue, days.into())).find(|day| texts.day(*day) == *printed)
+}
+
+/// Returns the icon and the name of the way in which the books reach the customer.
+pub(crate) fn handover(texts: Texts, order: &Order) -> (Icon, &'static str) {
+    if order.is_counter_sale() {
+        (Icon::Scan, texts.desk_badges().counter())
+    } else if order.is_delivery() {
+        (Icon::Truck, texts.desk_badges().delivery())
+    } else {
+        (Icon::Bag, texts.desk_badges().collection())
+    }
+}
+
+/// Formats a day without its year: `18 Nov`.
+pub(crate) fn short_day(texts: Texts, day: Date) -> String {
+    let month = texts.desk_badges().short_months()[usize::from(day.month().unsigned_abs()) - 1];
+    texts.desk_badges().short_day(day.day(), month)
+}

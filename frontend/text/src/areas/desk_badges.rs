@@ -1,0 +1,41 @@
+//! The short texts with which the desk describes an order: its state, its payment and its handover.
+
+use crate::macros::texts;
+
+texts! {
+    desk_badges: DeskBadgeTexts {
+        to_pack: en "To pack", de "Zu packen";
+        to_ship: en "To ship", de "Zu versenden";
+        to_collect: en "To collect", de "Abholbereit";
+        on_hold: en "On hold", de "Wartet";
+        withdrawn: en "Withdrawn", de "Widerrufen";
+        shipped: en "Shipped", de "Versandt";
+        handed_over: en "Handed over", de "Ausgehändigt";
+        cancelled: en "Cancelled", de "Storniert";
+
+        paid: en "Paid", de "Bezahlt";
+        partly_paid: en "Partly paid", de "Teils bezahlt";
+        unpaid: en "Unpaid", de "Unbezahlt";
+        nothing_due: en "Nothing due", de "Nichts offen";
+        not_recorded: en "Not recorded", de "Nicht erfasst";
+        at_the_till: en "At the till", de "An der Kasse";
+        on_collection: en "On collection", de "Bei Abholung";
+        on_delivery: en "On delivery", de "Bei Lieferung";
+        by_invoice: en "By invoice", de "Auf Rechnung";
+        transfer_due: en "Transfer due", de "Vorkasse offen";
+        due_on(day): en "Due {day}", de "Fällig {day}";
+        overdue: en "Overdue", de "Überfällig";
+        refund_due: en "Refund due", de "Zu erstatten";
+        refunded: en "Refunded", de "Erstattet";
+        partly_refunded: en "Partly refunded", de "Teils erstattet";
+
+        collection: en "Collection", de "Abholung";
+        delivery: en "Delivery", de "Lieferung";
+        counter: en "Counter", de "Theke";
+
+        short_day(day, month): en "{day} {month}", de "{day}. {month}";
+        short_months:
+            en ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"],
+            de ["Jan.", "Feb.", "März", "Apr.", "Mai", "Juni", "Juli", "Aug.", "Sep.", "Okt.", "Nov.", "Dez."];
+    }
+}
