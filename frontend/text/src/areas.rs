@@ -12,8 +12,6 @@ mod desk_books;
 mod desk_bulk;
 mod desk_collections;
 mod desk_customers;
-mod desk_customers;
-mod desk_documents;
 mod desk_documents;
 mod desk_lists;
 mod desk_order_page;
