@@ -1,0 +1,1 @@
+//! `/desk/scan`: staff scan books onto a list, and hand them over, receive them, count them, or order them for a caller.
