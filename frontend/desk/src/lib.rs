@@ -20,6 +20,7 @@ mod page;
 mod reports;
 mod rights;
 mod routes;
+mod scan;
 mod settings;
 mod sign_in;
 mod staff;
