@@ -53,8 +53,8 @@ enum Command {
     /// Import the books of a CSV, Excel or ONIX 3 file into the running shop. Known books are updated.
     ///
     /// Tables: the header names the columns, in any order: isbn, sku or id, by which a book is found again; title, price, topic,
-    /// units, authors, year, language, publisher, published, format, description, `tax_class` and cover. Other common names
-    /// such as EAN, Author and Qty are recognised, and the exports of Shopify, WooCommerce, Square, Goodreads, LibraryThing,
+    /// units, authors, year, language, publisher, published, format, description, `tax_class`, shelf and cover. Other common
+    /// names such as EAN, Author and Qty are recognised, and the exports of Shopify, WooCommerce, Square, Goodreads, LibraryThing,
     /// calibre, AbeBooks and Biblio. The delimiter, the encoding, titles above the header, the sheet with the books, and zip
     /// archives are recognised too. Other columns are listed as not imported. ONIX: files of any size.
     ///
@@ -113,7 +113,7 @@ enum Command {
     Generate(generate::Generate),
     /// Write the catalog as CSV, with the columns of `import`. Spreadsheets open the file right.
     ///
-    /// The file has no units, so that an import of it does not bring back copies that were sold meanwhile.
+    /// Archived books are left out. The file has no units, so that an import of it does not bring back copies that were sold meanwhile.
     Export {
         /// The output file. Default: standard output.
         file: Option<PathBuf>,

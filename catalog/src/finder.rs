@@ -127,6 +127,23 @@ impl Finder {
         found.ok().and_then(Result::ok).ok_or_else(|| not_yet("it can't be read"))
     }
 
+    /// Returns the totals of a search, and the ids of at most `limit` books after the first `offset`.
+    ///
+    /// # Errors
+    /// As [`Self::search`].
+    pub(crate) async fn page(&self, ask: IndexRequest, offset: usize, limit: usize) -> Result<IndexHits, Problem> {
+        let ask = IndexRequest { limit: MAX_HITS, ..ask };
+        let mut hits = self.search(ask.clone(), |hits| hits).await?;
+        let end = if offset as u64 >= hits.total { 0 } else { offset + limit };
+        while hits.ids.len() < end && hits.next.is_some() {
+            let more = self.search(IndexRequest { after: hits.next.take(), ..ask.clone() }, |hits| hits).await?;
+            hits.ids.extend(more.ids);
+            hits.next = more.next;
+        }
+        hits.ids = hits.ids.into_iter().skip(offset).take(limit).collect();
+        Ok(hits)
+    }
+
     /// Searches the index, and calls `then` with the result on a thread that may wait for the disk.
     ///
     /// # Errors

@@ -1,11 +1,13 @@
 //! All endpoints of a catalog replica.
 
+mod archive;
 mod changes;
 mod counts;
 mod covers;
 mod currency;
 mod imports;
 mod items;
+mod listing;
 mod reads;
 mod retirement;
 mod sales;
@@ -74,6 +76,15 @@ fn books() -> Vec<Endpoint> {
         internal(paths::BOOKS).get(reads::books),
         internal(paths::IDS).get(reads::ids),
         internal(paths::ID_RANGES).get(reads::id_ranges),
+        internal(paths::LAST_ID).get(reads::last_id),
+        internal(paths::LIST_BOOKS)
+            .post(listing::list)
+            .example(r#"{"query":"war","filter":"archived","offset":0,"limit":3}"#),
+        internal(paths::ARCHIVE_BOOKS)
+            .post(archive::archive)
+            .operator()
+            .example(r#"{"books":{"ids":[4294967000]},"archived":true,"by":"x"}"#),
+        internal(paths::SAMPLES).get(archive::count_samples),
         internal(paths::NEWEST).get(reads::newest),
         internal(paths::RELATED).get(reads::related),
         internal(paths::HOLDERS).get(reads::holders),

@@ -18,6 +18,7 @@ mod imports;
 mod peers;
 mod restored;
 mod retirement;
+mod samples;
 mod seller;
 mod serve;
 mod spread;

@@ -112,7 +112,7 @@ async fn return_to_service(peers: Peers, stranded: StrandedUnits, currency: Curr
                 answering.push(peer.clone());
             }
         }
-        let stocked = peers.store.newest(1).await.is_ok_and(|books| !books.is_empty());
+        let stocked = peers.store.last_id().await.is_ok_and(|id| id.is_some());
         if stocked || (!answering.is_empty() && answering.len() == peers.fleet.members().len()) {
             currency.settle(&peers, &answering).await;
             break;

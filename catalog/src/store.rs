@@ -8,7 +8,7 @@ mod conformance;
 mod offline;
 mod tables;
 
-use crate::store::tables::{books, changes, covers, found_by, ids, ledger, news, stranded, topics};
+use crate::store::tables::{books, changes, covers, found_by, ids, ledger, listing, news, stranded, topics};
 use domain::change::ChangePlace;
 use domain::item::TopicCount;
 use domain::sale::ListedSale;
@@ -36,7 +36,8 @@ pub(crate) use tables::{CatalogTables, JOURNALLED};
 
 /// Reads committed data. Each method sees one snapshot. Cheap to clone.
 ///
-/// The states of books are JSON of [`ItemState`]: most readers pass them on as they are.
+/// The states of books are JSON of [`ItemState`]: most readers pass them on as they are. Lists, topics and ranges
+/// omit archived books, unless they say otherwise. Lookups by a number find them.
 #[derive(Clone, Debug)]
 pub(crate) struct Store(Readers);
 
@@ -122,6 +123,26 @@ impl Store {
         self.0.read(move |data| books::newest(data, limit)).await
     }
 
+    /// The highest id of any book, archived or not.
+    pub(crate) async fn last_id(&self) -> Result<Option<ItemId>, ReadError> {
+        self.0.read(ids::last_id).await
+    }
+
+    /// The states of a page of the books that are not archived, highest ids first.
+    pub(crate) async fn offered(&self, offset: u32, limit: u32) -> Result<Vec<String>, ReadError> {
+        self.0.read(move |data| listing::offered(data, offset, limit)).await
+    }
+
+    /// The states of a page of the archived books that have all words of `query`, highest ids first.
+    pub(crate) async fn archived(&self, query: String, offset: u32, limit: u32) -> Result<Vec<String>, ReadError> {
+        self.0.read(move |data| listing::archived(data, &query, offset, limit)).await
+    }
+
+    /// The number of archived books that have all words of `query`.
+    pub(crate) async fn count_archived(&self, query: String) -> Result<u64, ReadError> {
+        self.0.read(move |data| listing::count_archived(data, &query)).await
+    }
+
     /// The states of at most `limit` books that have all words of `query` in their title or authors, by id.
     pub(crate) async fn find(
         &self,
@@ -158,7 +179,7 @@ impl Store {
         self.0.read(move |data| ids::ids(data, first, end)).await
     }
 
-    /// The ids of the next `limit` books after `after`.
+    /// The ids of the next `limit` books after `after`, archived or not.
     pub(crate) async fn ids_after(&self, after: Option<ItemId>, limit: usize) -> Result<Vec<ItemId>, ReadError> {
         self.0.read(move |data| ids::ids_after(data, after, limit)).await
     }

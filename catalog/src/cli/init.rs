@@ -5,6 +5,7 @@
 
 use crate::currency::{Currency, check_currency, named_currency};
 use crate::followers::ChangedBooks;
+use crate::samples;
 use crate::store::{CatalogTables, JOURNALLED, KIND, Store};
 use book_files::{Books, FiledBook, ReadOptions};
 use domain::ItemId;
@@ -16,8 +17,6 @@ use std::path::Path;
 use stock::command::{Command, NewBook, Reply, Shelved};
 
 const BATCH: usize = 1000;
-/// The default opening stock.
-const CLASSICS: &[u8] = include_bytes!("../../seed/books.csv");
 
 pub(crate) async fn init(config: &ReplicaConfig, seed: Option<&Path>) -> Result<(), Fatal> {
     let named = named_currency()?;
@@ -30,7 +29,7 @@ pub(crate) async fn init(config: &ReplicaConfig, seed: Option<&Path>) -> Result<
     // Existing data needs the same checks as at any other start.
     let (replica, writer) = Replica::start(Setup::new(config, JOURNALLED, None), tables, caller, readiness)?;
     let mut total = Shelved::default();
-    let is_open = replica.is_shared() && !Store::from_replica(&replica).newest(1).await?.is_empty();
+    let is_open = replica.is_shared() && Store::from_replica(&replica).last_id().await?.is_some();
     // Shared tables get the whole opening stock in one batch, or none of it: another machine may have added the existing books.
     let size = if replica.is_shared() { books.len().max(1) } else { BATCH };
     for batch in books.chunks(size).filter(|_| !is_open) {
@@ -60,7 +59,7 @@ pub(crate) async fn init(config: &ReplicaConfig, seed: Option<&Path>) -> Result<
 /// call.
 fn read(seed: Option<&Path>, shop_currency: Option<String>) -> Result<Vec<NewBook>, Fatal> {
     let Some(path) = seed else {
-        let books = Books::read(CLASSICS, &ReadOptions::default()).map_err(|bad| Fatal::Failed(bad.to_string()))?;
+        let books = Books::read(samples::FILE, &ReadOptions::default()).map_err(|bad| Fatal::Failed(bad.to_string()))?;
         let mut books = numbered(books, Fatal::Failed)?;
         let currency = shop_currency.unwrap_or_default();
         for book in &mut books {

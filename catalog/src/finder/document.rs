@@ -3,9 +3,9 @@
 use domain::ItemState;
 use search::Document;
 
-/// The document of a book; `None` while only its units are known.
+/// The document of a book; `None` if it is archived, or while only its units are known.
 pub(super) fn document(state: &ItemState) -> Option<Document> {
-    if state.title.value.is_empty() {
+    if state.title.value.is_empty() || state.is_archived() {
         return None;
     }
     Some(Document {
@@ -13,6 +13,7 @@ pub(super) fn document(state: &ItemState) -> Option<Document> {
         title: state.title.value.clone(),
         authors: state.authors.value.clone(),
         isbn: state.isbn.value.map(|isbn| isbn.to_string()).unwrap_or_default(),
+        publisher: state.publisher.value.clone(),
         topic: state.topic.value.clone(),
         language: state.language.value.clone(),
         price: state.cost.value,

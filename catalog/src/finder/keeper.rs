@@ -272,11 +272,14 @@ fn entries(published: &Published) -> u64 {
 /// they are sold out or available again.
 fn put(index: &Index, writer: &mut Writer, news: &BookChanges) -> Result<usize, IndexError> {
     let mut changed = 0;
-    for document in news.states.iter().filter_map(document) {
-        if news.described.contains(&document.id) || has_wrong_availability(index, &document)? {
-            writer.put(&document)?;
-            changed += 1;
+    for state in &news.states {
+        let is_described = news.described.contains(&state.id);
+        match document(state) {
+            Some(document) if is_described || has_wrong_availability(index, &document)? => writer.put(&document)?,
+            None if is_described => writer.remove(state.id)?,
+            _ => continue,
         }
+        changed += 1;
     }
     Ok(changed)
 }

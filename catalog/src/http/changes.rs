@@ -104,6 +104,8 @@ fn words(fields: &Fields) -> BTreeMap<&'static str, String> {
         ("description", fields.description.as_ref().map(short)),
         ("sku", fields.sku.clone()),
         ("tax_class", text(fields.tax_class.as_ref())),
+        ("shelf", fields.shelf.clone()),
+        ("archived", text(fields.archived.as_ref())),
         (
             "cover",
             fields.cover.as_ref().map(|cover| cover.as_ref().map(|cover| cover.hash.to_string()).unwrap_or_default()),

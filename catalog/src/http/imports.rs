@@ -18,11 +18,22 @@ pub(super) struct By {
     pub(super) by: OperatorName,
 }
 
+/// The origin of a batch of books.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct BatchOrigin {
+    #[serde(default)]
+    by: OperatorName,
+    /// Whether staff have typed the book into a form.
+    #[serde(default)]
+    typed: bool,
+}
+
 /// Imports a batch of books. Known books keep their units: for a stock count, the caller sends a count afterwards.
 pub(super) async fn import(
     _: Operator,
     app: Data<AppState>,
-    by: input::Query<By>,
+    origin: input::Query<BatchOrigin>,
     books: input::Json<Vec<NewBook>>,
 ) -> Result<Json<Shelved>, Refusal> {
     for (index, book) in books.0.iter().enumerate() {
@@ -38,7 +49,9 @@ pub(super) async fn import(
             format!("item {} must be imported at its home, {home}", book.id),
         )));
     }
-    let shelved = Command::Shelve(books.into_inner()).caused(Cause { by: by.0.by, way: ChangeKind::Import });
+    let BatchOrigin { by, typed } = origin.into_inner();
+    let way = if typed { ChangeKind::Edit } else { ChangeKind::Import };
+    let shelved = Command::Shelve(books.into_inner()).caused(Cause { by, way });
     let shelved = app.peers.replica.execute(shelved).await.map(Reply::shelved);
     shelved.map(Json).map_err(|error| Refusal(error.problem()))
 }

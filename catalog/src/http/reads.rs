@@ -168,6 +168,11 @@ pub(super) async fn id_ranges(
     Ok(Json(app.store.id_ranges(size, MAX_RANGES).await?))
 }
 
+/// Returns the highest id of any book.
+pub(super) async fn last_id(_: Insider, app: Data<AppState>) -> Result<Json<Option<ItemId>>, Refusal> {
+    Ok(Json(app.store.last_id().await?))
+}
+
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(super) struct Newest {

@@ -8,7 +8,7 @@ use super::tally::{Tally, incomplete, named};
 use super::{AGAIN, Ticket, deletions};
 use book_files::{FiledBook, Gaps, Position};
 use cluster::Member;
-use domain::{Cause, ChangeKind, IdempotencyKey, Isbn, ItemId, ItemState, OperatorName};
+use domain::{Cause, ChangeKind, IdempotencyKey, Isbn, ItemId, OperatorName};
 use futures::future::{join_all, try_join_all};
 use journal::ActorId;
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
@@ -43,6 +43,8 @@ pub(crate) struct Stopped(pub(crate) String);
 pub(crate) struct Importer {
     fleet: Fleet,
     by: OperatorName,
+    /// Whether the book comes from the desk's form, and is recorded as an edit.
+    is_typed: bool,
     /// The key of the file, if it is a stock count.
     count_key: Option<IdempotencyKey>,
     tally: Tally,
@@ -101,6 +103,7 @@ impl Importer {
         Ok(Self {
             fleet: Fleet { members, caller },
             by,
+            is_typed: false,
             count_key,
             tally: Tally::default(),
             named,
@@ -108,6 +111,11 @@ impl Importer {
             in_flight: VecDeque::new(),
             covers: BTreeMap::new(),
         })
+    }
+
+    /// The same importer, for a book that staff have typed or for a file.
+    pub(super) fn with_typed(self, is_typed: bool) -> Self {
+        Self { is_typed, ..self }
     }
 
     /// Creates a ticket for the queue of imports. Hold it during the import.
@@ -273,12 +281,10 @@ impl Importer {
 
     async fn highest(&self) -> Result<Option<ItemId>, CallError> {
         let calls = self.fleet.members.iter().map(|member| async move {
-            let newest: Result<Vec<ItemState>, _> =
-                self.fleet.caller.get(member, &format!("{}?limit=1", paths::NEWEST), REQUEST_TIMEOUT).await;
-            newest
+            let last: Result<Option<ItemId>, _> = self.fleet.caller.get(member, paths::LAST_ID, REQUEST_TIMEOUT).await;
+            last
         });
-        let newest = try_join_all(calls).await?;
-        Ok(newest.into_iter().flatten().map(|state| state.id).max())
+        Ok(try_join_all(calls).await?.into_iter().flatten().max())
     }
 
     /// Sends each book to its home, without waiting for the answer.
@@ -292,7 +298,8 @@ impl Importer {
             let home = self.fleet.home_of(book.id);
             batches.entry(home.name.as_str()).or_insert_with(|| (home.clone(), Vec::new())).1.push(book);
         }
-        let path = format!("{}?by={}", paths::IMPORT_BOOKS, utf8_percent_encode(self.by.as_str(), NON_ALPHANUMERIC));
+        let by = utf8_percent_encode(self.by.as_str(), NON_ALPHANUMERIC);
+        let path = format!("{}?by={by}&typed={}", paths::IMPORT_BOOKS, self.is_typed);
         let caller = &self.fleet.caller;
         let sent = batches.into_values().map(|(home, batch)| send_to_home(caller.clone(), home, path.clone(), batch));
         let answers = tokio::spawn(join_all(sent.collect::<Vec<_>>()));
@@ -306,9 +313,11 @@ impl Importer {
         for Answer { home, batch, shelved } in answers {
             match shelved {
                 // Count the results even if another replica has failed.
-                Ok(Shelved { added, changed, other_units, incomplete, taken }) => {
+                Ok(Shelved { added, changed, other_units, brought_back, still_archived, incomplete, taken }) => {
                     self.tally.added += added;
                     self.tally.changed += changed;
+                    self.tally.archived.brought_back += brought_back;
+                    self.tally.archived.still_archived += still_archived;
                     if self.count_key.is_some() {
                         let imported =
                             batch.iter().filter(|book| !incomplete.contains(&book.id) && !taken.contains(&book.id));

@@ -10,7 +10,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 use uuid::Uuid;
-use wire::import::{BadRow, Deletions, FileColumn, ImportOptions, MAX_BAD, MAX_BYTES, Phase, Status};
+use wire::import::{ArchivedBooks, BadRow, Deletions, FileColumn, ImportOptions, MAX_BAD, MAX_BYTES, Phase, Status};
 
 use super::Tally;
 
@@ -130,6 +130,7 @@ impl Job {
             skipped: 0,
             skipped_rows: Vec::new(),
             deletions: Deletions::default(),
+            archived: ArchivedBooks::default(),
             notes: Vec::new(),
             columns: Vec::new(),
             preview: None,
@@ -331,6 +332,7 @@ impl Job {
         status.uncounted = tally.count.failures.len() as u64;
         status.not_counted = tally.count.failures.iter().take(MAX_MESSAGES).cloned().collect();
         status.not_recounted = tally.not_recounted;
+        status.archived = tally.archived;
         status.deletions.clone_from(&tally.deletions);
     }
 

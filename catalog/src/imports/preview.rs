@@ -6,6 +6,7 @@ use book_files::FiledBook;
 use domain::{ItemId, ItemState};
 use serve::CallError;
 use std::collections::{BTreeMap, BTreeSet};
+use stock::command::brings_back;
 use wire::import::Preview;
 
 /// Maximum titles that are listed.
@@ -44,6 +45,11 @@ fn add(preview: &mut Preview, book: &FiledBook, state: Option<&ItemState>, order
     if book.withdrawn {
         deletions::add(&mut preview.deletions, &book.at, state);
         return;
+    }
+    if state.is_archived() && brings_back(book.units) {
+        preview.archived.brought_back += 1;
+    } else if state.is_archived() {
+        preview.archived.still_archived += 1;
     }
     let changes = book.fields.differing_from(state);
     preview.changed += u64::from(!changes.is_empty());

@@ -69,7 +69,7 @@ async fn check_and_import(job: &Arc<Job>, peers: &Peers) -> Result<(), Stopped> 
         }
         return Ok(());
     }
-    let mut importer = importer?;
+    let mut importer = importer?.with_typed(options.is_typed);
     let ticket = importer.ticket();
     let waits_on = || {
         job.is(Phase::Waiting);
@@ -223,8 +223,10 @@ fn ended(status: &Status, final_phase: &Phase) -> String {
 
 /// Writes a note into the history of changes. If that fails, the import continues, because each book has its own entry.
 async fn note(job: &Job, peers: &Peers, text: String) {
-    let Ok(text) = text.try_into() else { return };
-    let cause = Cause { by: job.status().options.by, way: ChangeKind::Import };
+    let options = job.status().options;
+    // A book from the desk's form is listed as an edit.
+    let Some(text) = text.try_into().ok().filter(|_| !options.is_typed) else { return };
+    let cause = Cause { by: options.by, way: ChangeKind::Import };
     if let Err(error) = peers.replica.execute(Command::Note { item: None, text }.caused(cause)).await {
         tracing::warn!(%error, "can't add an import to the record of changes");
     }

@@ -2,7 +2,7 @@
 
 use super::stock_count::CountReport;
 use book_files::{FiledBook, Position};
-use wire::import::Deletions;
+use wire::import::{ArchivedBooks, Deletions};
 
 /// Maximum rows without a book that are listed.
 const MAX_LEFT_OUT: usize = 50;
@@ -16,6 +16,7 @@ pub(crate) struct Tally {
     /// Known books whose units differ from those in the file, which is no stock count.
     pub(crate) not_recounted: u64,
     pub(crate) deletions: Deletions,
+    pub(crate) archived: ArchivedBooks,
     /// Rows that brought no book.
     pub(crate) left_out: u64,
     /// The first ones, with the reason.

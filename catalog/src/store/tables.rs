@@ -7,6 +7,7 @@ pub(super) mod covers;
 pub(super) mod found_by;
 pub(super) mod ids;
 pub(super) mod ledger;
+pub(super) mod listing;
 mod machine;
 pub(super) mod news;
 #[cfg(test)]
@@ -93,7 +94,7 @@ pub(crate) const JOURNALLED: Journalled = Journalled {
 
 #[cfg(test)]
 mod tests {
-    use super::{KIND, books, changes, covers, found_by, ids, ledger, stranded, topics, unpacked, whole};
+    use super::{KIND, books, changes, covers, found_by, ids, ledger, listing, stranded, topics, unpacked, whole};
 
     #[test]
     fn every_statement_fits_the_tables() {
@@ -106,6 +107,7 @@ mod tests {
             found_by::STATEMENTS,
             ids::STATEMENTS,
             ledger::STATEMENTS,
+            listing::STATEMENTS,
             stranded::STATEMENTS,
             topics::STATEMENTS,
             unpacked::STATEMENTS,

@@ -42,7 +42,9 @@ impl FiledBook {
             description: text(&state.description.value),
             sku: text(&state.sku.value),
             tax_class: Some(state.tax_class.value.clone()),
+            shelf: text(&state.shelf.value),
             cover: None,
+            archived: None,
         };
         Self { id: Some(state.id), fields, units: Some(state.count()), ..Self::default() }
     }

@@ -62,6 +62,8 @@ fn revise(book: FiledBook, later: FiledBook) -> FiledBook {
         cover: old.cover,
         sku: old.sku,
         tax_class: new.tax_class.or(old.tax_class),
+        shelf: new.shelf.or(old.shelf),
+        archived: old.archived,
     };
     FiledBook {
         fields,
@@ -89,11 +91,13 @@ fn content_hash(book: &FiledBook) -> u64 {
         cover: _,
         sku: _,
         tax_class,
+        shelf,
+        archived: _,
     } = &book.fields;
     let mut hasher = DefaultHasher::new();
     (title, authors, year, language, topic, cost, publisher, description).hash(&mut hasher);
     (published.map(|date| date.to_string()), format.as_ref().map(std::mem::discriminant)).hash(&mut hasher);
-    (tax_class, book.units, &book.cover, book.withdrawn).hash(&mut hasher);
+    (tax_class, shelf, book.units, &book.cover, book.withdrawn).hash(&mut hasher);
     hasher.finish()
 }
 

@@ -85,7 +85,7 @@ fn csv_cell(book: &FiledBook, column: &str) -> String {
 }
 
 /// The columns of a file without ids, SKUs and tax classes.
-fn columns() -> [&'static str; COLUMNS.len() - 3] {
+fn columns() -> [&'static str; COLUMNS.len() - 4] {
     std::array::from_fn(|place| COLUMNS[place + 1])
 }
 

@@ -71,6 +71,8 @@ pub enum ChangeKind {
     StockTake,
     /// An import.
     Import,
+    /// All sample books were archived or brought back.
+    Samples,
     /// A fulfilment step of an order.
     Order,
     /// A retirement of a replica.

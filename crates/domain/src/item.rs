@@ -93,6 +93,10 @@ pub struct ItemState {
     pub sku: Register<String>,
     /// The class by which a sale is taxed.
     pub tax_class: Register<TaxClass>,
+    /// Where its copies stand in the shop; empty if unknown.
+    pub shelf: Register<String>,
+    /// Whether the shop has stopped offering it. It keeps its units, and its place in orders.
+    pub archived: Register<bool>,
     /// How each actor changed the stock.
     pub parts: BTreeMap<ActorId, Part>,
 }
@@ -101,6 +105,16 @@ impl ItemState {
     /// The tax class.
     pub fn tax_class(&self) -> TaxClass {
         self.tax_class.value.clone()
+    }
+
+    /// Whether the shop has stopped offering the book.
+    pub fn is_archived(&self) -> bool {
+        self.archived.value
+    }
+
+    /// Where its copies stand in the shop; empty if unknown.
+    pub fn shelf(&self) -> &str {
+        &self.shelf.value
     }
 
     /// A book without any data.
@@ -121,6 +135,8 @@ impl ItemState {
             cover: Register::default(),
             sku: Register::default(),
             tax_class: Register::default(),
+            shelf: Register::default(),
+            archived: Register::default(),
             parts: BTreeMap::new(),
         }
     }
@@ -147,6 +163,8 @@ impl ItemState {
             self.cover.stamp,
             self.sku.stamp,
             self.tax_class.stamp,
+            self.shelf.stamp,
+            self.archived.stamp,
         ];
         stamps.into_iter().map(|stamp| stamp.0).max().unwrap_or(0)
     }
@@ -175,6 +193,8 @@ impl ItemState {
         self.cover.join(other.cover);
         self.sku.join(other.sku);
         self.tax_class.join(other.tax_class);
+        self.shelf.join(other.shelf);
+        self.archived.join(other.archived);
         for (actor, part) in other.parts {
             let mine = self.parts.entry(actor).or_default();
             if part.seq > mine.seq {
@@ -226,6 +246,8 @@ mod tests {
                 cost: register(Money::from_cents(times[5] * 3 + u64::try_from(writers[5]).unwrap_or(0)).expect("small"), times[5], writers[5]),
                 isbn: register(Isbn::of_body(978_000_000_000 + times[6] * 3 + u64::try_from(writers[6]).unwrap_or(0)).ok(), times[6], writers[6]),
                 description: text(7),
+                shelf: text(1),
+                archived: register(times[3] % 2 == 1, times[3], writers[3]),
                 ..ItemState::unknown(ItemId(1))
             };
             ItemState {

@@ -1,7 +1,7 @@
 //! The indexed data of a book: words, filters and sort keys.
 
 use crate::sounds;
-use crate::text::{folded, indexed, isbn, words};
+use crate::text::{folded, indexed, isbn, umlauts_spelt_out, words};
 use domain::{ItemId, Money};
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
@@ -20,6 +20,8 @@ pub struct Document {
     pub authors: String,
     /// ISBN, with or without hyphens; empty if there is none.
     pub isbn: String,
+    /// Publisher; empty if unknown.
+    pub publisher: String,
     /// Topic.
     pub topic: String,
     /// ISO 639-1 code of the language; empty if unknown.
@@ -35,7 +37,7 @@ pub struct Document {
 /// The place of a word in a book. Later variants are more relevant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum WordPosition {
-    /// In the topic or the ISBN.
+    /// In the topic, the publisher or the ISBN.
     Beside,
     /// In the title or the authors.
     Named,
@@ -60,16 +62,19 @@ impl Document {
     /// Returns the words to index, each with its most relevant place.
     pub(crate) fn words(&self) -> BTreeMap<String, WordPosition> {
         let number = isbn(&self.isbn).map_or_else(|| indexed(&self.isbn), |isbn| vec![isbn]);
-        let beside = indexed(&self.topic).into_iter().chain(number).map(|word| (word, WordPosition::Beside));
-        let named =
-            indexed(&self.title).into_iter().chain(indexed(&self.authors)).map(|word| (word, WordPosition::Named));
+        let spellings = |text: &String| indexed(text).into_iter().chain(umlauts_spelt_out(text));
+        let beside = [&self.topic, &self.publisher].into_iter().flat_map(spellings).chain(number);
+        let beside = beside.map(|word| (word, WordPosition::Beside));
+        let named = [&self.title, &self.authors].into_iter().flat_map(spellings);
+        let named = named.map(|word| (word, WordPosition::Named));
         // The map keeps the last place of each word, which is the most relevant one.
         beside.chain(named).collect()
     }
 
     /// Returns the phonetic keys of title and authors, which match other spellings.
     pub(crate) fn sounds(&self) -> BTreeSet<String> {
-        let named = [&self.title, &self.authors].into_iter().flat_map(|text| words(text));
+        let spellings = |text: &String| words(text).into_iter().chain(umlauts_spelt_out(text));
+        let named = [&self.title, &self.authors].into_iter().flat_map(spellings);
         named.flat_map(|word| sounds::indexed(&word)).collect()
     }
 

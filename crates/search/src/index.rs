@@ -32,7 +32,7 @@ use tantivy::{IndexReader, ReloadPolicy, Searcher, SegmentReader, Term};
 pub(crate) use terms::Standings;
 
 /// Version of the index format. Increase it when the fields, the tokenizer or the sort keys change: then the index is rebuilt.
-const VERSION: u32 = 4;
+const VERSION: u32 = 5;
 
 /// The results of a search.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -105,6 +105,16 @@ pub(crate) fn indexed(text: &str) -> Vec<String> {
     words
 }
 
+/// Returns the words with umlauts as German writes them without: `Müller` is also `mueller`.
+pub(crate) fn umlauts_spelt_out(text: &str) -> Vec<String> {
+    if text.is_ascii() {
+        return Vec::new();
+    }
+    let composed: String = text.to_lowercase().nfc().collect();
+    let with_umlauts = composed.split_whitespace().filter(|part| part.contains(['ä', 'ö', 'ü']));
+    with_umlauts.flat_map(|part| words(&part.replace('ä', "ae").replace('ö', "oe").replace('ü', "ue"))).collect()
+}
+
 fn tokens(text: &str) -> Vec<Token> {
     let folded = folded(text);
     let mut tokens = Tokens::default();

@@ -34,11 +34,20 @@ impl Writer {
     /// # Errors
     /// [`IndexError`] if the index can't be read or written.
     pub fn put(&mut self, document: &Document) -> Result<(), IndexError> {
-        // Deletes use memory until the next commit, so new books don't need one.
-        if !self.uncommitted.insert(document.id) || self.index.available(document.id)?.is_some() {
-            self.engine.delete_term(Term::from_field_u64(self.fields.id, document.id.0.into()));
-        }
+        self.remove(document.id)?;
         self.add(document)
+    }
+
+    /// Removes a book, if the index has it.
+    ///
+    /// # Errors
+    /// [`IndexError`] if the index can't be read.
+    pub fn remove(&mut self, id: ItemId) -> Result<(), IndexError> {
+        // Deletes use memory until the next commit, so new books don't need one.
+        if !self.uncommitted.insert(id) || self.index.available(id)?.is_some() {
+            self.engine.delete_term(Term::from_field_u64(self.fields.id, id.0.into()));
+        }
+        Ok(())
     }
 
     /// Adds a book that is not in the index yet, for building a new index.

@@ -14,6 +14,7 @@ fn book(id: u32, title: &str, authors: &str) -> Document {
         title: title.into(),
         authors: authors.into(),
         isbn: String::new(),
+        publisher: String::new(),
         topic: "novels".into(),
         language: "en".into(),
         price: Money::from_cents(1_000 + u64::from(id)).expect("a price"),
@@ -43,7 +44,7 @@ fn found(index: &Index, typed: &str) -> Vec<u32> {
     index.search(&ask(typed)).expect("answers").ids.into_iter().map(|id| id.0).collect()
 }
 
-const WORDS: [&str; 19] = [
+const WORDS: [&str; 20] = [
     "tolstoy",
     "tolstoi",
     "toltsoy",
@@ -58,6 +59,7 @@ const WORDS: [&str; 19] = [
     "1984",
     "o'brien",
     "brontë",
+    "wär",
     "&",
     "tołstoj",
     "Толстой",
@@ -73,13 +75,13 @@ prop_compose! {
 
 prop_compose! {
     fn document()(
-        id in 0_u32..40, title in text(4), authors in text(2), topic in prop::sample::select(&["war", "war / at sea", "war / at sea / alone", "sea", ""][..]),
+        id in 0_u32..40, title in text(4), authors in text(2), publisher in text(1), topic in prop::sample::select(&["war", "war / at sea", "war / at sea / alone", "sea", ""][..]),
         language in prop::sample::select(&["en", "fr", ""][..]), price in 0_u64..6, available: bool,
         year in prop::option::of(prop::sample::select(&[-800_i16, 1869, 1870][..])),
         isbn in prop::sample::select(&["", "978-0-14-143951-8", "0141439513", "9780804429573"][..]),
     ) -> Document {
         Document {
-            id: ItemId(id), title, authors, isbn: isbn.into(), topic: topic.into(), language: language.into(),
+            id: ItemId(id), title, authors, publisher, isbn: isbn.into(), topic: topic.into(), language: language.into(),
             price: Money::from_cents(price * 1_000 - price.min(1)).expect("a price"), available, year,
         }
     }
@@ -89,7 +91,7 @@ prop_compose! {
     fn typed()(
         words in prop::collection::vec(prop::sample::select(&[
             "tolstoy", "tolstio", "tols", "war", "-war", "\"the", "peace", "peac", "th", "978-0-14-143951-8", "9780141439519",
-            "ouvre", "猫", "und", "tolstoj", "толстои", "소설", "설책을", "소ㅅ", "\"war\"", "1985", "obrien", "bronté", "zzzz", "-", "", "sea",
+            "ouvre", "猫", "und", "tolstoj", "толстои", "소설", "설책을", "소ㅅ", "\"war\"", "1985", "obrien", "bronté", "waer", "zzzz", "-", "", "sea",
         ][..]), 0..4),
         end in prop::sample::select(&["", " ", "\"", "!"][..]),
     ) -> String {
@@ -487,4 +489,30 @@ fn damage_is_detected_in_every_file() {
         assert!(matches!(reopened(&path), Err(OpenIndexError::Damaged(_))), "{kind}");
     }
     assert!("x".parse::<Cursor>().is_err());
+}
+
+#[test]
+fn umlauts_are_found_in_each_spelling_and_books_by_their_publisher() {
+    let perfume = Document { publisher: "Diogenes".into(), ..book(1, "Das Parfum", "Patrick Süskind") };
+    let (index, _writer) =
+        index(&[perfume, book(2, "Atemschaukel", "Herta Mu\u{308}ller"), book(3, "Diogenes of Sinope", "")]);
+    for typed in ["Süskind", "suskind", "sueskind", "suesskind", "parfum diogenes"] {
+        assert_eq!(found(&index, typed), [1], "{typed}");
+    }
+    for typed in ["Müller", "muller", "mueller", "muel"] {
+        assert_eq!(found(&index, typed), [2], "{typed}");
+    }
+    assert_eq!(found(&index, "diogenes"), [3, 1], "a title ranks above a publisher");
+}
+
+#[test]
+fn a_removed_book_is_not_found_until_it_is_put_again() {
+    let books = [book(1, "Emma", ""), book(2, "Emma", "")];
+    let (index, mut writer) = index(&books);
+    writer.remove(ItemId(1)).expect("removes");
+    writer.commit("here").expect("commits");
+    assert_eq!((found(&index, "emma"), index.books()), (vec![2], 1));
+    writer.put(&books[0]).expect("puts");
+    writer.commit("here").expect("commits");
+    assert_eq!(found(&index, "emma"), [1, 2]);
 }

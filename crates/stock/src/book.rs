@@ -56,6 +56,11 @@ impl Book {
         !self.state.title.is_unset()
     }
 
+    /// Whether the book exists and is not archived.
+    pub fn is_offered(&self) -> bool {
+        self.exists() && !self.state.is_archived()
+    }
+
     /// The number of units that `actor` may sell, as far as known here.
     pub fn units_of(&self, actor: ActorId) -> u64 {
         self.accounts.get(&actor).map_or(0, Account::units)
@@ -133,6 +138,8 @@ impl Book {
         join(&mut self.state.cover, fields.cover, stamp);
         join(&mut self.state.sku, fields.sku, stamp);
         join(&mut self.state.tax_class, fields.tax_class, stamp);
+        join(&mut self.state.shelf, fields.shelf, stamp);
+        join(&mut self.state.archived, fields.archived, stamp);
         self.post(actor, seq, |_| ());
     }
 
@@ -164,6 +171,8 @@ impl Book {
             sku: had(&state.sku, fields.sku.is_some()),
             // A book whose class was never set has the default one.
             tax_class: fields.tax_class.is_some().then(|| state.tax_class.value.clone()),
+            shelf: had(&state.shelf, fields.shelf.is_some()),
+            archived: fields.archived.map(|_| state.is_archived()),
         }
     }
 }
@@ -190,6 +199,8 @@ impl Fields {
             cover: other(&state.cover.value, self.cover.as_ref()),
             sku: other(&state.sku.value, self.sku.as_ref()),
             tax_class: other(&state.tax_class.value, self.tax_class.as_ref()),
+            shelf: other(&state.shelf.value, self.shelf.as_ref()),
+            archived: self.archived.filter(|archived| *archived != state.is_archived()),
         }
     }
 

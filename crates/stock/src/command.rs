@@ -181,8 +181,16 @@ pub const MAX_LANGUAGE: usize = 35;
 pub const MAX_PUBLISHER: usize = 200;
 /// Maximum characters of the shop's own number of a book.
 pub const MAX_SKU: usize = 60;
+/// Maximum characters of the name of a shelf.
+pub const MAX_SHELF: usize = 40;
 /// Maximum bytes of a description. It limits how many books fit into one message.
 pub const MAX_DESCRIPTION: usize = 4000;
+
+/// Whether a row with these units brings an archived book back. Only copies do: a supplier's prices or descriptions say nothing
+/// about what the shop wants to offer.
+pub fn brings_back(units: Option<u64>) -> bool {
+    units.is_some_and(|units| units > 0)
+}
 
 impl NewBook {
     /// A book with its id and its number of units.
@@ -230,6 +238,7 @@ impl Fields {
         long("topic", self.topic.as_deref(), MAX_TOPIC)?;
         long("publisher", self.publisher.as_deref(), MAX_PUBLISHER)?;
         long("sku", self.sku.as_deref(), MAX_SKU)?;
+        long("shelf", self.shelf.as_deref(), MAX_SHELF)?;
         let bytes = self.description.as_ref().map_or(0, String::len);
         if bytes > MAX_DESCRIPTION {
             return Err(("description", format!("description has {bytes} bytes; at most {MAX_DESCRIPTION}")));
@@ -313,6 +322,12 @@ pub struct Shelved {
     /// The number of known books with another number of units for sale. They keep theirs.
     #[serde(default)]
     pub other_units: u64,
+    /// The number of archived books that are offered again.
+    #[serde(default)]
+    pub brought_back: u64,
+    /// The number of archived books that stay archived.
+    #[serde(default)]
+    pub still_archived: u64,
     /// Books that the shop does not have, and that lack a title or a price. They were not imported.
     #[serde(default)]
     pub incomplete: Vec<ItemId>,

@@ -237,6 +237,12 @@ pub struct Fields {
     /// The class by which a sale is taxed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub tax_class: Option<TaxClass>,
+    /// Where its copies stand in the shop; an empty text removes it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub shelf: Option<String>,
+    /// Whether the shop has stopped offering it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub archived: Option<bool>,
 }
 
 /// Distinguishes `null` from an omitted field.

@@ -95,10 +95,10 @@ impl Shelf {
         basket.lines().iter().filter_map(|line| self.book(line.item)).map(|book| book.state.clone()).collect()
     }
 
-    /// The lines at current prices; `None` if the shop does not have one of the books.
+    /// The lines at current prices; `None` if the shop does not offer one of the books.
     fn price(&self, basket: &Basket) -> Option<Vec<SoldLine>> {
         let lines = basket.lines().iter().map(|line| {
-            let book = self.book(line.item).filter(|book| book.exists())?;
+            let book = self.book(line.item).filter(|book| book.is_offered())?;
             Some(SoldLine { item: line.item, quantity: line.quantity, cost: book.state.cost.value })
         });
         lines.collect()
@@ -112,10 +112,10 @@ impl Shelf {
         lines.filter(|line| line.held < line.required).collect()
     }
 
-    /// Each line that no replica can sell, as far as known here.
+    /// Each line that no replica can sell, as far as known here. An archived book counts as one that the shop does not have.
     fn shortfalls(&self, basket: &Basket) -> Vec<Shortfall> {
         let short = |line: &Line| {
-            let book = self.book(line.item).filter(|book| book.exists());
+            let book = self.book(line.item).filter(|book| book.is_offered());
             let left = book.map(|book| book.accounts.values().map(Account::units).sum::<u64>());
             let shortfall = Shortfall { item: line.item, requested: line.quantity, left };
             left.is_none_or(|left| left < line.quantity.units().into()).then_some(shortfall)

@@ -41,8 +41,8 @@ pub struct ChangeRow {
     pub place: ChangePlace,
     /// The book that it is about, if it is about one.
     pub item: Option<ItemId>,
-    /// Whether it is in the list of all changes. The books of an import are in their own lists only, because one note reports
-    /// the import.
+    /// Whether it is in the list of all changes. The books of an import and the samples are in their own lists only, because
+    /// one note reports all of them.
     pub listed: bool,
 }
 
@@ -54,7 +54,8 @@ impl ChangeRow {
             Op::Note { item, .. } => *item,
             op => op.items().first().copied(),
         };
-        let listed = provenance.cause.way != ChangeKind::Import || matches!(op, Op::Note { .. });
+        let is_one_of_many = matches!(provenance.cause.way, ChangeKind::Import | ChangeKind::Samples);
+        let listed = !is_one_of_many || matches!(op, Op::Note { .. });
         Some(Self { place: ChangePlace { at_ms: provenance.at_ms, actor, seq }, item, listed })
     }
 }

@@ -51,6 +51,15 @@ pub struct Deletions {
     pub first: Vec<String>,
 }
 
+/// The archived books that a file names.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ArchivedBooks {
+    /// Those that are offered again, because the file has copies of them.
+    pub brought_back: u64,
+    /// Those that stay archived.
+    pub still_archived: u64,
+}
+
 /// A column of a file, for an operator who chooses which field it has.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct FileColumn {
@@ -80,6 +89,9 @@ pub struct Preview {
     /// Known books whose records the file deletes.
     #[serde(default)]
     pub deletions: Deletions,
+    /// Archived books.
+    #[serde(default)]
+    pub archived: ArchivedBooks,
 }
 
 /// The phase of an import.
@@ -162,6 +174,9 @@ pub struct Status {
     /// Known books whose records the imported part of the file deletes.
     #[serde(default)]
     pub deletions: Deletions,
+    /// Archived books in the imported part of the file.
+    #[serde(default)]
+    pub archived: ArchivedBooks,
     /// Notes about the file as a whole.
     #[serde(default)]
     pub notes: Vec<String>,

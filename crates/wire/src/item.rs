@@ -1,7 +1,7 @@
-//! Requests that add a book at a catalog, or change its price or stock.
+//! Requests that add, list or archive books at a catalog, or change their price or stock.
 
 use domain::tax::TaxClass;
-use domain::{ItemId, Money, OperatorName};
+use domain::{ItemId, ItemState, Money, OperatorName};
 use serde::{Deserialize, Serialize};
 
 /// The body of `PUT /item/{id}`: a new price or tax class, and a change of stock by a count or by a difference, not both.
@@ -60,6 +60,91 @@ pub struct AddedFields<'a> {
     pub topic: &'a str,
     /// The price.
     pub cost: Money,
+}
+
+/// Archives books, or brings them back. A repetition changes nothing.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct ArchiveRequest {
+    /// The books.
+    pub books: BookSelection,
+    /// Whether they are archived afterwards.
+    pub archived: bool,
+    /// The operator.
+    pub by: OperatorName,
+}
+
+/// The books of an [`ArchiveRequest`].
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum BookSelection {
+    /// These books, at most [`MAX_BOOKS`].
+    Ids(Vec<ItemId>),
+    /// The sample books that the shop has not made its own.
+    Samples,
+}
+
+/// Maximum books of a [`BookSelection`], and of a page of a [`BookListRequest`].
+pub const MAX_BOOKS: usize = 500;
+
+/// The numbers of sample books.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SampleCounts {
+    /// Those that are offered.
+    pub on_sale: u64,
+    /// Those that are archived.
+    pub archived: u64,
+}
+
+/// A part of the shop's books.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum BookFilter {
+    /// All that are not archived.
+    #[default]
+    OnSale,
+    /// Those of them without a copy for sale.
+    SoldOut,
+    /// The archived ones.
+    Archived,
+}
+
+/// A request for a page of the list that staff see.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct BookListRequest {
+    /// The words to search for; empty for all books.
+    pub query: String,
+    /// The part of the books.
+    pub filter: BookFilter,
+    /// The number of books before the page.
+    pub offset: u32,
+    /// Maximum books of the page.
+    pub limit: u32,
+}
+
+/// A page of the list, and the number of matching books for each filter.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct BookListPage {
+    /// The books of the page.
+    pub books: Vec<ItemState>,
+    /// The number of books that are not archived.
+    pub on_sale: u64,
+    /// The number of sold-out books; `None` while the search index is built.
+    pub sold_out: Option<u64>,
+    /// The number of archived books.
+    pub archived: u64,
+}
+
+impl BookListPage {
+    /// The number of books on all pages with this filter, if it is known.
+    pub fn total(&self, filter: BookFilter) -> Option<u64> {
+        match filter {
+            BookFilter::OnSale => Some(self.on_sale),
+            BookFilter::SoldOut => self.sold_out,
+            BookFilter::Archived => Some(self.archived),
+        }
+    }
 }
 
 #[cfg(test)]

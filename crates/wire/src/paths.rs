@@ -37,6 +37,14 @@ pub const TOPICS: &str = "/internal/topics";
 pub const IDS: &str = "/internal/ids";
 /// Lists the ranges of ids that have books.
 pub const ID_RANGES: &str = "/internal/ids/ranges";
+/// Returns the highest id of any book, archived or not.
+pub const LAST_ID: &str = "/internal/ids/last";
+/// Answers a [`BookListRequest`](crate::item::BookListRequest).
+pub const LIST_BOOKS: &str = "/internal/books/list";
+/// Takes an [`ArchiveRequest`](crate::item::ArchiveRequest), and returns the books that it has changed.
+pub const ARCHIVE_BOOKS: &str = "/internal/books/archive";
+/// Returns the [`SampleCounts`](crate::item::SampleCounts).
+pub const SAMPLES: &str = "/internal/books/samples";
 /// Lists the newest books.
 pub const NEWEST: &str = "/internal/newest";
 /// Lists the books that are related to one.

@@ -1,4 +1,6 @@
 //! The tables of books and their units.
+//!
+//! The row of an archived book has no topic. So the topics do not count it, and no list for customers contains it.
 
 use super::{covers, found_by};
 use domain::{ItemId, ItemState};
@@ -21,11 +23,11 @@ const SET_ACCOUNT: &str = "insert into stock (item, actor, seq, minted, burned, 
         sold = excluded.sold, got = excluded.got, gave = excluded.gave";
 const SET_GIVE: &str = "insert into give (item, giver, taker, cum) values (?1, ?2, ?3, ?4)
     on conflict (item, giver, taker) do update set cum = excluded.cum";
-const OF_TOPIC: &str = "select state from item where topic = ?1 and id > ?2 and words <> '' order by id limit ?3";
-const EVERY_TOPIC: &str = "select state from item where id > ?1 and words <> '' order by id limit ?2";
-const NEWEST: &str = "select state from item where words <> '' order by id desc limit ?1";
+const OF_TOPIC: &str = "select state from item where topic = ?1 and id > ?2 and topic <> '' order by id limit ?3";
+const EVERY_TOPIC: &str = "select state from item where id > ?1 and topic <> '' order by id limit ?2";
+const NEWEST: &str = "select state from item where topic <> '' order by id desc limit ?1";
 const FIND: &str = "select state from item
-    where id > ?2 and words <> '' and not exists (select 1 from json_each(?1) where instr(item.words, value) = 0)
+    where id > ?2 and topic <> '' and not exists (select 1 from json_each(?1) where instr(item.words, value) = 0)
     order by id limit ?3";
 const HELD: &str = "select cast(coalesce(sum(minted + got - gave - burned - sold), 0) as bigint) as units from stock
     where item > ?1 and item <= ?2 and actor = ?3";
@@ -120,7 +122,8 @@ pub(super) fn row(state: &ItemState) -> (u32, &str, String, String) {
         return (state.id.0, "", String::new(), json(state));
     }
     let words = format!("{} {}", state.title.value, state.authors.value).to_lowercase();
-    (state.id.0, &state.topic.value, words, json(state))
+    let topic = if state.is_archived() { "" } else { &state.topic.value };
+    (state.id.0, topic, words, json(state))
 }
 
 /// The states of these books as JSON, by id. Unknown books are omitted.
@@ -154,11 +157,15 @@ pub(crate) fn newest(from: &dyn Data, limit: u32) -> sql::Result<Vec<String>> {
 
 /// The states, as JSON, of books that have every word of `question` in their title or authors, by id.
 pub(crate) fn find(from: &dyn Data, question: &str, after: Option<ItemId>, limit: u32) -> sql::Result<Vec<String>> {
+    let after = after.map_or(-1, |id| i64::from(id.0));
+    texts(from, FIND, (words_as_json(question), after, limit))
+}
+
+/// The words of a question, for comparisons with the column `words`.
+pub(super) fn words_as_json(question: &str) -> String {
     // No title contains the character 0, and PostgreSQL does not read it from JSON.
     let question = question.replace('\0', " ").to_lowercase();
-    let words: Vec<&str> = question.split_whitespace().collect();
-    let after = after.map_or(-1, |id| i64::from(id.0));
-    texts(from, FIND, (json(&words), after, limit))
+    json(&question.split_whitespace().collect::<Vec<_>>())
 }
 
 /// The units that `actor` can sell of the books after `after` (or from the first on) up to `last`.

@@ -54,8 +54,8 @@ fn lowest_ids<K: Ord>(rows: Vec<(K, ItemId)>) -> BTreeMap<K, ItemId> {
 pub(crate) fn related(from: &dyn Data, book: &ItemState, named: &[ItemId], limit: u32) -> sql::Result<Vec<String>> {
     let author = book.author_names().next();
     let is_of_author = |state: &String| {
-        let other = serde_json::from_str::<ItemState>(state);
-        author.is_some() && other.is_ok_and(|other| other.id != book.id && other.author_names().next() == author)
+        let other = serde_json::from_str::<ItemState>(state).ok().filter(|other| !other.is_archived());
+        author.is_some() && other.is_some_and(|other| other.id != book.id && other.author_names().next() == author)
     };
     let mut found: Vec<String> = states(from, named)?.into_values().filter(is_of_author).take(limit as usize).collect();
     if book.topic.value.is_empty() {

@@ -1,19 +1,22 @@
 //! The ids of all books, for clients that list the whole shop range by range.
 //!
-//! Reads only `found_by`, which has one short row for each book with a title.
+//! Reads `found_by`, which has one short row for each book with a title. The index of topics tells which are archived.
 
 use domain::ItemId;
-use sql::{Data, all, only};
+use sql::{Data, all, first, only};
 
-const IDS: &str = "select item from found_by where item >= ?1 and item < ?2 order by item";
+const IDS: &str = "select item from found_by where item >= ?1 and item < ?2
+    and not exists (select 1 from item where topic = '' and id = found_by.item) order by found_by.item";
 const AFTER: &str = "select item from found_by where item > ?1 order by item limit ?2";
-const NEXT: &str = "select min(item) as item from found_by where item >= ?1";
+const NEXT: &str = "select item from found_by where item >= ?1
+    and not exists (select 1 from item where topic = '' and id = found_by.item) order by found_by.item limit 1";
+const LAST: &str = "select max(item) as item from found_by";
 
 /// Every statement. A test prepares them against the tables.
 #[cfg(test)]
-pub(super) const STATEMENTS: &[&str] = &[IDS, AFTER, NEXT];
+pub(super) const STATEMENTS: &[&str] = &[IDS, AFTER, NEXT, LAST];
 
-/// The ids of all books from `least` up to but not including `below`, in order.
+/// The ids of the offered books from `least` up to but not including `below`, in order.
 pub(crate) fn ids(from: &dyn Data, least: u64, below: u64) -> sql::Result<Vec<ItemId>> {
     let end = |id: u64| i64::try_from(id).unwrap_or(i64::MAX);
     all(from, IDS, (end(least), end(below)), |row| row.get("item").map(ItemId))
@@ -25,12 +28,18 @@ pub(crate) fn ids_after(from: &dyn Data, after: Option<ItemId>, most: usize) -> 
     all(from, AFTER, (after, i64::try_from(most).unwrap_or(i64::MAX)), |row| row.get("item").map(ItemId))
 }
 
-/// Divides all ids into ranges of `size`, and returns the numbers of the first `most` ranges that contain a book, from 0. Each
-/// range costs one index lookup, however many books it contains.
+/// The highest id of any book.
+pub(crate) fn last_id(from: &dyn Data) -> sql::Result<Option<ItemId>> {
+    let last: Option<u32> = only(from, LAST, (), |row| row.get("item"))?;
+    Ok(last.map(ItemId))
+}
+
+/// Divides all ids into ranges of `size`, and returns the numbers of the first `most` ranges that contain an offered book, from 0.
+/// Each range costs one index lookup, however many books it contains.
 pub(crate) fn ranges(from: &dyn Data, size: u32, most: usize) -> sql::Result<Vec<u32>> {
     let (mut found, mut least) = (Vec::new(), 0);
     while found.len() < most {
-        let next: Option<u32> = only(from, NEXT, [i64::try_from(least).unwrap_or(i64::MAX)], |row| row.get("item"))?;
+        let next: Option<u32> = first(from, NEXT, [i64::try_from(least).unwrap_or(i64::MAX)], |row| row.get("item"))?;
         let Some(id) = next else { break };
         let range = id / size;
         found.push(range);

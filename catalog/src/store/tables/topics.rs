@@ -19,7 +19,7 @@ pub(crate) fn topics(from: &dyn Data) -> sql::Result<Vec<TopicCount>> {
     all(from, TOPICS, (), |row| Ok(TopicCount { topic: row.get("name")?, titles: row.get("titles")? }))
 }
 
-/// The number of titles in the shop.
+/// The number of titles in the shop, without archived ones.
 pub(crate) fn titles(from: &dyn Data) -> sql::Result<u64> {
     only(from, TITLES, (), |row| row.get("titles"))
 }

@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use std::str::FromStr;
 
 /// The columns, in output order.
-pub(crate) const COLUMNS: [&str; 15] = [
+pub(crate) const COLUMNS: [&str; 16] = [
     "id",
     "title",
     "authors",
@@ -24,13 +24,14 @@ pub(crate) const COLUMNS: [&str; 15] = [
     "description",
     "sku",
     "tax_class",
+    "shelf",
 ];
 /// The column with the source of a cover. It is read but never written: backups contain the covers.
 pub(super) const COVER: &str = "cover";
 /// The columns by which a book is found again.
 const KEYS: [&str; 3] = ["id", "isbn", "sku"];
-/// The columns that an export may lack: units are written on request, and earlier versions had no tax classes.
-const OPTIONAL_IN_EXPORTS: [&str; 2] = ["units", "tax_class"];
+/// The columns that an export may lack: units are written on request, and earlier versions had no tax classes or shelves.
+const OPTIONAL_IN_EXPORTS: [&str; 3] = ["units", "tax_class", "shelf"];
 
 /// Maps our column names to those of the file, `title=Titel,price=Preis`, or names the system that wrote the file: `shopify`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

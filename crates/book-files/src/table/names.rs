@@ -4,7 +4,7 @@ use super::columns::{COLUMNS, COVER};
 
 /// The names, by our column, in lower case and without anything but letters and digits. Of several columns, the first name
 /// here counts.
-const NAMES: [(&str, &[&str]); 15] = [
+const NAMES: [(&str, &[&str]); 16] = [
     (
         "isbn",
         &[
@@ -179,6 +179,7 @@ const NAMES: [(&str, &[&str]); 15] = [
             "ustklasse",
         ],
     ),
+    ("shelf", &["shelflocation", "shelfmark", "binlocation", "regal", "regalfach", "lagerplatz", "lagerort"]),
     ("cover", &["coverurl", "coverimage", "imageurl", "image", "bild", "coverbild"]),
 ];
 

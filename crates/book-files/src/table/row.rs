@@ -8,7 +8,7 @@ use crate::{FiledBook, Found, MAX_PLACE, Wrong, markup, source, values};
 use domain::{Isbn, ItemId, Money, NotValid, topic};
 use std::sync::LazyLock;
 use stock::Fields;
-use stock::command::{MAX_PUBLISHER, MAX_SKU, MAX_TITLE, MAX_TOPIC};
+use stock::command::{MAX_PUBLISHER, MAX_SHELF, MAX_SKU, MAX_TITLE, MAX_TOPIC};
 
 /// The order of day and month in a file. Finding it reads the whole file, so that waits until a date needs it.
 pub(crate) type LazyOrder = LazyLock<Option<DateOrder>, Box<dyn FnOnce() -> Option<DateOrder> + Send>>;
@@ -65,7 +65,9 @@ impl<'a> Row<'a> {
             description: self.optional("description", optional::description),
             sku,
             tax_class: self.optional("tax_class", optional::tax_class),
+            shelf: self.shelf(),
             cover: None,
+            archived: None,
         };
         let cover = self.optional("cover", |text| optional::short(text, MAX_PLACE));
         Ok(FiledBook { id, fields, units: self.units()?, cover, ..FiledBook::default() })
@@ -123,6 +125,14 @@ impl<'a> Row<'a> {
             }
             _ => Ok(Some(title)),
         }
+    }
+
+    /// Parses the shelf. An empty field of a form removes it.
+    fn shelf(&mut self) -> Option<String> {
+        if self.layout.is_typed && self.columns.has("shelf") && self.get("shelf").is_empty() {
+            return Some(String::new());
+        }
+        self.optional("shelf", |text| optional::short(text, MAX_SHELF))
     }
 
     fn price(&mut self) -> Result<Option<Money>, Wrong> {

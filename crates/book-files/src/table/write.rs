@@ -88,6 +88,7 @@ pub(crate) fn cell(book: &FiledBook, column: &str) -> String {
         "description" => text(&fields.description),
         "sku" => text(&fields.sku),
         "tax_class" => any(fields.tax_class.as_ref()),
+        "shelf" => text(&fields.shelf),
         _ => String::new(),
     }
 }

@@ -34,7 +34,9 @@ macro_rules! with_registers {
             description,
             cover,
             sku,
-            tax_class
+            tax_class,
+            shelf,
+            archived
         )
     };
 }
@@ -71,7 +73,7 @@ impl ItemState {
 impl Serialize for ItemState {
     fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
         let common = self.common_stamp();
-        let mut state = to.serialize_struct("ItemState", 17)?;
+        let mut state = to.serialize_struct("ItemState", 19)?;
         state.serialize_field("id", &self.id)?;
         state.serialize_field("t", &common)?;
         macro_rules! fields {
@@ -168,6 +170,10 @@ struct Read {
     sku: Field<String>,
     #[serde(default)]
     tax_class: Field<TaxClass>,
+    #[serde(default)]
+    shelf: Field<String>,
+    #[serde(default)]
+    archived: Field<bool>,
     parts: BTreeMap<ActorId, Part>,
 }
 

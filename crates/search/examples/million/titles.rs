@@ -77,6 +77,7 @@ impl Shop {
             title: self.text(true, title_words),
             authors: self.text(false, 2),
             isbn: format!("978{:010}", self.random.random_range(0..10_000_000_000_u64)),
+            publisher: String::new(),
             topic: format!("topic{}", topic * topic / 60),
             language: ["en", "en", "en", "fr", "de", "es"][self.random.random_range(0..6)].into(),
             price: Money::from_cents(self.random.random_range(100..9_000)).unwrap_or_default(),

@@ -1,7 +1,7 @@
 //! Imports of books in a batch: new books, and changed fields.
 
 use super::{Batch, opening_reference};
-use crate::command::{NewBook, Shelved, UNSORTED};
+use crate::command::{NewBook, Shelved, UNSORTED, brings_back};
 use crate::{Adjusted, Book, Op};
 use journal::EntryWriter;
 
@@ -27,6 +27,14 @@ impl Batch {
             }
             if !exists {
                 fields.topic.get_or_insert_with(|| UNSORTED.into());
+            }
+            if there.is_some_and(|book| book.state.is_archived()) {
+                if brings_back(units) {
+                    fields.archived = Some(false);
+                    shelved.brought_back += 1;
+                } else {
+                    shelved.still_archived += 1;
+                }
             }
             // A known book can't fail here, and a new one has a title.
             let ops = match self.shelf.set(id, &fields, self.now_ms) {

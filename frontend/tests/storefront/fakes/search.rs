@@ -14,6 +14,7 @@ fn document(state: &ItemState) -> Document {
         title: state.title.value.clone(),
         authors: state.authors.value.clone(),
         isbn: state.isbn.value.map(|isbn| isbn.to_string()).unwrap_or_default(),
+        publisher: state.publisher.value.clone(),
         topic: state.topic.value.clone(),
         language: state.language.value.clone(),
         price: state.cost.value,

@@ -1,0 +1,55 @@
+//! Archives books and brings them back, and counts the samples.
+
+use super::AppState;
+use crate::samples;
+use actix_web::web::{Data, Json};
+use domain::{Cause, ChangeKind, ItemId, ItemState, Problem};
+use futures::future::try_join_all;
+use serve::{Insider, Operator, Refusal, input};
+use stock::Fields;
+use stock::command::Command;
+use wire::item::{ArchiveRequest, BookSelection, MAX_BOOKS, SampleCounts};
+
+/// Changes the books that are not as requested yet, and returns their new states. Unknown books are ignored.
+pub(super) async fn archive(
+    _: Operator,
+    app: Data<AppState>,
+    request: input::Json<ArchiveRequest>,
+) -> Result<Json<Vec<ItemState>>, Refusal> {
+    let ArchiveRequest { books, archived, by } = request.0;
+    // Another catalog may have changed one of the books a moment ago.
+    app.seller.read_all_journals(true).await.map_err(Refusal)?;
+    let (states, way) = match &books {
+        BookSelection::Ids(ids) if ids.len() > MAX_BOOKS => {
+            return Err(Refusal(Problem::invalid("books", format!("a request has at most {MAX_BOOKS} books"))));
+        }
+        BookSelection::Ids(ids) => (read(&app, ids.clone()).await?, ChangeKind::Edit),
+        BookSelection::Samples => (samples::load(&app.store).await?, ChangeKind::Samples),
+    };
+    let ids: Vec<ItemId> = states.iter().filter(|book| book.is_archived() != archived).map(|book| book.id).collect();
+    let fields = Fields { archived: Some(archived), ..Fields::default() };
+    let mut commands: Vec<Command> =
+        ids.iter().map(|item| Command::Set { item: *item, fields: fields.clone() }).collect();
+    if books == BookSelection::Samples && !ids.is_empty() {
+        let text = if archived {
+            format!("Sample books archived: {}.", ids.len())
+        } else {
+            format!("Sample books brought back: {}.", ids.len())
+        };
+        commands.extend(text.try_into().ok().map(|text| Command::Note { item: None, text }));
+    }
+    let cause = Cause { by, way };
+    try_join_all(commands.into_iter().map(|command| app.peers.replica.execute(command.caused(cause.clone())))).await?;
+    Ok(Json(read(&app, ids).await?))
+}
+
+async fn read(app: &AppState, ids: Vec<ItemId>) -> Result<Vec<ItemState>, Refusal> {
+    Ok(app.store.states(ids).await?.values().filter_map(|state| serde_json::from_str(state).ok()).collect())
+}
+
+/// Counts the sample books.
+pub(super) async fn count_samples(_: Insider, app: Data<AppState>) -> Result<Json<SampleCounts>, Refusal> {
+    let (archived, on_sale): (Vec<_>, Vec<_>) =
+        samples::load(&app.store).await?.into_iter().partition(ItemState::is_archived);
+    Ok(Json(SampleCounts { on_sale: on_sale.len() as u64, archived: archived.len() as u64 }))
+}

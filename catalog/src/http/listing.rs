@@ -1,0 +1,52 @@
+//! The list of books that staff see: numbered pages, and a total for each filter.
+//!
+//! Words and sold-out books need the search index. All else comes from the tables, and shows a change at once.
+
+use super::AppState;
+use actix_web::web::{Data, Json};
+use domain::ItemState;
+use search::IndexRequest;
+use serve::{Insider, Refusal, input};
+use wire::item::{BookFilter, BookListPage, BookListRequest, MAX_BOOKS};
+use wire::search::SearchRequest;
+
+/// Returns one page.
+pub(super) async fn list(
+    _: Insider,
+    app: Data<AppState>,
+    request: input::Json<BookListRequest>,
+) -> Result<Json<BookListPage>, Refusal> {
+    let BookListRequest { query, filter, offset, limit } = request.0;
+    let limit = limit.min(u32::try_from(MAX_BOOKS).unwrap_or(u32::MAX));
+    let is_from_index = match filter {
+        BookFilter::OnSale => !query.is_empty(),
+        BookFilter::SoldOut => true,
+        BookFilter::Archived => false,
+    };
+    let available = (filter == BookFilter::SoldOut).then_some(false);
+    let search = SearchRequest { q: query.clone(), available, limit: 1, ..SearchRequest::default() };
+    let search = IndexRequest::try_from(&search).map_err(Refusal)?;
+    let (hits, states) = if is_from_index {
+        let hits = app.finder.page(search, offset as usize, limit as usize).await.map_err(Refusal)?;
+        let mut states = app.store.states(hits.ids.clone()).await?;
+        let states = hits.ids.iter().filter_map(|id| states.remove(id)).collect();
+        (Some(hits), states)
+    } else if filter == BookFilter::Archived {
+        (app.finder.page(search, 0, 0).await.ok(), app.store.archived(query.clone(), offset, limit).await?)
+    } else {
+        (app.finder.page(search, 0, 0).await.ok(), app.store.offered(offset, limit).await?)
+    };
+    let on_sale = match &hits {
+        _ if query.is_empty() => app.store.titles().await?,
+        Some(hits) => hits.unfiltered,
+        None => 0,
+    };
+    let books = states.iter().filter_map(|state| serde_json::from_str::<ItemState>(state).ok());
+    Ok(Json(BookListPage {
+        // The index has an archived book for another moment.
+        books: books.filter(|book| book.is_archived() == (filter == BookFilter::Archived)).collect(),
+        on_sale,
+        sold_out: hits.map(|hits| hits.facets.sold_out),
+        archived: app.store.count_archived(query).await?,
+    }))
+}
