@@ -11,7 +11,7 @@ use serve::Caller;
 use serve::command_line::{Fatal, ReplicaConfig};
 use std::path::Path;
 use tokio::signal::ctrl_c;
-use wire::import::{Deletions, Preview};
+use wire::import::{ArchivedBooks, Deletions, Preview};
 
 /// Maximum bad rows that are printed, and maximum omitted fields. The others are only counted.
 const MAX_SHOWN: usize = 50;
@@ -115,6 +115,7 @@ pub(crate) async fn import(
         println!("{note}");
     }
     list_deletions(&tally.deletions);
+    list_archived(tally.archived);
     checked.list(file);
     list_rest(file, tally);
     let without = covers.map_or(0, Covers::done);
@@ -165,6 +166,16 @@ fn list_deletions(Deletions { number, first }: &Deletions) {
     }
 }
 
+/// Prints what becomes of the archived books in the file.
+fn list_archived(ArchivedBooks { brought_back, still_archived }: ArchivedBooks) {
+    if brought_back > 0 {
+        println!("Archived books that come back, because the file has copies of them: {brought_back}");
+    }
+    if still_archived > 0 {
+        println!("Archived books that stay archived, because the file has no copies of them: {still_archived}");
+    }
+}
+
 /// Prints what an import of the file would do.
 async fn preview(
     checked: &Checked,
@@ -187,7 +198,7 @@ async fn preview(
                 progress.add(part.len() as u64);
             }
             progress.done();
-            let Preview { new, changed, recounted, unusable, retitled, titles, deletions } = &preview;
+            let Preview { new, changed, recounted, unusable, retitled, titles, deletions, archived } = &preview;
             println!(
                 "{new} books are new, {changed} known ones would change, {recounted} have other units in the file."
             );
@@ -203,6 +214,7 @@ async fn preview(
                 }
             }
             list_deletions(deletions);
+            list_archived(*archived);
         }
     }
     checked.list(file);

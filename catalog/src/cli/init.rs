@@ -59,7 +59,8 @@ pub(crate) async fn init(config: &ReplicaConfig, seed: Option<&Path>) -> Result<
 /// call.
 fn read(seed: Option<&Path>, shop_currency: Option<String>) -> Result<Vec<NewBook>, Fatal> {
     let Some(path) = seed else {
-        let books = Books::read(samples::FILE, &ReadOptions::default()).map_err(|bad| Fatal::Failed(bad.to_string()))?;
+        let books =
+            Books::read(samples::FILE, &ReadOptions::default()).map_err(|bad| Fatal::Failed(bad.to_string()))?;
         let mut books = numbered(books, Fatal::Failed)?;
         let currency = shop_currency.unwrap_or_default();
         for book in &mut books {

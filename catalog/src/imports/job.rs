@@ -53,7 +53,7 @@ fn reading(options: &ImportOptions) -> Result<ReadOptions, (&'static str, String
         price,
         currency,
         shop_currency: None,
-        country: None,
+        country: book_files::country(&options.country).ok(),
         today,
         with_stock: false,
     })

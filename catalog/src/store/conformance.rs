@@ -73,6 +73,7 @@ fn ids(states: &[String]) -> Vec<u32> {
 
 on_each_engine! {
     books_are_found_by_id_isbn_topic_and_words,
+    an_archived_book_leaves_the_lists_and_is_not_sold_until_it_is_back,
     the_last_copy_is_sold_once_and_stays_sold_after_a_restart,
     a_cancelled_order_returns_its_units_and_is_a_change_of_the_book,
     a_change_is_listed_with_its_cause_and_the_old_value,
@@ -96,6 +97,46 @@ async fn books_are_found_by_id_isbn_topic_and_words(engine: Engine) {
     assert_eq!(store.ids(2, 10).await.expect("read"), [ItemId(2), ItemId(9)]);
     assert_eq!(store.titles().await.expect("read"), 3);
     assert_eq!(store.topics().await.expect("read").len(), 3);
+    catalog.close().await;
+}
+
+async fn an_archived_book_leaves_the_lists_and_is_not_sold_until_it_is_back(engine: Engine) {
+    let directory = tempfile::tempdir().expect("a directory");
+    let catalog = open(&engine, directory.path());
+    catalog.add(1, "Emma", "fiction", 5).await;
+    catalog.add(2, "Ulysses", "fiction / irish", 5).await;
+    let archive = async |archived| {
+        let fields = Fields { archived: Some(archived), ..Fields::default() };
+        catalog.ask(Command::Set { item: ItemId(2), fields }).await.adjusted().expect("changed");
+    };
+    let sold = catalog.buy(10, 2).await.sold().expect("sold");
+    archive(true).await;
+    let store = &catalog.store;
+    for list in [
+        store.books_after(None, None, 9).await,
+        store.books_below("fiction".into(), None, 9).await,
+        store.newest(9).await,
+        store.find(String::new(), None, 9).await,
+        store.offered(0, 9).await,
+    ] {
+        assert_eq!(ids(&list.expect("read")), [1]);
+    }
+    assert_eq!(store.books_after(Some(String::new()), None, 9).await.expect("read"), [""; 0]);
+    assert_eq!(store.ids(0, 10).await.expect("read"), [ItemId(1)]);
+    assert_eq!(store.id_ranges(2, 9).await.expect("read"), [0]);
+    assert_eq!((store.titles().await.expect("read"), store.topics().await.expect("read").len()), (1, 1));
+    assert_eq!(ids(&store.archived("ULYS".into(), 0, 9).await.expect("read")), [2]);
+    assert_eq!(store.count_archived(String::new()).await.expect("read"), 1);
+    assert_eq!(store.count_archived("emma".into()).await.expect("read"), 0);
+    assert_eq!(store.last_id().await.expect("read"), Some(ItemId(2)));
+    assert!(catalog.buy(11, 2).await.sold().is_err());
+    assert_eq!(catalog.buy(10, 2).await.sold().expect("the same sale").at, sold.at);
+
+    archive(false).await;
+    assert_eq!(ids(&store.offered(0, 9).await.expect("read")), [2, 1]);
+    assert_eq!(ids(&store.offered(1, 9).await.expect("read")), [1]);
+    assert!(catalog.buy(11, 2).await.sold().is_ok());
+    assert_eq!(catalog.units(2).await, 3);
     catalog.close().await;
 }
 

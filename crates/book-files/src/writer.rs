@@ -84,7 +84,7 @@ fn csv_cell(book: &FiledBook, column: &str) -> String {
     text
 }
 
-/// The columns of a file without ids, SKUs and tax classes.
+/// The columns of a file without ids, SKUs, tax classes and shelves.
 fn columns() -> [&'static str; COLUMNS.len() - 4] {
     std::array::from_fn(|place| COLUMNS[place + 1])
 }

@@ -24,6 +24,9 @@ pub struct ImportOptions {
     pub map: String,
     /// The currency of the prices to take from an ONIX file (ISO 4217); empty if it has one currency.
     pub currency: String,
+    /// The country whose prices to take from an ONIX file (ISO 3166); empty for that of the catalog's environment.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub country: String,
     /// Only check the file.
     pub check_only: bool,
     /// Import the valid rows of a file that has invalid ones.

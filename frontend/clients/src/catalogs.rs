@@ -3,6 +3,7 @@
 //! Each request has a timeout, and a retry costs a part of the retry budget, so that callers do not keep an overloaded tier
 //! down. `shop::browse` interprets and caches the answers.
 
+mod archive;
 mod covers;
 pub mod importing;
 mod record;

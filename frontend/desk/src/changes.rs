@@ -207,7 +207,7 @@ fn order(number: Option<OrderNumber>) -> String {
 /// Describes how a change was made; empty for an ordinary change.
 fn way(way: ChangeKind) -> &'static str {
     match way {
-        ChangeKind::Edit | ChangeKind::Order | ChangeKind::Other => "",
+        ChangeKind::Edit | ChangeKind::Samples | ChangeKind::Order | ChangeKind::Other => "",
         ChangeKind::StockTake => "Counted",
         ChangeKind::Import => "Import",
         ChangeKind::Retirement => "Retired",
@@ -274,6 +274,7 @@ fn machine_way(way: ChangeKind) -> &'static str {
         ChangeKind::Edit => "edit",
         ChangeKind::StockTake => "stock-take",
         ChangeKind::Import => "import",
+        ChangeKind::Samples => "samples",
         ChangeKind::Order => "order",
         ChangeKind::Retirement => "retirement",
         ChangeKind::Other => "other",

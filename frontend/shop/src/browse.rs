@@ -14,7 +14,7 @@ use crate::session::Seen;
 use clients::cache::{Age, BookList, BookUpdate, Cache, Flight, ListKey, SingleFlight};
 use clients::catalogs::{Catalogs, CatalogsError};
 use domain::item::TopicCount;
-use domain::{ItemId, ItemState, Problem};
+use domain::{ItemId, ItemState, Problem, ProblemKind};
 use futures::StreamExt as _;
 use journal::Hash;
 use std::future::Future;
@@ -126,7 +126,20 @@ impl Browse {
         Ok(self.0.catalogs.ids(from, below).await?)
     }
 
-    /// Returns a book.
+    /// Returns a book that customers may see and buy.
+    ///
+    /// # Errors
+    /// As [`Self::book`], or 404 if it is archived.
+    pub async fn offered_book(&self, item: ItemId, seen: &Seen) -> Result<Found<Arc<Book>>, Problem> {
+        let found = self.book(item, seen).await?;
+        if found.value.state().is_archived() {
+            let detail = format!("Item with id {item} is no longer sold.");
+            return Err(Problem::definite(404, ProblemKind::NoLongerSold, detail));
+        }
+        Ok(found)
+    }
+
+    /// Returns a book, also an archived one.
     ///
     /// # Errors
     /// [`BrowseError`].

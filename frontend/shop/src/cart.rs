@@ -22,7 +22,7 @@ pub use checkout::{CartPurchase, CheckoutError, basket_problem};
 pub use merge::{CartMerge, MergedTitle};
 pub use snapshot::CartSnapshot;
 
-use crate::browse::{Browse, BrowseError};
+use crate::browse::Browse;
 use crate::checkout::Checkout;
 use crate::session::{Seen, Session};
 use clients::objects::{Author, Objects, ObjectsError, counters, empty_map};
@@ -193,7 +193,7 @@ impl Carts {
     /// # Errors
     /// [`CartError`], also if the book is sold out as far as the catalogs know.
     pub async fn add(&self, buyer: &Buyer, item: ItemId, quantity: Quantity, seen: &Seen) -> Result<Cart, CartError> {
-        let book = self.browse.book(item, seen).await.map_err(|error: BrowseError| CartError::Book(error.into()))?;
+        let book = self.browse.offered_book(item, seen).await.map_err(CartError::Book)?;
         let state = book.value.state();
         if state.count() == 0 {
             let message = format!("No unit of item {item} is left.");
@@ -293,7 +293,10 @@ impl Carts {
     async fn shown(&self, object: &Object, seen: &Seen) -> Cart {
         let Object::Counters(cart) = object else { return Cart { lines: Vec::new() } };
         let line = |(item, count): (ItemId, i64)| async move {
-            let book = self.browse.book(item, seen).await.ok().map(|found| Book::from(found.value.state()));
+            let book = self.browse.book(item, seen).await.ok().map(|found| {
+                let book = Book::from(found.value.state());
+                if found.value.state().is_archived() { Book { available: 0, ..book } } else { book }
+            });
             let put_in_at_cents = cart.field(&item.to_string(), PRICE_CENTS).and_then(|cents| cents.parse().ok());
             CartLine { item, quantity: count.unsigned_abs(), put_in_at_cents, book }
         };

@@ -42,9 +42,12 @@ impl Imports {
         self.catalogs.begin_upload(options).await
     }
 
-    /// Returns the imports that the ready catalogs remember, each with the catalog's name, newest first.
+    /// Returns the imports that the ready catalogs remember, each with the catalog's name, newest first. Typed books
+    /// are omitted.
     pub async fn list(&self) -> Vec<(String, Status)> {
-        self.catalogs.imports().await
+        let mut imports = self.catalogs.imports().await;
+        imports.retain(|(_, status)| !status.options.is_typed);
+        imports
     }
 
     /// Returns the progress of an import.
@@ -69,8 +72,7 @@ impl Imports {
 
     /// Imports a CSV file with one book that staff have typed, and waits for the result.
     pub async fn import_book(&self, file: &str, by: &OperatorName) -> Result<BookImport, Problem> {
-        let options =
-            ImportOptions { name: "book-form.csv".into(), by: by.clone(), is_typed: true, ..ImportOptions::default() };
+        let options = ImportOptions { by: by.clone(), is_typed: true, ..ImportOptions::default() };
         let mut upload = self.begin_upload(&options).await?;
         upload.send(file.as_bytes()).await?;
         upload.end().await?;

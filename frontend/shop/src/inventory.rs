@@ -1,4 +1,6 @@
-//! [`Inventory`]: staff change the prices, stock and covers of books.
+//! [`Inventory`]: staff change the prices, stock and covers of books, and archive them.
+
+mod archive;
 
 pub use clients::catalogs::stocking::NewBook;
 
@@ -9,7 +11,7 @@ use clients::cache::{BookUpdate, Cache};
 use clients::catalogs::Catalogs;
 use cluster::Member;
 use domain::{IdempotencyKey, Isbn, ItemId, ItemState, Money, OperatorName, Problem, ProblemKind};
-use std::sync::Arc;
+use std::sync::{Arc, Mutex};
 use std::time::Instant;
 use wire::count::{BookCount, CountOutcome, ShelfStock};
 
@@ -21,6 +23,8 @@ pub struct Inventory {
     catalogs: Arc<Catalogs>,
     cache: Arc<Cache>,
     browse: Browse,
+    /// The number of samples on sale, and when it was requested.
+    samples: Arc<Mutex<Option<(u64, Instant)>>>,
 }
 
 /// The copies of a book that one holder has.
@@ -48,7 +52,7 @@ pub enum HolderState {
 impl Inventory {
     /// Creates the inventory of these catalogs.
     pub(crate) fn new(catalogs: Arc<Catalogs>, cache: Arc<Cache>, browse: Browse) -> Self {
-        Self { catalogs, cache, browse }
+        Self { catalogs, cache, browse, samples: Arc::default() }
     }
 
     /// Adds a book under an id that no other book has.

@@ -241,6 +241,7 @@ pub(crate) fn catalog(name: &str, world: &Data<World>) -> impl Fn(&mut ServiceCo
             .route("/internal/items/read", web::post().to(read))
             .route("/internal/topics", web::get().to(topics))
             .route("/internal/books", web::get().to(books))
+            .route("/internal/books/samples", web::get().to(samples))
             .route("/internal/newest", web::get().to(newest))
             .route("/internal/related", web::get().to(related))
             .route("/internal/items/{id}/holders", web::get().to(holders))
@@ -255,6 +256,11 @@ async fn read(replica: Data<Replica>, _: Insider, ids: Json<Vec<ItemId>>) -> Htt
     replica.world.reads.lock().expect("no panic").extend(reads);
     let books = replica.world.shown(&replica.name);
     replica.answer(json(&ids.iter().map(|id| books.get(id)).collect::<Vec<_>>())).await
+}
+
+/// A fake shop is one that somebody tries out.
+async fn samples(replica: Data<Replica>, _: Insider) -> HttpResponse {
+    replica.answer(json(&wire::item::SampleCounts { on_sale: 4, archived: 0 })).await
 }
 
 async fn topics(replica: Data<Replica>, _: Insider) -> HttpResponse {

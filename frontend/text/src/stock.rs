@@ -1,6 +1,7 @@
 //! The stock of a book in words.
 
 use crate::Texts;
+use domain::ItemState;
 
 /// Minimum units of a book that is shown as in stock, without their number.
 const MIN_IN_STOCK: u64 = 4;
@@ -18,6 +19,8 @@ pub enum StockWords {
     InStock,
     /// All units that are left are at replicas that do not answer.
     HeldElsewhere,
+    /// The shop no longer sells the book.
+    Archived,
 }
 
 impl StockWords {
@@ -31,9 +34,14 @@ impl StockWords {
         }
     }
 
+    /// Returns the wording for a book, which may be archived.
+    pub fn from_book(book: &ItemState) -> Self {
+        if book.is_archived() { Self::Archived } else { Self::from_units(book.count()) }
+    }
+
     /// Whether a customer can buy the book.
     pub fn can_buy(&self) -> bool {
-        !matches!(self, Self::SoldOut)
+        !matches!(self, Self::SoldOut | Self::Archived)
     }
 
     /// Whether only replicas that do not answer have units.
@@ -44,7 +52,7 @@ impl StockWords {
     /// Returns the name of the CSS class: `out`, `last`, `few`, `in` or `held`.
     pub fn style(&self) -> &'static str {
         match self {
-            Self::SoldOut => "out",
+            Self::SoldOut | Self::Archived => "out",
             Self::LastCopy => "last",
             Self::Few(_) => "few",
             Self::InStock => "in",
@@ -58,6 +66,7 @@ impl Texts {
     pub fn stock_label(self, stock: &StockWords) -> String {
         match stock {
             StockWords::SoldOut => self.book().sold_out().into(),
+            StockWords::Archived => self.book().archived().into(),
             StockWords::LastCopy => self.book().last_copy().into(),
             StockWords::Few(left) => self.book().few_left(left),
             StockWords::InStock => self.book().in_stock().into(),

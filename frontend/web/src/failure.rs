@@ -202,6 +202,7 @@ fn failure_text(texts: Texts, status: StatusCode, kind: &ProblemKind) -> Failure
         (404, ProblemKind::NoCarts | ProblemKind::NoAccounts) => failures.no_carts(),
         (404, ProblemKind::NoSuchOrder) => failures.order_not_found(),
         (404, ProblemKind::NoSuchList) => failures.list_not_found(),
+        (404, ProblemKind::NoLongerSold) => failures.no_longer_sold(),
         (404, _) => failures.page_not_found(),
         (405, _) => failures.method_not_allowed(),
         (410, _) => failures.gone(),

@@ -254,6 +254,19 @@ fn a_tax_class_is_a_name_and_an_empty_cell_changes_nothing() {
 }
 
 #[test]
+fn an_empty_shelf_changes_nothing_in_a_file_and_is_removed_by_a_form() {
+    let shelves = |read: Read| read.books.into_iter().map(|book| book.fields.shelf).collect::<Vec<_>>();
+    for column in ["shelf", "Regal", "Bin location"] {
+        let read = read_as(&format!("sku,{column}\n1,B 12\n2,\n3,{}\n", "x".repeat(41)), "");
+        assert_eq!(read.lost.len(), 1, "{:?}", read.lost);
+        assert_eq!(shelves(read), [Some("B 12".to_owned()), None, None], "{column}");
+    }
+    let typed = ReadOptions { is_typed: true, ..ReadOptions::default() };
+    assert_eq!(shelves(read_with("id,title,shelf\n1,Emma,\"\"\n", &typed)), [Some(String::new())]);
+    assert_eq!(shelves(read_with("id,title\n1,Emma\n", &typed)), [None]);
+}
+
+#[test]
 fn a_price_with_decimals_is_a_bad_row_in_a_shop_with_yen() {
     let reading = ReadOptions { shop_currency: Some("JPY".into()), ..ReadOptions::default() };
     let Read { books, bad, .. } = read_with("sku,title,price\n1,A,1234\n2,B,1234.56\n3,C,1234.00\n", &reading);
@@ -277,6 +290,7 @@ fn an_export_is_read_back_unchanged_and_is_safe_in_a_spreadsheet() {
     state.format.value = Some(Format::SheetMusic);
     state.description.value = "@One.\n\nTwo.".into();
     state.sku.value = "A-17".into();
+    state.shelf.value = "Window 2".into();
     state.tax_class.value = "standard".parse().expect("a class");
     state.cost.value = Money::from_cents(1250).expect("a price");
     for semicolons in [false, true] {

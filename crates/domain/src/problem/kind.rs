@@ -124,6 +124,8 @@ problem_kinds! {
     // Books and stock.
     /// The shop has no book with this id.
     NoSuchItem = "no-such-item",
+    /// The book is archived.
+    NoLongerSold = "no-longer-sold",
     /// The shop has no book with this title.
     NoSuchTitle = "no-such-title",
     /// The shop has no books under this topic.

@@ -1,7 +1,7 @@
 //! Property tests of the invariants of the stock protocol, over random histories of two and three replicas.
 //!
-//! Replicas sell, adjust, request units from each other, and read each other's journals late, in part, or not at all. After
-//! every step, the invariants are computed from the union of the journals, not from the state of any replica.
+//! Replicas sell, adjust, archive, request units from each other, and read each other's journals late, in part, or not at all.
+//! After every step, the invariants are computed from the union of the journals, not from the state of any replica.
 
 use domain::fulfilment::Remainder;
 use domain::sale::{Basket, Line, Purchase, Refused, Sale};
@@ -19,6 +19,7 @@ enum StockStep {
     Adjust { at: usize, item: u8, delta: i64, reference: u8 },
     Advance { at: usize, order: u8, to: usize },
     CancelLine { at: usize, order: u8, item: u8, remaining: u32 },
+    Describe { at: usize, item: u8, archived: bool, shelf: u8, clock_ms: u64 },
     Read { from: usize, to: usize, most: usize },
 }
 
@@ -33,6 +34,8 @@ fn steps() -> impl Strategy<Value = Vec<StockStep>> {
         2 => (0_usize..3, 0_u8..12, 1_usize..4).prop_map(|(at, order, to)| StockStep::Advance { at, order, to }),
         5 => (0_usize..3, 0_u8..12, 0_u8..3, 0_u32..3)
             .prop_map(|(at, order, item, remaining)| StockStep::CancelLine { at, order, item, remaining }),
+        1 => (0_usize..3, 0_u8..3, prop::bool::weighted(0.3), 0_u8..3, 0_u64..5)
+            .prop_map(|(at, item, archived, shelf, clock_ms)| StockStep::Describe { at, item, archived, shelf, clock_ms }),
         4 => (0_usize..3, 0_usize..3, 1_usize..6).prop_map(|(from, to, most)| StockStep::Read { from, to, most }),
     ];
     prop::collection::vec(step, 1..120)
@@ -84,6 +87,11 @@ impl Replica {
         );
         match self.shelf.sell(&purchase, 0) {
             Sold::Now(op) => {
+                let books = self.shelf.states(&purchase.basket);
+                assert!(
+                    books.iter().all(|book| !book.is_archived()),
+                    "no replica sells a book that it knows as archived"
+                );
                 self.write(op);
                 self.confirmed.insert(purchase.order, 1);
             }
@@ -106,6 +114,9 @@ impl Replica {
     fn short_everywhere(&self, basket: &Basket) -> Vec<Shortfall> {
         let short = |line: &Line| {
             let book = self.shelf.book(line.item).expect("the opening stock is known");
+            if book.state.is_archived() {
+                return Some(Shortfall { item: line.item, requested: line.quantity, left: None });
+            }
             let left: u64 = (10..13).map(|actor| book.units_of(ActorId::from_bits(actor))).sum();
             let shortfall = Shortfall { item: line.item, requested: line.quantity, left: Some(left) };
             (left < line.quantity.units().into()).then_some(shortfall)
@@ -197,6 +208,19 @@ impl Shop {
                     }
                     assert_eq!(cancel(&replica.shelf), Ok(Vec::new()), "a repetition changes nothing");
                 }
+            }
+            StockStep::Describe { at, item, archived, shelf, clock_ms } => {
+                let (replica, item) = (&mut self.0[at % replicas], ItemId((*item).into()));
+                let shelf = format!("Shelf {shelf}");
+                let fields =
+                    stock::Fields { archived: Some(*archived), shelf: Some(shelf.clone()), ..stock::Fields::default() };
+                if let Ok(Adjusted::Now(ops)) = replica.shelf.set(item, &fields, *clock_ms) {
+                    for op in ops {
+                        replica.write(op);
+                    }
+                }
+                let book = &replica.shelf.book(item).expect("the opening stock is known").state;
+                assert_eq!((book.is_archived(), book.shelf()), (*archived, shelf.as_str()), "whatever the clock says");
             }
             StockStep::Read { from, to, most } => self.read(from % replicas, to % replicas, *most),
         }

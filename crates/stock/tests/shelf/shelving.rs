@@ -142,6 +142,18 @@ fn a_new_book_without_a_topic_is_unsorted_and_a_known_one_keeps_its_own() {
 }
 
 #[test]
+fn only_a_row_with_copies_brings_an_archived_book_back() {
+    let archived =
+        |id, nth| NewBook { fields: Fields { archived: Some(true), ..book(id, nth).fields }, ..book(id, nth) };
+    let with = |id, nth, units| NewBook { units, ..book(id, nth) };
+    let rows = || vec![with(5, 1, None), with(6, 2, Some(0)), with(7, 3, Some(2))];
+    let (replies, _) = shelved(vec![vec![archived(5, 1), archived(6, 2), archived(7, 3)], rows(), rows()]);
+    let outcomes: Vec<_> =
+        replies.iter().map(|reply| (reply.brought_back, reply.still_archived, reply.changed)).collect();
+    assert_eq!(outcomes, [(0, 0, 0), (1, 2, 1), (0, 2, 0)]);
+}
+
+#[test]
 fn a_field_that_is_too_long_is_named() {
     let with = |change: fn(&mut Fields)| {
         let mut book = book(1, 1);
@@ -152,6 +164,7 @@ fn a_field_that_is_too_long_is_named() {
     assert_eq!(with(|fields| fields.title = Some("é".repeat(1000))), Ok(()));
     assert_eq!(with(|fields| fields.title = Some("é".repeat(1001))), Err("title"));
     assert_eq!(with(|fields| fields.sku = Some("x".repeat(61))), Err("sku"));
+    assert_eq!(with(|fields| fields.shelf = Some("x".repeat(41))), Err("shelf"));
     assert_eq!(with(|fields| fields.topic = Some(String::new())), Err("topic"));
     assert_eq!(with(|fields| fields.publisher = Some("x".repeat(201))), Err("publisher"));
     assert_eq!(with(|fields| fields.description = Some("é".repeat(2001))), Err("description"));

@@ -24,7 +24,7 @@ pub(super) async fn lookup(
 /// Returns the response for one book, also for `/search?id=`.
 pub(super) async fn answer(shop: &Shop, request: &HttpRequest, id: ItemId) -> Result<HttpResponse, ClassicRefusal> {
     let seen = visitor::seen(request, &shop.signer);
-    let found = shop.browse.book(id, &seen).await.map_err(Problem::from)?;
+    let found = shop.browse.offered_book(id, &seen).await?;
     Ok(ready(shop, found.map(|book| book.lookup().clone())))
 }
 

@@ -137,7 +137,7 @@ pub(super) async fn find(shop: Data<Shop>, request: HttpRequest) -> Answer {
 pub(super) async fn book(shop: Data<Shop>, id: Path<String>, request: HttpRequest) -> Answer {
     let none = |_| Problem::definite(404, ProblemKind::NoSuchItem, "There is no book at this address.");
     let id: ItemId = id.parse().map_err(none)?;
-    let found = shop.browse.book(id, &Seen::default()).await.map_err(Problem::from)?;
+    let found = shop.browse.offered_book(id, &Seen::default()).await?;
     let book: &Arc<Book> = &found.value;
     let origin = visitor::origin(&request).unwrap_or_default();
     let set = setting(&shop, &origin);

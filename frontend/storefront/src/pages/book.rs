@@ -115,7 +115,7 @@ pub(super) async fn book(
 ) -> Result<HttpResponse, PageRefusal> {
     let id = parse_book_id(&id)?;
     let visit = Visit::begin(&shop, &request);
-    let found = shop.browse.book(id, &visit.session.seen).await.map_err(Problem::from)?;
+    let found = shop.browse.offered_book(id, &visit.session.seen).await?;
     let extras = extras(&shop, &found, &visit.session, &request).await;
     let answer = render(&shop, &request, StatusCode::OK, &found, &visit.session, extras, Attempt::NONE);
     Ok(visit.answered(&shop, &request, answer))
@@ -205,7 +205,10 @@ async fn refused(
     };
     let (status, notice) = match refused {
         Some(Refused::Short { lines }) => match lines.first().and_then(|line| line.left) {
-            None => return Err(problem.into()),
+            None => {
+                shop.browse.refill(item).await;
+                return Err(shop.browse.offered_book(item, &session.seen).await.err().unwrap_or(problem).into());
+            }
             Some(0) => (StatusCode::CONFLICT, Notice::new(texts.book().just_sold_out())),
             Some(left) => (StatusCode::CONFLICT, Notice::new(texts.book().not_enough_copies(left))),
         },
@@ -245,7 +248,7 @@ async fn show_again(
     session: &Session,
     attempt: Attempt,
 ) -> Result<HttpResponse, PageRefusal> {
-    let found = shop.browse.book(item, &session.seen).await.map_err(Problem::from)?;
+    let found = shop.browse.offered_book(item, &session.seen).await?;
     let extras = extras(shop, &found, session, request).await;
     Ok(render(shop, request, status, &found, session, extras, attempt))
 }
@@ -273,7 +276,7 @@ async fn extras(shop: &Shop, found: &Found<Arc<Book>>, session: &Session, reques
 
 /// Returns the stock in words. It differs if no catalog with copies of the book answers.
 pub(super) async fn stock_of(shop: &Shop, state: &ItemState) -> StockWords {
-    let stock = StockWords::from_units(state.count());
+    let stock = StockWords::from_book(state);
     let held = stock.can_buy() && shop.browse.is_held_elsewhere(state.id).await;
     if held { StockWords::HeldElsewhere } else { stock }
 }

@@ -90,6 +90,7 @@ pub(super) fn linked_data(state: &ItemState, stock: StockWords, currency: &str, 
     let people: Vec<Value> = state.author_names().map(|name| json!({"@type": "Person", "name": name})).collect();
     let available = match stock {
         StockWords::SoldOut => "SoldOut",
+        StockWords::Archived => "Discontinued",
         StockWords::LastCopy | StockWords::Few(_) | StockWords::HeldElsewhere => "LimitedAvailability",
         StockWords::InStock => "InStock",
     };

@@ -101,7 +101,7 @@ fn given_in_words(texts: Texts, given: Option<u64>, requested: u64) -> String {
 async fn offer(shop: &Shop, texts: Texts, book: ItemId, session: &Session) -> Option<Offer> {
     let found = shop.browse.book(book, &session.seen).await.ok()?;
     let state = found.value.state();
-    Some(Offer::from_state(shop, texts, state, StockWords::from_units(state.count()), form_of(book)))
+    Some(Offer::from_state(shop, texts, state, StockWords::from_book(state), form_of(book)))
 }
 
 /// Returns the id of the form that buys a book of the list.

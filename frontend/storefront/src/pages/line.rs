@@ -130,7 +130,11 @@ impl LineWords {
             quantity,
             most: quantity.max(Quantity::MAX.into()),
             before: before.map(|cents| texts.cart().previous_price(texts.money(cents.into(), &shop.currency))),
-            short: short(texts, quantity, refused, book.as_ref().map(|book| book.available)),
+            short: if lookup.as_ref().is_some_and(|found| found.value.state().is_archived()) {
+                Some(Short { text: texts.cart().no_longer_sold().into(), instead: None })
+            } else {
+                short(texts, quantity, refused, book.as_ref().map(|book| book.available))
+            },
         }
     }
 }

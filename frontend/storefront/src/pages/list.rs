@@ -77,6 +77,8 @@ struct Row {
     title: String,
     /// The address of the book's page; empty if the line is not a book.
     href: String,
+    /// Whether the shop no longer sells the book.
+    is_archived: bool,
     count: i64,
     note: String,
     /// The name of the visitor who added the line; empty if not given.
@@ -326,18 +328,20 @@ pub(super) async fn shown(
 }
 
 async fn row(shop: &Shop, texts: Texts, seen: &Seen, line: &SheetLine) -> Row {
-    let (title, href) = match &line.item {
-        Item::Words(words) => (words.clone(), String::new()),
+    let (title, href, is_archived) = match &line.item {
+        Item::Words(words) => (words.clone(), String::new(), false),
         Item::Book(number) => {
             let book = shop.browse.book(*number, seen).await.ok();
+            let is_archived = book.as_ref().is_some_and(|found| found.value.state().is_archived());
             let today = book.map(|found| found.value.state().title.value.clone()).or_else(|| line.title.clone());
-            (today.unwrap_or_else(|| texts.unnamed_book(*number)), format!("/books/{number}"))
+            (today.unwrap_or_else(|| texts.unnamed_book(*number)), format!("/books/{number}"), is_archived)
         }
     };
     Row {
         item: line.item.to_string(),
         title,
         href,
+        is_archived,
         count: line.count,
         note: line.note.clone(),
         by: line.by.clone(),

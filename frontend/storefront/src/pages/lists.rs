@@ -258,7 +258,7 @@ impl ListsPage {
 async fn chosen(shop: &Shop, text: &str, session: &Session) -> Result<Chosen, PageRefusal> {
     let no_book = || Problem::definite(404, ProblemKind::NoSuchItem, "There is no such book.");
     let number: ItemId = text.parse().map_err(|_| no_book())?;
-    let found = shop.browse.book(number, &session.seen).await.map_err(Problem::from)?;
+    let found = shop.browse.offered_book(number, &session.seen).await?;
     let title = found.value.state().title.value.clone();
     Ok(Chosen { number, title, href: format!("/books/{number}") })
 }

@@ -52,6 +52,12 @@ texts! {
                 "Liste nicht gefunden",
                 "Prüfen Sie, ob Sie den ganzen Link kopiert haben. Er ist lang, weil er geheim ist.",
             );
+        no_longer_sold:
+            en ("We no longer sell this book", "The search box above finds all books that we have, perhaps also another edition."),
+            de (
+                "Dieses Buch führen wir nicht mehr",
+                "Die Suche oben findet alle Bücher, die wir haben, vielleicht auch eine andere Ausgabe.",
+            );
         page_not_found:
             en (
                 "Page not found",

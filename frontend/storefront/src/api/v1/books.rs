@@ -76,7 +76,7 @@ pub(super) async fn suggest(shop: Data<Shop>, request: HttpRequest, body: Bytes)
 pub(super) async fn show(shop: Data<Shop>, id: Path<String>, request: HttpRequest) -> Result<HttpResponse, Refusal> {
     let id: ItemId = id.parse().map_err(|error| Problem::invalid("id", format!("id is wrong: {error}.")))?;
     let seen = visitor::seen(&request, &shop.signer);
-    let found = shop.browse.book(id, &seen).await.map_err(Problem::from)?;
+    let found = shop.browse.offered_book(id, &seen).await?;
     let mut answer = HttpResponse::Ok();
     answer.insert_header((web::headers::SERVED_BY, shop.served_by.header_value(found.hit)));
     visitor::mark_stale(&mut answer, found.stale);

@@ -1,0 +1,67 @@
+//! Archives books and brings them back: single ones, or all samples.
+
+use super::Inventory;
+use clients::cache::BookUpdate;
+use domain::{ItemId, OperatorName, Problem};
+use std::sync::PoisonError;
+use std::time::{Duration, Instant};
+use wire::item::{ArchiveRequest, BookListPage, BookListRequest, BookSelection, SampleCounts};
+
+/// How long the number of samples is cached.
+const SAMPLES_TTL: Duration = Duration::from_secs(2);
+
+#[expect(clippy::missing_errors_doc, reason = "the type describes them")]
+impl Inventory {
+    /// Archives books, or brings them back. Returns those that this has changed.
+    pub async fn set_archived(
+        &self,
+        books: BookSelection,
+        archived: bool,
+        by: &OperatorName,
+    ) -> Result<Vec<ItemId>, Problem> {
+        let asked_at = Some(Instant::now());
+        let changed = self.catalogs.archive(&ArchiveRequest { books, archived, by: by.clone() }).await;
+        *self.samples.lock().unwrap_or_else(PoisonError::into_inner) = None;
+        let mut ids = Vec::new();
+        for state in changed? {
+            ids.push(state.id);
+            self.cache.absorb(BookUpdate { state, asked_at });
+        }
+        Ok(ids)
+    }
+
+    /// Offers a book again, for example because copies have arrived. Returns whether it was archived.
+    pub async fn bring_back(&self, item: ItemId, by: &OperatorName) -> Result<bool, Problem> {
+        Ok(!self.set_archived(BookSelection::Ids(vec![item]), false, by).await?.is_empty())
+    }
+
+    /// Returns the number of sample books on sale. It may be two seconds old, or older if no catalog answers.
+    pub async fn samples(&self) -> Result<u64, Problem> {
+        let cached = *self.samples.lock().unwrap_or_else(PoisonError::into_inner);
+        match cached {
+            Some((samples, asked_at)) if asked_at.elapsed() < SAMPLES_TTL => Ok(samples),
+            Some((samples, _)) => {
+                // Other requests use the old number meanwhile.
+                self.remember_samples(samples);
+                Ok(self.count_samples().await.map_or(samples, |counts| counts.on_sale))
+            }
+            None => Ok(self.count_samples().await?.on_sale),
+        }
+    }
+
+    /// Returns the current numbers of sample books.
+    pub async fn count_samples(&self) -> Result<SampleCounts, Problem> {
+        let counts = self.catalogs.samples().await?;
+        self.remember_samples(counts.on_sale);
+        Ok(counts)
+    }
+
+    fn remember_samples(&self, samples: u64) {
+        *self.samples.lock().unwrap_or_else(PoisonError::into_inner) = Some((samples, Instant::now()));
+    }
+
+    /// Returns a page of the list of books that staff see.
+    pub async fn list(&self, request: &BookListRequest) -> Result<BookListPage, Problem> {
+        self.catalogs.list_books(request).await
+    }
+}
