@@ -3,7 +3,7 @@
 use super::ready;
 use actix_web::web::{Bytes, Data};
 use actix_web::{HttpRequest, HttpResponse};
-use domain::{ItemId, Problem};
+use domain::ItemId;
 use serve::ClassicRefusal;
 use serve::params::Params;
 use shop::Shop;
