@@ -13,6 +13,7 @@ use serde::{Deserialize, Deserializer, Serialize};
 /// Parsing checks the ranges of numbers ([`range`]), so a number that no column or sum can hold is refused on every replica.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "op", rename_all = "lowercase")]
+#[expect(clippy::large_enum_variant, reason = "an import writes millions of the largest variant")]
 pub enum Op {
     /// The first entry of every actor: names the replica that it is an incarnation of.
     Open {

@@ -19,7 +19,7 @@ enum StockStep {
     Adjust { at: usize, item: u8, delta: i64, reference: u8 },
     Advance { at: usize, order: u8, to: usize },
     CancelLine { at: usize, order: u8, item: u8, remaining: u32 },
-    Describe { at: usize, item: u8, archived: bool, shelf: u8, clock_ms: u64 },
+    Describe { at: usize, item: u8, archived: bool, place: u8, clock_ms: u64 },
     Read { from: usize, to: usize, most: usize },
 }
 
@@ -35,7 +35,7 @@ fn steps() -> impl Strategy<Value = Vec<StockStep>> {
         5 => (0_usize..3, 0_u8..12, 0_u8..3, 0_u32..3)
             .prop_map(|(at, order, item, remaining)| StockStep::CancelLine { at, order, item, remaining }),
         1 => (0_usize..3, 0_u8..3, prop::bool::weighted(0.3), 0_u8..3, 0_u64..5)
-            .prop_map(|(at, item, archived, shelf, clock_ms)| StockStep::Describe { at, item, archived, shelf, clock_ms }),
+            .prop_map(|(at, item, archived, place, clock_ms)| StockStep::Describe { at, item, archived, place, clock_ms }),
         4 => (0_usize..3, 0_usize..3, 1_usize..6).prop_map(|(from, to, most)| StockStep::Read { from, to, most }),
     ];
     prop::collection::vec(step, 1..120)
@@ -209,18 +209,18 @@ impl Shop {
                     assert_eq!(cancel(&replica.shelf), Ok(Vec::new()), "a repetition changes nothing");
                 }
             }
-            StockStep::Describe { at, item, archived, shelf, clock_ms } => {
+            StockStep::Describe { at, item, archived, place, clock_ms } => {
                 let (replica, item) = (&mut self.0[at % replicas], ItemId((*item).into()));
-                let shelf = format!("Shelf {shelf}");
+                let place = format!("Shelf {place}");
                 let fields =
-                    stock::Fields { archived: Some(*archived), shelf: Some(shelf.clone()), ..stock::Fields::default() };
+                    stock::Fields { archived: Some(*archived), shelf: Some(place.clone()), ..stock::Fields::default() };
                 if let Ok(Adjusted::Now(ops)) = replica.shelf.set(item, &fields, *clock_ms) {
                     for op in ops {
                         replica.write(op);
                     }
                 }
                 let book = &replica.shelf.book(item).expect("the opening stock is known").state;
-                assert_eq!((book.is_archived(), book.shelf()), (*archived, shelf.as_str()), "whatever the clock says");
+                assert_eq!((book.is_archived(), book.shelf()), (*archived, place.as_str()), "whatever the clock says");
             }
             StockStep::Read { from, to, most } => self.read(from % replicas, to % replicas, *most),
         }
