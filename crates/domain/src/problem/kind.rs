@@ -92,6 +92,8 @@ problem_kinds! {
     WrongUser = "not-yours",
     /// The caller is not signed in, or the session has ended.
     NotSignedIn = "not-signed-in",
+    /// The role of the staff account or the API token does not allow this.
+    WrongRole = "wrong-role",
 
     // Replicas and calls between them.
     /// The replica is still checking its identity.
@@ -320,7 +322,8 @@ mod tests {
     const NAMES: &str = "
         missing invalid broken-body broken-form broken-json wrong-media-type too-large too-slow too-often
         too-many-watchers no-host no-such-address method-not-allowed other-use refused internal not-encrypted no-token
-        wrong-token no-cluster another-cluster not-meant no-session not-yours not-signed-in starting stopping ended
+        wrong-token no-cluster another-cluster not-meant no-session not-yours not-signed-in wrong-role starting stopping
+        ended
         busy not-now expired unreachable no-answer member-missing disk-full no-database unreadable not-taken
         no-such-item no-such-title no-such-topic no-such-cover other-book no-catalog search-building home-away
         not-home moving half done-unseen price-jump count-outdated not-noted sold-out not-enough other-basket
