@@ -14,7 +14,7 @@ use cluster::{Member, ReplicaName};
 use serde_json::{Value, json};
 use serve::{Fleet, Seen, State, clock};
 use std::time::Instant;
-use text::{ENGLISH, Texts};
+use text::Texts;
 use wire::readiness::{CartDetail, CatalogDetail, JournalDetail, OrderDetail};
 use wire::retirement::StrandedAlarm;
 
@@ -132,22 +132,22 @@ impl About {
 }
 
 /// Returns the replicas of one tier by name, for operators: in English, with the reported reasons.
-pub fn replicas(fleet: &Fleet, last: Option<&ReplicaName>) -> Vec<Replica> {
+pub fn replicas(texts: Texts, fleet: &Fleet, last: Option<&ReplicaName>) -> Vec<Replica> {
     let now_ms = clock::now_ms();
-    fleet.view().iter().map(|seen| for_operators(seen, last, now_ms)).collect()
+    fleet.view().iter().map(|seen| for_operators(texts, seen, last, now_ms)).collect()
 }
 
 /// Returns one replica at `now_ms`, for operators.
-pub fn for_operators(seen: &Seen, last: Option<&ReplicaName>, now_ms: u64) -> Replica {
-    let mut replica = replica(ENGLISH, seen, last, now_ms);
+pub fn for_operators(texts: Texts, seen: &Seen, last: Option<&ReplicaName>, now_ms: u64) -> Replica {
+    let mut replica = replica(texts, seen, last, now_ms);
     replica.href = format!("/desk/replicas/{}", seen.member.name);
     if let State::NotReady(reason) = &seen.state {
         replica.state = format!("{}: {reason}", replica.state);
     }
     let layout = CartDetail::from_json(&seen.detail).layout;
     let journals = JournalDetail::from_json(&seen.detail);
-    replica.facts.extend(layout.map(|epoch| format!("layout {epoch}")));
-    replica.facts.extend(frozen(&journals).map(|(journal, reason)| format!("journal {journal}: {reason}")));
+    replica.facts.extend(layout.map(|epoch| texts.desk_system().layout(epoch)));
+    replica.facts.extend(frozen(&journals).map(|(journal, reason)| texts.desk_system().journal(journal, reason)));
     replica
 }
 

@@ -8,9 +8,10 @@ mod spread;
 
 use crate::System;
 use crate::access::{redirect_to_sign_in, role, session, signed_in};
-use crate::page::{DeskFrame, Section};
+use crate::page::{DeskFrame, Section, frame};
 use crate::rights::Rights;
 use crate::system::recent_counters::Counts;
+use crate::system::replicas::tier_name;
 use actix_web::http::StatusCode;
 use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
@@ -24,11 +25,10 @@ use serve::{Fleet, Seen, State, clock};
 use shop::about::{Replica, replicas, stranded};
 use spread::Spread;
 use std::collections::BTreeMap;
-use text::ENGLISH;
+use text::Texts;
 use web::events::{LiveUpdate, event, going_on, no_place};
 use web::failure::PageRefusal;
 use web::page::{Frame, private_page, see_other, title_of};
-use web::static_files::DESK_SCRIPT_HREF;
 use web::visitor;
 use wire::readiness::JournalDetail;
 use wire::retirement::StrandedAlarm;
@@ -37,7 +37,6 @@ use wire::retirement::StrandedAlarm;
 #[template(path = "pages/desk/picture.html")]
 struct PicturePage {
     frame: Frame,
-    script: &'static str,
     desk: DeskFrame,
     /// The id of the book whose copies are drawn; empty if none is chosen.
     book: String,
@@ -50,6 +49,7 @@ struct PicturePage {
 #[derive(Template)]
 #[template(path = "parts/desk_picture.html")]
 struct Picture {
+    texts: Texts,
     /// Units that no catalog can sell.
     stranded: StrandedAlarm,
     map: Map,
@@ -85,23 +85,23 @@ struct PictureQuery {
 impl PictureQuery {
     fn read(request: &HttpRequest) -> Result<Option<ItemId>, Problem> {
         let Self { book } = parse_pairs(request.query_string().as_bytes())?;
-        let wrong = |_| Problem::invalid("book", "book is wrong: the number of a book.");
+        let wrong = |_| Problem::invalid("book", visitor::texts(request).desk_system().invalid_book());
         Some(book.trim()).filter(|book| !book.is_empty()).map(|book| book.parse().map_err(wrong)).transpose()
     }
 }
 
 impl Picture {
-    async fn load(system: &System, book: Option<ItemId>) -> Self {
+    async fn load(system: &System, texts: Texts, book: Option<ItemId>) -> Self {
         let (catalogs, orders, carts) =
             (&system.clients.catalogs, &system.clients.orders, system.clients.objects.fleet());
         let tiers = [
-            ("Order desks", orders.fleet(), orders.answered_last()),
-            ("Catalogs", catalogs.fleet(), catalogs.answered_last()),
-            ("Carts, lists and accounts", &carts, None),
+            (cluster::Tier::Order, orders.fleet(), orders.answered_last()),
+            (cluster::Tier::Catalog, catalogs.fleet(), catalogs.answered_last()),
+            (cluster::Tier::Cart, &carts, None),
         ];
-        let tier = |(name, fleet, last): (_, &Fleet, Option<ReplicaName>)| Tier {
-            name,
-            replicas: replicas(fleet, last.as_ref()),
+        let tier = |(tier, fleet, last): (_, &Fleet, Option<ReplicaName>)| Tier {
+            name: tier_name(texts, tier),
+            replicas: replicas(texts, fleet, last.as_ref()),
             behind: behind(&fleet.view()),
         };
         let tiers: Vec<Tier> =
@@ -110,14 +110,15 @@ impl Picture {
         let beats = system.counters.per_second();
         let share = |beat: &Counts| (beat.hits * 100).checked_div(beat.hits + beat.misses);
         Self {
+            texts,
             stranded: stranded(catalogs.fleet()),
-            map: Map::from_tiers(system.shop.about.name(), &tiers),
-            spread: Spread::from_trails(&system.trails.latest(), &names, clock::now_ms()),
+            map: Map::from_tiers(texts, system.shop.about.name(), &tiers),
+            spread: Spread::from_trails(texts, &system.trails.latest(), &names, clock::now_ms()),
             buys: Curve::from_values(beats.iter().map(|beat| Some(beat.buys)), None),
             hits: Curve::from_values(beats.iter().map(share), Some(100)),
             cached: system.clients.cache.tally().items,
             copies: match book {
-                Some(item) => Some(Copies::load(system, item).await),
+                Some(item) => Some(Copies::load(system, texts, item).await),
                 None => None,
             },
             tiers,
@@ -126,8 +127,8 @@ impl Picture {
 }
 
 impl Copies {
-    async fn load(system: &System, item: ItemId) -> Self {
-        let (title, rights) = futures::join!(title_of(&system.shop, ENGLISH, item), Rights::load(&system.shop, item));
+    async fn load(system: &System, texts: Texts, item: ItemId) -> Self {
+        let (title, rights) = futures::join!(title_of(&system.shop, texts, item), Rights::load(&system.shop, item));
         Self { href: format!("/desk/books/{item}"), title, rights }
     }
 }
@@ -152,16 +153,16 @@ pub(crate) async fn show(system: Data<System>, request: HttpRequest) -> Result<H
         });
     };
     let book = PictureQuery::read(&request)?;
+    let texts = visitor::texts(&request);
     let query = book.map_or_else(String::new, |book| format!("?book={book}"));
     Ok(private_page(
         StatusCode::OK,
         &PicturePage {
-            frame: Frame::new("The shop now · Desk · Bookend").unlisted(),
-            script: &DESK_SCRIPT_HREF,
+            frame: frame(&request, texts.desk().system()),
             desk: DeskFrame::new(&system.shop, &session, Section::System),
             book: book.map_or_else(String::new, |book| book.to_string()),
             events: format!("/desk/events{query}"),
-            picture: Picture::load(&system, book).await,
+            picture: Picture::load(&system, texts, book).await,
         },
     ))
 }
@@ -172,12 +173,13 @@ pub(crate) async fn events(system: Data<System>, request: HttpRequest) -> Result
     let session = session(&system.shop, &request)
         .ok_or_else(|| problem(401, ProblemKind::NotSignedIn, "Sign in at the desk first."))?;
     let book = PictureQuery::read(&request)?;
+    let texts = visitor::texts(&request);
     let Some(place) = system.shop.desk.watchers.place(visitor::address(&request)) else { return Ok(no_place()) };
     Ok(going_on(place, async move || {
         if role(&system.shop, &session).is_none() {
             return LiveUpdate::Over;
         }
-        Picture::load(&system, book)
+        Picture::load(&system, texts, book)
             .await
             .render()
             .map_or(LiveUpdate::Over, |html| LiveUpdate::Event(event("picture", &html)))

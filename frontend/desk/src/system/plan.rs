@@ -7,10 +7,12 @@
 mod joining;
 mod leaving;
 #[cfg(test)]
-mod testing;
+pub(super) mod testing;
 
 pub(crate) use joining::{checks, is_settled, next_name, steps};
-pub(crate) use leaving::{cart_act, leaving_cart, leaving_catalog, leaving_order, left_cart, retired_already};
+pub(crate) use leaving::{
+    cart_act, leaving_cart, leaving_catalog, leaving_order, left_cart, recount_advice, retired_already,
+};
 
 use domain::NotValid;
 use placement::Moves;
@@ -18,6 +20,7 @@ use serve::State;
 use shop::desk::ReplicaStatus;
 use std::fmt;
 use std::str::FromStr;
+use text::areas::DeskPlanTexts;
 use wire::readiness::JournalDetail;
 
 /// The state of a condition.
@@ -60,11 +63,11 @@ impl Check {
     }
 
     /// Returns the state as a word.
-    pub(crate) const fn word(&self) -> &'static str {
+    pub(crate) const fn word(&self, texts: DeskPlanTexts) -> &'static str {
         match self.sign {
-            Sign::Holds => "Yes",
-            Sign::NotYet => "Not yet",
-            Sign::Wrong => "No",
+            Sign::Holds => texts.holds(),
+            Sign::NotYet => texts.not_yet(),
+            Sign::Wrong => texts.does_not_hold(),
         }
     }
 }
@@ -111,12 +114,12 @@ impl Act {
     }
 
     /// Returns the label of its button.
-    pub(crate) const fn says(self) -> &'static str {
+    pub(crate) const fn says(self, texts: DeskPlanTexts) -> &'static str {
         match self {
-            Self::Retire => "Retire it",
-            Self::Remove => "Move its data to the others",
-            Self::GiveUp => "Remove it without its data",
-            Self::Add => "Add it to the layout",
+            Self::Retire => texts.retire(),
+            Self::Remove => texts.remove(),
+            Self::GiveUp => texts.give_up(),
+            Self::Add => texts.add(),
         }
     }
 }
@@ -187,17 +190,14 @@ fn lag(status: &ReplicaStatus, name: &str) -> Option<u64> {
 }
 
 /// Describes how much data would move.
-fn moved(moves: &Moves) -> String {
-    format!("{} of {} copies of buckets would be moved, {:.0} %.", moves.moved, moves.copies, 100.0 * moves.share)
+fn moved(texts: DeskPlanTexts, moves: &Moves) -> String {
+    texts.moved(moves.moved, moves.copies, (100.0 * moves.share).round())
 }
 
 /// Returns the last steps for a replica that holds nothing any more.
-fn taken_out(name: &str) -> [OperatorStep; 2] {
+fn taken_out(texts: DeskPlanTexts, name: &str) -> [OperatorStep; 2] {
     [
-        OperatorStep::new("Stop its process.", &[&format!("bookend down {name}")]),
-        OperatorStep::new(
-            format!("Take the lines {name}_ip and {name}_port out of env.cfg, and reload the other replicas."),
-            &["bookend reload", "bookend reload frontend"],
-        ),
+        OperatorStep::new(texts.stop_process(), &[&format!("bookend down {name}")]),
+        OperatorStep::new(texts.remove_lines(name), &["bookend reload", "bookend reload frontend"]),
     ]
 }

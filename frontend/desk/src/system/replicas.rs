@@ -6,7 +6,7 @@ pub(crate) mod change;
 
 use crate::System;
 use crate::access::{redirect_to_sign_in, role, session};
-use crate::page::{DeskFrame, Section};
+use crate::page::{DeskFrame, Section, frame};
 use crate::system::plan::{Check, OperatorStep, checks, is_settled, next_name, steps};
 use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};
@@ -19,21 +19,16 @@ use serve::input::parse_pairs;
 use serve::{Fleet, clock};
 use shop::about::{MachineText, Replica, describe_machines, for_operators};
 use shop::desk::ReplicaStatus;
-use text::ENGLISH;
+use text::Texts;
 use web::events::{LiveUpdate, event, going_on, no_place};
 use web::failure::PageRefusal;
 use web::page::{Frame, private_page};
-use web::static_files::DESK_SCRIPT_HREF;
 use web::visitor;
 use wire::cart::Layouts;
 use wire::retirement::Stranded;
 
-/// The tiers on the desk, in the order in which a shop starts them: heading and name of one replica.
-const TIERS: [(Tier, &str, &str); 3] = [
-    (Tier::Catalog, "Catalogs", "catalog"),
-    (Tier::Order, "Order desks", "order replica"),
-    (Tier::Cart, "Carts, lists and accounts", "cart replica"),
-];
+/// The tiers on the desk, in the order in which a shop starts them.
+const TIERS: [Tier; 3] = [Tier::Catalog, Tier::Order, Tier::Cart];
 
 #[derive(Template)]
 #[template(path = "pages/desk/replicas.html")]
@@ -50,8 +45,6 @@ struct ReplicasPage {
 
 struct TierSeen {
     name: &'static str,
-    /// What a replica of this tier is called.
-    one: &'static str,
     replicas: Vec<Replica>,
     /// The name for the next replica of this tier.
     next: Option<ReplicaName>,
@@ -61,7 +54,6 @@ struct TierSeen {
 #[template(path = "pages/desk/replica.html")]
 struct ReplicaPage {
     frame: Frame,
-    script: &'static str,
     desk: DeskFrame,
     name: ReplicaName,
     live: Live,
@@ -78,6 +70,7 @@ struct ReplicaPage {
 #[derive(Template)]
 #[template(path = "parts/desk_replica.html")]
 struct Live {
+    texts: Texts,
     /// The state of the replica; `None` if the shop does not have it yet.
     replica: Option<Replica>,
     checks: Vec<Check>,
@@ -99,47 +92,57 @@ fn fleet(system: &System, tier: Tier) -> Fleet {
     }
 }
 
+/// Returns the heading of a tier's replicas.
+pub(super) const fn tier_name(texts: Texts, tier: Tier) -> &'static str {
+    match tier {
+        Tier::Catalog => texts.status().catalogs(),
+        Tier::Order => texts.desk_system().order_replicas(),
+        Tier::Cart | Tier::Frontend => texts.status().cart_replicas(),
+    }
+}
+
 async fn load_statuses(system: &System, tier: Tier) -> Vec<ReplicaStatus> {
     system.shop.desk.census.statuses(tier, &fleet(system, tier)).await
 }
 
 /// Parses the name of a replica in an address.
-fn named(text: &str) -> Result<ReplicaName, Problem> {
-    let name = text.parse::<ReplicaName>().ok().filter(|name| TIERS.iter().any(|(tier, ..)| *tier == name.tier()));
-    let none = "Replicas are called catalogA to catalogZ, orderA to orderZ and cartA to cartZ.";
+fn named(request: &HttpRequest, text: &str) -> Result<ReplicaName, Problem> {
+    let texts = visitor::texts(request);
+    let name = text.parse::<ReplicaName>().ok().filter(|name| TIERS.contains(&name.tier()));
+    let none = texts.desk_system().replica_names();
     name.ok_or_else(|| Problem::definite(404, ProblemKind::NoSuchReplica, none))
 }
 
-fn describe(status: &ReplicaStatus) -> Replica {
-    let mut replica = for_operators(&status.seen, None, clock::now_ms());
+fn describe(texts: Texts, status: &ReplicaStatus) -> Replica {
+    let mut replica = for_operators(texts, &status.seen, None, clock::now_ms());
     if !status.in_fleet {
-        replica.facts.push("new in env.cfg: this frontend does not ask it yet".into());
+        replica.facts.push(texts.desk_system().is_new().into());
     }
     if !status.written {
-        replica.facts.push("taken out of env.cfg".into());
+        replica.facts.push(texts.desk_system().is_removed().into());
     }
     replica
 }
 
 pub(crate) async fn list(system: Data<System>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
     let Some(session) = session(&system.shop, &request) else { return Ok(redirect_to_sign_in()) };
+    let texts = visitor::texts(&request);
     let mut tiers = Vec::new();
-    for (tier, name, one) in TIERS {
+    for tier in TIERS {
         let statuses = load_statuses(&system, tier).await;
         tiers.push(TierSeen {
-            name,
-            one,
-            replicas: statuses.iter().map(describe).collect(),
+            name: tier_name(texts, tier),
+            replicas: statuses.iter().map(|status| describe(texts, status)).collect(),
             next: next_name(tier, &statuses),
         });
     }
     let written = system.shop.desk.census.written().await;
     let members = written.as_deref().unwrap_or_default();
     let page = ReplicasPage {
-        frame: Frame::new("Replicas · Desk · Bookend").unlisted(),
+        frame: frame(&request, texts.desk().replicas()),
         desk: DeskFrame::new(&system.shop, &session, Section::System),
         tiers,
-        machines: describe_machines(ENGLISH, members, |_, ip| ip.to_string()),
+        machines: describe_machines(texts, members, |_, ip| ip.to_string()),
         wrong: written.err(),
         stranded: system.clients.catalogs.stranded().await.ok(),
     };
@@ -152,10 +155,10 @@ async fn layouts(system: &System, name: &ReplicaName) -> Option<Layouts> {
 }
 
 impl Live {
-    fn from_statuses(name: &ReplicaName, statuses: &[ReplicaStatus], layouts: Option<&Layouts>) -> Self {
-        let checks = checks(name, statuses, layouts);
+    fn from_statuses(texts: Texts, name: &ReplicaName, statuses: &[ReplicaStatus], layouts: Option<&Layouts>) -> Self {
+        let checks = checks(texts.desk_plans(), name, statuses, layouts);
         let status = statuses.iter().find(|status| status.name() == name.as_str());
-        Self { replica: status.map(describe), settled: is_settled(&checks), checks }
+        Self { texts, replica: status.map(|status| describe(texts, status)), settled: is_settled(&checks), checks }
     }
 }
 
@@ -166,26 +169,30 @@ pub(crate) async fn show(
 ) -> Result<HttpResponse, PageRefusal> {
     let Some(session) = session(&system.shop, &request) else { return Ok(redirect_to_sign_in()) };
     let query: ReplicasQuery = parse_pairs(request.query_string().as_bytes())?;
-    let name = named(&name)?;
+    let texts = visitor::texts(&request);
+    let name = named(&request, &name)?;
     let (statuses, layouts) = futures::join!(load_statuses(&system, name.tier()), layouts(&system, &name));
-    let live = Live::from_statuses(&name, &statuses, layouts.as_ref());
+    let live = Live::from_statuses(texts, &name, &statuses, layouts.as_ref());
     let written = system.shop.desk.census.written().await;
     let status = statuses.iter().find(|status| status.name() == name.as_str());
     let (is_there, is_in) = (status.is_some(), status.is_some_and(|status| status.in_fleet && status.written));
     let mut links = Vec::new();
     if layouts.as_ref().is_some_and(|layouts| is_there && !layouts.latest().holders.contains_key(name.as_str())) {
-        links.push((format!("/desk/replicas/{name}/join"), "Add it to the cart layout"));
+        links.push((format!("/desk/replicas/{name}/join"), texts.desk_system().join_link()));
     }
     if is_there || name.tier() == Tier::Catalog {
-        links.push((format!("/desk/replicas/{name}/leave"), "Remove or retire it"));
+        links.push((format!("/desk/replicas/{name}/leave"), texts.desk_system().leave_link()));
     }
     let page = ReplicaPage {
-        frame: Frame::new(format!("{name} · Desk · Bookend")).unlisted(),
-        script: &DESK_SCRIPT_HREF,
+        frame: frame(&request, &name),
         desk: DeskFrame::new(&system.shop, &session, Section::System),
         live,
-        notice: query.done.is_some().then_some("The cart layout is changing. The progress is shown below."),
-        steps: if is_in { Vec::new() } else { steps(&name, written.as_deref().unwrap_or_default()) },
+        notice: query.done.is_some().then_some(texts.desk_system().layout_changes()),
+        steps: if is_in {
+            Vec::new()
+        } else {
+            steps(texts.desk_plans(), &name, written.as_deref().unwrap_or_default())
+        },
         wrong: written.err(),
         links,
         name,
@@ -201,14 +208,15 @@ pub(crate) async fn events(
 ) -> Result<HttpResponse, PageRefusal> {
     let session = session(&system.shop, &request)
         .ok_or_else(|| Problem::definite(401, ProblemKind::NotSignedIn, "Sign in at the desk first."))?;
-    let name = named(&name)?;
+    let texts = visitor::texts(&request);
+    let name = named(&request, &name)?;
     let Some(place) = system.shop.desk.watchers.place(visitor::address(&request)) else { return Ok(no_place()) };
     Ok(going_on(place, async move || {
         if role(&system.shop, &session).is_none() {
             return LiveUpdate::Over;
         }
         let (statuses, layouts) = futures::join!(load_statuses(&system, name.tier()), layouts(&system, &name));
-        let live = Live::from_statuses(&name, &statuses, layouts.as_ref());
+        let live = Live::from_statuses(texts, &name, &statuses, layouts.as_ref());
         live.render().map_or(LiveUpdate::Over, |html| LiveUpdate::Event(event("picture", &html)))
     }))
 }

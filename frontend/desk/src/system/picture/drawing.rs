@@ -1,6 +1,7 @@
 //! Layout of the drawing: replicas on a map, and the last minute as a curve. This module does no I/O and reads no clock.
 
 use super::Tier;
+use text::Texts;
 
 /// Width of the map, in SVG units.
 const WIDTH: u32 = 720;
@@ -46,7 +47,7 @@ pub(super) struct MapNode {
 
 impl Map {
     /// Returns the map of the frontend `me` and these tiers.
-    pub(super) fn from_tiers(me: &str, tiers: &[Tier]) -> Self {
+    pub(super) fn from_tiers(texts: Texts, me: &str, tiers: &[Tier]) -> Self {
         let mut places = Vec::new();
         let mut top = ROW;
         for tier in tiers {
@@ -57,8 +58,8 @@ impl Map {
                 let state = replica.state.split(':').next().unwrap_or_default().to_owned();
                 let left = middle.saturating_sub(BOX.0.min(each) / 2);
                 let behind = tier.behind.get(&replica.name).map(|entries| match entries {
-                    0 => "in step".to_owned(),
-                    entries => format!("{entries} behind"),
+                    0 => texts.desk_system().in_step().to_owned(),
+                    entries => texts.desk_system().behind(entries),
                 });
                 places.push(MapNode {
                     name: replica.name.clone(),
@@ -74,7 +75,7 @@ impl Map {
             top += ROW;
         }
         let up = places.iter().filter(|place| place.style == "up").count();
-        let words = format!("{me} and {} replicas behind it, {up} of them up", places.len());
+        let words = texts.desk_system().map(me, places.len(), up);
         Self { width: WIDTH, height: top, words, me: me.to_owned(), middle: WIDTH / 2, places }
     }
 }
@@ -137,14 +138,14 @@ mod tests {
             tier(vec![replica("orderA", "up"), replica("orderB", "waiting")], &[("orderA", 0), ("orderB", 12)]),
             tier((0..9).map(|nth| replica(&format!("cart{nth}"), "up")).collect(), &[]),
         ];
-        let map = Map::from_tiers("frontend", &tiers);
+        let map = Map::from_tiers(text::ENGLISH, "frontend", &tiers);
         assert_eq!((map.places[0].middle, map.places[1].middle, map.places[1].state.as_str()), (180, 540, "Not ready"));
         let behind: Vec<&str> = map.places[..3].iter().map(|place| place.behind.as_str()).collect();
         assert_eq!(behind, ["in step", "12 behind", ""]);
         assert!(map.places[2].top > map.places[1].top && map.height > map.places[2].top);
         assert!(map.places[2..].windows(2).all(|pair| pair[0].left < pair[1].left && pair[1].middle < WIDTH));
         assert_eq!(map.words, "frontend and 11 replicas behind it, 10 of them up");
-        assert!(Map::from_tiers("frontend", &[]).places.is_empty());
+        assert!(Map::from_tiers(text::ENGLISH, "frontend", &[]).places.is_empty());
     }
 
     #[test]

@@ -3,6 +3,7 @@
 
 use crate::system::trail::Trail;
 use std::fmt::Write as _;
+use text::Texts;
 
 /// Width of the drawing, in SVG units.
 const WIDTH: u32 = 720;
@@ -61,16 +62,16 @@ pub(super) struct Mark {
 
 impl Spread {
     /// Returns the timelines of these writes at `now_ms`. `catalogs` are all that should receive them.
-    pub(super) fn from_trails(trails: &[Trail], catalogs: &[String], now_ms: u64) -> Self {
+    pub(super) fn from_trails(texts: Texts, trails: &[Trail], catalogs: &[String], now_ms: u64) -> Self {
         let took = |trail: &Trail| {
             let last = trail.had_ms.values().copied().max().unwrap_or(trail.at_ms);
             let until = if missing(trail, catalogs).next().is_some() { now_ms } else { last };
             until.saturating_sub(trail.at_ms)
         };
         let span_ms = trails.iter().map(took).max().unwrap_or(0).clamp(SPAN_MS.0, SPAN_MS.1);
-        let mut words = String::from("The last writes and who has them.");
+        let mut words = String::from(texts.desk_system().spread());
         let lines = (0..).zip(trails).map(|(nth, trail)| {
-            let line = Line::from_trail(trail, catalogs, now_ms, span_ms, nth);
+            let line = Line::from_trail(texts, trail, catalogs, now_ms, span_ms, nth);
             // Writing to a string can't fail.
             let _ = write!(words, " {}: {}.", line.who, line.took);
             line
@@ -84,7 +85,7 @@ impl Spread {
             to: LINE_ENDS.1,
             took: DURATION_X,
             radius: RADIUS,
-            span: seconds(span_ms),
+            span: seconds(texts, span_ms),
             words,
             lines,
         }
@@ -92,7 +93,7 @@ impl Spread {
 }
 
 impl Line {
-    fn from_trail(trail: &Trail, catalogs: &[String], now_ms: u64, span_ms: u64, nth: u32) -> Self {
+    fn from_trail(texts: Texts, trail: &Trail, catalogs: &[String], now_ms: u64, span_ms: u64, nth: u32) -> Self {
         let mut had: Vec<(u64, &str)> = catalogs
             .iter()
             .filter_map(|name| Some((trail.had_ms.get(name)?.saturating_sub(trail.at_ms), name.as_str())))
@@ -101,11 +102,11 @@ impl Line {
         let missing: Vec<&str> = missing(trail, catalogs).collect();
         let waited = now_ms.saturating_sub(trail.at_ms);
         let took = match (missing.as_slice(), had.last()) {
-            ([], None) => "no other replica stores it".to_owned(),
-            ([], Some((last, _))) if *last <= MIN_DELAY_MS => "everywhere at once".to_owned(),
-            ([], Some((last, _))) => format!("everywhere after {}", seconds(*last)),
-            ([one], _) => format!("not at {one}"),
-            (many, _) => format!("not at {} of {}", many.len(), catalogs.len()),
+            ([], None) => texts.desk_system().no_other_replica().to_owned(),
+            ([], Some((last, _))) if *last <= MIN_DELAY_MS => texts.desk_system().everywhere_at_once().to_owned(),
+            ([], Some((last, _))) => texts.desk_system().everywhere_after(seconds(texts, *last)),
+            ([one], _) => texts.desk_system().not_at(one),
+            (many, _) => texts.desk_system().not_at_several(many.len(), catalogs.len()),
         };
         let on = had.into_iter().map(|(after, name)| (after, name, "had"));
         let on = on.chain(missing.into_iter().map(|name| (waited, name, "waits")));
@@ -118,7 +119,7 @@ impl Line {
             }
         }
         let y = ROW * nth + ROW / 2;
-        Self { who: format!("{}, {}", trail.writer, ago(waited)), took, y, base: y + 5, marks }
+        Self { who: format!("{}, {}", trail.writer, ago(texts, waited)), took, y, base: y + 5, marks }
     }
 }
 
@@ -140,16 +141,14 @@ fn letter(name: &str) -> String {
     name.chars().next_back().map(String::from).unwrap_or_default()
 }
 
-fn seconds(ms: u64) -> String {
-    format!("{}.{} s", ms / 1_000, ms % 1_000 / 100)
+fn seconds(texts: Texts, ms: u64) -> String {
+    format!("{}{}{} s", ms / 1_000, texts.formats().decimal_separator(), ms % 1_000 / 100)
 }
 
-fn ago(ms: u64) -> String {
+fn ago(texts: Texts, ms: u64) -> String {
     match ms / 1_000 {
-        0 => "now".to_owned(),
-        seconds @ 1..60 => format!("{seconds} s ago"),
-        seconds @ 60..3_600 => format!("{} min ago", seconds / 60),
-        seconds => format!("{} h ago", seconds / 3_600),
+        0 => texts.desk_system().now().to_owned(),
+        seconds => texts.desk_system().ago(texts.duration(seconds)),
     }
 }
 
@@ -171,8 +170,12 @@ mod tests {
 
     #[test]
     fn catalogs_that_had_a_write_at_once_are_next_to_its_writer() {
-        let spread =
-            Spread::from_trails(&[trail(5_000, &[("catalogC", 5_100), ("catalogB", 5_000)])], &catalogs(), 8_000);
+        let spread = Spread::from_trails(
+            text::ENGLISH,
+            &[trail(5_000, &[("catalogC", 5_100), ("catalogB", 5_000)])],
+            &catalogs(),
+            8_000,
+        );
         assert_eq!(marks(&spread.lines[0]), [(170, "A", "wrote"), (198, "B", "had"), (226, "C", "had")]);
         assert_eq!((spread.lines[0].took.as_str(), spread.span.as_str()), ("everywhere at once", "1.0 s"));
         assert_eq!(spread.words, "The last writes and who has them. catalogA, 3 s ago: everywhere at once.");
@@ -182,7 +185,7 @@ mod tests {
     fn late_catalogs_are_further_right_and_those_that_lack_the_write_at_the_end() {
         let late = trail(5_000, &[("catalogB", 5_000), ("catalogC", 7_000)]);
         let lacks = trail(1_000, &[("catalogC", 2_000)]);
-        let spread = Spread::from_trails(&[late, lacks], &catalogs(), 9_000);
+        let spread = Spread::from_trails(text::ENGLISH, &[late, lacks], &catalogs(), 9_000);
         assert_eq!(marks(&spread.lines[0]), [(170, "A", "wrote"), (198, "B", "had"), (227, "C", "had")]);
         assert_eq!(marks(&spread.lines[1]), [(170, "A", "wrote"), (198, "C", "had"), (400, "B", "waits")]);
         let took: Vec<&str> = spread.lines.iter().map(|line| line.took.as_str()).collect();
@@ -193,12 +196,12 @@ mod tests {
     #[test]
     fn nothing_is_drawn_outside_of_the_picture() {
         let many: Vec<String> = ('A'..='Z').map(|letter| format!("catalog{letter}")).collect();
-        let spread = Spread::from_trails(&[trail(0, &[])], &many, u64::MAX);
+        let spread = Spread::from_trails(text::ENGLISH, &[trail(0, &[])], &many, u64::MAX);
         assert!(spread.lines[0].marks.iter().all(|mark| mark.x + RADIUS < DURATION_X), "{spread:?}");
         assert_eq!(spread.lines[0].took, "not at 25 of 26");
-        assert_eq!(Spread::from_trails(&[], &many, 0).height, 0);
+        assert_eq!(Spread::from_trails(text::ENGLISH, &[], &many, 0).height, 0);
         assert_eq!(
-            Spread::from_trails(&[trail(9, &[])], &["catalogA".to_owned()], 0).lines[0].took,
+            Spread::from_trails(text::ENGLISH, &[trail(9, &[])], &["catalogA".to_owned()], 0).lines[0].took,
             "no other replica stores it"
         );
     }

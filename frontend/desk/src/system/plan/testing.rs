@@ -6,7 +6,10 @@ use serve::{Seen, State};
 use shop::desk::ReplicaStatus;
 use std::collections::BTreeSet;
 use std::net::Ipv4Addr;
+use text::areas::DeskPlanTexts;
 use wire::cart::{Layout, Layouts};
+
+pub(crate) const TEXTS: DeskPlanTexts = text::ENGLISH.desk_plans();
 
 pub(super) fn name(text: &str) -> ReplicaName {
     text.parse().expect("a name")

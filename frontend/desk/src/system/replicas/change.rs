@@ -7,9 +7,10 @@
 use super::{DeskFrame, layouts, load_statuses, named};
 use crate::System;
 use crate::access::{form_session, redirect_to_sign_in, session};
-use crate::page::{Notice, Section};
+use crate::page::{Notice, Section, frame};
 use crate::system::plan::{
-    Act, Plan, answers, cart_act, leaving_cart, leaving_catalog, leaving_order, left_cart, retired_already,
+    Act, Plan, answers, cart_act, leaving_cart, leaving_catalog, leaving_order, left_cart, recount_advice,
+    retired_already,
 };
 use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};
@@ -20,10 +21,10 @@ use domain::{Cause, ChangeKind, ItemId, OperatorName, Problem, ProblemKind};
 use serde::Deserialize;
 use serve::input::Form;
 use shop::desk::OperatorSession;
-use text::formats::counted;
+use text::areas::DeskPlanTexts;
 use web::failure::PageRefusal;
 use web::page::{Frame, private_page, see_other, status_of};
-use web::static_files::DESK_SCRIPT_HREF;
+use web::visitor;
 use wire::cart::LayoutDiff;
 use wire::retirement::{Done, MAX_NAMED_BOOKS};
 
@@ -31,7 +32,6 @@ use wire::retirement::{Done, MAX_NAMED_BOOKS};
 #[template(path = "pages/desk/change.html")]
 struct ChangePage {
     frame: Frame,
-    script: &'static str,
     desk: DeskFrame,
     name: ReplicaName,
     heading: String,
@@ -107,6 +107,7 @@ fn difference(act: Act, name: &str, host: String) -> LayoutDiff<'_> {
 
 /// Returns the consequences of the change, and the change to the layout of the cart tier, if any.
 async fn plan<'a>(
+    texts: DeskPlanTexts,
     system: &System,
     name: &'a ReplicaName,
     direction: Direction,
@@ -118,44 +119,45 @@ async fn plan<'a>(
         let planned = system.clients.catalogs.retire(name.as_str(), true, by).await;
         let (catalogs, orders) =
             futures::join!(load_statuses(system, Tier::Catalog), load_statuses(system, Tier::Order));
-        return Ok((leaving_catalog(name.as_str(), &catalogs, &orders, &planned), LayoutDiff::default()));
+        return Ok((leaving_catalog(texts, name.as_str(), &catalogs, &orders, &planned), LayoutDiff::default()));
     }
     let of_tier = load_statuses(system, name.tier()).await;
     let status = of_tier.iter().find(|status| status.name() == name.as_str());
     match (name.tier(), direction) {
         (Tier::Order, Direction::Out) if status.is_some() => {
-            Ok((leaving_order(name.as_str(), &of_tier), LayoutDiff::default()))
+            Ok((leaving_order(texts, name.as_str(), &of_tier), LayoutDiff::default()))
         }
         (Tier::Cart, _) if status.is_some() => {
             let act = if direction == Direction::In { Act::Add } else { cart_act(name.as_str(), &of_tier) };
             let host = status.map(|status| status.seen.member.ip.to_string()).unwrap_or_default();
             let difference = difference(act, name.as_str(), host);
             let layouts = layouts(system, name).await;
-            if let Some(plan) = layouts.and_then(|layouts| left_cart(name.as_str(), act, &layouts, &of_tier)) {
+            if let Some(plan) = layouts.and_then(|layouts| left_cart(texts, name.as_str(), act, &layouts, &of_tier)) {
                 return Ok((plan, LayoutDiff::default()));
             }
             let change = system.clients.objects.would_move(&difference).await;
-            Ok((leaving_cart(name.as_str(), act, &of_tier, &change), difference))
+            Ok((leaving_cart(texts, name.as_str(), act, &of_tier, &change), difference))
         }
-        _ => Err(Problem::definite(404, ProblemKind::NoSuchReplica, format!("No action is available for {name}."))),
+        _ => Err(Problem::definite(404, ProblemKind::NoSuchReplica, texts.no_action(name))),
     }
 }
 
 fn page(
     system: &System,
+    request: &HttpRequest,
     session: &OperatorSession,
     name: &ReplicaName,
     direction: Direction,
     plan: Plan,
 ) -> ChangePage {
+    let texts = visitor::texts(request).desk_plans();
     let heading = match (direction, name.tier()) {
-        (Direction::In, _) => format!("Give {name} its part"),
-        (Direction::Out, Tier::Catalog) => format!("Retire {name}"),
-        (Direction::Out, _) => format!("Take {name} away"),
+        (Direction::In, _) => texts.join_heading(name),
+        (Direction::Out, Tier::Catalog) => texts.retire_heading(name),
+        (Direction::Out, _) => texts.leave_heading(name),
     };
     ChangePage {
-        frame: Frame::new(format!("{heading} · Desk · Bookend")).unlisted(),
-        script: &DESK_SCRIPT_HREF,
+        frame: frame(request, &heading),
         desk: DeskFrame::new(&system.shop, session, Section::System),
         action: format!("/desk/replicas/{name}/{}", direction.word()),
         name: name.clone(),
@@ -173,9 +175,10 @@ async fn show(
     request: &HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
     let Some(session) = session(&system.shop, request) else { return Ok(redirect_to_sign_in()) };
-    let name = named(name)?;
-    let (plan, _) = plan(system, &name, direction, session.who()).await?;
-    Ok(private_page(StatusCode::OK, &page(system, &session, &name, direction, plan)))
+    let texts = visitor::texts(request).desk_plans();
+    let name = named(request, name)?;
+    let (plan, _) = plan(texts, system, &name, direction, session.who()).await?;
+    Ok(private_page(StatusCode::OK, &page(system, request, &session, &name, direction, plan)))
 }
 
 pub(crate) async fn show_leave(
@@ -221,26 +224,23 @@ async fn change(
     form: &ReplicaChangeForm,
 ) -> Result<HttpResponse, PageRefusal> {
     let session = form_session(&system.shop, request, &form.token)?;
-    let name = named(name)?;
+    let texts = visitor::texts(request).desk_plans();
+    let name = named(request, name)?;
     let act: Act = form.act.parse().map_err(|error: domain::NotValid| Problem::invalid("do", format!("{error}.")))?;
-    let (plan, difference) = plan(system, &name, direction, session.who()).await?;
+    let (plan, difference) = plan(texts, system, &name, direction, session.who()).await?;
     let refuse = |plan: Plan, status, text: String| {
-        let page = page(system, &session, &name, direction, plan);
+        let page = page(system, request, &session, &name, direction, plan);
         Ok(private_page(status, &ChangePage { notice: Some(Notice { text, refused: true }), ..page }))
     };
     if plan.allowed() != Some(act) {
-        return refuse(
-            plan,
-            StatusCode::CONFLICT,
-            "The state has changed, so nothing was done. Check the plan again.".into(),
-        );
+        return refuse(plan, StatusCode::CONFLICT, texts.state_changed().into());
     }
     if form.confirm.trim() != name.as_str() {
-        let text = format!("Nothing was done: to confirm it, type {name}.");
+        let text = texts.not_confirmed(&name);
         return refuse(plan, StatusCode::UNPROCESSABLE_ENTITY, text);
     }
     let done = match act {
-        Act::Retire => retire(system, &session, &name, form).await,
+        Act::Retire => retire(system, request, &session, &name, form).await,
         Act::Remove | Act::GiveUp | Act::Add => lay_out(system, &session, &name, act, &difference).await,
     };
     match done {
@@ -252,35 +252,33 @@ async fn change(
 /// Makes one call of a retirement, and shows the result so far.
 async fn retire(
     system: &System,
+    request: &HttpRequest,
     session: &OperatorSession,
     name: &ReplicaName,
     form: &ReplicaChangeForm,
 ) -> Result<HttpResponse, Problem> {
     let (taker, done) = system.clients.catalogs.retire(name.as_str(), false, session.who()).await?;
     let done = form.so_far().and(done);
+    let texts = visitor::texts(request).desk_plans();
     tracing::info!(operator = session.name(), who = %session.who(), %name, %taker, ?done, "a catalog was retired at the desk");
     let runs = load_statuses(system, Tier::Catalog)
         .await
         .iter()
         .any(|status| status.name() == name.as_str() && answers(status));
-    let page = page(system, session, name, Direction::Out, retired_already(name.as_str(), runs));
-    let text = taken_over(&taker, &done);
+    let page = page(system, request, session, name, Direction::Out, retired_already(texts, name.as_str(), runs));
+    let text = taken_over(texts, &taker, &done);
     let so_far = done.unfinished.then_some(done);
     Ok(private_page(StatusCode::OK, &ChangePage { notice: Some(Notice { text, refused: false }), so_far, ..page }))
 }
 
 /// Describes what the catalog took over.
-fn taken_over(taker: &str, done: &Done) -> String {
-    let (units, titles) = (counted(done.units, "unit", "units"), counted(done.titles, "title", "titles"));
-    let sales = counted(done.sales, "sale", "sales");
-    let begin = if done.unfinished { "So far " } else { "Done: " };
-    let mut sentences =
-        vec![format!("{begin}{taker} took over {units} of {titles}, and {sales} that only orders knew.")];
-    if done.twice > 0 {
-        let orders = counted(done.twice, "order was", "orders were");
-        sentences.push(format!("{orders} sold twice by lost catalogs: the copies are in stock again."));
-    }
-    sentences.extend(done.recount_advice());
+fn taken_over(texts: DeskPlanTexts, taker: &str, done: &Done) -> String {
+    let (units, titles) = (texts.units().format(done.units), texts.titles().format(done.titles));
+    let sales = texts.sales().format(done.sales);
+    let result = texts.taken_over(taker, units, titles, sales);
+    let mut sentences = vec![if done.unfinished { texts.so_far(result) } else { texts.done(result) }];
+    sentences.extend((done.twice > 0).then(|| texts.sold_twice().format(done.twice)));
+    sentences.extend(recount_advice(texts, done));
     sentences.join(" ")
 }
 
@@ -312,14 +310,15 @@ async fn lay_out(
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::system::plan::testing::TEXTS;
 
     #[test]
     fn the_result_includes_earlier_calls() {
         let before = Done { titles: 1, units: 2, sales: 3, ..Done::default() };
         let done = before.and(Done { titles: 1, units: 4, twice: 1, ..Done::default() });
-        let text = taken_over("catalogA", &done);
+        let text = taken_over(TEXTS, "catalogA", &done);
         assert!(text.starts_with("Done: catalogA took over 6 units of 2 titles, and 3 sales"), "{text}");
         assert!(text.contains("1 order was sold twice"), "{text}");
-        assert!(taken_over("catalogA", &Done { unfinished: true, ..Done::default() }).starts_with("So far "));
+        assert!(taken_over(TEXTS, "catalogA", &Done { unfinished: true, ..Done::default() }).starts_with("So far "));
     }
 }
