@@ -244,6 +244,7 @@ fn state_name(state: &State) -> &'static str {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use text::ENGLISH;
     use text::Language;
 
     #[test]
