@@ -49,19 +49,23 @@ export async function signInAtDesk(page, shop) {
   await page.goto(`${shop}/desk/sign-in`);
   await page.type('[name=name]', 'Ann');
   await page.type('[name=token]', token.trim());
-  await pressed(page, '.change button');
+  await pressed(page, 'main button');
 }
 
 /**
- * Fills in empty settings at the desk, and saves them.
+ * Saves settings at the desk.
  * @param {Page} page
  * @param {string} shop
  * @param {Record<string, string>} settings texts by the names of their fields
  */
 export async function saveSettings(page, shop, settings) {
   await page.goto(`${shop}/desk/settings`);
-  for (const [name, text] of Object.entries(settings)) await page.type(`#${name}`, text);
-  await pressed(page, '.settings button');
+  const status = await page.evaluate(async (texts) => {
+    const token = document.querySelector('[name=token]')?.getAttribute('value') ?? '';
+    const response = await fetch('/desk/settings', { method: 'POST', body: new URLSearchParams({ ...texts, token }) });
+    return response.status;
+  }, settings);
+  if (status !== 200) throw new Error(`The settings were refused with ${status}`);
 }
 
 /**

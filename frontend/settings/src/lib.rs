@@ -3,7 +3,9 @@
 //! They are one object in the cart tier. Each frontend reads it every few seconds and keeps the last state, so no page waits for
 //! it. A shop without carts has no settings.
 
+pub mod address;
 pub mod appearance;
+pub mod checklist;
 mod cipher;
 mod delivery;
 mod documents;
@@ -15,9 +17,11 @@ mod mistakes;
 mod orders;
 pub mod payment;
 pub mod payments;
+pub mod proposals;
 mod quote;
 mod reader;
 mod record;
+pub mod rows;
 mod setting;
 mod store;
 mod tax_in_prices;

@@ -32,6 +32,15 @@ impl MailTexts {
     pub fn get(&self, name: &str, language: Language) -> Option<&str> {
         self.0.iter().rfind(|text| (text.0, text.1) == (name, language)).map(|(.., text)| text.trim())
     }
+
+    /// The mails, languages and texts, without those that a later one replaces.
+    pub(crate) fn in_force(&self) -> impl Iterator<Item = &(&'static str, Language, String)> {
+        let is_replaced = move |position: usize| {
+            let (name, language, _) = self.0[position];
+            self.0[position + 1..].iter().any(|later| (later.0, later.1) == (name, language))
+        };
+        self.0.iter().enumerate().filter(move |(position, _)| !is_replaced(*position)).map(|(_, text)| text)
+    }
 }
 
 impl FromStr for MailTexts {

@@ -1,6 +1,6 @@
 //! The shop's tax rates by place, class and day, and which of them applies to a supply.
 
-mod line;
+pub(crate) mod line;
 
 use super::{Destination, typed};
 use domain::calendar::Date;

@@ -1,7 +1,16 @@
-//! What the settings lack for correct trade. `/desk/today` shows it, with a link to each setting. This module does no I/O.
+//! What the settings lack for correct trade. `/desk/today` shows it, with a link to each setting. Those warnings need no I/O.
+//!
+//! The checklist of a new shop and the decision whether its currency can still be changed also ask the other services.
 
+mod checklist;
+mod currency;
+
+use crate::settings::proposals::Proposal;
 use crate::settings::{Setting, SettingError, ShopSettings};
 use text::Texts;
+
+pub use checklist::{Checklist, ChecklistItem, checklist};
+pub use currency::CurrencyLock;
 
 /// Something that the owner should put right.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -62,9 +71,9 @@ fn mistyped_iban(text: &str) -> Option<String> {
 
 /// Choices that have a default, which is wrong for many shops. They are asked for once the shop has a country.
 fn tax_warnings(settings: &ShopSettings, texts: Texts) -> Vec<SetupWarning> {
-    let Some(country) = settings.country().map(String::from) else { return Vec::new() };
+    let Some(country) = settings.country() else { return Vec::new() };
     let is_unset = |setting| settings.text(setting).is_empty();
-    let usually_adds_tax = ["US", "CA"].contains(&country.as_str());
+    let usually_adds_tax = Proposal::from_country(country).adds_tax;
     let has_zero_rated_books = usually_adds_tax || ["GB", "IE", "NO", "CZ"].contains(&country.as_str());
     let doubts = [
         (is_unset(Setting::Vat), Setting::Vat, texts.setup().no_rates()),

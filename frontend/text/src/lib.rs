@@ -4,10 +4,11 @@
 //!
 //! - To add a text, write it in every language into the file of its area. `macros.rs` describes the syntax.
 //! - To add a language, add a row to the list in `language.rs`. The compiler then names every text that lacks it, and a
-//!   test asks for its columns in `countries.txt` and `languages.txt`.
+//!   test asks for its columns in `countries.txt`, `currencies.txt` and `languages.txt`.
 
 pub mod areas;
 pub mod countries;
+pub mod currencies;
 pub mod formats;
 mod labels;
 mod language;

@@ -1,9 +1,11 @@
-//! The tables with the names of countries and of the languages of books.
+//! The tables with the names of countries, of currencies and of the languages of books.
 
 use crate::Language;
 
 /// The countries. The codes are those of ISO 3166-1 and `XK`, the names those of Unicode CLDR.
 pub(crate) const COUNTRIES: NameTable = NameTable(include_str!("countries.txt"));
+/// The currencies that are in use and that a shop can have, by their codes in ISO 4217, with the names of Unicode CLDR.
+pub(crate) const CURRENCIES: NameTable = NameTable(include_str!("currencies.txt"));
 /// The languages of books, by their codes in ISO 639.
 pub(crate) const LANGUAGES: NameTable = NameTable(include_str!("languages.txt"));
 
@@ -44,7 +46,7 @@ mod tests {
 
     #[test]
     fn every_code_has_a_name_in_each_language() {
-        for table in [COUNTRIES, LANGUAGES] {
+        for table in [COUNTRIES, CURRENCIES, LANGUAGES] {
             assert!(codes(&table).is_sorted_by(|first, second| first < second));
             for line in table.0.lines() {
                 assert_eq!(line.split('|').count(), 1 + Language::ALL.len(), "{line}");

@@ -74,15 +74,23 @@ async fn reads_staff_and_settings(shop: &Cluster, expected: &Value) {
     let browser = shop.customer();
     until_status(303, async || signs_in_as(&browser, staff("name"), staff("password")).await).await;
     browser.opens("/desk/today").await.has_status(200);
-    let page = tests::desk::at_desk(shop, "Ann").await.opens("/desk/settings").await;
+    let desk = tests::desk::at_desk(shop, "Ann").await;
     for (name, value) in expected["settings"].as_object().expect("settings") {
         let value = value.as_str().expect("a text");
-        let field = page.text.split_once(&format!("name=\"{name}\"")).expect(name).1;
-        let field = field.split(" name=").next().unwrap_or_default();
-        assert!(
-            field.contains(&format!("value=\"{value}\"")) || field.contains(&format!("{value}<")),
-            "{name}: {field}"
-        );
+        let (path, fields) = match name.as_str() {
+            "terms" => ("/desk/settings/legal/terms", vec![format!(">{value}</textarea>")]),
+            "bank" => ("/desk/settings", vec![format!(">{value}</textarea>")]),
+            "address" => {
+                let parts = [("street", "Buchgasse 2"), ("postal_code", "10115"), ("city", "Berlin")];
+                ("/desk/settings", parts.map(|(part, text)| format!("name=\"address.{part}\" value=\"{text}\"")).into())
+            }
+            "country" | "delivery" | "vat" => {
+                ("/desk/settings", vec![format!("name=\"{name}.shown\" value=\"{value}\"")])
+            }
+            _ => ("/desk/settings", vec![format!("name=\"{name}\" value=\"{value}\"")]),
+        };
+        let page = desk.opens(path).await;
+        assert!(fields.iter().all(|field| page.text.contains(field)), "{fields:?}: {page}");
     }
 }
 

@@ -1,14 +1,33 @@
 //! The routes of the settings.
 
-use crate::settings;
+use crate::settings::{self, checklist, legal};
 use serve::endpoint::{Endpoint, page_at};
 
+const LEGAL_TEXTS: [&str; 5] = [
+    "/desk/settings/legal/imprint",
+    "/desk/settings/legal/terms",
+    "/desk/settings/legal/privacy",
+    "/desk/settings/legal/shipping",
+    "/desk/settings/legal/withdrawal",
+];
+
 pub(super) fn endpoints() -> Vec<Endpoint> {
-    vec![
+    let legal_text = |path| {
+        page_at(path)
+            .body_up_to(settings::FORM_BYTES)
+            .read(legal::show)
+            .post(legal::change)
+            .example("token=x&text=Terms")
+    };
+    let mut endpoints = vec![
         page_at("/desk/settings")
             .body_up_to(settings::FORM_BYTES)
             .read(settings::show)
             .post(settings::change)
             .example("token=x&name=Bookend"),
-    ]
+        page_at("/desk/settings/checklist").read(checklist::show).post(checklist::mark).example("token=x&set=logo"),
+        page_at("/desk/settings/backups").read(checklist::show_backups),
+    ];
+    endpoints.extend(LEGAL_TEXTS.map(legal_text));
+    endpoints
 }

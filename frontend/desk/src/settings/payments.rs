@@ -2,10 +2,10 @@
 //!
 //! A browser sends nothing for a box without a tick. So each group has a hidden field with the text that the page showed.
 
-use crate::field::{Tick, Ticks};
+use super::field::{Control, Field};
+use super::page::Entries;
 use domain::customer::{Handover, Payment};
 use shop::payment;
-use shop::settings::Setting;
 use shop::settings::payments::{methods_in, methods_text, setting_for};
 use std::collections::BTreeMap;
 use text::Texts;
@@ -20,16 +20,26 @@ fn box_name(handover: Handover, method: Payment) -> String {
     format!("{}.{}", setting_for(handover).name(), payment::form_value(method))
 }
 
-/// Returns the boxes for a setting with this text; `None` for a setting that is typed.
-pub(super) fn ticks(texts: Texts, setting: Setting, text: &str) -> Option<Ticks> {
-    let handover = HANDOVERS.into_iter().find(|handover| setting_for(*handover) == setting)?;
-    let ticked = methods_in(text, handover);
-    let tick = |method| Tick {
-        name: box_name(handover, method),
-        label: payment::label(method, handover, texts),
-        is_checked: ticked.contains(&method),
+/// The ways to pay for one kind of handover.
+pub(super) struct Ticks {
+    /// The setting as a whole. It is the hidden field.
+    pub(super) whole: Field,
+    pub(super) boxes: Vec<Field>,
+}
+
+/// Returns the boxes for collections and for deliveries.
+pub(super) fn ticks(entries: &Entries, texts: Texts) -> Vec<Ticks> {
+    let group = |handover| {
+        let whole = Field { name: shown_name(handover), ..entries.field(texts, setting_for(handover)) };
+        let ticked = methods_in(&whole.value, handover);
+        let tick = |method| Field {
+            value: if ticked.contains(&method) { "yes".into() } else { String::new() },
+            ..Field::new(&box_name(handover, method), payment::label(method, handover, texts))
+                .with_control(Control::Tick)
+        };
+        Ticks { boxes: payment::CHOICES.map(tick).into(), whole }
     };
-    Some(Ticks { hidden_name: shown_name(handover), boxes: payment::CHOICES.map(tick).into() })
+    HANDOVERS.map(group).into()
 }
 
 /// Replaces the boxes in a form by the texts of their settings. Untouched boxes keep the text, so saving another setting is no

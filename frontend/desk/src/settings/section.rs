@@ -1,6 +1,7 @@
 //! The sections of `/desk/settings`, and the tabs that lead to them and to the other pages of the settings.
 
 use text::Texts;
+use web::page::Frame;
 
 /// A part of the page that is saved by itself.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -43,6 +44,20 @@ impl SettingsSection {
             Self::Legal => texts.legal_title(),
         }
     }
+
+    /// What it decides, and the label of its button.
+    pub(super) const fn wording(self, texts: Texts) -> [&'static str; 2] {
+        let texts = texts.desk_settings();
+        match self {
+            Self::Shop => texts.shop_section(),
+            Self::Delivery => texts.delivery_section(),
+            Self::Tax => texts.tax_section(),
+            Self::Payment => texts.payment_section(),
+            Self::Orders => texts.orders_section(),
+            Self::Mail => texts.mail_section(),
+            Self::Legal => texts.legal_section(),
+        }
+    }
 }
 
 /// A link above the pages of the settings.
@@ -59,7 +74,8 @@ impl Tab {
 }
 
 /// Returns the links to all parts of the settings.
-pub(crate) fn tabs(texts: Texts) -> Vec<Tab> {
+pub(crate) fn tabs(frame: &Frame) -> Vec<Tab> {
+    let texts = frame.texts;
     let section = |section: SettingsSection| Tab {
         href: format!("/desk/settings#{}", section.name()),
         title: section.title(texts),

@@ -8,18 +8,18 @@ use text::Texts;
 
 /// A rate of one class at one place.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct RateLine {
+pub(crate) struct RateLine {
     /// The line, for messages.
-    pub(super) text: String,
-    pub(super) place: Destination,
-    pub(super) class: TaxClass,
-    pub(super) tax: Tax,
-    pub(super) start: Start,
+    pub(crate) text: String,
+    pub(crate) place: Destination,
+    pub(crate) class: TaxClass,
+    pub(crate) tax: Tax,
+    pub(crate) start: Start,
 }
 
 /// When a rate begins. Of two rates that have begun, the greater one applies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Start {
+pub(crate) enum Start {
     Always,
     /// The year lacks digits. Such a line is refused, but one that is stored has applied at once, and still does.
     Unclear,
@@ -27,7 +27,7 @@ pub(super) enum Start {
 }
 
 impl RateLine {
-    pub(super) fn read(text: String, texts: Texts) -> Result<Self, String> {
+    pub(crate) fn read(text: String, texts: Texts) -> Result<Self, String> {
         let wrong = || texts.setup().no_rate(&text);
         let (country, rest) = typed::split_country(&text);
         let spaced = rest
@@ -70,12 +70,12 @@ impl RateLine {
         Ok(Self { place: Destination { country, region }, class, tax: Tax { rate, exemption }, start, text })
     }
 
-    pub(super) fn has_begun(&self, day: Date) -> bool {
+    pub(crate) fn has_begun(&self, day: Date) -> bool {
         self.start <= Start::Day(day)
     }
 
     /// The percentage that is probably meant, if the rate looks like a fraction: 7 for `0.07`. A percent sign removes the doubt.
-    pub(super) fn rate_as_fraction(&self) -> Option<String> {
+    pub(crate) fn rate_as_fraction(&self) -> Option<String> {
         let thousandths = self.tax.rate.thousandths();
         let is_doubtful = (1..1000).contains(&thousandths) && !self.text.contains('%');
         let percent = format!("{}.{}", thousandths / 10, thousandths % 10);

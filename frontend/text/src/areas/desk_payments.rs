@@ -85,8 +85,8 @@ texts! {
             de "Nach so vielen ganzen Tagen wird eine Bestellung ohne jede Zahlung storniert. Vorgabe: {days}.";
         collection_days: en "Days to collect", de "Tage für die Abholung";
         collection_days_hint(days):
-            en "Customers read that you keep packed books this long. Nothing is cancelled by itself. Default: {days}.",
-            de "Die Kundschaft liest, dass Sie gepackte Bücher so lange zurücklegen. Nichts wird von selbst storniert. Vorgabe: {days}.";
+            en "Customers read that you keep packed books this long. Default: {days}.",
+            de "Die Kundschaft liest, dass Sie gepackte Bücher so lange zurücklegen. Vorgabe: {days}.";
         invalid_days(most):
             en "Enter a number of days from 1 to {most}.",
             de "Geben Sie eine Zahl von Tagen zwischen 1 und {most} ein.";

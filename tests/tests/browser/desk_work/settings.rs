@@ -1,1 +1,89 @@
 //! The settings, and the checklist.
+
+use crate::shopping::wrongs;
+use crate::{Way, goes_to_the_desk};
+use serde_json::{Value, json};
+use tests::{Browser, Cluster, Driver, Engine};
+
+/// The Enter key, as the driver types it.
+const ENTER: &str = "\u{e007}";
+/// The notice after the shop has filled in what a script would have shown.
+const PROPOSED: &str = "Saved. What is usual in your country was filled in. Please check the time zone, the currency, and \
+    “Prices and tax”.";
+
+async fn value_of(browser: &Browser<'_>, selector: &str) -> Value {
+    browser.at_once("return document.querySelector(arguments[0]).value", &[json!(selector)]).await
+}
+
+async fn adds_row(browser: &Browser<'_>, table: &str, first_field: &str, value: &str) {
+    browser.clicks(&format!("[name=add][value={table}]")).await;
+    browser.clicks(&format!("{first_field} [value={value}]")).await;
+}
+
+async fn owner_fills_in_rows(way: Way) {
+    let (shop, driver) = (Cluster::builder().carts(3).start().await, Driver::new(Engine::Chromium));
+    let browser = way.browser(&driver).await;
+    let is_ready = async || {
+        if way == Way::WithScript {
+            browser.is_ready().await;
+        }
+    };
+    goes_to_the_desk(&browser, &shop).await;
+    browser.is_sized(390, 800).await;
+    browser.opens(&format!("{}/desk/settings", shop.url("frontend"))).await;
+    is_ready().await;
+    browser.clicks("#country [value=CH]").await;
+    browser.types("#name", &format!("Seeblick{ENTER}")).await;
+    browser.says("#shop .notice", if way == Way::WithScript { "Saved." } else { PROPOSED }).await;
+    assert_eq!(
+        [value_of(&browser, "#currency").await, value_of(&browser, "#time_zone").await],
+        ["CHF", "Europe/Zurich"]
+    );
+
+    is_ready().await;
+    for (row, country, price) in [(0, "AT", "9"), (1, "CH", "twelve")] {
+        adds_row(&browser, "delivery", &format!("#delivery-{row}-country"), country).await;
+        browser.types(&format!("#delivery-{row}-price"), price).await;
+    }
+    browser.clicks("[name=remove][value='delivery.0']").await;
+    browser.shows("#delivery [name=remove]", &["Remove: Switzerland"]).await;
+    browser.types("#delivery [name$=free_from]", &format!("75{ENTER}")).await;
+    browser.says("#delivery .error", "Enter the amount in figures, such as 12.00.").await;
+    let mut wrong = if way == Way::WithScript { wrongs(&browser, "settings-refused").await } else { Vec::new() };
+    browser.types("#delivery-0-price", &format!("12{ENTER}")).await;
+    browser.says("#delivery .notice", "Saved.").await;
+
+    is_ready().await;
+    adds_row(&browser, "vat", "#vat-0-place", "CH").await;
+    browser.types("#vat-0-rate", "2.6").await;
+    adds_row(&browser, "vat", "#vat-1-place", "CH").await;
+    browser.clicks("#vat-1-class [value='+']").await;
+    browser.types("#vat-1-new_class", "Maps").await;
+    browser.types("#vat-1-rate", &format!("8,1{ENTER}")).await;
+    browser.says("#vat .notice", "Saved.").await;
+
+    is_ready().await;
+    adds_row(&browser, "mails", "#mails-0-mail", "ready").await;
+    browser.types("#mails-0-text", "Come by.").await;
+    browser.clicks("#mail [data-save]").await;
+    browser.says("#mail .notice", "Saved.").await;
+    for (name, text) in
+        [("delivery", "CH 12.00; 0.00 from 75.00"), ("vat", "CH 2.6\nCH maps 8.1"), ("mails", "# ready en\nCome by.")]
+    {
+        assert_eq!(value_of(&browser, &format!("[name='{name}.shown']")).await, text);
+    }
+    if way == Way::WithScript {
+        wrong.extend(wrongs(&browser, "settings").await);
+    }
+    assert_eq!(wrong, [""; 0]);
+}
+
+#[tokio::test]
+async fn the_owner_fills_in_rows_with_scripts_with_chromium() {
+    owner_fills_in_rows(Way::WithScript).await;
+}
+
+#[tokio::test]
+async fn the_owner_fills_in_rows_without_scripts_with_chromium() {
+    owner_fills_in_rows(Way::WithoutScript).await;
+}

@@ -1,0 +1,114 @@
+//! `/desk/settings/checklist`, which has the checklist also while Today does not show it, and `/desk/settings/backups`.
+
+use super::store_failure;
+use crate::access::{form_session, redirect_to_sign_in, session};
+use crate::page::{DeskFrame, Section, frame};
+use actix_web::http::StatusCode;
+use actix_web::web::Data;
+use actix_web::{HttpRequest, HttpResponse};
+use askama::Template;
+use domain::Problem;
+use serde::Deserialize;
+use serve::input::Form;
+use shop::Shop;
+use shop::settings::checklist::Mark;
+use shop::settings::{SaveError, Setting, SettingsForm};
+use shop::setup::Checklist;
+use web::failure::PageRefusal;
+use web::page::{Frame, private_page, see_other};
+use web::visitor;
+
+#[derive(Template)]
+#[template(path = "pages/desk/checklist.html")]
+struct ChecklistPage {
+    frame: Frame,
+    desk: DeskFrame,
+    checklist: Checklist,
+}
+
+#[derive(Template)]
+#[template(path = "pages/desk/backups.html")]
+struct BackupsPage {
+    frame: Frame,
+    desk: DeskFrame,
+    commands: String,
+    is_confirmed: bool,
+}
+
+/// A button of the checklist. It has the name of a [`Mark`] in `set` or in `unset`.
+#[derive(Default, Deserialize)]
+#[serde(default)]
+pub(crate) struct MarkForm {
+    token: String,
+    set: Option<String>,
+    unset: Option<String>,
+    /// The address of the page with the button.
+    back: String,
+}
+
+pub(crate) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
+    let Some(session) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
+    shop.settings.loaded().await.map_err(Problem::from)?;
+    let texts = visitor::texts(&request);
+    let (checklist, _) = Checklist::read(&shop, texts).await;
+    let page = ChecklistPage {
+        frame: frame(&request, texts.desk_settings().checklist_title()),
+        desk: DeskFrame::new(&shop, &session, Section::Settings),
+        checklist,
+    };
+    Ok(private_page(StatusCode::OK, &page))
+}
+
+pub(crate) async fn show_backups(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
+    let Some(session) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
+    let settings = shop.settings.loaded().await.map_err(Problem::from)?;
+    let texts = visitor::texts(&request);
+    let tiers = shop.about.tiers(texts);
+    // One catalog and one order replica have all data of their tier. A cart replica may have only a part.
+    let replicas = [("catalog", tiers.catalogs, 1), ("order", tiers.orders, 1), ("cart", tiers.carts, usize::MAX)];
+    let mut commands = vec!["backup=backups/$(date +%F-%H%M%S)".to_owned()];
+    for (tier, members, count) in replicas {
+        let members = members.iter().take(count);
+        commands.extend(members.map(|member| format!("bookend {tier} backup --name {} \"$backup\"", member.name)));
+    }
+    commands.push("cp -p data/cluster.id data/*.token \"$backup\"".to_owned());
+    let page = BackupsPage {
+        frame: frame(&request, texts.desk_checklist().backups_title()),
+        desk: DeskFrame::new(&shop, &session, Section::Settings),
+        commands: commands.join("\n"),
+        is_confirmed: settings.checklist_marks().has(Mark::BackedUp),
+    };
+    Ok(private_page(StatusCode::OK, &page))
+}
+
+/// Sets or removes a mark. Marks change nothing in the shop, so the record of changes omits them.
+pub(crate) async fn mark(
+    shop: Data<Shop>,
+    Form(form): Form<MarkForm>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
+    form_session(&shop, &request, &form.token)?;
+    let texts = visitor::texts(&request);
+    let name = form.set.as_deref().or(form.unset.as_deref()).unwrap_or_default();
+    let unknown = || Problem::invalid("set", texts.desk_settings().no_setting(name));
+    let mark = Mark::named(name).ok_or_else(unknown)?;
+    // Another frontend may have set a mark a moment ago.
+    shop.settings.refresh().await;
+    let settings = shop.settings.loaded().await.map_err(Problem::from)?;
+    let marks = settings.checklist_marks().text_with(mark, form.set.is_some());
+    let change = SettingsForm { texts: [(Setting::Checklist, marks)].into(), ..SettingsForm::default() };
+    match shop.settings.save(&change, &shop.currency, texts).await {
+        Ok(_) => (),
+        Err(SaveError::Refused(_, errors)) => {
+            let messages: Vec<String> = errors.into_iter().map(|error| error.message).collect();
+            return Err(Problem::invalid("set", messages.join(" ")).into());
+        }
+        Err(SaveError::Store(error)) => {
+            let mut problem = Problem::from(error);
+            problem.detail = store_failure(&problem, texts).to_owned();
+            return Err(problem.into());
+        }
+    }
+    let is_on_today = form.back.starts_with("/desk/today");
+    Ok(see_other(if is_on_today { "/desk/today#checklist" } else { "/desk/settings/checklist" }))
+}

@@ -1,0 +1,159 @@
+//! A field of the settings as `parts/desk_setting_field.html` shows it, and the label and the hint of each setting.
+
+use super::choices::ChoiceGroup;
+use shop::settings::payments::{DEFAULT_ADVANCE_DAYS, DEFAULT_COLLECTION_DAYS};
+use shop::settings::{Draft, Setting, SettingError};
+use text::Texts;
+
+/// What a field is.
+#[derive(Default)]
+pub(super) enum Control {
+    /// A line of text.
+    #[default]
+    Line,
+    /// A line for which a phone shows the keyboard with this `inputmode`.
+    Keyboard(&'static str),
+    /// A text area with this many lines.
+    Lines(u8),
+    Day,
+    /// A line whose value the page omits.
+    Password,
+    Choice(Vec<ChoiceGroup>),
+    /// A box that has a tick if the value is not empty.
+    Tick,
+}
+
+/// A field with its label, its hint and its error.
+#[derive(Default)]
+pub(crate) struct Field {
+    pub(super) id: String,
+    pub(super) name: String,
+    pub(crate) label: &'static str,
+    pub(super) hint: String,
+    pub(super) placeholder: &'static str,
+    /// The classes that give it its width.
+    pub(super) class: &'static str,
+    pub(super) control: Control,
+    pub(super) value: String,
+    /// Empty if the value is valid.
+    pub(super) error: String,
+    /// The text that somebody else has saved since the page was opened.
+    pub(super) stored: Option<String>,
+    pub(super) is_disabled: bool,
+    pub(super) has_focus: bool,
+}
+
+impl Field {
+    pub(super) fn new(name: &str, label: &'static str) -> Self {
+        Self { id: name.replace('.', "-"), name: name.to_owned(), label, ..Self::default() }
+    }
+
+    /// The field of a setting, with its text in a draft, its error, and its conflict.
+    pub(super) fn from_draft(texts: Texts, setting: Setting, draft: &Draft, errors: &[SettingError]) -> Self {
+        let mut field = Self { value: draft.texts[&setting].clone(), ..field(texts, setting) };
+        if let Some(error) = errors.iter().find(|error| error.setting == setting) {
+            field.error.clone_from(&error.message);
+        }
+        if draft.conflicts.contains(&setting) {
+            field.error = format!("{} {}", texts.desk_settings().conflict(), field.error).trim_end().into();
+            field.stored = Some(draft.stored[&setting].clone());
+        }
+        field
+    }
+
+    pub(super) fn with_class(self, class: &'static str) -> Self {
+        Self { class, ..self }
+    }
+
+    pub(super) fn with_control(self, control: Control) -> Self {
+        Self { control, ..self }
+    }
+}
+
+/// Returns the empty field of a setting.
+pub(crate) fn field(texts: Texts, setting: Setting) -> Field {
+    let control = match setting {
+        Setting::Address | Setting::Hours | Setting::Bank => Control::Lines(3),
+        Setting::Delivery | Setting::Vat | Setting::Mails => Control::Lines(6),
+        Setting::Email => Control::Keyboard("email"),
+        Setting::Phone => Control::Keyboard("tel"),
+        Setting::Url => Control::Keyboard("url"),
+        Setting::AdvanceDays
+        | Setting::CollectionDays
+        | Setting::ReminderDays
+        | Setting::PaymentDays
+        | Setting::RetentionYears => Control::Keyboard("numeric"),
+        Setting::SmtpPassword => Control::Password,
+        Setting::LapseDays | Setting::ShopMails => Control::Tick,
+        _ if Setting::PAGES.contains(&setting) => Control::Lines(24),
+        _ => Control::Line,
+    };
+    Field { hint: hint(texts, setting), control, ..Field::new(setting.name(), label(texts, setting)) }
+}
+
+fn label(texts: Texts, setting: Setting) -> &'static str {
+    let words = texts.desk_settings();
+    match setting {
+        Setting::Name => words.shop_name(),
+        Setting::Address => words.address(),
+        Setting::Hours => words.hours(),
+        Setting::Email => texts.accounts().email(),
+        Setting::Phone => texts.addresses().phone(),
+        Setting::Country => texts.checkout().country(),
+        Setting::Region => words.region(),
+        Setting::TimeZone => words.time_zone(),
+        Setting::Currency => words.currency(),
+        Setting::Delivery => words.delivery(),
+        Setting::Vat => words.vat(),
+        Setting::TaxMode => words.tax_mode(),
+        Setting::CollectionPayments => texts.desk_payments().for_collection(),
+        Setting::DeliveryPayments => texts.desk_payments().for_delivery(),
+        Setting::AdvanceDays => texts.desk_payments().advance_days(),
+        Setting::CollectionDays => texts.desk_payments().collection_days(),
+        Setting::ReminderDays => words.reminder_days(),
+        Setting::LapseDays => words.lapse(),
+        Setting::OpenPurchases => words.open_purchases(),
+        Setting::ShopMails => words.shop_mails(),
+        Setting::Language => words.shop_language(),
+        Setting::Bank => words.bank(),
+        Setting::TaxNumber => words.tax_number(),
+        Setting::PaymentDays => texts.desk_documents().payment_days(),
+        Setting::RetentionYears => texts.desk_documents().retention_years(),
+        Setting::Url => words.url(),
+        Setting::Smtp => words.smtp(),
+        Setting::SmtpUser => words.smtp_user(),
+        Setting::SmtpPassword => words.smtp_password(),
+        Setting::Mails => words.mails(),
+        Setting::Imprint | Setting::Terms | Setting::Privacy | Setting::Shipping | Setting::Withdrawal => {
+            setting.page_title(texts)
+        }
+        Setting::Logo => texts.desk_appearance().logo(),
+        Setting::Accent => texts.desk_appearance().accent(),
+        Setting::Headline => texts.desk_appearance().headline(),
+        Setting::Introduction => texts.desk_appearance().introduction(),
+        Setting::Picks => texts.desk_appearance().picks(),
+        Setting::About => texts.desk_appearance().about(),
+        Setting::PublicStatus => texts.desk_appearance().public_status(),
+        Setting::Checklist => words.checklist_title(),
+    }
+}
+
+fn hint(texts: Texts, setting: Setting) -> String {
+    let words = texts.desk_settings();
+    match setting {
+        Setting::Email => words.email_hint().into(),
+        Setting::AdvanceDays => texts.desk_payments().advance_days_hint(DEFAULT_ADVANCE_DAYS),
+        Setting::CollectionDays => texts.desk_payments().collection_days_hint(DEFAULT_COLLECTION_DAYS),
+        Setting::ReminderDays => words.reminder_days_hint().into(),
+        Setting::LapseDays => words.lapse_hint().into(),
+        Setting::OpenPurchases => words.open_purchases_hint().into(),
+        Setting::ShopMails => words.shop_mails_hint().into(),
+        Setting::Bank => words.bank_hint().into(),
+        Setting::TaxNumber => texts.desk_documents().tax_number_hint().into(),
+        Setting::PaymentDays => texts.desk_documents().payment_days_hint().into(),
+        Setting::RetentionYears => texts.desk_documents().retention_years_hint().into(),
+        Setting::Url => words.url_hint().into(),
+        _ if Setting::PAGES.contains(&setting) => words.page_hint().into(),
+        _ => String::new(),
+    }
+}

@@ -1,0 +1,234 @@
+//! Reads the form of `/desk/settings`.
+//!
+//! A field that has the name of a setting is its text, so programs can post any setting. The page sends some settings in parts,
+//! whose names begin with that of the setting and a dot: `smtp.port`, `delivery.0.price`. They replace the text.
+
+use super::payments;
+use super::section::SettingsSection;
+use domain::Problem;
+use domain::customer::Country;
+use domain::money::{currency_code, shop_currency};
+use shop::settings::address::AddressFields;
+use shop::settings::payments::DEFAULT_COLLECTION_DAYS;
+use shop::settings::proposals::Proposal;
+use shop::settings::rows::{CellError, Row, Table};
+use shop::settings::{Setting, SettingError, SettingsForm, ShopSettings, TAX_ADDED};
+use std::collections::BTreeMap;
+use text::{Texts, currencies};
+
+/// The name of the checkbox that removes the password.
+pub(super) const REMOVE_PASSWORD: &str = "remove_smtp_password";
+/// Maximum rows of a table. No text of a setting has room for more.
+const MAX_ROWS: usize = 4_000;
+
+type Fields = BTreeMap<String, String>;
+
+/// The button that has sent the form.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(super) enum Action {
+    #[default]
+    Save,
+    /// Save, and send a test mail.
+    TestMail,
+    /// Show the form again with another row. With JavaScript, the page does that by itself.
+    AddRow(Table),
+    /// Show it again without the row at this position.
+    RemoveRow(Table, usize),
+}
+
+/// Rows that are not saved as they are.
+pub(super) struct TypedRows {
+    /// The setting's text when the page was opened.
+    pub(super) shown: String,
+    pub(super) rows: Vec<Row>,
+    pub(super) errors: Vec<CellError>,
+}
+
+/// What an administrator has sent.
+#[derive(Default)]
+pub(super) struct Submission {
+    pub(super) form: SettingsForm,
+    /// The section that is saved by itself; `None` for a form with any settings.
+    pub(super) section: Option<SettingsSection>,
+    pub(super) action: Action,
+    /// The tables whose rows have errors, or are still being edited.
+    pub(super) tables: BTreeMap<Table, TypedRows>,
+    /// The errors of other fields that are found before saving.
+    pub(super) errors: Vec<SettingError>,
+    /// Whether a new country has filled in other settings.
+    pub(super) has_proposals: bool,
+}
+
+impl Submission {
+    /// Reads the fields of a form for a shop with these settings and this currency. Fails for a field that is no setting.
+    pub(super) fn read(
+        mut fields: Fields,
+        settings: &ShopSettings,
+        currency: &str,
+        texts: Texts,
+    ) -> Result<Self, Problem> {
+        let section = fields.remove("section");
+        let mut submission = Self {
+            section: SettingsSection::ALL.into_iter().find(|one| Some(one.name()) == section.as_deref()),
+            action: read_action(&mut fields),
+            ..Self::default()
+        };
+        submission.form.baseline = fields.remove("baseline").unwrap_or_default();
+        submission.form.removes_password = fields.remove(REMOVE_PASSWORD).is_some();
+        for table in Table::ALL {
+            submission.read_table(&mut fields, table, currency, texts);
+        }
+        submission.has_proposals = add_proposals(&mut fields, settings, currency);
+        submission.read_currency(&mut fields, currency, texts);
+        read_address(&mut fields);
+        read_mail_server(&mut fields);
+        read_order_ticks(&mut fields);
+        payments::read_ticks(&mut fields);
+        for (name, text) in fields {
+            // These two refer to what their own pages have stored.
+            let setting =
+                Setting::named(&name).filter(|setting| !matches!(setting, Setting::Logo | Setting::Checklist));
+            let setting = setting.ok_or_else(|| Problem::invalid(&name, texts.desk_settings().no_setting(&name)))?;
+            submission.form.texts.insert(setting, text);
+        }
+        Ok(submission)
+    }
+
+    pub(super) fn has_errors(&self) -> bool {
+        !self.errors.is_empty() || self.tables.values().any(|typed| !typed.errors.is_empty())
+    }
+
+    fn read_table(&mut self, fields: &mut Fields, table: Table, currency: &str, texts: Texts) {
+        let name = table.setting().name();
+        let Some(shown) = fields.remove(&format!("{name}.shown")) else { return };
+        let mut rows = take_rows(fields, table);
+        let errors = match self.action {
+            Action::Save | Action::TestMail => match table.edit(&shown, &rows, currency, texts) {
+                Ok(text) => {
+                    fields.insert(name.into(), text);
+                    return;
+                }
+                Err(errors) => errors,
+            },
+            Action::AddRow(target) => {
+                rows.extend((target == table).then(Row::default));
+                Vec::new()
+            }
+            Action::RemoveRow(target, position) => {
+                if target == table && position < rows.len() {
+                    rows.remove(position);
+                }
+                Vec::new()
+            }
+        };
+        self.tables.insert(table, TypedRows { shown, rows, errors });
+    }
+
+    /// Leaves the field `currency` in the form only if it changes the currency, and then as a code.
+    fn read_currency(&mut self, fields: &mut Fields, current: &str, texts: Texts) {
+        let shown = fields.remove("currency.shown");
+        let Some(sent) = fields.remove("currency") else { return };
+        let code = code_of(sent.trim());
+        if code.is_empty() || shown.as_deref() == Some(code) || code == code_of(current) {
+            return;
+        }
+        if shop_currency(code).is_ok() && currencies::all(texts.language).iter().any(|(known, _)| *known == code) {
+            fields.insert("currency".into(), code.into());
+        } else {
+            self.errors.push(SettingError { setting: Setting::Currency, message: texts.setup().no_currency(code) });
+        }
+    }
+}
+
+/// Returns the code of a currency, or its sign if the code is unknown.
+pub(super) fn code_of(currency: &str) -> &str {
+    currency_code(currency).unwrap_or(currency)
+}
+
+fn read_action(fields: &mut Fields) -> Action {
+    let table = |name: &str| Table::ALL.into_iter().find(|table| table.setting().name() == name);
+    let test = fields.remove("test").map(|_| Action::TestMail);
+    let add = fields.remove("add").and_then(|name| table(&name)).map(Action::AddRow);
+    let remove = fields.remove("remove").and_then(|row| {
+        let (name, position) = row.split_once('.')?;
+        Some(Action::RemoveRow(table(name)?, position.parse().ok()?))
+    });
+    add.or(remove).or(test).unwrap_or_default()
+}
+
+/// Removes the fields of a table, and returns its rows in the order of their numbers, which may have gaps.
+fn take_rows(fields: &mut Fields, table: Table) -> Vec<Row> {
+    let cell = |name: &str| {
+        let (number, column) = name.strip_prefix(table.setting().name())?.strip_prefix('.')?.split_once('.')?;
+        let number = number.parse::<usize>().ok().filter(|number| *number < MAX_ROWS)?;
+        Some((number, *table.columns().iter().find(|one| one.name() == column)?))
+    };
+    let mut rows: BTreeMap<usize, Row> = BTreeMap::new();
+    fields.retain(|name, text| {
+        let Some((number, column)) = cell(name) else { return true };
+        rows.entry(number).or_default().set(column, text);
+        false
+    });
+    rows.into_values().collect()
+}
+
+fn country(fields: &Fields) -> Option<Country> {
+    fields.get("country")?.trim().to_uppercase().parse().ok()
+}
+
+/// Fills in what is usual in a country that was chosen on the page, where the owner has chosen nothing. Returns whether it has.
+fn add_proposals(fields: &mut Fields, settings: &ShopSettings, currency: &str) -> bool {
+    let Some(shown) = fields.remove("country.shown") else { return false };
+    let Some(country) = country(fields).filter(|country| !country.as_str().eq_ignore_ascii_case(&shown)) else {
+        return false;
+    };
+    let proposal = Proposal::from_country(country);
+    if proposal.adds_tax && settings.text(Setting::TaxMode).is_empty() {
+        fields.entry("tax_mode".into()).or_default();
+    }
+    let proposals = [
+        (Setting::Currency, proposal.currency.filter(|code| *code != code_of(currency))),
+        (Setting::TimeZone, proposal.zones.first().copied()),
+        (Setting::TaxMode, proposal.adds_tax.then_some(TAX_ADDED)),
+    ];
+    let mut has_proposals = false;
+    for (setting, value) in proposals {
+        if let Some((text, value)) = fields.get_mut(setting.name()).filter(|text| text.is_empty()).zip(value) {
+            value.clone_into(text);
+            has_proposals = true;
+        }
+    }
+    has_proposals
+}
+
+fn read_address(fields: &mut Fields) {
+    let Some(street) = fields.remove("address.street") else { return };
+    let [line2, postal_code, city] =
+        ["address.line2", "address.postal_code", "address.city"].map(|name| fields.remove(name).unwrap_or_default());
+    let region = fields.get("region").map_or("", String::as_str);
+    let address = AddressFields { street, line2, postal_code, city }.to_text(country(fields), region);
+    fields.insert("address".into(), address);
+}
+
+fn read_mail_server(fields: &mut Fields) {
+    let Some(host) = fields.remove("smtp.host") else { return };
+    let port = fields.remove("smtp.port").unwrap_or_default();
+    let server = match (host.trim(), port.trim()) {
+        (host, port) if host.is_empty() || port.is_empty() => host.to_owned(),
+        (host, port) => format!("{host}:{port}"),
+    };
+    fields.insert("smtp".into(), server);
+}
+
+/// A browser sends nothing for a box without a tick, so a hidden field says that the page had the boxes. An order lapses after
+/// the days to collect: the owner enters one number.
+fn read_order_ticks(fields: &mut Fields) {
+    if fields.remove("orders.ticks").is_none() {
+        return;
+    }
+    fields.entry("shop_mails".into()).or_default();
+    let days = fields.get("collection_days").filter(|days| !days.trim().is_empty()).cloned();
+    let lapses = fields.remove("lapse_days.tick").is_some();
+    let lapse_days = if lapses { days.unwrap_or_else(|| DEFAULT_COLLECTION_DAYS.to_string()) } else { String::new() };
+    fields.insert("lapse_days".into(), lapse_days);
+}

@@ -1,0 +1,202 @@
+//! The steps from a new shop to one's own, and which of them are done. Pure.
+//!
+//! A step is done when the shop shows it. Only what the shop can't know is stored: what the owner has skipped or confirmed.
+
+use crate::{Setting, ShopSettings};
+use std::collections::BTreeSet;
+use text::Texts;
+
+/// A step of the checklist.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum SetupStep {
+    /// Name and address.
+    Name,
+    /// Country, currency and time zone.
+    Country,
+    /// The sample books are removed.
+    Samples,
+    /// The shop has books of its own.
+    Books,
+    /// Tax and delivery.
+    Tax,
+    /// Ways to pay.
+    Payment,
+    /// The mail server.
+    Mail,
+    /// The legal texts.
+    Legal,
+    /// The logo.
+    Logo,
+    /// Open purchases need a token.
+    Purchases,
+    /// Backups are arranged.
+    Backups,
+}
+
+/// The state of a step.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum StepState {
+    /// It is still to do.
+    Open,
+    /// The owner does not need it.
+    Skipped,
+    /// It is done.
+    Done,
+}
+
+/// The titles that are on sale.
+#[derive(Clone, Copy, Debug)]
+pub struct TitleCounts {
+    /// All of them.
+    pub all: u64,
+    /// The samples among them.
+    pub samples: u64,
+}
+
+impl SetupStep {
+    /// All steps, in the order of the list.
+    pub const ALL: [Self; 11] = [
+        Self::Name,
+        Self::Country,
+        Self::Samples,
+        Self::Books,
+        Self::Tax,
+        Self::Payment,
+        Self::Mail,
+        Self::Legal,
+        Self::Logo,
+        Self::Purchases,
+        Self::Backups,
+    ];
+
+    /// Its name in forms and in the stored list.
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Name => "name",
+            Self::Country => "country",
+            Self::Samples => "samples",
+            Self::Books => "books",
+            Self::Tax => "tax",
+            Self::Payment => "payment",
+            Self::Mail => "mail",
+            Self::Legal => "legal",
+            Self::Logo => "logo",
+            Self::Purchases => "purchases",
+            Self::Backups => "backups",
+        }
+    }
+
+    /// The address of the place where it is done.
+    pub const fn href(self) -> &'static str {
+        match self {
+            Self::Name => "/desk/settings#shop",
+            Self::Country => "/desk/settings#country",
+            Self::Samples => "/desk/books/samples",
+            Self::Books => "/desk/imports",
+            Self::Tax => "/desk/settings#delivery",
+            Self::Payment => "/desk/settings#payment",
+            Self::Mail => "/desk/settings#mail",
+            Self::Legal => "/desk/settings#legal",
+            Self::Logo => "/desk/settings/appearance",
+            Self::Purchases => "/desk/settings#orders",
+            Self::Backups => "/desk/settings/backups",
+        }
+    }
+
+    /// Its title, and why it matters.
+    pub const fn wording(self, texts: Texts) -> [&'static str; 2] {
+        let texts = texts.desk_checklist();
+        match self {
+            Self::Name => texts.name(),
+            Self::Country => texts.country(),
+            Self::Samples => texts.samples(),
+            Self::Books => texts.books(),
+            Self::Tax => texts.tax(),
+            Self::Payment => texts.payment(),
+            Self::Mail => texts.mail(),
+            Self::Legal => texts.legal(),
+            Self::Logo => texts.logo(),
+            Self::Purchases => texts.purchases(),
+            Self::Backups => texts.backups(),
+        }
+    }
+
+    /// Its state in a shop. The steps about books stay open while the titles can't be counted.
+    pub fn state(self, settings: &ShopSettings, titles: Option<TitleCounts>) -> StepState {
+        let has = |all: &[Setting]| all.iter().all(|setting| !settings.text(*setting).is_empty());
+        let marks = settings.checklist_marks();
+        let is_done = match self {
+            Self::Name => has(&[Setting::Name, Setting::Address]),
+            Self::Country => has(&[Setting::Country, Setting::TimeZone]),
+            Self::Samples => titles.is_some_and(|titles| titles.samples == 0),
+            Self::Books => titles.is_some_and(|titles| titles.all > titles.samples),
+            // A shop need not deliver.
+            Self::Tax => has(&[Setting::Vat, Setting::TaxNumber]),
+            Self::Payment => !settings.lacks_bank_details(),
+            Self::Mail => settings.sender().is_some(),
+            Self::Legal => has(&[Setting::Imprint, Setting::Terms, Setting::Privacy, Setting::Withdrawal]),
+            Self::Logo => has(&[Setting::Logo]),
+            Self::Purchases => !settings.has_open_purchases(),
+            Self::Backups => marks.has(Mark::BackedUp),
+        };
+        match (is_done, marks.has(Mark::Skipped(self))) {
+            (true, _) => StepState::Done,
+            (false, true) => StepState::Skipped,
+            (false, false) => StepState::Open,
+        }
+    }
+}
+
+/// What the owner can mark in the checklist.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Mark {
+    /// Today does not show the list.
+    Hidden,
+    /// Backups are made.
+    BackedUp,
+    /// A step is not needed.
+    Skipped(SetupStep),
+}
+
+impl Mark {
+    /// Returns the mark with this name.
+    pub fn named(name: &str) -> Option<Self> {
+        let mut all = SetupStep::ALL.map(Self::Skipped).into_iter().chain([Self::Hidden, Self::BackedUp]);
+        all.find(|mark| mark.name() == name)
+    }
+
+    const fn name(self) -> &'static str {
+        match self {
+            Self::Hidden => "hidden",
+            Self::BackedUp => "backed-up",
+            Self::Skipped(step) => step.name(),
+        }
+    }
+}
+
+/// The marks that are set.
+pub struct Marks<'a>(BTreeSet<&'a str>);
+
+impl Marks<'_> {
+    /// Whether a mark is set.
+    pub fn has(&self, mark: Mark) -> bool {
+        self.0.contains(mark.name())
+    }
+
+    /// Returns the text of [`Setting::Checklist`] after a mark is set or removed.
+    pub fn text_with(mut self, mark: Mark, is_set: bool) -> String {
+        if is_set {
+            self.0.insert(mark.name());
+        } else {
+            self.0.remove(mark.name());
+        }
+        Vec::from_iter(self.0).join(" ")
+    }
+}
+
+impl ShopSettings {
+    /// What the owner has marked in the checklist.
+    pub fn checklist_marks(&self) -> Marks<'_> {
+        Marks(self.text(Setting::Checklist).split_whitespace().collect())
+    }
+}

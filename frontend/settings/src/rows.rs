@@ -1,0 +1,199 @@
+//! The settings that the desk shows as rows of fields. They are stored as texts, and rows can say all that those can.
+
+mod delivery;
+mod mails;
+mod tax;
+
+use crate::Setting;
+use std::collections::BTreeMap;
+use text::Texts;
+
+pub use tax::NEW_CLASS;
+
+/// A setting with rows.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Table {
+    /// The prices of deliveries. A country has a row for any order, and one for each other price of larger orders.
+    Delivery,
+    /// The tax rates.
+    Tax,
+    /// The shop's own texts in mails.
+    Mails,
+}
+
+/// A column of a [`Table`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Column {
+    /// The country of a delivery.
+    Country,
+    /// Its price.
+    Price,
+    /// The least total of the goods for this price; empty for any order.
+    Minimum,
+    /// The least total of goods that are delivered free of charge.
+    FreeFrom,
+    /// The country or state of a tax rate: `DE`, `US-NY`.
+    Place,
+    /// Its tax class; empty for books, or [`NEW_CLASS`].
+    Class,
+    /// The name of a new class.
+    NewClass,
+    /// The percentage.
+    Rate,
+    /// The reason for a rate of zero.
+    Reason,
+    /// The first day of the rate.
+    Start,
+    /// The name of a mail.
+    Mail,
+    /// The language of its text.
+    Language,
+    /// The text.
+    Text,
+}
+
+impl Column {
+    /// Its name in forms.
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Country => "country",
+            Self::Price => "price",
+            Self::Minimum => "minimum",
+            Self::FreeFrom => "free_from",
+            Self::Place => "place",
+            Self::Class => "class",
+            Self::NewClass => "new_class",
+            Self::Rate => "rate",
+            Self::Reason => "reason",
+            Self::Start => "start",
+            Self::Mail => "mail",
+            Self::Language => "language",
+            Self::Text => "text",
+        }
+    }
+}
+
+/// The fields of a row, valid or not.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Row(BTreeMap<Column, String>);
+
+impl Row {
+    /// The text of a field; empty if there is none.
+    pub fn get(&self, column: Column) -> &str {
+        self.0.get(&column).map_or("", String::as_str)
+    }
+
+    /// Sets a field to what a browser has sent.
+    pub fn set(&mut self, column: Column, text: &str) {
+        let text = text.replace("\r\n", "\n");
+        // A space before `#` keeps a line of a mail from beginning the next text.
+        let text = if column == Column::Text { text.trim_end().trim_start_matches('\n') } else { text.trim() };
+        if text.is_empty() {
+            self.0.remove(&column);
+        } else {
+            self.0.insert(column, text.to_owned());
+        }
+    }
+
+    fn with(mut self, column: Column, text: &str) -> Self {
+        self.set(column, text);
+        self
+    }
+
+    /// Whether nothing was entered. The language has no empty choice.
+    fn is_blank(&self) -> bool {
+        self.0.keys().all(|column| *column == Column::Language)
+    }
+}
+
+/// Why a field of a row is refused.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct CellError {
+    /// The position of the row.
+    pub row: usize,
+    /// The field.
+    pub column: Column,
+    /// The error message.
+    pub message: String,
+}
+
+/// Collects the errors of rows.
+#[derive(Default)]
+struct CellErrors(Vec<CellError>);
+
+impl CellErrors {
+    fn add(&mut self, row: usize, column: Column, message: &str) {
+        self.0.push(CellError { row, column, message: message.to_owned() });
+    }
+
+    /// Returns the value, and adds the error if there is none.
+    fn require<T>(&mut self, value: Option<T>, row: usize, column: Column, message: &str) -> Option<T> {
+        if value.is_none() {
+            self.add(row, column, message);
+        }
+        value
+    }
+}
+
+impl Table {
+    /// All tables.
+    pub const ALL: [Self; 3] = [Self::Delivery, Self::Tax, Self::Mails];
+
+    /// The setting that stores it.
+    pub const fn setting(self) -> Setting {
+        match self {
+            Self::Delivery => Setting::Delivery,
+            Self::Tax => Setting::Vat,
+            Self::Mails => Setting::Mails,
+        }
+    }
+
+    /// Its columns.
+    pub const fn columns(self) -> &'static [Column] {
+        match self {
+            Self::Delivery => &[Column::Country, Column::Price, Column::Minimum, Column::FreeFrom],
+            Self::Tax => &[Column::Place, Column::Class, Column::Rate, Column::Reason, Column::Start, Column::NewClass],
+            Self::Mails => &[Column::Mail, Column::Language, Column::Text],
+        }
+    }
+
+    /// Returns the rows of a setting's text; `None` if it can't be read.
+    pub fn to_rows(self, text: &str, currency: &str, texts: Texts) -> Option<Vec<Row>> {
+        match self {
+            Self::Delivery => delivery::to_rows(text, currency, texts),
+            Self::Tax => tax::to_rows(text, texts),
+            Self::Mails => mails::to_rows(text),
+        }
+    }
+
+    /// Returns the setting's text for rows. Blank rows are omitted.
+    ///
+    /// # Errors
+    /// The errors of all fields.
+    pub fn to_text(self, rows: &[Row], currency: &str, texts: Texts) -> Result<String, Vec<CellError>> {
+        let rows: Vec<(usize, &Row)> = rows.iter().enumerate().filter(|(_, row)| !row.is_blank()).collect();
+        let mut errors = CellErrors::default();
+        let lines = match self {
+            Self::Delivery => delivery::to_lines(&rows, currency, texts, &mut errors),
+            Self::Tax => tax::to_lines(&rows, texts, &mut errors),
+            Self::Mails => mails::to_lines(&rows, texts, &mut errors),
+        };
+        if errors.0.is_empty() { Ok(lines.join("\n")) } else { Err(errors.0) }
+    }
+
+    /// Like [`to_text`](Self::to_text), but returns the text that the page showed while the rows are its own. So rows that
+    /// nobody has touched are no change.
+    ///
+    /// # Errors
+    /// The errors of all fields.
+    pub fn edit(self, shown: &str, rows: &[Row], currency: &str, texts: Texts) -> Result<String, Vec<CellError>> {
+        let is_same = |own: Vec<Row>| own.iter().eq(rows.iter().filter(|row| !row.is_blank()));
+        if self.to_rows(shown, currency, texts).is_some_and(is_same) {
+            return Ok(shown.to_owned());
+        }
+        self.to_text(rows, currency, texts)
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,91 @@
+//! The tax rates as rows.
+
+use super::{CellErrors, Column, Row};
+use crate::tax_rates::line::{RateLine, Start};
+use crate::{Destination, typed};
+use domain::calendar::parse_day;
+use domain::tax::{Exemption, TaxClass, TaxRate};
+use std::collections::BTreeSet;
+use text::Texts;
+
+/// The value of [`Column::Class`] for the class that [`Column::NewClass`] names. No class can have this name.
+pub const NEW_CLASS: &str = "+";
+
+pub(super) fn to_rows(text: &str, texts: Texts) -> Option<Vec<Row>> {
+    typed::lines(text).map(|line| RateLine::read(line, texts).ok().map(|line| to_row(&line, texts))).collect()
+}
+
+fn to_row(line: &RateLine, texts: Texts) -> Row {
+    let mut rate = line.tax.rate.to_string().replace('.', texts.formats().decimal_separator());
+    // The sign says that a rate below 1 is meant.
+    if (1..1000).contains(&line.tax.rate.thousandths()) && line.rate_as_fraction().is_none() {
+        rate.push_str(" %");
+    }
+    let start = match line.start {
+        Start::Always => String::new(),
+        Start::Unclear => line.text.split(' ').skip_while(|word| !typed::is_from(word)).skip(1).take(1).collect(),
+        Start::Day(day) => day.to_string(),
+    };
+    Row::default()
+        .with(Column::Place, &line.place.to_string())
+        .with(Column::Class, if line.class.is_books() { "" } else { line.class.as_str() })
+        .with(Column::Rate, &rate)
+        .with(Column::Reason, line.tax.exemption.map_or("", Exemption::as_str))
+        .with(Column::Start, &start)
+}
+
+pub(super) fn to_lines(rows: &[(usize, &Row)], texts: Texts, errors: &mut CellErrors) -> Vec<String> {
+    let mut seen = BTreeSet::new();
+    let mut lines = Vec::new();
+    for &(index, row) in rows {
+        let Some(line) = read_row(index, row, texts, errors) else { continue };
+        if let Some(percent) = line.rate_as_fraction() {
+            errors.add(index, Column::Rate, &texts.setup().rate_as_fraction(percent, line.tax.rate));
+        }
+        if !seen.insert((line.place.to_string(), line.class, line.start)) {
+            errors.add(index, Column::Class, texts.setup().second_rate());
+        }
+        lines.push(line.text);
+    }
+    lines
+}
+
+fn read_row(index: usize, row: &Row, texts: Texts, errors: &mut CellErrors) -> Option<RateLine> {
+    let words = texts.setup();
+    let place = errors.require(read_place(row.get(Column::Place), texts), index, Column::Place, words.choose_country());
+    let (class_column, class) = match row.get(Column::Class) {
+        "" => (Column::Class, Some(TaxClass::BOOKS)),
+        NEW_CLASS => (Column::NewClass, row.get(Column::NewClass).parse().ok()),
+        name => (Column::Class, name.parse().ok()),
+    };
+    let class = errors.require(class, index, class_column, words.no_class());
+    let percent = row.get(Column::Rate);
+    let rate = percent.trim_end_matches('%').trim().replace(',', ".").parse::<TaxRate>().ok();
+    let rate = errors.require(rate, index, Column::Rate, words.no_percentage());
+    let reason = match row.get(Column::Reason) {
+        "" => Some(""),
+        _ if rate.is_some_and(|rate| rate != TaxRate::ZERO) => None,
+        name => Exemption::ALL.map(Exemption::as_str).into_iter().find(|reason| *reason == name),
+    };
+    let reason = errors.require(reason, index, Column::Reason, words.reason_needs_zero());
+    let start = match row.get(Column::Start) {
+        "" => Some(String::new()),
+        day => parse_day(day).map(|day| format!("from {day}")),
+    };
+    let start = errors.require(start, index, Column::Start, words.no_day());
+
+    let (place, class, rate, reason, start) = (place?, class?, rate?, reason?, start?);
+    let rate = format!("{rate}{}", if percent.ends_with('%') { "%" } else { "" });
+    let class_name = if class.is_books() { "" } else { class.as_str() };
+    let text = typed::lines(&format!("{place} {class_name} {rate} {reason} {start}")).next()?;
+    // A class that is named like a state would be read as that state.
+    let line = RateLine::read(text, texts).ok().filter(|line| line.place == place && line.class == class);
+    errors.require(line, index, class_column, words.no_class())
+}
+
+fn read_place(text: &str, texts: Texts) -> Option<Destination> {
+    let (country, region) = text.split_once('-').map_or((text, None), |(country, region)| (country, Some(region)));
+    let country = typed::country(country, texts).ok()?;
+    let region = region.map(|region| typed::region(country, region, texts)).transpose().ok()?;
+    Some(Destination { country, region })
+}
