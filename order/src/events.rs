@@ -13,7 +13,7 @@ use serve::{KeyedLock, clock};
 #[derive(Clone)]
 pub(crate) struct Events {
     pub(crate) checkout: Checkout,
-    /// Keeps the bookings of an order apart from its lapse.
+    /// Keeps the events that prevent a lapse apart from it.
     pub(crate) booking_locks: KeyedLock<OrderId>,
     letter: char,
 }
@@ -28,7 +28,7 @@ impl Events {
     /// # Errors
     /// 409 if the order does not accept the event; 503 or 507 if it can't be written.
     pub(crate) async fn record_event(&self, order: OrderId, request: EventRequest) -> Result<Order, Problem> {
-        if matches!(request, EventRequest::Record(EventKind::Booked(_) | EventKind::Paid(_), _)) {
+        if matches!(request, EventRequest::Record(EventKind::Booked(_) | EventKind::Paid(_) | EventKind::Kept, _)) {
             return self.booking_locks.run_locked(order, self.write_event(order, request)).await;
         }
         self.write_event(order, request).await

@@ -1,9 +1,9 @@
-//! Cancels an order whose payment in advance has not come. `order_rules::advance_payment` decides.
+//! Cancels an order whose payment in advance has not come, or that nobody has collected. `order_rules::tasks` decides.
 
 use crate::events::Events;
 use domain::order::Order;
 use domain::{Fulfilment, OrderId, Problem, ProblemKind};
-use order_rules::advance_payment::lapse_ms;
+use order_rules::tasks::lapse_ms;
 use serve::clock;
 
 impl Events {
@@ -20,7 +20,9 @@ impl Events {
             if lapse_ms(&stored.order).is_none_or(|due_ms| clock::now_ms() < due_ms) {
                 return Ok(stored.order);
             }
-            let by = "the payment deadline".parse().expect("it is a short line");
+            let is_packed = stored.order.fulfilment() == Fulfilment::Packed;
+            let by = if is_packed { "the collection deadline" } else { "the payment deadline" };
+            let by = by.parse().expect("it is a short line");
             Ok(self.checkout.advance_order(stored, Fulfilment::Cancelled, by, Vec::new()).await?.order)
         };
         self.booking_locks.run_locked(id, lapse).await

@@ -31,12 +31,12 @@ impl Tasks {
 
     /// Returns due tasks other than mails that no frontend is working on, each with its order.
     pub(crate) async fn lease_tasks(&self) -> Result<Vec<(Order, Task)>, ReadError> {
-        self.lease(&self.task_leases, |task| !matches!(task, Task::Mail(_))).await
+        self.lease(&self.task_leases, |task| !task.is_mail()).await
     }
 
     /// Like [`lease_tasks`](Self::lease_tasks), for mails.
     pub(crate) async fn lease_mails(&self) -> Result<Vec<(Order, Task)>, ReadError> {
-        self.lease(&self.mail_leases, |task| matches!(task, Task::Mail(_))).await
+        self.lease(&self.mail_leases, Task::is_mail).await
     }
 
     /// Changes the leases of mails. Returns whether the request is granted.

@@ -133,8 +133,11 @@ impl Order {
         last.map(|one| one.at_ms)
     }
 
-    /// The cents that the customer still has to pay.
+    /// The cents that the customer still has to pay. A sale at the counter is paid at the till.
     pub fn payment_due_cents(&self) -> u64 {
+        if self.is_counter_sale() {
+            return 0;
+        }
         (self.payable_amounts().total_cents() + self.refunded_cents()).saturating_sub(self.paid_cents())
     }
 

@@ -5,6 +5,7 @@
 
 use crate::billing::Tariff;
 use crate::characters::{is_invisible, is_stray};
+use crate::follow_up::FollowUp;
 use crate::order::Order;
 use crate::tax::TaxRate;
 use crate::{Buyer, Isbn, Money, NotValid};
@@ -66,6 +67,9 @@ pub struct Terms {
     /// The deadline of a payment in advance, in Unix milliseconds. An order that has one is packed only when it is paid.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub pay_by_ms: Option<u64>,
+    /// What the shop does about the order by itself.
+    #[serde(default, skip_serializing_if = "FollowUp::is_empty")]
+    pub follow_up: FollowUp,
     /// The price of the delivery.
     #[serde(default, skip_serializing_if = "Money::is_zero")]
     pub delivery: Money,
@@ -81,6 +85,9 @@ pub struct Terms {
     /// The book of each line at the time of the sale. The catalog fills this in.
     #[serde(default)]
     pub books: Vec<SoldBook>,
+    /// Whether the customer gave no e-mail address. Only an order by phone can lack one.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub no_mail: bool,
 }
 
 /// The buyer of everything that staff hand over at the counter. Sessions and accounts are UUIDs, so none has this name.
@@ -97,6 +104,11 @@ impl Order {
     /// Whether staff sold the books at the counter. A till took the money, so the order has no payment, document or mail.
     pub fn is_counter_sale(&self) -> bool {
         self.terms.is_none() && self.buyer.as_str() == COUNTER
+    }
+
+    /// Whether its customer gave an e-mail address, or staff have added one since.
+    pub fn has_email_address(&self) -> bool {
+        self.terms.as_ref().is_some_and(|terms| !terms.no_mail || self.email_correction_number() > 0)
     }
 }
 

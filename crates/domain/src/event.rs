@@ -1,4 +1,4 @@
-//! Events of an order that do not change its sale: payment, withdrawal, returns, documents, mails and erasure.
+//! Events of an order that do not change its sale: payment, tracking, withdrawal, returns, documents, mails and erasure.
 //!
 //! Order replicas write them to their journals, so they contain no personal data of customers. Disconnected replicas may record
 //! the same event twice. Each kind is defined so that a repetition changes nothing.
@@ -6,11 +6,13 @@
 use crate::billing::{Document, Hold};
 use crate::booking::Booking;
 use crate::correction::Correction;
+use crate::follow_up::ShopMail;
 use crate::mail_detail::MailDetail;
 use crate::order::Order;
 use crate::tax::{Exemption, Taxes};
+use crate::tracking::TrackingChange;
 use crate::withdrawal::Withdrawal;
-use crate::{ItemId, OperatorName, Quantity, range};
+use crate::{Fulfilment, ItemId, OperatorName, Quantity, range};
 use serde::{Deserialize, Serialize};
 use std::cmp::Reverse;
 
@@ -66,6 +68,23 @@ pub enum EventKind {
     Erased,
     /// The address on the invoice was erased.
     InvoiceAddressErased,
+    /// The event's author brought the order into this state. The step itself is in a catalog's journal, and orders get it
+    /// without a name.
+    Stepped(Fulfilment),
+    /// Staff changed the tracking of the parcel. The last change applies.
+    Tracked(Box<TrackingChange>),
+    /// Staff sent a mail once more, after this many other repetitions of the order's mails.
+    Resent(Mail, usize),
+    /// The time came to remind the customer of the collection.
+    Reminded,
+    /// The books are kept until the customer comes: no reminder and no lapse follow.
+    Kept,
+    /// Staff put the books of a lapsed collection back on the shelf.
+    Reshelved,
+    /// The shop wants this mail as soon as its cause has happened.
+    ShopMailRequested(ShopMail),
+    /// A mail to the shop left the outbox.
+    ShopMailed(ShopMail, MailOutcome),
 }
 
 /// A return of copies of one line.
@@ -121,6 +140,12 @@ pub enum Mail {
     Lapsed,
     /// The invoice or credit note at this position, which no other mail carries.
     Document(usize),
+    /// The tracking was added or corrected after the parcel left; the number counts its changes.
+    Tracking(usize),
+    /// The books still wait to be collected.
+    Reminder,
+    /// The order was cancelled because it was not collected in time.
+    Uncollected,
 }
 
 /// The result of a mail.
@@ -139,6 +164,16 @@ impl Order {
     /// Whether the order has this event.
     pub fn has_event(&self, kind: &EventKind) -> bool {
         self.events.iter().any(|event| event.kind == *kind)
+    }
+
+    /// Who brought the order into this state, if that is recorded. An empty name stands for the customer.
+    pub fn step_author(&self, state: Fulfilment) -> Option<&OperatorName> {
+        self.events.iter().find(|event| event.kind == EventKind::Stepped(state)).map(|event| &event.by)
+    }
+
+    /// The number of times that staff have sent one of its mails once more.
+    pub fn resent_count(&self) -> usize {
+        self.events.iter().filter(|event| matches!(event.kind, EventKind::Resent(..))).count()
     }
 
     /// The returns of this book, without repetitions.

@@ -5,7 +5,7 @@ use domain::Fulfilment;
 use domain::order::Order;
 
 /// Delay of a lapse. The catalog stamps the cancellation by its own clock, and [`has_lapsed`] needs that after the deadline.
-const CLOCK_MARGIN_MS: u64 = 60_000;
+pub(crate) const CLOCK_MARGIN_MS: u64 = 60_000;
 /// Time in which staff can record the right amount after they have reversed a wrong one.
 const CORRECTION_MS: u64 = DAY_MS;
 
@@ -27,20 +27,25 @@ pub fn lapse_ms(order: &Order) -> Option<u64> {
     if !is_awaited(order) || order.paid_cents() > order.refunded_cents() {
         return None;
     }
-    let corrections = order.bookings().into_iter().filter_map(|one| one.reversed_ms).map(|ms| ms + CORRECTION_MS);
-    Some(corrections.fold(deadline_ms + CLOCK_MARGIN_MS, u64::max))
+    Some(correction_ends_ms(order).fold(deadline_ms + CLOCK_MARGIN_MS, u64::max))
+}
+
+/// The times until which staff can replace each reversed booking, in Unix milliseconds.
+pub(crate) fn correction_ends_ms(order: &Order) -> impl Iterator<Item = u64> {
+    order.bookings().into_iter().filter_map(|one| one.reversed_ms).map(|ms| ms + CORRECTION_MS)
 }
 
 /// Whether the order was cancelled after its deadline, with nothing paid until then.
 pub fn has_lapsed(order: &Order) -> bool {
     let cancelled_ms = order.reached_ms();
-    let takings = || {
-        let earlier = order.bookings().into_iter().filter(|one| one.at_ms <= cancelled_ms);
-        let valid = earlier.filter(|one| one.reversed_ms.is_none_or(|reversed_ms| reversed_ms > cancelled_ms));
-        valid.map(|one| one.booking.takings()).sum::<i64>()
-    };
     order.fulfilment() == Fulfilment::Cancelled
         && deadline_ms(order).is_some_and(|deadline_ms| deadline_ms <= cancelled_ms)
-        && order.total_cents() > 0
-        && takings() <= 0
+        && was_unpaid_at(order, cancelled_ms)
+}
+
+/// Whether the order costs money, and the shop had none of it at this time, in Unix milliseconds.
+pub(crate) fn was_unpaid_at(order: &Order, at_ms: u64) -> bool {
+    let earlier = order.bookings().into_iter().filter(|one| one.at_ms <= at_ms);
+    let valid = earlier.filter(|one| one.reversed_ms.is_none_or(|reversed_ms| reversed_ms > at_ms));
+    order.total_cents() > 0 && valid.map(|one| one.booking.takings()).sum::<i64>() <= 0
 }

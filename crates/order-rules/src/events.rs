@@ -1,8 +1,9 @@
 //! Decides which events an order accepts. `domain::event` defines them.
 
-use crate::corrections;
+use crate::tasks::ToDo;
 use crate::tasks::enclosures::unenclosed;
 use crate::withdrawals::{WithdrawalRequest, undoable};
+use crate::{corrections, uncollected};
 use domain::billing::{Document, DocumentDraft};
 use domain::booking::{Booking, Direction};
 use domain::event::{EventKind, Return};
@@ -33,6 +34,7 @@ impl EventRequest {
             Self::Record(EventKind::DocumentHeld(_, reason), _) => {
                 order.document_hold().is_some_and(|(_, recorded)| recorded == *reason)
             }
+            Self::Record(EventKind::Tracked(change), _) => change.tracking.as_ref() == order.tracking(),
             Self::Record(kind, _) => order.has_event(kind),
             Self::Issue(draft) => order.valid_document(draft.due.index).is_some(),
         }
@@ -46,6 +48,7 @@ impl EventRequest {
         }
         match self {
             Self::Record(kind, by) => accepts(order, &kind).then_some((kind, by)),
+            Self::Withdraw(..) if order.is_counter_sale() => None,
             Self::Withdraw(request, by) => Some((EventKind::Withdrawn(request.decide(order)?), by)),
             Self::Issue(draft) => {
                 order.document_due().filter(|due| *due == draft.due)?;
@@ -59,6 +62,7 @@ impl EventRequest {
 /// Amounts have to be the current ones, so that staff never confirm what an outdated page showed.
 fn accepts(order: &Order, kind: &EventKind) -> bool {
     match kind {
+        EventKind::Booked(_) | EventKind::ShopMailRequested(_) if order.is_counter_sale() => false,
         EventKind::Booked(Booking { before, direction, cents, .. }) => {
             let is_possible = match direction {
                 Direction::Payment => true,
@@ -89,12 +93,28 @@ fn accepts(order: &Order, kind: &EventKind) -> bool {
         }
         EventKind::Restocked(one) => order.has_event(&EventKind::Returned(*one)),
         EventKind::Enclosed(_, index) => unenclosed(order).iter().any(|document| document.index == *index),
-        EventKind::Mailed(..) | EventKind::Erased | EventKind::InvoiceAddressErased => order.terms.is_some(),
+        EventKind::Mailed(..) | EventKind::Resent(..) | EventKind::Erased | EventKind::InvoiceAddressErased => {
+            order.terms.is_some()
+        }
         EventKind::Corrected(correction) => corrections::accepts(order, correction),
         EventKind::Withdrawn(_) | EventKind::Issued(_) => false,
         EventKind::DocumentHeld(index, _) => order.document_due().is_some_and(|due| due.index == *index),
         EventKind::FontMissing => order.valid_document(0).is_some(),
+        EventKind::Stepped(_) | EventKind::ShopMailRequested(_) | EventKind::ShopMailed(..) => true,
+        EventKind::Tracked(change) => {
+            takes_tracking(order) && change.is_late == (order.fulfilment() == Fulfilment::Shipped)
+        }
+        EventKind::Reminded => uncollected::reminder_ms(order).is_some(),
+        EventKind::Kept => order.fulfilment() == Fulfilment::Packed && !order.is_delivery(),
+        EventKind::Reshelved => ToDo::Reshelve.applies_to(order),
     }
+}
+
+/// Whether the order has a parcel whose tracking staff can change.
+pub fn takes_tracking(order: &Order) -> bool {
+    order.is_delivery()
+        && matches!(order.fulfilment(), Fulfilment::Packed | Fulfilment::Shipped)
+        && !order.has_event(&EventKind::Erased)
 }
 
 /// The amounts that staff can record as the payment, in cents: the one that is due, and that of the invoice, which the customer may

@@ -20,6 +20,7 @@ pub mod tasks;
 #[cfg(test)]
 mod tests;
 mod unanswered;
+pub mod uncollected;
 pub mod withdrawals;
 pub mod work_list;
 

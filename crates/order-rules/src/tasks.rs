@@ -4,12 +4,14 @@
 
 pub mod enclosures;
 pub mod leases;
+pub mod shop_mails;
 
-use crate::advance_payment;
+use crate::{advance_payment, uncollected};
 use domain::Fulfilment;
 use domain::billing::{DEFAULT_RETENTION_YEARS, Document, Hold};
 use domain::booking::{Direction, RecordedBooking};
 use domain::event::{Disposal, EventKind, Mail, MailOutcome, Return};
+use domain::follow_up::ShopMail;
 use domain::order::Order;
 use serde::{Deserialize, Serialize};
 
@@ -28,11 +30,15 @@ const YEAR_MS: u64 = 366 * DAY_MS;
 pub enum Task {
     /// Send this mail.
     Mail(Mail),
+    /// Send this mail to the shop.
+    ShopMail(ShopMail),
     /// Issue the invoice or credit note at this position of the order.
     Issue(usize),
     /// Add returned copies to the stock.
     Restock(Return),
-    /// Cancel the order, because its payment in advance has not come.
+    /// Put the reminder of the collection into the outbox.
+    Remind,
+    /// Cancel the order, because its payment in advance has not come, or nobody has collected it.
     Lapse,
     /// Erase the customer's data.
     Erase,
@@ -42,17 +48,23 @@ pub enum Task {
 
 impl Task {
     /// The names of all queues. Each kind of task has its own, so that an absent mail server blocks no invoice.
-    pub const QUEUES: [&str; 5] = ["mail", "issue", "restock", "lapse", "erase"];
+    pub const QUEUES: [&str; 6] = ["mail", "shop-mail", "issue", "restock", "lapse", "erase"];
 
     /// The name of its queue.
     pub const fn queue(self) -> &'static str {
         match self {
             Self::Mail(_) => "mail",
+            Self::ShopMail(_) => "shop-mail",
             Self::Issue(_) => "issue",
             Self::Restock(_) => "restock",
-            Self::Lapse => "lapse",
+            Self::Remind | Self::Lapse => "lapse",
             Self::Erase | Self::EraseInvoiceAddress => "erase",
         }
+    }
+
+    /// Whether it needs the mail server.
+    pub const fn is_mail(self) -> bool {
+        matches!(self, Self::Mail(_) | Self::ShopMail(_))
     }
 }
 
@@ -78,11 +90,13 @@ pub enum ToDo {
     DocumentAwaitsCustomer,
     /// A document had no PDF file. Only a frontend knows whether its machine has the font by now.
     MissingFont,
+    /// Nobody collected the order. Its copies are for sale again, but still packed.
+    Reshelve,
 }
 
 impl ToDo {
     /// All reasons.
-    pub const ALL: [Self; 9] = [
+    pub const ALL: [Self; 10] = [
         Self::Withdrawal,
         Self::Refund,
         Self::Payment,
@@ -92,6 +106,7 @@ impl ToDo {
         Self::DocumentAwaitsSettings,
         Self::DocumentAwaitsCustomer,
         Self::MissingFont,
+        Self::Reshelve,
     ];
 
     /// The name of its queue.
@@ -106,6 +121,7 @@ impl ToDo {
             Self::DocumentAwaitsSettings => "document-awaits-settings",
             Self::DocumentAwaitsCustomer => "document-awaits-customer",
             Self::MissingFont => "missing-font",
+            Self::Reshelve => "reshelve",
         }
     }
 
@@ -127,6 +143,7 @@ impl ToDo {
             Self::DocumentAwaitsSettings => matches!(order.document_hold(), Some((_, Hold::ShopDetails))),
             Self::DocumentAwaitsCustomer => matches!(order.document_hold(), Some((_, Hold::Customer))),
             Self::MissingFont => order.has_event(&EventKind::FontMissing) && !order.has_event(&EventKind::Erased),
+            Self::Reshelve => uncollected::has_lapsed(order) && !order.has_event(&EventKind::Reshelved),
         }
     }
 }
@@ -141,15 +158,18 @@ pub fn is_completed(order: &Order) -> bool {
 
 /// All mails that the customer has to get so far, in their order. There are none without an address.
 pub fn mails(order: &Order) -> Vec<Mail> {
-    if order.terms.is_none() || order.has_event(&EventKind::Erased) {
+    if !order.has_email_address() || order.has_event(&EventKind::Erased) {
         return Vec::new();
     }
     let (state, cancelled) = (order.fulfilment(), order.cancellation_count());
     let has_been_packed = matches!(state, Fulfilment::Packed | Fulfilment::Shipped);
+    let has_late_tracking = order.tracking_changes().last().is_some_and(|last| last.is_late && last.tracking.is_some());
     let of_steps = [
         (Mail::Changed(cancelled), cancelled > 0),
         (Mail::Ready, has_been_packed && !order.is_delivery()),
+        (Mail::Reminder, state == Fulfilment::Packed && order.has_event(&EventKind::Reminded)),
         (Mail::Sent, state == Fulfilment::Shipped && order.is_delivery()),
+        (Mail::Tracking(order.tracking_changes().count()), has_late_tracking),
         (cancellation_mail(order), state == Fulfilment::Cancelled),
     ];
     let of_events = order.events.iter().filter_map(|event| match event.kind {
@@ -170,8 +190,14 @@ pub fn mails(order: &Order) -> Vec<Mail> {
 
 fn cancellation_mail(order: &Order) -> Mail {
     // A replica may learn of an earlier payment after the mail has left.
-    let is_lapse = order.mail_outcome(Mail::Lapsed).is_some() || advance_payment::has_lapsed(order);
-    if is_lapse { Mail::Lapsed } else { Mail::Cancelled }
+    let has_left = |mail| order.mail_outcome(mail).is_some();
+    if has_left(Mail::Uncollected) || uncollected::has_lapsed(order) {
+        Mail::Uncollected
+    } else if has_left(Mail::Lapsed) || advance_payment::has_lapsed(order) {
+        Mail::Lapsed
+    } else {
+        Mail::Cancelled
+    }
 }
 
 /// Only a customer who pays in advance waits for the news that the money has arrived.
@@ -221,6 +247,12 @@ pub fn missed_mails(order: &Order) -> Vec<Mail> {
     mails(order).into_iter().filter(is_missed).collect()
 }
 
+/// Whether staff can send a mail once more that the customer has got, but lost.
+pub fn is_repeatable(order: &Order, mail: Mail) -> bool {
+    let is_outdated = mail == Mail::Ready && order.fulfilment() != Fulfilment::Packed;
+    !is_outdated && order.mail_outcome(mail) == Some(MailOutcome::Accepted) && mails(order).contains(&mail)
+}
+
 /// The time of the last step or event, in Unix milliseconds.
 pub fn last_activity_ms(order: &Order) -> u64 {
     let times = order.advances.iter().map(|step| step.at_ms).chain(order.events.iter().map(|event| event.at_ms));
@@ -237,8 +269,16 @@ pub fn tasks(order: &Order) -> Vec<(Task, u64)> {
     // Documents that are held come after new ones in their queue.
     let issue_ms = order.document_hold().map_or(0, |(since_ms, _)| since_ms);
     let at_once = issue.map(|task| (task, issue_ms)).into_iter().chain(restock.map(|one| (Task::Restock(one), 0)));
-    let lapse = advance_payment::lapse_ms(order).map(|due_ms| (Task::Lapse, due_ms));
-    at_once.chain(mail.map(|mail| (Task::Mail(mail), mail_ms))).chain(lapse).chain(erasure(order)).collect()
+    let mail = mail.map(|mail| (Task::Mail(mail), mail_ms));
+    let shop_mail = shop_mails::next(order).map(|mail| (Task::ShopMail(mail), 0));
+    let reminder = uncollected::reminder_ms(order).map(|due_ms| (Task::Remind, due_ms));
+    let lapse = reminder.or_else(|| lapse_ms(order).map(|due_ms| (Task::Lapse, due_ms)));
+    at_once.chain(mail).chain(shop_mail).chain(lapse).chain(erasure(order)).collect()
+}
+
+/// The time from which the order is to be cancelled, because it is not paid or not collected, in Unix milliseconds.
+pub fn lapse_ms(order: &Order) -> Option<u64> {
+    advance_payment::lapse_ms(order).or_else(|| uncollected::lapse_ms(order))
 }
 
 /// Whether the order has this task.

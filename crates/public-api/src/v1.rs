@@ -12,6 +12,7 @@ use domain::sale::Basket;
 #[cfg(feature = "openapi")]
 use domain::sale::Line;
 use domain::tax::TaxClass;
+use domain::tracking::Tracking;
 use domain::{Format, Isbn, ItemId, ItemState, OrderId, OrderNumber, Published, Quantity};
 use serde::{Deserialize, Serialize};
 use uuid::Uuid;
@@ -175,6 +176,33 @@ pub struct Order {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "openapi", schema(nullable = false))]
     pub customer: Option<Customer>,
+    /// How the parcel can be followed. Missing until it has left, and if staff have recorded nothing.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "openapi", schema(nullable = false))]
+    pub tracking: Option<OrderTracking>,
+}
+
+/// The tracking of a parcel. It has a number or a link.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
+pub struct OrderTracking {
+    /// The carrier, such as `DHL`; `null` if staff have named none.
+    pub carrier: Option<String>,
+    /// The tracking number; `null` if there is only a link.
+    pub number: Option<String>,
+    /// The page that shows where the parcel is; `null` if it is not known.
+    pub link: Option<String>,
+}
+
+impl From<&Tracking> for OrderTracking {
+    fn from(tracking: &Tracking) -> Self {
+        let unless_empty = |text: &str| (!text.is_empty()).then(|| text.to_owned());
+        Self {
+            carrier: unless_empty(tracking.carrier()),
+            number: unless_empty(tracking.number()),
+            link: tracking.link(),
+        }
+    }
 }
 
 /// A page of a customer's orders.
@@ -245,6 +273,7 @@ impl Order {
             due_cents: order.payment_due_cents(),
             delivery_cents: delivery.map(domain::Money::cents),
             taxes: OrderTax::from_amounts(&amounts),
+            tracking: order.tracking().filter(|_| order.fulfilment() == Fulfilment::Shipped).map(Into::into),
             tax_added: amounts.is_tax_added,
             vat_percent: only_rate.map(|tax| tax.rate.to_string()),
             customer: None,

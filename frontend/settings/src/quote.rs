@@ -7,6 +7,7 @@ use clients::cache::Book;
 use domain::billing::{Amounts, Tariff, goods_cents};
 use domain::calendar::Date;
 use domain::customer::{Country, CustomerId, Handover, Payment, Terms};
+use domain::follow_up::FollowUp;
 use domain::money::has_decimals;
 use domain::sale::SoldLine;
 use domain::tax::{TaxClass, Taxes};
@@ -110,7 +111,24 @@ impl ShopSettings {
         let payment = self.decide_payment(customer.payment, handover);
         let payment = payment.map_err(|choice| RecipientError::PaymentNotOffered(choice, handover))?;
         let customer = Customer { payment: Some(payment), ..customer };
-        Ok(Recipient { customer, tariff, taxes, language, payment, pay_by_ms: self.pay_by_ms(payment) })
+        Ok(Recipient {
+            customer,
+            tariff,
+            taxes,
+            language,
+            payment,
+            pay_by_ms: self.pay_by_ms(payment),
+            follow_up: self.follow_up(handover),
+        })
+    }
+
+    fn follow_up(&self, handover: Handover) -> FollowUp {
+        let is_collected = handover == Handover::Collection;
+        FollowUp {
+            mails_shop: self.mails_the_shop(),
+            reminder_days: self.reminder_days().filter(|_| is_collected),
+            lapse_days: self.lapse_days().filter(|_| is_collected),
+        }
     }
 
     fn tariff(&self, destination: Option<&Destination>) -> Result<Option<&Tariff>, NoDelivery> {
@@ -171,6 +189,7 @@ pub struct Recipient {
     language: Language,
     payment: Payment,
     pay_by_ms: Option<u64>,
+    follow_up: FollowUp,
 }
 
 impl Recipient {
@@ -181,11 +200,13 @@ impl Recipient {
             handover: if self.tariff.is_some() { Handover::Delivery } else { Handover::Collection },
             payment: self.payment,
             pay_by_ms: self.pay_by_ms,
+            follow_up: self.follow_up,
             delivery: self.tariff.as_ref().map_or(Money::default(), |tariff| tariff.price_for(goods_cents)),
             tariff: self.tariff.clone().filter(|tariff| !tariff.steps.is_empty()),
             vat: None,
             language: self.language.tag().into(),
             books: Vec::new(),
+            no_mail: self.customer.email.is_none(),
         }
     }
 }

@@ -39,11 +39,13 @@ impl Opened {
             handover: Handover::Delivery,
             payment: Payment::Invoice,
             pay_by_ms: None,
+            follow_up: domain::follow_up::FollowUp::default(),
             delivery: Money::from_cents(390).expect("a price"),
             tariff: None,
             vat: None,
             language: "en".into(),
             books: Vec::new(),
+            no_mail: false,
         }));
         let placed = self.replica.execute(Command::Place { recorded, confirmed: true }).await;
         placed.expect("written").expect("the order").order.id

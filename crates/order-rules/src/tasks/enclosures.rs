@@ -12,8 +12,20 @@ use domain::order::Order;
 /// Whether this kind of mail carries documents.
 pub const fn is_carrier(mail: Mail) -> bool {
     match mail {
-        Mail::Ready | Mail::Sent | Mail::Cancelled | Mail::Lapsed | Mail::Refunded(_) | Mail::Document(_) => true,
-        Mail::Received | Mail::Changed(_) | Mail::Withdrawn(_) | Mail::Paid(_) | Mail::Reversed(_) => false,
+        Mail::Ready
+        | Mail::Sent
+        | Mail::Cancelled
+        | Mail::Lapsed
+        | Mail::Uncollected
+        | Mail::Refunded(_)
+        | Mail::Document(_) => true,
+        Mail::Received
+        | Mail::Changed(_)
+        | Mail::Withdrawn(_)
+        | Mail::Paid(_)
+        | Mail::Reversed(_)
+        | Mail::Tracking(_)
+        | Mail::Reminder => false,
     }
 }
 

@@ -18,8 +18,8 @@ use public_api::customer::{Address, CartOrder, Customer};
 use public_api::shop::{DeliveryPrice, DeliveryStep, PaymentMethods, ShopInfo};
 use public_api::tax::OrderTax;
 use public_api::v1::{
-    Book, Books, Cart, CartLine, List, ListPut, ListSync, ListSynced, ListWritten, NewOrder, Order, OrderLine, Orders,
-    Suggestions,
+    Book, Books, Cart, CartLine, List, ListPut, ListSync, ListSynced, ListWritten, NewOrder, Order, OrderLine,
+    OrderTracking, Orders, Suggestions,
 };
 use serde::Serialize;
 use serde_json::{Value, json};
@@ -99,6 +99,7 @@ pub(super) fn components() -> Components {
         named_schema::<Order>,
         named_schema::<OrderLine>,
         named_schema::<OrderTax>,
+        named_schema::<OrderTracking>,
         named_schema::<Orders>,
         named_schema::<OrderState>,
         named_schema::<Fulfilment>,

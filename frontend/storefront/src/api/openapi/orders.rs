@@ -59,6 +59,7 @@ pub(super) fn order() -> Order {
         tax_added: false,
         vat_percent: None,
         customer: None,
+        tracking: None,
     }
 }
 

@@ -1,0 +1,211 @@
+//! The carrier and the tracking number of a parcel, and the link with which its customer follows it.
+
+use crate::Problem;
+use crate::characters::is_invisible;
+use crate::event::EventKind;
+use crate::order::Order;
+use serde::{Deserialize, Serialize};
+
+/// The carriers whose links are known, each with the address that the number is appended to.
+const CARRIERS: [(&str, &str); 9] = [
+    ("DHL", "https://www.dhl.de/de/privatkunden/pakete-empfangen/verfolgen.html?piececode="),
+    ("DHL Express", "https://www.dhl.com/global-en/home/tracking/tracking-express.html?submit=1&tracking-id="),
+    ("DPD", "https://tracking.dpd.de/parcelstatus?query="),
+    ("FedEx", "https://www.fedex.com/fedextrack/?trknbr="),
+    ("GLS", "https://gls-group.eu/track/"),
+    ("Hermes", "https://www.myhermes.de/empfangen/sendungsverfolgung/sendungsinformation#"),
+    ("Royal Mail", "https://www.royalmail.com/track-your-item#/tracking-results/"),
+    ("UPS", "https://www.ups.com/track?tracknum="),
+    ("USPS", "https://tools.usps.com/go/TrackConfirmAction?tLabels="),
+];
+
+/// How a parcel can be followed. It has a number or a link.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(try_from = "StoredTracking")]
+pub struct Tracking {
+    #[serde(skip_serializing_if = "String::is_empty")]
+    carrier: String,
+    #[serde(skip_serializing_if = "String::is_empty")]
+    number: String,
+    /// Only a link that staff have pasted. That of a known carrier is not stored, so that a release can renew it.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    link: String,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct StoredTracking {
+    carrier: String,
+    number: String,
+    link: String,
+}
+
+/// The field of a tracking that is not valid.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum TrackingError {
+    /// The carrier.
+    #[error("A carrier has at most 40 characters, on one line.")]
+    Carrier,
+    /// The number.
+    #[error("A tracking number has at most 64 letters, digits and hyphens.")]
+    Number,
+    /// The link.
+    #[error("A tracking link begins with https://, and has at most 500 characters and no spaces.")]
+    Link,
+}
+
+impl TrackingError {
+    /// The name of the field in forms and in JSON.
+    pub const fn field(self) -> &'static str {
+        match self {
+            Self::Carrier => "carrier",
+            Self::Number => "number",
+            Self::Link => "link",
+        }
+    }
+}
+
+impl From<TrackingError> for Problem {
+    fn from(error: TrackingError) -> Self {
+        Self::invalid(error.field(), error.to_string())
+    }
+}
+
+impl Tracking {
+    /// Maximum characters of a carrier.
+    pub const MAX_CARRIER: usize = 40;
+    /// Maximum characters of a number.
+    pub const MAX_NUMBER: usize = 64;
+    /// Maximum characters of a link.
+    pub const MAX_LINK: usize = 500;
+
+    /// The names of the carriers whose links are known.
+    pub fn known_carriers() -> impl Iterator<Item = &'static str> {
+        CARRIERS.into_iter().map(|(name, _)| name)
+    }
+
+    /// Reads what staff have typed, scanned or pasted; `None` without a number and a link. `number` may hold the link.
+    ///
+    /// # Errors
+    /// The field that is not valid.
+    pub fn from_input(carrier: &str, number: &str, link: &str) -> Result<Option<Self>, TrackingError> {
+        let (number, link) = match link.trim() {
+            "" if number.contains("://") => ("", number.trim()),
+            link => (number, link),
+        };
+        // Labels print numbers in groups.
+        let number = number.replace(is_invisible, "");
+        if number.is_empty() && link.is_empty() {
+            return Ok(None);
+        }
+        let known = Self::known_carriers().find(|name| name.eq_ignore_ascii_case(carrier.trim()));
+        let carrier = known.unwrap_or(carrier.trim()).to_owned();
+        Self::try_from(StoredTracking { carrier, number, link: link.to_owned() }).map(Some)
+    }
+
+    /// The carrier; empty if none was named.
+    pub fn carrier(&self) -> &str {
+        &self.carrier
+    }
+
+    /// The number; empty if there is only a link.
+    pub fn number(&self) -> &str {
+        &self.number
+    }
+
+    /// The link that staff have pasted; empty if there is none.
+    pub fn pasted_link(&self) -> &str {
+        &self.link
+    }
+
+    /// The address of the page that shows where the parcel is.
+    pub fn link(&self) -> Option<String> {
+        if !self.link.is_empty() {
+            return Some(self.link.clone());
+        }
+        CARRIERS.iter().find(|(name, _)| *name == self.carrier).map(|(_, start)| format!("{start}{}", self.number))
+    }
+
+    /// The carrier and the number, such as `UPS 1Z999`; the link if it has neither.
+    pub fn label(&self) -> String {
+        match format!("{} {}", self.carrier, self.number).trim() {
+            "" => self.link.clone(),
+            label => label.to_owned(),
+        }
+    }
+}
+
+impl TryFrom<StoredTracking> for Tracking {
+    type Error = TrackingError;
+
+    fn try_from(StoredTracking { carrier, number, link }: StoredTracking) -> Result<Self, TrackingError> {
+        if carrier.chars().count() > Self::MAX_CARRIER || carrier.contains(char::is_control) {
+            return Err(TrackingError::Carrier);
+        }
+        let is_number = number.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-');
+        if !is_number || number.len() > Self::MAX_NUMBER || (number.is_empty() && link.is_empty()) {
+            return Err(TrackingError::Number);
+        }
+        let has_host = link.strip_prefix("https://").is_some_and(|rest| rest.starts_with(char::is_alphanumeric));
+        let is_link = has_host && link.len() <= Self::MAX_LINK && link.bytes().all(|byte| byte.is_ascii_graphic());
+        if !link.is_empty() && !is_link {
+            return Err(TrackingError::Link);
+        }
+        Ok(Self { carrier, number, link })
+    }
+}
+
+/// Staff recorded, corrected or removed the tracking of an order.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct TrackingChange {
+    /// The tracking from now on.
+    pub tracking: Option<Tracking>,
+    /// Whether the order was shipped already, so that the mail which says so may lack it.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_late: bool,
+}
+
+impl Order {
+    /// The changes of its tracking, by time.
+    pub fn tracking_changes(&self) -> impl Iterator<Item = &TrackingChange> {
+        self.events.iter().filter_map(|event| match &event.kind {
+            EventKind::Tracked(change) => Some(&**change),
+            _ => None,
+        })
+    }
+
+    /// The tracking of its parcel. It leads to the customer's address, so an erased order has none.
+    pub fn tracking(&self) -> Option<&Tracking> {
+        self.tracking_changes().last()?.tracking.as_ref().filter(|_| !self.has_event(&EventKind::Erased))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn read(carrier: &str, number: &str) -> Result<Option<(String, Option<String>)>, TrackingError> {
+        Ok(Tracking::from_input(carrier, number, "")?.map(|tracking| (tracking.label(), tracking.link())))
+    }
+
+    #[test]
+    fn a_known_carrier_or_a_pasted_link_gives_a_link() {
+        let ups = Some("https://www.ups.com/track?tracknum=1Z999AA1".to_owned());
+        assert_eq!(read(" ups ", "1Z 999 AA1\n"), Ok(Some(("UPS 1Z999AA1".into(), ups))));
+        assert_eq!(read("Bike courier", "17"), Ok(Some(("Bike courier 17".into(), None))));
+        let link = "https://parcels.example/?id=1";
+        assert_eq!(read("", link), Ok(Some((link.into(), Some(link.into())))));
+        assert_eq!(read("DHL", " "), Ok(None));
+    }
+
+    #[test]
+    fn a_number_cannot_change_the_link_and_a_link_is_https() {
+        assert_eq!(read("DHL", "1&next=2"), Err(TrackingError::Number));
+        assert_eq!(read("DHL", &"1".repeat(65)), Err(TrackingError::Number));
+        assert_eq!(read("D\nHL", "1"), Err(TrackingError::Carrier));
+        for link in ["javascript://x", "http://parcels.example", "https://", "https://a b"] {
+            assert_eq!(read("", link), Err(TrackingError::Link), "{link}");
+        }
+        assert!(serde_json::from_str::<Tracking>(r#"{"link":"javascript:x"}"#).is_err());
+    }
+}
