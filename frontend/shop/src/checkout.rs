@@ -15,10 +15,13 @@ use crate::session::Seen;
 use crate::settings::{Recipient, SettingsStore};
 use clients::orders::{OrderLookupError, Orders};
 use domain::customer::Terms;
+use domain::event::EventKind;
+use domain::follow_up::ShopMail;
 use domain::order::{Purchase, Receipt};
 use domain::sale::{Basket, Line, Refused};
-use domain::{Buyer, IdempotencyKey, OrderId, shortfall};
+use domain::{Buyer, IdempotencyKey, OperatorName, OrderId, OrderNumber, shortfall};
 use futures::future::join_all;
+use order_rules::events::EventRequest;
 use serve::clock;
 use serve::request_id::{self, RequestId};
 use std::sync::Arc;
@@ -144,7 +147,12 @@ impl Checkout {
             let settings = self.settings.current();
             let taxes = Some(settings.taxes(None, settings.today(), &self.currency));
             let taxes = taxes.filter(|taxes| !taxes.rates.is_empty()).map(Box::new);
-            return self.execute(Purchase { taxes, ..purchase }, seen).await;
+            let receipt = self.execute(Purchase { taxes, ..purchase }, seen).await?;
+            // A repeated purchase has no `items`. Its order may be older than the owner's wish for mails.
+            if settings.mails_the_shop() && !receipt.items.is_empty() && !receipt.order.is_counter_sale() {
+                self.request_shop_mail(receipt.order.number).await;
+            }
+            return Ok(receipt);
         };
         let (terms, taxes) = match self.orders.order(purchase.order).await {
             // A repeated purchase keeps the customer of the first one. It names the terms again, because it may reach replicas
@@ -156,6 +164,14 @@ impl Checkout {
             }
         };
         self.execute(Purchase { terms, taxes, ..purchase }, seen).await
+    }
+
+    /// An anonymous order has no terms that ask for the mail to the shop. A failure here does not undo its sale.
+    async fn request_shop_mail(&self, number: OrderNumber) {
+        let request = EventRequest::Record(EventKind::ShopMailRequested(ShopMail::Placed), OperatorName::default());
+        if let Err(error) = self.orders.record_event(number, request).await {
+            tracing::warn!(%number, %error, "the shop may get no mail about a new order");
+        }
     }
 
     async fn execute(&self, purchase: Purchase, seen: &mut Seen) -> Result<Receipt, PurchaseError> {

@@ -4,12 +4,15 @@ mod backoff;
 mod limits;
 mod mailer;
 mod order_mail;
+mod shop_mail;
 
 pub(crate) use backoff::{Failure, Verdict};
 pub(crate) use mailer::ConnectionPermit;
 pub use mailer::Mailer;
 pub(crate) use order_mail::order_mail;
 pub use order_mail::wording;
+pub(crate) use shop_mail::shop_mail;
+pub use shop_mail::shop_wording;
 
 use crate::orders::lookups::FoundOrder;
 use crate::settings::legal_text::Paragraph;

@@ -16,6 +16,7 @@ mod payments;
 mod personal_data;
 pub mod progress;
 mod reports;
+mod shop_mails;
 mod taxes;
 pub mod withdrawals;
 pub mod without_link;

@@ -48,7 +48,7 @@ impl Totals {
         Self::new(texts, currency, &order.ordered_amounts(), delivery)
     }
 
-    /// All rows as lines of text.
+    /// All rows as lines of a table in a mail.
     pub fn lines(&self) -> impl Iterator<Item = String> {
         let rows = self.parts.iter().chain([&self.total]).chain(&self.tax_notes);
         rows.map(|row| format!("{}: {}", row.label, row.amount))

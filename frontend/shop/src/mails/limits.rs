@@ -7,10 +7,13 @@ use crate::accounts::comparison_form;
 use crate::session::rate_limiter::{Address, GuessLimiter, RateLimited, RateLimiter};
 use domain::account::Email;
 use domain::event::Mail;
+use order_rules::tasks::Task;
 use std::time::Duration;
 
 /// Rate limit of mails about orders to one mailbox: burst, and interval of one more mail.
 const ORDER_MAILS: (u32, Duration) = (30, Duration::from_mins(5));
+/// Rate limit of mails to the shop itself. A flood of orders must not use up its account at the mail server.
+const SHOP_MAILS: (u32, Duration) = (100, Duration::from_mins(1));
 /// Rate limit of links that one network address asks for.
 const LINKS_PER_ADDRESS: (u32, Duration) = (60, Duration::from_secs(30));
 /// Rate limit of links that one network address asks for to one mailbox.
@@ -21,6 +24,7 @@ const LINKS_PER_MAILBOX: (u32, Duration) = (10, Duration::from_mins(10));
 /// The limits of one frontend.
 pub(crate) struct RecipientLimits {
     order_mails: RateLimiter,
+    shop_mails: RateLimiter,
     links: GuessLimiter,
 }
 
@@ -28,6 +32,7 @@ impl Default for RecipientLimits {
     fn default() -> Self {
         Self {
             order_mails: RateLimiter::new(ORDER_MAILS.0, ORDER_MAILS.1),
+            shop_mails: RateLimiter::new(SHOP_MAILS.0, SHOP_MAILS.1),
             links: GuessLimiter::new(LINKS_PER_ADDRESS, LINKS_PER_MAILBOX_AND_ADDRESS, LINKS_PER_MAILBOX),
         }
     }
@@ -35,14 +40,22 @@ impl Default for RecipientLimits {
 
 impl RecipientLimits {
     /// Counts a mail about an order.
-    pub(crate) fn take_order_mail(&self, to: &Email, mail: Mail, now_ms: u64) -> Result<(), RateLimited> {
-        if is_counted(mail) { self.order_mails.take(&mailbox(to), now_ms) } else { Ok(()) }
+    pub(crate) fn take_order_mail(&self, to: &Email, task: Task, now_ms: u64) -> Result<(), RateLimited> {
+        self.limiter(task).map_or(Ok(()), |limiter| limiter.take(&mailbox(to), now_ms))
     }
 
     /// Takes back the count of a mail that was not sent.
-    pub(crate) fn give_back_order_mail(&self, to: &Email, mail: Mail) {
-        if is_counted(mail) {
-            self.order_mails.give_back(&mailbox(to));
+    pub(crate) fn give_back_order_mail(&self, to: &Email, task: Task) {
+        if let Some(limiter) = self.limiter(task) {
+            limiter.give_back(&mailbox(to));
+        }
+    }
+
+    fn limiter(&self, task: Task) -> Option<&RateLimiter> {
+        match task {
+            Task::Mail(mail) if is_counted(mail) => Some(&self.order_mails),
+            Task::ShopMail(_) => Some(&self.shop_mails),
+            _ => None,
         }
     }
 
@@ -56,7 +69,15 @@ impl RecipientLimits {
 const fn is_counted(mail: Mail) -> bool {
     match mail {
         Mail::Received | Mail::Changed(_) | Mail::Cancelled | Mail::Lapsed | Mail::Withdrawn(_) => true,
-        Mail::Ready | Mail::Sent | Mail::Paid(_) | Mail::Reversed(_) | Mail::Refunded(_) | Mail::Document(_) => false,
+        Mail::Ready
+        | Mail::Sent
+        | Mail::Paid(_)
+        | Mail::Reversed(_)
+        | Mail::Refunded(_)
+        | Mail::Document(_)
+        | Mail::Tracking(_)
+        | Mail::Reminder
+        | Mail::Uncollected => false,
     }
 }
 
@@ -80,7 +101,7 @@ mod tests {
     #[test]
     fn all_spellings_of_a_mailbox_share_a_limit_that_spares_mails_of_staff() {
         let limits = RecipientLimits::default();
-        let take = |to: &str, mail, now_ms| limits.take_order_mail(&email(to), mail, now_ms).is_ok();
+        let take = |to: &str, mail, now_ms| limits.take_order_mail(&email(to), Task::Mail(mail), now_ms).is_ok();
         assert_eq!((0..100).filter(|nth| take(&format!("A.da+{nth}@example.org"), Mail::Received, 0)).count(), 30);
         assert!(!take("ada@example.org", Mail::Cancelled, 0));
         assert!(take("ada@example.org", Mail::Sent, 0));

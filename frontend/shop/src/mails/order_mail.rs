@@ -3,7 +3,7 @@
 use super::Draft;
 use crate::customers::one_line;
 use crate::orders::balance::{Balance, Fact, PaymentRequest};
-use crate::orders::packing::last_day_to_collect;
+use crate::orders::packing::{lapses_uncollected, last_day_to_collect};
 use crate::orders::{document_text, progress};
 use crate::settings::{Setting, ShopSettings, legal_text};
 use crate::totals::Totals;
@@ -12,6 +12,7 @@ use domain::calendar::Zone;
 use domain::event::Mail;
 use domain::order::Order;
 use domain::sale::SoldLine;
+use domain::tracking::Tracking;
 use mail::Letter;
 use order_rules::tasks::enclosures::enclosed;
 use public_api::customer::Customer;
@@ -30,6 +31,9 @@ pub const fn wording(texts: Texts, mail: Mail) -> (&'static str, &'static str, &
         Mail::Paid(_) => ("paid", texts.mails().paid_subject(), texts.mails().paid_text()),
         Mail::Reversed(_) => ("reversed", texts.mails().reversed_subject(), texts.mails().reversed_text()),
         Mail::Lapsed => ("lapsed", texts.mails().lapsed_subject(), texts.mails().lapsed_text()),
+        Mail::Tracking(_) => ("tracking", texts.mails().tracking_subject(), texts.mails().tracking_text()),
+        Mail::Reminder => ("reminder", texts.mails().reminder_subject(), texts.mails().reminder_text()),
+        Mail::Uncollected => ("uncollected", texts.mails().uncollected_subject(), texts.mails().uncollected_text()),
         Mail::Document(0) => ("invoice", texts.mails().invoice_subject(), texts.mails().invoice_text()),
         Mail::Document(_) => ("credit", texts.mails().credit_subject(), texts.mails().credit_text()),
     }
@@ -67,23 +71,37 @@ pub(crate) fn order_mail(
     let appendices = terms.map(|page| (page.page_title(texts), legal_text::paragraphs(settings.text(page)))).collect();
     let subject = format!("{subject}: {}", order.number.short());
     let draft = Draft::new(settings, texts, &subject, (texts.mails().order_link(), &format!("/orders/{}", order.id)));
-    // A hash, because mail servers log the Message-ID, and the order's id is a secret.
-    let id = blake3::hash(serde_json::json!([order.id, mail]).to_string().as_bytes()).to_hex()[..32].to_owned();
+    let id = message_id(&serde_json::json!([order.id, mail]));
     Letter { id, ..Draft { paragraphs, appendices, ..draft }.letter(customer.email_text()) }
+}
+
+/// Returns the Message-ID of the mail with this key. It is a hash, because mail servers log it, and an order's id is a secret.
+pub(super) fn message_id(key: &serde_json::Value) -> String {
+    blake3::hash(key.to_string().as_bytes()).to_hex()[..32].to_owned()
+}
+
+/// Returns the row of a line in the table of a mail.
+pub(super) fn book_row(texts: Texts, currency: &str, line: &SoldLine, title: &str) -> String {
+    let units = line.quantity.units();
+    format!("{units} × {}: {}", one_line(title), texts.money(line.cost.times(units), currency))
+}
+
+/// Returns the tracking, if this mail is about the parcel.
+fn tracking(order: &Order, mail: Mail) -> Option<&Tracking> {
+    order.tracking().filter(|_| matches!(mail, Mail::Sent | Mail::Tracking(_)))
 }
 
 /// Returns an address without empty lines, which would let a visitor write paragraphs in the shop's name.
 fn address(heading: &str, lines: &[String]) -> String {
     let lines = lines.iter().map(|line| one_line(line)).filter(|line| !line.is_empty());
-    std::iter::once(format!("{heading}:")).chain(lines).collect::<Vec<_>>().join("\n")
+    // Only the shop's own lines are headings.
+    let lines = lines.map(|line| if line.starts_with('#') { format!(" {line}") } else { line });
+    std::iter::once(format!("# {heading}")).chain(lines).collect::<Vec<_>>().join("\n")
 }
 
 /// Returns the books and amounts that a mail is about, line by line.
 fn details(texts: Texts, currency: &str, zone: &Zone, order: &Order, mail: Mail) -> Vec<String> {
-    let book = |line: &SoldLine| {
-        let units = line.quantity.units();
-        format!("{units} × {}: {}", texts.sold_title(order, line.item), texts.money(line.cost.times(units), currency))
-    };
+    let book = |line: &SoldLine| book_row(texts, currency, line, &texts.sold_title(order, line.item));
     match mail {
         Mail::Refunded(_) => vec![texts.orders().refunded(texts.money(order.refunded_cents(), currency))],
         Mail::Withdrawn(at_ms) => {
@@ -102,6 +120,9 @@ fn details(texts: Texts, currency: &str, zone: &Zone, order: &Order, mail: Mail)
         | Mail::Sent
         | Mail::Cancelled
         | Mail::Lapsed
+        | Mail::Tracking(_)
+        | Mail::Reminder
+        | Mail::Uncollected
         | Mail::Document(_) => {
             order.ordered().lines.iter().map(book).chain(Totals::from_order(texts, currency, order).lines()).collect()
         }
@@ -110,8 +131,14 @@ fn details(texts: Texts, currency: &str, zone: &Zone, order: &Order, mail: Mail)
 
 /// Returns what happens next, if the first paragraph can't know it.
 fn next_step(settings: &ShopSettings, texts: Texts, order: &Order, mail: Mail) -> String {
-    match (mail, last_day_to_collect(settings, order)) {
-        (Mail::Ready, Some(day)) => texts.mails().collect_by(texts.day(day)),
+    if let Some(tracking) = tracking(order, mail).filter(|tracking| !tracking.number().is_empty()) {
+        return texts.mails().tracking_number(tracking.label());
+    }
+    match (mail, last_day_to_collect(settings, order).filter(|day| *day >= settings.today())) {
+        (Mail::Ready | Mail::Reminder, Some(day)) if lapses_uncollected(settings, order) => {
+            format!("{} {}", texts.mails().collect_by(texts.day(day)), texts.order_page().lapses())
+        }
+        (Mail::Ready | Mail::Reminder, Some(day)) => texts.mails().collect_by(texts.day(day)),
         (Mail::Paid(_), _) => progress::outlook(settings, texts, order).join(" "),
         _ => String::new(),
     }

@@ -243,7 +243,7 @@ impl Trade {
         assert!(totals.parts.is_empty() || parts == total, "{totals:?}");
 
         let mail = order_mail(&self.settings, self.currency, &self.order, &self.customer, Mail::Received, &[]);
-        assert!(totals.lines().all(|line| mail.text.contains(&line)), "{}", mail.text);
+        assert!(totals.lines().all(|line| mail.text.contains(&line.replace('\t', ": "))), "{}", mail.text);
 
         let balance = Balance::new(ENGLISH, self.currency, &self.order);
         let [due, refund] =

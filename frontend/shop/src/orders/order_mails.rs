@@ -9,8 +9,8 @@ use domain::order::Order;
 use domain::{OperatorName, Problem, ProblemKind};
 use mail::{Letter, SendError};
 use order_rules::tasks::enclosures::{enclosed, is_carrier, to_enclose};
-use order_rules::tasks::{Task, missed_mails};
-use text::ENGLISH;
+use order_rules::tasks::{is_repeatable, missed_mails};
+use text::Texts;
 
 /// A mail about an order.
 pub(super) enum OrderMail {
@@ -22,17 +22,45 @@ pub(super) enum OrderMail {
 
 #[expect(clippy::missing_errors_doc, reason = "the type describes them")]
 impl OrderService {
-    /// Sends the mails again that a customer has missed, and returns the order.
-    pub async fn resend_mails(&self, mut order: Order) -> Result<Order, Problem> {
+    /// Sends the mails again that a customer has missed, and returns the order. `texts` are those of its errors.
+    pub async fn resend_mails(&self, mut order: Order, texts: Texts) -> Result<Order, Problem> {
         for mail in missed_mails(&order) {
-            order = self.do_task(&order, Task::Mail(mail)).await?;
+            let (outcome, error) = self.send_at_once(self.prepare_order_mail(&order, mail).await?, texts).await?;
+            order =
+                self.record_event(&order, mail_event(&order, mail, outcome, error), OperatorName::default()).await?;
         }
         if !missed_mails(&order).is_empty() {
-            let detail = "The mail server refuses this mail. Check the address and the settings.";
-            return Err(Problem::definite(422, ProblemKind::MailRefused, detail));
+            return Err(refused(texts));
         }
         self.do_visible_tasks(&order).await;
         Ok(order)
+    }
+
+    /// Sends a mail once more that the customer has lost. `before` is the [`Order::resent_count`] that the page showed, so a
+    /// form that is sent twice mails once.
+    pub async fn repeat_mail(
+        &self,
+        order: &Order,
+        (mail, before): (Mail, usize),
+        by: &OperatorName,
+        texts: Texts,
+    ) -> Result<Order, Problem> {
+        let event = EventKind::Resent(mail, before);
+        if order.has_event(&event) {
+            return Ok(order.clone());
+        }
+        if !is_repeatable(order, mail) {
+            return Err(Problem::definite(409, ProblemKind::OrderChanged, ""));
+        }
+        let mut prepared = self.prepare_order_mail(order, mail).await?;
+        if let OrderMail::Ready { letter, .. } = &mut prepared {
+            // A mail program drops a Message-ID that it has seen.
+            letter.id = format!("{}-again-{before}", letter.id);
+        }
+        match self.send_at_once(prepared, texts).await? {
+            (MailOutcome::Accepted, _) => self.record_event(order, event, by.clone()).await,
+            (MailOutcome::Refused | MailOutcome::NoServer, _) => Err(refused(texts)),
+        }
     }
 
     /// Writes a mail about an order. An error means that it has to be tried again.
@@ -81,24 +109,25 @@ impl OrderService {
         Ok(order)
     }
 
-    /// Sends a mail about an order at once, because staff ask for it. An error means that they have to try again.
-    pub(super) async fn resend_order_mail(&self, order: &Order, mail: Mail) -> Result<EventKind, Problem> {
-        let letter = match self.prepare_order_mail(order, mail).await? {
+    /// Sends a mail for which staff wait. An error means that they have to try again.
+    async fn send_at_once(&self, mail: OrderMail, texts: Texts) -> Result<(MailOutcome, Option<SendError>), Problem> {
+        let letter = match mail {
             OrderMail::Ready { letter, .. } => letter,
-            OrderMail::Unsendable(outcome) => return Ok(mail_event(order, mail, outcome, None)),
+            OrderMail::Unsendable(outcome) => return Ok((outcome, None)),
         };
         match self.mailer.send(letter).await {
-            Ok(()) => Ok(mail_event(order, mail, MailOutcome::Accepted, None)),
-            Err(error @ (SendError::Address | SendError::Refused(_))) => {
-                Ok(mail_event(order, mail, MailOutcome::Refused, Some(error)))
+            Ok(()) => Ok((MailOutcome::Accepted, None)),
+            Err(error @ (SendError::Address | SendError::Refused(_))) => Ok((MailOutcome::Refused, Some(error))),
+            Err(error @ (SendError::Deferred(_) | SendError::Server(_))) => {
+                let detail = texts.mail_errors().last_failure(texts.mail_errors().send_error(&error));
+                Err(Problem::uncertain(503, ProblemKind::MailNotSent, detail))
             }
-            Err(error @ (SendError::Deferred(_) | SendError::Server(_))) => Err(Problem::uncertain(
-                503,
-                ProblemKind::MailNotSent,
-                ENGLISH.mail_errors().last_failure(ENGLISH.mail_errors().send_error(&error)),
-            )),
         }
     }
+}
+
+fn refused(texts: Texts) -> Problem {
+    Problem::definite(422, ProblemKind::MailRefused, texts.desk_outcomes().mail_refused())
 }
 
 /// Returns the event for a mail that left the outbox while the order was in this state.

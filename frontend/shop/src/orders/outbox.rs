@@ -1,4 +1,5 @@
-//! Does the tasks of orders: mails, invoices and credit notes, restocking, lapses and erasure. `order_rules::tasks` decides which are open.
+//! Does the tasks of orders: mails, invoices and credit notes, restocking, reminders, lapses and erasure.
+//! `order_rules::tasks` decides which are open.
 //!
 //! A task is done first and recorded afterwards. After a crash in between it is done again, with the same Message-ID or
 //! idempotency key.
@@ -8,7 +9,7 @@ mod mail_queue;
 use super::OrderService;
 use domain::event::{EventKind, Return};
 use domain::order::Order;
-use domain::{OperatorName, Problem, ProblemKind};
+use domain::{Fulfilment, OperatorName, Problem, ProblemKind};
 use futures::future::join_all;
 use order_rules::tasks::{Task, tasks};
 use std::sync::Arc;
@@ -58,16 +59,28 @@ impl OrderService {
     }
 
     /// Does a task at once and records it. Returns the order.
-    pub(super) async fn do_task(&self, order: &Order, task: Task) -> Result<Order, Problem> {
+    async fn do_task(&self, order: &Order, task: Task) -> Result<Order, Problem> {
         let done = match task {
             Task::Issue(_) => return self.issue_document(order).await,
+            Task::Remind | Task::Lapse if self.is_switched_off(order, task).await? => EventKind::Kept,
+            Task::Remind => EventKind::Reminded,
             Task::Lapse => return self.orders.lapse_order(order.number).await,
-            Task::Mail(mail) => self.resend_order_mail(order, mail).await?,
+            // Only `mail_queue` leases these.
+            Task::Mail(_) | Task::ShopMail(_) => return Ok(order.clone()),
             Task::Restock(one) => self.restock(order, one).await.map(|()| EventKind::Restocked(one))?,
             Task::Erase => self.lookups.forget(order).await.map(|()| EventKind::Erased)?,
             Task::EraseInvoiceAddress => EventKind::InvoiceAddressErased,
         };
         self.record_event(order, done, OperatorName::default()).await
+    }
+
+    /// Whether the owner no longer wants this task for a collection. A reminder also stays as the warning before a lapse.
+    async fn is_switched_off(&self, order: &Order, task: Task) -> Result<bool, Problem> {
+        if order.fulfilment() != Fulfilment::Packed {
+            return Ok(false);
+        }
+        let settings = self.settings.loaded().await?;
+        Ok(settings.lapse_days().is_none() && (task == Task::Lapse || settings.reminder_days().is_none()))
     }
 
     async fn restock(&self, order: &Order, one: Return) -> Result<(), Problem> {

@@ -5,8 +5,14 @@ use crate::settings::ShopSettings;
 use domain::booking::Booking;
 use domain::calendar::{Date, add_days};
 use domain::event::EventKind;
-use domain::order::Order;
+use domain::order::{Latest, Order};
+use domain::tracking::{Tracking, TrackingChange};
 use domain::{Fulfilment, OperatorName, Problem, ProblemKind};
+use order_rules::events::takes_tracking;
+use order_rules::uncollected;
+
+/// The number of shipped orders in which the usual carrier is looked for.
+const RECENT_ORDERS: u32 = 50;
 
 /// A step that a member of staff takes on the page of an order.
 #[derive(Clone, Copy)]
@@ -21,7 +27,12 @@ pub struct StaffStep<'a> {
     pub by: &'a OperatorName,
 }
 
-impl StaffStep<'_> {
+impl<'a> StaffStep<'a> {
+    /// A step of a caller that has shown no lines.
+    pub const fn new(order: &'a Order, by: &'a OperatorName) -> Self {
+        Self { order, shown_lines: None, shown_copies: None, by }
+    }
+
     /// If the lines have changed, the parcel may contain a book that the customer no longer wants.
     fn has_other_lines(self) -> bool {
         self.shown_lines.is_some_and(|lines| lines != lines_to_pack(self.order))
@@ -33,15 +44,60 @@ impl StaffStep<'_> {
 impl OrderService {
     /// Brings an order into another state, and returns it.
     pub async fn advance_order(&self, step: StaffStep<'_>, to: Fulfilment) -> Result<Order, Problem> {
-        let order = match to {
-            Fulfilment::Packed => self.pack_order(step).await,
-            Fulfilment::Shipped => self.ship_order(step).await,
-            Fulfilment::Cancelled => self.cancel_order(step).await,
-            // No step leads back, so the catalog changes nothing.
-            Fulfilment::Placed => self.take_step(step, to).await,
-        }?;
+        if step.has_other_lines() {
+            return Err(Problem::definite(409, ProblemKind::OrderChanged, ""));
+        }
+        let mut order = self.orders.advance_order(step.order.number, to, step.by).await?.order;
+        if to == Fulfilment::Cancelled {
+            // The catalogs push the new stock too, but this is sooner.
+            order.lines.iter().for_each(|line| drop(self.browse.refill(line.item)));
+        }
         self.do_visible_tasks(&order).await;
+        if step.order.fulfilment() != to && !step.by.is_anonymous() && !order.is_counter_sale() {
+            order = self.record_author(order, step.by.clone()).await;
+        }
         Ok(order)
+    }
+
+    /// Marks an order as sent or handed over. The tracking is recorded first, because the step releases the customer's mail.
+    pub async fn ship_order(&self, step: StaffStep<'_>, tracking: Option<Tracking>) -> Result<Order, Problem> {
+        if tracking.is_some() && !step.has_other_lines() {
+            self.record_tracking(step.order, tracking, step.by).await?;
+        }
+        self.advance_order(step, Fulfilment::Shipped).await
+    }
+
+    /// Records, corrects or removes the tracking of a delivery that is packed or shipped. Fails with 409 for any other order.
+    pub async fn record_tracking(
+        &self,
+        order: &Order,
+        tracking: Option<Tracking>,
+        by: &OperatorName,
+    ) -> Result<Order, Problem> {
+        if !takes_tracking(order) {
+            let detail = "Only a delivery that is packed or shipped has a tracking number: nothing was changed.";
+            return Err(Problem::definite(409, ProblemKind::StepNotAllowed, detail));
+        }
+        let change = TrackingChange { tracking, is_late: order.fulfilment() == Fulfilment::Shipped };
+        self.record_event(order, EventKind::Tracked(Box::new(change)), by.clone()).await
+    }
+
+    /// Returns the carrier of the latest order that names one.
+    pub async fn usual_carrier(&self) -> Option<String> {
+        let query = Latest { fulfilment: Some(Fulfilment::Shipped), after: None, limit: RECENT_ORDERS };
+        let shipped = self.latest(&query).await.ok()?.receipts;
+        let mut carriers = shipped.iter().filter_map(|receipt| receipt.order.tracking()).map(Tracking::carrier);
+        carriers.find(|carrier| !carrier.is_empty()).map(str::to_owned)
+    }
+
+    /// Keeps a packed collection until its customer comes.
+    pub async fn keep_order(&self, order: &Order, by: &OperatorName) -> Result<Order, Problem> {
+        self.record_event(order, EventKind::Kept, by.clone()).await
+    }
+
+    /// Records that the books of a lapsed collection are back on the shelf.
+    pub async fn mark_reshelved(&self, order: &Order, by: &OperatorName) -> Result<Order, Problem> {
+        self.record_event(order, EventKind::Reshelved, by.clone()).await
     }
 
     /// Records the payment of what is open, and marks the order as handed over. After a failure in between, the same call does
@@ -57,29 +113,10 @@ impl OrderService {
         self.advance_order(StaffStep { order: &order, ..step }, Fulfilment::Shipped).await
     }
 
-    /// Marks an order as packed. Its invoice is then due, and a customer who collects it gets a mail.
-    async fn pack_order(&self, step: StaffStep<'_>) -> Result<Order, Problem> {
-        self.take_step(step, Fulfilment::Packed).await
-    }
-
-    /// Marks an order as sent or handed over.
-    async fn ship_order(&self, step: StaffStep<'_>) -> Result<Order, Problem> {
-        self.take_step(step, Fulfilment::Shipped).await
-    }
-
-    /// Cancels an order and puts its copies on sale again. An invoice gets a credit note.
-    async fn cancel_order(&self, step: StaffStep<'_>) -> Result<Order, Problem> {
-        let order = self.take_step(step, Fulfilment::Cancelled).await?;
-        // The catalogs push the new stock too, but this is sooner.
-        order.lines.iter().for_each(|line| drop(self.browse.refill(line.item)));
-        Ok(order)
-    }
-
-    async fn take_step(&self, step: StaffStep<'_>, to: Fulfilment) -> Result<Order, Problem> {
-        if step.has_other_lines() {
-            return Err(Problem::definite(409, ProblemKind::OrderChanged, ""));
-        }
-        Ok(self.orders.advance_order(step.order.number, to, step.by).await?.order)
+    /// Records who brought an order into its state. The step is taken, so a failure only leaves it without a name.
+    pub(super) async fn record_author(&self, order: Order, by: OperatorName) -> Order {
+        let recorded = self.record_event(&order, EventKind::Stepped(order.fulfilment()), by).await;
+        recorded.unwrap_or(order)
     }
 }
 
@@ -98,8 +135,18 @@ pub fn awaits_cancellation(order: &Order) -> bool {
     order.fulfilment().next().contains(&Fulfilment::Cancelled) && lines_to_pack(order) == 0
 }
 
-/// Returns the day until which the shop keeps an order that is ready for collection; `None` for any other.
+/// Returns the day until which the shop keeps an order that is ready for collection; `None` for any other, and for one that
+/// is kept until its customer comes.
 pub fn last_day_to_collect(settings: &ShopSettings, order: &Order) -> Option<Date> {
     let is_ready = order.fulfilment() == Fulfilment::Packed && !order.is_delivery();
-    is_ready.then(|| add_days(settings.zone().day(order.reached_ms()), settings.collection_days().into()))
+    let day = match uncollected::deadline_ms(order) {
+        Some(deadline_ms) => add_days(settings.zone().day(deadline_ms), -1),
+        None => add_days(settings.zone().day(order.reached_ms()), settings.collection_days().into()),
+    };
+    (is_ready && !order.has_event(&EventKind::Kept)).then_some(day)
+}
+
+/// Whether an order is cancelled after its [last day](last_day_to_collect).
+pub fn lapses_uncollected(settings: &ShopSettings, order: &Order) -> bool {
+    settings.lapse_days().is_some() && uncollected::lapse_ms(order).is_some()
 }

@@ -1,12 +1,12 @@
 //! What pages and mails tell a customer about the next steps of an order. This module does no I/O.
 
-use super::packing::{awaits_cancellation, last_day_to_collect};
+use super::packing::{awaits_cancellation, lapses_uncollected, last_day_to_collect};
 use crate::settings::{Setting, ShopSettings};
 use domain::Fulfilment;
 use domain::event::MailOutcome;
 use domain::order::Order;
-use order_rules::advance_payment;
 use order_rules::tasks::{ToDo, mails};
+use order_rules::{advance_payment, uncollected};
 use text::Texts;
 
 /// A step on the way from the order to the books.
@@ -56,6 +56,7 @@ pub fn outlook(settings: &ShopSettings, texts: Texts, order: &Order) -> Vec<Stri
     let is_delivery = order.is_delivery();
     let sentence: String = match order.fulfilment() {
         Fulfilment::Cancelled if advance_payment::has_lapsed(order) => page.lapsed().into(),
+        Fulfilment::Cancelled if uncollected::has_lapsed(order) => page.uncollected().into(),
         Fulfilment::Cancelled => page.cancelled().into(),
         Fulfilment::Shipped if ToDo::Withdrawal.applies_to(order) && !settings.text(Setting::Address).is_empty() => {
             page.send_back(std::iter::once(settings.name()).chain(settings.address()).collect::<Vec<_>>().join(", "))
@@ -64,8 +65,12 @@ pub fn outlook(settings: &ShopSettings, texts: Texts, order: &Order) -> Vec<Stri
         Fulfilment::Shipped => page.collected(texts.day(settings.zone().day(order.reached_ms()))),
         _ if awaits_cancellation(order) => page.withdrawn().into(),
         Fulfilment::Packed => match last_day_to_collect(settings, order) {
+            Some(day) if lapses_uncollected(settings, order) => {
+                format!("{} {}", page.collect_by(texts.day(day), order.number.short()), page.lapses())
+            }
             Some(day) => page.collect_by(texts.day(day), order.number.short()),
-            None => page.leaves_soon().into(),
+            None if is_delivery => page.leaves_soon().into(),
+            None => page.kept(order.number.short()),
         },
         Fulfilment::Placed => return placed(settings, texts, order),
     };
@@ -82,7 +87,9 @@ fn placed(settings: &ShopSettings, texts: Texts, order: &Order) -> Vec<String> {
         (false, true) => page.shows_when_sent(),
         (false, false) => page.shows_when_ready(),
     };
-    let keeping = (!order.is_delivery()).then(|| page.keeps(settings.collection_days().into()));
+    let days =
+        order.terms.as_ref().and_then(|terms| terms.follow_up.lapse_days).unwrap_or_else(|| settings.collection_days());
+    let keeping = (!order.is_delivery()).then(|| page.keeps(days.into()));
     [packing.to_owned(), news.to_owned()].into_iter().chain(keeping).collect()
 }
 

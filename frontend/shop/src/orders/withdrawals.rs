@@ -7,18 +7,25 @@ use domain::fulfilment::Remainder;
 use domain::order::Order;
 use domain::{Fulfilment, ItemId, OperatorName, Problem};
 use order_rules::events::EventRequest;
+use order_rules::tasks::shop_mails;
 use order_rules::withdrawals::{WithdrawalRequest, withdrawable};
 
 #[expect(clippy::missing_errors_doc, reason = "the type describes them")]
 impl OrderService {
     /// Cancels copies of an order. Fails with 409 if it is packed.
     pub async fn cancel_copies(&self, order: &Order, lines: &[Remainder]) -> Result<(), Problem> {
-        self.orders.cancel_lines(order.number, lines).await.map(drop)
+        self.request_shop_mail(order, shop_mails::for_cancellation(order, lines)).await?;
+        let changed = self.orders.cancel_lines(order.number, lines).await?.order;
+        if changed.fulfilment() == Fulfilment::Cancelled && order.fulfilment() != Fulfilment::Cancelled {
+            self.record_author(changed, OperatorName::default()).await;
+        }
+        Ok(())
     }
 
     /// Records the withdrawal from copies of an order. Fails with 409 if they are cancelled or returned.
     pub async fn withdraw_copies(&self, order: &Order, lines: Vec<Remainder>) -> Result<Order, Problem> {
         let request = WithdrawalRequest { lines, letter_day: None };
+        self.request_shop_mail(order, shop_mails::for_withdrawal(order)).await?;
         self.orders.record_event(order.number, EventRequest::Withdraw(request, OperatorName::default())).await
     }
 

@@ -9,6 +9,7 @@ use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use domain::order::{Order, Receipt};
+use domain::tracking::Tracking;
 use domain::{Fulfilment, Problem};
 use futures::future::join3;
 use public_api::customer::Customer;
@@ -45,6 +46,8 @@ struct OrderPage {
     milestones: Vec<Milestone>,
     /// Sentences about what happens next, and about withdrawals.
     outlook: Vec<String>,
+    /// The tracking of a parcel that has left.
+    tracking: Option<Tracking>,
     /// The notice that a mail was refused.
     mail_notice: Option<String>,
     /// Whether it can be found by its number and an e-mail address.
@@ -91,6 +94,7 @@ pub(super) async fn order(
         is_open: !order.fulfilment().next().is_empty(),
         milestones: progress::milestones(texts, order),
         outlook: outlook(&settings, texts, order),
+        tracking: order.tracking().filter(|_| order.fulfilment() == Fulfilment::Shipped).cloned(),
         mail_notice: customer
             .as_ref()
             .filter(|_| progress::is_mail_refused(order))

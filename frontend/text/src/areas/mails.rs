@@ -50,6 +50,19 @@ texts! {
         lapsed_text:
             en "We have cancelled your order, because no payment reached us in time. If yours is on its way, we will refund it. You are welcome to order again.",
             de "wir haben Ihre Bestellung storniert, weil die Zahlung nicht rechtzeitig einging. Ist Ihre noch unterwegs, erstatten wir sie. Sie können gern erneut bestellen.";
+        tracking_subject: en "Tracking of your parcel", de "Sendungsverfolgung Ihres Pakets";
+        tracking_text:
+            en "This is how you can follow your parcel. It replaces what we wrote before.",
+            de "so können Sie Ihr Paket verfolgen. Diese Angabe ersetzt frühere.";
+        tracking_number(number): en "Tracking number: {number}", de "Sendungsnummer: {number}";
+        reminder_subject: en "Your books are waiting", de "Ihre Bücher warten auf Sie";
+        reminder_text:
+            en "Your books are still waiting for you in the shop.",
+            de "Ihre Bücher liegen noch im Laden für Sie bereit.";
+        uncollected_subject: en "Order cancelled, not collected", de "Bestellung storniert, nicht abgeholt";
+        uncollected_text:
+            en "We have cancelled your order, because it was not collected in time. You owe us nothing, and are welcome to order again.",
+            de "wir haben Ihre Bestellung storniert, weil sie nicht rechtzeitig abgeholt wurde. Sie schulden uns nichts und können gern erneut bestellen.";
         invoice_subject: en "Your invoice", de "Ihre Rechnung";
         invoice_text: en "Here is the invoice for your order.", de "hier ist die Rechnung zu Ihrer Bestellung.";
         credit_subject: en "Your credit note", de "Ihre Rechnungskorrektur";

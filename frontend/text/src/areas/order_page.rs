@@ -25,6 +25,15 @@ texts! {
         collect_by(day, number):
             en "Your books are ready. Please collect them by {day}, and name the number {number}.",
             de "Ihre Bücher liegen bereit. Bitte holen Sie sie bis zum {day} ab, und nennen Sie die Nummer {number}.";
+        lapses: en "After that day we cancel the order.", de "Nach diesem Tag stornieren wir die Bestellung.";
+        kept(number):
+            en "Your books are ready, and we keep them until you come. Please name the number {number}.",
+            de "Ihre Bücher liegen bereit, bis Sie kommen. Bitte nennen Sie die Nummer {number}.";
+        uncollected:
+            en "This order is cancelled, because it was not collected in time.",
+            de "Diese Bestellung ist storniert, weil sie nicht rechtzeitig abgeholt wurde.";
+        parcel: en "Your parcel", de "Ihr Paket";
+        follow_parcel: en "Follow your parcel", de "Paket verfolgen";
         leaves_soon: en "Your books are packed, and leave us soon.", de "Ihre Bücher sind gepackt und gehen bald auf den Weg.";
         sent(day): en "We sent your books on {day}.", de "Wir haben Ihre Bücher am {day} versandt.";
         collected(day): en "You collected your books on {day}.", de "Sie haben Ihre Bücher am {day} abgeholt.";

@@ -4,7 +4,7 @@ use super::POLL_INTERVAL;
 use crate::mails::{ConnectionPermit, Failure, Verdict};
 use crate::orders::OrderService;
 use crate::orders::order_mails::{OrderMail, mail_event};
-use domain::event::{Mail, MailOutcome};
+use domain::event::{EventKind, MailOutcome};
 use domain::order::Order;
 use domain::{OperatorName, Problem};
 use order_rules::tasks::Task;
@@ -52,28 +52,27 @@ impl OrderService {
         // Another frontend may have got a mail server a moment ago.
         self.settings.refresh().await;
         for (order, task) in leased {
-            let Task::Mail(mail) = task else { continue };
             let permit = self.mailer.permit().await;
             if self.mailer.is_paused() {
                 break;
             }
-            tokio::spawn(Arc::clone(self).claim_and_send(order, mail, permit));
+            tokio::spawn(Arc::clone(self).claim_and_send(order, task, permit));
         }
         true
     }
 
-    async fn claim_and_send(self: Arc<Self>, order: Order, mail: Mail, permit: ConnectionPermit) {
+    async fn claim_and_send(self: Arc<Self>, order: Order, task: Task, permit: ConnectionPermit) {
         let orders = &self.orders;
-        let claim = Claim { order: order.id, task: Task::Mail(mail), attempt: Uuid::new_v4().as_u64_pair().1 };
+        let claim = Claim { order: order.id, task, attempt: Uuid::new_v4().as_u64_pair().1 };
         let Some(order) = orders.claim_mail(order, claim).await else { return };
         let result = tokio::select! {
-            result = Box::pin(self.send_order_mail(&order, mail, &permit)) => result,
+            result = Box::pin(self.send_due_mail(&order, task, &permit)) => result,
             never = self.keep_claim(claim) => match never {},
         };
         match result {
             Ok(Verdict::Done(_)) => (),
             Ok(Verdict::Retry { delay_ms }) => orders.change_mail_leases(LeaseRequest::Defer(claim, delay_ms)).await,
-            Err(error) => tracing::warn!(number = %order.number, ?mail, %error, "a mail failed; it is tried again"),
+            Err(error) => tracing::warn!(number = %order.number, ?task, %error, "a mail failed; it is tried again"),
         }
     }
 
@@ -84,24 +83,32 @@ impl OrderService {
         }
     }
 
-    async fn send_order_mail(&self, order: &Order, mail: Mail, permit: &ConnectionPermit) -> Result<Verdict, Problem> {
+    async fn send_due_mail(&self, order: &Order, task: Task, permit: &ConnectionPermit) -> Result<Verdict, Problem> {
         let mailer = &self.mailer;
-        let (verdict, error) = match self.prepare_order_mail(order, mail).await? {
+        let prepared = match task {
+            Task::Mail(mail) => self.prepare_order_mail(order, mail).await?,
+            Task::ShopMail(mail) => self.prepare_shop_mail(order, mail).await?,
+            _ => return Ok(Verdict::Done(MailOutcome::NoServer)),
+        };
+        let (verdict, error) = match prepared {
             OrderMail::Unsendable(outcome) => (Verdict::Done(outcome), None),
-            OrderMail::Ready { letter, to } if mailer.limits.take_order_mail(&to, mail, clock::now_ms()).is_err() => {
+            OrderMail::Ready { letter, to } if mailer.limits.take_order_mail(&to, task, clock::now_ms()).is_err() => {
                 (mailer.record(&letter.id, Some(order.number), Err(Failure::RecipientLimit)), None)
             }
             OrderMail::Ready { letter, to } => {
                 let (verdict, error) = mailer.attempt(permit, letter, Some(order.number)).await;
                 if verdict != Verdict::Done(MailOutcome::Accepted) {
-                    mailer.limits.give_back_order_mail(&to, mail);
+                    mailer.limits.give_back_order_mail(&to, task);
                 }
                 (verdict, error)
             }
         };
-        if let Verdict::Done(outcome) = verdict {
-            self.record_event(order, mail_event(order, mail, outcome, error), OperatorName::default()).await?;
-        }
+        let event = match (task, verdict) {
+            (Task::Mail(mail), Verdict::Done(outcome)) => mail_event(order, mail, outcome, error),
+            (Task::ShopMail(mail), Verdict::Done(outcome)) => EventKind::ShopMailed(mail, outcome),
+            _ => return Ok(verdict),
+        };
+        self.record_event(order, event, OperatorName::default()).await?;
         Ok(verdict)
     }
 }
