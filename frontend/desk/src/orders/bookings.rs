@@ -1,10 +1,10 @@
 //! `/desk/orders/{number}/bookings`: staff record a payment or a refund, reverse one, or hand over the books against payment.
 
-use super::detail::{render, show_result};
+use super::detail::{show_rejection, show_result};
+use super::outcome::{Done, Rejection};
+use super::question::ask;
 use super::{href, load};
 use crate::access::form_session;
-use crate::page::Notice;
-use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use domain::booking::{Booking, Direction, Method};
@@ -53,7 +53,7 @@ pub(crate) struct BookingForm {
     sure: Option<String>,
 }
 
-/// Takes a form of `parts/desk_payments.html` or `parts/desk_handover.html`.
+/// Takes a form of `parts/desk_order_payments.html` or `parts/desk_order_next.html`.
 pub(crate) async fn submit(
     shop: Data<Shop>,
     number: Path<String>,
@@ -62,22 +62,26 @@ pub(crate) async fn submit(
 ) -> Result<HttpResponse, PageRefusal> {
     let session = form_session(&shop, &request, &form.token)?;
     let order = load(&shop, &number).await?;
+    let texts = visitor::texts(&request);
     let (result, done) = match form.what {
         BookingAction::Paid => return book(&shop, &request, &session, &order, &form, Direction::Payment).await,
         BookingAction::Refunded => return book(&shop, &request, &session, &order, &form, Direction::Refund).await,
-        BookingAction::Reversed => (reverse(&shop, visitor::texts(&request), &session, &order, &form).await, "saved"),
+        BookingAction::Reversed => (reverse(&shop, texts, &session, &order, &form).await, Done::Reversed),
         BookingAction::HandedOver => {
             let step = StaffStep { order: &order, shown_lines: None, shown_copies: form.copies, by: session.who() };
-            let payment = form.booking(Direction::Payment, form.cents)?;
-            (shop.orders.hand_over_against(step, payment).await, Fulfilment::Shipped.as_str())
+            let payment = form.booking(texts, Direction::Payment, form.cents)?;
+            (
+                shop.orders.hand_over_against(step, payment).await.map_err(Rejection::from),
+                Done::Step(Fulfilment::Shipped),
+            )
         }
     };
     show_result(&shop, &request, &session, &number, result, done).await
 }
 
 impl BookingForm {
-    fn booking(&self, direction: Direction, cents: u64) -> Result<Booking, Problem> {
-        let method = self.method.ok_or_else(|| Problem::missing("method", "Choose how it was paid."))?;
+    fn booking(&self, texts: Texts, direction: Direction, cents: u64) -> Result<Booking, Problem> {
+        let method = self.method.ok_or_else(|| Problem::missing("method", texts.desk_outcomes().method_missing()))?;
         Ok(Booking { before: self.before, direction, cents, method: Some(method) })
     }
 }
@@ -88,15 +92,15 @@ async fn reverse(
     session: &OperatorSession,
     order: &Order,
     form: &BookingForm,
-) -> Result<Order, Problem> {
+) -> Result<Order, Rejection> {
     let mut bookings = order.bookings().into_iter().map(|one| one.booking);
     let booking = bookings.find(|booking| (booking.before, booking.cents) == (form.before, form.cents));
     let booking = booking.ok_or_else(|| Problem::definite(409, ProblemKind::OrderChanged, ""))?;
     let is_valid = order.valid_bookings(Direction::Payment).any(|one| one.booking == booking);
     if is_valid && order.refunded_cents() + booking.cents > order.paid_cents() {
-        return Err(Problem::definite(409, ProblemKind::StepNotAllowed, texts.desk_payments().refund_first()));
+        return Err(Rejection::conflict(texts.desk_payments().refund_first()));
     }
-    shop.orders.reverse_booking(order, booking, session.who()).await
+    Ok(shop.orders.reverse_booking(order, booking, session.who()).await?)
 }
 
 async fn book(
@@ -108,26 +112,25 @@ async fn book(
     direction: Direction,
 ) -> Result<HttpResponse, PageRefusal> {
     let texts = visitor::texts(request);
-    let refuse = async |text: String| {
-        render(shop, request, session, order, StatusCode::UNPROCESSABLE_ENTITY, Some(Notice::refusal(text))).await
-    };
+    let number = order.number.to_string();
+    let refuse = async |text: String| show_rejection(shop, request, session, &number, Rejection::invalid(text)).await;
     let Some(amount) = parse_amount(&form.amount, &shop.currency).filter(|amount| !amount.is_zero()) else {
         let example = texts.typed_amount(EXAMPLE_CENTS, &shop.currency);
-        return Ok(refuse(texts.desk_payments().invalid_amount(&form.amount, example)).await);
+        return refuse(texts.desk_payments().invalid_amount(&form.amount, example)).await;
     };
-    let booking = form.booking(direction, amount.cents().into())?;
+    let booking = form.booking(texts, direction, amount.cents().into())?;
     // The order tier answers a repeated or outdated form, whatever is due by now.
     if booking.before == order.bookings().len() {
         let held_cents = order.paid_cents().saturating_sub(order.refunded_cents());
         if direction == Direction::Refund && booking.cents > held_cents {
-            return Ok(refuse(texts.desk_payments().refund_too_large(texts.money(held_cents, &shop.currency))).await);
+            return refuse(texts.desk_payments().refund_too_large(texts.money(held_cents, &shop.currency))).await;
         }
         if let Some(warning) = excess_warning(texts, &shop.currency, order, booking).filter(|_| form.sure.is_none()) {
-            return Ok(question(shop, request, order, form, booking, warning));
+            return Ok(ask(shop, request, session, order, question(shop, request, order, form, booking, warning)));
         }
     }
     let result = shop.orders.record_booking(order, booking, session.who()).await;
-    show_result(shop, request, session, &order.number.to_string(), result, "saved").await
+    show_result(shop, request, session, &number, result, Done::Booked).await
 }
 
 /// Says what follows from a booking of more than is due.
@@ -152,7 +155,7 @@ fn question(
     form: &BookingForm,
     booking: Booking,
     warning: String,
-) -> HttpResponse {
+) -> Dialog {
     let texts = visitor::texts(request);
     let amount = texts.money(booking.cents, &shop.currency);
     let what = match booking.direction {
@@ -160,7 +163,7 @@ fn question(
         Direction::Refund => "refunded",
     };
     let back = (href(order), texts.orders().back_to_order());
-    let dialog = Dialog {
+    Dialog {
         paragraphs: vec![warning],
         hidden: vec![
             ("token", form.token.clone()),
@@ -172,6 +175,5 @@ fn question(
         ],
         button: texts.desk_payments().excess_yes(&amount),
         ..Dialog::new(request, &texts.desk_payments().excess_title(&amount), (&back.0, back.1))
-    };
-    dialog.show()
+    }
 }

@@ -1,10 +1,12 @@
 //! `/desk/orders/{number}/cancel`: asks for confirmation before an order is cancelled. Its form is sent to the page of the
 //! order.
 
-use super::{detail, href, load, state_name};
+use super::detail::show_rejection;
+use super::outcome::Rejection;
+use super::question::ask;
+use super::steps::step_name;
+use super::{href, load};
 use crate::access::{redirect_to_sign_in, session};
-use crate::page::Notice;
-use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use domain::Fulfilment;
@@ -22,10 +24,13 @@ pub(crate) async fn confirm(
 ) -> Result<HttpResponse, PageRefusal> {
     let Some(session) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
     let (order, texts) = (load(&shop, &number).await?, visitor::texts(&request));
-    let state = state_name(texts, order.fulfilment()).to_lowercase();
+    let state = match order.fulfilment() {
+        Fulfilment::Cancelled => texts.desk_orders().cancelled().to_lowercase(),
+        state => step_name(texts, &order, state).to_lowercase(),
+    };
     if !order.fulfilment().next().contains(&Fulfilment::Cancelled) {
-        let notice = Some(Notice::refusal(texts.desk_orders().cancel_refused(state)));
-        return Ok(detail::render(&shop, &request, &session, &order, StatusCode::CONFLICT, notice).await);
+        let rejection = Rejection::conflict(texts.desk_orders().cancel_refused(state));
+        return show_rejection(&shop, &request, &session, &number, rejection).await;
     }
     let lines = OrderLine::open(&shop, texts, &order).await;
     let effect = texts.desk_orders().cancel_effect(state, lines.iter().map(|line| line.quantity).sum::<u32>());
@@ -44,5 +49,5 @@ pub(crate) async fn confirm(
             (&href(&order), texts.desk_orders().cancel_no()),
         )
     };
-    Ok(dialog.show())
+    Ok(ask(&shop, &request, &session, &order, dialog))
 }

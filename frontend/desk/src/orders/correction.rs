@@ -1,6 +1,7 @@
 //! `/desk/orders/{number}/customer`: staff correct the name, the addresses, the phone number and the e-mail address of an order.
 
-use super::detail::show_result;
+use super::detail::{show_rejection, show_result};
+use super::outcome::{Done, Rejection};
 use super::{href, load, recipient};
 use crate::access::{form_session, redirect_to_sign_in, session};
 use crate::page::{DeskFrame, Section, frame};
@@ -33,6 +34,8 @@ struct CorrectionPage {
     desk: DeskFrame,
     title: String,
     href: String,
+    /// The order's short number.
+    number: String,
     /// What a correction does not change.
     notes: Vec<String>,
     errors: Vec<Error>,
@@ -72,12 +75,12 @@ struct Subject {
 }
 
 impl Subject {
-    async fn load(shop: &Shop, texts: Texts, order: Order) -> Result<Self, Problem> {
+    async fn load(shop: &Shop, texts: Texts, order: Order) -> Result<Self, Rejection> {
         let scope = CorrectionScope::from_order(&order);
         if scope == CorrectionScope::Nothing {
-            return Err(Problem::definite(409, ProblemKind::NotNow, texts.desk_customers().too_late()));
+            return Err(Rejection::conflict(texts.desk_customers().too_late()));
         }
-        let unreadable = || Problem::definite(503, ProblemKind::Unreadable, texts.desk_orders().data_missing());
+        let unreadable = || Rejection::Text(StatusCode::SERVICE_UNAVAILABLE, texts.desk_orders().data_missing().into());
         let customer = shop.orders.customer(&order).await.ok_or_else(unreadable)?;
         let present = customer.address.as_ref().map(|address| address.country);
         let settings = shop.settings.current();
@@ -155,7 +158,7 @@ pub(crate) async fn show(
     let Some(session) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
     let subject = match Subject::load(&shop, visitor::texts(&request), load(&shop, &number).await?).await {
         Ok(subject) => subject,
-        Err(problem) => return show_result(&shop, &request, &session, &number, Err(problem), "").await,
+        Err(rejection) => return show_rejection(&shop, &request, &session, &number, rejection).await,
     };
     let page = page(&shop, &request, &session, &subject, &subject.form(), Vec::new()).await;
     Ok(private_page(StatusCode::OK, &page))
@@ -173,12 +176,12 @@ pub(crate) async fn save(
     let texts = visitor::texts(&request);
     let subject = match Subject::load(&shop, texts, load(&shop, &number).await?).await {
         Ok(subject) => subject,
-        Err(problem) => return show_result(&shop, &request, &session, &number, Err(problem), "").await,
+        Err(rejection) => return show_rejection(&shop, &request, &session, &number, rejection).await,
     };
     // The order was shipped while the whole form was open. Saving the e-mail address alone would drop the rest unnoticed.
     if subject.scope == CorrectionScope::Email && !form.name.is_empty() {
         let problem = Problem::definite(409, ProblemKind::OrderChanged, "");
-        return show_result(&shop, &request, &session, &number, Err(problem), "").await;
+        return show_rejection(&shop, &request, &session, &number, problem.into()).await;
     }
     let corrected = match subject.read(texts, &form) {
         Ok(corrected) => corrected,
@@ -191,7 +194,15 @@ pub(crate) async fn save(
         CorrectionRequest { current: &subject.customer, corrected: &corrected, shown_number, by: session.who() };
     let result = shop.orders.correct_customer(&subject.order, correction).await;
     let has_new_total = result.as_ref().is_ok_and(|order| order.total_cents() != subject.order.total_cents());
-    show_result(&shop, &request, &session, &number, result, if has_new_total { "total" } else { "saved" }).await
+    show_result(
+        &shop,
+        &request,
+        &session,
+        &number,
+        result,
+        if has_new_total { Done::NewTotal } else { Done::Corrected },
+    )
+    .await
 }
 
 async fn page(
@@ -223,12 +234,13 @@ async fn page(
         desk: DeskFrame::new(shop, session, Section::Orders),
         title,
         href: href(order),
+        number: order.number.short(),
         notes: subject.notes(texts),
         shown_number: order.correction_number(),
         confirmed_email: form.email_to_confirm(&errors).into(),
         contact: contact.without_autocomplete(),
         addresses,
-        original: original.map(|customer| recipient::facts(texts, order, Some(&customer))).unwrap_or_default(),
+        original: original.map(|customer| recipient::all_facts(texts, &customer)).unwrap_or_default(),
         errors,
     }
 }

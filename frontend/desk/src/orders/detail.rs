@@ -1,78 +1,109 @@
-//! `/desk/orders/{number}`: an order with its customer, documents and history, and the forms for its next steps.
+//! `/desk/orders/{number}`: an order with its steps and its next action, its books, customer, payments, documents and history.
 
+use super::badges::{Badge, payment_badge, state_badge};
 use super::document_warnings::{self, DocumentWarning};
 use super::exemption::TaxPart;
-use super::payments::{self, Payments};
-use super::withdrawal::{self, WithdrawalSection};
-use super::{href, load, order_state_name, recipient, state_name};
+use super::history::{Entry, History};
+use super::items::{ItemRow, ReturnForm};
+use super::next_action::{NextAction, StepButton};
+use super::outcome::{Done, Rejection};
+use super::payments::Payments;
+use super::recipient::{CustomerCard, Upkeep};
+use super::steps::{Step, steps};
+use super::times::Times;
+use super::tracking::TrackingFields;
+use super::withdrawal::WithdrawalSection;
+use super::{href, load};
 use crate::access::{redirect_to_sign_in, session};
+use crate::icons::Icon;
 use crate::page::{DeskFrame, Notice, Section, frame};
 use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
-use domain::event::{Disposal, Event, EventKind, MailOutcome};
+use domain::Fulfilment;
 use domain::order::Order;
-use domain::{Fulfilment, ItemId, Problem, ProblemKind};
-use order_rules::advance_payment;
-use order_rules::events::returnable;
+use domain::tracking::Tracking;
+use order_rules::uncollected;
+use shop::Shop;
 use shop::desk::OperatorSession;
-use shop::orders::document_text;
-use shop::orders::packing::{awaits_cancellation, copies_to_pack};
 use shop::totals::Totals;
-use shop::{Shop, mails};
-use text::Texts;
-use text::formats::Moment;
 use web::failure::PageRefusal;
 use web::order_lines::OrderLine;
-use web::page::{Frame, private_page, see_other, status_of};
+use web::page::{Frame, private_page, see_other};
 use web::{document, visitor};
 
 #[derive(Template)]
 #[template(path = "pages/desk/order.html")]
-struct OrderPage {
+struct OrderPage<'a> {
     frame: Frame,
     desk: DeskFrame,
-    title: String,
+    order: &'a Order,
     href: String,
+    /// The short number.
+    number: String,
+    badges: [Badge; 2],
+    can_cancel: bool,
     /// A sentence about other numbers of the same order.
     also: Option<String>,
-    lines: Vec<OrderLine>,
+    notice: Option<Notice>,
+    document_warnings: Vec<DocumentWarning>,
+    steps: Vec<Step>,
+    next: NextAction,
+    step_button: Option<StepButton>,
+    tracking: Option<TrackingFields>,
+    /// Whether a reminder or a lapse is ahead, which staff can stop.
+    can_keep: bool,
+    items: Vec<ItemRow>,
+    /// Whether any book has a tax rate.
+    has_tax: bool,
     totals: Totals,
     tax: TaxPart,
-    is_delivery: bool,
-    /// The customer, delivery and payment; empty for an anonymous order.
-    recipient: Vec<recipient::Fact>,
-    upkeep: recipient::Upkeep,
-    actions: Vec<Action>,
+    customer: CustomerCard,
+    upkeep: Upkeep,
     payments: Payments,
+    /// The return that is the next action.
+    next_return: Option<ReturnForm>,
     returns: Vec<ReturnForm>,
     withdrawals: WithdrawalSection,
     /// The address and the title of each document.
     documents: Vec<(String, String)>,
-    document_warnings: Vec<DocumentWarning>,
-    history: Vec<(Moment, String)>,
-    notice: Option<Notice>,
+    history: Vec<Entry>,
+    zone: String,
 }
 
-/// A form with one button.
-struct Action {
-    /// Its address below the order's page.
-    path: &'static str,
-    hidden: Vec<(&'static str, String)>,
-    label: String,
-    hint: &'static str,
+impl OrderPage<'_> {
+    /// Returns the rarely used step, which is not the next action.
+    fn other_step(&self) -> Option<&StepButton> {
+        self.step_button.as_ref().filter(|button| !button.is_next)
+    }
+
+    /// Returns the tracking fields of an order that has left.
+    fn late_tracking(&self) -> Option<&TrackingFields> {
+        self.tracking.as_ref().filter(|_| self.order.fulfilment() == Fulfilment::Shipped)
+    }
+
+    fn can_erase(&self) -> bool {
+        self.desk.is_administrator && self.customer.is_erasable
+    }
+
+    fn has_more_actions(&self) -> bool {
+        self.other_step().is_some()
+            || self.late_tracking().is_some()
+            || self.can_keep
+            || !self.returns.is_empty()
+            || !self.tax.choices.is_empty()
+            || self.withdrawals.can_record
+            || self.withdrawals.undoable_ms.is_some()
+            || self.can_erase()
+    }
 }
 
-/// The form for a return of one line.
-struct ReturnForm {
-    item: ItemId,
-    title: String,
-    /// The copies that were returned earlier.
-    before: u32,
-    max: u32,
-    /// The copies that the customer has withdrawn from, and not returned yet.
-    withdrawn: u32,
+/// Why the page is shown.
+enum Occasion {
+    /// Staff have opened it, perhaps after a form that has done this.
+    Visit(Option<Done>),
+    Rejection(Rejection),
 }
 
 pub(crate) async fn show(
@@ -82,17 +113,8 @@ pub(crate) async fn show(
 ) -> Result<HttpResponse, PageRefusal> {
     let Some(session) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
     let order = load(&shop, &number).await?;
-    let texts = visitor::texts(&request);
-    let state = order.fulfilment();
-    let notice = match request.query_string().strip_prefix("done=") {
-        Some("saved") => Some(Notice::done(texts.desk().saved())),
-        Some("total") => Some(Notice::done(texts.tax().new_total(texts.money(order.total_cents(), &shop.currency)))),
-        Some(done) if done == state.as_str() => {
-            Some(Notice::done(texts.desk_orders().order_is(state_name(texts, state).to_lowercase())))
-        }
-        _ => None,
-    };
-    Ok(render(&shop, &request, &session, &order, StatusCode::OK, notice).await)
+    let done = request.query_string().strip_prefix("done=").and_then(Done::from_name);
+    Ok(render(&shop, &request, &session, &order, Occasion::Visit(done)).await)
 }
 
 /// Shows an invoice or a credit note.
@@ -114,164 +136,98 @@ pub(super) async fn show_result(
     request: &HttpRequest,
     session: &OperatorSession,
     number: &str,
-    changed: Result<Order, Problem>,
-    done: &str,
+    changed: Result<Order, impl Into<Rejection>>,
+    done: Done,
 ) -> Result<HttpResponse, PageRefusal> {
     match changed {
         Ok(order) => {
+            let done = done.name();
             tracing::info!(operator = session.name(), who = %session.who(), number = %order.number, done, "an order was changed at the desk");
             Ok(see_other(&format!("{}?done={done}", href(&order))))
         }
-        Err(problem) => {
-            let text = match problem.kind {
-                ProblemKind::OrderChanged => visitor::texts(request).desk_orders().order_changed(),
-                ProblemKind::NotPaid => visitor::texts(request).desk_payments().not_packed(),
-                _ => &problem.detail,
-            };
-            let order = load(shop, number).await?;
-            Ok(render(shop, request, session, &order, status_of(&problem), Some(Notice::refusal(text))).await)
-        }
+        Err(rejection) => show_rejection(shop, request, session, number, rejection.into()).await,
     }
 }
 
-pub(super) async fn render(
+/// Shows the order as it is now, with the reason why it was not changed.
+pub(super) async fn show_rejection(
+    shop: &Shop,
+    request: &HttpRequest,
+    session: &OperatorSession,
+    number: &str,
+    rejection: Rejection,
+) -> Result<HttpResponse, PageRefusal> {
+    let order = load(shop, number).await?;
+    Ok(render(shop, request, session, &order, Occasion::Rejection(rejection)).await)
+}
+
+async fn render(
     shop: &Shop,
     request: &HttpRequest,
     session: &OperatorSession,
     order: &Order,
-    status: StatusCode,
-    notice: Option<Notice>,
+    occasion: Occasion,
 ) -> HttpResponse {
     let texts = visitor::texts(request);
-    let (lines, customer) = futures::join!(OrderLine::all(shop, texts, order), shop.orders.customer(order));
-    let also: Vec<String> = order.also.iter().map(|number| number.short()).collect();
-    let return_form = |OrderLine { item, title, .. }: &OrderLine| ReturnForm {
-        item: *item,
-        title: title.clone(),
-        before: order.returned_units(*item),
-        max: returnable(order, *item),
-        withdrawn: order.withdrawn_units(*item),
+    let (lines, books, customer, mut tracking, document_warnings) = Box::pin(futures::future::join5(
+        OrderLine::all(shop, texts, order),
+        shop.orders.books(order),
+        shop.orders.customer(order),
+        TrackingFields::from_order(shop, order),
+        document_warnings::for_order(shop, texts, order),
+    ))
+    .await;
+    let customer = customer.as_ref();
+    let (status, notice) = match occasion {
+        Occasion::Visit(done) => (StatusCode::OK, done.and_then(|done| done.notice(shop, texts, order, customer))),
+        Occasion::Rejection(rejection) => {
+            if let (Rejection::Tracking(typed, _), Some(fields)) = (&rejection, &mut tracking) {
+                fields.clone_from(typed);
+            }
+            let (status, notice) = rejection.explain(texts);
+            (status, Some(notice))
+        }
     };
+    let settings = shop.settings.current();
+    let times = Times::new(texts, &settings);
+    let next = NextAction::from_order(order);
+    let also: Vec<String> = order.also.iter().map(|number| number.short()).collect();
+    let mut returns: Vec<ReturnForm> = lines.iter().filter_map(|line| ReturnForm::new(order, line)).collect();
+    let next_return =
+        returns.iter().position(|form| next == NextAction::TakeBack(form.item)).map(|nth| returns.remove(nth));
+    let withdrawals = WithdrawalSection::new(texts, settings.zone(), order, &lines);
+    let history = History { shop, texts, times: &times, order, customer, lines: &lines }.entries();
+    let items: Vec<ItemRow> =
+        lines.into_iter().zip(&books).map(|(line, book)| ItemRow::new(texts, order, line, book.as_deref())).collect();
     let page = OrderPage {
         frame: frame(request, texts.order_name(order)),
         desk: DeskFrame::new(shop, session, Section::Orders),
-        title: format!("{}: {}", texts.order_name(order), order_state_name(texts, order)),
+        order,
         href: href(order),
+        number: order.number.short(),
+        badges: [state_badge(texts, order), payment_badge(texts, order, &settings)],
+        can_cancel: order.fulfilment().next().contains(&Fulfilment::Cancelled) && next != NextAction::Cancel,
         also: (!also.is_empty()).then(|| texts.orders().other_numbers(also.join(", "))),
+        notice,
+        document_warnings,
+        steps: steps(texts, &times, order),
+        next,
+        step_button: StepButton::new(texts, order, next),
+        tracking,
+        can_keep: uncollected::reminder_ms(order).or_else(|| uncollected::lapse_ms(order)).is_some(),
+        has_tax: items.iter().any(|item| !item.tax.is_empty()),
+        items,
         totals: Totals::from_order(texts, &shop.currency, order),
         tax: TaxPart::new(shop, texts, order),
-        is_delivery: order.is_delivery(),
-        recipient: recipient::facts(texts, order, customer.as_ref()),
-        upkeep: recipient::Upkeep::new(shop, texts, order),
-        actions: actions(texts, order),
-        payments: Payments::new(shop, texts, order),
-        returns: lines.iter().map(return_form).filter(|form| form.max > 0).collect(),
-        withdrawals: WithdrawalSection::new(texts, shop.settings.current().zone(), order, &lines),
+        customer: CustomerCard::new(shop, texts, order, customer).await,
+        upkeep: Upkeep::new(shop, texts, order),
+        payments: Payments::new(shop, texts, &times, order, next),
+        next_return,
+        returns,
+        withdrawals,
         documents: document::links(texts, order, &href(order)),
-        document_warnings: document_warnings::for_order(shop, texts, order).await,
-        history: history(texts, shop, order, &lines),
-        lines,
-        notice: notice
-            .or_else(|| awaits_cancellation(order).then(|| Notice::refusal(texts.desk_orders().all_withdrawn()))),
+        history,
+        zone: texts.desk_order_page().zone(settings.zone()),
     };
     private_page(status, &page)
-}
-
-fn actions(texts: Texts, order: &Order) -> Vec<Action> {
-    let is_withdrawn = awaits_cancellation(order);
-    let step = |to: &Fulfilment| {
-        let (label, hint) = match to {
-            Fulfilment::Placed | Fulfilment::Packed => (texts.desk_orders().pack(), ""),
-            Fulfilment::Shipped if order.terms.is_some() && !order.is_delivery() => {
-                (texts.desk_orders().hand_over(), texts.desk_orders().ship_hint())
-            }
-            Fulfilment::Shipped => (texts.desk_orders().ship(), texts.desk_orders().ship_hint()),
-            Fulfilment::Cancelled => (texts.desk_orders().cancel(), texts.desk_orders().cancel_hint()),
-        };
-        Action {
-            path: "",
-            hidden: vec![("to", to.to_string()), ("copies", copies_to_pack(order).to_string())],
-            label: label.into(),
-            hint: if is_withdrawn && *to != Fulfilment::Cancelled {
-                texts.desk_orders().despite_withdrawal()
-            } else {
-                hint
-            },
-        }
-    };
-    // The first action is the one that the page recommends.
-    let mut steps = order.fulfilment().next().to_vec();
-    steps.retain(|to| *to != Fulfilment::Packed || !advance_payment::is_awaited(order));
-    steps.sort_by_key(|to| is_withdrawn && *to != Fulfilment::Cancelled);
-    steps.iter().map(step).collect()
-}
-
-fn history(texts: Texts, shop: &Shop, order: &Order, lines: &[OrderLine]) -> Vec<(Moment, String)> {
-    let title = |item| lines.iter().find(|line| line.item == item).map_or("", |line| &line.title);
-    let mut history = vec![(order.created_ms, texts.desk_orders().placed().to_owned())];
-    history.extend(order.advances.iter().map(|step| match step.cancelled_line {
-        Some(item) => {
-            let copies = order.cancelled_units(step);
-            (step.at_ms, format!("{}: {copies} × {}", texts.desk_orders().cancelled(), title(item)))
-        }
-        None if step.to == Fulfilment::Cancelled && advance_payment::has_lapsed(order) => {
-            (step.at_ms, texts.desk_payments().lapsed().into())
-        }
-        None => (step.at_ms, state_name(texts, step.to).into()),
-    }));
-    for Event { at_ms, kind, by } in &order.events {
-        let what = describe(texts, &shop.currency, order, kind, title);
-        history.push((*at_ms, if by.is_anonymous() { what } else { format!("{what} ({by})") }));
-    }
-    history.sort_by_key(|(ms, _)| *ms);
-    let settings = shop.settings.current();
-    history.into_iter().map(|(ms, what)| (texts.moment(ms, settings.zone()), what)).collect()
-}
-
-fn describe<'a>(
-    texts: Texts,
-    currency: &str,
-    order: &Order,
-    event: &EventKind,
-    title: impl Fn(ItemId) -> &'a str,
-) -> String {
-    let subject = |mail| mails::wording(texts, mail).1;
-    match event {
-        EventKind::Paid(cents) => texts.orders().paid(texts.money(*cents, currency)),
-        EventKind::Refunded(cents) => texts.orders().refunded(texts.money(*cents, currency)),
-        EventKind::Booked(booking) => payments::describe(texts, currency, *booking),
-        EventKind::Reversed(booking) => texts.desk_payments().reversal(payments::describe(texts, currency, *booking)),
-        EventKind::Assessed(_) => texts.tax().assessed().into(),
-        EventKind::Exempted(Some(reason)) => texts.tax().no_tax(texts.exemption(*reason)),
-        EventKind::Exempted(None) => texts.tax().exemption_removed().into(),
-        EventKind::Withdrawn(one) => withdrawal::describe(texts, order, one, title),
-        EventKind::WithdrawalUndone(_) => texts.desk_withdrawals().undone().into(),
-        EventKind::Returned(one) => {
-            let disposal = match one.disposal {
-                Disposal::Shelf => texts.desk_orders().shelf(),
-                Disposal::Damaged => texts.desk_orders().damaged(),
-                Disposal::Kept => texts.desk_orders().kept(),
-            };
-            texts.desk_orders().return_of(format!("{} × {}. {disposal}", one.quantity.units(), title(one.item)))
-        }
-        EventKind::Restocked(_) => texts.desk_orders().restocked().into(),
-        EventKind::Issued(document) => match order.replacement_of(document) {
-            Some(valid) => {
-                format!("{}. {}", document_text::title(texts, document), texts.documents().void(valid.number()))
-            }
-            None => document_text::title(texts, document),
-        },
-        EventKind::Enclosed(mail, index) => {
-            let document = order.valid_document(*index).map(domain::billing::Document::number).unwrap_or_default();
-            texts.desk_payments().enclosed(document, subject(*mail))
-        }
-        EventKind::DocumentHeld(..) => texts.desk_documents().held().into(),
-        EventKind::FontMissing => texts.desk_documents().font_missing().into(),
-        EventKind::Mailed(mail, MailOutcome::Accepted, _) => texts.desk_orders().mail_sent(subject(*mail)),
-        EventKind::Mailed(mail, MailOutcome::Refused, detail) => recipient::refused_mail(texts, *mail, detail),
-        EventKind::Mailed(mail, MailOutcome::NoServer, _) => texts.desk_orders().mail_skipped(subject(*mail)),
-        EventKind::Corrected(correction) => texts.desk_customers().correction(correction),
-        EventKind::Erased => texts.desk_orders().erased().into(),
-        EventKind::InvoiceAddressErased => texts.desk_orders().address_erased().into(),
-    }
 }

@@ -2,12 +2,13 @@
 
 use super::detail::show_result;
 use super::load;
+use super::outcome::{Done, Rejection};
 use crate::access::form_session;
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use domain::order::Order;
 use domain::tax::{Exemption, Taxes};
-use domain::{Fulfilment, Problem, ProblemKind};
+use domain::{Fulfilment, ProblemKind};
 use serde::Deserialize;
 use serve::input::Form;
 use shop::Shop;
@@ -29,7 +30,9 @@ pub(super) struct TaxPart {
 impl TaxPart {
     pub(super) fn new(shop: &Shop, texts: Texts, order: &Order) -> Self {
         let taxes = order.taxes();
-        let is_open = order.valid_document(0).is_none() && order.fulfilment() != Fulfilment::Cancelled;
+        let is_open = order.valid_document(0).is_none()
+            && order.fulfilment() != Fulfilment::Cancelled
+            && !order.is_counter_sale();
         let choice = |reason: Option<Exemption>| {
             let label = reason.map_or(texts.tax().with_tax(), |reason| texts.exemption(reason));
             (reason.map_or("", Exemption::as_str), label, reason == taxes.exemption)
@@ -88,17 +91,16 @@ pub(crate) async fn submit(
     let reason = Exemption::ALL.into_iter().find(|reason| reason.as_str() == form.reason);
     let needs_vat_number = matches!(reason, Some(Exemption::IntraCommunity | Exemption::ReverseCharge));
     let result = if reason.is_none() && !form.reason.is_empty() {
-        Err(Problem::invalid("reason", texts.tax().unknown_reason()))
+        Err(Rejection::invalid(texts.tax().unknown_reason()))
     } else if needs_vat_number
         && shop.orders.customer(&order).await.is_none_or(|customer| customer.vat_number.is_none())
     {
-        Err(Problem::definite(409, ProblemKind::NotNow, texts.tax().needs_vat_number()))
+        Err(Rejection::conflict(texts.tax().needs_vat_number()))
     } else {
-        shop.orders.exempt(&order, reason, session.who()).await
+        shop.orders.exempt(&order, reason, session.who()).await.map_err(|problem| match problem.kind {
+            ProblemKind::OrderChanged => Rejection::conflict(texts.tax().has_invoice()),
+            _ => problem.into(),
+        })
     };
-    let result = result.map_err(|problem| match problem.kind {
-        ProblemKind::OrderChanged => Problem::definite(409, ProblemKind::NotNow, texts.tax().has_invoice()),
-        _ => problem,
-    });
-    show_result(&shop, &request, &session, &number, result, "saved").await
+    show_result(&shop, &request, &session, &number, result, Done::Taxed).await
 }

@@ -1,6 +1,8 @@
 //! The buttons on the page of an order with which staff pack, ship or cancel it.
 
 use super::detail::show_result;
+use super::outcome::{Done, Rejection};
+use super::tracking::TrackingFields;
 use super::{href, load, parse_state};
 use crate::access::form_session;
 use actix_web::web::{Data, Path};
@@ -12,6 +14,7 @@ use shop::Shop;
 use shop::orders::packing::StaffStep;
 use web::failure::PageRefusal;
 use web::page::see_other;
+use web::visitor;
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -24,6 +27,12 @@ pub(crate) struct StepForm {
     copies: Option<u32>,
     /// Present if the operator has confirmed a step that can't be undone.
     sure: Option<String>,
+    /// The carrier of a parcel that is shipped.
+    #[serde(default)]
+    carrier: String,
+    /// Its tracking number, or a link.
+    #[serde(default)]
+    tracking: String,
 }
 
 /// Advances the order and redirects to its page, so that a reload changes nothing.
@@ -34,12 +43,18 @@ pub(crate) async fn advance_order(
     Form(form): Form<StepForm>,
 ) -> Result<HttpResponse, PageRefusal> {
     let session = form_session(&shop, &request, &form.token)?;
-    let to = parse_state(&form.to)?.ok_or_else(|| Problem::missing("to", "What becomes of the order?"))?;
+    let to = parse_state(&form.to)?
+        .ok_or_else(|| Problem::missing("to", visitor::texts(&request).desk_outcomes().incomplete()))?;
     let order = load(&shop, &number).await?;
     if to == Fulfilment::Cancelled && form.sure.is_none() {
         return Ok(see_other(&format!("{}/cancel", href(&order))));
     }
     let step = StaffStep { order: &order, shown_lines: form.lines, shown_copies: form.copies, by: session.who() };
-    let result = shop.orders.advance_order(step, to).await;
-    show_result(&shop, &request, &session, &number, result, to.as_str()).await
+    let fields = TrackingFields { carrier: form.carrier, number: form.tracking, ..TrackingFields::default() };
+    let result = match (to, fields.read(visitor::texts(&request))) {
+        (_, Err(rejection)) => Err(rejection),
+        (Fulfilment::Shipped, Ok(tracking)) => shop.orders.ship_order(step, tracking).await.map_err(Rejection::from),
+        (_, Ok(_)) => shop.orders.advance_order(step, to).await.map_err(Rejection::from),
+    };
+    show_result(&shop, &request, &session, &number, result, Done::Step(to)).await
 }

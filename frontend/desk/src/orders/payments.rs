@@ -1,25 +1,31 @@
 //! The payments on the page of an order: what is paid and open, and the forms that `bookings.rs` takes.
 
+use super::next_action::NextAction;
+use super::times::Times;
 use domain::Fulfilment;
 use domain::booking::{Booking, Direction, Method, RecordedBooking};
+use domain::event::EventKind;
 use domain::order::Order;
 use order_rules::advance_payment;
 use shop::orders::balance::{Fact, last_day_to_pay};
-use shop::orders::packing::{awaits_cancellation, copies_to_pack, last_day_to_collect};
+use shop::orders::packing::{awaits_cancellation, copies_to_pack, lapses_uncollected, last_day_to_collect};
 use shop::{Shop, payment};
 use text::Texts;
 use text::formats::Moment;
 
-/// The content of `parts/desk_payments.html` and `parts/desk_handover.html`.
+/// The content of `parts/desk_order_payments.html`, and the payments in `parts/desk_order_next.html`.
 pub(super) struct Payments {
     /// Why the order can't be packed, or until when it is kept.
     pub(super) remark: Option<String>,
-    /// Whether the payment is the next step, so that the page recommends no other.
-    pub(super) comes_first: bool,
+    /// How the customer has chosen to pay; empty in an anonymous order.
+    pub(super) way: &'static str,
+    /// The booking that is the next action.
+    pub(super) next_form: Option<AmountForm>,
     pub(super) handover: Option<HandoverForm>,
     /// All bookings. The forms send their number back, so that each books once.
     pub(super) bookings: Vec<BookingRow>,
     pub(super) sums: Vec<Fact>,
+    /// The other bookings that are possible.
     pub(super) forms: Vec<AmountForm>,
 }
 
@@ -43,11 +49,14 @@ pub(super) struct BookingRow {
 
 /// The form for a payment or a refund.
 pub(super) struct AmountForm {
+    direction: Direction,
     pub(super) what: &'static str,
     pub(super) title: &'static str,
     pub(super) legend: &'static str,
     pub(super) button: &'static str,
     pub(super) hint: &'static str,
+    /// The name and the figure of the amount that is due.
+    pub(super) due: (&'static str, String),
     /// The amount that is due, as staff would type it; empty if there is none.
     pub(super) amount: String,
     pub(super) methods: Vec<MethodChoice>,
@@ -60,11 +69,10 @@ pub(super) struct MethodChoice {
 }
 
 impl Payments {
-    pub(super) fn new(shop: &Shop, texts: Texts, order: &Order) -> Self {
-        let zone = shop.settings.current().zone().clone();
+    pub(super) fn new(shop: &Shop, texts: Texts, times: &Times, order: &Order, next: NextAction) -> Self {
         let money = |cents| texts.money(cents, &shop.currency);
         let row = |RecordedBooking { booking, at_ms, reversed_ms }: RecordedBooking| BookingRow {
-            when: texts.moment(at_ms, &zone),
+            when: times.at(at_ms),
             name: booking_name(texts, booking.direction, booking.method),
             amount: money(booking.cents),
             before: booking.before,
@@ -80,10 +88,13 @@ impl Payments {
             (texts.payments().refund_due(), refund_due, refund_due > 0),
         ];
         let sums = sums.into_iter().filter(|(.., is_shown)| *is_shown);
+        let mut forms = forms(texts, &shop.currency, order);
+        let next_form =
+            forms.iter().position(|form| next == NextAction::Book(form.direction)).map(|nth| forms.remove(nth));
         Self {
             remark: remark(shop, texts, order),
-            comes_first: takes_payment_at_handover(order)
-                || advance_payment::is_awaited(order) && !awaits_cancellation(order),
+            way: order.terms.as_ref().map_or("", |terms| payment::label(terms.payment, terms.handover, texts)),
+            next_form,
             handover: takes_payment_at_handover(order).then(|| HandoverForm {
                 shown_amount: money(order.payment_due_cents()),
                 cents: order.payment_due_cents(),
@@ -92,7 +103,7 @@ impl Payments {
             }),
             bookings: order.bookings().into_iter().map(row).collect(),
             sums: sums.map(|(label, cents, _)| Fact { label, value: money(cents) }).collect(),
-            forms: forms(texts, &shop.currency, order),
+            forms,
         }
     }
 }
@@ -129,7 +140,7 @@ fn method_choices(texts: Texts, methods: &[Method], checked: Method) -> Vec<Meth
 }
 
 /// Whether the next step is that the customer comes, pays and takes the books.
-fn takes_payment_at_handover(order: &Order) -> bool {
+pub(super) fn takes_payment_at_handover(order: &Order) -> bool {
     order.fulfilment() == Fulfilment::Packed
         && !order.is_delivery()
         && !awaits_cancellation(order)
@@ -139,8 +150,13 @@ fn takes_payment_at_handover(order: &Order) -> bool {
 
 fn remark(shop: &Shop, texts: Texts, order: &Order) -> Option<String> {
     let settings = shop.settings.current();
+    if order.fulfilment() == Fulfilment::Packed && order.has_event(&EventKind::Kept) {
+        return Some(texts.desk_collections().kept().into());
+    }
     if !advance_payment::is_awaited(order) {
-        return last_day_to_collect(&settings, order).map(|day| texts.desk_payments().kept_until(texts.day(day)));
+        let kept = texts.desk_payments().kept_until(texts.day(last_day_to_collect(&settings, order)?));
+        let lapses = lapses_uncollected(&settings, order);
+        return Some(if lapses { format!("{kept} {}", texts.desk_collections().lapses()) } else { kept });
     }
     let outlook = match advance_payment::lapse_ms(order) {
         Some(ms) => texts.desk_payments().lapses(texts.moment(ms, settings.zone()).shown),
@@ -156,7 +172,9 @@ fn forms(texts: Texts, currency: &str, order: &Order) -> Vec<AmountForm> {
     let method = last_method.unwrap_or(if is_transfer { Method::Transfer } else { Method::Card });
     let typed = |cents| if cents == 0 { String::new() } else { texts.typed_amount(cents, currency) };
     let payment = AmountForm {
+        direction: Direction::Payment,
         what: "paid",
+        due: (texts.desk_order_page().open_amount(), texts.money(order.payment_due_cents(), currency)),
         title: texts.desk_payments().record_payment(),
         legend: texts.desk_payments().paid_by(),
         button: texts.desk_payments().save_payment(),
@@ -165,7 +183,9 @@ fn forms(texts: Texts, currency: &str, order: &Order) -> Vec<AmountForm> {
         methods: method_choices(texts, &Method::ALL, method),
     };
     let refund = (order.paid_cents() > order.refunded_cents()).then(|| AmountForm {
+        direction: Direction::Refund,
         what: "refunded",
+        due: (texts.payments().refund_due(), texts.money(order.refund_due_cents(), currency)),
         title: texts.desk_payments().record_refund(),
         legend: texts.desk_payments().refunded_by(),
         button: texts.desk_payments().mark_refunded(),

@@ -1,7 +1,12 @@
 //! The customer of an order at the desk, and `/desk/orders/{number}/erase`, which erases the customer's data after a question.
 
+use super::badges::{Badge, handover, short_day, state_badge};
+use super::detail::show_result;
+use super::outcome::Done;
+use super::question::ask;
 use super::{href, load};
 use crate::access::{form_session, redirect_to_sign_in, session};
+use crate::icons::Icon;
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use domain::event::{EventKind, Mail, MailOutcome};
@@ -12,13 +17,22 @@ use order_rules::tasks::missed_mails;
 use public_api::customer::Customer;
 use serde::Deserialize;
 use serve::input::Form;
+use shop::Shop;
 use shop::mails::wording;
-use shop::{Shop, payment};
 use text::Texts;
 use web::dialog::Dialog;
 use web::failure::PageRefusal;
-use web::page::see_other;
 use web::visitor;
+
+struct ListedOrder {
+    order: Order,
+}
+
+#[derive(Default)]
+struct Others {
+    orders: Vec<ListedOrder>,
+    total: u64,
+}
 
 /// A fact about the customer. Its value may contain line breaks.
 pub(super) struct Fact {
@@ -26,35 +40,102 @@ pub(super) struct Fact {
     pub(super) value: String,
 }
 
-/// Describes the customer of an order. Without data, only the terms are known.
-pub(super) fn facts(texts: Texts, order: &Order, customer: Option<&Customer>) -> Vec<Fact> {
-    let Some(terms) = &order.terms else { return Vec::new() };
-    let handover = if order.is_delivery() { texts.orders().delivery() } else { texts.desk_orders().collection() };
-    let payment = payment::label(terms.payment, terms.handover, texts);
-    let absent = if order.has_event(&EventKind::Erased) {
-        texts.desk_orders().erased()
-    } else {
-        texts.desk_orders().data_missing()
-    };
-    let label = customer.map_or_else(|| absent.into(), |customer| texts.address_label(customer).join("\n"));
-    let mut facts = vec![
-        (texts.desk_orders().handover(), Some(handover.into())),
-        (texts.checkout().payment(), Some(payment.into())),
-        (texts.desk_orders().customer(), Some(label)),
+/// Returns all data of a customer.
+pub(super) fn all_facts(texts: Texts, customer: &Customer) -> Vec<Fact> {
+    let contact = [
+        (texts.desk_orders().customer(), Some(customer.name.clone().into())),
+        (texts.accounts().email(), customer.email.clone().map(String::from)),
+        (texts.desk_orders().phone(), customer.phone.clone().map(String::from)),
     ];
-    let billed = customer.filter(|customer| customer.billing_address.is_some() || customer.billing_name.is_some());
-    let billing_address = billed.map(|customer| texts.billing_address(customer, None).join("\n"));
-    facts.push((texts.addresses().billing_address(), billing_address));
-    if let Some(Customer { email, phone, vat_number, note, gift_message, .. }) = customer.cloned() {
-        facts.extend([
-            (texts.accounts().email(), email.map(String::from)),
-            (texts.desk_orders().phone(), phone.map(String::from)),
-            (texts.checkout().vat_number(), vat_number.map(String::from)),
-            (texts.checkout().note(), note.map(String::from)),
-            (texts.checkout().gift_message(), gift_message.map(String::from)),
-        ]);
+    given(contact).chain(facts(texts, customer)).collect()
+}
+
+/// Returns the addresses and the messages of a customer.
+fn facts(texts: Texts, customer: &Customer) -> impl Iterator<Item = Fact> {
+    let is_billed = customer.billing_address.is_some() || customer.billing_name.is_some();
+    given([
+        (
+            texts.addresses().delivery_address(),
+            customer.address.is_some().then(|| texts.address_label(customer).join("\n")),
+        ),
+        (texts.addresses().billing_address(), is_billed.then(|| texts.billing_address(customer, None).join("\n"))),
+        (texts.checkout().vat_number(), customer.vat_number.clone().map(String::from)),
+        (texts.desk_order_page().note(), customer.note.clone().map(String::from)),
+        (texts.checkout().gift_message(), customer.gift_message.clone().map(String::from)),
+    ])
+}
+
+fn given<const N: usize>(facts: [(&'static str, Option<String>); N]) -> impl Iterator<Item = Fact> {
+    facts.into_iter().filter_map(|(name, value)| Some(Fact { name, value: value? }))
+}
+
+/// The customer on the page of an order.
+pub(super) struct CustomerCard {
+    /// The customer, or a sentence that says why there is none.
+    pub(super) contact: Result<Contact, String>,
+    pub(super) handover: (Icon, &'static str),
+    pub(super) facts: Vec<Fact>,
+    /// The sentence about a customer who has to be rung.
+    pub(super) ring: Option<String>,
+    pub(super) is_erasable: bool,
+}
+
+/// How to reach a customer. What is not given is empty.
+pub(super) struct Contact {
+    pub(super) name: String,
+    pub(super) company: String,
+    pub(super) email: String,
+    pub(super) phone: String,
+    /// The number of the customer's other orders in words, and the latest of them; `None` if there are none.
+    pub(super) other_orders: Option<(String, Vec<OtherOrder>)>,
+    pub(super) has_more_orders: bool,
+}
+
+pub(super) struct OtherOrder {
+    pub(super) href: String,
+    pub(super) number: String,
+    pub(super) day: String,
+    pub(super) badge: Badge,
+}
+
+impl CustomerCard {
+    pub(super) async fn new(shop: &Shop, texts: Texts, order: &Order, customer: Option<&Customer>) -> Self {
+        let words = texts.desk_order_page();
+        let is_erased = order.has_event(&EventKind::Erased);
+        let contact = match customer {
+            Some(customer) => {
+                let others = Others::default();
+                let other_order = |ListedOrder { order, .. }: &ListedOrder| OtherOrder {
+                    href: href(order),
+                    number: order.number.short(),
+                    day: short_day(texts, shop.settings.current().zone().day(order.created_ms)),
+                    badge: state_badge(texts, order),
+                };
+                let latest: Vec<OtherOrder> = others.orders.iter().map(other_order).collect();
+                Ok(Contact {
+                    name: customer.name.clone().into(),
+                    company: customer.company.clone().map(String::from).unwrap_or_default(),
+                    email: customer.email_text().into(),
+                    phone: customer.phone.clone().map(String::from).unwrap_or_default(),
+                    has_more_orders: others.total > latest.len() as u64,
+                    other_orders: (others.total > 0).then(|| (words.other_orders(others.total), latest)),
+                })
+            }
+            None if order.is_counter_sale() => Err(words.sold_at_counter().into()),
+            None if order.terms.is_none() => Err(words.anonymous(order.number.short())),
+            None if is_erased => Err(texts.desk_orders().erased().into()),
+            None => Err(texts.desk_orders().data_missing().into()),
+        };
+        let has_to_ring = !order.has_email_address() && !order.is_delivery() && !order.fulfilment().next().is_empty();
+        let phone = customer.and_then(|customer| customer.phone.as_ref()).filter(|_| has_to_ring);
+        Self {
+            contact,
+            handover: handover(texts, order),
+            facts: customer.into_iter().flat_map(|customer| facts(texts, customer)).collect(),
+            ring: phone.map(|phone| words.ring(phone.as_str())),
+            is_erasable: order.terms.is_some() && !is_erased,
+        }
     }
-    facts.into_iter().filter_map(|(name, value)| Some(Fact { name, value: value? })).collect()
 }
 
 /// What staff can do about wrong data and missed mails.
@@ -130,7 +211,7 @@ pub(crate) async fn confirm(
             (&href(&order), texts.desk_orders().erase_no()),
         )
     };
-    Ok(dialog.show())
+    Ok(ask(&shop, &request, &session, &order, dialog))
 }
 
 /// Erases the data, and redirects to the order.
@@ -142,7 +223,6 @@ pub(crate) async fn erase(
 ) -> Result<HttpResponse, PageRefusal> {
     let session = form_session(&shop, &request, &form.0.token)?;
     let order = load(&shop, &number).await?;
-    shop.orders.erase_customer(&order, session.who()).await?;
-    tracing::info!(operator = session.name(), who = %session.who(), number = %order.number, "a customer's data were erased");
-    Ok(see_other(&href(&order)))
+    let result = shop.orders.erase_customer(&order, session.who()).await;
+    show_result(&shop, &request, &session, &number, result.map(|()| order), Done::Erased).await
 }

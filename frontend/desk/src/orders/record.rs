@@ -1,17 +1,20 @@
-//! `/desk/orders/{number}/record`: staff record a return, or send mails again. Programs also mark an order as paid or
-//! refunded here; the page uses `bookings.rs` for that.
+//! `/desk/orders/{number}/record`: staff record a return, send mails again, keep a collection, or put it back on the shelf.
+//! Programs also mark an order as paid or refunded here; the page uses `bookings.rs` for that.
 
 use super::detail::show_result;
 use super::load;
+use super::outcome::Done;
 use crate::access::form_session;
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
-use domain::event::{Disposal, Return};
+use domain::event::{Disposal, EventKind, Mail, Return};
+use domain::order::Order;
 use domain::{ItemId, Problem, Quantity};
 use serde::Deserialize;
 use serve::input::Form;
 use shop::Shop;
 use web::failure::PageRefusal;
+use web::visitor;
 
 #[derive(Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]
@@ -24,6 +27,8 @@ pub(crate) struct EventForm {
     quantity: Option<Quantity>,
     disposal: Option<Disposal>,
     credit: bool,
+    /// The time of the event of a mail that is to be sent once more, in Unix milliseconds.
+    mail: u64,
 }
 
 impl EventForm {
@@ -36,9 +41,16 @@ impl EventForm {
             is_credited: self.credit,
         })
     }
+
+    fn mail_to_repeat(&self, order: &Order) -> Option<Mail> {
+        order.events.iter().find_map(|event| match event.kind {
+            EventKind::Mailed(mail, ..) if event.at_ms == self.mail => Some(mail),
+            _ => None,
+        })
+    }
 }
 
-/// Records an event, or sends the missed mails again.
+/// Records an event, or sends mails again.
 pub(crate) async fn submit(
     shop: Data<Shop>,
     number: Path<String>,
@@ -47,12 +59,19 @@ pub(crate) async fn submit(
 ) -> Result<HttpResponse, PageRefusal> {
     let session = form_session(&shop, &request, &form.token)?;
     let order = load(&shop, &number).await?;
-    let result = match (form.what.as_str(), form.returned_copies()) {
-        ("paid", _) => shop.orders.mark_paid(&order, form.cents, session.who()).await,
-        ("refunded", _) => shop.orders.mark_refunded(&order, form.cents, session.who()).await,
-        ("returned", Some(copies)) => shop.orders.record_return(&order, copies, session.who()).await,
-        ("resend", _) => shop.orders.resend_mails(order).await,
-        _ => Err(Problem::missing("what", "The form is incomplete: nothing was recorded.")),
+    let texts = visitor::texts(&request);
+    let (orders, by) = (&shop.orders, session.who());
+    let (result, done) = match (form.what.as_str(), form.returned_copies(), form.mail_to_repeat(&order)) {
+        ("paid", ..) => (orders.mark_paid(&order, form.cents, by).await, Done::Booked),
+        ("refunded", ..) => (orders.mark_refunded(&order, form.cents, by).await, Done::Booked),
+        ("returned", Some(copies), _) => (orders.record_return(&order, copies, by).await, Done::Returned),
+        ("resend", ..) => (Box::pin(orders.resend_mails(order, texts)).await, Done::Resent),
+        ("repeat", _, Some(mail)) => {
+            (Box::pin(orders.repeat_mail(&order, (mail, form.before as usize), by, texts)).await, Done::Resent)
+        }
+        ("keep", ..) => (orders.keep_order(&order, by).await, Done::Kept),
+        ("reshelved", ..) => (orders.mark_reshelved(&order, by).await, Done::Reshelved),
+        _ => (Err(Problem::missing("what", "")), Done::Booked),
     };
-    show_result(&shop, &request, &session, &number, result, "saved").await
+    show_result(&shop, &request, &session, &number, result, done).await
 }

@@ -1,9 +1,10 @@
 //! Withdrawals on the page of an order, and `/desk/orders/{number}/withdrawal`, where staff record one that came by letter.
 
 use super::detail::show_result;
+use super::outcome::Done;
+use super::question::ask;
 use super::{href, load};
 use crate::access::{form_session, redirect_to_sign_in, session};
-use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use domain::calendar::{Zone, parse_day};
@@ -60,7 +61,7 @@ impl WithdrawalSection {
 }
 
 fn can_record(order: &Order) -> bool {
-    order.lines.iter().any(|line| withdrawable(order, line.item) > 0)
+    !order.is_counter_sale() && order.lines.iter().any(|line| withdrawable(order, line.item) > 0)
 }
 
 /// Whether the order waits for copies, and has a withdrawal that may be late.
@@ -95,7 +96,8 @@ pub(crate) async fn show(
     let order = load(&shop, &number).await?;
     let chosen: Vec<Remainder> = order.lines.iter().map(|line| Remainder::nothing(line.item)).collect();
     let today = shop.settings.current().today().to_string();
-    Ok(dialog(&shop, &request, &session, &order, &chosen, &today).await.show())
+    let dialog = dialog(&shop, &request, &session, &order, &chosen, &today).await;
+    Ok(ask(&shop, &request, &session, &order, dialog))
 }
 
 /// Records a letter.
@@ -120,11 +122,11 @@ pub(crate) async fn record(
         Some(_) if chosen.is_empty() => Error::in_field("", texts.withdrawal().choose_a_book()),
         Some(day) => {
             let result = shop.orders.record_withdrawal_letter(&order, chosen, day, session.who()).await;
-            return show_result(&shop, &request, &session, &number, result, "saved").await;
+            return show_result(&shop, &request, &session, &number, result, Done::Withdrawn).await;
         }
     };
     let dialog = dialog(&shop, &request, &session, &order, &chosen, typed_day).await;
-    Ok(dialog.refuse(StatusCode::UNPROCESSABLE_ENTITY, error))
+    Ok(ask(&shop, &request, &session, &order, Dialog { errors: vec![error], ..dialog }))
 }
 
 #[derive(Deserialize)]
@@ -145,7 +147,7 @@ pub(crate) async fn undo(
     let session = form_session(&shop, &request, &form.token)?;
     let order = load(&shop, &number).await?;
     let result = shop.orders.undo_withdrawal(&order, form.at_ms, session.who()).await;
-    show_result(&shop, &request, &session, &number, result, "saved").await
+    show_result(&shop, &request, &session, &number, result, Done::WithdrawalUndone).await
 }
 
 async fn dialog(
@@ -164,7 +166,7 @@ async fn dialog(
     }
     let lines = OrderLine::all(shop, texts, order).await;
     Dialog {
-        paragraphs: vec![texts.order_name(order), words.letter_hint().into()],
+        paragraphs: vec![words.letter_hint().into()],
         hidden: vec![("token", shop.desk.gate.form_token(session))],
         input: Some(Input { kind: "date", label: words.letter_day(), autocomplete: "off", value: day.into() }),
         copies: CopiesField::all(texts, &lines, |item| withdrawable(order, item), chosen),

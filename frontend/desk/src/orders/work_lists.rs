@@ -27,6 +27,7 @@ pub(crate) fn heading(texts: Texts, list: WorkList) -> &'static str {
         WorkList::ToDo(ToDo::WaitingMail) => texts.desk_today().waiting_mails(),
         WorkList::ToDo(ToDo::DocumentAwaitsSettings) => texts.desk_documents().held_for_shop(),
         WorkList::ToDo(ToDo::DocumentAwaitsCustomer) => texts.desk_documents().held_for_customer(),
+        WorkList::ToDo(ToDo::Reshelve) => texts.desk_collections().to_reshelve(),
         WorkList::ToDo(ToDo::MissingFont) => texts.desk_documents().lacked_font(),
     }
 }

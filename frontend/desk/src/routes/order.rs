@@ -22,6 +22,10 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .read(orders::detail::show)
             .post(orders::exemption::submit)
             .example("token=x&reason=export"),
+        page_at("/desk/orders/{id}/tracking")
+            .read(orders::detail::show)
+            .post(orders::tracking::submit)
+            .example("token=x&carrier=DHL&number=00340434161094042557"),
         page_at("/desk/orders/{id}/cancel").read(orders::cancel::confirm),
         page_at("/desk/orders/{id}/customer")
             .read(orders::correction::show)

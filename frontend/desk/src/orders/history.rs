@@ -1,0 +1,163 @@
+//! The history of an order on its page, the latest entry first.
+
+use super::steps::step_name;
+use super::times::Times;
+use super::{payments, recipient, withdrawal};
+use domain::event::{Disposal, Event, EventKind, Mail, MailOutcome};
+use domain::order::Order;
+use domain::{Fulfilment, FulfilmentStep, ItemId, OperatorName};
+use order_rules::tasks::enclosures::enclosed;
+use order_rules::tasks::is_repeatable;
+use public_api::customer::Customer;
+use shop::mails::{shop_wording, wording};
+use shop::orders::document_text;
+use shop::{Shop, payment};
+use text::Texts;
+use text::formats::Moment;
+use web::order_lines::OrderLine;
+
+pub(super) struct Entry {
+    pub(super) when: Moment,
+    pub(super) what: String,
+    /// Whether the order came into another state.
+    pub(super) is_step: bool,
+    /// Who did it, or where a mail went.
+    pub(super) detail: String,
+    /// The time of a mail's event in Unix milliseconds, if staff can send it again.
+    pub(super) repeatable_ms: Option<u64>,
+}
+
+/// What the entries are made from.
+pub(super) struct History<'a> {
+    pub(super) shop: &'a Shop,
+    pub(super) texts: Texts,
+    pub(super) times: &'a Times,
+    pub(super) order: &'a Order,
+    pub(super) customer: Option<&'a Customer>,
+    pub(super) lines: &'a [OrderLine],
+}
+
+impl History<'_> {
+    pub(super) fn entries(&self) -> Vec<Entry> {
+        let mut entries = vec![(self.order.created_ms, self.sale())];
+        entries.extend(self.order.advances.iter().map(|step| (step.at_ms, self.step(step))));
+        entries.extend(self.order.events.iter().filter_map(|event| Some((event.at_ms, self.event(event)?))));
+        entries.sort_by_key(|(ms, _)| *ms);
+        entries.into_iter().rev().map(|(_, entry)| entry).collect()
+    }
+
+    fn entry(&self, at_ms: u64, what: String, details: impl IntoIterator<Item = String>) -> Entry {
+        let details: Vec<String> = details.into_iter().filter(|detail| !detail.is_empty()).collect();
+        Entry { when: self.times.at(at_ms), what, is_step: false, detail: details.join(" · "), repeatable_ms: None }
+    }
+
+    fn title(&self, item: ItemId) -> &str {
+        self.lines.iter().find(|line| line.item == item).map_or("", |line| &line.title)
+    }
+
+    fn sale(&self) -> Entry {
+        let Self { texts, order, customer, .. } = *self;
+        let name = customer.map(|customer| customer.name.as_str().to_owned());
+        let payment = order.terms.as_ref().map(|terms| payment::label(terms.payment, terms.handover, texts).to_owned());
+        let what = step_name(texts, order, Fulfilment::Placed).into();
+        Entry { is_step: true, ..self.entry(order.created_ms, what, name.into_iter().chain(payment)) }
+    }
+
+    fn step(&self, step: &FulfilmentStep) -> Entry {
+        let Self { texts, order, .. } = *self;
+        let customer = || texts.desk_orders().customer().to_owned();
+        if let Some(item) = step.cancelled_line {
+            let what =
+                format!("{}: {} × {}", texts.desk_orders().cancelled(), order.cancelled_units(step), self.title(item));
+            return self.entry(step.at_ms, what, [customer()]);
+        }
+        let name = |by: &OperatorName| if by.is_anonymous() { customer() } else { by.to_string() };
+        let what = step_name(texts, order, step.to).into();
+        Entry { is_step: true, ..self.entry(step.at_ms, what, order.step_author(step.to).map(name)) }
+    }
+
+    fn event(&self, event: &Event) -> Option<Entry> {
+        let what = self.describe(&event.kind)?;
+        let EventKind::Mailed(mail, MailOutcome::Accepted, detail) = &event.kind else {
+            return Some(self.entry(event.at_ms, what, [event.by.to_string()]));
+        };
+        let words = self.texts.desk_order_page();
+        // Only the present address is known.
+        let is_current = detail.correction == self.order.email_correction_number();
+        let to = self.customer.filter(|_| is_current).map(|customer| words.to(customer.email_text()));
+        let documents: Vec<String> = enclosed(self.order, *mail)
+            .into_iter()
+            .map(|document| document_text::title(self.texts, document))
+            .collect();
+        let with = (!documents.is_empty()).then(|| words.with(documents.join(", ")));
+        let can_repeat =
+            to.is_some() && self.shop.settings.current().sender().is_some() && is_repeatable(self.order, *mail);
+        Some(Entry {
+            repeatable_ms: can_repeat.then_some(event.at_ms),
+            ..self.entry(event.at_ms, what, to.into_iter().chain(with))
+        })
+    }
+
+    /// Returns `None` for an event that other entries show, or that is no news for staff.
+    fn describe(&self, event: &EventKind) -> Option<String> {
+        let Self { texts, order, .. } = *self;
+        let currency: &str = &self.shop.currency;
+        let words = texts.desk_order_page();
+        let subject = |mail: &Mail| wording(texts, *mail).1;
+        Some(match event {
+            EventKind::Paid(cents) => texts.orders().paid(texts.money(*cents, currency)),
+            EventKind::Refunded(cents) => texts.orders().refunded(texts.money(*cents, currency)),
+            EventKind::Booked(booking) => payments::describe(texts, currency, *booking),
+            EventKind::Reversed(booking) => {
+                texts.desk_payments().reversal(payments::describe(texts, currency, *booking))
+            }
+            EventKind::Assessed(_) => texts.tax().assessed().into(),
+            EventKind::Exempted(Some(reason)) => texts.tax().no_tax(texts.exemption(*reason)),
+            EventKind::Exempted(None) => texts.tax().exemption_removed().into(),
+            EventKind::Withdrawn(one) => withdrawal::describe(texts, order, one, |item| self.title(item)),
+            EventKind::WithdrawalUndone(_) => texts.desk_withdrawals().undone().into(),
+            EventKind::Returned(one) => {
+                let disposal = match one.disposal {
+                    Disposal::Shelf => texts.desk_orders().shelf(),
+                    Disposal::Damaged => texts.desk_orders().damaged(),
+                    Disposal::Kept => texts.desk_orders().kept(),
+                };
+                texts.desk_orders().return_of(format!(
+                    "{} × {}. {disposal}",
+                    one.quantity.units(),
+                    self.title(one.item)
+                ))
+            }
+            EventKind::Restocked(_) => texts.desk_orders().restocked().into(),
+            EventKind::Issued(document) => match order.replacement_of(document) {
+                Some(valid) => {
+                    format!("{}. {}", document_text::title(texts, document), texts.documents().void(valid.number()))
+                }
+                None => document_text::title(texts, document),
+            },
+            EventKind::DocumentHeld(..) => texts.desk_documents().held().into(),
+            EventKind::FontMissing => texts.desk_documents().font_missing().into(),
+            EventKind::Mailed(mail, MailOutcome::Accepted, _) => texts.desk_orders().mail_sent(subject(mail)),
+            EventKind::Mailed(mail, MailOutcome::Refused, detail) => recipient::refused_mail(texts, *mail, detail),
+            EventKind::Mailed(mail, MailOutcome::NoServer, _) => texts.desk_orders().mail_skipped(subject(mail)),
+            EventKind::Resent(mail, _) => words.sent_again(subject(mail)),
+            EventKind::ShopMailed(mail, MailOutcome::Accepted) => words.shop_mail_sent(shop_wording(texts, *mail).0),
+            EventKind::ShopMailed(mail, MailOutcome::Refused) => words.shop_mail_refused(shop_wording(texts, *mail).0),
+            EventKind::Corrected(correction) => texts.desk_customers().correction(correction),
+            EventKind::Erased => texts.desk_orders().erased().into(),
+            EventKind::InvoiceAddressErased => texts.desk_orders().address_erased().into(),
+            EventKind::Tracked(_) if order.has_event(&EventKind::Erased) => words.tracking().into(),
+            EventKind::Tracked(change) => match &change.tracking {
+                Some(tracking) => format!("{}: {}", words.tracking(), tracking.label()),
+                None => words.tracking_removed().into(),
+            },
+            EventKind::Kept => texts.desk_collections().kept().into(),
+            EventKind::Reshelved => texts.desk_collections().reshelved().into(),
+            EventKind::Enclosed(..)
+            | EventKind::Stepped(_)
+            | EventKind::Reminded
+            | EventKind::ShopMailRequested(_)
+            | EventKind::ShopMailed(_, MailOutcome::NoServer) => return None,
+        })
+    }
+}

@@ -1,0 +1,56 @@
+//! The books on the page of an order, and the forms for their return.
+
+use domain::ItemId;
+use domain::order::Order;
+use order_rules::events::returnable;
+use shop::browse::Book;
+use text::Texts;
+use web::order_lines::OrderLine;
+use web::page::cover_href;
+
+pub(super) struct ItemRow {
+    pub(super) line: OrderLine,
+    /// The address of its cover; `None` if no catalog answers.
+    pub(super) cover: Option<String>,
+    /// Its authors, ISBN and shelf.
+    pub(super) facts: String,
+    /// Its rate; empty if it has none.
+    pub(super) tax: String,
+}
+
+impl ItemRow {
+    pub(super) fn new(texts: Texts, order: &Order, line: OrderLine, book: Option<&Book>) -> Self {
+        let words = texts.desk_order_page();
+        let state = book.map(Book::state);
+        let sold_isbn = order.sold_book(line.item).and_then(|sold| sold.isbn);
+        let facts = [
+            state.map(|state| texts.authors(&state.authors.value)),
+            sold_isbn.or_else(|| state?.isbn.value).map(|isbn| format!("ISBN {isbn}")),
+            state.filter(|state| !state.shelf().is_empty()).map(|state| words.shelf(state.shelf())),
+        ];
+        let facts: Vec<String> = facts.into_iter().flatten().filter(|fact| !fact.is_empty()).collect();
+        let tax = order.taxes().tax(line.item).map(|tax| words.percent(texts.percent(tax.rate)));
+        Self { line, cover: book.map(cover_href), facts: facts.join(" · "), tax: tax.unwrap_or_default() }
+    }
+}
+
+/// The form for a return of one line.
+pub(super) struct ReturnForm {
+    pub(super) item: ItemId,
+    pub(super) title: String,
+    /// The copies that were returned earlier.
+    pub(super) before: u32,
+    pub(super) max: u32,
+    /// The copies that the form proposes: the withdrawn ones, or else all.
+    pub(super) copies: u32,
+}
+
+impl ReturnForm {
+    /// Returns `None` if the customer has no copy of the line.
+    pub(super) fn new(order: &Order, line: &OrderLine) -> Option<Self> {
+        let item = line.item;
+        let max = Some(returnable(order, item)).filter(|copies| *copies > 0)?;
+        let copies = Some(order.withdrawn_units(item)).filter(|copies| *copies > 0).unwrap_or(max);
+        Some(Self { item, title: line.title.clone(), before: order.returned_units(item), max, copies })
+    }
+}

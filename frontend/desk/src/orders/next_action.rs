@@ -1,0 +1,119 @@
+//! Decides the one thing that staff do next with an order, and which other steps its page offers.
+
+use super::payments::takes_payment_at_handover;
+use domain::booking::Direction;
+use domain::order::Order;
+use domain::{Fulfilment, ItemId};
+use order_rules::advance_payment;
+use order_rules::tasks::ToDo;
+use shop::orders::packing::{awaits_cancellation, copies_to_pack};
+use text::Texts;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum NextAction {
+    /// The customer has withdrawn from all books before they left.
+    Cancel,
+    /// Record a payment or a refund.
+    Book(Direction),
+    Pack,
+    Ship,
+    HandOverAgainstPayment,
+    HandOver,
+    /// Record the return of withdrawn copies of this book.
+    TakeBack(ItemId),
+    Reshelve,
+    Nothing,
+}
+
+impl NextAction {
+    pub(super) fn from_order(order: &Order) -> Self {
+        let withdrawn = order.lines.iter().map(|line| line.item).find(|item| order.withdrawn_units(*item) > 0);
+        match (order.fulfilment(), withdrawn) {
+            _ if awaits_cancellation(order) => Self::Cancel,
+            (Fulfilment::Placed, _) if advance_payment::is_awaited(order) => Self::Book(Direction::Payment),
+            (Fulfilment::Placed, _) => Self::Pack,
+            (Fulfilment::Packed, _) if order.is_delivery() => Self::Ship,
+            (Fulfilment::Packed, _) if takes_payment_at_handover(order) => Self::HandOverAgainstPayment,
+            (Fulfilment::Packed, _) => Self::HandOver,
+            (Fulfilment::Shipped, Some(item)) => Self::TakeBack(item),
+            _ if ToDo::Reshelve.applies_to(order) => Self::Reshelve,
+            _ if ToDo::Refund.applies_to(order) => Self::Book(Direction::Refund),
+            _ if ToDo::Payment.applies_to(order) => Self::Book(Direction::Payment),
+            (Fulfilment::Shipped | Fulfilment::Cancelled, _) => Self::Nothing,
+        }
+    }
+}
+
+/// The form that packs, ships or hands over an order.
+pub(super) struct StepButton {
+    pub(super) to: Fulfilment,
+    /// The wanted copies, so that staff notice a change while they pack.
+    pub(super) copies: u32,
+    pub(super) label: &'static str,
+    pub(super) hint: String,
+    /// Whether it is the next action. Otherwise it is among the rarely used ones.
+    pub(super) is_next: bool,
+}
+
+impl StepButton {
+    /// Returns the step towards the customer; `None` if the order can't take one.
+    pub(super) fn new(texts: Texts, order: &Order, next: NextAction) -> Option<Self> {
+        let words = texts.desk_orders();
+        let (to, label) = match order.fulfilment() {
+            Fulfilment::Placed if !advance_payment::is_awaited(order) => (Fulfilment::Packed, words.pack()),
+            Fulfilment::Packed if order.is_delivery() => (Fulfilment::Shipped, words.ship()),
+            Fulfilment::Packed => (Fulfilment::Shipped, words.hand_over()),
+            Fulfilment::Placed | Fulfilment::Shipped | Fulfilment::Cancelled => return None,
+        };
+        let copies = copies_to_pack(order);
+        let hint = match next {
+            NextAction::Cancel => words.despite_withdrawal().into(),
+            NextAction::Pack => texts.desk_order_page().pack_hint(copies.into()),
+            NextAction::HandOverAgainstPayment => texts.desk_order_page().unpaid_handover_hint().into(),
+            NextAction::HandOver => texts.desk_order_page().nothing_to_take().into(),
+            _ => words.ship_hint().into(),
+        };
+        let is_next = matches!(next, NextAction::Pack | NextAction::Ship | NextAction::HandOver);
+        Some(Self { to, copies, label, hint, is_next })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use serde_json::{Value, json};
+
+    /// Returns the next action of an order of two copies at 10.00.
+    fn next(handover: &str, payment: &str, steps: &[&str], events: &[&Value]) -> NextAction {
+        let id = "00000000-0000-0000-0000-000000000001";
+        let at = json!({"actor": "00000000000000000000000000000001", "seq": 1});
+        let advances: Vec<Value> = steps.iter().map(|to| json!({"at": at, "to": to, "at_ms": 0})).collect();
+        let events: Vec<Value> = events.iter().map(|kind| json!({"at_ms": 0, "by": "", "kind": kind})).collect();
+        let pay_by_ms = (payment == "in-advance").then_some(1);
+        let order = json!({
+            "id": id, "number": 26, "buyer": "", "created_ms": 0, "told": true, "sale": at, "advances": advances,
+            "lines": [{"item": 1, "quantity": 2, "cost": 10}], "events": events,
+            "terms": {"customer": id, "handover": handover, "payment": payment, "pay_by_ms": pay_by_ms},
+        });
+        NextAction::from_order(&serde_json::from_str(&order.to_string()).expect("an order"))
+    }
+
+    #[test]
+    fn each_state_has_one_next_action() {
+        let paid = json!({"paid": 2000});
+        let withdrawn = json!({"withdrawn": [1]});
+        let gone = ["packed", "shipped"];
+        assert_eq!(next("delivery", "in-advance", &[], &[]), NextAction::Book(Direction::Payment));
+        assert_eq!(next("delivery", "in-advance", &[], &[&paid]), NextAction::Pack);
+        assert_eq!(next("delivery", "invoice", &["packed"], &[]), NextAction::Ship);
+        assert_eq!(next("delivery", "invoice", &["packed"], &[&withdrawn]), NextAction::Cancel);
+        assert_eq!(next("delivery", "invoice", &gone, &[]), NextAction::Book(Direction::Payment));
+        assert_eq!(next("delivery", "invoice", &gone, &[&paid]), NextAction::Nothing);
+        assert_eq!(next("delivery", "invoice", &gone, &[&paid, &withdrawn]), NextAction::TakeBack(ItemId(1)));
+        assert_eq!(next("collection", "on-receipt", &["packed"], &[]), NextAction::HandOverAgainstPayment);
+        assert_eq!(next("collection", "on-receipt", &["packed"], &[&paid]), NextAction::HandOver);
+        assert_eq!(next("collection", "invoice", &["packed"], &[]), NextAction::HandOver);
+        assert_eq!(next("collection", "invoice", &["cancelled"], &[&paid]), NextAction::Book(Direction::Refund));
+        assert_eq!(next("collection", "invoice", &["cancelled"], &[&withdrawn]), NextAction::Nothing);
+    }
+}

@@ -1,0 +1,186 @@
+//! What the page of an order says after a form: what has happened, or why nothing has.
+
+use super::payments;
+use super::tracking::TrackingFields;
+use crate::page::Notice;
+use actix_web::http::StatusCode;
+use domain::event::{EventKind, Mail};
+use domain::order::Order;
+use domain::{Fulfilment, Problem, ProblemKind};
+use order_rules::tasks::mails;
+use public_api::customer::Customer;
+use shop::Shop;
+use text::Texts;
+use web::page::status_of;
+
+/// What a form has done. The address of the next page names it, so that a reload changes nothing.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Done {
+    Step(Fulfilment),
+    Booked,
+    Reversed,
+    Returned,
+    Resent,
+    Corrected,
+    NewTotal,
+    Taxed,
+    Withdrawn,
+    WithdrawalUndone,
+    Tracked,
+    Kept,
+    Reshelved,
+    Erased,
+}
+
+impl Done {
+    const EVENTS: [Self; 13] = [
+        Self::Booked,
+        Self::Reversed,
+        Self::Returned,
+        Self::Resent,
+        Self::Corrected,
+        Self::NewTotal,
+        Self::Taxed,
+        Self::Withdrawn,
+        Self::WithdrawalUndone,
+        Self::Tracked,
+        Self::Kept,
+        Self::Reshelved,
+        Self::Erased,
+    ];
+
+    /// Its name in an address.
+    pub(super) fn name(self) -> &'static str {
+        match self {
+            Self::Step(to) => to.as_str(),
+            Self::Booked => "booked",
+            Self::Reversed => "reversed",
+            Self::Returned => "returned",
+            Self::Resent => "resent",
+            Self::Corrected => "corrected",
+            Self::NewTotal => "total",
+            Self::Taxed => "taxed",
+            Self::Withdrawn => "withdrawn",
+            Self::WithdrawalUndone => "undone",
+            Self::Tracked => "tracked",
+            Self::Kept => "kept",
+            Self::Reshelved => "reshelved",
+            Self::Erased => "erased",
+        }
+    }
+
+    pub(super) fn from_name(name: &str) -> Option<Self> {
+        Fulfilment::ALL.map(Self::Step).into_iter().chain(Self::EVENTS).find(|done| done.name() == name)
+    }
+
+    /// Returns the sentences about it; `None` if the order has moved on, as it may have before an old address is opened.
+    pub(super) fn notice(
+        self,
+        shop: &Shop,
+        texts: Texts,
+        order: &Order,
+        customer: Option<&Customer>,
+    ) -> Option<Notice> {
+        let words = texts.desk_outcomes();
+        let with_balance = |sentence: &str| format!("{sentence} {}", balance(texts, &shop.currency, order));
+        let text = match self {
+            Self::Step(to) => step(shop, texts, order).filter(|_| to == order.fulfilment())?,
+            Self::Booked => {
+                with_balance(&words.booked(payments::describe(texts, &shop.currency, order.bookings().last()?.booking)))
+            }
+            Self::Reversed => with_balance(words.reversed()),
+            Self::Returned if order.terms.is_none() => words.returned().into(),
+            Self::Returned => with_balance(words.returned()),
+            Self::Resent => words.resent(customer?.email_text()),
+            Self::Corrected => words.corrected().into(),
+            Self::NewTotal => texts.tax().new_total(texts.money(order.total_cents(), &shop.currency)),
+            Self::Taxed => match order.taxes().exemption {
+                Some(reason) => words.exempted(texts.exemption(reason)),
+                None => words.taxed().into(),
+            },
+            Self::Withdrawn => words.withdrawn().into(),
+            Self::WithdrawalUndone => words.withdrawal_undone().into(),
+            Self::Tracked => {
+                order.tracking().map_or_else(|| words.untracked().into(), |one| words.tracked(one.label()))
+            }
+            Self::Kept => order.has_event(&EventKind::Kept).then(|| texts.desk_collections().kept().into())?,
+            Self::Reshelved => texts.desk_collections().reshelved().into(),
+            Self::Erased => order.has_event(&EventKind::Erased).then(|| texts.desk_orders().erased().into())?,
+        };
+        Some(Notice::done(text))
+    }
+}
+
+fn step(shop: &Shop, texts: Texts, order: &Order) -> Option<String> {
+    let words = texts.desk_outcomes();
+    let (sentence, mail) = match order.fulfilment() {
+        Fulfilment::Placed => return None,
+        Fulfilment::Packed => (words.packed(), Mail::Ready),
+        Fulfilment::Shipped if order.is_delivery() => (words.shipped(), Mail::Sent),
+        Fulfilment::Shipped => (words.handed_over(), Mail::Sent),
+        Fulfilment::Cancelled => (words.cancelled(), Mail::Cancelled),
+    };
+    let is_told = shop.settings.current().sender().is_some() && mails(order).contains(&mail);
+    Some(if is_told { format!("{sentence} {}", words.customer_is_told()) } else { sentence.into() })
+}
+
+fn balance(texts: Texts, currency: &str, order: &Order) -> String {
+    match (order.payment_due_cents(), order.refund_due_cents()) {
+        (0, 0) => texts.desk_outcomes().nothing_open().into(),
+        (0, cents) => texts.desk_outcomes().to_refund(texts.money(cents, currency)),
+        (cents, _) => texts.desk_outcomes().still_open(texts.money(cents, currency)),
+    }
+}
+
+/// Why a form has not changed an order.
+pub(super) enum Rejection {
+    /// A service has refused it, or failed.
+    Problem(Problem),
+    /// The desk has refused it, with this text in the operator's language.
+    Text(StatusCode, String),
+    /// A field of the tracking is not valid. The page shows what was typed.
+    Tracking(Box<TrackingFields>, String),
+}
+
+impl From<Problem> for Rejection {
+    fn from(problem: Problem) -> Self {
+        Self::Problem(problem)
+    }
+}
+
+impl Rejection {
+    /// The order's state does not allow it.
+    pub(super) fn conflict(text: impl Into<String>) -> Self {
+        Self::Text(StatusCode::CONFLICT, text.into())
+    }
+
+    /// A field has a wrong value.
+    pub(super) fn invalid(text: impl Into<String>) -> Self {
+        Self::Text(StatusCode::UNPROCESSABLE_ENTITY, text.into())
+    }
+
+    pub(super) fn explain(self, texts: Texts) -> (StatusCode, Notice) {
+        match self {
+            Self::Problem(problem) => (status_of(&problem), Notice::refusal(refusal(texts, &problem))),
+            Self::Text(status, text) => (status, Notice::refusal(text)),
+            Self::Tracking(_, text) => (StatusCode::UNPROCESSABLE_ENTITY, Notice::refusal(text)),
+        }
+    }
+}
+
+/// Says in the operator's language why a service has not changed an order, and what to do.
+pub(crate) fn refusal(texts: Texts, problem: &Problem) -> String {
+    let words = texts.desk_outcomes();
+    let text = match (&problem.kind, problem.status) {
+        // The service has written these in the operator's language.
+        (ProblemKind::MailRefused | ProblemKind::MailNotSent, _) => problem.detail.as_str(),
+        (ProblemKind::OrderChanged, _) => texts.desk_orders().order_changed(),
+        (ProblemKind::NotPaid, _) => texts.desk_payments().not_packed(),
+        _ if !problem.definite => words.uncertain(),
+        (_, 404 | 409) => words.step_refused(),
+        (_, 400 | 422) => words.incomplete(),
+        (_, 507) => words.disk_full(),
+        _ => words.not_now(),
+    };
+    text.to_owned()
+}

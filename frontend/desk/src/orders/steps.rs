@@ -1,0 +1,116 @@
+//! The steps of an order at the top of its page: those that are taken, the one that it waits for, and those to come.
+
+use super::payments::takes_payment_at_handover;
+use super::times::Times;
+use domain::Fulfilment;
+use domain::event::{EventKind, Mail, MailOutcome};
+use domain::order::Order;
+use order_rules::{advance_payment, uncollected};
+use text::Texts;
+
+pub(super) struct Step {
+    pub(super) name: &'static str,
+    /// When it was taken and by whom; empty for one to come.
+    pub(super) detail: String,
+    pub(super) status: StepStatus,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum StepStatus {
+    Taken,
+    Current,
+    ToCome,
+    Cancellation,
+}
+
+impl StepStatus {
+    pub(super) const fn class(self) -> &'static str {
+        match self {
+            Self::Taken => "taken",
+            Self::Current => "current",
+            Self::ToCome => "todo",
+            Self::Cancellation => "ended",
+        }
+    }
+
+    pub(super) fn is_current(self) -> bool {
+        self == Self::Current
+    }
+}
+
+/// Returns the name of the step into a state. Books that are collected are handed over, not shipped.
+pub(super) fn step_name(texts: Texts, order: &Order, to: Fulfilment) -> &'static str {
+    match to {
+        Fulfilment::Placed if order.is_counter_sale() => texts.desk_order_page().sold_at_counter(),
+        Fulfilment::Placed => texts.desk_orders().placed(),
+        Fulfilment::Packed => texts.desk_orders().packed(),
+        Fulfilment::Shipped if order.is_delivery() => texts.desk_order_page().shipped(),
+        Fulfilment::Shipped => texts.desk_order_page().handed_over(),
+        Fulfilment::Cancelled if advance_payment::has_lapsed(order) => texts.desk_payments().lapsed(),
+        Fulfilment::Cancelled if uncollected::has_lapsed(order) => texts.desk_collections().lapsed(),
+        Fulfilment::Cancelled => texts.desk_orders().cancelled(),
+    }
+}
+
+pub(super) fn steps(texts: Texts, times: &Times, order: &Order) -> Vec<Step> {
+    let words = texts.desk_order_page();
+    let taken = |to: Fulfilment| {
+        let when = times.at(step_ms(order, to)?).shown;
+        let detail = match order.step_author(to) {
+            None => when,
+            Some(name) if name.is_anonymous() => words.by_customer(when),
+            Some(name) => words.when_and_who(when, name),
+        };
+        let status = if to == Fulfilment::Cancelled { StepStatus::Cancellation } else { StepStatus::Taken };
+        Some(Step { name: step_name(texts, order, to), detail, status })
+    };
+    let paid_ms = order.paid_in_full_ms().filter(|_| advance_payment::deadline_ms(order).is_some());
+    let paid =
+        paid_ms.map(|ms| Step { name: words.paid_in_advance(), detail: times.at(ms).shown, status: StepStatus::Taken });
+    let state = order.fulfilment();
+    let packed = taken(Fulfilment::Packed).filter(|_| !order.is_counter_sale());
+    let last = taken(state).filter(|_| state.next().is_empty());
+    let mut steps: Vec<Step> = [taken(Fulfilment::Placed), paid, packed, last].into_iter().flatten().collect();
+
+    let current = |name, detail| Step { name, detail, status: StepStatus::Current };
+    let to_come = |name| Step { name, detail: String::new(), status: StepStatus::ToCome };
+    let leaving = step_name(texts, order, Fulfilment::Shipped);
+    match state {
+        Fulfilment::Placed if advance_payment::is_awaited(order) => steps.extend([
+            current(texts.desk_payments().awaited(), String::new()),
+            to_come(texts.desk_orders().packed()),
+            to_come(leaving),
+        ]),
+        Fulfilment::Placed => steps.extend([current(words.to_pack(), String::new()), to_come(leaving)]),
+        Fulfilment::Packed if order.is_delivery() => {
+            steps.extend([current(words.to_ship(), String::new()), to_come(leaving)])
+        }
+        Fulfilment::Packed => steps.extend([
+            current(words.to_collect(), last_mail(texts, times, order)),
+            to_come(if takes_payment_at_handover(order) { words.handed_over_and_paid() } else { leaving }),
+        ]),
+        Fulfilment::Shipped | Fulfilment::Cancelled => (),
+    }
+    steps
+}
+
+/// The time at which the order came into a state, in Unix milliseconds.
+fn step_ms(order: &Order, to: Fulfilment) -> Option<u64> {
+    if to == Fulfilment::Placed {
+        return Some(order.created_ms);
+    }
+    order.advances.iter().filter(|step| step.to == to).map(|step| step.at_ms).min()
+}
+
+/// Says when the customer was last asked to collect the books.
+fn last_mail(texts: Texts, times: &Times, order: &Order) -> String {
+    let words = texts.desk_order_page();
+    let last = order.events.iter().rev().find_map(|event| match event.kind {
+        EventKind::Mailed(Mail::Ready, MailOutcome::Accepted, _) => Some(words.told(times.at(event.at_ms).shown)),
+        EventKind::Mailed(Mail::Reminder, MailOutcome::Accepted, _) => {
+            Some(words.reminded(times.at(event.at_ms).shown))
+        }
+        _ => None,
+    });
+    last.unwrap_or_default()
+}
