@@ -117,7 +117,7 @@ impl Journey<'_> {
     async fn staff_pack_hand_over_and_take_the_money(&self) {
         self.opens_first_work(["Orders to pack", "Zu packen"]).await;
         self.submits("packed", ["is packed", "ist gepackt"]).await;
-        self.submits("shipped", ["is shipped", "ist ausgeliefert"]).await;
+        self.submits("shipped", ["is shipped", "ist versandt"]).await;
         self.submits("paid", ["Payment, Transfer: ", "Zahlung, Überweisung: "]).await;
     }
 
@@ -125,7 +125,7 @@ impl Journey<'_> {
         self.opens_first_work(["Orders to pack", "Zu packen"]).await;
         self.submits("packed", ["is packed", "ist gepackt"]).await;
         self.checks(["Hand over and mark as paid", "Aushändigen und als bezahlt markieren"]).await;
-        self.submits("handed-over", ["is shipped", "ist ausgeliefert"]).await;
+        self.submits("handed-over", ["is handed over", "ist ausgehändigt"]).await;
         self.checks(["Payment, Card: ", "Zahlung, Karte: "]).await;
     }
 

@@ -68,8 +68,8 @@ async fn orders_are_shipped_and_cancelling_restocks_once() {
         sends_from(&desk, &order, &order, &sure).await.has_status(303);
     }
     let too_late = desk.opens(&format!("/desk/orders/{}/cancel", kept.number)).await;
-    assert!(too_late.has_status(409).text.contains("An order that is shipped"), "{too_late}");
-    assert_eq!(shop.customer().opens(&ask).await.header("location"), "/desk/sign-in");
+    assert!(too_late.has_status(409).text.contains("An order that is handed over"), "{too_late}");
+    assert!(shop.customer().opens(&ask).await.header("location").starts_with("/desk/sign-in"));
     wait_for_state(&shop, &kept, "shipped").await;
     wait_for_state(&shop, &cancelled, "cancelled").await;
     wait_until(KNOWN, "the copies are on the shelf", async || match count(&shop).await {
@@ -113,7 +113,7 @@ async fn fulfilment_step_survives_its_replica_and_waits_for_the_catalog() {
     // orderA finds the step in the catalog's journal.
     wait_until(KNOWN, "the step is found", async || {
         let page = desk.opens(&format!("/desk/orders/{}", order.number)).await;
-        if page.text.contains(": Packed") { Ok(()) } else { Err(page.text) }
+        if page.text.contains("<b>Packed</b>") { Ok(()) } else { Err(page.text) }
     })
     .await;
     // Only the catalog that sold the order can change its state. While it is down, nothing changes and the answer is 503.

@@ -153,7 +153,7 @@ async fn staff_correct_a_customer_until_the_order_is_shipped() {
     correct(&service, 303, &order, "0", &vienna).await;
     correct(&service, 409, &order, "0", &[&contact[..], &BERLIN].concat()).await;
     let page = service.shows(&order.desk, "Send the mails to the corrected address").await.text;
-    assert_eq!(page.matches("Corrected: name, e-mail address, delivery address (Ann)").count(), 1, "{page}");
+    assert_eq!(plain_text(&page).matches("Corrected: name, e-mail address, delivery address Ann").count(), 1, "{page}");
     service.shows(&format!("{}/customer", order.desk), "Ann Leee").await;
     service.shop.restart("orderB").await;
     service.shop.wait_for_agreement(TASK_TIMEOUT).await;
@@ -243,7 +243,7 @@ async fn a_gift_has_its_recipient_on_the_parcel_and_its_giver_on_mail_and_invoic
     let label = plain_text(&service.desk.opens(&format!("{}/label", order.desk)).await.text);
     assert!(label.contains("Mia Jones 1 Elm St Portland OR 97201 United States"), "{label}");
     let mail = service.mail(EMAIL, "Hello Ann Lee").await;
-    assert!(mail.text.contains("Billing address:"), "{}", mail.text);
+    assert!(mail.text.contains("Billing address"), "{}", mail.text);
     order.advance(&service, "packed").await;
     let invoice = plain_text(&order.document(&service, 0).await.text);
     assert!(
