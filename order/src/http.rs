@@ -4,6 +4,7 @@ mod buy;
 mod customers;
 mod events;
 mod evidence;
+mod listing;
 mod mails;
 mod orders;
 mod purchases;
@@ -73,9 +74,6 @@ pub(crate) fn endpoints() -> Vec<Endpoint> {
             .post(events::record_event)
             .example(r#"{"record":[{"paid":1250},"Ann"]}"#),
         internal(paths::ORDER_LAPSE).post(events::lapse),
-        internal(paths::READ_TASKS)
-            .post(events::work_list)
-            .example(r#"{"list":{"to-do":"payment"},"after":null,"limit":10}"#),
         internal(paths::LEASE_TASKS).post(events::lease),
         internal(paths::TRADE_SO_FAR).post(events::trade_so_far),
         internal(paths::LEASE_MAILS).post(mails::lease),
@@ -95,7 +93,33 @@ pub(crate) fn endpoints() -> Vec<Endpoint> {
         internal(paths::REOPEN_ACTOR).post(evidence::reopen).example(r#""00000000000000000000000000000001""#),
         internal(paths::EVIDENCE).get(evidence::highest),
     ];
-    replica::endpoints::<OrderTables>(&["/update"]).into_iter().chain(orders).collect()
+    replica::endpoints::<OrderTables>(&["/update"]).into_iter().chain(orders).chain(listing_endpoints()).collect()
+}
+
+/// The lists, searches and sums of the desk.
+fn listing_endpoints() -> Vec<Endpoint> {
+    vec![
+        internal(paths::ORDER_HEADS).post(listing::heads),
+        internal(paths::LIST_ORDERS)
+            .post(listing::list)
+            .example(r#"{"query":{"filter":{"tab":"to-pack"},"page":{"number":1,"size":10}}}"#),
+        internal(paths::COUNT_ORDERS).post(listing::counts).example(r#"{"query":null}"#),
+        internal(paths::SEARCH_ORDERS)
+            .post(listing::search)
+            .example(r#"{"query":{"search":{"number":27,"customers":[[1,2]]},"page":{"number":1,"size":10}}}"#),
+        internal(paths::CHANGED_ORDERS).post(listing::changes).example(r#"{"query":{"cursor":{},"limit":10}}"#),
+        internal(paths::DAILY_SALES)
+            .post(listing::daily_sales)
+            .example(r#"{"query":{"first":"2027-01-01","last":"2027-01-31","zone":"UTC"}}"#),
+        internal(paths::TOP_SELLERS)
+            .post(listing::top_sellers)
+            .example(r#"{"query":{"period":{"first":"2027-01-01","last":"2027-01-31","zone":"UTC"},"limit":10}}"#),
+        internal(paths::UNINDEXED_CUSTOMERS).post(listing::unindexed),
+        internal(paths::INDEX_CUSTOMERS)
+            .body_up_to(BATCH_BYTES)
+            .post(listing::index)
+            .example(r#"[{"id":"00000000-0000-4000-8000-000000000001","terms":[1,2]}]"#),
+    ]
 }
 
 const PURCHASE: &str = r#"{"order":"00000000-0000-4000-8000-000000000001","buyer":"","basket":[{"item":4294967000,"quantity":1}],"request_id":"r"}"#;

@@ -5,6 +5,7 @@ use crate::checkout::Checkout;
 use crate::events::Events;
 use crate::http::{self, AppState};
 use crate::missing_customers::{fetch_missing, keep_fetching};
+use crate::relist::keep_listing;
 use crate::roll_forward::roll_forward;
 use crate::store::{JOURNALLED, KIND, OrderTables};
 use cluster::{Member, Tier};
@@ -46,10 +47,12 @@ pub(crate) async fn serve(config: ReplicaConfig, room: Option<SizeLimit>) -> Res
     show_detail(&readiness, checkout.clone());
     tokio::spawn(return_to_service(checkout.clone(), peers, readiness));
     let fetching = tokio::spawn(keep_fetching(checkout.clone()));
+    let listing = tokio::spawn(keep_listing(checkout.clone()));
     let rolling = tokio::spawn(roll_forward(checkout));
     bound.run().await?;
 
     rolling.abort();
+    listing.abort();
     fetching.abort();
     replica.stop().await;
     writer.finished().await;

@@ -9,17 +9,21 @@ mod tables;
 
 use domain::customer::CustomerId;
 use domain::order::ListPosition;
-use domain::{Buyer, Fulfilment, OrderId, OrderNumber};
-use journal::ActorId;
-use order_rules::StoredOrder;
+use domain::{Buyer, Fulfilment, ItemId, OrderId, OrderNumber};
+use journal::{ActorId, Heads};
+use order_rules::listing::messages::{ChangesQuery, ListQuery, SearchQuery, TopSellersQuery};
+use order_rules::listing::{Count, DaySales};
 use order_rules::report::{Period, Report};
 use order_rules::tasks::Task;
-use order_rules::work_list::{WorkPart, WorkQuery};
+use order_rules::{SealedCustomer, StoredOrder};
 use replica::{ReadError, Readers, Replica};
 use serve::command_line::{Fatal, ReplicaConfig};
 use std::collections::{BTreeMap, BTreeSet};
 use tables::check::{self, CheckReport};
-use tables::{customers, events, work_lists};
+use tables::listing::changes::{self, LoadedChanges};
+use tables::listing::pages::{self, LoadedPage};
+use tables::listing::{self, search, terms};
+use tables::{customers, events};
 use wire::currency::TradeSoFar;
 
 pub use tables::KIND;
@@ -63,9 +67,44 @@ impl Store {
             .await
     }
 
-    /// A part of a list of orders that wait for staff.
-    pub(crate) async fn work_list(&self, query: WorkQuery) -> Result<WorkPart, ReadError> {
-        self.0.read(move |data| work_lists::part(data, query)).await
+    /// A page of a list of orders.
+    pub(crate) async fn list(&self, query: ListQuery) -> Result<LoadedPage, ReadError> {
+        self.0.read(move |data| pages::page(data, &query)).await
+    }
+
+    /// The sizes of the lists that have orders, by name.
+    pub(crate) async fn counts(&self) -> Result<BTreeMap<String, Count>, ReadError> {
+        self.0.read(pages::counts).await
+    }
+
+    /// A page of the orders that a search finds.
+    pub(crate) async fn search(&self, query: SearchQuery) -> Result<LoadedPage, ReadError> {
+        self.0.read(move |data| search::search(data, &query)).await
+    }
+
+    /// The orders that have changed after a cursor, up to these committed entries.
+    pub(crate) async fn changes(&self, query: ChangesQuery, heads: Heads) -> Result<LoadedChanges, ReadError> {
+        self.0.read(move |data| changes::changes(data, &query, &heads)).await
+    }
+
+    /// The days of a period that had sales.
+    pub(crate) async fn daily_sales(&self, period: Period) -> Result<Vec<DaySales>, ReadError> {
+        self.0.read(move |data| pages::daily_sales(data, &period)).await
+    }
+
+    /// The most sold books of a period, with their copies.
+    pub(crate) async fn top_sellers(&self, query: TopSellersQuery) -> Result<Vec<(ItemId, u64)>, ReadError> {
+        self.0.read(move |data| pages::top_sellers(data, &query.period, query.limit)).await
+    }
+
+    /// At most `limit` orders of an earlier version that are in no list yet.
+    pub(crate) async fn unlisted_orders(&self, limit: u32) -> Result<Vec<OrderId>, ReadError> {
+        self.0.read_once(move |data| listing::unlisted(data, limit)).await
+    }
+
+    /// At most `limit` customers whose search terms are missing.
+    pub(crate) async fn unindexed_customers(&self, limit: u32) -> Result<Vec<SealedCustomer>, ReadError> {
+        self.0.read_once(move |data| terms::unindexed(data, limit)).await
     }
 
     /// The sales, takings and documents of a period.

@@ -4,10 +4,12 @@
 
 use crate::events::EventRequest;
 use crate::ledger::{Ledger, Op, StoredOrder, sale_of};
+use crate::search::CustomerTerms;
 use domain::customer::CustomerId;
 use domain::event::{Event, EventKind};
 use domain::{OrderId, RecordedSale};
 use journal::{ActorId, Arrived, EntryWriter, Machine};
+use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The commands of an order replica's writer.
@@ -26,6 +28,10 @@ pub enum Command {
     Keep(SealedCustomer),
     /// Delete old data of customers whose purchases made no order.
     Forget,
+    /// Make customers searchable. This writes no entry, so that their terms can be erased.
+    Index(Vec<CustomerTerms>),
+    /// Store an order again without a change. That fills the tables which an earlier version did not have.
+    Relist(OrderId),
     /// Add an event to an order, if the order accepts it.
     Event {
         /// The order.
@@ -40,7 +46,7 @@ pub enum Command {
 }
 
 /// The data of a customer, encrypted by a frontend.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SealedCustomer {
     /// Its random id.
     pub id: CustomerId,
@@ -73,6 +79,7 @@ pub struct Batch {
     compared: BTreeMap<ActorId, u64>,
     customers: Vec<SealedCustomer>,
     forgets: bool,
+    terms: Vec<CustomerTerms>,
     /// The last number in each series that a command may use.
     serials: BTreeMap<String, u64>,
 }
@@ -85,8 +92,8 @@ impl Batch {
     pub fn load<R: Rows>(rows: &R, commands: &[Command], arrived: &[Arrived<Op>]) -> Result<Self, R::Error> {
         let placed = commands.iter().filter_map(|command| match command {
             Command::Place { recorded, .. } => Some(recorded.sale.order),
-            Command::Compared(..) | Command::Keep(_) | Command::Forget => None,
-            Command::Event { order, .. } => Some(*order),
+            Command::Compared(..) | Command::Keep(_) | Command::Forget | Command::Index(_) => None,
+            Command::Event { order, .. } | Command::Relist(order) => Some(*order),
         });
         let heard = arrived.iter().filter_map(|entry| match &entry.op {
             Op::Place { recorded, .. } | Op::Event { recorded, .. } => Some(recorded.sale.order),
@@ -131,6 +138,18 @@ impl Batch {
         &self.customers
     }
 
+    /// The search terms of customers.
+    pub fn terms(&self) -> &[CustomerTerms] {
+        &self.terms
+    }
+
+    /// Marks an order as changed, with its customer.
+    fn relist(&mut self, id: OrderId) {
+        let Some(stored) = self.ledger.orders.get(&id) else { return };
+        self.ledger.named.extend(stored.order.terms.as_ref().map(|terms| (terms.customer, id)));
+        self.ledger.changed.insert(id);
+    }
+
     /// Whether to delete old data of customers without an order.
     pub fn forgets(&self) -> bool {
         self.forgets
@@ -162,6 +181,14 @@ impl Machine for Batch {
             }
             Command::Forget => {
                 self.forgets = true;
+                return None;
+            }
+            Command::Index(terms) => {
+                self.terms.extend(terms);
+                return None;
+            }
+            Command::Relist(order) => {
+                self.relist(order);
                 return None;
             }
             Command::Event { order, request, series, now_ms } => {

@@ -12,9 +12,11 @@ pub mod corrections;
 mod customer_key;
 pub mod events;
 pub mod ledger;
+pub mod listing;
 mod pace;
 mod purchase;
 pub mod report;
+pub mod search;
 pub mod selling;
 pub mod tasks;
 #[cfg(test)]

@@ -1,6 +1,6 @@
 //! The database that the writer uses: its own SQLite file, or a PostgreSQL that all replicas of the tier share.
 
-use crate::checkpoint::{Checkpoints, truncate_log};
+use crate::checkpoint::{Checkpoints, scrub, truncate_log};
 use crate::database::OpenError;
 use crate::facts::Fact;
 use crate::readers::Readers;
@@ -118,6 +118,13 @@ impl Engine {
     pub(crate) fn after_commit(&mut self) {
         if let Self::Own(own) = self {
             own.checkpoints.after_commit(&own.database);
+        }
+    }
+
+    /// Removes deleted content from the files. PostgreSQL does that when it vacuums.
+    pub(crate) fn scrub(&self) {
+        if let Self::Own(own) = self {
+            scrub(&own.database);
         }
     }
 

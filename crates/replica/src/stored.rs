@@ -26,6 +26,11 @@ pub trait Stored: Send + 'static {
     /// When they can't or must not be stored. Then nothing of the batch is committed.
     fn save(&self, database: &dyn Data, batch: &Self::Machine) -> sql::Result<()>;
 
+    /// Whether the batch has deleted personal data, whose remains have to leave the files of the database.
+    fn needs_scrub(&self, _batch: &Self::Machine) -> bool {
+        false
+    }
+
     /// Called when the batch is on disk.
     fn committed(&mut self, batch: Self::Machine);
 

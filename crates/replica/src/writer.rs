@@ -143,6 +143,9 @@ impl<M: Stored> Writer<M> {
             tail.extend(decided.entries.into_iter().skip(others));
         }
         self.publish(decided.held, standbys);
+        if self.tables.needs_scrub(&machine) {
+            self.database.scrub();
+        }
         self.tables.committed(machine);
         Ok(Answers { replies: decided.replies.into_iter().map(Ok).collect(), accepted })
     }

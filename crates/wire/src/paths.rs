@@ -143,8 +143,24 @@ pub const ORDER_LAPSE: &str = "/internal/orders/{id}/lapse";
 pub const ORDER_EVENT: &str = "/internal/orders/{id}/event";
 /// Stores or returns the sealed data of a customer.
 pub const CUSTOMER: &str = "/internal/customers/{id}";
-/// Returns a part of a work list.
-pub const READ_TASKS: &str = "/internal/tasks/read";
+/// Returns how far an order replica holds each journal.
+pub const ORDER_HEADS: &str = "/internal/listing/heads";
+/// Returns a page of a list of orders.
+pub const LIST_ORDERS: &str = "/internal/listing/page";
+/// Returns the sizes of all lists of orders.
+pub const COUNT_ORDERS: &str = "/internal/listing/counts";
+/// Returns a page of the orders that a search finds.
+pub const SEARCH_ORDERS: &str = "/internal/listing/search";
+/// Returns the orders that have changed after a cursor.
+pub const CHANGED_ORDERS: &str = "/internal/listing/changes";
+/// Returns the sales of each day of a period.
+pub const DAILY_SALES: &str = "/internal/listing/sales";
+/// Returns the most sold books of a period.
+pub const TOP_SELLERS: &str = "/internal/listing/top-sellers";
+/// Returns customers whose search terms are missing.
+pub const UNINDEXED_CUSTOMERS: &str = "/internal/listing/unindexed";
+/// Stores the search terms of customers.
+pub const INDEX_CUSTOMERS: &str = "/internal/listing/terms";
 /// Leases open tasks to a frontend.
 pub const LEASE_TASKS: &str = "/internal/tasks/lease";
 /// Leases waiting mails to a frontend.

@@ -4,6 +4,7 @@
 //! links the logs of the tiers.
 
 mod customers;
+mod desk;
 mod events;
 mod full;
 mod listing;
@@ -24,6 +25,7 @@ use serve::{CallError, Caller, Fleet};
 use std::time::{Duration, Instant};
 use wire::paths;
 
+pub use desk::Reading;
 pub use listing::OrdersPart;
 pub use order_rules::buying::PurchaseError;
 

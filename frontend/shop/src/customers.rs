@@ -1,11 +1,13 @@
 //! Tidies the data of customers, and stores it encrypted, so that databases, backups and logs contain no name or address.
 
 pub mod email;
+mod index;
 pub mod request;
 
 use clients::orders::{OrderLookupError, Orders};
 use domain::customer::{CustomerId, PersonalText};
 use order_rules::CustomerKey;
+use order_rules::search::SearchKey;
 use public_api::customer::Customer;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -45,12 +47,13 @@ fn join_lines<const MAX: usize>(text: &mut PersonalText<MAX>) {
 pub(crate) struct Customers {
     orders: Arc<Orders>,
     cipher: CustomerCipher,
+    pub(crate) search_key: SearchKey,
 }
 
 impl Customers {
     /// Creates the store of the shop with this secret.
     pub(crate) fn new(orders: Arc<Orders>, secret: &str) -> Self {
-        Self { orders, cipher: CustomerCipher::new(secret) }
+        Self { orders, cipher: CustomerCipher::new(secret), search_key: SearchKey::new(secret) }
     }
 
     /// Encrypts personal data, stores them, and returns their id.
@@ -61,7 +64,12 @@ impl Customers {
 
     /// Returns personal data; `None` if they are erased or lost.
     pub(crate) async fn load<T: DeserializeOwned>(&self, id: CustomerId) -> Result<Option<T>, OrderLookupError> {
-        Ok(self.orders.customer(id).await?.and_then(|sealed| self.cipher.open(id, &sealed)))
+        Ok(self.orders.customer(id).await?.and_then(|sealed| self.open(id, &sealed)))
+    }
+
+    /// Decrypts personal data; `None` if they are damaged.
+    pub(crate) fn open<T: DeserializeOwned>(&self, id: CustomerId, sealed: &[u8]) -> Option<T> {
+        self.cipher.open(id, sealed)
     }
 }
 

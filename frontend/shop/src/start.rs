@@ -129,5 +129,6 @@ impl Shop {
         let shop = Arc::clone(self);
         tokio::spawn(async move { shop.desk.sign_outs.keep_current().await });
         tokio::spawn(Arc::clone(&self.orders).run_outbox());
+        tokio::spawn(Arc::clone(&self.orders.customers).keep_indexing());
     }
 }

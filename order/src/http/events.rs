@@ -7,12 +7,8 @@ use domain::order::Order;
 use order_rules::events::EventRequest;
 use order_rules::report::{Period, Report};
 use order_rules::tasks::Task;
-use order_rules::work_list::{WorkPart, WorkQuery};
 use serve::{Insider, Refusal, input};
 use wire::currency::TradeSoFar;
-
-/// Maximum orders of one part of a work list.
-const MAX_LISTED: u32 = 1_000;
 
 /// Adds an event to an order, and returns the order.
 pub(super) async fn record_event(
@@ -34,16 +30,6 @@ pub(super) async fn lapse(_: Insider, app: Data<AppState>, name: Path<String>) -
 /// Leases due tasks to a frontend.
 pub(super) async fn lease(_: Insider, app: Data<AppState>) -> Result<Json<Vec<(Order, Task)>>, Refusal> {
     Ok(Json(app.tasks.lease_tasks().await?))
-}
-
-/// A part of a list of orders that wait for staff.
-pub(super) async fn work_list(
-    _: Insider,
-    app: Data<AppState>,
-    query: input::Json<WorkQuery>,
-) -> Result<Json<WorkPart>, Refusal> {
-    let query = query.into_inner();
-    Ok(Json(app.checkout.store.work_list(WorkQuery { limit: query.limit.min(MAX_LISTED), ..query }).await?))
 }
 
 pub(super) async fn report(

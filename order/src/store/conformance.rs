@@ -1,6 +1,8 @@
 //! The tests that every storage engine of the order tier must pass. They use only commands and [`Store`]. To test another
 //! engine, add it to [`on_each_engine`].
 
+mod listing;
+
 use super::{JOURNALLED, OrderTables, Store};
 use cluster::Tier;
 use domain::billing::content::Content;
@@ -14,8 +16,7 @@ use domain::{Buyer, Fulfilment, ItemId, Money, OrderId, OrderNumber, Quantity};
 use journal::ActorId;
 use order_rules::events::EventRequest;
 use order_rules::report::Period;
-use order_rules::tasks::{DAY_MS, Task, ToDo};
-use order_rules::work_list::{WorkList, WorkPart, WorkQuery};
+use order_rules::tasks::{DAY_MS, Task};
 use order_rules::{Command, SealedCustomer};
 use pg_cluster::{Engine, on_each_engine};
 use replica::{Replica, Setup, WriterThread};
@@ -214,13 +215,6 @@ async fn tasks_numbers_and_reports_follow_from_events(engine: Engine) {
     issue(&orders[0]).await;
     futures::future::join_all(orders.iter().chain(&orders).map(issue)).await;
     assert_eq!(due().await, [Task::Mail(Mail::Received); 3]);
-    for list in [WorkList::ToDo(ToDo::WaitingMail), WorkList::State(Fulfilment::Placed)] {
-        let part = async |after| tier.store.work_list(WorkQuery { list, after, limit: 2 }).await.expect("read");
-        let numbers = |part: &WorkPart| part.orders.iter().map(|order| order.number.0).collect::<Vec<_>>();
-        let first = part(None).await;
-        let second = part(first.next(list)).await;
-        assert_eq!((numbers(&first), first.more, numbers(&second), second.more), (vec![1, 2], 1, vec![3], 0));
-    }
     for (first, days) in [(0, 2), (5, 1)] {
         let report =
             tier.store.report(Period { first: day(first), last: day(5), zone: Zone::UTC }).await.expect("read");

@@ -3,17 +3,23 @@
 pub(super) mod check;
 pub(super) mod customers;
 pub(super) mod events;
+pub(super) mod listing;
 mod machine;
-pub(super) mod work_lists;
 
 use cluster::Tier;
 use domain::order::ListPosition;
 use domain::sale::SaleRef;
 use domain::{Buyer, Fulfilment, OrderId, OrderNumber};
 use journal::ActorId;
+use listing::Entries;
+use order_rules::listing::entry::Entry;
 use order_rules::{Ledger, StoredOrder};
 use replica::{Journalled, Kind, Pushes};
-use sql::{Data, Row, SharedTables, all, each, first, json, of_each, only, parsed, read_json, signed};
+use sql::{
+    Data, Params, Row, SharedTables, Value, Valued as _, all, each, first, json, of_each, only, parsed, read_json,
+    signed,
+};
+use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
@@ -34,6 +40,7 @@ pub const KIND: Kind = Kind {
         include_str!("../../tables/6_customer.sql"),
         include_str!("../../tables/7_events.sql"),
         replica::FACT_TABLE,
+        include_str!("../../tables/8_listing.sql"),
     ],
     shared: Some(SharedTables {
         schema: "bookend_order",
@@ -43,9 +50,10 @@ pub const KIND: Kind = Kind {
             include_str!("../../tables/postgres/2_customer.sql"),
             include_str!("../../tables/postgres/3_events.sql"),
             replica::FACT_TABLE,
+            include_str!("../../tables/postgres/4_listing.sql"),
         ],
-        // Earlier programs can't read bookings and corrections.
-        works_since: 5,
+        // Earlier programs would change orders without their lists.
+        works_since: 6,
     }),
     own_table: "orders",
     any_row: "select 1 from orders limit 1",
@@ -62,11 +70,12 @@ pub(crate) const JOURNALLED: Journalled = Journalled {
     pushes: Pushes { path: "/update", min_interval: Duration::ZERO },
 };
 
-const LOAD: &str = "select body, placed, sales from orders where id = ?1";
-const SET_ORDER: &str = "insert into orders (id, number, body, placed, sales, buyer, created_ms, fulfilment)
-    values (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8) on conflict (id) do update set
+const LOAD: &str = "select body, placed, sales, listing from orders where id = ?1";
+const SET_ORDER: &str = "insert into orders (id, number, body, placed, sales, buyer, created_ms, fulfilment, listing)
+    values (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9) on conflict (id) do update set
         number = excluded.number, body = excluded.body, placed = excluded.placed, sales = excluded.sales,
-        buyer = excluded.buyer, created_ms = excluded.created_ms, fulfilment = excluded.fulfilment";
+        buyer = excluded.buyer, created_ms = excluded.created_ms, fulfilment = excluded.fulfilment,
+        listing = excluded.listing";
 const BY_NUMBER: &str = "select order_id from number where number = ?1 order by order_id limit 1";
 const SET_NUMBER: &str = "insert into number (number, order_id) values (?1, ?2) on conflict do nothing";
 const ADD_SALE: &str = "insert into sale (actor, seq, order_id) values (?1, ?2, ?3) on conflict do nothing";
@@ -127,17 +136,26 @@ fn read_order(row: &Row<'_>) -> sql::Result<StoredOrder> {
 }
 
 /// The tables, for the decisions of `orders`.
-struct Tables<'a>(&'a dyn Data);
+struct Tables<'a> {
+    data: &'a dyn Data,
+    /// The stored entries of the orders that were loaded.
+    entries: RefCell<Entries>,
+}
 
 impl order_rules::Rows for Tables<'_> {
     type Error = sql::Error;
 
     fn orders(&self, orders: &BTreeSet<OrderId>) -> sql::Result<Vec<StoredOrder>> {
-        load(self.0, orders)
+        let ids: Vec<String> = orders.iter().map(ToString::to_string).collect();
+        of_each(self.data, LOAD, &ids, |row| {
+            let stored = read_order(row)?;
+            self.entries.borrow_mut().extend(listing::read_entry(row)?.map(|entry| (stored.order.id, entry)));
+            Ok(stored)
+        })
     }
 
     fn last_serial(&self, series: &str) -> sql::Result<u64> {
-        events::last_serial(self.0, series)
+        events::last_serial(self.data, series)
     }
 }
 
@@ -147,17 +165,31 @@ fn load<'a>(from: &dyn Data, orders: impl IntoIterator<Item = &'a OrderId>) -> s
     of_each(from, LOAD, &ids, read_order)
 }
 
-/// Saves the changes of a batch.
-pub(crate) fn save(to: &dyn Data, ledger: &Ledger, compared: &BTreeMap<ActorId, u64>) -> sql::Result<()> {
-    let changed = || ledger.changed_orders();
-    let row = |StoredOrder { order, placed, sales }: &StoredOrder| {
+/// The parameters of [`SET_ORDER`].
+struct OrderRow<'a>(&'a StoredOrder, Option<&'a Entry>);
+
+impl Params for OrderRow<'_> {
+    fn pass<T>(self, with: impl FnOnce(&[Value<'_>]) -> T) -> T {
+        let Self(StoredOrder { order, placed, sales }, entry) = self;
         let sales: Vec<_> = sales.iter().collect();
-        let buyer = Some(order.buyer.to_string()).filter(|buyer| !buyer.is_empty());
-        let (id, created_ms) = (order.id.to_string(), signed(order.created_ms));
-        let fulfilment = order.fulfilment().as_str();
-        (id, order.number.0, json(order), json(placed), json(&sales), buyer, created_ms, fulfilment)
-    };
-    each(to, SET_ORDER, changed().map(row))?;
+        with(&[
+            order.id.to_string().value(),
+            order.number.0.value(),
+            json(order).value(),
+            json(placed).value(),
+            json(&sales).value(),
+            Some(order.buyer.as_str()).filter(|buyer| !buyer.is_empty()).value(),
+            order.created_ms.value(),
+            order.fulfilment().as_str().value(),
+            entry.map(json).value(),
+        ])
+    }
+}
+
+/// Saves the changed orders of a batch. One without an entry is listed later.
+fn save(to: &dyn Data, ledger: &Ledger, compared: &BTreeMap<ActorId, u64>, entries: &Entries) -> sql::Result<()> {
+    let changed = || ledger.changed_orders();
+    each(to, SET_ORDER, changed().map(|stored| OrderRow(stored, entries.get(&stored.order.id))))?;
     let numbers = changed().flat_map(|StoredOrder { order, .. }| {
         std::iter::once(&order.number).chain(&order.also).map(|number| (number.0, order.id.to_string()))
     });

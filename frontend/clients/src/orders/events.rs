@@ -1,4 +1,4 @@
-//! Changes of orders after their purchase, to-do lists, and reports.
+//! Changes of orders after their purchase, and reports.
 //!
 //! All frontends ask the replicas in the same sequence. So one replica issues the documents as long as it answers, and
 //! void invoices stay rare.
@@ -9,7 +9,6 @@ use domain::order::{Order, Receipt};
 use domain::{Fulfilment, OperatorName, OrderNumber, Problem, ProblemKind};
 use order_rules::events::EventRequest;
 use order_rules::report::{Period, Report};
-use order_rules::work_list::{WorkPart, WorkQuery};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serve::CallError;
@@ -50,11 +49,6 @@ impl Orders {
     /// Adds an event to an order.
     pub async fn record_event(&self, number: OrderNumber, request: EventRequest) -> Result<Order, Problem> {
         self.at_first(&paths::order_event(number), &request, PATIENT_TIMEOUT).await
-    }
-
-    /// Returns a part of a work list, as the first replica that answers knows it.
-    pub(super) async fn work_list_at_first(&self, query: &WorkQuery) -> Result<WorkPart, Problem> {
-        self.at_first(paths::READ_TASKS, query, PATIENT_TIMEOUT).await
     }
 
     /// Returns the figures of a period.

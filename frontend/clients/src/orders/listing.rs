@@ -5,10 +5,8 @@
 
 use super::{OrderLookupError, Orders, READ_TIMEOUT};
 use cluster::Member;
-use domain::Problem;
 use domain::order::{Latest, ListPosition, OrdersOf, Receipt};
 use futures::future::join_all;
-use order_rules::work_list::{WorkList, WorkPart, WorkQuery};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use std::collections::BTreeMap;
@@ -43,21 +41,6 @@ impl Orders {
     pub async fn latest(&self, query: &Latest) -> Result<OrdersPart, OrderLookupError> {
         let one_more = Latest { limit: query.limit.saturating_add(1), ..*query };
         self.part(paths::LATEST_ORDERS, &one_more, query.limit as usize).await
-    }
-
-    /// Returns a part of a list that staff work off, and whether orders may be missing because a replica did not answer.
-    ///
-    /// # Errors
-    /// 503 if no order replica answers.
-    pub async fn work_list(&self, query: &WorkQuery) -> Result<(WorkPart, bool), Problem> {
-        match query.list {
-            WorkList::State(_) => {
-                let (parts, stale) = self.ask_all(paths::READ_TASKS, query).await?;
-                Ok((WorkPart::merge(query, parts), stale))
-            }
-            // Payments and refunds are recorded at the first replica. Another one may still list an order that is done.
-            WorkList::ToDo(_) => Ok((self.work_list_at_first(query).await?, false)),
-        }
     }
 
     async fn part<Q: Serialize>(&self, path: &str, one_more: &Q, limit: usize) -> Result<OrdersPart, OrderLookupError> {
@@ -147,17 +130,6 @@ mod tests {
         assert_eq!(next, Some(ListPosition::from_order(&receipt_of(2, 20, 1).order)));
         let (whole, next) = merged(vec![one, other], 4);
         assert_eq!((whole.len(), next), (4, None));
-    }
-
-    #[test]
-    fn merged_work_lists_have_the_oldest_orders_and_count_the_rest() {
-        let part = |times: [u64; 2], more| WorkPart {
-            orders: times.map(|ms| receipt_of(ms.into(), ms, 1).order).into(),
-            more,
-        };
-        let query = WorkQuery { list: WorkList::State(domain::Fulfilment::Placed), after: None, limit: 2 };
-        assert_eq!(WorkPart::merge(&query, vec![part([2, 3], 5), part([1, 2], 6)]), part([1, 2], 6));
-        assert_eq!(WorkPart::merge(&query, vec![part([2, 3], 0), part([1, 2], 0)]), part([1, 2], 1));
     }
 
     #[test]

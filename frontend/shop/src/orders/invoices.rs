@@ -7,6 +7,7 @@
 use super::OrderService;
 use super::document_text::wording::{ArticleDetails, Wording};
 use super::document_text::{Addressee, DocumentText, MissingCharacters};
+use super::listing::{Page, Tab};
 use crate::settings::ShopSettings;
 use domain::billing::{DocumentDraft, Hold, Letterhead};
 use domain::customer::CustomerId;
@@ -16,7 +17,6 @@ use domain::{ItemId, OperatorName, OrderNumber, Problem, ProblemKind};
 use futures::future::join_all;
 use order_rules::events::EventRequest;
 use order_rules::tasks::ToDo;
-use order_rules::work_list::{WorkList, WorkQuery};
 use public_api::customer::Customer;
 use std::collections::BTreeMap;
 use text::Texts;
@@ -72,11 +72,10 @@ impl OrderService {
 
     /// Returns orders whose documents have no PDF files, and the characters that they lack; `None` if there are none.
     pub async fn orders_without_font(&self) -> Option<(Vec<OrderNumber>, MissingCharacters)> {
-        let query = WorkQuery { list: WorkList::ToDo(ToDo::MissingFont), after: None, limit: MAX_FONT_CHECKS };
-        let (part, _) = self.work_list(&query).await.ok()?;
+        let page = self.list(&Tab::ToDo(ToDo::MissingFont).into(), Page::first(MAX_FONT_CHECKS)).await.ok()?;
         let check = async |order: &Order| Some((order.number, self.missing_characters(order).await?.0));
         let (numbers, characters): (Vec<_>, Vec<_>) =
-            join_all(part.orders.iter().map(check)).await.into_iter().flatten().unzip();
+            join_all(page.orders.iter().map(|listed| check(&listed.order))).await.into_iter().flatten().unzip();
         (!numbers.is_empty()).then(|| (numbers, MissingCharacters(characters.into_iter().flatten().collect())))
     }
 

@@ -3,7 +3,7 @@
 //! Repairs nothing: the journals are authoritative. To repair a replica with different tables, restart it with an empty data
 //! directory. The table `compared`, which only saves work, and the tables of `events.rs` are not checked.
 
-use super::{ListedOrder, customers, every_order, every_sale, numbers};
+use super::{ListedOrder, customers, every_order, every_sale, listing, numbers};
 use domain::OrderId;
 use domain::sale::SaleRef;
 use order_rules::{Ledger, Op};
@@ -61,6 +61,7 @@ impl Fold {
         self.differences.extend(self.chain.differences(with)?);
         self.compare_orders(with)?;
         self.compare_numbers(with)?;
+        self.differences.extend(listing::check::differences(with)?);
         let heard = |stored: &order_rules::StoredOrder| -> Vec<_> {
             stored
                 .sales
@@ -144,6 +145,7 @@ impl Fold {
 #[cfg(test)]
 mod tests {
     use super::Fold;
+    use crate::store::tables::listing::Entries;
     use crate::store::tables::{KIND, save};
     use domain::sale::{RecordedSale, Sale, SaleRef, SoldLine};
     use domain::{Buyer, ItemId, Money, OrderId, OrderNumber, Quantity};
@@ -170,7 +172,7 @@ mod tests {
             let op = Op::Place { recorded: RecordedSale::new(sale, at), confirmed: true };
             fold.ledger.apply(ActorId::from_bits(9), u64::try_from(order).expect("small"), op);
         }
-        save(&database.writer, &fold.ledger, &std::collections::BTreeMap::new()).expect("saves");
+        save(&database.writer, &fold.ledger, &std::collections::BTreeMap::new(), &Entries::new()).expect("saves");
         fold.compare(&database.writer).expect("reads");
         let found = fold.differences.iter().any(|found| found.starts_with("number 26 belongs to 2 orders"));
         assert!(found, "{:?}", fold.differences);
@@ -200,7 +202,7 @@ mod tests {
                 Op::Place { recorded: RecordedSale::new(sale, at), confirmed: true },
             );
         }
-        save(&database.writer, &fold.ledger, &std::collections::BTreeMap::new()).expect("saves");
+        save(&database.writer, &fold.ledger, &std::collections::BTreeMap::new(), &Entries::new()).expect("saves");
         let listed = |found: &[String]| found.iter().filter(|found| found.contains("another buyer")).count();
         fold.compare(&database.writer).expect("reads");
         assert_eq!(listed(&fold.differences), 0);

@@ -1,11 +1,12 @@
 //! The data of customers: encrypted by the frontends, named by orders, and erased on request.
 
+use super::listing::Entries;
 use cluster::Token;
 use domain::customer::CustomerId;
 use domain::event::EventKind;
 use domain::order::Order;
 use order_rules::{Batch, CustomerKey, SealedCustomer};
-use sql::{Data, all, each, first, parsed};
+use sql::{Data, all, each, first, of_each, parsed};
 use std::collections::BTreeMap;
 
 /// How long data without an order is kept: its purchase may have failed, or still be on its way here.
@@ -13,13 +14,14 @@ const KEPT_WITHOUT_ORDER_MS: i64 = 24 * 60 * 60 * 1000;
 /// Customers with which a secret is tried.
 const SAMPLE_SIZE: u32 = 256;
 
-const NAME: &str = "insert into customer (id, order_id, for_invoice, is_erased, kept_ms) values (?1, ?2, ?3, false, 0)
-    on conflict (id) do update set order_id = excluded.order_id, for_invoice = excluded.for_invoice";
+const NAME: &str = "insert into customer (id, order_id, for_invoice, is_searched, is_erased, kept_ms)
+    values (?1, ?2, ?3, ?4, false, 0) on conflict (id) do update set
+        order_id = excluded.order_id, for_invoice = excluded.for_invoice, is_searched = excluded.is_searched";
 const KEEP: &str = "insert into customer (id, sealed, is_erased, kept_ms) values (?1, ?2, false, ?3)
     on conflict (id) do update set sealed = excluded.sealed where customer.sealed is null and customer.is_erased = false";
 const ERASE: &str = "update customer set sealed = null, is_erased = true where order_id = ?1 and for_invoice = ?2";
 const FORGET: &str = "delete from customer where order_id is null and kept_ms < ?1";
-const READ: &str = "select sealed from customer where id = ?1 and sealed is not null";
+const READ: &str = "select id, sealed from customer where id = ?1 and sealed is not null";
 const MISSING: &str =
     "select id from customer where sealed is null and is_erased = false and id > ?1 order by id limit ?2";
 const OF_ORDER: &str = "select id from customer where order_id = ?1 and for_invoice = false and is_erased = ?2";
@@ -30,7 +32,7 @@ const PAGE: &str = "select id, sealed from customer where sealed is not null and
 pub(super) const STATEMENTS: &[&str] = &[NAME, KEEP, ERASE, FORGET, READ, MISSING, OF_ORDER, PAGE];
 
 /// Saves the changes of a batch.
-pub(super) fn save(to: &dyn Data, batch: &Batch, now_ms: i64) -> sql::Result<()> {
+pub(super) fn save(to: &dyn Data, batch: &Batch, entries: &Entries, now_ms: i64) -> sql::Result<()> {
     let (ledger, kept) = (batch.ledger(), batch.customers());
     let orders = || ledger.changed_orders().map(|stored| &stored.order);
     let of_invoices = orders().flat_map(|order| {
@@ -46,7 +48,11 @@ pub(super) fn save(to: &dyn Data, batch: &Batch, now_ms: i64) -> sql::Result<()>
         .chain(of_corrections)
         .chain(of_invoices)
         .collect();
-    each(to, NAME, named.iter().map(|(id, (order, for_invoice))| (id.to_string(), order.to_string(), *for_invoice)))?;
+    let rows = named.into_iter().map(|(id, (order, for_invoice))| {
+        let is_searched = entries.get(&order).is_some_and(|entry| entry.customer == Some(id));
+        (id.to_string(), order.to_string(), for_invoice, is_searched)
+    });
+    each(to, NAME, rows)?;
     each(to, KEEP, kept.iter().map(|customer| (customer.id.to_string(), &*customer.sealed, now_ms)))?;
     // With every change of the order: another sale of it may have named more data since the erasure.
     for (erased, for_invoice) in [(EventKind::Erased, false), (EventKind::InvoiceAddressErased, true)] {
@@ -62,6 +68,15 @@ pub(super) fn save(to: &dyn Data, batch: &Batch, now_ms: i64) -> sql::Result<()>
 /// The data with this id, if they are here.
 pub(crate) fn sealed(from: &dyn Data, id: CustomerId) -> sql::Result<Option<Vec<u8>>> {
     first(from, READ, [id.to_string()], |row| row.get("sealed"))
+}
+
+/// The data with these ids, as far as they are here.
+pub(super) fn sealed_by_id(
+    from: &dyn Data,
+    ids: impl Iterator<Item = CustomerId>,
+) -> sql::Result<BTreeMap<CustomerId, Vec<u8>>> {
+    let ids: Vec<String> = ids.map(|id| id.to_string()).collect();
+    Ok(of_each(from, READ, &ids, |row| Ok((parsed(row, "id")?, row.get("sealed")?)))?.into_iter().collect())
 }
 
 /// At most `limit` ids after `after` whose data orders name, but which are not here.

@@ -5,7 +5,7 @@ use domain::OrderId;
 use domain::order::{ListPosition, Order};
 use order_rules::Ledger;
 use order_rules::report::{Period, Report};
-use order_rules::tasks::{DAY_MS, Task, ToDo, last_activity_ms, tasks};
+use order_rules::tasks::{DAY_MS, Task, tasks};
 use sql::{Data, all, each, first, json, only, parsed, read_json, signed};
 use uuid::Uuid;
 use wire::currency::TradeSoFar;
@@ -59,10 +59,7 @@ fn utc_day(ms: u64) -> u32 {
 }
 
 fn task_rows(order: &Order) -> impl Iterator<Item = (String, &'static str, String, i64)> {
-    let automatic = tasks(order).into_iter().map(|(task, due_ms)| (task.queue(), json(&task), due_ms));
-    let to_dos = ToDo::ALL.into_iter().filter(|to_do| to_do.applies_to(order));
-    let to_dos = to_dos.map(|to_do| (to_do.queue(), json(&to_do), last_activity_ms(order)));
-    automatic.chain(to_dos).map(|(queue, body, due_ms)| (order.id.to_string(), queue, body, signed(due_ms)))
+    tasks(order).into_iter().map(|(task, due_ms)| (order.id.to_string(), task.queue(), json(&task), signed(due_ms)))
 }
 
 /// The last number in a series of documents; 0 if there is none.

@@ -1,21 +1,26 @@
 //! Connects the writer to the order tables: loads and saves the data of a batch. The crate `order-rules` decides.
 
+use super::listing::{self, Entries, terms};
 use super::{Tables, customers, events, save};
 use cluster::ReplicaName;
+use domain::event::EventKind;
 use journal::{ActorId, Arrived};
 use order_rules::{Batch, Command, Op};
 use replica::Stored;
 use serve::clock;
 use sql::{Data, signed};
+use std::cell::RefCell;
 
 /// The order tables, for the writer.
 pub(crate) struct OrderTables {
     replica: ReplicaName,
+    /// The entries that the orders of the current batch had before it.
+    entries: Entries,
 }
 
 impl OrderTables {
     pub(crate) fn new(replica: ReplicaName) -> Self {
-        Self { replica }
+        Self { replica, entries: Entries::new() }
     }
 }
 
@@ -29,13 +34,27 @@ impl Stored for OrderTables {
         commands: &[Command],
         arrived: &[Arrived<Op>],
     ) -> sql::Result<Batch> {
-        Batch::load(&Tables(database), commands, arrived)
+        let tables = Tables { data: database, entries: RefCell::default() };
+        let batch = Batch::load(&tables, commands, arrived)?;
+        self.entries = tables.entries.into_inner();
+        Ok(batch)
     }
 
     fn save(&self, database: &dyn Data, batch: &Batch) -> sql::Result<()> {
-        save(database, batch.ledger(), batch.compared())?;
+        let entries = listing::entries(batch.ledger());
+        terms::remove_outdated(database, &self.entries, &entries)?;
+        save(database, batch.ledger(), batch.compared(), &entries)?;
+        listing::save(database, batch.ledger(), &self.entries, &entries)?;
         events::save(database, batch.ledger())?;
-        customers::save(database, batch, signed(clock::now_ms()))
+        customers::save(database, batch, &entries, signed(clock::now_ms()))?;
+        terms::add(database, batch.terms())
+    }
+
+    fn needs_scrub(&self, batch: &Batch) -> bool {
+        batch.ledger().changed_orders().any(|stored| {
+            let had_customer = self.entries.get(&stored.order.id).is_some_and(|entry| entry.customer.is_some());
+            had_customer && stored.order.has_event(&EventKind::Erased)
+        })
     }
 
     fn committed(&mut self, _batch: Batch) {}

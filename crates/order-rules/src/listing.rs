@@ -1,0 +1,246 @@
+//! The lists of orders that staff see, and the filters that select from them.
+//!
+//! [`entry`] decides in which lists and sums an order is, and [`messages`] has the requests that read them.
+
+pub mod cursor;
+pub mod entry;
+pub mod messages;
+
+use crate::report::Period;
+use crate::tasks::{ToDo, last_activity_ms};
+use domain::calendar::Date;
+use domain::order::Order;
+use domain::{Fulfilment, ItemId, OrderNumber};
+use serde::{Deserialize, Serialize};
+
+/// A list of orders.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Tab {
+    /// Every order.
+    #[default]
+    All,
+    /// Orders that staff can pack now.
+    ToPack,
+    /// Packed orders that go to an address.
+    ToShip,
+    /// Packed orders that wait for their customer.
+    ToCollect,
+    /// Orders that wait for their payment in advance.
+    OnHold,
+    /// Orders with a withdrawal whose copies are not back.
+    Withdrawals,
+    /// Orders that are shipped, handed over or cancelled.
+    Closed,
+    /// The orders in this state. `State(Placed)` has all that are not packed yet, also those on hold.
+    State(Fulfilment),
+    /// The orders with this reason for staff to look at them.
+    ToDo(ToDo),
+}
+
+impl Tab {
+    /// The tabs of the desk, in their order.
+    pub const MAIN: [Self; 7] =
+        [Self::All, Self::ToPack, Self::ToShip, Self::ToCollect, Self::OnHold, Self::Withdrawals, Self::Closed];
+
+    /// Every list.
+    pub fn all() -> impl Iterator<Item = Self> {
+        Self::MAIN.into_iter().chain(Fulfilment::ALL.map(Self::State)).chain(ToDo::ALL.map(Self::ToDo))
+    }
+
+    /// Its name in addresses and in the tables.
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::All => "all",
+            Self::ToPack => "to-pack",
+            Self::ToShip => "to-ship",
+            Self::ToCollect => "to-collect",
+            Self::OnHold => "on-hold",
+            Self::Withdrawals => "withdrawals",
+            Self::Closed => "closed",
+            Self::State(state) => state.as_str(),
+            Self::ToDo(to_do) => to_do.queue(),
+        }
+    }
+
+    /// The list with this [`name`](Self::name).
+    pub fn from_name(name: &str) -> Option<Self> {
+        Self::all().find(|tab| tab.name() == name)
+    }
+
+    /// Whether staff work it off. Such a list begins with the oldest order, the others with the latest.
+    pub fn is_work_list(self) -> bool {
+        match self {
+            Self::All | Self::Closed => false,
+            Self::State(state) => !state.next().is_empty(),
+            Self::ToPack | Self::ToShip | Self::ToCollect | Self::OnHold | Self::Withdrawals | Self::ToDo(_) => true,
+        }
+    }
+
+    /// Whether an order is in this list. One that waits for its cancellation is neither packed nor handed over.
+    pub fn contains(self, order: &Order) -> bool {
+        let state = order.fulfilment();
+        let is_wanted = || order.lines.iter().any(|line| order.wanted_units(line.item) > 0);
+        match self {
+            Self::All => true,
+            Self::ToPack => state == Fulfilment::Placed && is_wanted() && !Self::OnHold.contains(order),
+            Self::ToShip => state == Fulfilment::Packed && is_wanted() && order.is_delivery(),
+            Self::ToCollect => state == Fulfilment::Packed && is_wanted() && !order.is_delivery(),
+            Self::OnHold => ToDo::AdvancePayment.applies_to(order),
+            Self::Withdrawals => ToDo::Withdrawal.applies_to(order),
+            Self::Closed => state.next().is_empty(),
+            Self::State(listed) => state == listed,
+            Self::ToDo(to_do) => to_do.applies_to(order),
+        }
+    }
+
+    /// The position of an order in this list: by its last step or event for a to-do, otherwise by its sale.
+    pub fn position(self, order: &Order) -> WorkPosition {
+        let since_ms = if matches!(self, Self::ToDo(_)) { last_activity_ms(order) } else { order.created_ms };
+        WorkPosition { since_ms, number: order.number }
+    }
+}
+
+/// A position in a list. It stays valid while other orders leave the list, and gives no access to its order.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct WorkPosition {
+    /// Since when the order waits, in Unix milliseconds.
+    pub since_ms: u64,
+    /// The order's number.
+    pub number: OrderNumber,
+}
+
+/// How the books of an order reach the customer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum HandoverFilter {
+    /// The customer collects them.
+    Collection,
+    /// They go to an address.
+    Delivery,
+    /// They were sold at the counter.
+    Counter,
+}
+
+impl HandoverFilter {
+    /// The value that selects this order.
+    pub fn from_order(order: &Order) -> Self {
+        if order.is_counter_sale() {
+            Self::Counter
+        } else if order.is_delivery() {
+            Self::Delivery
+        } else {
+            Self::Collection
+        }
+    }
+}
+
+/// Where the money of an order is.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum PaymentFilter {
+    /// The customer has paid, and nothing is open.
+    Paid,
+    /// The customer still has to pay.
+    Due,
+    /// The shop has to pay money back.
+    RefundDue,
+    /// The shop has paid money back, and nothing is open.
+    Refunded,
+}
+
+impl PaymentFilter {
+    /// The value that selects this order; `None` if it was cancelled before any payment.
+    pub fn from_order(order: &Order) -> Option<Self> {
+        // A till takes the money for an order without a customer.
+        let is_paid_at_till = order.terms.is_none() && order.fulfilment() == Fulfilment::Shipped;
+        if order.refund_due_cents() > 0 {
+            Some(Self::RefundDue)
+        } else if order.payment_due_cents() > 0 && !is_paid_at_till && !order.is_counter_sale() {
+            Some(Self::Due)
+        } else if order.refunded_cents() > 0 {
+            Some(Self::Refunded)
+        } else {
+            (order.fulfilment() != Fulfilment::Cancelled).then_some(Self::Paid)
+        }
+    }
+}
+
+/// A selection of orders. The default selects all.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct OrderFilter {
+    /// The list.
+    pub tab: Tab,
+    /// Only orders that were placed on these days.
+    pub period: Option<Period>,
+    /// Only orders with this handover.
+    pub handover: Option<HandoverFilter>,
+    /// Only orders whose payment is in this state.
+    pub payment: Option<PaymentFilter>,
+    /// Only orders that have a line with this book.
+    pub book: Option<ItemId>,
+}
+
+impl From<Tab> for OrderFilter {
+    fn from(tab: Tab) -> Self {
+        Self { tab, ..Self::default() }
+    }
+}
+
+/// A part of a list.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Page {
+    /// Its number, from 1.
+    pub number: u32,
+    /// Maximum orders of a page, up to [`Page::MAX_SIZE`].
+    pub size: u32,
+    /// The position after which the first page begins; `None` for the start of the list. Searches ignore it.
+    pub after: Option<WorkPosition>,
+}
+
+impl Page {
+    /// Maximum orders of any page.
+    pub const MAX_SIZE: u32 = 1_000;
+
+    /// The page with this number, from 1.
+    pub const fn new(number: u32, size: u32) -> Self {
+        Self { number, size, after: None }
+    }
+
+    /// The first `size` orders.
+    pub const fn first(size: u32) -> Self {
+        Self::new(1, size)
+    }
+
+    /// The number of orders to read.
+    pub fn limit(self) -> u64 {
+        self.size.min(Self::MAX_SIZE).into()
+    }
+
+    /// The number of orders on earlier pages.
+    pub fn offset(self) -> u64 {
+        u64::from(self.number.saturating_sub(1)) * self.limit()
+    }
+}
+
+/// The size of a list.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Count {
+    /// The number of its orders.
+    pub orders: u64,
+    /// Since when the first order of a work list waits, in Unix milliseconds.
+    pub oldest_ms: Option<u64>,
+}
+
+/// The sales of one day, without what was cancelled or returned since.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct DaySales {
+    /// The day, in the shop's time zone.
+    pub day: Date,
+    /// The number of orders that were placed.
+    pub orders: u64,
+    /// Their value with tax and delivery, in cents.
+    pub gross_cents: u64,
+}

@@ -1,0 +1,62 @@
+//! Computes the search terms of customers for the order replicas, which can't read their data.
+//!
+//! Each replica names the customers that it has no terms for. So new, corrected and older customers are indexed in the same way,
+//! also at a replica that was away, and no purchase waits for it.
+
+use super::Customers;
+use cluster::Member;
+use domain::customer::PersonalText;
+use order_rules::SealedCustomer;
+use order_rules::search::CustomerTerms;
+use public_api::customer::Customer;
+use std::sync::Arc;
+use std::time::Duration;
+
+/// Pause when all customers are indexed.
+const POLL_INTERVAL: Duration = Duration::from_secs(2);
+/// Maximum parts of customers that a search indexes before it begins.
+const MAX_PARTS: usize = 4;
+
+impl Customers {
+    /// Indexes customers as long as the frontend runs.
+    pub(crate) async fn keep_indexing(self: Arc<Self>) {
+        let mut has_more = false;
+        loop {
+            if !has_more {
+                tokio::time::sleep(POLL_INTERVAL).await;
+            }
+            has_more = false;
+            for member in self.orders.fleet().ready() {
+                has_more |= self.index_part(&member).await == Some(true);
+            }
+        }
+    }
+
+    /// Indexes the latest customers at the replica that is searched. Returns whether all are indexed.
+    pub(crate) async fn index_latest(&self) -> bool {
+        let Some(member) = self.orders.first_replica() else { return false };
+        for _ in 0..MAX_PARTS {
+            match self.index_part(&member).await {
+                Some(true) => (),
+                Some(false) => return true,
+                None => break,
+            }
+        }
+        false
+    }
+
+    async fn index_part(&self, member: &Member) -> Option<bool> {
+        self.orders.index_customers(member, |sealed| self.terms(sealed)).await
+    }
+
+    fn terms(&self, SealedCustomer { id, sealed }: &SealedCustomer) -> CustomerTerms {
+        let terms = self.open::<Customer>(*id, sealed).map(|customer| {
+            let others = [&customer.company, &customer.delivery_name, &customer.billing_name];
+            let names: Vec<&str> =
+                std::iter::once(&customer.name).chain(others.into_iter().flatten()).map(PersonalText::as_str).collect();
+            let phone = customer.phone.as_ref().map_or("", PersonalText::as_str);
+            self.search_key.customer_terms(&names, customer.email_text(), phone)
+        });
+        CustomerTerms { id: *id, terms: terms.unwrap_or_default() }
+    }
+}
