@@ -4,6 +4,7 @@ mod cache;
 mod carts;
 mod checkout;
 mod connections;
+mod desk;
 mod failover;
 mod latency;
 #[cfg(target_os = "linux")]
@@ -43,6 +44,8 @@ pub(crate) enum Name {
     Carts,
     /// Purchases of new guests through the cart, compared with direct purchases
     Checkout,
+    /// Today, lists and searches at the desk with 20,000 orders, compared with 2,000
+    Desk,
     /// A shop on three machines, compared with one on a single machine. Needs root, for network namespaces
     #[cfg(target_os = "linux")]
     Machines,
@@ -62,6 +65,7 @@ impl Name {
         Self::Failover,
         Self::Carts,
         Self::Checkout,
+        Self::Desk,
         #[cfg(target_os = "linux")]
         Self::Machines,
         Self::Million,
@@ -80,6 +84,7 @@ impl fmt::Display for Name {
             Self::Failover => "failover",
             Self::Carts => "carts",
             Self::Checkout => "checkout",
+            Self::Desk => "desk",
             #[cfg(target_os = "linux")]
             Self::Machines => "machines",
             Self::Million => "million",
@@ -100,6 +105,8 @@ pub(crate) struct Setting {
     pub(crate) missed: u64,
     /// Number of titles in a large shop.
     pub(crate) titles: u64,
+    /// Number of orders in a large shop.
+    pub(crate) orders: u32,
     /// The installed PostgreSQL, if there is one.
     pub(crate) postgres: Option<Install>,
 }
@@ -124,6 +131,7 @@ pub(crate) async fn measure(name: Name, setting: &Setting) -> Result<Vec<Figure>
         Name::Failover => failover::measure(setting).await,
         Name::Carts => carts::measure(setting).await,
         Name::Checkout => checkout::measure(setting).await,
+        Name::Desk => desk::measure(setting).await,
         #[cfg(target_os = "linux")]
         Name::Machines => machines::measure(setting).await,
         Name::Million => million::measure(setting).await,

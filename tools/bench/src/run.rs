@@ -19,6 +19,9 @@ const QUICK_MISSED: u64 = 2_000;
 /// Titles of a large shop, normally and with `--quick`.
 const TITLES: u64 = 1_000_000;
 const QUICK_TITLES: u64 = 5_000;
+/// Orders of a large shop, normally and with `--quick`.
+const ORDERS: u32 = 20_000;
+const QUICK_ORDERS: u32 = 2_000;
 
 /// Measures the requested parts. If one fails, the others are still measured.
 pub(crate) async fn run(options: Run) -> Result<(), BenchError> {
@@ -39,7 +42,8 @@ pub(crate) async fn run(options: Run) -> Result<(), BenchError> {
         eprintln!("PostgreSQL is not installed (Debian: apt-get install postgresql): its figures are skipped");
     }
     let (missed, titles) = if quick { (QUICK_MISSED, QUICK_TITLES) } else { (MISSED, TITLES) };
-    let setting = Setting { place, rounds, span: Duration::from_secs(seconds), missed, titles, postgres };
+    let orders = if quick { QUICK_ORDERS } else { ORDERS };
+    let setting = Setting { place, rounds, span: Duration::from_secs(seconds), missed, titles, orders, postgres };
     let mut failed = Vec::new();
     for name in parts {
         eprintln!("{name}:");
