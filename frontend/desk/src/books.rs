@@ -2,10 +2,16 @@
 //!
 //! Each form has a key that was created with the page. If the form is sent twice, its units are added or counted once.
 
+pub(crate) mod archive;
+pub(crate) mod fields;
+mod refusal;
+pub(crate) mod samples;
+
+pub(crate) use refusal::refusal;
+
 use crate::access::{form_session, redirect_to_sign_in, session};
 use crate::book_price::{format_price, parse_price, tax_class_name};
 use crate::page::{DeskFrame, Notice, Section, frame};
-use crate::rights::Rights;
 use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
@@ -15,6 +21,7 @@ use serde::Deserialize;
 use serve::input::{Form, parse_pairs};
 use shop::Shop;
 use shop::desk::OperatorSession;
+use shop::inventory::{HolderState, Holding};
 use shop::session::Seen;
 use text::Texts;
 use uuid::Uuid;
@@ -36,6 +43,9 @@ struct BookPage {
     id: ItemId,
     title: String,
     authors: String,
+    is_archived: bool,
+    /// The labels and values of its other fields.
+    details: Vec<(&'static str, String)>,
     price: String,
     tax_class: String,
     /// The content of the fields: the current price, such as `12.50`, or what a rejected form contained.
@@ -52,7 +62,10 @@ struct BookPage {
     cover: String,
     /// Whether the cover is an uploaded picture.
     has_cover: bool,
-    rights: Rights,
+    /// Each holder of copies, with their number and its state in words.
+    holdings: Vec<(String, String)>,
+    /// Whether a count may have to be forced, because a catalog does not answer.
+    may_force: bool,
     key: String,
     notice: Option<Notice>,
 }
@@ -145,6 +158,9 @@ fn done(texts: Texts, query: &BookQuery) -> Option<Notice> {
         "count" => return Some(count_notice(texts, query.counted?, query.ordered?)),
         "counted-before" => texts.desk_books().counted_before(),
         "difference" => texts.desk_books().stock_changed(),
+        "received-and-back" => texts.desk_books().received_and_back(),
+        "archive" => return Some(Notice::done(archive::Action::Archive.result(texts, 1))),
+        "bring-back" => return Some(Notice::done(archive::Action::BringBack.result(texts, 1))),
         "cover" => texts.desk_books().cover_set(),
         "no-cover" => texts.desk_books().cover_removed(),
         "saved" => texts.desk().saved(),
@@ -216,8 +232,8 @@ pub(super) async fn change(
     }
 }
 
-/// Shows the book after its new cover was rejected.
-pub(super) async fn refused(
+/// Shows the book after a form with its own address was rejected.
+pub(crate) async fn refused(
     shop: &Shop,
     request: &HttpRequest,
     session: &OperatorSession,
@@ -236,7 +252,8 @@ async fn show_again(
     typed: Option<Typed>,
 ) -> Result<HttpResponse, PageRefusal> {
     let (status, desk) = (status_of(&problem), DeskFrame::new(shop, session, Section::Books));
-    render(shop, request, status, id, desk, Some(Notice { text: problem.detail, refused: true }), typed).await
+    render(shop, request, status, id, desk, Some(Notice::refusal(refusal(visitor::texts(request), &problem))), typed)
+        .await
 }
 
 /// Makes a change. Returns its name and result for the address of the next page.
@@ -250,10 +267,14 @@ async fn apply(
 ) -> Result<String, Problem> {
     let inventory = &shop.inventory;
     let key = form.key.parse::<IdempotencyKey>();
-    let key = key.map_err(|_| Problem::missing("key", "The form has no key: open the book again."));
+    let key = key.map_err(|_| Problem::missing("key", texts.desk_books().no_form_key()));
     match change {
         Change::Price(price) => inventory.set_price(id, price, by).await.map(|_| "price".into()),
-        Change::Difference(units) => inventory.add_units(id, units, Some(&key?), by).await.map(|_| "difference".into()),
+        Change::Difference(units) => {
+            let book = inventory.add_units(id, units, Some(&key?), by).await?;
+            let is_back = units > 0 && book.is_archived() && inventory.bring_back(id, by).await?;
+            Ok(if is_back { "received-and-back" } else { "difference" }.into())
+        }
         Change::Count(counted) => {
             let count = BookCount { counted, expected: form.expected };
             match inventory.count_shelf(id, count, key?, form.force.is_some(), by).await? {
@@ -280,8 +301,8 @@ async fn render(
     typed: Option<Typed>,
 ) -> Result<HttpResponse, PageRefusal> {
     let seen = Seen::default();
-    let (found, rights, shelf) =
-        futures::join!(shop.browse.book(id, &seen), Rights::load(shop, id), shop.inventory.shelf_stock(id));
+    let (found, holdings, shelf) =
+        futures::join!(shop.browse.book(id, &seen), shop.inventory.holdings(id), shop.inventory.shelf_stock(id));
     let found = found.map_err(Problem::from)?;
     let state = found.value.state();
     let texts = visitor::texts(request);
@@ -294,7 +315,9 @@ async fn render(
             desk,
             id,
             title: state.title.value.clone(),
-            authors: state.authors.value.clone(),
+            authors: texts.authors(&state.authors.value),
+            is_archived: state.is_archived(),
+            details: fields::details(texts, state),
             cents,
             price_to_confirm: typed.as_ref().and_then(|typed| typed.price_to_confirm),
             price: texts.money(cents.into(), &shop.currency),
@@ -307,11 +330,23 @@ async fn render(
             shelf,
             cover: cover_href(&found.value),
             has_cover: state.cover.value.is_some(),
-            rights,
+            may_force: status == StatusCode::SERVICE_UNAVAILABLE
+                || holdings.iter().any(|holding| holding.state == HolderState::Down),
+            holdings: holdings.into_iter().map(|holding| describe_holding(texts, holding)).collect(),
             key: typed.and_then(|typed| typed.key).unwrap_or_else(|| Uuid::new_v4().to_string()),
             notice,
         },
     ))
+}
+
+fn describe_holding(texts: Texts, Holding { holder, units, state }: Holding) -> (String, String) {
+    let units = units.map_or_else(|| "?".to_owned(), |units| texts.number(units));
+    let words = match state {
+        HolderState::Up => units,
+        HolderState::Down => format!("{units} ({})", texts.desk_books().holder_down()),
+        HolderState::Stranded => format!("{units} ({})", texts.desk_books().holder_stranded()),
+    };
+    (holder, words)
 }
 
 #[cfg(test)]

@@ -1,26 +1,29 @@
 //! `/desk/changes`: the record of changes, latest first, of the whole shop or of one book; also as a CSV file.
 
+mod row;
+
 use crate::access::{redirect_to_sign_in, session};
-use crate::page::{DeskFrame, Section};
-use crate::{csv, settings};
+use crate::csv;
+use crate::page::{DeskFrame, Notice, Section, frame};
 use actix_web::http::StatusCode;
 use actix_web::web::{Bytes, Data};
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
-use domain::calendar::Zone;
 use domain::change::{Change, ChangePlace, Changed};
 use domain::{ChangeKind, ItemId, OrderNumber, Problem};
 use futures::stream;
+use row::Row;
 use serde::Deserialize;
 use serve::input::parse_pairs;
 use shop::Shop;
 use shop::settings::SettingChange;
 use std::io;
-use text::ENGLISH;
-use text::formats::{Moment, money};
+use text::Texts;
+use text::formats::Moment;
 use web::cursor::ChangeCursor;
 use web::failure::PageRefusal;
-use web::page::{Frame, private_page, unnamed};
+use web::page::{Frame, private_page};
+use web::visitor;
 
 /// Changes per page.
 const PAGE: usize = 50;
@@ -38,7 +41,7 @@ struct ChangesPage {
     /// The id of a book, as it was typed.
     book: String,
     /// The error if that is not an id.
-    notice: Option<&'static str>,
+    notice: Option<Notice>,
     changes: Vec<Row>,
     /// The text if there are no changes.
     nothing: &'static str,
@@ -49,35 +52,6 @@ struct ChangesPage {
     next: Option<String>,
     /// The address of the file.
     export: String,
-}
-
-/// A change, as the page shows it.
-struct Row {
-    when: Moment,
-    who: String,
-    book: Option<ItemId>,
-    title: String,
-    way: &'static str,
-    lines: Vec<Line>,
-}
-
-/// A former and a new value.
-#[derive(Clone, Debug, PartialEq, Eq)]
-struct Line {
-    /// `price`; empty if the value needs no label.
-    field: String,
-    was: Option<String>,
-    now: String,
-}
-
-impl Line {
-    fn new(field: &str, was: impl Into<Option<String>>, now: String) -> Self {
-        Self { field: field.to_owned(), was: was.into(), now }
-    }
-
-    fn without_label(text: String) -> Self {
-        Self::new("", None, text)
-    }
 }
 
 #[derive(Deserialize)]
@@ -93,10 +67,12 @@ impl ChangeLogQuery {
     }
 
     /// Returns the id of the chosen book, if any.
-    fn item(&self) -> Result<Option<ItemId>, Problem> {
+    fn item(&self, texts: Texts) -> Result<Option<ItemId>, Problem> {
         match self.book.trim() {
             "" => Ok(None),
-            number => number.parse().map(Some).map_err(|_| Problem::invalid("book", NO_NUMBER)),
+            number => {
+                number.parse().map(Some).map_err(|_| Problem::invalid("book", texts.desk_changes().invalid_number()))
+            }
         }
     }
 
@@ -106,28 +82,27 @@ impl ChangeLogQuery {
     }
 }
 
-/// The error for a text that is not the id of a book.
-const NO_NUMBER: &str = "A book's number is a whole number, such as 48.";
-
 pub(super) async fn list(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
     let Some(session) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
     let query = ChangeLogQuery::read(&request)?;
     let desk = DeskFrame::new(&shop, &session, Section::Books);
-    let (Ok(item), before) = (query.item(), query.before()?) else {
-        let page = ChangesPage { notice: Some(NO_NUMBER), ..page(desk, query.book, None) };
+    let texts = visitor::texts(&request);
+    let (Ok(item), before) = (query.item(texts), query.before()?) else {
+        let notice = Some(Notice::refusal(texts.desk_changes().invalid_number()));
+        let page = ChangesPage { notice, ..page(&request, desk, query.book, None) };
         return Ok(private_page(StatusCode::UNPROCESSABLE_ENTITY, &page));
     };
     let mut changes = shop.changes.list(item, before, PAGE + 1).await?;
     let more = changes.len() > PAGE;
     changes.truncate(PAGE);
     let last = changes.last().filter(|_| more).map(|last| ChangeCursor(last.place));
-    let empty = page(desk, query.book, item);
+    let empty = page(&request, desk, query.book, item);
     let page = ChangesPage {
         next: last.map(|last| format!("/desk/changes?book={}&cursor={last}", number(item))),
         later: before.is_some(),
         changes: changes
             .into_iter()
-            .map(|change| words(change, &shop.currency, shop.settings.current().zone()))
+            .map(|change| Row::from_change(change, texts, &shop.currency, shop.settings.current().zone()))
             .collect(),
         ..empty
     };
@@ -135,13 +110,14 @@ pub(super) async fn list(shop: Data<Shop>, request: HttpRequest) -> Result<HttpR
 }
 
 /// Returns the page without any changes.
-fn page(desk: DeskFrame, book: String, item: Option<ItemId>) -> ChangesPage {
+fn page(request: &HttpRequest, desk: DeskFrame, book: String, item: Option<ItemId>) -> ChangesPage {
+    let texts = visitor::texts(request).desk_changes();
     let (heading, nothing) = match item {
-        Some(item) => (format!("Changes of book {item}"), "No changes of this book are recorded."),
-        None => ("Changes".to_owned(), "No changes are recorded."),
+        Some(item) => (texts.of_book(item), texts.none_of_book()),
+        None => (texts.title().to_owned(), texts.none()),
     };
     ChangesPage {
-        frame: Frame::new(format!("{heading} · Desk · Bookend")).unlisted(),
+        frame: frame(request, &heading),
         desk,
         heading,
         book,
@@ -159,65 +135,15 @@ fn number(item: Option<ItemId>) -> String {
     item.map(|item| item.to_string()).unwrap_or_default()
 }
 
-fn words(change: Change, currency: &str, zone: &Zone) -> Row {
-    let price = |price: domain::Money| money(price.cents().into(), currency);
-    let lines = match change.what {
-        Changed::Units { was, now } => vec![Line::new("units", was.to_string(), now.to_string())],
-        Changed::Price { was, now } => vec![Line::new("price", price(was), price(now))],
-        Changed::Added { .. } => vec![Line::without_label("A new book.".to_owned())],
-        Changed::Fields(fields) => {
-            let was = |was: String| Some(was).filter(|was| !was.is_empty());
-            fields.into_iter().map(|one| Line::new(&one.field, was(one.was), one.now)).collect()
-        }
-        Changed::Order { number, to } => vec![Line::without_label(format!(
-            "Order {} is {to}.",
-            number.map_or_else(|| order(None), OrderNumber::short)
-        ))],
-        Changed::Retired { replica, end } => {
-            vec![Line::without_label(format!("{replica}; its journal ends at entry {end}."))]
-        }
-        Changed::Note(text) => {
-            vec![SettingChange::from_note(&text).map_or_else(|| Line::without_label(text), setting_line)]
-        }
-    };
-    let title = match change.item {
-        Some(item) if change.title.is_empty() => unnamed(item),
-        _ => change.title,
-    };
-    Row {
-        when: ENGLISH.moment(change.place.at_ms, zone),
-        who: change.cause.by.to_string(),
-        book: change.item,
-        title,
-        way: way(change.cause.way),
-        lines,
-    }
-}
-
-fn setting_line(SettingChange { setting, was, now }: SettingChange) -> Line {
-    let text = |text: String| if text.is_empty() { "(empty)".to_owned() } else { text };
-    Line::new(&format!("Setting: {}", settings::field(ENGLISH, setting).label), text(was), text(now))
-}
-
 /// Formats the number of an order, which may be unknown.
 fn order(number: Option<OrderNumber>) -> String {
     number.map_or_else(|| "that is not known here".to_owned(), |number| number.to_string())
 }
 
-/// Describes how a change was made; empty for an ordinary change.
-fn way(way: ChangeKind) -> &'static str {
-    match way {
-        ChangeKind::Edit | ChangeKind::Samples | ChangeKind::Order | ChangeKind::Other => "",
-        ChangeKind::StockTake => "Counted",
-        ChangeKind::Import => "Import",
-        ChangeKind::Retirement => "Retired",
-    }
-}
-
 /// Returns the file with all changes, or with those of one book, latest first.
 pub(super) async fn csv(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
     let Some(_) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
-    let item = ChangeLogQuery::read(&request)?.item()?;
+    let item = ChangeLogQuery::read(&request)?.item(visitor::texts(&request))?;
     // The first part is loaded before the response starts, so that an error is shown as a page.
     let first = shop.changes.list(item, None, EXPORT_BATCH).await?;
     let name = item.map_or_else(|| "changes.csv".to_owned(), |item| format!("changes-{item}.csv"));
@@ -284,9 +210,8 @@ fn machine_way(way: ChangeKind) -> &'static str {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use domain::calendar::Zone;
+    use domain::Cause;
     use domain::change::FieldChange;
-    use domain::{Cause, Money};
 
     fn change(what: Changed) -> Change {
         let actor = "000102030405060708090a0b0c0d0e0f".parse().expect("an actor");
@@ -301,21 +226,11 @@ mod tests {
     }
 
     #[test]
-    fn a_change_of_several_fields_has_a_line_for_each_and_a_row_for_each() {
+    fn a_change_of_several_fields_has_a_row_for_each() {
         let field = |field: &str, was: &str| FieldChange { field: field.into(), was: was.into(), now: "new".into() };
         let change = change(Changed::Fields(vec![field("title", "old"), field("authors", "")]));
         let text = rows(&change);
         let begins = "2025-11-21T03:32:09Z,Ann,edit,1,\"Emma, a novel\"";
         assert_eq!(text, format!("{begins},title,old,new,catalogA,7\r\n{begins},authors,,new,catalogA,7\r\n"));
-        let row = words(change, "€", &Zone::UTC);
-        let expected = [Line::new("title", "old".to_owned(), "new".into()), Line::new("authors", None, "new".into())];
-        assert_eq!(row.lines, expected);
-    }
-
-    #[test]
-    fn a_price_change_shows_both_prices_with_their_currency() {
-        let cents = |cents| Money::from_cents(cents).expect("small");
-        let row = words(change(Changed::Price { was: cents(1000), now: cents(1250) }), "€", &Zone::UTC);
-        assert_eq!(row.lines, [Line::new("price", "€10.00".to_owned(), "€12.50".into())]);
     }
 }

@@ -10,8 +10,10 @@ use actix_web::{HttpRequest, HttpResponse};
 use domain::{Cover, Problem, ProblemKind};
 use futures::StreamExt as _;
 use shop::Shop;
+use text::Texts;
 use web::failure::PageRefusal;
 use web::page::{parse_book_id, see_other};
+use web::visitor;
 
 /// Maximum size of a field other than the picture, in bytes.
 const MAX_FIELD_BYTES: usize = 512;
@@ -32,17 +34,18 @@ pub(super) async fn change(
     form: Multipart,
 ) -> Result<HttpResponse, PageRefusal> {
     let item = parse_book_id(&id)?;
-    let back = |problem: Problem| PageRefusal::from(problem).with_way_back(format!("/desk/books/{item}"));
-    if session(&shop, &request).is_none() {
-        // Without a session, the server does not read the body.
-        form_session(&shop, &request, "")?;
-    }
-    let CoverForm { token, remove, picture } = read(form).await.map_err(back)?;
+    let texts = visitor::texts(&request);
+    // Without a session, the server does not read the body.
+    let reader = session(&shop, &request).map_or_else(|| form_session(&shop, &request, ""), Ok)?;
+    let CoverForm { token, remove, picture } = match read(form, texts).await {
+        Ok(form) => form,
+        Err(problem) => return refused(&shop, &request, &reader, item, problem).await,
+    };
     let session = form_session(&shop, &request, &token)?;
     let changed = match (remove, picture.is_empty()) {
         (true, _) => shop.inventory.remove_cover(item, session.who()).await,
         (false, false) => shop.inventory.set_cover(item, picture.into(), session.who()).await,
-        (false, true) => Err(Problem::missing("cover", "Choose a picture first: PNG, JPEG or WebP.")),
+        (false, true) => Err(Problem::missing("cover", texts.desk_books().choose_cover())),
     };
     match changed {
         Ok(_) => {
@@ -54,17 +57,17 @@ pub(super) async fn change(
 }
 
 /// Reads the form part by part. Stops at the first part that is too large.
-async fn read(mut form: Multipart) -> Result<CoverForm, Problem> {
+async fn read(mut form: Multipart, texts: Texts) -> Result<CoverForm, Problem> {
     let mut fields = CoverForm::default();
     while let Some(part) = form.next().await {
-        let mut part = part.map_err(|error| unreadable(&error))?;
+        let mut part = part.map_err(|error| unreadable(texts, &error))?;
         let name = part.name().unwrap_or_default().to_owned();
         let most = if name == "cover" { Cover::MAX_BYTES } else { MAX_FIELD_BYTES };
         let mut bytes = Vec::new();
         while let Some(piece) = part.next().await {
-            let piece = piece.map_err(|error| unreadable(&error))?;
+            let piece = piece.map_err(|error| unreadable(texts, &error))?;
             if bytes.len() + piece.len() > most {
-                let detail = format!("A cover has at most {} KiB.", Cover::MAX_BYTES >> 10);
+                let detail = texts.desk_books().cover_too_large(Cover::MAX_BYTES >> 10);
                 return Err(Problem { status: 413, ..Problem::invalid(&name, detail) });
             }
             bytes.extend_from_slice(&piece);
@@ -73,14 +76,13 @@ async fn read(mut form: Multipart) -> Result<CoverForm, Problem> {
             "cover" => fields.picture = bytes,
             "token" => fields.token = String::from_utf8(bytes).unwrap_or_default(),
             "remove" => fields.remove = true,
-            _ => return Err(Problem::invalid("cover", "The form has an unknown field.")),
+            _ => return Err(Problem::invalid("cover", texts.desk_books().unreadable_form())),
         }
     }
     Ok(fields)
 }
 
-fn unreadable(error: &actix_multipart::MultipartError) -> Problem {
+fn unreadable(texts: Texts, error: &actix_multipart::MultipartError) -> Problem {
     tracing::debug!(%error, "a form with a file could not be read");
-    let detail = "The form could not be read: send it as multipart/form-data, with the picture as cover.";
-    Problem::definite(400, ProblemKind::Unreadable, detail)
+    Problem::definite(400, ProblemKind::Unreadable, texts.desk_books().unreadable_form())
 }

@@ -7,6 +7,7 @@ use askama::Template;
 use domain::ItemId;
 use shop::Shop;
 use shop::inventory::{HolderState, Holding};
+use text::Texts;
 
 /// Width of the drawing, in SVG units.
 const WIDTH: u32 = 720;
@@ -49,15 +50,15 @@ struct Holder {
     style: &'static str,
 }
 
-impl From<Holding> for Holder {
-    fn from(Holding { holder, units, state }: Holding) -> Self {
-        let may_sell =
-            units.map_or_else(|| "holds an unknown number".into(), |units| format!("may sell {units} alone"));
+impl Holder {
+    fn from_holding(texts: Texts, Holding { holder, units, state }: Holding) -> Self {
+        let texts = texts.desk_books();
+        let may_sell = units.map_or_else(|| texts.holds_unknown().into(), |units| texts.may_sell(units));
         let units = units.unwrap_or(0);
         let (says, style) = match state {
             HolderState::Up => (may_sell, "up"),
-            HolderState::Down => (format!("{may_sell}, and does not answer"), "down"),
-            HolderState::Stranded => (format!("{units} that no catalog can sell"), "unknown"),
+            HolderState::Down => (format!("{may_sell}, {}", texts.holder_down()), "down"),
+            HolderState::Stranded => (texts.stranded(units), "unknown"),
         };
         Self { name: holder, units, says, style }
     }
@@ -65,8 +66,9 @@ impl From<Holding> for Holder {
 
 impl Rights {
     /// Returns what each catalog holds of this book, and the copies that no catalog can sell.
-    pub(super) async fn load(shop: &Shop, item: ItemId) -> Self {
-        Self::drawn(shop.inventory.holdings(item).await.into_iter().map(Holder::from).collect())
+    pub(super) async fn load(shop: &Shop, texts: Texts, item: ItemId) -> Self {
+        let holdings = shop.inventory.holdings(item).await;
+        Self::drawn(holdings.into_iter().map(|holding| Holder::from_holding(texts, holding)).collect())
     }
 
     fn drawn(holders: Vec<Holder>) -> Self {

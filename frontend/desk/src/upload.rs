@@ -11,7 +11,9 @@ use shop::Shop;
 use shop::desk::OperatorSession;
 use shop::imports::Sending;
 use std::time::Duration;
+use text::Texts;
 use uuid::Uuid;
+use web::visitor;
 use wire::import::{ImportOptions, MAX_BYTES};
 
 /// Maximum time until a file has arrived: 256 MiB over a slow connection.
@@ -38,50 +40,49 @@ pub(super) async fn receive(
     mut form: Multipart,
     options: &mut ImportOptions,
 ) -> Result<ImportLocation, Problem> {
+    let texts = visitor::texts(request);
     let announced = request.headers().get(CONTENT_LENGTH).and_then(|length| length.to_str().ok()?.parse::<u64>().ok());
     if announced.is_some_and(|bytes| bytes > MAX_BYTES + MAX_FORM_OVERHEAD) {
-        return Err(too_large());
+        return Err(Problem::definite(413, ProblemKind::TooLarge, texts.desk_imports().too_large(MAX_BYTES >> 20)));
     }
     serve::arrives_within(request, MAX_UPLOAD_TIME);
     let mut let_in = false;
     for _ in 0..MAX_FIELDS {
-        let Some(field) = form.try_next().await.map_err(unreadable)? else { break };
+        let Some(field) = form.try_next().await.map_err(|error| unreadable(texts, &error))? else { break };
         match field.name().unwrap_or_default() {
             "token" => {
-                let_in = shop.desk.gate.is_form_token(session, text(field).await?.trim());
+                let_in = shop.desk.gate.is_form_token(session, text(texts, field).await?.trim());
             }
-            "map" => options.map = text(field).await?,
-            "currency" => text(field).await?.trim().clone_into(&mut options.currency),
-            "encoding" => text(field).await?.trim().clone_into(&mut options.encoding),
-            "what" => options.check_only = text(field).await? != "import",
-            "price" => text(field).await?.trim().clone_into(&mut options.price),
-            "is_count" => options.is_count = !text(field).await?.is_empty(),
-            "skip_bad" => options.skip_bad = !text(field).await?.is_empty(),
+            "map" => options.map = text(texts, field).await?,
+            "currency" => text(texts, field).await?.trim().clone_into(&mut options.currency),
+            "encoding" => text(texts, field).await?.trim().clone_into(&mut options.encoding),
+            "what" => options.check_only = text(texts, field).await? != "import",
+            "price" => text(texts, field).await?.trim().clone_into(&mut options.price),
+            "is_count" => options.is_count = !text(texts, field).await?.is_empty(),
+            "skip_bad" => options.skip_bad = !text(texts, field).await?.is_empty(),
             "file" if !let_in => {
-                let message =
-                    "This form does not belong to your session, so nothing was imported. Send the file again.";
-                return Err(Problem::definite(403, ProblemKind::WrongToken, message));
+                return Err(Problem::definite(403, ProblemKind::WrongToken, texts.desk_imports().other_session()));
             }
             "file" => {
                 options.name = named(&field);
-                return send(shop, options, field).await;
+                return send(shop, texts, options, field).await;
             }
             other => {
                 let other: String = other.chars().take(40).collect();
-                return Err(Problem::invalid(&other, format!("{other} is no field of this form.")));
+                return Err(Problem::invalid(&other, texts.desk_imports().invalid_field(&other)));
             }
         }
     }
-    Err(Problem::missing("file", "Choose a file."))
+    Err(Problem::missing("file", texts.desk_imports().choose_file()))
 }
 
-async fn send(shop: &Shop, options: &ImportOptions, mut file: Field) -> Result<ImportLocation, Problem> {
-    let first = file.try_next().await.map_err(unreadable)?;
+async fn send(shop: &Shop, texts: Texts, options: &ImportOptions, mut file: Field) -> Result<ImportLocation, Problem> {
+    let first = file.try_next().await.map_err(|error| unreadable(texts, &error))?;
     let Some(first) = first.filter(|first| !first.is_empty()) else {
-        return Err(Problem::missing("file", "Choose a file that is not empty."));
+        return Err(Problem::missing("file", texts.desk_imports().choose_file()));
     };
     let mut sending = shop.imports.begin_upload(options).await?;
-    if let Err(problem) = send_all(&mut sending, &first, file).await {
+    if let Err(problem) = send_all(&mut sending, texts, &first, file).await {
         sending.give_up().await;
         return Err(problem);
     }
@@ -89,9 +90,9 @@ async fn send(shop: &Shop, options: &ImportOptions, mut file: Field) -> Result<I
     Ok((catalog.to_owned(), id))
 }
 
-async fn send_all(sending: &mut Sending<'_>, first: &[u8], mut file: Field) -> Result<(), Problem> {
+async fn send_all(sending: &mut Sending<'_>, texts: Texts, first: &[u8], mut file: Field) -> Result<(), Problem> {
     sending.send(first).await?;
-    while let Some(bytes) = file.try_next().await.map_err(unreadable)? {
+    while let Some(bytes) = file.try_next().await.map_err(|error| unreadable(texts, &error))? {
         sending.send(&bytes).await?;
     }
     sending.end().await
@@ -104,32 +105,21 @@ fn named(file: &Field) -> String {
     name.chars().filter(|letter| !letter.is_control()).take(100).collect()
 }
 
-async fn text(field: Field) -> Result<String, Problem> {
+async fn text(texts: Texts, field: Field) -> Result<String, Problem> {
     let mut field = field;
     let name = field.name().unwrap_or_default().to_owned();
     let bytes = field.bytes(MAX_FIELD_BYTES).await;
-    let long = |_| Problem::invalid(&name, format!("{name} has at most {MAX_FIELD_BYTES} bytes."));
-    let bytes = bytes.map_err(long)?.map_err(unreadable)?;
-    String::from_utf8(bytes.to_vec()).map_err(|_| Problem::invalid(&name, format!("{name} is not UTF-8.")))
+    let invalid = || Problem::invalid(&name, texts.desk_imports().invalid_field(&name));
+    let bytes = bytes.map_err(|_| invalid())?.map_err(|error| unreadable(texts, &error))?;
+    String::from_utf8(bytes.to_vec()).map_err(|_| invalid())
 }
 
-fn too_large() -> Problem {
-    let mib = MAX_BYTES >> 20;
-    let message = format!(
-        "A file has at most {mib} MiB here. Send it in parts, or use `bookend catalog import`, which takes any size."
-    );
-    Problem::definite(413, ProblemKind::TooLarge, message)
-}
-
-#[expect(clippy::needless_pass_by_value, reason = "it is what a stream fails with")]
-fn unreadable(error: MultipartError) -> Problem {
-    match &error {
+fn unreadable(texts: Texts, error: &MultipartError) -> Problem {
+    match error {
         MultipartError::ContentTypeMissing | MultipartError::ContentTypeIncompatible => {
-            Problem::definite(415, ProblemKind::WrongMediaType, "The form must be sent as multipart/form-data.")
+            Problem::definite(415, ProblemKind::WrongMediaType, texts.desk_books().unreadable_form())
         }
-        error => {
-            let message = format!("The upload was incomplete, and nothing was imported: {error}.");
-            Problem::definite(400, ProblemKind::BrokenForm, message)
-        }
+        error => Problem::definite(400, ProblemKind::BrokenForm, texts.desk_imports().incomplete_upload())
+            .because(error.to_string()),
     }
 }

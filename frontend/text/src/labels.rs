@@ -1,4 +1,6 @@
-//! Chooses the texts that name orders, books and addresses.
+//! Chooses the texts that name orders, books and addresses, and those for the messages of catalogs.
+
+mod catalog_messages;
 
 use crate::names::LANGUAGES;
 use crate::{Language, Texts, countries};

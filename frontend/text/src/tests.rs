@@ -22,7 +22,7 @@ impl Form {
 }
 
 /// Returns the files with this extension below a directory of the repository.
-fn files(directory: impl AsRef<Path>, extension: &str) -> Vec<PathBuf> {
+pub(crate) fn files(directory: impl AsRef<Path>, extension: &str) -> Vec<PathBuf> {
     let directory = Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/../..")).join(directory);
     let mut found = Vec::new();
     for entry in fs::read_dir(directory).expect("a directory") {
@@ -36,7 +36,7 @@ fn files(directory: impl AsRef<Path>, extension: &str) -> Vec<PathBuf> {
     found
 }
 
-fn read(path: impl AsRef<Path>) -> String {
+pub(crate) fn read(path: impl AsRef<Path>) -> String {
     fs::read_to_string(path).expect("a file can be read")
 }
 

@@ -25,7 +25,7 @@ async fn a_picture_that_is_handed_in_at_the_desk_is_the_cover_on_the_page_of_its
     assert_eq!(browser.runs(shown, &[]).await, serde_json::json!([true, 512]));
     assert_eq!(browser.errors().await, Vec::<String>::new());
     browser.opens(&format!("{}/desk/books/1", shop.url("frontend"))).await;
-    browser.clicks("form[enctype] .quiet").await;
+    browser.clicks("form[enctype] [name=remove]").await;
     browser.says(".notice", "The cover was removed; a generated one replaces it.").await;
     browser.opens(&format!("{}/books/1", shop.url("frontend"))).await;
     let drawn = "return document.querySelector('.stand img').src.includes('.svg')";

@@ -29,9 +29,10 @@ async fn a_file_is_sent_and_its_page_says_by_itself_that_it_is_in_or_what_is_wro
             (&good, "import", "Imported 3,000 books"),
         ] {
             browser.opens(&imports).await;
+            browser.clicks("#upload summary").await;
             browser.clicks(&format!("input[value={what}]")).await;
             browser.chooses("input[type=file]", file).await;
-            browser.clicks("main .change button").await;
+            browser.clicks("#upload .primary").await;
             browser.says("#picture p", expected).await;
             browser.keeps_picture(&format!("desk-import-{what}-{}", way.name())).await;
             paths.insert(browser.address().await.replace(&shop.url("frontend"), ""));

@@ -1,95 +1,96 @@
 //! The texts about an import: its state, and what was left out.
 
-use text::ENGLISH;
-use text::formats::counted;
-use wire::import::{Deletions, MAX_BAD, Phase, Status};
+use text::Texts;
+use wire::import::{MAX_BAD, Phase, Status};
 
-/// Returns the name of the file.
-pub(super) fn file_name(status: &Status) -> String {
-    if status.options.name.is_empty() { "A file without a name".to_owned() } else { status.options.name.clone() }
+/// A list of books or rows that need a look.
+#[derive(Debug, PartialEq, Eq)]
+pub(super) struct Findings {
+    pub(super) heading: &'static str,
+    pub(super) summary: String,
+    pub(super) entries: Vec<String>,
 }
 
-pub(super) fn state(status: &Status) -> String {
-    let check_only = status.options.check_only;
+/// Returns the name of the file.
+pub(super) fn file_name(texts: Texts, status: &Status) -> String {
+    match status.options.name.as_str() {
+        _ if status.options.is_typed => texts.desk_imports().typed_book(),
+        "" => texts.desk_imports().nameless(),
+        name => name,
+    }
+    .to_owned()
+}
+
+pub(super) fn state(texts: Texts, status: &Status) -> String {
+    let (words, check_only) = (texts.desk_imports(), status.options.check_only);
+    let books = |number| words.books().format(number);
     match &status.phase {
-        Phase::Arriving => format!("Arriving: {} KiB so far", status.bytes >> 10),
-        Phase::Columns => "Choose the columns of this file".to_owned(),
-        Phase::Waiting => "Waiting until another import is done".to_owned(),
-        Phase::Checking => format!("Checking: {} so far", counted(status.good + status.bad, "row", "rows")),
-        Phase::Importing => {
-            format!("Importing: {} of {}", ENGLISH.number(status.done), counted(status.good, "book", "books"))
-        }
-        Phase::Done if check_only && (status.good, status.bad) == (1, 0) => {
-            "Checked: the row is good, and nothing was imported".to_owned()
-        }
-        Phase::Done if check_only && status.bad == 0 => {
-            format!("Checked: all {} are good, and nothing was imported", counted(status.good, "row", "rows"))
-        }
-        Phase::Done if check_only => {
-            let (good, bad) =
-                (counted(status.good, "good row", "good rows"), counted(status.bad, "bad one", "bad ones"));
-            format!("Checked: {good} and {bad}; nothing was imported")
-        }
-        Phase::Done => format!("Imported {}", counted(status.done, "book", "books")),
-        Phase::Cancelled if status.done > 0 => {
-            format!("Cancelled after {}: they stay", counted(status.done, "book", "books"))
-        }
-        Phase::Cancelled => "Cancelled: nothing was imported".to_owned(),
-        Phase::Stopped(reason) => reason.clone(),
+        Phase::Arriving => words.arriving(texts.number(status.bytes >> 10)),
+        Phase::Columns => words.choose_columns().into(),
+        Phase::Waiting => words.waiting().into(),
+        Phase::Checking => words.checking(words.rows().format(status.good + status.bad)),
+        Phase::Importing => words.importing(texts.number(status.done), texts.number(status.good)),
+        Phase::Done if check_only && status.bad == 0 => words.all_good().format(status.good),
+        Phase::Done if check_only => words.checked(words.good().format(status.good), words.bad().format(status.bad)),
+        Phase::Done => words.imported(books(status.done)),
+        Phase::Cancelled if status.done > 0 => words.cancelled_after(books(status.done)),
+        Phase::Cancelled => words.cancelled().into(),
+        Phase::Stopped(reason) => texts.catalog_message(reason),
     }
 }
 
 /// Describes the bad rows that are not shown; empty if all are shown.
-pub(super) fn more(bad: u64, shown: u64) -> String {
+pub(super) fn more(texts: Texts, bad: u64, shown: u64) -> String {
     let most = MAX_BAD as u64;
     if bad > most {
-        return format!("The file has the first {} of {} bad rows.", ENGLISH.number(most), ENGLISH.number(bad));
+        return texts.desk_imports().file_has_first(texts.number(most), texts.number(bad));
     }
     if bad > shown {
-        return format!("These are the first {shown} of {}; the file has all.", ENGLISH.number(bad));
+        return texts.desk_imports().file_has_all(shown, texts.number(bad));
     }
     String::new()
 }
 
-/// Describes the books that could not be counted.
-pub(super) fn uncounted(status: &Status) -> String {
-    let (books, first) = (counted(status.uncounted, "book", "books"), first(&status.not_counted, status.uncounted));
-    format!("{books} could not be counted: count them, or import the file again.{first}")
+/// Returns the sentences about archived books, about stock that stays, and about the file as a whole.
+pub(super) fn remarks(texts: Texts, status: &Status) -> Vec<String> {
+    let words = texts.desk_imports();
+    let archived = status.preview.as_ref().map_or(status.archived, |preview| preview.archived);
+    let counted = [
+        (words.come_back(), archived.brought_back),
+        (words.stay_archived(), archived.still_archived),
+        (words.not_recounted(), status.not_recounted),
+    ];
+    let counted = counted.into_iter().filter(|(_, books)| *books > 0).map(|(text, books)| text.format(books));
+    counted.chain(status.notes.iter().map(|note| texts.catalog_message(note))).collect()
 }
 
-/// Describes the fields that were left out or shortened.
-pub(super) fn odd(status: &Status) -> String {
-    let fields = counted(status.odd, "field was", "fields were");
-    format!("{fields} left out or shortened; the books are still valid.{}", first(&status.left_out, status.odd))
-}
-
-/// Describes the rows that brought no book, and the books that were not counted.
-pub(super) fn skipped(status: &Status) -> String {
-    let rows = counted(status.skipped, "row", "rows");
-    let mut text = match status.skipped {
-        0 => String::new(),
-        skipped => format!("{rows} brought no book.{}", first(&status.skipped_rows, skipped)),
+/// Returns the lists that have entries.
+pub(super) fn findings(texts: Texts, status: &Status) -> Vec<Findings> {
+    let words = texts.desk_imports();
+    let books = |number| words.books().format(number);
+    let preview = status.preview.clone().unwrap_or_default();
+    let deleted = if status.preview.is_some() { &preview.deletions } else { &status.deletions };
+    let lists = [
+        (words.retitled(), preview.retitled, books(preview.retitled) + ".", &preview.titles),
+        (words.deleted(), deleted.number, words.deleted_hint(books(deleted.number)), &deleted.first),
+        (words.uncounted(), status.uncounted, words.uncounted_hint(books(status.uncounted)), &status.not_counted),
+        (
+            words.skipped(),
+            status.skipped,
+            words.skipped_hint(words.rows().format(status.skipped)),
+            &status.skipped_rows,
+        ),
+        (words.left_out(), status.odd, words.left_out_hint().format(status.odd), &status.left_out),
+    ];
+    let describe = |(heading, number, summary, entries): (&'static str, u64, String, &Vec<String>)| Findings {
+        heading,
+        summary: match entries.len() as u64 {
+            shown if shown < number => format!("{summary} {}", words.first_of(shown)),
+            _ => summary,
+        },
+        entries: entries.iter().map(|entry| texts.catalog_message(entry)).collect(),
     };
-    if status.not_recounted > 0 {
-        let books = counted(status.not_recounted, "book has", "books have");
-        let keeps =
-            "other copies in this file and in the shop. Nothing was changed: the file is not marked as a stock count.";
-        text = format!("{books} {keeps} {text}");
-    }
-    text.trim_end().to_owned()
-}
-
-/// Describes the books whose records the supplier has deleted.
-pub(super) fn deletions(deletions: &Deletions) -> String {
-    let books = counted(deletions.number, "book", "books");
-    let first = first(&deletions.first, deletions.number);
-    format!("The supplier has deleted {books} of this shop. Your own copies stay for sale.{first}")
-}
-
-/// Says how many entries of a list are shown; empty if all are.
-fn first(listed: &[String], all: u64) -> String {
-    let listed = listed.len() as u64;
-    if all > listed { format!(" These are the first {listed}:") } else { String::new() }
+    lists.into_iter().filter(|(_, number, ..)| *number > 0).map(describe).collect()
 }
 
 pub(super) fn percent(status: &Status) -> Option<u64> {
@@ -103,6 +104,7 @@ pub(super) fn percent(status: &Status) -> Option<u64> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use text::ENGLISH;
 
     fn status(phase: Phase) -> Status {
         let text = r#"{"id":"00000000-0000-4000-8000-000000000001","wanted":{"name":"","by":"Ann","map":"","currency":"",
@@ -117,30 +119,27 @@ mod tests {
             (Phase::Arriving, "Arriving: 2 KiB so far", None),
             (Phase::Waiting, "Waiting until another import is done", None),
             (Phase::Checking, "Checking: 8 rows so far", Some(50)),
-            (Phase::Importing, "Importing: 2 of 8 books", Some(25)),
+            (Phase::Importing, "Importing: 2 of 8", Some(25)),
             (Phase::Done, "Imported 2 books", None),
             (Phase::Cancelled, "Cancelled after 2 books: they stay", None),
             (Phase::Stopped("Why.".into()), "Why.", None),
         ] {
             let status = status(phase);
-            assert_eq!((state(&status).as_str(), percent(&status)), (words, part));
+            assert_eq!((state(ENGLISH, &status).as_str(), percent(&status)), (words, part));
         }
     }
 
     #[test]
     fn texts_say_how_many_rows_are_not_shown() {
+        let more = |bad, shown| more(ENGLISH, bad, shown);
         assert_eq!([more(0, 0), more(50, 50)], ["", ""]);
-        assert_eq!(more(1_051, 50), "These are the first 50 of 1,051; the file has all.");
         assert_eq!(more(10_000, 50), "These are the first 50 of 10,000; the file has all.");
         assert_eq!(more(10_100, 50), "The file has the first 10,000 of 10,100 bad rows.");
+        let summaries =
+            |status: &Status| findings(ENGLISH, status).into_iter().map(|list| list.summary).collect::<Vec<_>>();
         let one = Status { uncounted: 1, not_counted: vec!["why".to_owned()], ..status(Phase::Done) };
-        assert_eq!(uncounted(&one), "1 book could not be counted: count them, or import the file again.");
-        let many = Status { uncounted: 1_137, ..one };
-        let expected = "1,137 books could not be counted: count them, or import the file again. These are the first 1:";
-        assert_eq!(uncounted(&many), expected);
-        let odd_ones =
-            Status { odd: 2, left_out: vec!["line 7, column 3 (year): why".to_owned()], ..status(Phase::Done) };
-        let expected = "2 fields were left out or shortened; the books are still valid. These are the first 1:";
-        assert_eq!(odd(&odd_ones), expected);
+        assert_eq!(summaries(&one), ["1 book could not be counted: count them, or import the file again."]);
+        let expected = "1,137 books could not be counted: count them, or import the file again. These are the first 1.";
+        assert_eq!(summaries(&Status { uncounted: 1_137, ..one }), [expected]);
     }
 }

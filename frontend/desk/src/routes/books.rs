@@ -6,6 +6,14 @@ use serve::endpoint::{Endpoint, page_at};
 pub(super) fn endpoints() -> Vec<Endpoint> {
     vec![
         page_at("/desk/books").read(book_list::show),
+        page_at("/desk/books/archive")
+            .read(books::archive::back)
+            .post(books::archive::change)
+            .example("token=x&what=archive&book-4294967000=yes"),
+        page_at("/desk/books/samples")
+            .read(books::samples::show)
+            .post(books::samples::change)
+            .example("token=x&what=bring-back"),
         page_at("/desk/books/new")
             .body_up_to(book_form::FORM_BYTES)
             .read(book_form::show)
@@ -21,6 +29,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
         page_at("/desk/changes").read(changes::list),
         page_at("/desk/changes.csv").get(changes::csv),
         page_at("/desk/imports").read(imports::list).post(imports::send).example("token=x&what=check&file=id"),
+        page_at("/desk/imports/example.csv").get(imports::example::download),
         page_at("/desk/imports/{catalog}/{id}").read(imports::show).post(imports::cancel).example("token=x"),
         page_at("/desk/imports/{catalog}/{id}/again")
             .post(imports::import_again)

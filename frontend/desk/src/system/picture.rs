@@ -128,7 +128,8 @@ impl Picture {
 
 impl Copies {
     async fn load(system: &System, texts: Texts, item: ItemId) -> Self {
-        let (title, rights) = futures::join!(title_of(&system.shop, texts, item), Rights::load(&system.shop, item));
+        let (title, rights) =
+            futures::join!(title_of(&system.shop, texts, item), Rights::load(&system.shop, texts, item));
         Self { href: format!("/desk/books/{item}"), title, rights }
     }
 }

@@ -1,17 +1,139 @@
-//! The texts of the desk's pages for books: prices, stock, covers and details.
+//! The texts of the desk's pages for books: the list, prices, stock, covers, details and the archive.
 
 use crate::macros::texts;
 
 texts! {
     desk_books: DeskBookTexts {
-        find_book: en "ISBN, number, title or author", de "ISBN, Nummer, Titel oder Autor";
+        books: en "Books", de "Bücher";
+        tabs: en "Books, import and changes", de "Bücher, Import und Änderungen";
+        import: en "Import", de "Import";
+        changes: en "Changes", de "Änderungen";
+        import_books: en "Import books", de "Bücher importieren";
+        find_book: en "ISBN, title, author or publisher", de "ISBN, Titel, Autor oder Verlag";
+        find: en "Find", de "Finden";
+        filters: en "Which books", de "Welche Bücher";
+        on_sale: en "On sale", de "Im Sortiment";
+        sold_out: en "Sold out", de "Ausverkauft";
+        archived: en "Archived", de "Archiviert";
         no_books: en "No book was found.", de "Kein Buch gefunden.";
-        more_books: en "More books", de "Weitere Bücher";
+        no_books_yet:
+            en "The shop has no books on sale. Import a spreadsheet, or enter the first book.",
+            de "Der Shop hat keine Bücher im Sortiment. Importieren Sie eine Tabelle oder erfassen Sie das erste Buch.";
+        none_sold_out: en "No book is sold out.", de "Kein Buch ist ausverkauft.";
+        none_archived:
+            en "No book is archived. To archive books that you no longer sell, tick them in the list.",
+            de "Kein Buch ist archiviert. Bücher, die Sie nicht mehr führen, haken Sie zum Archivieren in der Liste an.";
+        book: en "Book", de "Buch";
+        isbn_or_number: en "ISBN or number", de "ISBN oder Nummer";
+        stock: en "Stock", de "Bestand";
+        shelf: en "Shelf", de "Regal";
+        shelf_hint: en "Picking lists are sorted by it.", de "Picklisten sind danach sortiert.";
+        select_all: en "Select all on this page", de "Alle auf dieser Seite auswählen";
+        select_book(title): en "Select {title}", de "{title} auswählen";
+        selected: en "selected", de "ausgewählt";
+        selection: en "Selected books", de "Ausgewählte Bücher";
+        clear_selection: en "Clear selection", de "Auswahl aufheben";
+        range(books, first, last, total):
+            en { One: "1 book", Other: "{first}–{last} of {total} books" },
+            de { One: "1 Buch", Other: "{first}–{last} von {total} Büchern" };
+        pages: en "Pages", de "Seiten";
+        page_of(page, pages): en "Page {page} of {pages}", de "Seite {page} von {pages}";
+        previous: en "Previous", de "Zurück";
+        next: en "Next", de "Weiter";
+
+        archive: en "Archive", de "Archivieren";
+        archive_book: en "Archive this book", de "Dieses Buch archivieren";
+        bring_back: en "Bring back", de "Zurückholen";
+        undo: en "Undo", de "Rückgängig machen";
+        archive_hint:
+            en "An archived book leaves the shop and can’t be bought. It keeps its copies, stays in orders and invoices, and can be brought back.",
+            de "Ein archiviertes Buch verschwindet aus dem Shop und ist nicht mehr zu kaufen. Es behält seine Exemplare, bleibt in Bestellungen und Rechnungen und lässt sich zurückholen.";
+        is_archived:
+            en "This book is archived: customers can’t see or buy it.",
+            de "Dieses Buch ist archiviert: Die Kundschaft kann es weder sehen noch kaufen.";
+        were_archived:
+            en { One: "1 book was archived.", Other: "{n} books were archived." },
+            de { One: "1 Buch wurde archiviert.", Other: "{n} Bücher wurden archiviert." };
+        were_brought_back:
+            en { One: "1 book is on sale again.", Other: "{n} books are on sale again." },
+            de { One: "1 Buch ist wieder im Sortiment.", Other: "{n} Bücher sind wieder im Sortiment." };
+        none_selected: en "Tick at least one book first.", de "Haken Sie zuerst mindestens ein Buch an.";
+        already_so:
+            en "That had been done already. Nothing was changed.",
+            de "Das war schon erledigt. Nichts wurde geändert.";
+        received_and_back:
+            en "The book was archived. It has new copies, so it is on sale again.",
+            de "Das Buch war archiviert. Mit den neuen Exemplaren ist es wieder im Sortiment.";
+
+        samples: en "Sample books", de "Beispielbücher";
+        samples_on_sale:
+            en { One: "1 sample book is on sale.", Other: "{n} sample books are on sale." },
+            de { One: "1 Beispielbuch ist im Sortiment.", Other: "{n} Beispielbücher sind im Sortiment." };
+        samples_archived:
+            en { One: "1 sample book is archived.", Other: "{n} sample books are archived." },
+            de { One: "1 Beispielbuch ist archiviert.", Other: "{n} Beispielbücher sind archiviert." };
+        no_samples: en "This shop has no sample books.", de "Dieser Shop hat keine Beispielbücher.";
+        remove_samples: en "Remove the samples", de "Beispiele entfernen";
+        samples_hint:
+            en "They are there for trying the shop. Removing archives them: customers no longer see them, and orders that contain them stay as they are. You can undo it here at any time.",
+            de "Sie sind zum Ausprobieren da. Beim Entfernen werden sie archiviert: Die Kundschaft sieht sie nicht mehr, und Bestellungen mit ihnen bleiben, wie sie sind. Sie können das hier jederzeit rückgängig machen.";
+        own_books_stay:
+            en "Your own books stay. So does a sample to which you have given an ISBN, a number of your own, or another title or author.",
+            de "Ihre eigenen Bücher bleiben, ebenso ein Beispiel, dem Sie eine ISBN, eine eigene Nummer, einen anderen Titel oder Autor gegeben haben.";
+        confirm_samples:
+            en { One: "Archive the sample book", Other: "Archive {n} sample books" },
+            de { One: "Das Beispielbuch archivieren", Other: "{n} Beispielbücher archivieren" };
+        keep_samples: en "Keep them", de "Behalten";
+        samples_removed: en "The samples are removed.", de "Die Beispiele sind entfernt.";
+        samples_back: en "The samples are on sale again.", de "Die Beispiele sind wieder im Sortiment.";
+        bring_samples_back: en "Bring the samples back", de "Beispiele zurückholen";
+
+        details: en "Details", de "Angaben";
+        number: en "Number in this shop", de "Nummer in diesem Shop";
+        published: en "Publication date", de "Erscheinungsdatum";
+        format: en "Format", de "Ausgabe";
+        technical_details: en "Technical details", de "Technische Details";
+        holdings_hint:
+            en "The copies are divided among the shop’s servers, so that each can sell while another is down.",
+            de "Die Exemplare sind auf die Server des Shops verteilt, damit jeder verkaufen kann, wenn ein anderer ausfällt.";
+        may_sell(units): en "may sell {units} alone", de "darf {units} allein verkaufen";
+        holds_unknown: en "holds an unknown number", de "hat eine unbekannte Zahl";
+        stranded(units): en "{units} that no catalog can sell", de "{units}, die kein Katalog verkaufen kann";
+        holder_down: en "does not answer", de "antwortet nicht";
+        holder_stranded: en "can’t be sold at present", de "derzeit nicht verkäuflich";
+        not_available:
+            en "A part of the shop does not answer. Nothing was changed: try again in a moment.",
+            de "Ein Teil des Shops antwortet nicht. Nichts wurde geändert: Versuchen Sie es gleich noch einmal.";
+        maybe_saved:
+            en "A part of the shop did not answer in time, so the change may have been saved. It is safe to send it again.",
+            de "Ein Teil des Shops hat nicht rechtzeitig geantwortet; die Änderung ist vielleicht gespeichert. Sie können sie gefahrlos noch einmal senden.";
+        disk_full:
+            en "The shop’s disk is full. Nothing was changed: free some space, and try again.",
+            de "Der Speicherplatz des Shops ist voll. Nichts wurde geändert: Schaffen Sie Platz und versuchen Sie es erneut.";
+        no_form_key:
+            en "The form is incomplete. Nothing was changed: send it again from this page.",
+            de "Das Formular ist unvollständig. Nichts wurde geändert: Senden Sie es von dieser Seite noch einmal.";
+        choose_cover: en "Choose a picture first: PNG, JPEG or WebP.", de "Wählen Sie zuerst ein Bild: PNG, JPEG oder WebP.";
+        cover_too_large(kib):
+            en "A cover has at most {kib} KiB. Choose a smaller picture.",
+            de "Ein Umschlag hat höchstens {kib} KiB. Wählen Sie ein kleineres Bild.";
+        unreadable_form:
+            en "The form could not be read. Open the page again, and send it from there.",
+            de "Das Formular war nicht lesbar. Öffnen Sie die Seite neu und senden Sie es von dort.";
+        too_long(most): en "At most {most} characters.", de "Höchstens {most} Zeichen.";
+        optional: en "(optional)", de "(optional)";
+        cancel: en "Cancel", de "Abbrechen";
+        sale: en "Sale", de "Verkauf";
+        topic_hint: en "Such as “fiction / crime”.", de "Etwa „Belletristik / Krimi“.";
+        units_by_scan:
+            en "The copies are booked with the scanned list.",
+            de "Die Exemplare werden mit der gescannten Liste gebucht.";
+
         title: en "Title", de "Titel";
         authors: en "Authors", de "Autoren";
         authors_hint: en "Separate names with a semicolon.", de "Trennen Sie Namen mit einem Semikolon.";
         price: en "Price", de "Preis";
-        units: en "Units", de "Exemplare";
+        units: en "Copies", de "Exemplare";
         all_units: en "For sale", de "Zu verkaufen";
         ordered_copies: en "Ordered, not packed", de "Bestellt, nicht gepackt";
         shelf_copies: en "Should be on the shelf", de "Sollbestand im Regal";
@@ -33,8 +155,7 @@ texts! {
         price_jump(old, new):
             en "From {old} to {new} is a factor of ten or more. Nothing was changed: set the price again to confirm it.",
             de "Von {old} auf {new} ist ein Faktor von zehn oder mehr. Nichts wurde geändert: Setzen Sie den Preis zur Bestätigung noch einmal.";
-        difference: en "More or less", de "Zu- und Abgang";
-        difference_label: en "Units received, or removed with a minus", de "Zugang, oder Abgang mit einem Minus";
+        difference_label: en "Copies received, or removed with a minus", de "Zugang, oder Abgang mit einem Minus";
         change_stock: en "Change the stock", de "Bestand ändern";
         stock_changed: en "The stock is changed.", de "Der Bestand ist geändert.";
         invalid_difference:
@@ -43,13 +164,14 @@ texts! {
         answer_lost:
             en "The first change was saved, but its answer was lost. Check the stock, and send the remaining difference.",
             de "Die erste Eingabe wurde ausgeführt, nur die Antwort ging verloren. Prüfen Sie den Bestand und senden Sie, was noch fehlt.";
-        count: en "Stock-take", de "Inventur";
+        count: en "Copies counted", de "Gezählte Exemplare";
+        difference_hint: en "Such as 10 for a delivery, or -1 for a damaged copy.", de "Etwa 10 für eine Lieferung oder -1 für ein beschädigtes Exemplar.";
         count_label:
             en "Copies on the shelf, with those of orders that are not marked as packed",
             de "Exemplare im Regal, samt bestellten, die noch nicht als gepackt markiert sind";
         count_force:
-            en "Also if a catalog that holds some of them does not answer. Its sales in the meantime are then counted wrong.",
-            de "Auch wenn ein Katalog mit Exemplaren nicht antwortet. Seine Verkäufe in dieser Zeit werden dann falsch gezählt.";
+            en "Also while a part of the shop does not answer. Its sales in the meantime are then counted wrong.",
+            de "Auch wenn ein Teil des Shops nicht antwortet. Seine Verkäufe in dieser Zeit werden dann falsch gezählt.";
         set_stock: en "Set the stock", de "Bestand setzen";
         count_result(counted, ordered, for_sale):
             en "{counted} counted, {ordered} ordered, {for_sale} for sale.",
@@ -75,12 +197,14 @@ texts! {
         cover_removed:
             en "The cover was removed; a generated one replaces it.",
             de "Der Umschlag ist entfernt; ein gezeichneter ersetzt ihn.";
-        watch: en "Watch its copies", de "Exemplare beobachten";
+        watch: en "Watch them under System", de "Unter System beobachten";
         who_changed: en "Who changed it", de "Änderungen";
         as_customer: en "As customers see it", de "Im Laden ansehen";
         new_book: en "Enter a book", de "Buch erfassen";
         edit_book: en "Correct the details", de "Angaben korrigieren";
-        edit_hint: en "An empty field keeps its value.", de "Ein leeres Feld behält seinen Wert.";
+        edit_hint:
+            en "An empty field keeps its value, except for the shelf.",
+            de "Ein leeres Feld behält seinen Wert, außer dem Regal.";
         isbn: en "ISBN", de "ISBN";
         invalid_isbn: en "This is not an ISBN: check its digits.", de "Das ist keine ISBN: Prüfen Sie die Ziffern.";
         sku: en "The shop's own number", de "Eigene Artikelnummer";
@@ -93,7 +217,8 @@ texts! {
         publisher: en "Publisher", de "Verlag";
         year: en "Year of first publication", de "Jahr der Erstausgabe";
         invalid_year: en "A year is a whole number, such as 1813.", de "Ein Jahr ist eine ganze Zahl, etwa 1813.";
-        language: en "Language, such as en", de "Sprache, etwa de";
+        language: en "Language", de "Sprache";
+        language_hint: en "Such as en or English.", de "Etwa de oder Deutsch.";
         description: en "Description", de "Beschreibung";
         required: en "Please fill this in.", de "Bitte ausfüllen.";
     }

@@ -1,0 +1,152 @@
+//! A change in words.
+
+use crate::book_price::tax_class_name;
+use crate::books::fields::label;
+use crate::settings;
+use domain::calendar::Zone;
+use domain::change::{Change, Changed, FieldChange};
+use domain::{ChangeKind, Fulfilment, ItemId, Money, OrderNumber};
+use shop::settings::SettingChange;
+use text::Texts;
+use text::formats::Moment;
+
+/// A change, as the page shows it.
+pub(super) struct Row {
+    pub(super) when: Moment,
+    pub(super) who: String,
+    pub(super) book: Option<ItemId>,
+    pub(super) title: String,
+    /// How the change was made; empty for an ordinary one.
+    pub(super) way: &'static str,
+    pub(super) lines: Vec<Line>,
+}
+
+/// A former and a new value.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Line {
+    /// `Price`; empty if the value needs no label.
+    pub(super) field: String,
+    pub(super) was: Option<String>,
+    pub(super) now: String,
+}
+
+impl Line {
+    fn new(field: &str, was: impl Into<Option<String>>, now: String) -> Self {
+        Self { field: field.to_owned(), was: was.into(), now }
+    }
+
+    fn without_label(text: impl Into<String>) -> Self {
+        Self::new("", None, text.into())
+    }
+}
+
+impl Row {
+    pub(super) fn from_change(change: Change, texts: Texts, currency: &str, zone: &Zone) -> Self {
+        let words = texts.desk_changes();
+        let title = match change.item {
+            Some(item) if change.title.is_empty() => texts.unnamed_book(item),
+            _ => change.title,
+        };
+        let way = match change.cause.way {
+            ChangeKind::Edit | ChangeKind::Samples | ChangeKind::Order | ChangeKind::Other => "",
+            ChangeKind::StockTake => words.counted(),
+            ChangeKind::Import => words.imported(),
+            ChangeKind::Retirement => words.retired(),
+        };
+        Self {
+            when: texts.moment(change.place.at_ms, zone),
+            who: change.cause.by.to_string(),
+            book: change.item,
+            title,
+            way,
+            lines: lines(change.what, texts, currency),
+        }
+    }
+}
+
+fn lines(what: Changed, texts: Texts, currency: &str) -> Vec<Line> {
+    let price = |price: Money| texts.money(price.cents().into(), currency);
+    let line = match what {
+        Changed::Fields(fields) => return fields.iter().map(|field| field_line(field, texts, currency)).collect(),
+        Changed::Units { was, now } => Line::new(label(texts, "units"), texts.number(was), texts.number(now)),
+        Changed::Price { was, now } => Line::new(label(texts, "price"), price(was), price(now)),
+        Changed::Added { .. } => Line::without_label(texts.desk_changes().added()),
+        Changed::Order { number, to } => Line::without_label(order_step(texts, number, to)),
+        Changed::Retired { replica, .. } => Line::without_label(texts.desk_changes().server_retired(replica)),
+        Changed::Note(text) => match SettingChange::from_note(&text) {
+            Some(change) => setting_line(texts, change),
+            None => Line::without_label(texts.catalog_message(&text)),
+        },
+    };
+    vec![line]
+}
+
+fn field_line(FieldChange { field, was, now }: &FieldChange, texts: Texts, currency: &str) -> Line {
+    let words = texts.desk_changes();
+    let show = |value: &str| {
+        let shown = match field.as_str() {
+            _ if value.is_empty() => Some(words.empty().to_owned()),
+            "price" => value.parse::<Money>().ok().map(|price| texts.money(price.cents().into(), currency)),
+            "format" => value.parse().ok().map(|format| texts.format_name(format).to_owned()),
+            "published" => value.parse().ok().map(|date| texts.date(date)),
+            "tax_class" => value.parse().ok().map(|class| tax_class_name(texts, &class)),
+            "language" => Some(texts.language_name(value)),
+            _ => None,
+        };
+        shown.unwrap_or_else(|| value.to_owned())
+    };
+    match (field.as_str(), now.as_str()) {
+        ("archived", "true") => Line::without_label(words.archived()),
+        ("archived", _) => Line::without_label(words.brought_back()),
+        ("cover", "") => Line::without_label(words.cover_removed()),
+        ("cover", _) => Line::without_label(words.cover_set()),
+        _ => Line::new(label(texts, field), (!was.is_empty()).then(|| show(was)), show(now)),
+    }
+}
+
+fn order_step(texts: Texts, number: Option<OrderNumber>, to: Fulfilment) -> String {
+    let words = texts.desk_changes();
+    let order = number.map_or_else(|| words.unknown_order().to_owned(), OrderNumber::short);
+    match to {
+        Fulfilment::Placed => words.order_placed(order),
+        Fulfilment::Packed => words.order_packed(order),
+        Fulfilment::Shipped => words.order_shipped(order),
+        Fulfilment::Cancelled => words.order_cancelled(order),
+    }
+}
+
+fn setting_line(texts: Texts, SettingChange { setting, was, now }: SettingChange) -> Line {
+    let text = |text: String| if text.is_empty() { texts.desk_changes().empty().to_owned() } else { text };
+    Line::new(&texts.desk_changes().setting(settings::field(texts, setting).label), text(was), text(now))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use text::{ENGLISH, Language};
+
+    #[test]
+    fn each_changed_field_has_a_line_in_the_operators_language() {
+        let fields =
+            [("title", "Emma", "Kim"), ("shelf", "B2", ""), ("format", "", "paperback"), ("archived", "false", "true")];
+        let change = |(field, was, now): (&str, &str, &str)| FieldChange {
+            field: field.into(),
+            was: was.into(),
+            now: now.into(),
+        };
+        let expected = [
+            Line::new("Titel", "Emma".to_owned(), "Kim".into()),
+            Line::new("Regal", "B2".to_owned(), "(leer)".into()),
+            Line::new("Ausgabe", None, "Taschenbuch".into()),
+            Line::without_label("Archiviert."),
+        ];
+        assert_eq!(lines(Changed::Fields(fields.map(change).into()), Language::German.texts(), "€"), expected);
+    }
+
+    #[test]
+    fn a_price_change_shows_both_prices_with_their_currency() {
+        let cents = |cents| Money::from_cents(cents).expect("small");
+        let lines = lines(Changed::Price { was: cents(1000), now: cents(1250) }, ENGLISH, "€");
+        assert_eq!(lines, [Line::new("Price", "€10.00".to_owned(), "€12.50".into())]);
+    }
+}

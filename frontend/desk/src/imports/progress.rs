@@ -1,0 +1,111 @@
+//! The progress and the result of an import, which the open page updates.
+
+use super::href;
+use super::status_text::{Findings, findings, more, percent, remarks, state};
+use crate::books::fields::{FIELDS, label};
+use askama::Template;
+use domain::Problem;
+use shop::Shop;
+use shop::desk::OperatorSession;
+use text::Texts;
+use uuid::Uuid;
+use wire::import::{BadRow, FileColumn, ImportOptions, Phase, Status};
+
+/// Maximum bad rows on a page. The CSV file has more.
+const MAX_SHOWN: usize = 50;
+
+#[derive(Template)]
+#[template(path = "parts/desk_import.html")]
+#[expect(clippy::struct_excessive_bools, reason = "each shows a part of the page")]
+pub(super) struct Progress {
+    texts: Texts,
+    /// The token that the forms must send.
+    token: String,
+    href: String,
+    state: String,
+    failed: bool,
+    /// Per cent; `None` if the progress can't be measured.
+    percent: Option<u64>,
+    figures: Vec<(&'static str, String)>,
+    remarks: Vec<String>,
+    /// The columns of the file, if the operator has to choose them, or may.
+    columns: Vec<FileColumn>,
+    /// The fields that a column can have, with their labels.
+    fields: Vec<(&'static str, &'static str)>,
+    options: ImportOptions,
+    /// Whether a checked file can be imported without sending it again.
+    can_import: bool,
+    /// Whether the file names copies of known books, so that it may be a stock count.
+    may_be_count: bool,
+    is_imported: bool,
+    /// Whether the shop still offers samples.
+    has_samples: bool,
+    is_over: bool,
+    findings: Vec<Findings>,
+    rows: Vec<BadRow>,
+    /// Text about the bad rows that are not shown.
+    more: String,
+}
+
+impl Progress {
+    /// Asks the catalog for the progress.
+    pub(super) async fn load(
+        shop: &Shop,
+        session: &OperatorSession,
+        texts: Texts,
+        (catalog, id): (&str, Uuid),
+    ) -> Result<(Status, Self), Problem> {
+        let status = shop.imports.status(catalog, id).await?;
+        let rows = if status.bad > 0 { shop.imports.bad_rows(catalog, id, MAX_SHOWN).await? } else { Vec::new() };
+        let is_imported = status.phase == Phase::Done && !status.options.check_only;
+        let progress = Self {
+            texts,
+            token: shop.desk.gate.form_token(session),
+            href: href(catalog, id),
+            state: state(texts, &status),
+            failed: matches!(status.phase, Phase::Stopped(_)),
+            percent: percent(&status),
+            figures: figures(texts, &status),
+            remarks: remarks(texts, &status),
+            columns: if status.is_kept { status.columns.clone() } else { Vec::new() },
+            fields: FIELDS.map(|name| (name, label(texts, name))).into(),
+            options: status.options.clone(),
+            can_import: status.phase == Phase::Done && status.is_kept && status.good > 0,
+            may_be_count: status.options.is_count
+                || status.preview.as_ref().is_none_or(|preview| preview.recounted > 0),
+            is_imported,
+            has_samples: is_imported && shop.inventory.samples().await.is_ok_and(|samples| samples > 0),
+            is_over: status.phase.is_over(),
+            findings: findings(texts, &status),
+            more: more(texts, status.bad, rows.len() as u64),
+            rows: rows.iter().map(|row| translate_row(texts, row)).collect(),
+        };
+        Ok((status, progress))
+    }
+}
+
+/// Returns the numbers that matter in this phase, with their labels.
+fn figures(texts: Texts, status: &Status) -> Vec<(&'static str, String)> {
+    let labels = texts.desk_imports();
+    let mut figures = vec![(labels.good_rows(), status.good), (labels.bad_rows(), status.bad)];
+    match &status.preview {
+        _ if status.good + status.bad == 0 => figures.clear(),
+        Some(preview) => {
+            figures.extend([(labels.new_books(), preview.new), (labels.with_changes(), preview.changed)]);
+            let rare = [(labels.with_other_copies(), preview.recounted), (labels.unusable(), preview.unusable)];
+            figures.extend(rare.into_iter().filter(|(_, number)| *number > 0));
+        }
+        None if status.options.check_only => (),
+        None => {
+            figures.extend([(labels.added(), status.added), (labels.changed(), status.changed)]);
+            figures.extend(status.options.is_count.then_some((labels.recounted(), status.recounted)));
+        }
+    }
+    figures.into_iter().map(|(label, number)| (label, texts.number(number))).collect()
+}
+
+/// Returns a bad row in the operator's language.
+pub(super) fn translate_row(texts: Texts, row: &BadRow) -> BadRow {
+    let [place, field, reason] = [&row.place, &row.field, &row.reason].map(|text| texts.catalog_message(text));
+    BadRow { place, field, reason }
+}
