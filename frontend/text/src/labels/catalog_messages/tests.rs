@@ -18,7 +18,7 @@ fn code(directory: &str, left_out: &[&str]) -> String {
             code.push_str(if line.ends_with('\\') { "" } else { "\n" });
         }
     }
-    code.replace("'\"'", "").replace("\\\"", "")
+    code.replace("'\"'", "").replace("\\\"", ":")
 }
 
 /// Returns the phrases of at least three words between the placeholders and the punctuation of a pattern.
@@ -33,7 +33,9 @@ fn phrases(pattern: &str) -> Vec<&str> {
 fn each_listed_message_is_in_the_sources() {
     let directories = ["crates/book-files/src", "crates/domain/src", "catalog/src", "frontend/desk/src"];
     let sources = directories.map(|directory| code(directory, &[])).concat();
-    let listed = MESSAGES.iter().flat_map(|message| phrases(message.pattern));
+    // The notes about imports are put together from single words, and some are those of earlier versions.
+    let whole = MESSAGES.iter().filter(|message| !message.pattern.starts_with("Import "));
+    let listed = whole.flat_map(|message| phrases(message.pattern));
     assert_eq!(listed.filter(|phrase| !sources.contains(phrase)).collect::<Vec<_>>(), [""; 0]);
 }
 
@@ -42,7 +44,7 @@ fn each_message_about_a_file_is_listed() {
     let sources = code("crates/book-files/src", &["generated", "markup", "write", "names", "systems", "schemes"]);
     let listed: String = MESSAGES.iter().map(|message| message.pattern).collect();
     let pieces: Vec<&str> = sources.split('"').collect();
-    let is_for_programmers = |code: &str| code.trim_end().ends_with("expect(") || code.ends_with("(_, reason = ");
+    let is_for_programmers = |code: &str| code.trim_end().ends_with("expect(");
     let is_lint = |code: &str| code.rsplit('\n').next().is_some_and(|line| line.starts_with("#["));
     let literals = pieces.as_chunks().0.iter().filter(|[code, _]| !is_for_programmers(code) && !is_lint(code));
     let written: Vec<&str> = literals.flat_map(|[_, literal]| phrases(literal)).collect();
