@@ -96,7 +96,8 @@ async fn an_order_is_found_at_every_replica_until_its_customer_is_erased() {
     })
     .await;
     for text in ["Süßkind", "suesskind", "susskind", "giftwrap", "js@example", "js%40example"] {
-        assert_eq!(files_with(shop.paths().root(), text), [Path::new(""); 0], "{text}");
+        let files = files_with(shop.paths().root(), text);
+        assert!(files.is_empty(), "{text} is in {files:?}");
     }
 }
 
