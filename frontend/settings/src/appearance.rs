@@ -1,1 +1,71 @@
-//! How the shop looks: its logo, its accent colour and the texts of its home page.
+//! How the shop presents itself: its logo, accent colour and staff picks, and whether its state is public.
+//!
+//! A text that can't be read counts as not set, so that it never keeps the other settings from loading.
+
+mod logos;
+
+use crate::{Setting, ShopSettings};
+use domain::ItemId;
+
+pub use brand::{Accent, Logo, LogoHash, Picture, PictureError, Rendition, Rgb};
+pub use logos::{Logos, UploadError};
+
+/// Maximum staff picks: two rows of the home page.
+pub const MAX_PICKS: usize = 12;
+
+/// When visitors see the state of the replicas and the number of orders.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum PublicStatus {
+    /// As long as sample books are on sale. This is the default.
+    WithSamples,
+    /// Always.
+    Always,
+    /// Never.
+    Never,
+}
+
+impl PublicStatus {
+    /// All choices.
+    pub const ALL: [Self; 3] = [Self::WithSamples, Self::Always, Self::Never];
+
+    /// Its text in [`Setting::PublicStatus`].
+    pub const fn value(self) -> &'static str {
+        match self {
+            Self::WithSamples => "",
+            Self::Always => "always",
+            Self::Never => "never",
+        }
+    }
+
+    /// Returns the choice with this text.
+    pub fn from_value(text: &str) -> Option<Self> {
+        Self::ALL.into_iter().find(|choice| choice.value() == text)
+    }
+}
+
+/// Returns the text of [`Setting::Picks`] for these books.
+pub fn picks_text(picks: &[ItemId]) -> String {
+    picks.iter().map(ItemId::to_string).collect::<Vec<_>>().join(" ")
+}
+
+impl ShopSettings {
+    /// The shop's logo. [`Logos`] has its picture.
+    pub fn logo(&self) -> Option<Logo> {
+        self.text(Setting::Logo).parse().ok()
+    }
+
+    /// The accent colour; `None` if the style sheets keep their own.
+    pub fn accent(&self) -> Option<Accent> {
+        self.text(Setting::Accent).parse().ok().map(Accent)
+    }
+
+    /// The books that staff recommend on the home page, in their order. Some may be archived.
+    pub fn picks(&self) -> Vec<ItemId> {
+        self.text(Setting::Picks).split(' ').filter_map(|id| id.parse().ok()).take(MAX_PICKS).collect()
+    }
+
+    /// When the state of the system is public.
+    pub fn public_status(&self) -> PublicStatus {
+        PublicStatus::from_value(self.text(Setting::PublicStatus)).unwrap_or(PublicStatus::WithSamples)
+    }
+}

@@ -1,5 +1,6 @@
 //! Reads and writes the object with the shop's settings and staff, and keeps its last state.
 
+use super::appearance::Logos;
 use super::cipher::SettingsCipher;
 use super::{Draft, SettingError, SettingsForm, ShopSettings, record};
 use clients::objects::{Author, Objects, ObjectsError, counters, empty_map};
@@ -63,6 +64,8 @@ impl From<ObjectsError> for SaveError {
 
 /// The settings as this frontend knows them.
 pub struct SettingsStore {
+    /// The pictures that [`Setting::Logo`](super::Setting::Logo) and issued documents name.
+    pub logos: Logos,
     objects: Objects,
     cipher: SettingsCipher,
     /// The merge of all states that were read, so that an outdated replica can't undo a change. `None` before the first read.
@@ -72,7 +75,8 @@ pub struct SettingsStore {
 impl SettingsStore {
     /// Settings that are stored in `objects`, of the shop with this secret. They are empty until [`refresh`](Self::refresh).
     pub fn new(objects: Objects, secret: &str) -> Self {
-        Self { objects, cipher: SettingsCipher::new(secret), cached: watch::Sender::default() }
+        let logos = Logos::new(objects.clone());
+        Self { logos, objects, cipher: SettingsCipher::new(secret), cached: watch::Sender::default() }
     }
 
     /// The last known settings, for pages.

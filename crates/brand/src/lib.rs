@@ -1,0 +1,11 @@
+//! A shop's logo and accent colour: turns what an owner uploads and chooses into pictures and shades that work everywhere.
+//!
+//! This crate does no I/O. Reading a large picture takes seconds, so async code calls it on a blocking thread.
+
+mod accent;
+mod logo;
+mod picture;
+
+pub use accent::{Accent, Rgb};
+pub use logo::{Logo, LogoHash, Rendition};
+pub use picture::{Picture, PictureError};

@@ -1,0 +1,146 @@
+//! Stores the pictures of logos in the cart tier, each as the object `logo/<hash>`, and caches their renditions.
+//!
+//! A picture is never changed or deleted, because issued documents name it. Its object has an item for each part of its Base64.
+
+use crate::ChangeError;
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+use brand::{Logo, LogoHash, PictureError, Rendition};
+use bytes::Bytes;
+use clients::objects::{Author, Objects, ObjectsError, counters, empty_map};
+use crdt::{CounterMap, EditError, Object};
+use moka::sync::Cache;
+use std::sync::Arc;
+use tokio::sync::Semaphore;
+use wire::cart::Key;
+
+/// Bytes of a part. Their Base64 fits into a field.
+const PART_BYTES: usize = 1_497;
+/// The field of an item with its part.
+const PART_FIELD: &str = "png";
+/// Maximum cached renditions.
+const MAX_CACHED: u64 = 64;
+
+/// Why an uploaded file was not stored.
+#[derive(Debug, thiserror::Error)]
+pub enum UploadError {
+    /// The file is no usable picture.
+    #[error(transparent)]
+    Picture(#[from] PictureError),
+    /// The cart tier did not store it. A retry is safe.
+    #[error(transparent)]
+    Store(#[from] ChangeError),
+}
+
+/// The pictures of the shop's present and earlier logos.
+pub struct Logos {
+    objects: Objects,
+    renditions: Cache<(LogoHash, Rendition), Bytes>,
+    /// Uploads are read one at a time, because a photo needs hundreds of megabytes.
+    upload_turn: Arc<Semaphore>,
+}
+
+impl Logos {
+    pub(crate) fn new(objects: Objects) -> Self {
+        Self { objects, renditions: Cache::new(MAX_CACHED), upload_turn: Arc::new(Semaphore::new(1)) }
+    }
+
+    /// Stores the picture of an uploaded file. It is the shop's logo only once the settings name it.
+    ///
+    /// # Errors
+    /// [`UploadError`].
+    pub async fn upload(&self, file: Bytes) -> Result<Logo, UploadError> {
+        let turn = Arc::clone(&self.upload_turn).acquire_owned().await;
+        let reading = tokio::task::spawn_blocking(move || {
+            // Held until the work is done, even if the request ends earlier.
+            let _turn = turn;
+            Logo::from_upload(&file)
+        });
+        let (logo, png) = reading.await.unwrap_or(Err(PictureError::Damaged))?;
+        let edit = |object: &mut Object, author: Author| -> Result<(), ChangeError> {
+            let map = counters(object)?;
+            if read_picture(map, logo.hash).is_none() {
+                write_picture(map, author, &png)?;
+            }
+            Ok(())
+        };
+        // Without a quorum, another frontend could take the picture for lost.
+        if !self.objects.change(&key(logo.hash), empty_map, edit).await?.quorum {
+            return Err(ChangeError::from(ObjectsError::Uncertain).into());
+        }
+        Ok(logo)
+    }
+
+    /// Returns a rendition as a PNG file; `None` if the shop has no such picture.
+    ///
+    /// # Errors
+    /// [`ObjectsError`] if the picture is not cached, and too few replicas answer.
+    pub async fn png(&self, hash: LogoHash, rendition: Rendition) -> Result<Option<Bytes>, ObjectsError> {
+        if let Some(png) = self.renditions.get(&(hash, rendition)) {
+            return Ok(Some(png));
+        }
+        let Some(stored) = self.stored(hash).await? else { return Ok(None) };
+        let rendered = tokio::task::spawn_blocking(move || rendition.render(&stored)).await;
+        let png = rendered.ok().and_then(Result::ok).map(Bytes::from);
+        if let Some(png) = &png {
+            self.renditions.insert((hash, rendition), png.clone());
+        }
+        Ok(png)
+    }
+
+    async fn stored(&self, hash: LogoHash) -> Result<Option<Bytes>, ObjectsError> {
+        if let Some(png) = self.renditions.get(&(hash, Rendition::Print)) {
+            return Ok(Some(png));
+        }
+        let seen = self.objects.see(&key(hash)).await?;
+        let png = match &seen.object {
+            Some(Object::Counters(map)) => read_picture(map, hash).map(Bytes::from),
+            Some(Object::Elements(_)) | None => None,
+        };
+        match &png {
+            Some(png) => self.renditions.insert((hash, Rendition::Print), png.clone()),
+            None if seen.quorum => (),
+            None => return Err(ObjectsError::Unreachable),
+        }
+        Ok(png)
+    }
+}
+
+fn key(hash: LogoHash) -> Key {
+    Key::from_parts("logo", hash).unwrap_or_else(|_| unreachable!("a hash is short and visible"))
+}
+
+/// Returns the picture in an object, if it has this hash.
+fn read_picture(map: &CounterMap, hash: LogoHash) -> Option<Vec<u8>> {
+    let parts = (0..Logo::MAX_STORED_BYTES.div_ceil(PART_BYTES)).map_while(|at| map.field(&at.to_string(), PART_FIELD));
+    STANDARD.decode(parts.collect::<String>()).ok().filter(|png| LogoHash::from_png(png) == hash)
+}
+
+fn write_picture(map: &mut CounterMap, Author { actor, stamp }: Author, png: &[u8]) -> Result<(), EditError> {
+    for (at, part) in png.chunks(PART_BYTES).enumerate() {
+        let item = at.to_string();
+        map.add(actor, &item, 1)?;
+        map.set(actor, &item, PART_FIELD, STANDARD.encode(part).as_str(), stamp)?;
+    }
+    Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crdt::{Actor, Limits};
+
+    #[test]
+    fn the_largest_picture_fits_also_if_two_frontends_write_it_at_once() {
+        let png: Vec<u8> = (0..=250).cycle().take(Logo::MAX_STORED_BYTES).collect();
+        let [mut one, other] = [1, 2].map(|process| {
+            let mut map = CounterMap::new();
+            write_picture(&mut map, Author { actor: Actor::from_bits(process), stamp: 1 }, &png).expect("written");
+            map
+        });
+        one.merge(&other);
+        assert!(read_picture(&one, LogoHash::from_png(&png)) == Some(png));
+        assert_eq!(read_picture(&one, LogoHash::from_png(b"another")), None);
+        assert_eq!(Object::Counters(one).fits(&Limits::default()), Ok(()));
+    }
+}
