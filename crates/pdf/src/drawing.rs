@@ -1,7 +1,8 @@
-//! A page or a part of it: lines of text and filled shapes at their positions.
+//! A page or a part of it: lines of text, filled shapes and images at their positions.
 
 use crate::POINT;
 use crate::typesetter::{Line, Paragraph, Style};
+use std::sync::Arc;
 
 /// The distance of the baseline from the top of its line, as a multiple of the font size.
 const ASCENT: f32 = 1.05;
@@ -9,6 +10,15 @@ const ASCENT: f32 = 1.05;
 /// Red, green and blue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Color(pub u8, pub u8, pub u8);
+
+/// An opaque picture. A file contains it once, however often it is drawn.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Image {
+    /// Its width and height in pixels.
+    pub size: (u16, u16),
+    /// Red, green and blue of each pixel, row by row from the top.
+    pub samples: Vec<u8>,
+}
 
 /// The edge of a text that its position names.
 #[derive(Clone, Copy, Debug)]
@@ -31,6 +41,13 @@ pub(crate) enum Item {
     Polygon {
         corners: Vec<(f32, f32)>,
         color: Color,
+    },
+    /// An image with its top left corner.
+    Image {
+        image: Arc<Image>,
+        x: f32,
+        y: f32,
+        size: (f32, f32),
     },
 }
 
@@ -85,6 +102,12 @@ impl Drawing {
         self.polygon(vec![(x, y), (x + width, y), (x + width, y + height), (x, y + height)], color);
     }
 
+    /// Adds an image with its top left corner at this position, scaled to this width and height.
+    pub fn image(&mut self, image: Arc<Image>, x: f32, y: f32, size: (f32, f32)) {
+        self.height = self.height.max(y + size.1);
+        self.items.push(Item::Image { image, x, y, size });
+    }
+
     /// Adds another drawing below its content.
     pub fn append(&mut self, other: Self) {
         self.place(other, 0.0, self.height);
@@ -94,7 +117,7 @@ impl Drawing {
     pub fn place(&mut self, mut other: Self, left: f32, top: f32) -> f32 {
         for item in &mut other.items {
             match item {
-                Item::Text { x, y, .. } => (*x, *y) = (*x + left, *y + top),
+                Item::Text { x, y, .. } | Item::Image { x, y, .. } => (*x, *y) = (*x + left, *y + top),
                 Item::Polygon { corners, .. } => {
                     for (x, y) in corners {
                         (*x, *y) = (*x + left, *y + top);

@@ -1,7 +1,7 @@
 //! Writes drawings as the pages of a PDF file.
 
 use crate::POINT;
-use crate::drawing::{Color, Drawing, Item};
+use crate::drawing::{Color, Drawing, Image, Item};
 use crate::embedding::{Subset, UNITS};
 use crate::fonts::{FontId, MissingCharacters};
 use crate::typesetter::{Cluster, Glyph, Line, Typesetter};
@@ -41,14 +41,22 @@ impl Typesetter<'_> {
         let mut subsets: Subsets<'_> =
             self.shapers.iter().map(|(font, shaper)| (*font, Subset::new(shaper, next.bump()))).collect();
 
+        let images = write_images(&mut pdf, &mut next, pages);
+
         let (width, height) = metadata.page_size;
         let mut page_ids = Vec::new();
         for drawing in pages {
             let (id, stream) = (next.bump(), next.bump());
-            pdf.stream(stream, &compress(&paint(drawing, height, &mut subsets))).filter(Filter::FlateDecode);
+            pdf.stream(stream, &compress(&paint(drawing, height, &mut subsets, &images))).filter(Filter::FlateDecode);
             let mut page = pdf.page(id);
             page.parent(tree).media_box(Rect::new(0.0, 0.0, points(width), points(height))).contents(stream);
             let mut resources = page.resources();
+            if !images.is_empty() {
+                let mut objects = resources.x_objects();
+                for (_, id) in &images {
+                    objects.pair(Name(image_name(*id).as_bytes()), *id);
+                }
+            }
             let mut fonts = resources.fonts();
             for subset in subsets.values() {
                 fonts.pair(Name(subset.resource_name().as_bytes()), subset.id);
@@ -63,6 +71,27 @@ impl Typesetter<'_> {
     }
 }
 
+/// Writes each image of these pages once, and returns them with their objects.
+fn write_images<'p>(pdf: &mut Pdf, next: &mut Ref, pages: &'p [Drawing]) -> Vec<(&'p Image, Ref)> {
+    let mut images: Vec<(&Image, Ref)> = Vec::new();
+    for item in pages.iter().flat_map(|page| &page.items) {
+        let Item::Image { image, .. } = item else { continue };
+        if images.iter().all(|(written, _)| **written != **image) {
+            let (id, samples) = (next.bump(), compress(&image.samples));
+            let mut object = pdf.image_xobject(id, &samples);
+            object.filter(Filter::FlateDecode);
+            object.width(image.size.0.into()).height(image.size.1.into()).bits_per_component(8);
+            object.color_space().device_rgb();
+            images.push((image.as_ref(), id));
+        }
+    }
+    images
+}
+
+fn image_name(id: Ref) -> String {
+    format!("Im{}", id.get())
+}
+
 pub(crate) fn compress(content: &[u8]) -> Vec<u8> {
     let mut encoder = ZlibEncoder::new(Vec::new(), Compression::default());
     encoder.write_all(content).and_then(|()| encoder.finish()).expect("a Vec never fails")
@@ -74,7 +103,7 @@ fn points(length: f32) -> f32 {
 }
 
 /// Returns the content stream of a page.
-fn paint(drawing: &Drawing, page_height: f32, subsets: &mut Subsets<'_>) -> Vec<u8> {
+fn paint(drawing: &Drawing, page_height: f32, subsets: &mut Subsets<'_>, images: &[(&Image, Ref)]) -> Vec<u8> {
     let mut content = Content::new();
     for item in &drawing.items {
         match item {
@@ -93,6 +122,12 @@ fn paint(drawing: &Drawing, page_height: f32, subsets: &mut Subsets<'_>) -> Vec<
                     content.line_to(x, y);
                 }
                 content.close_path().fill_nonzero();
+            }
+            Item::Image { image, x, y, size: (width, height) } => {
+                let Some((_, id)) = images.iter().find(|(written, _)| **written == **image) else { continue };
+                let bottom = points(page_height - y - height);
+                content.save_state().transform([points(*width), 0.0, 0.0, points(*height), points(*x), bottom]);
+                content.x_object(Name(image_name(*id).as_bytes())).restore_state();
             }
         }
     }

@@ -1,4 +1,4 @@
-//! Sets text in any script, and writes pages of text and shapes as a PDF file.
+//! Sets text in any script, and writes pages of text, shapes and images as a PDF file.
 //!
 //! A [`Typesetter`] turns texts into [`Paragraph`]s with the [`Fonts`] of the program and of the machine. The caller arranges them in
 //! a [`Drawing`] for each page, and [`Typesetter::write`] returns the file. The same input and fonts give the same bytes.
@@ -13,7 +13,7 @@ mod fonts;
 mod installed;
 mod typesetter;
 
-pub use drawing::{Align, Color, Drawing};
+pub use drawing::{Align, Color, Drawing, Image};
 pub use file::Metadata;
 pub use fonts::{Fonts, MissingCharacters, Typeface};
 pub use installed::font_folders;

@@ -1,5 +1,6 @@
 //! An invoice or a credit note as a page, and with `.pdf` as a file.
 
+use crate::brand::{LogoImage, accent_href};
 use crate::failure::PageRefusal;
 use crate::page::{Frame, no_store, private_page, see_other};
 use crate::static_files::DOCUMENT_STYLE_HREF;
@@ -11,6 +12,7 @@ use domain::billing::content::Paper;
 use domain::order::Order;
 use shop::Shop;
 use shop::orders::document_text::{self, DocumentText, PlainDocument, Sheet};
+use shop::settings::appearance::Rendition;
 use text::Texts;
 
 #[derive(Template)]
@@ -20,6 +22,9 @@ struct DocumentPage<'a> {
     /// The address of its own style sheet, which replaces the shop's.
     style: &'a str,
     sheet: &'a Sheet,
+    /// The logo and the style sheet of the accent that the document was issued with.
+    logo: Option<LogoImage>,
+    accent: Option<String>,
     /// The class for the size of the sheet.
     paper: &'static str,
     has_pdf: bool,
@@ -74,7 +79,10 @@ pub async fn render(
                 Paper::A4 => "a4",
                 Paper::Letter => "letter",
             };
-            let page = DocumentPage { frame, style: &DOCUMENT_STYLE_HREF, sheet, paper, has_pdf, order: base };
+            let logo = sheet.logo.as_ref().map(|(logo, _)| LogoImage::new(*logo, Rendition::Print));
+            let accent = sheet.accent().map(accent_href);
+            let page =
+                DocumentPage { frame, style: &DOCUMENT_STYLE_HREF, sheet, logo, accent, paper, has_pdf, order: base };
             private_page(StatusCode::OK, &page)
         }
         DocumentText::Plain(text) => {

@@ -1,6 +1,7 @@
 //! What the storefront and the desk share: the visitor of a request, the frame of a page, error pages and static files.
 
 pub mod address_form;
+pub mod brand;
 pub mod compression;
 pub mod copies_form;
 pub mod cursor;

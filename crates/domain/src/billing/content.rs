@@ -80,6 +80,12 @@ pub struct Content {
     pub paper: Paper,
     /// The name of the shop.
     pub shop: String,
+    /// The shop's logo, by the hash of its picture; empty if it had none.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub logo: String,
+    /// The colour of the total, such as `#1d6b4f`; empty for the usual one.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub accent: String,
     /// The shop's website and phone number.
     pub contact: String,
     /// The shop's address in one line, for the window of an envelope.

@@ -7,6 +7,8 @@ mod layout;
 mod sheet;
 pub(super) mod wording;
 
+use crate::settings::appearance::Logo;
+use bytes::Bytes;
 use domain::billing::Document;
 use domain::order::Order;
 use pdf::{Fonts, Typeface};
@@ -43,12 +45,18 @@ pub enum DocumentText {
 
 impl DocumentText {
     /// Returns the text of a document that was issued at `at_ms`.
-    pub(super) fn new(order: &Order, document: &Document, at_ms: u64, addressee: Addressee) -> Self {
+    pub(super) fn new(
+        order: &Order,
+        document: &Document,
+        at_ms: u64,
+        addressee: Addressee,
+        logo: Option<(Logo, Bytes)>,
+    ) -> Self {
         let Some(content) = document.content.clone() else {
             return Self::Plain(Box::new(PlainDocument::new(order, document, at_ms, addressee.address().into())));
         };
         let void = order.replacement_of(document).map(|valid| Texts::for_order(order).documents().void(valid.number()));
-        Self::Sheet(Box::new(Sheet { content, number: document.number(), addressee, void }))
+        Self::Sheet(Box::new(Sheet { content, number: document.number(), addressee, void, logo }))
     }
 
     /// Returns the PDF file. It is written on another thread, because that may have to read the fonts of the machine.

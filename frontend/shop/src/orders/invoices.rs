@@ -9,7 +9,9 @@ use super::document_text::wording::{ArticleDetails, Wording};
 use super::document_text::{Addressee, DocumentText, MissingCharacters};
 use super::listing::{Page, Tab};
 use crate::settings::ShopSettings;
-use domain::billing::{DocumentDraft, Hold, Letterhead};
+use crate::settings::appearance::{Logo, Rendition};
+use bytes::Bytes;
+use domain::billing::{Document, DocumentDraft, Hold, Letterhead};
 use domain::customer::CustomerId;
 use domain::event::EventKind;
 use domain::order::Order;
@@ -45,7 +47,20 @@ impl OrderService {
             Some(id) => self.customers.load(id).await?,
             None => None,
         };
-        Ok(DocumentText::new(order, document, at_ms, addressee.unwrap_or_default()))
+        let logo = self.document_logo(document).await?;
+        Ok(DocumentText::new(order, document, at_ms, addressee.unwrap_or_default(), logo))
+    }
+
+    /// Returns the logo that a document was issued with. It goes without only if the picture is lost, not while that is out of reach.
+    async fn document_logo(&self, document: &Document) -> Result<Option<(Logo, Bytes)>, Problem> {
+        let Some(logo) = document.content.as_ref().and_then(|content| content.logo.parse::<Logo>().ok()) else {
+            return Ok(None);
+        };
+        let png = self.settings.logos.png(logo.hash, Rendition::Print).await?;
+        if png.is_none() {
+            tracing::error!(document = document.number(), %logo, "the cart replicas have lost the logo of a document");
+        }
+        Ok(png.map(|png| (logo, png)))
     }
 
     /// Returns the PDF file of a document; `None` if this machine lacks a font for it. The order records that for staff.

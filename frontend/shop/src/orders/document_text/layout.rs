@@ -3,8 +3,10 @@
 //! The address is where a window envelope shows it: DL with A4 (DIN 5008, form B), and No. 10 with Letter.
 
 use super::sheet::Sheet;
+use crate::settings::appearance::{Picture, Rgb};
 use domain::billing::content::{Field, Paper, PaymentBox, Row, TaxTable};
-use pdf::{Align, Color, Drawing, Fonts, Metadata, MissingCharacters, Style, Typeface, Typesetter};
+use pdf::{Align, Color, Drawing, Fonts, Image, Metadata, MissingCharacters, Style, Typeface, Typesetter};
+use std::sync::Arc;
 
 const INK: Color = Color(0x26, 0x21, 0x1c);
 const FAINT: Color = Color(0x66, 0x5c, 0x4f);
@@ -38,10 +40,13 @@ const TITLE_TOP: f32 = 98.0;
 /// The width of the facts and of the sums, unless they need more.
 const SIDE_WIDTH: f32 = 65.0;
 const RULE_WIDTH: f32 = 0.25;
+/// The box of a logo, in heights of the mark.
+const LOGO_WIDTH: f32 = 6.0;
+const LOGO_HEIGHT: f32 = 1.2;
 /// The space between two columns.
 const GUTTER: f32 = 6.0;
 
-/// The shapes of the shop's mark on a square of 32 units, as in `templates/parts/mark.html`.
+/// The shapes of the mark of a shop without a logo, on a square of 32 units, as in `templates/parts/mark.html`.
 const MARK: [(&[(f32, f32)], Color); 5] = [
     (&[(2.0, 28.0), (2.0, 6.0), (5.0, 6.0), (5.0, 25.0), (10.0, 25.0), (10.0, 28.0)], INK),
     (&[(30.0, 28.0), (30.0, 6.0), (27.0, 6.0), (27.0, 25.0), (22.0, 25.0), (22.0, 28.0)], INK),
@@ -57,7 +62,13 @@ pub(super) fn write_pdf(sheet: &Sheet, fonts: &Fonts) -> Result<Vec<u8>, Missing
         Paper::Letter => ((215.9, 279.4), [93.1, 186.3]),
     };
     let width = page_size.0 - LEFT_MARGIN - RIGHT_MARGIN;
-    let mut layout = Layout { sheet, typesetter: Typesetter::new(fonts), width };
+    let Rgb([red, green, blue]) = sheet.accent().unwrap_or_default().0;
+    let logo = sheet.logo.as_ref().and_then(|(logo, png)| {
+        let picture = Picture::decode(png).ok()?;
+        let size = (picture.size().0.try_into().ok()?, picture.size().1.try_into().ok()?);
+        Some((Arc::new(Image { size, samples: picture.to_rgb() }), logo.has_name))
+    });
+    let mut layout = Layout { sheet, typesetter: Typesetter::new(fonts), width, accent: Color(red, green, blue), logo };
     let footer = layout.footer();
     let page_number_top = page_size.1 - BOTTOM_MARGIN - SMALL.line_height();
     let footer_top = page_number_top - footer.height();
@@ -95,6 +106,9 @@ struct Layout<'a> {
     typesetter: Typesetter<'a>,
     /// The width between the margins.
     width: f32,
+    accent: Color,
+    /// The logo, and whether it shows the shop's name.
+    logo: Option<(Arc<Image>, bool)>,
 }
 
 impl Layout<'_> {
@@ -142,16 +156,36 @@ impl Layout<'_> {
         Style { size: size.clamp(min_size, style.size), ..style }
     }
 
+    /// Returns the logo or the mark, centred in a row of this height, and where the shop's name begins, if it is needed.
+    fn emblem(&self, height: f32, gap: f32) -> (Drawing, Option<f32>) {
+        let mut drawing = Drawing::default();
+        let Some((image, has_name)) = &self.logo else {
+            for (corners, color) in MARK {
+                let corners = corners.iter().map(|(x, y)| (x * height / 32.0, y * height / 32.0));
+                drawing.polygon(corners.collect(), if color == RED { self.accent } else { color });
+            }
+            return (drawing, Some(height + gap));
+        };
+        let (pixels_across, pixels_down) = (f32::from(image.size.0), f32::from(image.size.1));
+        let scale = (LOGO_HEIGHT * height / pixels_down).min(LOGO_WIDTH * height / pixels_across);
+        let size = (pixels_across * scale, pixels_down * scale);
+        drawing.image(Arc::clone(image), 0.0, (height - size.1) / 2.0, size);
+        (drawing, (!has_name).then_some(size.0 + 1.5 * gap))
+    }
+
     fn first_head(&mut self) -> Drawing {
         let sheet = self.sheet;
         let content = &sheet.content;
         let mut head = Drawing::default();
-        head.place(mark(11.6), 0.0, TOP_MARGIN);
+        let (emblem, name_x) = self.emblem(11.6, 2.4);
+        head.place(emblem, 0.0, TOP_MARGIN);
         let contact = self.typesetter.set(&content.contact, SMALL, 55.0);
-        let name_width = self.width - 14.0 - contact.width() - GUTTER;
-        let name_style = self.fit(&content.shop, style(Typeface::Serif, 20.0, INK), name_width, 12.0);
-        let name = self.typesetter.set(&content.shop, name_style, name_width);
-        head.text(name, Align::Left, 14.0, TOP_MARGIN + 8.4 - name_style.ascent());
+        if let Some(x) = name_x {
+            let name_width = self.width - x - contact.width() - GUTTER;
+            let name_style = self.fit(&content.shop, style(Typeface::Serif, 20.0, INK), name_width, 12.0);
+            let name = self.typesetter.set(&content.shop, name_style, name_width);
+            head.text(name, Align::Left, x, TOP_MARGIN + 8.4 - name_style.ascent());
+        }
         head.text(contact, Align::Right, self.width, TOP_MARGIN + 2.0);
         head.pad(5.5);
         self.double_rule(&mut head);
@@ -176,11 +210,14 @@ impl Layout<'_> {
     /// Returns the top of the second and later pages.
     fn running_head(&mut self) -> Drawing {
         let mut head = Drawing::default();
-        head.place(mark(7.0), 0.0, TOP_MARGIN);
+        let (emblem, name_x) = self.emblem(7.0, 2.0);
+        head.place(emblem, 0.0, TOP_MARGIN);
         let title = self.typesetter.set(&self.sheet.title(), STRONG, self.width / 2.0);
-        let name = self.typesetter.set(&self.sheet.content.shop, HEADING, self.width - 9.0 - title.width() - GUTTER);
         let baseline = TOP_MARGIN + 5.2;
-        head.text(name, Align::Left, 9.0, baseline - HEADING.ascent());
+        if let Some(x) = name_x {
+            let name = self.typesetter.set(&self.sheet.content.shop, HEADING, self.width - x - title.width() - GUTTER);
+            head.text(name, Align::Left, x, baseline - HEADING.ascent());
+        }
         head.text(title, Align::Right, self.width, baseline - STRONG.ascent());
         head.pad(3.0);
         self.double_rule(&mut head);
@@ -275,7 +312,7 @@ impl Layout<'_> {
     /// Returns the tax and the sums side by side, and the notes below them.
     fn closing(&mut self) -> Drawing {
         let content = &self.sheet.content;
-        let total_styles = [style(Typeface::Bold, 12.0, INK), style(Typeface::Bold, 16.0, RED)];
+        let total_styles = [style(Typeface::Bold, 12.0, INK), style(Typeface::Bold, 16.0, self.accent)];
         let total_width =
             self.measure(&content.total.0, total_styles[0]) + self.measure(&content.total.1, total_styles[1]);
         let width = (total_width + 9.0).clamp(SIDE_WIDTH, self.width);
@@ -287,7 +324,7 @@ impl Layout<'_> {
         let total = self.field(&content.total, total_styles, width - 6.0);
         let top = sums.height() + 1.0;
         sums.rectangle(0.0, top, width, total.height() + 5.0, PAPER);
-        sums.rectangle(0.0, top, width, 2.0 * RULE_WIDTH, RED);
+        sums.rectangle(0.0, top, width, 2.0 * RULE_WIDTH, self.accent);
         sums.place(total, 3.0, top + 2.7);
 
         let mut drawing = Drawing::default();
@@ -377,12 +414,4 @@ impl Layout<'_> {
 /// Adds a horizontal line below the content.
 fn rule(drawing: &mut Drawing, width: f32, color: Color) {
     drawing.rectangle(0.0, drawing.height(), width, RULE_WIDTH, color);
-}
-
-fn mark(size: f32) -> Drawing {
-    let mut drawing = Drawing::default();
-    for (corners, color) in MARK {
-        drawing.polygon(corners.iter().map(|(x, y)| (x * size / 32.0, y * size / 32.0)).collect(), color);
-    }
-    drawing
 }

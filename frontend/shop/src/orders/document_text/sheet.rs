@@ -1,5 +1,7 @@
 //! An issued document with what its stored content leaves out, for its page and its PDF file.
 
+use crate::settings::appearance::{Accent, Logo};
+use bytes::Bytes;
 use domain::billing::content::{Content, Field};
 use serde::{Deserialize, Serialize};
 
@@ -52,12 +54,19 @@ pub struct Sheet {
     pub addressee: Addressee,
     /// The sentence that marks the document as void, if it is.
     pub void: Option<String>,
+    /// The logo of the day of its issue, with its PNG file.
+    pub logo: Option<(Logo, Bytes)>,
 }
 
 impl Sheet {
     /// Returns `Invoice A3F9C1-2026-000123`.
     pub fn title(&self) -> String {
         format!("{} {}", self.content.title, self.number)
+    }
+
+    /// Returns the accent colour of the day of its issue.
+    pub fn accent(&self) -> Option<Accent> {
+        self.content.accent.parse().ok().map(Accent)
     }
 
     /// Returns the fields beside the address, each with whether it is stressed.

@@ -58,6 +58,8 @@ impl Wording<'_> {
             language: texts.language.tag().into(),
             paper: paper(self.settings.country()),
             shop: self.settings.name().into(),
+            logo: self.settings.logo().map(|logo| logo.to_string()).unwrap_or_default(),
+            accent: self.settings.accent().map(|accent| accent.on_light().to_string()).unwrap_or_default(),
             contact: join([self.website(), self.settings.text(Setting::Phone)], "\n"),
             sender: self.sender(&taxes),
             number_label: if self.is_invoice() { words.invoice_number() } else { words.number() }.into(),

@@ -131,7 +131,8 @@ fn the_longest_settings_leave_room_for_the_table() {
         [(Setting::Name, name.as_str()), (Setting::Address, lines.as_str()), (Setting::Bank, lines.as_str())];
     let content = invoice(&order("de", "invoice"), &settings);
     assert_eq!(content.footer[0].lines().count(), 1);
-    let sheet = Sheet { content, number: "A-2027-000001".into(), addressee: Addressee::default(), void: None };
+    let sheet =
+        Sheet { content, number: "A-2027-000001".into(), addressee: Addressee::default(), void: None, logo: None };
     let file = layout::write_pdf(&sheet, &FONTS).expect("the program has all letters");
     let pages = String::from_utf8_lossy(&file).matches("/MediaBox").count();
     assert!((1..=4).contains(&pages), "{pages} pages");
