@@ -14,6 +14,9 @@ use lettre::{Address, Message};
 use std::str::FromStr;
 use url::Host;
 
+/// The Content-ID of [`Letter::logo`]. It has the form of an address, as RFC 2392 demands.
+pub const LOGO_ID: &str = "logo@shop.invalid";
+
 const SUBMISSION_PORT: u16 = 587;
 
 /// The host and port of an SMTP server.
@@ -83,6 +86,8 @@ pub struct Letter {
     pub text: String,
     /// The same content as HTML.
     pub html: String,
+    /// The PNG file that `html` shows as `cid:` and [`LOGO_ID`].
+    pub logo: Option<Vec<u8>>,
     /// The name and the content of each attached PDF file.
     pub pdfs: Vec<(String, Vec<u8>)>,
 }
@@ -93,9 +98,15 @@ impl Letter {
         let part = |kind, body: String| {
             SinglePart::builder().header(kind).header(ContentTransferEncoding::QuotedPrintable).body(body)
         };
-        let mut body = MultiPart::alternative()
-            .singlepart(part(ContentType::TEXT_PLAIN, self.text))
-            .singlepart(part(ContentType::TEXT_HTML, self.html));
+        let text = MultiPart::alternative().singlepart(part(ContentType::TEXT_PLAIN, self.text));
+        let html = part(ContentType::TEXT_HTML, self.html);
+        let mut body = match self.logo {
+            Some(png) => {
+                let logo = Attachment::new_inline(LOGO_ID.into()).body(png, ContentType::parse("image/png").ok()?);
+                text.multipart(MultiPart::related().singlepart(html).singlepart(logo))
+            }
+            None => text.singlepart(html),
+        };
         if !self.pdfs.is_empty() {
             body = MultiPart::mixed().multipart(body);
         }

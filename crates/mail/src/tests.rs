@@ -12,6 +12,7 @@ async fn send(sink: &SmtpSink, from: &str, to: &str, text: &str) -> Result<(), S
         subject: text.into(),
         text: String::new(),
         html: String::new(),
+        logo: None,
         pdfs: Vec::new(),
     };
     sender.connect().await?.send(letter).await

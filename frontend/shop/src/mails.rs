@@ -1,6 +1,7 @@
 //! Writes the shop's mails, which [`Mailer`] sends. `orders/outbox.rs` decides which mails about orders are due.
 
 mod backoff;
+mod layout;
 mod limits;
 mod mailer;
 mod order_mail;
@@ -15,25 +16,31 @@ pub(crate) use shop_mail::shop_mail;
 pub use shop_mail::shop_wording;
 
 use crate::orders::lookups::FoundOrder;
+use crate::settings::appearance::{Accent, Logo};
 use crate::settings::legal_text::Paragraph;
 use crate::settings::{Setting, ShopSettings};
-use askama::Template;
 use mail::Letter;
 use text::{Language, Texts};
 use uuid::Uuid;
 
-/// The content of a mail.
-#[derive(Template)]
-#[template(path = "mail.html")]
+/// The content of a mail. `layout.rs` arranges it, and describes the headings and tables that paragraphs can have.
 struct Draft {
     language: Language,
     subject: String,
     paragraphs: Vec<String>,
     /// The label and the address of its link.
     link: (&'static str, String),
-    /// The title and the content of each legal text below the link.
+    /// The label and the address of a less important link, such as that to track a parcel.
+    second_link: Option<(String, String)>,
+    /// The title and the content of each legal text at its end.
     appendices: Vec<(&'static str, Vec<Paragraph>)>,
     signature: String,
+    /// The shop's name, and the address of its home page.
+    shop: String,
+    home: String,
+    /// [`Mailer`] attaches its picture.
+    logo: Option<Logo>,
+    accent: Accent,
 }
 
 impl Draft {
@@ -44,27 +51,25 @@ impl Draft {
             subject: subject.into(),
             paragraphs: Vec::new(),
             link: (label, settings.link(path)),
+            second_link: None,
             appendices: Vec::new(),
             signature: signature.join("\n"),
+            shop: settings.name().into(),
+            home: settings.link("/"),
+            logo: settings.logo(),
+            accent: settings.accent().unwrap_or_default(),
         }
     }
 
     /// Returns the mail, with a random id.
     fn letter(self, to: &str) -> Letter {
-        let (label, link) = &self.link;
-        let mut blocks = self.paragraphs.clone();
-        blocks.push(format!("{label}:\n{link}"));
-        for (title, paragraphs) in &self.appendices {
-            blocks.push(format!("{title}\n{}", "=".repeat(title.chars().count())));
-            blocks.extend(paragraphs.iter().map(|paragraph| paragraph.lines.join("\n")));
-        }
-        let text = format!("{}\n\n-- \n{}\n", blocks.join("\n\n"), self.signature);
         Letter {
             id: Uuid::new_v4().to_string(),
             to: to.into(),
-            html: self.to_string(),
+            html: self.to_html(),
+            text: self.to_text(),
             subject: self.subject,
-            text,
+            logo: None,
             pdfs: Vec::new(),
         }
     }

@@ -5,6 +5,7 @@ use super::limits::RecipientLimits;
 use super::{password_mail, test_mail};
 use crate::session::rate_limiter::{Address, RateLimited};
 use crate::settings::SettingsStore;
+use crate::settings::appearance::Rendition;
 use domain::OrderNumber;
 use domain::account::Email;
 use domain::event::MailOutcome;
@@ -98,6 +99,7 @@ impl Mailer {
 
     /// Sends a mail for which staff wait: once, and also during a pause.
     pub(crate) async fn send(&self, letter: Letter) -> Result<(), SendError> {
+        let letter = self.with_logo(letter).await;
         let settings = self.settings.current();
         let no_server = || ServerError { stage: Stage::Greeting, cause: Cause::Connection, detail: "no server".into() };
         let sender = settings.sender().ok_or_else(no_server)?;
@@ -107,6 +109,13 @@ impl Mailer {
         let result = result.unwrap_or_else(|_| Err(ServerError::timeout(Stage::Greeting).into()));
         self.record(&id, None, result.clone().map_err(Failure::Smtp));
         result
+    }
+
+    /// Attaches the logo. A mail does not wait for a picture that is out of reach.
+    async fn with_logo(&self, letter: Letter) -> Letter {
+        let Some(logo) = self.settings.current().logo() else { return letter };
+        let png = self.settings.logos.png(logo.hash, Rendition::Mail).await.ok().flatten();
+        Letter { logo: png.map(Vec::from), ..letter }
     }
 
     /// Waits until fewer than the maximum of connections are open.
@@ -121,6 +130,7 @@ impl Mailer {
         letter: Letter,
         order: Option<OrderNumber>,
     ) -> (Verdict, Option<SendError>) {
+        let letter = self.with_logo(letter).await;
         let login = self.login.lock().await;
         let mut resumptions = self.resumptions.subscribe();
         let settings = self.settings.current();
