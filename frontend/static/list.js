@@ -106,7 +106,7 @@ async function show() {
   $('#empty').hidden = rows.length > 0;
   put($('#kind'), kinds.get(kind) ?? '');
   put($('#name'), name || (kinds.get(kind) ?? ''));
-  document.title = `${$('#name').textContent} · Bookend`;
+  document.title = `${$('#name').textContent} · ${$('link[rel=search]').title}`;
   const [nameField, kindField] = [/** @type {HTMLInputElement} */ ($('#name-field')), /** @type {HTMLSelectElement} */ ($('#kind-field'))];
   fillIn(nameField, name);
   if (kindField !== document.activeElement) kindField.value = kind;

@@ -1,5 +1,6 @@
 //! The frame of every page, and the responses that pages are sent in.
 
+use crate::brand::{LogoImage, accent_href, logo_href};
 use crate::paths::is_english_only;
 use crate::static_files::{ICON_HREF, SCRIPT_HREF, SEARCH_HREF, STYLE_HREF, TOAST_HREF};
 use crate::visitor;
@@ -12,6 +13,7 @@ use domain::{ItemId, Problem, ProblemKind};
 use shop::browse::Book;
 use shop::session::{Seen, Session};
 use shop::settings::ShopSettings;
+use shop::settings::appearance::Rendition;
 use shop::{Shop, cover};
 use std::fmt;
 use std::sync::Arc;
@@ -25,6 +27,8 @@ pub struct Frame {
     pub shop: Arc<ShopSettings>,
     /// The address of the page, to return to after a change of language. Empty if the page has one language only.
     pub here: String,
+    /// Whether the menu leads to topics, or else to all books.
+    pub has_topics: bool,
     /// The title of the browser window.
     pub title: String,
     /// The text in the search box.
@@ -33,7 +37,7 @@ pub struct Frame {
     pub listed: bool,
     /// The address of the style sheet.
     pub style: &'static str,
-    /// The address of the icon.
+    /// The address of the icon of a shop without a logo.
     pub icon: &'static str,
     /// The address of the script for the search box.
     pub search: &'static str,
@@ -56,9 +60,11 @@ impl Frame {
     pub fn titled(request: &HttpRequest, what: impl fmt::Display) -> Self {
         let here = request.uri().path_and_query().filter(|_| !is_english_only(request.path()));
         let here = here.map(ToString::to_string).unwrap_or_default();
-        let shop = request.app_data::<Data<Shop>>().map(|shop| shop.settings.current()).unwrap_or_default();
+        let services = request.app_data::<Data<Shop>>();
+        let shop = services.map(|shop| shop.settings.current()).unwrap_or_default();
+        let has_topics = !services.is_some_and(|shop| shop.browse.has_no_topics());
         let title = format!("{what} · {}", shop.name());
-        Self { texts: visitor::texts(request), here, shop, ..Self::new(title) }
+        Self { texts: visitor::texts(request), here, shop, has_topics, ..Self::new(title) }
     }
 
     /// Returns the frame of a page that is only in English, with this window title.
@@ -67,6 +73,7 @@ impl Frame {
             texts: ENGLISH,
             shop: Arc::default(),
             here: String::new(),
+            has_topics: true,
             title: title.into(),
             query: String::new(),
             listed: true,
@@ -122,6 +129,21 @@ impl Frame {
     /// Returns the lines of the shop's address, hours, e-mail address and phone number.
     pub fn contact(&self) -> Vec<&str> {
         self.shop.contact().collect()
+    }
+
+    /// Returns the shop's logo.
+    pub fn logo(&self) -> Option<LogoImage> {
+        self.shop.logo().map(|logo| LogoImage::new(logo, Rendition::Page))
+    }
+
+    /// Returns the addresses of the logo as the icon of a tab, and of a phone's home screen.
+    pub fn logo_icons(&self) -> Option<(String, String)> {
+        self.shop.logo().map(|logo| (logo_href(logo, Rendition::Favicon), logo_href(logo, Rendition::Icon)))
+    }
+
+    /// Returns the address of the style sheet with the shop's accent colour.
+    pub fn accent_href(&self) -> Option<String> {
+        self.shop.accent().map(accent_href)
     }
 
     /// Forbids search engines to list the page.

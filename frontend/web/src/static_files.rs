@@ -7,16 +7,20 @@
 //! see the storefront's `pages/cover.rs`.
 
 mod lean;
+mod manifest;
 
+use crate::brand::{self, logo_href};
 use crate::compression::accepted_coding;
 use crate::visitor;
-use actix_web::http::header::{CACHE_CONTROL, CONTENT_ENCODING, CONTENT_TYPE, VARY};
-use actix_web::web::{Bytes, Path};
+use actix_web::http::header::{CACHE_CONTROL, CONTENT_ENCODING, CONTENT_TYPE, LOCATION, VARY};
+use actix_web::web::{Bytes, Data, Path};
 use actix_web::{HttpRequest, HttpResponse, http::StatusCode};
 use compression::Coding;
 use serve::endpoint::{Endpoint, classic, page_at};
+use shop::Shop;
+use shop::settings::Setting;
+use shop::settings::appearance::Rendition;
 use std::sync::{LazyLock, OnceLock};
-use text::Language;
 
 /// `Cache-Control` for content that never changes at its address.
 pub const CACHE_FOREVER: &str = "public, max-age=31536000, immutable";
@@ -147,9 +151,10 @@ pub static STORE_SCRIPT_HREF: LazyLock<String> = LazyLock::new(|| address("store
 pub static IMPORTED_HREFS: LazyLock<Vec<String>> =
     LazyLock::new(|| ["crdt.js", "say.js", "lines.js", "store.js", "sync.js"].map(address).into());
 
-static WORKER: LazyLock<File> = LazyLock::new(|| served_as("sw.js", SCRIPT, include_bytes!("../../static/sw.js")));
-/// One manifest per language.
-static MANIFESTS: LazyLock<[File; 2]> = LazyLock::new(|| Language::ALL.map(manifest_in));
+/// The service worker, still without its `VERSION`.
+static WORKER: LazyLock<String> = LazyLock::new(|| {
+    String::from_utf8_lossy(&named(include_bytes!("../../static/sw.js"), SCRIPT, &SERVED)).into_owned()
+});
 
 impl File {
     fn new(name: &'static str, media: &'static str, content: Vec<u8>) -> Self {
@@ -195,33 +200,11 @@ fn named(content: &[u8], media: &str, files: &[File]) -> Vec<u8> {
     files.iter().fold(text, put).into_bytes()
 }
 
-/// Returns a file with a fixed address. A hash of the rest replaces `VERSION`, so that browsers install a changed service
-/// worker.
-fn served_as(name: &'static str, media: &'static str, content: &[u8]) -> File {
-    let content = named(content, media, &SERVED);
-    let version = blake3::hash(&content).to_hex()[..12].to_owned();
-    let text = String::from_utf8_lossy(&content).replace("VERSION", &version);
-    File::new(name, media, text.into_bytes())
-}
-
-/// Returns the manifest of the installed shop in this language.
-fn manifest_in(language: Language) -> File {
-    let layout = language.texts().layout();
-    let values = [
-        ("LANGUAGE", language.tag()),
-        ("DIRECTION", language.direction()),
-        ("DESCRIPTION", layout.app_description()),
-        ("LISTS", layout.lists()),
-    ];
-    let text = include_str!("../../static/manifest.webmanifest").to_owned();
-    let text = values.into_iter().fold(text, |text, (name, value)| text.replace(name, value));
-    served_as("manifest.webmanifest", "application/manifest+json", text.as_bytes())
-}
-
 /// Returns the routes of the files.
 pub fn endpoints() -> Vec<Endpoint> {
     vec![
         page_at("/static/{name}").read(file),
+        page_at("/static/brand/{file}").read(brand::file),
         classic("/sw.js").read(worker),
         classic("/manifest.webmanifest").read(manifest),
         classic("/favicon.svg").read(icon),
@@ -244,21 +227,30 @@ async fn file(request: HttpRequest, name: Path<String>) -> HttpResponse {
     }
 }
 
-async fn worker(request: HttpRequest) -> HttpResponse {
-    answer(&request, &WORKER, REVALIDATE)
-}
-
-async fn manifest(request: HttpRequest) -> HttpResponse {
-    let language = visitor::named_language(&request);
-    let at = Language::ALL.into_iter().position(|one| one == language).unwrap_or_default();
-    answer(&request, &MANIFESTS[at], CACHE_ONE_MINUTE)
-}
-
-async fn icon() -> HttpResponse {
+/// Returns the service worker. Browsers install it again when its `VERSION` changes, and so renew the pages that it has stored.
+async fn worker(shop: Data<Shop>) -> HttpResponse {
+    let settings = shop.settings.current();
+    let look = [Setting::Name, Setting::Logo, Setting::Accent].map(|setting| settings.text(setting)).join("\n");
+    let version = blake3::hash(format!("{}{look}", *WORKER).as_bytes()).to_hex();
     HttpResponse::Ok()
-        .insert_header((CONTENT_TYPE, SVG))
+        .insert_header((CONTENT_TYPE, SCRIPT))
+        .insert_header((CACHE_CONTROL, REVALIDATE))
+        .body(WORKER.replace("VERSION", &version[..12]))
+}
+
+async fn manifest(shop: Data<Shop>, request: HttpRequest) -> HttpResponse {
+    HttpResponse::Ok()
+        .insert_header((CONTENT_TYPE, "application/manifest+json"))
         .insert_header((CACHE_CONTROL, CACHE_ONE_MINUTE))
-        .body(FILES[0].2)
+        .body(manifest::manifest(&shop.settings.current(), visitor::named_language(&request)).to_string())
+}
+
+async fn icon(shop: Data<Shop>) -> HttpResponse {
+    let lifetime = (CACHE_CONTROL, CACHE_ONE_MINUTE);
+    match shop.settings.current().logo().map(|logo| logo_href(logo, Rendition::Favicon)) {
+        Some(href) => HttpResponse::Found().insert_header((LOCATION, href)).insert_header(lifetime).finish(),
+        None => HttpResponse::Ok().insert_header((CONTENT_TYPE, SVG)).insert_header(lifetime).body(FILES[0].2),
+    }
 }
 
 /// Returns `robots.txt`. It names the sitemap, which needs an absolute address, if the request has the shop's origin.
@@ -311,7 +303,8 @@ mod tests {
 
     #[test]
     fn files_name_each_other_by_address() {
-        for file in SERVED.iter().chain([&*WORKER]).chain(&*MANIFESTS).filter(|file| file.media != PNG) {
+        let worker = File::new("sw.js", SCRIPT, WORKER.as_bytes().into());
+        for file in SERVED.iter().chain([&worker]).filter(|file| file.media != PNG) {
             let text = String::from_utf8_lossy(&file.plain);
             for (name, _, _) in FILES {
                 let left = text.contains(&format!("./{name}")) || text.contains(&format!("/static/{name}"));
@@ -327,15 +320,6 @@ mod tests {
             for side in ["left", "right"] {
                 assert!(!text.contains(side), "{}: {side} is another side where people write the other way", file.name);
             }
-        }
-    }
-
-    #[test]
-    fn there_is_a_manifest_in_each_language() {
-        for (file, language) in MANIFESTS.iter().zip(Language::ALL) {
-            let manifest: serde_json::Value = serde_json::from_slice(&file.plain).expect("JSON");
-            assert_eq!((&manifest["lang"], &manifest["dir"]), (&language.tag().into(), &"ltr".into()));
-            assert_eq!(manifest["shortcuts"][0]["name"], language.texts().layout().lists());
         }
     }
 }

@@ -69,7 +69,7 @@ async fn a_shop_that_hangs_is_answered_for_from_what_was_seen(engine: Engine) {
     let began = std::time::Instant::now();
     browser.reloads().await;
     let took = began.elapsed();
-    browser.says("h1", "About the shop").await;
+    browser.says("h1", "About us").await;
     shop.resume("frontend");
     println!("a page of a shop that hangs took {took:?}");
     assert!(took.as_secs() < 10, "{took:?}");

@@ -24,8 +24,8 @@ async fn page_names_the_other_branch_only_while_the_book_is_unsellable() {
     shop.wait_for_agreement(Duration::from_secs(5)).await;
     shop.kill("catalogB").await;
     wait_until(Duration::from_secs(5), "the frontend notices", async || {
-        let page = customer.opens("/about").await;
-        if page.text.contains("catalogB") && page.text.contains("down") { Ok(()) } else { Err(page.text) }
+        let ready = shop.get("frontend", "/readyz").await;
+        if ready.json()["detail"]["catalogs"]["catalogB"] == "down" { Ok(()) } else { Err(ready.text) }
     })
     .await;
     let (mut here, mut there) = (Vec::new(), Vec::new());

@@ -203,6 +203,12 @@ impl Browse {
         Ok(Found { value: Part::from_books(books, limit), hit: false, stale })
     }
 
+    /// Whether the last known topics say that no book has one. It asks no catalog.
+    pub fn has_no_topics(&self) -> bool {
+        let cached = self.0.topics.lock().unwrap_or_else(PoisonError::into_inner);
+        cached.as_ref().is_some_and(|(topics, _)| topics.iter().all(|count| count.topic.is_empty()))
+    }
+
     /// Returns the topics, by name.
     ///
     /// # Errors

@@ -58,8 +58,8 @@ pub(super) async fn start(shop: Data<Shop>, request: HttpRequest) -> Answer {
     let mut ways =
         vec![way(FeedLocation::New, "New titles", None), way(FeedLocation::All(None), "All books", Some(titles))];
     ways.extend(below(&topics, None));
-    let feed =
-        Feed { here: FeedLocation::Start, title: "Bookend".into(), ways, books: Vec::new(), total: None, next: None };
+    let title = shop.settings.current().name().to_owned();
+    let feed = Feed { here: FeedLocation::Start, title, ways, books: Vec::new(), total: None, next: None };
     Ok(answered(&shop, &request, &feed))
 }
 
@@ -168,7 +168,7 @@ fn answered(shop: &Shop, request: &HttpRequest, feed: &Feed) -> HttpResponse {
     match version(request) {
         Version::V1 => {
             let media = if feed.here == FeedLocation::Start { opds1::NAVIGATION } else { opds1::ACQUISITION };
-            cacheable(media, opds1::feed(feed, set, serve::clock::now_ms()))
+            cacheable(media, opds1::feed(feed, set, shop.settings.current().name(), serve::clock::now_ms()))
         }
         Version::V2 => cacheable(opds2::FEED, opds2::feed(feed, set).to_string()),
     }

@@ -23,7 +23,7 @@ const NAMESPACES: &str = "xmlns=\"http://www.w3.org/2005/Atom\" xmlns:dc=\"http:
                       xmlns:opds=\"http://opds-spec.org/2010/catalog\" xmlns:thr=\"http://purl.org/syndication/thread/1.0\"";
 
 /// Returns a feed. Its date is that of the latest change to its books, or `now_ms` if it has none.
-pub(super) fn feed(feed: &Feed, set: Setting<'_>, now_ms: u64) -> String {
+pub(super) fn feed(feed: &Feed, set: Setting<'_>, shop_name: &str, now_ms: u64) -> String {
     let changed = feed.books.iter().map(|book| book.state().latest()).max();
     let updated = Moment::from_ms(changed.unwrap_or(now_ms)).machine;
     let kind = |place: &FeedLocation| if *place == FeedLocation::Start { NAVIGATION } else { ACQUISITION };
@@ -31,7 +31,9 @@ pub(super) fn feed(feed: &Feed, set: Setting<'_>, now_ms: u64) -> String {
     text_element(&mut to, "id", &feed.here.id(set.ids));
     text_element(&mut to, "title", &feed.title);
     text_element(&mut to, "updated", &updated);
-    to.push_str("<author><name>Bookend</name></author>\n");
+    to.push_str("<author>");
+    text_element(&mut to, "name", shop_name);
+    to.push_str("</author>\n");
     link(&mut to, "self", kind(&feed.here), &href(&feed.here, set));
     link(&mut to, "start", NAVIGATION, &href(&FeedLocation::Start, set));
     link(&mut to, "search", "application/opensearchdescription+xml", &format!("{}/opensearch.xml", set.origin));
@@ -214,7 +216,7 @@ mod tests {
             total: None,
             next: None,
         };
-        let (many, one) = (feed(&part, SET, 0), entry(&hostile(), SET));
+        let (many, one) = (feed(&part, SET, "Quill & Sons", 0), entry(&hostile(), SET));
         for xml in [&many, &one] {
             let names = elements(xml);
             assert!(!names.iter().any(|name| matches!(name.as_str(), "script" | "b" | "x" | "i")), "{names:?}");
@@ -231,10 +233,10 @@ mod tests {
         let way = || Way { to: FeedLocation::Topic("novels".into(), None), title: "novels".into(), titles: Some(12) };
         let feed_of =
             |here| Feed { here, title: "T".into(), ways: vec![way()], books: vec![], total: None, next: None };
-        let start = feed(&feed_of(FeedLocation::Start), SET, 1_800_000_000_000);
+        let start = feed(&feed_of(FeedLocation::Start), SET, "Quill & Sons", 1_800_000_000_000);
         assert!(start.contains("rel=\"subsection\"") && start.contains("<content>12 titles</content>"), "{start}");
         assert!(start.contains("<updated>2027-01-15T08:00:00Z</updated>"), "{start}");
-        let topic = feed(&feed_of(FeedLocation::Topic("fiction".into(), None)), SET, 0);
+        let topic = feed(&feed_of(FeedLocation::Topic("fiction".into(), None)), SET, "Quill & Sons", 0);
         assert!(topic.contains("opds:facetGroup=\"Topics\" thr:count=\"12\"") && !topic.contains("<entry>"), "{topic}");
         elements(&start);
         elements(&topic);
@@ -251,7 +253,7 @@ mod tests {
                 total: None,
                 next: None,
             };
-            let xml = feed(&part, Setting { origin, ..SET }, 0);
+            let xml = feed(&part, Setting { origin, ..SET }, "Quill & Sons", 0);
             xml.lines().filter(|line| line.starts_with("<id>")).map(str::to_owned).collect::<Vec<_>>()
         };
         let before = ids("http://127.0.0.1:8010");

@@ -1,4 +1,4 @@
-//! `/about`: the shop's guarantees and the current state of its replicas.
+//! `/about`: the owner's text about the shop and its address, and the state of its replicas if that is public.
 
 use actix_web::http::StatusCode;
 use actix_web::web::Data;
@@ -6,6 +6,10 @@ use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use shop::Shop;
 use shop::about::{MachineText, Replica, TierReplicas};
+use shop::settings::Setting;
+use shop::settings::appearance::PublicStatus;
+use shop::settings::legal_text::{Paragraph, paragraphs};
+use text::Texts;
 use web::page::{Frame, page};
 use web::visitor;
 
@@ -13,6 +17,13 @@ use web::visitor;
 #[template(path = "pages/about.html")]
 struct AboutPage {
     frame: Frame,
+    paragraphs: Vec<Paragraph>,
+    status: Option<Status>,
+}
+
+/// The state of the replicas.
+struct Status {
+    /// The name of this frontend.
     name: String,
     /// `, up for 4 min.`
     up_for: String,
@@ -37,7 +48,23 @@ impl AboutPage {
 }
 
 pub(super) async fn about(shop: Data<Shop>, request: HttpRequest) -> HttpResponse {
-    let texts = visitor::texts(&request);
+    let (texts, settings) = (visitor::texts(&request), shop.settings.current());
+    let is_public = match settings.public_status() {
+        PublicStatus::WithSamples => shop.inventory.samples().await.is_ok_and(|samples| samples > 0),
+        PublicStatus::Always => true,
+        PublicStatus::Never => false,
+    };
+    let standard_text = texts.layout().app_description(settings.name());
+    let mut own_texts = [Setting::About, Setting::Introduction].into_iter().map(|setting| settings.text(setting));
+    let about = AboutPage {
+        frame: Frame::titled(&request, texts.layout().about()),
+        paragraphs: paragraphs(own_texts.find(|text| !text.is_empty()).unwrap_or(&standard_text)),
+        status: is_public.then(|| status(&shop, texts)),
+    };
+    page(StatusCode::OK, &about)
+}
+
+fn status(shop: &Shop, texts: Texts) -> Status {
     let TierReplicas { catalogs, orders, carts } = shop.about.tiers(texts);
     let tally = shop.about.cache_tally();
     let tiers = [
@@ -46,19 +73,15 @@ pub(super) async fn about(shop: Data<Shop>, request: HttpRequest) -> HttpRespons
         ("carts", texts.status().cart_replicas(), carts),
     ];
     let tiers = tiers.into_iter().filter(|(_, _, replicas)| !replicas.is_empty());
-    page(
-        StatusCode::OK,
-        &AboutPage {
-            frame: Frame::titled(&request, texts.status().title()),
-            name: shop.about.name().to_owned(),
-            up_for: texts.status().uptime(texts.duration(shop.about.up_s())),
-            tiers: tiers.map(|(id, name, replicas)| Tier { id, name, replicas }).collect(),
-            machines: shop.about.machines(texts),
-            remembers: texts.status().cache_summary(
-                texts.number(tally.items),
-                texts.number(tally.hits),
-                texts.number(tally.misses),
-            ),
-        },
-    )
+    Status {
+        name: shop.about.name().to_owned(),
+        up_for: texts.status().uptime(texts.duration(shop.about.up_s())),
+        tiers: tiers.map(|(id, name, replicas)| Tier { id, name, replicas }).collect(),
+        machines: shop.about.machines(texts),
+        remembers: texts.status().cache_summary(
+            texts.number(tally.items),
+            texts.number(tally.hits),
+            texts.number(tally.misses),
+        ),
+    }
 }

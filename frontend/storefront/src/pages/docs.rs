@@ -3,8 +3,8 @@
 //! The page has everything without a script, so the browser's own search finds it. Each operation and schema has an anchor.
 
 use crate::api::openapi::DOCUMENT;
-use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
+use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use serde_json::Value;
 use std::sync::LazyLock;
@@ -75,12 +75,12 @@ struct SchemaWords {
 static GROUPS: LazyLock<Vec<Group>> = LazyLock::new(|| groups(&json()));
 static SCHEMAS: LazyLock<Vec<SchemaWords>> = LazyLock::new(|| schemas(&json()));
 
-pub(super) async fn docs() -> HttpResponse {
+pub(super) async fn docs(request: HttpRequest) -> HttpResponse {
     let about = DOCUMENT.info.description.as_deref().unwrap_or_default();
     page(
         StatusCode::OK,
         &DocsPage {
-            frame: Frame::new("For programs · Bookend"),
+            frame: Frame::titled(&request, "For programs"),
             document: "/api/openapi.json",
             about: pieces(about),
             groups: &GROUPS,

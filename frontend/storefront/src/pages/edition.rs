@@ -67,7 +67,6 @@ pub(super) fn open_graph(texts: Texts, book: &Book, origin: Option<&str>) -> Vec
     let state = book.state();
     let mut properties = vec![
         Property { name: "og:type", value: "book".into() },
-        Property { name: "og:site_name", value: "Bookend".into() },
         Property { name: "og:title", value: state.title.value.clone() },
         Property { name: "og:description", value: preview(texts, state) },
     ];

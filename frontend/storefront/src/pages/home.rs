@@ -1,4 +1,4 @@
-//! `/`: the topics and the newest books.
+//! `/`: the owner's welcome, the staff picks, the newest books and the topics.
 
 use super::card::Card;
 use super::form::Visit;
@@ -8,7 +8,9 @@ use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use domain::Problem;
+use futures::future::join_all;
 use shop::Shop;
+use shop::settings::Setting;
 use shop::topics::{children, largest};
 use web::failure::PageRefusal;
 use web::page::{Frame, page};
@@ -18,15 +20,19 @@ use web::visitor;
 const NEW_TITLES: usize = 24;
 /// Maximum topics on the page. `/topics` has all of them.
 const MAX_TOPICS: usize = 24;
-/// Maximum new titles that are visible without scrolling. Their covers are loaded at once.
+/// Maximum books that are visible without scrolling. Their covers are loaded at once.
 const IN_SIGHT: usize = 4;
 
 #[derive(Template)]
 #[template(path = "pages/home.html")]
 struct Home {
     frame: Frame,
-    /// A sentence about the number and kind of titles.
+    /// The owner's texts; empty if there are none.
+    headline: String,
+    introduction: String,
+    /// A sentence about the number of titles, for a shop without an introduction.
     lede: String,
+    picks: Vec<Card>,
     topics: Vec<Tile>,
     /// The text of the link to all topics; `None` if the page shows all.
     all_topics: Option<String>,
@@ -35,24 +41,30 @@ struct Home {
 
 pub(super) async fn home(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
     let (texts, visit) = (visitor::texts(&request), Visit::begin(&shop, &request));
-    let (topics, newest) = futures::join!(shop.browse.topics(), shop.browse.newest(NEW_TITLES, &visit.session.seen));
+    let (settings, seen) = (shop.settings.current(), &visit.session.seen);
+    let picks = join_all(settings.picks().into_iter().map(|id| shop.browse.offered_book(id, seen)));
+    let (topics, newest, picks) = futures::join!(shop.browse.topics(), shop.browse.newest(NEW_TITLES, seen), picks);
     let (topics, newest) = (topics.map_err(Problem::from)?, newest.map_err(Problem::from)?);
     let titles: u64 = topics.value.iter().map(|topic| topic.titles).sum();
-    let cards = newest.value.iter().map(|book| Card::from_book(texts, book, &shop.currency));
     let topics = children(&topics.value, None);
     let all_topics = (topics.len() > MAX_TOPICS).then(|| texts.browse().all_topics(texts.number(topics.len() as u64)));
-    let answer = page(
-        StatusCode::OK,
-        &Home {
-            frame: Frame {
-                title: texts.browse().home_title().into(),
-                ..Frame::titled(&request, "").with_session(&shop, &visit.session)
-            },
-            lede: texts.browse().home_intro(texts.titles(titles)),
-            topics: largest(topics, MAX_TOPICS).iter().map(|topic| Tile::from_topic(texts, topic)).collect(),
-            all_topics,
-            newest: cards.enumerate().map(|(at, card)| Card { in_sight: at < IN_SIGHT, ..card }).collect(),
-        },
-    );
-    Ok(visit.answered(&shop, &request, answer))
+
+    // A pick that is archived or can't be read is left out.
+    let picks: Vec<_> = picks.into_iter().flatten().map(|found| found.value).collect();
+    let books = picks.iter().chain(newest.value.iter()).enumerate();
+    let mut cards =
+        books.map(|(at, book)| Card { in_sight: at < IN_SIGHT, ..Card::from_book(texts, book, &shop.currency) });
+    let headline = settings.text(Setting::Headline);
+    let title = if headline.is_empty() { settings.name().into() } else { format!("{} · {headline}", settings.name()) };
+    let home = Home {
+        frame: Frame { title, ..Frame::titled(&request, "").with_session(&shop, &visit.session) },
+        headline: headline.into(),
+        introduction: settings.text(Setting::Introduction).into(),
+        lede: texts.browse().home_intro(texts.titles(titles)),
+        picks: cards.by_ref().take(picks.len()).collect(),
+        topics: largest(topics, MAX_TOPICS).iter().map(|topic| Tile::from_topic(texts, topic)).collect(),
+        all_topics,
+        newest: cards.collect(),
+    };
+    Ok(visit.answered(&shop, &request, page(StatusCode::OK, &home)))
 }

@@ -33,6 +33,7 @@ impl Tile {
 #[template(path = "pages/topics.html")]
 struct TopicsPage {
     frame: Frame,
+    has_books: bool,
     topics: Vec<Tile>,
 }
 
@@ -43,6 +44,7 @@ pub(super) async fn topics(shop: Data<Shop>, request: HttpRequest) -> Result<Htt
         StatusCode::OK,
         &TopicsPage {
             frame: Frame::titled(&request, texts.layout().topics()).with_session(&shop, &visit.session),
+            has_books: !topics.value.is_empty(),
             topics: children(&topics.value, None).iter().map(|topic| Tile::from_topic(texts, topic)).collect(),
         },
     );

@@ -4,18 +4,16 @@ use crate::macros::texts;
 
 texts! {
     browse: BrowseTexts {
-        home_title: en "Bookend, the bookshop that stays open", de "Bookend, die Buchhandlung, die offen bleibt";
-        home_heading:
-            en ["A small bookshop that ", "stays open", ""],
-            de ["Eine kleine Buchhandlung, die ", "offen bleibt", ""];
-        home_intro(titles):
-            en "{titles} on the shelves. Most of them are single copies: the one you buy is yours alone.",
-            de "{titles} in den Regalen. Die meisten sind Einzelstücke: Was Sie kaufen, bekommen nur Sie.";
+        welcome: en "Welcome to", de "Willkommen bei";
+        home_intro(titles): en "{titles} to discover.", de "{titles} zum Entdecken.";
+        staff_picks: en "Our picks", de "Unsere Empfehlungen";
+        all_books: en "All books in stock", de "Alle vorrätigen Bücher";
+        no_topics: en "Our books are not sorted by topic.", de "Unsere Bücher sind nicht nach Themen geordnet.";
         all_topics(number): en "All {number} topics", de "Alle {number} Themen";
         new_books: en "New on the shelves", de "Neu in den Regalen";
         no_books:
-            en "The shelves are still empty. The first books are on their way.",
-            de "Die Regale sind noch leer. Die ersten Bücher sind unterwegs.";
+            en "There are no books in the online shop at the moment.",
+            de "Im Onlineshop gibt es zurzeit keine Bücher.";
 
         subtopics: en "Subtopics", de "Unterthemen";
         no_more_books: en "There are no more books on this shelf.", de "In diesem Regal stehen keine weiteren Bücher.";

@@ -9,8 +9,8 @@ texts! {
             en "Find a book by title, author, topic or ISBN",
             de "Ein Buch finden: nach Titel, Autor, Thema oder ISBN";
         search_hint: en "Title, author, ISBN", de "Titel, Autor, ISBN";
-        catalogue_feed: en "Bookend, the catalogue", de "Bookend, der Katalog";
-        new_titles_feed: en "Bookend, new titles", de "Bookend, neue Titel";
+        catalogue_feed(shop): en "{shop}, the catalogue", de "{shop}, der Katalog";
+        new_titles_feed(shop): en "{shop}, new titles", de "{shop}, neue Titel";
         search: en "Find", de "Suchen";
         suggestions: en "Titles", de "Titel";
         suggestion_count:
@@ -23,11 +23,8 @@ texts! {
         in_cart: en "in it", de "darin";
         sign_in: en "Sign in", de "Anmelden";
         account: en "Account", de "Konto";
-        about: en "About", de "Über uns";
-        motto:
-            en "Bookend keeps selling when half of it is down, and never sells the same copy twice.",
-            de "Bookend verkauft weiter, wenn die Hälfte ausfällt, und verkauft kein Exemplar zweimal.";
-        shop_status: en "Shop status", de "Status des Ladens";
+        about: en "About us", de "Über uns";
+        home: en "Home", de "Startseite";
         api_link: en "For programs", de "Für Programme";
         language_menu: en "Language", de "Sprache";
         breadcrumbs: en "You are here", de "Sie sind hier";
@@ -43,9 +40,7 @@ texts! {
         check_form: en "Please look again", de "Bitte sehen Sie noch einmal nach";
         check_form_title(page): en "Please look again: {page}", de "Bitte noch einmal ansehen: {page}";
         unnamed_book(number): en "Book no. {number}", de "Buch Nr. {number}";
-        app_description:
-            en "A small bookshop that stays open, and lists that work offline.",
-            de "Eine kleine Buchhandlung, die offen bleibt, und Listen, die auch offline gehen.";
+        app_description(shop): en "Find and order books at {shop}.", de "Bücher finden und bestellen bei {shop}.";
         search_description: en "Books by title, author, topic or ISBN", de "Bücher nach Titel, Autor, Thema oder ISBN";
     }
 }

@@ -1,37 +1,38 @@
-//! The texts of the page with the state of the shop.
+//! The texts of the about page, with the state of the shop.
 
 use crate::macros::texts;
 
 texts! {
     status: StatusTexts {
-        title: en "About the shop", de "Über den Laden";
+        title: en "Shop status", de "Status des Ladens";
         promise:
-            en "Two bookends hold up a shelf; pairs of replicas hold up this shop. It keeps selling when half of it is down, and never sells the same copy twice.",
-            de "Zwei Buchstützen halten ein Regal; Paare von Replikaten halten diesen Laden. Er verkauft weiter, wenn die Hälfte ausfällt, und verkauft kein Exemplar zweimal.";
+            en "The parts of this shop, and whether they are working. Where a part has a twin, the twin takes over if it fails.",
+            de "Die Teile dieses Ladens, und ob sie in Betrieb sind. Hat ein Teil einen Zwilling, übernimmt dieser bei einem Ausfall.";
+        contact: en "Find us", de "So erreichen Sie uns";
         stock: en "Stock", de "Bestand";
         stock_promise:
-            en "We never sell more copies than there are. Each catalog can sell the copies it holds on its own.",
-            de "Wir verkaufen nie mehr Exemplare, als es gibt. Jeder Katalog kann die Exemplare, die er hat, allein verkaufen.";
+            en "We never sell more copies than there are.",
+            de "Wir verkaufen nie mehr Exemplare, als es gibt.";
         orders: en "Orders", de "Bestellungen";
         orders_promise:
             en "One press is always one order, with one number.",
             de "Einmal drücken ist immer eine Bestellung, mit einer Nummer.";
         carts: en "Carts and lists", de "Warenkörbe und Listen";
         carts_promise:
-            en "Nothing you save is lost: what one replica has accepted reaches the others.",
-            de "Nichts, was Sie speichern, geht verloren: Was ein Replikat angenommen hat, erreicht auch die anderen.";
+            en "What you save is still there on your next visit.",
+            de "Was Sie speichern, ist beim nächsten Besuch noch da.";
         counts: en "Copies left", de "Verfügbare Exemplare";
         counts_promise:
             en "The number you see may be a second old. It is never negative, and always includes your own purchases.",
             de "Die Zahl, die Sie sehen, kann eine Sekunde alt sein. Sie ist nie negativ und berücksichtigt immer Ihre eigenen Käufe.";
-        catalogs: en "Catalogs", de "Kataloge";
-        order_replicas: en "Order desks", de "Bestellannahmen";
+        catalogs: en "Books and stock", de "Bücher und Bestand";
+        order_replicas: en "Ordering", de "Bestellen";
         cart_replicas: en "Carts, lists and accounts", de "Warenkörbe, Listen und Konten";
-        frontend: en "This frontend", de "Dieses Frontend";
+        frontend: en "This website", de "Diese Website";
         uptime(span): en ", up for {span}.", de ", in Betrieb seit {span}.";
         cache_summary(books, hits, misses):
-            en "It has {books} books in its cache, and has answered {hits} requests from it and {misses} by asking a catalog.",
-            de "Es hat {books} Bücher im Zwischenspeicher und hat {hits} Anfragen daraus beantwortet, {misses} durch eine Frage an einen Katalog.";
+            en "It remembers {books} books, and has answered {hits} requests from memory and {misses} by looking them up.",
+            de "Sie hat sich {books} Bücher gemerkt und {hits} Anfragen aus dem Gedächtnis beantwortet, {misses} durch Nachschlagen.";
         refresh: en "Refresh", de "Aktualisieren";
         api_link: en "For programs: the API", de "Für Programme: die API";
         up: en "Up", de "In Betrieb";
