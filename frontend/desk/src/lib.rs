@@ -4,6 +4,7 @@
 //! of the other tiers.
 
 mod access;
+mod appearance;
 mod badges;
 mod book_form;
 mod book_list;
