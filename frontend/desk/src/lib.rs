@@ -13,7 +13,6 @@ mod books;
 mod changes;
 mod cover;
 mod csv;
-mod field;
 mod icons;
 mod imports;
 mod orders;

@@ -1,6 +1,4 @@
-//! Chooses the texts that name orders, books and addresses, and those for the messages of catalogs.
-
-mod catalog_messages;
+//! Chooses the texts that name orders, books and addresses.
 
 use crate::names::LANGUAGES;
 use crate::{Language, Texts, countries};

@@ -7,6 +7,7 @@
 //!   test asks for its columns in `countries.txt`, `currencies.txt` and `languages.txt`.
 
 pub mod areas;
+mod catalog_messages;
 pub mod countries;
 pub mod currencies;
 pub mod formats;

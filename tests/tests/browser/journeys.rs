@@ -250,7 +250,7 @@ async fn what_an_operator_puts_on_the_shelf_is_on_the_open_page_of_the_book_by_i
     operator.opens(&format!("{}/desk/books/6", shop.url("frontend"))).await;
     operator.types("form:has([value=difference]) [name=value]", "20").await;
     operator.clicks("form:has([value=difference]) button").await;
-    operator.says("dl.facts div:nth-child(4) dd", "21").await;
+    operator.says("#for-sale dd", "21").await;
     browser.says("#offer .stock", "In stock").await;
     browser.keeps_picture("journey-restocked").await;
     assert_eq!(browser.errors().await, [""; 0]);

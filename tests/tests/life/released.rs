@@ -6,7 +6,7 @@ use reqwest::Method;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use std::fs;
-use tests::desk::signs_in_as;
+use tests::desk::{at_desk, sends_from, signs_in_as};
 use tests::service::until_status;
 use tests::{Answer, Cluster};
 
@@ -74,7 +74,7 @@ async fn reads_staff_and_settings(shop: &Cluster, expected: &Value) {
     let browser = shop.customer();
     until_status(303, async || signs_in_as(&browser, staff("name"), staff("password")).await).await;
     browser.opens("/desk/today").await.has_status(200);
-    let desk = tests::desk::at_desk(shop, "Ann").await;
+    let desk = at_desk(shop, "Ann").await;
     for (name, value) in expected["settings"].as_object().expect("settings") {
         let value = value.as_str().expect("a text");
         let (path, fields) = match name.as_str() {
@@ -119,6 +119,10 @@ async fn open_release(commit: &str) -> (Cluster, Value) {
 
 async fn sells_and_passes_its_checks(shop: &Cluster) {
     shop.customer().buys(1, 1).await.expect("the shop still sells");
+    let (desk, samples) = (at_desk(shop, "Ann").await, "/desk/books/samples");
+    sends_from(&desk, samples, samples, &[("what", "archive")]).await.has_status(303);
+    let page = desk.opens(samples).await;
+    assert!(page.text.contains("404 sample books are archived."), "{page}");
     shop.closes().await;
     for tier in [Tier::Catalog, Tier::Order, Tier::Cart] {
         for name in shop.names(tier) {

@@ -1,4 +1,4 @@
-//! The texts of the desk's imports. What the catalogs report about a file is in `labels/catalog_messages.txt`.
+//! The texts of the desk's imports. What the catalogs report about a file is in `catalog_messages.txt`.
 
 use crate::macros::texts;
 
