@@ -51,7 +51,7 @@ impl Totals {
     /// All rows as lines of a table in a mail.
     pub fn lines(&self) -> impl Iterator<Item = String> {
         let rows = self.parts.iter().chain([&self.total]).chain(&self.tax_notes);
-        rows.map(|row| format!("{}: {}", row.label, row.amount))
+        rows.map(|row| format!("{}\t{}", row.label, row.amount))
     }
 }
 

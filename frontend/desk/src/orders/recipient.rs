@@ -19,20 +19,11 @@ use serde::Deserialize;
 use serve::input::Form;
 use shop::Shop;
 use shop::mails::wording;
+use shop::orders::listing::ListedOrder;
 use text::Texts;
 use web::dialog::Dialog;
 use web::failure::PageRefusal;
 use web::visitor;
-
-struct ListedOrder {
-    order: Order,
-}
-
-#[derive(Default)]
-struct Others {
-    orders: Vec<ListedOrder>,
-    total: u64,
-}
 
 /// A fact about the customer. Its value may contain line breaks.
 pub(super) struct Fact {
@@ -104,7 +95,7 @@ impl CustomerCard {
         let is_erased = order.has_event(&EventKind::Erased);
         let contact = match customer {
             Some(customer) => {
-                let others = Others::default();
+                let others = shop.orders.of_same_customer(order).await.unwrap_or_default();
                 let other_order = |ListedOrder { order, .. }: &ListedOrder| OtherOrder {
                     href: href(order),
                     number: order.number.short(),

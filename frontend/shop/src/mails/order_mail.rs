@@ -71,8 +71,10 @@ pub(crate) fn order_mail(
     let appendices = terms.map(|page| (page.page_title(texts), legal_text::paragraphs(settings.text(page)))).collect();
     let subject = format!("{subject}: {}", order.number.short());
     let draft = Draft::new(settings, texts, &subject, (texts.mails().order_link(), &format!("/orders/{}", order.id)));
+    let tracking_link = tracking(order, mail).and_then(Tracking::link);
+    let second_link = tracking_link.map(|link| (texts.order_page().follow_parcel().to_owned(), link));
     let id = message_id(&serde_json::json!([order.id, mail]));
-    Letter { id, ..Draft { paragraphs, appendices, ..draft }.letter(customer.email_text()) }
+    Letter { id, ..Draft { paragraphs, appendices, second_link, ..draft }.letter(customer.email_text()) }
 }
 
 /// Returns the Message-ID of the mail with this key. It is a hash, because mail servers log it, and an order's id is a secret.
@@ -83,7 +85,7 @@ pub(super) fn message_id(key: &serde_json::Value) -> String {
 /// Returns the row of a line in the table of a mail.
 pub(super) fn book_row(texts: Texts, currency: &str, line: &SoldLine, title: &str) -> String {
     let units = line.quantity.units();
-    format!("{units} × {}: {}", one_line(title), texts.money(line.cost.times(units), currency))
+    format!("{units} × {}\t{}", one_line(title), texts.money(line.cost.times(units), currency))
 }
 
 /// Returns the tracking, if this mail is about the parcel.
