@@ -47,3 +47,5 @@ if (printButton) {
   printButton.addEventListener('click', () => print());
 }
 document.documentElement.dataset.ready = '';
+
+export {};

@@ -9,13 +9,12 @@ use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use domain::calendar::{Date, add_days};
-use domain::order::Order;
 use domain::{ItemId, OrderNumber, Problem};
 use futures::future::try_join_all;
 use order_rules::report::{Period, Report};
-use order_rules::work_list::{WorkList, WorkQuery};
+use order_rules::tasks::ToDo;
 use shop::Shop;
-use shop::orders::packing::awaits_cancellation;
+use shop::orders::listing::{Page, Tab};
 use shop::setup::{self, SetupWarning};
 use text::Texts;
 use web::page::{Frame, private_page};
@@ -111,21 +110,19 @@ fn sum(texts: Texts, currency: &str, report: &Report, (period, since): (&'static
 
 /// Returns the work lists that have orders.
 async fn sections(shop: &Shop, texts: Texts) -> Result<Vec<ListSection>, Problem> {
-    let section = async |list| {
-        let (part, _) = shop.orders.work_list(&WorkQuery { list, after: None, limit: MAX_ORDERS }).await?;
-        // An order that waits for its cancellation is listed with the withdrawals only.
-        let is_due = |order: &&Order| matches!(list, WorkList::ToDo(_)) || !awaits_cancellation(order);
-        let orders: Vec<OrderNumber> = part.orders.iter().filter(is_due).map(|order| order.number).collect();
+    let section = async |tab: Tab| {
+        let part = shop.orders.list(&tab.into(), Page::first(MAX_ORDERS)).await?;
+        let more = part.total.saturating_sub(part.orders.len() as u64);
         Ok::<_, Problem>(ListSection {
-            name: work_lists::heading(texts, list),
-            total: orders.len() as u64 + part.more,
-            orders,
-            more: part
-                .next(list)
-                .map(|next| (work_lists::href(list, next), texts.desk_today().later_orders(part.more))),
+            name: work_lists::heading(texts, tab),
+            total: part.total,
+            orders: part.orders.iter().map(|listed| listed.order.number).collect(),
+            more: part.next.map(|_| (work_lists::href(tab), texts.desk_today().later_orders(more))),
         })
     };
-    let mut sections = try_join_all(work_lists::all().map(section)).await?;
+    let to_dos = ToDo::ALL.into_iter().filter(|to_do| !matches!(to_do, ToDo::MissingFont)).map(Tab::ToDo);
+    let tabs = [Tab::ToPack, Tab::ToShip, Tab::ToCollect].into_iter().chain(to_dos);
+    let mut sections = try_join_all(tabs.map(section)).await?;
     sections.retain(|section| section.total > 0);
     Ok(sections)
 }

@@ -141,8 +141,9 @@ async fn the_table_of_orders_has_a_row_for_each_line_and_no_secrets() {
     let table = desk.opens("/desk/orders.csv?state=placed").await;
     assert_eq!(table.has_status(200).header("content-type"), "text/csv; charset=utf-8");
     let rows: Vec<&str> = table.text.lines().collect();
-    assert_eq!(rows[0], "\u{feff}order,placed,state,since,book,title,quantity,price,currency,number,country");
-    assert!(rows.len() == 2 && rows[1].ends_with(&format!(",{},", order.number)), "{table}");
+    let columns = "order,placed,state,since,book,title,quantity,price,currency,number,country";
+    assert_eq!(rows[0], format!("\u{feff}{columns},customer,handover,payment,invoice"));
+    assert!(rows.len() == 2 && rows[1].ends_with(&format!(",{},,,collection,open,", order.number)), "{table}");
     assert!(rows[1].starts_with(&format!("{},", domain::OrderNumber(order.number).short())), "{table}");
     assert!(!table.text.contains(&order.uuid.to_string()), "{table}");
     let none = desk.opens("/desk/orders.csv?state=shipped").await;
@@ -175,12 +176,19 @@ async fn long_lists_begin_with_the_oldest_orders_and_lead_to_the_rest() {
     numbers.push(buy(3).await);
     numbers.sort_unstable();
 
-    let today = desk.opens("/desk/today").await.text;
-    assert!(today.contains("Orders to pack (512)") && today.contains(">452 more<"), "{today}");
-    assert_eq!(listed(&today), numbers[..60]);
-    let rest = desk.opens(&next_page(&today)).await.text;
-    assert!(rest.contains(">402 more<"), "{rest}");
-    assert_eq!(listed(&rest), numbers[60..110]);
+    let oldest = desk.opens("/desk/orders?tab=to-pack").await.text;
+    assert!(oldest.contains("1–50 of 512 orders"), "{oldest}");
+    assert_eq!(listed(&oldest), numbers[..50]);
+    let later = desk.opens(&next_page(&oldest)).await.text;
+    assert!(later.contains("Page 2 of 11"), "{later}");
+    assert_eq!(listed(&later), numbers[50..100]);
+    for query in ["", "state=placed", "tab=to-pack"] {
+        let table = desk.opens(&format!("/desk/orders.csv?{query}")).await.text;
+        let mut in_table: Vec<u64> = table.lines().filter_map(|row| row.split(',').nth(9)?.parse().ok()).collect();
+        assert_eq!(in_table[0], numbers[if query == "tab=to-pack" { 0 } else { 511 }], "{query}");
+        in_table.sort_unstable();
+        assert_eq!(in_table, numbers, "{query}");
+    }
 
     let first = desk.opens("/desk/orders/pick").await.text;
     assert!(first.contains(">Early<") && !first.contains(">Late<") && first.contains(">12 more<"), "{first}");
@@ -189,6 +197,9 @@ async fn long_lists_begin_with_the_oldest_orders_and_lead_to_the_rest() {
     sends_from(&desk, &oldest, &oldest, &[("to", "packed")]).await.has_status(303);
     let second = desk.opens(&next_page(&first)).await.text;
     assert!(second.contains("Copies: 12. Orders: 12.") && second.contains(">Late<"), "{second}");
+    let rest = desk.opens(&next_page(&first).replace("/pick?", "?state=placed&")).await.text;
+    assert!(rest.contains("500–511 of 511 orders"), "{rest}");
+    assert_eq!(listed(&rest), numbers[500..]);
     for (query, status) in [("to_do=payment&after=1-1", 200), ("to_do=x", 422), ("state=placed&after=x", 422)] {
         desk.opens(&format!("/desk/orders?{query}")).await.has_status(status);
     }

@@ -1,75 +1,94 @@
-//! Pages to print: the packing slip and the address label of an order, and the picking list of all open orders.
+//! Sheets to print for parcels: packing slips and address labels, of one order or of several, one on each page.
 
-use super::work_lists::{format_position, parse_position};
+pub(crate) mod pick;
+mod shelf;
+
+use super::bulk::selection::{self, Obstacle, Omission, SelectionQuery};
 use super::{href, load};
 use crate::access::{redirect_to_sign_in, session};
-use crate::page::frame;
+use crate::page::{DeskFrame, Section, frame};
 use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
+use domain::Fulfilment;
 use domain::customer::Country;
-use domain::{Fulfilment, ItemId, OrderNumber, Problem};
+use domain::event::EventKind;
 use futures::future::join_all;
-use order_rules::tasks::ToDo;
-use order_rules::work_list::{WorkList, WorkQuery};
-use serde::Deserialize;
-use serve::input::parse_pairs;
 use shop::Shop;
-use shop::orders::packing::lines_to_pack;
+use shop::orders::listing::ListedOrder;
 use shop::settings::ShopSettings;
-use std::collections::BTreeMap;
 use text::{Language, Texts, countries};
 use web::failure::PageRefusal;
 use web::order_lines::OrderLine;
-use web::page::{Frame, private_page, title_of};
+use web::page::{Frame, private_page};
 use web::visitor;
 
-/// Maximum orders of a picking list. More are picked in several rounds.
-const MAX_ORDERS: u32 = 500;
+/// Addresses with more characters get smaller letters, so that they fit their label.
+const LONG_ADDRESS: usize = 160;
+
+#[derive(Clone, Copy)]
+enum Sheet {
+    Slip,
+    Label,
+}
 
 #[derive(Template)]
 #[template(path = "pages/desk/slip.html")]
-struct SlipPage {
+struct SheetsPage {
     frame: Frame,
-    href: String,
+    desk: DeskFrame,
+    title: &'static str,
+    /// The address and the text of the link back.
+    back: (String, &'static str),
+    are_labels: bool,
+    parcels: Vec<Parcel>,
+    omissions: Vec<Omission>,
+}
+
+/// The content of a slip or a label. It has no prices, because the parcel may be a gift.
+struct Parcel {
+    /// The texts in the customer's language. Addresses are in that of the staff, who take the parcel to the post.
+    texts: Texts,
     /// The shop's name and address.
     sender: String,
     /// The customer's name and address, with line breaks.
-    label: String,
-    title: String,
-    /// Empty on an address label.
+    address: String,
+    is_address_long: bool,
+    /// `Order B17 · 17 May 2027`.
+    reference: String,
     lines: Vec<OrderLine>,
     gift_message: Option<String>,
 }
 
-#[derive(Template)]
-#[template(path = "pages/desk/pick.html")]
-struct PickPage {
-    frame: Frame,
-    books: Vec<Picked>,
-    summary: String,
-    /// The number and the address of each order with a withdrawal.
-    withdrawn: Vec<(String, String)>,
-    /// The address of the list with the next orders.
-    next: Option<String>,
-    /// The number of orders after those in this list.
-    more: u64,
-    /// Whether the latest orders may be missing.
-    stale: bool,
-}
-
-#[derive(Deserialize)]
-struct PickQuery {
-    after: Option<String>,
-}
-
-/// A book to take from the shelves.
-struct Picked {
-    title: String,
-    copies: u32,
-    /// Its orders: `A7, 2 × B8`.
-    orders: String,
+impl Parcel {
+    async fn new(shop: &Shop, desk_texts: Texts, ListedOrder { order, customer }: ListedOrder) -> Self {
+        let settings = shop.settings.current();
+        let texts = if order.terms.is_some() { Texts::for_order(&order) } else { desk_texts };
+        let address = match &customer {
+            Some(customer) => desk_texts.address_label(customer).join("\n"),
+            None if order.is_counter_sale() => desk_texts.desk_lists().walk_in().into(),
+            None if order.terms.is_none() => desk_texts.desk_bulk().by_number(order.number.short()),
+            None if order.has_event(&EventKind::Erased) => desk_texts.desk_orders().erased().into(),
+            None => desk_texts.desk_orders().data_missing().into(),
+        };
+        let destination = customer.as_ref().and_then(|customer| Some(customer.address.as_ref()?.country));
+        let mut lines = OrderLine::open(shop, texts, &order).await;
+        if order.fulfilment() != Fulfilment::Shipped {
+            for line in &mut lines {
+                line.quantity = order.wanted_units(line.item);
+            }
+        }
+        Self {
+            texts,
+            sender: sender(&settings, desk_texts, destination),
+            is_address_long: address.chars().count() > LONG_ADDRESS,
+            address,
+            reference: format!("{} · {}", texts.order_name(&order), texts.day(settings.zone().day(order.created_ms))),
+            lines,
+            gift_message: customer.and_then(|customer| customer.gift_message).map(String::from),
+        }
+    }
 }
 
 /// Returns the shop's name and address in one line. A parcel that goes abroad can only come back with the country.
@@ -86,45 +105,57 @@ fn sender(settings: &ShopSettings, texts: Texts, destination: Option<Country>) -
     lines.join(" · ")
 }
 
-async fn slip(shop: &Shop, request: &HttpRequest, number: &str) -> Result<SlipPage, Problem> {
-    let (order, texts, settings) = (load(shop, number).await?, visitor::texts(request), shop.settings.current());
-    let customer = shop.orders.customer(&order).await;
-    let absent = if order.terms.is_some() {
-        texts.desk_orders().data_missing().into()
-    } else {
-        texts.desk_orders().by_number(order.number.short())
+/// Shows the sheet of one order.
+async fn show_one(shop: &Shop, request: &HttpRequest, number: &str, sheet: Sheet) -> Result<HttpResponse, PageRefusal> {
+    let Some(session) = session(shop, request) else { return Ok(redirect_to_sign_in()) };
+    let texts = visitor::texts(request);
+    let order = load(shop, number).await?;
+    let title = match sheet {
+        Sheet::Slip => texts.desk_bulk().slip(),
+        Sheet::Label => texts.desk_bulk().label(),
     };
-    let destination = customer.as_ref().and_then(|customer| customer.address.as_ref()).map(|address| address.country);
-    let mut lines = OrderLine::open(shop, texts, &order).await;
-    if order.fulfilment() != Fulfilment::Shipped {
-        for line in &mut lines {
-            line.quantity = order.wanted_units(line.item);
-        }
-    }
-    Ok(SlipPage {
-        frame: frame(request, texts.order_name(&order)),
-        href: href(&order),
-        sender: sender(&settings, texts, destination),
-        label: customer.as_ref().map_or(absent, |customer| texts.address_label(customer).join("\n")),
-        title: format!(
-            "{} · {}",
-            texts.order_name(&order),
-            texts.day(shop.settings.current().zone().day(order.created_ms))
-        ),
-        lines,
-        gift_message: customer.and_then(|customer| customer.gift_message).map(String::from),
-    })
+    let page = SheetsPage {
+        frame: frame(request, format!("{title} · {}", texts.order_name(&order))),
+        desk: DeskFrame::new(shop, &session, Section::Orders),
+        title,
+        back: (href(&order), texts.orders().back_to_order()),
+        are_labels: matches!(sheet, Sheet::Label),
+        parcels: vec![
+            Parcel::new(shop, texts, ListedOrder { customer: shop.orders.customer(&order).await, order }).await,
+        ],
+        omissions: Vec::new(),
+    };
+    Ok(private_page(StatusCode::OK, &page))
 }
 
-pub(crate) async fn show(
+/// Shows the sheets of the orders in the address.
+async fn show_several(shop: &Shop, request: &HttpRequest, sheet: Sheet) -> Result<HttpResponse, PageRefusal> {
+    let Some(session) = session(shop, request) else { return Ok(redirect_to_sign_in()) };
+    let texts = visitor::texts(request);
+    let SelectionQuery { numbers, back } = SelectionQuery::parse(texts, request.query_string())?;
+    let (orders, omissions) = selection::load(shop, &numbers, Obstacle::for_printing).await;
+    let title = match sheet {
+        Sheet::Slip => texts.desk_bulk().slips(),
+        Sheet::Label => texts.desk_bulk().labels(),
+    };
+    let page = SheetsPage {
+        frame: frame(request, title),
+        desk: DeskFrame::new(shop, &session, Section::Orders),
+        title,
+        back: (back.href(), texts.desk_bulk().back()),
+        are_labels: matches!(sheet, Sheet::Label),
+        parcels: join_all(orders.into_iter().map(|listed| Parcel::new(shop, texts, listed))).await,
+        omissions,
+    };
+    Ok(private_page(StatusCode::OK, &page))
+}
+
+pub(crate) async fn slip(
     shop: Data<Shop>,
     number: Path<String>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    if session(&shop, &request).is_none() {
-        return Ok(redirect_to_sign_in());
-    }
-    Ok(private_page(StatusCode::OK, &slip(&shop, &request, &number).await?))
+    show_one(&shop, &request, &number, Sheet::Slip).await
 }
 
 pub(crate) async fn label(
@@ -132,51 +163,13 @@ pub(crate) async fn label(
     number: Path<String>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    if session(&shop, &request).is_none() {
-        return Ok(redirect_to_sign_in());
-    }
-    Ok(private_page(StatusCode::OK, &SlipPage { lines: Vec::new(), ..slip(&shop, &request, &number).await? }))
+    show_one(&shop, &request, &number, Sheet::Label).await
 }
 
-/// Shows the books of the oldest placed orders, by title, except those that customers have withdrawn.
-pub(crate) async fn pick(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
-    if session(&shop, &request).is_none() {
-        return Ok(redirect_to_sign_in());
-    }
-    let query: PickQuery = parse_pairs(request.query_string().as_bytes())?;
-    let list = WorkList::State(Fulfilment::Placed);
-    let after = query.after.as_deref().map(parse_position).transpose()?;
-    let (part, stale) = shop.orders.work_list(&WorkQuery { list, after, limit: MAX_ORDERS }).await?;
-    let (texts, mut picks) = (visitor::texts(&request), BTreeMap::<ItemId, Vec<(OrderNumber, u32)>>::new());
-    for order in &part.orders {
-        for line in order.lines.iter().filter(|line| order.wanted_units(line.item) > 0) {
-            picks.entry(line.item).or_default().push((order.number, order.wanted_units(line.item)));
-        }
-    }
-    let mut books = join_all(picks.into_iter().map(|(item, orders)| picked(&shop, texts, item, orders))).await;
-    books.sort_by(|one, other| one.title.cmp(&other.title));
-    let withdrawn = part.orders.iter().filter(|order| ToDo::Withdrawal.applies_to(order));
-    let to_pick = part.orders.iter().filter(|order| lines_to_pack(order) > 0).count();
-    let page = PickPage {
-        withdrawn: withdrawn.map(|order| (order.number.short(), href(order))).collect(),
-        frame: frame(&request, texts.desk_orders().picking_list()),
-        summary: texts.desk_orders().pick_summary(books.iter().map(|book| book.copies).sum::<u32>(), to_pick),
-        books,
-        next: part.next(list).map(|next| format!("/desk/orders/pick?after={}", format_position(next))),
-        more: part.more,
-        stale,
-    };
-    Ok(private_page(StatusCode::OK, &page))
+pub(crate) async fn slips(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
+    show_several(&shop, &request, Sheet::Slip).await
 }
 
-async fn picked(shop: &Shop, texts: Texts, item: ItemId, orders: Vec<(OrderNumber, u32)>) -> Picked {
-    let order = |(number, units): &(OrderNumber, u32)| match units {
-        1 => number.short(),
-        units => format!("{units} × {}", number.short()),
-    };
-    Picked {
-        title: title_of(shop, texts, item).await,
-        copies: orders.iter().map(|(_, units)| units).sum(),
-        orders: orders.iter().map(order).collect::<Vec<_>>().join(", "),
-    }
+pub(crate) async fn labels(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
+    show_several(&shop, &request, Sheet::Label).await
 }

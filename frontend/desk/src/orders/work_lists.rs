@@ -1,60 +1,59 @@
-//! The names and addresses of the lists that staff work off.
+//! The names and addresses of the lists of orders.
 
-use domain::{Fulfilment, OrderNumber, Problem};
+use domain::{Fulfilment, OrderNumber};
 use order_rules::tasks::ToDo;
-use order_rules::work_list::{WorkList, WorkPosition};
+use shop::orders::listing::{Tab, WorkPosition};
 use text::Texts;
 
-/// All lists, in the order of the desk.
-pub(crate) fn all() -> impl Iterator<Item = WorkList> {
-    let states = [Fulfilment::Placed, Fulfilment::Packed].map(WorkList::State);
-    // Missing fonts have an alarm instead, which ends when they are installed.
-    let to_dos = ToDo::ALL.into_iter().filter(|to_do| !matches!(to_do, ToDo::MissingFont));
-    states.into_iter().chain(to_dos.map(WorkList::ToDo))
-}
-
-/// The heading of a list.
-pub(crate) fn heading(texts: Texts, list: WorkList) -> &'static str {
-    match list {
-        WorkList::State(Fulfilment::Placed) => texts.desk_today().to_pack(),
-        WorkList::State(Fulfilment::Packed) => texts.desk_today().to_hand_over(),
-        WorkList::State(state) => super::state_name(texts, state),
-        WorkList::ToDo(ToDo::Withdrawal) => texts.desk_today().withdrawals(),
-        WorkList::ToDo(ToDo::Refund) => texts.desk_today().refunds(),
-        WorkList::ToDo(ToDo::Payment) => texts.desk_today().unpaid(),
-        WorkList::ToDo(ToDo::AdvancePayment) => texts.desk_payments().awaited(),
-        WorkList::ToDo(ToDo::RefusedMail) => texts.desk_today().refused_mails(),
-        WorkList::ToDo(ToDo::WaitingMail) => texts.desk_today().waiting_mails(),
-        WorkList::ToDo(ToDo::DocumentAwaitsSettings) => texts.desk_documents().held_for_shop(),
-        WorkList::ToDo(ToDo::DocumentAwaitsCustomer) => texts.desk_documents().held_for_customer(),
-        WorkList::ToDo(ToDo::Reshelve) => texts.desk_collections().to_reshelve(),
-        WorkList::ToDo(ToDo::MissingFont) => texts.desk_documents().lacked_font(),
+/// Returns the name of a list.
+pub(crate) fn heading(texts: Texts, tab: Tab) -> &'static str {
+    match tab {
+        Tab::All => texts.desk_lists().all(),
+        Tab::ToPack => texts.desk_badges().to_pack(),
+        Tab::ToShip => texts.desk_badges().to_ship(),
+        Tab::ToCollect => texts.desk_badges().to_collect(),
+        Tab::OnHold => texts.desk_badges().on_hold(),
+        Tab::Withdrawals | Tab::ToDo(ToDo::Withdrawal) => texts.desk_lists().withdrawals(),
+        Tab::Closed => texts.desk_lists().closed(),
+        Tab::State(Fulfilment::Placed) => texts.desk_lists().not_packed(),
+        Tab::State(Fulfilment::Packed) => texts.desk_lists().packed(),
+        Tab::State(Fulfilment::Shipped) => texts.desk_lists().delivered(),
+        Tab::State(Fulfilment::Cancelled) => texts.desk_badges().cancelled(),
+        Tab::ToDo(ToDo::Refund) => texts.desk_lists().refunds(),
+        Tab::ToDo(ToDo::Payment) => texts.desk_lists().unpaid(),
+        Tab::ToDo(ToDo::AdvancePayment) => texts.desk_lists().awaited_payments(),
+        Tab::ToDo(ToDo::Reshelve) => texts.desk_collections().to_reshelve(),
+        Tab::ToDo(ToDo::RefusedMail) => texts.desk_lists().refused_mails(),
+        Tab::ToDo(ToDo::WaitingMail) => texts.desk_lists().waiting_mails(),
+        Tab::ToDo(ToDo::DocumentAwaitsSettings) => texts.desk_documents().held_for_shop(),
+        Tab::ToDo(ToDo::DocumentAwaitsCustomer) => texts.desk_documents().held_for_customer(),
+        Tab::ToDo(ToDo::MissingFont) => texts.desk_documents().lacked_font(),
     }
 }
 
-/// The address of the orders of a list after a position.
-pub(crate) fn href(list: WorkList, after: WorkPosition) -> String {
-    let after = format_position(after);
-    match list {
-        WorkList::State(state) => format!("/desk/orders?state={state}&after={after}"),
-        WorkList::ToDo(to_do) => format!("/desk/orders?to_do={}&after={after}", to_do.queue()),
-    }
+/// Returns the address of a list.
+pub(crate) fn href(tab: Tab) -> String {
+    parameter(tab).map_or_else(|| "/desk/orders".to_owned(), |(name, value)| format!("/desk/orders?{name}={value}"))
 }
 
-/// Parses the parameter `to_do`.
-pub(super) fn parse_to_do(name: &str) -> Result<ToDo, Problem> {
-    let to_do = ToDo::ALL.into_iter().find(|to_do| to_do.queue() == name);
-    to_do.ok_or_else(|| Problem::invalid("to_do", "There is no such list. Follow a link of /desk/today."))
+/// Returns the name and the value of the parameter that selects a list.
+pub(super) fn parameter(tab: Tab) -> Option<(&'static str, &'static str)> {
+    let name = match tab {
+        Tab::All => return None,
+        Tab::ToPack | Tab::ToShip | Tab::ToCollect | Tab::OnHold | Tab::Withdrawals | Tab::Closed => "tab",
+        Tab::State(_) => "state",
+        Tab::ToDo(_) => "to_do",
+    };
+    Some((name, tab.name()))
 }
 
+/// Formats the parameter `after`.
 pub(super) fn format_position(WorkPosition { since_ms, number }: WorkPosition) -> String {
     format!("{since_ms}-{}", number.0)
 }
 
 /// Parses the parameter `after`.
-pub(super) fn parse_position(text: &str) -> Result<WorkPosition, Problem> {
-    let position = text.split_once('-').and_then(|(since_ms, number)| {
-        Some(WorkPosition { since_ms: since_ms.parse().ok()?, number: OrderNumber(number.parse().ok()?) })
-    });
-    position.ok_or_else(|| Problem::invalid("after", "This is no position in a list. Open the list's first page."))
+pub(super) fn parse_position(text: &str) -> Option<WorkPosition> {
+    let (since_ms, number) = text.split_once('-')?;
+    Some(WorkPosition { since_ms: since_ms.parse().ok()?, number: OrderNumber(number.parse().ok()?) })
 }

@@ -1,14 +1,17 @@
 //! The routes of the lists of orders, and their printed sheets.
 
-use crate::orders;
+use crate::orders::{bulk, list, slip};
 use serve::endpoint::{Endpoint, page_at};
 
 pub(super) fn endpoints() -> Vec<Endpoint> {
     vec![
-        page_at("/desk/orders").read(orders::list),
-        page_at("/desk/orders.csv").get(orders::table),
-        page_at("/desk/orders/pick").read(orders::slip::pick),
-        page_at("/desk/orders/{id}/slip").read(orders::slip::show),
-        page_at("/desk/orders/{id}/label").read(orders::slip::label),
+        page_at("/desk/orders").read(list::show),
+        page_at("/desk/orders.csv").get(list::export::download),
+        page_at("/desk/orders/bulk").read(bulk::confirm).post(bulk::submit).example("token=x&do=pack&order=A1"),
+        page_at("/desk/orders/pick").read(slip::pick::show),
+        page_at("/desk/orders/slips").read(slip::slips),
+        page_at("/desk/orders/labels").read(slip::labels),
+        page_at("/desk/orders/{id}/slip").read(slip::slip),
+        page_at("/desk/orders/{id}/label").read(slip::label),
     ]
 }

@@ -60,6 +60,8 @@ texts! {
         page_of(page, pages): en "Page {page} of {pages}", de "Seite {page} von {pages}";
         newer: en "Newer", de "Neuere";
         older: en "Older", de "Ältere";
+        previous: en "Previous", de "Zurück";
+        next: en "Next", de "Weiter";
 
         no_orders:
             en ("No orders yet", "Orders from the shop, the phone and the counter appear here."),

@@ -4,30 +4,18 @@ use crate::macros::texts;
 
 texts! {
     desk_orders: DeskOrderTexts {
-        all: en "All", de "Alle";
         placed: en "Placed", de "Bestellt";
         packed: en "Packed", de "Gepackt";
-        shipped: en "Shipped", de "Ausgeliefert";
         cancelled: en "Cancelled", de "Storniert";
-        stale:
-            en "An order replica does not answer: the latest orders may be missing here.",
-            de "Ein Replikat antwortet nicht: Die neuesten Bestellungen fehlen hier vielleicht.";
-        open: en "Open", de "Öffnen";
-        which_orders: en "Which orders", de "Auswahl";
-        more_orders: en "More orders", de "Weitere Bestellungen";
-        no_orders: en "There are no such orders.", de "Es gibt keine solchen Bestellungen.";
         number: en "No.", de "Nr.";
         state: en "State", de "Status";
         books: en "Books", de "Bücher";
-        as_csv: en "All of these as a table (CSV)", de "Alle als Tabelle (CSV)";
         all_orders: en "All orders", de "Alle Bestellungen";
-        order_is(state): en "The order is {state}.", de "Die Bestellung ist {state}.";
         pack: en "Mark as packed", de "Als gepackt markieren";
         ship: en "Mark as shipped", de "Als versandt markieren";
         hand_over: en "Mark as handed over", de "Als ausgehändigt markieren";
         ship_hint: en "From then on it can't be cancelled.", de "Danach lässt sie sich nicht mehr stornieren.";
         cancel: en "Cancel the order", de "Bestellung stornieren";
-        cancel_hint: en "You are asked once more.", de "Es folgt eine Rückfrage.";
         cancel_title(number): en "Cancel order {number}?", de "Bestellung {number} stornieren?";
         cancel_effect(state, copies):
             en "It is {state} now. Copies that go back on the shelf at once: {copies}. This can’t be undone.",
@@ -83,16 +71,6 @@ texts! {
         erase_no: en "Keep the data", de "Daten behalten";
         packing_slip: en "Packing slip", de "Lieferschein";
         address_label: en "Address label", de "Adressetikett";
-        by_number(number): en "Collected by number {number}", de "Abholung mit Nummer {number}";
         picking_list: en "Picking list", de "Pickliste";
-        pick_summary(copies, orders):
-            en "Copies: {copies}. Orders: {orders}.",
-            de "Exemplare: {copies}. Bestellungen: {orders}.";
-        pick_withdrawn:
-            en "Books that customers have withdrawn are left out. See these orders:",
-            de "Widerrufene Bücher fehlen in dieser Liste. Siehe diese Bestellungen:";
-        pick_more:
-            en "More orders are open: print the next list after these are packed.",
-            de "Weitere Bestellungen sind offen: Drucken Sie die nächste Liste, wenn diese gepackt sind.";
     }
 }

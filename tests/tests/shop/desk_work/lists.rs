@@ -1,1 +1,263 @@
-//! The lists of orders, and their printed sheets.
+//! The lists of orders, the search box, actions on several orders, and their printed sheets.
+
+use futures::future::join_all;
+use reqwest::Method;
+use serde_json::{Value, json};
+use tests::service::{Service, TASK_TIMEOUT};
+use tests::trade::{PlacedOrder, address, plain_text};
+use tests::{Answer, Cluster, wait_until};
+
+const STOCK: &str = "id,isbn,title,authors,topic,price,units,shelf\n\
+                     1,9780306406157,Emma,Jane Austen,novels,10.00,200,A10\n\
+                     2,,Kim & Co,Rudyard Kipling,novels,20.00,200,A2\n\
+                     3,,Almanac,,novels,5.00,200,\n";
+
+async fn start() -> Service {
+    let settings = [("delivery", "DE 3.90\nAT 5"), ("vat", "DE 7\nAT 10"), ("delivery_payments", "invoice in-advance")];
+    Service::start_with_settings(Cluster::builder(), STOCK, &settings).await
+}
+
+fn collector(name: &str) -> Value {
+    json!({"name": name, "email": format!("{}@example.org", name.to_lowercase().replace(' ', "."))})
+}
+
+fn recipient(name: &str, payment: &str, address: Value) -> Value {
+    let mut customer = collector(name);
+    customer["payment"] = json!(payment);
+    customer["address"] = address;
+    customer
+}
+
+fn short(order: &PlacedOrder) -> &str {
+    order.json["short_number"].as_str().expect("a number")
+}
+
+/// Returns the text of each row of a page's tables.
+fn rows(page: &Answer) -> Vec<String> {
+    let bodies = page.text.split("<tbody>").skip(1).filter_map(|rest| rest.split("</tbody>").next());
+    bodies.flat_map(|body| body.split("<tr>").skip(1)).map(|row| plain_text(row).replace("&#38;", "&")).collect()
+}
+
+/// Waits until a page lists exactly these orders, in this sequence.
+async fn lists(service: &Service, path: &str, orders: &[&PlacedOrder]) -> Answer {
+    let expected: Vec<&str> = orders.iter().map(|order| short(order)).collect();
+    wait_until(TASK_TIMEOUT, &format!("{path} lists {expected:?}"), async || {
+        let page = service.desk.opens(path).await;
+        let rows = rows(&page);
+        let numbers: Vec<&str> = rows.iter().filter_map(|row| row.split(' ').next()).collect();
+        if page.status == 200 && numbers == expected { Ok(page) } else { Err(format!("{}: {rows:?}", page.status)) }
+    })
+    .await
+}
+
+/// Waits until an address leads to the page of an order.
+async fn leads_to(service: &Service, path: &str, order: &PlacedOrder) {
+    wait_until(TASK_TIMEOUT, &format!("{path} leads to {}", order.desk), async || {
+        let page = service.desk.opens(path).await;
+        if page.status == 303 && page.header("location") == order.desk { Ok(()) } else { Err(plain_text(&page.text)) }
+    })
+    .await;
+}
+
+/// Sends the form of a list with these orders ticked, and returns the page that it leads to.
+async fn acts(service: &Service, fields: &[(&str, &str)], orders: &[&PlacedOrder]) -> Answer {
+    let ticks = orders.iter().map(|order| ("order", short(order)));
+    let fields: Vec<(&str, &str)> = fields.iter().copied().chain(ticks).collect();
+    let response = service.posts("/desk/orders/bulk", &fields).await;
+    service.desk.opens(response.has_status(303).header("location")).await
+}
+
+#[track_caller]
+fn assert_has(page: &Answer, phrases: &[&str]) {
+    let text = plain_text(&page.text);
+    for phrase in phrases {
+        assert!(text.contains(phrase), "{phrase:?} is missing in: {text}");
+    }
+}
+
+#[tokio::test]
+async fn tabs_and_filters_select_orders_for_the_page_and_the_file() {
+    let service = start().await;
+    assert_has(&service.desk.opens("/desk/orders").await, &["No orders yet"]);
+    let place = async |lines: &[(u32, u32)], customer| PlacedOrder::place_for(&service, lines, customer).await;
+    let collected = place(&[(1, 1)], Some(collector("Tom Template"))).await;
+    let abroad =
+        place(&[(1, 2), (2, 1), (3, 1)], Some(recipient("Dana Dummy", "invoice", address("1010", "AT")))).await;
+    let on_hold = place(&[(2, 1)], Some(recipient("Nora Notreal", "in-advance", address("10115", "DE")))).await;
+    let anonymous = place(&[(3, 1)], None).await;
+    let sent = place(&[(1, 1)], Some(recipient("Sam Sample", "invoice", address("10115", "DE")))).await;
+    service.submits(&format!("{}/record", collected.desk), &[("what", "paid"), ("cents", "1000")]).await;
+    for (order, to) in [(&collected, "packed"), (&collected, "shipped"), (&sent, "packed")] {
+        order.advance(&service, to).await;
+    }
+
+    service.shows("/desk/orders", ">Due ").await;
+    let all = lists(&service, "/desk/orders", &[&sent, &anonymous, &on_hold, &abroad, &collected]).await;
+    let after_time = |row: &String| row.split_once(':').expect("a time").1[3..].to_owned();
+    assert_eq!(
+        rows(&all).iter().skip(1).map(after_time).collect::<Vec<_>>(),
+        [
+            "No name given Almanac Collection On collection To pack €5.00",
+            "Nora Notreal nora.notreal@example.org Kim & Co Delivery Transfer due On hold €23.90",
+            "Dana Dummy dana.dummy@example.org 2 × Emma Kim & Co +1 Delivery, AT By invoice To pack €50.00",
+            "Tom Template tom.template@example.org Emma Collection Paid Handed over €10.00",
+        ]
+    );
+    assert_has(
+        &all,
+        &["All 5 To pack 2 To ship 1 To collect 0 On hold 1 Withdrawals 0 Shipped or closed 1", "5 orders"],
+    );
+
+    let to_pack = lists(&service, "/desk/orders?tab=to-pack", &[&abroad, &anonymous]).await;
+    assert_has(&to_pack, &["Oldest first"]);
+    lists(&service, "/desk/orders?tab=to-pack&page=9", &[&abroad, &anonymous]).await;
+    lists(&service, "/desk/orders?tab=to-pack&days=7&handover=delivery&payment=", &[&abroad]).await;
+    lists(&service, "/desk/orders?payment=paid", &[&collected]).await;
+    lists(&service, "/desk/orders?book=2", &[&on_hold, &abroad]).await;
+    assert_has(&lists(&service, "/desk/orders?tab=to-collect", &[]).await, &["Nothing waits for collection"]);
+    assert_has(&lists(&service, "/desk/orders?handover=counter", &[]).await, &["No order matches these filters"]);
+
+    // The addresses of earlier releases.
+    lists(&service, "/desk/orders?state=placed", &[&abroad, &on_hold, &anonymous]).await;
+    lists(&service, "/desk/orders?to_do=advance-payment", &[&on_hold]).await;
+    let cursor = format!("{:012x}{}", 4_000_000_000_000_u64, "0".repeat(32));
+    lists(&service, &format!("/desk/orders?state=placed&cursor={cursor}"), &[&anonymous, &on_hold, &abroad]).await;
+
+    let file = async |query: &str| {
+        let file = service.desk.opens(&format!("/desk/orders.csv?{query}")).await;
+        let cells = |row: &str| row.split(',').map(str::to_owned).collect::<Vec<_>>();
+        let rows = file.has_status(200).text.lines().skip(1).map(cells);
+        rows.map(|cells| format!("{} {}", cells[0], cells[11..].join(","))).collect::<Vec<_>>()
+    };
+    assert_eq!(
+        file("state=placed").await[..2],
+        [
+            format!("{} ,collection,open,", short(&anonymous)),
+            format!("{} Nora Notreal,delivery,open,", short(&on_hold))
+        ]
+    );
+    let invoice = invoice_number(&service, &collected).await;
+    assert_eq!(file("payment=paid").await, [format!("{} Tom Template,collection,paid,{invoice}", short(&collected))]);
+
+    let german = service.desk.request(Method::GET, "/desk/orders?tab=closed").header("accept-language", "de");
+    assert_has(&service.desk.send(german).await, &["Abholung Bezahlt Ausgehändigt"]);
+}
+
+async fn invoice_number(service: &Service, order: &PlacedOrder) -> String {
+    let prefix = format!("{}/documents/", order.desk);
+    let page = service.shows(&order.desk, &prefix).await.text;
+    page.split_once(&prefix).and_then(|(_, rest)| rest.split(['"', '.']).next()).expect("a number").to_owned()
+}
+
+#[tokio::test]
+async fn the_search_box_finds_orders_and_books() {
+    let service = start().await;
+    let mut librarian = collector("Ann Lee");
+    librarian["company"] = json!("Town Library");
+    librarian["phone"] = json!("030 1234567");
+    let ann = PlacedOrder::place_for(&service, &[(1, 1)], Some(librarian)).await;
+    let bob = PlacedOrder::place_for(&service, &[(1, 1), (2, 1)], Some(collector("Bob Leeson"))).await;
+    ann.advance(&service, "packed").await;
+    let invoice = invoice_number(&service, &ann).await;
+
+    for text in ["Ann+Lee", "libr", "ann.lee%40example.org", "030+1234567"] {
+        lists(&service, &format!("/desk/orders?q={text}"), &[&ann]).await;
+    }
+    lists(&service, "/desk/orders?q=lee", &[&bob, &ann]).await;
+    service.shows("/desk/orders?q=emma", "href=\"/desk/books/1\"").await;
+    let by_title = lists(&service, "/desk/orders?q=emma", &[&bob, &ann]).await;
+    assert_has(&by_title, &["Emma Jane Austen · 9780306406157 · Shelf A10"]);
+    service.shows("/desk/orders?q=978-0-306-40615-7", "href=\"/desk/books/1\"").await;
+    service.shows("/desk/orders?q=9783161484100", "/desk/books/new?isbn=9783161484100").await;
+    let nothing = lists(&service, "/desk/orders?q=%3Cb%3Exylophone", &[]).await;
+    assert_has(&nothing, &["Results for “&#60;b&#62;xylophone”", "No order found", "No book found"]);
+
+    let numbers = [short(&ann).to_lowercase(), format!("%23{}", short(&ann)), invoice.to_lowercase(), invoice];
+    for text in &numbers {
+        leads_to(&service, &format!("/desk/orders?q={text}"), &ann).await;
+    }
+    for text in numbers.iter().map(String::as_str).chain(["Ann+Lee", "ann.lee%40example.org"]) {
+        leads_to(&service, &format!("/desk/orders?number={text}"), &ann).await;
+    }
+    lists(&service, "/desk/orders?number=lee", &[&bob, &ann]).await;
+    assert_has(service.desk.opens("/desk/orders?number=xylophone").await.has_status(404), &["No order found"]);
+}
+
+#[tokio::test]
+async fn a_bulk_action_names_what_it_left_out_and_can_be_repeated() {
+    let service = start().await;
+    let place = async |lines: &[(u32, u32)], customer| PlacedOrder::place_for(&service, lines, Some(customer)).await;
+    let mut giver = recipient("Dana Dummy", "invoice", address("1010", "AT"));
+    giver["gift_message"] = json!("Happy birthday");
+    giver["note"] = json!("Please wrap it");
+    let gift = place(&[(3, 1), (1, 2), (2, 1)], giver).await;
+    let plain = place(&[(1, 1)], collector("Tom Template")).await;
+    let on_hold = place(&[(2, 1)], recipient("Nora Notreal", "in-advance", address("10115", "DE"))).await;
+    let changed = place(&[(1, 1)], collector("Mia Mockup")).await;
+    let ticked = [&gift, &plain, &on_hold];
+    let unpaid = format!("{} It waits for its payment in advance.", short(&on_hold));
+
+    let picks = acts(&service, &[("do", "pick")], &ticked).await;
+    let (first, second) = (short(&gift), short(&plain));
+    assert_eq!(
+        rows(&picks),
+        [
+            format!("A2 1 Kim & Co Rudyard Kipling {first}"),
+            format!("A10 3 Emma Jane Austen 9780306406157 2 × {first}, {second}"),
+            format!("– 1 Almanac {first}"),
+        ]
+    );
+    assert_has(&picks, &["Copies: 5. Orders: 2.", &unpaid, &format!("{first} Please wrap it")]);
+    let slips = acts(&service, &[("do", "slips")], &[&gift, &plain]).await;
+    assert_has(
+        &slips,
+        &["Corner Books", "Dana Dummy Musterweg 1 1010 Musterstadt Austria", "Happy birthday", "Tom Template"],
+    );
+    assert!(!slips.text.contains('€') && !slips.text.contains("wrap it"), "{slips}");
+
+    // The list showed two copies of the last order.
+    let shown = format!("{}:2", short(&changed));
+    let pack = [("do", "pack"), ("back", "tab=to-pack"), ("shown", &shown), ("order", "A99999")];
+    let packed = acts(&service, &pack, &[&gift, &plain, &on_hold, &changed]).await;
+    let has_changed = format!("{} It has changed since the list was shown.", short(&changed));
+    let unknown = "A99999 There is no order with this number.";
+    assert_has(&packed, &["2 orders were marked as packed.", "3 orders are left out:", &unpaid, &has_changed, unknown]);
+    assert!(packed.text.contains(&format!("/desk/orders/labels?orders={first},{second}")), "{packed}");
+    lists(&service, "/desk/orders?tab=to-pack", &[&changed]).await;
+    let again = acts(&service, &pack, &ticked).await;
+    assert_has(&again, &["0 orders were marked as packed.", &format!("{first} It is packed already.")]);
+    assert_has(&acts(&service, &[("do", "pack")], &[]).await, &["No order was selected."]);
+
+    plain.advance(&service, "shipped").await;
+    let question = acts(&service, &[("do", "cancel")], &ticked).await;
+    let has_left = format!("{second} It is shipped or handed over already.");
+    assert_has(&question, &["Cancel these 2 orders?", "Dana Dummy", "Nora Notreal", &has_left]);
+    lists(&service, "/desk/orders?state=cancelled", &[]).await;
+    let cancel = [("do", "cancel"), ("sure", "yes")];
+    assert_has(&acts(&service, &cancel, &ticked).await, &["2 orders were cancelled.", &has_left]);
+    assert_has(&acts(&service, &cancel, &ticked).await, &["0 orders were cancelled."]);
+    service.shows("/api/v1/books/2", "\"available\":200").await;
+    assert_has(&acts(&service, &[("do", "labels")], &ticked).await, &["2 orders are left out:", "Tom Template"]);
+
+    let forged = service.desk.request(Method::POST, "/desk/orders/bulk");
+    service.desk.send(forged.form(&[("token", "x"), ("do", "pack"), ("order", short(&changed))])).await.has_status(403);
+    for page in ["bulk", "pick", "slips", "labels"] {
+        let response = service.shop.customer().opens(&format!("/desk/orders/{page}?orders={first}")).await;
+        assert!(response.header("location").starts_with("/desk/sign-in"), "{response}");
+    }
+}
+
+#[tokio::test]
+async fn a_whole_page_of_orders_is_packed_at_once() {
+    let service = start().await;
+    for _ in 0..4 {
+        join_all((0..13).map(|_| PlacedOrder::place(&service, &[(1, 1)], None))).await;
+    }
+    let page = service.shows("/desk/orders?tab=to-pack", "1–50 of 52 orders").await;
+    let shown = page.text.split("name=\"shown\" value=\"").skip(1).filter_map(|rest| rest.split('"').next());
+    let mut fields = vec![("do", "pack"), ("all", "yes"), ("back", "tab=to-pack")];
+    fields.extend(shown.map(|value| ("shown", value)));
+    assert_has(&acts(&service, &fields, &[]).await, &["50 orders were marked as packed."]);
+    let page = service.shows("/desk/orders?tab=to-pack", ">2 orders<").await;
+    assert_has(&page, &["To pack 2 To ship 0 To collect 50"]);
+}

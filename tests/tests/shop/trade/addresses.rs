@@ -21,7 +21,7 @@ async fn international_shop() -> Service {
 /// Returns the sender and the recipient on an order's label, whose lines are joined by slashes.
 async fn label(service: &Service, order: &PlacedOrder) -> (String, String) {
     let page = service.shows(&format!("{}/label", order.desk), "Ann Lee").await.text;
-    let (_, sheet) = page.split_once("slip-sheet").expect("a label");
+    let (_, sheet) = page.split_once("<b>From</b>").expect("a label");
     let (sender, rest) = sheet.split_once("<address").expect("a recipient");
     let (recipient, _) = rest.split_once("</address>").expect("its end");
     (plain_text(sender), plain_text(&recipient.replace("<br", " / <br")))

@@ -1,0 +1,241 @@
+//! Several orders in an address, and the reasons why an action leaves one of them out.
+
+use crate::orders::list::query::{ListQuery, address, encode_pairs};
+use domain::order::Order;
+use domain::{Fulfilment, OrderNumber, Problem, ProblemKind};
+use futures::{StreamExt as _, stream};
+use order_rules::advance_payment;
+use serde::Deserialize;
+use serve::input::parse_pairs;
+use shop::Shop;
+use shop::orders::listing::ListedOrder;
+use shop::orders::packing::awaits_cancellation;
+use text::Texts;
+use web::page::Frame;
+
+/// Maximum orders of one action.
+pub(crate) const MAX_ORDERS: usize = 100;
+/// Maximum orders that are read or changed at the same time.
+pub(crate) const CONCURRENCY: usize = 8;
+
+/// Formats order numbers for an address: `A7,B8`.
+pub(crate) fn format_numbers(numbers: &[OrderNumber]) -> String {
+    numbers.iter().map(|number| number.short()).collect::<Vec<_>>().join(",")
+}
+
+/// Parses order numbers, and drops repetitions. Fails with 422 if one is invalid, or if there are too many.
+pub(crate) fn parse_numbers<'a>(
+    texts: Texts,
+    numbers: impl IntoIterator<Item = &'a str>,
+) -> Result<Vec<OrderNumber>, Problem> {
+    let mut selection = Vec::new();
+    for text in numbers {
+        let number = text.parse().map_err(|_| invalid(texts))?;
+        if !selection.contains(&number) {
+            selection.push(number);
+        }
+        if selection.len() > MAX_ORDERS {
+            return Err(invalid(texts));
+        }
+    }
+    Ok(selection)
+}
+
+/// Returns the error for a selection that no list has sent.
+pub(crate) fn invalid(texts: Texts) -> Problem {
+    Problem::invalid("orders", texts.desk_bulk().invalid_selection(MAX_ORDERS))
+}
+
+/// Why an action leaves an order out.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Obstacle {
+    Packed,
+    Shipped,
+    Cancelled,
+    Unpaid,
+    Withdrawn,
+    Changed,
+    Unknown,
+    Unavailable,
+}
+
+impl Obstacle {
+    const ALL: [Self; 8] = [
+        Self::Packed,
+        Self::Shipped,
+        Self::Cancelled,
+        Self::Unpaid,
+        Self::Withdrawn,
+        Self::Changed,
+        Self::Unknown,
+        Self::Unavailable,
+    ];
+
+    /// Returns why an order can't be picked and packed.
+    pub(crate) fn for_packing(order: &Order) -> Option<Self> {
+        match order.fulfilment() {
+            Fulfilment::Placed if awaits_cancellation(order) => Some(Self::Withdrawn),
+            Fulfilment::Placed => advance_payment::is_awaited(order).then_some(Self::Unpaid),
+            Fulfilment::Packed => Some(Self::Packed),
+            Fulfilment::Shipped => Some(Self::Shipped),
+            Fulfilment::Cancelled => Some(Self::Cancelled),
+        }
+    }
+
+    /// Returns why an order can't be cancelled.
+    pub(crate) fn for_cancelling(order: &Order) -> Option<Self> {
+        match order.fulfilment() {
+            Fulfilment::Placed | Fulfilment::Packed => None,
+            Fulfilment::Shipped => Some(Self::Shipped),
+            Fulfilment::Cancelled => Some(Self::Cancelled),
+        }
+    }
+
+    /// Returns why an order has no parcel that needs a slip or a label.
+    pub(crate) fn for_printing(order: &Order) -> Option<Self> {
+        if order.fulfilment() == Fulfilment::Cancelled {
+            Some(Self::Cancelled)
+        } else {
+            awaits_cancellation(order).then_some(Self::Withdrawn)
+        }
+    }
+
+    pub(crate) fn from_problem(problem: &Problem) -> Self {
+        match (&problem.kind, problem.status) {
+            (ProblemKind::NotPaid, _) => Self::Unpaid,
+            (_, 404) => Self::Unknown,
+            (_, 409) => Self::Changed,
+            _ => Self::Unavailable,
+        }
+    }
+
+    /// Its name in an address.
+    pub(super) const fn name(self) -> &'static str {
+        match self {
+            Self::Packed => "packed",
+            Self::Shipped => "shipped",
+            Self::Cancelled => "cancelled",
+            Self::Unpaid => "unpaid",
+            Self::Withdrawn => "withdrawn",
+            Self::Changed => "changed",
+            Self::Unknown => "unknown",
+            Self::Unavailable => "unavailable",
+        }
+    }
+
+    pub(super) fn from_name(name: &str) -> Option<Self> {
+        Self::ALL.into_iter().find(|obstacle| obstacle.name() == name)
+    }
+}
+
+/// An order that an action has left out. `parts/desk_left_out.html` renders a list of them.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Omission {
+    pub(crate) number: OrderNumber,
+    pub(crate) obstacle: Obstacle,
+}
+
+impl Omission {
+    pub(crate) const fn reason(&self, frame: &Frame) -> &'static str {
+        let texts = frame.texts;
+        match self.obstacle {
+            Obstacle::Packed => texts.desk_bulk().is_packed(),
+            Obstacle::Shipped => texts.desk_bulk().has_left(),
+            Obstacle::Cancelled => texts.desk_bulk().is_cancelled(),
+            Obstacle::Unpaid => texts.desk_bulk().is_unpaid(),
+            Obstacle::Withdrawn => texts.desk_bulk().is_withdrawn(),
+            Obstacle::Changed => texts.desk_bulk().has_changed(),
+            Obstacle::Unknown => texts.desk_bulk().is_unknown(),
+            Obstacle::Unavailable => texts.desk_bulk().is_unavailable(),
+        }
+    }
+}
+
+/// Returns the sentence above a list of omissions.
+pub(crate) fn left_out(frame: &Frame, omissions: &[Omission]) -> String {
+    frame.texts.desk_bulk().left_out(omissions.len() as u64)
+}
+
+/// Loads an order, unless something stands in the way of an action on it.
+pub(crate) async fn load_order(
+    shop: &Shop,
+    number: OrderNumber,
+    obstacle: fn(&Order) -> Option<Obstacle>,
+) -> Result<Order, Omission> {
+    let omission = |obstacle| Omission { number, obstacle };
+    let order = shop.orders.by_number(number).await.map_err(|error| omission(Obstacle::from_problem(&error.into())))?;
+    obstacle(&order).map_or(Ok(order), |obstacle| Err(omission(obstacle)))
+}
+
+/// Returns the orders that are fit for an action, with their customers, and those that it leaves out.
+pub(crate) async fn load(
+    shop: &Shop,
+    numbers: &[OrderNumber],
+    obstacle: fn(&Order) -> Option<Obstacle>,
+) -> (Vec<ListedOrder>, Vec<Omission>) {
+    let with_customer = |number| async move {
+        let order = load_order(shop, number, obstacle).await?;
+        Ok::<_, Omission>(ListedOrder { customer: shop.orders.customer(&order).await, order })
+    };
+    partition(stream::iter(numbers.iter().copied()).map(with_customer).buffered(CONCURRENCY).collect().await)
+}
+
+/// Separates the successes from the omissions.
+pub(super) fn partition<T>(results: Vec<Result<T, Omission>>) -> (Vec<T>, Vec<Omission>) {
+    let mut successes = Vec::new();
+    let mut omissions = Vec::new();
+    for result in results {
+        match result {
+            Ok(success) => successes.push(success),
+            Err(omission) => omissions.push(omission),
+        }
+    }
+    (successes, omissions)
+}
+
+/// The parameters of a page about selected orders.
+pub(crate) struct SelectionQuery {
+    /// The orders; empty if the address names none.
+    pub(crate) numbers: Vec<OrderNumber>,
+    /// The list in which they were selected.
+    pub(crate) back: ListQuery,
+}
+
+impl SelectionQuery {
+    pub(crate) fn parse(texts: Texts, query: &str) -> Result<Self, Problem> {
+        #[derive(Default, Deserialize)]
+        #[serde(default)]
+        struct Parameters {
+            orders: String,
+            back: String,
+        }
+        let Parameters { orders, back } = parse_pairs(query.as_bytes())?;
+        Ok(Self { numbers: parse_numbers(texts, orders.split_terminator(','))?, back: ListQuery::parse(texts, &back)? })
+    }
+
+    /// Returns the address of the page at `path` about these orders.
+    pub(crate) fn href(&self, path: &str) -> String {
+        address(path, &encode_pairs(&[("orders", format_numbers(&self.numbers)), ("back", self.back.encode())]))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use text::ENGLISH;
+
+    #[test]
+    fn a_selection_has_each_order_once_and_keeps_its_list() {
+        let query = SelectionQuery::parse(ENGLISH, "orders=B1,a2,27&back=tab%3Dto-pack").expect("a selection");
+        assert_eq!(query.href("/slips"), "/slips?orders=B1,A2&back=tab%3Dto-pack");
+    }
+
+    #[test]
+    fn an_invalid_or_oversized_selection_is_rejected() {
+        let numbers: Vec<OrderNumber> = (0..=MAX_ORDERS as u64).map(OrderNumber).collect();
+        for orders in [format_numbers(&numbers), "A1,,A2".into(), "Emma".into()] {
+            let problem = parse_numbers(ENGLISH, orders.split(',')).expect_err("no selection");
+            assert_eq!(problem.status, 422);
+        }
+    }
+}

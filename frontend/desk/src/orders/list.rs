@@ -1,0 +1,202 @@
+//! `/desk/orders`: the lists of orders, with tabs, filters and pages.
+
+pub(crate) mod export;
+mod latest;
+pub(crate) mod pager;
+pub(crate) mod query;
+pub(crate) mod table;
+
+use super::bulk::outcome::Outcome;
+use super::{search, work_lists};
+use crate::access::{redirect_to_sign_in, session};
+use crate::page::{DeskFrame, Section, frame};
+use actix_web::http::StatusCode;
+use actix_web::web::Data;
+use actix_web::{HttpRequest, HttpResponse};
+use askama::Template;
+use domain::Problem;
+use domain::calendar::Zone;
+use pager::{Pager, Sequence};
+use query::{HANDOVERS, ListQuery, PAGE_SIZE, PAYMENTS, PERIODS, address, handover_value, payment_value};
+use serde::Deserialize;
+use serve::clock;
+use serve::input::parse_pairs;
+use shop::Shop;
+use shop::orders::listing::{Counts, HandoverFilter, PaymentFilter, Tab};
+use table::{OrderTable, read_page};
+use text::{FailureText, Texts};
+use web::failure::PageRefusal;
+use web::page::{Frame, private_page, title_of};
+use web::visitor;
+
+#[derive(Template)]
+#[template(path = "pages/desk/orders.html")]
+struct OrdersPage {
+    frame: Frame,
+    desk: DeskFrame,
+    query: ListQuery,
+    tabs: Vec<TabLink>,
+    /// The name and the value of the parameter that keeps the tab when filters are applied.
+    tab_parameter: Option<(&'static str, &'static str)>,
+    filters: [Filter; 3],
+    /// The sentence that names the book, if only its orders are shown.
+    book: Option<String>,
+    /// The address of the same list without filters, if it has any.
+    unfiltered: Option<String>,
+    /// `Newest first · Berlin time`.
+    sequence: String,
+    table: OrderTable,
+    /// What the page says if it has no orders.
+    empty: FailureText,
+    outcome: Option<Outcome>,
+    /// The address of the CSV file with these orders.
+    export: String,
+    /// Whether the page links to the picking list of all orders.
+    offers_picking: bool,
+}
+
+struct TabLink {
+    name: &'static str,
+    href: String,
+    /// The number of its orders, without regard to filters; `None` if they can't be counted now.
+    count: Option<String>,
+    is_current: bool,
+}
+
+/// A list of choices in the form above the orders.
+struct Filter {
+    name: &'static str,
+    label: &'static str,
+    /// The name of the choice that selects all orders.
+    any: &'static str,
+    /// The value and the name of each choice, and whether it is selected.
+    choices: Vec<(String, String, bool)>,
+}
+
+/// The field that earlier releases had in place of the search box.
+#[derive(Deserialize)]
+struct NumberQuery {
+    #[serde(default)]
+    number: String,
+}
+
+pub(crate) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
+    let Some(session) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
+    let texts = visitor::texts(&request);
+    let NumberQuery { number } = parse_pairs(request.query_string().as_bytes())?;
+    if !number.trim().is_empty() {
+        return Ok(search::open(&shop, &request, &session, number.trim()).await?);
+    }
+    let mut query = ListQuery::parse(texts, request.query_string())?;
+    let outcome = Outcome::parse(texts, request.query_string())?;
+    if !query.search.is_empty() {
+        return Ok(search::show(&shop, &request, &session, query, outcome).await?);
+    }
+    let (table, counts) = futures::join!(load_table(&shop, texts, &mut query), shop.orders.counts());
+    let table = table?;
+    let book = match query.book {
+        Some(item) => Some(texts.desk_lists().with_book(title_of(&shop, texts, item).await)),
+        None => None,
+    };
+    let title = match query.tab {
+        Tab::All => texts.desk().orders().to_owned(),
+        tab => format!("{} · {}", work_lists::heading(texts, tab), texts.desk().orders()),
+    };
+    let page = OrdersPage {
+        frame: frame(&request, title),
+        desk: DeskFrame::new(&shop, &session, Section::Orders),
+        tabs: tabs(texts, query.tab, counts.ok().as_ref()),
+        tab_parameter: work_lists::parameter(query.tab),
+        filters: filters(texts, &query),
+        book,
+        unfiltered: query.has_filters().then(|| work_lists::href(query.tab)),
+        sequence: sequence(texts, table.pager.sequence, shop.settings.current().zone()),
+        empty: empty_text(texts, &query),
+        outcome,
+        export: address("/desk/orders.csv", &query.at_page(1).encode()),
+        offers_picking: query.tab == Tab::ToPack && !table.rows.is_empty(),
+        table,
+        query,
+    };
+    Ok(private_page(StatusCode::OK, &page))
+}
+
+async fn load_table(shop: &Shop, texts: Texts, query: &mut ListQuery) -> Result<OrderTable, Problem> {
+    if query.cursor.is_some() {
+        let (part, next) = latest::load(shop, query, PAGE_SIZE).await?;
+        let table = OrderTable::new(shop, texts, query, &part).await;
+        return Ok(OrderTable { pager: Pager::from_cursor(query, next), ..table });
+    }
+    let filter = query.filter(shop.settings.current().zone(), clock::now_ms());
+    let part = read_page(query, async |page| shop.orders.list(&filter, page).await).await?;
+    Ok(OrderTable::new(shop, texts, query, &part).await)
+}
+
+/// Returns the usual tabs. Any other list has a tab before them while it is shown.
+fn tabs(texts: Texts, current: Tab, counts: Option<&Counts>) -> Vec<TabLink> {
+    let link = |tab| TabLink {
+        name: work_lists::heading(texts, tab),
+        href: work_lists::href(tab),
+        count: counts.map(|counts| texts.number(counts.get(tab).orders)),
+        is_current: tab == current,
+    };
+    let other = Some(current).filter(|tab| !Tab::MAIN.contains(tab));
+    other.into_iter().chain(Tab::MAIN).map(link).collect()
+}
+
+fn filters(texts: Texts, query: &ListQuery) -> [Filter; 3] {
+    let words = texts.desk_lists();
+    let period = |days: u16| {
+        let name = if days == 1 { words.today().to_owned() } else { words.last_days(days) };
+        (days.to_string(), name, query.days == Some(days))
+    };
+    let handover = |handover: HandoverFilter| {
+        let name = match handover {
+            HandoverFilter::Collection => texts.desk_badges().collection(),
+            HandoverFilter::Delivery => texts.desk_badges().delivery(),
+            HandoverFilter::Counter => texts.desk_badges().counter(),
+        };
+        (handover_value(handover).to_owned(), name.to_owned(), query.handover == Some(handover))
+    };
+    let payment = |payment: PaymentFilter| {
+        let name = match payment {
+            PaymentFilter::Paid => texts.desk_badges().paid(),
+            PaymentFilter::Due => words.open(),
+            PaymentFilter::RefundDue => texts.desk_badges().refund_due(),
+            PaymentFilter::Refunded => texts.desk_badges().refunded(),
+        };
+        (payment_value(payment).to_owned(), name.to_owned(), query.payment == Some(payment))
+    };
+    [
+        Filter { name: "days", label: words.placed(), any: words.any_time(), choices: PERIODS.map(period).into() },
+        Filter { name: "handover", label: words.handover(), any: words.any(), choices: HANDOVERS.map(handover).into() },
+        Filter { name: "payment", label: words.payment(), any: words.any(), choices: PAYMENTS.map(payment).into() },
+    ]
+}
+
+fn sequence(texts: Texts, sequence: Sequence, zone: &Zone) -> String {
+    let words = texts.desk_lists();
+    let direction = match sequence {
+        Sequence::Oldest => words.oldest_first(),
+        Sequence::Newest | Sequence::BestMatch => words.newest_first(),
+    };
+    let name = zone.to_string();
+    match name.rsplit_once('/') {
+        Some((_, place)) => format!("{direction} · {}", words.zone(place.replace('_', " "))),
+        None => format!("{direction} · {name}"),
+    }
+}
+
+const fn empty_text(texts: Texts, query: &ListQuery) -> FailureText {
+    let words = texts.desk_lists();
+    match query.tab {
+        _ if query.has_filters() => words.none_match(),
+        Tab::All if query.cursor.is_none() => words.no_orders(),
+        Tab::ToPack => words.none_to_pack(),
+        Tab::ToShip => words.none_to_ship(),
+        Tab::ToCollect => words.none_to_collect(),
+        Tab::OnHold => words.none_on_hold(),
+        Tab::Withdrawals => words.no_withdrawals(),
+        Tab::All | Tab::Closed | Tab::State(_) | Tab::ToDo(_) => words.none_in_list(),
+    }
+}

@@ -1,0 +1,109 @@
+//! `/desk/orders.csv`: the orders of a list for other programs, with one row for each line of an order.
+
+use super::latest;
+use super::query::{ListQuery, handover_value, payment_value};
+use crate::access::{redirect_to_sign_in, session};
+use crate::csv;
+use crate::orders::row;
+use actix_web::web::{Bytes, Data};
+use actix_web::{HttpRequest, HttpResponse};
+use domain::billing::Document;
+use domain::sale::SoldLine;
+use domain::{Fulfilment, Problem};
+use futures::future::join_all;
+use futures::stream;
+use serve::clock;
+use shop::Shop;
+use shop::orders::listing::{HandoverFilter, ListedOrder, Page, PaymentFilter, Tab};
+use std::io;
+use text::formats::Moment;
+use web::failure::PageRefusal;
+use web::page::unnamed;
+use web::visitor;
+
+/// Orders that are loaded at once.
+const CHUNK: u32 = 500;
+
+const COLUMNS: [&str; 15] = [
+    "order", "placed", "state", "since", "book", "title", "quantity", "price", "currency", "number", "country",
+    "customer", "handover", "payment", "invoice",
+];
+
+/// Streams the file.
+pub(crate) async fn download(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
+    if session(&shop, &request).is_none() {
+        return Ok(redirect_to_sign_in());
+    }
+    let query = ListQuery::parse(visitor::texts(&request), request.query_string())?.at_page(1);
+    let now_ms = clock::now_ms();
+    // The first chunk is loaded before the response starts, so that an error is shown as a page and not as half a table.
+    let first = load_chunk(&shop, query, now_ms).await?;
+    let pieces = stream::try_unfold((Some(first), csv::row(COLUMNS)), move |(chunk, mut text)| {
+        let shop = shop.clone();
+        async move {
+            let Some((orders, rest)) = chunk else { return Ok(None) };
+            text.extend(join_all(orders.iter().map(|listed| rows(&shop, listed))).await);
+            let next = match rest {
+                None => None,
+                // An error aborts the download, so that an incomplete file does not look complete.
+                Some(query) => Some(load_chunk(&shop, query, now_ms).await.map_err(io::Error::other)?),
+            };
+            Ok(Some((Bytes::from(text), (next, String::new()))))
+        }
+    });
+    Ok(csv::file("orders.csv", pieces))
+}
+
+/// Returns the first orders of a query, and the query for the rest.
+async fn load_chunk(
+    shop: &Shop,
+    query: ListQuery,
+    now_ms: u64,
+) -> Result<(Vec<ListedOrder>, Option<ListQuery>), Problem> {
+    // These lists begin with the oldest order, but their files have always begun with the latest.
+    if matches!(query.tab, Tab::State(_)) && query.tab.is_work_list() && !query.has_filters() {
+        let (part, cursor) = latest::load(shop, &query, CHUNK).await?;
+        return Ok((part.orders, cursor.is_some().then_some(ListQuery { cursor, ..query })));
+    }
+    let filter = query.filter(shop.settings.current().zone(), now_ms);
+    let part = shop.orders.list(&filter, Page { after: query.after, ..Page::first(CHUNK) }).await?;
+    Ok((part.orders, part.next.is_some().then_some(ListQuery { after: part.next, ..query })))
+}
+
+async fn rows(shop: &Shop, ListedOrder { order, customer }: &ListedOrder) -> String {
+    let books = shop.orders.books(order).await;
+    let country = order.taxes().country.map(String::from).unwrap_or_default();
+    let customer = customer.as_ref().map(row::name).unwrap_or_default();
+    let invoice = order.valid_document(0).map(Document::number).unwrap_or_default();
+    let row = |line: &SoldLine, title: &str, state: Fulfilment, copies: u32| {
+        csv::row([
+            order.number.short().as_str(),
+            &Moment::from_ms(order.created_ms).machine,
+            state.as_str(),
+            &Moment::from_ms(order.reached_ms()).machine,
+            &line.item.to_string(),
+            title,
+            &copies.to_string(),
+            &line.cost.to_string(),
+            &shop.currency,
+            &order.number.to_string(),
+            &country,
+            &customer,
+            handover_value(HandoverFilter::from_order(order)),
+            PaymentFilter::from_order(order).map_or("", payment_value),
+            &invoice,
+        ])
+    };
+    let mut rows = String::new();
+    for (line, book) in order.lines.iter().zip(books) {
+        let title = book.map_or_else(|| unnamed(line.item), |book| book.state().title.value.clone());
+        // The cancelled copies of a line have a row of their own.
+        let open = order.open_units(line.item);
+        for (state, copies) in [(order.fulfilment(), open), (Fulfilment::Cancelled, line.quantity.units() - open)] {
+            if copies > 0 {
+                rows += &row(line, &title, state, copies);
+            }
+        }
+    }
+    rows
+}

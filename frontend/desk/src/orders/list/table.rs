@@ -1,0 +1,47 @@
+//! A page of orders with their checkboxes and actions, as lists and the search show it in `parts/desk_order_table.html`.
+
+use super::pager::Pager;
+use super::query::{ListQuery, PAGE_SIZE};
+use crate::orders::bulk::selection::Obstacle;
+use crate::orders::row::OrderRow;
+use domain::Problem;
+use shop::Shop;
+use shop::orders::listing::{OrderPage, Page};
+use text::Texts;
+
+/// A page of orders.
+pub(crate) struct OrderTable {
+    pub(crate) rows: Vec<OrderRow>,
+    pub(crate) pager: Pager,
+    /// Whether any of the orders can be packed.
+    pub(crate) can_pack: bool,
+    /// Whether any of the orders can be cancelled.
+    pub(crate) can_cancel: bool,
+    /// Whether the latest orders may be missing.
+    pub(crate) stale: bool,
+}
+
+impl OrderTable {
+    pub(crate) async fn new(shop: &Shop, texts: Texts, query: &ListQuery, part: &OrderPage) -> Self {
+        Self {
+            rows: OrderRow::all(shop, texts, &part.orders).await,
+            pager: Pager::new(texts, query, part, part.orders.len()),
+            can_pack: part.orders.iter().any(|listed| Obstacle::for_packing(&listed.order).is_none()),
+            can_cancel: part.orders.iter().any(|listed| Obstacle::for_cancelling(&listed.order).is_none()),
+            stale: part.stale,
+        }
+    }
+}
+
+/// Reads the page of a query. If that is past the end, as it is when staff have worked it off, reads the last one.
+pub(crate) async fn read_page(
+    query: &mut ListQuery,
+    read: impl AsyncFn(Page) -> Result<OrderPage, Problem>,
+) -> Result<OrderPage, Problem> {
+    let part = read(query.part()).await?;
+    if !part.orders.is_empty() || part.total == 0 {
+        return Ok(part);
+    }
+    *query = query.at_page(part.total.div_ceil(PAGE_SIZE.into()));
+    read(query.part()).await
+}

@@ -1,0 +1,162 @@
+//! An order as a row of a list. `parts/desk_order_cells.html` renders it.
+
+use super::badges::{Badge, handover, payment_badge, short_day, state_badge};
+use super::{href, withdrawal};
+use crate::icons::Icon;
+use domain::event::EventKind;
+use domain::order::Order;
+use domain::sale::SoldLine;
+use domain::{Fulfilment, OrderNumber};
+use futures::future::join_all;
+use order_rules::tasks::ToDo;
+use public_api::customer::Customer;
+use serve::clock;
+use shop::Shop;
+use shop::orders::listing::ListedOrder;
+use shop::orders::packing::{awaits_cancellation, copies_to_pack};
+use shop::settings::ShopSettings;
+use text::Texts;
+use text::formats::Moment;
+use web::page::title_of;
+
+/// The lines of an order that a row names.
+const NAMED_LINES: usize = 2;
+
+/// What a list shows of an order.
+pub(crate) struct OrderRow {
+    pub(crate) number: OrderNumber,
+    pub(crate) href: String,
+    /// The time of the sale, for the `datetime` of `<time>`.
+    pub(crate) datetime: String,
+    /// `Today`, `18 Nov`, or `18 Nov 2025` in another year.
+    pub(crate) day: String,
+    /// `11:08`.
+    pub(crate) time: String,
+    /// The customer's name, or why there is none.
+    pub(crate) customer: String,
+    pub(crate) has_name: bool,
+    /// The e-mail address, or else the phone number; empty without both.
+    pub(crate) contact: String,
+    /// The first line: `2 × Emma`.
+    pub(crate) first_title: String,
+    /// The second line and the number of further ones: `Kim +1`. Empty if the order has one line.
+    pub(crate) other_titles: String,
+    pub(crate) handover_icon: Icon,
+    /// `Collection`, or with the country of a delivery abroad: `Delivery, AT`.
+    pub(crate) handover: String,
+    pub(crate) payment: Badge,
+    pub(crate) state: Badge,
+    /// A reason to open the order before it is packed or closed.
+    pub(crate) remark: Option<&'static str>,
+    pub(crate) total: String,
+    /// The copies that the customer still wants. Forms send them back, so that staff notice a change.
+    pub(crate) copies: u32,
+}
+
+impl OrderRow {
+    /// Returns the rows of these orders.
+    pub(crate) async fn all(shop: &Shop, texts: Texts, orders: &[ListedOrder]) -> Vec<Self> {
+        join_all(orders.iter().map(|listed| Self::new(shop, texts, listed))).await
+    }
+
+    async fn new(shop: &Shop, texts: Texts, ListedOrder { order, customer }: &ListedOrder) -> Self {
+        let settings = shop.settings.current();
+        let customer = customer.as_ref();
+        let (first_title, other_titles) = titles(shop, texts, order).await;
+        let (handover_icon, way) = handover(texts, order);
+        let country = customer.and_then(|customer| customer.address.as_ref()).map(|address| address.country);
+        let abroad = country.filter(|country| settings.country().is_some_and(|home| home != *country));
+        Self {
+            number: order.number,
+            href: href(order),
+            datetime: Moment::from_ms(order.created_ms).machine,
+            day: day(texts, &settings, order.created_ms),
+            time: settings.zone().local_time(order.created_ms).strftime("%H:%M").to_string(),
+            customer: customer.map_or_else(|| missing_name(texts, order).to_owned(), name),
+            has_name: customer.is_some(),
+            contact: customer.map(contact).unwrap_or_default(),
+            first_title,
+            other_titles,
+            handover_icon,
+            handover: abroad.map_or_else(|| way.to_owned(), |country| format!("{way}, {country}")),
+            payment: payment_badge(texts, order, &settings),
+            state: state_badge(texts, order),
+            remark: remark(texts, &settings, order, customer),
+            total: texts.money(order.total_cents(), &shop.currency),
+            copies: copies_to_pack(order),
+        }
+    }
+}
+
+fn day(texts: Texts, settings: &ShopSettings, ms: u64) -> String {
+    let day = settings.zone().day(ms);
+    let today = settings.zone().day(clock::now_ms());
+    if day == today {
+        texts.desk_lists().today().to_owned()
+    } else if day.year() == today.year() {
+        short_day(texts, day)
+    } else {
+        format!("{} {}", short_day(texts, day), day.year())
+    }
+}
+
+/// Returns the customer's name, and the company after it.
+pub(super) fn name(customer: &Customer) -> String {
+    match customer.company.as_ref().filter(|company| **company != customer.name) {
+        Some(company) => format!("{}, {}", customer.name.as_str(), company.as_str()),
+        None => customer.name.as_str().to_owned(),
+    }
+}
+
+fn contact(customer: &Customer) -> String {
+    match (&customer.email, &customer.phone) {
+        (Some(email), _) => email.as_str().to_owned(),
+        (None, Some(phone)) => phone.as_str().to_owned(),
+        (None, None) => String::new(),
+    }
+}
+
+fn missing_name(texts: Texts, order: &Order) -> &'static str {
+    if order.is_counter_sale() {
+        texts.desk_lists().walk_in()
+    } else if order.terms.is_none() {
+        texts.desk_lists().anonymous()
+    } else if order.has_event(&EventKind::Erased) {
+        texts.desk_lists().erased()
+    } else {
+        texts.desk_lists().unreadable()
+    }
+}
+
+fn remark(texts: Texts, settings: &ShopSettings, order: &Order, customer: Option<&Customer>) -> Option<&'static str> {
+    let has_note = customer.is_some_and(|customer| customer.note.is_some());
+    if withdrawal::is_possibly_late(order, settings.zone()) {
+        Some(texts.desk_withdrawals().late_withdrawal())
+    } else if awaits_cancellation(order) {
+        None
+    } else if ToDo::Withdrawal.applies_to(order) {
+        Some(texts.desk_lists().has_withdrawal())
+    } else {
+        (has_note && order.fulfilment() == Fulfilment::Placed).then(|| texts.desk_lists().has_note())
+    }
+}
+
+/// Returns the two lines of text about the books. An order that is still in the shop shows what belongs into its parcel.
+async fn titles(shop: &Shop, texts: Texts, order: &Order) -> (String, String) {
+    let is_being_packed = !order.fulfilment().next().is_empty() && !awaits_cancellation(order);
+    let copies =
+        |line: &SoldLine| if is_being_packed { order.wanted_units(line.item) } else { order.open_units(line.item) };
+    let lines: Vec<&SoldLine> = order.lines.iter().filter(|line| copies(line) > 0).collect();
+    let mut names = Vec::new();
+    for line in lines.iter().copied().take(NAMED_LINES) {
+        let title = match order.sold_book(line.item) {
+            Some(book) => book.title.clone(),
+            None => title_of(shop, texts, line.item).await,
+        };
+        names.push(if copies(line) == 1 { title } else { format!("{} × {title}", copies(line)) });
+    }
+    if lines.len() > NAMED_LINES {
+        names.push(format!("+{}", lines.len() - NAMED_LINES));
+    }
+    names.split_first().map(|(first, others)| (first.clone(), others.join(" "))).unwrap_or_default()
+}

@@ -1,0 +1,197 @@
+//! `/desk/orders?q=`: the orders and books for a text in the search box. The number of an order or invoice opens its order.
+
+use super::bulk::outcome::Outcome;
+use super::href;
+use super::list::query::{ListQuery, address, encode_pairs};
+use super::list::table::{OrderTable, read_page};
+use crate::page::{DeskFrame, Section, frame};
+use actix_web::http::StatusCode;
+use actix_web::{HttpRequest, HttpResponse};
+use askama::Template;
+use domain::order::Order;
+use domain::{Isbn, ItemId, OrderNumber, Problem};
+use shop::Shop;
+use shop::browse::Book;
+use shop::desk::OperatorSession;
+use shop::orders::listing::OrderPage;
+use shop::session::Seen;
+use text::Texts;
+use web::page::{Frame, cover_href, private_page, see_other};
+use web::visitor;
+use wire::search::SearchRequest;
+
+/// Maximum books on the page. The list of books has the others.
+const MAX_BOOKS: usize = 6;
+
+#[derive(Template)]
+#[template(path = "pages/desk/search.html")]
+struct SearchPage {
+    frame: Frame,
+    desk: DeskFrame,
+    title: String,
+    query: ListQuery,
+    table: OrderTable,
+    outcome: Option<Outcome>,
+    /// The address of the order whose number the text may be, and a sentence about it.
+    numbered: Option<(String, String)>,
+    /// `None` if books can't be searched now.
+    books: Option<BookResults>,
+    /// The address of the form for a new book, if the text is an ISBN.
+    new_book: Option<String>,
+}
+
+#[derive(Default)]
+struct BookResults {
+    rows: Vec<BookRow>,
+    /// The address and the text of the link to all results, if there are more.
+    more: Option<(String, String)>,
+}
+
+struct BookRow {
+    id: ItemId,
+    cover: String,
+    title: String,
+    /// The authors, the ISBN and the shelf.
+    details: String,
+    stock: String,
+    is_for_sale: bool,
+    price: String,
+}
+
+/// Answers the search box.
+pub(super) async fn show(
+    shop: &Shop,
+    request: &HttpRequest,
+    session: &OperatorSession,
+    mut query: ListQuery,
+    outcome: Option<Outcome>,
+) -> Result<HttpResponse, Problem> {
+    let texts = visitor::texts(request);
+    let text = query.search.clone();
+    let numbered = match parse_number(&text) {
+        Some(number) => shop.orders.by_number(number).await.ok(),
+        None => None,
+    };
+    // Digits alone may as well be a title, such as 1984, or a phone number.
+    if let Some(order) = numbered.as_ref().filter(|_| text.parse::<u64>().is_err()) {
+        return Ok(see_other(&href(order)));
+    }
+    let orders = read_page(&mut query, async |page| shop.orders.search(&text, page).await);
+    let (part, books) = futures::join!(orders, find_books(shop, texts, &text));
+    let part = part?;
+    let has_no_books = books.as_ref().is_none_or(|books| books.rows.is_empty());
+    let is_alone = |order: &&Order| has_no_books && part.orders.iter().all(|listed| listed.order.id == order.id);
+    if let Some(order) = with_document(&part, &text).or(numbered.as_ref().filter(is_alone)) {
+        return Ok(see_other(&href(order)));
+    }
+    let link = |order: Order| (href(&order), texts.desk_lists().numbered(order.number.short(), &text));
+    let page = SearchPage {
+        outcome,
+        numbered: numbered.map(link),
+        ..SearchPage::new(shop, request, session, query, &part, books).await
+    };
+    Ok(private_page(StatusCode::OK, &page))
+}
+
+/// Answers `?number=`: opens the order with this number, or else the only order that the text finds.
+pub(super) async fn open(
+    shop: &Shop,
+    request: &HttpRequest,
+    session: &OperatorSession,
+    text: &str,
+) -> Result<HttpResponse, Problem> {
+    if let Some(number) = parse_number(text) {
+        return Ok(see_other(&format!("/desk/orders/{number}")));
+    }
+    let query = ListQuery { search: text.to_owned(), ..ListQuery::default() };
+    let part = shop.orders.search(text, query.part()).await?;
+    let status = match part.orders.as_slice() {
+        [] => StatusCode::NOT_FOUND,
+        [only] => return Ok(see_other(&href(&only.order))),
+        _ => StatusCode::OK,
+    };
+    let books = find_books(shop, visitor::texts(request), text).await;
+    Ok(private_page(status, &SearchPage::new(shop, request, session, query, &part, books).await))
+}
+
+impl SearchPage {
+    async fn new(
+        shop: &Shop,
+        request: &HttpRequest,
+        session: &OperatorSession,
+        query: ListQuery,
+        part: &OrderPage,
+        books: Option<BookResults>,
+    ) -> Self {
+        let texts = visitor::texts(request);
+        let title = texts.desk_lists().results(&query.search);
+        let desk = DeskFrame::new(shop, session, Section::Orders);
+        let isbn = query.search.parse::<Isbn>().ok().filter(|_| desk.is_administrator);
+        Self {
+            frame: frame(request, &title).searching(&query.search),
+            desk,
+            title,
+            table: OrderTable::new(shop, texts, &query, part).await,
+            query,
+            outcome: None,
+            numbered: None,
+            books,
+            new_book: isbn.map(|isbn| format!("/desk/books/new?isbn={isbn}")),
+        }
+    }
+}
+
+/// Reads an order number as people write it: `B17`, `#B17`, `443`.
+fn parse_number(text: &str) -> Option<OrderNumber> {
+    text.trim_start_matches('#').parse().ok()
+}
+
+/// Returns the order that has an invoice or a credit note with this number.
+fn with_document<'a>(part: &'a OrderPage, text: &str) -> Option<&'a Order> {
+    let number = text.trim_start_matches('#');
+    let mut orders = part.orders.iter().map(|listed| &listed.order);
+    orders.find(|order| order.documents().any(|(_, document)| document.number().eq_ignore_ascii_case(number)))
+}
+
+async fn find_books(shop: &Shop, texts: Texts, text: &str) -> Option<BookResults> {
+    let seen = Seen::default();
+    let request = SearchRequest { q: text.into(), limit: MAX_BOOKS, ..SearchRequest::default() };
+    let results = match shop.browse.search(request, &seen).await {
+        Ok(found) if !found.value.books.is_empty() => {
+            let all = address("/desk/books", &encode_pairs(&[("q", text.to_owned())]));
+            let label = texts.desk_lists().all_books(texts.number(found.value.total));
+            let rows = found.value.books.iter().map(|book| book_row(shop, texts, book)).collect();
+            return Some(BookResults { rows, more: found.value.next.is_some().then_some((all, label)) });
+        }
+        Err(problem) if problem.status >= 500 => None,
+        // A text that is no valid query matches no book.
+        Ok(_) | Err(_) => Some(BookResults::default()),
+    };
+    // An ISBN also finds an archived book, and needs no search index.
+    let Ok(isbn) = text.parse::<Isbn>() else { return results };
+    let Some(item) = shop.inventory.by_isbn(isbn).await.ok()? else { return Some(BookResults::default()) };
+    let book = shop.browse.book(item, &seen).await.ok()?.value;
+    Some(BookResults { rows: vec![book_row(shop, texts, &book)], more: None })
+}
+
+fn book_row(shop: &Shop, texts: Texts, book: &Book) -> BookRow {
+    let state = book.state();
+    let details = [
+        Some(texts.authors(&state.authors.value)).filter(|authors| !authors.is_empty()),
+        state.isbn.value.map(|isbn| isbn.to_string()),
+        (!state.shelf().is_empty()).then(|| texts.desk_lists().shelf(state.shelf())),
+    ];
+    BookRow {
+        id: state.id,
+        cover: cover_href(book),
+        title: state.title.value.clone(),
+        details: details.into_iter().flatten().collect::<Vec<_>>().join(" · "),
+        stock: match state.count() {
+            _ if state.is_archived() => texts.desk_lists().archived().into(),
+            0 => texts.desk_lists().sold_out().into(),
+            copies => texts.desk_lists().for_sale(texts.number(copies)),
+        },
+        is_for_sale: state.count() > 0 && !state.is_archived(),
+        price: texts.money(state.cost.value.cents().into(), &shop.currency),
+    }
+}

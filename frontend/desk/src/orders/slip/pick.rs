@@ -1,0 +1,128 @@
+//! `/desk/orders/pick`: the books to take from the shelves, for all orders to pack or for selected ones.
+
+use super::shelf::ShelfKey;
+use crate::access::{redirect_to_sign_in, session};
+use crate::orders::bulk::selection::{self, Obstacle, Omission, SelectionQuery};
+use crate::orders::list::query::ListQuery;
+use crate::orders::work_lists::{self, format_position};
+use crate::page::{DeskFrame, Section, frame};
+use actix_web::http::StatusCode;
+use actix_web::web::Data;
+use actix_web::{HttpRequest, HttpResponse};
+use askama::Template;
+use domain::order::Order;
+use domain::{Fulfilment, ItemId, OrderNumber};
+use futures::future::join_all;
+use order_rules::tasks::ToDo;
+use serve::clock;
+use shop::Shop;
+use shop::orders::listing::{ListedOrder, OrderFilter, OrderPage, Page, Tab};
+use shop::session::Seen;
+use std::collections::BTreeMap;
+use text::Texts;
+use web::failure::PageRefusal;
+use web::page::{Frame, private_page};
+use web::visitor;
+
+/// Maximum orders of a picking list. More are picked in several rounds.
+const MAX_ORDERS: u32 = 500;
+
+#[derive(Template)]
+#[template(path = "pages/desk/pick.html")]
+struct PickPage {
+    frame: Frame,
+    desk: DeskFrame,
+    /// The address of the list of orders.
+    back: String,
+    books: Vec<Pick>,
+    summary: String,
+    /// The time at which the list was made.
+    moment: String,
+    /// The orders with a withdrawal.
+    withdrawn: Vec<OrderNumber>,
+    notes: Vec<(OrderNumber, String)>,
+    omissions: Vec<Omission>,
+    /// The address of the list with the next orders, and the number of all later orders.
+    next: Option<(String, u64)>,
+    /// Whether the latest orders may be missing.
+    stale: bool,
+}
+
+/// A book to take from the shelves.
+struct Pick {
+    shelf: String,
+    title: String,
+    authors: String,
+    isbn: String,
+    copies: u32,
+    /// Its orders: `A7, 2 × B8`.
+    orders: String,
+}
+
+/// Shows the books by shelf, except those that customers have withdrawn.
+pub(crate) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
+    let Some(session) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
+    let texts = visitor::texts(&request);
+    let SelectionQuery { numbers, back } = SelectionQuery::parse(texts, request.query_string())?;
+    let (part, omissions, back) = if numbers.is_empty() {
+        let after = ListQuery::parse(texts, request.query_string())?.after;
+        // Unlike the orders to pack, these include the withdrawn ones, which the page names.
+        let filter = OrderFilter::from(Tab::State(Fulfilment::Placed));
+        let part = shop.orders.list(&filter, Page { after, ..Page::first(MAX_ORDERS) }).await?;
+        (part, Vec::new(), work_lists::href(Tab::ToPack))
+    } else {
+        let (orders, omissions) = selection::load(&shop, &numbers, Obstacle::for_packing).await;
+        (OrderPage { orders, ..OrderPage::default() }, omissions, back.href())
+    };
+    let to_pack: Vec<&ListedOrder> = part.orders.iter().filter(|listed| Tab::ToPack.contains(&listed.order)).collect();
+    let books = picks(&shop, texts, &to_pack).await;
+    let withdrawn = part.orders.iter().filter(|listed| ToDo::Withdrawal.applies_to(&listed.order));
+    let later_orders = part.total.saturating_sub(part.skipped + part.orders.len() as u64);
+    let page = PickPage {
+        frame: frame(&request, texts.desk_bulk().picking_list()),
+        desk: DeskFrame::new(&shop, &session, Section::Orders),
+        back,
+        summary: texts.desk_bulk().pick_summary(books.iter().map(|book| book.copies).sum::<u32>(), to_pack.len()),
+        books,
+        moment: texts.moment(clock::now_ms(), shop.settings.current().zone()).shown,
+        withdrawn: withdrawn.map(|listed| listed.order.number).collect(),
+        notes: to_pack.iter().copied().filter_map(note).collect(),
+        omissions,
+        next: part.next.map(|next| (format!("/desk/orders/pick?after={}", format_position(next)), later_orders)),
+        stale: part.stale,
+    };
+    Ok(private_page(StatusCode::OK, &page))
+}
+
+fn note(ListedOrder { order, customer }: &ListedOrder) -> Option<(OrderNumber, String)> {
+    Some((order.number, customer.as_ref()?.note.as_ref()?.as_str().to_owned()))
+}
+
+async fn picks(shop: &Shop, texts: Texts, orders: &[&ListedOrder]) -> Vec<Pick> {
+    let mut by_book = BTreeMap::<ItemId, Vec<&Order>>::new();
+    for ListedOrder { order, .. } in orders.iter().copied() {
+        for line in order.lines.iter().filter(|line| order.wanted_units(line.item) > 0) {
+            by_book.entry(line.item).or_default().push(order);
+        }
+    }
+    let mut picks = join_all(by_book.iter().map(|(item, orders)| pick(shop, texts, *item, orders))).await;
+    picks.sort_by_cached_key(|pick| (ShelfKey::new(&pick.shelf), pick.title.to_lowercase()));
+    picks
+}
+
+async fn pick(shop: &Shop, texts: Texts, item: ItemId, orders: &[&Order]) -> Pick {
+    let book = shop.browse.book(item, &Seen::default()).await.ok();
+    let state = book.as_ref().map(|found| found.value.state());
+    let share = |order: &&Order| match order.wanted_units(item) {
+        1 => order.number.short(),
+        copies => format!("{copies}\u{a0}×\u{a0}{}", order.number.short()),
+    };
+    Pick {
+        shelf: state.map(|state| state.shelf().to_owned()).unwrap_or_default(),
+        title: state.map_or_else(|| texts.sold_title(orders[0], item), |state| state.title.value.clone()),
+        authors: state.map(|state| texts.authors(&state.authors.value)).unwrap_or_default(),
+        isbn: state.and_then(|state| state.isbn.value).map(|isbn| isbn.to_string()).unwrap_or_default(),
+        copies: orders.iter().map(|order| order.wanted_units(item)).sum(),
+        orders: orders.iter().map(share).collect::<Vec<_>>().join(", "),
+    }
+}
