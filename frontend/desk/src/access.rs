@@ -10,6 +10,13 @@ use web::failure::PageRefusal;
 use web::page::see_other;
 use web::paths::is_under;
 
+/// The routes that sellers may use, with those below them.
+const FOR_SELLERS: [&str; 6] =
+    ["/desk/today", "/desk/orders", "/desk/orders.csv", "/desk/scan", "/desk/badges", "/desk/sign-out"];
+
+/// Marks the response of [`redirect_to_sign_in`].
+pub(crate) struct SessionRequired;
+
 /// Returns the role of a session; `None` if it has expired or was ended, or if its staff account was changed or removed.
 pub(crate) fn role(shop: &Shop, session: &OperatorSession) -> Option<Role> {
     if session.has_ended(clock::now_ms() / 1000) || shop.desk.sign_outs.refuses(session) {
@@ -24,7 +31,7 @@ pub(crate) fn is_for_sellers(route: &str, only_reads: bool) -> bool {
     match route {
         "/desk/books" | "/desk/books/{id}" => only_reads,
         "/desk/orders/{id}/erase" => false,
-        _ => is_under(route, &["/desk/today", "/desk/orders", "/desk/orders.csv", "/desk/sign-out"]),
+        _ => is_under(route, &FOR_SELLERS),
     }
 }
 
@@ -42,17 +49,27 @@ pub(crate) fn session(shop: &Shop, request: &HttpRequest) -> Option<OperatorSess
     (role == Role::Administrator || is_for_sellers(&route, request.method().is_safe())).then_some(session)
 }
 
-/// Redirects a request without a session to the sign-in page.
+/// Answers a request for which [`session`] has returned none. `refusal.rs` adds the page to return to, or tells a seller that
+/// the page is for administrators.
 pub(crate) fn redirect_to_sign_in() -> HttpResponse {
-    see_other("/desk/sign-in")
+    let mut response = see_other(crate::sign_in::PATH);
+    response.extensions_mut().insert(SessionRequired);
+    response
 }
 
-/// Returns the operator's session, if the form belongs to it.
+/// Returns the refusal of what only administrators may do.
+pub(crate) fn needs_administrator() -> Problem {
+    Problem::definite(403, ProblemKind::WrongRole, "This needs an administrator.")
+}
+
+/// Returns the operator's session, if the form belongs to it and its role allows this request.
 pub(crate) fn form_session(shop: &Shop, request: &HttpRequest, token: &str) -> Result<OperatorSession, PageRefusal> {
     serve::intent::reject_cross_site(request)?;
-    let session = session(shop, request).filter(|session| shop.desk.gate.is_form_token(session, token));
-    session.ok_or_else(|| {
-        let detail = "This form does not belong to your session, or needs an administrator, so nothing was changed. Sign in and open the page again.";
-        PageRefusal::from(Problem::definite(403, ProblemKind::WrongToken, detail)).with_way_back("/desk".to_owned())
-    })
+    let problem = match session(shop, request) {
+        Some(session) if shop.desk.gate.is_form_token(&session, token) => return Ok(session),
+        Some(_) => Problem::definite(403, ProblemKind::WrongToken, "This form does not belong to your session."),
+        None if signed_in(shop, request).is_some() => needs_administrator(),
+        None => Problem::definite(403, ProblemKind::NotSignedIn, "Sign in at the desk first."),
+    };
+    Err(problem.into())
 }

@@ -17,6 +17,7 @@ mod icons;
 mod imports;
 mod orders;
 mod page;
+mod refusal;
 mod reports;
 mod rights;
 mod routes;
@@ -28,5 +29,6 @@ mod system;
 mod today;
 mod upload;
 
+pub use refusal::as_desk_pages;
 pub use routes::endpoints;
 pub use system::System;

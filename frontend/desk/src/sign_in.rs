@@ -1,146 +1,220 @@
-//! `/desk/sign-in`: signs in operators who have the operators' token or a staff account.
+//! `/desk/sign-in`: signs in staff with their passwords, and operators with the operators' token.
+
+pub(crate) mod welcome;
 
 use crate::access::{form_session, signed_in};
 use crate::page::frame;
 use actix_web::http::StatusCode;
-use actix_web::http::header::RETRY_AFTER;
+use actix_web::http::header::{HeaderName, HeaderValue, RETRY_AFTER};
 use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use domain::{OperatorName, Problem};
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use serde::Deserialize;
 use serve::clock;
-use serve::input::Form;
+use serve::input::{Form, Query};
 use shop::Shop;
-use shop::accounts::staff::{self, Role};
-use shop::desk::{DeskSignInError, Gate};
+use shop::accounts::staff;
+use shop::desk::{DeskSignInError, Gate, OperatorSession};
 use text::Texts;
 use uuid::Uuid;
 use web::failure::PageRefusal;
 use web::page::{Frame, private_page, see_other};
+use web::paths::is_under;
 use web::visitor;
+
+/// The sign-in page.
+pub(crate) const PATH: &str = "/desk/sign-in";
+/// The page after signing in, unless another one was asked for.
+pub(crate) const HOME: &str = "/desk/today";
+/// The characters that are encoded in `next`.
+const ENCODED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'/').remove(b'-').remove(b'.');
 
 #[derive(Template)]
 #[template(path = "pages/desk/sign_in.html")]
-struct SignInPage {
+struct SignInPage<'a> {
     frame: Frame,
     /// The name that was typed.
-    name: String,
-    error: Option<Refused>,
+    name: &'a str,
+    next: &'a str,
+    error: FormError,
 }
 
-impl SignInPage {
-    fn name_is_wrong(&self) -> bool {
-        self.error.as_ref().is_some_and(|error| error.name)
+/// What is wrong with a form for an account or a token. The default is no error.
+#[derive(Default)]
+pub(crate) struct FormError {
+    /// The name of the field; empty if the error is not that of one field.
+    field: &'static str,
+    pub(crate) text: String,
+}
+
+impl FormError {
+    pub(crate) fn new(field: &'static str, text: impl Into<String>) -> Self {
+        Self { field, text: text.into() }
     }
 
-    fn token_is_wrong(&self) -> bool {
-        self.error.as_ref().is_some_and(|error| !error.name)
+    /// Returns the attributes of an input. They mark and focus it if it is wrong, and link it to `why` or to its hint.
+    pub(crate) fn attributes(&self, field: &str, hint: &str) -> String {
+        match (self.field == field, hint) {
+            (true, _) => r#"aria-invalid="true" aria-describedby="why" autofocus"#.to_owned(),
+            (false, "") => String::new(),
+            (false, hint) => format!(r#"aria-describedby="{hint}""#),
+        }
     }
 }
 
-/// Why the sign-in failed.
-struct Refused {
-    text: String,
-    /// Whether the name is wrong; otherwise it is the token.
-    name: bool,
+#[derive(Deserialize)]
+pub(crate) struct SignInQuery {
+    #[serde(default)]
+    next: String,
 }
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(super) struct DeskSignInForm {
+pub(crate) struct DeskSignInForm {
     #[serde(default)]
     name: String,
+    /// The password, or the operators' token.
     token: String,
+    #[serde(default)]
+    next: String,
 }
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(super) struct Leaving {
+pub(crate) struct SignOutForm {
     token: String,
 }
 
-fn answer(request: &HttpRequest, status: StatusCode, name: String, error: Option<Refused>) -> HttpResponse {
-    let frame = frame(request, visitor::texts(request).layout().sign_in());
-    private_page(status, &SignInPage { frame, name, error })
-}
-
-/// Parses the name of the operator.
-fn parse_name(texts: Texts, name: &str) -> Result<OperatorName, Refused> {
-    let who: Result<OperatorName, _> = name.parse();
-    let refused = |text: &str| Refused { text: text.to_owned(), name: true };
-    match who {
-        Ok(who) if who.is_anonymous() => Err(refused(texts.desk().name_missing())),
-        Ok(who) => Ok(who),
-        Err(_) => Err(refused(texts.desk().name_too_long())),
+/// Returns the address of the sign-in page that leads on to `next`.
+pub(crate) fn href(next: Option<&str>) -> String {
+    // The manual and `bookend up` name `/desk` as the way in, so it asks for no page in particular.
+    match next.map(destination) {
+        None | Some(HOME | "/desk") => PATH.to_owned(),
+        Some(next) => format!("{PATH}?next={}", utf8_percent_encode(next, ENCODED)),
     }
 }
 
-pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> HttpResponse {
-    let refused = match signed_in(&shop, &request) {
-        Some((_, Role::Administrator)) => return see_other("/desk/today"),
-        Some((_, Role::Seller)) => {
-            Some(Refused { text: visitor::texts(&request).desk().needs_administrator().into(), name: true })
-        }
-        None => None,
-    };
-    answer(&request, StatusCode::OK, String::new(), refused)
+/// Whether a link or a redirect may lead to this address: it is at the desk, and fits into a header.
+pub(crate) fn is_desk_page(address: &str) -> bool {
+    let path = address.split('?').next().unwrap_or_default();
+    is_under(path, &["/desk"])
+        && path != PATH
+        && !path.contains("..")
+        && address.bytes().all(|byte| byte.is_ascii_graphic())
+}
+
+fn destination(next: &str) -> &str {
+    if is_desk_page(next) { next } else { HOME }
+}
+
+/// Parses the name of a person or a token.
+pub(crate) fn parse_name(texts: Texts, name: &str, max_length: usize) -> Result<OperatorName, FormError> {
+    match name.parse::<OperatorName>() {
+        Ok(name) if name.is_anonymous() => Err(FormError::new("name", texts.desk_access().name_missing())),
+        Ok(name) if name.as_str().chars().count() <= max_length => Ok(name),
+        _ => Err(FormError::new("name", texts.desk_access().name_too_long(max_length))),
+    }
+}
+
+/// Redirects to `next` with the cookie of a new session.
+pub(crate) fn enter(shop: &Shop, request: &HttpRequest, session: &OperatorSession, next: &str) -> HttpResponse {
+    tracing::info!(operator = session.name(), who = %session.who(), "signed in at the desk");
+    visitor::with_cookie(see_other(next), &shop.desk.gate.seal(session, visitor::is_https(request)))
+}
+
+fn render(request: &HttpRequest, status: StatusCode, name: &str, next: &str, error: FormError) -> HttpResponse {
+    let frame = frame(request, visitor::texts(request).layout().sign_in());
+    private_page(status, &SignInPage { frame, name, next, error })
+}
+
+pub(crate) async fn show(shop: Data<Shop>, Query(query): Query<SignInQuery>, request: HttpRequest) -> HttpResponse {
+    let next = destination(&query.next);
+    if signed_in(&shop, &request).is_some() {
+        return see_other(next);
+    }
+    let mut response = render(&request, StatusCode::OK, "", next, FormError::default());
+    // A browser does not send the desk's cookie after a link on another site, such as one in a mail. It does from this page.
+    let is_from_other_site = request.headers().get("sec-fetch-site").is_some_and(|site| site == "cross-site");
+    if is_from_other_site && let Ok(refresh) = HeaderValue::from_str(&format!("0; url={next}")) {
+        response.headers_mut().insert(HeaderName::from_static("refresh"), refresh);
+    }
+    response
+}
+
+/// Checks a password or the operators' token, and starts a session.
+async fn authenticate(
+    shop: &Shop,
+    request: &HttpRequest,
+    who: &OperatorName,
+    secret: &str,
+) -> Result<Result<OperatorSession, DeskSignInError>, Problem> {
+    let from = visitor::address(request);
+    let id = Uuid::new_v4();
+    let now_ms = clock::now_ms();
+    let session = shop.desk.gate.sign_in(secret, who.clone(), from, id, now_ms);
+    if session == Err(DeskSignInError::Wrong)
+        && let Some(account) = staff::verify(shop, who, secret).await?
+    {
+        return Ok(Ok(shop.desk.gate.admit_staff(account, from, id, now_ms)));
+    }
+    Ok(session)
 }
 
 /// Signs an operator in.
-pub(super) async fn sign_in(
+pub(crate) async fn sign_in(
     shop: Data<Shop>,
     request: HttpRequest,
-    form: Form<DeskSignInForm>,
+    Form(form): Form<DeskSignInForm>,
 ) -> Result<HttpResponse, PageRefusal> {
     serve::intent::reject_cross_site(&request)?;
-    let from = visitor::address(&request);
-    let DeskSignInForm { name, token } = form.0;
     let texts = visitor::texts(&request);
-    let who = match parse_name(texts, &name) {
+    let next = destination(&form.next);
+    let refuse = |status, error| render(&request, status, &form.name, next, error);
+    let who = match parse_name(texts, &form.name, OperatorName::MAX) {
         Ok(who) => who,
-        Err(refused) => return Ok(answer(&request, StatusCode::UNPROCESSABLE_ENTITY, name, Some(refused))),
+        Err(error) => return Ok(refuse(StatusCode::UNPROCESSABLE_ENTITY, error)),
     };
-    let refused = |text: String| Some(Refused { text, name: false });
-    let (gate, id, now_ms) = (&shop.desk.gate, Uuid::new_v4(), clock::now_ms());
-    let mut session = gate.sign_in(&token, who.clone(), from, id, now_ms);
-    if session == Err(DeskSignInError::Wrong)
-        && let Some(account) = staff::verify(&shop, &who, &token).await.map_err(Problem::from)?
-    {
-        session = Ok(gate.admit_staff(account, from, id, now_ms));
-    }
-    match session {
-        Ok(session) => {
-            tracing::info!(operator = session.name(), who = %session.who(), "signed in at the desk");
-            let cookie = shop.desk.gate.seal(&session, visitor::is_https(&request));
-            Ok(visitor::with_cookie(see_other("/desk/today"), &cookie))
-        }
+    Ok(match authenticate(&shop, &request, &who, &form.token).await? {
+        Ok(session) => enter(&shop, &request, &session, next),
         Err(DeskSignInError::Wrong) => {
             tracing::warn!("a sign-in at the desk failed: wrong token or password");
-            Ok(answer(&request, StatusCode::UNAUTHORIZED, name, refused(texts.desk().wrong_credentials().into())))
+            refuse(StatusCode::UNAUTHORIZED, FormError::new("token", texts.desk_access().wrong_credentials()))
         }
         Err(DeskSignInError::RateLimited(error)) => {
-            let mut answer = answer(
-                &request,
-                StatusCode::TOO_MANY_REQUESTS,
-                name,
-                refused(texts.desk().rate_limited(error.after_s)),
-            );
-            answer.headers_mut().insert(RETRY_AFTER, error.after_s.get().into());
-            Ok(answer)
+            let text = texts.desk_access().rate_limited(error.after_s);
+            let mut response = refuse(StatusCode::TOO_MANY_REQUESTS, FormError::new("token", text));
+            response.headers_mut().insert(RETRY_AFTER, error.after_s.get().into());
+            response
         }
-    }
+    })
 }
 
 /// Ends the session, also for copies of its cookie.
-pub(super) async fn sign_out(
+pub(crate) async fn sign_out(
     shop: Data<Shop>,
     request: HttpRequest,
-    form: Form<Leaving>,
+    Form(form): Form<SignOutForm>,
 ) -> Result<HttpResponse, PageRefusal> {
-    let session = form_session(&shop, &request, &form.0.token)?;
+    let session = form_session(&shop, &request, &form.token)?;
     shop.desk.sign_outs.end(&session).await;
     tracing::info!(operator = session.name(), "signed out of the desk");
-    let cookie = Gate::ended(visitor::is_https(&request));
-    Ok(visitor::with_cookie(see_other("/desk/sign-in"), &cookie))
+    Ok(visitor::with_cookie(see_other(PATH), &Gate::ended(visitor::is_https(&request))))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn signing_in_leads_only_to_pages_of_the_desk() {
+        assert_eq!(
+            href(Some("/desk/orders?q=a%20b&page=2")),
+            "/desk/sign-in?next=/desk/orders%3Fq%3Da%2520b%26page%3D2"
+        );
+        for other in ["", "/desk", "/cart", "//example.org/desk", "/desktop", "/desk/../cart", "/desk/\n", PATH] {
+            assert_eq!(href(Some(other)), PATH, "{other:?}");
+        }
+    }
 }

@@ -7,6 +7,7 @@
 //! `accounts/directory.rs` finds the object of an address, however it is spelled.
 
 mod directory;
+pub mod invitation;
 mod listing;
 mod password;
 mod record;
@@ -14,6 +15,7 @@ mod reset;
 mod sign_outs;
 mod spelling;
 pub mod staff;
+pub mod tokens;
 
 use crate::customers::email;
 use crate::session::Member;
@@ -45,6 +47,10 @@ const GUESSES_PER_ACCOUNT: (u32, Duration) = (100, Duration::from_secs(2));
 const SESSION_CACHE_TTL: Duration = Duration::from_secs(30);
 /// Maximum sessions in the cache of valid sessions.
 const MAX_CACHED_SESSIONS: u64 = 10_000;
+/// Maximum reads of an object while others claim the same address or link.
+const MAX_LOOKS: usize = 20;
+/// The pause between two reads.
+const LOOK_PAUSE: Duration = Duration::from_millis(25);
 
 /// Why a sign-up, sign-in or password change failed. Nothing has changed, except possibly with [`AccountError::Unsure`] and
 /// [`ObjectsError::Uncertain`].

@@ -1,7 +1,7 @@
 //! Error pages: each says what happened and what the visitor can do now.
 
 use crate::page::{Frame, page, status_of};
-use crate::paths::{INTERNAL, PATHS, is_under};
+use crate::paths::{PATHS, is_under};
 use crate::visitor;
 use actix_web::body::{BoxBody, MessageBody};
 use actix_web::dev::{ServiceRequest, ServiceResponse};
@@ -70,6 +70,21 @@ impl From<Problem> for PageRefusal {
 }
 
 impl PageRefusal {
+    /// Returns the problem.
+    pub fn problem(&self) -> &Problem {
+        &self.problem
+    }
+
+    /// Returns the form that tries again, if there is one.
+    pub fn retry(&self) -> Option<&Retry> {
+        self.retry.as_deref()
+    }
+
+    /// Returns the address of the page from which the visitor came, if the handler has named it.
+    pub fn way_back(&self) -> Option<&str> {
+        self.way_back.as_ref().map(|way| way.href.as_str())
+    }
+
     /// Adds a form that tries again.
     #[must_use]
     pub fn with_retry(mut self, retry: Retry) -> Self {
@@ -118,14 +133,14 @@ impl PageRefusal {
     fn page(&self, request: &HttpRequest) -> HttpResponse<BoxBody> {
         let (texts, status) = (visitor::texts(request), self.status_code());
         let FailureText { title, help } = failure_text(texts, status, &self.problem.kind);
-        let mut answer = page(
+        page(
             status,
             &FailurePage {
                 frame: Frame::titled(request, title).unlisted(),
                 code: status.as_u16(),
                 title,
                 help,
-                detail: self.detail(request, texts),
+                detail: self.detail(texts),
                 retry: self.retry.as_deref(),
                 hint: self.retry.as_ref().map(|retry| match retry.hint {
                     RetrySafety::BuysOnce => texts.failures().retry_is_safe(),
@@ -143,11 +158,15 @@ impl PageRefusal {
                 }),
                 request_id: request_id::current().filter(|_| status.is_server_error()).map(|id| id.to_string()),
             },
-        );
-        if matches!(status.as_u16(), 429 | 503) {
-            answer.headers_mut().insert(RETRY_AFTER, self.problem.after_s.map_or(1, NonZeroU16::get).into());
+        )
+    }
+
+    /// Adds to the page when to try again, and what the access log states.
+    fn explain(&self, mut page: HttpResponse) -> HttpResponse {
+        if matches!(self.problem.status, 429 | 503) {
+            page.headers_mut().insert(RETRY_AFTER, self.problem.after_s.map_or(1, NonZeroU16::get).into());
         }
-        reply::explain(answer, &self.problem)
+        reply::explain(page, &self.problem)
     }
 
     /// Whether the error is that nothing can be bought now.
@@ -156,11 +175,9 @@ impl PageRefusal {
             && matches!(self.problem.kind, ProblemKind::CheckoutUnavailable | ProblemKind::NotNow)
     }
 
-    /// Returns what is wrong, if the title does not say it. On internal pages, this is the problem's own text.
-    fn detail(&self, request: &HttpRequest, texts: Texts) -> Option<&str> {
-        let own = Some(self.problem.detail.as_str()).filter(|own| !own.is_empty());
-        let own = own.filter(|_| is_under(request.path(), &INTERNAL));
-        own.or_else(|| wrong(texts, &self.problem)).filter(|_| says_more(self.status_code()))
+    /// Returns what is wrong, if the title does not say it.
+    fn detail(&self, texts: Texts) -> Option<&'static str> {
+        wrong(texts, &self.problem).filter(|_| says_more(self.status_code()))
     }
 }
 
@@ -198,6 +215,7 @@ fn failure_text(texts: Texts, status: StatusCode, kind: &ProblemKind) -> Failure
     match (status.as_u16(), kind) {
         (400, _) => failures.bad_request(),
         (403, ProblemKind::WrongListToken | ProblemKind::ReadOnlyLink) => failures.list_forbidden(),
+        (403, ProblemKind::MissingToken) => failures.needs_customer(),
         (403, _) => failures.forbidden(),
         (404, ProblemKind::NoCarts | ProblemKind::NoAccounts) => failures.no_carts(),
         (404, ProblemKind::NoSuchOrder) => failures.order_not_found(),
@@ -286,7 +304,7 @@ where
     B: MessageBody + 'static,
 {
     let response = next.call(request).await?.map_into_boxed_body();
-    let mut response = if is_page(&response) { response } else { with_page(response) };
+    let mut response = with_page_by(response, PageRefusal::page);
     if is_page(&response) {
         let language = HeaderValue::from_static(visitor::language(response.request()).tag());
         let headers = response.headers_mut();
@@ -315,15 +333,22 @@ fn undescribed(answer: &HttpResponse) -> Problem {
     }
 }
 
-/// Replaces an error with a page if the client should get one.
-fn with_page(response: ServiceResponse<BoxBody>) -> ServiceResponse<BoxBody> {
+/// Replaces an error with the page that `render` makes of it, if the client should get one and has none yet.
+pub fn with_page_by(
+    response: ServiceResponse<BoxBody>,
+    render: impl FnOnce(&PageRefusal, &HttpRequest) -> HttpResponse,
+) -> ServiceResponse<BoxBody> {
+    if is_page(&response) {
+        return response;
+    }
     let refusal = response.response().error().and_then(|error| error.as_error::<PageRefusal>());
     let status = response.status();
     let fails = status.is_client_error() || status.is_server_error();
     let mut new = match refusal {
-        Some(refusal) => refusal.page(response.request()),
+        Some(refusal) => refusal.explain(render(refusal, response.request())),
         None if fails && wants_page(response.request()) => {
-            let mut page = PageRefusal::from(undescribed(response.response())).page(response.request());
+            let refusal = PageRefusal::from(undescribed(response.response()));
+            let mut page = refusal.explain(render(&refusal, response.request()));
             reply::explain_as(response.response(), &mut page);
             page
         }

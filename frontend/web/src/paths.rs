@@ -25,9 +25,6 @@ pub(crate) const PATHS: [&str; 21] = [
     "/api/docs",
 ];
 
-/// The paths of pages for staff and developers. Their error pages show the problem's own text.
-pub(crate) const INTERNAL: [&str; 2] = ["/desk", "/api/docs"];
-
 /// Whether a page is only in English: the API documentation.
 pub(crate) fn is_english_only(path: &str) -> bool {
     is_under(path, &["/api/docs"])

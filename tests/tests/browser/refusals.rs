@@ -34,8 +34,8 @@ async fn no_error_page_breaks_a_rule_of_accessibility_with_chromium() {
     browser.opens(&format!("{url}/desk/sign-in")).await;
     browser.types("input[name=name]", "Ann").await;
     browser.types("input[name=token]", "a guess").await;
-    browser.clicks(".change button").await;
-    let refused = "That is not the operators' token, and not the password of this name.";
+    browser.clicks("main button").await;
+    let refused = "The name or the password is wrong.";
     browser.says("#why", refused).await;
     wrong.extend(wrongs(&browser, "desk-not-let-in").await);
 

@@ -36,7 +36,7 @@ async fn a_visitor_without_a_session_sees_nothing_of_the_desk_and_changes_nothin
     let browser = shop.customer();
     for path in ["/desk", "/desk/books", "/desk/books/1"] {
         let answer = browser.opens(path).await;
-        assert_eq!((answer.status, answer.header("location")), (303, "/desk/sign-in"), "{path}");
+        assert!(answer.has_status(303).header("location").starts_with("/desk/sign-in"), "{path}: {answer}");
     }
     assert_eq!(browser.opens("/desk/events").await.status, 401);
     for token in ["", "x", &shop.secrets().token.expose()[1..], "a customer's password"] {
@@ -204,7 +204,7 @@ async fn signing_out_takes_the_session_from_the_browser_and_guesses_are_slowed()
 /// Whether a frontend accepts this value of the desk's cookie.
 async fn accepts(shop: &Cluster, frontend: &str, cookie: &str) -> bool {
     let request = shop.request(Method::GET, frontend, "/desk/orders").header(COOKIE, format!("bookend-desk={cookie}"));
-    Answer::to(request).await.header("location") != "/desk/sign-in"
+    !Answer::to(request).await.header("location").starts_with("/desk/sign-in")
 }
 
 #[tokio::test]

@@ -104,7 +104,7 @@ async fn signing_in_needs_a_name_and_the_change_log_needs_a_session() {
         assert!(answer.status == 422 && answer.header("set-cookie").is_empty(), "{name:?}: {answer}");
     }
     for path in ["/desk/changes", "/desk/changes.csv"] {
-        assert_eq!(browser.opens(path).await.header("location"), "/desk/sign-in", "{path}");
+        assert!(browser.opens(path).await.header("location").starts_with("/desk/sign-in"), "{path}");
     }
     let read = shop.request(Method::POST, "catalogA", "/internal/changes/read").json(&json!({"limit": 5}));
     assert_eq!(Answer::to(read).await.status, 401);

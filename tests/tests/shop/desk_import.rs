@@ -215,7 +215,7 @@ async fn an_import_needs_a_desk_session_and_a_valid_form() {
     assert!(browser.opens("/desk/imports").await.text.contains("No file was sent"), "nothing was begun");
     for path in ["/desk/imports", "/desk/imports/catalogA/x", "/desk/imports/catalogA/x/bad.csv"] {
         let response = stranger.opens(path).await;
-        assert_eq!((response.status, response.header("location")), (303, "/desk/sign-in"), "{response}");
+        assert!(response.has_status(303).header("location").starts_with("/desk/sign-in"), "{response}");
     }
     for path in
         ["catalogA/x", "catalogA/00000000-0000-4000-8000-000000000001", "nobody/00000000-0000-4000-8000-000000000001"]

@@ -79,7 +79,7 @@ async fn a_lost_catalog_is_retired_when_its_name_was_typed_and_all_it_had_is_sol
     let forged = ann.send(ann.request(Method::POST, leave).header(ACCEPT, "text/html").form(&form)).await;
     assert_eq!(forged.status, 403, "another session's form: {forged}");
     let stranger = shop.customer();
-    assert_eq!(stranger.opens(leave).await.header("location"), "/desk/sign-in");
+    assert_eq!(stranger.opens(leave).await.header("location"), format!("/desk/sign-in?next={leave}"));
     let mistyped = confirm_action(&ann, leave, "retire", "catalogA").await;
     assert!(mistyped.has_status(422).text.contains("type catalogB"), "{mistyped}");
     assert_eq!(

@@ -23,7 +23,7 @@ async fn a_seller_packs_orders_but_administers_nothing_and_is_signed_out_when_re
         "/desk/books/n%65w",
         "/desk/reports/takings.csv",
     ] {
-        assert_eq!(seller.opens(path).await.header("location"), "/desk/sign-in", "{path}");
+        assert!(seller.opens(path).await.has_status(403).text.contains("This needs an administrator"), "{path}");
     }
     for path in ["/desk/settings", "/desk/staff", "/desk/books/new", &format!("{order}/erase")] {
         sends_from(&seller, &order, path, &[]).await.has_status(403);
@@ -32,7 +32,7 @@ async fn a_seller_packs_orders_but_administers_nothing_and_is_signed_out_when_re
         .await
         .has_status(403);
     service.submits("/desk/staff", &[("name", "Bo"), ("remove", "true")]).await;
-    assert_eq!(seller.opens(&order).await.header("location"), "/desk/sign-in");
+    assert_eq!(seller.opens(&order).await.header("location"), format!("/desk/sign-in?next={order}"));
 }
 
 #[tokio::test]

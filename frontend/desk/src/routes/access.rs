@@ -1,7 +1,9 @@
-//! The routes of signing in, staff and other programs.
+//! The routes of signing in, staff and API tokens.
 
-use crate::{sign_in, staff};
+use crate::sign_in::{self, welcome};
+use crate::staff::{self, tokens};
 use serve::endpoint::{Endpoint, page_at};
+use shop::accounts::invitation;
 
 pub(super) fn endpoints() -> Vec<Endpoint> {
     vec![
@@ -9,7 +11,12 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .read(staff::show)
             .post(staff::change)
             .example("token=x&name=Ann&role=seller&password=correct+horse"),
-        page_at("/desk/sign-in").read(sign_in::show).post(sign_in::sign_in).example("name=Ann&token=x"),
+        page_at("/desk/tokens").read(tokens::show).post(tokens::change).example("token=x&name=Till&role=seller"),
+        page_at(invitation::PATH)
+            .read(welcome::show)
+            .post(welcome::submit)
+            .example("code=x&name=Ann&password=correct+horse&repeat=correct+horse"),
+        page_at(sign_in::PATH).read(sign_in::show).post(sign_in::sign_in).example("name=Ann&token=x"),
         page_at("/desk/sign-out").post(sign_in::sign_out).example("token=x"),
     ]
 }

@@ -18,7 +18,7 @@ const FIELD: &str = "staff";
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Role {
-    /// Works on orders, and looks up books.
+    /// Works on orders and at the counter, and looks up books.
     Seller,
     /// May do everything.
     Administrator,
@@ -34,6 +34,22 @@ pub struct StaffAccount {
     /// New with every change, which ends the account's sessions.
     pub version: Uuid,
     password: StoredPassword,
+}
+
+impl StaffAccount {
+    /// Creates an account, which is not saved yet.
+    ///
+    /// # Errors
+    /// [`AccountError::Busy`] if too many passwords are being hashed.
+    pub async fn new(shop: &Shop, name: OperatorName, role: Role, password: Password) -> Result<Self, AccountError> {
+        Ok(Self { name, role, version: Uuid::new_v4(), password: shop.accounts.passwords.hash(password).await? })
+    }
+
+    /// Returns the account with this role and its old password.
+    #[must_use]
+    pub fn with_role(self, role: Role) -> Self {
+        Self { role, version: Uuid::new_v4(), ..self }
+    }
 }
 
 /// The item of a name in any letter case.
@@ -78,9 +94,9 @@ pub async fn verify(shop: &Shop, name: &OperatorName, password: &str) -> Result<
 ///
 /// # Errors
 /// If the cart tier can't store it.
-pub async fn save(shop: &Shop, name: OperatorName, role: Role, password: Password) -> Result<(), Problem> {
-    let (item, password) = (item(&name), shop.accounts.passwords.hash(password).await.map_err(AccountError::from)?);
-    let account = serde_json::json!(StaffAccount { name, role, version: Uuid::new_v4(), password }).to_string();
+pub async fn save(shop: &Shop, account: &StaffAccount) -> Result<(), Problem> {
+    let item = item(&account.name);
+    let account = serde_json::json!(account).to_string();
     let replace = |map: &mut CounterMap, Author { actor, stamp }| {
         map.remove(actor, &item)?;
         map.add(actor, &item, 1)?;

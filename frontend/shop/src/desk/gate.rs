@@ -45,6 +45,11 @@ pub struct OperatorSession {
 }
 
 impl OperatorSession {
+    /// Starts a session for a member of staff who has proved who they are. `id` must be random.
+    pub fn from_account(account: StaffAccount, id: Uuid, now_ms: u64) -> Self {
+        Self { id, since_s: now_ms / 1000, who: account.name, staff: Some(account.version) }
+    }
+
     /// Returns the session's name for the log. The id itself must stay secret, because it signs forms.
     pub fn name(&self) -> String {
         self.digest()[..8].to_owned()
@@ -90,6 +95,8 @@ pub struct Gate {
     /// The key under which tokens are hashed, so that they are compared in constant time at any length.
     tokens: [u8; 32],
     accepted: [blake3::Hash; 2],
+    /// The key that signs the links for the first administrator.
+    invitations: [u8; 32],
     guesses: RateLimiter,
 }
 
@@ -103,6 +110,7 @@ impl Gate {
             seal: Seal::new(PURPOSE, token),
             accepted: [token, replicas].map(|token| blake3::keyed_hash(&tokens, token.as_bytes())),
             tokens,
+            invitations: blake3::derive_key("bookend frontend desk invitation v1", token.as_bytes()),
             guesses: RateLimiter::new(GUESSES.0, GUESSES.1),
         }
     }
@@ -131,7 +139,12 @@ impl Gate {
     /// Signs in a member of staff whose password was verified after [`sign_in`](Self::sign_in) had counted it as a guess.
     pub fn admit_staff(&self, account: StaffAccount, from: Address, id: Uuid, now_ms: u64) -> OperatorSession {
         self.guesses.give_back(&from);
-        OperatorSession { id, since_s: now_ms / 1000, who: account.name, staff: Some(account.version) }
+        OperatorSession::from_account(account, id, now_ms)
+    }
+
+    /// Returns the signature of the link for the first administrator that was issued at this time.
+    pub(crate) fn sign_invitation(&self, issued_ms: u64) -> blake3::Hash {
+        blake3::keyed_hash(&self.invitations, &issued_ms.to_be_bytes())
     }
 
     /// Returns the session in a browser's cookie; `None` if the cookie is invalid or the session has expired.

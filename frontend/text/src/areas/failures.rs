@@ -31,6 +31,15 @@ texts! {
                 "Bitte beginnen Sie auf einer Seite des Ladens",
                 "Zu Ihrer Sicherheit funktioniert ein Formular nur auf einer Seite dieses Ladens, die Sie geöffnet haben.",
             );
+        needs_customer:
+            en (
+                "Please order at the checkout",
+                "This shop needs your name and e-mail address for an order. Nothing was bought: go back, and order from there.",
+            ),
+            de (
+                "Bitte bestellen Sie an der Kasse",
+                "Dieser Laden braucht für eine Bestellung Ihren Namen und Ihre E-Mail-Adresse. Es wurde nichts gekauft: Gehen Sie zurück, und bestellen Sie von dort.",
+            );
         no_carts:
             en (
                 "Not in this shop",

@@ -1,0 +1,168 @@
+//! Shows the errors below `/desk` as pages of the desk, in the reader's language and with a way back.
+
+use crate::access::{SessionRequired, needs_administrator, signed_in};
+use crate::page::{DeskFrame, Section, frame};
+use crate::sign_in;
+use actix_web::body::{BoxBody, MessageBody};
+use actix_web::dev::{ServiceRequest, ServiceResponse};
+use actix_web::http::header::REFERER;
+use actix_web::middleware::Next;
+use actix_web::web::Data;
+use actix_web::{Error, HttpRequest, HttpResponse};
+use askama::Template;
+use domain::{Problem, ProblemKind};
+use serve::origin::path_in_shop;
+use serve::request_id;
+use shop::Shop;
+use text::{FailureText, Language, Texts};
+use web::failure::{PageRefusal, Retry, with_page_by};
+use web::page::{Frame, private_page, see_other, status_of};
+use web::paths::is_under;
+use web::visitor;
+
+/// Parameters that pages set, and nobody types. What is wrong with one is said in English only.
+const TECHNICAL_FIELDS: [&str; 10] = ["after", "cursor", "do", "key", "page", "state", "tab", "to", "to_do", "what"];
+
+/// What an error page says.
+struct Failure<'a> {
+    text: FailureText,
+    detail: Option<&'a str>,
+    retry: Option<&'a Retry>,
+    /// The address and the label of each link.
+    links: Vec<(String, &'static str)>,
+    request_id: Option<String>,
+}
+
+#[derive(Template)]
+#[template(path = "pages/desk/failure.html")]
+struct FailurePage<'a> {
+    frame: Frame,
+    desk: DeskFrame,
+    failure: Failure<'a>,
+}
+
+#[derive(Template)]
+#[template(path = "pages/desk/failure_plain.html")]
+struct PlainFailurePage<'a> {
+    frame: Frame,
+    failure: Failure<'a>,
+}
+
+/// The middleware that turns errors below `/desk` into pages, and completes the redirects to the sign-in page.
+///
+/// # Errors
+/// Errors of inner middleware.
+pub async fn as_desk_pages<B>(request: ServiceRequest, next: Next<B>) -> Result<ServiceResponse<BoxBody>, Error>
+where
+    B: MessageBody + 'static,
+{
+    let response = next.call(request).await?.map_into_boxed_body();
+    if !is_under(response.request().path(), &["/desk"]) {
+        return Ok(response);
+    }
+    let Some(shop) = response.request().app_data::<Data<Shop>>().cloned() else { return Ok(response) };
+    let is_session_required = response.response().extensions().contains::<SessionRequired>();
+    let response = if is_session_required { without_access(&shop, response) } else { response };
+    Ok(with_page_by(response, |refusal, request| page(&shop, refusal, request)))
+}
+
+/// Tells a seller that the page is for administrators, and sends everybody else to sign in and come back.
+fn without_access(shop: &Shop, response: ServiceResponse<BoxBody>) -> ServiceResponse<BoxBody> {
+    if signed_in(shop, response.request()).is_some() {
+        return response.error_response(PageRefusal::from(needs_administrator()));
+    }
+    let redirect = see_other(&sign_in::href(own_address(response.request())));
+    response.into_response(redirect)
+}
+
+/// Returns the address of a request that can be repeated by a link.
+fn own_address(request: &HttpRequest) -> Option<&str> {
+    Some(request.uri().path_and_query()?.as_str()).filter(|_| request.method().is_safe())
+}
+
+/// Returns the page of the desk from which the request came.
+fn previous_page(request: &HttpRequest) -> Option<&str> {
+    let referrer = request.headers().get(REFERER)?.to_str().ok()?;
+    path_in_shop(request, referrer).filter(|path| sign_in::is_desk_page(path) && own_address(request) != Some(*path))
+}
+
+fn page(shop: &Shop, refusal: &PageRefusal, request: &HttpRequest) -> HttpResponse {
+    let texts = visitor::texts(request);
+    let problem = refusal.problem();
+    let failure = Failure {
+        text: failure_text(texts, problem),
+        detail: detail(texts, problem),
+        retry: refusal.retry(),
+        links: links(texts, refusal, request),
+        request_id: request_id::current().filter(|_| problem.status >= 500).map(|id| id.to_string()),
+    };
+    let frame = frame(request, failure.text.title);
+    match signed_in(shop, request) {
+        Some((session, _)) => {
+            let desk = DeskFrame::new(shop, &session, section(request.path()));
+            private_page(status_of(problem), &FailurePage { frame, desk, failure })
+        }
+        None => private_page(status_of(problem), &PlainFailurePage { frame, failure }),
+    }
+}
+
+fn links(texts: Texts, refusal: &PageRefusal, request: &HttpRequest) -> Vec<(String, &'static str)> {
+    let previous = previous_page(request);
+    if refusal.problem().kind == ProblemKind::NotSignedIn {
+        return vec![(sign_in::href(previous), texts.layout().sign_in())];
+    }
+    let reload = own_address(request).filter(|_| refusal.problem().status == 503);
+    let links = [
+        (reload, texts.layout().try_again()),
+        (refusal.way_back().or(previous), texts.failures().back()),
+        (Some(sign_in::HOME), texts.desk_failures().to_desk()),
+    ];
+    links.into_iter().filter_map(|(href, label)| Some((href?.to_owned(), label))).collect()
+}
+
+fn section(path: &str) -> Section {
+    match path.split('/').nth(2).unwrap_or_default() {
+        "orders" => Section::Orders,
+        "scan" => Section::Scan,
+        "books" | "imports" | "changes" => Section::Books,
+        "reports" => Section::Reports,
+        "settings" | "staff" | "tokens" => Section::Settings,
+        "" | "replicas" => Section::System,
+        _ => Section::Today,
+    }
+}
+
+/// Returns what happened, and what staff can do now.
+pub(crate) fn failure_text(texts: Texts, problem: &Problem) -> FailureText {
+    match (problem.status, &problem.kind) {
+        (_, ProblemKind::NotSignedIn) => texts.desk_failures().signed_out(),
+        (_, ProblemKind::WrongRole) => texts.desk_failures().needs_administrator(),
+        (403, _) => texts.desk_failures().old_form(),
+        (404, ProblemKind::NoSuchOrder) => texts.desk_failures().order_not_found(),
+        (404, ProblemKind::NoSuchItem) => texts.desk_failures().book_not_found(),
+        (404, ProblemKind::NoCarts | ProblemKind::NoAccounts) => texts.desk_failures().no_storage(),
+        (404, _) => texts.desk_failures().page_not_found(),
+        (409, _) => texts.desk_failures().conflict(),
+        (413, _) => texts.failures().too_large(),
+        (429, _) => texts.failures().rate_limited(),
+        (503, _) if problem.definite => texts.desk_failures().unavailable(),
+        (503, _) => texts.desk_failures().uncertain(),
+        (500.., _) => texts.failures().internal_error(),
+        _ => texts.desk_failures().invalid(),
+    }
+}
+
+/// Returns the problem's own text, if it says more than [`failure_text`]. Handlers write it in the reader's language for what
+/// staff can get wrong; the rest is in English.
+fn detail(texts: Texts, problem: &Problem) -> Option<&str> {
+    let is_english_reader = texts.language == Language::English;
+    let is_technical = problem.field.as_deref().is_some_and(|field| TECHNICAL_FIELDS.contains(&field));
+    let is_shown = match (problem.status, &problem.kind) {
+        (401 | 403 | 500.., _) | (404, ProblemKind::NoSuchOrder | ProblemKind::NoSuchItem | ProblemKind::NoCarts) => {
+            false
+        }
+        (404, _) => is_english_reader,
+        _ => is_english_reader || !is_technical,
+    };
+    Some(problem.detail.as_str()).filter(|detail| is_shown && !detail.is_empty())
+}
