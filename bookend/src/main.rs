@@ -3,6 +3,7 @@
 //! The first argument selects a tier, or a command of the launcher in [`cli`]. Under the file name of a tier, such as
 //! `catalog`, the program is that tier's command line: scripts that use these names keep working.
 
+mod addresses;
 mod alarm;
 mod cli;
 mod data_checks;

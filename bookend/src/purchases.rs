@@ -13,6 +13,8 @@ const TOPICS: [&str; 2] = ["distributed systems", "graduate school"];
 enum Outcome {
     Bought,
     SoldOut,
+    /// The shop has closed purchases without a customer.
+    Refused,
     Failed,
 }
 
@@ -24,6 +26,9 @@ pub(crate) async fn make(http: &reqwest::Client, shop: &str) {
         let topic = TOPICS.choose(&mut rand::rng()).copied().unwrap_or(TOPICS[0]);
         let (line, outcome) = buy_one(http, shop, topic).await;
         say(format_args!("  {line}"));
+        if outcome == Outcome::Refused {
+            return;
+        }
         outcomes.push(outcome);
     }
     let count = |expected| outcomes.iter().filter(|outcome| **outcome == expected).count();
@@ -49,6 +54,9 @@ async fn buy_one(http: &reqwest::Client, shop: &str, topic: &str) -> (String, Ou
     let seen = format!("{searched}: {}, costs {}, {} left; buy", book["title"], book["cost"], book["count"]);
     match get(http, &format!("{shop}/buy"), &[("id", &id)]).await {
         Ok((200, bought)) => (format!("{seen}: order {}", bought["order"]["id"]), Outcome::Bought),
+        Ok((401, _)) => {
+            (format!("{seen}: refused, because this shop sells to programs only with a token"), Outcome::Refused)
+        }
         Ok((404, _)) => (format!("{seen}: sold out"), Outcome::SoldOut),
         Ok((status, _)) => failed(&seen, format!("status {status}")),
         Err(error) => failed(&seen, error),

@@ -42,8 +42,8 @@ pub(crate) async fn run(mut shop: Shop, how: &Start, sample_purchases: bool) -> 
 
 async fn open(shop: &mut Shop, how: &Start, sample_purchases: bool) -> Result<(), Fatal> {
     start::open(shop, how, None).await?;
+    let roster = shop.roster()?;
     if sample_purchases {
-        let roster = shop.roster()?;
         let mut frontends = roster.in_tier(Tier::Frontend);
         // Over a network, a frontend with a certificate takes HTTPS only.
         let nearest = frontends.clone().find(|frontend| shop.is_on_this_machine(frontend));
@@ -51,6 +51,7 @@ async fn open(shop: &mut Shop, how: &Start, sample_purchases: bool) -> Result<()
             purchases::make(&shop.http, &frontend.url()).await;
         }
     }
+    shop.show_addresses(&roster).await;
     Ok(())
 }
 

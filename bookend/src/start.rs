@@ -14,7 +14,7 @@ use launch::{Signal, send_signal};
 use serve::command_line::Fatal;
 use std::fs;
 use std::io::ErrorKind;
-use std::net::{IpAddr, Ipv4Addr, SocketAddr, TcpListener, UdpSocket};
+use std::net::TcpListener;
 use std::time::{Duration, Instant};
 
 /// Maximum time until all replicas are ready.
@@ -33,12 +33,14 @@ pub(crate) enum Before {
     Stopped,
 }
 
-/// Opens the shop, on all its machines.
+/// Opens the shop, on all its machines, and prints its addresses.
 pub(crate) async fn up(shop: &mut Shop, how: &Start) -> Result<(), Fatal> {
-    open(shop, how, Some(READY_WITHIN)).await
+    open(shop, how, Some(READY_WITHIN)).await?;
+    shop.show_addresses(&shop.roster()?).await;
+    Ok(())
 }
 
-/// Like [`up`], with this time limit for a PostgreSQL that is not up yet.
+/// Opens the shop, with this time limit for a PostgreSQL that is not up yet.
 pub(crate) async fn open(shop: &mut Shop, how: &Start, postgres_timeout: Option<Duration>) -> Result<(), Fatal> {
     shop.create_env_cfg()?;
     let roster = shop.roster()?;
@@ -68,7 +70,6 @@ pub(crate) async fn open(shop: &mut Shop, how: &Start, postgres_timeout: Option<
     }
     shop.wait_for_replaced_data(&roster).await;
     warn_of_needed_machines(&roster);
-    shop.show_addresses(&roster);
     Ok(())
 }
 
@@ -231,42 +232,4 @@ impl Shop {
         }
         Ok(())
     }
-
-    /// Prints the addresses of the shop, for customers and for the desk.
-    pub(crate) fn show_addresses(&self, roster: &Roster) {
-        let frontend = roster.in_tier(Tier::Frontend).find(|frontend| self.is_on_this_machine(frontend));
-        let Some(frontend) = frontend.or_else(|| roster.in_tier(Tier::Frontend).next()) else { return };
-        let scheme = if roster.certificate().is_some() { "https" } else { "http" };
-        let url = frontend.url().replacen("http", scheme, 1);
-        say(format_args!("\nThe shop:     {url}/"));
-        match phone_address(frontend) {
-            Some(address) => say(format_args!("On a phone:   {scheme}://{address}/ (in the same network)")),
-            None => say(format_args!(
-                "On a phone:   set frontend_ip=0.0.0.0 in {}, then `bookend down` and `bookend up`",
-                self.env_cfg.display()
-            )),
-        }
-        say(format_args!(
-            "The desk:     {url}/desk (the password is in {})",
-            self.paths.root().join("operator.token").display()
-        ));
-        say(format_args!("The logs:     {}", self.paths.logs().display()));
-    }
-}
-
-/// The address at which other machines reach a frontend; `None` where it listens for this machine alone.
-fn phone_address(frontend: &Member) -> Option<SocketAddr> {
-    if frontend.ip.is_loopback() {
-        return None;
-    }
-    let ip = if frontend.ip.is_unspecified() { network_address()? } else { frontend.ip };
-    Some(SocketAddr::new(ip, frontend.port))
-}
-
-/// The address of this machine in its network. The socket selects a route to an address for documentation and sends nothing.
-fn network_address() -> Option<IpAddr> {
-    let socket = UdpSocket::bind((Ipv4Addr::UNSPECIFIED, 0)).ok()?;
-    socket.connect((Ipv4Addr::new(192, 0, 2, 1), 9)).ok()?;
-    let ip = socket.local_addr().ok()?.ip();
-    (!ip.is_loopback()).then_some(ip)
 }

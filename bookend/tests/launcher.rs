@@ -39,6 +39,9 @@ async fn a_new_shop_opens_in_an_empty_folder_and_sells() {
     let up = output_of(bookend(folder.0.path()).arg("up"));
     let url = up.lines().find_map(|line| line.strip_prefix("The shop:")).expect(&up).trim();
     assert!(up.contains("This is a new shop") && up.contains("On a phone:") && up.contains("/desk"), "{up}");
+    let link = up.lines().map(str::trim).find(|line| line.starts_with(&format!("{url}desk/welcome?code="))).expect(&up);
+    let welcome = web_client::plain().build().expect("a client").get(link).send().await.expect("an answer");
+    assert_eq!(welcome.status(), 200);
     let bought =
         web_client::plain().build().expect("a client").get(format!("{url}buy?id=1")).send().await.expect("an answer");
     assert_eq!(bought.status(), 200);

@@ -12,3 +12,4 @@ pub mod start;
 
 pub use cli::run;
 pub use start::endpoints;
+pub use storefront::api::INVITATION_PATH;

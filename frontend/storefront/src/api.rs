@@ -4,6 +4,7 @@
 
 mod buy;
 mod carts;
+mod invitation;
 mod keyed;
 mod lookup;
 pub mod openapi;
@@ -24,6 +25,8 @@ use shop::browse::Found;
 use web::{headers, visitor};
 use wire::paths;
 
+/// Where `bookend up` asks for the link that creates the first administrator.
+pub const INVITATION_PATH: &str = "/internal/invitation";
 /// Maximum size of a push from another replica, in bytes.
 const PUSH_BYTES: usize = 4 * 1024 * 1024;
 
@@ -53,6 +56,7 @@ fn internal_endpoints() -> Vec<Endpoint> {
             .body_up_to(PUSH_BYTES)
             .post(push::sign_outs)
             .example(r#"{"since_s":9999999999,"ended":{}}"#),
+        internal(paths::within_scope(INVITATION_PATH)).read(invitation::issue),
     ]
 }
 

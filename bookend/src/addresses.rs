@@ -1,0 +1,73 @@
+//! The last lines of `bookend up`: the addresses of the shop, and how its owner gets to the desk.
+
+use crate::out::say;
+use crate::shop::Shop;
+use cluster::{Member, Roster, Secrets, Tier};
+use serve::Caller;
+use std::net::{IpAddr, Ipv4Addr, SocketAddr, UdpSocket};
+use std::time::{Duration, Instant};
+
+/// Maximum wait for the link. A frontend that has just started may not have reached the cart replicas yet.
+const INVITATION_TIMEOUT: Duration = Duration::from_secs(3);
+/// Delay before the frontend is asked again.
+const RETRY_DELAY: Duration = Duration::from_millis(100);
+
+impl Shop {
+    /// Prints the addresses of the shop, and the link that creates its first administrator if it has none.
+    pub(crate) async fn show_addresses(&self, roster: &Roster) {
+        let frontend = roster.in_tier(Tier::Frontend).find(|frontend| self.is_on_this_machine(frontend));
+        let Some(frontend) = frontend.or_else(|| roster.in_tier(Tier::Frontend).next()) else { return };
+        let scheme = if roster.certificate().is_some() { "https" } else { "http" };
+        let url = frontend.url().replacen("http", scheme, 1);
+        let invitation = self.invitation(roster, frontend).await;
+        say(format_args!("\nThe shop:     {url}/"));
+        match phone_address(frontend) {
+            Some(address) => say(format_args!("On a phone:   {scheme}://{address}/ (in the same network)")),
+            None => say(format_args!(
+                "On a phone:   set frontend_ip=0.0.0.0 in {}, then `bookend down` and `bookend up`",
+                self.env_cfg.display()
+            )),
+        }
+        say(format_args!("The desk:     {url}/desk"));
+        say(format_args!("The logs:     {}", self.paths.logs().display()));
+        if let Some(link) = invitation {
+            say("\nTo make this shop yours, open this link and choose your name and password:");
+            say(format_args!("\n    {url}{link}\n"));
+            say("It works once, within 24 hours. If you lose it, `bookend up` prints a new one.");
+        } else {
+            let token = self.paths.root().join("operator.token");
+            say(format_args!("\nSign in at the desk with your password, or with the token in {}.", token.display()));
+        }
+    }
+
+    /// Asks a frontend for the path of the link; `None` if the shop needs none, or the frontend can't tell.
+    async fn invitation(&self, roster: &Roster, frontend: &Member) -> Option<String> {
+        let secrets = Secrets { encrypt: roster.spans_machines(), ..Secrets::open(self.paths.root()).ok()? };
+        let caller = Caller::new(&secrets, &frontend.name);
+        let began = Instant::now();
+        while began.elapsed() < INVITATION_TIMEOUT {
+            if let Ok(link) = caller.get(frontend, frontend::INVITATION_PATH, INVITATION_TIMEOUT).await {
+                return link;
+            }
+            tokio::time::sleep(RETRY_DELAY).await;
+        }
+        None
+    }
+}
+
+/// The address at which other machines reach a frontend; `None` where it listens for this machine alone.
+fn phone_address(frontend: &Member) -> Option<SocketAddr> {
+    if frontend.ip.is_loopback() {
+        return None;
+    }
+    let ip = if frontend.ip.is_unspecified() { network_address()? } else { frontend.ip };
+    Some(SocketAddr::new(ip, frontend.port))
+}
+
+/// The address of this machine in its network. The socket selects a route to an address for documentation and sends nothing.
+fn network_address() -> Option<IpAddr> {
+    let socket = UdpSocket::bind((Ipv4Addr::UNSPECIFIED, 0)).ok()?;
+    socket.connect((Ipv4Addr::new(192, 0, 2, 1), 9)).ok()?;
+    let ip = socket.local_addr().ok()?.ip();
+    (!ip.is_loopback()).then_some(ip)
+}
