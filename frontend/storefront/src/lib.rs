@@ -1,8 +1,9 @@
-//! What customers and their programs use: pages, JSON APIs and feeds.
+//! The pages and feeds for customers, and all JSON APIs.
 //!
 //! A handler reads the request, calls a service of [`shop`], and renders the result.
 
 pub mod api;
+mod bearer;
 pub mod feeds;
 mod own_lists;
 pub mod pages;

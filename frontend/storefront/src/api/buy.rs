@@ -1,6 +1,7 @@
 //! `GET /buy` and `POST /buy`: buys one book, once per `Idempotency-Key`.
 
 use super::keyed::keyed;
+use crate::bearer::check_anonymous_purchase;
 use actix_web::web::{Bytes, Data};
 use actix_web::{HttpRequest, HttpResponse};
 use domain::sale::Basket;
@@ -34,6 +35,7 @@ async fn buy_one(
     key: IdempotencyKey,
 ) -> Result<HttpResponse, Problem> {
     serve::intent::reject_cross_site(request)?;
+    check_anonymous_purchase(shop, request).await?;
     let params = Params::read(request, body)?;
     params.only(&["id", "quantity"])?;
     let item = params.required_id()?;

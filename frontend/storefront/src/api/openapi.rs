@@ -16,7 +16,9 @@ pub(super) mod v1;
 
 use actix_web::HttpResponse;
 use actix_web::http::header::{CACHE_CONTROL, CONTENT_TYPE};
+use actix_web::web::Data;
 use serve::endpoint::Endpoint;
+use shop::Shop;
 use std::sync::LazyLock;
 use utoipa::openapi::{InfoBuilder, LicenseBuilder, OpenApi, OpenApiBuilder, PathsBuilder};
 use web::static_files::CACHE_ONE_MINUTE;
@@ -48,11 +50,13 @@ pub static DOCUMENT: LazyLock<OpenApi> = LazyLock::new(|| {
 
 static TEXT: LazyLock<String> = LazyLock::new(|| DOCUMENT.to_json().expect("a document has a JSON form"));
 
-pub(super) async fn document() -> HttpResponse {
+/// Answers with the document, under the shop's name.
+pub(super) async fn document(shop: Data<Shop>) -> HttpResponse {
+    let title = format!(r#""title":{}"#, serde_json::json!(shop.settings.current().name()));
     HttpResponse::Ok()
         .insert_header((CONTENT_TYPE, "application/json"))
         .insert_header((CACHE_CONTROL, CACHE_ONE_MINUTE))
-        .body(TEXT.as_str())
+        .body(TEXT.replacen(r#""title":"Bookend""#, &title, 1))
 }
 
 #[cfg(test)]

@@ -11,6 +11,7 @@ use super::form::{Visit, signed_out, verify_form_session};
 use super::live::Offer;
 use super::price::NewPrice;
 use super::price_note::PriceNote;
+use crate::bearer::check_anonymous_form;
 use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
@@ -148,6 +149,7 @@ pub(super) async fn buy(
     if !shop.accounts.session_is_valid_or_unknown(session.member()).await {
         return Ok(signed_out(&shop, &request, session, &format!("/books/{item}")));
     }
+    check_anonymous_form(&shop, &request, &format!("/books/{item}")).await?;
     let back = |problem: Problem| PageRefusal::from(problem).with_way_back(format!("/books/{item}"));
     let line = line(item, &order).map_err(back)?;
     let purchase = purchase(line, &order, &session).map_err(back)?;

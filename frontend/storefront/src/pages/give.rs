@@ -8,6 +8,7 @@ use super::form::{admitted_to_list, signed_out};
 use super::list::{ListEditForm, Notice, in_words, shown};
 use super::live::Offer;
 use super::price::NewPrice;
+use crate::bearer::check_anonymous_form;
 use actix_web::http::StatusCode;
 use actix_web::{HttpRequest, HttpResponse};
 use domain::{ItemId, Problem};
@@ -200,6 +201,9 @@ pub(super) async fn give(
     let mut session = admitted_to_list(shop, request, form.token.as_deref(), address)?;
     if !shop.accounts.session_is_valid_or_unknown(session.member()).await {
         return Ok(signed_out(shop, request, session, &format!("/lists/{address}")));
+    }
+    if matches!(action, FormAction::Buy) {
+        check_anonymous_form(shop, request, &format!("/lists/{address}")).await?;
     }
     let sheet = Sheet::from_map(&shop.lists.state(list).await.map_err(Problem::from)?);
     let done = match gift(visitor::texts(request), list, &sheet, form.item.as_deref()) {

@@ -102,6 +102,7 @@ pub(in crate::api) fn check_out() -> Described {
     ))
     .answers(201, "Bought. Keep `uuid` secret: it opens the order.", &delivered())
     .refuses(&[BROKEN, OTHER_SITE, (404, ProblemKind::NoCarts, "This shop has no carts and no lists.")])
+    .refuses(&[(401, ProblemKind::MissingToken, crate::bearer::CLOSED)])
     .refuses_as(not_enough(&[short(1, Some(0)), short(44, Some(1))]))
     .refuses(&[TOO_LARGE, UNREADABLE, WRONG, TOO_OFTEN])
     .refuses_as(Problem::uncertain(

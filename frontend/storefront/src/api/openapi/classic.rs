@@ -91,6 +91,7 @@ fn bought(operation: Described) -> Described {
     };
     operation.answers(200, "Bought. The same key always gets the same order.", &body).refuses_classic(&[
         (400, "id is missing: give the number of an item, such as id=1."),
+        (401, crate::bearer::CLOSED),
         (403, "A purchase must be begun on a page of this shop."),
         (404, "The item with id 1 is no longer present in the catalog server"),
         (409, "The item with id 1 has only 2 left"),

@@ -95,7 +95,8 @@ pub(in crate::api) fn create() -> Described {
          A repetition does not change `customer`. Orders with a customer are limited by network address (429: repeat \
          with the same key), and line breaks in a name become spaces. A delivery adds its price to the total; `GET /api/v1/shop` lists \
          the prices, and other countries are refused (409, `no-delivery`). It also lists the ways to pay; others are \
-         refused (409, `payment-not-offered`).",
+         refused (409, `payment-not-offered`). A shop can restrict orders without a customer to callers with an API token \
+         (401, `no-token`).",
     )
     .takes([key()])
     .takes_body(json_body(&example_new_order(), "The books and the numbers of copies."))

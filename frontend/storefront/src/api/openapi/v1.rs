@@ -244,7 +244,7 @@ pub(in crate::api) fn sync_list() -> Described {
 }
 
 pub(in crate::api) fn document() -> Described {
-    let example = json!({"openapi": "3.1.0", "info": {"title": "Bookend"}, "paths": {}});
+    let example = json!({"openapi": "3.1.0", "info": {"title": "Corner Books"}, "paths": {}});
     Described::new(V1, "openapi", "This document", "OpenAPI 3.1 as JSON. `/api/docs` shows it to people.")
         .answers_object("The document.", example)
 }

@@ -5,6 +5,7 @@
 //! order.
 
 use crate::api::keyed::keyed;
+use crate::bearer::check_anonymous_purchase;
 use actix_web::http::header::LOCATION;
 use actix_web::web::{Bytes, Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
@@ -59,13 +60,13 @@ async fn create_order(
     Ok(created_response(shop, request, &receipt, session.as_ref()).await)
 }
 
-/// Returns the customer with the shop's terms. Mails and invoices are in the language of the request.
+/// Returns the customer with the shop's terms, or checks that the caller may order without one. Mails and invoices are in the language of the request.
 pub(super) async fn recipient(
     shop: &Shop,
     request: &HttpRequest,
     customer: Option<Customer>,
 ) -> Result<Option<Recipient>, Problem> {
-    let Some(customer) = customer else { return Ok(None) };
+    let Some(customer) = customer else { return check_anonymous_purchase(shop, request).await.map(|()| None) };
     visitor::limit_orders(request, shop)?;
     let settings = shop.settings.loaded().await?;
     let customer = check_customer(customer, settings.adds_tax())?;

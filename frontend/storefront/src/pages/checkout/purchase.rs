@@ -4,6 +4,7 @@ use super::customer::{Details, DetailsError};
 use super::form::ShownTotal;
 use super::notice::Occasion;
 use super::{CheckoutVisit, FOUND, GiftSource, Source};
+use crate::bearer::check_anonymous_form;
 use crate::pages::cart::{in_words, with_alert};
 use crate::pages::give::{self, GiftRefusal};
 use actix_web::HttpResponse;
@@ -80,6 +81,8 @@ impl CheckoutVisit<'_> {
         };
         if recipient.is_some() {
             visitor::limit_orders(self.request, self.shop).map_err(|error| self.retry_page(error.into()))?;
+        } else {
+            check_anonymous_form(self.shop, self.request, &self.source.href()).await?;
         }
         let outcome = match self.source.clone() {
             Source::Cart => self.buy_cart(key, recipient, total).await,
