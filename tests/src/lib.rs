@@ -9,6 +9,7 @@ mod audit;
 mod binaries;
 pub mod browser;
 mod builder;
+pub mod busy_desk;
 mod crowd;
 mod customer;
 pub mod desk;

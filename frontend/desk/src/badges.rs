@@ -4,6 +4,7 @@ use crate::access::{redirect_to_sign_in, session};
 use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
 use shop::Shop;
+use shop::orders::listing::Tab;
 use web::page::no_store;
 use web::visitor;
 
@@ -11,6 +12,7 @@ pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> HttpResponse
     if session(&shop, &request).is_none() {
         return redirect_to_sign_in();
     }
+    let to_pack = shop.orders.counts().await.ok().map(|counts| counts.get(Tab::ToPack).orders);
     let alarms = shop.about.alarms(visitor::texts(&request)).len();
-    no_store(HttpResponse::Ok().json(serde_json::json!({ "system": alarms })))
+    no_store(HttpResponse::Ok().json(serde_json::json!({ "orders": to_pack, "system": alarms })))
 }

@@ -17,7 +17,7 @@ pub(super) mod list;
 mod next_action;
 pub(crate) mod outcome;
 pub(super) mod packing;
-mod payments;
+pub(crate) mod payments;
 mod question;
 pub(super) mod recipient;
 pub(super) mod record;

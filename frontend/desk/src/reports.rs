@@ -1,158 +1,180 @@
-//! `/desk/reports/{file}`: the takings by day, the invoices and credit notes, and the reorder list of a period, as CSV.
+//! `/desk/reports`: the sales of a period as a chart, its takings and best sellers, and the links to its CSV files.
+
+pub(crate) mod chart;
+pub(crate) mod files;
+pub(crate) mod period;
+pub(crate) mod sellers;
 
 use crate::access::{redirect_to_sign_in, session};
-use crate::csv;
-use actix_web::web::{Data, Path};
+use crate::orders::payments::method_name;
+use crate::page::{DeskFrame, Notice, Section, frame};
+use actix_web::http::StatusCode;
+use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
-use domain::booking::Method;
-use domain::calendar::{add_days, parse_day};
-use domain::money::has_decimals;
-use domain::tax::Exemption;
-use domain::{Problem, ProblemKind};
-use futures::stream;
-use order_rules::report::{Period, PlaceOfSupply, Report, Takings, TaxedAmount};
-use serde::Deserialize;
+use askama::Template;
+use chart::Chart;
+use domain::Problem;
+use domain::calendar::{Date, add_days};
+use order_rules::report::{Day, Period, Report};
+use period::{ReportQuery, presets};
+use sellers::SoldTitle;
 use serve::input::parse_pairs;
-use shop::browse::Book;
-use shop::settings::ShopSettings;
-use shop::{Shop, payment};
-use std::sync::Arc;
+use shop::Shop;
+use shop::orders::listing::DaySales;
+use std::collections::BTreeMap;
+use std::iter::successors;
+use text::Texts;
 use web::failure::PageRefusal;
+use web::page::{Frame, private_page};
 use web::visitor;
 
-/// Days of a report without dates.
-const DEFAULT_DAYS: i32 = 30;
+/// The number of best sellers on the page. The reorder list has all.
+const BEST_SELLERS: usize = 10;
+/// Maximum days of the page's period: ten years. The files have no limit.
+const MAX_DAYS: i32 = 3_653;
 
-#[derive(Deserialize)]
-struct Dates {
-    from: Option<String>,
-    to: Option<String>,
+#[derive(Template)]
+#[template(path = "pages/desk/reports.html")]
+struct ReportsPage {
+    frame: Frame,
+    desk: DeskFrame,
+    /// The name and the address of each usual period, and whether it is shown.
+    presets: Vec<(String, String, bool)>,
+    /// The days in the form.
+    from: String,
+    to: String,
+    notice: Option<Notice>,
+    /// `None` if the period is refused.
+    figures: Option<Figures>,
 }
 
-impl Dates {
-    fn period(self, default: Period) -> Option<Period> {
-        let first = self.from.map_or(Some(default.first), |text| parse_day(&text))?;
-        let last = self.to.map_or(Some(default.last), |text| parse_day(&text))?;
-        (first <= last).then_some(Period { first, last, ..default })
-    }
+/// The figures of a period, as text.
+struct Figures {
+    /// The name and the value of each sum.
+    sums: [(&'static str, String); 4],
+    chart: Chart,
+    /// The days with sales or takings: day, orders, sales and takings.
+    days: Vec<[String; 4]>,
+    /// The takings by the way in which they were paid.
+    methods: Vec<(&'static str, String)>,
+    takings: String,
+    best_sellers: Vec<SoldTitle>,
+    /// The number of titles that were sold.
+    titles: usize,
+    zone: String,
 }
 
-/// The period that ends today.
-pub(super) fn default_period(settings: &ShopSettings) -> Period {
-    let last = settings.today();
-    Period { first: add_days(last, 1 - DEFAULT_DAYS), last, zone: settings.zone().clone() }
-}
-
-pub(super) async fn download(
-    shop: Data<Shop>,
-    file: Path<String>,
-    request: HttpRequest,
-) -> Result<HttpResponse, PageRefusal> {
-    if session(&shop, &request).is_none() {
-        return Ok(redirect_to_sign_in());
-    }
-    let dates: Dates = parse_pairs(request.query_string().as_bytes())?;
-    let settings = shop.settings.loaded().await.map_err(Problem::from)?;
-    let period = dates
-        .period(default_period(&settings))
-        .ok_or_else(|| Problem::invalid("from", visitor::texts(&request).desk_today().invalid_period()))?;
-    let report = shop.orders.report(&period);
-    let table = match file.as_str() {
-        "takings.csv" => takings(&report.await?, &shop.currency),
-        "invoices.csv" => invoices(&report.await?, &shop.currency),
-        "reorder.csv" => reorder(&shop.orders.best_sellers(&report.await?, usize::MAX).await?),
-        _ => return Err(Problem::definite(404, ProblemKind::NoSuchReport, "There is no such report.").into()),
-    };
-    Ok(csv::file(&file, stream::iter([Ok(table.into())])))
-}
-
-/// New columns go at the end, because programs may read them by position.
-const AMOUNT_COLUMNS: [&str; 9] =
-    ["vat_percent", "net", "vat", "gross", "currency", "country", "region", "payment", "exemption"];
-
-/// Returns a row that ends with [`AMOUNT_COLUMNS`].
-fn row_with_amount(
-    cells: &[&str],
-    amount: TaxedAmount,
-    currency: &str,
-    place: &PlaceOfSupply,
-    payment: &str,
-) -> String {
-    let TaxedAmount { tax, gross, tax_cents } = amount;
-    let last_cells = [
-        tax.map(|tax| tax.rate.to_string()).unwrap_or_default(),
-        decimal(gross - tax_cents, currency),
-        decimal(tax_cents, currency),
-        decimal(gross, currency),
-        currency.into(),
-        place.country.map(String::from).unwrap_or_default(),
-        place.region.clone().unwrap_or_default(),
-        payment.into(),
-        tax.and_then(|tax| tax.exemption).map(Exemption::as_str).unwrap_or_default().into(),
-    ];
-    csv::row(cells.iter().copied().chain(last_cells.iter().map(String::as_str)))
-}
-
-/// Formats cents for a spreadsheet: `-12.50`, and `1234` for yen.
-fn decimal(cents: i64, currency: &str) -> String {
-    let whole = format!("{}{}", if cents < 0 { "-" } else { "" }, cents.abs() / 100);
-    match cents.abs() % 100 {
-        0 if !has_decimals(currency) => whole,
-        hundredths => format!("{whole}.{hundredths:02}"),
-    }
-}
-
-fn takings(report: &Report, currency: &str) -> String {
-    let mut table = csv::row(["day"].into_iter().chain(AMOUNT_COLUMNS));
-    for (day, figures) in &report.days {
-        for Takings { place, method, amount } in &figures.takings {
-            let method = method.map(Method::as_str).unwrap_or_default();
-            table += &row_with_amount(&[&day.to_string()], *amount, currency, place, method);
+impl Figures {
+    fn new(
+        texts: Texts,
+        currency: &str,
+        report: &Report,
+        period: &Period,
+        today: Date,
+        best_sellers: Vec<SoldTitle>,
+    ) -> Self {
+        let words = texts.desk_reports();
+        let takings = |day: &Day| day.takings.iter().map(|takings| takings.amount.gross).sum::<i64>();
+        let orders: u64 = report.days.values().map(|day| day.orders).sum();
+        let sales: u64 = report.days.values().map(|day| day.sales_cents).sum();
+        let mut methods = BTreeMap::<&str, i64>::new();
+        for takings in report.days.values().flat_map(|day| &day.takings) {
+            let name = takings.method.map_or(words.unknown_method(), |method| method_name(texts, method));
+            *methods.entry(name).or_default() += takings.amount.gross;
         }
-    }
-    table
-}
-
-/// A document has a row for each of its rates.
-fn invoices(report: &Report, currency: &str) -> String {
-    let mut table = csv::row(["number", "day", "kind", "order", "replaced_by"].into_iter().chain(AMOUNT_COLUMNS));
-    for (number, listed) in &report.documents {
-        let kind = match (listed.is_invoice, listed.amounts.iter().map(|amount| amount.gross).sum::<i64>()) {
-            (true, _) => "invoice",
-            (false, ..=0) => "credit note",
-            (false, 1..) => "correction",
+        let row = |(date, day): (&Date, &Day)| {
+            [
+                texts.day(*date),
+                texts.number(day.orders),
+                texts.money(day.sales_cents, currency),
+                texts.signed_money(takings(day), currency),
+            ]
         };
-        let cells = [
-            number,
-            &listed.day.to_string(),
-            kind,
-            &listed.order.short(),
-            listed.replaced_by.as_deref().unwrap_or_default(),
-        ];
-        let currency = if listed.currency.is_empty() { currency } else { &listed.currency };
-        let payment = listed.payment.map(payment::form_value).unwrap_or_default();
-        for amount in &listed.amounts {
-            table += &row_with_amount(&cells, *amount, currency, &listed.place, payment);
+        Self {
+            sums: [
+                (words.sales(), texts.money(sales, currency)),
+                (texts.desk().orders(), texts.number(orders)),
+                (words.copies(), texts.number(report.sold.values().sum())),
+                (words.average(), texts.money(average_cents(sales, orders, currency), currency)),
+            ],
+            chart: Chart::from_days(texts, currency, &every_day(report, period), Some(today)),
+            days: report.days.iter().map(row).collect(),
+            methods: methods.into_iter().map(|(name, cents)| (name, texts.signed_money(cents, currency))).collect(),
+            takings: texts.signed_money(report.days.values().map(takings).sum(), currency),
+            best_sellers,
+            titles: report.sold.len(),
+            zone: period.zone.to_string(),
         }
     }
-    table
 }
 
-fn reorder(sold: &[(Arc<Book>, u64)]) -> String {
-    let mut table = csv::row(["id", "isbn", "title", "authors", "publisher", "sold", "left"]);
-    for (book, copies) in sold {
-        let book = book.state();
-        // Without a hyphen, spreadsheets shorten an ISBN to 9.78E+12.
-        let isbn = book.isbn.value.map(|isbn| isbn.to_string()).map(|isbn| format!("{}-{}", &isbn[..3], &isbn[3..]));
-        table += &csv::row([
-            book.id.to_string().as_str(),
-            &isbn.unwrap_or_default(),
-            &book.title.value,
-            &book.authors.value,
-            &book.publisher.value,
-            &copies.to_string(),
-            &book.count().to_string(),
-        ]);
+/// Returns the average value of an order, rounded to the currency's smallest coin.
+fn average_cents(sales_cents: u64, orders: u64, currency: &str) -> u64 {
+    let coin = if domain::money::has_decimals(currency) { 1 } else { 100 };
+    (sales_cents + orders * coin / 2).checked_div(orders * coin).unwrap_or(0) * coin
+}
+
+/// Returns the sales of each day of the period, also of those without any.
+fn every_day(report: &Report, period: &Period) -> Vec<DaySales> {
+    let sales = |day| {
+        let (orders, gross_cents) = report.days.get(&day).map_or((0, 0), |sums| (sums.orders, sums.sales_cents));
+        DaySales { day, orders, gross_cents }
+    };
+    successors(Some(period.first), |day| day.tomorrow().ok()).take_while(|day| *day <= period.last).map(sales).collect()
+}
+
+pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
+    let Some(session) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
+    let texts = visitor::texts(&request);
+    let query: ReportQuery = parse_pairs(request.query_string().as_bytes())?;
+    let settings = shop.settings.current();
+    let period = query.period(&settings);
+    let (from, to) = match &period {
+        Some(period) => (period.first.to_string(), period.last.to_string()),
+        None => (query.from.unwrap_or_default(), query.to.unwrap_or_default()),
+    };
+    let (figures, refusal) = match period {
+        None => (None, Some(texts.desk_reports().invalid_period())),
+        Some(period) if period.last >= add_days(period.first, MAX_DAYS) => {
+            (None, Some(texts.desk_reports().long_period()))
+        }
+        Some(period) => (Some(load(&shop, texts, &period).await?), None),
+    };
+    let mut has_current = false;
+    let preset = |(name, first, last): (String, Date, Date)| {
+        let is_current = !has_current && first.to_string() == from && last.to_string() == to;
+        has_current |= is_current;
+        (name, format!("/desk/reports?from={first}&to={last}"), is_current)
+    };
+    let page = ReportsPage {
+        frame: frame(&request, texts.desk().reports()),
+        desk: DeskFrame::new(&shop, &session, Section::Reports),
+        presets: presets(texts, settings.today()).map(preset).into(),
+        from,
+        to,
+        notice: refusal.map(Notice::refusal),
+        figures,
+    };
+    Ok(private_page(if refusal.is_some() { StatusCode::UNPROCESSABLE_ENTITY } else { StatusCode::OK }, &page))
+}
+
+async fn load(shop: &Shop, texts: Texts, period: &Period) -> Result<Figures, Problem> {
+    let report = shop.orders.report(period).await?;
+    let sold = shop.orders.best_sellers(&report, BEST_SELLERS).await?;
+    let best_sellers = sold.iter().map(|(book, copies)| SoldTitle::new(book, *copies)).collect();
+    Ok(Figures::new(texts, &shop.currency, &report, period, shop.settings.current().today(), best_sellers))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_average_order_is_rounded_to_a_coin() {
+        assert_eq!(
+            [(1_000, 3), (2_000, 3), (0, 0)].map(|(cents, orders)| average_cents(cents, orders, "€")),
+            [333, 667, 0]
+        );
+        assert_eq!(average_cents(200_000, 3, "¥"), 66_700);
     }
-    table
 }

@@ -39,7 +39,6 @@ use domain::{Buyer, OperatorName, OrderId, OrderNumber, Problem};
 use futures::future::join_all;
 use lookups::Lookups;
 use order_rules::events::EventRequest;
-use order_rules::work_list::{WorkPart, WorkQuery};
 use public_api::customer::Customer;
 use std::sync::Arc;
 
@@ -83,18 +82,6 @@ impl OrderService {
     /// Returns a part of all orders, or of those in one state, latest first.
     pub async fn latest(&self, query: &Latest) -> Result<OrdersPart, OrderLookupError> {
         self.orders.latest(query).await
-    }
-
-    /// Returns a part of a list that staff work off, and whether orders may be missing because a replica did not answer.
-    pub async fn work_list(&self, query: &WorkQuery) -> Result<(WorkPart, bool), Problem> {
-        let tab = match query.list {
-            order_rules::work_list::WorkList::State(domain::Fulfilment::Placed) => listing::Tab::ToPack,
-            order_rules::work_list::WorkList::State(state) => listing::Tab::State(state),
-            order_rules::work_list::WorkList::ToDo(to_do) => listing::Tab::ToDo(to_do),
-        };
-        let page = self.list(&tab.into(), listing::Page { number: 1, size: query.limit, after: query.after }).await?;
-        let more = page.total.saturating_sub(page.skipped + page.orders.len() as u64);
-        Ok((WorkPart { orders: page.orders.into_iter().map(|listed| listed.order).collect(), more }, page.stale))
     }
 
     /// Returns the book of each line; `None` for one that can't be shown now. An order can be shown without any catalog: it has

@@ -25,6 +25,7 @@ mod desk_orders;
 mod desk_outcomes;
 mod desk_payments;
 mod desk_plans;
+mod desk_reports;
 mod desk_scan;
 mod desk_settings;
 mod desk_system;

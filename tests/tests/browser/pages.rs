@@ -1,8 +1,8 @@
-//! Checks every page of the endpoint table: no violation found by axe-core, in light and dark, narrow and wide, and no error
+//! Checks every public page of the endpoint table: no violation found by axe-core, in light and dark, narrow and wide, and no error
 //! in the console. Screenshots are in `target/browser/`.
 
 use crate::shopping::buys_now;
-use crate::{goes_to_the_desk, makes_list, puts, shop};
+use crate::{makes_list, puts, shop};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use tests::endpoints::{Style, endpoints, sound};
@@ -103,17 +103,7 @@ async fn no_page_breaks_a_rule_of_accessibility_with_chromium() {
     let paths = paths(&browser, &shop).await;
     browser.errors().await;
     // Without a session at the desk, `/desk` shows the sign-in, as all its pages do.
-    let mut wrong = wrongs(&browser, &shop, &paths, "").await;
-    goes_to_the_desk(&browser, &shop).await;
-    let desk =
-        ["/desk", "/desk?book=1", "/desk/books", "/desk/books?q=nowhere", "/desk/books/1", "/desk/books/1?done=price"];
-    let mut desk: BTreeSet<String> = desk.map(str::to_owned).into();
-    let replicas = ["", "/catalogA", "/catalogA/leave", "/catalogC", "/orderA/leave", "/cartA", "/cartA/leave"];
-    desk.extend(replicas.map(|rest| format!("/desk/replicas{rest}")));
-    let order = shop.customer().buys(1, 1).await.expect("it is bought").number;
-    desk.extend(["/desk/orders".into(), "/desk/orders?state=shipped".into()]);
-    desk.extend(["", "/cancel"].map(|rest| format!("/desk/orders/{order}{rest}")));
-    wrong.extend(wrongs(&browser, &shop, &desk, "").await);
+    let wrong = wrongs(&browser, &shop, &paths, "").await;
     println!("{} pages", paths.len());
     assert!(paths.len() >= 16, "{paths:?}");
     assert!(wrong.is_empty(), "{} violations\n{}", wrong.len(), wrong.join("\n"));

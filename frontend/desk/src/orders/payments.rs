@@ -122,7 +122,7 @@ fn booking_name(texts: Texts, direction: Direction, method: Option<Method>) -> S
     method.map_or_else(|| name.to_owned(), |method| format!("{name}, {}", method_name(texts, method)))
 }
 
-const fn method_name(texts: Texts, method: Method) -> &'static str {
+pub(crate) const fn method_name(texts: Texts, method: Method) -> &'static str {
     match method {
         Method::Cash => texts.desk_payments().cash(),
         Method::Card => texts.desk_payments().card(),

@@ -6,7 +6,8 @@ use serve::endpoint::{Endpoint, page_at};
 pub(super) fn endpoints() -> Vec<Endpoint> {
     vec![
         page_at("/desk/today").read(today::show),
-        page_at("/desk/reports/{file}").get(reports::download),
+        page_at("/desk/reports").read(reports::show),
+        page_at("/desk/reports/{file}").get(reports::files::download),
         page_at("/desk/badges").get(badges::show),
     ]
 }

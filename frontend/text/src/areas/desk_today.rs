@@ -1,49 +1,54 @@
-//! The texts of the desk's first page: work lists, figures, reports and alarms.
+//! The texts of the desk's first page: the open work, sold-out titles and alarms.
 
 use crate::macros::texts;
 
 texts! {
     desk_today: DeskTodayTexts {
-        to_do: en "To do", de "Zu erledigen";
-        to_pack: en "Orders to pack", de "Zu packen";
-        to_hand_over: en "Packed, to send or hand over", de "Gepackt, zu versenden oder auszuhändigen";
-        withdrawals:
-            en "Withdrawals: cancel the order, or wait for the books",
-            de "Widerrufe: stornieren oder auf die Bücher warten";
-        refunds: en "Refunds to pay", de "Offene Erstattungen";
-        unpaid: en "Unpaid orders", de "Unbezahlte Bestellungen";
-        refused_mails: en "Orders with an undelivered mail", de "Bestellungen mit nicht zugestellter E-Mail";
-        waiting_mails: en "Mails in the outbox", de "E-Mails im Postausgang";
-        oldest_first: en "Those that have waited longest come first.", de "Was am längsten wartet, steht oben.";
-        later_orders(count): en "{count} more", de "{count} weitere";
-        unchecked_titles(count):
-            en "Titles of this week whose stock was not checked: {count}.",
-            de "Titel dieser Woche, deren Bestand nicht geprüft wurde: {count}.";
-        check_titles: en "Check all", de "Alle prüfen";
-        nothing_to_do: en "Nothing is waiting.", de "Nichts liegt an.";
-        figures: en "Sales and takings", de "Umsatz und Einnahmen";
-        figures_hint(zone):
-            en "Sales count on the day of the order, takings on the day of the payment. Time zone: {zone}.",
-            de "Umsatz zählt am Tag der Bestellung, Einnahmen am Tag der Zahlung. Zeitzone: {zone}.";
-        period: en "Period", de "Zeitraum";
-        week: en "This week", de "Diese Woche";
-        sales: en "Sales", de "Umsatz";
-        takings: en "Takings", de "Einnahmen";
+        weekdays:
+            en ["Monday", "Tuesday", "Wednesday", "Thursday", "Friday", "Saturday", "Sunday"],
+            de ["Montag", "Dienstag", "Mittwoch", "Donnerstag", "Freitag", "Samstag", "Sonntag"];
+        phone_order: en "New phone order", de "Neue Telefonbestellung";
+        waiting_work: en "Waiting work", de "Offene Arbeit";
+        longest_wait(time): en "Oldest: {time}", de "Älteste: {time}";
+        none_waiting: en "Nothing is waiting", de "Nichts liegt an";
+        minutes(count): en "{count} min", de "{count} Min.";
+        hours: en { One: "{n} hour", Other: "{n} hours" }, de { One: "{n} Stunde", Other: "{n} Stunden" };
+        days(count): en "{count} days", de "{count} Tage";
+        oldest_orders: en "Oldest orders to pack", de "Zuerst zu packen";
+        all_orders(count): en "All {count}", de "Alle {count}";
+        print_picking_list: en "Print picking list", de "Pickliste drucken";
+        nothing_to_pack:
+            en "Nothing to pack. New orders appear here.",
+            de "Nichts zu packen. Neue Bestellungen erscheinen hier.";
+        order: en "Order", de "Nr.";
+        waiting: en "Waiting", de "Wartet";
+        customer: en "Customer", de "Name";
+        titles: en "Titles", de "Titel";
+        payment: en "Payment", de "Zahlung";
+        total: en "Total", de "Summe";
+        also_waiting: en "Also waiting", de "Außerdem offen";
+        so_far: en "Today so far", de "Heute bisher";
         sold_out: en "Sold out this week", de "Diese Woche ausverkauft";
-        reports: en "Reports as CSV", de "Berichte als CSV";
-        first_day: en "From", de "Von";
-        last_day: en "To", de "Bis";
-        takings_by_day: en "Takings by day", de "Einnahmen nach Tagen";
-        documents: en "Invoices and credit notes", de "Rechnungen und Korrekturen";
-        reorder: en "Reorder list", de "Nachbestellliste";
-        invalid_period:
-            en "Enter two dates such as 2027-01-31, the earlier one first.",
-            de "Geben Sie zwei Daten wie 2027-01-31 ein, das frühere zuerst.";
+        sold_in_week(copies): en "{copies} sold in 7 days", de "{copies} in 7 Tagen verkauft";
+        none_sold_out:
+            en "No title has sold out in the last 7 days.",
+            de "In den letzten 7 Tagen ist kein Titel ausgegangen.";
+        more_sold_out: en "There may be more.", de "Es kann weitere geben.";
+        show_all: en "Show all", de "Alle zeigen";
+        system_fault(faults):
+            en "A part of the system needs attention. {faults}",
+            de "Ein Teil des Systems ist gestört. {faults}";
+        check_system: en "Check the system", de "System prüfen";
+        check_mail: en "Check the mail settings", de "E-Mail-Einstellungen prüfen";
+        check_setting: en "Go to the setting", de "Zur Einstellung";
         replica_down(name): en "{name} does not answer.", de "{name} antwortet nicht.";
         replica_not_ready(name, reason): en "{name} is not ready: {reason}", de "{name} ist nicht bereit: {reason}";
         stranded_copies:
-            en "Some copies can't be sold. An administrator finds the remedy under “The shop now”.",
-            de "Einige Exemplare sind nicht verkäuflich. Die Abhilfe steht für Administratoren unter „Systemzustand“.";
+            en "Some copies can't be sold. An administrator finds the remedy under “System”.",
+            de "Einige Exemplare sind nicht verkäuflich. Die Abhilfe steht für Administratoren unter „System“.";
+        stale:
+            en "The latest orders may be missing here. Reload the page in a moment.",
+            de "Die neuesten Bestellungen können hier fehlen. Laden Sie die Seite gleich noch einmal.";
         orders_unavailable:
             en "Orders can't be read at the moment, so this page is incomplete.",
             de "Bestellungen sind gerade nicht lesbar, diese Seite ist unvollständig.";

@@ -1,1 +1,22 @@
-//! Today and the reports.
+//! The desk's frame, and the accessibility of all its pages.
+
+use crate::goes_to_the_desk;
+use crate::pages::wrongs;
+use tests::busy_desk::BusyDesk;
+use tests::{Driver, Engine};
+
+#[tokio::test]
+async fn no_page_of_the_desk_breaks_a_rule_of_accessibility_with_chromium() {
+    let driver = Driver::new(Engine::Chromium);
+    let busy = BusyDesk::start().await;
+    let browser = driver.browser().await;
+    goes_to_the_desk(&browser, &busy.service.shop).await;
+    browser.says("[data-badge=orders]:not([hidden])", "1 to pack").await;
+    browser.writes("/").await;
+    browser.has_focus("#desk-search").await;
+    // German has the longer words.
+    browser.clicks(".languages [value=de]").await;
+    browser.says("h1", "Heute").await;
+    let wrong = wrongs(&browser, &busy.service.shop, &busy.pages().await, "").await;
+    assert!(wrong.is_empty(), "{} violations\n{}", wrong.len(), wrong.join("\n"));
+}

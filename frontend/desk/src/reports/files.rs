@@ -1,0 +1,135 @@
+//! `/desk/reports/{file}`: the takings by day, the invoices and credit notes, and the reorder list of a period, as CSV.
+
+use super::period::ReportQuery;
+use crate::access::{redirect_to_sign_in, session};
+use crate::csv::{self, Dialect};
+use actix_web::web::{Data, Path};
+use actix_web::{HttpRequest, HttpResponse};
+use domain::booking::Method;
+use domain::money::has_decimals;
+use domain::tax::Exemption;
+use domain::{Problem, ProblemKind};
+use futures::stream;
+use order_rules::report::{PlaceOfSupply, Report, Takings, TaxedAmount};
+use serve::input::parse_pairs;
+use shop::browse::Book;
+use shop::{Shop, payment};
+use std::sync::Arc;
+use web::failure::PageRefusal;
+use web::visitor;
+
+pub(crate) async fn download(
+    shop: Data<Shop>,
+    file: Path<String>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
+    if session(&shop, &request).is_none() {
+        return Ok(redirect_to_sign_in());
+    }
+    let query: ReportQuery = parse_pairs(request.query_string().as_bytes())?;
+    let settings = shop.settings.loaded().await.map_err(Problem::from)?;
+    let period = query
+        .period(&settings)
+        .ok_or_else(|| Problem::invalid("from", visitor::texts(&request).desk_reports().invalid_period()))?;
+    let report = shop.orders.report(&period);
+    let dialect = query.dialect;
+    let table = match file.as_str() {
+        "takings.csv" => takings(dialect, &report.await?, &shop.currency),
+        "invoices.csv" => invoices(dialect, &report.await?, &shop.currency),
+        "reorder.csv" => reorder(dialect, &shop.orders.best_sellers(&report.await?, usize::MAX).await?),
+        _ => return Err(Problem::definite(404, ProblemKind::NoSuchReport, "There is no such report.").into()),
+    };
+    Ok(csv::file(&file, stream::iter([Ok(table.into())])))
+}
+
+/// New columns go at the end, because programs may read them by position.
+const AMOUNT_COLUMNS: [&str; 9] =
+    ["vat_percent", "net", "vat", "gross", "currency", "country", "region", "payment", "exemption"];
+
+/// Returns a row that ends with [`AMOUNT_COLUMNS`].
+fn row_with_amount(
+    dialect: Dialect,
+    cells: &[&str],
+    amount: TaxedAmount,
+    currency: &str,
+    place: &PlaceOfSupply,
+    payment: &str,
+) -> String {
+    let TaxedAmount { tax, gross, tax_cents } = amount;
+    let last_cells = [
+        tax.map(|tax| dialect.number(&tax.rate.to_string())).unwrap_or_default(),
+        dialect.number(&decimal(gross - tax_cents, currency)),
+        dialect.number(&decimal(tax_cents, currency)),
+        dialect.number(&decimal(gross, currency)),
+        currency.into(),
+        place.country.map(String::from).unwrap_or_default(),
+        place.region.clone().unwrap_or_default(),
+        payment.into(),
+        tax.and_then(|tax| tax.exemption).map(Exemption::as_str).unwrap_or_default().into(),
+    ];
+    dialect.row(cells.iter().copied().chain(last_cells.iter().map(String::as_str)))
+}
+
+/// Formats cents for a spreadsheet: `-12.50`, and `1234` for yen.
+fn decimal(cents: i64, currency: &str) -> String {
+    let whole = format!("{}{}", if cents < 0 { "-" } else { "" }, cents.abs() / 100);
+    match cents.abs() % 100 {
+        0 if !has_decimals(currency) => whole,
+        hundredths => format!("{whole}.{hundredths:02}"),
+    }
+}
+
+fn takings(dialect: Dialect, report: &Report, currency: &str) -> String {
+    let mut table = dialect.row(["day"].into_iter().chain(AMOUNT_COLUMNS));
+    for (day, figures) in &report.days {
+        for Takings { place, method, amount } in &figures.takings {
+            let method = method.map(Method::as_str).unwrap_or_default();
+            table += &row_with_amount(dialect, &[&day.to_string()], *amount, currency, place, method);
+        }
+    }
+    table
+}
+
+/// A document has a row for each of its rates.
+fn invoices(dialect: Dialect, report: &Report, currency: &str) -> String {
+    let mut table = dialect.row(["number", "day", "kind", "order", "replaced_by"].into_iter().chain(AMOUNT_COLUMNS));
+    for (number, listed) in &report.documents {
+        let kind = match (listed.is_invoice, listed.amounts.iter().map(|amount| amount.gross).sum::<i64>()) {
+            (true, _) => "invoice",
+            (false, ..=0) => "credit note",
+            (false, 1..) => "correction",
+        };
+        let cells = [
+            number,
+            &listed.day.to_string(),
+            kind,
+            &listed.order.short(),
+            listed.replaced_by.as_deref().unwrap_or_default(),
+        ];
+        let currency = if listed.currency.is_empty() { currency } else { &listed.currency };
+        let payment = listed.payment.map(payment::form_value).unwrap_or_default();
+        for amount in &listed.amounts {
+            table += &row_with_amount(dialect, &cells, *amount, currency, &listed.place, payment);
+        }
+    }
+    table
+}
+
+fn reorder(dialect: Dialect, sold: &[(Arc<Book>, u64)]) -> String {
+    let mut table = dialect.row(["id", "isbn", "title", "authors", "publisher", "sold", "left"]);
+    for (book, copies) in sold {
+        let book = book.state();
+        // Without a hyphen, spreadsheets shorten an ISBN to 9.78E+12.
+        let isbn = book.isbn.value.map(|isbn| isbn.to_string()).map(|isbn| format!("{}-{}", &isbn[..3], &isbn[3..]));
+        table += &dialect.row([
+            book.id.to_string().as_str(),
+            &isbn.unwrap_or_default(),
+            &book.title.value,
+            &book.authors.value,
+            &book.publisher.value,
+            &copies.to_string(),
+            &book.count().to_string(),
+        ]);
+    }
+    table
+}

@@ -1,0 +1,64 @@
+//! The period of a report, as it is chosen on the page.
+
+use crate::csv::Dialect;
+use domain::calendar::{Date, add_days, parse_day};
+use order_rules::report::Period;
+use serde::Deserialize;
+use shop::settings::ShopSettings;
+use text::Texts;
+
+/// Days of a report without dates.
+const DEFAULT_DAYS: i32 = 30;
+
+/// The query of the page and of its files.
+#[derive(Deserialize)]
+pub(super) struct ReportQuery {
+    pub(super) from: Option<String>,
+    pub(super) to: Option<String>,
+    #[serde(default, rename = "separator")]
+    pub(super) dialect: Dialect,
+}
+
+impl ReportQuery {
+    /// Returns the period; `None` if a day is invalid or the last comes before the first.
+    pub(super) fn period(&self, settings: &ShopSettings) -> Option<Period> {
+        let default = last_days(settings, DEFAULT_DAYS);
+        let first = self.from.as_deref().map_or(Some(default.first), parse_day)?;
+        let last = self.to.as_deref().map_or(Some(default.last), parse_day)?;
+        (first <= last).then_some(Period { first, last, ..default })
+    }
+}
+
+/// Returns the period of so many days that ends today.
+pub(crate) fn last_days(settings: &ShopSettings, days: i32) -> Period {
+    let last = settings.today();
+    Period { first: add_days(last, 1 - days), last, zone: settings.zone().clone() }
+}
+
+/// Returns the usual periods: name, first day and last day.
+pub(super) fn presets(texts: Texts, today: Date) -> [(String, Date, Date); 7] {
+    let words = texts.desk_reports();
+    let last_month = add_days(today.first_of_month(), -1);
+    let last_year = add_days(today.first_of_year(), -1);
+    [
+        (texts.desk().today().into(), today, today),
+        (words.last_days(7), add_days(today, -6), today),
+        (words.last_days(DEFAULT_DAYS), add_days(today, 1 - DEFAULT_DAYS), today),
+        (words.this_month().into(), today.first_of_month(), today),
+        (words.last_month().into(), last_month.first_of_month(), last_month),
+        (words.this_year().into(), today.first_of_year(), today),
+        (words.last_year().into(), last_year.first_of_year(), last_year),
+    ]
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn last_month_and_last_year_are_whole() {
+        let presets = presets(text::ENGLISH, parse_day("2028-03-31").expect("a day"));
+        let days = |index: usize| format!("{} {}", presets[index].1, presets[index].2);
+        assert_eq!([days(4), days(6)], ["2028-02-01 2028-02-29", "2027-01-01 2027-12-31"]);
+    }
+}

@@ -1,0 +1,53 @@
+//! What goes wrong until somebody acts, each with a link to the place where it is put right.
+
+use super::work::Work;
+use crate::orders::document_warnings;
+use shop::settings::Setting;
+use shop::{Shop, setup};
+use text::Texts;
+
+/// An alarm at the top of the page.
+pub(super) struct Alarm {
+    pub(super) text: String,
+    /// The address and the text of a link for administrators.
+    pub(super) link: Option<(String, &'static str)>,
+}
+
+impl Alarm {
+    pub(super) fn new(text: impl Into<String>) -> Self {
+        Self { text: text.into(), link: None }
+    }
+
+    fn with_link(text: String, href: String, label: &'static str) -> Self {
+        Self { text, link: Some((href, label)) }
+    }
+}
+
+/// Returns the alarms about the system, the mails, the fonts and the settings.
+pub(super) async fn alarms(shop: &Shop, texts: Texts, work: Option<&Work>, has_checklist: bool) -> Vec<Alarm> {
+    let words = texts.desk_today();
+    let settings = shop.settings.current();
+    let mut alarms = Vec::new();
+    let faults = shop.about.alarms(texts);
+    if !faults.is_empty() {
+        alarms.push(Alarm::with_link(words.system_fault(faults.join(" ")), "/desk".into(), words.check_system()));
+    }
+    // The checklist asks a new shop for its mail server. It is an alarm only once a mail waits for it.
+    let is_on_checklist =
+        has_checklist && settings.sender().is_none() && work.is_some_and(|work| !work.has_waiting_mails);
+    if !is_on_checklist {
+        let mail_alarm = |text| Alarm::with_link(text, setting_href(Setting::Smtp), words.check_mail());
+        alarms.extend(shop.mailer.alarms(texts).into_iter().map(mail_alarm));
+    }
+    if work.is_some_and(|work| work.lacks_fonts) {
+        alarms.extend(document_warnings::font_alarm(shop, texts).await.map(Alarm::new));
+    }
+    for warning in setup::warnings(&settings, &shop.currency, texts) {
+        alarms.push(Alarm::with_link(warning.text, setting_href(warning.setting), words.check_setting()));
+    }
+    alarms
+}
+
+fn setting_href(setting: Setting) -> String {
+    format!("/desk/settings#{}", setting.name())
+}

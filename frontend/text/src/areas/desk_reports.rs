@@ -1,0 +1,51 @@
+//! The texts of the desk's reports and their chart.
+
+use crate::macros::texts;
+
+texts! {
+    desk_reports: DeskReportTexts {
+        period: en "Period", de "Zeitraum";
+        last_days(count): en "Last {count} days", de "Letzte {count} Tage";
+        this_month: en "This month", de "Dieser Monat";
+        last_month: en "Last month", de "Letzter Monat";
+        this_year: en "This year", de "Dieses Jahr";
+        last_year: en "Last year", de "Letztes Jahr";
+        first_day: en "From", de "Von";
+        last_day: en "To", de "Bis";
+        show: en "Show", de "Anzeigen";
+        zone(zone): en "Time zone: {zone}", de "Zeitzone: {zone}";
+        invalid_period:
+            en "Enter two dates such as 2027-01-31, the earlier one first.",
+            de "Geben Sie zwei Daten wie 2027-01-31 ein, das frühere zuerst.";
+        long_period:
+            en "Choose a period of at most ten years.",
+            de "Wählen Sie einen Zeitraum von höchstens zehn Jahren.";
+        sales: en "Sales", de "Umsatz";
+        sales_hint: en "including tax, by day of order", de "mit Steuer, nach Bestelltag";
+        copies: en "Copies sold", de "Verkaufte Exemplare";
+        average: en "Average order", de "Je Bestellung";
+        chart(day, amount):
+            en "Sales as a chart. The highest: {day}, {amount}.",
+            de "Umsatz als Diagramm. Am höchsten: {day}, {amount}.";
+        no_sales: en "Nothing was sold in this period.", de "In diesem Zeitraum wurde nichts verkauft.";
+        by_day: en "Figures by day", de "Zahlen nach Tagen";
+        day: en "Day", de "Tag";
+        takings: en "Takings", de "Einnahmen";
+        takings_hint:
+            en "Payments less refunds, on the day they were recorded. Counter sales are paid at your till, and are not included.",
+            de "Zahlungen abzüglich Erstattungen, am Tag ihrer Erfassung. Ladenverkäufe laufen über Ihre Kasse und sind nicht enthalten.";
+        unknown_method: en "Method not recorded", de "Zahlungsart nicht erfasst";
+        best_sellers: en "Best sellers", de "Bestseller";
+        of_titles(shown, all):
+            en "{shown} of {all} titles; the reorder list has all",
+            de "{shown} von {all} Titeln; alle stehen in der Nachbestellliste";
+        title: en "Title", de "Titel";
+        sold: en "Sold", de "Verkauft";
+        left: en "In stock", de "Bestand";
+        files: en "Download as CSV", de "Als CSV herunterladen";
+        takings_by_day: en "Takings by day", de "Einnahmen nach Tagen";
+        documents: en "Invoices and credit notes", de "Rechnungen und Korrekturen";
+        reorder: en "Reorder list", de "Nachbestellliste";
+        semicolons: en "With semicolons and decimal commas", de "Für deutsches Excel (Semikolon, Dezimalkomma)";
+    }
+}

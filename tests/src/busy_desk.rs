@@ -1,0 +1,74 @@
+//! A shop with work in every list of its desk, for tests that visit all pages.
+
+use crate::Cluster;
+use crate::endpoints::{Style, endpoints};
+use crate::service::Service;
+use crate::trade::{PlacedOrder, address};
+use serde_json::json;
+use std::collections::BTreeSet;
+
+/// Its books. Titles and names have one word, so that no sentence on a page is the shop's own.
+const STOCK: &str = "id,isbn,title,authors,topic,price,units\n\
+                     1,9780306406157,Emma,Austen,novels,10.70,20\n\
+                     2,,Kim,Kipling,novels,21.40,1\n";
+
+/// The shop and its orders.
+pub struct BusyDesk {
+    /// The shop.
+    pub service: Service,
+    /// An order to pack, one to ship, one to collect, and one that was handed over against its payment.
+    pub orders: [PlacedOrder; 4],
+}
+
+impl BusyDesk {
+    /// Starts the shop, and places the orders. The first has the last copy of book 2.
+    pub async fn start() -> Self {
+        let service = Service::start_with_stock(Cluster::builder(), STOCK).await;
+        let place = async |lines, to| PlacedOrder::place(&service, lines, to).await;
+        let to_pack = place(&[(1, 1), (2, 1)], None).await;
+        let to_ship = place(&[(1, 2)], Some(address("10115", "DE"))).await;
+        let to_collect = place(&[(1, 1)], None).await;
+        let customer = json!({"name": "Bo", "email": "bo@example.org"});
+        let closed = PlacedOrder::place_for(&service, &[(1, 1)], Some(customer)).await;
+        for order in [&to_ship, &to_collect, &closed] {
+            order.advance(&service, "packed").await;
+        }
+        let payment = [("what", "handed-over"), ("before", "0"), ("amount", "10.70"), ("method", "card")];
+        service.submits(&format!("{}/bookings", closed.desk), &payment).await;
+        Self { service, orders: [to_pack, to_ship, to_collect, closed] }
+    }
+
+    /// Returns the paths of all pages of the desk's route table that this shop has, and of their main variants.
+    pub async fn pages(&self) -> BTreeSet<String> {
+        let routes = endpoints().iter().filter(|route| route.style == Style::Page && !route.is_stream());
+        let routes = routes.filter(|route| route.path.starts_with("/desk") && route.methods.contains(&"HEAD".into()));
+        let mut paths = BTreeSet::new();
+        for route in routes {
+            let path = match route.path.split_once("/desk/orders/{id}") {
+                Some((_, rest)) => format!("{}{rest}", self.orders[1].desk),
+                None => route.filled(if route.path.contains("/replicas/") { "cartA" } else { "1" }),
+            };
+            // Some routes show a page only after a form, or need what this shop lacks.
+            let answer = self.service.desk.opens(&path).await;
+            if answer.status == 200 && answer.text.starts_with("<!doctype html>") {
+                paths.insert(path);
+            }
+        }
+        let variants = [
+            "/desk?book=1",
+            "/desk/books?q=nowhere",
+            "/desk/orders?q=emma",
+            "/desk/orders?q=nowhere",
+            "/desk/orders?tab=to-pack",
+            "/desk/orders?tab=withdrawals",
+            "/desk/replicas/catalogC",
+            "/desk/replicas/orderA/leave",
+            "/desk/scan?mode=count",
+            "/desk/scan?mode=phone",
+            "/desk/scan?mode=receive",
+        ];
+        paths.extend(variants.map(str::to_owned));
+        paths.extend(self.orders.iter().map(|order| order.desk.clone()));
+        paths
+    }
+}
