@@ -9,6 +9,7 @@ pub mod cart;
 pub mod change_record;
 pub mod checkout;
 mod claim;
+pub mod counter;
 pub mod currency;
 pub mod customers;
 pub mod desk;
@@ -39,6 +40,7 @@ use crate::browse::Browse;
 use crate::cart::Carts;
 use crate::change_record::ChangeRecord;
 use crate::checkout::Checkout;
+use crate::counter::Counter;
 use crate::cover::PngCovers;
 use crate::currency::Currency;
 use crate::desk::Desk;
@@ -66,6 +68,8 @@ pub struct Shop {
     pub checkout: Arc<Checkout>,
     /// Orders after their purchase: packing, payments, returns, invoices, mails and reports.
     pub orders: Arc<OrderService>,
+    /// Sales, deliveries and counts in the shop itself.
+    pub counter: Counter,
     /// Prices and stock.
     pub inventory: Inventory,
     /// Imports of files with books.

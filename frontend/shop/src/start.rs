@@ -6,6 +6,7 @@ use crate::browse::Browse;
 use crate::cart::Carts;
 use crate::change_record::ChangeRecord;
 use crate::checkout::Checkout;
+use crate::counter::Counter;
 use crate::cover::PngCovers;
 use crate::currency::Currency;
 use crate::customers::Customers;
@@ -90,6 +91,13 @@ impl Shop {
             currency: Arc::clone(&currency),
             mailer: Arc::clone(&mailer),
         };
+        let order_service = Arc::new(order_service);
+        let counter = Counter {
+            checkout: Arc::clone(&checkout),
+            orders: Arc::clone(&order_service),
+            inventory: inventory.clone(),
+            catalogs: Arc::clone(catalogs),
+        };
         let contexts = Contexts::new(secrets.signing.expose());
         let census = Census::new(caller.clone(), config.env_cfg);
         let sign_outs = SignOuts::open(config.name.clone(), config.frontends, config.sign_outs, caller, census.clone());
@@ -97,7 +105,8 @@ impl Shop {
         Self {
             carts: Carts::new(browse.clone(), objects.clone(), Arc::clone(&checkout)),
             checkout,
-            orders: Arc::new(order_service),
+            orders: order_service,
+            counter,
             inventory,
             imports: Imports::new(Arc::clone(catalogs)),
             changes: ChangeRecord::new(Arc::clone(catalogs)),

@@ -3,6 +3,8 @@
 //! A relative stock change has an idempotency key. Only the book's home applies it, because the home detects repetitions. A
 //! price has no key: another catalog may set it if the home is down or full.
 
+mod many;
+
 use super::Catalogs;
 use cluster::Member;
 use domain::{

@@ -1,0 +1,84 @@
+//! Reads and counts the shelves of many books, with one request for each home.
+
+use super::{Catalogs, REQUEST_TIMEOUT, to_problem};
+use cluster::Member;
+use domain::{Cause, ChangeKind, IdempotencyKey, ItemId, OperatorName, Problem};
+use std::collections::BTreeMap;
+use std::time::Duration;
+use wire::count::{BookCount, CountOutcome, CountRequest, MAX_BOOKS, ShelfStock};
+use wire::paths;
+
+/// Maximum books of a request that reads shelves.
+const BOOKS_PER_READ: usize = 1_000;
+/// Timeout of a count of [`MAX_BOOKS`] books. The home may have to fetch units of each before it removes them.
+const COUNT_TIMEOUT: Duration = Duration::from_secs(30);
+
+impl Catalogs {
+    /// Returns the copies that should stand on the shelf. Unknown books are omitted.
+    ///
+    /// # Errors
+    /// 503 if no catalog answers.
+    pub async fn shelves(&self, items: &[ItemId]) -> Result<BTreeMap<ItemId, ShelfStock>, Problem> {
+        let caller = self.replicas.caller();
+        let mut shelves = BTreeMap::new();
+        for (_, items) in self.by_home(items.iter().copied()) {
+            for items in items.chunks(BOOKS_PER_READ) {
+                let mut members = self.ranked(items[0]);
+                members.sort_by_key(|member| self.fleet().is_down(&member.name));
+                let mut part = Ok(BTreeMap::<ItemId, ShelfStock>::new());
+                for member in &members {
+                    let response = caller.post(member, paths::READ_SHELVES, &items, REQUEST_TIMEOUT).await;
+                    part = response.map_err(|error| to_problem(member, error));
+                    if part.is_ok() {
+                        break;
+                    }
+                }
+                shelves.extend(part?);
+            }
+        }
+        Ok(shelves)
+    }
+
+    /// Books a count, and returns the outcome of each book. Only its home books it, because the home detects repetitions.
+    pub async fn count_all(
+        &self,
+        key: &IdempotencyKey,
+        counts: &BTreeMap<ItemId, BookCount>,
+        by: &OperatorName,
+    ) -> BTreeMap<ItemId, CountOutcome> {
+        let cause = Cause { by: by.clone(), way: ChangeKind::StockTake };
+        let mut outcomes = BTreeMap::new();
+        for (home, items) in self.by_home(counts.keys().copied()) {
+            // After one failure, each further request would only wait for its timeout.
+            let mut failure = None;
+            for items in items.chunks(MAX_BOOKS) {
+                if failure.is_none() {
+                    let books = items.iter().map(|item| (*item, counts[item])).collect();
+                    let request = CountRequest { key: key.clone(), books, force: false, cause: cause.clone() };
+                    let response: Result<BTreeMap<ItemId, CountOutcome>, _> =
+                        self.replicas.caller().post(&home, paths::COUNT_SHELF, &request, COUNT_TIMEOUT).await;
+                    match response {
+                        Ok(part) => outcomes.extend(part),
+                        Err(error) => failure = Some(CountOutcome::Failed(Box::new(to_problem(&home, error)))),
+                    }
+                }
+                if let Some(failure) = &failure {
+                    outcomes.extend(items.iter().map(|item| (*item, failure.clone())));
+                }
+            }
+        }
+        outcomes
+    }
+
+    fn by_home(&self, items: impl Iterator<Item = ItemId>) -> Vec<(Member, Vec<ItemId>)> {
+        let mut groups: Vec<(Member, Vec<ItemId>)> = Vec::new();
+        for item in items {
+            let Some(home) = self.ranked(item).into_iter().next() else { continue };
+            match groups.iter_mut().find(|(member, _)| member.name == home.name) {
+                Some((_, group)) => group.push(item),
+                None => groups.push((home, vec![item])),
+            }
+        }
+        groups
+    }
+}

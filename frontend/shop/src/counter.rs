@@ -1,0 +1,186 @@
+//! [`Counter`]: staff hand over books in the shop, and take orders by phone. `stock` receives and counts books.
+//!
+//! Everything is made of operations that have an idempotency key or can be repeated. So a call that was interrupted is completed
+//! by the same call, and nothing is stored about a list of scanned books.
+
+mod stock;
+
+pub use stock::{MAX_COPIES, MAX_RECEIVED_TITLES, Unscanned, UnscannedQuery};
+
+use crate::checkout::{Checkout, KeyedPurchase, PurchaseError};
+use crate::inventory::Inventory;
+use crate::orders::OrderService;
+use crate::orders::packing::StaffStep;
+use crate::session::Seen;
+use crate::settings::Recipient;
+use clients::catalogs::Catalogs;
+use domain::event::{Disposal, Return};
+use domain::order::Order;
+use domain::sale::{Basket, Line, Refused};
+use domain::{Buyer, Fulfilment, IdempotencyKey, OperatorName, OrderId, Problem, ProblemKind, Quantity};
+use order_rules::events::returnable;
+use std::sync::Arc;
+
+/// The buyer of orders by phone.
+const PHONE: &str = "phone";
+
+/// Why books were not handed over, or not completely. The same call can be made again.
+#[derive(Debug, thiserror::Error)]
+pub enum HandOverError {
+    /// The sale failed.
+    #[error(transparent)]
+    Purchase(#[from] PurchaseError),
+    /// Another step failed. If the books are sold, their order is listed as open.
+    #[error(transparent)]
+    Step(#[from] Problem),
+}
+
+impl From<HandOverError> for Problem {
+    fn from(error: HandOverError) -> Self {
+        match error {
+            HandOverError::Purchase(error) => Self::from(&error),
+            HandOverError::Step(problem) => problem,
+        }
+    }
+}
+
+/// The work at the counter. It takes no money.
+pub struct Counter {
+    pub(crate) checkout: Arc<Checkout>,
+    pub(crate) orders: Arc<OrderService>,
+    pub(crate) inventory: Inventory,
+    pub(crate) catalogs: Arc<Catalogs>,
+}
+
+impl Counter {
+    /// Sells books that a customer takes along, and marks them as handed over. A repetition returns the same order, which staff
+    /// may have cancelled or taken back since.
+    ///
+    /// # Errors
+    /// [`HandOverError`].
+    pub async fn hand_over(
+        &self,
+        key: &IdempotencyKey,
+        basket: Basket,
+        by: &OperatorName,
+    ) -> Result<Order, HandOverError> {
+        let receipt = self.checkout.buy(&counter_purchase(key, basket), &mut Seen::default()).await?;
+        Ok(self.complete(receipt.order, by).await?)
+    }
+
+    /// Like [`Self::hand_over`], but first adds the copies of `found` that the stock lacks. Each `attempt` adds them once.
+    ///
+    /// # Errors
+    /// [`HandOverError`]. The line is refused while an unpacked order has this book, because the copy may be that order's,
+    /// and unless the frontend [knows all stock](Self::knows_all_stock).
+    pub async fn hand_over_found(
+        &self,
+        key: &IdempotencyKey,
+        basket: Basket,
+        (found, attempt): (Line, &IdempotencyKey),
+        by: &OperatorName,
+    ) -> Result<Order, HandOverError> {
+        let Line { item, quantity } = found;
+        let shelf = self.shelves(&[item]).await?.remove(&item).unwrap_or_default();
+        let missing = u64::from(quantity).saturating_sub(shelf.for_sale);
+        // Asked after the stock was read, so that copies which this very sale has taken are never added again.
+        if missing > 0 && !self.checkout.has_order(&counter_purchase(key, basket.clone())).await? {
+            if shelf.ordered > 0 || !self.knows_all_stock() {
+                return Err(PurchaseError::Refused(Refused::short(item, quantity, Some(shelf.for_sale))).into());
+            }
+            let key = derived_key(attempt, &format!("found-{item}"));
+            self.inventory.add_units(item, missing.cast_signed(), Some(&key), by).await?;
+        }
+        self.hand_over(key, basket, by).await
+    }
+
+    /// Whether all catalogs answer. One that does not may have copies or orders that the others have not heard of.
+    pub fn knows_all_stock(&self) -> bool {
+        let fleet = self.catalogs.fleet();
+        fleet.ready().len() == fleet.members().len()
+    }
+
+    /// Completes the sale that a key has already made, of other books than the caller has now.
+    ///
+    /// # Errors
+    /// 503 if the order can't be read or advanced.
+    pub async fn complete_earlier(&self, order: OrderId, by: &OperatorName) -> Result<Order, Problem> {
+        let order = self.checkout.receipt(order).await?.order;
+        if order.is_counter_sale() { self.complete(order, by).await } else { Ok(order) }
+    }
+
+    /// Packs and ships a sold order, as far as that is still to do.
+    async fn complete(&self, mut order: Order, by: &OperatorName) -> Result<Order, Problem> {
+        for to in [Fulfilment::Packed, Fulfilment::Shipped] {
+            if order.fulfilment().next().contains(&to) {
+                order = self.advance(&order, to, by).await.map_err(|problem| {
+                    let detail = "The books are sold, but not marked as handed over yet. Send the same request again.";
+                    Problem::uncertain(503, ProblemKind::PartlyApplied, detail).because(problem.to_string())
+                })?;
+            }
+        }
+        Ok(order)
+    }
+
+    async fn advance(&self, order: &Order, to: Fulfilment, by: &OperatorName) -> Result<Order, Problem> {
+        let step = StaffStep::new(order, by);
+        match self.orders.advance_order(step, to).await {
+            // A repetition of the same request may have gone further meanwhile.
+            Err(problem) if problem.status == 409 => {
+                let current = self.checkout.receipt(order.id).await?.order;
+                if current.fulfilment() > to { Ok(current) } else { Err(problem) }
+            }
+            result => result,
+        }
+    }
+
+    /// Takes back a sale at the counter: its copies are for sale again. A repetition changes nothing.
+    ///
+    /// # Errors
+    /// 409 for any other order, and 503 if the order can't be changed now.
+    pub async fn undo_hand_over(&self, order: Order, by: &OperatorName) -> Result<Order, Problem> {
+        if !order.is_counter_sale() {
+            return Err(Problem::definite(409, ProblemKind::StepNotAllowed, "This order was not sold at the counter."));
+        }
+        let mut order = self.complete(order, by).await?;
+        for item in order.lines.iter().map(|line| line.item).collect::<Vec<_>>() {
+            let Ok(quantity) = Quantity::try_from(u64::from(returnable(&order, item))) else { continue };
+            let before = order.returned_units(item);
+            let copies = Return { item, before, quantity, disposal: Disposal::Shelf, is_credited: true };
+            order = self.orders.record_return(&order, copies, by).await?;
+        }
+        Ok(order)
+    }
+
+    /// Places an order for a customer on the phone, and returns it; `None` if its total would not be `total_cents`.
+    ///
+    /// # Errors
+    /// [`PurchaseError`] says whether the purchase may have succeeded.
+    pub async fn order_by_phone(
+        &self,
+        key: &IdempotencyKey,
+        basket: Basket,
+        recipient: Recipient,
+        total_cents: u64,
+    ) -> Result<Option<Order>, PurchaseError> {
+        let mut seen = Seen::default();
+        let is_as_shown = self.checkout.has_total(&basket, Some(&recipient), Some(total_cents), &seen).await;
+        let buyer = PHONE.parse().unwrap_or_else(|_| unreachable!("the name is short and visible"));
+        let purchase = KeyedPurchase { basket, buyer, key: key.clone(), recipient: Some(recipient) };
+        // A repeated purchase returns its order, whatever that would cost now.
+        if !is_as_shown && !self.checkout.has_order(&purchase).await? {
+            return Ok(None);
+        }
+        Ok(Some(self.checkout.buy(&purchase, &mut seen).await?.order))
+    }
+}
+
+fn counter_purchase(key: &IdempotencyKey, basket: Basket) -> KeyedPurchase {
+    KeyedPurchase { basket, buyer: Buyer::counter(), key: key.clone(), recipient: None }
+}
+
+/// Returns the key of one part of what `key` stands for. It is a hash, so that it is short enough for any `key`.
+pub fn derived_key(key: &IdempotencyKey, part: &str) -> IdempotencyKey {
+    let hash = blake3::hash(format!("{part} {key}").as_bytes()).to_hex();
+    hash[..32].parse().unwrap_or_else(|_| unreachable!("a hash is short and visible"))
+}
