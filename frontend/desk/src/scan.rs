@@ -1,1 +1,204 @@
 //! `/desk/scan`: staff scan books onto a list, and hand them over, receive them, count them, or order them for a caller.
+//!
+//! The list travels in the form (`list`). A request changes it or books it, and answers with the whole page. The same request
+//! again has no further effect, so nothing here needs a redirect. `static/desk-scan.js` sends the same requests from a queue.
+
+mod code;
+mod form;
+mod list;
+mod lookup;
+mod page;
+pub(crate) mod phone;
+mod row;
+mod sale;
+mod stock;
+
+use crate::access::{form_session, redirect_to_sign_in, role, session};
+use actix_web::http::StatusCode;
+use actix_web::web::Data;
+use actix_web::{HttpRequest, HttpResponse};
+use domain::{IdempotencyKey, Problem, ProblemKind};
+use form::{Action, ScanForm, View};
+use list::{Article, ListError, Mode, ScanLine, ScanList};
+use page::{Button, Link, Report};
+use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
+use serve::input::{Form, parse_pairs};
+use shop::Shop;
+use shop::accounts::staff::Role;
+use shop::desk::OperatorSession;
+use text::Texts;
+use uuid::Uuid;
+use web::failure::PageRefusal;
+use web::page::see_other;
+use web::visitor;
+
+/// Maximum size of the form, in bytes. It has room for the longest count twice, because a button can bring one back.
+pub(crate) const FORM_BYTES: usize = 1024 * 1024;
+
+/// A request to the page, and what it has done so far.
+struct Visit<'a> {
+    shop: &'a Shop,
+    request: &'a HttpRequest,
+    session: OperatorSession,
+    texts: Texts,
+    list: ScanList,
+    view: View,
+    report: Report,
+}
+
+/// Shows the page. Its address may contain a list, to which another page returns.
+pub(crate) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
+    let Some(session) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
+    let form = ScanForm::from_fields(parse_pairs(request.query_string().as_bytes())?)?;
+    let mut visit = Visit::new(&shop, &request, session, &form)?;
+    visit.identify_unknown_codes().await;
+    if let Some(number) = form.placed {
+        let texts = visit.texts.desk_scan();
+        let link = Link::to_order(visit.texts, number);
+        let report = Report::success(texts.placed(), texts.placed_hint(number.short()));
+        visit.report = Report { link: Some(link), ends_list: true, ..report };
+    }
+    Ok(visit.render().await)
+}
+
+/// Changes or books the list.
+pub(crate) async fn submit(
+    shop: Data<Shop>,
+    request: HttpRequest,
+    Form(fields): Form<Vec<(String, String)>>,
+) -> Result<HttpResponse, PageRefusal> {
+    let form = ScanForm::from_fields(fields)?;
+    let session = form_session(&shop, &request, &form.token)?;
+    let mut visit = Visit::new(&shop, &request, session, &form)?;
+    let is_as_shown = visit.take_typed_copies(&form.copies);
+    match form.action {
+        // Staff see what a scan has added before anything is booked.
+        _ if !form.codes.is_empty() => visit.scan_all(&form.codes).await,
+        _ if !is_as_shown => {}
+        Some(Action::Book) if form.mode == Mode::Phone && visit.list.basket().is_some() => {
+            return Ok(see_other(&phone::href(&visit.list)));
+        }
+        Some(action) => Box::pin(visit.act(action)).await?,
+        None => visit.identify_unknown_codes().await,
+    }
+    Ok(visit.render().await)
+}
+
+impl<'a> Visit<'a> {
+    fn new(
+        shop: &'a Shop,
+        request: &'a HttpRequest,
+        session: OperatorSession,
+        form: &ScanForm,
+    ) -> Result<Self, PageRefusal> {
+        let texts = visitor::texts(request);
+        if form.mode.is_count() && role(shop, &session) != Some(Role::Administrator) {
+            let problem = Problem::definite(403, ProblemKind::WrongToken, texts.desk_scan().administrators_count());
+            return Err(PageRefusal::from(problem).with_way_back("/desk/scan".to_owned()));
+        }
+        let list = parse_list(form.mode, &form.list)?;
+        Ok(Self { shop, request, session, texts, list, view: form.view.clone(), report: Report::default() })
+    }
+
+    /// Applies the fields for copies. Returns false if one is wrong, or makes a sale refuse copies that the page did not.
+    fn take_typed_copies(&mut self, fields: &[(Article, String)]) -> bool {
+        let (_, refused_before) = self.list.copies();
+        for (article, typed) in fields {
+            let copies = typed.trim().parse().map_err(|_| ListError::TooManyCopies);
+            if let Err(error) = copies.and_then(|copies| self.list.set_copies(article, copies)) {
+                self.refuse_change(error);
+            }
+        }
+        let (_, refused) = self.list.copies();
+        !self.report.is_problem && (!self.list.mode.is_sale() || refused <= refused_before)
+    }
+
+    async fn act(&mut self, action: Action) -> Result<(), Problem> {
+        let mode = self.list.mode;
+        match (action, mode) {
+            (Action::Add(item), _) => self.add_chosen(item).await,
+            (Action::More(article), _) => self.step_copies(&article, 1),
+            (Action::Fewer(article), _) => self.step_copies(&article, -1),
+            (Action::Remove(article), _) => self.change(|list| list.remove(&article)),
+            (Action::Clear, _) => self.clear(),
+            (Action::Restore(text), _) if self.list.lines.is_empty() => self.list = parse_list(mode, &text)?,
+            (Action::Page(from), _) => self.view.from = from,
+            (Action::ShowAll, _) => self.show_all(),
+            (Action::Review(after), Mode::Count) => {
+                self.view = View { is_review: true, from: 0, after, ..self.view.clone() };
+            }
+            (Action::Missing(lines), Mode::Count) => self.add_missing(lines),
+            (Action::Book, Mode::HandOver) => self.hand_over(None).await,
+            (Action::Found(item, attempt), Mode::HandOver) => self.hand_over(Some((item, &attempt))).await,
+            (Action::UndoSale(number), Mode::HandOver) => self.undo_sale(number).await,
+            (Action::Book, Mode::Receive) => self.receive().await,
+            (Action::UndoReceipt(text), Mode::Receive) => self.undo_receipt(parse_list(mode, &text)?).await,
+            (Action::Book, Mode::Count) => self.book_count().await,
+            // The page has no such button.
+            _ => {}
+        }
+        Ok(())
+    }
+
+    fn step_copies(&mut self, article: &Article, step: i32) {
+        if let Some(copies) = self.list.line(article).map(|line| line.copies.saturating_add_signed(step)) {
+            self.change(|list| list.set_copies(article, copies));
+        }
+    }
+
+    fn add_missing(&mut self, lines: Vec<ScanLine>) {
+        for line in lines {
+            self.change(|list| list.add(ScanLine { copies: 0, ..line }));
+        }
+    }
+
+    fn clear(&mut self) {
+        let texts = self.texts.desk_scan();
+        let hint = if self.list.is_sent { texts.cleared_after_sending() } else { "" };
+        let undo = Button { value: format!("restore {}", self.list), label: texts.restore().into() };
+        self.report = Report { button: Some(undo), ..Report::success(texts.cleared(), hint) };
+        self.begin_next_list();
+    }
+
+    fn begin_next_list(&mut self) {
+        self.list = ScanList::new(self.list.mode, fresh_key());
+        self.show_all();
+    }
+
+    fn show_all(&mut self) {
+        self.view = View { shelf: std::mem::take(&mut self.view.shelf), ..View::default() };
+    }
+
+    fn change(&mut self, change: impl FnOnce(&mut ScanList) -> Result<(), ListError>) {
+        if let Err(error) = change(&mut self.list) {
+            self.refuse_change(error);
+        }
+    }
+
+    fn refuse_change(&mut self, error: ListError) {
+        let (texts, mode) = (self.texts.desk_scan(), self.list.mode);
+        let reason = match error {
+            ListError::Sent => texts.send_first().into(),
+            ListError::TooManyLines => texts.list_full(self.texts.number(mode.max_lines() as u64)),
+            ListError::TooManyCopies => texts.invalid_copies(self.texts.number(mode.max_copies().into())),
+        };
+        self.report = Report::problem(StatusCode::UNPROCESSABLE_ENTITY, texts.not_changed(), reason);
+    }
+}
+
+fn fresh_key() -> IdempotencyKey {
+    IdempotencyKey::fresh(Uuid::new_v4())
+}
+
+fn parse_list(mode: Mode, text: &str) -> Result<ScanList, Problem> {
+    ScanList::parse(mode, text, fresh_key()).map_err(|error| Problem::invalid("list", format!("list: {error}.")))
+}
+
+/// Returns the address of the page with this list.
+fn href(list: &ScanList) -> String {
+    format!("/desk/scan?mode={}&list={}", list.mode.name(), encode(&list.to_string()))
+}
+
+fn encode(text: &str) -> String {
+    utf8_percent_encode(text, NON_ALPHANUMERIC).to_string()
+}

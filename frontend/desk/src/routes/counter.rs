@@ -1,7 +1,18 @@
 //! The routes of the counter.
 
-use serve::endpoint::Endpoint;
+use crate::scan;
+use serve::endpoint::{Endpoint, page_at};
 
 pub(super) fn endpoints() -> Vec<Endpoint> {
-    vec![]
+    vec![
+        page_at("/desk/scan")
+            .body_up_to(scan::FORM_BYTES)
+            .read(scan::show)
+            .post(scan::submit)
+            .example("token=x&mode=receive&code=9780306406157"),
+        page_at("/desk/scan/phone")
+            .read(scan::phone::show)
+            .post(scan::phone::place)
+            .example("token=x&list=k+open+1%3A%3A1&name=Ann&phone=1234&update=1"),
+    ]
 }

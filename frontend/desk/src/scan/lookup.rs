@@ -1,0 +1,161 @@
+//! Finds the book of a scan, and puts it on the list.
+
+use super::Visit;
+use super::code::Code;
+use super::list::{Article, ListError, ScanLine};
+use super::page::{Choice, Report};
+use actix_web::http::StatusCode;
+use domain::{ItemId, Problem};
+use futures::StreamExt as _;
+use shop::session::Seen;
+use web::page::title_of;
+use wire::search::SearchRequest;
+
+/// Maximum books that are offered for words of a title.
+const MAX_CHOICES: usize = 8;
+/// Unknown codes that are looked up at once.
+const CONCURRENT_LOOKUPS: usize = 8;
+
+impl Visit<'_> {
+    /// Adds scans to the list: all of them, or none if no catalog answers.
+    pub(super) async fn scan_all(&mut self, codes: &[String]) {
+        let before = self.list.clone();
+        self.show_all();
+        for typed in codes {
+            // A good scan must not hide the problem of one that came with it.
+            let earlier = std::mem::take(&mut self.report);
+            if self.scan(typed).await.is_err() {
+                self.list = before;
+                self.report = Report { code: typed.clone(), ..self.no_catalog() };
+                return;
+            }
+            if earlier.is_problem && !self.report.is_problem {
+                self.report = earlier;
+            }
+        }
+    }
+
+    /// Adds a book that staff have chosen by its title.
+    pub(super) async fn add_chosen(&mut self, item: ItemId) {
+        self.show_all();
+        if self.add_book(item).await.is_err() {
+            self.report = self.no_catalog();
+        }
+    }
+
+    /// Looks the unknown codes of the list up again, because staff may have entered their books.
+    pub(super) async fn identify_unknown_codes(&mut self) {
+        if self.list.is_sent {
+            return;
+        }
+        let visit = &*self;
+        let identify = |line: ScanLine| async move {
+            let Article::Unknown(code) = &line.article else { return None };
+            let item = visit.find(code).await.ok()??;
+            let stock = visit.stock_of(item).await.ok()??;
+            Some((line.article, ScanLine { article: Article::Book(item), copies: line.copies, stock: Some(stock) }))
+        };
+        let unknown = visit.list.lines.iter().filter(|line| line.item().is_none()).cloned();
+        let found: Vec<_> = futures::stream::iter(unknown.map(identify)).buffered(CONCURRENT_LOOKUPS).collect().await;
+        for (unknown, line) in found.into_iter().flatten() {
+            let mut list = self.list.clone();
+            if list.remove(&unknown).and_then(|()| list.add(line)).is_ok() {
+                self.list = list;
+            }
+        }
+    }
+
+    async fn scan(&mut self, typed: &str) -> Result<(), Problem> {
+        let Some(code) = Code::parse(typed) else { return Ok(()) };
+        if self.list.is_sent {
+            self.refuse_change(ListError::Sent);
+            return Ok(());
+        }
+        if let Some(item) = self.find(typed).await? {
+            return self.add_book(item).await;
+        }
+        if let Code::Text(words) = &code
+            && self.offer_titles(words).await?
+        {
+            return Ok(());
+        }
+        let texts = self.texts.desk_scan();
+        if let Some(code) = code.to_keep() {
+            self.report = Report::problem(StatusCode::OK, texts.scan_unknown(), texts.keep_scanning(&code));
+            self.change(|list| list.add(ScanLine { article: Article::Unknown(code), copies: 1, stock: None }));
+        } else {
+            self.report = Report::problem(StatusCode::OK, texts.nothing_found(), texts.try_other_words(typed.trim()));
+        }
+        Ok(())
+    }
+
+    /// Returns the book with this ISBN or item number. An item number can look like an ISBN, or contain a barcode's digits.
+    async fn find(&self, typed: &str) -> Result<Option<ItemId>, Problem> {
+        let (inventory, typed) = (&self.shop.inventory, typed.trim());
+        let found = match Code::parse(typed) {
+            Some(Code::Isbn(isbn)) => inventory.by_isbn(isbn).await?,
+            Some(Code::Barcode(number) | Code::Text(number)) if number != typed => inventory.by_sku(&number).await?,
+            Some(Code::Barcode(_) | Code::Text(_)) | None => None,
+        };
+        if found.is_some() { Ok(found) } else { inventory.by_sku(typed).await }
+    }
+
+    /// Returns the `stock` of a new line; `None` if the shop does not have the book.
+    async fn stock_of(&self, item: ItemId) -> Result<Option<u64>, Problem> {
+        let shelf = self.shop.counter.shelves(&[item]).await?.remove(&item);
+        Ok(shelf.map(|shelf| if self.list.mode.is_count() { shelf.copies() } else { shelf.for_sale }))
+    }
+
+    async fn add_book(&mut self, item: ItemId) -> Result<(), Problem> {
+        let (stock, title) = futures::join!(self.stock_of(item), title_of(self.shop, self.texts, item));
+        let (texts, article) = (self.texts.desk_scan(), Article::Book(item));
+        let Some(stock) = stock? else {
+            self.report = Report::problem(StatusCode::OK, texts.scan_unknown(), texts.keep_scanning(title));
+            return Ok(());
+        };
+        let copies = self.list.line(&article).map_or(1, |line| u64::from(line.copies) + 1);
+        let is_refused = self.list.mode.is_sale() && (copies > stock || self.is_archived(item).await);
+        self.report = if is_refused {
+            Report::problem(StatusCode::OK, texts.scan_refused(), texts.keep_scanning(title))
+        } else {
+            Report::success(texts.added(), texts.on_list(copies, title))
+        };
+        self.change(|list| list.add(ScanLine { article, copies: 1, stock: Some(stock) }));
+        Ok(())
+    }
+
+    async fn is_archived(&self, item: ItemId) -> bool {
+        let book = self.shop.browse.book(item, &Seen::default()).await;
+        book.is_ok_and(|found| found.value.state().is_archived())
+    }
+
+    /// Offers the books with these words, and returns whether there are any.
+    async fn offer_titles(&mut self, words: &str) -> Result<bool, Problem> {
+        let request = SearchRequest { q: words.into(), limit: MAX_CHOICES, ..SearchRequest::default() };
+        let results = match self.shop.browse.search(request, &Seen::default()).await {
+            Ok(found) => found.value,
+            Err(problem) if problem.status < 500 => return Ok(false),
+            Err(problem) => return Err(problem),
+        };
+        // A scanned item number often shares a part with some title. As a choice, the next scan would make it vanish.
+        let is_guess = results.partial || results.meant.is_some();
+        if results.books.is_empty() || (is_guess && Code::Text(words.into()).to_keep().is_some()) {
+            return Ok(false);
+        }
+        let texts = self.texts.desk_scan();
+        let choices: Vec<Choice> = results.books.iter().map(|book| Choice::new(self, book)).collect();
+        let hint = if results.total > choices.len() as u64 {
+            texts.first_choices(choices.len(), self.texts.number(results.total))
+        } else {
+            texts.choices(results.total)
+        };
+        self.report = Report { choices, ..Report::success(texts.choose(), hint) };
+        Ok(true)
+    }
+
+    fn no_catalog(&self) -> Report {
+        let texts = self.texts.desk_scan();
+        let report = Report::problem(StatusCode::SERVICE_UNAVAILABLE, texts.not_changed(), texts.no_catalog());
+        Report { asks_for_retry: true, ..report }
+    }
+}

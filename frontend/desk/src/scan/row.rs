@@ -1,0 +1,238 @@
+//! A line of the list as the page shows it: the book, what the stock says about it, and the way out of a refusal.
+
+use super::code::is_misread_isbn;
+use super::list::{Article, Mode, ScanLine};
+use super::page::{Button, Link};
+use super::{Visit, encode, fresh_key, href};
+use crate::access::{is_for_sellers, role};
+use domain::{Fulfilment, Isbn, ItemId, ItemState};
+use shop::accounts::staff::Role;
+use shop::browse::Book;
+use shop::orders::listing::{ListedOrder, OrderFilter, Page, Tab};
+use web::page::cover_href;
+use wire::count::ShelfStock;
+
+/// Maximum unpacked orders that a refusal names.
+const MAX_NAMED_ORDERS: u32 = 3;
+/// Maximum length of the address to which "Enter a book" returns. Proxies refuse much longer ones.
+const MAX_RETURN_LENGTH: usize = 3_000;
+const NEW_BOOK: &str = "/desk/books/new";
+
+/// A book with its cover.
+#[derive(Default)]
+pub(super) struct Caption {
+    /// The address of the cover; empty if the book is not known.
+    pub(super) cover: String,
+    pub(super) title: String,
+    /// The lines below the title.
+    pub(super) details: Vec<String>,
+}
+
+impl Caption {
+    pub(super) fn new(visit: &Visit<'_>, book: &Book) -> Self {
+        let (texts, state) = (visit.texts, book.state());
+        let price = texts.money(state.cost.value.cents().into(), &visit.shop.currency);
+        let details = [joined([texts.authors(&state.authors.value), price]), numbers(visit, state)];
+        let details = details.into_iter().filter(|line| !line.is_empty()).collect();
+        Self { cover: cover_href(book), title: state.title.value.clone(), details }
+    }
+}
+
+/// Returns the ISBN or the item number of a book, and its shelf.
+pub(super) fn numbers(visit: &Visit<'_>, book: &ItemState) -> String {
+    let texts = visit.texts.desk_scan();
+    let number = match book.isbn.value {
+        Some(isbn) => texts.isbn(isbn),
+        None if book.sku.value.is_empty() => String::new(),
+        None => texts.item_number(&book.sku.value),
+    };
+    joined([number, if book.shelf().is_empty() { String::new() } else { texts.on_shelf(book.shelf()) }])
+}
+
+fn joined(parts: [String; 2]) -> String {
+    parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(" · ")
+}
+
+/// A line of the list.
+#[derive(Default)]
+pub(super) struct Row {
+    /// A part of the ids of its controls.
+    pub(super) id: String,
+    /// The article, as forms name it.
+    pub(super) article: String,
+    pub(super) caption: Caption,
+    pub(super) copies: u32,
+    /// What the stock says, in a few words.
+    pub(super) stock: String,
+    /// Whether staff have to look at it.
+    pub(super) is_marked: bool,
+    /// Whether it has no field for its copies, because none of them can be booked.
+    pub(super) is_void: bool,
+    pub(super) advice: Option<Advice>,
+    /// The label of the button that removes it, if it is marked.
+    pub(super) removal: &'static str,
+}
+
+/// What staff can do about a line.
+#[derive(Default)]
+pub(super) struct Advice {
+    pub(super) lead: &'static str,
+    pub(super) text: String,
+    pub(super) links: Vec<Link>,
+    pub(super) buttons: Vec<Button>,
+}
+
+impl Visit<'_> {
+    /// Returns the row of a line. `book` and `shelf` are `None` if they can't be read now.
+    pub(super) async fn row(&self, line: &ScanLine, book: Option<&Book>, shelf: Option<ShelfStock>) -> Row {
+        let removal = self.texts.desk_scan().remove_from_list();
+        let row = Row { article: line.article.to_string(), copies: line.copies, removal, ..Row::default() };
+        let item = match &line.article {
+            Article::Book(item) => *item,
+            Article::Unknown(code) => return self.unknown_row(code, row),
+        };
+        let unnamed = || Caption { title: self.texts.unnamed_book(item), ..Caption::default() };
+        let caption = book.map_or_else(unnamed, |book| Caption::new(self, book));
+        let row = Row { id: item.to_string(), caption, ..row };
+        if self.list.is_sent {
+            return Row { stock: self.texts.desk_scan().awaits_confirmation().into(), ..row };
+        }
+        let is_archived = book.is_some_and(|book| book.state().is_archived());
+        match (self.list.mode, shelf) {
+            (Mode::HandOver | Mode::Phone, _) if is_archived => self.archived_row(item, row),
+            (Mode::HandOver | Mode::Phone, _) => self.sale_row(item, line, shelf, row).await,
+            (Mode::Receive, _) if is_archived => self.archived_row(item, row),
+            (Mode::Receive, Some(shelf)) => {
+                Row { stock: self.texts.desk_scan().stock_after(shelf.for_sale + u64::from(line.copies)), ..row }
+            }
+            (Mode::Count, Some(shelf)) => self.count_row(line, shelf, row),
+            (Mode::Receive | Mode::Count, None) => row,
+        }
+    }
+
+    fn unknown_row(&self, code: &str, row: Row) -> Row {
+        let texts = self.texts.desk_scan();
+        let is_isbn = code.parse::<Isbn>().is_ok();
+        let may_enter = role(self.shop, &self.session) == Some(Role::Administrator) || is_for_sellers(NEW_BOOK, false);
+        let mut advice = Advice::default();
+        if is_misread_isbn(code) {
+            advice.text = texts.misread().into();
+        } else if may_enter {
+            advice.text = texts.enter_hint().into();
+            advice.links.push(self.link_to_new_book(if is_isbn { "isbn" } else { "sku" }, code));
+        } else {
+            advice.text = texts.ask_to_enter().into();
+        }
+        let title = if is_isbn { texts.isbn(code) } else { code.into() };
+        Row {
+            id: format!("code-{}", encode(code)),
+            caption: Caption { title, ..Caption::default() },
+            stock: texts.not_in_catalogue().into(),
+            is_marked: true,
+            is_void: self.list.mode.is_sale(),
+            advice: Some(advice),
+            ..row
+        }
+    }
+
+    /// Without the script only the address keeps the list. If it is too long for that, this page has to stay open.
+    fn link_to_new_book(&self, field: &str, code: &str) -> Link {
+        let with_list = format!("{}&shelf={}", href(&self.list), encode(&self.view.shelf));
+        let new_tab = with_list.len() > MAX_RETURN_LENGTH;
+        let next = if new_tab { format!("/desk/scan?mode={}", self.list.mode.name()) } else { with_list };
+        let href = format!("{NEW_BOOK}?{field}={}&units=0&next={}", encode(code), encode(&next));
+        Link { href, label: self.texts.desk_scan().enter_book().into(), new_tab }
+    }
+
+    fn archived_row(&self, item: ItemId, row: Row) -> Row {
+        let (texts, is_sale) = (self.texts.desk_scan(), self.list.mode.is_sale());
+        let link = Link { href: format!("/desk/books/{item}"), label: texts.open_book().into(), new_tab: true };
+        let text = if is_sale { texts.archived_sale() } else { texts.archived_delivery() };
+        let advice = Advice { text: text.into(), links: vec![link], ..Advice::default() };
+        Row { stock: texts.archived().into(), is_marked: true, is_void: is_sale, advice: Some(advice), ..row }
+    }
+
+    async fn sale_row(&self, item: ItemId, line: &ScanLine, shelf: Option<ShelfStock>, row: Row) -> Row {
+        let texts = self.texts.desk_scan();
+        let Some(for_sale) = line.stock else { return row };
+        if let Some(left) = for_sale.checked_sub(line.copies.into()) {
+            return Row { stock: texts.left_after(self.texts.number(left)), ..row };
+        }
+        let stock = if for_sale == 0 { texts.none_left().into() } else { texts.only_left(for_sale) };
+        let has_copy_in_hand = self.list.mode == Mode::HandOver;
+        // The refusal may be newer than the shelf, which then lacks the order that took the copy.
+        let advice = match shelf.filter(|shelf| shelf.for_sale == for_sale || shelf.ordered > 0) {
+            _ if !has_copy_in_hand => None,
+            Some(shelf) if shelf.ordered > 0 => Some(self.advice_on_orders(item).await),
+            Some(_) if self.shop.counter.knows_all_stock() => {
+                let found = Button { value: format!("found {item} {}", fresh_key()), label: texts.add_found().into() };
+                let text = texts.found_hint().into();
+                Some(Advice { lead: texts.nobody_waits(), text, buttons: vec![found], links: Vec::new() })
+            }
+            Some(_) | None => Some(Advice { text: texts.stock_unsure().into(), ..Advice::default() }),
+        };
+        Row { stock, is_marked: true, is_void: for_sale == 0, advice, ..row }
+    }
+
+    /// Names the unpacked orders with this book.
+    async fn advice_on_orders(&self, item: ItemId) -> Advice {
+        let (texts, settings) = (self.texts.desk_scan(), self.shop.settings.current());
+        let filter = OrderFilter { tab: Tab::State(Fulfilment::Placed), book: Some(item), ..OrderFilter::default() };
+        let page = self.shop.orders.list(&filter, Page::first(MAX_NAMED_ORDERS)).await.unwrap_or_default();
+        let describe = |ListedOrder { order, customer }: &ListedOrder| {
+            let (number, time) = (order.number.short(), self.texts.moment(order.created_ms, settings.zone()).shown);
+            match customer {
+                Some(customer) => texts.order_for(number, customer.name.as_str(), time),
+                None => texts.order_of(number, time),
+            }
+        };
+        let orders = page.orders.iter().map(describe).collect::<Vec<_>>().join("; ");
+        let text = match page.total.saturating_sub(page.orders.len() as u64) {
+            _ if orders.is_empty() => texts.some_order_waits().into(),
+            0 => texts.orders_wait(orders),
+            more => texts.orders_wait(texts.and_more(orders, more)),
+        };
+        // Without the script, leaving this page would lose the list.
+        let link = |listed: &ListedOrder| Link { new_tab: true, ..Link::to_order(self.texts, listed.order.number) };
+        Advice {
+            lead: texts.may_be_ordered(),
+            text,
+            links: page.orders.iter().map(link).collect(),
+            buttons: Vec::new(),
+        }
+    }
+
+    fn count_row(&self, line: &ScanLine, shelf: ShelfStock, row: Row) -> Row {
+        let texts = self.texts.desk_scan();
+        if is_outdated(line, shelf) {
+            let advice = Some(Advice { text: texts.outdated_hint().into(), ..Advice::default() });
+            let (stock, removal) = (texts.outdated().into(), texts.count_again());
+            return Row { stock, is_marked: true, is_void: true, advice, removal, ..row };
+        }
+        let (counted, expected) = (u64::from(line.copies), shelf.copies());
+        let mut stock = self.expected_copies(shelf);
+        if !self.view.is_review {
+            return Row { stock, ..row };
+        }
+        let difference =
+            if counted < expected { texts.too_few(expected - counted) } else { texts.too_many(counted - expected) };
+        stock = format!("{difference} · {stock}");
+        let lacking = shelf.ordered.saturating_sub(counted);
+        let advice = (lacking > 0).then(|| Advice { text: texts.ordered_missing(lacking), ..Advice::default() });
+        Row { stock, is_marked: advice.is_some(), advice, ..row }
+    }
+
+    /// Describes the copies that should stand on the shelf.
+    pub(super) fn expected_copies(&self, shelf: ShelfStock) -> String {
+        let texts = self.texts.desk_scan();
+        match shelf.ordered {
+            0 => texts.expected(shelf.copies()),
+            ordered => texts.expected_with_ordered(shelf.copies(), ordered),
+        }
+    }
+}
+
+/// Whether copies of a counted title were packed, handed over, added or removed since its first scan.
+pub(super) fn is_outdated(line: &ScanLine, shelf: ShelfStock) -> bool {
+    line.stock.is_some_and(|expected| expected != shelf.copies())
+}

@@ -1,0 +1,135 @@
+//! Hands over the books of a list, and takes that back.
+
+use super::Visit;
+use super::page::{Button, Link, Report};
+use actix_web::http::StatusCode;
+use domain::order::Order;
+use domain::sale::{Line, Refused};
+use domain::{Fulfilment, IdempotencyKey, ItemId, OrderId, OrderNumber, Problem, Shortfall};
+use shop::checkout::PurchaseError;
+use shop::counter::{HandOverError, derived_key};
+use web::page::title_of;
+
+impl Visit<'_> {
+    /// Hands over what the page showed as sellable, and all copies of a book that was `found`.
+    pub(super) async fn hand_over(&mut self, found: Option<(ItemId, &IdempotencyKey)>) {
+        let found = found.and_then(|(item, attempt)| Some((self.include_all_copies(item)?, attempt)));
+        let Some(basket) = self.list.basket() else { return };
+        let (counter, key, by) = (&self.shop.counter, &self.list.key, self.session.who());
+        let result = match found {
+            Some(found) => counter.hand_over_found(key, basket, found, by).await,
+            None => counter.hand_over(key, basket, by).await,
+        };
+        match result {
+            Ok(order) => self.finish_sale(&order),
+            Err(HandOverError::Purchase(PurchaseError::Refused(refusal))) => self.explain_refusal(refusal).await,
+            Err(HandOverError::Purchase(PurchaseError::Unreachable(_))) => self.postpone_sale(),
+            Err(HandOverError::Purchase(PurchaseError::Uncertain(_)) | HandOverError::Step(_)) => self.freeze_sale(),
+        }
+    }
+
+    fn include_all_copies(&mut self, item: ItemId) -> Option<Line> {
+        let is_open = !self.list.is_sent;
+        let line = self.list.lines.iter_mut().find(|line| is_open && line.item() == Some(item))?;
+        line.stock = Some(line.copies.into());
+        Some(Line { item, quantity: u64::from(line.copies).try_into().ok()? })
+    }
+
+    fn finish_sale(&mut self, order: &Order) {
+        let (texts, number) = (self.texts.desk_scan(), order.number.short());
+        let is_taken_back = order.fulfilment() == Fulfilment::Cancelled
+            || order.lines.iter().any(|line| order.returned_units(line.item) > 0);
+        let link = Some(Link::to_order(self.texts, order.number));
+        if is_taken_back {
+            let report = Report::problem(StatusCode::CONFLICT, texts.not_handed_over(), texts.was_taken_back(number));
+            self.report = Report { link, ..report };
+            self.list.key = derived_key(&self.list.key, "again");
+            self.list.is_sent = false;
+            return;
+        }
+        let (copies, refused) = self.list.copies();
+        let mut text = texts.sold_as(copies, number);
+        if refused > 0 {
+            text = format!("{text} {}", texts.was_left_out(refused));
+        }
+        let undo = Button { value: format!("undo-sale {}", order.number), label: texts.undo().into() };
+        self.report = Report { link, button: Some(undo), ..Report::success(texts.handed_over(), text) };
+        self.begin_next_list();
+    }
+
+    async fn explain_refusal(&mut self, refusal: Refused) {
+        let texts = self.texts.desk_scan();
+        match refusal {
+            Refused::Short { lines } => {
+                self.list.is_sent = false;
+                let report = Report::problem(StatusCode::CONFLICT, texts.not_handed_over(), texts.stock_changed());
+                self.report = Report { shortfalls: lines, ..report };
+            }
+            Refused::OtherBasket { order } => self.subtract_earlier_sale(order).await,
+            Refused::HeldElsewhere { item, .. } | Refused::NeedsPatience { item, unsure: false } => {
+                let title = title_of(self.shop, self.texts, item).await;
+                let reason = if refusal.is_stranded() { texts.stranded(title) } else { texts.held_elsewhere(title) };
+                self.report = Report::problem(StatusCode::SERVICE_UNAVAILABLE, texts.not_handed_over(), reason);
+            }
+            Refused::NotNow { .. } => self.postpone_sale(),
+            Refused::NeedsPatience { unsure: true, .. } | Refused::Unsure { .. } => self.freeze_sale(),
+        }
+    }
+
+    /// Leaves on the list what the sale lacks that its key has already made. Staff have changed an old copy of the page.
+    async fn subtract_earlier_sale(&mut self, order: OrderId) {
+        let Ok(order) = self.shop.counter.complete_earlier(order, self.session.who()).await else {
+            return self.postpone_sale();
+        };
+        for line in &mut self.list.lines {
+            line.copies = line.copies.saturating_sub(line.item().map_or(0, |item| order.wanted_units(item)));
+        }
+        self.list.lines.retain(|line| line.copies > 0);
+        self.list.key = derived_key(&self.list.key, "rest");
+        self.list.is_sent = false;
+        let texts = self.texts.desk_scan();
+        let report =
+            Report::problem(StatusCode::CONFLICT, texts.not_handed_over(), texts.sold_before(order.number.short()));
+        self.report = Report { link: Some(Link::to_order(self.texts, order.number)), ..report };
+    }
+
+    /// Reports a failure after which this request has certainly sold nothing.
+    fn postpone_sale(&mut self) {
+        let texts = self.texts.desk_scan();
+        self.report = Report::problem(StatusCode::SERVICE_UNAVAILABLE, texts.not_handed_over(), texts.try_again());
+    }
+
+    /// Keeps the list as it is, because another basket under its key would be refused if the sale was made.
+    fn freeze_sale(&mut self) {
+        let texts = self.texts.desk_scan();
+        self.list.is_sent = true;
+        self.report = Report::problem(StatusCode::SERVICE_UNAVAILABLE, texts.not_confirmed(), texts.send_again_hint());
+    }
+
+    pub(super) async fn undo_sale(&mut self, number: OrderNumber) {
+        let result = match self.shop.orders.by_number(number).await {
+            Ok(order) => self.shop.counter.undo_hand_over(order, self.session.who()).await,
+            Err(error) => Err(Problem::from(error)),
+        };
+        let texts = self.texts.desk_scan();
+        let report = match result {
+            Ok(_) => Report::success(texts.undone(), texts.sale_undone(number.short())),
+            Err(problem) if problem.status < 500 => {
+                Report::problem(StatusCode::CONFLICT, texts.not_undone(), texts.undo_at_order())
+            }
+            Err(_) => Report {
+                button: Some(Button { value: format!("undo-sale {number}"), label: texts.undo().into() }),
+                ..Report::problem(StatusCode::SERVICE_UNAVAILABLE, texts.not_undone(), texts.try_again())
+            },
+        };
+        self.report = Report { link: Some(Link::to_order(self.texts, number)), ..report };
+    }
+
+    /// Sets the copies for sale of each line to what the page is about to show. A refusal is newer than what was read.
+    pub(super) fn note_stock(&mut self, stock: impl Iterator<Item = (ItemId, u64)>) {
+        let refused = self.report.shortfalls.iter().map(|Shortfall { item, left, .. }| (*item, left.unwrap_or(0)));
+        for (item, copies) in stock.chain(refused) {
+            self.list.set_stock(item, copies);
+        }
+    }
+}

@@ -1,0 +1,145 @@
+//! Books a list as a delivery or as a count. Each title is booked by itself, and leaves the list when it is.
+
+use super::Visit;
+use super::list::{ScanLine, ScanList};
+use super::page::{Button, Link, Report};
+use actix_web::http::StatusCode;
+use domain::ItemId;
+use futures::future::join_all;
+use shop::counter::derived_key;
+use std::collections::{BTreeMap, BTreeSet};
+use web::page::title_of;
+use wire::count::{BookCount, CountOutcome};
+
+/// Maximum titles that a message names.
+const MAX_NAMED_TITLES: usize = 10;
+
+impl Visit<'_> {
+    pub(super) async fn receive(&mut self) {
+        let lines = copies_by_book(&self.list);
+        if lines.is_empty() {
+            return;
+        }
+        let results = self.shop.counter.receive(&self.list.key, &lines, self.session.who()).await;
+        let (mut booked, mut rejected, mut waiting) = (BTreeSet::new(), Vec::new(), 0);
+        for (item, result) in results {
+            match result {
+                Ok(_) => {
+                    booked.insert(item);
+                }
+                // The key was used for another number of copies, or the book is gone. No repetition changes that.
+                Err(problem) if [404, 409, 422].contains(&problem.status) => rejected.push(item),
+                Err(_) => waiting += 1,
+            }
+        }
+        let mut delivery = ScanList { is_sent: false, ..self.list.clone() };
+        delivery.lines.retain(|line| line.item().is_some_and(|item| booked.contains(&item)));
+        booked.extend(&rejected);
+        self.keep_rest(&booked, waiting);
+
+        let texts = self.texts.desk_scan();
+        let mut sentences = vec![texts.copies_of(delivery.copies().0, self.texts.titles(delivery.lines.len() as u64))];
+        if !rejected.is_empty() {
+            sentences.push(texts.received_before(self.name_titles(&rejected).await));
+        }
+        self.report = self.summary(texts.received(), sentences, waiting);
+        self.report.is_problem |= !rejected.is_empty();
+        if waiting == 0 && !delivery.lines.is_empty() {
+            let value = format!("undo-receipt {delivery}");
+            self.report.button = Some(Button { value, label: texts.undo().into() });
+        }
+    }
+
+    /// Takes a delivery back, and puts its books on the list again so that staff can correct it.
+    pub(super) async fn undo_receipt(&mut self, mut delivery: ScanList) {
+        let texts = self.texts.desk_scan();
+        let lines = copies_by_book(&delivery);
+        let results = self.shop.counter.undo_receipt(&delivery.key, &lines, self.session.who()).await;
+        let failed: Vec<ItemId> = results.iter().filter(|(_, result)| result.is_err()).map(|(item, _)| *item).collect();
+        if self.list.lines.is_empty() {
+            self.list.key = derived_key(&delivery.key, "again");
+        }
+        self.report = Report::success(texts.undone(), texts.receipt_undone());
+        let has_failed = |line: &ScanLine| line.item().is_some_and(|item| failed.contains(&item));
+        for line in delivery.lines.iter().rev().filter(|line| !has_failed(line)) {
+            self.change(|list| list.add(line.clone()));
+        }
+        delivery.lines.retain(has_failed);
+        if !failed.is_empty() {
+            let reason = texts.receipt_stays(self.name_titles(&failed).await);
+            let retry = Button { value: format!("undo-receipt {delivery}"), label: texts.undo().into() };
+            let report = Report::problem(StatusCode::CONFLICT, texts.not_undone(), reason);
+            self.report = Report { button: Some(retry), ..report };
+        }
+    }
+
+    pub(super) async fn book_count(&mut self) {
+        let count =
+            |line: &ScanLine| Some((line.item()?, BookCount { counted: line.copies.into(), expected: line.stock }));
+        let counts: BTreeMap<ItemId, BookCount> = self.list.lines.iter().filter_map(count).collect();
+        if counts.is_empty() {
+            return;
+        }
+        let mut outcomes = self.shop.counter.count(&self.list.key, &counts, self.session.who()).await;
+        let (mut booked, mut short, mut corrected, mut waiting) = (BTreeSet::new(), Vec::new(), 0, 0);
+        for (item, count) in counts {
+            match outcomes.remove(&item) {
+                Some(CountOutcome::Booked(result)) => short.extend((result.missing() > 0).then_some(item)),
+                Some(CountOutcome::Repeated) => {}
+                Some(CountOutcome::Outdated) => continue,
+                Some(CountOutcome::Failed(_)) | None => {
+                    waiting += 1;
+                    continue;
+                }
+            }
+            booked.insert(item);
+            corrected += u64::from(count.expected != Some(count.counted));
+        }
+        self.keep_rest(&booked, waiting);
+
+        let texts = self.texts.desk_scan();
+        let mut sentences = vec![texts.corrected(corrected, self.texts.titles(booked.len() as u64))];
+        if !short.is_empty() {
+            sentences.push(texts.orders_lack_copies(self.name_titles(&short).await));
+        }
+        self.report = self.summary(texts.count_booked(), sentences, waiting);
+        self.report.is_problem |= !short.is_empty();
+        self.report.link =
+            Some(Link { href: "/desk/changes".into(), label: texts.show_changes().into(), new_tab: false });
+    }
+
+    /// Removes the finished titles. A title that is `waiting` may have been booked, so the list then keeps its key and its
+    /// numbers. Otherwise the rest is a new list, whose key follows from the old one, so that a repeated form leads to the same.
+    fn keep_rest(&mut self, finished: &BTreeSet<ItemId>, waiting: u64) {
+        self.list.lines.retain(|line| line.item().is_none_or(|item| !finished.contains(&item)));
+        self.list.is_sent = waiting > 0;
+        if !self.list.is_sent {
+            self.list.key = derived_key(&self.list.key, "rest");
+        }
+        self.show_all();
+    }
+
+    fn summary(&self, lead: &'static str, mut sentences: Vec<String>, waiting: u64) -> Report {
+        let texts = self.texts.desk_scan();
+        if waiting > 0 {
+            sentences.push(texts.titles_wait(waiting));
+            return Report::problem(StatusCode::SERVICE_UNAVAILABLE, texts.partly_booked(), sentences.join(" "));
+        }
+        let rest = self.list.lines.len() as u64;
+        sentences.extend((rest > 0).then(|| texts.lines_stay(rest)));
+        Report::success(lead, sentences.join(" "))
+    }
+
+    async fn name_titles(&self, items: &[ItemId]) -> String {
+        let titles = items.iter().take(MAX_NAMED_TITLES).map(|item| title_of(self.shop, self.texts, *item));
+        let titles = join_all(titles).await.join("; ");
+        match items.len().saturating_sub(MAX_NAMED_TITLES) {
+            0 => titles,
+            more => self.texts.desk_scan().and_more(titles, more),
+        }
+    }
+}
+
+fn copies_by_book(list: &ScanList) -> BTreeMap<ItemId, u32> {
+    list.lines.iter().filter_map(|line| Some((line.item()?, line.copies))).collect()
+}

@@ -1,0 +1,79 @@
+//! A frontend dies while it books a list, and the same form goes to another one.
+
+use super::{Clerk, TIMEOUT, assert_says, button, list_of, stock_at, uniform_list, wait_for_stock};
+use domain::order::Purchase;
+use domain::sale::Basket;
+use domain::{Buyer, ItemId, OrderId, Quantity};
+use reqwest::Method;
+use tests::{Answer, Cluster, seed, wait_until};
+
+async fn start_shop(titles: u32) -> Cluster {
+    Cluster::builder().frontends(2).stock(seed::books((1..=titles).map(|item| (item, 2)))).start().await
+}
+
+/// Sends a list, and kills the frontend as soon as a catalog has changed. Returns the clerk at the other frontend.
+async fn interrupt(shop: &Cluster, clerk: Clerk, list: &str) -> Clerk {
+    let request = tokio::spawn(clerk.request(list, &[("do", "book")]).send());
+    wait_until(TIMEOUT, "the booking has begun", async || {
+        let has_begun = stock_at(shop, "catalogA").await?.iter().any(|copies| *copies != 2);
+        if has_begun { Ok(()) } else { Err("no change".to_owned()) }
+    })
+    .await;
+    shop.kill("frontend").await;
+    drop(request.await);
+    Clerk { browser: clerk.browser.at(shop.url("frontendB")), ..clerk }
+}
+
+#[tokio::test]
+async fn an_interrupted_hand_over_is_completed_by_the_same_form() {
+    let shop = start_shop(2).await;
+    let list = "first open 1:2:1";
+    let clerk = interrupt(&shop, Clerk::at_desk(&shop, "hand-over").await, list).await;
+    clerk.books(list).await;
+
+    // The kill above may come too late. This is what it leaves behind at the worst moment: a sale that nobody packs.
+    let namespace = domain::ids::shop_namespace(shop.secrets().names.expose());
+    let order = OrderId::from_key(namespace, &Buyer::counter(), &"second".parse().expect("a key"));
+    let purchase = Purchase::new(order, Buyer::counter(), Basket::single(ItemId(2), Quantity::ONE));
+    let request = shop.operator().as_replica(Method::POST, "orderA", wire::paths::BUY);
+    Answer::to(request.json(&[purchase])).await.has_status(200);
+    let sold = clerk.books("second open 1:2:2").await;
+    assert!(button(&sold, "undo-sale").is_some());
+
+    wait_for_stock(&shop, &[1, 1]).await;
+    let counter = Clerk { mode: "count", ..clerk };
+    let review = counter.sends("k open 1:1:1 1:1:2", &[("do", "review")]).await;
+    assert_says(&review, 200, "2 titles match");
+}
+
+#[tokio::test]
+async fn an_interrupted_delivery_is_received_once() {
+    const TITLES: u32 = 60;
+    let shop = start_shop(TITLES).await;
+    let (clerk, list) = (Clerk::at_desk(&shop, "receive").await, uniform_list("box", "3:2", TITLES));
+    // The titles of this catalog keep the request open.
+    shop.pause("catalogB");
+    let clerk = interrupt(&shop, clerk, &list).await;
+    assert!(stock_at(&shop, "catalogA").await.expect("it runs").contains(&2), "only a part is booked");
+    shop.resume("catalogB");
+    assert_says(&clerk.books(&list).await, 200, "Received: 180 copies of 60 titles.");
+    wait_for_stock(&shop, &[5; TITLES as usize]).await;
+}
+
+#[tokio::test]
+async fn an_interrupted_count_of_2000_titles_is_booked_once() {
+    const TITLES: u32 = 2_000;
+    let shop = start_shop(TITLES + 150).await;
+    let clerk = Clerk::at_desk(&shop, "count").await;
+    let scanned = clerk.sends(&uniform_list("count", "1:2", TITLES - 1), &[("do", &format!("add {TITLES}"))]).await;
+    assert_says(&scanned, 200, "1–50 of 2,000");
+    let review = clerk.presses(&scanned, "review").await;
+    assert_says(&review, 200, "Book the count of 2,000 titles");
+    assert_says(&review, 200, "Mark these 100 as not there");
+    assert_says(&clerk.presses(&review, "review 2100").await, 200, "Mark these 50 as not there");
+
+    let list = list_of(&review);
+    let clerk = interrupt(&shop, clerk, &list).await;
+    assert_says(&clerk.books(&list).await, 200, "Count booked: 2,000 titles, with 2000 differences.");
+    wait_for_stock(&shop, &[vec![1; TITLES as usize], vec![2; 150]].concat()).await;
+}
