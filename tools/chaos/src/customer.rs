@@ -4,6 +4,7 @@
 //! stay with one frontend and buy titles with a large stock, so that each frontend always has a customer that it can serve.
 //! The others also buy scarce titles, and switch to the other frontend when theirs does not answer.
 
+use crate::clerk::{self, CLERK, Clerk};
 use crate::error::ChaosError;
 use crate::fault::Replica;
 use crate::ledger::{Answer, Who};
@@ -46,9 +47,14 @@ struct Customer {
     random: StdRng,
 }
 
-/// Runs customer `number` of the run with this seed until the shop closes.
-pub(crate) async fn shops(run_context: RunContext, number: u32, seed: u64) -> Result<(), ChaosError> {
-    let asker = Asker::new(run_context.clone(), Who::Customer(number))?;
+/// Runs customer `number` of the run with this seed until the shop closes. Number [`CLERK`] needs a session.
+pub(crate) async fn shops(
+    run_context: RunContext,
+    number: u32,
+    seed: u64,
+    clerk: Option<Clerk>,
+) -> Result<(), ChaosError> {
+    let asker = Asker::new(run_context.clone(), Who::Customer(number))?.with_clerk(clerk);
     let random = StdRng::seed_from_u64(seed ^ (u64::from(number) << 32));
     let at = Replica::FRONTENDS[(number % 2) as usize];
     let mut customer = Customer { run_context, asker, number, at, roams: !wares::is_a_regular(number), random };
@@ -75,14 +81,17 @@ impl Customer {
     /// answer.
     async fn make_purchase(&mut self) -> Option<PendingPurchase> {
         let (item, quantity) = wares::wish(self.number, &mut self.random);
-        let wish = PendingPurchase { item, quantity, key: Uuid::from_u128(self.random.random()) };
+        let is_clerk = self.number == CLERK;
+        let key = if is_clerk { clerk::key(self.random.random()) } else { Uuid::from_u128(self.random.random()) };
+        let wish = PendingPurchase { item, quantity, key };
         match self.buy_until_answered(wish, Instant::now() + INSISTS).await {
             Some(Answer::Bought { .. }) => {
                 if self.random.random_bool(0.1) {
                     let of = if self.roams { self.at.peer() } else { self.at };
                     self.asker.buys(of, item, quantity, wish.key).await;
                 }
-                if self.random.random_bool(0.5) {
+                // The desk's session does not remember what it has seen, so no promise covers the clerk's lookups.
+                if !is_clerk && self.random.random_bool(0.5) {
                     self.asker.looks_up(self.at, item).await;
                 }
                 None

@@ -15,6 +15,7 @@ mod stock;
 #[cfg(test)]
 mod testing;
 
+use crate::clerk;
 use crate::closing::FinalState;
 use crate::fault::{Replica, TimedFault};
 use crate::inject::InjectedFault;
@@ -22,7 +23,6 @@ use crate::ledger::{Answer, Ask, Entry};
 use crate::lists::ListEntry;
 use crate::operator::Retirement;
 use client::outcome::Check;
-use domain::{Buyer, IdempotencyKey, OrderId};
 use journal::ActorId;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
@@ -194,8 +194,7 @@ impl Case {
     /// Returns the id of the order with this key. It is the same on every replica, and also known if no customer got an
     /// answer.
     fn order_of(&self, key: Uuid) -> Uuid {
-        let key = IdempotencyKey::try_from(key.to_string()).expect("a UUID is a key");
-        OrderId::from_key(self.namespace, &Buyer::default(), &key).0
+        clerk::order_of(self.namespace, key)
     }
 
     /// Returns the title and units of each order that any order replica lists.

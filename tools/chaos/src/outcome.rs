@@ -1,5 +1,6 @@
 //! The outcome of a run: all data of the page, the JSON file and the terminal output.
 
+use crate::clerk;
 use crate::closing::Agreement;
 use crate::fault::Replica;
 use crate::inject::InjectedFault;
@@ -61,6 +62,9 @@ pub struct Tally {
     pub requests: u64,
     /// Confirmed purchases, including repeated requests.
     pub bought: u64,
+    /// Those of them at the counter.
+    #[serde(default)]
+    pub handed_over: u64,
     /// Answered lookups.
     pub looked_up: u64,
     /// Confirmed deliveries.
@@ -79,6 +83,9 @@ impl Tally {
     /// Adds one request and its answer.
     pub fn add(&mut self, entry: &Entry) {
         self.requests += 1;
+        if let (Ask::Buy { key, .. }, Answer::Bought { .. }) = (&entry.ask, &entry.answer) {
+            self.handed_over += u64::from(clerk::is_at_counter(*key));
+        }
         *match &entry.answer {
             Answer::Bought { .. } => &mut self.bought,
             Answer::Left { .. } => &mut self.looked_up,

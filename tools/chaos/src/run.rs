@@ -1,5 +1,6 @@
 //! Runs a plan from the start of the shop to the outcome.
 
+use crate::clerk::CLERK;
 use crate::closing::{Agreement, FinalState};
 use crate::customer::{CUSTOMERS, shops};
 use crate::error::{ChaosError, While as _};
@@ -63,8 +64,8 @@ pub async fn run(
     let length_ms = u64::try_from(plan.length.as_millis()).unwrap_or(u64::MAX);
     let spells = schedule::plan(plan.seed, length_ms);
     says(progress, &format!("seed {}: {} faults in {} s", plan.seed, spells.len(), plan.length.as_secs()));
-    // One more for the customer of `service`.
-    let stock = wares::stock(CUSTOMERS + 1);
+    // The customer of `service` and the clerk come after the others.
+    let stock = wares::stock(CLERK + 1);
     let shop = Shop::open(&plan.programs, &logs, &stock, plan.length).await?;
     wait_until_open(&shop).await?;
     let began_ms = client::now_ms();
@@ -128,8 +129,9 @@ async fn acts(
     let (break_off, over) = watch::channel(false);
     let mut people = JoinSet::new();
     for number in 0..CUSTOMERS {
-        people.spawn(shops(run_context.clone(), number, plan.seed));
+        people.spawn(shops(run_context.clone(), number, plan.seed, None));
     }
+    people.spawn(shops(run_context.clone(), CLERK, plan.seed, Some(service.clerk(shop))));
     people.spawn(service.clone().serve(run_context.clone(), plan.seed));
     people.spawn(restocks(run_context.clone(), empty, plan.seed));
     for writer in writer::all(&run_context, plan.seed) {

@@ -1,5 +1,6 @@
 //! The clients of a run: how customers and the operator send requests, and where they record the answers.
 
+use crate::clerk::Clerk;
 use crate::error::ChaosError;
 use crate::fault::{Caller, Replica};
 use crate::ledger::{Answer, Ask, Entry, Ledger, Who};
@@ -38,6 +39,8 @@ pub(crate) struct Asker {
     who: Who,
     http: reqwest::Client,
     cookie: Option<String>,
+    /// The session at the desk, if the client buys at the counter.
+    clerk: Option<Clerk>,
 }
 
 impl RunContext {
@@ -89,11 +92,21 @@ impl RunContext {
 impl Asker {
     /// Creates a client with its own connections.
     pub(crate) fn new(run_context: RunContext, who: Who) -> Result<Self, ChaosError> {
-        Ok(Self { run_context, who, http: client()?, cookie: None })
+        Ok(Self { run_context, who, http: client()?, cookie: None, clerk: None })
+    }
+
+    /// Makes the client buy at the counter, if there is a session for it.
+    pub(crate) fn with_clerk(self, clerk: Option<Clerk>) -> Self {
+        Self { clerk, ..self }
     }
 
     /// Buys at frontend `of`.
     pub(crate) async fn buys(&mut self, of: Replica, item: u32, quantity: u32, key: Uuid) -> Answer {
+        if let Some(clerk) = &self.clerk {
+            let request = self.http.post(format!("{}/desk/scan", self.run_context.frontend(of)));
+            let request = clerk.form(request, item, quantity, key);
+            return self.ask(of, Ask::Buy { item, quantity, key }, request).await;
+        }
         let request = self.http.post(format!("{}/buy", self.run_context.frontend(of)));
         let request = request.header("Idempotency-Key", key.to_string());
         let request = request.json(&json!({"id": item, "quantity": quantity}));
@@ -146,6 +159,9 @@ impl Asker {
             Ok(text) => text,
             Err(error) => return Answer::Silence { says: cause(&error) },
         };
+        if let (Some(clerk), Ask::Buy { key, .. }) = (&self.clerk, ask) {
+            return clerk.answer(*key, status, &text);
+        }
         // Stores the cookie only after the whole answer was read: a browser keeps no cookie from an answer that it did
         // not get.
         if cookie.is_some() {

@@ -1,6 +1,7 @@
 //! Orders with a customer: one client places them, and staff mark them paid, which issues invoices, and erase some customers.
 //! At the end, the orders, the mails and the files are read for `judge/service.rs`.
 
+use crate::clerk::Clerk;
 use crate::customer::CUSTOMERS;
 use crate::error::{ChaosError, While as _};
 use crate::fault::Replica;
@@ -122,6 +123,12 @@ impl Service {
             }
         }
         Ok(service)
+    }
+
+    /// Returns the session for a clerk at the counter.
+    pub(crate) fn clerk(&self, shop: &Shop) -> Clerk {
+        let namespace = domain::ids::shop_namespace(shop.secrets.names.expose());
+        Clerk { cookie: self.cookie.clone(), token: self.token.clone(), namespace }
     }
 
     /// Sends a form of the desk, and returns whether it was accepted.
