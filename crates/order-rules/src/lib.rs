@@ -24,7 +24,6 @@ mod tests;
 mod unanswered;
 pub mod uncollected;
 pub mod withdrawals;
-pub mod work_list;
 
 pub use batch::{Batch, Command, Rows, SealedCustomer};
 pub use customer_key::CustomerKey;
