@@ -26,7 +26,7 @@ use wire::search::{SearchRequest, SearchResult};
 const REQUEST_TIMEOUT: Duration = Duration::from_millis(400);
 /// Timeout of a search, which may have to read parts of the index from disk.
 const SEARCH_TIMEOUT: Duration = Duration::from_secs(1);
-/// Timeout of a list of ids.
+/// Timeout of a list of ids, or of a count.
 const RANGE_TIMEOUT: Duration = Duration::from_secs(2);
 /// Maximum wait if no catalog is ready: a restarted one is noticed within this time.
 const READY_TIMEOUT: Duration = Duration::from_millis(250);

@@ -114,7 +114,7 @@ async fn the_desk_finds_books_and_tells_which_catalog_holds_how_many() {
     let shop = Cluster::builder().catalogs(2).start().await;
     let browser = operator(&shop).await;
     let all = browser.opens("/desk/books").await;
-    assert!(all.has_status(200).text.contains("href=\"/desk/books/1\""), "{all}");
+    assert!(all.has_status(200).text.contains("href=\"/desk/books/404\""), "{all}");
     let number = browser.opens("/desk/books?q=1").await;
     assert_eq!((number.status, number.header("location")), (303, "/desk/books/1"));
     let book = browser.opens("/desk/books/1").await.text;

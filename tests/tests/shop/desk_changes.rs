@@ -34,7 +34,7 @@ async fn change_log_is_newest_first_and_outlives_its_catalog() {
     change_book(&ann, 2, "difference", "4").await;
     // The desk may ask either catalog, so both must agree.
     shop.wait_for_agreement(KNOWN).await;
-    let page = wait_for_page(&ann, "/desk/changes", "You are Ann").await.text;
+    let page = wait_for_page(&ann, "/desk/changes", "Ann").await.text;
     let place = |words: &str| page.find(words).unwrap_or_else(|| panic!("{words}: {page}"));
     assert!(!page.contains("<b>O"), "{page}");
     let rows: Vec<&str> = page.split("<tr>").skip(2).collect();

@@ -260,7 +260,7 @@ async fn an_import_needs_every_catalog_and_ends_with_the_one_that_has_its_file()
     shop.kill("catalogB").await;
     let path = start_at_desk(&browser, &[("map", "title=Titel"), ("what", "import")], GOOD).await;
     assert!(path.starts_with("/desk/imports/catalogA/"), "{path}");
-    wait_for_state(&browser, &path, "catalogB").await;
+    wait_for_state(&browser, &path, "A part of the shop does not answer").await;
     assert_eq!(books_of(&shop, "catalogA").await, books);
     let changes = browser.opens("/desk/changes").await;
     assert!(!changes.text.contains("Import of"), "an import that never began is not recorded: {changes}");

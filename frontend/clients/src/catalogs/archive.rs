@@ -1,6 +1,6 @@
 //! Archives books and brings them back, and reads the lists that contain archived ones.
 
-use super::{CatalogAnswer, Catalogs, CatalogsError};
+use super::{CatalogAnswer, Catalogs, CatalogsError, RANGE_TIMEOUT};
 use cluster::Member;
 use domain::{ItemState, Problem, ProblemKind};
 use futures::StreamExt as _;
@@ -58,7 +58,7 @@ impl Catalogs {
     /// # Errors
     /// [`CatalogsError`].
     pub async fn samples(&self) -> Result<SampleCounts, CatalogsError> {
-        self.get(paths::SAMPLES).await
+        self.get_within(paths::SAMPLES, RANGE_TIMEOUT).await
     }
 
     /// Returns a page of the list of books that staff see.

@@ -15,12 +15,9 @@ texts! {
         search_hint: en "Order, customer or book", de "Bestellung, Name oder Buch";
         view_shop: en "View shop", de "Zum Shop";
         orders: en "Orders", de "Bestellungen";
-        stock: en "Stock and prices", de "Bestand und Preise";
         replicas: en "Replicas", de "Replikate";
-        import: en "Import", de "Import";
         settings: en "Settings", de "Einstellungen";
         staff: en "Staff", de "Personal";
-        changes: en "Changes", de "Änderungen";
         save: en "Save", de "Speichern";
         saved: en "Saved.", de "Gespeichert.";
         not_saved: en "Nothing was saved: see below.", de "Nichts wurde gespeichert: siehe unten.";

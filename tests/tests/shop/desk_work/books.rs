@@ -27,7 +27,7 @@ async fn shows(browser: &Customer, path: &str, words: &str) -> Answer {
 
 /// Sends a form of the desk that has no key, and returns the address of the next page.
 async fn submit(desk: &Customer, action: &str, fields: &[(&str, &str)]) -> String {
-    sends_from(desk, SAMPLES, action, fields).await.has_status(303).header("location").to_owned()
+    sends_from(desk, "/desk/books/new", action, fields).await.has_status(303).header("location").to_owned()
 }
 
 async fn export(shop: &Cluster) -> String {
@@ -118,9 +118,10 @@ async fn samples_are_archived_for_good_except_those_that_the_shop_has_made_its_o
     import("isbn,price\n9780141439518,11\n", "1 book").await;
     shop.wait_for_agreement(TIMEOUT).await;
 
-    assert!(desk.opens(SAMPLES).await.text.contains("Archive 403 sample books"));
+    shows(&desk, SAMPLES, "Archive 403 sample books").await;
     let done = submit(&desk, SAMPLES, &[("what", "archive")]).await;
-    assert!(desk.opens(&done).await.text.contains("403 sample books are archived."));
+    shows(&desk, &done, "403 sample books are archived.").await;
+    shop.wait_for_agreement(TIMEOUT).await;
     let changes = desk.opens("/desk/changes").await.text;
     assert!(changes.contains("Sample books archived: 403.") && !changes.contains("<ins>Archived."), "{changes}");
 
