@@ -91,6 +91,16 @@ impl Service {
         mail.text.lines().find_map(|line| line.strip_prefix(&origin)).expect("a link").to_owned()
     }
 
+    /// Waits until the tile of a list on Today shows this number.
+    pub async fn counts(&self, list: &str, orders: u64) {
+        let tile = format!("{list} {orders} ");
+        wait_until(TASK_TIMEOUT, &tile, async || {
+            let today = crate::trade::plain_text(&self.desk.opens("/desk/today").await.text);
+            if today.contains(&tile) { Ok(()) } else { Err(today) }
+        })
+        .await;
+    }
+
     /// Waits until a page of the desk contains these words.
     pub async fn shows(&self, path: &str, words: &str) -> Answer {
         wait_until(TASK_TIMEOUT, &format!("{path} shows {words:?}"), async || {

@@ -61,8 +61,7 @@ const FILES: &[(&str, &str, &[u8])] = &[
         "desk.css",
         STYLE,
         desk_sheet!(
-            "base", "old", "frame", "today", "lists", "order", "counter", "books", "settings", "brand", "access",
-            "system"
+            "base", "frame", "today", "lists", "order", "counter", "books", "settings", "brand", "access", "system"
         ),
     ),
     ("document.css", STYLE, include_bytes!("../../static/document.css")),

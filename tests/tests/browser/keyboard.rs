@@ -198,7 +198,7 @@ async fn an_operator_signs_in_sets_a_price_ticks_a_box_and_signs_out(engine: Eng
         browser.sends(Key::Enter).await;
         browser.says("#for-sale dd", "7").await;
         follow_link(&browser, ".bar button").await;
-        browser.says("h1", "The operator's desk").await;
+        browser.says("h1", "Sign in to the desk").await;
         shop.operator().puts("catalogA", 11, &json!({"price": 9.0, "delta": -4})).await;
         shop.wait_for_agreement(TIMEOUT).await;
     })

@@ -45,7 +45,7 @@ async fn the_page_of_a_replica_says_by_itself_that_it_went_and_leads_to_what_is_
     browser.says("#picture h2", "Progress").await;
     browser.opens(&format!("{desk}/replicas/catalogB/leave")).await;
     browser.types("input[name=confirm]", "catalogB").await;
-    browser.clicks("main .change button").await;
+    browser.clicks(".system-form button").await;
     wait_until(Duration::from_secs(20), "it is retired", async || {
         let notices = browser.texts("#why").await;
         if notices.first().is_some_and(|notice| notice.starts_with("Done: catalogA took over")) {
@@ -62,7 +62,7 @@ async fn the_desk_draws_by_itself_who_lacks_what_was_written_and_that_they_have_
     let (shop, driver) = shop(engine).await;
     let browser = driver.browser().await;
     goes_to_the_desk(&browser, &shop).await;
-    browser.clicks(".desk-nav a[href='/desk']").await;
+    browser.clicks(".side a[href='/desk']").await;
     browser.says("#live", "Live.").await;
     let lines = async |expected: &str| {
         let ask = "return document.querySelector('#picture .spread')?.getAttribute('aria-label') ?? ''";

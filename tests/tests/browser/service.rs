@@ -89,22 +89,26 @@ impl Journey<'_> {
         order
     }
 
+    /// Opens the first order of a list that Today links to.
     async fn opens_first_work(&self, list: [&str; 2]) {
         self.opens("/desk/today").await;
         self.reads(list).await;
-        self.browser.clicks(".numbers a").await;
+        let follows = "[...document.querySelectorAll('main a')].find((link) => link.textContent.trim().startsWith(arguments[0])).href";
+        let href = self.browser.at_once(&format!("return {follows}"), &[json!(list[self.language])]).await;
+        self.browser.opens(href.as_str().expect("an address")).await;
+        self.browser.clicks("tbody th a").await;
         self.reads(["History", "Verlauf"]).await;
     }
 
     async fn staff_print(&self) {
         self.opens("/desk/today").await;
-        self.checks(["Orders to pack", "Zu packen"]).await;
+        self.checks(["To pack", "Zu packen"]).await;
         self.browser.clicks("a[href$='/pick']").await;
         self.checks(["Copies: 1. Orders: 1.", "Exemplare: 1. Bestellungen: 1."]).await;
         for (page, text) in
             [("slip", ["Berlin Ada", "Berlin Ada"]), ("label", ["Germany Address label", "Deutschland Adressetikett"])]
         {
-            self.opens_first_work(["Orders to pack", "Zu packen"]).await;
+            self.opens_first_work(["To pack", "Zu packen"]).await;
             self.browser.clicks(&format!("a[href$='/{page}']")).await;
             self.checks(text).await;
             self.browser.cdp("Emulation.setEmulatedMedia", json!({"media": "print"})).await;
@@ -115,14 +119,14 @@ impl Journey<'_> {
     }
 
     async fn staff_pack_hand_over_and_take_the_money(&self) {
-        self.opens_first_work(["Orders to pack", "Zu packen"]).await;
+        self.opens_first_work(["To pack", "Zu packen"]).await;
         self.submits("packed", ["is packed", "ist gepackt"]).await;
         self.submits("shipped", ["is shipped", "ist versandt"]).await;
         self.submits("paid", ["Payment, Transfer: ", "Zahlung, Überweisung: "]).await;
     }
 
     async fn staff_hand_over_against_payment(&self) {
-        self.opens_first_work(["Orders to pack", "Zu packen"]).await;
+        self.opens_first_work(["To pack", "Zu packen"]).await;
         self.submits("packed", ["is packed", "ist gepackt"]).await;
         self.checks(["Hand over and mark as paid", "Aushändigen und als bezahlt markieren"]).await;
         self.submits("handed-over", ["is handed over", "ist ausgehändigt"]).await;

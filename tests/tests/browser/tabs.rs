@@ -54,14 +54,14 @@ async fn an_open_desk_asks_to_sign_in_again_after_a_sign_out_elsewhere(engine: E
     let (shop, driver) = shop(engine).await;
     let browser = driver.browser().await;
     goes_to_the_desk(&browser, &shop).await;
-    browser.clicks(".desk-nav a[href='/desk']").await;
+    browser.clicks(".side a[href='/desk']").await;
     browser.says("#live", "Live.").await;
     let (_, desk) = browser.opens_tab().await;
     browser.opens(&format!("{}/desk/changes", shop.url("frontend"))).await;
-    browser.clicks(".desk-nav button").await;
-    browser.says("h1", "The operator's desk").await;
+    browser.clicks(".bar button").await;
+    browser.says("h1", "Sign in to the desk").await;
     browser.goes_to(&desk).await;
     browser.says("#live", "What is shown is old: you are not signed in any more. Sign in again").await;
     browser.clicks("#live a").await;
-    browser.says("h1", "The operator's desk").await;
+    browser.says("h1", "Sign in to the desk").await;
 }

@@ -49,7 +49,8 @@ async fn a_customer_withdraws_without_the_link() {
     let right = post(&service, 200, "/withdraw", [&number, ADA, "ada lovelace"]).await;
     assert_eq!([&wrong.text, &misnamed.text], [&right.text; 2]);
     service.mail(ADA, "Subject: Withdrawal received").await;
-    assert!(!service.shows("/desk/today", "Withdrawals").await.text.contains("Orders to pack"));
+    service.counts("Withdrawals", 1).await;
+    service.counts("To pack", 0).await;
     let page = service.shows(&format!("/desk/orders/{number}"), "has withdrawn from all books").await.text;
     let button = |label| page.find(label).expect(label);
     assert!(button("Cancel the order") < button("Mark as packed"), "{page}");

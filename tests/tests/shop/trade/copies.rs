@@ -201,13 +201,13 @@ async fn a_customer_withdraws_from_one_of_three_copies() {
     assert_eq!(page.matches("We received your withdrawal").count(), 1, "{page}");
     let receipt = service.mail(EMAIL, "Subject: Withdrawal received").await.text;
     assert!(receipt.contains("10.70") && !receipt.contains("32.10"), "{receipt}");
-    service.shows("/desk/today", "Withdrawals").await;
+    service.counts("Withdrawals", 1).await;
     let page = service.shows(&order.desk, "Withdrawal by the customer: 1 × Emma").await.text;
     assert!(page.contains(r#"max="3" value="1""#) && !page.contains("possibly late"), "{page}");
 
     let returned = [("what", "returned"), ("item", "1"), ("quantity", "1"), ("disposal", "shelf"), ("credit", "true")];
     service.submits(&format!("{}/record", order.desk), &returned).await;
-    assert!(!service.desk.opens("/desk/today").await.text.contains("Withdrawals"));
+    service.counts("Withdrawals", 0).await;
     service.shows(&withdraw, r#"<option value="1:0" selected>2 of 2</option>"#).await;
     // The form without the link takes the rest.
     let number = order.json["short_number"].as_str().expect("a number");
@@ -239,5 +239,5 @@ async fn staff_record_a_withdrawal_by_letter_and_undo_it() {
     service.submits(&format!("{letter}/undo"), &[("at_ms", &hidden(&page, "at_ms").expect("a time"))]).await;
     reads(&service, "/desk/orders/pick", "Copies: 3. Orders: 1.").await;
     assert!(!service.desk.opens(&order.link).await.text.contains("your withdrawal"));
-    assert!(!service.desk.opens("/desk/today").await.text.contains("Withdrawals"));
+    service.counts("Withdrawals", 0).await;
 }

@@ -93,8 +93,8 @@ async fn an_order_in_advance_is_packed_only_when_it_is_paid() {
     let page = plain_text(&service.shows(&order.link, "Awaiting payment").await.text);
     assert_has(&page, &[&format!("Still to pay €14.60 Reference {number} To reach us by"), "12345", EMAIL]);
 
-    let today = service.shows("/desk/today", "Waiting for payment (1)").await;
-    assert!(!today.text.contains("Orders to pack"), "{today}");
+    service.counts("On hold", 1).await;
+    service.counts("To pack", 0).await;
     assert!(!service.desk.opens("/desk/orders/pick").await.text.contains("Emma"));
     transfer(&service, &order, "0", "14,59").await.has_status(303);
     assert_has(&mail(&service, EMAIL, "Payment received").await.0, &["Paid: €14.59", "Still to pay: €0.01"]);

@@ -67,7 +67,8 @@ async fn settings_that_can_not_be_meant_are_refused_with_their_cause() {
     }
     service.shows("/desk/today", "The shop has no time zone").await;
     service.submits("/desk/settings", &[("time_zone", "Europe/Berlin")]).await;
-    assert!(!service.shows("/desk/today", "Time zone: Europe/Berlin").await.text.contains("has no time zone"));
+    service.shows("/desk/reports", "Time zone: Europe/Berlin").await;
+    assert!(!service.desk.opens("/desk/today").await.text.contains("has no time zone"));
 }
 
 #[tokio::test]
