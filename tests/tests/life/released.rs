@@ -7,8 +7,8 @@ use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use std::fs;
 use tests::desk::{at_desk, sends_from, signs_in_as};
-use tests::service::until_status;
-use tests::{Answer, Cluster};
+use tests::service::{TASK_TIMEOUT, until_status};
+use tests::{Answer, Cluster, wait_until};
 
 const DATA: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/data");
 
@@ -66,6 +66,20 @@ async fn reads_customers_and_documents(shop: &Cluster, orders: &Value) {
             let file = shop.customer().opens(&format!("/orders/{id}/documents/{number}.pdf")).await;
             assert!(file.has_status(200).text.starts_with("%PDF-"), "{number}");
         }
+    }
+}
+
+/// The release had no search, so its orders are indexed after the start.
+async fn finds_customers(shop: &Cluster, orders: &Value) {
+    let desk = at_desk(shop, "Ann").await;
+    for order in orders.as_array().expect("a list") {
+        let customer = &order["answer"]["customer"];
+        let (name, email) = (customer["name"].as_str().expect("a name"), customer["email"].as_str().expect("a text"));
+        wait_until(TASK_TIMEOUT, &format!("{name} is found"), async || {
+            let page = desk.opens(&format!("/desk/orders?q={}", name.replace(' ', "+"))).await;
+            if page.text.contains(email) { Ok(()) } else { Err(page.to_string()) }
+        })
+        .await;
     }
 }
 
@@ -141,6 +155,7 @@ async fn data_of_format_1_opens_whole() {
 async fn data_of_format_2_opens_whole() {
     let (shop, expected) = open_release("2260fd5").await;
     reads_customers_and_documents(&shop, &expected["customer_orders"]).await;
+    finds_customers(&shop, &expected["customer_orders"]).await;
     reads_staff_and_settings(&shop, &expected).await;
     sells_and_passes_its_checks(&shop).await;
 }
