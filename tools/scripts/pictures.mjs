@@ -5,7 +5,7 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
-import { FLAGS, opened, placeOrder, pressed, saveSettings, signInAtDesk } from './browser.mjs';
+import { FLAGS, placeOrder, pressed, saveSettings, signInAtDesk } from './browser.mjs';
 
 /** @typedef {import('puppeteer-core').Page} Page */
 /** @typedef {'packed' | 'paid' | 'shipped'} Step the value of a form on an order's page at the desk */
@@ -22,6 +22,10 @@ const VIEWPORT = { width: 1200, height: 834 };
 const MAX_BYTES = 200_000;
 
 const SETTINGS = {
+  name: 'Corner Books',
+  email: 'shop@example.org',
+  time_zone: 'Europe/Berlin',
+  bank: 'IBAN DE89 3704 0044 0532 0130 00',
   address: '1 Example Street',
   country: 'DE',
   delivery: 'DE 3.90; 0 from 30',
@@ -42,6 +46,7 @@ const ORDERS = [
   { name: 'Hana Sato', items: [6], isDelivery: true, steps: ['paid', 'packed'] },
   { name: 'Elif Demir', items: [11], steps: [] },
   { name: 'Paul Moreau', items: [5, 9], isDelivery: true, steps: [] },
+  { name: 'Lena Novak', items: [8, 10], steps: [] },
 ];
 
 /**
@@ -56,6 +61,8 @@ async function serveOrder(page, { name, items, isDelivery, steps }) {
   const { number } = await placeOrder(shop, { lines, customer });
   for (const step of steps) {
     await page.goto(`${shop}/desk/orders/${number}`);
+    // A form that is not the next action is folded away.
+    await page.$$eval('details', (all) => all.forEach((details) => (details.open = true)));
     await pressed(page, `form:has([value=${step}]) button`);
   }
 }
@@ -67,7 +74,7 @@ async function serveOrder(page, { name, items, isDelivery, steps }) {
  * @param {string} name
  */
 async function takePicture(page, path, name) {
-  await opened(page, shop + path);
+  await page.goto(shop + path, { waitUntil: 'networkidle2' });
   // Covers are loaded lazily, so the page is ready before they are.
   await page.$$eval('img', (images) => {
     const visible = images.filter((image) => image.getBoundingClientRect().top < window.innerHeight);
@@ -92,7 +99,7 @@ try {
   await signInAtDesk(page, shop);
   await saveSettings(page, shop, SETTINGS);
   for (const order of ORDERS) await serveOrder(page, order);
-  await takePicture(page, '/desk/orders', 'desk.png');
+  await takePicture(page, '/desk/today', 'desk.png');
 } finally {
   await browser.close();
 }
