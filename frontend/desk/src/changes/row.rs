@@ -48,10 +48,11 @@ impl Row {
             _ => change.title,
         };
         let way = match change.cause.way {
-            ChangeKind::Edit | ChangeKind::Samples | ChangeKind::Order | ChangeKind::Other => "",
             ChangeKind::StockTake => words.counted(),
-            ChangeKind::Import => words.imported(),
             ChangeKind::Retirement => words.retired(),
+            // The note about a whole import names it.
+            ChangeKind::Import if change.item.is_some() => words.imported(),
+            ChangeKind::Import | ChangeKind::Edit | ChangeKind::Samples | ChangeKind::Order | ChangeKind::Other => "",
         };
         Self {
             when: texts.moment(change.place.at_ms, zone),
