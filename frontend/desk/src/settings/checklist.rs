@@ -104,9 +104,9 @@ pub(crate) async fn mark(
             return Err(Problem::invalid("set", messages.join(" ")).into());
         }
         Err(SaveError::Store(error)) => {
-            let mut problem = Problem::from(error);
-            problem.detail = store_failure(&problem, texts).to_owned();
-            return Err(problem.into());
+            let problem = Problem::from(error);
+            let detail = store_failure(&problem, texts).to_owned();
+            return Err(Problem { detail, ..problem }.into());
         }
     }
     let is_on_today = form.back.starts_with("/desk/today");

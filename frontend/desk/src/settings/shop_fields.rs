@@ -72,8 +72,8 @@ fn address(whole: Field, country: Option<Country>, region: &str, texts: Texts) -
     let Some(parts) = AddressFields::from_text(&whole.value, country, region) else { return vec![whole] };
     let format = format_of(country);
     let part = |name, part, value, class| Field {
-        value,
         class,
+        value,
         ..Field::new(name, texts.addresses().part_label(&format, part))
     };
     let street = part("address.street", AddressPart::Street, parts.street, "rest");
