@@ -21,8 +21,5 @@ texts! {
         save: en "Save", de "Speichern";
         saved: en "Saved.", de "Gespeichert.";
         not_saved: en "Nothing was saved: see below.", de "Nichts wurde gespeichert: siehe unten.";
-        invalid_fields(fields):
-            en "Nothing was saved. Please correct this below: {fields}.",
-            de "Nichts wurde gespeichert. Bitte korrigieren Sie unten: {fields}.";
     }
 }
