@@ -13,11 +13,11 @@ mod row;
 mod sale;
 mod stock;
 
-use crate::access::{form_session, redirect_to_sign_in, role, session};
+use crate::access::{form_session, needs_administrator, redirect_to_sign_in, role, session};
 use actix_web::http::StatusCode;
 use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
-use domain::{IdempotencyKey, Problem, ProblemKind};
+use domain::{IdempotencyKey, Problem};
 use form::{Action, ScanForm, View};
 use list::{Article, ListError, Mode, ScanLine, ScanList};
 use page::{Button, Link, Report};
@@ -90,11 +90,10 @@ impl<'a> Visit<'a> {
         request: &'a HttpRequest,
         session: OperatorSession,
         form: &ScanForm,
-    ) -> Result<Self, PageRefusal> {
+    ) -> Result<Self, Problem> {
         let texts = visitor::texts(request);
         if form.mode.is_count() && role(shop, &session) != Some(Role::Administrator) {
-            let problem = Problem::definite(403, ProblemKind::WrongToken, texts.desk_scan().administrators_count());
-            return Err(PageRefusal::from(problem).with_way_back("/desk/scan".to_owned()));
+            return Err(needs_administrator());
         }
         let list = parse_list(form.mode, &form.list)?;
         Ok(Self { shop, request, session, texts, list, view: form.view.clone(), report: Report::default() })
@@ -191,7 +190,7 @@ fn fresh_key() -> IdempotencyKey {
 }
 
 fn parse_list(mode: Mode, text: &str) -> Result<ScanList, Problem> {
-    ScanList::parse(mode, text, fresh_key()).map_err(|error| Problem::invalid("list", format!("list: {error}.")))
+    ScanList::parse(mode, text, fresh_key()).map_err(|_| Problem::invalid("list", ""))
 }
 
 /// Returns the address of the page with this list.

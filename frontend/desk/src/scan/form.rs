@@ -96,7 +96,7 @@ impl ScanForm {
     pub(super) fn from_fields(fields: Vec<(String, String)>) -> Result<Self, Problem> {
         let mut form = Self::default();
         for (name, value) in fields {
-            let invalid = || Problem::invalid(&name, "The scanning page does not send this. Open it again.");
+            let invalid = || Problem::invalid(&name, "");
             form.read_field(&name, value).ok_or_else(invalid)?;
         }
         Ok(form)

@@ -13,9 +13,6 @@ texts! {
         count_hint: en "Check a shelf against the stock", de "Ein Regal mit dem Bestand vergleichen";
         phone: en "Phone order", de "Telefonbestellung";
         phone_hint: en "Order for a customer", de "Für Kundschaft bestellen";
-        administrators_count:
-            en "Only administrators can count the stock.",
-            de "Nur Administratoren können den Bestand zählen.";
 
         // Scanning
         code: en "Scan a barcode, or type an ISBN or title", de "Barcode scannen oder ISBN oder Titel eingeben";

@@ -5,7 +5,10 @@ use domain::order::Purchase;
 use domain::sale::Basket;
 use domain::{Buyer, ItemId, OrderId, Quantity};
 use reqwest::Method;
+use reqwest::header::COOKIE;
 use tests::{Answer, Cluster, seed, wait_until};
+
+const DESK_COOKIE: &str = "bookend-desk";
 
 async fn start_shop(titles: u32) -> Cluster {
     Cluster::builder().frontends(2).stock(seed::books((1..=titles).map(|item| (item, 2)))).start().await
@@ -13,14 +16,18 @@ async fn start_shop(titles: u32) -> Cluster {
 
 /// Sends a list, and kills the frontend as soon as a catalog has changed. Returns the clerk at the other frontend.
 async fn interrupt(shop: &Cluster, clerk: Clerk, list: &str) -> Clerk {
-    let request = tokio::spawn(clerk.request(list, &[("do", "book")]).send());
-    wait_until(TIMEOUT, "the booking has begun", async || {
-        let has_begun = stock_at(shop, "catalogA").await?.iter().any(|copies| *copies != 2);
-        if has_begun { Ok(()) } else { Err("no change".to_owned()) }
-    })
-    .await;
-    shop.kill("frontend").await;
-    drop(request.await);
+    let session = clerk.browser.cookie(DESK_COOKIE).expect("a session");
+    let kill = async {
+        wait_until(TIMEOUT, "the booking has begun", async || {
+            let has_begun = stock_at(shop, "catalogA").await?.iter().any(|copies| *copies != 2);
+            if has_begun { Ok(()) } else { Err("no change".to_owned()) }
+        })
+        .await;
+        shop.kill("frontend").await;
+    };
+    // A request without an answer would end the test, so this one does not go through the clerk's browser.
+    let request = clerk.request(list, &[("do", "book")]).header(COOKIE, format!("{DESK_COOKIE}={session}"));
+    let (_, ()) = futures::join!(request.send(), kill);
     Clerk { browser: clerk.browser.at(shop.url("frontendB")), ..clerk }
 }
 
