@@ -164,7 +164,9 @@ function show(page, steps) {
   const focused = document.activeElement;
   const typed = focused instanceof HTMLInputElement && focused.value !== focused.defaultValue ? focused.value : null;
   for (const part of form.querySelectorAll('[data-part]')) {
-    part.replaceChildren(...(page.querySelector(`#${part.id}`)?.childNodes ?? []));
+    const fresh = page.querySelector(`#${part.id}`);
+    // A part that is only loaded again must not take the focus away from its links.
+    if (fresh && (steps.length > 0 || !fresh.isEqualNode(part))) part.replaceChildren(...fresh.childNodes);
   }
   isSent = 'sent' in page.dataset;
   if (steps.length > 0 && form.querySelector('#last .error')) beep();

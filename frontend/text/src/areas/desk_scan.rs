@@ -11,13 +11,13 @@ texts! {
         receive_hint: en "Add a delivery to the stock", de "Eine Lieferung einbuchen";
         count: en "Count", de "Zählen";
         count_hint: en "Check a shelf against the stock", de "Ein Regal mit dem Bestand vergleichen";
-        phone: en "Phone order", de "Telefonbestellung";
+        phone: en "Phone order", de "Per Telefon";
         phone_hint: en "Order for a customer", de "Für Kundschaft bestellen";
 
         // Scanning
         code: en "Scan a barcode, or type an ISBN or title", de "Barcode scannen oder ISBN oder Titel eingeben";
         ready: en "Ready to scan", de "Bereit";
-        add: en "Add", de "Dazu";
+        add: en "Add", de "Hinzu";
         added: en "Added:", de "Hinzugefügt:";
         on_list(copies, title):
             en { One: "{title}.", Other: "{title}, now {copies} copies." },
@@ -123,8 +123,8 @@ texts! {
         only_left(copies): en "Refused: only {copies} for sale", de "Abgelehnt: nur {copies} zu verkaufen";
         may_be_ordered: en "This copy may belong to another customer.", de "Dieses Exemplar ist vielleicht schon verkauft.";
         orders_wait(orders):
-            en "It is ordered and not packed yet: {orders}. Put it aside for that.",
-            de "Es ist bestellt und noch nicht gepackt: {orders}. Legen Sie es dafür zur Seite.";
+            en "It is ordered and not packed yet: {orders}. Put the copy aside.",
+            de "Es ist bestellt und noch nicht gepackt: {orders}. Legen Sie das Exemplar zur Seite.";
         order_for(number, name, time): en "order {number} for {name}, {time}", de "Bestellung {number} für {name}, {time}";
         order_of(number, time): en "order {number}, {time}", de "Bestellung {number}, {time}";
         some_order_waits:
@@ -245,7 +245,7 @@ texts! {
         titles_match(titles):
             en { One: "1 title matches", Other: "{titles} titles match" },
             de { One: "1 Titel stimmt", Other: "{titles} Titel stimmen" };
-        show_all: en "Back to the whole list", de "Zur ganzen Liste";
+        show_all: en "Whole list", de "Ganze Liste";
         count_effect:
             en "The stock of the scanned titles becomes what you have counted.",
             de "Der Bestand der gescannten Titel wird auf das Gezählte gesetzt.";
