@@ -34,8 +34,8 @@ texts! {
         quotation_marks: en ["“", "”"], de ["„", "“"];
         word_separator: en " or ", de " oder ";
         no_full_match:
-            en "No book has all these words in its title, authors or topic. Try fewer words.",
-            de "Kein Buch hat alle diese Worte in Titel, Autoren oder Thema. Versuchen Sie es mit weniger Worten.";
+            en "No book has all these words in its title, authors, publisher or topic. Try fewer words.",
+            de "Kein Buch hat alle diese Worte in Titel, Autoren, Verlag oder Thema. Versuchen Sie es mit weniger Worten.";
         partial_matches:
             en "No book has all of these words. These books have some of them.",
             de "Kein Buch hat alle diese Worte. Diese Bücher haben einige davon.";

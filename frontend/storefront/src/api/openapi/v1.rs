@@ -77,7 +77,7 @@ pub(in crate::api) fn books() -> Described {
         "List or search books",
         "Without `q`, `language`, `min_price`, `max_price`, `available` and `sort`, it lists all books by id. \
          With any of them it is a search, with `total` and `facets`. Results contain all words of `q` in title, \
-         authors, topic or ISBN. Capitals and accents make no difference, and the last word can be incomplete. \
+         authors, publisher, topic or ISBN. Capitals and accents make no difference, and the last word can be incomplete. \
          `\"…\"` searches for exactly these words, and `-word` excludes books. If no book matches, the search \
          allows one typing mistake per word and other spellings of Slavic names, and `did_you_mean` has the \
          corrected query. If no book has all words, books with most of them come first. `next` is the `cursor` \
