@@ -37,9 +37,12 @@ impl Drawing<'_> {
         let hash = blake3::hash(state.title.value.as_bytes());
         let bytes = hash.as_bytes();
         let cloth = if bytes[1].is_multiple_of(3) { Cloth::Light } else { Cloth::Dark };
+        let topic = text::shown_topic(&state.topic.value);
+        // A shop without topics would have covers of one colour.
+        let series = if topic.is_empty() { state.title.value.as_str() } else { topic };
         Self {
-            palette: Palette::from_hue(hue(&state.topic.value, bytes[2]), cloth),
-            topic: typeset::shortened(&state.topic.value.to_uppercase(), 30),
+            palette: Palette::from_hue(hue(series, bytes[2]), cloth),
+            topic: typeset::shortened(&topic.to_uppercase(), 30),
             title: typeset(&state.title.value, TITLE, &[31.0, 28.0, 25.0, 22.0, 19.5, 17.0, 15.0]),
             authors: typeset(&state.authors.value.replace("; ", ", "), AUTHORS, &[13.0, 11.5]),
             pattern: &PATTERNS[usize::from(bytes[0]) % PATTERNS.len()],
@@ -109,7 +112,7 @@ pub fn draw(state: &ItemState) -> String {
 /// forever.
 pub fn version(state: &ItemState) -> String {
     let mut hasher = blake3::Hasher::new();
-    for part in ["cover 1", &state.title.value, &state.authors.value, &state.topic.value] {
+    for part in ["cover 1", &state.title.value, &state.authors.value, text::shown_topic(&state.topic.value)] {
         hasher.update(&part.len().to_be_bytes()).update(part.as_bytes());
     }
     hasher.finalize().to_hex()[..12].to_owned()

@@ -22,6 +22,11 @@ pub fn children(topics: &[TopicCount], under: Option<&str>) -> Vec<TopicCount> {
     counts.into_iter().map(|(topic, titles)| TopicCount { topic: topic.to_owned(), titles }).collect()
 }
 
+/// Whether any book has a topic.
+pub fn has_topics(topics: &[TopicCount]) -> bool {
+    topics.iter().any(|count| !text::shown_topic(&count.topic).is_empty())
+}
+
 /// Returns the `most` topics with the most titles, in their original order.
 pub fn largest(topics: Vec<TopicCount>, most: usize) -> Vec<TopicCount> {
     let mut placed: Vec<(usize, TopicCount)> = topics.into_iter().enumerate().collect();

@@ -29,6 +29,11 @@ pub static FONT_FILE: &[u8] = include_bytes!("../../fonts/DejaVuSerifCondensed.t
 /// The texts for what has one language only: technical pages, feeds and the API.
 pub const ENGLISH: Texts = Language::English.texts();
 
+/// Returns a book's topic for customers. It is empty for `unsorted`, which imports give a book that has none.
+pub fn shown_topic(topic: &str) -> &str {
+    if topic == "unsorted" { "" } else { topic }
+}
+
 /// All texts and formats in one language.
 #[derive(Clone, Copy, Debug)]
 pub struct Texts {

@@ -4,6 +4,7 @@
 
 use super::{Answer, Browse, Found, Topics, landed};
 use crate::session::Seen;
+use crate::topics::has_topics;
 use bytes::Bytes;
 use clients::cache::{Book, BookList, ListKey};
 use domain::{ItemId, ItemState};
@@ -206,7 +207,7 @@ impl Browse {
     /// Whether the last known topics say that no book has one. It asks no catalog.
     pub fn has_no_topics(&self) -> bool {
         let cached = self.0.topics.lock().unwrap_or_else(PoisonError::into_inner);
-        cached.as_ref().is_some_and(|(topics, _)| topics.iter().all(|count| count.topic.is_empty()))
+        cached.as_ref().is_some_and(|(topics, _)| !has_topics(topics))
     }
 
     /// Returns the topics, by name.

@@ -320,7 +320,7 @@ fn render(
             authors: texts.authors(&state.authors.value),
             year: year(texts, state),
             language: state.language.value.clone(),
-            topics: topics(&state.topic.value),
+            topics: topics(text::shown_topic(&state.topic.value)),
             facts: edition::facts(texts, state),
             description: edition::paragraphs(state),
             preview: edition::preview(texts, state),

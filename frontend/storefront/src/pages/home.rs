@@ -11,7 +11,7 @@ use domain::Problem;
 use futures::future::join_all;
 use shop::Shop;
 use shop::settings::Setting;
-use shop::topics::{children, largest};
+use shop::topics::{children, has_topics, largest};
 use web::failure::PageRefusal;
 use web::page::{Frame, page};
 use web::visitor;
@@ -46,7 +46,7 @@ pub(super) async fn home(shop: Data<Shop>, request: HttpRequest) -> Result<HttpR
     let (topics, newest, picks) = futures::join!(shop.browse.topics(), shop.browse.newest(NEW_TITLES, seen), picks);
     let (topics, newest) = (topics.map_err(Problem::from)?, newest.map_err(Problem::from)?);
     let titles: u64 = topics.value.iter().map(|topic| topic.titles).sum();
-    let topics = children(&topics.value, None);
+    let topics = if has_topics(&topics.value) { children(&topics.value, None) } else { Vec::new() };
     let all_topics = (topics.len() > MAX_TOPICS).then(|| texts.browse().all_topics(texts.number(topics.len() as u64)));
 
     // A pick that is archived or can't be read is left out.

@@ -9,7 +9,7 @@ use askama::Template;
 use domain::Problem;
 use domain::item::TopicCount;
 use shop::Shop;
-use shop::topics::children;
+use shop::topics::{children, has_topics};
 use text::Texts;
 use web::failure::PageRefusal;
 use web::page::{Frame, page};
@@ -34,6 +34,7 @@ impl Tile {
 struct TopicsPage {
     frame: Frame,
     has_books: bool,
+    has_topics: bool,
     topics: Vec<Tile>,
 }
 
@@ -45,6 +46,7 @@ pub(super) async fn topics(shop: Data<Shop>, request: HttpRequest) -> Result<Htt
         &TopicsPage {
             frame: Frame::titled(&request, texts.layout().topics()).with_session(&shop, &visit.session),
             has_books: !topics.value.is_empty(),
+            has_topics: has_topics(&topics.value),
             topics: children(&topics.value, None).iter().map(|topic| Tile::from_topic(texts, topic)).collect(),
         },
     );

@@ -39,6 +39,10 @@ async fn the_owner_writes_the_home_page_and_the_about_page() {
     let home = visitor.opens("/").await.text;
     assert!(home.contains("31 titles to discover.") && home.contains("All books in stock"), "{home}");
     assert!(!home.contains("Topics") && !home.contains("/static/brand/"), "{home}");
+    for path in ["/books/1", "/covers/1.svg", "/topics"] {
+        let page = visitor.opens(path).await;
+        assert!(!page.has_status(200).text.to_lowercase().contains(">unsorted<"), "{page}");
+    }
     wait_until(Duration::from_secs(20), "the search knows all books", async || {
         let page = visitor.opens("/find?available=true").await;
         if page.text.contains("31 titles") { Ok(()) } else { Err(page.to_string()) }
@@ -90,7 +94,10 @@ async fn the_status_is_public_while_samples_are_on_sale() {
     let shop = Cluster::builder().catalogs(1).orders(1).carts(1).start().await;
     let (desk, visitor) = (at_desk(&shop, "Ann").await, shop.customer());
     let shows_status = async || visitor.opens("/about").await.has_status(200).text.contains("orderA");
-    assert!(shows_status().await);
+    wait_until(Duration::from_secs(20), "the samples are counted", async || {
+        if shows_status().await { Ok(()) } else { Err("no status".into()) }
+    })
+    .await;
     saves(&desk, &[("public_status", "never")]).await.has_status(303);
     assert!(!shows_status().await);
     saves(&desk, &[("public_status", "")]).await.has_status(303);

@@ -80,9 +80,9 @@ async fn a_logo_shows_everywhere_and_issued_documents_keep_theirs() {
     assert!(issued_sheet.contains(&wide.replace(".page.", ".print.")) && has_image(&issued_pdf), "{issued_sheet}");
 
     // Another logo can be taken back.
-    let replaced = uploads(desk, SQUARE).await;
+    let replaced = uploads(desk, SQUARE).await.has_status(303).clone();
     assert_ne!(logo_on(visitor, "/").await, wide);
-    let page = desk.opens(replaced.has_status(303).header("location")).await.text;
+    let page = desk.opens(replaced.header("location")).await.text;
     let button = page.lines().find(|line| line.contains("Bring back the previous logo")).expect("a button");
     saves(desk, &[("logo", between(button, "value=\"", "\""))]).await.has_status(303);
     assert_eq!(logo_on(visitor, "/").await, wide);
