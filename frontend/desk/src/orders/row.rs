@@ -21,6 +21,8 @@ use web::page::title_of;
 
 /// The lines of an order that a row names.
 const NAMED_LINES: usize = 2;
+/// Maximum characters before the number of further lines, which a longer text would push out of its column.
+const MAX_BEFORE_COUNT: usize = 26;
 
 /// What a list shows of an order.
 pub(crate) struct OrderRow {
@@ -155,8 +157,28 @@ async fn titles(shop: &Shop, texts: Texts, order: &Order) -> (String, String) {
         };
         names.push(if copies(line) == 1 { title } else { format!("{} × {title}", copies(line)) });
     }
-    if lines.len() > NAMED_LINES {
-        names.push(format!("+{}", lines.len() - NAMED_LINES));
+    let mut names = names.into_iter();
+    let first = names.next().unwrap_or_default();
+    let second = names.next().unwrap_or_default();
+    (first, with_further_lines(second, lines.len().saturating_sub(NAMED_LINES)))
+}
+
+fn with_further_lines(name: String, count: usize) -> String {
+    match name.char_indices().nth(MAX_BEFORE_COUNT) {
+        _ if count == 0 => name,
+        Some((end, _)) => format!("{}… +{count}", name[..end].trim_end()),
+        None => format!("{name} +{count}"),
     }
-    names.split_first().map(|(first, others)| (first.clone(), others.join(" "))).unwrap_or_default()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_long_title_leaves_room_for_the_number_of_further_lines() {
+        let title = "Über die Grenzen der Bücher und Meere";
+        assert_eq!(with_further_lines(title.into(), 2), "Über die Grenzen der Büche… +2");
+        assert_eq!(with_further_lines(title.into(), 0), title);
+    }
 }

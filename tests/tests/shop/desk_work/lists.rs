@@ -5,7 +5,7 @@ use reqwest::Method;
 use serde_json::{Value, json};
 use tests::service::{Service, TASK_TIMEOUT};
 use tests::trade::{PlacedOrder, address, plain_text};
-use tests::{Answer, Cluster, wait_until};
+use tests::{Answer, Cluster, hidden, wait_until};
 
 const STOCK: &str = "id,isbn,title,authors,topic,price,units,shelf\n\
                      1,9780306406157,Emma,Jane Austen,novels,10.00,200,A10\n\
@@ -61,10 +61,19 @@ async fn leads_to(service: &Service, path: &str, order: &PlacedOrder) {
 
 /// Sends the form of a list with these orders ticked, and returns the page that it leads to.
 async fn acts(service: &Service, fields: &[(&str, &str)], orders: &[&PlacedOrder]) -> Answer {
-    let ticks = orders.iter().map(|order| ("order", short(order)));
-    let fields: Vec<(&str, &str)> = fields.iter().copied().chain(ticks).collect();
-    let response = service.posts("/desk/orders/bulk", &fields).await;
-    service.desk.opens(response.has_status(303).header("location")).await
+    let token = hidden(&service.desk.opens("/desk/staff").await.text, "token").expect("a token");
+    let mut form = vec![("token", token.as_str())];
+    form.extend(fields);
+    form.extend(orders.iter().map(|order| ("order", short(order))));
+    let request = service.desk.request(Method::POST, "/desk/orders/bulk").timeout(TASK_TIMEOUT).form(&form);
+    let response = service.desk.send(request).await;
+    let location = response.has_status(303).header("location");
+    wait_until(TASK_TIMEOUT, "all orders are read", async || {
+        let page = service.desk.opens(location).await;
+        let text = plain_text(&page.text);
+        if page.status == 503 || text.contains("did not answer") { Err(text) } else { Ok(page) }
+    })
+    .await
 }
 
 #[track_caller]
@@ -141,6 +150,18 @@ async fn tabs_and_filters_select_orders_for_the_page_and_the_file() {
 
     let german = service.desk.request(Method::GET, "/desk/orders?tab=closed").header("accept-language", "de");
     assert_has(&service.desk.send(german).await, &["Abholung Bezahlt Ausgehändigt"]);
+
+    let scan = async |mode| {
+        let page = service.posts("/desk/scan", &[("mode", mode), ("list", ""), ("code", "9780306406157")]).await;
+        hidden(&page.text, "list").expect("a list")
+    };
+    service.posts("/desk/scan", &[("mode", "hand-over"), ("list", &scan("hand-over").await), ("do", "book")]).await;
+    let counter = service.shows("/desk/orders?handover=counter", "Handed over").await;
+    assert_has(&counter, &["Walk-in customer Emma Counter At the till Handed over €10.00"]);
+    let list = scan("phone").await;
+    let caller = [("name", "Felix Fiction"), ("email", ""), ("phone", "030 1234"), ("handover", "collection")];
+    service.submits("/desk/scan/phone", &[&caller[..], &[("list", list.as_str()), ("amount", "1000")]].concat()).await;
+    assert_has(&service.shows("/desk/orders", "Felix").await, &["Felix Fiction 030 1234 Emma Collection"]);
 }
 
 async fn invoice_number(service: &Service, order: &PlacedOrder) -> String {
