@@ -109,7 +109,7 @@ impl Journey<'_> {
             [("slip", ["Berlin Ada", "Berlin Ada"]), ("label", ["Germany Address label", "Deutschland Adressetikett"])]
         {
             self.opens_first_work(["To pack", "Zu packen"]).await;
-            self.browser.clicks(&format!("a[href$='/{page}']")).await;
+            self.browser.clicks(&format!(".list a[href$='/{page}']")).await;
             self.checks(text).await;
             self.browser.cdp("Emulation.setEmulatedMedia", json!({"media": "print"})).await;
             let printed = self.browser.at_once("return document.body.innerText.trim()", &[]).await.to_string();

@@ -91,6 +91,7 @@ impl OrderPage<'_> {
         self.other_step().is_some()
             || self.late_tracking().is_some()
             || self.can_keep
+            || self.can_cancel
             || !self.returns.is_empty()
             || !self.tax.choices.is_empty()
             || self.withdrawals.can_record

@@ -133,7 +133,7 @@ impl History<'_> {
                 Some(valid) => {
                     format!("{}. {}", document_text::title(texts, document), texts.documents().void(valid.number()))
                 }
-                None => document_text::title(texts, document),
+                None => words.issued(document_text::title(texts, document)),
             },
             EventKind::DocumentHeld(..) => texts.desk_documents().held().into(),
             EventKind::FontMissing => texts.desk_documents().font_missing().into(),

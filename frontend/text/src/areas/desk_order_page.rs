@@ -78,6 +78,7 @@ texts! {
         zone(name): en "Time zone: {name}", de "Zeitzone: {name}";
         to(address): en "To {address}", de "An {address}";
         with(documents): en "With {documents}", de "Mit {documents}";
+        issued(document): en "{document} issued", de "{document} ausgestellt";
         send_again: en "Send again", de "Erneut senden";
         sent_again(subject): en "Mail sent again: {subject}", de "E-Mail erneut versandt: {subject}";
         shop_mail_sent(subject): en "Mail to the shop: {subject}", de "E-Mail an den Laden: {subject}";

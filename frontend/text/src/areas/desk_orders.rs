@@ -9,7 +9,6 @@ texts! {
         cancelled: en "Cancelled", de "Storniert";
         number: en "No.", de "Nr.";
         state: en "State", de "Status";
-        books: en "Books", de "Bücher";
         all_orders: en "All orders", de "Alle Bestellungen";
         pack: en "Mark as packed", de "Als gepackt markieren";
         ship: en "Mark as shipped", de "Als versandt markieren";
@@ -71,6 +70,5 @@ texts! {
         erase_no: en "Keep the data", de "Daten behalten";
         packing_slip: en "Packing slip", de "Lieferschein";
         address_label: en "Address label", de "Adressetikett";
-        picking_list: en "Picking list", de "Pickliste";
     }
 }

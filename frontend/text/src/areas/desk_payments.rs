@@ -28,9 +28,6 @@ texts! {
         reverse: en "Reverse", de "Zurücknehmen";
         reversed: en "reversed", de "zurückgenommen";
         reversal(booking): en "Reversed: {booking}", de "Zurückgenommen: {booking}";
-        enclosed(document, subject):
-            en "{document} goes with the mail “{subject}”",
-            de "{document} liegt der E-Mail „{subject}“ bei";
         take_at_till: en "Open amount. Take it at your till.", de "Offener Betrag. Kassieren Sie ihn an Ihrer Kasse.";
         hand_over: en "Hand over and mark as paid", de "Aushändigen und als bezahlt markieren";
         kept_until(day):

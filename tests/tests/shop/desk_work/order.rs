@@ -5,7 +5,7 @@ use serde_json::json;
 use std::path::Path;
 use std::process::Command;
 use tests::desk::at_desk;
-use tests::service::{Service, TASK_TIMEOUT};
+use tests::service::{Service, TASK_TIMEOUT, until_status};
 use tests::trade::{EMAIL, PlacedOrder, address, plain_text};
 use tests::{Answer, Cluster, hidden, wait_until};
 
@@ -21,7 +21,7 @@ fn assert_has(text: &str, phrases: &[&str]) {
 /// Sends a form of an order's page, and returns the page that follows.
 async fn submit(service: &Service, order: &PlacedOrder, path: &str, fields: &[(&str, &str)]) -> String {
     let answer = service.submits(&format!("{}{path}", order.desk), fields).await;
-    service.desk.opens(answer.header("location")).await.text
+    until_status(200, async || service.desk.opens(answer.header("location")).await).await.text
 }
 
 /// Returns the label of the page's red button, of which there is at most one.
@@ -206,6 +206,8 @@ async fn an_uncollected_order_gets_a_reminder_and_lapses_unless_it_is_paid_kept_
         service.shows(&order.desk, "Customer reminded").await;
     }
     collected.advance(&service, "shipped").await;
+    let spared = PlacedOrder::place(&service, &[(2, 1)], None).await;
+    spared.advance(&service, "packed").await;
 
     restart_later(&mut service, &clock, 8 * 24 + 1).await;
     let mail = service.mail(EMAIL, &subject("Order cancelled, not collected", &left)).await;
@@ -220,6 +222,8 @@ async fn an_uncollected_order_gets_a_reminder_and_lapses_unless_it_is_paid_kept_
     service.posts(&format!("{}/bookings", left.desk), &handover).await.has_status(409);
     service.posts(&left.desk, &[("to", "shipped")]).await.has_status(409);
 
+    service.mail(EMAIL, &subject("Your books are waiting", &spared)).await;
+
     // A frontend that leased the task too early changes nothing.
     for (order, state) in [(&old, "packed"), (&paid, "packed"), (&kept, "packed"), (&collected, "shipped")] {
         let lapse =
@@ -227,7 +231,7 @@ async fn an_uncollected_order_gets_a_reminder_and_lapses_unless_it_is_paid_kept_
         Answer::to(lapse).await.has_status(200);
         assert_eq!(PlacedOrder::from_link(&service, &order.link).await.json["fulfilment"], state);
     }
-    assert_eq!(subjects(&service, EMAIL).iter().filter(|subject| subject.contains("waiting")).count(), 3);
+    assert_eq!(subjects(&service, EMAIL).iter().filter(|subject| subject.contains("waiting")).count(), 4);
 
     let (list, row) = ("/desk/orders?to_do=reshelve", format!("href=\"{}\"", left.desk));
     service.shows(list, &row).await;
@@ -235,4 +239,9 @@ async fn an_uncollected_order_gets_a_reminder_and_lapses_unless_it_is_paid_kept_
     assert_eq!(next_action(&service.desk.opens(&left.desk).await.text), Some("The books are back on the shelf"));
     assert_eq!(next_action(&submit(&service, &left, "/record", &[("what", "reshelved")]).await), None);
     assert!(!service.desk.opens(list).await.text.contains(&row));
+
+    // The owner no longer wants any lapse.
+    service.submits("/desk/settings", &[("reminder_days", ""), ("lapse_days", "")]).await;
+    restart_later(&mut service, &clock, 12 * 24).await;
+    service.shows(&spared.link, "we keep them until you come").await;
 }

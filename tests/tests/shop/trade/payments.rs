@@ -89,7 +89,10 @@ async fn an_order_in_advance_is_packed_only_when_it_is_paid() {
     let number = order.json["short_number"].as_str().expect("a number");
     let (first_mail, _) = mail(&service, EMAIL, "Order received").await;
     let reference = format!("Still to pay: €14.60\nReference: {number}\nTo reach us by: ");
-    assert_has(&first_mail, &[&reference, "Bank details: Pay to account 12345.", "\n\nPrices\n\nThey include VAT."]);
+    assert_has(
+        &first_mail,
+        &[&reference, "Bank details: Pay to account 12345.", "\n\nPrices\n------\nThey include VAT."],
+    );
     let page = plain_text(&service.shows(&order.link, "Awaiting payment").await.text);
     assert_has(&page, &[&format!("Still to pay €14.60 Reference {number} To reach us by"), "12345", EMAIL]);
 
