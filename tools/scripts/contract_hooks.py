@@ -4,7 +4,8 @@ A search has exactly one of three parameters. A cursor or context comes from an 
 belongs to one basket. An order names each item once. A cart belongs to the client with its cookie, under any name. Mail
 can be sent to an e-mail address, a name is visible, and the country decides whether an address needs a postal code. Valid
 requests are changed to follow these rules, so that no check has to be disabled; invalid ones are sent as they are, except for
-the cookie. Whole numbers in a path are written without a fraction.
+the cookie. The desk's API gets the operator's token; there, a book has exactly one name, a search has no filters, and a
+tracking number has the form of one. Whole numbers in a path are written without a fraction.
 """
 
 import itertools
@@ -26,6 +27,17 @@ BY_TITLE = ("/api/insert", "/api/delete", "/api/list_all", "/addtocart", "/user"
 TITLES = ("RPCs for Dummies.", "Xen and the Art of Surviving Graduate School.")
 ADA = "contract@example.org"
 ada = {}  # the cookie of a user of the classic cart API, once there is one
+DESK = "/api/v1/desk/"
+
+
+@schemathesis.auth().apply_to(path_regex=f"^{DESK}")
+class OperatorToken:
+    def get(self, case, context):
+        with open(os.path.join(os.environ["DATA_DIR"], "operator.token")) as file:
+            return file.read().strip()
+
+    def set(self, case, data, context):
+        case.headers["Authorization"] = f"Bearer {data}"
 
 
 def signed_in():
@@ -57,12 +69,34 @@ def make_reachable(customer):
         address.update(street="Main St 1", postal_code="10115", city="Berlin")
 
 
+def of_desk(case):
+    query = case.query or {}
+    query.pop("cursor", None)
+    for name in ("isbn", "sku", "from"):
+        query.pop(name, None)
+    if "to" in query:
+        query["to"] = "2099-12-31"
+    if "q" in query:
+        case.query = {"q": "ada"}
+    if "Idempotency-Key" in (case.headers or {}):
+        case.headers["Idempotency-Key"] = f"contract-{next(NUMBERS)}"
+    if not isinstance(case.body, dict):
+        return
+    if "lines" in case.body:
+        case.body["lines"] = [{"item": item} for item, _ in enumerate(case.body["lines"][:3], 1)]
+    if case.path.endswith("/ship"):
+        case.body.update(carrier="DHL", number="00340434", link=None)
+
+
 @schemathesis.hook
 def before_call(context, case, kwargs):
     if case.path.startswith(CART):
         case.cookies = dict(cookies)
     meta = case.meta
     if meta is None or meta.generation.mode != GenerationMode.POSITIVE:
+        return
+    if case.path.startswith(DESK):
+        of_desk(case)
         return
     if case.path in BY_TITLE:
         of_ada(case)

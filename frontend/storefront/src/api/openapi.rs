@@ -9,6 +9,7 @@ pub(super) mod by_title;
 pub(super) mod cart;
 pub(super) mod classic;
 mod describe;
+pub(super) mod desk;
 mod health;
 pub(super) mod orders;
 pub(super) mod shop_info;

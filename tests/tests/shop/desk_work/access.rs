@@ -1,5 +1,7 @@
 //! The first administrator, signing in, staff and the desk's refusals.
 
+mod api;
+
 use futures::future::join_all;
 use reqwest::Method;
 use reqwest::header::REFERER;

@@ -2,6 +2,7 @@
 //!
 //! The descriptions of the endpoints are in the files beside this one.
 
+use crate::api::v1::desk::bodies;
 use domain::account::{Credentials, Email, NewPassword, Password, Visitor};
 use domain::customer::{Country, Payment};
 use domain::order::OrderState;
@@ -30,6 +31,7 @@ use utoipa::openapi::path::{
 };
 use utoipa::openapi::request_body::{RequestBody, RequestBodyBuilder};
 use utoipa::openapi::schema::{ObjectBuilder, OneOfBuilder, SchemaFormat, Type};
+use utoipa::openapi::security::{Http, HttpAuthScheme, SecurityRequirement, SecurityScheme};
 use utoipa::openapi::tag::{Tag, TagBuilder};
 use utoipa::openapi::{
     Components, ComponentsBuilder, Content, ContentBuilder, HeaderBuilder, PathsBuilder, Ref, RefOr, Required,
@@ -42,6 +44,10 @@ use wire::search::{Choice, Facets, PriceBand, Suggestion};
 pub(super) const CLASSIC: &str = "classic";
 /// Tag of the API under `/api/v1`.
 pub(super) const V1: &str = "v1";
+/// Tag of the API under `/api/v1/desk`.
+pub(super) const DESK: &str = "desk";
+/// The name of the security scheme of API tokens.
+const TOKEN: &str = "token";
 /// Tag of the health endpoints, for the operator.
 pub(super) const HEALTH: &str = "health";
 
@@ -50,16 +56,40 @@ pub(super) fn tags() -> Vec<Tag> {
     vec![
         tag(CLASSIC, "The published bookstore API. Errors have its envelope, with the status in `validation_code`."),
         tag(V1, "The API for new programs. Errors are RFC 9457 problems."),
+        tag(
+            DESK,
+            "For tills, shipping tools and scripts. Send `Authorization: Bearer` with an API token from `/desk/tokens`. \
+             Every request can be repeated. Errors are RFC 9457 problems.",
+        ),
         tag(HEALTH, "The state of this frontend."),
     ]
 }
 
+type Named = (String, RefOr<Schema>);
+
+fn named_schema<T: ToSchema>() -> Named {
+    (T::name().into_owned(), T::schema())
+}
+
+/// The schemas that only `/api/v1/desk` uses.
+const DESK_SCHEMAS: &[fn() -> Named] = &[
+    named_schema::<bodies::DeskOrder>,
+    named_schema::<bodies::DeskLine>,
+    named_schema::<bodies::DeskPayment>,
+    named_schema::<bodies::DeskDocument>,
+    named_schema::<bodies::DeskOrders>,
+    named_schema::<bodies::OrderChanges>,
+    named_schema::<bodies::Packing>,
+    named_schema::<bodies::Shipment>,
+    named_schema::<bodies::NewPayment>,
+    named_schema::<bodies::BookLines>,
+    named_schema::<bodies::BookLine>,
+    named_schema::<bodies::ReceivedBooks>,
+    named_schema::<bodies::ReceivedBook>,
+];
+
 /// The schemas that the document refers to, each derived from the type that is sent.
 pub(super) fn components() -> Components {
-    type Named = (String, RefOr<Schema>);
-    fn named_schema<T: ToSchema>() -> Named {
-        (T::name().into_owned(), T::schema())
-    }
     let schemas: &[fn() -> Named] = &[
         named_schema::<Bought>,
         named_schema::<BoughtOrder>,
@@ -130,7 +160,10 @@ pub(super) fn components() -> Components {
         named_schema::<Ready>,
         named_schema::<Reason>,
     ];
-    ComponentsBuilder::new().schemas_from_iter(schemas.iter().map(|of| of())).build()
+    ComponentsBuilder::new()
+        .schemas_from_iter(schemas.iter().chain(DESK_SCHEMAS).map(|of| of()))
+        .security_scheme(TOKEN, SecurityScheme::Http(Http::new(HttpAuthScheme::Bearer)))
+        .build()
 }
 
 pub(super) fn reference<T: ToSchema>() -> RefOr<Schema> {
@@ -198,6 +231,12 @@ pub(super) fn key() -> Parameter {
     parameter("Idempotency-Key", ParameterIn::Header, schema, description, example).required(Required::False).build()
 }
 
+/// The header `Idempotency-Key`, where the caller has to choose it.
+pub(super) fn required_key(description: &str, example: &str) -> Parameter {
+    let schema = reference::<IdempotencyKey>();
+    parameter("Idempotency-Key", ParameterIn::Header, schema, description, example).required(Required::True).build()
+}
+
 /// A request body, as JSON or as a form.
 pub(super) fn body(json: ObjectBuilder, form: ObjectBuilder, example: &Value, description: &str) -> RequestBody {
     let content = |schema| ContentBuilder::new().schema(Some(schema)).example(Some(example.clone())).build();
@@ -262,6 +301,11 @@ impl Described {
     pub(super) fn new(tag: &str, id: &str, summary: &str, description: &str) -> Self {
         let operation = OperationBuilder::new().tag(tag).operation_id(Some(id)).summary(Some(summary));
         Self(operation.description(Some(description)))
+    }
+
+    /// States that it needs an API token.
+    pub(super) fn needs_token(self) -> Self {
+        Self(self.0.security(SecurityRequirement::new(TOKEN, Vec::<String>::new())))
     }
 
     /// Adds parameters.

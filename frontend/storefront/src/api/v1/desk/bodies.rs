@@ -1,0 +1,327 @@
+//! The request and response bodies of `/api/v1/desk`.
+
+use domain::billing::Document;
+use domain::booking::{Direction, Method, RecordedBooking};
+use domain::event::EventKind;
+use domain::order::Order;
+use domain::sale::SoldLine;
+use domain::{Fulfilment, Isbn, ItemId, ItemState, OrderNumber};
+use public_api::customer::Customer;
+use public_api::tax::OrderTax;
+use public_api::v1::OrderTracking;
+use serde::{Deserialize, Serialize};
+use shop::Shop;
+use shop::orders::listing::{HandoverFilter, ListedOrder, PaymentFilter};
+use shop::orders::packing::copies_to_pack;
+use utoipa::ToSchema;
+
+/// An order as staff see it. It lacks the secret `uuid`, which is the customer's link.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct DeskOrder {
+    /// The order's number.
+    pub(crate) number: OrderNumber,
+    /// The number as pages, mails and invoices show it, such as `B17`. Paths take both.
+    pub(crate) short_number: String,
+    /// When the order was placed, in Unix milliseconds.
+    pub(crate) created_ms: u64,
+    /// Whether it is packed, shipped or cancelled. An order that was handed over is `shipped`.
+    pub(crate) fulfilment: Fulfilment,
+    /// When it reached that state, in Unix milliseconds.
+    pub(crate) fulfilment_ms: u64,
+    /// How the books reach the customer: `collection`, `delivery` or `counter`.
+    #[schema(value_type = String)]
+    pub(crate) handover: HandoverFilter,
+    /// `due`, `paid`, `refund-due` or `refunded`; `null` if it was cancelled before any payment.
+    #[schema(value_type = Option<String>)]
+    pub(crate) payment: Option<PaymentFilter>,
+    /// The customer; `null` if the order has none, or `customer_missing` says why.
+    pub(crate) customer: Option<Customer>,
+    /// `erased`, or `unavailable` if the customer can't be read now: ask for the order again later. Otherwise `null`.
+    #[schema(value_type = Option<String>)]
+    pub(crate) customer_missing: Option<&'static str>,
+    /// The books, sorted by id.
+    pub(crate) lines: Vec<DeskLine>,
+    /// The copies that belong into the parcel: the sum of `to_pack`.
+    pub(crate) copies: u32,
+    /// The total with delivery and tax, in cents, without copies that the customer has cancelled.
+    pub(crate) total_cents: u64,
+    /// The price of the delivery, in cents; 0 without one.
+    pub(crate) delivery_cents: u32,
+    /// The total by tax rate. Empty if the shop has set no rate.
+    pub(crate) taxes: Vec<OrderTax>,
+    /// Whether tax was added to the prices of the lines and the delivery. Otherwise they include it.
+    pub(crate) tax_added: bool,
+    /// The sum of the recorded payments, in cents. That of a sale at the counter is in the till, not here.
+    pub(crate) paid_cents: u64,
+    /// The sum of the recorded refunds, in cents.
+    pub(crate) refunded_cents: u64,
+    /// What the customer still has to pay, in cents.
+    pub(crate) due_cents: u64,
+    /// What the shop has to pay back, in cents.
+    pub(crate) refund_due_cents: u64,
+    /// Payments and refunds by time, also those that were taken back.
+    pub(crate) payments: Vec<DeskPayment>,
+    /// The invoice and the credit notes by time.
+    pub(crate) documents: Vec<DeskDocument>,
+    /// How the parcel can be followed; `null` if that is not recorded.
+    pub(crate) tracking: Option<OrderTracking>,
+}
+
+/// A line of an order as staff see it.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct DeskLine {
+    /// The book.
+    pub(crate) item: ItemId,
+    /// Its ISBN; `null` if it has none or it is unknown.
+    pub(crate) isbn: Option<Isbn>,
+    /// The shop's own item number; `null` if it has none or no catalog answers.
+    pub(crate) sku: Option<String>,
+    /// Its title; `null` if no catalog answers.
+    pub(crate) title: Option<String>,
+    /// Its shelf; `null` if it has none or no catalog answers.
+    pub(crate) shelf: Option<String>,
+    /// The copies that were ordered at first.
+    pub(crate) quantity: u32,
+    /// The copies that the customer still wants, after cancellations and withdrawals.
+    pub(crate) to_pack: u32,
+    /// The copies that have come back.
+    pub(crate) returned: u32,
+    /// The price of one copy at the time of the sale, in cents.
+    pub(crate) price_cents: u32,
+}
+
+/// A payment or a refund.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct DeskPayment {
+    /// `payment` or `refund`.
+    #[schema(value_type = String)]
+    pub(crate) direction: Direction,
+    /// The amount, in cents.
+    pub(crate) amount_cents: u64,
+    /// `cash`, `card` or `transfer`; `null` if that was not recorded.
+    #[schema(value_type = Option<String>)]
+    pub(crate) method: Option<Method>,
+    /// When it was recorded, in Unix milliseconds.
+    pub(crate) recorded_ms: u64,
+    /// When staff took it back as a slip, in Unix milliseconds; `null` if it counts.
+    pub(crate) reversed_ms: Option<u64>,
+}
+
+/// An invoice or a credit note.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct DeskDocument {
+    /// Its number.
+    pub(crate) number: String,
+    /// Whether it is the invoice. Otherwise it corrects the invoice.
+    pub(crate) is_invoice: bool,
+    /// The day of its issue, such as `2027-01-04`.
+    pub(crate) day: String,
+    /// Its amount without tax, in cents. What it credits is negative.
+    pub(crate) net_cents: i64,
+    /// Its tax, in cents.
+    pub(crate) tax_cents: i64,
+    /// Its amount with tax, in cents.
+    pub(crate) gross_cents: i64,
+    /// The number of the document that makes this one void; `null` if it is valid.
+    pub(crate) replaced_by: Option<String>,
+    /// The path of its PDF file.
+    pub(crate) pdf: String,
+}
+
+/// A page of a list of orders.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct DeskOrders {
+    /// The orders.
+    pub(crate) orders: Vec<DeskOrder>,
+    /// The number of orders on all pages. A search may stop counting, and count on with later pages.
+    pub(crate) total: u64,
+    /// The `cursor` of the next page; `null` on the last page.
+    pub(crate) next: Option<String>,
+}
+
+/// Orders that are new or have changed.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct OrderChanges {
+    /// The orders as they are now.
+    pub(crate) orders: Vec<DeskOrder>,
+    /// Store it, and send it with the next request.
+    pub(crate) cursor: String,
+    /// Whether further changes are waiting.
+    pub(crate) has_more: bool,
+}
+
+/// A request to mark an order as packed.
+#[derive(Default, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Packing {
+    /// `copies` of the order as it was read. If the customer has cancelled some since, nothing is changed.
+    pub(crate) copies: Option<u32>,
+}
+
+/// A request to mark an order as sent or handed over.
+#[derive(Default, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Shipment {
+    /// The carrier, such as `DHL`. It needs `number` or `link`.
+    #[schema(max_length = 40)]
+    pub(crate) carrier: Option<String>,
+    /// The tracking number.
+    #[schema(max_length = 64)]
+    pub(crate) number: Option<String>,
+    /// The page that shows where the parcel is, for a carrier that the shop does not know.
+    #[schema(max_length = 500)]
+    pub(crate) link: Option<String>,
+    /// `copies` of the order as it was read. If the customer has withdrawn from some since, nothing is changed.
+    pub(crate) copies: Option<u32>,
+}
+
+/// A request to record a payment.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct NewPayment {
+    /// The length of `payments` in the order as it was read. Because of it, a repetition counts once.
+    pub(crate) before: usize,
+    /// The amount, in cents.
+    #[schema(minimum = 1, maximum = 1_000_000_000)]
+    pub(crate) amount_cents: u64,
+    /// `cash`, `card` or `transfer`.
+    #[schema(value_type = String, pattern = "^(cash|card|transfer)$")]
+    pub(crate) method: Method,
+    /// Whether the amount may be more than is due. The shop then owes a refund.
+    #[serde(default)]
+    pub(crate) allow_excess: bool,
+}
+
+/// Books that are sold at the counter, or were delivered.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct BookLines {
+    /// The books. Lines with the same book are added up.
+    #[schema(min_items = 1, max_items = 1000)]
+    pub(crate) lines: Vec<BookLine>,
+}
+
+/// Copies of a book, which is named by exactly one of `isbn`, `sku` and `item`.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct BookLine {
+    /// The ISBN, with 10 or 13 digits. Hyphens are ignored.
+    #[schema(value_type = Option<String>)]
+    pub(crate) isbn: Option<Isbn>,
+    /// The shop's own item number.
+    pub(crate) sku: Option<String>,
+    /// The book's id.
+    pub(crate) item: Option<ItemId>,
+    /// The number of copies; 1 if it is omitted.
+    #[schema(minimum = 1, maximum = 9999)]
+    pub(crate) quantity: Option<u32>,
+}
+
+/// A delivery that is in stock.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct ReceivedBooks {
+    /// The books, sorted by id.
+    pub(crate) books: Vec<ReceivedBook>,
+}
+
+/// A book of a delivery.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct ReceivedBook {
+    /// The book.
+    pub(crate) item: ItemId,
+    /// Its title.
+    pub(crate) title: String,
+    /// The delivered copies.
+    pub(crate) quantity: u32,
+    /// The copies for sale now, as far as known.
+    pub(crate) available: u64,
+}
+
+impl DeskOrder {
+    /// Loads the customer and the books of an order.
+    pub(super) async fn load(shop: &Shop, order: Order) -> Self {
+        let customer = shop.orders.customer(&order).await;
+        Self::from_listed(shop, ListedOrder { order, customer }).await
+    }
+
+    /// Loads the books of an order.
+    pub(super) async fn from_listed(shop: &Shop, ListedOrder { order, customer }: ListedOrder) -> Self {
+        let books = shop.orders.books(&order).await;
+        let lines = order.lines.iter().zip(&books);
+        let amounts = order.ordered_amounts();
+        let payment = PaymentFilter::from_order(&order);
+        let missing = if order.has_event(&EventKind::Erased) { "erased" } else { "unavailable" };
+        Self {
+            number: order.number,
+            short_number: order.number.short(),
+            created_ms: order.created_ms,
+            fulfilment: order.fulfilment(),
+            fulfilment_ms: order.reached_ms(),
+            handover: HandoverFilter::from_order(&order),
+            payment,
+            customer_missing: (customer.is_none() && order.terms.is_some()).then_some(missing),
+            customer,
+            lines: lines
+                .map(|(line, book)| DeskLine::new(&order, line, book.as_ref().map(|book| book.state())))
+                .collect(),
+            copies: copies_to_pack(&order),
+            total_cents: amounts.total_cents(),
+            delivery_cents: order.ordered().delivery.cents(),
+            taxes: OrderTax::from_amounts(&amounts),
+            tax_added: amounts.is_tax_added,
+            paid_cents: order.paid_cents(),
+            refunded_cents: order.refunded_cents(),
+            due_cents: if payment == Some(PaymentFilter::Due) { order.payment_due_cents() } else { 0 },
+            refund_due_cents: order.refund_due_cents(),
+            payments: order.bookings().into_iter().map(DeskPayment::from).collect(),
+            documents: order.documents().map(|(at_ms, document)| DeskDocument::new(&order, document, at_ms)).collect(),
+            tracking: order.tracking().map(OrderTracking::from),
+        }
+    }
+}
+
+impl DeskLine {
+    fn new(order: &Order, line: &SoldLine, book: Option<&ItemState>) -> Self {
+        let sold = order.sold_book(line.item);
+        let unless_empty = |text: &str| (!text.is_empty()).then(|| text.to_owned());
+        Self {
+            item: line.item,
+            isbn: sold.and_then(|sold| sold.isbn).or_else(|| book?.isbn.value),
+            sku: book.and_then(|book| unless_empty(&book.sku.value)),
+            title: sold.map(|sold| sold.title.clone()).or_else(|| Some(book?.title.value.clone())),
+            shelf: book.and_then(|book| unless_empty(book.shelf())),
+            quantity: line.quantity.units(),
+            to_pack: order.wanted_units(line.item),
+            returned: order.returned_units(line.item),
+            price_cents: line.cost.cents(),
+        }
+    }
+}
+
+impl From<RecordedBooking> for DeskPayment {
+    fn from(RecordedBooking { booking, at_ms, reversed_ms }: RecordedBooking) -> Self {
+        Self {
+            direction: booking.direction,
+            amount_cents: booking.cents,
+            method: booking.method,
+            recorded_ms: at_ms,
+            reversed_ms,
+        }
+    }
+}
+
+impl DeskDocument {
+    fn new(order: &Order, document: &Document, issued_ms: u64) -> Self {
+        let amounts = order.document_amounts(document);
+        Self {
+            number: document.number(),
+            is_invoice: document.is_invoice(),
+            day: document.day_of_issue(issued_ms).to_string(),
+            net_cents: amounts.net(),
+            tax_cents: amounts.tax_cents(),
+            gross_cents: amounts.gross(),
+            replaced_by: order.replacement_of(document).map(Document::number),
+            pdf: format!("/api/v1/desk/orders/{}/documents/{}", order.number, document.number()),
+        }
+    }
+}
