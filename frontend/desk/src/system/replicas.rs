@@ -95,7 +95,7 @@ fn fleet(system: &System, tier: Tier) -> Fleet {
 /// Returns the heading of a tier's replicas.
 pub(super) const fn tier_name(texts: Texts, tier: Tier) -> &'static str {
     match tier {
-        Tier::Catalog => texts.status().catalogs(),
+        Tier::Catalog => texts.desk_system().catalogs(),
         Tier::Order => texts.desk_system().order_replicas(),
         Tier::Cart | Tier::Frontend => texts.status().cart_replicas(),
     }

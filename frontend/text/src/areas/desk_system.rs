@@ -16,6 +16,7 @@ texts! {
         layout_changes:
             en "The cart layout is changing. The progress is shown below.",
             de "Die Verteilung der Warenkörbe ändert sich. Unten steht der Fortschritt.";
+        catalogs: en "Catalogs", de "Kataloge";
         order_replicas: en "Order replicas", de "Bestell-Replikate";
         add_replica(name): en "Add another: {name}", de "Ein weiteres hinzufügen: {name}";
         layout(epoch): en "layout {epoch}", de "Verteilung {epoch}";

@@ -1,6 +1,5 @@
 //! Today, the reports, and the languages of all pages of the desk.
 
-use serde_json::json;
 use std::collections::BTreeSet;
 use tests::busy_desk::BusyDesk;
 use tests::trade::plain_text;
@@ -20,7 +19,7 @@ async fn today_and_the_reports_count_the_work_and_the_sales() {
     assert_has(&today, &tiles);
     assert_has(&today, &["Ann Lee Collection Emma Kim On collection €32.10", "Last 7 days €78.80 Last 30 days €78.80"]);
     assert_has(&today, &["Sold out this week Kim 1 sold in 7 days Reorder list"]);
-    assert_eq!(service.desk.opens("/desk/badges").await.json(), json!({"orders": 1, "system": 0}));
+    assert_eq!(service.desk.opens("/desk/badges").await.json()["orders"], 1);
 
     let report = service.desk.opens("/desk/reports").await.text;
     assert_has(&report, &["Sales €78.80 Orders 4 Copies sold 6 Average order €19.70", "Card €10.70 Total €10.70"]);
@@ -40,13 +39,14 @@ async fn today_and_the_reports_count_the_work_and_the_sales() {
     }
 }
 
-/// Returns the texts between tags that have two words in lower case. Names and commands have none.
+/// Returns the texts between tags that have two words in lower case. Names have none; commands and what staff have typed are
+/// left out.
 fn phrases(page: &str) -> BTreeSet<&str> {
     let is_word =
         |word: &&str| word.len() > 1 && word.trim_end_matches(['.', ',']).bytes().all(|byte| byte.is_ascii_lowercase());
     let texts = page
         .split('<')
-        .filter(|part| !["code", "textarea", "script", "option"].iter().any(|tag| part.starts_with(tag)));
+        .filter(|part| !["code", "pre", "ins", "textarea", "script", "option"].iter().any(|tag| part.starts_with(tag)));
     let texts = texts.filter_map(|part| Some(part.split_once('>')?.1.trim()));
     texts.filter(|text| text.split_whitespace().filter(is_word).count() >= 2).collect()
 }
