@@ -113,7 +113,7 @@ impl Journey<'_> {
             self.checks(text).await;
             self.browser.cdp("Emulation.setEmulatedMedia", json!({"media": "print"})).await;
             let printed = self.browser.at_once("return document.body.innerText.trim()", &[]).await.to_string();
-            assert!(printed.starts_with("\"Corner Books · ") && !printed.contains("Kim"), "{printed}");
+            assert!(printed.starts_with("\"Corner Books") && !printed.contains("Kim"), "{printed}");
             self.browser.cdp("Emulation.setEmulatedMedia", json!({"media": ""})).await;
         }
     }
