@@ -13,14 +13,14 @@ async fn a_logo_and_a_pale_accent_keep_pages_readable_with_chromium() {
     browser.opens(&format!("{url}/desk/settings/appearance")).await;
     browser.chooses("#logo-file", &repository().join("tests/data/logo-wide.png")).await;
     browser.clicks("#logo footer .push").await;
-    browser.says("#logo .notice", "Saved.").await;
+    browser.says("#logo .notice", "Saved. See it in the shop").await;
     browser.runs("document.querySelector('#accent').value = '#ffe14d'", &[]).await;
     browser.clicks("#colour footer .push").await;
-    browser.says("#colour .notice", "Saved.").await;
+    browser.says("#colour .notice", "Saved. See it in the shop").await;
     browser.types("#pick-query", "the").await;
     browser.clicks(".pick-search button").await;
     browser.clicks("button[name=add]").await;
-    browser.says("#picks .notice", "Saved.").await;
+    browser.says("#picks .notice", "Saved. See it in the shop").await;
 
     browser.is_sized(360, 740).await;
     let state = "const logo = document.querySelector('.logo');

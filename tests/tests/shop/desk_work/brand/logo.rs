@@ -91,6 +91,7 @@ async fn a_logo_shows_everywhere_and_issued_documents_keep_theirs() {
 
     // The picture is in no frontend's memory now, and one of its copies is gone.
     shop.kill("cartA").await;
+    shop.kill("frontend").await;
     shop.restart("frontend").await;
     assert!(download(visitor, &format!("{document}.pdf")).await == issued_pdf, "the invoice has changed");
     assert_eq!(sheet().await, issued_sheet);
