@@ -157,12 +157,16 @@ fn every_text_is_used() {
         below_frontend.any(|part| part == "tests" || part == "tests.rs")
     };
     let sources = files("frontend", "rs").into_iter().filter(|path| !is_test(path));
-    let callers: Vec<_> =
-        sources.chain(files("templates", "html")).map(|path| (called_methods(&read(&path)), path)).collect();
+    let caller = |path: PathBuf| {
+        let source = read(&path);
+        // A file that imports the type of an area is given that area, and need not ask for it.
+        (called_methods(&source), source.contains("use text::areas::"), path)
+    };
+    let callers: Vec<_> = sources.chain(files("templates", "html")).map(caller).collect();
     let is_used = |form: &Form| {
         let own_file = format!("areas/{}.rs", form.area);
-        let mut callers = callers.iter().filter(|(calls, _)| calls.contains(&form.name));
-        callers.any(|(calls, path)| calls.contains(&form.area) || path.ends_with(&own_file))
+        let mut callers = callers.iter().filter(|(calls, ..)| calls.contains(&form.name));
+        callers.any(|(calls, has_area, path)| *has_area || calls.contains(&form.area) || path.ends_with(&own_file))
     };
     // The texts of scripts have a test of their own.
     let unused = forms().into_iter().filter(|form| form.area != "scripts" && !is_used(form));
