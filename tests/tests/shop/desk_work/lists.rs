@@ -160,7 +160,12 @@ async fn tabs_and_filters_select_orders_for_the_page_and_the_file() {
     assert_has(&counter, &["Walk-in customer Emma Counter At the till Handed over €10.00"]);
     let list = scan("phone").await;
     let caller = [("name", "Felix Fiction"), ("email", ""), ("phone", "030 1234"), ("handover", "collection")];
-    service.submits("/desk/scan/phone", &[&caller[..], &[("list", list.as_str()), ("amount", "1000")]].concat()).await;
+    service
+        .submits(
+            "/desk/scan/phone",
+            &[&caller[..], &[("list", list.as_str()), ("payment", "on-receipt"), ("amount", "1000")]].concat(),
+        )
+        .await;
     assert_has(&service.shows("/desk/orders", "Felix").await, &["Felix Fiction 030 1234 Emma Collection"]);
 }
 
