@@ -103,6 +103,26 @@ async fn apply(
     number: OrderNumber,
     shown_copies: Option<u32>,
 ) -> Result<OrderNumber, Omission> {
+    let attempt = || apply_once(shop, session, change, number, shown_copies);
+    match attempt().await {
+        // Many orders at once can keep a replica from answering in time.
+        Err(Omission { obstacle: Obstacle::Unavailable, .. }) => match (change, attempt().await) {
+            // The first attempt has succeeded after all.
+            (Change::Pack, Err(Omission { obstacle: Obstacle::Packed, .. }))
+            | (Change::Cancel, Err(Omission { obstacle: Obstacle::Cancelled, .. })) => Ok(number),
+            (_, result) => result,
+        },
+        result => result,
+    }
+}
+
+async fn apply_once(
+    shop: &Shop,
+    session: &OperatorSession,
+    change: Change,
+    number: OrderNumber,
+    shown_copies: Option<u32>,
+) -> Result<OrderNumber, Omission> {
     let obstacle = match change {
         Change::Pack => Obstacle::for_packing,
         Change::Cancel => Obstacle::for_cancelling,
