@@ -28,7 +28,7 @@ impl Shop {
                 self.env_cfg.display()
             )),
         }
-        say(format_args!("The desk:     {url}/desk"));
+        say(format_args!("The desk:     {url}/desk/today"));
         say(format_args!("The logs:     {}", self.paths.logs().display()));
         if let Some(link) = invitation {
             say("\nTo make this shop yours, open this link and choose your name and password:");

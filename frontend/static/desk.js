@@ -24,6 +24,8 @@ if (picture && status && events) {
     // This was the last event; do not reconnect.
     stop();
     document.querySelectorAll('[data-until-over]').forEach((element) => element.remove());
+    // The page itself shows the result; this tells screen readers to look at it.
+    status.classList.add('hidden');
     announce(texts.over);
   }, async (refused) => {
     // An operator who is no longer signed in is redirected to the sign-in page.

@@ -267,11 +267,11 @@ async fn a_choice_redirects_only_within_the_shop_and_other_sites_can_not_make_it
 }
 
 #[actix_web::test]
-async fn technical_pages_and_the_api_are_always_in_english() {
+async fn the_api_and_its_documentation_are_always_in_english() {
     let stage = Stage::open().await;
     let mut browser = Browser::new(&stage);
     browser.language = "de";
-    for path in ["/desk/nothing", "/api/docs"] {
+    for path in ["/api/docs/nothing", "/api/docs"] {
         let page = browser.opens(path).await;
         assert_eq!(page.header("content-language"), "en", "{path}");
         assert!(page.body.contains("<html lang=\"en\"") && !page.body.contains("class=\"languages\""), "{path}");

@@ -28,6 +28,8 @@ struct DocumentPage<'a> {
     /// The class for the size of the sheet.
     paper: &'static str,
     has_pdf: bool,
+    /// Whether nothing is left to pay. A document never changes, so an invoice may still ask for the money.
+    is_paid: bool,
     /// The address of the order's page.
     order: &'a str,
 }
@@ -80,9 +82,19 @@ pub async fn render(
                 Paper::Letter => "letter",
             };
             let logo = sheet.logo.as_ref().map(|(logo, _)| LogoImage::new(*logo, Rendition::Print));
+            let is_paid = order.paid_cents() > 0 && order.payment_due_cents() == 0 && order.refunded_cents() == 0;
             let accent = sheet.accent().map(accent_href);
-            let page =
-                DocumentPage { frame, style: &DOCUMENT_STYLE_HREF, sheet, logo, accent, paper, has_pdf, order: base };
+            let page = DocumentPage {
+                frame,
+                style: &DOCUMENT_STYLE_HREF,
+                sheet,
+                logo,
+                accent,
+                paper,
+                has_pdf,
+                is_paid,
+                order: base,
+            };
             private_page(StatusCode::OK, &page)
         }
         DocumentText::Plain(text) => {

@@ -37,6 +37,8 @@ pub(super) struct Progress {
     can_import: bool,
     /// Whether the file names copies of known books, so that it may be a stock count.
     may_be_count: bool,
+    /// Whether the file has new books, and its copies may be in a column that was not recognised.
+    lacks_copies: bool,
     is_imported: bool,
     /// Whether the shop still offers samples.
     has_samples: bool,
@@ -73,6 +75,7 @@ impl Progress {
             can_import: status.phase == Phase::Done && status.is_kept && status.good > 0,
             may_be_count: status.options.is_count
                 || status.preview.as_ref().is_none_or(|preview| preview.recounted > 0),
+            lacks_copies: lacks_copies(&status),
             is_imported,
             has_samples: is_imported && shop.inventory.samples().await.is_ok_and(|samples| samples > 0),
             is_over: status.phase.is_over(),
@@ -82,6 +85,12 @@ impl Progress {
         };
         Ok((status, progress))
     }
+}
+
+fn lacks_copies(status: &Status) -> bool {
+    let has_column = |ours| status.columns.iter().any(|column| column.ours == ours);
+    let has_new_books = status.preview.as_ref().is_some_and(|preview| preview.new > 0);
+    status.is_kept && has_new_books && has_column("") && !has_column("units")
 }
 
 /// Returns the numbers that matter in this phase, with their labels.

@@ -83,12 +83,21 @@ impl TableView {
             whole,
             headings: table.columns().iter().map(heading).collect(),
             rows: views,
-            blank: columns.row(NUMBER_PLACEHOLDER, &Row::default(), &[], true),
+            blank: columns.row(NUMBER_PLACEHOLDER, &blank_row(table, settings), &[], true),
             empty,
             add_label,
             has_lost_row: matches!(entries.submission.action, Action::RemoveRow(target, _) if target == table),
         })
     }
+}
+
+/// Returns the row that the script adds. Most tax rates are those of the shop's own country.
+fn blank_row(table: Table, settings: &ShopSettings) -> Row {
+    let mut row = Row::default();
+    if let (Table::Tax, Some(country)) = (table, settings.country()) {
+        row.set(Column::Place, &country.to_string());
+    }
+    row
 }
 
 /// The columns of a table, each with its list if it has one.

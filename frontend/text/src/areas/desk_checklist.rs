@@ -44,8 +44,8 @@ texts! {
             en ["Add your logo", "For the shop, e-mails and invoices."],
             de ["Logo hochladen", "Für Laden, E-Mails und Rechnungen."];
         purchases:
-            en ["Close open purchases", "Any program can still order without a name."],
-            de ["Offene Käufe schließen", "Noch kann jedes Programm ohne Namen bestellen."];
+            en ["Stop anonymous orders", "Any program can still reserve books without a customer."],
+            de ["Anonyme Bestellungen sperren", "Noch kann jedes Programm ohne Namen Bücher reservieren."];
         backups:
             en ["Arrange backups", "The shop makes none by itself."],
             de ["Datensicherung regeln", "Der Laden sichert sich nicht von selbst."];

@@ -191,6 +191,9 @@ texts! {
         uncounted_hint(books):
             en "{books} could not be counted: count them, or import the file again.",
             de "Nicht gezählt: {books}. Zählen Sie von Hand oder importieren Sie die Datei noch einmal.";
+        lacks_copies:
+            en "No column was recognised as the number of copies. If the file has one, choose it below before you import.",
+            de "Keine Spalte wurde als Zahl der Exemplare erkannt. Falls die Datei eine hat, wählen Sie sie vor dem Import unten aus.";
         skipped: en "Not imported", de "Nicht importiert";
         skipped_hint(rows): en "{rows} brought no book.", de "Kein Buch ergaben: {rows}.";
         left_out: en "Left out", de "Ausgelassen";
