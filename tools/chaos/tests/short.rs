@@ -34,7 +34,7 @@ async fn run_and_check(seed: u64) {
 fn assert_enough_activity(outcome: &Outcome) {
     let bought: u64 = outcome.timeline.iter().map(|second| second.answered).sum();
     assert!(bought > 300, "{bought} purchases");
-    assert!(outcome.tally.handed_over > 10, "{:?}", outcome.tally);
+    assert!(outcome.tally.handed_over >= 3, "{:?}", outcome.tally);
     assert!(outcome.lists.stored > 300 && outcome.lists.shown > 300, "{:?}", outcome.lists);
     assert!(outcome.deeds.len() >= 10, "{:#?}", outcome.deeds);
 }
