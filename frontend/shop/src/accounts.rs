@@ -47,9 +47,7 @@ const GUESSES_PER_ACCOUNT: (u32, Duration) = (100, Duration::from_secs(2));
 const SESSION_CACHE_TTL: Duration = Duration::from_secs(30);
 /// Maximum sessions in the cache of valid sessions.
 const MAX_CACHED_SESSIONS: u64 = 10_000;
-/// Maximum reads of an object while others claim the same address or link.
-const MAX_LOOKS: usize = 20;
-/// The pause between two reads.
+/// The pause between two reads of an object while others claim the same address or link.
 const LOOK_PAUSE: Duration = Duration::from_millis(25);
 
 /// Why a sign-up, sign-in or password change failed. Nothing has changed, except possibly with [`AccountError::Unsure`] and

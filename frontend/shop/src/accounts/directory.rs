@@ -11,7 +11,7 @@
 
 use super::record::{self, Record};
 use super::spelling::comparison_form;
-use super::{AccountError, LOOK_PAUSE, MAX_LOOKS, key};
+use super::{AccountError, LOOK_PAUSE, key};
 use crate::claim;
 use clients::objects::{Author, Listing, Objects, ObjectsError, counters, empty_map};
 use crdt::{CounterMap, EditError, Object};
@@ -21,6 +21,8 @@ use std::time::Duration;
 use uuid::Uuid;
 use wire::cart::Key;
 
+/// Maximum reads of an object while other visitors sign up with the same address.
+const MAX_LOOKS: usize = 20;
 /// The pause before the list of accounts is requested again after a failure.
 const RETRY_PAUSE: Duration = Duration::from_secs(5);
 /// The pause before the second search for accounts without references. By then a rolling update is over, and no older frontend

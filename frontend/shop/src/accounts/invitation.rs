@@ -4,7 +4,7 @@
 //! [claim](crate::claim) in an object that is named after that time: of two people with one link, at most one gets in.
 
 use super::staff::{self, Role, StaffAccount};
-use super::{AccountError, LOOK_PAUSE, MAX_LOOKS};
+use super::{AccountError, LOOK_PAUSE};
 use crate::Shop;
 use crate::claim::{self, Attempt, ClaimStep};
 use clients::objects::{Author, Objects, ObjectsError, counters, empty_map};
@@ -12,6 +12,7 @@ use crdt::{CounterMap, EditError, Object};
 use domain::account::Password;
 use domain::{OperatorName, Problem};
 use serve::clock;
+use std::time::{Duration, Instant};
 use uuid::Uuid;
 use wire::cart::Key;
 
@@ -19,6 +20,8 @@ use wire::cart::Key;
 pub const PATH: &str = "/desk/welcome";
 /// Lifetime of a link, in milliseconds.
 const LIFETIME_MS: u64 = 24 * 60 * 60 * 1000;
+/// Maximum wait for others who use the same link.
+const CLAIM_TIMEOUT: Duration = Duration::from_secs(8);
 /// Hexadecimal digits of the time and of the signature in a code.
 const DIGITS: (usize, usize) = (12, 32);
 const CREATED: &str = "created";
@@ -101,15 +104,22 @@ impl Invitation {
         password: Password,
     ) -> Result<StaffAccount, InvitationError> {
         let account = StaffAccount::new(shop, name, Role::Administrator, password).await?;
-        self.claim(&shop.accounts.objects).await?;
+        let objects = &shop.accounts.objects;
+        let mine = Uuid::new_v4();
+        if let Err(error) = self.claim(objects, mine).await {
+            // An attempt that stays behind would make the next one wait until it counts as abandoned.
+            let withdraw = |map: &mut CounterMap, author: Author| map.remove(author.actor, &mine.to_string()).map(drop);
+            drop(self.change(objects, withdraw).await);
+            return Err(error);
+        }
         staff::save(shop, &account).await.map_err(InvitationError::Unavailable)?;
         Ok(account)
     }
 
-    async fn claim(&self, objects: &Objects) -> Result<(), InvitationError> {
-        let mine = Uuid::new_v4();
+    async fn claim(&self, objects: &Objects, mine: Uuid) -> Result<(), InvitationError> {
         let item = mine.to_string();
-        for _ in 0..MAX_LOOKS {
+        let began = Instant::now();
+        while began.elapsed() < CLAIM_TIMEOUT {
             match claim::next(&self.attempts(objects).await?, mine, clock::now_ms()) {
                 ClaimStep::Done => return Ok(()),
                 ClaimStep::Taken => return Err(InvitationError::Used),

@@ -51,7 +51,7 @@ async fn one_link_admits_one_administrator() {
     let answers =
         join_all(browsers.iter().zip(names).map(|(browser, name)| accepts(browser, &link, name, PASSWORD))).await;
     let mut statuses: Vec<u16> = answers.iter().map(|answer| answer.status).collect();
-    let winner = statuses.iter().position(|status| *status == 303).expect("one gets in");
+    let winner = statuses.iter().position(|status| *status == 303).unwrap_or_else(|| panic!("nobody gets in: {statuses:?}"));
     statuses.sort_unstable();
     assert_eq!((statuses, answers[winner].header("location")), (vec![303, 410, 410, 410], "/desk/today"));
     let staff = browsers[winner].opens("/desk/staff").await;
