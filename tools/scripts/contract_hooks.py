@@ -2,10 +2,10 @@
 
 A search has exactly one of three parameters. A cursor or context comes from an earlier response. A delta fits a copy. A key
 belongs to one basket. An order names each item once. A cart belongs to the client with its cookie, under any name. Mail
-can be sent to an e-mail address, a name is visible, and the country decides whether an address needs a postal code. Valid
-requests are changed to follow these rules, so that no check has to be disabled; invalid ones are sent as they are, except for
-the cookie. The desk's API gets the operator's token; there, a book has exactly one name, a search has no filters, and a
-tracking number has the form of one. Whole numbers in a path are written without a fraction.
+can be sent to an e-mail address, a name is visible, and the country decides whether an address needs a postal code. At the desk's
+API, a book has exactly one name, a search has no filters, and a tracking number has the form of one. Valid requests are changed to
+follow these rules, so that no check has to be disabled; invalid ones are sent as they are, except for the cookie. Whole numbers in a
+path are written without a fraction.
 """
 
 import itertools

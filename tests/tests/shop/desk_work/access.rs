@@ -6,8 +6,8 @@ use futures::future::join_all;
 use reqwest::Method;
 use reqwest::header::REFERER;
 use tests::desk::{at_desk, sends_from, signs_in_as};
-use tests::service::until_status;
-use tests::{Answer, Cluster, Customer, hidden};
+use tests::service::{TASK_TIMEOUT, until_status};
+use tests::{Answer, Cluster, Customer, hidden, wait_until};
 
 const PASSWORD: &str = "correct horse";
 
@@ -24,7 +24,12 @@ async fn posts(browser: &Customer, action: &str, fields: &[(&str, &str)]) -> Ans
 
 async fn accepts(browser: &Customer, link: &str, name: &str, repeat: &str) -> Answer {
     let (path, code) = link.split_once("?code=").expect("a link with a code");
-    posts(browser, path, &[("code", code), ("name", name), ("password", PASSWORD), ("repeat", repeat)]).await
+    let form = [("code", code), ("name", name), ("password", PASSWORD), ("repeat", repeat)];
+    wait_until(TASK_TIMEOUT, "the shop answers", async || {
+        let answer = posts(browser, path, &form).await;
+        if answer.status == 503 { Err(answer.to_string()) } else { Ok(answer) }
+    })
+    .await
 }
 
 fn heading(page: &Answer) -> (u16, &str) {
@@ -51,7 +56,8 @@ async fn one_link_admits_one_administrator() {
     let answers =
         join_all(browsers.iter().zip(names).map(|(browser, name)| accepts(browser, &link, name, PASSWORD))).await;
     let mut statuses: Vec<u16> = answers.iter().map(|answer| answer.status).collect();
-    let winner = statuses.iter().position(|status| *status == 303).unwrap_or_else(|| panic!("nobody gets in: {statuses:?}"));
+    let winner =
+        statuses.iter().position(|status| *status == 303).unwrap_or_else(|| panic!("nobody gets in: {statuses:?}"));
     statuses.sort_unstable();
     assert_eq!((statuses, answers[winner].header("location")), (vec![303, 410, 410, 410], "/desk/today"));
     let staff = browsers[winner].opens("/desk/staff").await;

@@ -150,7 +150,7 @@ async fn a_till_books_each_receipt_and_delivery_once_until_its_token_is_revoked(
     assert!(!service.desk.opens("/desk/tokens").await.text.contains(&till.secret));
     assert_eq!(files_with(shop.paths().root(), &till.secret), [] as [std::path::PathBuf; 0]);
 
-    let scanned = json!([{"isbn": "978-0-306-40615-7"}, {"sku": "K-2", "quantity": 3}, {"item": 1}]);
+    let scanned = json!([{"isbn": "978-0-306-40615-7"}, {"sku": "K-2", "quantity": 3.0}, {"item": 1}]);
     let sale = until_status(200, async || till.post_with_key("/counter-sales", "R-1", &scanned).await).await;
     assert_eq!((sale.string("/handover"), sale.string("/fulfilment")), ("counter".into(), "shipped".into()));
     assert_eq!((sale.integer("/copies"), sale.integer("/due_cents")), (5, 0));

@@ -9,7 +9,8 @@ use domain::{Fulfilment, Isbn, ItemId, ItemState, OrderNumber};
 use public_api::customer::Customer;
 use public_api::tax::OrderTax;
 use public_api::v1::OrderTracking;
-use serde::{Deserialize, Serialize};
+use serde::de::Error as _;
+use serde::{Deserialize, Deserializer, Serialize};
 use shop::Shop;
 use shop::orders::listing::{HandoverFilter, ListedOrder, PaymentFilter};
 use shop::orders::packing::copies_to_pack;
@@ -155,6 +156,8 @@ pub(crate) struct OrderChanges {
 #[serde(deny_unknown_fields)]
 pub(crate) struct Packing {
     /// `copies` of the order as it was read. If the customer has cancelled some since, nothing is changed.
+    #[serde(default, deserialize_with = "whole_or_null")]
+    #[schema(maximum = 4_294_967_295_u32)]
     pub(crate) copies: Option<u32>,
 }
 
@@ -172,6 +175,8 @@ pub(crate) struct Shipment {
     #[schema(max_length = 500)]
     pub(crate) link: Option<String>,
     /// `copies` of the order as it was read. If the customer has withdrawn from some since, nothing is changed.
+    #[serde(default, deserialize_with = "whole_or_null")]
+    #[schema(maximum = 4_294_967_295_u32)]
     pub(crate) copies: Option<u32>,
 }
 
@@ -180,10 +185,13 @@ pub(crate) struct Shipment {
 #[serde(deny_unknown_fields)]
 pub(crate) struct NewPayment {
     /// The length of `payments` in the order as it was read. Because of it, a repetition counts once.
-    pub(crate) before: usize,
+    #[serde(deserialize_with = "whole")]
+    #[schema(maximum = 4_294_967_295_u32)]
+    pub(crate) before: u32,
     /// The amount, in cents.
     #[schema(minimum = 1, maximum = 1_000_000_000)]
-    pub(crate) amount_cents: u64,
+    #[serde(deserialize_with = "whole")]
+    pub(crate) amount_cents: u32,
     /// `cash`, `card` or `transfer`.
     #[schema(value_type = String, pattern = "^(cash|card|transfer)$")]
     pub(crate) method: Method,
@@ -211,9 +219,12 @@ pub(crate) struct BookLine {
     /// The shop's own item number.
     pub(crate) sku: Option<String>,
     /// The book's id.
-    pub(crate) item: Option<ItemId>,
+    #[serde(default, deserialize_with = "whole_or_null")]
+    #[schema(value_type = Option<ItemId>)]
+    pub(crate) item: Option<u32>,
     /// The number of copies; 1 if it is omitted.
     #[schema(minimum = 1, maximum = 9999)]
+    #[serde(default, deserialize_with = "whole_or_null")]
     pub(crate) quantity: Option<u32>,
 }
 
@@ -235,6 +246,17 @@ pub(crate) struct ReceivedBook {
     pub(crate) quantity: u32,
     /// The copies for sale now, as far as known.
     pub(crate) available: u64,
+}
+
+/// Reads every JSON form of a whole number, such as `2.0`.
+fn whole<'de, D: Deserializer<'de>>(from: D) -> Result<u32, D::Error> {
+    u32::try_from(crdt::whole(from)?).map_err(|_| D::Error::custom("the number is negative or too large"))
+}
+
+fn whole_or_null<'de, D: Deserializer<'de>>(from: D) -> Result<Option<u32>, D::Error> {
+    #[derive(Deserialize)]
+    struct Whole(#[serde(deserialize_with = "whole")] u32);
+    Ok(Option::<Whole>::deserialize(from)?.map(|number| number.0))
 }
 
 impl DeskOrder {

@@ -61,7 +61,8 @@ async fn copies_by_book(shop: &Shop, lines: Vec<BookLine>) -> Result<BTreeMap<It
         return Err(Problem::invalid("lines", format!("lines has 1 to {MAX_RECEIVED_TITLES} entries.")));
     }
     let find = |(index, line): (usize, BookLine)| async move {
-        let item = find_book(shop, line.isbn, line.sku.as_deref(), line.item, &format!("lines[{index}].")).await?;
+        let item =
+            find_book(shop, line.isbn, line.sku.as_deref(), line.item.map(ItemId), &format!("lines[{index}].")).await?;
         Ok::<_, Problem>((item, line.quantity.unwrap_or(1)))
     };
     let found: Vec<_> = stream::iter(lines).enumerate().map(find).buffered(CONCURRENT_BOOKS).try_collect().await?;

@@ -152,12 +152,13 @@ pub(super) async fn pay(
 ) -> Result<HttpResponse, Refusal> {
     let NewPayment { before, amount_cents: cents, method, allow_excess } = payment;
     let is_whole = has_decimals(&shop.currency) || cents.is_multiple_of(100);
-    if cents == 0 || cents > u64::from(Money::MAX_CENTS) || !is_whole {
+    if cents == 0 || cents > Money::MAX_CENTS || !is_whole {
         let detail = "amount_cents is from 1 to 1000000000, and a multiple of 100 in a currency without decimals.";
         return Err(Problem::invalid("amount_cents", detail).into());
     }
     let order = load(&shop, &number).await?;
-    let booking = Booking { before, direction: Direction::Payment, cents, method: Some(method) };
+    let booking =
+        Booking { before: before as usize, direction: Direction::Payment, cents: cents.into(), method: Some(method) };
     if !order.has_event(&EventKind::Booked(booking)) {
         check_new_payment(&order, booking, allow_excess)?;
     }
