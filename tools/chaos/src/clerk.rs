@@ -60,7 +60,8 @@ impl Clerk {
         match (status, number) {
             (200, Some(number)) => Answer::Bought { uuid: order_of(self.namespace, key), number, copies: 1 },
             (409, _) => Answer::No { status, says },
-            (408 | 429 | 500..600, _) => Answer::NotNow { status, says },
+            // A frontend that has restarted refuses older sessions until the other one has told it the sign-outs.
+            (403 | 408 | 429 | 500..600, _) => Answer::NotNow { status, says },
             _ => Answer::Nonsense { says: format!("{status} {says}") },
         }
     }
