@@ -295,7 +295,7 @@ impl DeskOrder {
             refunded_cents: order.refunded_cents(),
             due_cents: if payment == Some(PaymentFilter::Due) { order.payment_due_cents() } else { 0 },
             refund_due_cents: order.refund_due_cents(),
-            payments: order.bookings().into_iter().map(DeskPayment::from).collect(),
+            payments: order.bookings().into_iter().map(Into::into).collect(),
             documents: order.documents().map(|(at_ms, document)| DeskDocument::new(&order, document, at_ms)).collect(),
             tracking: order.tracking().map(OrderTracking::from),
         }
