@@ -81,12 +81,12 @@ impl Counter {
         by: &OperatorName,
     ) -> Result<Order, HandOverError> {
         let Line { item, quantity } = found;
-        let shelf = self.shelves(&[item]).await?.remove(&item).unwrap_or_default();
-        let missing = u64::from(quantity).saturating_sub(shelf.for_sale);
+        let standing = self.shelves(&[item]).await?.remove(&item).unwrap_or_default();
+        let missing = u64::from(quantity).saturating_sub(standing.for_sale);
         // Asked after the stock was read, so that copies which this very sale has taken are never added again.
         if missing > 0 && !self.checkout.has_order(&counter_purchase(key, basket.clone())).await? {
-            if shelf.ordered > 0 || !self.knows_all_stock() {
-                return Err(PurchaseError::Refused(Refused::short(item, quantity, Some(shelf.for_sale))).into());
+            if standing.ordered > 0 || !self.knows_all_stock() {
+                return Err(PurchaseError::Refused(Refused::short(item, quantity, Some(standing.for_sale))).into());
             }
             let key = derived_key(attempt, &format!("found-{item}"));
             self.inventory.add_units(item, missing.cast_signed(), Some(&key), by).await?;

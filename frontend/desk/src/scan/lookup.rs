@@ -102,8 +102,8 @@ impl Visit<'_> {
 
     /// Returns the `stock` of a new line; `None` if the shop does not have the book.
     async fn stock_of(&self, item: ItemId) -> Result<Option<u64>, Problem> {
-        let shelf = self.shop.counter.shelves(&[item]).await?.remove(&item);
-        Ok(shelf.map(|shelf| if self.list.mode.is_count() { shelf.copies() } else { shelf.for_sale }))
+        let standing = self.shop.counter.shelves(&[item]).await?.remove(&item);
+        Ok(standing.map(|standing| if self.list.mode.is_count() { standing.copies() } else { standing.for_sale }))
     }
 
     async fn add_book(&mut self, item: ItemId) -> Result<(), Problem> {

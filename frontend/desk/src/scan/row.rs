@@ -83,8 +83,8 @@ pub(super) struct Advice {
 }
 
 impl Visit<'_> {
-    /// Returns the row of a line. `book` and `shelf` are `None` if they can't be read now.
-    pub(super) async fn row(&self, line: &ScanLine, book: Option<&Book>, shelf: Option<ShelfStock>) -> Row {
+    /// Returns the row of a line. `book` and `standing` are `None` if they can't be read now.
+    pub(super) async fn row(&self, line: &ScanLine, book: Option<&Book>, standing: Option<ShelfStock>) -> Row {
         let removal = self.texts.desk_scan().remove_from_list();
         let row = Row { article: line.article.to_string(), copies: line.copies, removal, ..Row::default() };
         let item = match &line.article {
@@ -98,14 +98,13 @@ impl Visit<'_> {
             return Row { stock: self.texts.desk_scan().awaits_confirmation().into(), ..row };
         }
         let is_archived = book.is_some_and(|book| book.state().is_archived());
-        match (self.list.mode, shelf) {
-            (Mode::HandOver | Mode::Phone, _) if is_archived => self.archived_row(item, row),
-            (Mode::HandOver | Mode::Phone, _) => self.sale_row(item, line, shelf, row).await,
-            (Mode::Receive, _) if is_archived => self.archived_row(item, row),
-            (Mode::Receive, Some(shelf)) => {
-                Row { stock: self.texts.desk_scan().stock_after(shelf.for_sale + u64::from(line.copies)), ..row }
+        match (self.list.mode, standing) {
+            (Mode::HandOver | Mode::Phone | Mode::Receive, _) if is_archived => self.archived_row(item, row),
+            (Mode::HandOver | Mode::Phone, _) => self.sale_row(item, line, standing, row).await,
+            (Mode::Receive, Some(standing)) => {
+                Row { stock: self.texts.desk_scan().stock_after(standing.for_sale + u64::from(line.copies)), ..row }
             }
-            (Mode::Count, Some(shelf)) => self.count_row(line, shelf, row),
+            (Mode::Count, Some(standing)) => self.count_row(line, standing, row),
             (Mode::Receive | Mode::Count, None) => row,
         }
     }
@@ -152,7 +151,7 @@ impl Visit<'_> {
         Row { stock: texts.archived().into(), is_marked: true, is_void: is_sale, advice: Some(advice), ..row }
     }
 
-    async fn sale_row(&self, item: ItemId, line: &ScanLine, shelf: Option<ShelfStock>, row: Row) -> Row {
+    async fn sale_row(&self, item: ItemId, line: &ScanLine, standing: Option<ShelfStock>, row: Row) -> Row {
         let texts = self.texts.desk_scan();
         let Some(for_sale) = line.stock else { return row };
         if let Some(left) = for_sale.checked_sub(line.copies.into()) {
@@ -161,9 +160,9 @@ impl Visit<'_> {
         let stock = if for_sale == 0 { texts.none_left().into() } else { texts.only_left(for_sale) };
         let has_copy_in_hand = self.list.mode == Mode::HandOver;
         // The refusal may be newer than the shelf, which then lacks the order that took the copy.
-        let advice = match shelf.filter(|shelf| shelf.for_sale == for_sale || shelf.ordered > 0) {
+        let advice = match standing.filter(|standing| standing.for_sale == for_sale || standing.ordered > 0) {
             _ if !has_copy_in_hand => None,
-            Some(shelf) if shelf.ordered > 0 => Some(self.advice_on_orders(item).await),
+            Some(standing) if standing.ordered > 0 => Some(self.advice_on_orders(item).await),
             Some(_) if self.shop.counter.knows_all_stock() => {
                 let found = Button { value: format!("found {item} {}", fresh_key()), label: texts.add_found().into() };
                 let text = texts.found_hint().into();
@@ -202,37 +201,37 @@ impl Visit<'_> {
         }
     }
 
-    fn count_row(&self, line: &ScanLine, shelf: ShelfStock, row: Row) -> Row {
+    fn count_row(&self, line: &ScanLine, standing: ShelfStock, row: Row) -> Row {
         let texts = self.texts.desk_scan();
-        if is_outdated(line, shelf) {
+        if is_outdated(line, standing) {
             let advice = Some(Advice { text: texts.outdated_hint().into(), ..Advice::default() });
             let (stock, removal) = (texts.outdated().into(), texts.count_again());
             return Row { stock, is_marked: true, is_void: true, advice, removal, ..row };
         }
-        let (counted, expected) = (u64::from(line.copies), shelf.copies());
-        let mut stock = self.expected_copies(shelf);
+        let (counted, expected) = (u64::from(line.copies), standing.copies());
+        let mut stock = self.expected_copies(standing);
         if !self.view.is_review {
             return Row { stock, ..row };
         }
         let difference =
             if counted < expected { texts.too_few(expected - counted) } else { texts.too_many(counted - expected) };
         stock = format!("{difference} · {stock}");
-        let lacking = shelf.ordered.saturating_sub(counted);
+        let lacking = standing.ordered.saturating_sub(counted);
         let advice = (lacking > 0).then(|| Advice { text: texts.ordered_missing(lacking), ..Advice::default() });
         Row { stock, is_marked: advice.is_some(), advice, ..row }
     }
 
     /// Describes the copies that should stand on the shelf.
-    pub(super) fn expected_copies(&self, shelf: ShelfStock) -> String {
+    pub(super) fn expected_copies(&self, standing: ShelfStock) -> String {
         let texts = self.texts.desk_scan();
-        match shelf.ordered {
-            0 => texts.expected(shelf.copies()),
-            ordered => texts.expected_with_ordered(shelf.copies(), ordered),
+        match standing.ordered {
+            0 => texts.expected(standing.copies()),
+            ordered => texts.expected_with_ordered(standing.copies(), ordered),
         }
     }
 }
 
 /// Whether copies of a counted title were packed, handed over, added or removed since its first scan.
-pub(super) fn is_outdated(line: &ScanLine, shelf: ShelfStock) -> bool {
-    line.stock.is_some_and(|expected| expected != shelf.copies())
+pub(super) fn is_outdated(line: &ScanLine, standing: ShelfStock) -> bool {
+    line.stock.is_some_and(|expected| expected != standing.copies())
 }

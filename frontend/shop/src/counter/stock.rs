@@ -129,13 +129,13 @@ impl Counter {
     /// 503 if no catalog answers.
     pub async fn unscanned(&self, query: UnscannedQuery<'_>) -> Result<Unscanned, Problem> {
         let began = Instant::now();
-        let shelf = query.shelf.to_lowercase();
+        let name = query.shelf.to_lowercase();
         let mut found = Unscanned { books: Vec::new(), next: query.after };
         loop {
             let mut books = self.catalogs.books(None, false, found.next, BOOKS_PER_REQUEST).await?;
             found.next = books.last().map(|book| book.id).filter(|_| books.len() == BOOKS_PER_REQUEST);
             books.retain(|book| !query.scanned.contains(&book.id));
-            books.retain(|book| shelf.is_empty() || book.shelf().to_lowercase() == shelf);
+            books.retain(|book| name.is_empty() || book.shelf().to_lowercase() == name);
             let shelves = self.shelves(&books.iter().map(|book| book.id).collect::<Vec<_>>()).await?;
             let stocked = |book: ItemState| {
                 let stock = shelves.get(&book.id).copied().filter(|stock| stock.copies() > 0)?;

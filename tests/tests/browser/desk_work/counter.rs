@@ -12,7 +12,7 @@ use tests::trade::PlacedOrder;
 use tests::{Browser, Cluster, Driver, Engine, Key, wait_until};
 
 const TIMEOUT: Duration = Duration::from_secs(20);
-/// The key Enter in a text for WebDriver.
+/// The key Enter in a text for `WebDriver`.
 const ENTER: char = '\u{e007}';
 /// The shop has the books 1 to this, each with 3 copies. The first three stand on shelf A1.
 const TITLES: u32 = 9;

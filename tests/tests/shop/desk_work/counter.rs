@@ -180,8 +180,8 @@ async fn a_caller_without_an_email_address_orders_at_the_total_that_was_shown() 
     };
     assert_says(&places("", "5190").await, 422, "Phone: please fill this in.");
     assert_says(&places("030 1234", "4800").await, 409, "Place the order: €51.90");
-    let placed = places("030 1234", "5190").await;
-    let location = placed.has_status(303).header("location");
+    let redirect = places("030 1234", "5190").await;
+    let location = redirect.has_status(303).header("location");
     assert_eq!(places("030 1234", "5190").await.header("location"), location);
     assert_says(&clerk.browser.opens(location).await, 200, "The order is placed.");
     wait_for_stock(&service.shop, &[3, 1, 3, 0]).await;
