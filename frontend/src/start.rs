@@ -10,7 +10,6 @@ use clients::catalogs::Catalogs;
 use clients::objects::{self, Objects};
 use clients::orders::Orders;
 use cluster::{Member, MembershipSetting, Roster, Secrets, Tier};
-use desk::System;
 use membership::{Membership, View};
 use placement::home::Homes;
 use serve::command_line::{Fatal, ReplicaConfig};
@@ -23,6 +22,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::Duration;
 use storefront::{api, feeds, pages};
+use system::System;
 use tokio::sync::watch;
 use web::failure::as_pages;
 use web::{compression, headers, static_files};
@@ -183,7 +183,7 @@ fn routes(config: &mut ServiceConfig, shop: &Data<Shop>, system: &Data<System>) 
 }
 
 fn page_endpoints() -> Vec<Endpoint> {
-    [static_files::endpoints(), feeds::endpoints(), pages::endpoints(), desk::endpoints()]
+    [static_files::endpoints(), feeds::endpoints(), pages::endpoints(), desk::endpoints(), system::endpoints()]
         .into_iter()
         .flatten()
         .collect()

@@ -18,7 +18,7 @@ const FOR_SELLERS: [&str; 6] =
 pub(crate) struct SessionRequired;
 
 /// Returns the role of a session; `None` if it has expired or was ended, or if its staff account was changed or removed.
-pub(crate) fn role(shop: &Shop, session: &OperatorSession) -> Option<Role> {
+pub fn role(shop: &Shop, session: &OperatorSession) -> Option<Role> {
     if session.has_ended(clock::now_ms() / 1000) || shop.desk.sign_outs.refuses(session) {
         return None;
     }
@@ -36,13 +36,13 @@ pub(crate) fn is_for_sellers(route: &str, only_reads: bool) -> bool {
 }
 
 /// Returns the operator's session and role, if the session is valid.
-pub(crate) fn signed_in(shop: &Shop, request: &HttpRequest) -> Option<(OperatorSession, Role)> {
+pub fn signed_in(shop: &Shop, request: &HttpRequest) -> Option<(OperatorSession, Role)> {
     let session = shop.desk.gate.open(request.cookie(COOKIE)?, clock::now_ms() / 1000)?;
     role(shop, &session).map(|role| (session, role))
 }
 
 /// Returns the operator's session, if it is valid and its role allows this request.
-pub(crate) fn session(shop: &Shop, request: &HttpRequest) -> Option<OperatorSession> {
+pub fn session(shop: &Shop, request: &HttpRequest) -> Option<OperatorSession> {
     let (session, role) = signed_in(shop, request)?;
     // The router decodes percent signs before it chooses a handler, so the route is looked up by the decoded path.
     let route = request.resource_map().match_pattern(request.match_info().as_str()).unwrap_or_default();
@@ -51,7 +51,7 @@ pub(crate) fn session(shop: &Shop, request: &HttpRequest) -> Option<OperatorSess
 
 /// Answers a request for which [`session`] has returned none. `refusal.rs` adds the page to return to, or tells a seller that
 /// the page is for administrators.
-pub(crate) fn redirect_to_sign_in() -> HttpResponse {
+pub fn redirect_to_sign_in() -> HttpResponse {
     let mut response = see_other(crate::sign_in::PATH);
     response.extensions_mut().insert(SessionRequired);
     response
@@ -63,7 +63,10 @@ pub(crate) fn needs_administrator() -> Problem {
 }
 
 /// Returns the operator's session, if the form belongs to it and its role allows this request.
-pub(crate) fn form_session(shop: &Shop, request: &HttpRequest, token: &str) -> Result<OperatorSession, PageRefusal> {
+///
+/// # Errors
+/// 403 with the reason.
+pub fn form_session(shop: &Shop, request: &HttpRequest, token: &str) -> Result<OperatorSession, PageRefusal> {
     serve::intent::reject_cross_site(request)?;
     let problem = match session(shop, request) {
         Some(session) if shop.desk.gate.is_form_token(&session, token) => return Ok(session),

@@ -4,7 +4,8 @@ use std::fmt;
 
 /// An icon, which displays as an SVG element.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Icon {
+#[expect(missing_docs, reason = "the names say what is drawn")]
+pub enum Icon {
     Today,
     Orders,
     Scan,

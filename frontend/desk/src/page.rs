@@ -12,7 +12,8 @@ use web::visitor;
 
 /// An entry of the desk's menu.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Section {
+#[expect(missing_docs, reason = "the names are those of the menu")]
+pub enum Section {
     Today,
     Orders,
     Scan,
@@ -42,28 +43,35 @@ impl Section {
 }
 
 /// A link of the menu.
-pub(crate) struct MenuLink {
-    pub(crate) href: &'static str,
-    pub(crate) name: &'static str,
-    pub(crate) icon: Icon,
+#[derive(Debug)]
+pub struct MenuLink {
+    /// The address of its section.
+    pub href: &'static str,
+    /// Its text.
+    pub name: &'static str,
+    /// The icon before the text.
+    pub icon: Icon,
     /// The name of its number in `/desk/badges`, and what that number counts.
-    pub(crate) badge: Option<(&'static str, &'static str)>,
-    pub(crate) is_current: bool,
+    pub badge: Option<(&'static str, &'static str)>,
+    /// Whether the page belongs to its section.
+    pub is_current: bool,
 }
 
 /// Content that all pages of the desk share.
 #[derive(Debug)]
-pub(crate) struct DeskFrame {
+pub struct DeskFrame {
     /// The token that the forms must send.
-    pub(crate) token: String,
+    pub token: String,
     section: Section,
     /// The name that the operator gave at sign-in.
-    pub(crate) who: String,
-    pub(crate) is_administrator: bool,
+    pub who: String,
+    /// Whether the operator may open every page.
+    pub is_administrator: bool,
 }
 
 impl DeskFrame {
-    pub(crate) fn new(shop: &Shop, session: &OperatorSession, section: Section) -> Self {
+    /// Returns the frame of a page in this section.
+    pub fn new(shop: &Shop, session: &OperatorSession, section: Section) -> Self {
         Self {
             token: shop.desk.gate.form_token(session),
             section,
@@ -73,22 +81,24 @@ impl DeskFrame {
     }
 
     /// Returns the links to the sections that this operator may open.
-    pub(crate) fn menu(&self, frame: &Frame) -> impl Iterator<Item = MenuLink> {
+    pub fn menu(&self, frame: &Frame) -> impl Iterator<Item = MenuLink> {
         let links = Section::ALL.map(|section| section.link(frame.texts, self.section));
         links.into_iter().filter(|link| self.is_administrator || is_for_sellers(link.href, true))
     }
 }
 
 /// Returns the frame of a page with this title, in the operator's language.
-pub(crate) fn frame(request: &HttpRequest, title: impl std::fmt::Display) -> Frame {
+pub fn frame(request: &HttpRequest, title: impl std::fmt::Display) -> Frame {
     Frame::titled(request, format!("{title} · {}", visitor::texts(request).desk().title())).unlisted()
 }
 
 /// The result of a form.
-pub(crate) struct Notice {
-    pub(crate) text: String,
+#[derive(Debug)]
+pub struct Notice {
+    /// What happened.
+    pub text: String,
     /// Whether the form was rejected.
-    pub(crate) refused: bool,
+    pub refused: bool,
 }
 
 impl Notice {

@@ -7,12 +7,11 @@ mod counter;
 mod lists;
 mod order;
 mod settings;
-mod system;
 mod today;
 
 use serve::endpoint::Endpoint;
 
-/// Returns the routes of the desk. They need [`shop::Shop`] and [`System`](crate::System) as application data.
+/// Returns the routes of the desk. They need [`shop::Shop`] as application data.
 pub fn endpoints() -> Vec<Endpoint> {
     // The first match wins: `/desk/orders/pick` has to come before `/desk/orders/{id}`.
     let areas = [
@@ -24,7 +23,6 @@ pub fn endpoints() -> Vec<Endpoint> {
         settings::endpoints(),
         brand::endpoints(),
         access::endpoints(),
-        system::endpoints(),
     ];
     areas.into_iter().flatten().collect()
 }

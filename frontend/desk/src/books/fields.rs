@@ -53,7 +53,7 @@ pub(super) fn details(texts: Texts, book: &ItemState) -> Vec<(&'static str, Stri
         ("isbn", book.isbn.value.map(|isbn| isbn.to_string())),
         ("sku", Some(book.sku.value.clone())),
         ("shelf", Some(book.shelf().to_owned())),
-        ("topic", Some(book.topic.value.clone())),
+        ("topic", Some(text::shown_topic(&book.topic.value).to_owned())),
         ("publisher", Some(book.publisher.value.clone())),
         ("published", book.published.value.map(|date| texts.date(date))),
         ("year", book.year.value.map(|year| texts.year(year))),

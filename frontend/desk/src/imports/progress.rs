@@ -59,6 +59,7 @@ impl Progress {
     ) -> Result<(Status, Self), Problem> {
         let status = shop.imports.status(catalog, id).await?;
         let rows = if status.bad > 0 { shop.imports.bad_rows(catalog, id, MAX_SHOWN).await? } else { Vec::new() };
+        let columns = if status.is_kept { chosen_columns(&status.columns, &status.options.map) } else { Vec::new() };
         let is_imported = status.phase == Phase::Done && !status.options.check_only;
         let progress = Self {
             texts,
@@ -69,13 +70,13 @@ impl Progress {
             percent: percent(&status),
             figures: figures(texts, &status),
             remarks: remarks(texts, &status),
-            columns: if status.is_kept { status.columns.clone() } else { Vec::new() },
+            lacks_copies: lacks_copies(&status, &columns),
+            columns,
             fields: FIELDS.map(|name| (name, label(texts, name))).into(),
             options: status.options.clone(),
             can_import: status.phase == Phase::Done && status.is_kept && status.good > 0,
             may_be_count: status.options.is_count
                 || status.preview.as_ref().is_none_or(|preview| preview.recounted > 0),
-            lacks_copies: lacks_copies(&status),
             is_imported,
             has_samples: is_imported && shop.inventory.samples().await.is_ok_and(|samples| samples > 0),
             is_over: status.phase.is_over(),
@@ -87,10 +88,25 @@ impl Progress {
     }
 }
 
-fn lacks_copies(status: &Status) -> bool {
-    let has_column = |ours| status.columns.iter().any(|column| column.ours == ours);
+/// Returns the columns with the fields that the operator has chosen in `map`, or else with those of their usual names.
+fn chosen_columns(columns: &[FileColumn], map: &str) -> Vec<FileColumn> {
+    let with_choice = |column: &FileColumn| {
+        let is_chosen =
+            |field: &&str| format!(",{map},").contains(&format!(",{},", mapping_entry(field, &column.name)));
+        FileColumn { ours: FIELDS.into_iter().find(is_chosen).unwrap_or_default().to_owned(), ..column.clone() }
+    };
+    if map.is_empty() { columns.to_vec() } else { columns.iter().map(with_choice).collect() }
+}
+
+/// Returns the part of a mapping that reads a field from a column: `isbn="EAN"`.
+pub(super) fn mapping_entry(field: &str, column: &str) -> String {
+    format!("{field}=\"{}\"", column.replace('"', "\"\""))
+}
+
+fn lacks_copies(status: &Status, columns: &[FileColumn]) -> bool {
+    let has_column = |ours| columns.iter().any(|column| column.ours == ours);
     let has_new_books = status.preview.as_ref().is_some_and(|preview| preview.new > 0);
-    status.is_kept && has_new_books && has_column("") && !has_column("units")
+    has_new_books && has_column("") && !has_column("units")
 }
 
 /// Returns the numbers that matter in this phase, with their labels.
@@ -117,4 +133,19 @@ fn figures(texts: Texts, status: &Status) -> Vec<(&'static str, String)> {
 pub(super) fn translate_row(texts: Texts, row: &BadRow) -> BadRow {
     let [place, field, reason] = [&row.place, &row.field, &row.reason].map(|text| texts.catalog_message(text));
     BadRow { place, field, reason }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn columns_keep_the_fields_that_were_chosen() {
+        let column =
+            |(name, ours): (&str, &str)| FileColumn { name: name.into(), sample: String::new(), ours: ours.into() };
+        let columns = [("Title", "title"), ("Qty \"shop\"", ""), ("Price", "price")].map(column);
+        let fields = |map| chosen_columns(&columns, map).into_iter().map(|column| column.ours).collect::<Vec<_>>();
+        assert_eq!(fields(""), ["title", "", "price"]);
+        assert_eq!(fields(r#"title="Title",units="Qty ""shop""""#), ["title", "units", ""]);
+    }
 }

@@ -31,6 +31,7 @@ pub(crate) fn state_badge(texts: Texts, order: &Order) -> Badge {
     let words = texts.desk_badges();
     let (label, classes) = match order.fulfilment() {
         Fulfilment::Cancelled => (words.cancelled(), "badge state bad full"),
+        Fulfilment::Shipped if is_all_back(order) => (words.returned(), "badge state bad full"),
         Fulfilment::Shipped if order.is_delivery() => (words.shipped(), "badge state full"),
         Fulfilment::Shipped => (words.handed_over(), "badge state full"),
         Fulfilment::Placed | Fulfilment::Packed if awaits_cancellation(order) => (words.withdrawn(), "badge state bad"),
@@ -42,11 +43,16 @@ pub(crate) fn state_badge(texts: Texts, order: &Order) -> Badge {
     Badge::new(label, classes)
 }
 
+/// Whether every copy that left the shop has come back, as after undoing a sale at the counter.
+fn is_all_back(order: &Order) -> bool {
+    order.open_lines().all(|line| order.returned_units(line.item) >= line.quantity.units())
+}
+
 /// Returns whether an order is paid, or else how and when it is to be paid.
 pub(crate) fn payment_badge(texts: Texts, order: &Order, settings: &ShopSettings) -> Badge {
     let words = texts.desk_badges();
     if order.is_counter_sale() {
-        return Badge::new(words.at_the_till(), "badge");
+        return Badge::new(if is_all_back(order) { words.nothing_due() } else { words.at_the_till() }, "badge");
     }
     if order.refund_due_cents() > 0 {
         return Badge::new(words.refund_due(), "badge bad");

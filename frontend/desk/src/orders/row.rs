@@ -138,8 +138,12 @@ fn remark(texts: Texts, settings: &ShopSettings, order: &Order, customer: Option
         None
     } else if ToDo::Withdrawal.applies_to(order) {
         Some(texts.desk_lists().has_withdrawal())
+    } else if has_note && order.fulfilment() == Fulfilment::Placed {
+        Some(texts.desk_lists().has_note())
     } else {
-        (has_note && order.fulfilment() == Fulfilment::Placed).then(|| texts.desk_lists().has_note())
+        let is_open_collection = !order.is_delivery() && !order.fulfilment().next().is_empty();
+        (is_open_collection && customer.is_some_and(|customer| customer.email.is_none()))
+            .then(|| texts.desk_lists().ring())
     }
 }
 

@@ -12,7 +12,7 @@ texts! {
         system: en "System", de "System";
         orders_badge: en "to pack", de "zu packen";
         system_badge: en "to check", de "zu prüfen";
-        search_hint: en "Order, customer or book", de "Bestellung, Name oder Buch";
+        search_hint: en "Order, customer or book", de "Name, Nummer, Buch";
         view_shop: en "View shop", de "Zum Shop";
         orders: en "Orders", de "Bestellungen";
         replicas: en "Replicas", de "Replikate";

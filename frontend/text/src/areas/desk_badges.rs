@@ -10,6 +10,7 @@ texts! {
         on_hold: en "On hold", de "Wartet";
         withdrawn: en "Withdrawn", de "Widerrufen";
         shipped: en "Shipped", de "Versandt";
+        returned: en "Taken back", de "Zurückgenommen";
         handed_over: en "Handed over", de "Ausgehändigt";
         cancelled: en "Cancelled", de "Storniert";
 

@@ -50,6 +50,7 @@ texts! {
         anonymous: en "No name given", de "Ohne Namen";
         erased: en "Data erased", de "Daten gelöscht";
         unreadable: en "Not readable now", de "Gerade nicht lesbar";
+        ring: en "Ring when packed", de "Nach dem Packen anrufen";
         has_note: en "With a note", de "Mit Anmerkung";
         has_withdrawal: en "With a withdrawal", de "Mit Widerruf";
 

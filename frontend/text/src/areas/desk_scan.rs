@@ -5,7 +5,7 @@ use crate::macros::texts;
 texts! {
     desk_scan: DeskScanTexts {
         modes: en "What to do with the books", de "Was mit den Büchern geschieht";
-        hand_over: en "Hand over", de "Ausgeben";
+        hand_over: en "Hand over", de "Aushändigen";
         hand_over_hint: en "Books sold at the counter", de "Im Laden verkaufte Bücher";
         receive: en "Receive", de "Eingang";
         receive_hint: en "Add a delivery to the stock", de "Eine Lieferung einbuchen";
@@ -17,7 +17,7 @@ texts! {
         // Scanning
         code: en "Scan a barcode, or type an ISBN or title", de "Barcode scannen oder ISBN oder Titel eingeben";
         ready: en "Ready to scan", de "Bereit";
-        add: en "Add", de "Hinzu";
+        add: en "Add", de "Erfassen";
         added: en "Added:", de "Hinzugefügt:";
         on_list(copies, title):
             en { One: "{title}.", Other: "{title}, now {copies} copies." },
@@ -116,12 +116,12 @@ texts! {
         not_undone: en "Not undone.", de "Nicht rückgängig gemacht.";
 
         // Handing over
-        to_hand_over: en "To hand over", de "Zum Ausgeben";
+        to_hand_over: en "To hand over", de "Zum Aushändigen";
         empty_hand_over: en "Scan the books that the customer takes.", de "Scannen Sie die Bücher, die mitgenommen werden.";
         left_after(copies): en "{copies} left after this", de "danach noch {copies}";
         none_left: en "Refused: none left for sale", de "Abgelehnt: keines mehr zu verkaufen";
         only_left(copies): en "Refused: only {copies} for sale", de "Abgelehnt: nur {copies} zu verkaufen";
-        may_be_ordered: en "This copy may belong to another customer.", de "Dieses Exemplar ist vielleicht schon verkauft.";
+        may_be_ordered: en "This copy may belong to another customer.", de "Dieses Exemplar ist wohl für eine Bestellung reserviert.";
         orders_wait(orders):
             en "It is ordered and not packed yet: {orders}. Put the copy aside.",
             de "Es ist bestellt und noch nicht gepackt: {orders}. Legen Sie das Exemplar zur Seite.";
@@ -134,7 +134,7 @@ texts! {
         found_hint:
             en "If the copy is from the shelf, the stock was too low.",
             de "Wenn das Exemplar aus dem Regal kommt, war der Bestand zu niedrig.";
-        add_found: en "Add the found copy and hand over", de "Gefundenes Exemplar einbuchen und ausgeben";
+        add_found: en "Add the found copy and hand over", de "Gefundenes Exemplar einbuchen und aushändigen";
         stock_unsure:
             en "The shop can’t tell right now whether this copy is ordered. Press Enter in the empty field above to look again.",
             de "Der Shop kann gerade nicht sagen, ob dieses Exemplar bestellt ist. Mit der Eingabetaste im leeren Feld oben sehen Sie neu nach.";
@@ -144,7 +144,7 @@ texts! {
         no_money:
             en "No money is taken here. Take the payment at your till.",
             de "Hier wird nicht kassiert. Kassieren Sie an Ihrer Kasse.";
-        hand_over_items(items): en "Hand over {items}", de "{items} ausgeben";
+        hand_over_items(items): en "Hand over {items}", de "{items} aushändigen";
         handed_over: en "Handed over:", de "Ausgegeben:";
         sold_as(copies, number):
             en { One: "1 item, as order {number}.", Other: "{copies} items, as order {number}." },
@@ -152,7 +152,7 @@ texts! {
         was_left_out(copies):
             en { One: "One refused copy was left out.", Other: "{copies} refused copies were left out." },
             de { One: "Ein abgelehntes Exemplar blieb außen vor.", Other: "{copies} abgelehnte Exemplare blieben außen vor." };
-        not_handed_over: en "Nothing was handed over.", de "Nichts wurde ausgegeben.";
+        not_handed_over: en "Nothing was handed over.", de "Nichts wurde ausgehändigt.";
         stock_changed:
             en "The stock has changed since the scan. Look at the refused copies.",
             de "Der Bestand hat sich seit dem Scan geändert. Sehen Sie sich die abgelehnten Exemplare an.";
@@ -164,7 +164,7 @@ texts! {
             de "Der Bestand von „{title}“ ist nach einer Störung gesperrt. Entfernen Sie den Titel, und bitten Sie einen Administrator, unter System nachzusehen.";
         sold_before(number):
             en "An earlier version of this list was handed over as order {number}. Only what that order lacks is still on the list.",
-            de "Eine frühere Fassung dieser Liste wurde als Bestellung {number} ausgegeben. Auf der Liste steht nur noch, was dort fehlt.";
+            de "Eine frühere Fassung dieser Liste wurde als Bestellung {number} ausgehändigt. Auf der Liste steht nur noch, was dort fehlt.";
         was_taken_back(number):
             en "This list was order {number}, which was taken back. Hand it over again if the books are sold after all.",
             de "Diese Liste war die Bestellung {number}, die zurückgenommen wurde. Geben Sie sie neu aus, wenn die Bücher doch verkauft sind.";
@@ -236,10 +236,12 @@ texts! {
         outdated: en "Changed since you scanned it", de "Seit dem Scan geändert";
         outdated_hint:
             en "Copies were packed, handed over or received meanwhile. This line is not booked: scan all its copies again.",
-            de "Inzwischen wurden Exemplare gepackt, ausgegeben oder eingebucht. Diese Zeile wird nicht gebucht: Scannen Sie alle Exemplare neu.";
+            de "Inzwischen wurden Exemplare gepackt, ausgehändigt oder eingebucht. Diese Zeile wird nicht gebucht: Scannen Sie alle Exemplare neu.";
         count_again: en "Count it again", de "Neu zählen";
         review: en "Show the differences", de "Abweichungen zeigen";
-        review_hint: en "Nothing is booked before you have seen them.", de "Nichts wird gebucht, bevor Sie sie gesehen haben.";
+        review_hint:
+            en "Nothing is booked before you have seen the differences.",
+            de "Nichts wird gebucht, bevor Sie die Abweichungen gesehen haben.";
         differences: en "Differences", de "Abweichungen";
         no_differences: en "No scanned title differs from the stock.", de "Kein gescannter Titel weicht vom Bestand ab.";
         titles_match(titles):

@@ -5,10 +5,11 @@ use std::path::{Path, PathBuf};
 use tests::repository;
 
 /// The crates of the frontend from the top down, each with those of them that it may use.
-const LAYERS: [(&str, &[&str]); 9] = [
-    ("frontend", &["storefront", "desk", "web", "shop", "clients"]),
+const LAYERS: [(&str, &[&str]); 10] = [
+    ("frontend", &["storefront", "system", "desk", "web", "shop", "clients"]),
     ("storefront", &["web", "shop", "text"]),
-    ("desk", &["web", "shop", "text", "clients"]),
+    ("system", &["desk", "web", "shop", "text", "clients"]),
+    ("desk", &["web", "shop", "text"]),
     ("web", &["shop", "text"]),
     ("shop", &["settings", "covers", "clients", "text"]),
     ("settings", &["clients", "text"]),
@@ -54,13 +55,9 @@ fn imports_run_downwards() {
 }
 
 #[test]
-fn only_system_pages_use_the_tier_clients() {
-    let users = files_with(&["desk"], "clients::");
-    assert!(!users.is_empty() && users.iter().all(|path| path.starts_with("frontend/desk/src/system")), "{users:?}");
-    // A handler that had a `Caller` or a `System` could reach the tiers without naming the crate.
-    assert_eq!(files_with(&["storefront", "desk", "web"], "Caller"), [""; 0]);
-    let users = files_with(&["desk"], "System>");
-    assert!(users.iter().all(|path| path.starts_with("frontend/desk/src/system")), "{users:?}");
+fn no_handler_calls_a_tier_by_itself() {
+    // A handler that had a `Caller` could reach the tiers without the crate of their clients.
+    assert_eq!(files_with(&["storefront", "system", "desk", "web"], "Caller"), [""; 0]);
 }
 
 #[test]

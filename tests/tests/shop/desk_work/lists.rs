@@ -229,7 +229,7 @@ async fn a_bulk_action_names_what_it_left_out_and_can_be_repeated() {
         rows(&picks),
         [
             format!("A2 1 Kim & Co Rudyard Kipling {first}"),
-            format!("A10 3 Emma Jane Austen 9780306406157 2 × {first}, {second}"),
+            format!("A10 3 Emma Jane Austen 9780306406157 {first} (2×), {second}"),
             format!("– 1 Almanac {first}"),
         ]
     );

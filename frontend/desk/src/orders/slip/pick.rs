@@ -55,7 +55,7 @@ struct Pick {
     authors: String,
     isbn: String,
     copies: u32,
-    /// Its orders: `A7, 2 × B8`.
+    /// Its orders: `A7, B8 (2×)`.
     orders: String,
 }
 
@@ -115,7 +115,7 @@ async fn pick(shop: &Shop, texts: Texts, item: ItemId, orders: &[&Order]) -> Pic
     let state = book.as_ref().map(|found| found.value.state());
     let share = |order: &&Order| match order.wanted_units(item) {
         1 => order.number.short(),
-        copies => format!("{copies}\u{a0}×\u{a0}{}", order.number.short()),
+        copies => format!("{}\u{a0}({copies}×)", order.number.short()),
     };
     Pick {
         shelf: state.map(|state| state.shelf().to_owned()).unwrap_or_default(),

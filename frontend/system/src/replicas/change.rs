@@ -6,9 +6,7 @@
 
 use super::{DeskFrame, layouts, load_statuses, named};
 use crate::System;
-use crate::access::{form_session, redirect_to_sign_in, session};
-use crate::page::{Notice, Section, frame};
-use crate::system::plan::{
+use crate::plan::{
     Act, Plan, answers, cart_act, leaving_cart, leaving_catalog, leaving_order, left_cart, recount_advice,
     retired_already,
 };
@@ -17,6 +15,8 @@ use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use cluster::{ReplicaName, Tier};
+use desk::access::{form_session, redirect_to_sign_in, session};
+use desk::page::{Notice, Section, frame};
 use domain::{Cause, ChangeKind, ItemId, OperatorName, Problem, ProblemKind};
 use serde::Deserialize;
 use serve::input::Form;
@@ -310,7 +310,7 @@ async fn lay_out(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::system::plan::testing::TEXTS;
+    use crate::plan::testing::TEXTS;
 
     #[test]
     fn the_result_includes_earlier_calls() {

@@ -239,7 +239,7 @@ pub(crate) fn left_cart(
 mod tests {
     use super::super::testing::{layouts, silent, status};
     use super::*;
-    use crate::system::plan::testing::TEXTS;
+    use crate::plan::testing::TEXTS;
     use serde_json::json;
     use wire::retirement::Ended;
 

@@ -1,7 +1,7 @@
 //! The last writes of the catalogs as timelines. They show when each catalog received a write, and which catalogs lack it. This
 //! module does no I/O and reads no clock.
 
-use crate::system::trail::Trail;
+use crate::trail::Trail;
 use std::fmt::Write as _;
 use text::Texts;
 

@@ -5,14 +5,14 @@
 pub(crate) mod change;
 
 use crate::System;
-use crate::access::{redirect_to_sign_in, role, session};
-use crate::page::{DeskFrame, Section, frame};
-use crate::system::plan::{Check, OperatorStep, checks, is_settled, next_name, steps};
+use crate::plan::{Check, OperatorStep, checks, is_settled, next_name, steps};
 use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use cluster::{ReplicaName, Tier};
+use desk::access::{redirect_to_sign_in, role, session};
+use desk::page::{DeskFrame, Section, frame};
 use domain::{Problem, ProblemKind};
 use serde::Deserialize;
 use serve::input::parse_pairs;

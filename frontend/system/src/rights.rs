@@ -19,7 +19,7 @@ const ROW: (u32, u32) = (34, 16);
 /// The copies of a book, with a bar for each holder.
 #[derive(Debug, PartialEq, Eq, Template)]
 #[template(path = "parts/desk_rights.html")]
-pub(super) struct Rights {
+pub(crate) struct Rights {
     width: u32,
     height: u32,
     bars: Vec<Bar>,
@@ -66,7 +66,7 @@ impl Holder {
 
 impl Rights {
     /// Returns what each catalog holds of this book, and the copies that no catalog can sell.
-    pub(super) async fn load(shop: &Shop, texts: Texts, item: ItemId) -> Self {
+    pub(crate) async fn load(shop: &Shop, texts: Texts, item: ItemId) -> Self {
         let holdings = shop.inventory.holdings(item).await;
         Self::drawn(holdings.into_iter().map(|holding| Holder::from_holding(texts, holding)).collect())
     }

@@ -129,7 +129,7 @@ fn part(texts: DeskPlanTexts, name: &str, layouts: Option<&Layouts>) -> Check {
 mod tests {
     use super::super::testing::{layouts, name, new, silent, status, written};
     use super::*;
-    use crate::system::plan::testing::TEXTS;
+    use crate::plan::testing::TEXTS;
     use serde_json::json;
 
     fn says(checks: &[Check]) -> Vec<(&'static str, &str)> {

@@ -1,13 +1,19 @@
-//! The System pages: the picture of the shop, and the replicas that join or leave it. They are about the machinery, so they use
+//! The desk's System pages: the picture of the shop, and the replicas that join or leave it. They are about the machinery, so they use
 //! the clients of the other tiers directly.
 
-pub(crate) mod picture;
+mod picture;
 mod plan;
 mod recent_counters;
-pub(crate) mod replicas;
+mod replicas;
+mod rights;
+mod routes;
 mod trail;
 
+pub use routes::endpoints;
+
 use clients::Clients;
+// The template of the desk's frame names `crate::icons`.
+use desk::icons;
 use recent_counters::{Counts, RecentCounters};
 use serve::clock;
 use shop::Shop;

@@ -1,9 +1,10 @@
 //! The routes of the System pages.
 
-use crate::system::{picture, replicas};
+use crate::{picture, replicas};
 use serve::endpoint::{Endpoint, page_at};
 
-pub(super) fn endpoints() -> Vec<Endpoint> {
+/// Returns the routes. They need [`shop::Shop`] and [`System`](crate::System) as application data.
+pub fn endpoints() -> Vec<Endpoint> {
     vec![
         page_at("/desk").read(picture::show),
         page_at("/desk/events").get(picture::events),
