@@ -224,7 +224,7 @@ pub(super) async fn import_again(
 fn mapping(columns: &[FileColumn], sent: &BTreeMap<String, String>) -> String {
     let chosen = columns.iter().enumerate().filter_map(|(place, column)| {
         let ours = sent.get(&format!("column-{place}")).filter(|ours| !ours.is_empty())?;
-        Some(crate::imports::progress::mapping_entry(ours, &column.name))
+        Some(progress::mapping_entry(ours, &column.name))
     });
     chosen.collect::<Vec<_>>().join(",")
 }

@@ -84,12 +84,11 @@ fn open_payment_badge(texts: Texts, order: &Order, today: Date) -> Badge {
     let label = match order.terms.as_ref().map(|terms| terms.payment) {
         // Staff need not record the payment of an anonymous order.
         None if has_left => return Badge::new(words.not_recorded(), "badge"),
-        None => words.on_collection(),
         Some(way) if payment::is_in_advance(way) => words.transfer_due(),
         Some(way) if payment::asks_for_transfer(way) => words.by_invoice(),
         Some(_) if has_left => words.unpaid(),
         Some(_) if order.is_delivery() => words.on_delivery(),
-        Some(_) => words.on_collection(),
+        Some(_) | None => words.on_collection(),
     };
     Badge::new(label, "badge wait")
 }

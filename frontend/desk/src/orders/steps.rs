@@ -83,7 +83,7 @@ pub(super) fn steps(texts: Texts, times: &Times, order: &Order) -> Vec<Step> {
         ]),
         Fulfilment::Placed => steps.extend([current(words.to_pack(), String::new()), to_come(leaving)]),
         Fulfilment::Packed if order.is_delivery() => {
-            steps.extend([current(words.to_ship(), String::new()), to_come(leaving)])
+            steps.extend([current(words.to_ship(), String::new()), to_come(leaving)]);
         }
         Fulfilment::Packed => steps.extend([
             current(words.to_collect(), last_mail(texts, times, order)),
