@@ -62,7 +62,7 @@ async fn an_operator_changes_price_and_stock_and_a_form_sent_twice_adds_once() {
     let before = count().await;
     let page = browser.opens("/desk/books/1").await;
     assert!(
-        page.has_status(200).text.contains("may sell") && page.header("cache-control") == "private, no-store",
+        page.has_status(200).text.contains("Technical details") && page.header("cache-control") == "private, no-store",
         "{page}"
     );
     let more = [("what", "difference"), ("value", "5")];

@@ -188,5 +188,5 @@ async fn a_cart_replica_gets_its_part_and_another_gives_its_own_away_at_the_desk
     assert_eq!(confirm_action(&ann, "/desk/replicas/cartC/leave", "give-up", "cartC").await.status, 303);
     wait_for_page(&ann, "/desk/replicas/cartC/leave", "holds nothing under layout 4").await;
     let record = wait_for_page(&ann, "/desk/changes", "cartC is given up").await.text;
-    assert!(record.contains("cartD gets its part") && record.contains("cartB gives its part"), "{record}");
+    assert!(record.contains("cartD was added") && record.contains("cartB hands its carts"), "{record}");
 }

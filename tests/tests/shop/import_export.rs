@@ -20,7 +20,8 @@ fn rows(text: &str) -> Vec<Vec<String>> {
     let all = format!("{},{MORE}", seed::HEADER);
     assert!(header.join(",") == seed::HEADER || header.join(",") == all, "{header:?}");
     let width = all.split(',').count();
-    let price = header.iter().position(|name| name == "price").expect("a price");
+    let column = |name| all.split(',').position(|other| other == name).expect(name);
+    let (price, isbn, tax_class) = (column("price"), column("isbn"), column("tax_class"));
     let mut rows: Vec<Vec<String>> = reader
         .records()
         .map(|row| {
@@ -28,9 +29,9 @@ fn rows(text: &str) -> Vec<Vec<String>> {
             row.resize(width, String::new());
             let amount: Money = row[price].parse().expect("a price");
             row[price] = amount.to_string();
-            row[width - 7] = row[width - 7].replace('-', "");
-            if row[width - 1].is_empty() {
-                row[width - 1] = "books".into();
+            row[isbn] = row[isbn].replace('-', "");
+            if row[tax_class].is_empty() {
+                row[tax_class] = "books".into();
             }
             row
         })

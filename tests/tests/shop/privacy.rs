@@ -193,7 +193,7 @@ async fn desk_shows_only_shipping_data_of_members() {
     }
     // The page of an order shows what is needed to pack it: the number, the books and the quantities.
     let page = &read[&order];
-    for needed in [&*number.to_string(), "/desk/books/1", "<td class=\"number\">2</td>", "Packed"] {
+    for needed in [&*number.to_string(), "/desk/books/1", "<td class=\"num\">2</td>", "Packed"] {
         assert!(page.contains(needed), "{needed}: {page}");
     }
     assert!(read.len() > 40, "the pages were read: {:?}", read.keys());

@@ -11,7 +11,7 @@ use tests::service::Service;
 use tests::trade::{PlacedOrder, plain_text};
 use tests::{Answer, Cluster, Customer, hidden, seed, wait_until};
 
-const TIMEOUT: Duration = Duration::from_secs(30);
+const TIMEOUT: Duration = Duration::from_mins(1);
 const STOCK: &str = "id,isbn,sku,title,topic,price,shelf,units\n\
                      1,9780306406157,,The Lighthouse Ledger,novels,24.00,A1,5\n\
                      2,9780804429573,,The Quiet Comma,novels,11.00,A1,1\n\

@@ -28,7 +28,7 @@ async fn today_and_the_reports_count_the_work_and_the_sales() {
     assert!(takings.ends_with(";7;10,00;0,70;10,70;€;DE;;card;\r\n"), "{takings}");
 
     // A cancellation leaves the work and the sales at once.
-    orders[0].advance(&service, "cancelled").await;
+    service.submits(&orders[0].desk, &[("to", "cancelled"), ("sure", "yes")]).await;
     assert_has(&service.shows("/desk/today", "Nothing to pack.").await.text, &["Last 7 days €46.70"]);
     let long_ago = service.desk.opens("/desk/reports?from=2001-01-01&to=2001-12-31").await.text;
     assert_has(&long_ago, &["Sales €0.00 Orders 0", "Nothing was sold in this period."]);
