@@ -74,7 +74,7 @@ pub(crate) fn order_mail(
     let tracking_link = tracking(order, mail).and_then(Tracking::link);
     let second_link = tracking_link.map(|link| (texts.order_page().follow_parcel().to_owned(), link));
     let id = message_id(&serde_json::json!([order.id, mail]));
-    Letter { id, ..Draft { second_link, paragraphs, appendices, ..draft }.letter(customer.email_text()) }
+    Letter { id, ..Draft { paragraphs, second_link, appendices, ..draft }.letter(customer.email_text()) }
 }
 
 /// Returns the Message-ID of the mail with this key. It is a hash, because mail servers log it, and an order's id is a secret.
