@@ -1,7 +1,7 @@
 //! The link that `bookend up` prints while the shop has no administrator, and that creates the first one.
 //!
 //! Its code is the time of its issue with a signature, so every frontend accepts it and none stores it. Its use is a
-//! [claim](crate::claim) in an object that is named after that time: of two people with one link, at most one gets in.
+//! [claim] in an object that is named after that time: of two people with one link, at most one gets in.
 
 use super::staff::{self, Role, StaffAccount};
 use super::{AccountError, LOOK_PAUSE};
