@@ -25,7 +25,10 @@ const TIERS: [(&str, &str); 2] = [
             include_str!("../../../order/tables/2_numbers.sql"),
             include_str!("../../../order/tables/3_buyers.sql"),
             include_str!("../../../order/tables/4_fulfilment.sql"),
-            include_str!("../../../order/tables/5_orders_of_sales.sql")
+            include_str!("../../../order/tables/5_orders_of_sales.sql"),
+            include_str!("../../../order/tables/6_customer.sql"),
+            include_str!("../../../order/tables/7_events.sql"),
+            include_str!("../../../order/tables/8_listing.sql")
         ),
     ),
 ];

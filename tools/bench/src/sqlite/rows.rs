@@ -24,8 +24,8 @@ type EntryRow = (String, u64, String, String);
 type ItemRow = (u32, String, String, String);
 /// Item, actor, number of its last entry; units minted, burned, sold, got, given.
 type StockRow = (u32, String, u64, u64, u64, u64, u64, u64);
-/// Id, number, body, its entries, its sales, the buyer if known, the creation time, fulfilment.
-type OrderRow = (String, u64, String, String, String, Option<String>, u64, &'static str);
+/// Id, number, body, its entries, its sales, the buyer if known, the creation time, fulfilment, its entry in the lists.
+type OrderRow = (String, u64, String, String, String, Option<String>, u64, &'static str, String);
 
 /// The rows of one batch, by table.
 pub(super) struct Rows {
@@ -209,7 +209,18 @@ fn order(RecordedSale { sale, at, .. }: RecordedSale, placed: (ActorId, u64)) ->
         events: Vec::new(),
     };
     let fulfilment = order.fulfilment().as_str();
-    (id.to_string(), number.0, json(&order), json(&[placed]), json(&[(at, true)]), known_buyer, at_ms, fulfilment)
+    let listing = json(&order_rules::listing::entry::Entry::from_order(&order));
+    (
+        id.to_string(),
+        number.0,
+        json(&order),
+        json(&[placed]),
+        json(&[(at, true)]),
+        known_buyer,
+        at_ms,
+        fulfilment,
+        listing,
+    )
 }
 
 fn json(value: &impl Serialize) -> String {
