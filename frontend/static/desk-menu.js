@@ -27,3 +27,4 @@ document.addEventListener('keydown', (event) => {
   event.preventDefault();
   document.getElementById('desk-search')?.focus();
 });
+document.documentElement.dataset.ready = '';

@@ -48,9 +48,12 @@ impl BusyDesk {
                 Some((_, rest)) => format!("{}{rest}", self.orders[1].desk),
                 None => route.filled(if route.path.contains("/replicas/") { "cartA" } else { "1" }),
             };
-            // Some routes show a page only after a form, or need what this shop lacks.
+            // Some routes need what this shop lacks, and the forms of an order show its page again.
             let answer = self.service.desk.opens(&path).await;
-            if answer.status == 200 && answer.text.starts_with("<!doctype html>") {
+            if answer.status == 200
+                && answer.text.starts_with("<!doctype html>")
+                && !answer.text.contains("order-history")
+            {
                 paths.insert(path);
             }
         }

@@ -17,7 +17,7 @@ if (!tools || !pictures || !shop) throw new Error('Run this with ./runme.sh pict
 /** @type {import('puppeteer-core')} */
 const puppeteer = createRequire(join(tools, 'package.json'))('puppeteer-core');
 
-const VIEWPORT = { width: 1200, height: 834 };
+const VIEWPORT = { width: 1280, height: 890 };
 /** Every renewed picture stays in the history of the repository. */
 const MAX_BYTES = 200_000;
 
@@ -46,7 +46,7 @@ const ORDERS = [
   { name: 'Hana Sato', items: [6], isDelivery: true, steps: ['paid', 'packed'] },
   { name: 'Elif Demir', items: [11], steps: [] },
   { name: 'Paul Moreau', items: [5, 9], isDelivery: true, steps: [] },
-  { name: 'Lena Novak', items: [8, 10], steps: [] },
+  { name: 'Lena Novak', items: [13, 14], steps: [] },
 ];
 
 /**
@@ -99,6 +99,9 @@ try {
   await signInAtDesk(page, shop);
   await saveSettings(page, shop, SETTINGS);
   for (const order of ORDERS) await serveOrder(page, order);
+  // Without a mail server the outbox empties within seconds.
+  do await page.goto(`${shop}/desk/today`);
+  while (await page.$('a[href$="waiting-mail"]'));
   await takePicture(page, '/desk/today', 'desk.png');
 } finally {
   await browser.close();

@@ -150,7 +150,7 @@ fn what_decides_about_a_checkout_touches_nothing_but_its_arguments() {
 #[test]
 fn what_an_operator_is_told_about_replicas_that_come_and_go_follows_from_what_was_seen() {
     const FORBIDDEN: [&str; 6] = ["async", "Instant", "clock", "Caller", "tokio", "tracing"];
-    let source = crates()["desk"].directory.join("src/system");
+    let source = crates()["system"].directory.join("src");
     for file in ["plan.rs", "plan/joining.rs", "plan/leaving.rs"] {
         let text = fs::read_to_string(source.join(file)).expect("a source can be read");
         let wrong: Vec<_> = FORBIDDEN.iter().filter(|word| text.contains(**word)).collect();

@@ -32,7 +32,7 @@ async fn today_and_the_reports_count_the_work_and_the_sales() {
     assert_has(&service.shows("/desk/today", "Nothing to pack.").await.text, &["Last 7 days €46.70"]);
     let long_ago = service.desk.opens("/desk/reports?from=2001-01-01&to=2001-12-31").await.text;
     assert_has(&long_ago, &["Sales €0.00 Orders 0", "Nothing was sold in this period."]);
-    for (query, reason) in [("from=2027-02-30", "the earlier one first"), ("from=0001-01-01", "at most ten years")] {
+    for (query, reason) in [("from=2027-02-30", "the earlier one first"), ("from=2001-01-01", "at most ten years")] {
         let refused = service.desk.opens(&format!("/desk/reports?{query}")).await;
         refused.has_status(422);
         assert_has(&refused.text, &[reason]);
