@@ -82,7 +82,8 @@ pub async fn render(
                 Paper::Letter => "letter",
             };
             let logo = sheet.logo.as_ref().map(|(logo, _)| LogoImage::new(*logo, Rendition::Print));
-            let is_paid = order.paid_cents() > 0 && order.payment_due_cents() == 0 && order.refunded_cents() == 0;
+            let has_refund = order.refunded_cents() > 0 || order.refund_due_cents() > 0;
+            let is_paid = order.paid_cents() > 0 && order.payment_due_cents() == 0 && !has_refund;
             let accent = sheet.accent().map(accent_href);
             let page = DocumentPage {
                 frame,

@@ -72,6 +72,7 @@ async fn the_encoding_can_be_named_and_ignored_columns_chosen() {
     let path = start_at_desk(&browser, &options, b"sku,title,price,Lager\nB,Th\x8e,9,3\n").await;
     let page = wait_for_state(&browser, &path, "Checked").await;
     assert!(page.text.contains("Columns not imported: Lager") && page.text.contains("Choose other columns"), "{page}");
+    assert!(page.text.contains("No column was recognised as the number of copies."), "{page}");
     let form =
         [("what", "import"), ("column-0", "sku"), ("column-1", "title"), ("column-2", "price"), ("column-3", "units")];
     sends_from(&browser, &path, &format!("{path}/again"), &form).await.has_status(303);
