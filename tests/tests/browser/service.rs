@@ -106,14 +106,15 @@ impl Journey<'_> {
         self.browser.clicks("a[href$='/pick']").await;
         self.checks(["Copies: 1. Orders: 1.", "Exemplare: 1. Bestellungen: 1."]).await;
         for (page, text) in
-            [("slip", ["Berlin Ada", "Berlin Ada"]), ("label", ["Germany Address label", "Deutschland Adressetikett"])]
+            [("slip", ["Berlin Ada", "Berlin Ada"]), ("label", ["Germany Order ", "Deutschland Bestellung "])]
         {
             self.opens_first_work(["To pack", "Zu packen"]).await;
             self.browser.clicks(&format!(".list a[href$='/{page}']")).await;
             self.checks(text).await;
             self.browser.cdp("Emulation.setEmulatedMedia", json!({"media": "print"})).await;
             let printed = self.browser.at_once("return document.body.innerText.trim()", &[]).await.to_string();
-            assert!(printed.starts_with("\"Corner Books") && !printed.contains("Kim"), "{printed}");
+            let is_only_sheet = !printed.contains(["Today", "Heute"][self.language]) && !printed.contains('‹');
+            assert!(is_only_sheet && printed.contains("Corner Books") && !printed.contains("Kim"), "{printed}");
             self.browser.cdp("Emulation.setEmulatedMedia", json!({"media": ""})).await;
         }
     }

@@ -89,7 +89,11 @@ impl Orders {
             ready = self.ranked(b"");
         }
         // Replicas that count as down are asked if no other answers: their state may be outdated.
-        let members = [ready.clone(), self.others(&ready)].concat();
+        let mut members = [ready.clone(), self.others(&ready)].concat();
+        // One that says that it is not ready may lack orders without knowing which, as after a restore.
+        for seen in self.fleet().view().iter().filter(|seen| matches!(seen.state, serve::State::NotReady(_))) {
+            members.retain(|member| member.name != seen.member.name);
+        }
         for (place, member) in members.iter().enumerate() {
             let peers = ready.get(place + 1..).unwrap_or_default();
             if let Some(reading) = self.read_at(member, peers, path, query).await {
