@@ -20,7 +20,7 @@ use web::page::{Frame, private_page, see_other, status_of};
 use web::paths::is_under;
 use web::visitor;
 
-/// Parameters that pages set, and nobody types. What is wrong with one is said in English only.
+/// Parameters that pages set and staff never type. Their errors are in English only.
 const TECHNICAL_FIELDS: [&str; 10] = ["after", "cursor", "do", "key", "page", "state", "tab", "to", "to_do", "what"];
 
 /// What an error page says.

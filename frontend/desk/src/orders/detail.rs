@@ -9,7 +9,7 @@ use super::next_action::{NextAction, StepButton};
 use super::outcome::{Done, Rejection};
 use super::payments::Payments;
 use super::recipient::{CustomerCard, Upkeep};
-use super::steps::{Step, steps};
+use super::steps::{ProgressStep, steps};
 use super::times::Times;
 use super::tracking::TrackingFields;
 use super::withdrawal::WithdrawalSection;
@@ -48,7 +48,7 @@ struct OrderPage<'a> {
     also: Option<String>,
     notice: Option<Notice>,
     document_warnings: Vec<DocumentWarning>,
-    steps: Vec<Step>,
+    steps: Vec<ProgressStep>,
     next: NextAction,
     step_button: Option<StepButton>,
     tracking: Option<TrackingFields>,

@@ -21,7 +21,7 @@ pub(super) struct Entry {
     pub(super) what: String,
     /// Whether the order came into another state.
     pub(super) is_step: bool,
-    /// Who did it, or where a mail went.
+    /// The author of the change, or the recipient of a mail.
     pub(super) detail: String,
     /// The time of a mail's event in Unix milliseconds, if staff can send it again.
     pub(super) repeatable_ms: Option<u64>,

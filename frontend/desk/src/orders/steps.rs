@@ -8,7 +8,7 @@ use domain::order::Order;
 use order_rules::{advance_payment, uncollected};
 use text::Texts;
 
-pub(super) struct Step {
+pub(super) struct ProgressStep {
     pub(super) name: &'static str,
     /// When it was taken and by whom; empty for one to come.
     pub(super) detail: String,
@@ -52,7 +52,7 @@ pub(super) fn step_name(texts: Texts, order: &Order, to: Fulfilment) -> &'static
     }
 }
 
-pub(super) fn steps(texts: Texts, times: &Times, order: &Order) -> Vec<Step> {
+pub(super) fn steps(texts: Texts, times: &Times, order: &Order) -> Vec<ProgressStep> {
     let words = texts.desk_order_page();
     let taken = |to: Fulfilment| {
         let when = times.at(step_ms(order, to)?).shown;
@@ -62,18 +62,21 @@ pub(super) fn steps(texts: Texts, times: &Times, order: &Order) -> Vec<Step> {
             Some(name) => words.when_and_who(when, name),
         };
         let status = if to == Fulfilment::Cancelled { StepStatus::Cancellation } else { StepStatus::Taken };
-        Some(Step { name: step_name(texts, order, to), detail, status })
+        Some(ProgressStep { name: step_name(texts, order, to), detail, status })
     };
     let paid_ms = order.paid_in_full_ms().filter(|_| advance_payment::deadline_ms(order).is_some());
-    let paid =
-        paid_ms.map(|ms| Step { name: words.paid_in_advance(), detail: times.at(ms).shown, status: StepStatus::Taken });
+    let paid = paid_ms.map(|ms| ProgressStep {
+        name: words.paid_in_advance(),
+        detail: times.at(ms).shown,
+        status: StepStatus::Taken,
+    });
     let state = order.fulfilment();
     let packed = taken(Fulfilment::Packed).filter(|_| !order.is_counter_sale());
     let last = taken(state).filter(|_| state.next().is_empty());
-    let mut steps: Vec<Step> = [taken(Fulfilment::Placed), paid, packed, last].into_iter().flatten().collect();
+    let mut steps: Vec<ProgressStep> = [taken(Fulfilment::Placed), paid, packed, last].into_iter().flatten().collect();
 
-    let current = |name, detail| Step { name, detail, status: StepStatus::Current };
-    let to_come = |name| Step { name, detail: String::new(), status: StepStatus::ToCome };
+    let current = |name, detail| ProgressStep { name, detail, status: StepStatus::Current };
+    let to_come = |name| ProgressStep { name, detail: String::new(), status: StepStatus::ToCome };
     let leaving = step_name(texts, order, Fulfilment::Shipped);
     match state {
         Fulfilment::Placed if advance_payment::is_awaited(order) => steps.extend([
