@@ -166,7 +166,7 @@ impl Order {
         self.events.iter().any(|event| event.kind == *kind)
     }
 
-    /// Who brought the order into this state, if that is recorded. An empty name stands for the customer.
+    /// The author of the step into this state, if that is recorded. An empty name stands for the customer.
     pub fn step_author(&self, state: Fulfilment) -> Option<&OperatorName> {
         self.events.iter().find(|event| event.kind == EventKind::Stepped(state)).map(|event| &event.by)
     }

@@ -1,4 +1,4 @@
-//! What the shop does about an order by itself: mails to its staff, and the end of a collection that nobody comes for.
+//! The automatic follow-up of an order: mails to the shop's staff, and the end of an uncollected order.
 
 use serde::{Deserialize, Serialize};
 

@@ -38,7 +38,7 @@ pub enum Task {
     Restock(Return),
     /// Put the reminder of the collection into the outbox.
     Remind,
-    /// Cancel the order, because its payment in advance has not come, or nobody has collected it.
+    /// Cancel the order, because its payment in advance has not come, or the customer has not collected it.
     Lapse,
     /// Erase the customer's data.
     Erase,
@@ -90,7 +90,7 @@ pub enum ToDo {
     DocumentAwaitsCustomer,
     /// A document had no PDF file. Only a frontend knows whether its machine has the font by now.
     MissingFont,
-    /// Nobody collected the order. Its copies are for sale again, but still packed.
+    /// The customer did not collect the order. Its copies are for sale again, but still packed.
     Reshelve,
 }
 

@@ -1,4 +1,4 @@
-//! Packed orders that nobody collects: the customer is reminded, and an unpaid order lapses.
+//! Uncollected orders: the customer is reminded, and an unpaid order lapses.
 //!
 //! The days are those in the order's terms. A lapse is a cancellation at the catalog that sold the order. That catalog also
 //! decides the handover, so an order never has both.
