@@ -16,6 +16,7 @@ mod paths;
 mod roster;
 mod secrets;
 mod settings;
+mod unattended;
 
 pub use machines::{Machine, machines};
 pub use membership::{Ensemble, MembershipSetting, ZooKeeperAddress};
@@ -25,3 +26,4 @@ pub use paths::Paths;
 pub use roster::{Member, Roster};
 pub use secrets::{ClusterId, NotAClusterId, Replaceable, SECRET_FILES, Secrets, SecretsError, Token, write_secret};
 pub use settings::{CertificateFiles, NotAStore, Ssh, StoreAddress};
+pub use unattended::{AlarmSettings, BackupSettings, Confidential, TrustedProxies};

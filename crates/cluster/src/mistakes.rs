@@ -64,6 +64,16 @@ pub(crate) enum Mistake {
     // The value may contain a password.
     #[error("`store` is not a PostgreSQL address: write it like postgres://user@host:5432/shop")]
     NotAStore,
+    #[error("`{key}` is {value:?}: {advice}")]
+    Invalid { key: &'static str, value: String, advice: &'static str },
+    // The value may contain a token.
+    #[error("`{key}` is not a URL: write it in full, beginning with https:// or http://")]
+    NotAUrl { key: &'static str },
+    // The value may be the private key.
+    #[error(
+        "`backup_recipient` is not a public key of age: write the one that `age-keygen` prints, which begins with age1"
+    )]
+    NotARecipient,
     #[error("`{given}` is given, but `{missing}` is missing: HTTPS needs a certificate and its key")]
     Incomplete { given: &'static str, missing: &'static str },
     #[error("`membership` is {value:?}: write static or zookeeper")]

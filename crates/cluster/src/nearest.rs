@@ -9,7 +9,7 @@ const MAX_CHANGES: usize = 3;
 
 /// Returns the known keys that belong to no replica.
 pub(crate) fn settings() -> impl Iterator<Item = &'static str> {
-    [MEMBERSHIP, ZOOKEEPER].into_iter().chain(settings::KEYS)
+    [MEMBERSHIP, ZOOKEEPER].into_iter().chain(settings::keys())
 }
 
 /// Returns the known key with the fewest changes from `key`, if it is close enough.

@@ -40,6 +40,11 @@ impl Paths {
         self.root.join("logs")
     }
 
+    /// Returns the directory of backups, unless `env.cfg` names another one.
+    pub fn backups(&self) -> PathBuf {
+        self.root.join("backups")
+    }
+
     /// Returns the directory of process ids and locks, which are only needed while processes run.
     pub fn run(&self) -> PathBuf {
         self.root.join("run")

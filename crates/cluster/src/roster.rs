@@ -9,6 +9,7 @@ use crate::mistakes::EnvCfgErrors;
 use crate::name::{ReplicaName, Tier};
 use crate::parse;
 use crate::settings::{CertificateFiles, Settings, Ssh, StoreAddress};
+use crate::unattended::{AlarmSettings, BackupSettings, TrustedProxies};
 
 /// A replica and its address.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -160,7 +161,23 @@ impl Roster {
         self.settings.store.as_ref()
     }
 
-    /// Returns a hash of the members, the membership source, the use of HTTPS and the store, as 16 hexadecimal digits.
+    /// Returns how the shop is backed up.
+    pub fn backups(&self) -> &BackupSettings {
+        &self.settings.unattended.backups
+    }
+
+    /// Returns when alarms begin, and which URLs are called.
+    pub fn alarms(&self) -> &AlarmSettings {
+        &self.settings.unattended.alarms
+    }
+
+    /// Returns the proxies on other machines whose headers frontends believe.
+    pub fn trusted_proxies(&self) -> &TrustedProxies {
+        &self.settings.unattended.trusted_proxies
+    }
+
+    /// Returns a hash of all that replicas read only at their start, as 16 hexadecimal digits: the members, the membership source,
+    /// the use of HTTPS, the store and the trusted proxies.
     pub fn digest(&self) -> String {
         let lines = self.members.iter().map(|Member { name, ip, port, .. }| format!("{name} {ip} {port}\n"));
         // The default adds nothing, so that the digest is the same as in versions without this setting.
@@ -171,7 +188,10 @@ impl Roster {
         // The paths may differ between machines.
         let https = if self.certificate().is_some() { "https\n" } else { "" };
         let store = self.store().map_or_else(String::new, |store| format!("store {}\n", store.public()));
-        blake3::hash((lines.collect::<String>() + &membership + https + &store).as_bytes()).to_hex()[..16].to_owned()
+        let proxies = self.trusted_proxies();
+        let proxies = if proxies.is_empty() { String::new() } else { format!("proxies {proxies}\n") };
+        let text = lines.collect::<String>() + &membership + https + &store + &proxies;
+        blake3::hash(text.as_bytes()).to_hex()[..16].to_owned()
     }
 
     /// Returns the other members of the same tier that have data of their own, by letter.

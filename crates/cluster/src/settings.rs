@@ -1,7 +1,8 @@
 //! The keys of `env.cfg` that belong neither to a replica nor to the membership: how commands reach other machines, the
-//! certificate of the frontends, and a database that replicas share.
+//! certificate of the frontends, and a database that replicas share. `unattended.rs` has further ones.
 
 use crate::mistakes::{Mistake, excerpt};
+use crate::unattended::{self, BACKUP_DIR, UnattendedSettings};
 use std::collections::BTreeMap;
 use std::fmt;
 use std::path::{Path, PathBuf};
@@ -12,8 +13,11 @@ const SSH_USER: &str = "ssh_user";
 const CERTIFICATE: &str = "frontend_cert";
 const CERTIFICATE_KEY: &str = "frontend_key";
 const STORE: &str = "store";
-/// All keys.
-pub(crate) const KEYS: [&str; 5] = [PEM_FILE, SSH_USER, CERTIFICATE, CERTIFICATE_KEY, STORE];
+
+/// Returns all keys.
+pub(crate) fn keys() -> impl Iterator<Item = &'static str> {
+    [PEM_FILE, SSH_USER, CERTIFICATE, CERTIFICATE_KEY, STORE].into_iter().chain(unattended::KEYS)
+}
 
 /// How commands log in to the other machines of the shop.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -80,20 +84,24 @@ pub(crate) struct Settings {
     pub(crate) ssh: Ssh,
     pub(crate) certificate: Option<CertificateFiles>,
     pub(crate) store: Option<StoreAddress>,
+    pub(crate) unattended: UnattendedSettings,
 }
 
 /// The values that were read so far, with their lines.
 #[derive(Default)]
-pub(crate) struct Draft(BTreeMap<&'static str, (usize, String)>);
+pub(crate) struct Draft {
+    values: BTreeMap<&'static str, (usize, String)>,
+    unattended: UnattendedSettings,
+}
 
 impl Draft {
-    /// Takes the value of a key. Returns `None` for a key that is not in [`KEYS`].
+    /// Takes the value of a key. Returns `None` for a key that is not in [`keys`].
     pub(crate) fn take(&mut self, line: usize, key: &str, value: &str) -> Option<Result<(), Mistake>> {
-        let key = KEYS.into_iter().find(|candidate| *candidate == key)?;
-        if let Some((first, _)) = self.0.get(key) {
+        let key = keys().find(|candidate| *candidate == key)?;
+        if let Some((first, _)) = self.values.get(key) {
             return Some(Err(Mistake::Twice { key: key.to_owned(), first: *first }));
         }
-        self.0.insert(key, (line, value.to_owned()));
+        self.values.insert(key, (line, value.to_owned()));
         if value.is_empty() {
             return Some(Err(Mistake::Empty { key: key.to_owned() }));
         }
@@ -103,13 +111,13 @@ impl Draft {
         Some(match key {
             SSH_USER if !is_user(value) => Err(Mistake::NotAUser { value: excerpt(value) }),
             STORE => value.parse::<StoreAddress>().map(drop).map_err(|NotAStore| Mistake::NotAStore),
-            _ => Ok(()),
+            _ => self.unattended.set(key, value),
         })
     }
 
     /// Returns the mistake in the combination of the keys, with its line.
     pub(crate) fn check(&self) -> Option<(Option<usize>, Mistake)> {
-        let (given, missing) = match (self.0.get(CERTIFICATE), self.0.get(CERTIFICATE_KEY)) {
+        let (given, missing) = match (self.values.get(CERTIFICATE), self.values.get(CERTIFICATE_KEY)) {
             (Some((line, _)), None) => ((*line, CERTIFICATE), CERTIFICATE_KEY),
             (None, Some((line, _))) => ((*line, CERTIFICATE_KEY), CERTIFICATE),
             _ => return None,
@@ -120,13 +128,14 @@ impl Draft {
     /// Returns the settings. Relative paths begin in the directory of `env_cfg`.
     pub(crate) fn into_settings(mut self, env_cfg: &Path) -> Settings {
         let directory = env_cfg.parent().unwrap_or(Path::new(""));
-        let mut value = |key| self.0.remove(key).map(|(_, value)| value);
+        let mut value = |key| self.values.remove(key).map(|(_, value)| value);
         let (user, store) = (value(SSH_USER), value(STORE).and_then(|address| address.parse().ok()));
         let mut path = |key| value(key).map(|path| in_directory(directory, &path));
         let ssh = Ssh { pem_file: path(PEM_FILE), user };
         let certificate = path(CERTIFICATE).zip(path(CERTIFICATE_KEY));
         let certificate = certificate.map(|(certificate, key)| CertificateFiles { certificate, key });
-        Settings { ssh, certificate, store }
+        self.unattended.backups.directory = path(BACKUP_DIR);
+        Settings { ssh, certificate, store, unattended: self.unattended }
     }
 }
 

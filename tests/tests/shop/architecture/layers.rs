@@ -5,12 +5,13 @@ use std::path::{Path, PathBuf};
 use tests::repository;
 
 /// The crates of the frontend from the top down, each with those of them that it may use.
-const LAYERS: [(&str, &[&str]); 10] = [
-    ("frontend", &["storefront", "system", "desk", "web", "shop", "clients"]),
+const LAYERS: [(&str, &[&str]); 11] = [
+    ("frontend", &["storefront", "system", "desk", "web", "operations", "shop", "clients"]),
     ("storefront", &["web", "shop", "text"]),
-    ("system", &["desk", "web", "shop", "text", "clients"]),
-    ("desk", &["web", "shop", "text"]),
+    ("system", &["desk", "web", "operations", "shop", "text", "clients"]),
+    ("desk", &["web", "operations", "shop", "text"]),
     ("web", &["shop", "text"]),
+    ("operations", &["shop", "text", "clients"]),
     ("shop", &["settings", "covers", "clients", "text"]),
     ("settings", &["clients", "text"]),
     ("covers", &["text"]),

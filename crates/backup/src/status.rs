@@ -1,0 +1,106 @@
+//! What `bookend backup` records of its attempts on this machine, for the desk and the alarms.
+
+use crate::directory::BackupFile;
+use cluster::Paths;
+use serde::{Deserialize, Serialize};
+use std::fs::{self, File};
+use std::io;
+use std::path::PathBuf;
+
+const STATUS_FILE: &str = "backup-status.json";
+const LOCK_FILE: &str = "backup.lock";
+
+/// The last attempts.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct BackupStatus {
+    /// The last backup that was written, into any directory.
+    pub last: Option<BackupFile>,
+    /// The failure of the last attempt with the settings of `env.cfg`; `None` if that succeeded.
+    pub failure: Option<BackupFailure>,
+    /// How far the running backup is, from 0 to 100; `None` if none runs.
+    pub percent: Option<u8>,
+}
+
+/// An attempt that failed.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct BackupFailure {
+    /// When it failed.
+    pub at_ms: u64,
+    /// The part that failed.
+    pub stage: BackupStage,
+    /// The cause, in English.
+    pub reason: String,
+}
+
+/// A part of an attempt.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum BackupStage {
+    /// Writing and checking the file. After a failure there is no new backup.
+    File,
+    /// Running `backup_command`. After a failure the backup exists only on its machine.
+    Command,
+}
+
+impl BackupStatus {
+    /// Reads the status. A missing or damaged file counts as no attempt.
+    pub fn read(paths: &Paths) -> Self {
+        let bytes = fs::read(paths.root().join(STATUS_FILE)).unwrap_or_default();
+        let status: Self = serde_json::from_slice(&bytes).unwrap_or_default();
+        // A backup that was killed has left its progress behind, but not its lock.
+        let is_running = || File::open(paths.root().join(LOCK_FILE)).is_ok_and(|lock| lock.try_lock_shared().is_err());
+        Self { percent: status.percent.filter(|_| is_running()), ..status }
+    }
+}
+
+/// The right to make a backup on this machine, and to change the status. One process has it at a time.
+#[derive(Debug)]
+pub struct StatusWriter {
+    path: PathBuf,
+    status: BackupStatus,
+    _lock: File,
+}
+
+impl StatusWriter {
+    /// Waits until no other backup runs. Calls `on_wait` if one does.
+    ///
+    /// # Errors
+    /// If the data directory can't be written.
+    pub fn lock(paths: &Paths, on_wait: impl FnOnce()) -> io::Result<Self> {
+        let lock = File::options().create(true).append(true).open(paths.root().join(LOCK_FILE))?;
+        if lock.try_lock().is_err() {
+            on_wait();
+            lock.lock()?;
+        }
+        Ok(Self { path: paths.root().join(STATUS_FILE), status: BackupStatus::read(paths), _lock: lock })
+    }
+
+    /// Changes the status. Readers see the old or the new one.
+    ///
+    /// # Errors
+    /// If the file can't be written, as on a full disk.
+    pub fn update(&mut self, change: impl FnOnce(&mut BackupStatus)) -> io::Result<()> {
+        change(&mut self.status);
+        let draft = self.path.with_extension("new");
+        fs::write(&draft, serde_json::to_vec(&self.status)?)?;
+        fs::rename(&draft, &self.path)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{BackupStatus, StatusWriter};
+    use cluster::Paths;
+
+    #[test]
+    fn progress_ends_with_its_process() {
+        let folder = tempfile::tempdir().expect("a directory");
+        let paths = Paths::new(folder.path());
+        let mut writer = StatusWriter::lock(&paths, || panic!("no backup runs")).expect("locked");
+        writer.update(|status| status.percent = Some(40)).expect("written");
+        assert_eq!(BackupStatus::read(&paths).percent, Some(40));
+        drop(writer);
+        assert_eq!(BackupStatus::read(&paths), BackupStatus::default());
+    }
+}

@@ -1,0 +1,244 @@
+//! The keys of `env.cfg` for a shop that runs unattended: backups, alarms, and the proxies in front of it.
+
+use crate::mistakes::{Mistake, excerpt};
+use ipnet::IpNet;
+use std::fmt;
+use std::net::IpAddr;
+use std::path::PathBuf;
+use std::time::Duration;
+use url::Url;
+
+pub(crate) const BACKUP_DIR: &str = "backup_dir";
+const BACKUP_EVERY: &str = "backup_every";
+const BACKUP_KEEP: &str = "backup_keep";
+const BACKUP_RECIPIENT: &str = "backup_recipient";
+const BACKUP_COMMAND: &str = "backup_command";
+const ALARM_AFTER: &str = "alarm_after";
+const ALARM_URL: &str = "alarm_url";
+const HEARTBEAT_URL: &str = "heartbeat_url";
+const TRUSTED_PROXIES: &str = "trusted_proxies";
+/// All keys.
+pub(crate) const KEYS: [&str; 9] = [
+    BACKUP_DIR,
+    BACKUP_EVERY,
+    BACKUP_KEEP,
+    BACKUP_RECIPIENT,
+    BACKUP_COMMAND,
+    ALARM_AFTER,
+    ALARM_URL,
+    HEARTBEAT_URL,
+    TRUSTED_PROXIES,
+];
+
+const DAY: Duration = Duration::from_hours(24);
+const MAX_DURATION: Duration = Duration::from_hours(366 * 24);
+const DEFAULT_KEEP: usize = 14;
+const DEFAULT_ALARM_AFTER: Duration = Duration::from_mins(2);
+/// The length of a public key of `age`, and the characters of its encoding, Bech32.
+const RECIPIENT_LENGTH: usize = 62;
+const BECH32: &str = "qpzry9x8gf2tvdw0s3jn54khce6mua7l";
+
+/// How the shop is backed up.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct BackupSettings {
+    /// The directory of the backups; `None` for [`crate::Paths::backups`].
+    pub directory: Option<PathBuf>,
+    every: Option<Duration>,
+    is_off: bool,
+    /// How many backups stay in that directory; at least one.
+    pub keep: usize,
+    /// The public keys of `age` for which backups are encrypted. Without any, they are not.
+    pub recipients: Vec<String>,
+    /// A shell command that runs after each backup, with the file as `$1`.
+    pub command: Option<Confidential>,
+}
+
+impl Default for BackupSettings {
+    fn default() -> Self {
+        Self { directory: None, every: None, is_off: false, keep: DEFAULT_KEEP, recipients: Vec::new(), command: None }
+    }
+}
+
+impl BackupSettings {
+    /// Returns the time between two scheduled backups; `None` if there are none. A directory alone means daily.
+    pub fn interval(&self) -> Option<Duration> {
+        self.every.or_else(|| self.directory.as_ref().map(|_| DAY)).filter(|_| !self.is_off)
+    }
+}
+
+/// When alarms begin, and who learns of them besides the shop's mailbox.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct AlarmSettings {
+    /// How long a fault lasts before it is an alarm. Shorter ones are restarts.
+    pub after: Duration,
+    /// The URL that is called when an alarm begins, lasts and ends.
+    pub url: Option<Confidential>,
+    /// The URL that is called while there is no alarm.
+    pub heartbeat_url: Option<Confidential>,
+}
+
+impl Default for AlarmSettings {
+    fn default() -> Self {
+        Self { after: DEFAULT_ALARM_AFTER, url: None, heartbeat_url: None }
+    }
+}
+
+/// A value that may contain a password or a token, so it is in no log.
+#[derive(Clone, PartialEq, Eq)]
+pub struct Confidential(String);
+
+impl Confidential {
+    /// Returns the value.
+    pub fn expose(&self) -> &str {
+        &self.0
+    }
+}
+
+impl fmt::Debug for Confidential {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("Confidential")
+    }
+}
+
+/// The proxies on other machines whose headers a frontend believes.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct TrustedProxies(Vec<IpNet>);
+
+impl TrustedProxies {
+    /// Whether this is the address of one of them.
+    pub fn contains(&self, ip: IpAddr) -> bool {
+        self.0.iter().any(|network| network.contains(&ip.to_canonical()))
+    }
+
+    /// Whether there are none.
+    pub fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+}
+
+impl fmt::Display for TrustedProxies {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.0.iter().map(ToString::to_string).collect::<Vec<_>>().join(","))
+    }
+}
+
+/// All of these settings.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct UnattendedSettings {
+    pub(crate) backups: BackupSettings,
+    pub(crate) alarms: AlarmSettings,
+    pub(crate) trusted_proxies: TrustedProxies,
+}
+
+impl UnattendedSettings {
+    /// Takes the value of a key. Ignores other keys, and [`BACKUP_DIR`], which depends on the place of the file.
+    pub(crate) fn set(&mut self, key: &'static str, value: &str) -> Result<(), Mistake> {
+        let invalid = |advice| Mistake::Invalid { key, value: excerpt(value), advice };
+        let duration = || {
+            let duration = humantime::parse_duration(value).ok();
+            let duration = duration.filter(|duration| (Duration::from_secs(1)..=MAX_DURATION).contains(duration));
+            duration.ok_or_else(|| invalid("write a time between a second and a year, such as 5m, 6h or 1d"))
+        };
+        let url = || is_web_url(value).then(|| Confidential(value.to_owned())).ok_or(Mistake::NotAUrl { key });
+        match key {
+            BACKUP_EVERY if value == "off" => self.backups.is_off = true,
+            BACKUP_EVERY => self.backups.every = Some(duration()?),
+            BACKUP_KEEP => {
+                let keep = value.parse().ok().filter(|keep| *keep > 0);
+                self.backups.keep = keep.ok_or_else(|| invalid("write the number of backups, at least 1"))?;
+            }
+            BACKUP_RECIPIENT if items(value).all(is_recipient) && items(value).next().is_some() => {
+                self.backups.recipients = items(value).map(str::to_owned).collect();
+            }
+            BACKUP_RECIPIENT => return Err(Mistake::NotARecipient),
+            BACKUP_COMMAND => self.backups.command = Some(Confidential(value.to_owned())),
+            ALARM_AFTER => self.alarms.after = duration()?,
+            ALARM_URL => self.alarms.url = Some(url()?),
+            HEARTBEAT_URL => self.alarms.heartbeat_url = Some(url()?),
+            TRUSTED_PROXIES => {
+                let networks: Option<Vec<IpNet>> = items(value).map(network).collect();
+                let advice = "write addresses or networks with commas between them, such as 192.0.2.10,10.88.0.0/16";
+                self.trusted_proxies = TrustedProxies(networks.ok_or_else(|| invalid(advice))?);
+            }
+            _ => (),
+        }
+        Ok(())
+    }
+}
+
+/// The items of a list, which commas or spaces separate.
+fn items(list: &str) -> impl Iterator<Item = &str> {
+    list.split([',', ' ', '\t']).filter(|item| !item.is_empty())
+}
+
+fn network(text: &str) -> Option<IpNet> {
+    text.parse().ok().or_else(|| text.parse::<IpAddr>().ok().map(|ip| ip.to_canonical().into()))
+}
+
+fn is_web_url(text: &str) -> bool {
+    Url::parse(text).is_ok_and(|url| matches!(url.scheme(), "http" | "https") && url.has_host())
+}
+
+/// Whether the text has the form of a public key. A backup checks its checksum.
+fn is_recipient(text: &str) -> bool {
+    let is_bech32 = |rest: &str| rest.chars().all(|character| BECH32.contains(character));
+    text.len() == RECIPIENT_LENGTH && text.strip_prefix("age1").is_some_and(is_bech32)
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::Roster;
+    use std::path::Path;
+    use std::time::Duration;
+
+    const REPLICAS: &str = "frontend_ip=127.0.0.1\nfrontend_port=1\ncatalogA_ip=127.0.0.1\ncatalogA_port=2\n\
+        orderA_ip=127.0.0.1\norderA_port=3\n";
+
+    fn parse(lines: &str) -> Result<Roster, String> {
+        Roster::parse(&format!("{lines}\n{REPLICAS}"), Path::new("/shop/env.cfg")).map_err(|error| error.to_string())
+    }
+
+    #[test]
+    fn a_directory_or_an_interval_schedules_backups() {
+        for (lines, hours) in [
+            ("", None),
+            ("backup_keep=3", None),
+            ("backup_dir=copies", Some(24)),
+            ("backup_every=6h", Some(6)),
+            ("backup_every='2 days'", Some(48)),
+            ("backup_dir=copies\nbackup_every=off", None),
+        ] {
+            assert_eq!(parse(lines).expect("valid").backups().interval(), hours.map(Duration::from_hours), "{lines}");
+        }
+        let roster = parse("backup_dir=copies").expect("valid");
+        assert_eq!(roster.backups().directory.as_deref(), Some(Path::new("/shop/copies")));
+    }
+
+    #[test]
+    fn proxies_are_addresses_or_networks() {
+        let roster = parse("trusted_proxies=192.0.2.10, 10.88.0.0/16,fd00::/8").expect("valid");
+        let is_trusted = |ip: &str| roster.trusted_proxies().contains(ip.parse().expect("an address"));
+        let addresses = ["192.0.2.10", "::ffff:10.88.3.4", "fd00::1", "192.0.2.11"];
+        assert_eq!(addresses.map(is_trusted), [true, true, true, false]);
+        assert_ne!(roster.digest(), parse("").expect("valid").digest());
+    }
+
+    #[test]
+    fn invalid_values_are_refused_and_secrets_are_not_repeated() {
+        for line in [
+            "backup_every=7",
+            "backup_every=0s",
+            "backup_keep=0",
+            "backup_recipient=AGE-SECRET-KEY-1HIDDEN",
+            "backup_recipient=,",
+            "alarm_after=soon",
+            "alarm_url=hc-ping.example/HIDDEN",
+            "heartbeat_url=file:///HIDDEN",
+            "trusted_proxies=proxy.example",
+        ] {
+            let error = parse(line).expect_err(line);
+            let key = line.split('=').next().expect("a key");
+            assert!(error.contains(&format!("line 1: `{key}` is")) && !error.contains("HIDDEN"), "{error}");
+        }
+    }
+}
