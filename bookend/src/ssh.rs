@@ -23,6 +23,8 @@ pub(crate) const SHOPS: &str = ".local/share/bookend";
 const NO_CONNECTION: i32 = 255;
 /// The exit status if a log is shorter than its copy here.
 const ROTATED: i32 = 3;
+/// The exit status if no replica has a database.
+const NO_DATA: i32 = 4;
 
 /// Another machine of the shop.
 #[derive(Clone, Debug)]
@@ -38,6 +40,13 @@ pub(crate) struct ProgramCopy {
     hash: String,
     bytes: Vec<u8>,
     system: String,
+}
+
+/// Whether the shop's directory on a machine has the database of any replica.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum ShopData {
+    Absent,
+    Present,
 }
 
 impl ProgramCopy {
@@ -145,6 +154,21 @@ impl Machine {
     pub(crate) async fn has_shop_with_config(&self, env_cfg: &str) -> Result<bool, Fatal> {
         let files = self.run(&format!("cat {SHOPS}/*/env.cfg 2>/dev/null; exit 0"), &[]).await?;
         Ok(files.contains(env_cfg))
+    }
+
+    /// Looks for the databases of replicas in the shop's directory there. Prints nothing.
+    ///
+    /// # Errors
+    /// If the machine can't be reached.
+    #[expect(dead_code, reason = "`bookend restore` is going to use it")]
+    pub(crate) async fn shop_data(&self) -> Result<ShopData, Fatal> {
+        let script = format!("set -- {}/data/*/*.db; [ -e \"$1\" ] || exit {NO_DATA}", quoted(&self.directory));
+        let mut command = self.command(&format!("sh -c {}", quoted(&script)));
+        let status = command.stdout(Stdio::null()).stderr(Stdio::null()).status().await.map_err(no_ssh)?;
+        match status.code() {
+            Some(NO_DATA) => Ok(ShopData::Absent),
+            code => self.check(code).map(|()| ShopData::Present),
+        }
     }
 
     /// Creates the directory of a machine without data, so that its replicas can be started.
