@@ -9,8 +9,9 @@ use clients::cache::{Cache, CacheMode};
 use clients::catalogs::Catalogs;
 use clients::objects::{self, Objects};
 use clients::orders::Orders;
-use cluster::{Member, MembershipSetting, Roster, Secrets, Tier};
+use cluster::{Member, MembershipSetting, Paths, Roster, Secrets, Tier};
 use membership::{Membership, View};
+use operations::{Config, Operations};
 use payments::stripe::StripeApi;
 use placement::home::Homes;
 use serve::command_line::{Fatal, ReplicaConfig};
@@ -64,6 +65,7 @@ pub async fn run(replica: ReplicaConfig, settings: Settings, env_cfg: PathBuf) -
         share_database: roster.store().is_some(),
         env_cfg: Some(env_cfg),
         sign_outs: Some(paths.replica_dir(&member.name).join("sign-outs.json")),
+        paths: paths.clone(),
     };
     let membership = watch_carts(&roster, &secrets, &paths.replica_dir(&member.name))?;
     let frontend = bind(member, secrets, tiers, settings, membership.as_ref().map(Membership::views))?;
@@ -102,6 +104,8 @@ pub struct Tiers {
     pub env_cfg: Option<PathBuf>,
     /// The file with the sign-outs at the desk; `None` if a restart ends all desk sessions.
     pub sign_outs: Option<PathBuf>,
+    /// The layout of the data directory.
+    pub paths: Paths,
 }
 
 /// Starts to listen as `member`, and to watch the other tiers. `listed` has the cart replicas that are registered in ZooKeeper.
@@ -129,9 +133,10 @@ pub fn bind(
     if let Some(listed) = listed {
         tokio::spawn(clients.objects.clone().follow(tiers.carts, listed));
     }
+    let operations_config = Config::new(member.clone(), secrets.cluster, tiers.paths, tiers.env_cfg.clone());
     let config = ShopConfig {
         name: member.name.clone(),
-        frontends: tiers.frontends,
+        frontends: tiers.frontends.clone(),
         members,
         currency,
         env_cfg: tiers.env_cfg,
@@ -139,21 +144,25 @@ pub fn bind(
         url: url.as_ref().map(ToString::to_string),
         stripe_api,
     };
-    let shop = Arc::new(Shop::new(config, &secrets, &clients, caller, &readiness));
+    let shop = Arc::new(Shop::new(config, &secrets, &clients, caller.clone(), &readiness));
+    let operations = Arc::new(Operations::new(operations_config, caller, &tiers.frontends));
     let system = Arc::new(System::new(Arc::clone(&shop), clients.clone()));
     let reporting = Arc::clone(&shop);
     readiness.set_detail(Arc::new(move || reporting.about.readiness_detail()));
     let limits = Limits { body_bytes: BODY_BYTES, ..Limits::default() };
     let server = Server { member, secrets, certificate, readiness: readiness.clone(), limits };
     let (shop_data, system_data) = (Data::from(Arc::clone(&shop)), Data::from(Arc::clone(&system)));
+    let operations_data = Data::from(Arc::clone(&operations));
     let bound = server.bind(move |config| {
         if let Some(url) = &url {
             config.app_data(url.clone());
         }
+        config.app_data(operations_data.clone());
         routes(config, &shop_data, &system_data);
     })?;
     shop.spawn_tasks();
     system.spawn_tasks();
+    operations.spawn_tasks();
     tokio::spawn(release_readiness(shop, clients, readiness));
     Ok(bound)
 }

@@ -146,6 +146,7 @@ impl Stage {
             share_database: false,
             env_cfg: None,
             sign_outs: None,
+            paths: cluster::Paths::new(dir.path()),
         };
         let client = web_client::plain().redirect(reqwest::redirect::Policy::none()).build().expect("a client");
         let mut stage = Self { world, secrets, replicas, frontends: Vec::new(), tiers, client, _dir: dir };

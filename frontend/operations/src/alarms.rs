@@ -1,0 +1,4 @@
+//! The alarms of the shop.
+
+/// The alarms of the shop.
+pub struct Alarms {}

@@ -1,0 +1,82 @@
+//! What the operations know of their frontend, and the current `env.cfg`.
+//!
+//! A frontend reads the file again every few seconds, so that the settings of backups and alarms apply without a restart. A file
+//! with mistakes changes nothing.
+
+use cluster::{ClusterId, Member, Paths, ReplicaName, Roster};
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+use std::time::Duration;
+use tokio::sync::watch;
+
+/// Time between two readings of `env.cfg`.
+const READ_INTERVAL: Duration = Duration::from_secs(2);
+
+/// The configuration of a frontend. Clones share it.
+#[derive(Clone, Debug)]
+pub struct Config(Arc<Inner>);
+
+#[derive(Debug)]
+struct Inner {
+    member: Member,
+    cluster: ClusterId,
+    paths: Paths,
+    env_cfg: Option<PathBuf>,
+    roster: watch::Sender<Option<Arc<Roster>>>,
+}
+
+impl Config {
+    /// Creates the configuration of the frontend `member`, and reads `env_cfg` once.
+    pub fn new(member: Member, cluster: ClusterId, paths: Paths, env_cfg: Option<PathBuf>) -> Self {
+        let roster = env_cfg.as_ref().and_then(|path| Roster::load(path).ok()).map(Arc::new);
+        Self(Arc::new(Inner { member, cluster, paths, env_cfg, roster: watch::Sender::new(roster) }))
+    }
+
+    /// Returns the last valid `env.cfg`; `None` if the frontend was started without the file.
+    pub fn roster(&self) -> Option<Arc<Roster>> {
+        self.0.roster.borrow().clone()
+    }
+
+    /// Returns the path of `env.cfg`; `None` if the frontend was started without the file.
+    pub fn env_cfg(&self) -> Option<&Path> {
+        self.0.env_cfg.as_deref()
+    }
+
+    /// Returns the layout of the data directory.
+    pub fn paths(&self) -> &Paths {
+        &self.0.paths
+    }
+
+    /// Returns the id of the shop.
+    pub fn cluster(&self) -> ClusterId {
+        self.0.cluster
+    }
+
+    /// Returns this frontend.
+    pub fn member(&self) -> &Member {
+        &self.0.member
+    }
+
+    /// Returns the name of this frontend.
+    pub fn name(&self) -> &ReplicaName {
+        &self.0.member.name
+    }
+
+    /// Returns a receiver that is notified when `env.cfg` has changed.
+    pub(crate) fn changes(&self) -> watch::Receiver<Option<Arc<Roster>>> {
+        self.0.roster.subscribe()
+    }
+
+    /// Reads `env.cfg` regularly, as long as the frontend runs.
+    pub(crate) async fn keep_current(self) {
+        let Some(path) = self.0.env_cfg.clone() else { return };
+        loop {
+            tokio::time::sleep(READ_INTERVAL).await;
+            let path = path.clone();
+            let Ok(Ok(roster)) = tokio::task::spawn_blocking(move || Roster::load(path)).await else { continue };
+            if self.roster().as_deref() != Some(&roster) {
+                self.0.roster.send_replace(Some(Arc::new(roster)));
+            }
+        }
+    }
+}
