@@ -9,7 +9,7 @@ use clients::cache::{Cache, CacheMode};
 use clients::catalogs::Catalogs;
 use clients::objects::{self, Objects};
 use clients::orders::Orders;
-use cluster::{Member, MembershipSetting, Paths, Roster, Secrets, Tier};
+use cluster::{Member, MembershipSetting, Paths, Roster, Secrets, Tier, TrustedProxies};
 use membership::{Membership, View};
 use operations::{Config, Operations};
 use payments::stripe::StripeApi;
@@ -63,6 +63,7 @@ pub async fn run(replica: ReplicaConfig, settings: Settings, env_cfg: PathBuf) -
         orders: members(Tier::Order),
         carts: members(Tier::Cart),
         share_database: roster.store().is_some(),
+        trusted_proxies: roster.trusted_proxies().clone(),
         env_cfg: Some(env_cfg),
         sign_outs: Some(paths.replica_dir(&member.name).join("sign-outs.json")),
         paths: paths.clone(),
@@ -100,6 +101,8 @@ pub struct Tiers {
     pub carts: Vec<Member>,
     /// Whether the replicas of each tier share their data in one database.
     pub share_database: bool,
+    /// The proxies on other machines that may name the visitor.
+    pub trusted_proxies: TrustedProxies,
     /// The file that lists the replicas; `None` if it is not read again.
     pub env_cfg: Option<PathBuf>,
     /// The file with the sign-outs at the desk; `None` if a restart ends all desk sessions.
@@ -153,10 +156,12 @@ pub fn bind(
     let server = Server { member, secrets, certificate, readiness: readiness.clone(), limits };
     let (shop_data, system_data) = (Data::from(Arc::clone(&shop)), Data::from(Arc::clone(&system)));
     let operations_data = Data::from(Arc::clone(&operations));
+    let trusted_proxies = tiers.trusted_proxies;
     let bound = server.bind(move |config| {
         if let Some(url) = &url {
             config.app_data(url.clone());
         }
+        config.app_data(trusted_proxies.clone());
         config.app_data(operations_data.clone());
         routes(config, &shop_data, &system_data);
     })?;

@@ -4,8 +4,8 @@
 //! A tier adds its routes and decisions. Nothing here depends on books or orders. The messages are in `wire`, the list of
 //! replicas is in `cluster`.
 //!
-//! Servers: [`Server`] with [`reply`], [`input`], [`params`], [`intent`], [`origin`], [`guard`], [`health`], [`request_id`],
-//! [`telemetry`]. Clients: [`Caller`], [`Fleet`], [`BatchQueue`], [`RetryBudget`]. Command lines: [`command_line`].
+//! Servers: [`Server`] with [`reply`], [`input`], [`params`], [`intent`], [`origin`], [`forwarded`], [`guard`], [`health`],
+//! [`request_id`], [`telemetry`]. Clients: [`Caller`], [`Fleet`], [`BatchQueue`], [`RetryBudget`]. Command lines: [`command_line`].
 
 mod access;
 mod arriving;
@@ -19,6 +19,7 @@ mod connection_slots;
 pub mod endpoint;
 mod expiry;
 pub mod fleet;
+pub mod forwarded;
 mod framing;
 pub mod guard;
 pub mod health;

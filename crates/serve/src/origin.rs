@@ -1,9 +1,10 @@
 //! The shop's public address: the origin (scheme, host and port) under which browsers reach it.
 //!
 //! Used for links in feeds, for cookies, and for the check of cross-site requests. The configured [`ShopUrl`] has priority.
-//! Without one the request determines it: `X-Forwarded-Host` from a proxy on this machine, else `Host`, with the scheme of
+//! Without one the request determines it: `X-Forwarded-Host` from a local or trusted proxy, else `Host`, with the scheme of
 //! `X-Forwarded-Proto`.
 
+use crate::forwarded;
 use crate::server::Link;
 use actix_web::HttpRequest;
 use actix_web::http::header::{HOST, HeaderName};
@@ -14,7 +15,6 @@ use url::{Position, Url};
 /// The request headers that [`public_origin`] reads, for `Vary`.
 pub const VARIES_BY: &str = "Host, X-Forwarded-Host, X-Forwarded-Proto";
 
-const FORWARDED_HOST: HeaderName = HeaderName::from_static("x-forwarded-host");
 const FORWARDED_PROTO: HeaderName = HeaderName::from_static("x-forwarded-proto");
 
 /// Maximum length of a host with its port. DNS names are not longer.
@@ -108,17 +108,9 @@ pub fn path_in_shop<'a>(request: &HttpRequest, page: &'a str) -> Option<&'a str>
     [configured, requested_host(request)].into_iter().flatten().find_map(|host| path_at(host, page))
 }
 
-/// Returns the last value of a header to which each proxy appends one, such as `X-Forwarded-For`, if the request comes from a
-/// proxy on this machine. Only local programs could forge it.
-pub fn from_local_proxy<'a>(request: &'a HttpRequest, name: &HeaderName) -> Option<&'a str> {
-    request.peer_addr().filter(|peer| peer.ip().to_canonical().is_loopback())?;
-    let values = request.headers().get_all(name).last()?.to_str().ok()?;
-    values.rsplit(',').next().map(str::trim)
-}
-
 /// Returns the host and port to which the browser sent the request.
 fn requested_host(request: &HttpRequest) -> Option<&str> {
-    from_local_proxy(request, &FORWARDED_HOST).or_else(|| request.headers().get(HOST)?.to_str().ok())
+    forwarded::host(request).or_else(|| request.headers().get(HOST)?.to_str().ok())
 }
 
 /// Returns the part of `page` after host and port, if these are `host`. Default ports are optional in both.
@@ -168,7 +160,7 @@ mod tests {
     }
 
     #[test]
-    fn only_a_proxy_on_this_machine_may_name_the_host() {
+    fn only_a_proxy_may_name_the_host() {
         let forwarded = [("Host", "127.0.0.1:8010"), ("X-Forwarded-Host", "evil.example, shop.example")];
         assert_eq!(origin(LOCAL, &forwarded).as_deref(), Some("http://shop.example"));
         assert_eq!(origin("[::1]:40000", &forwarded).as_deref(), Some("http://shop.example"));

@@ -7,7 +7,7 @@
 mod connection;
 mod error;
 
-pub(crate) use connection::Link;
+pub(crate) use connection::{Link, TokenPolicy};
 pub use error::ServeError;
 
 use crate::access::Access;

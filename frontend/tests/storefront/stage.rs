@@ -144,6 +144,7 @@ impl Stage {
             orders: of("order"),
             carts: of("cart"),
             share_database: false,
+            trusted_proxies: cluster::TrustedProxies::default(),
             env_cfg: None,
             sign_outs: None,
             paths: cluster::Paths::new(dir.path()),

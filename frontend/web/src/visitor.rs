@@ -5,10 +5,10 @@
 use crate::language;
 use crate::paths::is_english_only;
 use actix_web::cookie::Cookie;
-use actix_web::http::header::{self, AcceptLanguage, Header as _, HeaderName};
+use actix_web::http::header::{self, AcceptLanguage, Header as _};
 use actix_web::{HttpRequest, HttpResponse, HttpResponseBuilder};
 use serve::clock;
-use serve::origin::from_local_proxy;
+use serve::forwarded::visitor_ip;
 pub use serve::origin::{VARIES_BY as ORIGIN_VARIES, is_https, public_origin as origin};
 use shop::cart::CartMerge;
 use shop::session::rate_limiter::{Address, RateLimited};
@@ -111,12 +111,10 @@ pub fn limit_orders(request: &HttpRequest, shop: &Shop) -> Result<(), RateLimite
     shop.newcomers.take(&("orders", address(request)), clock::now_ms())
 }
 
-/// Returns the visitor's address: the other end of the connection. If that is a proxy on this machine, the address that the
-/// proxy names.
+/// Returns the visitor's address: the other end of the connection. If that is a local or trusted proxy, the address that
+/// the proxy names.
 pub fn address(request: &HttpRequest) -> Address {
-    let named = from_local_proxy(request, &FORWARDED_FOR).and_then(|name| name.parse::<IpAddr>().ok());
-    let peer = || request.peer_addr().map_or(IpAddr::V4(Ipv4Addr::UNSPECIFIED), |peer| peer.ip());
-    named.unwrap_or_else(peer).into()
+    visitor_ip(request).unwrap_or(IpAddr::V4(Ipv4Addr::UNSPECIFIED)).into()
 }
 
 /// Returns the versions that the visitor has seen; none for a visitor without a session.
@@ -153,5 +151,3 @@ pub fn mark_stale(answer: &mut HttpResponseBuilder, stale: bool) {
         answer.insert_header(("x-stale", "1"));
     }
 }
-
-const FORWARDED_FOR: HeaderName = HeaderName::from_static("x-forwarded-for");
