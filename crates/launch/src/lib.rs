@@ -3,6 +3,7 @@
 //! The program `bookend`, the tests, `chaos` and `bench` start shops through this crate. It contains no HTTP and no async
 //! runtime: callers decide how they wait.
 
+mod attached;
 mod config;
 mod ports;
 mod process;
@@ -10,6 +11,7 @@ mod program;
 mod restart;
 mod run_dir;
 
+pub use attached::{AttachedGroup, attach, end_with_parent};
 pub use config::env_cfg;
 pub use ports::{Ports, PortsError};
 pub use process::{Signal, process_exists, send_signal};

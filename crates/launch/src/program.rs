@@ -2,11 +2,14 @@
 
 use cluster::{ReplicaName, Tier};
 use std::io;
+use std::os::unix::process::CommandExt as _;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
 /// The file name of the program.
 const FILE_NAME: &str = "bookend";
+/// On Linux, the program of a process, also after its file was deleted.
+const OWN_PROGRAM: &str = "/proc/self/exe";
 
 /// The program `bookend`, which contains all tiers.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -32,6 +35,18 @@ impl Program {
     /// When the system does not tell its path.
     pub fn current() -> io::Result<Self> {
         std::env::current_exe().map(Self)
+    }
+
+    /// Returns a command of the launcher, such as `bookend backup`, for a replica to run. It is of the replica's release, also
+    /// if an update has replaced the file, or if the file has the name of a tier.
+    ///
+    /// # Errors
+    /// As [`Self::current`].
+    pub fn own_command() -> io::Result<Command> {
+        let Self(path) = Self::current()?;
+        let mut command = Command::new(if path.is_file() { &path } else { Path::new(OWN_PROGRAM) });
+        command.arg0(FILE_NAME);
+        Ok(command)
     }
 
     /// The path of its file.
