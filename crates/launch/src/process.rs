@@ -1,7 +1,9 @@
 //! Processes of the system: their arguments, their environment, and signals to them.
 
-use rustix::process::{Pid, kill_process, test_kill_process};
+use rustix::process::{Pid, geteuid, kill_process, test_kill_process};
 use std::fs;
+use std::io::ErrorKind;
+use std::os::unix::fs::MetadataExt as _;
 use std::path::Path;
 use std::process::Command;
 use std::time::{Duration, Instant};
@@ -62,7 +64,13 @@ fn arguments(pid: u32) -> Vec<String> {
 /// Whether a process has this variable in its environment; true where the system does not tell.
 pub(crate) fn has_variable(pid: u32, name: &str, value: &Path) -> bool {
     let assignment = format!("{name}={}", value.display());
-    !has_proc() || zero_terminated(&format!("/proc/{pid}/environ")).contains(&assignment)
+    !has_proc() || zero_terminated(&format!("/proc/{pid}/environ")).contains(&assignment) || hides_variables(pid)
+}
+
+/// Whether a process of this user hides its environment. One with a capability does, such as a service that may listen at port 80.
+fn hides_variables(pid: u32) -> bool {
+    let is_own = fs::metadata(format!("/proc/{pid}")).is_ok_and(|process| process.uid() == geteuid().as_raw());
+    is_own && fs::read(format!("/proc/{pid}/environ")).is_err_and(|error| error.kind() == ErrorKind::PermissionDenied)
 }
 
 fn has_proc() -> bool {
