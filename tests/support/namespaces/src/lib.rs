@@ -88,6 +88,9 @@ impl Machines {
     /// Starts an SSH server on these machines, each with a home of its own in `folder`. The key for them is `folder/key`, and
     /// `folder/bin` has an `ssh` that keeps what it learns in `folder`.
     ///
+    /// `folder/bin` also has stand-ins for `crontab`, `systemctl` and `loginctl`, which come first on the path of each login, so
+    /// that nothing reaches the real ones. `stand-in.sh` describes them. Each login first runs `login.sh` of its home.
+    ///
     /// # Panics
     /// If dropbear or OpenSSH's client is not installed, or `folder` can't be written.
     pub fn open_ssh(&mut self, numbers: impl IntoIterator<Item = u8>, folder: &Path) {
@@ -107,7 +110,14 @@ impl Machines {
         let ssh = "#!/bin/sh\nPATH=${PATH#*:} exec ssh -F \"${0%/*}/config\" \"$@\"\n";
         write("bin/ssh", ssh, 0o755);
         write("bin/config", &format!("UserKnownHostsFile {}\n", path("known")), 0o644);
+        for program in ["crontab", "systemctl", "loginctl"] {
+            write(&format!("bin/{program}"), include_str!("stand-in.sh"), 0o755);
+        }
+        let login =
+            "#!/bin/sh\nPATH=${0%/*}:$PATH\n[ ! -f ~/login.sh ] || . ~/login.sh\neval \"$SSH_ORIGINAL_COMMAND\"\n";
+        write("bin/log-in", login, 0o755);
         let key = fs::read_to_string(folder.join("key.pub")).expect("a key");
+        let key = format!("command=\"{}\" {key}", path("bin/log-in"));
         for number in numbers {
             write(&format!("home{number}/.ssh/authorized_keys"), &key, 0o600);
             let home = path(&format!("home{number}"));
