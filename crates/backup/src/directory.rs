@@ -60,8 +60,8 @@ impl BackupDirectory {
     pub fn find(&self, name: &str) -> Option<BackupFile> {
         let is_encrypted = name.ends_with(ENCRYPTED);
         let time = name.strip_prefix(&self.prefix)?.strip_suffix(if is_encrypted { ENCRYPTED } else { PLAIN })?;
-        let time = DateTime::strptime(TIME, time).ok()?.to_zoned(TimeZone::UTC).ok()?;
-        let at_ms = u64::try_from(time.timestamp().as_millisecond()).ok()?;
+        let time = TimeZone::UTC.to_timestamp(DateTime::strptime(TIME, time).ok()?).ok()?;
+        let at_ms = u64::try_from(time.as_millisecond()).ok()?;
         let metadata = fs::metadata(self.path.join(name)).ok().filter(fs::Metadata::is_file)?;
         Some(BackupFile { name: name.to_owned(), at_ms, bytes: metadata.len(), is_encrypted })
     }

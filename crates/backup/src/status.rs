@@ -18,6 +18,8 @@ pub struct BackupStatus {
     pub last: Option<BackupFile>,
     /// The failure of the last attempt with the settings of `env.cfg`; `None` if that succeeded.
     pub failure: Option<BackupFailure>,
+    /// When `backup_command` last succeeded.
+    pub copied_ms: Option<u64>,
     /// How far the running backup is, from 0 to 100; `None` if none runs.
     pub percent: Option<u8>,
 }
