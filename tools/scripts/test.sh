@@ -11,14 +11,20 @@ SHOP_TESTS='browser|launcher|life|shop|short'
 # The arguments of the runner that skip tests, the names of these tests as a regular expression, and what they need.
 SKIP=() SKIPPED_NAMES='' MISSING=''
 
+has_caddy() { has caddy; }
 has_chromium() { has chromium && has chromedriver; }
 has_firefox() { has geckodriver && { has firefox-esr || has firefox; }; }
 has_fonts() { [[ -f /usr/share/fonts/truetype/noto/NotoSansArabic-Regular.ttf && -f /usr/share/fonts/opentype/noto/NotoSansCJK-Regular.ttc ]]; }
+has_keepalived() { has_server keepalived && [ -x /usr/bin/curl ]; }
+has_nginx() { has_server nginx && has openssl; }
 has_node() { has node; }
 has_pdftotext() { has pdftotext; }
 has_ssh() { has dropbear && has ssh-keygen && has ip; }
 has_zookeeper() { has java && { [[ -f /usr/share/java/zookeeper.jar && -d /usr/share/zookeeper ]] || has zkServer.sh; }; }
 has_postgres() { compgen -G '/usr/lib/postgresql/*/bin/initdb' >/dev/null || { has initdb && has pgbench && has psql; }; }
+
+# Only root has /usr/sbin on its path.
+has_server() { has "$1" || [ -x "/usr/sbin/$1" ]; }
 
 # Tries what the tests do, because root in a container may not be allowed to.
 has_namespaces() {
@@ -37,11 +43,24 @@ skip() {
     MISSING+=${MISSING:+; }$2
 }
 
-# provide NAME PACKAGES: skips the tests with_NAME unless their program is there. Only a run of all tests installs it.
+# install_server PACKAGES: installs them, and keeps the service of the first one from starting, now and at the next boot.
+install_server() (
+    local server=${1%% *} policy=/usr/sbin/policy-rc.d is_new=1
+    ! has_server "$server" || is_new=0
+    # Debian's packages ask this script whether they may start a service; 101 forbids it. Most containers have one.
+    if [ ! -e $policy ]; then
+        trap 'rm -f /usr/sbin/policy-rc.d' EXIT
+        printf '#!/bin/sh\nexit 101\n' >$policy && chmod 755 $policy || return 1
+    fi
+    install_packages "$1" || return 1
+    [ $is_new = 0 ] || { systemctl disable "$server" || update-rc.d "$server" disable; } >/dev/null 2>&1 || true
+)
+
+# provide NAME PACKAGES [INSTALLER]: skips the tests with_NAME unless their program is there. Only a run of all tests installs it.
 provide() {
     "has_$1" && return 0
     if [ "$MODE" = all ] && can_install; then
-        install_packages "$2" && "has_$1" && return 0
+        "${3:-install_packages}" "$2" && "has_$1" && return 0
         [ "${REQUIRE_PROGRAMS:-}" != 1 ] || die "REQUIRE_PROGRAMS is 1, but apt-get install $2 did not provide $1."
     fi
     skip "$1" "$2"
@@ -82,6 +101,11 @@ provide_programs() {
     provide zookeeper zookeeper
     provide postgres postgresql
     provide ssh "dropbear-bin openssh-client iproute2"
+    provide caddy caddy install_server
+    provide nginx "nginx openssl" install_server
+    provide keepalived "keepalived curl" install_server
+    # Debian 12 has it only in the package of the whole server.
+    has promtool || skip promtool "promtool, of Prometheus"
     # No package of Debian provides these two.
     has_firefox || skip firefox "Firefox with geckodriver"
     has_namespaces || skip namespaces "network namespaces, which need root and iproute2"

@@ -12,7 +12,7 @@ use std::os::fd::AsFd as _;
 use std::os::unix::fs::PermissionsExt as _;
 use std::path::Path;
 use std::process::{Child, Command, Stdio};
-use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::thread;
 use std::time::Duration;
 
@@ -30,7 +30,10 @@ pub struct Machines {
 impl Machines {
     /// Creates this many machines, numbered from 1. Returns `None` without root or the command `ip`.
     pub fn create(count: u8) -> Option<Self> {
-        let machines = Self { name: format!("bookend-{}", std::process::id()), count, ssh_servers: Vec::new() };
+        // `cargo test` runs several tests in one process.
+        static NETWORKS: AtomicUsize = AtomicUsize::new(0);
+        let name = format!("bookend-{}-{}", std::process::id(), NETWORKS.fetch_add(1, Ordering::Relaxed));
+        let machines = Self { name, count, ssh_servers: Vec::new() };
         let are_there = machines.connect_switch() && (1..=count).all(|number| machines.connect_machine(number));
         are_there.then_some(machines)
     }
@@ -205,7 +208,7 @@ impl Machines {
     /// # Panics
     /// If the link can't be changed.
     pub fn disconnect(&self, number: u8) {
-        self.set_link(number, "down");
+        self.set_link(number, &["down"]);
     }
 
     /// Connects a machine with the others again.
@@ -213,11 +216,29 @@ impl Machines {
     /// # Panics
     /// If the link can't be changed.
     pub fn reconnect(&self, number: u8) {
-        self.set_link(number, "up");
+        self.set_link(number, &["master", "bridge", "up"]);
     }
 
-    fn set_link(&self, number: u8, state: &str) {
-        assert!(ip(&["-n", &self.switch(), "link", "set", &format!("port{number}"), state]), "the link exists");
+    /// Drops all packets from and to a machine. Its link stays up, so it can't tell that from the loss of all others.
+    ///
+    /// # Panics
+    /// If the link can't be changed.
+    pub fn isolate(&self, number: u8) {
+        self.set_link(number, &["nomaster"]);
+    }
+
+    /// Whether a machine has this address at the moment.
+    ///
+    /// # Panics
+    /// If its addresses can't be listed.
+    pub fn has_address(&self, number: u8, address: Ipv4Addr) -> bool {
+        let arguments = ["-n", &self.machine(number), "address", "show", "to", &address.to_string()];
+        !Command::new("ip").args(arguments).output().expect("ip can be run").stdout.is_empty()
+    }
+
+    fn set_link(&self, number: u8, change: &[&str]) {
+        let (switch, port) = (self.switch(), format!("port{number}"));
+        assert!(ip(&[&["-n", &switch, "link", "set", &port], change].concat()), "the link exists");
     }
 
     /// Runs `task` on a machine: its connections begin there.
