@@ -90,5 +90,5 @@ volumes:
 
 networks:
   shop:
-    # Replicas without an address of their own get one of the upper half.
-    ipam: { config: [{ subnet: 172.31.7.0/24, ip_range: 172.31.7.128/25 }] }
+    # Replicas without an address of their own get one of the upper half. env.cfg names the gateway as a trusted proxy.
+    ipam: { config: [{ subnet: 172.31.7.0/24, ip_range: 172.31.7.128/25, gateway: 172.31.7.1 }] }
