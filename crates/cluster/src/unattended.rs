@@ -34,7 +34,7 @@ const DAY: Duration = Duration::from_hours(24);
 const MAX_DURATION: Duration = Duration::from_hours(366 * 24);
 const DEFAULT_KEEP: usize = 14;
 const DEFAULT_ALARM_AFTER: Duration = Duration::from_mins(2);
-/// The length of a public key of `age`, and the characters of its encoding, Bech32.
+/// The length of a classic public key of `age`, and the characters of its encoding, Bech32.
 const RECIPIENT_LENGTH: usize = 62;
 const BECH32: &str = "qpzry9x8gf2tvdw0s3jn54khce6mua7l";
 
@@ -182,7 +182,9 @@ fn is_web_url(text: &str) -> bool {
 /// Whether the text has the form of a public key. A backup checks its checksum.
 fn is_recipient(text: &str) -> bool {
     let is_bech32 = |rest: &str| rest.chars().all(|character| BECH32.contains(character));
-    text.len() == RECIPIENT_LENGTH && text.strip_prefix("age1").is_some_and(is_bech32)
+    let classic = text.strip_prefix("age1").filter(|_| text.len() == RECIPIENT_LENGTH);
+    let post_quantum = text.strip_prefix("age1pq1").filter(|_| text.len() > RECIPIENT_LENGTH);
+    post_quantum.or(classic).is_some_and(is_bech32)
 }
 
 #[cfg(test)]
