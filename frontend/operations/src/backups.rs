@@ -1,11 +1,41 @@
-//! Makes the scheduled backups.
+//! Scheduled backups, and what the desk and the alarms know of them.
+//!
+//! Each frontend reads the backups of its machine and asks the others for theirs. The first frontend makes a backup when none of
+//! them has a recent one. `state.rs`, `report.rs` and `schedule.rs` decide; `driver.rs` and `child.rs` act.
+
+mod child;
+mod download;
+mod driver;
+mod http;
+mod report;
+mod schedule;
+mod state;
+
+pub use backup::directory::BackupFile;
+pub use backup::status::{BackupFailure, BackupStage};
+pub use download::Download;
+pub use http::endpoints;
 
 use crate::Config;
 use crate::frontends::Frontends;
-use backup::status::BackupFailure;
-use cluster::ReplicaName;
-use serve::endpoint::Endpoint;
-use std::sync::Arc;
+use backup::directory::BackupDirectory;
+use backup::status::BackupStatus;
+use cluster::{BackupSettings, Member, ReplicaName};
+use domain::Problem;
+use futures::future::join_all;
+use http::BackupRequest;
+use serve::clock;
+use state::{DiskState, State};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::time::{Duration, Instant};
+use tokio::sync::Notify;
+use tokio::task::JoinHandle;
+use tokio::time::timeout;
+
+/// Maximum wait for the disk. After it, what was read last still counts.
+const DISK_TIMEOUT: Duration = Duration::from_secs(1);
+/// Timeout of a call to another frontend, which may wait for its disk.
+const CALL_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// What is wrong with the backups.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -24,25 +54,148 @@ pub enum BackupFault {
     },
 }
 
+/// The backups on all machines, and their settings.
+#[derive(Clone, Debug)]
+pub struct BackupOverview {
+    /// The backups that can be downloaded, newest first.
+    pub files: Vec<BackupFile>,
+    /// Whether the directories of all machines could be read.
+    pub is_list_complete: bool,
+    /// The last backup, also if it was written or moved to another place.
+    pub last: Option<BackupFile>,
+    /// How far the running backup is; `None` if none runs.
+    pub percent: Option<u8>,
+    /// What is wrong.
+    pub fault: Option<BackupFault>,
+    /// The time between two backups; `None` without a schedule.
+    pub interval: Option<Duration>,
+    /// When the next attempt is due; `None` without a schedule.
+    pub next_ms: Option<u64>,
+    /// How many backups are kept.
+    pub keep: usize,
+    /// Whether new backups are encrypted.
+    pub encrypts: bool,
+    /// Whether `backup_command` is set.
+    pub has_command: bool,
+    /// When it last succeeded.
+    pub copied_ms: Option<u64>,
+}
+
 /// The backups of the shop.
-pub struct Backups {}
+pub struct Backups {
+    config: Config,
+    frontends: Frontends,
+    started: Instant,
+    state: Mutex<State>,
+    /// The reading of the disk that is under way. There is only one, so that a hanging network disk occupies one thread.
+    reading: tokio::sync::Mutex<Option<JoinHandle<DiskState>>>,
+    /// Wakes the driver when staff want a backup.
+    requests: Notify,
+}
 
 impl Backups {
     /// Creates the state of the backups.
-    pub fn new(_config: Config, _frontends: Frontends) -> Self {
-        Self {}
+    pub fn new(config: Config, frontends: Frontends) -> Self {
+        Self {
+            state: Mutex::new(State::new(config.name().clone())),
+            config,
+            frontends,
+            started: Instant::now(),
+            reading: tokio::sync::Mutex::default(),
+            requests: Notify::new(),
+        }
     }
 
     /// Starts the tasks that run as long as the frontend does.
-    pub fn spawn_tasks(self: &Arc<Self>) {}
-
-    /// Returns what is wrong, without waiting.
-    pub fn fault(&self) -> Option<BackupFault> {
-        None
+    pub fn spawn_tasks(self: &Arc<Self>) {
+        tokio::spawn(Arc::clone(self).drive());
     }
-}
 
-/// Returns the endpoints for other frontends, within the scope `/internal`.
-pub fn endpoints() -> Vec<Endpoint> {
-    Vec::new()
+    /// Returns what is wrong, without waiting. After some seconds it is the same at all frontends.
+    pub fn fault(&self) -> Option<BackupFault> {
+        self.state().fault(&self.settings(), clock::now_ms())
+    }
+
+    /// Looks at all machines, and returns their backups.
+    pub async fn overview(&self) -> BackupOverview {
+        self.refresh().await;
+        let others: Vec<Member> = self.frontends.view().into_iter().map(|other| other.member).collect();
+        let state = self.state();
+        let now_ms = clock::now_ms();
+        let has_report = |member: &&Member| state.reports(now_ms).by_frontend.contains_key(&member.name);
+        let machines: Vec<_> =
+            others.iter().filter(has_report).chain([self.config.member()]).map(|one| one.ip).collect();
+        let mut overview = state.overview(&self.settings(), now_ms);
+        overview.is_list_complete &= others.iter().all(|other| machines.contains(&other.ip));
+        overview
+    }
+
+    /// Has the first frontend begin a backup, unless one runs. Requests with the same key make one backup.
+    ///
+    /// # Errors
+    /// 503 if that frontend does not answer. A retry with the same key is safe.
+    pub async fn request(&self, key: &str) -> Result<(), Problem> {
+        let earlier = self.frontends.others_up().into_iter().filter(|other| other.name < *self.config.name());
+        if let Some(first) = earlier.min_by_key(|other| other.name.clone()) {
+            let request = BackupRequest { key: key.to_owned() };
+            match self.frontends.caller().post(&first, http::PATH, &request, CALL_TIMEOUT).await {
+                Err(error) if error.definite() => tracing::warn!(%error, "this frontend makes the backup instead"),
+                result => return Ok(result?),
+            }
+        }
+        self.request_here(key).await;
+        Ok(())
+    }
+
+    async fn request_here(&self, key: &str) {
+        self.refresh().await;
+        self.change(|state| state.request(key, clock::now_ms()));
+        self.requests.notify_one();
+    }
+
+    /// Reads this machine's disk, and the reports of the other frontends.
+    async fn refresh(&self) {
+        let ask = |member: Member| async move {
+            let report = self.frontends.caller().get(&member, http::PATH, CALL_TIMEOUT).await.ok();
+            (member.name, report)
+        };
+        let (answers, ()) = futures::join!(join_all(self.frontends.others_up().into_iter().map(ask)), self.read_disk());
+        self.change(|state| state.set_others(answers));
+    }
+
+    async fn read_disk(&self) {
+        let directory = self.directory();
+        let paths = self.config.paths().clone();
+        // The files come first: a file counts as a success if the status, read later, shows neither progress nor a failure.
+        let read = move || DiskState { files: directory.list().ok(), status: BackupStatus::read(&paths) };
+        let finish_reading = async {
+            let mut reading = self.reading.lock().await;
+            let result = reading.get_or_insert_with(|| tokio::task::spawn_blocking(read)).await;
+            *reading = None;
+            if let Ok(disk) = result {
+                self.change(|state| state.set_disk(disk));
+            }
+        };
+        let _ = timeout(DISK_TIMEOUT, finish_reading).await;
+    }
+
+    /// Changes the state, and brings this frontend's report up to date.
+    fn change<T>(&self, change: impl FnOnce(&mut State) -> T) -> T {
+        let mut state = self.state();
+        let result = change(&mut state);
+        state.update(&self.settings(), clock::now_ms(), schedule::milliseconds(self.started.elapsed()));
+        result
+    }
+
+    fn state(&self) -> MutexGuard<'_, State> {
+        self.state.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    fn settings(&self) -> BackupSettings {
+        self.config.roster().map(|roster| roster.backups().clone()).unwrap_or_default()
+    }
+
+    fn directory(&self) -> BackupDirectory {
+        BackupDirectory::from_settings(&self.settings(), self.config.paths(), self.config.cluster())
+    }
 }
