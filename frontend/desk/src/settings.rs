@@ -1,6 +1,7 @@
 //! `/desk/settings`: the details of the shop, its prices of deliveries, tax rates, payments, orders and mail, in sections that are
-//! saved by themselves. The legal texts and the checklist have pages of their own.
+//! saved by themselves. The legal texts, the backups and the checklist have pages of their own.
 
+pub(crate) mod backups;
 pub(crate) mod checklist;
 mod choices;
 mod field;

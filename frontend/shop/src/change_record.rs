@@ -35,16 +35,20 @@ impl ChangeRecord {
         Ok(self.catalogs.changes(item, before, limit).await?)
     }
 
-    /// Records the changes of a saved draft. While no catalog takes them, they are retried in the background.
+    /// Records the changes of a saved draft.
     pub async fn record_settings(&self, by: &OperatorName, draft: &Draft) {
-        let cause = Cause { by: by.clone(), way: ChangeKind::Other };
         let note = |setting| SettingChange::new(setting, &draft.stored[&setting], &draft.texts[&setting]).to_note();
-        let mut notes: Vec<String> = draft.changed().map(note).collect();
+        self.record_notes(by, draft.changed().map(note).collect()).await;
+    }
+
+    /// Records what a person has done, in English. While no catalog takes the notes, they are retried in the background.
+    pub async fn record_notes(&self, by: &OperatorName, mut notes: Vec<String>) {
+        let cause = Cause { by: by.clone(), way: ChangeKind::Other };
         self.write_notes(&cause, &mut notes).await;
         if notes.is_empty() {
             return;
         }
-        tracing::warn!(who = %by, ?notes, "changes of settings wait for a catalog to record them");
+        tracing::warn!(who = %by, ?notes, "changes wait for a catalog to record them");
         let record = self.clone();
         tokio::spawn(async move {
             while !notes.is_empty() {

@@ -9,7 +9,7 @@ use crate::settings::proposals::Proposal;
 use crate::settings::{Setting, SettingError, ShopSettings};
 use text::Texts;
 
-pub use checklist::{Checklist, ChecklistItem, checklist};
+pub use checklist::{Checklist, ChecklistItem, add_mark, checklist, set_mark};
 pub use currency::CurrencyLock;
 
 /// Something that the owner should put right.

@@ -9,6 +9,7 @@ mod checkout;
 mod desk;
 mod desk_access;
 mod desk_appearance;
+mod desk_backups;
 mod desk_badges;
 mod desk_books;
 mod desk_bulk;

@@ -1,6 +1,6 @@
 //! The routes of the settings.
 
-use crate::settings::{self, checklist, legal};
+use crate::settings::{self, backups, checklist, legal};
 use serve::endpoint::{Endpoint, page_at};
 
 const LEGAL_TEXTS: [&str; 5] = [
@@ -26,7 +26,10 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .post(settings::change)
             .example("token=x&name=Bookend"),
         page_at("/desk/settings/checklist").read(checklist::show).post(checklist::mark).example("token=x&set=logo"),
-        page_at("/desk/settings/backups").read(checklist::show_backups),
+        page_at("/desk/settings/backups").read(backups::show).post(backups::start).example("token=x&key=k"),
+        page_at("/desk/settings/backups/events").get(backups::events),
+        // No HEAD: a download is recorded.
+        page_at("/desk/settings/backups/{name}").get(backups::download),
     ];
     endpoints.extend(LEGAL_TEXTS.map(legal_text));
     endpoints

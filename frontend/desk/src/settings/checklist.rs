@@ -1,4 +1,4 @@
-//! `/desk/settings/checklist`, which has the checklist also while Today does not show it, and `/desk/settings/backups`.
+//! `/desk/settings/checklist`, which has the checklist also while Today does not show it.
 
 use super::store_failure;
 use crate::access::{form_session, redirect_to_sign_in, session};
@@ -11,9 +11,9 @@ use domain::Problem;
 use serde::Deserialize;
 use serve::input::Form;
 use shop::Shop;
+use shop::settings::SaveError;
 use shop::settings::checklist::Mark;
-use shop::settings::{SaveError, Setting, SettingsForm};
-use shop::setup::Checklist;
+use shop::setup::{Checklist, set_mark};
 use web::failure::PageRefusal;
 use web::page::{Frame, private_page, see_other};
 use web::visitor;
@@ -24,15 +24,6 @@ struct ChecklistPage {
     frame: Frame,
     desk: DeskFrame,
     checklist: Checklist,
-}
-
-#[derive(Template)]
-#[template(path = "pages/desk/backups.html")]
-struct BackupsPage {
-    frame: Frame,
-    desk: DeskFrame,
-    commands: String,
-    is_confirmed: bool,
 }
 
 /// A button of the checklist. It has the name of a [`Mark`] in `set` or in `unset`.
@@ -59,29 +50,7 @@ pub(crate) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpR
     Ok(private_page(StatusCode::OK, &page))
 }
 
-pub(crate) async fn show_backups(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
-    let Some(session) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
-    let settings = shop.settings.loaded().await.map_err(Problem::from)?;
-    let texts = visitor::texts(&request);
-    let tiers = shop.about.tiers(texts);
-    // One catalog and one order replica have all data of their tier. A cart replica may have only a part.
-    let replicas = [("catalog", tiers.catalogs, 1), ("order", tiers.orders, 1), ("cart", tiers.carts, usize::MAX)];
-    let mut commands = vec!["backup=backups/$(date +%F-%H%M%S)".to_owned()];
-    for (tier, members, count) in replicas {
-        let members = members.iter().take(count);
-        commands.extend(members.map(|member| format!("bookend {tier} backup --name {} \"$backup\"", member.name)));
-    }
-    commands.push("cp -p data/cluster.id data/*.token \"$backup\"".to_owned());
-    let page = BackupsPage {
-        frame: frame(&request, texts.desk_checklist().backups_title()),
-        desk: DeskFrame::new(&shop, &session, Section::Settings),
-        commands: commands.join("\n"),
-        is_confirmed: settings.checklist_marks().has(Mark::BackedUp),
-    };
-    Ok(private_page(StatusCode::OK, &page))
-}
-
-/// Sets or removes a mark. Marks change nothing in the shop, so the record of changes omits them.
+/// Sets or removes a mark.
 pub(crate) async fn mark(
     shop: Data<Shop>,
     Form(form): Form<MarkForm>,
@@ -92,13 +61,8 @@ pub(crate) async fn mark(
     let name = form.set.as_deref().or(form.unset.as_deref()).unwrap_or_default();
     let unknown = || Problem::invalid("set", texts.desk_settings().no_setting(name));
     let mark = Mark::named(name).ok_or_else(unknown)?;
-    // Another frontend may have set a mark a moment ago.
-    shop.settings.refresh().await;
-    let settings = shop.settings.loaded().await.map_err(Problem::from)?;
-    let marks = settings.checklist_marks().text_with(mark, form.set.is_some());
-    let change = SettingsForm { texts: [(Setting::Checklist, marks)].into(), ..SettingsForm::default() };
-    match shop.settings.save(&change, &shop.currency, texts).await {
-        Ok(_) => (),
+    match set_mark(&shop, mark, form.set.is_some(), texts).await {
+        Ok(()) => (),
         Err(SaveError::Refused(_, errors)) => {
             let messages: Vec<String> = errors.into_iter().map(|error| error.message).collect();
             return Err(Problem::invalid("set", messages.join(" ")).into());

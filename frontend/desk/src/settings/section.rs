@@ -84,6 +84,7 @@ pub(crate) fn tabs(frame: &Frame) -> Vec<Tab> {
         ("/desk/settings/appearance", texts.desk_settings().appearance_title()),
         ("/desk/staff", texts.desk().staff()),
         ("/desk/tokens", texts.desk_settings().tokens_title()),
+        ("/desk/settings/backups", texts.desk_backups().title()),
         ("/desk/settings/checklist", texts.desk_settings().checklist_title()),
     ];
     let pages = pages.map(|(href, title)| Tab { href: href.into(), title });

@@ -1,4 +1,4 @@
-//! The checklist of a new shop, and the page about backups. A step has its title, and a sentence on why it matters.
+//! The checklist of a new shop. A step has its title, and a sentence on why it matters.
 
 use crate::macros::texts;
 
@@ -47,26 +47,7 @@ texts! {
             en ["Stop anonymous orders", "Any program can still reserve books without a customer."],
             de ["Anonyme Bestellungen sperren", "Noch kann jedes Programm ohne Namen Bücher reservieren."];
         backups:
-            en ["Arrange backups", "The shop makes none by itself."],
-            de ["Datensicherung regeln", "Der Laden sichert sich nicht von selbst."];
-
-        backups_title: en "Backups", de "Datensicherung";
-        backups_why:
-            en "A backup brings your books, orders and invoices back after a disk or a machine is lost. The shop makes none by itself, and can’t see whether one is made.",
-            de "Eine Sicherung bringt Bücher, Bestellungen und Rechnungen zurück, wenn eine Festplatte oder ein Rechner verloren geht. Der Laden legt selbst keine an und kann nicht erkennen, ob es eine gibt.";
-        backups_request_title: en "Pass this on to whoever runs the machine", de "Geben Sie dies an die Person weiter, die den Rechner betreut";
-        backups_request:
-            en "Please back up our Bookend shop every day, keep the copies in another place, and try once to restore one. These commands work while the shop is open:",
-            de "Bitte sichern Sie unseren Bookend-Laden täglich, bewahren Sie die Kopien an einem anderen Ort auf, und probieren Sie einmal die Wiederherstellung. Diese Befehle laufen auch bei geöffnetem Laden:";
-        backups_manual:
-            en "Run each on the machine of the replica that it names. With PostgreSQL, back up the database with its own tools instead, and copy the files of the last line. The manual has the details in docs/backups.md.",
-            de "Jeder Befehl gehört auf den Rechner des genannten Replikats. Mit PostgreSQL sichern Sie stattdessen die Datenbank mit deren Werkzeugen und kopieren die Dateien der letzten Zeile. Einzelheiten stehen im Handbuch unter docs/backups.md.";
-        backups_records_title: en "Keep your own records", de "Eigene Unterlagen aufbewahren";
-        backups_records:
-            en "The reports give you sales, takings and invoices as files for your accounts. They are no backup: the shop can’t be restored from them.",
-            de "Die Berichte liefern Umsätze, Einnahmen und Rechnungen als Dateien für die Buchhaltung. Sie sind keine Sicherung: Der Laden lässt sich daraus nicht wiederherstellen.";
-        backups_confirm: en "Backups are arranged", de "Die Sicherung ist geregelt";
-        backups_confirmed: en "You have confirmed that backups are arranged.", de "Sie haben bestätigt, dass die Sicherung geregelt ist.";
-        backups_undo: en "Take that back", de "Zurücknehmen";
+            en ["Arrange backups", "Keep a copy away from the shop’s machine."],
+            de ["Datensicherung regeln", "Bewahren Sie eine Kopie an einem anderen Ort auf."];
     }
 }

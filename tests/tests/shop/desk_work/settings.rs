@@ -135,7 +135,7 @@ async fn the_checklist_follows_the_shop_and_can_be_skipped_and_hidden() {
     assert_eq!(open_steps().await, "country samples books legal logo purchases backups");
 
     service.submits(SETTINGS, &[("time_zone", "Europe/Berlin"), ("open_purchases", "token")]).await;
-    service.shows("/desk/settings/backups", "bookend cart backup --name cartC").await;
+    service.shows("/desk/settings/backups", "name=\"set\" value=\"backed-up\"").await;
     for mark in ["backed-up", "logo", "legal", "samples", "hidden"] {
         service.submits(CHECKLIST, &[("set", mark)]).await;
     }
