@@ -1,5 +1,6 @@
 //! The command line of the launcher.
 
+use crate::autostart::{self, Autostart};
 use crate::machine_files::MachineFiles;
 use crate::shop::Shop;
 use crate::{join, logs, out, reload, restored, routes, run, sandbox, secrets, start, status, stop, store, supervise};
@@ -69,7 +70,7 @@ enum Command {
         /// The replica, such as catalogB
         replica: ReplicaName,
     },
-    /// Add a machine to a shop that exists, with or without SSH
+    /// Add a machine to a shop that exists, or let this one start its replicas when it boots
     #[command(subcommand)]
     Host(Host),
     /// Replace a secret of the shop
@@ -103,6 +104,9 @@ enum Command {
         #[arg(long)]
         begins: bool,
     },
+    /// Starts the replicas of this machine after it has booted.
+    #[command(name = autostart::BOOT, hide = true)]
+    Boot(Start),
     /// A step of `reload` on one machine.
     #[command(name = "__reload", hide = true)]
     ReloadStep { step: reload::ReloadStep, replicas: Vec<ReplicaName> },
@@ -122,6 +126,11 @@ enum Host {
         /// The address of the machine in env.cfg
         ip: IpAddr,
     },
+    /// Choose whether the replicas of this machine start again when it boots
+    ///
+    /// With `on`, they do from `bookend up` until `bookend down`, with the environment variables that they run with. This needs
+    /// systemd or cron. It is on for machines that are started over SSH, and off for all others.
+    Autostart { choice: Autostart },
     /// Print a one-time code, and wait until another machine has joined with it
     Invite {
         /// The port on which this machine waits [default: any free one]
@@ -264,18 +273,15 @@ async fn execute(mut shop: Shop, command: Command) -> Result<ExitCode, Fatal> {
         Command::Logs { replica, follow } => logs::logs(&shop, replica.as_deref(), follow).await?,
         Command::Kill { replica } => stop::kill(&shop, &replica).await?,
         Command::Host(Host::Add { ip }) => join::add(&shop, ip).await?,
+        Command::Host(Host::Autostart { choice }) => autostart::choose(&mut shop, choice)?,
         Command::Host(Host::Invite { port }) => join::invite(&shop, port).await?,
         Command::Host(Host::Join { code }) => join::join(&mut shop, &code).await?,
         Command::Secrets(Secrets::Replace { which }) => secrets::replace(&shop, &which).await?,
         Command::Secrets(Secrets::Accept { .. }) => secrets::accept(&shop).await?,
-        Command::Start { start, begins } => {
-            let roster = shop.roster()?;
-            shop.create_directories()?;
-            shop.check_data(&roster).await?;
-            start::start_here(&shop, &roster, &start, begins).await?;
-        }
+        Command::Start { start, begins } => start::start_over_ssh(&mut shop, &start, begins).await?,
+        Command::Boot(start) => autostart::boot(&mut shop, &start).await,
         Command::ReloadStep { step, replicas } => reload::run_step(&mut shop, step, &replicas).await?,
-        Command::Receive => MachineFiles::from_reader(std::io::stdin())?.store(&mut shop)?,
+        Command::Receive => join::store(&mut shop, &MachineFiles::from_reader(std::io::stdin())?)?,
         Command::Store(Store::Copy { to, from }) => store::copy(&shop, from, to).await?,
         Command::Store(Store::Reopen { .. }) => store::reopen(&shop).await?,
         Command::Store(Store::Restored) => restored::restored(&shop).await?,

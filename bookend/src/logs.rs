@@ -1,5 +1,6 @@
 //! `bookend logs`: the logs of the replicas, through `tail`. Those of other machines are copied first.
 
+use crate::out::warn;
 use crate::shop::{Shop, failed};
 use serve::command_line::Fatal;
 use std::fs;
@@ -12,10 +13,22 @@ use std::time::Duration;
 const FETCH_INTERVAL: Duration = Duration::from_secs(1);
 
 /// Shows the end of one log, or of all.
+///
+/// # Errors
+/// Also if a machine can't be reached, after the copies of its logs have been shown. With `follow`, that is a warning.
 pub(crate) async fn logs(shop: &Shop, replica: Option<&str>, follow: bool) -> Result<(), Fatal> {
-    let roster = shop.roster().ok().filter(|roster| !shop.other_machines(roster).is_empty());
-    if let Some(roster) = &roster {
-        shop.fetch_logs(roster).await;
+    let roster = shop.roster().ok();
+    let machines = match replica {
+        Some(replica) => replica.parse().ok().and_then(|name| shop.machine_of(&name)).into_iter().collect(),
+        None => roster.as_ref().map(|roster| shop.other_machines(roster)).unwrap_or_default(),
+    };
+    let fetch = async || -> Vec<String> {
+        let Some(roster) = &roster else { return Vec::new() };
+        shop.fetch_logs(roster, &machines).await.iter().map(Fatal::to_string).collect()
+    };
+    let mut errors = fetch().await;
+    if follow {
+        errors.iter().for_each(warn);
     }
     let directory = shop.paths.logs();
     let files = fs::read_dir(&directory).into_iter().flatten().flatten().map(|entry| entry.path());
@@ -38,12 +51,20 @@ pub(crate) async fn logs(shop: &Shop, replica: Option<&str>, follow: bool) -> Re
         tail.args(["-n", "200"])
     };
     tail.args(selected);
-    let Some(roster) = roster.filter(|_| follow) else { return Err(failed(tail.exec())) };
+    if errors.is_empty() && (machines.is_empty() || !follow) {
+        return Err(failed(tail.exec()));
+    }
     let mut tail = tokio::process::Command::from(tail).kill_on_drop(true).spawn().map_err(failed)?;
+    if !follow {
+        tail.wait().await.map_err(failed)?;
+        return Err(Fatal::Failed(format!("the newest lines are missing: {}", errors.join("\n"))));
+    }
     let keep_fetching = async {
         loop {
             tokio::time::sleep(FETCH_INTERVAL).await;
-            shop.fetch_logs(&roster).await;
+            let latest = fetch().await;
+            latest.iter().filter(|error| !errors.contains(error)).for_each(warn);
+            errors = latest;
         }
     };
     tokio::select! {

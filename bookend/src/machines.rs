@@ -12,7 +12,7 @@ use cluster::{ClusterId, Member, ReplicaName, Roster, Tier, machines};
 use futures::future::join_all;
 use serve::command_line::Fatal;
 use std::fs;
-use std::net::IpAddr;
+use std::net::{IpAddr, UdpSocket};
 use std::time::{Duration, Instant};
 
 /// Interval for polling replicas that are starting.
@@ -150,18 +150,33 @@ impl Shop {
         Some(false)
     }
 
-    /// Appends the new log lines of other machines to their copies on this machine.
-    pub(crate) async fn fetch_logs(&self, roster: &Roster) {
-        let fetch = async |machine: Machine| {
+    /// Appends the new log lines of these machines to their copies on this machine. Returns the errors.
+    pub(crate) async fn fetch_logs(&self, roster: &Roster, machines: &[Machine]) -> Vec<Fatal> {
+        let fetch = async |machine: &Machine| {
+            fs::create_dir_all(self.paths.logs()).map_err(failed)?;
             for member in roster.members().iter().filter(|member| member.ip == machine.ip) {
                 let log = self.paths.logs().join(format!("{}.log", member.name));
-                if let Err(error) = machine.fetch_log(member.name.as_str(), &log).await {
-                    return warn(error);
-                }
+                machine.fetch_log(member.name.as_str(), &log).await?;
             }
+            Ok::<(), Fatal>(())
         };
-        join_all(self.other_machines(roster).into_iter().map(fetch)).await;
+        join_all(machines.iter().map(fetch)).await.into_iter().filter_map(Result::err).collect()
     }
+}
+
+/// Whether the text of an `env.cfg`, which may have mistakes, gives a replica an address that this machine does not have.
+pub(crate) fn names_other_machines(env_cfg: &str, own: Option<IpAddr>) -> bool {
+    let address = |line: &str| {
+        let (_, value) = line.split('#').next()?.split_once("_ip=")?;
+        value.trim().trim_matches(['"', '\'']).parse::<IpAddr>().ok()
+    };
+    env_cfg.lines().filter_map(address).any(|ip| Some(ip) != own && !has_address(ip))
+}
+
+/// Whether an interface of this machine has this address.
+pub(crate) fn has_address(ip: IpAddr) -> bool {
+    // Binding works only for such an address. Nothing is sent.
+    UdpSocket::bind((ip, 0)).is_ok()
 }
 
 /// Returns the machines whose command succeeded, and prints the errors of the others.

@@ -5,19 +5,23 @@
 
 mod addresses;
 mod alarm;
+mod autostart;
 mod cli;
 mod data_checks;
 mod database;
 mod env_cfg;
+mod environment;
 mod join;
 mod logs;
 mod machine_files;
 mod machines;
 mod opening_stock;
 mod out;
+mod path_command;
 mod purchases;
 mod readiness;
 mod reload;
+mod remote_replica;
 mod restored;
 mod routes;
 mod run;
@@ -41,7 +45,7 @@ fn main() -> ExitCode {
     let arguments: Vec<OsString> = std::env::args_os().collect();
     let program = arguments.first().and_then(|path| Path::new(path).file_name()).unwrap_or_default();
     if let Some(tier) = tier_program(program) {
-        return tier(arguments);
+        return remote_replica::run_or(tier, arguments);
     }
     match &arguments[1.min(arguments.len())..] {
         // `bookend serve catalog --name catalogA` is `bookend catalog serve --name catalogA`.
@@ -56,7 +60,7 @@ fn main() -> ExitCode {
 fn run_tier(tier: &OsStr, arguments: Vec<OsString>) -> ExitCode {
     let mut name = OsString::from("bookend ");
     name.push(tier);
-    tier_program(tier).map_or(ExitCode::from(2), |run| run([vec![name], arguments].concat()))
+    tier_program(tier).map_or(ExitCode::from(2), |run| remote_replica::run_or(run, [vec![name], arguments].concat()))
 }
 
 /// The command line of the tier with this name.

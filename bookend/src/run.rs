@@ -82,7 +82,8 @@ async fn until_stopped(shop: &Shop) {
 }
 
 impl Shop {
-    fn is_running(&self) -> bool {
+    /// Whether any replica runs on this machine.
+    pub(crate) fn is_running(&self) -> bool {
         self.run_dir.replicas().iter().any(|name| self.run_dir.is_running(name))
     }
 }

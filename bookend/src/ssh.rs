@@ -2,25 +2,24 @@
 //!
 //! The machine needs nothing but an SSH server: the program and its files are copied to a directory in the user's home.
 
-use crate::out::{say_of, warn};
+mod program;
+mod session;
+
+pub(crate) use program::ProgramCopy;
+
+use crate::environment::SETTINGS;
+use crate::out::say_of;
 use crate::shell::quoted;
-use crate::shop::{Shop, failed};
-use cluster::{ClusterId, Ssh};
+use crate::shop::failed;
+use cluster::{ClusterId, ReplicaName, Ssh};
 use serve::command_line::Fatal;
 use std::fs::File;
+use std::io::{BufWriter, Write as _};
 use std::net::IpAddr;
 use std::path::Path;
-use std::process::Stdio;
-use tokio::io::{AsyncBufReadExt as _, AsyncRead, AsyncWriteExt as _, BufReader};
-use tokio::process::Command;
 
-/// The settings of replicas that come from the environment. `STRIPE_API_URL` is left out on purpose: a simulation is for one machine.
-const SETTINGS: [&str; 7] =
-    ["FRONTEND_CACHE", "MOST_DATA_MIB", "SHOP_COUNTRY", "SHOP_CURRENCY", "SHOP_URL", "SUPERVISE", "RUST_LOG"];
 /// The directory of all shops, in the home of the user.
 pub(crate) const SHOPS: &str = ".local/share/bookend";
-/// The exit status of `ssh` if it could not run the command.
-const NO_CONNECTION: i32 = 255;
 /// The exit status if a log is shorter than its copy here.
 const ROTATED: i32 = 3;
 /// The exit status if no replica has a database.
@@ -35,28 +34,11 @@ pub(crate) struct Machine {
     directory: String,
 }
 
-/// The program of this machine, as other machines get it.
-pub(crate) struct ProgramCopy {
-    hash: String,
-    bytes: Vec<u8>,
-    system: String,
-}
-
 /// Whether the shop's directory on a machine has the database of any replica.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum ShopData {
     Absent,
     Present,
-}
-
-impl ProgramCopy {
-    /// Reads the running program.
-    pub(crate) fn of_this_program(shop: &Shop) -> Result<Self, Fatal> {
-        let bytes = std::fs::read(shop.program.path()).map_err(failed)?;
-        let system = std::process::Command::new("uname").arg("-sm").output().map_err(failed)?;
-        let hash = blake3::hash(&bytes).to_hex()[..16].to_owned();
-        Ok(Self { hash, bytes, system: String::from_utf8_lossy(&system.stdout).trim().to_owned() })
-    }
 }
 
 impl Machine {
@@ -67,87 +49,70 @@ impl Machine {
         Self { ip, ssh, directory }
     }
 
-    /// The command `ssh` with a shell script for the machine.
-    fn command(&self, script: &str) -> Command {
-        let mut command = Command::new("ssh");
-        for option in [
-            "BatchMode=yes",
-            "ConnectTimeout=5",
-            "ServerAliveInterval=5",
-            "ServerAliveCountMax=3",
-            // Trust the machine's host key on first use.
-            "StrictHostKeyChecking=accept-new",
-            "LogLevel=ERROR",
-        ] {
-            command.args(["-o", option]);
-        }
-        if let Some(pem_file) = &self.ssh.pem_file {
-            command.arg("-i").arg(pem_file).args(["-o", "IdentitiesOnly=yes"]);
-        }
-        if let Some(user) = &self.ssh.user {
-            command.args(["-l", user]);
-        }
-        command.arg("-T").arg(self.ip.to_string()).arg(script).stdin(Stdio::null()).kill_on_drop(true);
-        command
-    }
-
-    /// A shell script that runs the shop's program on the machine.
-    fn script(&self, arguments: &[&str]) -> String {
-        let set = |name: &str| Some(format!("{name}={} ", quoted(&std::env::var(name).ok()?)));
+    /// The beginning of a script: it enters the shop's directory, and sets the environment of the program.
+    fn enter(&self) -> String {
+        let set = |name: &str| Some(format!(" {name}={}", quoted(&std::env::var(name).ok()?)));
         let settings: String = SETTINGS.into_iter().filter_map(set).collect();
-        let arguments: Vec<String> = arguments.iter().map(|argument| quoted(argument)).collect();
-        let arguments = arguments.join(" ");
         let (directory, ip) = (quoted(&self.directory), self.ip);
         format!(
-            "cd {directory} 2>/dev/null || {{ echo 'the replicas of {ip} are not started over SSH: run the command there, \
-             with --here' >&2; exit 1; }}; ENV_CFG=env.cfg DATA_DIR=data {settings}./bookend --here --machine {ip} {arguments}"
+            "cd {directory} 2>/dev/null || {{ echo \"the replicas of {ip} are not started over SSH: run the command there, \
+             with --here\" >&2; exit 1; }}; export ENV_CFG=env.cfg DATA_DIR=data MACHINE_IP={ip}{settings}"
         )
     }
 
-    /// Runs a command of `bookend` on the machine, and shows what it prints.
+    /// A script that runs the shop's program with these arguments.
+    fn script(&self, arguments: &[&str]) -> String {
+        let arguments: Vec<String> = arguments.iter().map(|argument| quoted(argument)).collect();
+        format!("{}; ./bookend {}", self.enter(), arguments.join(" "))
+    }
+
+    /// Runs a command of `bookend` on the machine, for that machine only, and shows what it prints.
     ///
     /// # Errors
     /// If the machine can't be reached, or the command fails.
     pub(crate) async fn bookend(&self, arguments: &[&str]) -> Result<(), Fatal> {
-        let mut command = self.command(&self.script(arguments));
-        let mut child = command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().map_err(no_ssh)?;
-        let (output, errors) = (child.stdout.take(), child.stderr.take());
-        let show = async |lines| each_line(lines, |line| say_of(self.ip, line)).await;
-        let ((), (), status) = tokio::join!(show(output), self.show_errors(errors), child.wait());
-        self.check(status.map_err(failed)?.code())
+        self.run_and_show(&self.script(&[&["--here"], arguments].concat())).await
     }
 
-    async fn show_errors(&self, errors: Option<impl AsyncRead + Unpin>) {
-        each_line(errors, |line| warn(format_args!("{:<10} {line}", self.ip.to_string()))).await;
+    /// Checks the data of a replica on the machine, and shows the result.
+    pub(crate) async fn check_replica(&self, name: &ReplicaName) -> Result<(), Fatal> {
+        self.run_and_show(&self.script(&[name.tier().as_str(), "check", "--name", name.as_str()])).await
     }
 
-    fn check(&self, status: Option<i32>) -> Result<(), Fatal> {
+    async fn run_and_show(&self, script: &str) -> Result<(), Fatal> {
+        let show = |line: &[u8]| {
+            say_of(self.ip, String::from_utf8_lossy(line).trim_end());
+            Ok(())
+        };
+        self.check(self.run_script(script, &[], show).await?)
+    }
+
+    fn check(&self, status: i32) -> Result<(), Fatal> {
         match status {
-            Some(0) => Ok(()),
-            Some(NO_CONNECTION) => Err(Fatal::Failed(format!(
-                "{} can't be reached over SSH: use `--here` to act on this machine only, and run the command there too",
-                self.ip
-            ))),
+            0 => Ok(()),
             _ => Err(Fatal::Failed(format!("the command failed on {}: the reason is above", self.ip))),
         }
     }
 
-    /// Runs a script on the machine with this input, and returns its output.
+    /// Runs a script on the machine with this input, and returns its exit status and its output.
+    async fn output_of(&self, script: &str, input: &[u8]) -> Result<(i32, String), Fatal> {
+        let mut output = Vec::new();
+        let status = self.run_script(script, input, |line| output.write_all(line)).await?;
+        Ok((status, String::from_utf8_lossy(&output).into_owned()))
+    }
+
+    /// Runs a script that has to succeed, and returns its output.
     async fn run(&self, script: &str, input: &[u8]) -> Result<String, Fatal> {
-        let mut command = self.command(script);
-        command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
-        let mut child = command.spawn().map_err(no_ssh)?;
-        let (stdin, errors) = (child.stdin.take(), child.stderr.take());
-        let send = async move {
-            if let Some(mut stdin) = stdin {
-                // If the remote command closes its input, its exit status reports the reason.
-                drop(stdin.write_all(input).await);
-            }
-        };
-        let ((), (), output) = tokio::join!(send, self.show_errors(errors), child.wait_with_output());
-        let output = output.map_err(failed)?;
-        self.check(output.status.code())?;
-        Ok(String::from_utf8_lossy(&output.stdout).into_owned())
+        let (status, output) = self.output_of(script, input).await?;
+        self.check(status).map(|()| output)
+    }
+
+    /// Runs a script, writes its output to `file` as it arrives, and returns its exit status.
+    async fn download(&self, script: &str, file: &File) -> Result<i32, Fatal> {
+        let mut writer = BufWriter::new(file);
+        let status = self.run_script(script, &[], |bytes| writer.write_all(bytes)).await?;
+        writer.flush().map_err(failed)?;
+        Ok(status)
     }
 
     /// Returns whether the machine has data of a shop with this `env.cfg`, whose secrets this machine does not have.
@@ -163,17 +128,15 @@ impl Machine {
     #[expect(dead_code, reason = "`bookend restore` is going to use it")]
     pub(crate) async fn shop_data(&self) -> Result<ShopData, Fatal> {
         let script = format!("set -- {}/data/*/*.db; [ -e \"$1\" ] || exit {NO_DATA}", quoted(&self.directory));
-        let mut command = self.command(&format!("sh -c {}", quoted(&script)));
-        let status = command.stdout(Stdio::null()).stderr(Stdio::null()).status().await.map_err(no_ssh)?;
-        match status.code() {
-            Some(NO_DATA) => Ok(ShopData::Absent),
-            code => self.check(code).map(|()| ShopData::Present),
+        match self.output_of(&script, &[]).await? {
+            (NO_DATA, _) => Ok(ShopData::Absent),
+            (status, _) => self.check(status).map(|()| ShopData::Present),
         }
     }
 
     /// Creates the directory of a machine without data, so that its replicas can be started.
     pub(crate) async fn add(&self) -> Result<(), Fatal> {
-        self.run(&format!("umask 077; mkdir -p {}/data", quoted(&self.directory)), &[]).await.map(drop)
+        self.run(&format!("mkdir -p {}/data", quoted(&self.directory)), &[]).await.map(drop)
     }
 
     /// Copies the program and the files of the shop, as JSON, to the machine.
@@ -185,34 +148,8 @@ impl Machine {
         if is_new {
             self.add().await?;
         }
-        let directory = quoted(&self.directory);
-        let look = format!("cd {directory} 2>/dev/null && uname -sm && cat program 2>/dev/null; exit 0");
-        let found = self.run(&look, &[]).await?;
-        if found.is_empty() {
-            return Err(Fatal::Failed(format!(
-                "{} has no data of this shop from commands over SSH. If its replicas are new, or their disk was lost, run \
-                 `bookend host add {}` first; otherwise run the command there, with --here",
-                self.ip, self.ip
-            )));
-        }
-        let mut lines = found.lines();
-        let system = lines.next().unwrap_or_default();
-        if system != program.system {
-            return Err(Fatal::Failed(format!(
-                "{} is {system}, but this program is for {}: install Bookend there, and use `bookend host join`",
-                self.ip, program.system
-            )));
-        }
-        if lines.next() != Some(&program.hash) {
-            say_of(self.ip, format_args!("copying the program ({} MB)", program.bytes.len() / 1_000_000));
-            let store = format!(
-                "cd {directory} && cat >bookend.new && chmod 700 bookend.new && mv bookend.new bookend && echo {} >program",
-                program.hash
-            );
-            self.run(&store, &program.bytes).await?;
-        }
-        self.run(&self.script(&["__receive"]), files).await?;
-        Ok(())
+        self.install_program(program).await?;
+        self.run(&self.script(&["--here", "__receive"]), files).await.map(drop)
     }
 
     /// Copies a file to the shop's directory there.
@@ -232,26 +169,22 @@ impl Machine {
                 quoted(&self.directory),
                 copied_bytes + 1
             );
-            let mut command = self.command(&script);
-            let status = command.stdout(copy).status().await.map_err(no_ssh)?;
-            if status.code() != Some(ROTATED) {
-                return self.check(status.code());
+            let status = self.download(&script, &copy).await?;
+            if status != ROTATED {
+                return self.check(status);
             }
             File::create(log).map_err(failed)?;
         }
     }
-}
 
-#[expect(clippy::needless_pass_by_value, reason = "for `map_err(no_ssh)`")]
-fn no_ssh(error: std::io::Error) -> Fatal {
-    Fatal::Failed(format!("the program ssh can't be run ({error}): install it, or use `--here` on each machine"))
-}
-
-/// Calls `show` with each line.
-async fn each_line(lines: Option<impl AsyncRead + Unpin>, show: impl Fn(&str)) {
-    let Some(lines) = lines else { return };
-    let mut lines = BufReader::new(lines).lines();
-    while let Ok(Some(line)) = lines.next_line().await {
-        show(&line);
+    /// Backs up a replica on the machine, and writes the backup to `file`. The machine keeps no copy.
+    pub(crate) async fn fetch_backup(&self, name: &ReplicaName, file: &File) -> Result<(), Fatal> {
+        let script = format!(
+            "{}; draft=$(mktemp -d data/backup-XXXXXX) || exit 1; trap 'rm -r $draft' EXIT; trap 'exit 1' HUP INT PIPE TERM; \
+             ./bookend {} backup --name {name} $draft >/dev/null && cat $draft/{name}.db",
+            self.enter(),
+            name.tier().as_str()
+        );
+        self.check(self.download(&script, file).await?)
     }
 }

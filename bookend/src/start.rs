@@ -5,16 +5,17 @@
 use crate::cli::{Start, Supervision};
 use crate::database::wait_for_postgres;
 use crate::machines::{reached, warn_of_needed_machines};
-use crate::out::{say, say_of};
+use crate::out::{say, say_of, warn};
 use crate::shop::{Shop, failed};
 use crate::ssh::Machine;
+use crate::{autostart, path_command};
 use cluster::{Member, Roster, Secrets, Tier};
 use futures::future::join_all;
 use launch::{Signal, send_signal};
 use serve::command_line::Fatal;
 use std::fs;
 use std::io::ErrorKind;
-use std::net::TcpListener;
+use std::net::{IpAddr, TcpListener};
 use std::time::{Duration, Instant};
 
 /// Maximum time until all replicas are ready.
@@ -33,15 +34,44 @@ pub(crate) enum Before {
     Stopped,
 }
 
-/// Opens the shop, on all its machines, and prints its addresses.
-pub(crate) async fn up(shop: &mut Shop, how: &Start) -> Result<(), Fatal> {
-    open(shop, how, Some(READY_WITHIN)).await?;
-    shop.show_addresses(&shop.roster()?).await;
-    Ok(())
+/// The result of [`open`].
+pub(crate) struct Opening {
+    /// The number of replicas that run.
+    running: usize,
+    /// The other machines that should have been started over SSH, and were not.
+    failed_machines: Vec<IpAddr>,
 }
 
-/// Opens the shop, with this time limit for a PostgreSQL that is not up yet.
-pub(crate) async fn open(shop: &mut Shop, how: &Start, postgres_timeout: Option<Duration>) -> Result<(), Fatal> {
+/// Opens the shop, on all its machines, and prints its addresses.
+///
+/// # Errors
+/// Also if another machine did not start. The replicas that did start keep running.
+pub(crate) async fn up(shop: &mut Shop, how: &Start) -> Result<(), Fatal> {
+    let opening = open(shop, how, Some(READY_WITHIN)).await;
+    autostart::renew(shop);
+    let Opening { running, failed_machines } = opening.inspect_err(|_| {
+        if shop.is_running() && shop.roster().is_ok_and(|roster| roster.spans_machines()) {
+            say("The replicas that have started keep running; `bookend down` stops them.");
+        }
+    })?;
+    if running == 0 {
+        return Err(Fatal::Failed("no machine has started: the reasons are above".into()));
+    }
+    let roster = shop.roster()?;
+    autostart::suggest(shop, &roster);
+    shop.show_addresses(&roster).await;
+    if failed_machines.is_empty() {
+        return Ok(());
+    }
+    let machines: Vec<String> = failed_machines.iter().map(IpAddr::to_string).collect();
+    Err(Fatal::Failed(format!(
+        "{} did not start: the reason is above. The other replicas keep running; repeat `bookend up` to start the rest",
+        machines.join(" and ")
+    )))
+}
+
+/// Opens the shop, with this time limit for a PostgreSQL that is not up yet. Other machines that don't start are no error.
+pub(crate) async fn open(shop: &mut Shop, how: &Start, postgres_timeout: Option<Duration>) -> Result<Opening, Fatal> {
     shop.create_env_cfg()?;
     let roster = shop.roster()?;
     shop.create_directories()?;
@@ -70,6 +100,22 @@ pub(crate) async fn open(shop: &mut Shop, how: &Start, postgres_timeout: Option<
     }
     shop.wait_for_replaced_data(&roster).await;
     warn_of_needed_machines(&roster);
+    let mut failed_machines: Vec<IpAddr> = shop.other_machines(&roster).iter().map(|machine| machine.ip).collect();
+    failed_machines.retain(|ip| !started.iter().any(|member| member.ip == *ip));
+    Ok(Opening { running: count, failed_machines })
+}
+
+/// The part of `up` and `reload` on a machine that they reach over SSH.
+pub(crate) async fn start_over_ssh(shop: &mut Shop, how: &Start, may_need_opening_stock: bool) -> Result<(), Fatal> {
+    let roster = shop.roster()?;
+    shop.create_directories()?;
+    shop.check_data(&roster).await?;
+    start_here(shop, &roster, how, may_need_opening_stock).await?;
+    autostart::turn_on_by_default(shop)?;
+    autostart::renew(shop);
+    if let Err(error) = path_command::install(shop).await {
+        warn(format_args!("`bookend` is not on the path of this machine: {error}"));
+    }
     Ok(())
 }
 

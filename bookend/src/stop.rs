@@ -1,12 +1,14 @@
 //! `bookend down` and `bookend kill`: stop replicas by their process ids, whatever `env.cfg` says by now.
 
-use crate::machines::reached;
+use crate::autostart;
+use crate::machines::{names_other_machines, reached};
 use crate::out::{say, say_of, warn};
 use crate::shop::Shop;
 use cluster::{ReplicaName, Tier};
 use futures::future::join_all;
 use launch::{Signal, send_signal};
 use serve::command_line::Fatal;
+use std::fs;
 use std::time::{Duration, Instant};
 
 /// Maximum time in which a replica finishes the requests that it has accepted. After that it is killed.
@@ -18,10 +20,13 @@ pub(crate) async fn down(shop: &Shop, replica: Option<&ReplicaName>) -> Result<(
     if let Some((replica, machine)) = replica.and_then(|replica| Some((replica, shop.machine_of(replica)?))) {
         return machine.bookend(&["down", replica.as_str()]).await;
     }
+    let mut misses_machines = false;
     let roster = match shop.roster() {
         Ok(roster) => Some(roster),
         Err(mistakes) if shop.env_cfg.exists() && !shop.only_here => {
             warn(format_args!("Only replicas of this machine are stopped: {mistakes}"));
+            misses_machines = replica.is_none_or(|replica| !shop.run_dir.is_running(replica))
+                && fs::read_to_string(&shop.env_cfg).is_ok_and(|text| names_other_machines(&text, shop.address));
             None
         }
         Err(_) => None,
@@ -33,18 +38,27 @@ pub(crate) async fn down(shop: &Shop, replica: Option<&ReplicaName>) -> Result<(
     let stopping = join_all(others.iter().map(|machine| machine.bookend(&arguments)));
     let (here, elsewhere) = tokio::join!(down_here(shop, replica), stopping);
     here?;
-    let (all, stopped) = (others.len(), reached(others, elsewhere).len());
-    if let Some(roster) = roster.filter(|_| all > 0) {
-        shop.fetch_logs(&roster).await;
+    let all = others.len();
+    let stopped = reached(others, elsewhere);
+    if let Some(roster) = &roster {
+        // The machines have stopped, which is what the exit status reports.
+        shop.fetch_logs(roster, &stopped).await.iter().for_each(warn);
     }
-    if stopped == all {
-        Ok(())
+    if misses_machines {
+        Err(Fatal::Failed("the shop may still run on other machines: correct env.cfg, and repeat the command".into()))
+    } else if stopped.len() < all {
+        Err(Fatal::Failed(
+            "the shop still runs on other machines, or starts when they boot: the reasons are above".into(),
+        ))
     } else {
-        Err(Fatal::Failed("the shop still runs on other machines: the reasons are above".into()))
+        Ok(())
     }
 }
 
 async fn down_here(shop: &Shop, replica: Option<&ReplicaName>) -> Result<(), Fatal> {
+    if replica.is_none() {
+        autostart::remove(shop)?;
+    }
     if !shop.run_dir.exists() {
         say("Nothing is running.");
         return Ok(());
@@ -70,7 +84,9 @@ pub(crate) async fn kill(shop: &Shop, replica: &ReplicaName) -> Result<(), Fatal
     let Some(pid) = shop.run_dir.replica(replica) else {
         return Err(Fatal::Failed(format!("{replica} does not run: `bookend status` shows which replicas do")));
     };
-    send_signal(pid, Signal::KILL);
+    if !send_signal(pid, Signal::KILL) {
+        return Err(Fatal::Failed(format!("{replica} (pid {pid}) has ended, or belongs to another user")));
+    }
     say_of(replica, format_args!("killed (pid {pid})"));
     Ok(())
 }
