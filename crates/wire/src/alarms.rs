@@ -1,0 +1,97 @@
+//! The alarms that a frontend reports in the details of `/readyz`, as other frontends and `bookend status` read them.
+
+use serde::{Deserialize, Serialize};
+use serde_json::Value;
+
+/// What an alarm is about.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum AlarmKind {
+    /// A replica has not been ready for a while.
+    ReplicaDown,
+    /// There are units that no catalog can sell.
+    StrandedUnits,
+    /// A disk is nearly full, or a database has nearly reached its size limit.
+    Disk,
+    /// Mail can't be sent.
+    Mail,
+    /// The last backup failed.
+    BackupFailed,
+    /// A scheduled backup was not made.
+    BackupOverdue,
+    /// The certificate for customers ends soon, or a renewed one was rejected.
+    Certificate,
+    /// Online payment does not work.
+    Payment,
+}
+
+impl AlarmKind {
+    /// All kinds.
+    pub const ALL: [Self; 8] = [
+        Self::ReplicaDown,
+        Self::StrandedUnits,
+        Self::Disk,
+        Self::Mail,
+        Self::BackupFailed,
+        Self::BackupOverdue,
+        Self::Certificate,
+        Self::Payment,
+    ];
+
+    /// Returns its name in JSON, and in the label `kind` of the metric `frontend_alarms`.
+    pub const fn label(self) -> &'static str {
+        match self {
+            Self::ReplicaDown => "replica_down",
+            Self::StrandedUnits => "stranded_units",
+            Self::Disk => "disk",
+            Self::Mail => "mail",
+            Self::BackupFailed => "backup_failed",
+            Self::BackupOverdue => "backup_overdue",
+            Self::Certificate => "certificate",
+            Self::Payment => "payment",
+        }
+    }
+}
+
+/// An alarm that lasts. `/readyz` is public, so it has no secrets, no data of customers and no paths.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct AlarmReport {
+    /// What it is about.
+    pub kind: AlarmKind,
+    /// The replica or machine that it concerns; empty if it concerns the whole shop.
+    #[serde(default)]
+    pub subject: String,
+    /// Its start, in Unix milliseconds.
+    pub since_ms: u64,
+    /// A short description in English.
+    pub text: String,
+}
+
+impl AlarmReport {
+    /// Reads the field `alarms` of a frontend's details. It skips the kinds of later versions.
+    pub fn from_detail(detail: &Value) -> Vec<Self> {
+        let alarms = detail.get("alarms").and_then(Value::as_array).into_iter().flatten();
+        alarms.filter_map(|alarm| Self::deserialize(alarm).ok()).collect()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use serde_json::json;
+
+    #[test]
+    fn labels_equal_the_names_in_json() {
+        for kind in AlarmKind::ALL {
+            assert_eq!(json!(kind), kind.label());
+        }
+    }
+
+    #[test]
+    fn unknown_kind_leaves_the_other_alarms_readable() {
+        let disk = json!({"kind": "disk", "subject": "cartA", "since_ms": 7, "text": "nearly full"});
+        let later = json!({"kind": "flood", "subject": "", "since_ms": 8, "text": "wet"});
+        assert_eq!(json!(AlarmReport::from_detail(&json!({"alarms": [later, disk]}))), json!([disk]));
+        assert_eq!(AlarmReport::from_detail(&json!({})), []);
+    }
+}
