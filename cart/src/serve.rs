@@ -38,6 +38,7 @@ pub(crate) async fn serve(
 ) -> Result<(), Fatal> {
     serve::telemetry::start(config.member.name.as_str());
     KIND.admit(&config)?;
+    let disk = KIND.disk_probe(&config, room);
     let ReplicaConfig { roster, mut secrets, member, paths } = config;
     let readiness = Readiness::new(&member.name);
     readiness.set_roster(&roster);
@@ -48,6 +49,7 @@ pub(crate) async fn serve(
         Some(address) => Store::open_shared(address, me.clone(), actor)?,
         None => Store::open(&directory, room, me.clone(), actor)?,
     };
+    readiness.watch_disk(disk);
 
     // Replicas that ZooKeeper lists may be on other machines, so encrypt the calls.
     secrets.encrypt |= origin == Origin::ZooKeeper;

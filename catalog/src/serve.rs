@@ -28,6 +28,7 @@ pub(crate) async fn serve(config: ReplicaConfig, room: Option<SizeLimit>) -> Res
     KIND.admit(&config)?;
     check_currency(&KIND.place(&config))?;
     let setup = Setup::new(&config, JOURNALLED, room);
+    let disk = KIND.disk_probe(&config, room);
     let ReplicaConfig { roster, paths, secrets, member, .. } = config;
     let readiness = Readiness::new(&member.name);
     readiness.set_roster(&roster);
@@ -40,6 +41,7 @@ pub(crate) async fn serve(config: ReplicaConfig, room: Option<SizeLimit>) -> Res
     let to_spread = changes.for_spreading();
     let tables = CatalogTables::new(member.name.clone(), changes, clock::now_ms);
     let (replica, writer) = Replica::start(setup, tables, caller.clone(), readiness.clone())?;
+    readiness.watch_disk(disk);
 
     let fleet = Fleet::watch(caller.clone(), peers);
     let links = Links::start(replica.clone(), caller.clone(), fleet.clone(), JOURNALLED.pushes);

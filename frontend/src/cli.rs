@@ -59,7 +59,9 @@ pub fn run(arguments: Vec<OsString>) -> ExitCode {
     let currency = currency.filter(|sign| !sign.is_empty());
     command_line::run("frontend", async move {
         let replica = shop.config(Tier::Frontend, &name)?;
-        let certificate = replica.roster.certificate().cloned().map(Certificate::open).transpose();
+        let directory = replica.paths.replica_dir(&replica.member.name);
+        let files = replica.roster.certificate().cloned();
+        let certificate = files.map(|files| Certificate::open_with_copy(files, directory)).transpose();
         let certificate = certificate.map_err(|error| Fatal::Usage(error.to_string()))?.map(Arc::new);
         let stripe_api = match stripe_api_url.filter(|url| !url.is_empty()) {
             Some(url) => StripeApi::from_override(&url).map_err(Fatal::Usage)?,

@@ -15,6 +15,7 @@ use operations::{Config, Operations};
 use payments::stripe::StripeApi;
 use placement::home::Homes;
 use serve::command_line::{Fatal, ReplicaConfig};
+use serve::disk::DiskProbe;
 use serve::endpoint::{self, Endpoint, Listed};
 use serve::server::Bound;
 use serve::{Caller, Certificate, ErrorStyle, Limits, Readiness, ServeError, Server, ShopUrl, clock, telemetry};
@@ -71,6 +72,7 @@ pub async fn run(replica: ReplicaConfig, settings: Settings, env_cfg: PathBuf) -
     let membership = watch_carts(&roster, &secrets, &paths.replica_dir(&member.name))?;
     let frontend = bind(member, secrets, tiers, settings, membership.as_ref().map(Membership::views))?;
     frontend.readiness().set_roster(&roster);
+    frontend.readiness().watch_disk(DiskProbe::new(paths.root().to_owned()));
     frontend.run().await?;
     if let Some(membership) = membership {
         membership.close().await;

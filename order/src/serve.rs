@@ -26,6 +26,7 @@ pub(crate) async fn serve(config: ReplicaConfig, room: Option<SizeLimit>) -> Res
     serve::telemetry::start(config.member.name.as_str());
     KIND.admit(&config)?;
     let setup = Setup::new(&config, JOURNALLED, room);
+    let disk = KIND.disk_probe(&config, room);
     let ReplicaConfig { roster, secrets, member, .. } = config;
     let readiness = Readiness::new(&member.name);
     readiness.set_roster(&roster);
@@ -36,6 +37,7 @@ pub(crate) async fn serve(config: ReplicaConfig, room: Option<SizeLimit>) -> Res
 
     let tables = OrderTables::new(member.name.clone());
     let (replica, writer) = Replica::start(setup, tables, caller.clone(), readiness.clone())?;
+    readiness.watch_disk(disk);
 
     let links =
         Links::start(replica.clone(), caller.clone(), Fleet::watch(caller.clone(), peers.clone()), JOURNALLED.pushes);

@@ -4,8 +4,12 @@
 //! The limit is SQLite's own, on the pages of the database: writes beyond it fail, and existing data stays readable. The log
 //! beside the database, which is copied into it every 16 MiB, is not counted.
 
+use crate::database::reader;
+use crate::kind::Kind;
 use clap::Args;
 use rusqlite::{Connection, ErrorCode, ffi};
+use serve::command_line::ReplicaConfig;
+use serve::disk::DiskProbe;
 use std::fs;
 use std::io::ErrorKind;
 use std::path::Path;
@@ -64,6 +68,28 @@ impl SizeLimit {
     }
 }
 
+impl Kind {
+    /// Returns the probe of the space for a replica's data. `limit` does not apply to PostgreSQL.
+    pub fn disk_probe(&self, config: &ReplicaConfig, limit: Option<SizeLimit>) -> DiskProbe {
+        let directory = config.paths.replica_dir(&config.member.name);
+        let file = self.path(config);
+        match limit {
+            _ if config.roster.store().is_some() => DiskProbe::new(directory),
+            Some(limit) => DiskProbe::with_database(directory, Some(limit.bytes), move || used_bytes(&file).ok()),
+            None => DiskProbe::with_database(directory, None, move || fs::metadata(&file).map(|file| file.len()).ok()),
+        }
+    }
+}
+
+const USED_BYTES: &str = "select (page_count - freelist_count) * page_size \
+                          from pragma_page_count(), pragma_freelist_count(), pragma_page_size()";
+
+/// Returns the bytes that count towards the limit. The size of the file differs: it lacks the pages that are still in the log,
+/// and includes free ones.
+fn used_bytes(file: &Path) -> rusqlite::Result<u64> {
+    reader(file)?.query_row(USED_BYTES, (), |row| row.get(0))
+}
+
 /// The size of the test file that shows whether the disk is full: more than SQLite writes in one call.
 const PROBE: usize = 1 << 20;
 
@@ -98,6 +124,19 @@ mod tests {
         for wrong in ["", "0", "-1", "NaN", "inf", "1e300", "12 MB", "lots"] {
             assert_eq!(wrong.parse::<SizeLimit>(), Err(InvalidRoom), "{wrong:?}");
         }
+    }
+
+    #[test]
+    fn used_bytes_include_the_log_and_exclude_free_pages() {
+        let directory = tempfile::tempdir().expect("a directory");
+        let file = directory.path().join("test.db");
+        let database = Connection::open(&file).expect("opens");
+        let statements =
+            "pragma journal_mode = wal; create table t (x blob); insert into t values (randomblob(500000))";
+        database.execute_batch(statements).expect("written");
+        assert!(used_bytes(&file).expect("a size") > 500_000);
+        database.execute_batch("delete from t").expect("deleted");
+        assert!(used_bytes(&file).expect("a size") < 50_000);
     }
 
     #[test]

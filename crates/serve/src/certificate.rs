@@ -1,55 +1,172 @@
-//! The certificate that a server shows to customers. Its files are read again when they change, so that a renewed certificate
-//! needs no restart.
+//! The certificate that a server shows to customers. Its files are read again regularly, so that a renewal needs no restart.
+//!
+//! Unfit files never replace a valid certificate: `pair` decides that. A copy of the certificate in use makes this hold across
+//! a restart too. Without a valid one, the server starts with an expired one: that is an alarm, but no reason to close the shop.
 
+mod fields;
+mod pair;
+mod status;
+#[cfg(test)]
+mod tests;
+
+pub use status::{CertificateFault, CertificateStatus};
+
+use crate::clock;
 use cluster::CertificateFiles;
+use pair::{Defect, Pair};
 use rustls::ServerConfig;
-use rustls::pki_types::pem::PemObject as _;
-use rustls::pki_types::{CertificateDer, PrivateKeyDer};
 use rustls::server::{ClientHello, ResolvesServerCert};
 use rustls::sign::CertifiedKey;
-use std::fs;
-use std::os::unix::fs::MetadataExt as _;
 use std::path::{Path, PathBuf};
-use std::sync::{Arc, Mutex, PoisonError};
-use std::time::{Duration, Instant};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::{fmt, fs};
 use web_client::cryptography;
 
-/// The inode of a file and the time of its last change, which together differ after each change.
-type Change = (u64, i64, i64);
-
-/// Interval between checks for changed files.
-const INTERVAL: Duration = Duration::from_secs(5);
+/// The name of the file with the chain and the key that are in use.
+const COPY_FILE: &str = "certificate-in-use.pem";
 
 /// A certificate and its files.
 #[derive(Debug)]
 pub struct Certificate {
     files: CertificateFiles,
+    /// The directory of [`COPY_FILE`].
+    copy_directory: Option<PathBuf>,
     current: Mutex<Current>,
 }
 
 #[derive(Debug)]
 struct Current {
-    key: Arc<CertifiedKey>,
-    changed: [Option<Change>; 2],
-    looked_at: Instant,
+    pair: Pair,
+    /// Whether the last check rejected the files.
+    was_rejected: bool,
+    /// The fault, from the second check that rejects the files: during a renewal, only one of them may be new yet.
+    rejection: Option<CertificateFault>,
 }
 
 /// Why a certificate can't be used.
 #[derive(Debug, thiserror::Error)]
-#[error("{}: {reason}", file.display())]
 pub struct CertificateError {
     file: PathBuf,
-    reason: String,
+    defect: Defect,
+}
+
+impl CertificateError {
+    fn new(files: &CertificateFiles, defect: Defect) -> Self {
+        let file = if defect.fault.is_about_key() { &files.key } else { &files.certificate };
+        Self { file: file.clone(), defect }
+    }
+}
+
+impl fmt::Display for CertificateError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}: {}", self.file.display(), self.defect.fault)?;
+        self.defect.detail.as_ref().map_or(Ok(()), |detail| write!(f, " ({detail})"))
+    }
 }
 
 impl Certificate {
-    /// Reads the files.
+    /// Reads the files. It accepts a certificate that is not valid now.
     ///
     /// # Errors
     /// [`CertificateError`] with the file and the cause.
     pub fn open(files: CertificateFiles) -> Result<Self, CertificateError> {
-        let (changed, key) = (changes(&files), load(&files)?);
-        Ok(Self { files, current: Mutex::new(Current { key, changed, looked_at: Instant::now() }) })
+        Self::open_at(files, None, clock::now_ms())
+    }
+
+    /// Reads the files, and keeps a copy of what it uses in `directory`. If the files are unfit, it uses that copy.
+    ///
+    /// # Errors
+    /// [`CertificateError`] with the file and the cause, if there is no copy.
+    pub fn open_with_copy(files: CertificateFiles, directory: PathBuf) -> Result<Self, CertificateError> {
+        Self::open_at(files, Some(directory), clock::now_ms())
+    }
+
+    /// Checks that the files have a certificate that is valid now, and its key.
+    ///
+    /// # Errors
+    /// [`CertificateError`] with the file and the cause.
+    pub fn check(files: &CertificateFiles) -> Result<(), CertificateError> {
+        let result = Contents::read(files).and_then(|contents| contents.pair.check_dates(clock::now_ms()));
+        result.map_err(|defect| CertificateError::new(files, defect))
+    }
+
+    fn open_at(
+        files: CertificateFiles,
+        copy_directory: Option<PathBuf>,
+        now_ms: u64,
+    ) -> Result<Self, CertificateError> {
+        let copy = copy_directory.as_deref().and_then(|directory| read_copy(directory, &files));
+        // The names may differ: a restart is how a shop gets a new name.
+        let contents = Contents::read(&files).and_then(|contents| {
+            copy.as_ref().map_or(Ok(()), |copy| contents.pair.check_replaces(copy, now_ms))?;
+            Ok(contents)
+        });
+        let (pair, was_rejected) = match (contents, copy) {
+            (Ok(contents), _) => {
+                contents.write_copy(copy_directory.as_deref(), &files);
+                (contents.pair, false)
+            }
+            (Err(_), Some(copy)) => (copy, true),
+            (Err(defect), None) => return Err(CertificateError::new(&files, defect)),
+        };
+        Ok(Self { files, copy_directory, current: Mutex::new(Current { pair, was_rejected, rejection: None }) })
+    }
+
+    /// Returns the state of the certificate in use.
+    pub(crate) fn status(&self) -> CertificateStatus {
+        let current = self.current();
+        let Current { pair, rejection, .. } = &*current;
+        CertificateStatus { starts_ms: pair.starts_ms(), ends_ms: pair.ends_ms(), rejection: *rejection }
+    }
+
+    /// Logs a warning if the certificate in use is not valid.
+    pub(crate) fn warn_if_invalid(&self, now_ms: u64) {
+        let dates = self.current().pair.check_dates(now_ms);
+        if let Err(defect) = dates {
+            let error = CertificateError::new(&self.files, defect);
+            tracing::warn!(%error, "browsers will refuse the certificate of the shop");
+        }
+    }
+
+    /// Reads the files again, uses them if they are fit, and publishes the metrics. It blocks.
+    pub(crate) fn refresh(&self, now_ms: u64) {
+        let result = self.renew(now_ms);
+        let mut current = self.current();
+        match result {
+            Ok(()) => {
+                current.was_rejected = false;
+                current.rejection = None;
+            }
+            Err(_) if !current.was_rejected => current.was_rejected = true,
+            Err(defect) => {
+                if current.rejection.replace(defect.fault) != Some(defect.fault) {
+                    let error = CertificateError::new(&self.files, defect);
+                    tracing::warn!(%error, "the new certificate can't be used: the old one stays");
+                }
+            }
+        }
+        drop(current);
+        self.status().publish_metrics();
+    }
+
+    /// Replaces the certificate if the files have another one. Unchanged files count too: they may have become valid.
+    fn renew(&self, now_ms: u64) -> Result<(), Defect> {
+        let contents = Contents::read(&self.files)?;
+        let present = self.current().pair.clone();
+        if contents.pair.has_same_chain(&present) {
+            return Ok(());
+        }
+        contents.pair.check_replaces(&present, now_ms)?;
+        contents.pair.check_names(&present, now_ms)?;
+        contents.write_copy(self.copy_directory.as_deref(), &self.files);
+        self.current().pair = contents.pair;
+        tracing::info!("the certificate of the shop was read again");
+        self.warn_if_invalid(now_ms);
+        Ok(())
+    }
+
+    fn current(&self) -> MutexGuard<'_, Current> {
+        self.current.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// Returns the TLS configuration of a server that presents this certificate to all clients.
@@ -64,84 +181,50 @@ impl Certificate {
 
 impl ResolvesServerCert for Certificate {
     fn resolve(&self, _: ClientHello<'_>) -> Option<Arc<CertifiedKey>> {
-        Some(self.current())
+        Some(Arc::clone(&self.current().pair.key))
     }
 }
 
-impl Certificate {
-    /// Returns the certificate, from new files if they have changed.
-    fn current(&self) -> Arc<CertifiedKey> {
-        let mut current = self.current.lock().unwrap_or_else(PoisonError::into_inner);
-        if current.looked_at.elapsed() > INTERVAL {
-            current.looked_at = Instant::now();
-            let changed = changes(&self.files);
-            if changed != current.changed {
-                current.changed = changed;
-                match load(&self.files) {
-                    Ok(key) => {
-                        tracing::info!("the certificate of the shop was read again");
-                        current.key = key;
-                    }
-                    // During a renewal, only one of the two files may have been replaced yet.
-                    Err(error) => tracing::warn!(%error, "the new certificate can't be used: the old one stays"),
-                }
-            }
+/// The contents of both files.
+struct Contents {
+    pair: Pair,
+    /// The chain and the key as one PEM text.
+    text: String,
+}
+
+impl Contents {
+    fn read(files: &CertificateFiles) -> Result<Self, Defect> {
+        let read = |file: &Path, fault| fs::read(file).map_err(|error| Defect::new(fault, error));
+        let chain = read(&files.certificate, CertificateFault::UnreadableCertificate)?;
+        let key = read(&files.key, CertificateFault::UnreadableKey)?;
+        let pair = Pair::from_pem(&chain, &key)?;
+        let text = format!("{}\n{KEY_HEADING}{}", String::from_utf8_lossy(&chain), String::from_utf8_lossy(&key));
+        Ok(Self { pair, text })
+    }
+
+    /// Writes [`COPY_FILE`], readable for its owner only. The server works without it.
+    fn write_copy(&self, directory: Option<&Path>, files: &CertificateFiles) {
+        let Some(directory) = directory else { return };
+        let text = copy_heading(files) + &self.text;
+        let result = fs::create_dir_all(directory)
+            .map_err(|error| error.to_string())
+            .and_then(|()| cluster::write_secret(directory, COPY_FILE, &text).map_err(|error| error.to_string()));
+        if let Err(error) = result {
+            tracing::warn!(%error, "no copy of the certificate was kept");
         }
-        Arc::clone(&current.key)
     }
 }
 
-/// Returns the inode and the time of the last change of each file.
-fn changes(files: &CertificateFiles) -> [Option<Change>; 2] {
-    let change = |file: fs::Metadata| (file.ino(), file.mtime(), file.mtime_nsec());
-    [&files.certificate, &files.key].map(|file| fs::metadata(file).map(change).ok())
+/// The line before the key in [`COPY_FILE`]. Either file may have both the chain and the key, so the copy keeps them apart.
+const KEY_HEADING: &str = "# The key's file\n";
+
+/// Returns the first line of [`COPY_FILE`]. If `env.cfg` names other files, the copy must not hide a mistake in their paths.
+fn copy_heading(files: &CertificateFiles) -> String {
+    format!("# A copy of {} and {}\n", files.certificate.display(), files.key.display())
 }
 
-fn load(files: &CertificateFiles) -> Result<Arc<CertifiedKey>, CertificateError> {
-    let wrong = |file: &Path, reason: String| CertificateError { file: file.to_owned(), reason };
-    let CertificateFiles { certificate, key } = files;
-    let chain = CertificateDer::pem_file_iter(certificate).and_then(Iterator::collect::<Result<Vec<_>, _>>);
-    let chain = chain.map_err(|error| wrong(certificate, error.to_string()))?;
-    if chain.is_empty() {
-        return Err(wrong(certificate, "it has no certificate in PEM format".to_owned()));
-    }
-    let private = PrivateKeyDer::from_pem_file(key).map_err(|error| wrong(key, error.to_string()))?;
-    let loaded = CertifiedKey::from_der(chain, private, &cryptography());
-    loaded.map(Arc::new).map_err(|error| wrong(key, format!("it does not fit the certificate: {error}")))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::{Certificate, INTERVAL};
-    use cluster::CertificateFiles;
-    use std::fs;
-    use std::time::Instant;
-
-    #[test]
-    fn a_renewed_certificate_is_used_and_a_damaged_one_is_not() {
-        let folder = tempfile::tempdir().expect("a folder");
-        let [certificate, key] = ["a", "b"].map(|name| folder.path().join(name));
-        let files = CertificateFiles { certificate, key };
-        let write_new = || {
-            let new = rcgen::generate_simple_self_signed(["shop.example".to_owned()]).expect("a certificate");
-            fs::write(&files.certificate, new.cert.pem()).expect("written");
-            fs::write(&files.key, new.signing_key.serialize_pem()).expect("written");
-            new.cert.der().clone()
-        };
-        let first = write_new();
-        let opened = Certificate::open(files.clone()).expect("a certificate");
-        let shown = || {
-            let mut current = opened.current.lock().expect("no panic");
-            current.looked_at = Instant::now().checked_sub(2 * INTERVAL).expect("the machine has run for a while");
-            // Forces a reload, because two quick writes may get the same timestamp.
-            current.changed = [None; 2];
-            drop(current);
-            opened.current().cert[0].clone()
-        };
-        assert_eq!(shown(), first);
-        let second = write_new();
-        assert_eq!(shown(), second);
-        fs::write(&files.key, "damaged").expect("written");
-        assert_eq!(shown(), second);
-    }
+fn read_copy(directory: &Path, files: &CertificateFiles) -> Option<Pair> {
+    let text = fs::read_to_string(directory.join(COPY_FILE)).ok()?;
+    let (chain, key) = text.strip_prefix(&copy_heading(files))?.split_once(KEY_HEADING)?;
+    Pair::from_pem(chain.as_bytes(), key.as_bytes()).ok()
 }

@@ -3,20 +3,25 @@
 //! `/healthz` responds while the process runs. `/readyz` states whether the replica is ready for traffic. Each topic that
 //! prevents this (`starting`, `catching-up`, `stopping`) is held and released by the code that knows its state. If a request
 //! names a cluster, `/readyz` checks it, so that no replica mistakes a replica of another cluster for a peer. `fleet` schedules
-//! the probes.
+//! the probes. `/readyz` also shows the disk space and the certificate, which never make a replica not ready.
 
+use crate::certificate::{Certificate, CertificateStatus};
+use crate::disk::{DiskProbe, DiskStatus};
 use crate::endpoint::{Endpoint, at};
 use crate::guard::same_cluster;
 use crate::reply::Refusal;
-use crate::telemetry;
+use crate::{clock, telemetry};
 use actix_web::{HttpRequest, HttpResponse, web};
 use cluster::{ClusterId, ReplicaName, Roster, Secrets};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
-use std::fmt;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
-use std::time::Instant;
+use std::time::{Duration, Instant};
+use std::{fmt, thread};
+
+/// Interval between checks of the disk space and of the certificate's files.
+const CHECK_INTERVAL: Duration = Duration::from_secs(2);
 
 /// Returns the tier's part of `/readyz`. It runs for each probe, so it must not block.
 pub type Detail = Arc<dyn Fn() -> Value + Send + Sync>;
@@ -33,6 +38,8 @@ struct Inner {
     held: Mutex<BTreeMap<&'static str, String>>,
     detail: Mutex<Option<Detail>>,
     roster: Mutex<String>,
+    disk: Mutex<Option<DiskStatus>>,
+    certificate: Mutex<Option<CertificateStatus>>,
 }
 
 /// A reason why a replica is not ready for traffic.
@@ -74,6 +81,12 @@ pub struct Ready {
     pub uptime_ms: u64,
     /// Why it is not ready, by topic; empty if it is.
     pub reasons: Vec<Reason>,
+    /// The space for its data, once it is measured.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub disk: Option<DiskStatus>,
+    /// The certificate that it shows to customers, if it has one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub certificate: Option<CertificateStatus>,
     /// Details that depend on its tier; `{}` if there are none.
     #[cfg_attr(feature = "openapi", schema(value_type = Object))]
     pub detail: Value,
@@ -89,6 +102,8 @@ impl Readiness {
             held: Mutex::new(held),
             detail: Mutex::new(None),
             roster: Mutex::default(),
+            disk: Mutex::default(),
+            certificate: Mutex::default(),
         };
         Self(Arc::new(inner))
     }
@@ -134,6 +149,51 @@ impl Readiness {
         *lock(&self.0.roster) = roster.digest();
     }
 
+    /// Measures the space for the replica's data from now on.
+    pub fn watch_disk(&self, probe: DiskProbe) {
+        self.check_regularly("disk", move |inner| {
+            let previous = *lock(&inner.disk);
+            let status = probe.measure(previous);
+            *lock(&inner.disk) = status;
+        });
+    }
+
+    /// Returns the last measurement of [`Self::watch_disk`].
+    pub fn disk(&self) -> Option<DiskStatus> {
+        *lock(&self.0.disk)
+    }
+
+    /// Reads the certificate's files again from now on.
+    pub(crate) fn watch_certificate(&self, certificate: Arc<Certificate>) {
+        certificate.warn_if_invalid(clock::now_ms());
+        self.check_regularly("certificate", move |inner| {
+            certificate.refresh(clock::now_ms());
+            *lock(&inner.certificate) = Some(certificate.status());
+        });
+    }
+
+    /// Returns the state of the certificate for customers, if the server has one.
+    pub fn certificate(&self) -> Option<CertificateStatus> {
+        *lock(&self.0.certificate)
+    }
+
+    /// Runs `check` now, and then regularly until the last clone is dropped. It gets a thread of its own, so that a disk that
+    /// hangs delays neither requests nor the shutdown.
+    fn check_regularly(&self, name: &str, check: impl Fn(&Inner) + Send + 'static) {
+        check(&self.0);
+        let weak = Arc::downgrade(&self.0);
+        let result = thread::Builder::new().name(name.to_owned()).spawn(move || {
+            loop {
+                thread::sleep(CHECK_INTERVAL);
+                let Some(inner) = weak.upgrade() else { return };
+                check(&inner);
+            }
+        });
+        if let Err(error) = result {
+            tracing::error!(%error, check = name, "the check will not be repeated: no thread could be started");
+        }
+    }
+
     /// Returns the time since the start of the process, in milliseconds.
     pub(crate) fn uptime_ms(&self) -> u64 {
         u64::try_from(self.0.started.elapsed().as_millis()).unwrap_or(u64::MAX)
@@ -150,6 +210,8 @@ impl Readiness {
             roster: lock(&self.0.roster).clone(),
             uptime_ms: self.uptime_ms(),
             reasons,
+            disk: self.disk(),
+            certificate: self.certificate(),
             detail: detail.map_or_else(|| json!({}), |detail| detail()),
         }
     }

@@ -116,6 +116,9 @@ impl Server {
         let Self { member, secrets, certificate, readiness, limits } = self;
         // Only a shop on several machines can have a translated (NAT) address, which no local interface has.
         let listens_at = if secrets.encrypt { member.listen_address() } else { member.address() };
+        if let Some(certificate) = &certificate {
+            readiness.watch_certificate(Arc::clone(certificate));
+        }
         let encryption = Encryption {
             cluster: Arc::new(tls::server(&secrets, member.ip)),
             public: certificate.map(|certificate| Arc::new(certificate.server())),

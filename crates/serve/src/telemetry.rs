@@ -78,6 +78,14 @@ fn recorder(replica: &str) -> Result<PrometheusHandle, BuildError> {
     metrics::counter!(expiry::METRIC).increment(0);
     metrics::describe_gauge!("process_uptime_seconds", "How long the process has been running.");
     metrics::describe_gauge!("process_resident_memory_bytes", "Memory of the process that is in RAM.");
+    metrics::describe_gauge!("disk_free_bytes", "Space that is left for the replica's data.");
+    metrics::describe_gauge!("disk_total_bytes", "Size of the file system, or the size limit of the database.");
+    metrics::describe_gauge!("disk_nearly_full", "1 when little space is left.");
+    metrics::describe_gauge!("certificate_end_timestamp_seconds", "When the certificate for customers ends.");
+    metrics::describe_gauge!(
+        "certificate_rejected",
+        "1 when the certificate's files are unfit and an older one is in use."
+    );
     metrics::describe_counter!("http_requests_total", "Requests answered, by route and class of status.");
     metrics::describe_histogram!("http_request_seconds", "Time from a request's head to its answer's head.");
     metrics::describe_gauge!("peer_ready", "1 when this replica believes the other one may take traffic.");

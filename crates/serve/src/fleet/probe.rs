@@ -46,11 +46,11 @@ pub(super) async fn probe(caller: &Caller, member: &Member) -> Finding {
     match state {
         // Another replica of this cluster uses that port. It must not get requests for this one's stock.
         Ok(state) if state.replica != member.name.as_str() => {
-            Finding::NotReady { reason: format!("{} answers at its address", state.replica), detail: None }
+            Finding::NotReady { reason: format!("{} answers at its address", state.replica), report: None }
         }
-        Ok(state) if state.ready => Finding::Ready { detail: state.detail, rtt_us },
-        Ok(state) => Finding::NotReady { reason: reasons(&state), detail: Some(state.detail) },
-        Err(_) => Finding::NotReady { reason: unexpected_status(answer.status), detail: None },
+        Ok(state) if state.ready => Finding::Ready { report: state.into(), rtt_us },
+        Ok(state) => Finding::NotReady { reason: reasons(&state), report: Some(state.into()) },
+        Err(_) => Finding::NotReady { reason: unexpected_status(answer.status), report: None },
     }
 }
 

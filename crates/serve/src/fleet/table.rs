@@ -1,6 +1,9 @@
 //! The state of all members of a fleet, with notification of changes.
 
+use crate::certificate::CertificateStatus;
 use crate::clock;
+use crate::disk::DiskStatus;
+use crate::health::Ready;
 use cluster::{Member, ReplicaName};
 use serde_json::{Value, json};
 use std::fmt;
@@ -41,33 +44,71 @@ pub struct Seen {
     pub since_ms: u64,
     /// The `detail` of its last `/readyz`; `{}` before that.
     pub detail: Value,
+    /// The space for its data in its last `/readyz`.
+    pub disk: Option<DiskStatus>,
+    /// Its certificate for customers in its last `/readyz`.
+    pub certificate: Option<CertificateStatus>,
     /// The duration of its last successful probe, in microseconds.
     pub rtt_us: Option<u64>,
 }
 
 /// The result of a probe.
 pub(super) enum Finding {
-    Ready { detail: Value, rtt_us: u64 },
-    NotReady { reason: String, detail: Option<Value> },
+    Ready { report: Report, rtt_us: u64 },
+    NotReady { reason: String, report: Option<Report> },
     Down { reason: String },
+}
+
+/// What a member reports about itself.
+pub(super) struct Report {
+    detail: Value,
+    disk: Option<DiskStatus>,
+    certificate: Option<CertificateStatus>,
+}
+
+impl Default for Report {
+    fn default() -> Self {
+        Self { detail: json!({}), disk: None, certificate: None }
+    }
+}
+
+impl From<Ready> for Report {
+    fn from(Ready { detail, disk, certificate, .. }: Ready) -> Self {
+        Self { detail, disk, certificate }
+    }
 }
 
 impl Seen {
     /// A member in unknown state.
     pub(super) fn unknown(member: &Member, now_ms: u64) -> Self {
-        Self { member: member.clone(), state: State::Unknown, since_ms: now_ms, detail: json!({}), rtt_us: None }
+        let Report { detail, disk, certificate } = Report::default();
+        Self {
+            member: member.clone(),
+            state: State::Unknown,
+            since_ms: now_ms,
+            detail,
+            disk,
+            certificate,
+            rtt_us: None,
+        }
+    }
+
+    fn store(&mut self, report: Report) {
+        self.detail = report.detail;
+        self.disk = report.disk;
+        self.certificate = report.certificate;
     }
 
     /// Stores the details of a probe, and returns the resulting state.
     pub(super) fn found(&mut self, finding: Finding) -> State {
         match finding {
-            Finding::Ready { detail, rtt_us } => {
-                self.detail = detail;
+            Finding::Ready { report, rtt_us } => {
+                self.store(report);
                 self.rtt_us = Some(rtt_us);
                 State::Ready
             }
-            Finding::NotReady { reason, detail } => {
-                self.detail = detail.unwrap_or_else(|| json!({}));
+            Finding::NotReady { reason, report } => {
+                self.store(report.unwrap_or_default());
                 State::NotReady(reason)
             }
             Finding::Down { reason } => State::Down(reason),
@@ -206,7 +247,6 @@ impl Row {
 mod tests {
     use super::{Finding, State, Table};
     use cluster::{Member, ReplicaName};
-    use serde_json::json;
     use std::net::Ipv4Addr;
 
     fn name(text: &str) -> ReplicaName {
@@ -224,7 +264,7 @@ mod tests {
     }
 
     fn good() -> Finding {
-        Finding::Ready { detail: json!({}), rtt_us: 1 }
+        Finding::Ready { report: super::Report::default(), rtt_us: 1 }
     }
 
     fn names(table: &Table) -> Vec<String> {
@@ -239,7 +279,7 @@ mod tests {
         assert_eq!(names(&table), ["orderB"]);
         table.record(1, Finding::Down { reason: "gone".into() }, 0);
         assert_eq!(names(&table), ["orderA"]);
-        table.record(0, Finding::NotReady { reason: "starting".into(), detail: None }, 0);
+        table.record(0, Finding::NotReady { reason: "starting".into(), report: None }, 0);
         assert_eq!(names(&table), Vec::<String>::new());
     }
 
@@ -262,7 +302,7 @@ mod tests {
         table.mark_down(&name("orderA"), "broke off");
         table.heard_from(&name("orderA"));
         assert!(!table.is_ready(&name("orderA")));
-        table.record(1, Finding::NotReady { reason: "stopping".into(), detail: None }, 0);
+        table.record(1, Finding::NotReady { reason: "stopping".into(), report: None }, 0);
         table.heard_from(&name("orderB"));
         assert_eq!(table.view()[1].state, State::NotReady("stopping".into()));
     }

@@ -85,7 +85,7 @@ async fn customers_use_https_while_replicas_use_the_certificates_of_their_cluste
     assert!(Certificate::open(files.clone()).unwrap_err().to_string().contains("shop.pem: "));
     let customer = new_certificate(&files, [127, 0, 0, 2]);
     let ours = secrets_of_several_machines();
-    let certificate = Some(Arc::new(Certificate::open(files).unwrap()));
+    let certificate = Some(Arc::new(Certificate::open(files.clone()).unwrap()));
     let shop = start_with(certificate, member("frontend", 0), &ours, |config| {
         config.route("/public", web::get().to(public));
         config.route("/replicas", web::get().to(replicas_only));
@@ -100,6 +100,14 @@ async fn customers_use_https_while_replicas_use_the_certificates_of_their_cluste
     assert_eq!(get_from([127, 0, 0, 1], &shop, "/public", &ours).await.0, 200, "the same machine");
     let replica: String = caller(&ours).get(&shop.member, "/replicas", TIMEOUT).await.unwrap();
     assert_eq!(replica, "for replicas");
+
+    let later_customer = new_certificate(&files, [127, 0, 0, 2]);
+    let renewal = async {
+        while later_customer.get(&secure).send().await.is_err() {
+            tokio::time::sleep(Duration::from_millis(100)).await;
+        }
+    };
+    tokio::time::timeout(Duration::from_secs(20), renewal).await.expect("the renewed certificate is shown");
     shop.stop().await;
 }
 

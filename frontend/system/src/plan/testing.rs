@@ -28,7 +28,15 @@ pub(super) fn written(names: &[&str]) -> Vec<Member> {
 
 /// Creates a ready replica that reports `detail`.
 pub(super) fn status(name: &str, detail: Value) -> ReplicaStatus {
-    let seen = Seen { member: member(name, 8011), state: State::Ready, since_ms: 0, detail, rtt_us: None };
+    let seen = Seen {
+        member: member(name, 8011),
+        state: State::Ready,
+        since_ms: 0,
+        detail,
+        disk: None,
+        certificate: None,
+        rtt_us: None,
+    };
     ReplicaStatus { seen, in_fleet: true, written: true }
 }
 

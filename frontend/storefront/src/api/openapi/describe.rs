@@ -24,6 +24,8 @@ use public_api::v1::{
 };
 use serde::Serialize;
 use serde_json::{Value, json};
+use serve::certificate::{CertificateFault, CertificateStatus};
+use serve::disk::{DiskStatus, Space};
 use serve::health::{Ready, Reason, Up};
 use serve::params::MAX_TEXT_LENGTH;
 use utoipa::openapi::path::{
@@ -161,6 +163,10 @@ pub(super) fn components() -> Components {
         named_schema::<Up>,
         named_schema::<Ready>,
         named_schema::<Reason>,
+        named_schema::<DiskStatus>,
+        named_schema::<Space>,
+        named_schema::<CertificateStatus>,
+        named_schema::<CertificateFault>,
     ];
     ComponentsBuilder::new()
         .schemas_from_iter(schemas.iter().chain(DESK_SCHEMAS).map(|of| of()))

@@ -2,6 +2,7 @@
 
 use super::describe::{Described, HEALTH, path};
 use serde_json::json;
+use serve::disk::{DiskStatus, Space};
 use serve::health::{METRICS, Ready, Reason, Up};
 use utoipa::openapi::PathsBuilder;
 
@@ -27,6 +28,11 @@ fn readyz() -> Described {
         uptime_ms: 61_000,
         roster: "1f3a9c5e7b2d4f60".into(),
         reasons: Vec::new(),
+        disk: Some(DiskStatus {
+            file_system: Space { free_bytes: 31_000_000_000, total_bytes: 40_000_000_000, nearly_full: false },
+            limit: None,
+        }),
+        certificate: None,
         detail: json!({"cache": {"items": 48}}),
     };
     let reasons = vec![Reason { topic: "starting".into(), message: "the replica is starting".into() }];
