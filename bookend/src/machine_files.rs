@@ -1,8 +1,10 @@
 //! The files that every machine of a shop needs: `env.cfg`, the secrets, and a certificate beside `env.cfg`.
 
+use crate::out::warn;
 use crate::shop::{Shop, failed};
 use cluster::{CertificateFiles, Roster, SECRET_FILES, Secrets, write_secret};
 use serde::{Deserialize, Serialize};
+use serve::Certificate;
 use serve::command_line::Fatal;
 use std::collections::BTreeMap;
 use std::fs;
@@ -16,6 +18,9 @@ pub(crate) struct MachineFiles {
     secrets: BTreeMap<String, String>,
     /// Files with a path that is relative to `env.cfg`.
     beside: BTreeMap<String, String>,
+    /// Whether these files have an expired or otherwise unfit certificate, which must not replace a valid one.
+    #[serde(default)]
+    is_certificate_unfit: bool,
 }
 
 impl MachineFiles {
@@ -38,8 +43,13 @@ impl MachineFiles {
                 beside.insert(name.to_string_lossy().into_owned(), text);
             }
         }
+        let error =
+            roster.certificate().filter(|_| !beside.is_empty()).and_then(|files| Certificate::check(files).err());
+        if let Some(error) = &error {
+            warn(format_args!("{error}. Other machines that have a valid certificate keep it."));
+        }
         let env_cfg = fs::read_to_string(&shop.env_cfg).map_err(failed)?;
-        Ok(Self { env_cfg, secrets: secrets.collect(), beside })
+        Ok(Self { env_cfg, secrets: secrets.collect(), beside, is_certificate_unfit: error.is_some() })
     }
 
     /// Reads the files as another machine sends them.
@@ -83,6 +93,9 @@ impl MachineFiles {
         for (name, text) in self.secrets.iter().filter(|(name, _)| SECRET_FILES.contains(&name.as_str())) {
             write_secret(&data, name, text).map_err(failed)?;
         }
+        if self.is_certificate_unfit && has_valid_certificate(shop) {
+            return Ok(());
+        }
         for (name, text) in &self.beside {
             let name = Path::new(name);
             let (file, directory) = (name.file_name().unwrap_or_default().to_string_lossy(), folder.join(name));
@@ -94,7 +107,50 @@ impl MachineFiles {
     }
 }
 
+/// Whether the files that `env.cfg` names on this machine have a valid certificate and its key.
+fn has_valid_certificate(shop: &Shop) -> bool {
+    shop.roster().is_ok_and(|roster| roster.certificate().is_some_and(|files| Certificate::check(files).is_ok()))
+}
+
 /// Whether a relative path stays in its directory.
 fn is_beside(name: &Path) -> bool {
     name.components().all(|part| matches!(part, Component::Normal(_)))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{MachineFiles, Shop, fs};
+    use rcgen::{CertificateParams, KeyPair, date_time_ymd};
+    use serve::command_line::ShopArgs;
+
+    #[test]
+    fn expired_certificate_is_copied_only_to_machines_without_a_valid_one() {
+        let folder = tempfile::tempdir().expect("a folder");
+        let machine = |name: &str| {
+            let home = folder.path().join(name);
+            fs::create_dir_all(home.join("data")).expect("created");
+            Shop::new(&ShopArgs { env: home.join("env.cfg"), data: home.join("data") }, None, false).expect("a shop")
+        };
+        let (first, mut second) = (machine("first"), machine("second"));
+        let replicas = launch::env_cfg("A shop.", [("catalogA", 8011), ("orderA", 8012), ("frontend", 8010)]);
+        fs::write(&first.env_cfg, replicas + "frontend_cert=shop.pem\nfrontend_key=shop.key\n").expect("written");
+        let mut is_copied = |last_year| {
+            let mut params = CertificateParams::new(["shop.example".to_owned()]).expect("a name");
+            params.not_after = date_time_ymd(last_year, 1, 1);
+            let key = KeyPair::generate().expect("a key");
+            let texts = [params.self_signed(&key).expect("signed").pem(), key.serialize_pem()];
+            let names = ["shop.pem", "shop.key"];
+            for (name, text) in names.iter().zip(&texts) {
+                fs::write(first.env_cfg.with_file_name(name), text).expect("written");
+            }
+            let files = MachineFiles::read(&first, &first.roster().expect("a roster")).expect("read");
+            files.store(&mut second).expect("stored");
+            let stored = names.map(|name| fs::read_to_string(second.env_cfg.with_file_name(name)).expect("a file"));
+            [0, 1].map(|file| stored[file].trim() == texts[file].trim())
+        };
+        assert_eq!(is_copied(2001), [true, true], "the machine has none");
+        assert_eq!(is_copied(2901), [true, true]);
+        assert_eq!(is_copied(2001), [false, false]);
+        assert_eq!(is_copied(2902), [true, true]);
+    }
 }

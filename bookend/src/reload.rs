@@ -71,6 +71,7 @@ pub(crate) async fn reload(shop: &mut Shop, named: &[ReplicaName]) -> Result<(),
         return Err(Fatal::Failed("other machines go on with the old env.cfg: the reasons are above".into()));
     }
     say("All replicas are ready.");
+    shop.warn_of_unfit_certificate(&roster);
     let alarm = shop.stranded(&roster).await;
     shop.raise(&alarm);
     Ok(())

@@ -1,4 +1,4 @@
-//! `bookend status`: all replicas of `env.cfg` with their processes.
+//! `bookend status`: all replicas of `env.cfg` with their processes, and the alarms.
 
 use crate::machines::warn_of_needed_machines;
 use crate::out::say;
@@ -8,7 +8,8 @@ use serve::command_line::Fatal;
 use std::process::ExitCode;
 use std::time::Duration;
 
-/// Prints a line for each replica. The exit status is 0 only if all are ready.
+/// Prints a line for each replica and each alarm. The exit status is 0 only if all are ready and there is no alarm. With `--here`,
+/// alarms do not count: it is the health check of containers, and a restart ends no alarm.
 pub(crate) async fn status(shop: &Shop) -> Result<ExitCode, Fatal> {
     let roster = shop.roster()?;
     let mut all_ready = true;
@@ -19,9 +20,8 @@ pub(crate) async fn status(shop: &Shop) -> Result<ExitCode, Fatal> {
         all_ready &= is_ready;
     }
     warn_of_needed_machines(&roster);
-    let alarm = shop.stranded(&roster).await;
-    shop.raise(&alarm);
-    Ok(if all_ready { ExitCode::SUCCESS } else { ExitCode::FAILURE })
+    let has_alarm = shop.print_alarms(&roster).await;
+    Ok(if all_ready && (!has_alarm || shop.only_here) { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
 
 impl Shop {

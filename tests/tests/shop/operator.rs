@@ -301,7 +301,7 @@ async fn restore_recovers_all_units_and_alerts_on_lost_data() {
     site.catalog(&["restore", "--name", "catalogB", &file]).ended_with(0).says(1, "catalog retire catalogB");
     let up = site.runs(&["up"], &[]);
     up.ended_with(0).says(1, "ALARM");
-    site.runs(&["status"], &[]).ended_with(0).says(1, "ALARM").says(5, " ready");
+    site.runs(&["status"], &[]).ended_with(1).says(1, "ALARM").says(5, " ready");
     let command = up.text.lines().find(|line| line.ends_with("retire catalogB")).expect("the command is named");
     let pasted = Command::new("bash").args(["-c", command]).output().expect("bash can be run");
     assert!(pasted.status.success(), "{command}: {pasted:?}");
