@@ -1,7 +1,9 @@
 //! Configures the shop of a test before it starts.
 
+use crate::certificate::ShopCertificate;
 use crate::shop::Cluster;
 use crate::{Ports, seed};
+use cluster::CertificateFiles;
 use std::fmt::Write as _;
 use std::fs;
 use std::path::PathBuf;
@@ -28,6 +30,7 @@ pub struct Builder {
     frontends: u8,
     zookeeper: Option<String>,
     store: Option<String>,
+    certificate: Option<CertificateFiles>,
     only_files: bool,
     has_own_postgres: bool,
     stock: Option<String>,
@@ -44,6 +47,7 @@ impl Builder {
             frontends: 1,
             zookeeper: None,
             store: None,
+            certificate: None,
             only_files: false,
             has_own_postgres: false,
             stock: None,
@@ -120,6 +124,12 @@ impl Builder {
         self
     }
 
+    /// Gives the frontends a certificate for HTTPS. They still answer plain HTTP from this machine.
+    #[must_use]
+    pub fn certificate(self, certificate: &ShopCertificate) -> Self {
+        Self { certificate: Some(certificate.files()), ..self }
+    }
+
     /// Imports the opening stock, starts all replicas and waits until they are ready and show the same books.
     pub async fn start(self) -> Cluster {
         let shop = self.furnished().await;
@@ -184,6 +194,10 @@ impl Builder {
         }
         if let Some(address) = &self.store {
             writeln!(text, "store={address}").expect("writing to a String can't fail");
+        }
+        if let Some(CertificateFiles { certificate, key }) = &self.certificate {
+            writeln!(text, "frontend_cert={}\nfrontend_key={}", certificate.display(), key.display())
+                .expect("writing to a String can't fail");
         }
         text
     }

@@ -1,12 +1,14 @@
 //! Compares `docs/grafana/bookend.json` with the metrics of all tiers: the dashboard uses only existing metrics, and shows
-//! all of them.
+//! all of them. The same for the alerting rules beside it, which also have to cover each kind of alarm.
 
 use futures::future::join_all;
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
+use std::process::Command;
 use std::time::Duration;
-use tests::{Cluster, new_list, repository, wait_until};
+use tests::{Cluster, ShopCertificate, new_list, repository, wait_until};
+use wire::alarms::AlarmKind;
 
 /// The labels of each metric.
 type MetricLabels = BTreeMap<String, BTreeSet<String>>;
@@ -17,6 +19,28 @@ const GROUPING: [&str; 3] = ["by", "without", "on"];
 fn dashboard() -> Value {
     let text = fs::read_to_string(repository().join("docs/grafana/bookend.json")).expect("it is in the repository");
     serde_json::from_str(&text).expect("JSON")
+}
+
+fn alerting_rules() -> String {
+    fs::read_to_string(repository().join("docs/grafana/alerts.yml")).expect("it is in the repository")
+}
+
+/// Returns the metrics and labels in the alerting rules that no replica exports.
+fn unknown_names_in_rules(exported: &MetricLabels) -> Vec<String> {
+    // Prometheus adds these itself.
+    let scrape_names = ["up", "job", "instance"];
+    let rules = alerting_rules();
+    let queries: Vec<&str> = rules.lines().filter_map(|line| line.trim().strip_prefix("expr: ")).collect();
+    assert_eq!(queries.len(), rules.matches("- alert: ").count());
+    let mut unknown = Vec::new();
+    for query in queries {
+        let (metrics, labels) = names(query);
+        let exported_labels: BTreeSet<_> = metrics.iter().filter_map(|metric| exported.get(metric)).flatten().collect();
+        unknown.extend(labels.into_iter().filter(|label| !exported_labels.contains(label)));
+        unknown.extend(metrics.into_iter().filter(|metric| !exported.contains_key(metric)));
+    }
+    unknown.retain(|name| !scrape_names.contains(&name.as_str()));
+    unknown
 }
 
 /// Returns all queries of the dashboard with their legends.
@@ -103,7 +127,8 @@ async fn collect_metrics(shop: &Cluster) -> MetricLabels {
 
 #[tokio::test]
 async fn the_dashboard_asks_for_what_the_tiers_tell_and_for_all_of_it() {
-    let shop = Cluster::builder().in_files().orders(2).carts(3).start().await;
+    let certificate = ShopCertificate::new(-1..90);
+    let shop = Cluster::builder().in_files().orders(2).carts(3).certificate(&certificate).start().await;
     new_list(&shop, "frontend").await;
     shop.customer().opens("/").await.has_status(200);
     // This metric exists only after a retry, which happens if a replica has just died and its failure is not yet known.
@@ -146,6 +171,23 @@ async fn the_dashboard_asks_for_what_the_tiers_tell_and_for_all_of_it() {
     assert!(queried.len() > 15, "{queried:?}");
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
     assert!(hidden.is_empty(), "the dashboard does not show {hidden:?}");
+    assert_eq!(unknown_names_in_rules(&exported), Vec::<String>::new());
+}
+
+#[test]
+fn each_kind_of_alarm_has_an_alerting_rule() {
+    let rules = alerting_rules();
+    for kind in AlarmKind::ALL.map(AlarmKind::label) {
+        assert!(rules.contains(&format!("kind=\"{kind}\"")) || rules.contains(&format!("kind: {kind} ")), "{kind}");
+    }
+}
+
+#[test]
+fn alerts_fire_and_end_with_promtool() {
+    let tests = repository().join("tests/tests/shop/dashboard/alerts.test.yml");
+    let output = Command::new("promtool").args(["test", "rules"]).arg(tests).output().expect("promtool is installed");
+    let text = [output.stdout, output.stderr].concat();
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&text));
 }
 
 #[test]
