@@ -99,6 +99,7 @@ pub(crate) async fn open(shop: &mut Shop, how: &Start, postgres_timeout: Option<
         say(format_args!("{count} replicas run after {seconds:.1} s."));
     }
     shop.wait_for_replaced_data(&roster).await;
+    shop.warn_of_unfit_certificate(&roster);
     warn_of_needed_machines(&roster);
     let mut failed_machines: Vec<IpAddr> = shop.other_machines(&roster).iter().map(|machine| machine.ip).collect();
     failed_machines.retain(|ip| !started.iter().any(|member| member.ip == *ip));
