@@ -86,6 +86,9 @@ enum Command {
     /// The command finds the shop's address in `SHOP_ORIGIN` and its data directory in `DATA_DIR`. The shop has free ports and
     /// is deleted afterwards.
     Sandbox(Sandbox),
+    /// Print a configuration of Caddy, nginx or keepalived that gives all frontends one address
+    #[command(subcommand)]
+    Proxy(crate::proxy::Proxy),
     /// Run one replica: `bookend serve catalog --name catalogA`
     Serve(Tier),
     /// Commands of the catalog tier: import, export, backup, restore, retire, and more
@@ -287,6 +290,7 @@ async fn execute(mut shop: Shop, command: Command) -> Result<ExitCode, Fatal> {
         Command::Store(Store::Restored) => restored::restored(&shop).await?,
         Command::Routes => routes::print(),
         Command::Sandbox(options) => return sandbox::sandbox(&options).await,
+        Command::Proxy(program) => crate::proxy::print(&shop, program)?,
         Command::Supervise { replica } => supervise::supervise(&shop, &replica).await?,
         Command::Alone { replica } => supervise::run_alone(&shop, &replica)?,
         Command::Serve(_) | Command::Catalog(_) | Command::Order(_) | Command::Cart(_) | Command::Frontend(_) => {

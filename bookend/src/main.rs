@@ -37,6 +37,8 @@ mod stop;
 mod store;
 mod supervise;
 
+mod proxy;
+
 use std::ffi::{OsStr, OsString};
 use std::path::Path;
 use std::process::ExitCode;
