@@ -45,13 +45,17 @@ impl AppState {
 pub(crate) fn routes(app: &AppState) -> impl Fn(&mut ServiceConfig) + Send + Sync + 'static {
     let app = app.clone();
     move |config| {
-        config.app_data(Data::new(app.clone()));
+        config.app_data(Data::new(app.clone())).app_data(Data::new(app.objects.exporter()));
         endpoint::register(config, endpoints(), |resource| resource);
     }
 }
 
 /// All endpoints of a cart replica.
 pub(crate) fn endpoints() -> Vec<Endpoint> {
+    own_endpoints().into_iter().chain(replica::export_endpoints()).collect()
+}
+
+fn own_endpoints() -> Vec<Endpoint> {
     vec![
         at("/objects/{kind}/{name}")
             .body_up_to(OBJECT_BYTES)

@@ -10,12 +10,14 @@ mod digests;
 mod heal;
 mod http;
 mod layout_status;
+mod loader;
 mod machine;
 mod serve;
 mod store;
 mod transfer;
 
 pub use cli::run;
+pub use loader::CartLoader;
 pub use store::KIND;
 pub use transfer::copy_store;
 

@@ -22,6 +22,11 @@ pub(crate) use writer::Store;
 
 /// Reads committed data. Each method sees one snapshot, and fails with [`ReadError`] if the data can't be read.
 impl Store {
+    /// The data for backups.
+    pub(crate) fn exporter(&self) -> replica::Exporter {
+        replica::Exporter { kind: KIND, readers: self.readers().clone() }
+    }
+
     /// The object with this key, and its digest.
     pub(crate) async fn object(&self, key: Key) -> Result<Option<(Object, Digest)>, ReadError> {
         self.readers().read(move |data| tables::load(data, &key)).await

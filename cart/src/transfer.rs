@@ -1,13 +1,10 @@
-//! The cart replicas' part of `bookend store copy`. The states of each object are merged.
+//! The cart replicas' part of `bookend store copy`.
 
-use crate::layout_status::Identity;
-use crate::store::{self, KIND, Store};
+use crate::CartLoader;
+use crate::store::{self, KIND};
 use ::serve::command_line::{Fatal, ReplicaConfig};
 use replica::{Source, StoreCopy};
 use std::collections::BTreeSet;
-use tokio::runtime::Handle;
-use uuid::Uuid;
-use wire::cart::{Merge, Merged, shop_actor};
 
 /// Copies the data of all cart replicas, and checks the result. Returns the number of objects.
 ///
@@ -36,27 +33,8 @@ fn reject_missing_holders(sources: &[Source]) -> Result<(), Fatal> {
 }
 
 fn copy_to(sources: &[Source], config: &ReplicaConfig) -> Result<usize, Fatal> {
-    let (runtime, name) = (Handle::current(), &config.member.name);
-    let me = Identity { name: name.clone(), birth: Uuid::new_v4().to_string() };
-    let actor = shop_actor(Uuid::new_v4().as_u128());
-    let (store, writer) = match config.roster.store() {
-        Some(address) => Store::open_shared(address, me, actor)?,
-        None => Store::open(&config.paths.replica_dir(name), None, me, actor)?,
-    };
-    let merge = |merges: Vec<Merge>| {
-        let merged = runtime.block_on(store.merge(merges)).map_err(|error| Fatal::Failed(error.to_string()))?;
-        match merged.into_iter().find(|merged| *merged != Merged::Stored) {
-            None => Ok(()),
-            Some(refused) => Err(Fatal::Failed(format!("{name}: an object can't be merged: {refused:?}"))),
-        }
-    };
-    let copied = sources.iter().try_for_each(|source| store::each_part(source.data(), merge));
-    let checked = copied.and_then(|()| Ok(runtime.block_on(store.check())?));
-    runtime.block_on(store.stop());
-    // If the writer panicked, the log has the reason already.
-    drop(writer.join());
-    match checked? {
-        (objects, differences) if differences.is_empty() => Ok(objects),
-        (_, differences) => Err(Fatal::Failed(format!("{name} differs after the copy: {}", differences[0]))),
-    }
+    let loader = CartLoader::start(config)?;
+    let copied = sources.iter().try_for_each(|source| store::each_part(source.data(), |merges| loader.merge(merges)));
+    let objects = loader.finish();
+    copied.and(objects)
 }

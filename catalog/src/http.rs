@@ -22,7 +22,7 @@ use crate::retirement::Retirements;
 use crate::seller::Seller;
 use crate::store::{CatalogTables, Store};
 use actix_web::web::{Data, ServiceConfig};
-use replica::Replica;
+use replica::{Exporter, Replica};
 use serve::endpoint::{self, Endpoint, classic, internal};
 use wire::paths;
 
@@ -46,6 +46,7 @@ pub(crate) fn routes(app: &AppState) -> impl Fn(&mut ServiceConfig) + Send + Syn
     let app = app.clone();
     move |config| {
         let replica: Replica<CatalogTables> = app.peers.replica.clone();
+        config.app_data(Data::new(Exporter { kind: crate::KIND, readers: replica.readers().clone() }));
         config.app_data(Data::new(app.clone())).app_data(Data::new(replica));
         endpoint::register(config, endpoints(), |resource| resource);
     }
@@ -61,7 +62,10 @@ pub(crate) fn endpoints() -> Vec<Endpoint> {
         internal(paths::SELL).body_up_to(BATCH_BYTES).post(sales::sell).example(examples::SALES),
     ];
     let journal = replica::endpoints::<CatalogTables>(&["/item/propagate", "/item/propagate/{id}"]);
-    [frequent, journal, books(), sales(), imports(), operators()].into_iter().flatten().collect()
+    [frequent, journal, replica::export_endpoints(), books(), sales(), imports(), operators()]
+        .into_iter()
+        .flatten()
+        .collect()
 }
 
 fn books() -> Vec<Endpoint> {

@@ -15,6 +15,7 @@ mod followers;
 mod frontend_updates;
 mod http;
 mod imports;
+mod loader;
 mod peers;
 mod restored;
 mod retirement;
@@ -28,6 +29,7 @@ mod transfer;
 
 pub use cli::run;
 pub use currency::check_currency;
+pub use loader::{CatalogLoader, LoadedCatalog};
 pub use restored::skip_order_numbers;
 pub use store::KIND;
 pub use transfer::copy_store;

@@ -17,17 +17,18 @@ pub async fn skip_order_numbers(config: &ReplicaConfig) -> Result<OrderNumber, F
     let tables = CatalogTables::new(name.clone(), ChangedBooks::default(), clock::now_ms);
     let setup = Setup::new(config, JOURNALLED, None).without_restore_watch();
     let (replica, writer) = Replica::start(setup, tables, Caller::new(&config.secrets, name), Readiness::new(name))?;
-    let skipped = skip(&replica).await;
+    let skipped = skip(&replica, "store restored").await;
     replica.stop().await;
     writer.finished().await;
     skipped.map_err(|error| Fatal::Failed(format!("{error}. Run the command again")))
 }
 
-async fn skip(replica: &Replica<CatalogTables>) -> Result<OrderNumber, WriteError> {
+/// Skips the numbers, and notes that in the record of changes under the name of the `command`.
+pub(crate) async fn skip(replica: &Replica<CatalogTables>, command: &str) -> Result<OrderNumber, WriteError> {
     let highest = replica.execute(Command::SkipNumbers).await?.skipped();
     let text = format!("The data was restored from a backup. Order numbers continue after {}.", highest.short());
     let note = Command::Note { item: None, text: text.try_into().expect("it is one short line") };
-    let cause = Cause { by: "store restored".parse().unwrap_or_default(), way: ChangeKind::Other };
+    let cause = Cause { by: command.parse().unwrap_or_default(), way: ChangeKind::Other };
     replica.execute(note.caused(cause)).await?;
     Ok(highest)
 }

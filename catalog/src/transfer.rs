@@ -6,6 +6,7 @@ use crate::retirement::Takeover;
 use crate::store::{self, CatalogTables, JOURNALLED, KIND, Store};
 use ::serve::clock;
 use ::serve::command_line::Fatal;
+use domain::sale::RecordedSale;
 use domain::{OperatorName, Problem};
 use journal::ActorId;
 use replica::{Copied, Fact, ReadError, Source, StoreCopy, copy_journals};
@@ -31,7 +32,7 @@ pub fn copy_store(copy: &StoreCopy, last_sales: &BTreeMap<ActorId, u64>) -> Resu
     let done = reject_missing_entries(&copied, &store, last_sales)
         .and_then(|()| copy_covers(&copied, &store, sources))
         .and_then(|()| copy_currency(&copied, sources))
-        .and_then(|()| take_over(&copied, &store))
+        .and_then(|()| take_over(&copied, &store, &[], "store copy"))
         .and_then(|()| check(&copied, &store));
     copied.close();
     done
@@ -91,15 +92,23 @@ fn copy_currency(copied: &Copied<CatalogTables>, sources: &[Source]) -> Result<(
     copied.wait(copied.replica.record(Fact::Currency, &currency)).map_err(|error| problem(&error.problem()))
 }
 
-fn take_over(copied: &Copied<CatalogTables>, store: &Store) -> Result<(), Fatal> {
+/// Retires all other actors. Adopts `last_sales`, which are in no journal.
+pub(crate) fn take_over(
+    copied: &Copied<CatalogTables>,
+    store: &Store,
+    last_sales: &[RecordedSale],
+    command: &str,
+) -> Result<(), Fatal> {
     let published = copied.replica.published();
     let others = published.held.heads.iter().filter(|(actor, _)| Some(**actor) != published.me);
     let ends = others.map(|(actor, end)| (*actor, *end)).collect();
-    let by: OperatorName = "store copy".parse().unwrap_or_default();
+    let by: OperatorName = command.parse().unwrap_or_default();
     let takeover = Takeover { replica: &copied.replica, store };
+    // A delivery may be missing with the sales. Units are added only where a sale lacks them.
+    let sold: BTreeSet<_> = last_sales.iter().flat_map(|placed| &placed.sale.lines).map(|line| line.item).collect();
     loop {
-        let mut done = Done::default();
-        copied.wait(takeover.run(&ends, Vec::new(), &by, &mut done)).map_err(|error| problem(&error))?;
+        let mut done = Done { lost_deliveries: sold.clone(), ..Done::default() };
+        copied.wait(takeover.run(&ends, last_sales.to_vec(), &by, &mut done)).map_err(|error| problem(&error))?;
         if !done.unfinished {
             return Ok(());
         }
@@ -117,6 +126,6 @@ fn check(copied: &Copied<CatalogTables>, store: &Store) -> Result<String, Fatal>
     Ok(format!("{} titles with {units} units", report.books))
 }
 
-fn problem(problem: &Problem) -> Fatal {
+pub(crate) fn problem(problem: &Problem) -> Fatal {
     Fatal::Failed(problem.to_string())
 }

@@ -3,7 +3,7 @@
 mod buy;
 mod customers;
 mod events;
-mod evidence;
+pub(crate) mod evidence;
 mod listing;
 mod mails;
 mod orders;
@@ -15,7 +15,7 @@ use crate::store::OrderTables;
 use crate::tasks::Tasks;
 use actix_web::web::{Data, ServiceConfig};
 use cluster::Secrets;
-use replica::Replica;
+use replica::{Exporter, Replica};
 use serve::endpoint::{self, Endpoint, classic, internal};
 use uuid::Uuid;
 use wire::paths;
@@ -51,6 +51,7 @@ pub(crate) fn routes(app: &AppState) -> impl Fn(&mut ServiceConfig) + Send + Syn
     let app = app.clone();
     move |config| {
         let replica: Replica<OrderTables> = app.checkout.replica.clone();
+        config.app_data(Data::new(Exporter { kind: crate::KIND, readers: replica.readers().clone() }));
         config.app_data(Data::new(app.clone())).app_data(Data::new(replica));
         endpoint::register(config, endpoints(), |resource| resource);
     }
@@ -93,7 +94,8 @@ pub(crate) fn endpoints() -> Vec<Endpoint> {
         internal(paths::REOPEN_ACTOR).post(evidence::reopen).example(r#""00000000000000000000000000000001""#),
         internal(paths::EVIDENCE).get(evidence::highest),
     ];
-    replica::endpoints::<OrderTables>(&["/update"]).into_iter().chain(orders).chain(listing_endpoints()).collect()
+    let journal = replica::endpoints::<OrderTables>(&["/update"]);
+    journal.into_iter().chain(orders).chain(listing_endpoints()).chain(replica::export_endpoints()).collect()
 }
 
 /// The lists, searches and sums of the desk.

@@ -17,6 +17,7 @@ mod events;
 mod full_disk;
 mod http;
 mod lapse;
+mod loader;
 mod missing_customers;
 mod packing;
 mod relist;
@@ -27,6 +28,7 @@ mod tasks;
 mod transfer;
 
 pub use cli::run;
+pub use loader::{LoadedOrders, OrderLoader};
 pub use store::KIND;
 pub use transfer::{CopiedOrders, copy_store};
 

@@ -4,7 +4,7 @@ use crate::layout_status::LayoutStatus;
 use crate::machine::{Change, is_empty_cart};
 use cluster::Tier;
 use crdt::Object;
-use replica::Kind;
+use replica::{Export, Holders, Kind};
 use sql::{Data, Row, SharedTables, all, damaged, first, json, of_each, parsed, read_json};
 use std::collections::BTreeMap;
 use wire::cart::{DeleteRequest, Digest, Key, ObjectDigests, Places};
@@ -27,6 +27,7 @@ pub const KIND: Kind = Kind {
         replica::FACT_TABLE,
     ],
     shared: Some(SHARED),
+    export: Export { table: "object", rows: export, layout: Some(export_layout) },
     own_table: "object",
     any_row: "select 1 from object limit 1",
     contradicts_secret: None,
@@ -48,14 +49,30 @@ const STAND: &str = "insert into standing (one, layouts, whole) values (1, ?1, ?
     on conflict (one) do update set layouts = excluded.layouts, whole = excluded.whole";
 const STANDING: &str = "select layouts, whole from standing";
 const PAGE: &str = "select key, bucket, body, digest, empty_since from object where key > ?1 order by key limit 256";
+const EXPORT: &str = "select key, body from object where key > ?1 order by key limit 128";
 const CATEGORIES: &str = "select category, key from category";
 const OF_CATEGORY: &str = "select key from category where category = ?1 and key > ?2 order by key limit ?3";
 const OF_KIND: &str = "select key from object where key > ?1 and key < ?2 order by key limit ?3";
 
 /// Every statement. A test prepares them against the tables.
 #[cfg(test)]
-const STATEMENTS: &[&str] =
-    &[LOAD, SET, EMPTY, FORGET, DIGESTS, BUCKET, UNLIST, LIST, STAND, STANDING, PAGE, CATEGORIES, OF_CATEGORY, OF_KIND];
+const STATEMENTS: &[&str] = &[
+    LOAD,
+    SET,
+    EMPTY,
+    FORGET,
+    DIGESTS,
+    BUCKET,
+    UNLIST,
+    LIST,
+    STAND,
+    STANDING,
+    PAGE,
+    EXPORT,
+    CATEGORIES,
+    OF_CATEGORY,
+    OF_KIND,
+];
 
 /// The object with this key, and its stored digest.
 pub(crate) fn load(objects: &dyn Data, key: &Key) -> sql::Result<Option<(Object, Digest)>> {
@@ -143,6 +160,19 @@ pub(crate) fn page(objects: &dyn Data, after: &str) -> sql::Result<Vec<Stored>> 
             empty_since: row.get("empty_since")?,
         })
     })
+}
+
+/// The next objects after the key `after`, for a backup.
+fn export(objects: &dyn Data, after: &str) -> sql::Result<Vec<backup::Row>> {
+    all(objects, EXPORT, [after], |row| Ok(backup::Row { key: row.get("key")?, value: row.get("body")? }))
+}
+
+/// The holders of the current layout, for a backup.
+fn export_layout(objects: &dyn Data) -> sql::Result<Holders> {
+    Ok(layout_status(objects)?.map_or_else(Holders::default, |layout_status| Holders {
+        names: layout_status.layouts().now().holders.keys().cloned().collect(),
+        is_whole: layout_status.is_whole_now(),
+    }))
 }
 
 /// The category index: categories with the keys of their carts.

@@ -77,6 +77,7 @@ pub const KIND: Kind = Kind {
         // Earlier programs would take the cancellation of some copies for that of the whole line.
         works_since: 3,
     }),
+    export: replica::Export { table: "cover", rows: covers::export, layout: None },
     own_table: "item",
     any_row: "select 1 from item limit 1",
     contradicts_secret: None,

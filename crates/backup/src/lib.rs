@@ -3,4 +3,13 @@
 //! `bookend backup` and `bookend restore` write and read the file. Frontends schedule backups and show them.
 
 pub mod directory;
+mod keys;
+mod reader;
+mod record;
 pub mod status;
+mod writer;
+
+pub use keys::{KeyError, PrivateKeys, Recipients};
+pub use reader::{BackupReader, FileError};
+pub use record::{Header, Part, Record, Row, ShopFiles};
+pub use writer::BackupWriter;

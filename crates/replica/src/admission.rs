@@ -1,6 +1,6 @@
 //! Decides whether a replica may start with its data.
 //!
-//! Data is refused if the shop was moved away from it, if it is an unfinished copy, or if it belongs to other secrets. Data
+//! Data is refused if the shop was moved away from it, if it is an unfinished copy or restore, or if it belongs to other secrets. Data
 //! without a fingerprint adopts the secrets with which it is first opened.
 
 use crate::facts::{CopyMark, Fact, has_table};
@@ -14,15 +14,17 @@ const NAME_SECRETS: [&str; 2] = ["names.token", "cluster.token"];
 
 /// What the data says about itself.
 #[derive(Clone, Debug, Default)]
+#[expect(clippy::struct_excessive_bools, reason = "they are independent facts")]
 pub(crate) struct Standing {
     pub(crate) moved: Option<CopyMark>,
     pub(crate) unfinished_copy: Option<CopyMark>,
+    pub(crate) is_unfinished_restore: bool,
     pub(crate) fingerprint: Option<String>,
     /// Whether it has books, orders or objects.
     pub(crate) has_rows: bool,
-    is_shared: bool,
+    pub(crate) is_shared: bool,
     /// Whether its content shows that it was written with another secret.
-    contradicts_secret: bool,
+    pub(crate) contradicts_secret: bool,
 }
 
 /// Why data must not be opened.
@@ -30,6 +32,7 @@ pub(crate) struct Standing {
 pub(crate) enum Objection {
     Moved(CopyMark),
     UnfinishedCopy(CopyMark),
+    UnfinishedRestore,
     OtherSecrets,
 }
 
@@ -45,6 +48,7 @@ impl Standing {
         Ok(Self {
             moved: Fact::Moved.read(data)?,
             unfinished_copy: Fact::UnfinishedCopy.read(data)?,
+            is_unfinished_restore: Fact::UnfinishedRestore.read(data)?.unwrap_or(false),
             fingerprint,
             has_rows,
             is_shared: data.is_shared(),
@@ -56,6 +60,7 @@ impl Standing {
     pub(crate) fn objection(&self, own: Option<&str>) -> Option<Objection> {
         let moved = self.moved.clone().map(Objection::Moved);
         let unfinished = self.unfinished_copy.clone().map(Objection::UnfinishedCopy);
+        let unfinished = unfinished.or(self.is_unfinished_restore.then_some(Objection::UnfinishedRestore));
         let has_other_secrets = match (&self.fingerprint, own) {
             // An empty file may be from a start with the wrong secrets, and must not prevent the start with the right ones.
             (Some(recorded), own) => Some(recorded.as_str()) != own && (self.has_rows || self.is_shared),
@@ -84,6 +89,9 @@ impl Objection {
                 location(source),
                 advice_to_open(source.store.as_deref())
             ),
+            Self::UnfinishedRestore => {
+                format!("the data in {place} is only a part of a backup: run `bookend restore` again")
+            }
             Self::OtherSecrets => format!(
                 "the data in {place} belongs to secrets that the directory {} does not have: no customer could sign in, and no address could \
                  be read. Copy cluster.id, cluster.token and all other .token files (names.token, if the shop has one) from a \

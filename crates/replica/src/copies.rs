@@ -1,6 +1,6 @@
-//! The backup and restore commands of all tiers with data. `backup.rs` makes the copies.
+//! The backup and restore commands of all tiers with data. `file_backup.rs` makes the copies.
 
-use crate::backup::{back_up, restore};
+use crate::file_backup::{back_up, restore};
 use crate::{DataPlace, Kind, make_new_files_private, restrict_files};
 use clap::Subcommand;
 use serve::command_line::{Fatal, ShopArgs};

@@ -23,6 +23,8 @@ pub enum Fact {
     Moved,
     /// This data is the target of a copy that has not finished. The value is a [`CopyMark`] with the source.
     UnfinishedCopy,
+    /// `bookend restore` has begun to fill this data, and has not finished.
+    UnfinishedRestore,
     /// The currency of the shop, in the data of catalogs.
     Currency,
     /// The time at which a restore of shared tables was last recorded, in Unix milliseconds.
@@ -46,6 +48,7 @@ impl Fact {
             Self::Secret => "secret",
             Self::Moved => "moved",
             Self::UnfinishedCopy => "unfinished-copy",
+            Self::UnfinishedRestore => "unfinished-restore",
             Self::Currency => "currency",
             Self::Restored => "restored",
             Self::Loss => "loss",

@@ -2,7 +2,7 @@
 
 use crate::database::{OpenError, Tables};
 use crate::link::Pushes;
-use crate::{DataPlace, OfflineReader};
+use crate::{DataPlace, Export, OfflineReader};
 use cluster::{Tier, Token};
 use serve::command_line::ReplicaConfig;
 use sql::{Data, SharedTables};
@@ -30,6 +30,8 @@ pub struct Kind {
     pub contradicts_secret: Option<SecretCheck>,
     /// The table with the replica's identity or layout status. Backups have an empty one.
     pub identity_table: &'static str,
+    /// The data outside the journals, for backups of the whole shop.
+    pub export: Export,
 }
 
 /// Data with a journal.

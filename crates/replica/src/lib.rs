@@ -5,12 +5,13 @@
 //! database, its readers, limits and backups from here.
 
 mod admission;
-mod backup;
 mod checkpoint;
 mod copies;
 mod database;
 mod engine;
+mod export;
 mod facts;
+mod file_backup;
 mod http;
 mod inspect;
 mod join;
@@ -22,6 +23,7 @@ mod private;
 mod readers;
 mod replica;
 mod restore;
+mod restore_target;
 mod room;
 mod shared;
 mod shared_state;
@@ -38,6 +40,9 @@ pub use checkpoint::{Checkpoints, scrub, truncate_log};
 pub use copies::BackupCommand;
 pub use database::{Database, JOURNAL_TABLES, OpenError, RETIRED_TABLE, SHARED_JOURNAL_TABLES, Tables};
 pub use engine::Shared;
+pub use export::{
+    EntriesQuery, Export, ExportQuery, Exporter, Holders, Overview, OverviewQuery, RowsQuery, export_endpoints,
+};
 pub use facts::{FACT_TABLE, Fact, has_table};
 pub use http::{Evidence, HeadsReport, Pushed, endpoints};
 pub use inspect::ChainCheck;
@@ -49,6 +54,7 @@ pub use private::{make_new_files_private, restrict_files};
 pub use readers::{ReadError, Readers};
 pub use replica::{Published, Replica, WriteError};
 pub use restore::record_restore;
+pub use restore_target::RestoreTarget;
 pub use room::{InvalidRoom, Serving, SizeLimit};
 pub use start::{ExitOnWriterPanic, Setup, WriterThread};
 pub use store::{bodies_after, entries, hash_at};

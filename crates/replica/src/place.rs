@@ -1,7 +1,7 @@
 //! The place of a tier's data: the file of one replica, or the tables that all share. Opens it without a running replica.
 
-use crate::backup::move_aside;
 use crate::database::{lock, read_only};
+use crate::file_backup::move_aside;
 use crate::readers::Reader;
 use crate::{Database, Kind, OfflineReader, OpenError, ReadError, Shared};
 use cluster::{Paths, ReplicaName, StoreAddress};
@@ -59,7 +59,7 @@ impl DataPlace {
     pub fn all(kind: Kind, paths: &Paths, store: Option<&StoreAddress>) -> Vec<Self> {
         let places = ReplicaName::all_in_tier(kind.tier).map(|name| Self::new(kind, paths, &name, store));
         let most = if store.is_some() { 1 } else { usize::MAX };
-        places.filter(|place| place.store.is_some() || place.path().exists()).take(most).collect()
+        places.filter(Self::exists).take(most).collect()
     }
 
     /// The replica whose data this is; any of the tier for shared tables.
@@ -70,6 +70,11 @@ impl DataPlace {
     /// The directory of the replica.
     pub fn directory(&self) -> PathBuf {
         self.paths.replica_dir(&self.name)
+    }
+
+    /// Whether there is a file, or the place is in PostgreSQL.
+    pub fn exists(&self) -> bool {
+        self.store.is_some() || self.path().exists()
     }
 
     fn path(&self) -> PathBuf {

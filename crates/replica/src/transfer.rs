@@ -1,4 +1,5 @@
-//! Copies the journals of a closed shop from its files to PostgreSQL, or back. `store_copy.rs` has prepared the target.
+//! Fills an empty replica with journals: those of a backup, or of a closed shop that moves to PostgreSQL or back.
+//! `restore_target.rs` or `store_copy.rs` has prepared the target.
 //!
 //! The journals are copied, and the new tables are made from them. The new replica has an actor of its own, as every replica
 //! without earlier data.
@@ -7,7 +8,7 @@ use crate::database::OpenError;
 use crate::witness::WitnessFile;
 use crate::{Journalled, ReadError, Replica, Setup, Source, Stored, WriterThread, store};
 use cluster::Tier;
-use journal::{ActorId, Held};
+use journal::{ActorId, Held, Run};
 use serve::command_line::{Fatal, ReplicaConfig};
 use serve::{Caller, Readiness};
 use std::collections::{BTreeMap, BTreeSet};
@@ -39,7 +40,7 @@ impl Source {
     }
 }
 
-/// A replica that got the journals of a closed shop.
+/// A replica that gets the journals of a backup or of a closed shop.
 pub struct Copied<S: Stored> {
     /// The replica.
     pub replica: Replica<S>,
@@ -50,6 +51,37 @@ pub struct Copied<S: Stored> {
 }
 
 impl<S: Stored> Copied<S> {
+    /// Starts the replica at `config`, which is empty and has no others.
+    ///
+    /// # Errors
+    /// If its data can't be opened.
+    pub fn start(config: &ReplicaConfig, data: Journalled, tables: S) -> Result<Self, Fatal> {
+        let (runtime, name) = (Handle::current(), &config.member.name);
+        let setup = Setup::new(config, data, None).without_restore_watch();
+        let (replica, writer) =
+            Replica::start(setup, tables, Caller::new(&config.secrets, name), Readiness::new(name))?;
+        let copied = Self { replica, complete: BTreeSet::new(), writer, runtime };
+        copied.wait(copied.replica.settled()).map_err(failed)?;
+        Ok(copied)
+    }
+
+    /// Stores the next entries of a journal. Those after the end of a retired actor are ignored.
+    ///
+    /// # Errors
+    /// If they can't be written, or are refused.
+    pub fn load(&self, run: Run) -> Result<(), Fatal> {
+        let (actor, last) = (run.actor, run.head.seq);
+        self.wait(self.replica.absorb(vec![run])).map_err(failed)?;
+        let published = self.replica.published();
+        let stored = published.seq(actor);
+        if stored >= published.held.retired.get(&actor).map_or(last, |end| end.seq.min(last)) {
+            return Ok(());
+        }
+        Err(Fatal::Failed(format!(
+            "the journal of {actor} can't be read after entry {stored}: if a later version of Bookend wrote it, use that"
+        )))
+    }
+
     /// Waits for work on the replica.
     pub fn wait<T>(&self, work: impl Future<Output = T>) -> T {
         self.runtime.block_on(work)
@@ -74,9 +106,6 @@ pub fn copy_journals<S: Stored>(
     data: Journalled,
     tables: S,
 ) -> Result<Copied<S>, Fatal> {
-    let runtime = Handle::current();
-    let name = &config.member.name;
-    let caller = Caller::new(&config.secrets, name);
     let mut read = Vec::with_capacity(sources.len());
     let mut complete = BTreeSet::new();
     for source in sources {
@@ -95,15 +124,9 @@ pub fn copy_journals<S: Stored>(
         )));
     }
 
-    let (replica, writer) = {
-        let _context = runtime.enter();
-        Replica::start(Setup::new(config, data, None).without_restore_watch(), tables, caller, Readiness::new(name))?
-    };
-    let copied = Copied { replica, complete, writer, runtime };
-    let done = copied.wait(copied.replica.settled()).map_err(failed).and_then(|()| {
-        let mut reported = Instant::now();
-        read.iter().try_for_each(|(source, held)| copied.take(source, held, &ends, &mut reported))
-    });
+    let copied = Copied { complete, ..Copied::start(config, data, tables)? };
+    let mut reported = Instant::now();
+    let done = read.iter().try_for_each(|(source, held)| copied.take(source, held, &ends, &mut reported));
     match done {
         Ok(()) => Ok(copied),
         Err(error) => {

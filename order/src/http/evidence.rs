@@ -38,7 +38,7 @@ pub(super) async fn sales(
 }
 
 /// The sale of an order by `actor` after entry `after`, with the order's number and prices, and its cancelled copies.
-fn made_by(stored: &StoredOrder, actor: ActorId, after: u64) -> Option<RecordedSale> {
+pub(crate) fn made_by(stored: &StoredOrder, actor: ActorId, after: u64) -> Option<RecordedSale> {
     let at = stored.sales.keys().find(|at| at.actor == actor && at.seq > after)?;
     let advances = stored.order.advances.iter().filter(|step| step.cancelled_line.is_some()).copied().collect();
     Some(RecordedSale { at: *at, advances, ..sale_of(&stored.order) })

@@ -55,6 +55,7 @@ pub const KIND: Kind = Kind {
         // Earlier programs would change orders without their lists.
         works_since: 6,
     }),
+    export: replica::Export { table: "customer", rows: customers::export, layout: None },
     own_table: "orders",
     any_row: "select 1 from orders limit 1",
     contradicts_secret: Some(customers::contradict_secret),

@@ -13,7 +13,7 @@ const KEEP: &str = "insert into cover (hash, bytes) values (?1, ?2)
 const READ: &str = "select bytes from cover where hash = ?1 and bytes is not null";
 const MISSING: &str = "select hash from cover where bytes is null and hash > ?1 order by hash limit ?2";
 const IS_NAMED: &str = "select exists (select 1 from cover where hash = ?1) as there";
-const PAGE: &str = "select hash, bytes from cover where bytes is not null and hash > ?1 order by hash limit 64";
+const PAGE: &str = "select hash, bytes from cover where bytes is not null and hash > ?1 order by hash limit 32";
 const NUMBER_MISSING: &str = "select count(*) as missing from cover where bytes is null";
 
 /// Every statement. A test prepares them against the tables.
@@ -52,6 +52,11 @@ pub(crate) fn number_of_missing_covers(from: &dyn Data) -> sql::Result<u64> {
 /// Whether the table has a row for this cover.
 pub(crate) fn is_named(from: &dyn Data, hash: Hash) -> sql::Result<bool> {
     only(from, IS_NAMED, [hash.to_string()], |row| row.get("there"))
+}
+
+/// The next covers after the hash `after`, for a backup.
+pub(super) fn export(from: &dyn Data, after: &str) -> sql::Result<Vec<backup::Row>> {
+    all(from, PAGE, [after], |row| Ok(backup::Row::from_bytes(row.get("hash")?, &row.get::<Vec<u8>>("bytes")?)))
 }
 
 /// The covers whose bytes have another hash.

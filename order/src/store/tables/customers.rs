@@ -13,6 +13,8 @@ use std::collections::BTreeMap;
 const KEPT_WITHOUT_ORDER_MS: i64 = 24 * 60 * 60 * 1000;
 /// Customers with which a secret is tried.
 const SAMPLE_SIZE: u32 = 256;
+/// Customers in one page of a backup.
+const EXPORT_PAGE_SIZE: u32 = 1000;
 
 const NAME: &str = "insert into customer (id, order_id, for_invoice, is_searched, is_erased, kept_ms)
     values (?1, ?2, ?3, ?4, false, 0) on conflict (id) do update set
@@ -103,6 +105,13 @@ pub(super) fn contradict_secret(from: &dyn Data, secret: &Token) -> sql::Result<
     let key = CustomerKey::new(secret.expose());
     let sample = page(from, None, SAMPLE_SIZE)?;
     Ok(!sample.is_empty() && sample.iter().all(|customer| key.open(customer.id, &customer.sealed).is_none()))
+}
+
+/// The next customers after the id `after`, for a backup.
+pub(super) fn export(from: &dyn Data, after: &str) -> sql::Result<Vec<backup::Row>> {
+    all(from, PAGE, (after, EXPORT_PAGE_SIZE), |row| {
+        Ok(backup::Row::from_bytes(row.get("id")?, &row.get::<Vec<u8>>("sealed")?))
+    })
 }
 
 /// At most `limit` customers after the id `after`, with their data.

@@ -1,0 +1,87 @@
+//! The keys of encrypted backups, in the formats of the program `age`: post-quantum ones, and classic X25519.
+
+#![expect(deprecated, reason = "the `age-keygen` of Debian and Ubuntu makes only classic keys")]
+
+use age::{Identity, Recipient, pq, x25519};
+use std::fs::File;
+use std::io::Read as _;
+use std::path::{Path, PathBuf};
+use std::str::FromStr;
+
+/// Far more than any file of keys.
+const MAX_BYTES: u64 = 1 << 20;
+
+/// A key can't be used. No message repeats it.
+#[derive(Debug, thiserror::Error)]
+pub enum KeyError {
+    /// A public key has a wrong checksum, or is of another kind than the first.
+    #[error(
+        "`backup_recipient` in env.cfg has a typing error, or mixes post-quantum and classic keys: copy the public key again"
+    )]
+    Recipient,
+    /// The file with the private key can't be read.
+    #[error("{} can't be read: {}", .0.display(), .1)]
+    Unreadable(PathBuf, std::io::Error),
+    /// The file has something else.
+    #[error("{} is not a private key: name the file that `age-keygen` wrote, with a line AGE-SECRET-KEY-…", .0.display())]
+    NotAKey(PathBuf),
+}
+
+/// The public keys for which a backup is encrypted.
+pub struct Recipients(pub(crate) Vec<Box<dyn Recipient>>);
+
+/// The private keys with which a backup is tried.
+#[derive(Default)]
+pub struct PrivateKeys(pub(crate) Vec<Box<dyn Identity + Send + Sync>>);
+
+impl Recipients {
+    /// Parses the public keys, and adds one whose private key is returned. The shop has no other private key, so only that lets
+    /// it read its file again to check it. Without any keys, the backup is not encrypted.
+    ///
+    /// # Errors
+    /// [`KeyError::Recipient`].
+    pub fn with_check_key(keys: &[String]) -> Result<(Self, PrivateKeys), KeyError> {
+        match keys.first() {
+            None => Ok((Self(Vec::new()), PrivateKeys::default())),
+            Some(key) if key.parse::<pq::Recipient>().is_ok() => {
+                let check_key = pq::Identity::generate();
+                Ok((Self::parse(keys, check_key.to_public())?, PrivateKeys(vec![Box::new(check_key)])))
+            }
+            Some(_) => {
+                let check_key = x25519::Identity::generate();
+                Ok((Self::parse(keys, check_key.to_public())?, PrivateKeys(vec![Box::new(check_key)])))
+            }
+        }
+    }
+
+    /// Parses keys of the same kind as `last`. One classic key would take the protection from post-quantum ones.
+    fn parse<R: Recipient + FromStr + 'static>(keys: &[String], last: R) -> Result<Self, KeyError> {
+        let keys: Vec<R> =
+            keys.iter().map(|key| key.parse().map_err(|_| KeyError::Recipient)).collect::<Result<_, _>>()?;
+        Ok(Self(keys.into_iter().chain([last]).map(|key| Box::new(key) as Box<dyn Recipient>).collect()))
+    }
+}
+
+impl PrivateKeys {
+    /// Reads a file of `age-keygen`, also after a detour through a password manager or an editor.
+    ///
+    /// # Errors
+    /// If it can't be read, or has no key.
+    pub fn from_file(path: &Path) -> Result<Self, KeyError> {
+        let mut bytes = Vec::new();
+        let read = File::open(path).and_then(|file| file.take(MAX_BYTES).read_to_end(&mut bytes));
+        read.map_err(|error| KeyError::Unreadable(path.to_owned(), error))?;
+        // In UTF-16, every other byte of a key is zero.
+        bytes.retain(|byte| *byte != 0);
+        let text = String::from_utf8_lossy(&bytes);
+        let words = text.split(|character: char| !character.is_ascii_alphanumeric() && character != '-');
+        let keys: Vec<_> = words
+            .filter_map(|word| identity::<x25519::Identity>(word).or_else(|| identity::<pq::Identity>(word)))
+            .collect();
+        if keys.is_empty() { Err(KeyError::NotAKey(path.to_owned())) } else { Ok(Self(keys)) }
+    }
+}
+
+fn identity<I: Identity + FromStr + Send + Sync + 'static>(text: &str) -> Option<Box<dyn Identity + Send + Sync>> {
+    Some(Box::new(text.parse::<I>().ok()?))
+}

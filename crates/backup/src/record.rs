@@ -1,0 +1,94 @@
+//! The format of a backup: records as lines of JSON, compressed with gzip, and encrypted with age if the shop has a recipient.
+//!
+//! It has the journals and the few rows outside them, but no table that follows from them. So it is the same for SQLite and
+//! PostgreSQL and for any number of replicas, and a migration of tables does not change it.
+
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+use journal::{Heads, Run};
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+
+/// The version of the format that this program writes, and the latest that it reads.
+pub(crate) const FORMAT: u32 = 1;
+
+/// The first line.
+#[derive(Debug, Serialize, Deserialize)]
+pub(crate) struct Signature {
+    pub(crate) bookend_backup: u32,
+}
+
+/// The second line.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Header {
+    /// When the backup was begun. It has all that the shop had confirmed before.
+    pub at_ms: u64,
+    /// The configuration and the secrets.
+    pub files: ShopFiles,
+    /// The currency, as catalogs store it.
+    pub currency: Option<serde_json::Value>,
+    /// The last entry of each journal in the backup.
+    pub journals: BTreeMap<Part, Heads>,
+    /// The replicas that could not be read. Changes that only they had are missing.
+    pub missing: Vec<String>,
+}
+
+/// The files that every machine of a shop needs, by name.
+#[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ShopFiles {
+    /// The text of `env.cfg`.
+    pub env_cfg: String,
+    /// The files of the data directory with the id and the secrets.
+    pub secrets: BTreeMap<String, String>,
+    /// Files with a path that is relative to `env.cfg`.
+    pub beside: BTreeMap<String, String>,
+}
+
+impl std::fmt::Debug for ShopFiles {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str("ShopFiles")
+    }
+}
+
+/// The data of a tier.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Part {
+    /// Orders and documents in journals; customers as rows.
+    Order,
+    /// Books and stock in journals; covers as rows.
+    Catalog,
+    /// Carts, lists, accounts and settings as rows.
+    Cart,
+}
+
+/// A line after the header. All entries come before the rows.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Record {
+    /// The next entries of a journal.
+    Entries(Part, Run),
+    /// Data outside the journals. A key is repeated if replicas had different values.
+    Rows(Part, Vec<Row>),
+}
+
+/// A cover, a customer, or an object of the cart tier.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct Row {
+    /// Its key in its table.
+    pub key: String,
+    /// Its text, or its bytes in Base64.
+    pub value: String,
+}
+
+impl Row {
+    /// Creates a row whose value is no text.
+    pub fn from_bytes(key: String, bytes: &[u8]) -> Self {
+        Self { key, value: STANDARD.encode(bytes) }
+    }
+
+    /// Returns the value of a row from [`Self::from_bytes`].
+    pub fn bytes(&self) -> Option<Vec<u8>> {
+        STANDARD.decode(&self.value).ok()
+    }
+}

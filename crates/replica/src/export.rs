@@ -1,0 +1,153 @@
+//! The queries with which a backup reads a tier's data, a page at a time: from its place, or over HTTP from a running replica.
+//!
+//! No query holds a snapshot for long. Journals only grow, so their pages up to fixed heads belong together, and rows are
+//! independent of each other.
+
+use crate::{Fact, Kind, Readers, has_table, store};
+use actix_web::web::{Data as AppData, Json};
+use backup::Row;
+use journal::{ActorId, Held, Run};
+use serde::de::DeserializeOwned;
+use serde::{Deserialize, Serialize};
+use serve::endpoint::{Endpoint, internal};
+use serve::{Insider, Refusal, input};
+use sql::Data;
+use std::collections::BTreeSet;
+
+/// Maximum entries in a page. An entry can be an invoice or a book with its description.
+const PAGE_SIZE: u32 = 500;
+
+/// How a tier exports its data outside the journals.
+#[derive(Clone, Copy, Debug)]
+pub struct Export {
+    /// The table of the rows. Data of earlier versions may lack it.
+    pub table: &'static str,
+    /// Returns a page of the rows whose keys follow this one, by key.
+    pub rows: fn(&dyn Data, &str) -> sql::Result<Vec<Row>>,
+    /// Returns the layout as this replica knows it; `None` in a tier whose replicas all have everything.
+    pub layout: Option<fn(&dyn Data) -> sql::Result<Holders>>,
+}
+
+/// The replicas among which the rows of a tier are spread.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub struct Holders {
+    /// Their names.
+    pub names: BTreeSet<String>,
+    /// Whether this replica has all rows that it should have.
+    pub is_whole: bool,
+}
+
+/// A query of a backup.
+pub trait ExportQuery: Serialize + DeserializeOwned + Send + 'static {
+    /// Its endpoint.
+    const PATH: &'static str;
+    /// Its result.
+    type Reply: Serialize + DeserializeOwned + Send + 'static;
+
+    /// Runs it.
+    ///
+    /// # Errors
+    /// If the data can't be read.
+    fn run(&self, kind: Kind, data: &dyn Data) -> sql::Result<Self::Reply>;
+}
+
+/// Asks for an [`Overview`].
+#[derive(Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct OverviewQuery {}
+
+/// What a replica has at one moment.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub struct Overview {
+    /// Its journals.
+    pub held: Held,
+    /// The currency, in a catalog.
+    pub currency: Option<serde_json::Value>,
+    /// The layout, in a cart replica with a file of its own.
+    pub holders: Option<Holders>,
+}
+
+/// Asks for the next entries of a journal.
+#[derive(Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct EntriesQuery {
+    /// The writer.
+    pub actor: ActorId,
+    /// The last entry that the caller has.
+    pub after: u64,
+    /// The last entry that it wants.
+    pub upto: u64,
+}
+
+/// Asks for the next rows.
+#[derive(Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct RowsQuery {
+    /// The last key that the caller has.
+    pub after: String,
+}
+
+impl ExportQuery for OverviewQuery {
+    const PATH: &'static str = "/internal/export/overview";
+    type Reply = Overview;
+
+    fn run(&self, kind: Kind, data: &dyn Data) -> sql::Result<Overview> {
+        let held = if has_table(data, "journal")? { store::held(data)? } else { Held::default() };
+        let holders = kind.export.layout.filter(|_| !data.is_shared()).map(|layout| layout(data)).transpose()?;
+        Ok(Overview { held, currency: Fact::Currency.read(data)?, holders })
+    }
+}
+
+impl ExportQuery for EntriesQuery {
+    const PATH: &'static str = "/internal/export/entries";
+    type Reply = Option<Run>;
+
+    fn run(&self, _: Kind, data: &dyn Data) -> sql::Result<Option<Run>> {
+        let last = i64::MAX.unsigned_abs();
+        if !has_table(data, "journal")? {
+            return Ok(None);
+        }
+        store::run_after(data, self.actor, self.after.min(last), self.upto.min(last), PAGE_SIZE)
+    }
+}
+
+impl ExportQuery for RowsQuery {
+    const PATH: &'static str = "/internal/export/rows";
+    type Reply = Vec<Row>;
+
+    fn run(&self, kind: Kind, data: &dyn Data) -> sql::Result<Vec<Row>> {
+        // PostgreSQL refuses this character in a text, and no key has it.
+        let after = self.after.replace('\0', "");
+        if has_table(data, kind.export.table)? { (kind.export.rows)(data, &after) } else { Ok(Vec::new()) }
+    }
+}
+
+/// The data of a running replica, as the application data of [`export_endpoints`].
+#[derive(Clone, Debug)]
+pub struct Exporter {
+    /// The kind of the data.
+    pub kind: Kind,
+    /// The connections to it.
+    pub readers: Readers,
+}
+
+/// The endpoints of the queries.
+pub fn export_endpoints() -> Vec<Endpoint> {
+    fn endpoint<Q: ExportQuery>(example: &'static str) -> Endpoint {
+        internal(Q::PATH).log_only_failures().post(answer::<Q>).example(example)
+    }
+    vec![
+        endpoint::<OverviewQuery>("{}"),
+        endpoint::<EntriesQuery>(r#"{"actor":"00000000000000000000000000000001","after":0,"upto":1}"#),
+        endpoint::<RowsQuery>(r#"{"after":"~"}"#),
+    ]
+}
+
+async fn answer<Q: ExportQuery>(
+    _: Insider,
+    exporter: AppData<Exporter>,
+    query: input::Json<Q>,
+) -> Result<Json<Q::Reply>, Refusal> {
+    let (kind, query) = (exporter.kind, query.into_inner());
+    Ok(Json(exporter.readers.read(move |data| query.run(kind, data)).await?))
+}

@@ -1,0 +1,84 @@
+//! The order replicas' part of `bookend restore`. One replica gets the journals and the customers. It is a new actor, so its
+//! documents begin a new series.
+
+use crate::http::evidence::made_by;
+use crate::store::{JOURNALLED, OrderTables, SoldBy, Store};
+use ::serve::command_line::{Fatal, ReplicaConfig};
+use backup::Row;
+use domain::Fulfilment;
+use domain::sale::RecordedSale;
+use futures::future::try_join_all;
+use journal::{Heads, Run};
+use order_rules::{Command, SealedCustomer};
+use replica::Copied;
+
+/// Sales per read.
+const PAGE_SIZE: u32 = 1000;
+
+/// An order replica that is being filled. Its methods wait, so they need a thread that may, in a runtime.
+pub struct OrderLoader(Copied<OrderTables>);
+
+/// The content of a restored order replica.
+#[derive(Debug)]
+pub struct LoadedOrders {
+    /// The number of its orders.
+    pub orders: i64,
+    /// The sales that its orders name, but no journal of a catalog has. They are from a catalog that the backup could not read.
+    pub last_sales: Vec<RecordedSale>,
+}
+
+impl OrderLoader {
+    /// Opens the empty data of the replica at `config`, which has no others.
+    ///
+    /// # Errors
+    /// If it can't be opened.
+    pub fn start(config: &ReplicaConfig) -> Result<Self, Fatal> {
+        Copied::start(config, JOURNALLED, OrderTables::new(config.member.name.clone())).map(Self)
+    }
+
+    /// Stores the next entries of a journal.
+    ///
+    /// # Errors
+    /// If they can't be written.
+    pub fn load_entries(&self, run: Run) -> Result<(), Fatal> {
+        self.0.load(run)
+    }
+
+    /// Stores customers, unless the journals say that they are erased.
+    ///
+    /// # Errors
+    /// If they can't be read or written.
+    pub fn load_rows(&self, rows: &[Row]) -> Result<(), Fatal> {
+        let customer = |row: &Row| Some(SealedCustomer { id: row.key.parse().ok()?, sealed: row.bytes()? });
+        let customers: Option<Vec<SealedCustomer>> = rows.iter().map(customer).collect();
+        let customers = customers.ok_or_else(|| Fatal::Failed("a customer in the backup can't be read".into()))?;
+        let keep = customers.into_iter().map(|customer| self.0.replica.execute(Command::Keep(customer)));
+        self.0.wait(try_join_all(keep)).map(drop).map_err(|error| Fatal::Failed(error.to_string()))
+    }
+
+    /// Closes the data. `catalogs` are the last entries of the catalogs' journals in the backup.
+    ///
+    /// # Errors
+    /// If the data can't be read.
+    pub fn finish(self, catalogs: &Heads) -> Result<LoadedOrders, Fatal> {
+        let Self(copied) = self;
+        let store = Store::from_replica(&copied.replica);
+        let mut last_sales = Vec::new();
+        for actor in copied.wait(store.last_sales())?.into_keys() {
+            let end = catalogs.get(&actor).map_or(0, |head| head.seq);
+            let mut from = Some(end);
+            while let Some(after) = from {
+                let SoldBy { orders, next } = copied.wait(store.sold_by(actor, after, PAGE_SIZE))?;
+                let open = orders.iter().filter(|stored| stored.order.fulfilment() != Fulfilment::Cancelled);
+                last_sales.extend(open.filter_map(|stored| made_by(stored, actor, end)));
+                from = next;
+            }
+        }
+        // An order is in two pages if its sale is in one and a step in the other.
+        last_sales.sort_by_key(|placed| placed.sale.order);
+        last_sales.dedup_by_key(|placed| placed.sale.order);
+        let orders = copied.wait(store.count())?;
+        copied.close();
+        Ok(LoadedOrders { orders, last_sales })
+    }
+}
