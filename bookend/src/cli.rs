@@ -73,6 +73,15 @@ enum Command {
     /// Add a machine to a shop that exists, or let this one start its replicas when it boots
     #[command(subcommand)]
     Host(Host),
+    /// Write the whole shop into one file while it sells, and check the file
+    ///
+    /// The file has the data of all machines, env.cfg and the secrets. With `backup_recipient` in env.cfg it is encrypted.
+    Backup(crate::back_up::BackupArgs),
+    /// Bring a shop back from a backup, in an empty folder; then `bookend up` opens it
+    ///
+    /// It uses an env.cfg that is there already. Otherwise it takes the backup's, and puts all replicas on this machine unless the
+    /// others answer over SSH. A damaged file changes nothing. If a restore is interrupted, run it again.
+    Restore(crate::restore::RestoreArgs),
     /// Replace a secret of the shop
     #[command(subcommand)]
     Secrets(Secrets),
@@ -288,6 +297,8 @@ async fn execute(mut shop: Shop, command: Command) -> Result<ExitCode, Fatal> {
         Command::Store(Store::Copy { to, from }) => store::copy(&shop, from, to).await?,
         Command::Store(Store::Reopen { .. }) => store::reopen(&shop).await?,
         Command::Store(Store::Restored) => restored::restored(&shop).await?,
+        Command::Backup(arguments) => crate::back_up::back_up(shop, arguments).await?,
+        Command::Restore(arguments) => crate::restore::restore(shop, arguments).await?,
         Command::Routes => routes::print(),
         Command::Sandbox(options) => return sandbox::sandbox(&options).await,
         Command::Proxy(program) => crate::proxy::print(&shop, program)?,

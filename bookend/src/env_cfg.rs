@@ -7,7 +7,7 @@ use std::fs;
 use std::net::{Ipv4Addr, TcpListener};
 
 /// The default `env.cfg`, with ports from [`FIRST_PORT`] upwards.
-const DEFAULT: &str = include_str!("../../env.cfg");
+pub(crate) const DEFAULT: &str = include_str!("../../env.cfg");
 const FIRST_PORT: u16 = 8010;
 /// Number of ports in the default `env.cfg`.
 const PORTS: u16 = 8;

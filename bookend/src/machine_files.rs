@@ -12,7 +12,7 @@ use std::io::Read;
 use std::path::{Component, Path};
 
 /// The files, by name.
-#[derive(Debug, Serialize, Deserialize)]
+#[derive(Debug, Default, Serialize, Deserialize)]
 pub(crate) struct MachineFiles {
     env_cfg: String,
     secrets: BTreeMap<String, String>,
@@ -55,6 +55,16 @@ impl MachineFiles {
     /// Reads the files as another machine sends them.
     pub(crate) fn from_reader(from: impl Read) -> Result<Self, Fatal> {
         serde_json::from_reader(from).map_err(failed)
+    }
+
+    /// Takes the files of a backup.
+    pub(crate) fn from_backup(backup::ShopFiles { env_cfg, secrets, beside }: backup::ShopFiles) -> Self {
+        Self { env_cfg, secrets, beside, ..Self::default() }
+    }
+
+    /// Returns the files for a backup.
+    pub(crate) fn into_backup(self) -> backup::ShopFiles {
+        backup::ShopFiles { env_cfg: self.env_cfg, secrets: self.secrets, beside: self.beside }
     }
 
     /// Stores the files on this machine. An `env.cfg` with another text is kept as `env.cfg.old`.

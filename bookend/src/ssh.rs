@@ -125,7 +125,6 @@ impl Machine {
     ///
     /// # Errors
     /// If the machine can't be reached.
-    #[expect(dead_code, reason = "`bookend restore` is going to use it")]
     pub(crate) async fn shop_data(&self) -> Result<ShopData, Fatal> {
         let script = format!("set -- {}/data/*/*.db; [ -e \"$1\" ] || exit {NO_DATA}", quoted(&self.directory));
         match self.output_of(&script, &[]).await? {

@@ -29,7 +29,8 @@ impl FromStr for Location {
 }
 
 impl Location {
-    fn address(self) -> Option<StoreAddress> {
+    /// Returns the address of PostgreSQL; `None` for files.
+    pub(crate) fn address(self) -> Option<StoreAddress> {
         match self {
             Self::Files => None,
             Self::Postgres(address) => Some(address),

@@ -1,0 +1,217 @@
+//! `bookend backup`: writes the whole shop into one file while it sells, and checks the file.
+
+mod copy_command;
+mod export;
+mod plan;
+mod source;
+
+use crate::data_checks::blocking;
+use crate::machine_files::MachineFiles;
+use crate::out::{say, warn};
+use crate::progress::{Progress, size};
+use crate::shop::{Shop, failed};
+use backup::directory::{BackupDirectory, BackupFile};
+use backup::status::{BackupFailure, BackupStage, BackupStatus, StatusWriter};
+use backup::{BackupReader, BackupWriter, Header, Recipients};
+use clap::Args;
+use cluster::{Roster, Secrets};
+use export::Sources;
+use serve::clock;
+use serve::command_line::Fatal;
+use std::fs::{self, File};
+use std::io::{self, BufWriter};
+use std::path::{Path, PathBuf};
+use std::time::Duration;
+
+pub(crate) use export::PARTS;
+
+/// The end of a file's name until it is complete and checked.
+const UNFINISHED: &str = ".unfinished";
+/// An unfinished file that has not grown for this long is from a backup that was killed. A newer one may be another machine's.
+const ABANDONED_AFTER: Duration = Duration::from_hours(1);
+
+/// The options of the command.
+#[derive(Args, Clone, Debug)]
+pub(crate) struct BackupArgs {
+    /// Where the file goes. Without it, the backup is like a scheduled one: it goes to `backup_dir`, the oldest ones there are
+    /// deleted, and `backup_command` runs
+    directory: Option<PathBuf>,
+    /// Make no backup: only run `backup_command` with the newest one
+    #[arg(long, conflicts_with = "directory")]
+    only_command: bool,
+    /// End with the frontend that has started this process.
+    #[arg(long, hide = true)]
+    attached: bool,
+}
+
+/// Runs the command.
+pub(crate) async fn back_up(shop: Shop, arguments: BackupArgs) -> Result<(), Fatal> {
+    if arguments.attached {
+        launch::end_with_parent();
+    }
+    let roster = shop.roster()?;
+    let data = shop.paths.root();
+    if !data.join("cluster.id").exists() {
+        let data = data.display();
+        return Err(Fatal::Usage(format!("{data} has no shop: run the command in the shop's folder, or set DATA_DIR")));
+    }
+    let secrets = Secrets::open(data).map_err(|error| Fatal::Usage(error.to_string()))?;
+    let secrets = Secrets { encrypt: roster.spans_machines(), ..secrets };
+    let directory = match &arguments.directory {
+        Some(path) => BackupDirectory::new(path, secrets.cluster),
+        None => BackupDirectory::from_settings(roster.backups(), &shop.paths, secrets.cluster),
+    };
+    blocking(move || {
+        let on_wait = || say("Another backup is being made on this machine: waiting for it.");
+        let status = StatusWriter::lock(&shop.paths, on_wait).map_err(at(shop.paths.root()))?;
+        let mut attempt = Attempt { shop, roster, secrets, directory, status };
+        attempt.record(|status| status.percent = Some(0));
+        match arguments.directory {
+            Some(_) => attempt.write_file().map(drop),
+            None => attempt.run_scheduled(arguments.only_command),
+        }
+    })
+    .await
+}
+
+/// One run of the command. No other runs on this machine meanwhile.
+struct Attempt {
+    shop: Shop,
+    roster: Roster,
+    secrets: Secrets,
+    directory: BackupDirectory,
+    status: StatusWriter,
+}
+
+impl Attempt {
+    /// Does all that `env.cfg` asks for, and records the result for the desk and the alarms.
+    fn run_scheduled(&mut self, only_command: bool) -> Result<(), Fatal> {
+        let file = if only_command { self.newest_file() } else { self.write_file().inspect(|file| self.prune(file)) };
+        let done = file.map_err(|error| (BackupStage::File, error));
+        let done = done.and_then(|file| self.copy(&file).map_err(|error| (BackupStage::Command, error)));
+        let failure = done.as_ref().err().map(|(stage, error)| BackupFailure {
+            at_ms: clock::now_ms(),
+            stage: *stage,
+            reason: error.to_string(),
+        });
+        self.record(|status| *status = BackupStatus { failure, percent: None, ..status.clone() });
+        done.map_err(|(_, error)| error)
+    }
+
+    fn newest_file(&self) -> Result<BackupFile, Fatal> {
+        let path = self.directory.path();
+        let newest = self.directory.list().map_err(at(path))?.into_iter().next();
+        newest.ok_or_else(|| Fatal::Failed(format!("{} has no backup yet: run `bookend backup`", path.display())))
+    }
+
+    fn write_file(&mut self) -> Result<BackupFile, Fatal> {
+        let folder = self.directory.path().to_owned();
+        fs::create_dir_all(&folder).map_err(at(&folder))?;
+        remove_abandoned_files(&folder);
+        let is_encrypted = !self.roster.backups().recipients.is_empty();
+        let (at_ms, name) = self.free_name(is_encrypted);
+        let (path, draft) = (folder.join(&name), folder.join(format!("{name}{UNFINISHED}")));
+        let output = File::create_new(&draft).map_err(at(&folder))?;
+        let written = self.write_and_check(output, &draft, at_ms);
+        let header = written.and_then(|header| fs::rename(&draft, &path).map(|()| header).map_err(at(&path)));
+        let header = header.inspect_err(|_| drop(fs::remove_file(&draft)))?;
+        // Not every file system can sync a directory.
+        drop(File::open(&folder).and_then(|folder| folder.sync_all()));
+
+        let file = self.directory.find(&name).ok_or_else(|| failed(format!("{} has disappeared", path.display())))?;
+        self.record(|status| status.last = Some(file.clone()));
+        say(format_args!("The shop is in {} ({}), checked.", path.display(), size(file.bytes)));
+        if !header.missing.is_empty() {
+            warn(format_args!(
+                "It lacks the last changes that only these replicas have: {}.",
+                header.missing.join(", ")
+            ));
+        }
+        say(if is_encrypted {
+            "It is encrypted: `bookend restore` needs the private key."
+        } else {
+            "It is not encrypted, and has the shop's secrets: keep it safe, also away from this machine."
+        });
+        Ok(file)
+    }
+
+    /// Returns the time and the name of a backup that begins now. Names have whole seconds, so this may wait for the next one.
+    fn free_name(&self, is_encrypted: bool) -> (u64, String) {
+        loop {
+            let at_ms = clock::now_ms();
+            let name = self.directory.name_at(at_ms, is_encrypted);
+            if self.directory.find(&name).is_none() {
+                return (at_ms, name);
+            }
+            std::thread::sleep(Duration::from_millis(1000 - at_ms % 1000));
+        }
+    }
+
+    fn write_and_check(&mut self, output: File, draft: &Path, at_ms: u64) -> Result<Header, Fatal> {
+        let keys = Recipients::with_check_key(&self.roster.backups().recipients);
+        let (recipients, check_key) = keys.map_err(|error| Fatal::Usage(error.to_string()))?;
+        let sources = Sources::open(&self.shop, &self.roster, &self.secrets)?;
+        let header = sources.header(at_ms, MachineFiles::read(&self.shop, &self.roster)?.into_backup());
+        let folder = draft.parent().unwrap_or(draft);
+        let mut writer = BackupWriter::new(BufWriter::new(output), &recipients, &header).map_err(at(folder))?;
+        let mut progress = Progress::new("Backing up");
+        sources.export(|record, percent| {
+            if progress.report(percent) {
+                self.record(|status| status.percent = Some(percent));
+            }
+            writer.write(record).map_err(at(folder))
+        })?;
+        let output = writer.finish().and_then(|output| output.into_inner().map_err(io::IntoInnerError::into_error));
+        output.and_then(|output| output.sync_all()).map_err(at(folder))?;
+
+        let checked =
+            BackupReader::new(File::open(draft).map_err(at(draft))?, &check_key).and_then(BackupReader::check);
+        checked.map_err(|error| {
+            Fatal::Failed(format!(
+                "the new backup did not pass its check, and was deleted. Check the disks, and the data with `bookend catalog \
+                 check` and `bookend order check`. The file {error}"
+            ))
+        })
+    }
+
+    /// Deletes the oldest backups. If that fails, the new one is still good, and a full disk has its own alarm.
+    fn prune(&self, newest: &BackupFile) {
+        let keep = self.roster.backups().keep;
+        match self.directory.prune(&newest.name, keep) {
+            Ok(0) => (),
+            Ok(count) => say(format_args!("Deleted {count} of the older backups, because backup_keep is {keep}.")),
+            Err(error) => warn(format_args!("Older backups can't be deleted: {error}")),
+        }
+    }
+
+    fn copy(&mut self, file: &BackupFile) -> Result<(), Fatal> {
+        let Some(command) = &self.roster.backups().command else { return Ok(()) };
+        let folder = self.shop.env_cfg.parent().unwrap_or(Path::new("/"));
+        copy_command::run(command.expose(), &self.directory.path().join(&file.name), folder)?;
+        say("backup_command has succeeded.");
+        self.record(|status| status.copied_ms = Some(clock::now_ms()));
+        Ok(())
+    }
+
+    /// Changes the status. A full data disk must not prevent a backup to another one.
+    fn record(&mut self, change: impl FnOnce(&mut BackupStatus)) {
+        if let Err(error) = self.status.update(change) {
+            warn(format_args!("The state of the backup can't be recorded for the desk: {error}"));
+        }
+    }
+}
+
+fn remove_abandoned_files(folder: &Path) {
+    for entry in fs::read_dir(folder).into_iter().flatten().flatten() {
+        let name = entry.file_name().to_string_lossy().into_owned();
+        let age = entry.metadata().and_then(|metadata| metadata.modified()).ok().and_then(|time| time.elapsed().ok());
+        if name.contains(".bookend") && name.ends_with(UNFINISHED) && age.is_some_and(|age| age > ABANDONED_AFTER) {
+            drop(fs::remove_file(entry.path()));
+        }
+    }
+}
+
+/// Converts the error of a write below this path.
+fn at(path: &Path) -> impl Fn(io::Error) -> Fatal + '_ {
+    move |error| Fatal::Failed(format!("{} can't be written: {error}", path.display()))
+}

@@ -1,0 +1,170 @@
+//! Reads all data of a shop that keeps selling.
+//!
+//! The order of the reads makes the parts fit together, because each refers only to what existed before it:
+//!
+//! 1. The heads of the order journals, then those of the catalogs. So every order has its sale. A later sale has no order yet,
+//!    and the restored shop rolls it forward.
+//! 2. The entries up to these heads.
+//! 3. Customers, covers and objects, which are stored before the entries that name them.
+
+use super::plan::{self, JournalPlan};
+use super::source::Source;
+use crate::out::warn;
+use crate::progress::share;
+use crate::shop::Shop;
+use backup::{Header, Part, Record, ShopFiles};
+use cluster::{Member, MembershipSetting, Roster, Secrets, Tier};
+use journal::ActorId;
+use membership::Membership;
+use replica::{DataPlace, EntriesQuery, Kind, Overview, OverviewQuery, RowsQuery};
+use serve::command_line::Fatal;
+use serve::{Caller, clock};
+use std::collections::BTreeMap;
+use std::time::Duration;
+use tokio::runtime::Handle;
+use wire::currency::ShopCurrency;
+
+/// The tiers, in the order in which their heads are read.
+pub(crate) const PARTS: [(Part, Kind); 3] =
+    [(Part::Order, order::KIND), (Part::Catalog, catalog::KIND), (Part::Cart, cart::KIND)];
+/// The progress after the last entry. The number of rows is not known in advance.
+const ENTRIES_PERCENT: u8 = 80;
+/// Maximum wait for ZooKeeper's list of cart replicas.
+const ZOOKEEPER_TIMEOUT: Duration = Duration::from_secs(5);
+
+/// The readable replicas of all tiers, and what they had when the backup began.
+pub(super) struct Sources {
+    tiers: Vec<TierSources>,
+    missing: Vec<String>,
+}
+
+struct TierSources {
+    part: Part,
+    sources: Vec<(Source, Overview)>,
+    journals: BTreeMap<ActorId, JournalPlan>,
+}
+
+impl Sources {
+    /// Reads the heads of all replicas. Warns of those that can't be read.
+    ///
+    /// # Errors
+    /// If the others do not have all confirmed data of a tier.
+    pub(super) fn open(shop: &Shop, roster: &Roster, secrets: &Secrets) -> Result<Self, Fatal> {
+        let (mut tiers, mut missing) = (Vec::new(), Vec::new());
+        for (part, kind) in PARTS {
+            let members = members(roster, kind.tier, secrets);
+            let mut sources = Vec::new();
+            for member in &members {
+                let source = open_source(shop, roster, secrets, kind, member);
+                match source.and_then(|source| source.query(&OverviewQuery {}).map(|overview| (source, overview))) {
+                    Ok(source) => sources.push(source),
+                    Err(error) if members.len() == 1 => return Err(error),
+                    Err(error) => {
+                        warn(format_args!("{} is left out: {error}", member.name));
+                        missing.push(member.name.to_string());
+                    }
+                }
+            }
+            reject_gaps(&members, &sources)?;
+            let journals = plan::journals(&sources.iter().map(|(_, overview)| &overview.held).collect::<Vec<_>>());
+            tiers.push(TierSources { part, sources, journals });
+        }
+        Ok(Self { tiers, missing })
+    }
+
+    /// Returns the header of a backup that was begun at this time.
+    pub(super) fn header(&self, at_ms: u64, files: ShopFiles) -> Header {
+        let ends =
+            |tier: &TierSources| (tier.part, tier.journals.iter().map(|(actor, plan)| (*actor, plan.end)).collect());
+        let overviews = self.tiers.iter().flat_map(|tier| &tier.sources).map(|(_, overview)| overview);
+        let currencies = overviews.filter_map(|overview| overview.currency.clone());
+        let currency = currencies.max_by_key(|currency| serde_json::from_value::<ShopCurrency>(currency.clone()).ok());
+        Header {
+            at_ms,
+            files,
+            currency,
+            journals: self.tiers.iter().map(ends).collect(),
+            missing: self.missing.clone(),
+        }
+    }
+
+    /// Calls `write` with each record, and with the progress in percent.
+    pub(super) fn export(&self, mut write: impl FnMut(&Record, u8) -> Result<(), Fatal>) -> Result<(), Fatal> {
+        let total = self.tiers.iter().flat_map(|tier| tier.journals.values()).map(|plan| plan.end.seq).sum();
+        let mut done = 0;
+        for tier in &self.tiers {
+            for (actor, JournalPlan { source, end }) in &tier.journals {
+                let (source, _) = &tier.sources[*source];
+                let mut after = 0;
+                while after < end.seq {
+                    let run = source.query(&EntriesQuery { actor: *actor, after, upto: end.seq })?;
+                    let lost =
+                        || Fatal::Failed(format!("{} has lost entries during the backup: try again", source.name));
+                    let run = run.ok_or_else(lost)?;
+                    done += run.head.seq - after;
+                    after = run.head.seq;
+                    write(&Record::Entries(tier.part, run), share(done, total, ENTRIES_PERCENT))?;
+                }
+            }
+        }
+        for (tier, percent) in self.tiers.iter().zip((ENTRIES_PERCENT..).step_by(6)) {
+            let mut query = RowsQuery { after: String::new() };
+            loop {
+                let pages = tier.sources.iter().map(|(source, _)| source.query(&query));
+                let rows = plan::merge_pages(pages.collect::<Result<_, _>>()?);
+                let Some(last) = rows.last() else { break };
+                query.after.clone_from(&last.key);
+                write(&Record::Rows(tier.part, rows), percent)?;
+            }
+        }
+        Ok(())
+    }
+}
+
+/// Returns the replicas of a tier that have data of their own, or one for the tables that all share.
+fn members(roster: &Roster, tier: Tier, secrets: &Secrets) -> Vec<Member> {
+    let mut members: Vec<Member> = roster.in_tier(tier).cloned().collect();
+    if roster.store().is_some() {
+        members.truncate(1);
+    } else if tier == Tier::Cart && *roster.membership() != MembershipSetting::Static {
+        let settings = membership::Settings::new(roster, tier, secrets.cluster, clock::now_ms).accepting_others();
+        let membership = Membership::start(settings);
+        let mut views = membership.views();
+        Handle::current().block_on(async {
+            // Without the list, the layout still shows which replicas are missing.
+            drop(tokio::time::timeout(ZOOKEEPER_TIMEOUT, views.wait_for(|view| view.healthy)).await);
+            membership.close().await;
+        });
+        let listed = views.borrow().extend(&members);
+        return listed.unwrap_or(members);
+    }
+    members
+}
+
+fn open_source(shop: &Shop, roster: &Roster, secrets: &Secrets, kind: Kind, member: &Member) -> Result<Source, Fatal> {
+    let place = DataPlace::new(kind, &shop.paths, &member.name, roster.store());
+    // In a container, the replica may be on this machine, and its file in another volume.
+    if roster.store().is_some() || shop.is_on_this_machine(member) && place.exists() {
+        return Source::from_place(kind, &place);
+    }
+    let caller = Caller::new(secrets, &member.name);
+    let is_named = roster.member(member.name.as_str()).is_some();
+    Source::from_member(kind, member, &if is_named { caller } else { caller.encrypting() })
+}
+
+fn reject_gaps(members: &[Member], sources: &[(Source, Overview)]) -> Result<(), Fatal> {
+    let needed = if sources.is_empty() {
+        members.iter().map(|member| member.name.to_string()).collect()
+    } else {
+        let layouts =
+            sources.iter().filter_map(|(source, overview)| Some((source.name.as_str(), overview.holders.as_ref()?)));
+        plan::needed_holders(&layouts.collect::<Vec<_>>())
+    };
+    if needed.is_empty() {
+        return Ok(());
+    }
+    Err(Fatal::Failed(format!(
+        "no backup was made, because it would lack the data of {}. Replicas on other machines have to run: see `bookend status`",
+        needed.join(" and ")
+    )))
+}

@@ -1,0 +1,208 @@
+//! `bookend restore`: makes a shop from a backup, which `bookend up` opens without a further step.
+//!
+//! The whole file and the target are checked first, so a refusal changes nothing.
+
+mod env_cfg_edits;
+mod load;
+mod machines;
+
+use crate::data_checks::blocking;
+use crate::machine_files::MachineFiles;
+use crate::out::{say, warn};
+use crate::progress::Progress;
+use crate::shop::{Shop, failed};
+use crate::store::Location;
+use backup::{BackupReader, FileError, Header, Part, PrivateKeys, Record};
+use clap::Args;
+use cluster::{ClusterId, Roster, Tier};
+use futures::future::join_all;
+use load::{Loaded, Targets};
+use machines::Placement;
+use serve::clock;
+use serve::command_line::Fatal;
+use std::cell::Cell;
+use std::fs::{self, File};
+use std::io::{self, Read};
+use std::path::PathBuf;
+use std::sync::Arc;
+use std::time::{Duration, UNIX_EPOCH};
+
+/// The file in the data directory with the backup's `env.cfg`, if the restored shop has another one.
+const ORIGINAL_ENV_CFG: &str = "env.cfg.from-backup";
+
+/// The options of the command.
+#[derive(Args, Clone, Debug)]
+pub(crate) struct RestoreArgs {
+    /// A file that `bookend backup` wrote
+    file: PathBuf,
+    /// The file with the private key of an encrypted backup
+    #[arg(long, short, value_name = "FILE")]
+    identity: Option<PathBuf>,
+    /// Only check that the file is whole, and say from when it is
+    #[arg(long)]
+    check: bool,
+    /// Keep the addresses in the backup's env.cfg, also if its other machines do not answer over SSH
+    #[arg(long)]
+    same_machines: bool,
+    /// `files`, or the address of an empty PostgreSQL database [default: as env.cfg says]
+    #[arg(long)]
+    store: Option<Location>,
+}
+
+/// Runs the command.
+pub(crate) async fn restore(mut shop: Shop, arguments: RestoreArgs) -> Result<(), Fatal> {
+    let keys = arguments.identity.as_deref().map(PrivateKeys::from_file).transpose();
+    let keys = keys.map_err(|error| Fatal::Usage(error.to_string()))?.unwrap_or_default();
+    let file = Arc::new(Input { path: arguments.file.clone(), keys });
+    let (header, has_objects) = file.check()?;
+    say(format_args!("{} is whole. It has the shop as it was on {}.", file.path.display(), moment(header.at_ms)));
+    if arguments.check {
+        return Ok(());
+    }
+
+    let cluster = header.files.secrets.get("cluster.id").and_then(|id| id.trim().parse().ok());
+    let cluster: ClusterId = cluster.ok_or_else(|| file.error(&FileError::Damaged("it has no cluster.id")))?;
+    let placement = Placement::choose(&shop, &header.files, cluster, &arguments).await?;
+    if has_objects && placement.roster.in_tier(Tier::Cart).next().is_none() {
+        let env_cfg = shop.env_cfg.display();
+        return Err(Fatal::Usage(format!(
+            "the backup has accounts or settings, but {env_cfg} has no cart replica for them"
+        )));
+    }
+    let original = Roster::parse(&header.files.env_cfg, &shop.env_cfg).ok();
+    reject_running_shop(&shop, original.iter().chain([&placement.roster]), cluster).await?;
+    let targets = Targets::check(&shop, &placement.roster).await?;
+
+    MachineFiles::from_backup(backup::ShopFiles { env_cfg: placement.env_cfg.clone(), ..header.files.clone() })
+        .store(&mut shop)?;
+    if placement.env_cfg != header.files.env_cfg {
+        fs::write(shop.paths.root().join(ORIGINAL_ENV_CFG), &header.files.env_cfg).map_err(failed)?;
+    }
+    let _lock = shop.lock()?;
+    let loading = shop.clone();
+    let loaded = blocking(move || targets.load(&loading, &file)).await;
+    let loaded = loaded.map_err(|error| Fatal::Failed(format!("{error}. The restore is unfinished: run it again")))?;
+    placement.add_machines().await;
+    report(&shop, &header, &placement, &loaded);
+    Ok(())
+}
+
+/// The file of a backup, and the keys for it.
+struct Input {
+    path: PathBuf,
+    keys: PrivateKeys,
+}
+
+impl Input {
+    /// Reads the whole file. Returns its header, and whether it has objects of the cart tier.
+    fn check(&self) -> Result<(Header, bool), Fatal> {
+        let mut has_objects = false;
+        let header = self.read("Checking", |record| {
+            has_objects |= matches!(record, Record::Rows(Part::Cart, _));
+            Ok(())
+        })?;
+        Ok((header, has_objects))
+    }
+
+    /// Calls `take` with each record, and shows the progress of this activity. Returns the header of a whole file.
+    fn read(&self, activity: &'static str, mut take: impl FnMut(Record) -> Result<(), Fatal>) -> Result<Header, Fatal> {
+        let unreadable = |error| self.error(&FileError::Unreadable(error));
+        let file = File::open(&self.path).map_err(unreadable)?;
+        let metadata = file.metadata().map_err(unreadable)?;
+        if !metadata.is_file() {
+            return Err(Fatal::Usage(format!(
+                "{} is no file: name one backup, such as the newest",
+                self.path.display()
+            )));
+        }
+        let position = Cell::new(0);
+        let mut reader = BackupReader::new(CountingReader { file, position: &position }, &self.keys)
+            .map_err(|error| self.error(&error))?;
+        let mut progress = Progress::new(activity);
+        while let Some(record) = reader.next_record().map_err(|error| self.error(&error))? {
+            take(record)?;
+            progress.report(crate::progress::share(position.get(), metadata.len(), 100));
+        }
+        Ok(reader.header().clone())
+    }
+
+    fn error(&self, error: &FileError) -> Fatal {
+        Fatal::Failed(format!("{} {error}", self.path.display()))
+    }
+}
+
+struct CountingReader<'a> {
+    file: File,
+    position: &'a Cell<u64>,
+}
+
+impl Read for CountingReader<'_> {
+    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
+        let count = self.file.read(buffer)?;
+        self.position.set(self.position.get() + count as u64);
+        Ok(count)
+    }
+}
+
+/// Rejects a shop of which a replica still answers. Two shops would sell the same copies, and mail the same customers.
+async fn reject_running_shop(
+    shop: &Shop,
+    rosters: impl Iterator<Item = &Roster>,
+    cluster: ClusterId,
+) -> Result<(), Fatal> {
+    let members: Vec<_> = rosters.flat_map(Roster::members).collect();
+    let states = join_all(members.iter().map(|member| shop.state(member))).await;
+    let is_of_shop = |state: &Result<serve::health::Ready, String>| {
+        state.as_ref().is_ok_and(|state| state.cluster == cluster.to_string())
+    };
+    match members.iter().zip(&states).find(|(_, state)| is_of_shop(state)) {
+        None => Ok(()),
+        Some((member, _)) => Err(Fatal::Usage(format!(
+            "this shop still runs ({} answers at {}), and a second one would sell the same copies. Close it with `bookend down` \
+             first. To try only the file, use --check",
+            member.name,
+            member.address()
+        ))),
+    }
+}
+
+fn report(shop: &Shop, header: &Header, placement: &Placement, loaded: &Loaded) {
+    let Loaded { catalog, orders, objects } = loaded;
+    say(format_args!(
+        "Restored: {} titles with {} copies in stock, {orders} orders, and {objects} carts, lists, accounts and settings.",
+        catalog.titles, catalog.units
+    ));
+    if !header.missing.is_empty() {
+        warn(format_args!(
+            "The backup could not read {}: changes that only they had are missing.",
+            header.missing.join(" and ")
+        ));
+    }
+    for note in &placement.notes {
+        say(note);
+    }
+    if placement.env_cfg != header.files.env_cfg {
+        say(format_args!("The backup's own env.cfg is in {}.", shop.paths.root().join(ORIGINAL_ENV_CFG).display()));
+    }
+    say("
+What happened after the backup is not in the shop:
+  - Copies that were sold since are in stock again, and deliveries are missing. Count the shelf.
+  - Later orders, invoices and payments are only in your mailbox, on paper, and at your bank or Stripe.
+  - Changes of books, settings and staff are undone, and so are erasures of customers' data. Repeat them.
+Order numbers jump ahead, and invoices begin a new series, so that no number is given twice.
+
+Next: bookend up");
+}
+
+/// Returns a time such as `2026-12-26 at 19:34:01 UTC, 3h 5m ago`.
+fn moment(at_ms: u64) -> String {
+    let time = humantime::format_rfc3339_seconds(UNIX_EPOCH + Duration::from_millis(at_ms)).to_string();
+    let time = time.replace('T', " at ").replace('Z', " UTC");
+    match clock::now_ms().checked_sub(at_ms) {
+        Some(age_ms) if age_ms < 60_000 => format!("{time}, less than a minute ago"),
+        Some(age_ms) => format!("{time}, {} ago", humantime::format_duration(Duration::from_mins(age_ms / 60_000))),
+        None => format!(
+            "{time}, which is in the future: set the clock of this machine, or order numbers may be given twice"
+        ),
+    }
+}

@@ -1,0 +1,74 @@
+//! Changes lines of an `env.cfg`, and leaves all others as they are. Pure.
+
+use cluster::{ReplicaName, StoreAddress, Tier};
+use std::collections::BTreeSet;
+
+/// Gives all replicas an address of this machine, and ports that differ. The first frontend listens at all addresses.
+pub(super) fn on_one_machine(text: &str) -> String {
+    let replica = |key: &str, suffix: &str| key.strip_suffix(suffix)?.parse::<ReplicaName>().ok();
+    let port = |line: &str| {
+        let (key, value) = setting(line)?;
+        let digits = value.trim_start_matches(['"', '\'', ' ', '\t']).split(|c: char| !c.is_ascii_digit()).next()?;
+        Some((replica(key, "_port")?, digits.parse::<u16>().ok()?))
+    };
+    let first_frontend = Tier::Frontend.first();
+    let ports: Vec<(ReplicaName, u16)> = lines(text).filter_map(port).collect();
+    let mut named: BTreeSet<u16> = ports.iter().map(|(_, port)| *port).collect();
+    // Customers know the port of the first frontend.
+    let mut taken: BTreeSet<u16> =
+        ports.iter().filter(|(name, _)| *name == first_frontend).map(|(_, port)| *port).collect();
+    edit(text, |line| {
+        if let Some(name) = replica(setting(line)?.0, "_ip") {
+            return Some(format!("{name}_ip={}", if name == first_frontend { "0.0.0.0" } else { "127.0.0.1" }));
+        }
+        let (name, port) = port(line).filter(|(name, port)| *name != first_frontend && !taken.insert(*port))?;
+        let free = (port.max(1024)..=u16::MAX).find(|port| named.insert(*port))?;
+        Some(format!("{name}_port={free}"))
+    })
+}
+
+/// Names this PostgreSQL as the store, or none.
+pub(super) fn with_store(text: &str, store: Option<&StoreAddress>) -> String {
+    let line = store.map(|address| format!("store={}\n", address.expose()));
+    without_keys(text, &["store"]) + &line.unwrap_or_default()
+}
+
+/// Turns the lines with these keys into comments.
+pub(super) fn without_keys(text: &str, keys: &[&str]) -> String {
+    edit(text, |line| keys.contains(&setting(line)?.0).then(|| format!("#{line}")))
+}
+
+fn edit(text: &str, mut change: impl FnMut(&str) -> Option<String>) -> String {
+    lines(text).map(|line| change(line).unwrap_or_else(|| line.to_owned()) + "\n").collect()
+}
+
+fn lines(text: &str) -> impl Iterator<Item = &str> {
+    text.trim_start_matches('\u{feff}').lines().flat_map(|line| line.split('\r'))
+}
+
+/// Returns the key of a line and what follows it.
+fn setting(line: &str) -> Option<(&str, &str)> {
+    let (key, value) = line.split_once('=').filter(|_| !line.trim_start().starts_with('#'))?;
+    Some((key.split_whitespace().last()?, value))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{on_one_machine, with_store};
+
+    #[test]
+    fn replicas_of_three_machines_get_ports_of_their_own() {
+        let three = "\u{feff}# Shop\r\nfrontendB_ip=192.0.2.2\r\nfrontendB_port=8010\r\nexport frontend_ip = 192.0.2.1\r\n\
+            frontend_port='8010'\r\ncatalogA_port=8011 # books\r\ncatalogB_port=\"8011\"\r\n#cartA_ip=192.0.2.1\r\nbackup_keep=3";
+        let one = "# Shop\nfrontendB_ip=127.0.0.1\nfrontendB_port=8012\nfrontend_ip=0.0.0.0\nfrontend_port='8010'\n\
+            catalogA_port=8011 # books\ncatalogB_port=8013\n#cartA_ip=192.0.2.1\nbackup_keep=3\n";
+        assert_eq!(on_one_machine(three), one);
+    }
+
+    #[test]
+    fn the_store_is_replaced_or_removed() {
+        let address = "postgres://new/shop".parse().expect("an address");
+        assert_eq!(with_store("store=postgres://old/shop", None), "#store=postgres://old/shop\n");
+        assert_eq!(with_store("backup_keep=3\n", Some(&address)), "backup_keep=3\nstore=postgres://new/shop\n");
+    }
+}

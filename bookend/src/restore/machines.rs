@@ -1,0 +1,133 @@
+//! Chooses the `env.cfg` of a restored shop, and so its machines.
+//!
+//! 1. An `env.cfg` that the operator has put there.
+//! 2. The backup's, if all its machines are there.
+//! 3. The backup's, with all replicas on this machine.
+
+use super::RestoreArgs;
+use super::env_cfg_edits::{on_one_machine, with_store, without_keys};
+use super::load::absent_tier;
+use crate::env_cfg::DEFAULT;
+use crate::out::warn;
+use crate::shop::Shop;
+use crate::ssh::{Machine, SHOPS, ShopData};
+use backup::ShopFiles;
+use cluster::{ClusterId, Roster, machines};
+use futures::future::join_all;
+use serve::command_line::Fatal;
+use std::fs;
+use std::path::Path;
+
+/// Where a shop is restored.
+pub(super) struct Placement {
+    /// The text of its `env.cfg`.
+    pub(super) env_cfg: String,
+    pub(super) roster: Roster,
+    /// The other machines that `bookend up` can start over SSH.
+    others: Vec<Machine>,
+    /// What the operator has to know about this choice.
+    pub(super) notes: Vec<String>,
+}
+
+impl Placement {
+    /// Chooses the machines, and changes nothing.
+    ///
+    /// # Errors
+    /// If `env.cfg` is invalid, or another of its machines still has data of the shop.
+    pub(super) async fn choose(
+        shop: &Shop,
+        files: &ShopFiles,
+        cluster: ClusterId,
+        arguments: &RestoreArgs,
+    ) -> Result<Self, Fatal> {
+        // A package installs the default file.
+        let own = fs::read_to_string(&shop.env_cfg).ok().filter(|text| text != DEFAULT);
+        let is_fixed = own.is_some() || arguments.same_machines;
+        let mut text = own.unwrap_or_else(|| files.env_cfg.clone());
+        if let Some(store) = &arguments.store {
+            text = with_store(&text, store.clone().address().as_ref());
+        }
+        let reason = match Self::from_text(shop, files, text.clone()) {
+            Err(error) if is_fixed => return Err(error),
+            Ok(placement) if is_fixed || absent_tier(shop, &placement.roster).is_none() => {
+                let (placement, silent) = placement.with_other_machines(shop, cluster).await?;
+                if silent.is_empty() {
+                    return Ok(placement);
+                }
+                let silent = silent.join(" and ");
+                if is_fixed {
+                    return Ok(placement.with_note(format!(
+                        "{silent} did not answer over SSH. They must have no data of this shop. Let each join with `bookend host \
+                         invite`, or later with `bookend host add ADDRESS`."
+                    )));
+                }
+                format!("{silent} did not answer over SSH")
+            }
+            Ok(_) | Err(_) => "this machine is not one that has a replica of each tier in the backup's env.cfg".into(),
+        };
+        Ok(Self::from_text(shop, files, on_one_machine(&text))?.with_note(format!(
+            "All replicas are on this machine now, because {reason}. For several machines, restore again in an empty folder: with \
+             --same-machines, or beside an env.cfg of your own."
+        )))
+    }
+
+    /// Parses `env_cfg`. HTTPS is turned off if its files are neither here nor in the backup.
+    fn from_text(shop: &Shop, files: &ShopFiles, env_cfg: String) -> Result<Self, Fatal> {
+        let roster = Roster::parse(&env_cfg, &shop.env_cfg).map_err(|mistakes| Fatal::Usage(mistakes.to_string()))?;
+        let folder = shop.env_cfg.parent().unwrap_or(Path::new("/"));
+        let is_missing = |path: &&Path| !path.exists() && !files.beside.keys().any(|name| folder.join(name) == **path);
+        let paths = roster.certificate().map(|pair| [pair.certificate.as_path(), pair.key.as_path()]);
+        let missing = paths.into_iter().flatten().find(is_missing).map(Path::to_owned);
+        let Some(missing) = missing else {
+            return Ok(Self { env_cfg, roster, others: Vec::new(), notes: Vec::new() });
+        };
+        let without_https = Self::from_text(shop, files, without_keys(&env_cfg, &["frontend_cert", "frontend_key"]))?;
+        Ok(without_https.with_note(format!(
+            "HTTPS is off, because {} is missing. Put it there, and remove the # before frontend_cert and frontend_key in env.cfg.",
+            missing.display()
+        )))
+    }
+
+    /// Finds the other machines that answer over SSH, and returns the addresses of those that do not.
+    async fn with_other_machines(mut self, shop: &Shop, cluster: ClusterId) -> Result<(Self, Vec<String>), Fatal> {
+        let is_other =
+            |machine: &cluster::Machine<'_>| !machine.members.iter().any(|member| shop.is_on_this_machine(member));
+        let others = machines(self.roster.members()).into_iter().filter(is_other);
+        let others: Vec<Machine> =
+            others.map(|other| Machine::new(other.ip, self.roster.ssh().clone(), Some(cluster))).collect();
+        let answers = join_all(
+            others.iter().map(async |machine| if shop.only_here { None } else { machine.shop_data().await.ok() }),
+        )
+        .await;
+        let mut silent = Vec::new();
+        for (machine, answer) in others.into_iter().zip(answers) {
+            match answer {
+                None => silent.push(machine.ip.to_string()),
+                Some(ShopData::Present) if self.roster.store().is_none() => {
+                    return Err(Fatal::Usage(format!(
+                        "{} still has data of this shop, which is probably newer than the backup. To keep it, let this machine join \
+                         again instead: see \"A disk is lost\" in docs/recovery.md. To go back to the backup, move the shop's folder \
+                         out of {SHOPS} there",
+                        machine.ip
+                    )));
+                }
+                Some(ShopData::Absent | ShopData::Present) => self.others.push(machine),
+            }
+        }
+        Ok((self, silent))
+    }
+
+    fn with_note(mut self, note: String) -> Self {
+        self.notes.push(note);
+        self
+    }
+
+    /// Lets `bookend up` start replicas without data on the other machines.
+    pub(super) async fn add_machines(&self) {
+        for (machine, added) in self.others.iter().zip(join_all(self.others.iter().map(Machine::add)).await) {
+            if let Err(error) = added {
+                warn(format_args!("{error}. Run `bookend host add {}` before `bookend up`.", machine.ip));
+            }
+        }
+    }
+}
