@@ -1,5 +1,6 @@
 //! The parts of the benchmark.
 
+mod backup;
 mod cache;
 mod carts;
 mod checkout;
@@ -46,6 +47,8 @@ pub(crate) enum Name {
     Checkout,
     /// Today, lists and searches at the desk with 20,000 orders, compared with 2,000
     Desk,
+    /// Time and memory of backup and restore with 200,000 orders, compared with 20,000
+    Backup,
     /// A shop on three machines, compared with one on a single machine. Needs root, for network namespaces
     #[cfg(target_os = "linux")]
     Machines,
@@ -66,6 +69,7 @@ impl Name {
         Self::Carts,
         Self::Checkout,
         Self::Desk,
+        Self::Backup,
         #[cfg(target_os = "linux")]
         Self::Machines,
         Self::Million,
@@ -85,6 +89,7 @@ impl fmt::Display for Name {
             Self::Carts => "carts",
             Self::Checkout => "checkout",
             Self::Desk => "desk",
+            Self::Backup => "backup",
             #[cfg(target_os = "linux")]
             Self::Machines => "machines",
             Self::Million => "million",
@@ -132,6 +137,7 @@ pub(crate) async fn measure(name: Name, setting: &Setting) -> Result<Vec<Figure>
         Name::Carts => carts::measure(setting).await,
         Name::Checkout => checkout::measure(setting).await,
         Name::Desk => desk::measure(setting).await,
+        Name::Backup => backup::measure(setting).await,
         #[cfg(target_os = "linux")]
         Name::Machines => machines::measure(setting).await,
         Name::Million => million::measure(setting).await,

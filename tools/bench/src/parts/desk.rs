@@ -77,18 +77,7 @@ impl Desk {
         let shop = Shop::open_with(&setting.place, &["cartA", "cartB", "cartC"]).await?;
         let http = web_client::plain().redirect(Policy::none()).timeout(Duration::from_secs(30));
         let http = http.build().during("making an HTTP client")?;
-        eprintln!("  placing {orders} orders");
-        let mut clients = JoinSet::new();
-        for first in 0..CLIENTS {
-            let (http, origin) = (http.clone(), shop.origin());
-            clients.spawn(async move {
-                for number in (first..orders).step_by(CLIENTS as usize) {
-                    place_order(&http, &origin, number).await?;
-                }
-                Ok::<(), BenchError>(())
-            });
-        }
-        clients.join_all().await.into_iter().collect::<Result<(), BenchError>>()?;
+        place_orders(&http, &shop, orders).await?;
         let cookies = sign_in(&http, &shop).await?;
         let desk = Self { shop, http, cookies };
         desk.wait_for_index().await?;
@@ -137,6 +126,22 @@ async fn sign_in(http: &reqwest::Client, shop: &Shop) -> Result<String, BenchErr
         http.post(format!("{}/desk/sign-in", shop.origin())).form(&form).send().await.during("signing in")?;
     let cookies = response.headers().get_all(SET_COOKIE).iter();
     Ok(cookies.filter_map(|cookie| cookie.to_str().ok()?.split(';').next()).collect::<Vec<_>>().join("; "))
+}
+
+/// Places orders, each for a customer of their own.
+pub(super) async fn place_orders(http: &reqwest::Client, shop: &Shop, orders: u32) -> Result<(), BenchError> {
+    eprintln!("  placing {orders} orders");
+    let mut clients = JoinSet::new();
+    for first in 0..CLIENTS {
+        let (http, origin) = (http.clone(), shop.origin());
+        clients.spawn(async move {
+            for number in (first..orders).step_by(CLIENTS as usize) {
+                place_order(&http, &origin, number).await?;
+            }
+            Ok::<(), BenchError>(())
+        });
+    }
+    clients.join_all().await.into_iter().collect()
 }
 
 async fn place_order(http: &reqwest::Client, origin: &str, number: u32) -> Result<(), BenchError> {
