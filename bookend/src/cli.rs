@@ -55,8 +55,14 @@ enum Command {
         /// Replicas that are restarted in any case
         replicas: Vec<ReplicaName>,
     },
-    /// Show all replicas, or with --here those of this machine; exit status 0 only if all are ready
-    Status,
+    /// Show all replicas and alarms; exit status 0 only if all are ready and there is no alarm
+    ///
+    /// With --here it shows the replicas of this machine, and alarms do not count for the exit status.
+    Status {
+        /// Exit with 0 if all replicas are ready, even if there is an alarm
+        #[arg(long)]
+        ignore_alarms: bool,
+    },
     /// Show the end of the logs
     Logs {
         /// One replica instead of all
@@ -281,7 +287,7 @@ async fn execute(mut shop: Shop, command: Command) -> Result<ExitCode, Fatal> {
         Command::Run { start, sample_purchases } => return run::run(shop, &start, sample_purchases).await,
         Command::Down { replica } => stop::down(&shop, replica.as_ref()).await?,
         Command::Reload { replicas } => reload::reload(&mut shop, &replicas).await?,
-        Command::Status => return status::status(&shop).await,
+        Command::Status { ignore_alarms } => return status::status(&shop, ignore_alarms).await,
         Command::Logs { replica, follow } => logs::logs(&shop, replica.as_deref(), follow).await?,
         Command::Kill { replica } => stop::kill(&shop, &replica).await?,
         Command::Host(Host::Add { ip }) => join::add(&shop, ip).await?,

@@ -10,7 +10,7 @@ use std::time::Duration;
 
 /// Prints a line for each replica and each alarm. The exit status is 0 only if all are ready and there is no alarm. With `--here`,
 /// alarms do not count: it is the health check of containers, and a restart ends no alarm.
-pub(crate) async fn status(shop: &Shop) -> Result<ExitCode, Fatal> {
+pub(crate) async fn status(shop: &Shop, ignore_alarms: bool) -> Result<ExitCode, Fatal> {
     let roster = shop.roster()?;
     let mut all_ready = true;
     say(format_args!("{:<10} {:<8} {:<28} {:<12} STATE", "NAME", "PID", "URL", "UPTIME"));
@@ -21,7 +21,7 @@ pub(crate) async fn status(shop: &Shop) -> Result<ExitCode, Fatal> {
     }
     warn_of_needed_machines(&roster);
     let has_alarm = shop.print_alarms(&roster).await;
-    Ok(if all_ready && (!has_alarm || shop.only_here) { ExitCode::SUCCESS } else { ExitCode::FAILURE })
+    Ok(if all_ready && (!has_alarm || ignore_alarms || shop.only_here) { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
 
 impl Shop {

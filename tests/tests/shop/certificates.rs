@@ -38,6 +38,7 @@ async fn expired_certificate_is_an_alarm_and_never_replaces_a_valid_one() {
     let expired = format!("{}: the certificate has expired (it ended at ", files.certificate.display());
     assert!(warnings.contains("ALARM: ") && warnings.contains(&expired), "{warnings}");
     assert_eq!(shop.bookend(&["status", "--here"]).await.status.code(), Some(0), "containers stay healthy");
+    assert_eq!(shop.bookend(&["status", "--ignore-alarms"]).await.status.code(), Some(0));
 
     let ends_ms = certificate.renew(-1..90);
     wait_for_certificate(&shop, ends_ms, Value::Null).await;

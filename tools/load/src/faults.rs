@@ -12,12 +12,14 @@ use tokio::process::Command;
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
 /// Maximum time for a killed replica to come back. After that, no other one is killed.
 const RECOVERY_TIMEOUT: Duration = Duration::from_secs(30);
+/// The command that succeeds if all replicas are ready. An alarm, such as an overdue backup, does not disturb a load test.
+const STATUS: [&str; 2] = ["status", "--ignore-alarms"];
 
 impl Faults {
     /// Checks that the script runs and that all replicas are ready. This happens before the load, because a run whose
     /// faults never happen would wrongly suggest that the shop tolerates them.
     pub(crate) async fn check(&self) -> Result<(), ClientError> {
-        let status = self.says(&["status"]).await?;
+        let status = self.says(&STATUS).await?;
         let text = String::from_utf8_lossy(&status.stdout).into_owned();
         if !status.status.success() {
             let stderr = String::from_utf8_lossy(&status.stderr);
@@ -57,7 +59,7 @@ impl Faults {
             let mut back = false;
             while !back && began.elapsed() < RECOVERY_TIMEOUT && !run_context.is_over() {
                 tokio::time::sleep(POLL_INTERVAL).await;
-                back = self.says(&["status"]).await?.status.success();
+                back = self.says(&STATUS).await?.status.success();
             }
             if back {
                 faults.push(Fault { at: since(), what: format!("{victim} back") });
