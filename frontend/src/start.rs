@@ -150,10 +150,22 @@ pub fn bind(
         stripe_api,
     };
     let shop = Arc::new(Shop::new(config, &secrets, &clients, caller.clone(), &readiness));
-    let operations = Arc::new(Operations::new(operations_config, caller, &tiers.frontends));
+    let operations = Arc::new(Operations::new(
+        operations_config,
+        caller,
+        &tiers.frontends,
+        Arc::clone(&shop),
+        clients.clone(),
+        readiness.clone(),
+    ));
     let system = Arc::new(System::new(Arc::clone(&shop), clients.clone()));
     let reporting = Arc::clone(&shop);
-    readiness.set_detail(Arc::new(move || reporting.about.readiness_detail()));
+    let alarms = Arc::clone(&operations.alarms);
+    readiness.set_detail(Arc::new(move || {
+        let mut detail = reporting.about.readiness_detail();
+        detail["alarms"] = serde_json::json!(alarms.reports());
+        detail
+    }));
     let limits = Limits { body_bytes: BODY_BYTES, ..Limits::default() };
     let server = Server { member, secrets, certificate, readiness: readiness.clone(), limits };
     let (shop_data, system_data) = (Data::from(Arc::clone(&shop)), Data::from(Arc::clone(&system)));
@@ -187,7 +199,7 @@ async fn release_readiness(shop: Arc<Shop>, clients: Clients, readiness: Readine
 
 /// Registers all endpoints. Errors are JSON for programs and pages for people.
 fn routes(config: &mut ServiceConfig, shop: &Data<Shop>, system: &Data<System>) {
-    api::routes(config, shop);
+    api::routes(config, shop, operations::endpoints());
     config.service(
         scope("")
             .app_data(shop.clone())
@@ -212,6 +224,8 @@ fn page_endpoints() -> Vec<Endpoint> {
 
 /// Lists all operations of a frontend.
 pub fn endpoints() -> Vec<Listed> {
-    let apis = api::scopes().into_iter().flat_map(|(scope, endpoints)| endpoint::list(scope, &endpoints));
+    let apis = api::scopes(operations::endpoints())
+        .into_iter()
+        .flat_map(|(scope, endpoints)| endpoint::list(scope, &endpoints));
     apis.chain(endpoint::list("", &page_endpoints())).collect()
 }

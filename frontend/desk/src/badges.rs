@@ -3,16 +3,17 @@
 use crate::access::{redirect_to_sign_in, session};
 use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
+use operations::Operations;
 use shop::Shop;
 use shop::orders::listing::Tab;
 use web::page::no_store;
 use web::visitor;
 
-pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> HttpResponse {
+pub(super) async fn show(shop: Data<Shop>, operations: Data<Operations>, request: HttpRequest) -> HttpResponse {
     if session(&shop, &request).is_none() {
         return redirect_to_sign_in();
     }
     let to_pack = shop.orders.counts().await.ok().map(|counts| counts.get(Tab::ToPack).orders);
-    let alarms = shop.about.alarms(visitor::texts(&request)).len();
+    let alarms = operations.alarms.overview(visitor::texts(&request)).faults.len();
     no_store(HttpResponse::Ok().json(serde_json::json!({ "orders": to_pack, "system": alarms })))
 }

@@ -11,8 +11,9 @@ use crate::reports::period::last_days;
 use actix_web::http::StatusCode;
 use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
-use alarms::{Alarm, alarms, payment_alarm};
+use alarms::{Alarm, alarms};
 use askama::Template;
+use operations::Operations;
 use shop::Shop;
 use shop::orders::listing::DaySales;
 use shop::setup::{self, Checklist};
@@ -59,20 +60,20 @@ impl Sales {
     }
 }
 
-pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> HttpResponse {
+pub(super) async fn show(shop: Data<Shop>, operations: Data<Operations>, request: HttpRequest) -> HttpResponse {
     let Some(session) = session(&shop, &request) else { return redirect_to_sign_in() };
     let texts = visitor::texts(&request);
     let settings = shop.settings.current();
     let period = last_days(&settings, CHART_DAYS);
-    let (work, sales, sold_out, checklist, payment_alarm) = futures::join!(
+    let (work, sales, sold_out, checklist, _) = futures::join!(
         Work::load(&shop, texts),
         shop.orders.daily_sales(period.first, period.last),
         SoldOut::load(&shop, request.query_string() == "titles=all"),
         setup::checklist(&shop, texts),
-        payment_alarm(&shop, texts),
+        // Staff may be looking because a customer could not pay.
+        shop.payments.current_status(),
     );
-    let mut alarms = alarms(&shop, texts, work.as_ref().ok(), checklist.is_some()).await;
-    alarms.extend(payment_alarm);
+    let mut alarms = alarms(&shop, &operations, texts, work.as_ref().ok(), checklist.is_some()).await;
     if work.is_err() || sales.is_err() {
         alarms.push(Alarm::new(texts.desk_today().orders_unavailable()));
     }

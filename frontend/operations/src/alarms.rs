@@ -1,4 +1,291 @@
-//! The alarms of the shop.
+//! The one list of alarms, for the desk, `/readyz`, the metric, the mail to the shop and `alarm_url`.
+//!
+//! Every frontend looks at the shop twice a second. `observation.rs` finds the faults, `timers.rs` how long they have lasted, and
+//! `record.rs` what is to be announced; `delivery.rs` sends that. An alarm leaves the list as soon as its fault is gone, and its end
+//! is announced once the fault has stayed away.
+
+mod delivery;
+mod exchange;
+mod fault;
+mod observation;
+mod record;
+mod timers;
+mod webhook;
+mod wording;
+
+pub use delivery::{Receiver, Receivers};
+pub(crate) use exchange::endpoint;
+pub use wording::{Description, PAGE};
+
+use crate::Config;
+use crate::backups::Backups;
+use crate::frontends::Frontends;
+use clients::Clients;
+use cluster::{AlarmSettings, Member};
+use exchange::{LocalStatus, RecordFile};
+use fault::{Fault, Translations};
+use observation::{Observation, Replica};
+use record::{Channel, Record};
+use serve::{Readiness, clock};
+use shop::Shop;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::time::Duration;
+use text::Texts;
+use timers::Timers;
+use tokio::time::sleep;
+use webhook::Webhooks;
+use wire::alarms::{AlarmKind, AlarmReport};
+use wording::Writer;
+
+/// Time between two looks at the shop.
+const TICK: Duration = Duration::from_millis(500);
+/// Maximum time between two checks of a payment provider or a mail server that has failed.
+const RECHECK_INTERVAL: Duration = Duration::from_mins(1);
+
+/// A fault that is present.
+#[derive(Clone, Debug)]
+struct Alarm {
+    fault: Fault,
+    since_ms: u64,
+    /// Whether it has lasted for `alarm_after`. Until then, only the desk shows it.
+    is_raised: bool,
+}
+
+/// What is wrong now, for the desk.
+#[derive(Clone, Debug)]
+pub struct Overview {
+    /// The faults, also those that have not lasted for `alarm_after` yet.
+    pub faults: Vec<Description>,
+    /// Whether the shop still sells, and what customers notice.
+    pub sales: String,
+}
+
+struct State {
+    timers: Timers,
+    record: Record,
+    own: LocalStatus,
+    /// The frontends that have answered the last exchange.
+    others: Vec<LocalStatus>,
+    /// The raised alarms at the last look.
+    reports: Vec<AlarmReport>,
+}
+
+impl State {
+    fn statuses(&self) -> impl Iterator<Item = &LocalStatus> {
+        std::iter::once(&self.own).chain(&self.others)
+    }
+
+    /// Returns the last failure of the mail server, unless it has worked for any frontend since.
+    fn mail_failure(&self) -> Option<&Translations> {
+        let (at_ms, reasons) = self.statuses().filter_map(|status| status.mail_failure.as_ref()).max()?;
+        (*at_ms >= self.own.mail_sent_ms).then_some(reasons)
+    }
+}
+
+/// What the alarms watch.
+pub(crate) struct Sources {
+    pub(crate) shop: Arc<Shop>,
+    pub(crate) clients: Clients,
+    pub(crate) readiness: Readiness,
+    pub(crate) backups: Arc<Backups>,
+}
 
 /// The alarms of the shop.
-pub struct Alarms {}
+pub struct Alarms {
+    config: Config,
+    frontends: Frontends,
+    shop: Arc<Shop>,
+    clients: Clients,
+    readiness: Readiness,
+    backups: Arc<Backups>,
+    spans_machines: bool,
+    webhooks: Webhooks,
+    file: tokio::sync::Mutex<RecordFile>,
+    state: Mutex<State>,
+}
+
+impl Alarms {
+    /// Creates the alarms, with the record of the last run.
+    pub(crate) fn new(config: Config, frontends: Frontends, sources: Sources) -> Self {
+        let Sources { shop, clients, readiness, backups } = sources;
+        let file = RecordFile::open(&config);
+        let state = State {
+            timers: Timers::new(clock::now_ms()),
+            record: file.content().clone(),
+            own: LocalStatus::default(),
+            others: Vec::new(),
+            reports: Vec::new(),
+        };
+        Self {
+            spans_machines: config.roster().is_some_and(|roster| roster.spans_machines()),
+            config,
+            frontends,
+            shop,
+            clients,
+            readiness,
+            backups,
+            webhooks: Webhooks::default(),
+            file: file.into(),
+            state: state.into(),
+        }
+    }
+
+    /// Starts the tasks that run as long as the frontend does.
+    pub(crate) fn spawn_tasks(self: &Arc<Self>) {
+        set_gauges(&[]);
+        tokio::spawn(Arc::clone(self).keep_watching());
+        tokio::spawn(Arc::clone(self).keep_rechecking());
+        tokio::spawn(Arc::clone(self).keep_announcing(Channel::Mail));
+        tokio::spawn(Arc::clone(self).keep_announcing(Channel::Url));
+        tokio::spawn(Arc::clone(self).keep_beating());
+    }
+
+    /// Returns what is wrong at this moment.
+    pub fn overview(&self, texts: Texts) -> Overview {
+        let observation = self.observe();
+        let writer = Writer { texts, settings: &self.shop.settings.current() };
+        let faults = writer.describe(&self.alarms(&observation));
+        Overview { faults, sales: wording::sales(texts, &observation.effects()) }
+    }
+
+    /// Returns the alarms for `/readyz`.
+    pub fn reports(&self) -> Vec<AlarmReport> {
+        self.state().reports.clone()
+    }
+
+    /// Returns how long a fault lasts before it is an alarm.
+    pub fn after(&self) -> Duration {
+        self.settings().after
+    }
+
+    async fn keep_watching(self: Arc<Self>) {
+        loop {
+            let others = self.exchange(&self.frontends.others_up()).await;
+            self.state().others = others;
+            self.look();
+            self.save().await;
+            sleep(TICK).await;
+        }
+    }
+
+    fn look(&self) {
+        let observation = self.observe();
+        let after_ms = self.after_ms();
+        let is_first = self.frontends.is_first() && self.readiness.is_ready();
+        {
+            let State { timers, record, .. } = &mut *self.state();
+            timers.advance(observation.faults(), after_ms, observation.now_ms);
+            for fault in record.open_faults().filter(|fault| observation.hides(fault)) {
+                timers.hold(&fault.key());
+            }
+            if is_first {
+                record.update(timers, after_ms, observation.now_ms);
+            }
+        }
+        let report = |Alarm { fault, since_ms, .. }| AlarmReport {
+            kind: fault.kind(),
+            subject: fault.subject(),
+            since_ms,
+            text: wording::public_text(&fault),
+        };
+        let reports: Vec<AlarmReport> = raised(self.alarms(&observation)).into_iter().map(report).collect();
+        set_gauges(&reports);
+        self.state().reports = reports;
+    }
+
+    /// Tries the payment provider and the mail server again. Without customers, nothing else would show that they fail or are back.
+    async fn keep_rechecking(self: Arc<Self>) {
+        loop {
+            sleep((self.after() / 2).min(RECHECK_INTERVAL)).await;
+            self.shop.payments.status();
+            self.shop.mailer.recheck().await;
+        }
+    }
+
+    fn observe(&self) -> Observation {
+        self.update_own_status();
+        let roster = self.config.roster();
+        let Clients { catalogs, orders, objects, .. } = &self.clients;
+        let machine = |member: &Member| self.spans_machines.then(|| member.ip.to_string());
+        let others = [catalogs.fleet().view(), orders.fleet().view(), objects.fleet().view(), self.frontends.view()];
+        // A replica that has left env.cfg is meant to be down.
+        let is_listed = |name: &str| roster.as_ref().is_none_or(|roster| roster.member(name).is_some());
+        let others = others.into_iter().flatten().filter(|seen| is_listed(seen.member.name.as_str()));
+        let others = others.map(|seen| Replica {
+            machine: machine(&seen.member),
+            name: seen.member.name,
+            state: seen.state,
+            disk: seen.disk,
+            certificate: seen.certificate,
+        });
+        let own = Replica {
+            machine: machine(self.config.member()),
+            name: self.config.name().clone(),
+            state: serve::State::Ready,
+            disk: self.readiness.disk(),
+            certificate: self.readiness.certificate(),
+        };
+        let mut replicas: Vec<Replica> = others.chain([own]).collect();
+        replicas.sort_by(|one, other| one.name.cmp(&other.name));
+        let backup = self.backups.fault();
+        let stranded = shop::about::stranded(catalogs.fleet());
+        let state = self.state();
+        Observation {
+            replicas,
+            shares_database: roster.as_ref().is_some_and(|roster| roster.store().is_some()),
+            stranded,
+            mail: state.mail_failure().cloned(),
+            backup,
+            payment: state.statuses().filter_map(|status| status.payment).min(),
+            now_ms: clock::now_ms(),
+        }
+    }
+
+    /// Returns the faults of an observation, with their ages.
+    fn alarms(&self, observation: &Observation) -> Vec<Alarm> {
+        let after_ms = self.after_ms();
+        let state = self.state();
+        let alarm = |fault: Fault| {
+            let key = fault.key();
+            let open_since_ms = state.record.open_since_ms(&key);
+            let seen_since_ms = state.timers.present(&key).map(|(_, since_ms)| since_ms);
+            let has_expired = state.timers.expired(after_ms).any(|(expired, _)| expired.key() == key);
+            Alarm {
+                fault,
+                since_ms: open_since_ms.or(seen_since_ms).unwrap_or(observation.now_ms),
+                is_raised: open_since_ms.is_some() || has_expired,
+            }
+        };
+        observation.faults().into_iter().map(alarm).collect()
+    }
+
+    async fn save(&self) {
+        let mut file = self.file.lock().await;
+        let record = self.state().record.clone();
+        file.save(record).await;
+    }
+
+    fn settings(&self) -> AlarmSettings {
+        self.config.roster().map(|roster| roster.alarms().clone()).unwrap_or_default()
+    }
+
+    fn after_ms(&self) -> u64 {
+        u64::try_from(self.after().as_millis()).unwrap_or(u64::MAX)
+    }
+
+    fn state(&self) -> MutexGuard<'_, State> {
+        self.state.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+fn raised(mut alarms: Vec<Alarm>) -> Vec<Alarm> {
+    alarms.retain(|alarm| alarm.is_raised);
+    alarms
+}
+
+fn set_gauges(reports: &[AlarmReport]) {
+    for kind in AlarmKind::ALL {
+        let count = reports.iter().filter(|report| report.kind == kind).count();
+        metrics::gauge!("frontend_alarms", "kind" => kind.label()).set(u32::try_from(count).unwrap_or(u32::MAX));
+    }
+}

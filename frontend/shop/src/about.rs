@@ -85,21 +85,6 @@ impl About {
         self.clients.cache.tally()
     }
 
-    /// Returns sentences for staff about replicas that are away, and about copies that can't be sold.
-    pub fn alarms(&self, texts: Texts) -> Vec<String> {
-        let Clients { catalogs, orders, objects, .. } = &self.clients;
-        let mut alarms = Vec::new();
-        for fleet in [catalogs.fleet(), orders.fleet(), &objects.fleet()] {
-            alarms.extend(fleet.view().into_iter().filter_map(|seen| match seen.state {
-                State::Down(_) => Some(texts.desk_today().replica_down(&seen.member.name)),
-                State::NotReady(reason) => Some(texts.desk_today().replica_not_ready(&seen.member.name, reason)),
-                State::Unknown | State::Ready => None,
-            }));
-        }
-        alarms.extend((stranded(catalogs.fleet()).units > 0).then(|| texts.desk_today().stranded_copies().into()));
-        alarms
-    }
-
     /// Returns the details of this frontend's `/readyz`: the state of the other replicas, the cache, and the stranded units.
     pub fn readiness_detail(&self) -> Value {
         let Clients { cache, catalogs, orders, objects } = &self.clients;

@@ -9,7 +9,7 @@ mod shop_mail;
 
 pub(crate) use backoff::{Failure, Verdict};
 pub(crate) use mailer::ConnectionPermit;
-pub use mailer::Mailer;
+pub use mailer::{MailStatus, Mailer};
 pub(crate) use order_mail::order_mail;
 pub use order_mail::wording;
 pub(crate) use shop_mail::shop_mail;

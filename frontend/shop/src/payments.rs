@@ -153,7 +153,8 @@ impl Payments {
         }
     }
 
-    fn known_status(&self) -> Status {
+    /// Returns the last known status, and starts no check.
+    pub fn known_status(&self) -> Status {
         let settings = self.settings.current();
         let Some(key) = settings.stripe_key() else {
             report_failing(false);

@@ -32,8 +32,8 @@ const PUSH_BYTES: usize = 4 * 1024 * 1024;
 
 /// Registers the APIs and the endpoints for other tiers. They are outside the pages' scope, so that the most frequent requests
 /// skip middleware that only pages need.
-pub fn routes(config: &mut ServiceConfig, shop: &Data<Shop>) {
-    for (scope, endpoints) in scopes() {
+pub fn routes(config: &mut ServiceConfig, shop: &Data<Shop>, more_internal: Vec<Endpoint>) {
+    for (scope, endpoints) in scopes(more_internal) {
         let add = |config: &mut ServiceConfig| {
             endpoint::register(config, endpoints, |resource| resource.app_data(shop.clone()));
         };
@@ -44,9 +44,10 @@ pub fn routes(config: &mut ServiceConfig, shop: &Data<Shop>) {
     }
 }
 
-/// All endpoints of the APIs, by path prefix.
-pub fn scopes() -> [(&'static str, Vec<Endpoint>); 3] {
-    [("/api/v1", v1::endpoints()), ("", classic_endpoints()), (paths::SCOPE, internal_endpoints())]
+/// All endpoints of the APIs, by path prefix. A router has each prefix once, so `more_internal` adds those of other crates.
+pub fn scopes(more_internal: Vec<Endpoint>) -> [(&'static str, Vec<Endpoint>); 3] {
+    let internal = internal_endpoints().into_iter().chain(more_internal).collect();
+    [("/api/v1", v1::endpoints()), ("", classic_endpoints()), (paths::SCOPE, internal)]
 }
 
 fn internal_endpoints() -> Vec<Endpoint> {

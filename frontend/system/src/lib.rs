@@ -1,6 +1,7 @@
-//! The desk's System pages: the picture of the shop, and the replicas that join or leave it. They are about the machinery, so they use
+//! The desk's System pages: the picture of the shop, its alarms, and the replicas that join or leave it. They are about the machinery, so they use
 //! the clients of the other tiers directly.
 
+mod alarms;
 mod picture;
 mod plan;
 mod recent_counters;

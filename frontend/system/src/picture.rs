@@ -19,6 +19,7 @@ use desk::access::{redirect_to_sign_in, role, session, signed_in};
 use desk::page::{DeskFrame, Section, frame};
 use domain::{ItemId, Problem, ProblemKind};
 use drawing::{Curve, Map};
+use operations::Operations;
 use serde::Deserialize;
 use serve::input::parse_pairs;
 use serve::{Fleet, Seen, State, clock};
@@ -50,6 +51,8 @@ struct PicturePage {
 #[template(path = "parts/desk_picture.html")]
 struct Picture {
     texts: Texts,
+    /// The titles of all faults.
+    faults: Vec<String>,
     /// Units that no catalog can sell.
     stranded: StrandedAlarm,
     map: Map,
@@ -91,7 +94,7 @@ impl PictureQuery {
 }
 
 impl Picture {
-    async fn load(system: &System, texts: Texts, book: Option<ItemId>) -> Self {
+    async fn load(system: &System, operations: &Operations, texts: Texts, book: Option<ItemId>) -> Self {
         let (catalogs, orders, carts) =
             (&system.clients.catalogs, &system.clients.orders, system.clients.objects.fleet());
         let tiers = [
@@ -111,6 +114,7 @@ impl Picture {
         let share = |beat: &Counts| (beat.hits * 100).checked_div(beat.hits + beat.misses);
         Self {
             texts,
+            faults: operations.alarms.overview(texts).faults.into_iter().map(|fault| fault.title).collect(),
             stranded: stranded(catalogs.fleet()),
             map: Map::from_tiers(texts, system.shop.about.name(), &tiers),
             spread: Spread::from_trails(texts, &system.trails.latest(), &names, clock::now_ms()),
@@ -145,7 +149,11 @@ fn behind(seen: &[Seen]) -> BTreeMap<String, u64> {
     behind
 }
 
-pub(crate) async fn show(system: Data<System>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
+pub(crate) async fn show(
+    system: Data<System>,
+    operations: Data<Operations>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
     let Some(session) = session(&system.shop, &request) else {
         return Ok(if signed_in(&system.shop, &request).is_some() {
             see_other("/desk/today")
@@ -163,13 +171,17 @@ pub(crate) async fn show(system: Data<System>, request: HttpRequest) -> Result<H
             desk: DeskFrame::new(&system.shop, &session, Section::System),
             book: book.map_or_else(String::new, |book| book.to_string()),
             events: format!("/desk/events{query}"),
-            picture: Picture::load(&system, texts, book).await,
+            picture: Picture::load(&system, &operations, texts, book).await,
         },
     ))
 }
 
 /// Streams the drawing until the operator's session ends.
-pub(crate) async fn events(system: Data<System>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
+pub(crate) async fn events(
+    system: Data<System>,
+    operations: Data<Operations>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
     let problem = |status, kind, message: &str| PageRefusal::from(Problem::definite(status, kind, message.to_owned()));
     let session = session(&system.shop, &request)
         .ok_or_else(|| problem(401, ProblemKind::NotSignedIn, "Sign in at the desk first."))?;
@@ -180,7 +192,7 @@ pub(crate) async fn events(system: Data<System>, request: HttpRequest) -> Result
         if role(&system.shop, &session).is_none() {
             return LiveUpdate::Over;
         }
-        Picture::load(&system, texts, book)
+        Picture::load(&system, &operations, texts, book)
             .await
             .render()
             .map_or(LiveUpdate::Over, |html| LiveUpdate::Event(event("picture", &html)))

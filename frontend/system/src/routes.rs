@@ -1,13 +1,14 @@
 //! The routes of the System pages.
 
-use crate::{picture, replicas};
+use crate::{alarms, picture, replicas};
 use serve::endpoint::{Endpoint, page_at};
 
-/// Returns the routes. They need [`shop::Shop`] and [`System`](crate::System) as application data.
+/// Returns the routes. They need [`shop::Shop`], [`operations::Operations`] and [`System`](crate::System) as application data.
 pub fn endpoints() -> Vec<Endpoint> {
     vec![
         page_at("/desk").read(picture::show),
         page_at("/desk/events").get(picture::events),
+        page_at("/desk/alarms").read(alarms::show).post(alarms::send_test).example("token=x"),
         page_at("/desk/replicas").read(replicas::list),
         page_at("/desk/replicas/{name}").read(replicas::show),
         page_at("/desk/replicas/{name}/events").get(replicas::events),

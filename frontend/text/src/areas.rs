@@ -2,6 +2,7 @@
 
 mod accounts;
 mod addresses;
+mod alarms;
 mod book;
 mod browse;
 mod cart;

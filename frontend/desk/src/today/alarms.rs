@@ -3,7 +3,8 @@
 use super::work::Work;
 use crate::access::is_for_sellers;
 use crate::orders::{document_warnings, online};
-use domain::online_payment::provider::Failure;
+use operations::Operations;
+use operations::alarms::{Description, PAGE};
 use shop::payments::Status;
 use shop::settings::Setting;
 use shop::{Shop, setup};
@@ -31,21 +32,27 @@ impl Alarm {
     }
 }
 
-/// Returns the alarms about the system, the mails, the fonts and the settings.
-pub(super) async fn alarms(shop: &Shop, texts: Texts, work: Option<&Work>, has_checklist: bool) -> Vec<Alarm> {
+/// Returns the faults of the shop's one list, and then the warnings about mails, fonts, settings and payments.
+pub(super) async fn alarms(
+    shop: &Shop,
+    operations: &Operations,
+    texts: Texts,
+    work: Option<&Work>,
+    has_checklist: bool,
+) -> Vec<Alarm> {
     let words = texts.desk_today();
     let settings = shop.settings.current();
-    let mut alarms = Vec::new();
-    let faults = shop.about.alarms(texts);
-    if !faults.is_empty() {
-        alarms.push(Alarm::with_link(words.system_fault(faults.join(" ")), "/desk".into(), words.check_system()));
-    }
+    let from_fault = |fault: Description| match fault.link {
+        Some((href, label)) => Alarm::with_link(fault.text, href, label),
+        None => Alarm::with_link(format!("{}: {}", fault.title, fault.text), PAGE.into(), words.check_system()),
+    };
+    let mut alarms: Vec<Alarm> = operations.alarms.overview(texts).faults.into_iter().map(from_fault).collect();
     // The checklist asks a new shop for its mail server. It is an alarm only once a mail waits for it.
     let is_on_checklist =
         has_checklist && settings.sender().is_none() && work.is_some_and(|work| !work.has_waiting_mails);
     if !is_on_checklist {
         let mail_alarm = |text| Alarm::with_link(text, setting_href(Setting::Smtp), words.check_mail());
-        alarms.extend(shop.mailer.alarms(texts).into_iter().map(mail_alarm));
+        alarms.extend(shop.mailer.warnings(texts).into_iter().map(mail_alarm));
     }
     if work.is_some_and(|work| work.lacks_fonts) {
         alarms.extend(document_warnings::font_alarm(shop, texts).await.map(Alarm::new));
@@ -53,26 +60,18 @@ pub(super) async fn alarms(shop: &Shop, texts: Texts, work: Option<&Work>, has_c
     for warning in setup::warnings(&settings, &shop.currency, texts) {
         alarms.push(Alarm::with_link(warning.text, setting_href(warning.setting), words.check_setting()));
     }
+    alarms.extend(order_payment_alarm(shop, texts));
     alarms
 }
 
-/// Returns the alarm about the payment provider, or else about an order whose payment keeps failing.
-pub(super) async fn payment_alarm(shop: &Shop, texts: Texts) -> Option<Alarm> {
-    let words = texts.desk_online();
-    match shop.payments.current_status().await {
-        Status::Failing(_) if shop.payments.is_simulated() && !shop.settings.current().is_payment_test() => {
-            Some(Alarm::new(words.live_key_in_simulation()))
-        }
-        Status::Failing(Failure::BadKey(_)) => {
-            Some(Alarm::with_link(words.bad_key().into(), setting_href(Setting::StripeKey), words.check_key()))
-        }
-        Status::Failing(_) => Some(Alarm::new(words.provider_down())),
-        Status::Off | Status::Ready => {
-            let (number, failure) = shop.payments.troubled_order()?;
-            let text = online::trouble(texts, &number.short(), &failure);
-            Some(Alarm::with_link(text, format!("/desk/orders/{number}"), words.open_order()))
-        }
+/// Returns the alarm about an order whose payment keeps failing, unless all payments do.
+fn order_payment_alarm(shop: &Shop, texts: Texts) -> Option<Alarm> {
+    if matches!(shop.payments.known_status(), Status::Failing(_)) {
+        return None;
     }
+    let (number, failure) = shop.payments.troubled_order()?;
+    let text = online::trouble(texts, &number.short(), &failure);
+    Some(Alarm::with_link(text, format!("/desk/orders/{number}"), texts.desk_online().open_order()))
 }
 
 fn setting_href(setting: Setting) -> String {

@@ -66,6 +66,9 @@ struct Deferral {
 pub(crate) struct Backoff {
     server_error: Option<ServerError>,
     pause: Delay,
+    /// When the server last failed, and when it last took a mail.
+    pub(crate) failed_ms: u64,
+    pub(crate) sent_ms: u64,
     /// By the id of the mail.
     deferrals: BTreeMap<String, Deferral>,
 }
@@ -108,7 +111,10 @@ impl Backoff {
         result: Result<(), Failure>,
         now_ms: u64,
     ) -> Verdict {
-        let Err(failure) = result else { return self.finish(id, MailOutcome::Accepted) };
+        let Err(failure) = result else {
+            self.sent_ms = now_ms;
+            return self.finish(id, MailOutcome::Accepted);
+        };
         match &failure {
             Failure::Smtp(SendError::Address | SendError::Refused(_)) => return self.finish(id, MailOutcome::Refused),
             Failure::Smtp(SendError::Server(error)) if error.stage < Stage::Recipient => {
@@ -132,6 +138,7 @@ impl Backoff {
 
     fn pause_server(&mut self, error: &ServerError, now_ms: u64) {
         self.server_error = Some(error.clone());
+        self.failed_ms = now_ms;
         // Attempts that ran at the same time count as one.
         if !self.is_paused(now_ms) {
             self.pause = self.pause.doubled(SERVER_PAUSE_MS, now_ms);

@@ -2,10 +2,10 @@
 
 use super::backoff::{Backoff, Failure, Verdict};
 use super::limits::RecipientLimits;
-use super::{password_mail, test_mail};
+use super::{Draft, password_mail, test_mail};
 use crate::session::rate_limiter::{Address, RateLimited};
-use crate::settings::SettingsStore;
 use crate::settings::appearance::Rendition;
+use crate::settings::{Setting, SettingsStore};
 use domain::OrderNumber;
 use domain::account::Email;
 use domain::event::MailOutcome;
@@ -25,6 +25,17 @@ const DESK_TIMEOUT: Duration = Duration::from_mins(1);
 const LINK_RETRY_PERIOD: Duration = Duration::from_mins(45);
 /// Minimum time between two attempts at such a mail.
 const LINK_RETRY_INTERVAL: Duration = Duration::from_secs(1);
+/// Time after a pause in which a waiting mail is tried again.
+const RETRY_GRACE_MS: u64 = 5000;
+
+/// How the mail server has answered this frontend. Times are Unix milliseconds.
+#[derive(Clone, Debug)]
+pub struct MailStatus {
+    /// When it last took a mail; 0 if it never has.
+    pub sent_ms: u64,
+    /// When and how it has failed, unless it has worked since.
+    pub failure: Option<(u64, ServerError)>,
+}
 
 /// Sends mails, and remembers their failures.
 pub struct Mailer {
@@ -61,6 +72,44 @@ impl Mailer {
     /// Why the server did not accept it.
     pub async fn send_test_mail(&self, texts: Texts) -> Result<(), SendError> {
         self.send(test_mail(&self.settings.current(), texts)).await
+    }
+
+    /// Sends a mail to the shop itself, in its language and without a rate limit. `link` is a label and a path.
+    ///
+    /// # Errors
+    /// Why the server did not accept it. A retry with the same `id` is the same mail.
+    pub async fn send_to_shop(
+        &self,
+        id: &str,
+        subject: &str,
+        paragraphs: Vec<String>,
+        link: (&'static str, &str),
+    ) -> Result<(), SendError> {
+        let settings = self.settings.current();
+        let draft = Draft { paragraphs, ..Draft::new(&settings, settings.language().texts(), subject, link) };
+        self.send(Letter { id: id.into(), ..draft.letter(settings.text(Setting::Email)) }).await
+    }
+
+    /// Returns how the mail server has answered.
+    pub fn status(&self) -> MailStatus {
+        let backoff = self.backoff();
+        let failure = backoff.server_error().map(|error| (backoff.failed_ms, error.clone()));
+        MailStatus { sent_ms: backoff.sent_ms, failure }
+    }
+
+    /// Connects again to a server that has failed before a mail began, unless a waiting mail does that anyway.
+    pub async fn recheck(&self) {
+        let is_due = {
+            let backoff = self.backoff();
+            let is_idle = !backoff.is_paused(clock::now_ms().saturating_sub(RETRY_GRACE_MS));
+            is_idle && backoff.server_error().is_some_and(|error| error.stage <= Stage::Login)
+        };
+        let settings = self.settings.current();
+        let Some(sender) = settings.sender().filter(|_| is_due && self.login.try_lock().is_ok()) else { return };
+        match Box::pin(sender.connect()).await {
+            Ok(_) => self.resume(),
+            Err(error) => _ = self.backoff().record("", None, Err(Failure::Smtp(error)), clock::now_ms()),
+        }
     }
 
     /// Applies the rate limit for mails with a link that a visitor asks for.
@@ -162,7 +211,7 @@ impl Mailer {
     }
 
     /// Whether all mails wait, because the server has failed.
-    pub(crate) fn is_paused(&self) -> bool {
+    pub fn is_paused(&self) -> bool {
         self.backoff().is_paused(clock::now_ms())
     }
 
@@ -174,15 +223,23 @@ impl Mailer {
 
     /// Returns sentences for staff that say why mails wait.
     pub fn alarms(&self, texts: Texts) -> Vec<String> {
+        let words = texts.mail_errors();
+        let failure = self.status().failure.filter(|_| self.settings.current().sender().is_some());
+        let failure = failure.map(|(_, error)| words.last_failure(words.server_error(&error)));
+        failure
+            .map(|failure| format!("{failure} {}", words.all_wait()))
+            .into_iter()
+            .chain(self.warnings(texts))
+            .collect()
+    }
+
+    /// Like [`Self::alarms`], without the failure of the server.
+    pub fn warnings(&self, texts: Texts) -> Vec<String> {
         if self.settings.current().sender().is_none() {
             return vec![texts.mail_errors().no_server().into()];
         }
         let backoff = self.backoff();
         let mut alarms = Vec::new();
-        if let Some(error) = backoff.server_error() {
-            let failure = texts.mail_errors().last_failure(texts.mail_errors().server_error(error));
-            alarms.push(format!("{failure} {}", texts.mail_errors().all_wait()));
-        }
         for (failure, orders) in backoff.deferred_orders(clock::now_ms()) {
             let reason = match failure {
                 Failure::Smtp(SendError::Server(error)) if backoff.server_error() == Some(&error) => continue,

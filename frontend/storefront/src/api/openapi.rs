@@ -40,7 +40,7 @@ pub static DOCUMENT: LazyLock<OpenApi> = LazyLock::new(|| {
             describe::path(paths, &format!("{scope}{address}"), operations)
         })
     };
-    let paths = super::scopes().into_iter().fold(health::paths(PathsBuilder::new()), describe);
+    let paths = super::scopes(Vec::new()).into_iter().fold(health::paths(PathsBuilder::new()), describe);
     OpenApiBuilder::new()
         .info(info.build())
         .paths(paths)

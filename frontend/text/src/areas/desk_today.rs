@@ -35,17 +35,9 @@ texts! {
             de "In den letzten 7 Tagen ist kein Titel ausgegangen.";
         more_sold_out: en "There may be more.", de "Es kann weitere geben.";
         show_all: en "Show all", de "Alle zeigen";
-        system_fault(faults):
-            en "A part of the system needs attention. {faults}",
-            de "Ein Teil des Systems ist gestört. {faults}";
         check_system: en "Check the system", de "System prüfen";
         check_mail: en "Check the mail settings", de "E-Mail-Einstellungen prüfen";
         check_setting: en "Go to the setting", de "Zur Einstellung";
-        replica_down(name): en "{name} does not answer.", de "{name} antwortet nicht.";
-        replica_not_ready(name, reason): en "{name} is not ready: {reason}", de "{name} ist nicht bereit: {reason}";
-        stranded_copies:
-            en "Some copies can't be sold. An administrator finds the remedy under “System”.",
-            de "Einige Exemplare sind nicht verkäuflich. Die Abhilfe steht für Administratoren unter „System“.";
         stale:
             en "The latest orders may be missing here. Reload the page in a moment.",
             de "Die neuesten Bestellungen können hier fehlen. Laden Sie die Seite gleich noch einmal.";

@@ -1,0 +1,151 @@
+//! Shares the record of alarms with the other frontends, and keeps it in a file. It needs no other tier, because any may be down.
+
+use super::Alarms;
+use super::fault::{PaymentFault, Translations};
+use super::record::{Channel, Record};
+use super::webhook::CallFailure;
+use crate::{Config, Operations};
+use actix_web::HttpResponse;
+use actix_web::web::Data;
+use cluster::Member;
+use domain::online_payment::provider::Failure;
+use futures::future::join_all;
+use serde::{Deserialize, Serialize};
+use serve::Insider;
+use serve::endpoint::{Endpoint, internal};
+use serve::input::Json;
+use shop::payments::Status;
+use std::collections::BTreeSet;
+use std::fs::{self, File};
+use std::io::{self, Write as _};
+use std::path::{Path, PathBuf};
+use std::time::Duration;
+use text::Language;
+use wire::paths;
+
+const PATH: &str = "/internal/alarms";
+const TIMEOUT: Duration = Duration::from_secs(3);
+/// Maximum size of a record, which has less than a kilobyte for each replica.
+const RECORD_BYTES: usize = 256 * 1024;
+
+/// What only one frontend knows.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+#[serde(default)]
+pub(super) struct LocalStatus {
+    /// The channels on which it is sending a notice, or is about to.
+    pub(super) claims: BTreeSet<Channel>,
+    /// When the mail server last took a mail of any frontend.
+    pub(super) mail_sent_ms: u64,
+    /// When and why the mail server has failed, unless it has worked since.
+    pub(super) mail_failure: Option<(u64, Translations)>,
+    pub(super) payment: Option<PaymentFault>,
+    pub(super) url_failure: Option<CallFailure>,
+    pub(super) heartbeat_failure: Option<CallFailure>,
+}
+
+/// The answer to a record.
+#[derive(Serialize, Deserialize)]
+struct ExchangeResponse {
+    record: Record,
+    status: LocalStatus,
+}
+
+/// Returns the endpoint for other frontends, within the scope `/internal`.
+pub(crate) fn endpoint() -> Endpoint {
+    internal(paths::within_scope(PATH)).body_up_to(RECORD_BYTES).log_only_failures().post(answer).example("{}")
+}
+
+async fn answer(operations: Data<Operations>, _: Insider, record: Json<Record>) -> HttpResponse {
+    // One lock for both, so that a notice that is being sent shows either as a claim or in the record.
+    let mut state = operations.alarms.state();
+    state.record.merge(record.into_inner());
+    HttpResponse::Ok().json(ExchangeResponse { record: state.record.clone(), status: state.own.clone() })
+}
+
+impl Alarms {
+    /// Exchanges records with these frontends. Returns the status of those that have answered.
+    pub(super) async fn exchange(&self, others: &[Member]) -> Vec<LocalStatus> {
+        let record = self.state().record.clone();
+        let caller = self.frontends.caller();
+        let calls = others.iter().map(|other| caller.post::<_, ExchangeResponse>(other, PATH, &record, TIMEOUT));
+        let responses = join_all(calls).await;
+        let mut state = self.state();
+        let mut statuses = Vec::new();
+        for ExchangeResponse { record, status } in responses.into_iter().flatten() {
+            state.record.merge(record);
+            state.own.mail_sent_ms = state.own.mail_sent_ms.max(status.mail_sent_ms);
+            statuses.push(status);
+        }
+        statuses
+    }
+
+    /// Reads how mail and payment fare at this frontend.
+    pub(super) fn update_own_status(&self) {
+        let settings = self.shop.settings.current();
+        let payments = &self.shop.payments;
+        let payment = match payments.known_status() {
+            Status::Off | Status::Ready => None,
+            Status::Failing(_) if payments.is_simulated() && !settings.is_payment_test() => {
+                Some(PaymentFault::LiveKeyInSimulation)
+            }
+            Status::Failing(Failure::BadKey(_)) => Some(PaymentFault::BadKey),
+            Status::Failing(_) => Some(PaymentFault::ProviderDown),
+        };
+        let mail = self.shop.mailer.status();
+        let mail_failure = mail.failure.map(|(at_ms, error)| {
+            let reason =
+                |language: Language| (language.tag().to_owned(), language.texts().mail_errors().server_error(&error));
+            (at_ms, Language::ALL.map(reason).into())
+        });
+        let own = &mut self.state().own;
+        own.payment = payment;
+        own.mail_failure = mail_failure;
+        own.mail_sent_ms = own.mail_sent_ms.max(mail.sent_ms);
+    }
+}
+
+/// The file with the record of this frontend.
+pub(super) struct RecordFile {
+    path: PathBuf,
+    /// The record that was written last.
+    content: Record,
+    has_failed: bool,
+}
+
+impl RecordFile {
+    /// Reads the file. Without it, alarms that last are announced again, unless another frontend knows them.
+    pub(super) fn open(config: &Config) -> Self {
+        let path = config.paths().replica_dir(config.name()).join("alarms.json");
+        let content = serde_json::from_slice(&fs::read(&path).unwrap_or_default()).unwrap_or_default();
+        Self { path, content, has_failed: false }
+    }
+
+    pub(super) const fn content(&self) -> &Record {
+        &self.content
+    }
+
+    /// Writes the record if it has changed.
+    pub(super) async fn save(&mut self, record: Record) {
+        if record == self.content {
+            return;
+        }
+        let path = self.path.clone();
+        let written = tokio::task::spawn_blocking(move || write(&path, &record).map(|()| record)).await;
+        let result = written.unwrap_or_else(|error| Err(error.into()));
+        let had_failed = std::mem::replace(&mut self.has_failed, result.is_err());
+        match result {
+            Ok(record) => self.content = record,
+            Err(_) if had_failed => (),
+            Err(error) => tracing::warn!(%error, "the alarms are not stored: a restart may announce them again"),
+        }
+    }
+}
+
+fn write(path: &Path, record: &Record) -> io::Result<()> {
+    path.parent().map_or(Ok(()), fs::create_dir_all)?;
+    let draft = path.with_extension("new");
+    let mut file = File::create(&draft)?;
+    file.write_all(&serde_json::to_vec(record)?)?;
+    file.sync_all()?;
+    fs::rename(draft, path)
+}

@@ -1,0 +1,75 @@
+//! What can be wrong with a shop. Frontends store these values, and send them to each other.
+
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+use wire::alarms::AlarmKind;
+
+/// Something that somebody has to put right. It is an alarm once it has lasted for `alarm_after`.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(super) enum Fault {
+    /// A replica is down, or not ready for this reason.
+    Replica { name: String, machine: Machine, reason: Option<String> },
+    /// No catalog can sell these units until the command is run.
+    Stranded { units: u64, command: String },
+    /// These replicas are running out of space: on the disk of their machine, or below `MOST_DATA_MIB`.
+    Disk { machine: Machine, replicas: Vec<String>, free_bytes: u64, is_limit: bool },
+    /// The mail server can't be used.
+    Mail(Translations),
+    /// The last backup has failed, or only `backup_command` after it.
+    BackupFailed { is_command: bool, reason: String },
+    /// A backup has been due for long.
+    BackupOverdue { last_ms: Option<u64> },
+    /// The certificate of these frontends ends soon, or they have rejected its successor.
+    Certificate { frontends: Vec<String>, ends_ms: u64, ends_soon: bool, rejection: Option<String> },
+    /// Customers can't pay online.
+    Payment(PaymentFault),
+}
+
+/// The address of a machine; `None` if the shop has only one.
+pub(super) type Machine = Option<String>;
+
+/// A text in each language, by its tag.
+pub(super) type Translations = BTreeMap<String, String>;
+
+/// Why customers can't pay online.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(super) enum PaymentFault {
+    LiveKeyInSimulation,
+    BadKey,
+    ProviderDown,
+}
+
+impl Fault {
+    pub(super) const fn kind(&self) -> AlarmKind {
+        match self {
+            Self::Replica { .. } => AlarmKind::ReplicaDown,
+            Self::Stranded { .. } => AlarmKind::StrandedUnits,
+            Self::Disk { .. } => AlarmKind::Disk,
+            Self::Mail(_) => AlarmKind::Mail,
+            Self::BackupFailed { .. } => AlarmKind::BackupFailed,
+            Self::BackupOverdue { .. } => AlarmKind::BackupOverdue,
+            Self::Certificate { .. } => AlarmKind::Certificate,
+            Self::Payment(_) => AlarmKind::Payment,
+        }
+    }
+
+    /// Returns what identifies the fault at all frontends, while its details change.
+    pub(super) fn key(&self) -> String {
+        let kind = self.kind().label();
+        match self {
+            Self::Replica { name: place, .. } | Self::Disk { machine: Some(place), .. } => format!("{kind} {place}"),
+            _ => kind.to_owned(),
+        }
+    }
+
+    /// Returns the replicas that it concerns; empty if it concerns the whole shop. The addresses of machines are not public.
+    pub(super) fn subject(&self) -> String {
+        match self {
+            Self::Replica { name, .. } => name.clone(),
+            Self::Disk { replicas: names, .. } | Self::Certificate { frontends: names, .. } => names.join(", "),
+            _ => String::new(),
+        }
+    }
+}

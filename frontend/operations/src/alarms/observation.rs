@@ -1,0 +1,220 @@
+//! Finds the faults in what a frontend sees at one moment, and what they mean for customers. Pure.
+
+use super::fault::{Fault, Machine, PaymentFault, Translations};
+use crate::backups::BackupFault;
+use backup::status::BackupStage;
+use cluster::{ReplicaName, Tier};
+use serve::State;
+use serve::certificate::CertificateStatus;
+use serve::disk::{DiskStatus, Space};
+use std::collections::BTreeSet;
+use wire::retirement::StrandedAlarm;
+
+/// Replicas that store each cart, if the shop has that many.
+const CART_COPIES: usize = 3;
+
+/// What a frontend sees.
+#[derive(Debug, Default)]
+pub(super) struct Observation {
+    /// All replicas, with this frontend.
+    pub(super) replicas: Vec<Replica>,
+    pub(super) shares_database: bool,
+    pub(super) stranded: StrandedAlarm,
+    pub(super) mail: Option<Translations>,
+    pub(super) backup: Option<BackupFault>,
+    pub(super) payment: Option<PaymentFault>,
+    pub(super) now_ms: u64,
+}
+
+/// A replica, with what it last reported.
+#[derive(Debug)]
+pub(super) struct Replica {
+    pub(super) name: ReplicaName,
+    pub(super) machine: Machine,
+    pub(super) state: State,
+    pub(super) disk: Option<DiskStatus>,
+    pub(super) certificate: Option<CertificateStatus>,
+}
+
+/// What customers notice.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Effect {
+    NoSales,
+    BrowserWarning,
+    FewerCopies,
+    NoCarts,
+    LostAddress,
+}
+
+impl Replica {
+    const fn is_away(&self) -> bool {
+        matches!(self.state, State::Down(_) | State::NotReady(_))
+    }
+
+    const fn answers(&self) -> bool {
+        matches!(self.state, State::Ready | State::NotReady(_))
+    }
+
+    fn fault(&self) -> Option<Fault> {
+        let reason = match &self.state {
+            State::Unknown | State::Ready => return None,
+            State::NotReady(reason) => Some(reason.clone()),
+            State::Down(_) => None,
+        };
+        Some(Fault::Replica { name: self.name.to_string(), machine: self.machine.clone(), reason })
+    }
+}
+
+impl Observation {
+    /// Returns all faults.
+    pub(super) fn faults(&self) -> Vec<Fault> {
+        let mut faults: Vec<Fault> = self.replicas.iter().filter_map(Replica::fault).collect();
+        let StrandedAlarm { units, command, settling } = self.stranded.clone();
+        faults.extend((units > 0 && !settling).then_some(Fault::Stranded { units, command }));
+        let machines: BTreeSet<&Machine> = self.replicas.iter().map(|replica| &replica.machine).collect();
+        faults.extend(machines.into_iter().filter_map(|machine| self.disk_fault(machine.as_deref())));
+        faults.extend(self.mail.clone().map(Fault::Mail));
+        faults.extend(self.backup.clone().map(|fault| match fault {
+            BackupFault::Failed { failure, .. } => {
+                Fault::BackupFailed { is_command: failure.stage == BackupStage::Command, reason: failure.reason }
+            }
+            BackupFault::Overdue { last_ms } => Fault::BackupOverdue { last_ms },
+        }));
+        faults.extend(self.certificate_fault());
+        faults.extend(self.payment.map(Fault::Payment));
+        faults
+    }
+
+    /// Whether this fault would go unnoticed now, because the replicas that report it are down. Its alarm must not end then.
+    pub(super) fn hides(&self, fault: &Fault) -> bool {
+        let is_silent = |names: &[String]| {
+            let is_named = |replica: &&Replica| names.iter().any(|name| name == replica.name.as_str());
+            self.replicas.iter().filter(is_named).any(|replica| !replica.answers())
+        };
+        match fault {
+            Fault::Disk { replicas: names, .. } | Fault::Certificate { frontends: names, .. } => is_silent(names),
+            Fault::Stranded { .. } => !self.in_tier(Tier::Catalog).any(Replica::answers),
+            // Their settings are in the cart tier.
+            Fault::Mail(_) | Fault::Payment(_) => self.stops_carts(),
+            Fault::Replica { .. } | Fault::BackupFailed { .. } | Fault::BackupOverdue { .. } => false,
+        }
+    }
+
+    /// Returns what customers notice. Nothing else counts beside [`Effect::NoSales`].
+    pub(super) fn effects(&self) -> Vec<Effect> {
+        let is_all_away = |tier| self.in_tier(tier).all(Replica::is_away);
+        let is_any_away = |tier| self.in_tier(tier).any(Replica::is_away);
+        if is_all_away(Tier::Catalog) || is_all_away(Tier::Order) {
+            return vec![Effect::NoSales];
+        }
+        let has_ended = self.certificates().any(|(_, certificate)| certificate.ends_ms < self.now_ms);
+        let effects = [
+            (Effect::BrowserWarning, has_ended),
+            (Effect::FewerCopies, !self.shares_database && is_any_away(Tier::Catalog)),
+            (Effect::NoCarts, self.stops_carts()),
+            (Effect::LostAddress, is_any_away(Tier::Frontend)),
+        ];
+        effects.into_iter().filter_map(|(effect, applies)| applies.then_some(effect)).collect()
+    }
+
+    fn in_tier(&self, tier: Tier) -> impl Iterator<Item = &Replica> {
+        self.replicas.iter().filter(move |replica| replica.name.tier() == tier)
+    }
+
+    /// Whether some carts may lack their quorum.
+    fn stops_carts(&self) -> bool {
+        let all = self.in_tier(Tier::Cart).count();
+        let away = self.in_tier(Tier::Cart).filter(|replica| replica.is_away()).count();
+        let fatal = if self.shares_database { all } else { all.min(CART_COPIES).div_ceil(2) };
+        away > 0 && away >= fatal
+    }
+
+    /// A full disk counts before a limit, because it stops every replica of the machine.
+    fn disk_fault(&self, machine: Option<&str>) -> Option<Fault> {
+        let fault = |is_limit: bool| {
+            let here =
+                self.replicas.iter().filter(|replica| replica.machine.as_deref() == machine && replica.answers());
+            let spaces = here.filter_map(|replica| {
+                let disk = replica.disk.as_ref()?;
+                let space = if is_limit { disk.limit.as_ref()? } else { &disk.file_system };
+                space.nearly_full.then_some((replica.name.to_string(), space))
+            });
+            let (replicas, spaces): (Vec<String>, Vec<&Space>) = spaces.unzip();
+            let free_bytes = spaces.iter().map(|space| space.free_bytes).min()?;
+            Some(Fault::Disk { machine: machine.map(str::to_owned), replicas, free_bytes, is_limit })
+        };
+        fault(false).or_else(|| fault(true))
+    }
+
+    fn certificates(&self) -> impl Iterator<Item = (&Replica, &CertificateStatus)> {
+        let answering = self.replicas.iter().filter(|replica| replica.answers());
+        answering.filter_map(|replica| Some((replica, replica.certificate.as_ref()?)))
+    }
+
+    fn certificate_fault(&self) -> Option<Fault> {
+        let unfit: Vec<_> = self.certificates().filter(|(_, status)| status.needs_attention(self.now_ms)).collect();
+        let (_, earliest) = unfit.iter().min_by_key(|(_, status)| status.ends_ms)?;
+        Some(Fault::Certificate {
+            frontends: unfit.iter().map(|(replica, _)| replica.name.to_string()).collect(),
+            ends_ms: earliest.ends_ms,
+            ends_soon: earliest.ends_soon(self.now_ms),
+            rejection: unfit.iter().find_map(|(_, status)| status.rejection).map(|fault| fault.to_string()),
+        })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Returns a shop in which each replica is on the machine of its letter, and these are down.
+    fn shop(down: &[&str]) -> Observation {
+        let names = ["catalogA", "catalogB", "orderA", "orderB", "cartA", "cartB", "cartC", "frontend", "frontendB"];
+        let replica = |text: &str| {
+            let name: ReplicaName = text.parse().expect("a name");
+            let state = if down.contains(&text) { State::Down(String::new()) } else { State::Ready };
+            Replica { machine: Some(name.letter().into()), name, state, disk: None, certificate: None }
+        };
+        Observation { replicas: names.map(replica).into(), ..Observation::default() }
+    }
+
+    #[test]
+    fn effects_follow_from_the_replicas_that_are_down() {
+        let cases: [(&[&str], &[Effect]); 5] = [
+            (&["orderB", "cartB"], &[]),
+            (&["catalogB", "frontendB"], &[Effect::FewerCopies, Effect::LostAddress]),
+            (&["cartA", "cartC"], &[Effect::NoCarts]),
+            (&["orderA", "orderB", "frontendB"], &[Effect::NoSales]),
+            (&["catalogA", "catalogB"], &[Effect::NoSales]),
+        ];
+        for (down, effects) in cases {
+            assert_eq!(shop(down).effects(), effects, "{down:?}");
+        }
+        assert_eq!(Observation { shares_database: true, ..shop(&["catalogB", "cartA", "cartC"]) }.effects(), []);
+    }
+
+    #[test]
+    fn a_disk_is_one_fault_for_its_machine_and_is_hidden_while_that_is_down() {
+        let with_full_disk = |mut shop: Observation| {
+            for replica in shop.replicas.iter_mut().filter(|replica| replica.name.letter() == 'B') {
+                let file_system = Space { free_bytes: 7, total_bytes: 1000, nearly_full: true };
+                replica.disk = Some(DiskStatus { file_system, limit: None });
+            }
+            shop
+        };
+        let machine = ["catalogB", "orderB", "cartB", "frontendB"];
+        let replicas = machine.map(String::from).into();
+        let fault = Fault::Disk { machine: Some("B".into()), replicas, free_bytes: 7, is_limit: false };
+        assert!(!shop(&["catalogA"]).hides(&fault));
+        assert!(with_full_disk(shop(&machine)).hides(&fault));
+        assert_eq!(with_full_disk(shop(&[])).faults(), [fault]);
+    }
+
+    #[test]
+    fn units_that_are_settling_are_no_fault() {
+        let stranded = |settling| StrandedAlarm { units: 3, command: "retire".into(), settling };
+        assert_eq!(Observation { stranded: stranded(true), ..shop(&[]) }.faults(), []);
+        let fault = Fault::Stranded { units: 3, command: "retire".into() };
+        assert_eq!(Observation { stranded: stranded(false), ..shop(&[]) }.faults(), [fault]);
+    }
+}

@@ -1,0 +1,87 @@
+//! Calls `alarm_url` and `heartbeat_url`. Both may contain a secret, so no error names them, and no redirect is followed.
+
+use cluster::Confidential;
+use reqwest::header::CONTENT_TYPE;
+use reqwest::{Client, ClientBuilder, RequestBuilder, Url};
+use serde::{Deserialize, Serialize};
+use serde_json::Value;
+use std::time::Duration;
+use text::Texts;
+use tokio::sync::OnceCell;
+
+/// Timeout of a call.
+const TIMEOUT: Duration = Duration::from_secs(10);
+
+/// Why a call has failed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(super) enum CallFailure {
+    /// The HTTP status of an answer that is no success.
+    Status(u16),
+    Timeout,
+    Connection,
+    NoCertificates,
+}
+
+impl CallFailure {
+    /// Returns a sentence for administrators.
+    pub(super) fn describe(self, texts: Texts) -> String {
+        let words = texts.alarms();
+        match self {
+            Self::Status(status @ 300..400) => words.call_redirected(status),
+            Self::Status(status) => words.call_refused(status),
+            Self::Timeout => words.call_timeout().into(),
+            Self::Connection => words.call_connection().into(),
+            Self::NoCertificates => words.call_no_certificates().into(),
+        }
+    }
+}
+
+/// The HTTP clients, which are built when they are first needed.
+#[derive(Default)]
+pub(super) struct Webhooks {
+    http: OnceCell<Client>,
+    https: OnceCell<Client>,
+}
+
+impl Webhooks {
+    pub(super) async fn get(&self, url: &Confidential) -> Result<(), CallFailure> {
+        send(self.client(url).await?.get(url.expose())).await
+    }
+
+    pub(super) async fn post(&self, url: &Confidential, body: &Value) -> Result<(), CallFailure> {
+        let request = self.client(url).await?.post(url.expose());
+        send(request.header(CONTENT_TYPE, "application/json").body(body.to_string())).await
+    }
+
+    async fn client(&self, url: &Confidential) -> Result<&Client, CallFailure> {
+        if Url::parse(url.expose()).is_ok_and(|url| url.scheme() == "http") {
+            return self.http.get_or_try_init(|| async { build(web_client::plain()) }).await;
+        }
+        let with_roots = async {
+            let builder = tokio::task::spawn_blocking(web_client::with_system_roots).await;
+            build(builder.ok().and_then(Result::ok).ok_or(CallFailure::NoCertificates)?)
+        };
+        self.https.get_or_try_init(|| with_roots).await
+    }
+}
+
+fn build(builder: ClientBuilder) -> Result<Client, CallFailure> {
+    builder
+        .redirect(reqwest::redirect::Policy::none())
+        .timeout(TIMEOUT)
+        // Calls are rare, and a connection that a router has forgotten would cost one.
+        .pool_max_idle_per_host(0)
+        .user_agent("Bookend")
+        .build()
+        .map_err(|_| CallFailure::Connection)
+}
+
+async fn send(request: RequestBuilder) -> Result<(), CallFailure> {
+    match request.send().await {
+        Ok(response) if response.status().is_success() => Ok(()),
+        Ok(response) => Err(CallFailure::Status(response.status().as_u16())),
+        Err(error) if error.is_timeout() => Err(CallFailure::Timeout),
+        Err(_) => Err(CallFailure::Connection),
+    }
+}

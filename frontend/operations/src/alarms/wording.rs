@@ -1,0 +1,326 @@
+//! Puts alarms into words for an owner who is no engineer: for the desk, and for the notices. Pure.
+
+use super::Alarm;
+use super::fault::{Fault, PaymentFault};
+use super::observation::Effect;
+use super::record::{Notice, Phase};
+use shop::settings::{Setting, ShopSettings};
+use std::collections::BTreeSet;
+use text::{ENGLISH, Texts};
+
+/// The desk's page of alarms.
+pub const PAGE: &str = "/desk/alarms";
+const BACKUP_PAGE: &str = "/desk/settings/backups";
+const MEGABYTE: u64 = 1_000_000;
+
+/// A fault in words. All replicas that are away share one.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Description {
+    /// `Outage of catalogB, orderB`.
+    pub title: String,
+    /// What has happened.
+    pub text: String,
+    /// The cause in English. It may name files, so it is for administrators only.
+    pub detail: Option<String>,
+    /// What to do.
+    pub action: String,
+    /// The commands that the action speaks of.
+    pub commands: Vec<String>,
+    /// The path and the label of the page where it is put right; `None` if the desk can't do that.
+    pub link: Option<(String, &'static str)>,
+    /// When it began.
+    pub since_ms: u64,
+    /// Whether it has lasted long enough to be announced.
+    pub is_raised: bool,
+}
+
+/// A notice in words.
+#[derive(Debug, PartialEq, Eq)]
+pub(super) struct Message {
+    pub(super) subject: String,
+    /// The paragraphs of the mail.
+    pub(super) paragraphs: Vec<String>,
+    /// A shorter text without details, for services of others.
+    pub(super) summary: String,
+}
+
+/// Writes in one language, for one shop.
+#[derive(Clone, Copy)]
+pub(super) struct Writer<'a> {
+    pub(super) texts: Texts,
+    pub(super) settings: &'a ShopSettings,
+}
+
+/// Returns the text for `/readyz`. It is public, so it has no address, path or reply of a server.
+pub(super) fn public_text(fault: &Fault) -> String {
+    let title = title(ENGLISH, fault);
+    match fault {
+        Fault::Disk { .. } | Fault::Certificate { .. } => format!("{title}: {}", fault.subject()),
+        _ => title,
+    }
+}
+
+fn title(texts: Texts, fault: &Fault) -> String {
+    let words = texts.alarms();
+    match fault {
+        Fault::Replica { name, .. } => words.outage(name),
+        Fault::Stranded { .. } => words.stranded().into(),
+        Fault::Disk { is_limit: false, .. } => words.disk().into(),
+        Fault::Disk { is_limit: true, .. } => words.limit().into(),
+        Fault::Mail(_) => words.mail().into(),
+        Fault::BackupFailed { .. } => words.backup_failed().into(),
+        Fault::BackupOverdue { .. } => words.backup_overdue().into(),
+        Fault::Certificate { ends_soon: true, .. } => words.certificate().into(),
+        Fault::Certificate { ends_soon: false, .. } => words.certificate_rejected().into(),
+        Fault::Payment(_) => words.payment().into(),
+    }
+}
+
+/// Returns whether the shop still sells, and what customers notice.
+pub(super) fn sales(texts: Texts, effects: &[Effect]) -> String {
+    let words = texts.alarms();
+    let sentences = effects.iter().map(|effect| match effect {
+        Effect::NoSales => words.no_sales(),
+        Effect::BrowserWarning => words.browser_warning(),
+        Effect::FewerCopies => words.fewer_copies(),
+        Effect::NoCarts => words.no_carts(),
+        Effect::LostAddress => words.lost_address(),
+    });
+    let sells = (!effects.contains(&Effect::NoSales)).then_some(words.sells());
+    join(sells.into_iter().chain(sentences), " ")
+}
+
+impl Writer<'_> {
+    /// Describes alarms, the outage of replicas first.
+    pub(super) fn describe(self, alarms: &[Alarm]) -> Vec<Description> {
+        let (replicas, others): (Vec<&Alarm>, Vec<&Alarm>) =
+            alarms.iter().partition(|alarm| matches!(alarm.fault, Fault::Replica { .. }));
+        self.outage(&replicas).into_iter().chain(others.into_iter().map(|alarm| self.describe_one(alarm))).collect()
+    }
+
+    fn outage(self, alarms: &[&Alarm]) -> Option<Description> {
+        let words = self.texts.alarms();
+        let first = alarms.iter().min_by_key(|alarm| alarm.since_ms)?;
+        let lost_machines = alarms.iter().filter_map(|alarm| match &alarm.fault {
+            Fault::Replica { machine, reason: None, .. } => machine.as_deref(),
+            _ => None,
+        });
+        let lost_machines: BTreeSet<&str> = lost_machines.collect();
+        let check = (!lost_machines.is_empty())
+            .then(|| words.check_machines(lost_machines.len() as u64, join(&lost_machines, ", ")));
+        Some(Description {
+            title: words.outage(join(alarms.iter().map(|alarm| alarm.fault.subject()), ", ")),
+            text: join(alarms.iter().map(|alarm| self.text(&alarm.fault)), " "),
+            action: join(check.as_deref().into_iter().chain([words.outage_action()]), " "),
+            is_raised: alarms.iter().any(|alarm| alarm.is_raised),
+            ..self.describe_one(first)
+        })
+    }
+
+    fn describe_one(self, alarm: &Alarm) -> Description {
+        let fault = &alarm.fault;
+        let detail = match fault {
+            Fault::BackupFailed { reason, .. } => Some(reason),
+            Fault::Certificate { rejection, .. } => rejection.as_ref(),
+            _ => None,
+        };
+        let commands = match fault {
+            Fault::Replica { name, .. } => vec!["bookend up".into(), format!("bookend logs {name}")],
+            Fault::Stranded { command, .. } => vec![command.clone()],
+            Fault::BackupFailed { .. } | Fault::BackupOverdue { .. } => vec!["bookend backup".into()],
+            _ => Vec::new(),
+        };
+        Description {
+            title: title(self.texts, fault),
+            text: self.text(fault),
+            // Tabs and line breaks would be taken for the layout of the mail.
+            detail: detail.map(|detail| self.texts.alarms().cause(join(detail.split_whitespace(), " "))),
+            action: self.action(fault).into(),
+            commands,
+            link: self.link(fault),
+            since_ms: alarm.since_ms,
+            is_raised: alarm.is_raised,
+        }
+    }
+
+    fn text(self, fault: &Fault) -> String {
+        let words = self.texts.alarms();
+        let megabytes = |bytes: u64| self.texts.number(bytes / MEGABYTE);
+        match fault {
+            Fault::Replica { name, reason: None, .. } => words.replica_down(name),
+            Fault::Replica { name, reason: Some(reason), .. } => {
+                words.replica_not_ready(name, reason.trim_end_matches('.'))
+            }
+            Fault::Stranded { units, .. } => words.stranded_text().format(*units),
+            Fault::Disk { is_limit: true, .. } => words.limit_text(fault.subject()),
+            Fault::Disk { machine: None, free_bytes, .. } => words.disk_text(megabytes(*free_bytes)),
+            Fault::Disk { machine: Some(machine), free_bytes, .. } => {
+                words.machine_disk_text(machine, megabytes(*free_bytes))
+            }
+            Fault::Mail(reasons) => {
+                let reason = reasons.get(self.texts.language.tag()).map_or("", String::as_str);
+                self.texts.mail_errors().last_failure(reason)
+            }
+            Fault::BackupFailed { is_command: false, .. } => words.backup_failed_text().into(),
+            Fault::BackupFailed { is_command: true, .. } => words.backup_command_text().into(),
+            Fault::BackupOverdue { last_ms: Some(last_ms) } => words.backup_overdue_text(self.moment(*last_ms)),
+            Fault::BackupOverdue { last_ms: None } => words.no_backup_text().into(),
+            Fault::Certificate { ends_ms, rejection, .. } => {
+                let end = words.certificate_text(fault.subject(), self.moment(*ends_ms));
+                join([end.as_str()].into_iter().chain(rejection.as_ref().map(|_| words.rejection_text())), " ")
+            }
+            Fault::Payment(PaymentFault::LiveKeyInSimulation) => {
+                self.texts.desk_online().live_key_in_simulation().into()
+            }
+            Fault::Payment(PaymentFault::BadKey) => self.texts.desk_online().bad_key().into(),
+            Fault::Payment(PaymentFault::ProviderDown) => self.texts.desk_online().provider_down().into(),
+        }
+    }
+
+    const fn action(self, fault: &Fault) -> &'static str {
+        let words = self.texts.alarms();
+        match fault {
+            Fault::Replica { .. } => words.outage_action(),
+            Fault::Stranded { .. } => words.stranded_action(),
+            Fault::Disk { is_limit: false, .. } => words.disk_action(),
+            Fault::Disk { is_limit: true, .. } => words.limit_action(),
+            Fault::Mail(_) => words.mail_action(),
+            Fault::BackupFailed { .. } | Fault::BackupOverdue { .. } => words.backup_action(),
+            Fault::Certificate { .. } => words.certificate_action(),
+            Fault::Payment(PaymentFault::LiveKeyInSimulation) => words.simulation_action(),
+            Fault::Payment(PaymentFault::BadKey) => words.key_action(),
+            Fault::Payment(PaymentFault::ProviderDown) => words.provider_action(),
+        }
+    }
+
+    fn link(self, fault: &Fault) -> Option<(String, &'static str)> {
+        let setting = |setting: Setting| format!("/desk/settings#{}", setting.name());
+        match fault {
+            Fault::Stranded { .. } => Some(("/desk/replicas".into(), self.texts.alarms().show_stranded())),
+            Fault::Mail(_) => Some((setting(Setting::Smtp), self.texts.desk_today().check_mail())),
+            Fault::BackupFailed { .. } | Fault::BackupOverdue { .. } => {
+                Some((BACKUP_PAGE.into(), self.texts.alarms().check_backups()))
+            }
+            Fault::Payment(PaymentFault::BadKey) => {
+                Some((setting(Setting::StripeKey), self.texts.desk_online().check_key()))
+            }
+            Fault::Replica { .. } | Fault::Disk { .. } | Fault::Certificate { .. } | Fault::Payment(_) => None,
+        }
+    }
+
+    /// Writes a notice. `raised` has all alarms of the moment.
+    pub(super) fn message(self, notice: &Notice, raised: &[Alarm], effects: &[Effect]) -> Message {
+        let words = self.texts.alarms();
+        let is_end = |phase: Phase| matches!(phase, Phase::End { .. });
+        let describe = |has_ended: bool| {
+            let news = notice.news.iter().filter(|news| is_end(news.phase) == has_ended);
+            let alarms = news.map(|news| Alarm { fault: news.fault.clone(), since_ms: news.since_ms, is_raised: true });
+            self.describe(&alarms.collect::<Vec<_>>())
+        };
+        let open = describe(false);
+        let ended = describe(true);
+        let subject = match notice.news.iter().map(|news| news.phase).min() {
+            Some(Phase::Beginning) | None => words.subject_beginning(titles(&open)),
+            Some(Phase::Reminder { .. }) => words.subject_reminder(titles(&open)),
+            Some(Phase::End { .. }) => words.subject_end(titles(&ended)),
+        };
+
+        let is_news = |alarm: &Alarm| notice.news.iter().any(|news| news.fault.key() == alarm.fault.key());
+        let others: Vec<Alarm> = raised.iter().filter(|alarm| !is_news(alarm)).cloned().collect();
+        let remainder = match (open.is_empty(), others.is_empty()) {
+            (_, false) => Some(words.other_alarms(titles(&self.describe(&others)))),
+            (true, true) => Some(words.no_other_alarm().into()),
+            (false, true) => None,
+        };
+
+        let mut paragraphs = vec![sales(self.texts, effects)];
+        let mut lines = paragraphs.clone();
+        for description in &open {
+            paragraphs.extend(self.paragraphs(description));
+            lines.push(format!("{} {}", description.text, description.action));
+            lines.extend(description.commands.iter().cloned());
+        }
+        for description in &ended {
+            let heading = words.subject_end(&description.title);
+            paragraphs.push(format!("# {heading}\n{}", words.began(self.moment(description.since_ms))));
+            lines.extend((!open.is_empty()).then_some(heading));
+        }
+        lines.extend(remainder.clone());
+        paragraphs.extend(remainder);
+        paragraphs.extend((!open.is_empty()).then(|| words.next_mails().into()));
+        Message { subject, paragraphs, summary: lines.join("\n") }
+    }
+
+    /// Writes the notice that an administrator has asked for.
+    pub(super) fn test_message(self, sender: &str) -> Message {
+        let words = self.texts.alarms();
+        let summary = words.test_text(sender);
+        Message { subject: words.test_subject().into(), paragraphs: vec![summary.clone()], summary }
+    }
+
+    fn paragraphs(self, description: &Description) -> Vec<String> {
+        let words = self.texts.alarms();
+        let Description { title, text, detail, action, commands, link, since_ms, .. } = description;
+        let mut paragraphs = vec![format!("# {title}\n{text} {}", words.began(self.moment(*since_ms)))];
+        paragraphs.extend(detail.clone());
+        paragraphs.push(format!("{} {action}", words.what_to_do()));
+        paragraphs.extend((!commands.is_empty()).then(|| commands.join("\n")));
+        paragraphs.extend(link.iter().map(|(path, label)| format!("{label}: {}", self.settings.link(path))));
+        paragraphs
+    }
+
+    fn moment(self, ms: u64) -> String {
+        self.texts.moment(ms, self.settings.zone()).shown
+    }
+}
+
+fn titles(descriptions: &[Description]) -> String {
+    join(descriptions.iter().map(|description| &description.title), "; ")
+}
+
+fn join(parts: impl IntoIterator<Item = impl AsRef<str>>, separator: &str) -> String {
+    parts.into_iter().map(|part| part.as_ref().to_owned()).collect::<Vec<_>>().join(separator)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::alarms::record::{Channel, Record};
+    use crate::alarms::timers::Timers;
+
+    fn first_message(faults: &[Fault], effects: &[Effect]) -> Message {
+        let mut timers = Timers::new(0);
+        let mut record = Record::default();
+        for now_ms in [0, 1000] {
+            timers.advance(faults.to_vec(), 1000, now_ms);
+            record.update(&timers, 1000, now_ms);
+        }
+        let notice = record.notice(Channel::Mail, &timers, 1000, 9000).expect("a notice");
+        Writer { texts: ENGLISH, settings: &ShopSettings::default() }.message(&notice, &[], effects)
+    }
+
+    #[test]
+    fn a_lost_machine_is_one_section() {
+        let lost = |name: &str| Fault::Replica { name: name.into(), machine: Some("192.0.2.7".into()), reason: None };
+        let message = first_message(&[lost("catalogB"), lost("orderB")], &[Effect::FewerCopies]);
+        assert_eq!(message.subject, "Alarm: Outage of catalogB, orderB");
+        let paragraphs = [
+            "The shop is still selling. Some copies can’t be bought meanwhile.",
+            "# Outage of catalogB, orderB\n\
+             catalogB does not answer. orderB does not answer. It began on 1 January 1970, 00:00 UTC.",
+            "What to do: Check that the machine 192.0.2.7 is switched on and connected. Run the first command in the \
+             shop’s folder: it starts what is missing. If that does not help, the second one shows the cause.",
+            "bookend up\nbookend logs catalogB",
+            "You get a reminder every day while this lasts, and a mail when it is over.",
+        ];
+        assert_eq!(message.paragraphs, paragraphs);
+    }
+
+    #[test]
+    fn the_cause_of_a_failed_backup_is_only_in_the_mail() {
+        let fault = Fault::BackupFailed { is_command: true, reason: "no\t/srv/copies\n# here".into() };
+        let message = first_message(&[fault], &[]);
+        assert_eq!(message.paragraphs[2], "Cause: no /srv/copies # here");
+        assert!(!message.summary.contains("/srv"), "{}", message.summary);
+    }
+}

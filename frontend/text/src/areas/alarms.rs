@@ -1,0 +1,193 @@
+//! The texts of alarms: at the desk, in the mails to the shop, and for `alarm_url`. A title also has to fit after "Alarm over:".
+
+use crate::macros::texts;
+
+texts! {
+    alarms: AlarmTexts {
+        outage(names): en "Outage of {names}", de "Ausfall von {names}";
+        replica_down(name): en "{name} does not answer.", de "{name} antwortet nicht.";
+        replica_not_ready(name, reason): en "{name} is not ready: {reason}.", de "{name} ist nicht bereit: {reason}.";
+        check_machines(count, addresses):
+            en {
+                One: "Check that the machine {addresses} is switched on and connected.",
+                Other: "Check that the machines {addresses} are switched on and connected.",
+            },
+            de {
+                One: "Prüfen Sie, ob der Rechner {addresses} eingeschaltet und verbunden ist.",
+                Other: "Prüfen Sie, ob die Rechner {addresses} eingeschaltet und verbunden sind.",
+            };
+        outage_action:
+            en "Run the first command in the shop’s folder: it starts what is missing. If that does not help, the second one shows the cause.",
+            de "Führen Sie den ersten Befehl im Ordner des Shops aus: Er startet, was fehlt. Hilft das nicht, zeigt der zweite die Ursache.";
+
+        stranded: en "Copies that can’t be sold", de "Unverkäufliche Exemplare";
+        stranded_text:
+            en {
+                One: "{n} copy can’t be sold, because the data that held it is lost.",
+                Other: "{n} copies can’t be sold, because the data that held them is lost.",
+            },
+            de {
+                One: "{n} Exemplar ist nicht verkäuflich, weil die zugehörigen Daten verloren sind.",
+                Other: "{n} Exemplare sind nicht verkäuflich, weil die zugehörigen Daten verloren sind.",
+            };
+        stranded_action:
+            en "Put them back on sale at the desk, or run this command in the shop’s folder.",
+            de "Geben Sie sie in der Verwaltung wieder zum Verkauf frei, oder führen Sie diesen Befehl im Ordner des Shops aus.";
+        show_stranded: en "Put them back on sale", de "Zum Verkauf freigeben";
+
+        disk: en "Disk nearly full", de "Festplatte fast voll";
+        disk_text(free):
+            en "The shop’s disk has only {free} MB left. Once it is full, no order can be stored on it.",
+            de "Auf der Festplatte des Shops sind nur noch {free} MB frei. Ist sie voll, lässt sich dort keine Bestellung speichern.";
+        machine_disk_text(machine, free):
+            en "The disk of the machine {machine} has only {free} MB left. Once it is full, no order can be stored on it.",
+            de "Auf der Festplatte des Rechners {machine} sind nur noch {free} MB frei. Ist sie voll, lässt sich dort keine Bestellung speichern.";
+        disk_action:
+            en "Move old backups and other large files elsewhere, or have the disk enlarged. Delete nothing else in the shop’s data folder.",
+            de "Verschieben Sie alte Sicherungen und andere große Dateien, oder lassen Sie die Festplatte vergrößern. Löschen Sie sonst nichts im Datenordner des Shops.";
+        limit: en "Data close to its size limit", de "Daten nahe der Größengrenze";
+        limit_text(names):
+            en "The data of {names} is close to the size that MOST_DATA_MIB allows, or above it. Beyond that size, nothing is stored there.",
+            de "Die Daten von {names} liegen nahe an der Größe, die MOST_DATA_MIB erlaubt, oder darüber. Jenseits davon wird dort nichts gespeichert.";
+        limit_action:
+            en "Raise or remove MOST_DATA_MIB, and restart the shop.",
+            de "Erhöhen oder entfernen Sie MOST_DATA_MIB, und starten Sie den Shop neu.";
+
+        mail: en "Mails not being sent", de "E-Mail-Versand gestört";
+        mail_action:
+            en "Check the mail settings. Mails about orders wait, and are sent once the mail server works.",
+            de "Prüfen Sie die E-Mail-Einstellungen. E-Mails zu Bestellungen warten und werden versandt, sobald der Mailserver arbeitet.";
+
+        backup_failed: en "Backup failed", de "Sicherung fehlgeschlagen";
+        backup_failed_text:
+            en "The last backup has failed, so the newest orders are in no backup.",
+            de "Die letzte Sicherung ist fehlgeschlagen, die neuesten Bestellungen sind daher nicht gesichert.";
+        backup_command_text:
+            en "The last backup was written, but the command that copies it elsewhere has failed.",
+            de "Die letzte Sicherung wurde geschrieben, aber der Befehl, der sie an einen anderen Ort kopiert, ist fehlgeschlagen.";
+        backup_overdue: en "Backup overdue", de "Sicherung überfällig";
+        backup_overdue_text(time):
+            en "A backup is overdue. The last one is from {time}.",
+            de "Eine Sicherung ist überfällig. Die letzte ist vom {time}.";
+        no_backup_text: en "The first backup is overdue.", de "Die erste Sicherung ist überfällig.";
+        backup_action:
+            en "Make a backup at the desk, or with this command in the shop’s folder. If it fails, it says what to put right.",
+            de "Erstellen Sie eine Sicherung in der Verwaltung oder mit diesem Befehl im Ordner des Shops. Schlägt sie fehl, nennt sie den Grund.";
+        check_backups: en "Check the backups", de "Sicherungen prüfen";
+
+        certificate: en "Certificate running out", de "Zertifikat läuft ab";
+        certificate_rejected: en "New certificate rejected", de "Neues Zertifikat abgelehnt";
+        certificate_text(names, time):
+            en "The certificate for HTTPS at {names} is valid only until {time}. After that, browsers warn customers of the shop.",
+            de "Das Zertifikat für HTTPS bei {names} gilt nur bis {time}. Danach warnen Browser die Kundschaft vor dem Shop.";
+        rejection_text:
+            en "The files that should replace it can’t be used.",
+            de "Die Dateien, die es ersetzen sollen, sind nicht verwendbar.";
+        certificate_action:
+            en "Renew the certificate, and put it and its key into the files that env.cfg names. The shop takes them without a restart.",
+            de "Erneuern Sie das Zertifikat, und legen Sie es mit seinem Schlüssel in die Dateien, die env.cfg nennt. Der Shop übernimmt sie ohne Neustart.";
+
+        payment: en "Online payment failing", de "Online-Zahlung gestört";
+        key_action:
+            en "Create a new key at Stripe, and enter it in the settings.",
+            de "Erstellen Sie bei Stripe einen neuen Schlüssel, und tragen Sie ihn in den Einstellungen ein.";
+        provider_action:
+            en "If Stripe reports no outage, check that the shop’s machines can reach the internet.",
+            de "Meldet Stripe keine Störung, prüfen Sie, ob die Rechner des Shops das Internet erreichen.";
+        simulation_action:
+            en "Remove STRIPE_API_URL, and restart the shop.",
+            de "Entfernen Sie STRIPE_API_URL, und starten Sie den Shop neu.";
+
+        sells: en "The shop is still selling.", de "Der Shop verkauft weiter.";
+        no_sales: en "The shop can’t sell at the moment.", de "Der Shop kann derzeit nicht verkaufen.";
+        browser_warning:
+            en "But browsers warn customers of it, because its certificate has ended.",
+            de "Browser warnen die Kundschaft aber vor ihm, weil sein Zertifikat abgelaufen ist.";
+        fewer_copies:
+            en "Some copies can’t be bought meanwhile.",
+            de "Einige Exemplare lassen sich solange nicht kaufen.";
+        no_carts:
+            en "Carts, lists and accounts may not work.",
+            de "Warenkörbe, Listen und Konten funktionieren womöglich nicht.";
+        lost_address:
+            en "Customers may not reach it if its address leads to the part that has failed.",
+            de "Führt seine Adresse zum ausgefallenen Teil, erreicht die Kundschaft ihn womöglich nicht.";
+
+        subject_beginning(titles): en "Alarm: {titles}", de "Alarm: {titles}";
+        subject_reminder(titles): en "Alarm continues: {titles}", de "Alarm dauert an: {titles}";
+        subject_end(titles): en "Alarm over: {titles}", de "Alarm beendet: {titles}";
+        began(time): en "It began on {time}.", de "Beginn: {time}.";
+        cause(reason): en "Cause: {reason}", de "Ursache: {reason}";
+        what_to_do: en "What to do:", de "Was zu tun ist:";
+        other_alarms(titles): en "These alarms continue: {titles}.", de "Diese Alarme dauern an: {titles}.";
+        no_other_alarm: en "No other alarm remains.", de "Es gibt keinen weiteren Alarm.";
+        next_mails:
+            en "You get a reminder every day while this lasts, and a mail when it is over.",
+            de "Solange das anhält, erhalten Sie täglich eine Erinnerung, und danach eine Entwarnung.";
+        show: en "Show the alarms", de "Alarme ansehen";
+        test_subject: en "Test alarm", de "Probealarm";
+        test_text(name):
+            en "{name} has sent this test from the desk. Real alarms reach you in the same way.",
+            de "{name} hat diese Probe aus der Verwaltung gesendet. Echte Alarme erreichen Sie auf demselben Weg.";
+
+        heading: en "Alarms", de "Alarme";
+        current: en "Right now", de "Aktuell";
+        current_hint(time):
+            en "A fault becomes an alarm after {time}, so that a restart wakes nobody.",
+            de "Eine Störung wird nach {time} zum Alarm, damit ein Neustart niemanden weckt.";
+        all_well: en "All is well", de "Alles in Ordnung";
+        watched:
+            en "The shop watches its replicas, disks, backups, certificate, mail and online payment.",
+            de "Der Shop überwacht seine Replikate, Festplatten und Sicherungen, sein Zertifikat, E-Mail und Online-Zahlung.";
+        raised_since(time): en "Alarm since {time}", de "Alarm seit {time}";
+        not_raised: en "No alarm yet", de "Noch kein Alarm";
+        receivers: en "Where alarms go", de "Wohin Alarme gehen";
+        receivers_hint:
+            en "An alarm is sent when it begins, every day while it lasts, and when it is over.",
+            de "Ein Alarm wird gemeldet, wenn er beginnt, täglich, solange er anhält, und wenn er endet.";
+        by_mail: en "E-mail", de "E-Mail";
+        mail_on(address): en "To {address}, the shop’s own address.", de "An {address}, die Adresse des Ladens.";
+        mail_off: en "The shop has no mail server yet.", de "Der Shop hat noch keinen Mailserver.";
+        by_url: en "Phone or chat", de "Handy oder Chat";
+        url_on:
+            en "To the address in alarm_url of env.cfg. It also works when mail does not.",
+            de "An die Adresse in alarm_url der env.cfg. Das geht auch, wenn E-Mail gestört ist.";
+        url_off:
+            en "Set alarm_url in env.cfg to a service such as ntfy or Slack. Only it can tell you that mail fails.",
+            de "Tragen Sie in env.cfg als alarm_url einen Dienst wie ntfy oder Slack ein. Nur so erfahren Sie, dass E-Mail gestört ist.";
+        heartbeat: en "Heartbeat", de "Lebenszeichen";
+        heartbeat_on:
+            en "While there is no alarm, the shop calls heartbeat_url of env.cfg. That service tells you when the calls stop.",
+            de "Solange es keinen Alarm gibt, ruft der Shop heartbeat_url der env.cfg auf. Der Dienst meldet, wenn die Aufrufe ausbleiben.";
+        heartbeat_off:
+            en "Set heartbeat_url in env.cfg to a service such as Healthchecks. Only it can tell you that the whole shop is down.",
+            de "Tragen Sie in env.cfg als heartbeat_url einen Dienst wie Healthchecks ein. Nur so erfahren Sie, dass der ganze Shop ausgefallen ist.";
+        receiver_on: en "Set up", de "Eingerichtet";
+        receiver_off: en "Not set up", de "Nicht eingerichtet";
+        receiver_failing: en "Failing", de "Gestört";
+        send_test: en "Send a test alarm", de "Probealarm senden";
+        test_mailed(address):
+            en "The mail server has taken the test alarm for {address}.",
+            de "Der Mailserver hat den Probealarm für {address} angenommen.";
+        test_posted: en "alarm_url has taken the test alarm.", de "alarm_url hat den Probealarm angenommen.";
+        test_not_posted(reason):
+            en "alarm_url has not taken the test alarm. {reason}",
+            de "alarm_url hat den Probealarm nicht angenommen. {reason}";
+        test_nowhere:
+            en "Nothing was sent, because alarms have nowhere to go. Set up a mail server or alarm_url first.",
+            de "Nichts wurde gesendet, weil Alarme kein Ziel haben. Richten Sie zuerst einen Mailserver oder alarm_url ein.";
+        call_refused(status):
+            en "The service answers with the error {status}. Check the address.",
+            de "Der Dienst antwortet mit dem Fehler {status}. Prüfen Sie die Adresse.";
+        call_redirected(status):
+            en "The service points to another address ({status}). Enter that one.",
+            de "Der Dienst verweist auf eine andere Adresse ({status}). Tragen Sie diese ein.";
+        call_timeout: en "The service does not answer in time.", de "Der Dienst antwortet nicht rechtzeitig.";
+        call_connection:
+            en "The service can’t be reached, or its certificate is not valid. Check the address.",
+            de "Der Dienst ist nicht erreichbar, oder sein Zertifikat ist ungültig. Prüfen Sie die Adresse.";
+        call_no_certificates:
+            en "This machine can’t use HTTPS. Install the package ca-certificates.",
+            de "Dieser Rechner kann kein HTTPS verwenden. Installieren Sie das Paket ca-certificates.";
+    }
+}
