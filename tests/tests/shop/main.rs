@@ -1,6 +1,7 @@
 //! Tests of a running shop with real processes and requests. They are one program, because linking each one takes time.
 
 mod accounts;
+mod alarms;
 mod api_catalog;
 mod api_frontend;
 mod api_order;
