@@ -11,12 +11,13 @@ SHOP_TESTS='browser|launcher|life|shop|short'
 # The arguments of the runner that skip tests, the names of these tests as a regular expression, and what they need.
 SKIP=() SKIPPED_NAMES='' MISSING=''
 
+has_age() { has age && has age-keygen; }
 has_caddy() { has caddy; }
 has_chromium() { has chromium && has chromedriver; }
 has_firefox() { has geckodriver && { has firefox-esr || has firefox; }; }
 has_fonts() { [[ -f /usr/share/fonts/truetype/noto/NotoSansArabic-Regular.ttf && -f /usr/share/fonts/opentype/noto/NotoSansCJK-Regular.ttc ]]; }
 has_keepalived() { has_server keepalived && [ -x /usr/bin/curl ]; }
-has_nginx() { has_server nginx && has openssl; }
+has_nginx() { has_server nginx; }
 has_node() { has node; }
 has_pdftotext() { has pdftotext; }
 has_ssh() { has dropbear && has ssh-keygen && has ip; }
@@ -101,8 +102,9 @@ provide_programs() {
     provide zookeeper zookeeper
     provide postgres postgresql
     provide ssh "dropbear-bin openssh-client iproute2"
+    provide age age
     provide caddy caddy install_server
-    provide nginx "nginx openssl" install_server
+    provide nginx nginx install_server
     provide keepalived "keepalived curl" install_server
     # Debian 12 has it only in the package of the whole server.
     has promtool || skip promtool "promtool, of Prometheus"
