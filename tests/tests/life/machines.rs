@@ -237,3 +237,5 @@ fn three_machines_sell_while_one_is_lost_with_namespaces_with_ssh() {
     let log = fs::read_to_string(shop.data(1).join("logs/cartC.log")).expect("logs are collected");
     assert!(log.contains("and is restarted in"), "{log}");
 }
+
+mod total_loss;

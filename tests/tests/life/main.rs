@@ -1,5 +1,5 @@
 //! An operator's work on replicas: backup, restore, join, retire and check. These tests run the commands in
-//! `docs/backups.md` and `docs/replicas.md`.
+//! `docs/backups.md`, `docs/recovery.md` and `docs/replicas.md`.
 
 mod check;
 mod copies;
@@ -13,6 +13,7 @@ mod moves;
 mod released;
 mod retire;
 mod secrets;
+mod shop_backups;
 
 use cluster::Tier;
 use serde_json::Value;

@@ -1,6 +1,7 @@
 //! The current version works with the data of each release.
 
 use super::done;
+use super::shop_backups::{back_up, restore};
 use cluster::Tier;
 use reqwest::Method;
 use serde_json::{Value, json};
@@ -108,11 +109,23 @@ async fn reads_staff_and_settings(shop: &Cluster, expected: &Value) {
     }
 }
 
+/// How the data of a release gets into the shop.
+#[derive(Clone, Copy)]
+enum Route {
+    Update,
+    /// A backup is made before any replica has updated the tables.
+    Backup,
+}
+
 /// Opens the data of a release, and checks what all releases have. Returns the shop and what its data must contain.
-async fn open_release(commit: &str) -> (Cluster, Value) {
+async fn open_release(commit: &str, route: Route) -> (Cluster, Value) {
     let expected = fs::read_to_string(format!("{DATA}/{commit}.json")).expect("it can be read");
     let expected: Value = serde_json::from_str(&expected).expect("it is JSON");
     let shop = Cluster::builder().carts(3).archive(format!("{DATA}/{commit}.tar.gz")).bare();
+    match route {
+        Route::Update => (),
+        Route::Backup => drop(restore(&shop, &[&back_up(&shop).await]).await),
+    }
     shop.opens().await;
     for name in shop.names(Tier::Catalog) {
         let shelf = json!(shop.shelf(name).await.expect("books"));
@@ -145,17 +158,35 @@ async fn sells_and_passes_its_checks(shop: &Cluster) {
     }
 }
 
-#[tokio::test]
-async fn data_of_format_1_opens_whole() {
-    let (shop, _) = open_release("98527b8").await;
+async fn format_1(route: Route) {
+    let (shop, _) = open_release("98527b8", route).await;
     sells_and_passes_its_checks(&shop).await;
 }
 
-#[tokio::test]
-async fn data_of_format_2_opens_whole() {
-    let (shop, expected) = open_release("2260fd5").await;
+async fn format_2(route: Route) {
+    let (shop, expected) = open_release("2260fd5", route).await;
     reads_customers_and_documents(&shop, &expected["customer_orders"]).await;
     finds_customers(&shop, &expected["customer_orders"]).await;
     reads_staff_and_settings(&shop, &expected).await;
     sells_and_passes_its_checks(&shop).await;
+}
+
+#[tokio::test]
+async fn data_of_format_1_opens_whole() {
+    format_1(Route::Update).await;
+}
+
+#[tokio::test]
+async fn data_of_format_2_opens_whole() {
+    format_2(Route::Update).await;
+}
+
+#[tokio::test]
+async fn data_of_format_1_is_backed_up_whole() {
+    format_1(Route::Backup).await;
+}
+
+#[tokio::test]
+async fn data_of_format_2_is_backed_up_whole() {
+    format_2(Route::Backup).await;
 }
