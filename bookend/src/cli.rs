@@ -2,6 +2,7 @@
 
 use crate::autostart::{self, Autostart};
 use crate::machine_files::MachineFiles;
+use crate::proxy::{self, Proxy};
 use crate::shop::Shop;
 use crate::{join, logs, out, reload, restored, routes, run, sandbox, secrets, start, status, stop, store, supervise};
 use clap::{Args, Parser, Subcommand, ValueEnum};
@@ -103,7 +104,7 @@ enum Command {
     Sandbox(Sandbox),
     /// Print a configuration of Caddy, nginx or keepalived that gives all frontends one address
     #[command(subcommand)]
-    Proxy(crate::proxy::Proxy),
+    Proxy(Proxy),
     /// Run one replica: `bookend serve catalog --name catalogA`
     Serve(Tier),
     /// Commands of the catalog tier: import, export, backup, restore, retire, and more
@@ -307,7 +308,7 @@ async fn execute(mut shop: Shop, command: Command) -> Result<ExitCode, Fatal> {
         Command::Restore(arguments) => crate::restore::restore(shop, arguments).await?,
         Command::Routes => routes::print(),
         Command::Sandbox(options) => return sandbox::sandbox(&options).await,
-        Command::Proxy(program) => crate::proxy::print(&shop, program)?,
+        Command::Proxy(program) => proxy::print(&shop, program)?,
         Command::Supervise { replica } => supervise::supervise(&shop, &replica).await?,
         Command::Alone { replica } => supervise::run_alone(&shop, &replica)?,
         Command::Serve(_) | Command::Catalog(_) | Command::Order(_) | Command::Cart(_) | Command::Frontend(_) => {

@@ -20,6 +20,7 @@ mod opening_stock;
 mod out;
 mod path_command;
 mod progress;
+mod proxy;
 mod purchases;
 mod readiness;
 mod reload;
@@ -39,8 +40,6 @@ mod status;
 mod stop;
 mod store;
 mod supervise;
-
-mod proxy;
 
 use std::ffi::{OsStr, OsString};
 use std::path::Path;
