@@ -42,11 +42,13 @@ const TICK: Duration = Duration::from_millis(500);
 /// Maximum time between two checks of a payment provider or a mail server that has failed.
 const RECHECK_INTERVAL: Duration = Duration::from_mins(1);
 
-/// A fault that is present.
+/// A fault with its times.
 #[derive(Clone, Debug)]
 struct Alarm {
     fault: Fault,
     since_ms: u64,
+    /// When it has ended; only in a notice.
+    until_ms: Option<u64>,
     /// Whether it has lasted for `alarm_after`. Until then, only the desk shows it.
     is_raised: bool,
 }
@@ -253,6 +255,7 @@ impl Alarms {
             Alarm {
                 fault,
                 since_ms: open_since_ms.or(seen_since_ms).unwrap_or(observation.now_ms),
+                until_ms: None,
                 is_raised: open_since_ms.is_some() || has_expired,
             }
         };

@@ -84,7 +84,7 @@ impl AlarmsPage {
             desk: DeskFrame::new(shop, session, Section::System),
             faults: faults.into_iter().map(with_time).collect(),
             sales,
-            after: texts.duration(operations.alarms.after().as_secs()),
+            after: texts.duration(operations.alarms.after().as_secs()).replace(' ', "\u{a0}"),
             receivers: [
                 ReceiverRow::new(texts, words.by_mail(), mail, &mailbox, words.mail_off()),
                 ReceiverRow::new(texts, words.by_url(), url, words.url_on(), words.url_off()),

@@ -128,21 +128,21 @@ async fn an_outage_is_announced_once_though_frontends_fail_meanwhile() {
     let owner = Owner::watch(&service).await;
 
     tokio::join!(shop.kill("orderB"), shop.kill("cartC"));
-    let mail = owner.reads("Outage of orderB, cartC").await;
-    assert!(mail.starts_with("Alarm: Outage of orderB, cartC\nThe shop is still selling.\n"), "{mail}");
-    assert_has(&mail, &["orderB does not answer. cartC does not answer.", "bookend up\n", "/desk/alarms"]);
+    let mail = owner.reads("Outage of cartC, orderB").await;
+    assert!(mail.starts_with("Alarm: Outage of cartC, orderB\nThe shop is open and selling.\n"), "{mail}");
+    assert_has(&mail, &["cartC does not answer. orderB does not answer.", "bookend up\n", "/desk/alarms"]);
     owner.is_told("replica_down orderB", &["begins"]).await;
     owner.sees(&["Outage of orderB", "Outage of cartC"]).await;
     assert_has(&shop.get("frontendB", "/metrics").await.text, &["kind=\"replica_down\"} 2", "kind=\"disk\"} 0"]);
     for page in ["/desk/today", "/desk", "/desk/alarms"] {
-        service.shows(page, "Outage of orderB, cartC").await;
+        service.shows(page, "Outage of cartC, orderB").await;
     }
     let heartbeats = owner.receiver.inbox().heartbeats;
 
     // The first frontend is lost with its disk, and the second one takes over.
     shop.kill("frontend").await;
     shop.wipe("frontend");
-    assert_has(&owner.reads("Outage of frontend\n").await, &["These alarms continue: Outage of orderB, cartC."]);
+    assert_has(&owner.reads("Outage of frontend\n").await, &["These alarms continue: Outage of cartC, orderB."]);
     owner.is_told("replica_down frontend", &["begins"]).await;
     // The second one restarts alone, so it has only its file.
     shop.stop("frontendB").await;
@@ -164,7 +164,7 @@ async fn an_outage_is_announced_once_though_frontends_fail_meanwhile() {
             |mail: &&String| mail.lines().next().is_some_and(|line| line.contains("over") && line.contains(name));
         assert_eq!(owner.mails().iter().filter(is_end).count(), 1, "{:#?}", owner.mails());
     }
-    owner.reads("Outage of orderB, cartC").await;
+    owner.reads("Outage of cartC, orderB").await;
     let statuses: Vec<Value> = owner.receiver.inbox().posts.iter().map(|post| post["status"].clone()).collect();
     assert_eq!((&statuses[0], statuses.last()), (&"firing".into(), Some(&"resolved".into())));
     assert_eq!(files_with(shop.paths().root(), SECRET), Vec::<PathBuf>::new());

@@ -4,7 +4,7 @@ use super::work::Work;
 use crate::access::is_for_sellers;
 use crate::orders::{document_warnings, online};
 use operations::Operations;
-use operations::alarms::{Description, PAGE};
+use operations::alarms::{Description, Overview, PAGE};
 use shop::payments::Status;
 use shop::settings::Setting;
 use shop::{Shop, setup};
@@ -42,11 +42,12 @@ pub(super) async fn alarms(
 ) -> Vec<Alarm> {
     let words = texts.desk_today();
     let settings = shop.settings.current();
+    let Overview { faults, sales } = operations.alarms.overview(texts);
     let from_fault = |fault: Description| match fault.link {
         Some((href, label)) => Alarm::with_link(fault.text, href, label),
-        None => Alarm::with_link(format!("{}: {}", fault.title, fault.text), PAGE.into(), words.check_system()),
+        None => Alarm::with_link(format!("{}. {sales}", fault.title), PAGE.into(), words.check_system()),
     };
-    let mut alarms: Vec<Alarm> = operations.alarms.overview(texts).faults.into_iter().map(from_fault).collect();
+    let mut alarms: Vec<Alarm> = faults.into_iter().map(from_fault).collect();
     // The checklist asks a new shop for its mail server. It is an alarm only once a mail waits for it.
     let is_on_checklist =
         has_checklist && settings.sender().is_none() && work.is_some_and(|work| !work.has_waiting_mails);

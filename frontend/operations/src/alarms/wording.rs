@@ -3,7 +3,7 @@
 use super::Alarm;
 use super::fault::{Fault, PaymentFault};
 use super::observation::Effect;
-use super::record::{Notice, Phase};
+use super::record::{News, Notice, Phase};
 use shop::settings::{Setting, ShopSettings};
 use std::collections::BTreeSet;
 use text::{ENGLISH, Texts};
@@ -30,6 +30,7 @@ pub struct Description {
     pub link: Option<(String, &'static str)>,
     /// When it began.
     pub since_ms: u64,
+    until_ms: Option<u64>,
     /// Whether it has lasted long enough to be announced.
     pub is_raised: bool,
 }
@@ -93,8 +94,9 @@ pub(super) fn sales(texts: Texts, effects: &[Effect]) -> String {
 impl Writer<'_> {
     /// Describes alarms, the outage of replicas first.
     pub(super) fn describe(self, alarms: &[Alarm]) -> Vec<Description> {
-        let (replicas, others): (Vec<&Alarm>, Vec<&Alarm>) =
+        let (mut replicas, others): (Vec<&Alarm>, Vec<&Alarm>) =
             alarms.iter().partition(|alarm| matches!(alarm.fault, Fault::Replica { .. }));
+        replicas.sort_by_key(|alarm| alarm.fault.subject());
         self.outage(&replicas).into_iter().chain(others.into_iter().map(|alarm| self.describe_one(alarm))).collect()
     }
 
@@ -112,6 +114,7 @@ impl Writer<'_> {
             title: words.outage(join(alarms.iter().map(|alarm| alarm.fault.subject()), ", ")),
             text: join(alarms.iter().map(|alarm| self.text(&alarm.fault)), " "),
             action: join(check.as_deref().into_iter().chain([words.outage_action()]), " "),
+            until_ms: alarms.iter().filter_map(|alarm| alarm.until_ms).max(),
             is_raised: alarms.iter().any(|alarm| alarm.is_raised),
             ..self.describe_one(first)
         })
@@ -139,6 +142,7 @@ impl Writer<'_> {
             commands,
             link: self.link(fault),
             since_ms: alarm.since_ms,
+            until_ms: alarm.until_ms,
             is_raised: alarm.is_raised,
         }
     }
@@ -211,10 +215,18 @@ impl Writer<'_> {
     /// Writes a notice. `raised` has all alarms of the moment.
     pub(super) fn message(self, notice: &Notice, raised: &[Alarm], effects: &[Effect]) -> Message {
         let words = self.texts.alarms();
-        let is_end = |phase: Phase| matches!(phase, Phase::End { .. });
+        let until_ms = |news: &News| match news.phase {
+            Phase::End { until_ms } => Some(until_ms),
+            Phase::Beginning | Phase::Reminder { .. } => None,
+        };
         let describe = |has_ended: bool| {
-            let news = notice.news.iter().filter(|news| is_end(news.phase) == has_ended);
-            let alarms = news.map(|news| Alarm { fault: news.fault.clone(), since_ms: news.since_ms, is_raised: true });
+            let news = notice.news.iter().filter(|news| until_ms(news).is_some() == has_ended);
+            let alarms = news.map(|news| Alarm {
+                fault: news.fault.clone(),
+                since_ms: news.since_ms,
+                until_ms: until_ms(news),
+                is_raised: true,
+            });
             self.describe(&alarms.collect::<Vec<_>>())
         };
         let open = describe(false);
@@ -242,7 +254,7 @@ impl Writer<'_> {
         }
         for description in &ended {
             let heading = words.subject_end(&description.title);
-            paragraphs.push(format!("# {heading}\n{}", words.began(self.moment(description.since_ms))));
+            paragraphs.push(format!("# {heading}\n{}", self.period(description)));
             lines.extend((!open.is_empty()).then_some(heading));
         }
         lines.extend(remainder.clone());
@@ -260,13 +272,21 @@ impl Writer<'_> {
 
     fn paragraphs(self, description: &Description) -> Vec<String> {
         let words = self.texts.alarms();
-        let Description { title, text, detail, action, commands, link, since_ms, .. } = description;
-        let mut paragraphs = vec![format!("# {title}\n{text} {}", words.began(self.moment(*since_ms)))];
+        let Description { title, text, detail, action, commands, link, .. } = description;
+        let mut paragraphs = vec![format!("# {title}\n{text} {}", self.period(description))];
         paragraphs.extend(detail.clone());
         paragraphs.push(format!("{} {action}", words.what_to_do()));
         paragraphs.extend((!commands.is_empty()).then(|| commands.join("\n")));
         paragraphs.extend(link.iter().map(|(path, label)| format!("{label}: {}", self.settings.link(path))));
         paragraphs
+    }
+
+    fn period(self, description: &Description) -> String {
+        let since = self.moment(description.since_ms);
+        match description.until_ms {
+            Some(until_ms) => self.texts.alarms().lasted(since, self.moment(until_ms)),
+            None => self.texts.alarms().began(since),
+        }
     }
 
     fn moment(self, ms: u64) -> String {
@@ -305,7 +325,7 @@ mod tests {
         let message = first_message(&[lost("catalogB"), lost("orderB")], &[Effect::FewerCopies]);
         assert_eq!(message.subject, "Alarm: Outage of catalogB, orderB");
         let paragraphs = [
-            "The shop is still selling. Some copies can’t be bought meanwhile.",
+            "The shop is open and selling. Some copies can’t be bought meanwhile.",
             "# Outage of catalogB, orderB\n\
              catalogB does not answer. orderB does not answer. It began on 1 January 1970, 00:00 UTC.",
             "What to do: Check that the machine 192.0.2.7 is switched on and connected. Run the first command in the \

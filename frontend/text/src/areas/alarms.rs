@@ -98,7 +98,7 @@ texts! {
             en "Remove STRIPE_API_URL, and restart the shop.",
             de "Entfernen Sie STRIPE_API_URL, und starten Sie den Shop neu.";
 
-        sells: en "The shop is still selling.", de "Der Shop verkauft weiter.";
+        sells: en "The shop is open and selling.", de "Der Shop ist geöffnet und verkauft.";
         no_sales: en "The shop can’t sell at the moment.", de "Der Shop kann derzeit nicht verkaufen.";
         browser_warning:
             en "But browsers warn customers of it, because its certificate has ended.",
@@ -117,6 +117,7 @@ texts! {
         subject_reminder(titles): en "Alarm continues: {titles}", de "Alarm dauert an: {titles}";
         subject_end(titles): en "Alarm over: {titles}", de "Alarm beendet: {titles}";
         began(time): en "It began on {time}.", de "Beginn: {time}.";
+        lasted(since, until): en "It lasted from {since} until {until}.", de "Beginn: {since}. Ende: {until}.";
         cause(reason): en "Cause: {reason}", de "Ursache: {reason}";
         what_to_do: en "What to do:", de "Was zu tun ist:";
         other_alarms(titles): en "These alarms continue: {titles}.", de "Diese Alarme dauern an: {titles}.";
@@ -153,14 +154,14 @@ texts! {
             en "To the address in alarm_url of env.cfg. It also works when mail does not.",
             de "An die Adresse in alarm_url der env.cfg. Das geht auch, wenn E-Mail gestört ist.";
         url_off:
-            en "Set alarm_url in env.cfg to a service such as ntfy or Slack. Only it can tell you that mail fails.",
+            en "Set alarm_url in env.cfg to a service such as ntfy or Slack. Nothing else can tell you that mail fails.",
             de "Tragen Sie in env.cfg als alarm_url einen Dienst wie ntfy oder Slack ein. Nur so erfahren Sie, dass E-Mail gestört ist.";
         heartbeat: en "Heartbeat", de "Lebenszeichen";
         heartbeat_on:
             en "While there is no alarm, the shop calls heartbeat_url of env.cfg. That service tells you when the calls stop.",
             de "Solange es keinen Alarm gibt, ruft der Shop heartbeat_url der env.cfg auf. Der Dienst meldet, wenn die Aufrufe ausbleiben.";
         heartbeat_off:
-            en "Set heartbeat_url in env.cfg to a service such as Healthchecks. Only it can tell you that the whole shop is down.",
+            en "Set heartbeat_url in env.cfg to a service such as Healthchecks. Nothing else can tell you that the whole shop is down.",
             de "Tragen Sie in env.cfg als heartbeat_url einen Dienst wie Healthchecks ein. Nur so erfahren Sie, dass der ganze Shop ausgefallen ist.";
         receiver_on: en "Set up", de "Eingerichtet";
         receiver_off: en "Not set up", de "Nicht eingerichtet";
