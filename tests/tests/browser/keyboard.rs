@@ -232,7 +232,7 @@ async fn the_focus_gets_to_everything_on_a_page_and_out_of_it_both_ways(engine: 
     browser.says(".top .count", "1 in it").await;
     let shop_pages =
         ["/books/4", "/find?q=melville", "/cart", "/checkout", "/orders", "/lists", &list, "/sign-in", "/sign-up"];
-    let desk_pages = ["/desk/books/11", "/desk/replicas", "/desk/replicas/catalogA/leave"];
+    let desk_pages = ["/desk/books/11", "/desk/alarms", "/desk/replicas", "/desk/replicas/catalogA/leave"];
     // Tab stops once in a group of radio buttons.
     let everything = "
         const all = document.querySelectorAll('a[href], button, input:not([type=hidden], [type=radio]), [type=radio]:checked, select, summary, textarea, [tabindex=\"0\"]');

@@ -18,6 +18,7 @@ async fn a_seller_packs_orders_but_administers_nothing_and_is_signed_out_when_re
     for path in [
         "/desk/settings",
         "/desk/staff",
+        "/desk/alarms",
         "/desk/replicas",
         "/desk/books/new",
         "/desk/books/n%65w",
@@ -25,7 +26,7 @@ async fn a_seller_packs_orders_but_administers_nothing_and_is_signed_out_when_re
     ] {
         assert!(seller.opens(path).await.has_status(403).text.contains("This needs an administrator"), "{path}");
     }
-    for path in ["/desk/settings", "/desk/staff", "/desk/books/new", &format!("{order}/erase")] {
+    for path in ["/desk/settings", "/desk/staff", "/desk/alarms", "/desk/books/new", &format!("{order}/erase")] {
         sends_from(&seller, &order, path, &[]).await.has_status(403);
     }
     sends_from(&seller, &order, "/desk/books/1", &[("key", "k"), ("what", "price"), ("value", "1")])
