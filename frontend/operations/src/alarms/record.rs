@@ -172,8 +172,8 @@ impl Record {
             let first = Episode { number: 1, start: start.clone(), end: None, announcements: BTreeMap::new() };
             let episode = self.0.entry(fault.key()).or_insert(first);
             if let Some(end) = episode.end.take() {
-                let is_relapse = now_ms < end.closed_ms.saturating_add(DAY_MS);
-                let relapses = if is_relapse { episode.start.relapses.saturating_add(1) } else { 0 };
+                let is_recent = now_ms < end.closed_ms.saturating_add(DAY_MS);
+                let relapses = if is_recent { episode.start.relapses.saturating_add(1) } else { 0 };
                 episode.number = episode.number.saturating_add(1);
                 episode.start = Start { relapses, ..start };
             }
