@@ -194,9 +194,9 @@ impl Record {
             let fault = present.unwrap_or(&episode.start.fault).clone();
             Some((News { fault, since_ms: episode.start.since_ms, phase, episode: episode.number }, arose_ms))
         });
-        let (news, times): (Vec<News>, Vec<u64>) = due.unzip();
-        let oldest_ms = *times.iter().min()?;
-        let newest_ms = *times.iter().max()?;
+        let (news, moments): (Vec<News>, Vec<u64>) = due.unzip();
+        let oldest_ms = *moments.iter().min()?;
+        let newest_ms = *moments.iter().max()?;
         let gather_ms = (after_ms / 8).clamp(GATHER_MS.0, GATHER_MS.1);
         // The distance, because the clock of another frontend may be far ahead.
         let is_complete =

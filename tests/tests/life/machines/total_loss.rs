@@ -97,15 +97,20 @@ async fn assert_restored(url: &str, trade: &Trade, numbers: &mut Numbers) {
         assert_eq!(found.integer("/number"), order.number);
     }
     // At once: replicas that are still empty must not deny that the account exists.
-    until_status(200, async || customer.send(customer.request(Method::POST, "/api/v1/session").json(&account())).await).await;
+    until_status(200, async || customer.send(customer.request(Method::POST, "/api/v1/session").json(&account())).await)
+        .await;
     let session = trade.member.at(url.to_owned()).get("/api/v1/session").await;
     assert!(session.text.contains("ada@example.org"), "the cookie is still valid: {session}");
     let (order, number) = &trade.invoice;
     let invoice = until_status(200, async || customer.opens(&format!("{order}/documents/{number}")).await).await;
-    assert!(["Ada Lovelace", "Rechenweg 12", "Corner Books"].iter().all(|text| invoice.text.contains(text)), "{invoice}");
+    assert!(
+        ["Ada Lovelace", "Rechenweg 12", "Corner Books"].iter().all(|text| invoice.text.contains(text)),
+        "{invoice}"
+    );
     wait_until(TASK_TIMEOUT, "the cover and the settings are there", async || {
         let (cover, home) = (customer.get(&trade.cover).await, customer.opens("/").await);
-        let is_there = cover.status == 200 && cover.header("content-type") == "image/png" && home.text.contains("Corner Books");
+        let is_there =
+            cover.status == 200 && cover.header("content-type") == "image/png" && home.text.contains("Corner Books");
         if is_there { Ok(()) } else { Err(format!("{} {home}", cover.status)) }
     })
     .await;
@@ -132,7 +137,8 @@ impl Shop {
     /// Runs a command in this folder of a machine, as its operator would. Returns the exit status and the output.
     fn in_folder(&self, machine: u8, folder: &Path, arguments: &[&str]) -> (Option<i32>, String) {
         let mut command = self.command(machine, arguments);
-        let output = command.env_remove("ENV_CFG").env_remove("DATA_DIR").current_dir(folder).output().expect("it runs");
+        let output =
+            command.env_remove("ENV_CFG").env_remove("DATA_DIR").current_dir(folder).output().expect("it runs");
         (output.status.code(), crate::output_text(&output))
     }
 
@@ -171,11 +177,14 @@ fn two_commands_bring_back_three_lost_machines_with_namespaces_with_ssh() {
     let mut numbers = Numbers::default();
     let trade = shop.machines.run(CUSTOMERS, async || {
         let mut trade = trade(&shop.url("frontend"), token).await;
-        let start = || Crowd::start_with(["frontend", "frontendB"].map(|name| Customer::from_address(shop.url(name))), &BUSY_BOOKS);
+        let start = || {
+            Crowd::start_with(["frontend", "frontendB"].map(|name| Customer::from_address(shop.url(name))), &BUSY_BOOKS)
+        };
         let (early, late) = (start(), start());
         early.buys(40).await;
         trade.bought = early.stop().await.bought;
-        let mut backup = tokio::process::Command::from(shop.command(1, &["backup", &path("copies").display().to_string()]));
+        let mut backup =
+            tokio::process::Command::from(shop.command(1, &["backup", &path("copies").display().to_string()]));
         let backup = backup.output().await.expect("it runs");
         assert!(backup.status.success(), "{backup:?}");
         late.buys(20).await;
@@ -183,7 +192,15 @@ fn two_commands_bring_back_three_lost_machines_with_namespaces_with_ssh() {
         late.has_no_refusals();
         trade.bought.iter().chain(&late.bought).for_each(|order| numbers.add(&order.number));
         numbers.add(&trade.invoice.1);
-        numbers.add(&issue_invoice(&shop.url("frontend"), &desk_at(&shop.url("frontend"), &trade.token).await, "late@example.org").await.1);
+        numbers.add(
+            &issue_invoice(
+                &shop.url("frontend"),
+                &desk_at(&shop.url("frontend"), &trade.token).await,
+                "late@example.org",
+            )
+            .await
+            .1,
+        );
         trade
     });
     let file = fs::read_dir(path("copies")).expect("a directory").next().expect("a file").expect("an entry").path();
@@ -191,7 +208,9 @@ fn two_commands_bring_back_three_lost_machines_with_namespaces_with_ssh() {
     shop.lose_all_disks();
 
     // On a machine with another address, and then on the three old ones with new disks.
-    for (machine, name, url) in [(EMPTY_MACHINE, "new", "http://127.0.0.1:8010".to_owned()), (1, "old", shop.url("frontendB"))] {
+    for (machine, name, url) in
+        [(EMPTY_MACHINE, "new", "http://127.0.0.1:8010".to_owned()), (1, "old", shop.url("frontendB"))]
+    {
         let folder = path(name);
         fs::create_dir(&folder).expect("created");
         if machine == 1 {
@@ -201,7 +220,10 @@ fn two_commands_bring_back_three_lost_machines_with_namespaces_with_ssh() {
         assert_eq!((status, output.contains("All replicas are on this machine")), (Some(0), machine != 1), "{output}");
         let _restored = Restored(&shop, machine, &folder);
         let (status, output) = shop.in_folder(machine, &folder, &["up"]);
-        assert!(status == Some(0) && output.contains("All 9 replicas are ready") && !output.contains("ALARM"), "{output}");
+        assert!(
+            status == Some(0) && output.contains("All 9 replicas are ready") && !output.contains("ALARM"),
+            "{output}"
+        );
         shop.machines.run(CUSTOMERS, async || assert_restored(&url, &trade, &mut numbers).await);
     }
 }
