@@ -16,12 +16,13 @@ use crate::start::start_here;
 use clap::ValueEnum;
 use cluster::Roster;
 use launch::RestartDelay;
+use serve::clock;
 use serve::command_line::Fatal;
 use std::fs::{self, File};
 use std::io::Write as _;
 use std::path::PathBuf;
 use std::process::{Command, Stdio};
-use std::time::{Duration, SystemTime};
+use std::time::{Duration, UNIX_EPOCH};
 
 /// The command that the script runs.
 pub(crate) const BOOT: &str = "__boot";
@@ -194,7 +195,8 @@ fn run(command: &mut Command, input: &[u8]) -> Result<Vec<u8>, String> {
 /// Starts the replicas after the machine has booted. It tries until they run or the shop is closed: the machine may get its
 /// address late, and PostgreSQL may start later still.
 pub(crate) async fn boot(shop: &mut Shop, how: &Start) {
-    say(format_args!("The machine has booted at {}.", humantime::format_rfc3339_seconds(SystemTime::now())));
+    let now = UNIX_EPOCH + Duration::from_millis(clock::now_ms());
+    say(format_args!("The machine has booted at {}.", humantime::format_rfc3339_seconds(now)));
     let script = Entry::new(shop).script;
     let mut delay = RestartDelay::default();
     let mut reported = String::new();
