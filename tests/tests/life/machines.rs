@@ -1,5 +1,7 @@
 //! Shops on several machines, with customers on another one.
 
+mod over_ssh;
+
 use reqwest::Method;
 use serde_json::json;
 use std::fs;
@@ -47,11 +49,15 @@ impl Shop {
         self.folder.path().join(format!("machine{machine}"))
     }
 
+    fn home(&self, machine: u8) -> PathBuf {
+        self.folder.path().join(format!("home{machine}"))
+    }
+
     fn command(&self, machine: u8, arguments: &[&str]) -> Command {
         let mut command = self.machines.command(machine, bookend().path());
         let path = format!("{}:{}", self.folder.path().join("bin").display(), std::env::var("PATH").expect("a path"));
         command.env("ENV_CFG", self.folder.path().join("env.cfg")).env("DATA_DIR", self.data(machine));
-        command.env("PATH", path).args(arguments);
+        command.env("HOME", self.home(machine)).env("PATH", path).args(arguments);
         command
     }
 
@@ -136,6 +142,10 @@ impl Drop for Shop {
         }
         self.bookend(1, &["down"]);
         self.bookend(2, &["--here", "down"]);
+        // A test that has failed may have left the first machine unable to stop the others.
+        for machine in [1, 2, 3] {
+            self.machines.lose(machine);
+        }
     }
 }
 
