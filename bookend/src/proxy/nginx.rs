@@ -1,7 +1,7 @@
 //! The part of nginx's configuration for a shop: a file that the block `http` includes.
 
 use super::config_text::ConfigText;
-use super::network::Network;
+use super::network::{Frontend, Network};
 use super::site::{CertificatePaths, PublicUrl, Site};
 
 /// Returns the configuration, or what nginx lacks for this site.
@@ -17,7 +17,7 @@ pub(super) fn config(site: &Site, network: &Network) -> Result<String, String> {
     }
     let mut text = ConfigText::new("    ");
     text.comment("/etc/nginx/conf.d/bookend.conf, from `bookend proxy nginx`. Print it again when frontends change.");
-    text.comment("nginx does not ask /readyz: it leaves out a frontend for a while after requests have failed.");
+    text.comment("nginx does not ask /readyz: it tries the next frontend when one does not accept a connection.");
     text.block("upstream bookend", |text| write_frontends(text, network));
     text.comment("nginx repeats a GET that has failed, and GET /buy buys. With a key, the shop sells only once.");
     text.block("map \"$uri $http_idempotency_key\" $bookend_idempotency_key", |text| {
@@ -45,16 +45,26 @@ pub(super) fn config(site: &Site, network: &Network) -> Result<String, String> {
     Ok(text.finish())
 }
 
+/// nginx keeps avoiding a frontend that has failed, also if no other is left. With its default of `max_fails`, a restart of one
+/// frontend after the other would close the shop for seconds.
 fn write_frontends(text: &mut ConfigText, network: &Network) {
+    let server = |text: &mut ConfigText, frontend: &Frontend, options: &str| {
+        text.line(format!("server {} {options}; # {}", frontend.address, frontend.name));
+    };
     if network.prefers_local() {
         text.comment("Use the frontends of this machine while they answer.");
-    } else {
+    } else if network.frontends.iter().all(|frontend| frontend.is_local) {
         text.comment("A visitor stays with one frontend while it answers.");
         text.line("hash $remote_addr consistent;");
+    } else {
+        text.comment("Leave out a frontend for five seconds after it has failed.");
+        for frontend in &network.frontends {
+            server(text, frontend, "fail_timeout=5s");
+        }
+        text.comment("If all are left out, try them anyway.");
     }
     for frontend in &network.frontends {
-        let backup = if network.prefers_local() && !frontend.is_local { " backup" } else { "" };
-        text.line(format!("server {} max_fails=3 fail_timeout=5s{backup}; # {}", frontend.address, frontend.name));
+        server(text, frontend, if frontend.is_local { "max_fails=0" } else { "max_fails=0 backup" });
     }
 }
 
