@@ -10,6 +10,7 @@ mod join;
 #[cfg(target_os = "linux")]
 mod machines;
 mod moves;
+mod proxy;
 mod released;
 mod retire;
 mod secrets;
