@@ -1,6 +1,7 @@
 //! A bookseller sets up the shop and does the daily work in a browser.
 
 mod access;
+mod backups;
 mod books;
 mod brand;
 mod counter;

@@ -7,6 +7,7 @@ mod api_frontend;
 mod api_order;
 mod architecture;
 mod attack;
+mod backups;
 mod baskets;
 mod branches;
 mod carts;

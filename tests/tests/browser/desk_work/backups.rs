@@ -1,0 +1,34 @@
+//! A backup from the desk.
+
+use crate::goes_to_the_desk;
+use crate::pages::wrongs;
+use std::fs;
+use tests::{Cluster, Driver, Engine};
+
+const PAGE: &str = "/desk/settings/backups";
+
+#[tokio::test]
+async fn the_page_follows_a_backup_to_its_end_with_chromium() {
+    let driver = Driver::new(Engine::Chromium);
+    let shop = Cluster::builder().catalogs(1).orders(1).carts(1).furnished().await;
+    let folder = shop.paths().root().parent().expect("the folder of the shop");
+    let release = folder.join("release");
+    let command = format!("backup_command='until test -e {}; do sleep 0.1; done; false'\n", release.display());
+    let settings = fs::read_to_string(folder.join("env.cfg")).expect("env.cfg can be read");
+    fs::write(folder.join("env.cfg"), settings + &command).expect("env.cfg can be written");
+    shop.opens().await;
+
+    let browser = driver.browser().await;
+    goes_to_the_desk(&browser, &shop).await;
+    browser.opens(&format!("{}{PAGE}", shop.url("frontend"))).await;
+    browser.clicks(".backups .primary").await;
+    browser.shows(".backups .primary", &[]).await;
+    assert_eq!(browser.texts(".backup-progress").await.len(), 1);
+    fs::write(release, "").expect("the file can be written");
+    browser.says(".backups .primary", "Back up now").await;
+    let fault = browser.texts("#fault strong").await.concat();
+    assert!(fault.starts_with("The copy elsewhere failed on"), "{fault}");
+    assert_eq!(browser.texts(".backup-files a").await.len(), 1);
+    let wrong = wrongs(&browser, &shop, &[PAGE.to_owned()].into(), "").await;
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}

@@ -1,0 +1,229 @@
+//! Scheduled backups, and the desk's page about them.
+
+use reqwest::Method;
+use reqwest::header::{ACCEPT_ENCODING, COOKIE};
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::time::Duration;
+use tests::desk::{at_desk, sends_from, signs_in_as};
+use tests::service::until_status;
+use tests::trade::plain_text;
+use tests::{Answer, Builder, Cluster, Customer, hidden, wait_until};
+
+const PAGE: &str = "/desk/settings/backups";
+const TIMEOUT: Duration = Duration::from_secs(40);
+
+fn small_shop() -> Builder {
+    Cluster::builder().catalogs(1).orders(1).carts(1).stock("id,title,topic,price,units\n1,Emma,novels,10,5\n")
+}
+
+/// Returns the folder with `env.cfg`.
+fn folder(shop: &Cluster) -> &Path {
+    shop.paths().root().parent().expect("the folder of the shop")
+}
+
+/// Replaces the settings of backups in `env.cfg`.
+fn configure(shop: &Cluster, lines: &[&str]) {
+    let path = folder(shop).join("env.cfg");
+    let text = fs::read_to_string(&path).expect("env.cfg can be read");
+    let all: Vec<&str> =
+        text.lines().filter(|line| !line.starts_with("backup_")).chain(lines.iter().copied()).collect();
+    let draft = path.with_extension("new");
+    fs::write(&draft, all.join("\n")).expect("env.cfg can be written");
+    fs::rename(draft, path).expect("env.cfg can be replaced");
+}
+
+/// Returns the names of the backups in a directory, newest first.
+fn backups_in(directory: &Path) -> Vec<String> {
+    let paths = fs::read_dir(directory).into_iter().flatten().map(|entry| entry.expect("a file").path());
+    let paths = paths.filter(|path| path.extension().is_some_and(|extension| extension == "bookend"));
+    let mut names: Vec<String> = paths.filter_map(|path| Some(path.file_name()?.to_str()?.to_owned())).collect();
+    names.sort_by(|one, other| other.cmp(one));
+    names
+}
+
+/// Returns the names of the backups that a page offers.
+fn downloads(page: &Answer) -> Vec<String> {
+    let links = page.text.split("<a href=\"/desk/settings/backups/").skip(1);
+    links.filter_map(|rest| Some(rest.split('"').next()?.to_owned())).collect()
+}
+
+/// Waits until a page has all these words.
+async fn shows(desk: &Customer, path: &str, words: &[&str]) -> Answer {
+    wait_until(TIMEOUT, &format!("{path} shows {words:?}"), async || {
+        let page = desk.opens(path).await;
+        let text = plain_text(&page.text);
+        if words.iter().all(|word| text.contains(word)) { Ok(page) } else { Err(text) }
+    })
+    .await
+}
+
+async fn wait_for(what: &str, is_true: impl Fn() -> bool) {
+    wait_until(TIMEOUT, what, async || is_true().then_some(()).ok_or_else(String::new)).await;
+}
+
+async fn is_step_open(desk: &Customer) -> bool {
+    desk.opens("/desk/settings/checklist").await.has_status(200).text.contains("<li data-step=\"backups\"")
+}
+
+async fn wait_for_finished_step(desk: &Customer) {
+    let is_done = async || (!is_step_open(desk).await).then_some(()).ok_or_else(String::new);
+    wait_until(TIMEOUT, "the checklist's step is done", is_done).await;
+}
+
+async fn back_up(desk: &Customer) {
+    sends_from(desk, PAGE, PAGE, &[]).await.has_status(303);
+}
+
+/// Restarts `frontendB` with a data directory of its own, as it has on another machine.
+async fn move_second_frontend(shop: &Cluster) -> PathBuf {
+    let data = folder(shop).join("other-data");
+    fs::create_dir(&data).expect("the directory can be made");
+    for entry in fs::read_dir(shop.paths().root()).expect("the data directory").flatten() {
+        if entry.path().is_file() {
+            fs::copy(entry.path(), data.join(entry.file_name())).expect("a secret can be copied");
+        }
+    }
+    shop.stop("frontendB").await;
+    shop.launch_in("frontendB", &[("DATA_DIR", &data)]);
+    shop.is_ready("frontendB").await;
+    data
+}
+
+#[tokio::test]
+async fn two_frontends_make_one_series_and_keep_the_newest() {
+    let shop = small_shop().frontends(2).start().await;
+    let desk = at_desk(&shop, "Ann").await.at(shop.url("frontendB"));
+    shows(&desk, PAGE, &["Last backup None yet", "put the line backup_every=1d into"]).await;
+    assert!(is_step_open(&desk).await);
+
+    let copies = folder(&shop).join("far-away");
+    fs::create_dir(&copies).expect("the directory can be made");
+    let command = format!("backup_command='cp \"$1\" {}'", copies.display());
+    configure(&shop, &["backup_every=2s", "backup_keep=2", &command]);
+    wait_for("three backups are copied", || backups_in(&copies).len() >= 3).await;
+    let page =
+        shows(&desk, PAGE, &["Every 2 seconds", "After each backup Last sent on", "The newest 2 are kept"]).await;
+    assert!(!page.text.contains("far-away"), "the page shows the command: {page}");
+    wait_for_finished_step(&desk).await;
+    let has_backed_up = |name| shop.log_of(name).contains("backup finished");
+    assert_eq!(["frontend", "frontendB"].map(has_backed_up), [true, false]);
+
+    shop.kill("frontend").await;
+    wait_for("the second frontend takes over", || has_backed_up("frontendB")).await;
+    configure(&shop, &["backup_every=off", "backup_keep=2", &command]);
+    let page = shows(&desk, PAGE, &["The shop makes no backups by itself.", "Back up now"]).await;
+    let kept = backups_in(&shop.paths().backups());
+    assert_eq!(kept, backups_in(&copies)[..2]);
+    assert_eq!(downloads(&page), kept);
+    let read = |directory: &Path| fs::read(directory.join(&kept[0])).expect("the backup can be read");
+    assert!(read(&copies) == read(&shop.paths().backups()), "the command got an unfinished file");
+}
+
+#[tokio::test]
+async fn only_administrators_download_a_backup_at_any_frontend() {
+    let shop = small_shop().frontends(2).start().await;
+    let other_data = move_second_frontend(&shop).await;
+    let desk = at_desk(&shop, "Ann").await;
+    let other_desk = desk.at(shop.url("frontendB"));
+
+    // A name has the time in seconds, so the log shows better than the files that the form counts once.
+    let page = other_desk.opens(PAGE).await;
+    let form = ["token", "key"].map(|name| (name, hidden(&page.text, name).expect("a field of the form")));
+    for browser in [&desk, &other_desk] {
+        let answer = browser.send(browser.request(Method::POST, PAGE).form(&form)).await;
+        let words = ["is ready.", "Not encrypted", "holds the whole shop with its secrets"];
+        shows(browser, answer.has_status(303).header("location"), &words).await;
+    }
+    assert_eq!(shop.log_of("frontend").matches("backup finished").count(), 1);
+    let directory = shop.paths().backups();
+    let made = backups_in(&directory).remove(0);
+    assert_eq!(backups_in(&other_data.join("backups")), [""; 0]);
+
+    // This one is sent in several parts.
+    let large = format!("{}2020-01-01-000000Z.bookend", &made[.."shop-00000000-".len()]);
+    let content: Vec<u8> = (0..700_000_u32).flat_map(u32::to_le_bytes).collect();
+    fs::write(directory.join(&large), content).expect("the file can be written");
+    assert_eq!(downloads(&other_desk.opens(PAGE).await), [made.as_str(), large.as_str()]);
+    assert!(is_step_open(&desk).await);
+    let cookie = format!("bookend-desk={}", desk.cookie("bookend-desk").expect("a session"));
+    for (browser, name) in [(&desk, &large), (&other_desk, &large), (&other_desk, &made)] {
+        let request = browser.request(Method::GET, &format!("{PAGE}/{name}"));
+        let response = request.header(COOKIE, &cookie).header(ACCEPT_ENCODING, "br, gzip").send().await.expect("sent");
+        let expected = fs::read(directory.join(name)).expect("the backup can be read");
+        let header = |name| response.headers().get(name).map(|value| value.to_str().expect("ASCII").to_owned());
+        assert_eq!(header("content-length"), Some(expected.len().to_string()));
+        assert_eq!(header("content-disposition"), Some(format!("attachment; filename=\"{name}\"")));
+        assert_eq!((header("cache-control").as_deref(), header("content-encoding")), (Some("no-store"), None));
+        assert!(response.bytes().await.expect("the whole file") == expected, "{name} differs");
+    }
+    wait_for_finished_step(&desk).await;
+    shows(&desk, "/desk/changes", &["Ann", &format!("Downloaded the backup {made}.")]).await;
+    let log = shop.log_of("frontendB");
+    assert!(log.lines().any(|line| line.contains("a backup is downloaded") && line.contains("Ann")), "{log}");
+
+    for name in ["..%2Foperator.token", &large.replace("2020-01", "2020-02")] {
+        other_desk.opens(&format!("{PAGE}/{name}")).await.has_status(404);
+    }
+    assert_others_are_refused(&shop, &desk, &format!("{PAGE}/{made}")).await;
+}
+
+async fn assert_others_are_refused(shop: &Cluster, desk: &Customer, download: &str) {
+    let account = [("name", "Bo"), ("password", "correct horse"), ("role", "seller"), ("new", "true")];
+    until_status(303, async || sends_from(desk, "/desk/staff", "/desk/staff", &account).await).await;
+    let seller = shop.customer();
+    signs_in_as(&seller, "Bo", "correct horse").await.has_status(303);
+    for path in [PAGE, download] {
+        seller.opens(path).await.has_status(403);
+    }
+    seller.opens(&format!("{PAGE}/events")).await.has_status(401);
+    sends_from(&seller, "/desk/today", PAGE, &[]).await.has_status(403);
+
+    let page = sends_from(desk, "/desk/tokens", "/desk/tokens", &[("name", "Till"), ("role", "seller")]).await;
+    let token = page.has_status(200).text.split("<code>").nth(1).and_then(|rest| rest.split('<').next());
+    let program = shop.customer();
+    let answer = program.send(program.request(Method::GET, download).bearer_auth(token.expect("a token"))).await;
+    assert!(answer.has_status(303).header("location").starts_with("/desk/sign-in"), "{answer}");
+}
+
+#[tokio::test]
+async fn a_failure_is_shown_at_all_frontends_until_a_backup_succeeds() {
+    let shop = small_shop().frontends(2).start().await;
+    move_second_frontend(&shop).await;
+    let desk = at_desk(&shop, "Ann").await;
+    let other_desk = desk.at(shop.url("frontendB"));
+    // The number of kept files shows when the frontend has read the change.
+    let fail_with = async |keep: u32, line: &str| {
+        configure(&shop, &[&format!("backup_keep={keep}"), line]);
+        for browser in [&desk, &other_desk] {
+            shows(browser, PAGE, &[&format!("The newest {keep} are kept")]).await;
+        }
+        back_up(&desk).await;
+    };
+
+    fail_with(5, "backup_dir=env.cfg/backups\nbackup_every=off").await;
+    shows(&other_desk, PAGE, &["The backup failed on", "env.cfg/backups", "Back up now"]).await;
+    fail_with(6, "backup_command='kill -9 $PPID'").await;
+    shows(&other_desk, PAGE, &["The copy elsewhere failed on", "SIGKILL", "Back up now"]).await;
+
+    let pid_file = folder(&shop).join("pid");
+    fail_with(7, &format!("backup_command='echo $$ > {}; exec sleep 100'", pid_file.display())).await;
+    let read_pid = || fs::read_to_string(&pid_file).ok()?.trim().parse::<u32>().ok();
+    wait_for("the command runs", || read_pid().is_some()).await;
+    let page = shows(&other_desk, PAGE, &["Backing up:"]).await;
+    assert!(page.text.contains("<noscript><meta http-equiv=\"refresh\""), "{page}");
+    shop.kill("frontend").await;
+    // A process that has ended has no arguments, also before it is reaped.
+    let arguments = format!("/proc/{}/cmdline", read_pid().expect("an id"));
+    wait_for("the command ends with the frontend", || fs::read(&arguments).unwrap_or_default().is_empty()).await;
+
+    shop.restart("frontend").await;
+    let desk = at_desk(&shop, "Ann").await;
+    configure(&shop, &["backup_every=2s", "backup_command=false"]);
+    shows(&desk, PAGE, &["The copy elsewhere failed on", "Next attempt"]).await;
+    configure(&shop, &["backup_every=2s", "backup_command=true"]);
+    for browser in [desk.at(shop.url("frontendB")), desk] {
+        let page = shows(&browser, PAGE, &["Last sent on", "Next backup"]).await;
+        assert!(!page.text.contains("id=\"fault\""), "{page}");
+    }
+}
