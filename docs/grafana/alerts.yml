@@ -1,7 +1,7 @@
 # Prometheus alerting rules for a shop whose replicas are scraped by the job `bookend`. See docs/monitoring.md.
 #
-# The shop itself waits before it raises an alarm, so those rules need no `for`. All frontends report the same alarms, and
-# `max without` makes one alert of them.
+# The shop itself waits for `alarm_after` before it raises an alarm, so those rules need no `for`. All frontends report the
+# same alarms, and `max without` makes one alert of them.
 
 groups:
   - name: bookend
@@ -26,7 +26,7 @@ groups:
         expr: max without (instance, replica) (frontend_alarms{kind="replica_down"}) > 0
         labels: { severity: critical }
         annotations:
-          summary: "A replica has been down for two minutes."
+          summary: "A replica is down."
           description: "`bookend status` names it, and `bookend up` starts it."
 
       - alert: BookendStrandedUnits
@@ -39,6 +39,7 @@ groups:
       # From the replicas themselves, so that the alert names the replica.
       - alert: BookendDiskNearlyFull
         expr: disk_nearly_full{job="bookend"} > 0
+        for: 2m
         labels: { severity: critical, kind: disk }
         annotations:
           summary: "{{ $labels.replica }} has little space left for its data."

@@ -30,7 +30,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, job: bookend, kind: replica_down }
             exp_annotations:
-              summary: "A replica has been down for two minutes."
+              summary: "A replica is down."
               description: "`bookend status` names it, and `bookend up` starts it."
       - { alertname: BookendReplicaDown, eval_time: 2m, exp_alerts: [] }
       - alertname: BookendStrandedUnits
@@ -86,16 +86,16 @@ tests:
     interval: 1m
     input_series:
       - series: 'disk_nearly_full{job="bookend", instance="a:8011", replica="catalogA", space="limit"}'
-        values: 0 1 0
+        values: 0 1 1 1 0
     alert_rule_test:
       - alertname: BookendDiskNearlyFull
-        eval_time: 1m
+        eval_time: 3m
         exp_alerts:
           - exp_labels: { severity: critical, job: bookend, kind: disk, instance: "a:8011", replica: catalogA, space: limit }
             exp_annotations:
               summary: "catalogA has little space left for its data."
               description: "Free some space on its machine. If the label `space` is `limit`, raise MOST_DATA_MIB."
-      - { alertname: BookendDiskNearlyFull, eval_time: 2m, exp_alerts: [] }
+      - { alertname: BookendDiskNearlyFull, eval_time: 4m, exp_alerts: [] }
 
   - name: a restart is no alert, an outage is
     interval: 1m
