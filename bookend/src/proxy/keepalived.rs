@@ -8,6 +8,8 @@ use std::str::FromStr;
 
 /// The priority of the first machine. The higher it is, the sooner a machine takes over; 255 is reserved.
 const TOP_PRIORITY: usize = 250;
+/// The difference between two machines, unless there are many. With much less, both would take over at the same moment.
+const PRIORITY_STEP: usize = 50;
 /// Maximum length of an interface's name on Linux.
 const MAX_INTERFACE_LENGTH: usize = 15;
 
@@ -66,7 +68,8 @@ impl SharedAddress {
             return Err(format!("one --address has to be in the network of {own_ip}"));
         }
         let rank = network.machines.iter().take_while(|machine| !machine.is_local).count();
-        Ok(Self { announced, accompanying, own_ip, peers, priority: TOP_PRIORITY - rank })
+        let priority = TOP_PRIORITY - rank * PRIORITY_STEP.min(TOP_PRIORITY / network.machines.len());
+        Ok(Self { announced, accompanying, own_ip, peers, priority })
     }
 
     /// Returns the address that this machine has in `env.cfg`.
