@@ -32,7 +32,7 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 use text::Texts;
 use timers::Timers;
-use tokio::time::sleep;
+use tokio::time::{Instant, sleep};
 use webhook::Webhooks;
 use wire::alarms::{AlarmKind, AlarmReport};
 use wording::Writer;
@@ -198,7 +198,11 @@ impl Alarms {
     /// Tries the payment provider and the mail server again. Without customers, nothing else would show that they fail or are back.
     async fn keep_rechecking(self: Arc<Self>) {
         loop {
-            sleep((self.after() / 2).min(RECHECK_INTERVAL)).await;
+            let start = Instant::now();
+            // `alarm_after` may change meanwhile.
+            while start.elapsed() < (self.after() / 2).min(RECHECK_INTERVAL) {
+                sleep(TICK).await;
+            }
             self.shop.payments.status();
             self.shop.mailer.recheck().await;
         }
