@@ -86,7 +86,7 @@ struct Attempt {
 impl Attempt {
     /// Does all that `env.cfg` asks for, and records the result for the desk and the alarms.
     fn run_scheduled(&mut self, only_command: bool) -> Result<(), Fatal> {
-        let file = if only_command { self.newest_file() } else { self.write_file().inspect(|file| self.prune(file)) };
+        let file = if only_command { self.newest_file() } else { self.write_and_prune() };
         let done = file.map_err(|error| (BackupStage::File, error));
         let done = done.and_then(|file| self.copy(&file).map_err(|error| (BackupStage::Command, error)));
         let failure = done.as_ref().err().map(|(stage, error)| BackupFailure {
@@ -104,7 +104,7 @@ impl Attempt {
         newest.ok_or_else(|| Fatal::Failed(format!("{} has no backup yet: run `bookend backup`", path.display())))
     }
 
-    fn write_file(&mut self) -> Result<BackupFile, Fatal> {
+    fn write_file(&mut self) -> Result<(BackupFile, Header), Fatal> {
         let folder = self.directory.path().to_owned();
         fs::create_dir_all(&folder).map_err(at(&folder))?;
         remove_abandoned_files(&folder);
@@ -132,7 +132,7 @@ impl Attempt {
         } else {
             "It is not encrypted, and has the shop's secrets: keep it safe, also away from this machine."
         });
-        Ok(file)
+        Ok((file, header))
     }
 
     /// Returns the time and the name of a backup that begins now. Names have whole seconds, so this may wait for the next one.
@@ -174,18 +174,23 @@ impl Attempt {
         })
     }
 
-    /// Deletes the oldest backups. If that fails, the new one is still good, and a full disk has its own alarm.
-    fn prune(&self, newest: &BackupFile) {
+    /// Writes a backup, and deletes the oldest ones. If that fails, the new one is still good, and a full disk has its own alarm.
+    fn write_and_prune(&mut self) -> Result<BackupFile, Fatal> {
+        let (file, header) = self.write_file()?;
         let keep = self.roster.backups().keep;
-        match self.directory.prune(&newest.name, keep) {
+        // Backups without a replica must not push out all those with it, nor fill the disk if it never returns.
+        let keep = if header.missing.is_empty() { keep } else { keep.saturating_mul(2) };
+        match self.directory.prune(&file.name, keep) {
             Ok(0) => (),
-            Ok(count) => say(format_args!("Deleted {count} of the older backups, because backup_keep is {keep}.")),
+            Ok(count) => say(format_args!("Deleted {count} of the older backups; the last {keep} stay.")),
             Err(error) => warn(format_args!("Older backups can't be deleted: {error}")),
         }
+        Ok(file)
     }
 
     fn copy(&mut self, file: &BackupFile) -> Result<(), Fatal> {
-        let Some(command) = &self.roster.backups().command else { return Ok(()) };
+        let Some(command) = self.roster.backups().command.clone() else { return Ok(()) };
+        self.record(|status| status.percent = Some(100));
         let folder = self.shop.env_cfg.parent().unwrap_or(Path::new("/"));
         copy_command::run(command.expose(), &self.directory.path().join(&file.name), folder)?;
         say("backup_command has succeeded.");

@@ -1,15 +1,18 @@
 //! Reads the states of replicas from `/readyz`.
 
-use crate::out::warn;
+use crate::out::{say, warn};
 use crate::shop::Shop;
 use cluster::Member;
 use serde_json::Value;
 use serve::health::Ready;
 use std::fs;
 use std::time::{Duration, Instant};
+use wire::readiness::JournalDetail;
 
 /// Interval for polling a replica that is starting.
 const POLL: Duration = Duration::from_millis(50);
+/// Time between two messages about replicas that are catching up.
+const REPORT_INTERVAL: Duration = Duration::from_secs(5);
 /// Lines of a log that are shown for a replica that does not start.
 const LOG_LINES: usize = 8;
 
@@ -37,9 +40,10 @@ impl Shop {
     }
 
     /// Waits until all these replicas accept requests. Prints the reasons and returns false if one exits or exceeds the
-    /// timeout.
+    /// timeout. That starts anew while one reads journals: after a restore or a lost disk, this can take minutes.
     pub(crate) async fn until_ready(&self, members: &[Member], timeout: Duration) -> bool {
-        let began = Instant::now();
+        let (mut began, mut reported) = (Instant::now(), Instant::now());
+        let mut entries = None;
         let mut waiting: Vec<&Member> = members.iter().collect();
         loop {
             let mut still = Vec::new();
@@ -51,6 +55,14 @@ impl Shop {
             if still.is_empty() {
                 return true;
             }
+            if reported.elapsed() > REPORT_INTERVAL {
+                reported = Instant::now();
+                let now = self.entries_caught_up(&still).await;
+                if now > 0 && entries.replace(now) != Some(now) {
+                    began = Instant::now();
+                    say(format_args!("Replicas are copying the data of the others: {now} entries so far."));
+                }
+            }
             if began.elapsed() > timeout || still.iter().any(|member| self.run_dir.has_ended(&member.name)) {
                 for member in still {
                     self.explain(member).await;
@@ -60,6 +72,17 @@ impl Shop {
             waiting = still;
             tokio::time::sleep(POLL).await;
         }
+    }
+
+    /// Returns the number of entries in the journals of those replicas that are catching up.
+    async fn entries_caught_up(&self, members: &[&Member]) -> u64 {
+        let mut entries = 0;
+        for member in members {
+            let state = self.state(member).await.ok();
+            let state = state.filter(|state| state.reasons.iter().any(|reason| reason.topic == "catching-up"));
+            entries += state.map_or(0, |state| JournalDetail::from_json(&state.detail).heads.values().sum());
+        }
+        entries
     }
 
     /// Shows why a replica is not ready, with the end of its log.

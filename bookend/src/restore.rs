@@ -73,8 +73,13 @@ pub(crate) async fn restore(mut shop: Shop, arguments: RestoreArgs) -> Result<()
     reject_running_shop(&shop, original.iter().chain([&placement.roster]), cluster).await?;
     let targets = Targets::check(&shop, &placement.roster).await?;
 
-    MachineFiles::from_backup(backup::ShopFiles { env_cfg: placement.env_cfg.clone(), ..header.files.clone() })
-        .store(&mut shop)?;
+    for note in &placement.notes {
+        say(note);
+    }
+    let mut files = backup::ShopFiles { env_cfg: placement.env_cfg.clone(), ..header.files.clone() };
+    // A certificate that is there already is newer.
+    files.beside.retain(|name, _| !shop.env_cfg.with_file_name(name).exists());
+    MachineFiles::from_backup(files).store(&mut shop)?;
     if placement.env_cfg != header.files.env_cfg {
         fs::write(shop.paths.root().join(ORIGINAL_ENV_CFG), &header.files.env_cfg).map_err(failed)?;
     }
@@ -167,19 +172,22 @@ async fn reject_running_shop(
 }
 
 fn report(shop: &Shop, header: &Header, placement: &Placement, loaded: &Loaded) {
-    let Loaded { catalog, orders, objects } = loaded;
+    let Loaded { catalog, orders, objects, unusable_objects } = loaded;
     say(format_args!(
-        "Restored: {} titles with {} copies in stock, {orders} orders, and {objects} carts, lists, accounts and settings.",
+        "Restored. Titles: {}. Copies in stock: {}. Orders: {orders}. Carts, lists, accounts and settings: {objects}.",
         catalog.titles, catalog.units
     ));
+    if *unusable_objects > 0 {
+        warn(format_args!(
+            "{unusable_objects} of the carts, lists, accounts and settings can't be read, and are missing. If a later version of \
+             Bookend made the backup, restore it again with that."
+        ));
+    }
     if !header.missing.is_empty() {
         warn(format_args!(
             "The backup could not read {}: changes that only they had are missing.",
             header.missing.join(" and ")
         ));
-    }
-    for note in &placement.notes {
-        say(note);
     }
     if placement.env_cfg != header.files.env_cfg {
         say(format_args!("The backup's own env.cfg is in {}.", shop.paths.root().join(ORIGINAL_ENV_CFG).display()));

@@ -5,10 +5,11 @@ use crate::store::Store;
 use ::serve::command_line::{Fatal, ReplicaConfig};
 use backup::Row;
 use cluster::Member;
+use std::collections::BTreeSet;
 use std::thread::JoinHandle;
 use tokio::runtime::Handle;
 use uuid::Uuid;
-use wire::cart::{Layout, Layouts, Merge, Merged, shop_actor};
+use wire::cart::{Layout, LayoutRequest, Layouts, Merge, Merged, shop_actor};
 
 /// A cart replica that is being filled. Its methods wait, so they need a thread that may, in a runtime.
 pub struct CartLoader {
@@ -33,38 +34,48 @@ impl CartLoader {
         Ok(Self { me, store, writer, runtime: Handle::current() })
     }
 
-    /// Stores objects of a backup.
+    /// Stores objects of a backup. Returns the number of those that have no usable state: one object that was damaged before the
+    /// backup must not cost the whole shop.
     ///
     /// # Errors
-    /// If they can't be read or written.
-    pub fn load_rows(&self, rows: &[Row]) -> Result<(), Fatal> {
+    /// If they can't be written.
+    pub fn load_rows(&self, rows: &[Row]) -> Result<usize, Fatal> {
         let merge = |row: &Row| Some(Merge::new(row.key.parse().ok()?, serde_json::from_str(&row.value).ok()?));
-        let unreadable = "a cart, list or account can't be read: if a later version of Bookend wrote it, use that";
-        self.merge(rows.iter().map(merge).collect::<Option<_>>().ok_or_else(|| Fatal::Failed(unreadable.into()))?)
+        let (keys, merges): (Vec<&str>, Vec<Merge>) =
+            rows.iter().filter_map(|row| Some((row.key.as_str(), merge(row)?))).unzip();
+        let results = self.runtime.block_on(self.store.merge(merges)).map_err(failed)?;
+        let mut unusable: BTreeSet<&str> = rows.iter().map(|row| row.key.as_str()).collect();
+        for (key, _) in keys.into_iter().zip(results).filter(|(_, result)| *result == Merged::Stored) {
+            unusable.remove(key);
+        }
+        Ok(unusable.len())
     }
 
+    /// Stores objects of a shop that moves.
     pub(crate) fn merge(&self, merges: Vec<Merge>) -> Result<(), Fatal> {
-        let results =
-            self.runtime.block_on(self.store.merge(merges)).map_err(|error| Fatal::Failed(error.to_string()))?;
+        let results = self.runtime.block_on(self.store.merge(merges)).map_err(failed)?;
         match results.into_iter().find(|result| *result != Merged::Stored) {
             None => Ok(()),
             Some(refused) => Err(Fatal::Failed(format!("{}: an object can't be merged: {refused:?}", self.me.name))),
         }
     }
 
-    /// Stores the first layout of all `members`, with the `loaded` replicas as its only founders. The others then count towards no
-    /// quorum until they have the objects. Without it, two empty replicas would answer that an account does not exist.
+    /// Stores a first layout of the `loaded` replicas, and its change to all `members`. So the others count towards no quorum
+    /// until they have their objects. Otherwise two empty replicas would answer that an account does not exist.
     ///
     /// # Errors
     /// If it can't be written.
     pub fn found_layout(loaded: &[Self], members: &[Member]) -> Result<(), Fatal> {
-        let layout = Layout::first(members.iter().map(|member| (member.name.to_string(), member.ip.to_string())));
-        let layouts = Layouts::first(layout, loaded.iter().map(|loader| loader.me.birth.clone()).collect());
+        let host = |member: &Member| (member.name.to_string(), member.ip.to_string());
+        let is_loaded = |member: &&Member| loaded.iter().any(|loader| loader.me.name == member.name);
+        let first = Layout::first(members.iter().filter(is_loaded).map(host));
+        let first = Layouts::first(first, loaded.iter().map(|loader| loader.me.birth.clone()).collect());
+        let Layout { holders, by, lost, .. } = Layout::first(members.iter().map(host));
+        let change = (loaded.len() < members.len()).then_some(LayoutEvent::Change(LayoutRequest { holders, by, lost }));
         for loader in loaded.iter().filter(|loader| !loader.store.is_shared()) {
-            let learnt = loader.runtime.block_on(loader.store.learn(LayoutEvent::Heard(layouts.clone())));
-            learnt
-                .map_err(|error| Fatal::Failed(error.to_string()))?
-                .map_err(|error| Fatal::Failed(error.to_string()))?;
+            for event in [LayoutEvent::Heard(first.clone())].into_iter().chain(change.clone()) {
+                loader.runtime.block_on(loader.store.learn(event)).map_err(failed)?.map_err(failed)?;
+            }
         }
         Ok(())
     }
@@ -84,4 +95,9 @@ impl CartLoader {
             Some(difference) => Err(Fatal::Failed(format!("{} differs after the copy: {difference}", self.me.name))),
         }
     }
+}
+
+#[expect(clippy::needless_pass_by_value, reason = "for `map_err(failed)`")]
+fn failed(error: impl ToString) -> Fatal {
+    Fatal::Failed(error.to_string())
 }

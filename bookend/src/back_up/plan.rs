@@ -31,13 +31,17 @@ pub(super) fn journals(held: &[&Held]) -> BTreeMap<ActorId, JournalPlan> {
 
 /// Returns the cart replicas without which a confirmed write may be missing; none if enough were read. `read` are those that were.
 ///
-/// Two replicas confirm a write, so one may be missing or incomplete.
+/// Two replicas of a group confirm a write, so one of each group may be missing or incomplete, unless it is alone.
 pub(super) fn needed_holders(read: &[(&str, &Holders)]) -> Vec<String> {
-    let holders: BTreeSet<&String> = read.iter().flat_map(|(_, holders)| &holders.names).collect();
     let is_read = |holder: &&String| read.iter().any(|(name, holders)| name == holder && holders.is_whole);
-    let missing: Vec<String> =
-        holders.iter().filter(|holder| !is_read(holder)).map(|holder| (*holder).clone()).collect();
-    if missing.len() > 1 { missing } else { Vec::new() }
+    let mut needed = BTreeSet::new();
+    for group in read.iter().flat_map(|(_, holders)| &holders.groups) {
+        let missing: Vec<&String> = group.iter().filter(|holder| !is_read(holder)).collect();
+        if missing.len() > 1 || missing.len() == group.len() {
+            needed.extend(missing);
+        }
+    }
+    needed.into_iter().cloned().collect()
 }
 
 /// Merges the pages that the replicas have after one key, without repeated rows.
@@ -74,12 +78,19 @@ mod tests {
     }
 
     #[test]
-    fn one_cart_replica_may_be_missing_or_incomplete() {
-        let whole = Holders { names: ["cartA", "cartB", "cartC"].map(String::from).into(), is_whole: true };
+    fn one_cart_replica_of_each_group_may_be_missing_or_incomplete() {
+        let group = |names: [&str; 3]| names.map(String::from).into();
+        let whole = Holders { groups: [group(["cartA", "cartB", "cartC"])].into(), is_whole: true };
         let filling = Holders { is_whole: false, ..whole.clone() };
         assert_eq!(needed_holders(&[("cartA", &whole), ("cartC", &whole)]), [""; 0]);
         assert_eq!(needed_holders(&[("cartA", &whole)]), ["cartB", "cartC"]);
         assert_eq!(needed_holders(&[("cartA", &whole), ("cartB", &filling)]), ["cartB", "cartC"]);
+        let six = Holders { groups: [group(["A", "B", "C"]), group(["D", "E", "F"])].into(), is_whole: true };
+        assert_eq!(
+            needed_holders(&["B", "C", "E", "F"].map(|name| (name, &six))),
+            [""; 0],
+            "A and D are on one machine"
+        );
     }
 
     #[test]

@@ -26,6 +26,7 @@ pub(super) struct Loaded {
     pub(super) catalog: LoadedCatalog,
     pub(super) orders: i64,
     pub(super) objects: usize,
+    pub(super) unusable_objects: usize,
 }
 
 /// Returns the replicas of a tier that a restore on this machine can fill.
@@ -86,6 +87,7 @@ impl Targets {
         let order = OrderLoader::start(&config(&self.order))?;
         let carts: Vec<CartLoader> =
             self.carts.iter().map(|cart| CartLoader::start(&config(cart))).collect::<Result<_, _>>()?;
+        let mut unusable_objects = 0;
         let header = file.read("Restoring", |record| match record {
             Record::Entries(Part::Order, run) => order.load_entries(run),
             Record::Entries(Part::Catalog, run) => catalog.load_entries(run),
@@ -94,7 +96,11 @@ impl Targets {
             }
             Record::Rows(Part::Order, rows) => order.load_rows(&rows),
             Record::Rows(Part::Catalog, rows) => catalog.load_rows(&rows),
-            Record::Rows(Part::Cart, rows) => carts.iter().try_for_each(|cart| cart.load_rows(&rows)),
+            Record::Rows(Part::Cart, rows) => {
+                // Each replica gets all objects, so the last count is that of all.
+                unusable_objects += carts.iter().try_fold(0, |_, cart| cart.load_rows(&rows))?;
+                Ok(())
+            }
         })?;
 
         let orders = order.finish(&header.journals.get(&Part::Catalog).cloned().unwrap_or_default())?;
@@ -107,6 +113,6 @@ impl Targets {
             [order::KIND, catalog::KIND].into_iter().try_for_each(|kind| replica::record_restore(address, kind))?;
         }
         self.target.finish(&secrets.names)?;
-        Ok(Loaded { catalog, orders: orders.orders, objects })
+        Ok(Loaded { catalog, orders: orders.orders, objects, unusable_objects })
     }
 }

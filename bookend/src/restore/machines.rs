@@ -18,6 +18,8 @@ use serve::command_line::Fatal;
 use std::fs;
 use std::path::Path;
 
+const OLD_MACHINES: &str = "If an old machine still has its disk, keep it off the network until its data is removed: it would sell the same copies.";
+
 /// Where a shop is restored.
 pub(super) struct Placement {
     /// The text of its `env.cfg`.
@@ -49,25 +51,27 @@ impl Placement {
         }
         let reason = match Self::from_text(shop, files, text.clone()) {
             Err(error) if is_fixed => return Err(error),
-            Ok(placement) if is_fixed || absent_tier(shop, &placement.roster).is_none() => {
+            Err(_) => "it has none of the addresses in the backup's env.cfg".into(),
+            Ok(placement) => {
                 let (placement, silent) = placement.with_other_machines(shop, cluster).await?;
-                if silent.is_empty() {
-                    return Ok(placement);
-                }
                 let silent = silent.join(" and ");
-                if is_fixed {
-                    return Ok(placement.with_note(format!(
-                        "{silent} did not answer over SSH. They must have no data of this shop. Let each join with `bookend host \
-                         invite`, or later with `bookend host add ADDRESS`."
-                    )));
+                match (is_fixed, absent_tier(shop, &placement.roster)) {
+                    (false, Some(tier)) => format!("the backup's env.cfg has no {tier} replica at its address"),
+                    _ if silent.is_empty() => return Ok(placement),
+                    (false, None) => format!("{silent} did not answer over SSH"),
+                    (true, _) => {
+                        return Ok(placement.with_note(format!(
+                            "{silent} did not answer over SSH. Let each join with `bookend host invite`, or later with `bookend host \
+                             add ADDRESS`.\n{OLD_MACHINES}"
+                        )));
+                    }
                 }
-                format!("{silent} did not answer over SSH")
             }
-            Ok(_) | Err(_) => "this machine is not one that has a replica of each tier in the backup's env.cfg".into(),
         };
         Ok(Self::from_text(shop, files, on_one_machine(&text))?.with_note(format!(
-            "All replicas are on this machine now, because {reason}. For several machines, restore again in an empty folder: with \
-             --same-machines, or beside an env.cfg of your own."
+            "All replicas are on this machine now, because {reason}. The shop listens at all its addresses (frontend_ip=0.0.0.0).\n\
+             For several machines, restore again in an empty folder: with --same-machines, or beside an env.cfg of your own.\n\
+             {OLD_MACHINES}"
         )))
     }
 

@@ -170,7 +170,10 @@ fn export(objects: &dyn Data, after: &str) -> sql::Result<Vec<backup::Row>> {
 /// The holders of the current layout, for a backup.
 fn export_layout(objects: &dyn Data) -> sql::Result<Holders> {
     Ok(layout_status(objects)?.map_or_else(Holders::default, |layout_status| Holders {
-        names: layout_status.layouts().now().holders.keys().cloned().collect(),
+        groups: Places::buckets()
+            .filter_map(|bucket| layout_status.places().sets(bucket).next())
+            .map(|set| set.iter().cloned().collect())
+            .collect(),
         is_whole: layout_status.is_whole_now(),
     }))
 }

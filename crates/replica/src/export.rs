@@ -31,8 +31,8 @@ pub struct Export {
 /// The replicas among which the rows of a tier are spread.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct Holders {
-    /// Their names.
-    pub names: BTreeSet<String>,
+    /// Each group of replicas that hold the same rows.
+    pub groups: BTreeSet<BTreeSet<String>>,
     /// Whether this replica has all rows that it should have.
     pub is_whole: bool,
 }

@@ -96,7 +96,7 @@ async fn sales_of_a_lost_catalog_are_restored_from_their_orders() {
 
     let output = restore(&shop, &[&file]).await;
     assert!(
-        output.contains("4 titles with 32 copies in stock, 8 orders") && output.contains("could not read catalogA"),
+        output.contains("Copies in stock: 32. Orders: 8.") && output.contains("could not read catalogA"),
         "{output}"
     );
     shop.opens().await;
@@ -109,7 +109,7 @@ async fn sales_of_a_lost_catalog_are_restored_from_their_orders() {
 
 #[tokio::test]
 async fn units_whose_transfer_is_missing_are_not_sold_twice() {
-    let shop = Cluster::builder().catalogs(2).orders(1).in_files().stock(seed::books(stock(10))).start().await;
+    let shop = Cluster::builder().catalogs(2).orders(1).carts(1).in_files().stock(seed::books(stock(10))).start().await;
     shares(&shop).await;
     shop.kill("catalogA").await;
     let bought = buys(&shop, "orderA", 1).await;
@@ -123,8 +123,11 @@ async fn units_whose_transfer_is_missing_are_not_sold_twice() {
         let rewind = "update head set (seq, hash) = (select seq, hash from journal where actor = ?1 and seq = ?2) where actor = ?1";
         data.execute(rewind, (giver, seq - 1)).expect("written");
     }
-    let file = back_up(&shop).await;
-    assert!(restore(&shop, &[&file]).await.contains("4 titles with 36 copies"));
+    // And an object that was damaged before the backup.
+    let data = rusqlite::Connection::open(shop.data_of("cartA").join("cart.db")).expect("opened");
+    data.execute("insert into object (key, bucket, body, digest) values ('list/x', 0, '{', x'')", ()).expect("written");
+    let output = restore(&shop, &[&back_up(&shop).await]).await;
+    assert!(output.contains("Copies in stock: 36.") && output.contains("1 of the carts, lists"), "{output}");
     shop.opens().await;
     assert_eq!(buys_the_rest(&shop, "orderA").await.len() + bought.len(), 40);
     shop.conserves(&stock(10)).await;

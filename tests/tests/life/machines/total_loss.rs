@@ -90,7 +90,7 @@ async fn trade(url: &str, token: String) -> Trade {
 }
 
 /// Checks that the shop at `url` has all of `trade`, sells exactly the remaining units, and gives new numbers.
-async fn assert_restored(url: &str, trade: &Trade, numbers: &mut Numbers) {
+async fn assert_restored(url: &str, order_replica: &str, trade: &Trade, numbers: &mut Numbers) {
     let customer = Customer::from_address(url.to_owned());
     for order in &trade.bought {
         let found = until_status(200, async || customer.get(&format!("/api/v1/orders/{}", order.uuid)).await).await;
@@ -117,11 +117,8 @@ async fn assert_restored(url: &str, trade: &Trade, numbers: &mut Numbers) {
 
     let desk = desk_at(url, &trade.token).await;
     numbers.add(&issue_invoice(url, &desk, "grace@example.org").await.1);
-    let sold_before = trade.bought.len() as u64;
-    let mut left = 0;
     for item in BUSY_BOOKS {
         let mut count = customer.looks_up(item).await.expect("a book").count;
-        left += count;
         while count > 0 {
             let (quantity, key) = (count.min(99), uuid::Uuid::new_v4().to_string());
             let buy = async || customer.buys_with_key(item, quantity, &key).await.map_err(|answer| answer.to_string());
@@ -130,7 +127,17 @@ async fn assert_restored(url: &str, trade: &Trade, numbers: &mut Numbers) {
         }
         assert!(customer.buys(item, 1).await.is_err(), "book {item} is sold out");
     }
-    assert!(left > 0 && left <= 2 * UNITS - sold_before, "{left} units after {sold_before} sales");
+    // Sales during the backup may have no order yet; the shop rolls them forward.
+    wait_until(TASK_TIMEOUT, "every unit is in exactly one order", async || {
+        let listed = Customer::from_address(order_replica.to_owned()).get("/orders").await.json();
+        let rows = listed["order"].as_array().expect("a list");
+        let sold = |item: u32| {
+            rows.iter().filter(|row| row["item_id"] == item).filter_map(|row| row["quantity"].as_u64()).sum::<u64>()
+        };
+        let sold = BUSY_BOOKS.map(sold);
+        if sold == [UNITS; 2] { Ok(()) } else { Err(format!("{sold:?}")) }
+    })
+    .await;
 }
 
 impl Shop {
@@ -211,6 +218,7 @@ fn two_commands_bring_back_three_lost_machines_with_namespaces_with_ssh() {
     for (machine, name, url) in
         [(EMPTY_MACHINE, "new", "http://127.0.0.1:8010".to_owned()), (1, "old", shop.url("frontendB"))]
     {
+        let order_replica = if machine == 1 { shop.url("orderB") } else { "http://127.0.0.1:8015".into() };
         let folder = path(name);
         fs::create_dir(&folder).expect("created");
         if machine == 1 {
@@ -224,6 +232,6 @@ fn two_commands_bring_back_three_lost_machines_with_namespaces_with_ssh() {
             status == Some(0) && output.contains("All 9 replicas are ready") && !output.contains("ALARM"),
             "{output}"
         );
-        shop.machines.run(CUSTOMERS, async || assert_restored(&url, &trade, &mut numbers).await);
+        shop.machines.run(CUSTOMERS, async || assert_restored(&url, &order_replica, &trade, &mut numbers).await);
     }
 }
