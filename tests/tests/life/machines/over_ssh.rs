@@ -166,7 +166,7 @@ fn an_open_shop_returns_after_a_power_cut_and_a_closed_one_does_not_with_namespa
 
     shop.exits(0, &["down"]);
     assert_eq!(shop.read(3, "crontab"), OWN_CRONTAB);
-    assert_eq!(files_in(&shop.home(2).join(".config/systemd/user")), [Path::new(""); 0]);
+    assert_eq!(files_in(&shop.home(2).join(".config/systemd/user")), Vec::<PathBuf>::new());
     for (machine, command) in &commands {
         assert_eq!(shop.boot_commands(*machine), [""; 0]);
         assert!(!shop.boot(*machine, command).wait().expect("it ends").success(), "a forgotten entry starts nothing");
@@ -232,7 +232,7 @@ fn commands_reach_other_machines_and_fail_if_they_cannot_with_namespaces_with_ss
     ] {
         assert_has(&shop.exits(1, command), "ends without running a command (This account is not available.)");
     }
-    assert_eq!(files_in(&other), [Path::new(""); 0]);
+    assert_eq!(files_in(&other), Vec::<PathBuf>::new());
     shop.write(3, "login.sh", "");
 
     let env_cfg = shop.folder.path().join("env.cfg");
