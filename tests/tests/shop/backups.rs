@@ -106,11 +106,11 @@ async fn two_frontends_make_one_series_and_keep_the_newest() {
         shows(&desk, PAGE, &["Every 2 seconds", "After each backup Last sent on", "The newest 2 are kept"]).await;
     assert!(!page.text.contains("far-away"), "the page shows the command: {page}");
     wait_for_finished_step(&desk).await;
-    let has_backed_up = |name| shop.log_of(name).contains("backup finished");
-    assert_eq!(["frontend", "frontendB"].map(has_backed_up), [true, false]);
+    let count_backups = |name| shop.log_of(name).matches("backup finished").count();
+    assert_eq!(count_backups("frontendB"), 0);
 
     shop.kill("frontend").await;
-    wait_for("the second frontend takes over", || has_backed_up("frontendB")).await;
+    wait_for("the second frontend takes over", || count_backups("frontendB") >= 2).await;
     configure(&shop, &["backup_every=off", "backup_keep=2", &command]);
     let page = shows(&desk, PAGE, &["The shop makes no backups by itself.", "Back up now"]).await;
     let kept = backups_in(&shop.paths().backups());
@@ -210,7 +210,7 @@ async fn a_failure_is_shown_at_all_frontends_until_a_backup_succeeds() {
     fail_with(7, &format!("backup_command='echo $$ > {}; exec sleep 100'", pid_file.display())).await;
     let read_pid = || fs::read_to_string(&pid_file).ok()?.trim().parse::<u32>().ok();
     wait_for("the command runs", || read_pid().is_some()).await;
-    let page = shows(&other_desk, PAGE, &["Backing up:"]).await;
+    let page = shows(&other_desk, PAGE, &["You can leave this page."]).await;
     assert!(page.text.contains("<noscript><meta http-equiv=\"refresh\""), "{page}");
     shop.kill("frontend").await;
     // A process that has ended has no arguments, also before it is reaped.

@@ -1,4 +1,4 @@
-//! The desk's page about backups. A hint in two parts has a line of `env.cfg` between them.
+//! The desk's page about backups. A hint in two parts has a setting or an option between them.
 
 use crate::macros::texts;
 
@@ -61,6 +61,9 @@ texts! {
         running(percent):
             en "Backing up: {percent}%. You can leave this page.",
             de "Sicherung läuft: {percent}\u{a0}%. Sie können diese Seite verlassen.";
+        sending:
+            en "Sending the copy elsewhere. You can leave this page.",
+            de "Die Kopie wird außer Haus gesendet. Sie können diese Seite verlassen.";
         ready(when): en "The backup of {when} is ready.", de "Die Sicherung vom {when} ist fertig.";
 
         file_failed(when): en "The backup failed on {when}.", de "Die Sicherung ist am {when} fehlgeschlagen.";
@@ -116,8 +119,8 @@ texts! {
         restore_commands: en "Run these commands in that folder:", de "Führen Sie in diesem Ordner diese Befehle aus:";
         file_placeholder: en "FILE", de "DATEI";
         restore_manual:
-            en "An encrypted file needs your secret key. The manual has the details in docs/backups.md.",
-            de "Eine verschlüsselte Datei braucht Ihren geheimen Schlüssel. Einzelheiten stehen im Handbuch unter docs/backups.md.";
+            en ["For an encrypted file, add ", " with your secret key. The manual has the details in docs/backups.md."],
+            de ["Bei einer verschlüsselten Datei ergänzen Sie ", " mit Ihrem geheimen Schlüssel. Einzelheiten stehen im Handbuch unter docs/backups.md."];
 
         confirm_hint:
             en "This step is done when you download a backup, or a copy is sent elsewhere. If you back up in another way, confirm it here.",

@@ -54,6 +54,11 @@ impl Picture {
         self.backups.percent.is_some()
     }
 
+    /// Whether the file is finished, and `backup_command` runs.
+    fn is_sending(&self) -> bool {
+        self.backups.has_command && self.backups.percent == Some(100)
+    }
+
     /// Whether `backup_command` copies the backups, so that the checklist needs no confirmation.
     pub(super) fn is_copied(&self) -> bool {
         self.backups.has_command && self.backups.copied_ms.is_some()
