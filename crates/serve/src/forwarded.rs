@@ -3,13 +3,9 @@
 //! Anybody can send these headers. They count only from a loopback address, and from the [`TrustedProxies`] in the app data.
 
 use actix_web::HttpRequest;
-use actix_web::http::header::{FORWARDED, HeaderName, X_FORWARDED_FOR, X_FORWARDED_HOST, X_FORWARDED_PROTO};
+use actix_web::http::header::{HeaderName, X_FORWARDED_FOR, X_FORWARDED_HOST};
 use cluster::TrustedProxies;
 use std::net::{IpAddr, SocketAddr};
-
-/// The headers by which a proxy reveals itself.
-static PROXY_HEADERS: [HeaderName; 5] =
-    [X_FORWARDED_FOR, X_FORWARDED_HOST, X_FORWARDED_PROTO, FORWARDED, HeaderName::from_static("x-real-ip")];
 
 /// Returns the address of the visitor; `None` for a request without a connection.
 ///
@@ -32,11 +28,6 @@ pub fn visitor_ip(request: &HttpRequest) -> Option<IpAddr> {
 /// Returns the host for which the visitor has asked, if a proxy names it.
 pub(crate) fn host(request: &HttpRequest) -> Option<&str> {
     if is_from_proxy(request) { values_from_last(request, X_FORWARDED_HOST).next()? } else { None }
-}
-
-/// Whether the request says that it has passed a proxy. Use it only to deny something: the sender is not checked.
-pub(crate) fn is_forwarded(request: &HttpRequest) -> bool {
-    PROXY_HEADERS.iter().any(|name| request.headers().contains_key(name))
 }
 
 /// Whether the other end of the connection may speak for a visitor.

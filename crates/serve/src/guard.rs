@@ -6,8 +6,8 @@
 //! `web::Data<Secrets>`, which [`crate::Server`] registers.
 
 use crate::reply::ErrorStyle;
-use crate::server::{Link, TokenPolicy};
-use crate::{forwarded, request_id};
+use crate::request_id;
+use crate::server::Link;
 use actix_web::dev::Payload;
 use actix_web::http::header::{AUTHORIZATION, HeaderMap};
 use actix_web::{FromRequest, HttpRequest, web};
@@ -70,8 +70,8 @@ enum Audience {
 }
 
 fn authenticate(request: &HttpRequest, audience: Audience) -> Result<(), actix_web::Error> {
-    if !accepts_tokens(request) {
-        let detail = "In a shop on several machines, this works only on one of its machines, without a proxy.";
+    if request.conn_data::<Link>().is_some_and(|link| !link.takes_tokens) {
+        let detail = "In a shop on several machines, this works only on one of its machines.";
         return Err(ErrorStyle::from_request(request).refuse(Problem::definite(
             403,
             ProblemKind::NotEncrypted,
@@ -82,14 +82,6 @@ fn authenticate(request: &HttpRequest, audience: Audience) -> Result<(), actix_w
         .app_data::<web::Data<Secrets>>()
         .map_or_else(no_secrets, |secrets| check_headers(request.headers(), secrets, audience));
     verdict.map_err(|problem| ErrorStyle::from_request(request).refuse(problem))
-}
-
-fn accepts_tokens(request: &HttpRequest) -> bool {
-    request.conn_data::<Link>().is_none_or(|link| match link.tokens {
-        TokenPolicy::Accept => true,
-        TokenPolicy::AcceptUnlessForwarded => !forwarded::is_forwarded(request),
-        TokenPolicy::Refuse => false,
-    })
 }
 
 fn no_secrets() -> Result<(), Problem> {

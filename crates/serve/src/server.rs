@@ -7,7 +7,7 @@
 mod connection;
 mod error;
 
-pub(crate) use connection::{Link, TokenPolicy};
+pub(crate) use connection::Link;
 pub use error::ServeError;
 
 use crate::access::Access;

@@ -41,23 +41,13 @@ pub(super) struct Encryption {
 /// The properties of the connection of a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Link {
-    /// Whether the cluster's tokens are accepted here.
-    pub(crate) tokens: TokenPolicy,
+    /// Whether the cluster's tokens are accepted here. A shop on several machines refuses them if the sender is on another machine
+    /// and has no certificate.
+    pub(crate) takes_tokens: bool,
     /// Whether this is customers' HTTPS.
     pub(crate) is_https: bool,
     /// Whether the sender should use HTTPS instead.
     pub(crate) should_be_https: bool,
-}
-
-/// Whether the cluster's tokens are accepted on a connection.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum TokenPolicy {
-    /// The shop has one machine, or the sender has a certificate of the cluster.
-    Accept,
-    /// The sender is on this machine, where it may be a proxy that speaks for anybody.
-    AcceptUnlessForwarded,
-    /// The sender is on another machine and has no certificate.
-    Refuse,
 }
 
 /// A connection, encrypted or not.
@@ -157,8 +147,8 @@ impl Encryption {
     async fn tls_handshake(self, stream: TcpStream) -> io::Result<Accepted> {
         let begun = LazyConfigAcceptor::new(rustls::server::Acceptor::default(), stream).await?;
         let is_replica = begun.client_hello().alpn().is_some_and(|mut names| names.any(|name| name == tls::PROTOCOL));
-        let tokens = if is_replica || !self.is_required { TokenPolicy::Accept } else { TokenPolicy::Refuse };
-        let link = Link { tokens, is_https: !is_replica, should_be_https: false };
+        let takes_tokens = is_replica || !self.is_required;
+        let link = Link { takes_tokens, is_https: !is_replica, should_be_https: false };
         let config = if is_replica { Some(self.cluster) } else { self.public };
         let config = config.ok_or_else(|| io::Error::other("this server has no certificate for it"))?;
         let stream = begun.into_stream(config).await?;
@@ -168,16 +158,15 @@ impl Encryption {
     /// Returns the properties of a plain connection.
     fn plain_link(&self, stream: &TcpStream) -> Link {
         if !self.is_required && self.public.is_none() {
-            return Link { tokens: TokenPolicy::Accept, is_https: false, should_be_https: false };
+            return Link { takes_tokens: true, is_https: false, should_be_https: false };
         }
         let is_local = matches!((stream.peer_addr(), stream.local_addr()),
             (Ok(peer), Ok(own)) if peer.ip().to_canonical() == own.ip().to_canonical());
-        let tokens = match (self.is_required, is_local) {
-            (false, _) => TokenPolicy::Accept,
-            (true, true) => TokenPolicy::AcceptUnlessForwarded,
-            (true, false) => TokenPolicy::Refuse,
-        };
-        Link { tokens, is_https: false, should_be_https: !is_local && self.public.is_some() }
+        Link {
+            takes_tokens: is_local || !self.is_required,
+            is_https: false,
+            should_be_https: !is_local && self.public.is_some(),
+        }
     }
 }
 

@@ -123,16 +123,3 @@ async fn from_another_machine_the_token_opens_nothing_without_encryption() {
     assert_eq!(get_from([127, 0, 0, 2], &shop, "/public", &ours).await, (200, "for everybody".to_owned()));
     shop.stop().await;
 }
-
-#[tokio::test]
-async fn a_proxy_on_the_same_machine_does_not_make_its_visitors_local() {
-    let ours = secrets_of_several_machines();
-    let shop = shop(&ours);
-    let client = web_client::plain().build().unwrap();
-    for header in ["X-Forwarded-For", "X-Real-IP", "Forwarded"] {
-        let request = client.get(shop.url("/operators")).bearer_auth(ours.token.expose());
-        let response = request.header(header, "127.0.0.1").send().await.unwrap();
-        assert_eq!(response.status(), 403, "{header}");
-    }
-    shop.stop().await;
-}

@@ -227,12 +227,6 @@ fn customers_buy_at_one_address_while_any_machine_is_lost_with_namespaces_with_c
     let mut second = shop.start_proxy(2);
     let _third = shop.start_proxy(3);
 
-    // Caddy connects from the frontend's own machine, where tokens are accepted.
-    let token = fs::read_to_string(shop.path(1, "data/operator.token")).expect("a token");
-    let ask = async |url: &str| Answer::to(client().get(format!("{url}/userslist")).bearer_auth(token.trim())).await;
-    machines.run(1, async || ask(&format!("http://{}:8010", machines.address(1))).await).has_status(200);
-    machines.run(CUSTOMER, async || ask(&url).await).fails(403, "only on one of its machines");
-
     let is_over = AtomicBool::new(false);
     thread::scope(|scope| {
         let _closing_time = ClosingTime(&is_over);
