@@ -217,6 +217,7 @@ async fn journey(way: Way, is_german: bool) {
     for (path, text) in [
         ("/desk/settings", ["Mail server", "Mailserver"]),
         ("/desk/staff", ["Role", "Rolle"]),
+        ("/desk/alarms", ["Send a test alarm", "Probealarm senden"]),
         ("/desk/books/new", ["Publisher", "Verlag"]),
         ("/shop/terms", ["They include VAT."; 2]),
         ("/password", ["Send the link", "Link senden"]),

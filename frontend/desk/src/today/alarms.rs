@@ -43,9 +43,11 @@ pub(super) async fn alarms(
     let words = texts.desk_today();
     let settings = shop.settings.current();
     let Overview { faults, sales } = operations.alarms.overview(texts);
-    let from_fault = |fault: Description| match fault.link {
-        Some((href, label)) => Alarm::with_link(fault.text, href, label),
-        None => Alarm::with_link(format!("{}. {sales}", fault.title), PAGE.into(), words.check_system()),
+    let from_fault = |fault: Description| {
+        // The state of each replica means nothing to sellers.
+        let text = if fault.is_outage { format!("{}. {sales}", fault.title) } else { fault.text };
+        let (href, label) = fault.link.unwrap_or_else(|| (PAGE.into(), words.check_system()));
+        Alarm::with_link(text, href, label)
     };
     let mut alarms: Vec<Alarm> = faults.into_iter().map(from_fault).collect();
     // The checklist asks a new shop for its mail server. It is an alarm only once a mail waits for it.

@@ -33,6 +33,8 @@ pub struct Description {
     until_ms: Option<u64>,
     /// Whether it has lasted long enough to be announced.
     pub is_raised: bool,
+    /// Whether it is about replicas that are away.
+    pub is_outage: bool,
 }
 
 /// A notice in words.
@@ -144,6 +146,7 @@ impl Writer<'_> {
             since_ms: alarm.since_ms,
             until_ms: alarm.until_ms,
             is_raised: alarm.is_raised,
+            is_outage: matches!(fault, Fault::Replica { .. }),
         }
     }
 

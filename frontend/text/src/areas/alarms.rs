@@ -58,14 +58,14 @@ texts! {
             en "Check the mail settings. Mails about orders wait, and are sent once the mail server works.",
             de "Prüfen Sie die E-Mail-Einstellungen. E-Mails zu Bestellungen warten und werden versandt, sobald der Mailserver arbeitet.";
 
-        backup_failed: en "Backup failed", de "Sicherung fehlgeschlagen";
+        backup_failed: en "Backup failed", de "Datensicherung fehlgeschlagen";
         backup_failed_text:
             en "The last backup has failed, so the newest orders are in no backup.",
             de "Die letzte Sicherung ist fehlgeschlagen, die neuesten Bestellungen sind daher nicht gesichert.";
         backup_command_text:
             en "The last backup was written, but the command that copies it elsewhere has failed.",
             de "Die letzte Sicherung wurde geschrieben, aber der Befehl, der sie an einen anderen Ort kopiert, ist fehlgeschlagen.";
-        backup_overdue: en "Backup overdue", de "Sicherung überfällig";
+        backup_overdue: en "Backup overdue", de "Datensicherung überfällig";
         backup_overdue_text(time):
             en "A backup is overdue. The last one is from {time}.",
             de "Eine Sicherung ist überfällig. Die letzte ist vom {time}.";
@@ -73,7 +73,7 @@ texts! {
         backup_action:
             en "Make a backup at the desk, or with this command in the shop’s folder. If it fails, it says what to put right.",
             de "Erstellen Sie eine Sicherung in der Verwaltung oder mit diesem Befehl im Ordner des Shops. Schlägt sie fehl, nennt sie den Grund.";
-        check_backups: en "Check the backups", de "Sicherungen prüfen";
+        check_backups: en "Check the backups", de "Datensicherung prüfen";
 
         certificate: en "Certificate running out", de "Zertifikat läuft ab";
         certificate_rejected: en "New certificate rejected", de "Neues Zertifikat abgelehnt";
