@@ -64,9 +64,9 @@ fn other_machine(arguments: &ShopArgs, name: &ReplicaName) -> Option<Machine> {
     let address: Option<IpAddr> = std::env::var("MACHINE_IP").ok().and_then(|ip| ip.parse().ok());
     let shop = Shop::new(arguments, address, false).ok()?;
     let roster = shop.roster().ok().filter(|roster| roster.store().is_none())?;
-    // A machine with a translated address that nobody has named knows its replicas only by their data.
-    let knows_its_address = roster.members().iter().any(|member| shop.is_on_this_machine(member));
-    let is_here = shop.run_dir.is_running(name) || (!knows_its_address && shop.paths.replica_dir(name).exists());
+    // Its data is here in a volume that containers share, in a copy of the shop, and on a machine with a translated address.
+    let files = fs::read_dir(shop.paths.replica_dir(name)).into_iter().flatten().flatten();
+    let is_here = files.map(|file| file.path()).any(|path| path.extension().is_some_and(|extension| extension == "db"));
     if is_here { None } else { shop.machine_of(name) }
 }
 

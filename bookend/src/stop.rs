@@ -68,6 +68,10 @@ async fn down_here(shop: &Shop, replica: Option<&ReplicaName>) -> Result<(), Fat
         Some(replica) => shop.stop(vec![replica.clone()]).await,
         None => shop.stop_all().await,
     };
+    // A machine that is taken out of the shop is stopped replica by replica, and no later `down` reaches it.
+    if stopped > 0 && !shop.is_running() {
+        autostart::remove(shop)?;
+    }
     match replica {
         Some(replica) if stopped == 0 => say(format_args!("{replica} does not run.")),
         None if stopped == 0 => say("Nothing is running."),
