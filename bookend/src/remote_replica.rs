@@ -63,7 +63,7 @@ pub(crate) fn run_or(tier: fn(Vec<OsString>) -> ExitCode, mut arguments: Vec<OsS
 fn other_machine(arguments: &ShopArgs, name: &ReplicaName) -> Option<Machine> {
     let address: Option<IpAddr> = std::env::var("MACHINE_IP").ok().and_then(|ip| ip.parse().ok());
     let shop = Shop::new(arguments, address, false).ok()?;
-    let roster = shop.roster().ok().filter(|roster| roster.store().is_none())?;
+    shop.roster().ok().filter(|roster| roster.store().is_none())?;
     // Its data is here in a volume that containers share, in a copy of the shop, and on a machine with a translated address.
     let files = fs::read_dir(shop.paths.replica_dir(name)).into_iter().flatten().flatten();
     let is_here = files.map(|file| file.path()).any(|path| path.extension().is_some_and(|extension| extension == "db"));
