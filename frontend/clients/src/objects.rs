@@ -164,6 +164,11 @@ impl Objects {
         self.replicas.fleet()
     }
 
+    /// Whether the latest known layout names this cart replica.
+    pub fn is_in_layout(&self, name: &str) -> bool {
+        self.replicas.is_in_layout(name)
+    }
+
     /// Returns the object of this key, or `None` if no available replica has it. Repairs replicas whose copies differ.
     ///
     /// # Errors

@@ -214,8 +214,10 @@ impl Alarms {
         let Clients { catalogs, orders, objects, .. } = &self.clients;
         let machine = |member: &Member| self.spans_machines.then(|| member.ip.to_string());
         let others = [catalogs.fleet().view(), orders.fleet().view(), objects.fleet().view(), self.frontends.view()];
-        // A replica that has left env.cfg is meant to be down.
-        let is_listed = |name: &str| roster.as_ref().is_none_or(|roster| roster.member(name).is_some());
+        // A replica that has left env.cfg is meant to be down, unless it still holds carts. Some of those are only in ZooKeeper.
+        let is_listed = |name: &str| {
+            objects.is_in_layout(name) || roster.as_ref().is_none_or(|roster| roster.member(name).is_some())
+        };
         let others = others.into_iter().flatten().filter(|seen| is_listed(seen.member.name.as_str()));
         let others = others.map(|seen| Replica {
             machine: machine(&seen.member),

@@ -53,12 +53,13 @@ impl<'a> Owner<'a> {
         wait_until(TASK_TIMEOUT, "a heartbeat", has_grown).await;
     }
 
-    /// Returns all that `alarm_url` was told about an alarm, such as `replica_down orderB`.
+    /// Returns all that `alarm_url` was told about a kind of alarm, or about one such as `replica_down orderB`.
     fn states(&self, alarm: &str) -> Vec<String> {
         let text = |alarm: &Value, field: &str| alarm[field].as_str().expect("a text").to_owned();
         let inbox = self.receiver.inbox();
         let all = inbox.posts.iter().flat_map(|post| post["alarms"].as_array().expect("alarms"));
-        let named = all.filter(|one| format!("{} {}", text(one, "kind"), text(one, "subject")).trim() == alarm);
+        let named = all
+            .filter(|one| one["kind"] == alarm || format!("{} {}", text(one, "kind"), text(one, "subject")) == alarm);
         named.map(|one| text(one, "state")).collect()
     }
 
@@ -190,7 +191,7 @@ async fn faults_of_stock_disk_certificate_payment_and_mail_are_announced_once() 
     let alarms = [
         ("stranded_units", "Copies that can’t be sold", "bookend catalog retire catalogB"),
         ("disk orderB", "Data close to its size limit", "Raise or remove MOST_DATA_MIB"),
-        ("certificate frontend, frontendB", "Certificate running out", "Renew the certificate"),
+        ("certificate", "Certificate running out", "Renew the certificate"),
         ("payment", "Online payment failing", "/desk/settings#stripe_key"),
     ];
     for (_, title, remedy) in alarms {
@@ -263,4 +264,7 @@ async fn the_desk_shows_where_alarms_go_and_sends_a_test() {
     owner.receiver.inbox().refusal = Some(307);
     service.smtp.refuse("RCPT", "550 5.1.1 No such mailbox");
     assert_has(&send_test().await, &["refuses the recipient (550 5.1.1)", "points to another address (307)"]);
+
+    service.shop.kill("orderB").await;
+    service.shows("/desk/alarms", "refuses the recipient (550 5.1.1)").await;
 }

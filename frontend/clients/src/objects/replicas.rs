@@ -154,6 +154,11 @@ impl Replicas {
         self.connected().queues.is_empty()
     }
 
+    /// Whether the latest known layout names this replica.
+    pub(super) fn is_in_layout(&self, name: &str) -> bool {
+        self.cached_layouts().layouts.latest().holders.contains_key(name)
+    }
+
     /// Returns the replicas of this key under the latest known layouts.
     pub(super) fn place(&self, key: &Key) -> KeyReplicas {
         let cached = self.cached_layouts();

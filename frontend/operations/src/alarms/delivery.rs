@@ -4,6 +4,7 @@
 //! once, at least one sees the other's claim, and stands back. Frontends that can't reach each other both send: twice is better
 //! than never.
 
+use super::exchange::reasons;
 use super::record::{Channel, Notice, Phase};
 use super::webhook::CallFailure;
 use super::wording::{Message, PAGE, Writer};
@@ -68,7 +69,8 @@ impl Alarms {
         let settings = self.settings();
         let has_mail = self.shop.settings.current().sender().is_some();
         let state = self.state();
-        let mail = state.mail_failure().and_then(|reasons| reasons.get(texts.language.tag()));
+        let notice_failure = state.statuses().find_map(|status| status.notice_failure.as_ref());
+        let mail = state.mail_failure().or(notice_failure).and_then(|reasons| reasons.get(texts.language.tag()));
         let url = state.statuses().find_map(|status| status.url_failure);
         let heartbeat = state.statuses().find_map(|status| status.heartbeat_failure);
         let describe = |failure: CallFailure| failure.describe(texts);
@@ -107,8 +109,9 @@ impl Alarms {
         loop {
             sleep(TICK).await;
             let Some(notice) = self.due_notice(channel) else {
-                if channel == Channel::Url {
-                    self.state().own.url_failure = None;
+                match channel {
+                    Channel::Mail => self.state().own.notice_failure = None,
+                    Channel::Url => self.state().own.url_failure = None,
                 }
                 continue;
             };
@@ -172,7 +175,11 @@ impl Alarms {
         let identity = format!("{}\n{}", self.config.cluster(), notice.identity());
         let id = Uuid::new_v5(&Uuid::NAMESPACE_OID, identity.as_bytes()).simple().to_string();
         let is_sent = match (channel, self.settings().url) {
-            (Channel::Mail, _) => self.mail(&id, &message).await.is_ok(),
+            (Channel::Mail, _) => {
+                let error = self.mail(&id, &message).await.err();
+                self.state().own.notice_failure = error.as_ref().map(reasons);
+                error.is_none()
+            }
             (Channel::Url, Some(url)) => self.post(&url, &id, notice, &message).await,
             (Channel::Url, None) => false,
         };

@@ -10,6 +10,7 @@ use actix_web::web::Data;
 use cluster::Member;
 use domain::online_payment::provider::Failure;
 use futures::future::join_all;
+use mail::SendError;
 use serde::{Deserialize, Serialize};
 use serve::Insider;
 use serve::endpoint::{Endpoint, internal};
@@ -38,6 +39,8 @@ pub(super) struct LocalStatus {
     pub(super) mail_sent_ms: u64,
     /// When and why the mail server has failed, unless it has worked since.
     pub(super) mail_failure: Option<(u64, Translations)>,
+    /// Why the mail with the due notice was not sent.
+    pub(super) notice_failure: Option<Translations>,
     pub(super) payment: Option<PaymentFault>,
     pub(super) url_failure: Option<CallFailure>,
     pub(super) heartbeat_failure: Option<CallFailure>,
@@ -92,16 +95,17 @@ impl Alarms {
             Status::Failing(_) => Some(PaymentFault::ProviderDown),
         };
         let mail = self.shop.mailer.status();
-        let mail_failure = mail.failure.map(|(at_ms, error)| {
-            let reason =
-                |language: Language| (language.tag().to_owned(), language.texts().mail_errors().server_error(&error));
-            (at_ms, Language::ALL.map(reason).into())
-        });
+        let mail_failure = mail.failure.map(|(at_ms, error)| (at_ms, reasons(&error.into())));
         let own = &mut self.state().own;
         own.payment = payment;
         own.mail_failure = mail_failure;
         own.mail_sent_ms = own.mail_sent_ms.max(mail.sent_ms);
     }
+}
+
+/// Returns why a mail was not sent, in each language.
+pub(super) fn reasons(error: &SendError) -> Translations {
+    Language::ALL.map(|language| (language.tag().to_owned(), language.texts().mail_errors().send_error(error))).into()
 }
 
 /// The file with the record of this frontend.

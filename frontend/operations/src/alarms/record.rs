@@ -57,6 +57,9 @@ struct Episode {
     number: u64,
     start: Start,
     end: Option<End>,
+    /// When it was last announced, and with which details. Its end names the same.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    announced: Option<(u64, Fault)>,
     /// They may be about earlier episodes.
     announcements: BTreeMap<Channel, Announcement>,
 }
@@ -105,9 +108,11 @@ impl Episode {
         }
         if other.number > self.number {
             (self.number, self.start, self.end) = (other.number, other.start, other.end);
+            self.announced = other.announced;
         } else if other.number == self.number {
             self.start = other.start.min(self.start.clone());
             self.end = self.end.max(other.end);
+            self.announced = self.announced.take().max(other.announced);
         }
     }
 
@@ -169,13 +174,15 @@ impl Record {
     pub(super) fn update(&mut self, timers: &Timers, after_ms: u64, now_ms: u64) {
         for (fault, since_ms) in timers.expired(after_ms) {
             let start = Start { since_ms, raised_ms: now_ms, relapses: 0, fault: fault.clone() };
-            let first = Episode { number: 1, start: start.clone(), end: None, announcements: BTreeMap::new() };
+            let first =
+                Episode { number: 1, start: start.clone(), end: None, announced: None, announcements: BTreeMap::new() };
             let episode = self.0.entry(fault.key()).or_insert(first);
             if let Some(end) = episode.end.take() {
                 let is_recent = now_ms < end.closed_ms.saturating_add(DAY_MS);
                 let relapses = if is_recent { episode.start.relapses.saturating_add(1) } else { 0 };
                 episode.number = episode.number.saturating_add(1);
                 episode.start = Start { relapses, ..start };
+                episode.announced = None;
             }
         }
         for (key, episode) in self.0.iter_mut().filter(|(_, episode)| episode.end.is_none()) {
@@ -191,7 +198,8 @@ impl Record {
         let due = self.0.iter().filter_map(|(key, episode)| {
             let present = timers.present(key).map(|(fault, _)| fault);
             let (phase, arose_ms) = episode.phase(channel, present.is_some(), now_ms)?;
-            let fault = present.unwrap_or(&episode.start.fault).clone();
+            let announced = episode.announced.as_ref().map(|(_, fault)| fault);
+            let fault = present.filter(|_| episode.end.is_none()).or(announced).unwrap_or(&episode.start.fault).clone();
             Some((News { fault, since_ms: episode.start.since_ms, phase, episode: episode.number }, arose_ms))
         });
         let (news, moments): (Vec<News>, Vec<u64>) = due.unzip();
@@ -210,6 +218,9 @@ impl Record {
             let is_end = matches!(news.phase, Phase::End { .. });
             if let Some(episode) = self.0.get_mut(&news.fault.key()) {
                 episode.announce(channel, Announcement { episode: news.episode, is_end, at_ms });
+                if !is_end && episode.number == news.episode {
+                    episode.announced = Some((at_ms, news.fault.clone()));
+                }
             }
         }
     }
@@ -340,6 +351,18 @@ mod tests {
         other.record.merge(before);
         assert_eq!(one.record, other.record);
         assert_eq!(one.run(600, &[]), ["cartA ends"]);
+    }
+
+    #[test]
+    fn the_end_names_what_the_beginning_has_named() {
+        let disk = |names: &[&str]| {
+            let replicas = names.iter().map(ToString::to_string).collect();
+            [Fault::Disk { machine: None, replicas, free_bytes: 0, is_limit: false }]
+        };
+        let mut frontend = Frontend::new();
+        frontend.run(125, &disk(&["cartA"]));
+        assert_eq!(frontend.run(600, &disk(&["cartA", "cartB"])), ["cartA, cartB begins"]);
+        assert_eq!(frontend.successor().run(600, &[]), ["cartA, cartB ends"]);
     }
 
     #[test]

@@ -16,6 +16,8 @@ const MAIL_DELAY_MS: (u64, u64) = (30_000, 30 * 60_000);
 const MAX_DEFERRAL_MS: u64 = 3 * DAY_MS;
 /// Time after its delay in which a mail is tried again. If this frontend has not done so by then, another one has.
 const RETRY_WINDOW_MS: u64 = 60_000;
+/// Time after a pause at which a failure is forgotten if no mail has tried the server again. Alarms are retried more often.
+const FAILURE_LIFETIME_MS: u64 = 20 * 60_000;
 
 /// Why an attempt did not send a mail.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -83,6 +85,19 @@ impl Backoff {
     pub(crate) fn resume(&mut self) {
         self.server_error = None;
         self.pause = Delay::default();
+    }
+
+    /// Forgets an old failure for which no mail waits, because nothing would show that the server works again. One up to the login
+    /// stays: a connection can check that.
+    pub(crate) fn expire(&mut self, now_ms: u64) {
+        let is_waiting = |deferral: &Deferral| {
+            matches!(deferral.failure, Failure::Smtp(SendError::Server(_)))
+                && now_ms < deferral.delay.until_ms + RETRY_WINDOW_MS
+        };
+        let is_old = now_ms > self.pause.until_ms + FAILURE_LIFETIME_MS && !self.deferrals.values().any(is_waiting);
+        if is_old && self.server_error.as_ref().is_some_and(|error| error.stage > Stage::Login) {
+            self.resume();
+        }
     }
 
     /// The last failure of the server, unless it has worked since.
@@ -233,5 +248,17 @@ mod tests {
         backoff.record("a", None, Err(server_failure(Stage::Login)), 0);
         assert_eq!(backoff.record("b", None, Ok(()), 1), Verdict::Done(MailOutcome::Accepted));
         assert_eq!((backoff.is_paused(1), backoff.server_error()), (false, None));
+    }
+
+    #[test]
+    fn a_failure_that_no_connection_can_check_expires() {
+        for (stage, stays) in [(Stage::Login, true), (Stage::Sender, false), (Stage::Content, false)] {
+            let mut backoff = Backoff::default();
+            backoff.record("test", None, Err(Failure::Smtp(ServerError::timeout(stage).into())), 0);
+            backoff.expire(FAILURE_LIFETIME_MS);
+            assert!(backoff.server_error().is_some(), "{stage:?}");
+            backoff.expire(2 * FAILURE_LIFETIME_MS);
+            assert_eq!(backoff.server_error().is_some(), stays, "{stage:?}");
+        }
     }
 }

@@ -97,10 +97,12 @@ impl Mailer {
         MailStatus { sent_ms: backoff.sent_ms, failure }
     }
 
-    /// Connects again to a server that has failed before a mail began, unless a waiting mail does that anyway.
+    /// Connects again to a server that has failed before a mail began, unless a waiting mail does that anyway. Other
+    /// failures expire.
     pub async fn recheck(&self) {
         let is_due = {
-            let backoff = self.backoff();
+            let mut backoff = self.backoff();
+            backoff.expire(clock::now_ms());
             let is_idle = !backoff.is_paused(clock::now_ms().saturating_sub(RETRY_GRACE_MS));
             is_idle && backoff.server_error().is_some_and(|error| error.stage <= Stage::Login)
         };
