@@ -27,6 +27,9 @@ impl Shop {
         for line in &lines {
             warn(line);
         }
+        if !lines.is_empty() {
+            warn("The desk says what to do, and whether the shop still sells: System, Alarms.");
+        }
         self.warn_of_unfit_certificate(roster);
         let stranded = self.stranded(roster).await;
         self.raise(&stranded);

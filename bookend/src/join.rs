@@ -90,6 +90,7 @@ pub(crate) async fn invite(shop: &Shop, port: u16) -> Result<(), Fatal> {
     let code = Code { address: SocketAddr::new(address, bound.address().port()), key };
     say(format_args!("Run this on the other machine within {} minutes:\n", VALID_FOR.as_secs() / 60));
     say(format_args!("  bookend host join {code}\n"));
+    say("Leave this command running: it waits for that machine.");
     let mut signals = Signals::listen()?;
     let stopper = bound.stopper();
     let served = tokio::spawn(bound.run());

@@ -199,7 +199,8 @@ What happened after the backup is not in the shop:
   - Changes of books, settings and staff are undone, and so are erasures of customers' data. Repeat them.
 Order numbers jump ahead, and invoices begin a new series, so that no number is given twice.
 
-Next: bookend up");
+Next: bookend up
+To open the shop again after each reboot: bookend host autostart on");
 }
 
 /// Returns a time such as `2026-12-26 at 19:34:01 UTC, 3h 5m ago`.

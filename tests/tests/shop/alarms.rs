@@ -131,7 +131,7 @@ async fn an_outage_is_announced_once_though_frontends_fail_meanwhile() {
     tokio::join!(shop.kill("orderB"), shop.kill("cartC"));
     let mail = owner.reads("Outage of cartC, orderB").await;
     assert!(mail.starts_with("Alarm: Outage of cartC, orderB\nThe shop is open and selling.\n"), "{mail}");
-    assert_has(&mail, &["cartC does not answer. orderB does not answer.", "bookend up\n", "/desk/alarms"]);
+    assert_has(&mail, &["cartC, orderB do not answer.", "bookend up\n", "/desk/alarms"]);
     owner.is_told("replica_down orderB", &["begins"]).await;
     owner.sees(&["Outage of orderB", "Outage of cartC"]).await;
     assert_has(&shop.get("frontendB", "/metrics").await.text, &["kind=\"replica_down\"} 2", "kind=\"disk\"} 0"]);

@@ -112,9 +112,22 @@ impl Writer<'_> {
         let lost_machines: BTreeSet<&str> = lost_machines.collect();
         let check = (!lost_machines.is_empty())
             .then(|| words.check_machines(lost_machines.len() as u64, join(&lost_machines, ", ")));
+        let machines = alarms.iter().filter_map(|alarm| match &alarm.fault {
+            Fault::Replica { machine, .. } => machine.as_deref(),
+            _ => None,
+        });
+        let machines: BTreeSet<&str> = machines.collect();
+        let names = |alarms: &[&Alarm]| join(alarms.iter().map(|alarm| alarm.fault.subject()), ", ");
+        let (silent, not_ready): (Vec<&Alarm>, Vec<&Alarm>) =
+            alarms.iter().partition(|alarm| matches!(alarm.fault, Fault::Replica { reason: None, .. }));
+        let silence = (!silent.is_empty()).then(|| words.replicas_down(silent.len() as u64, names(&silent)));
         Some(Description {
-            title: words.outage(join(alarms.iter().map(|alarm| alarm.fault.subject()), ", ")),
-            text: join(alarms.iter().map(|alarm| self.text(&alarm.fault)), " "),
+            title: if machines.is_empty() {
+                words.outage(names(alarms))
+            } else {
+                words.machine_outage(machines.len() as u64, join(&machines, ", "))
+            },
+            text: join(silence.into_iter().chain(not_ready.iter().map(|alarm| self.text(&alarm.fault))), " "),
             action: join(check.as_deref().into_iter().chain([words.outage_action()]), " "),
             until_ms: alarms.iter().filter_map(|alarm| alarm.until_ms).max(),
             is_raised: alarms.iter().any(|alarm| alarm.is_raised),
@@ -154,7 +167,7 @@ impl Writer<'_> {
         let words = self.texts.alarms();
         let megabytes = |bytes: u64| self.texts.number(bytes / MEGABYTE);
         match fault {
-            Fault::Replica { name, reason: None, .. } => words.replica_down(name),
+            Fault::Replica { name, reason: None, .. } => words.replicas_down(1, name),
             Fault::Replica { name, reason: Some(reason), .. } => {
                 words.replica_not_ready(name, reason.trim_end_matches('.'))
             }
@@ -326,13 +339,13 @@ mod tests {
     fn a_lost_machine_is_one_section() {
         let lost = |name: &str| Fault::Replica { name: name.into(), machine: Some("192.0.2.7".into()), reason: None };
         let message = first_message(&[lost("catalogB"), lost("orderB")], &[Effect::FewerCopies]);
-        assert_eq!(message.subject, "Alarm: Outage of catalogB, orderB");
+        assert_eq!(message.subject, "Alarm: Outage at the machine 192.0.2.7");
         let paragraphs = [
             "The shop is open and selling. Some copies can’t be bought meanwhile.",
-            "# Outage of catalogB, orderB\n\
-             catalogB does not answer. orderB does not answer. It began on 1 January 1970, 00:00 UTC.",
+            "# Outage at the machine 192.0.2.7\n\
+             catalogB, orderB do not answer. It began on 1 January 1970, 00:00 UTC.",
             "What to do: Check that the machine 192.0.2.7 is switched on and connected. Run the first command in the \
-             shop’s folder: it starts what is missing. If that does not help, the second one shows the cause.",
+             folder where you open the shop: it starts what is missing. If that does not help, the second one shows the cause.",
             "bookend up\nbookend logs catalogB",
             "You get a reminder every day while this lasts, and a mail when it is over.",
         ];

@@ -5,7 +5,12 @@ use crate::macros::texts;
 texts! {
     alarms: AlarmTexts {
         outage(names): en "Outage of {names}", de "Ausfall von {names}";
-        replica_down(name): en "{name} does not answer.", de "{name} antwortet nicht.";
+        machine_outage(count, addresses):
+            en { One: "Outage at the machine {addresses}", Other: "Outage at the machines {addresses}" },
+            de { One: "Ausfall am Rechner {addresses}", Other: "Ausfall an den Rechnern {addresses}" };
+        replicas_down(count, names):
+            en { One: "{names} does not answer.", Other: "{names} do not answer." },
+            de { One: "{names} antwortet nicht.", Other: "{names} antworten nicht." };
         replica_not_ready(name, reason): en "{name} is not ready: {reason}.", de "{name} ist nicht bereit: {reason}.";
         check_machines(count, addresses):
             en {
@@ -17,8 +22,8 @@ texts! {
                 Other: "Prüfen Sie, ob die Rechner {addresses} eingeschaltet und verbunden sind.",
             };
         outage_action:
-            en "Run the first command in the shop’s folder: it starts what is missing. If that does not help, the second one shows the cause.",
-            de "Führen Sie den ersten Befehl im Ordner des Shops aus: Er startet, was fehlt. Hilft das nicht, zeigt der zweite die Ursache.";
+            en "Run the first command in the folder where you open the shop: it starts what is missing. If that does not help, the second one shows the cause.",
+            de "Führen Sie den ersten Befehl in dem Ordner aus, in dem Sie den Shop öffnen: Er startet, was fehlt. Hilft das nicht, zeigt der zweite die Ursache.";
 
         stranded: en "Copies that can’t be sold", de "Unverkäufliche Exemplare";
         stranded_text:

@@ -111,8 +111,8 @@ texts! {
 
         restore: en "Restoring", de "Wiederherstellen";
         restore_about:
-            en "The shop returns as it was when the backup began. Try it once before you need it.",
-            de "Der Laden kehrt so zurück, wie er zu Beginn der Sicherung war. Probieren Sie es einmal aus, bevor Sie es brauchen.";
+            en "The shop returns as it was when the backup began. To try only a file and its key, add --check.",
+            de "Der Laden kehrt so zurück, wie er zu Beginn der Sicherung war. Um nur eine Datei und ihren Schlüssel zu prüfen, ergänzen Sie --check.";
         restore_folder:
             en "Put the file into an empty folder, on a machine that has Bookend.",
             de "Legen Sie die Datei in einen leeren Ordner, auf einem Rechner mit Bookend.";

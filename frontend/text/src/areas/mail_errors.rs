@@ -32,8 +32,8 @@ texts! {
             en "the mail server does not take it now ({reply})",
             de "Der Mailserver nimmt sie derzeit nicht an ({reply})";
         connection:
-            en "the connection to the mail server failed; check its host and port",
-            de "Die Verbindung zum Mailserver ist gescheitert; prüfen Sie Host und Port";
+            en "the connection to the mail server failed; check its host and port, and that it offers encryption",
+            de "Die Verbindung zum Mailserver ist gescheitert; prüfen Sie Host und Port, und ob er Verschlüsselung anbietet";
         credentials:
             en "the mail server does not accept the user and password",
             de "Der Mailserver nimmt Benutzername und Passwort nicht an";
