@@ -44,8 +44,9 @@ pub(super) async fn alarms(
     let settings = shop.settings.current();
     let Overview { faults, sales } = operations.alarms.overview(texts);
     let from_fault = |fault: Description| {
-        // The state of each replica means nothing to sellers.
+        // Which replicas are silent means nothing to sellers.
         let text = if fault.is_outage { format!("{}. {sales}", fault.title) } else { fault.text };
+        let text = [Some(text), fault.remark].into_iter().flatten().collect::<Vec<_>>().join(" ");
         let (href, label) = fault.link.unwrap_or_else(|| (PAGE.into(), words.check_system()));
         Alarm::with_link(text, href, label)
     };

@@ -35,6 +35,8 @@ pub struct Description {
     pub is_raised: bool,
     /// Whether it is about replicas that are away.
     pub is_outage: bool,
+    /// What a short notice has to add: why replicas are not ready, or that mails wait.
+    pub remark: Option<String>,
 }
 
 /// A notice in words.
@@ -121,13 +123,15 @@ impl Writer<'_> {
         let (silent, not_ready): (Vec<&Alarm>, Vec<&Alarm>) =
             alarms.iter().partition(|alarm| matches!(alarm.fault, Fault::Replica { reason: None, .. }));
         let silence = (!silent.is_empty()).then(|| words.replicas_down(silent.len() as u64, names(&silent)));
+        let reasons = (!not_ready.is_empty()).then(|| join(not_ready.iter().map(|alarm| self.text(&alarm.fault)), " "));
         Some(Description {
             title: if machines.is_empty() {
                 words.outage(names(alarms))
             } else {
                 words.machine_outage(machines.len() as u64, join(&machines, ", "))
             },
-            text: join(silence.into_iter().chain(not_ready.iter().map(|alarm| self.text(&alarm.fault))), " "),
+            text: join(silence.iter().chain(&reasons), " "),
+            remark: reasons,
             action: join(check.as_deref().into_iter().chain([words.outage_action()]), " "),
             until_ms: alarms.iter().filter_map(|alarm| alarm.until_ms).max(),
             is_raised: alarms.iter().any(|alarm| alarm.is_raised),
@@ -160,6 +164,7 @@ impl Writer<'_> {
             until_ms: alarm.until_ms,
             is_raised: alarm.is_raised,
             is_outage: matches!(fault, Fault::Replica { .. }),
+            remark: matches!(fault, Fault::Mail(_)).then(|| self.texts.mail_errors().all_wait().into()),
         }
     }
 
