@@ -110,10 +110,8 @@ fn desk(shop: &Cluster, order: u64, import: &str) -> BTreeSet<String> {
     let filled = |one: &Endpoint| match one.path.as_str() {
         path if !path.contains('{') => vec![path.to_owned()],
         "/desk/reports/{file}" => ["takings.csv", "invoices.csv", "reorder.csv"].map(|file| one.filled(file)).into(),
-        // An anonymous order has no documents.
-        "/desk/orders/{id}/documents/{number}" => Vec::new(),
-        // A backup has the whole shop by design. `backups.rs` checks who may download it.
-        "/desk/settings/backups/{name}" => Vec::new(),
+        // An anonymous order has no documents. A backup has the whole shop; `backups.rs` checks who may download it.
+        "/desk/orders/{id}/documents/{number}" | "/desk/settings/backups/{name}" => Vec::new(),
         path if path.starts_with("/desk/orders/{id}") => vec![one.filled(&order.to_string())],
         path if path.starts_with("/desk/books/{id}") => vec![one.filled("1"), one.filled(&IN_CART.to_string())],
         path if path.starts_with("/desk/replicas/{name}") => replicas.iter().map(|name| one.filled(name)).collect(),
