@@ -2,6 +2,7 @@
 //!
 //! The whole file and the target are checked first, so a refusal changes nothing.
 
+mod batches;
 mod env_cfg_edits;
 mod load;
 mod machines;

@@ -41,12 +41,12 @@ impl CatalogLoader {
         Copied::start(config, JOURNALLED, tables).map(Self)
     }
 
-    /// Stores the next entries of a journal.
+    /// Stores the next entries of journals, in one transaction.
     ///
     /// # Errors
     /// If they can't be written.
-    pub fn load_entries(&self, run: Run) -> Result<(), Fatal> {
-        self.0.load(run)
+    pub fn load_entries(&self, runs: Vec<Run>) -> Result<(), Fatal> {
+        self.0.load(runs)
     }
 
     /// Stores covers. One that was damaged before the backup is left out: its book shows a drawn cover.

@@ -36,12 +36,12 @@ impl OrderLoader {
         Copied::start(config, JOURNALLED, OrderTables::new(config.member.name.clone())).map(Self)
     }
 
-    /// Stores the next entries of a journal.
+    /// Stores the next entries of journals, in one transaction.
     ///
     /// # Errors
     /// If they can't be written.
-    pub fn load_entries(&self, run: Run) -> Result<(), Fatal> {
-        self.0.load(run)
+    pub fn load_entries(&self, runs: Vec<Run>) -> Result<(), Fatal> {
+        self.0.load(runs)
     }
 
     /// Stores customers, unless the journals say that they are erased.

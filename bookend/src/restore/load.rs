@@ -1,6 +1,7 @@
 //! Loads a checked backup into the replicas of this machine, or into PostgreSQL. Other replicas read from them when they start.
 
 use super::Input;
+use super::batches::Batches;
 use crate::back_up::PARTS;
 use crate::data_checks::blocking;
 use crate::shop::Shop;
@@ -88,20 +89,27 @@ impl Targets {
         let carts: Vec<CartLoader> =
             self.carts.iter().map(|cart| CartLoader::start(&config(cart))).collect::<Result<_, _>>()?;
         let mut unusable_objects = 0;
+        let (mut order_entries, mut catalog_entries) = (Batches::default(), Batches::default());
         let header = file.read("Restoring", |record| match record {
-            Record::Entries(Part::Order, run) => order.load_entries(run),
-            Record::Entries(Part::Catalog, run) => catalog.load_entries(run),
+            Record::Entries(Part::Order, run) => order.load_entries(order_entries.push(run)),
+            Record::Entries(Part::Catalog, run) => catalog.load_entries(catalog_entries.push(run)),
             Record::Entries(Part::Cart, _) => {
                 Err(Fatal::Failed("the backup has a journal of the cart tier, which has none".into()))
             }
-            Record::Rows(Part::Order, rows) => order.load_rows(&rows),
-            Record::Rows(Part::Catalog, rows) => catalog.load_rows(&rows),
+            Record::Rows(Part::Order, rows) => {
+                order.load_entries(order_entries.take()).and_then(|()| order.load_rows(&rows))
+            }
+            Record::Rows(Part::Catalog, rows) => {
+                catalog.load_entries(catalog_entries.take()).and_then(|()| catalog.load_rows(&rows))
+            }
             Record::Rows(Part::Cart, rows) => {
                 // Each replica gets all objects, so the last count is that of all.
                 unusable_objects += carts.iter().try_fold(0, |_, cart| cart.load_rows(&rows))?;
                 Ok(())
             }
         })?;
+        order.load_entries(order_entries.take())?;
+        catalog.load_entries(catalog_entries.take())?;
 
         let orders = order.finish(&header.journals.get(&Part::Catalog).cloned().unwrap_or_default())?;
         let catalog = catalog.finish(header.currency.as_ref(), &orders.last_sales)?;

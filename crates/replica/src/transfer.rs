@@ -65,21 +65,23 @@ impl<S: Stored> Copied<S> {
         Ok(copied)
     }
 
-    /// Stores the next entries of a journal. Those after the end of a retired actor are ignored.
+    /// Stores the next entries of journals in one transaction. Those after the end of a retired actor are ignored.
     ///
     /// # Errors
     /// If they can't be written, or are refused.
-    pub fn load(&self, run: Run) -> Result<(), Fatal> {
-        let (actor, last) = (run.actor, run.head.seq);
-        self.wait(self.replica.absorb(vec![run])).map_err(failed)?;
+    pub fn load(&self, runs: Vec<Run>) -> Result<(), Fatal> {
+        let ends: BTreeMap<ActorId, u64> = runs.iter().map(|run| (run.actor, run.head.seq)).collect();
+        self.wait(self.replica.absorb(runs)).map_err(failed)?;
         let published = self.replica.published();
-        let stored = published.seq(actor);
-        if stored >= published.held.retired.get(&actor).map_or(last, |end| end.seq.min(last)) {
-            return Ok(());
+        for (actor, last) in ends {
+            let stored = published.seq(actor);
+            if stored < published.held.retired.get(&actor).map_or(last, |end| end.seq.min(last)) {
+                return Err(Fatal::Failed(format!(
+                    "the journal of {actor} can't be read after entry {stored}: if a later version of Bookend wrote it, use that"
+                )));
+            }
         }
-        Err(Fatal::Failed(format!(
-            "the journal of {actor} can't be read after entry {stored}: if a later version of Bookend wrote it, use that"
-        )))
+        Ok(())
     }
 
     /// Waits for work on the replica.
