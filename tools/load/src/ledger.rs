@@ -170,7 +170,7 @@ mod tests {
     use uuid::Uuid;
 
     fn purchase(key: u128, item: u32) -> Purchase {
-        Purchase { key: Uuid::from_u128(key), item: ItemId(item), cart: None }
+        Purchase { key: Uuid::from_u128(key), item: ItemId(item), cart: None, has_customer: false }
     }
 
     fn order(number: u64, copies: usize) -> BoughtOrder {

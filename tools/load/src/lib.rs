@@ -11,6 +11,7 @@ mod error;
 mod expect;
 mod experiment;
 mod faults;
+pub mod guest;
 mod ledger;
 pub mod outcome;
 mod plan;

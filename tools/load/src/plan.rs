@@ -28,6 +28,8 @@ pub enum Scenario {
     LongTail,
     /// New guests put any title into a cart and check out; both requests count as one purchase
     Checkout,
+    /// Like `checkout`, with a name, an address in Germany and payment by invoice; the shop mails to example.org
+    Delivery,
     /// The mixed load while replicas are killed
     Failover,
     /// Each customer writes a list of ten books, reads it, and repeats this

@@ -31,6 +31,8 @@ pub(crate) struct Purchase {
     pub(crate) item: ItemId,
     /// The session cookie of the cart that contains the book; `None` for a direct purchase.
     pub(crate) cart: Option<Arc<str>>,
+    /// Whether the checkout of the cart names a customer with an address.
+    pub(crate) has_customer: bool,
 }
 
 impl Question {

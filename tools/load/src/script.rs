@@ -28,7 +28,9 @@ enum Behaviour {
     Mixed(Option<(ItemId, ScriptStep)>),
     BuyOne(ItemId),
     BuyAny,
-    CheckOutAny,
+    CheckOutAny {
+        has_customer: bool,
+    },
     /// The id of the customer's list, and whether the next request reads it.
     Lists(Option<Uuid>, bool),
 }
@@ -58,7 +60,8 @@ impl Crowd {
             Scenario::Mixed | Scenario::Failover => Behaviour::Mixed(None),
             Scenario::FlashSale => Behaviour::BuyOne(title),
             Scenario::LongTail => Behaviour::BuyAny,
-            Scenario::Checkout => Behaviour::CheckOutAny,
+            Scenario::Checkout => Behaviour::CheckOutAny { has_customer: false },
+            Scenario::Delivery => Behaviour::CheckOutAny { has_customer: true },
             Scenario::Lists => Behaviour::Lists(None, false),
         };
         Self { behaviour, seed, nonce }
@@ -109,9 +112,10 @@ impl Customer {
                 let id = title_picker.any(&mut self.choices).id;
                 self.buy(id)
             }
-            Behaviour::CheckOutAny => {
+            Behaviour::CheckOutAny { has_customer } => {
+                let has_customer = *has_customer;
                 let id = title_picker.any(&mut self.choices).id;
-                Question::FillCart(self.purchase(id))
+                Question::FillCart(Purchase { has_customer, ..self.purchase(id) })
             }
             Behaviour::Lists(list, reads) => {
                 let keys = &mut self.keys;
@@ -129,7 +133,7 @@ impl Customer {
 
     fn purchase(&mut self, item: ItemId) -> Purchase {
         let key = Builder::from_random_bytes(self.keys.random()).into_uuid();
-        Purchase { key, item, cart: None }
+        Purchase { key, item, cart: None, has_customer: false }
     }
 }
 

@@ -1,5 +1,6 @@
 //! Formats requests and parses answers. Pure.
 
+use crate::guest;
 use crate::question::{Failed, Purchase, Question, ShopReply};
 use bytes::Bytes;
 use domain::{OrderId, OrderNumber, Problem, ProblemKind};
@@ -56,13 +57,19 @@ pub(super) fn request(question: &Question) -> Line {
             let topic: String = byte_serialize(topic.as_bytes()).collect();
             Line::get(format!("/search?topic={topic}"))
         }
-        Question::Buy(Purchase { key, item, cart }) => {
+        Question::Buy(Purchase { key, item, cart, has_customer }) => {
             let path = if cart.is_some() { "/api/v1/cart/checkout".to_owned() } else { format!("/buy?id={item}") };
-            let key = Some(key.hyphenated().to_string());
-            Line { method: Method::POST, key, cookie: cart.clone(), ..Line::get(path) }
+            let line =
+                Line { method: Method::POST, key: Some(key.to_string()), cookie: cart.clone(), ..Line::get(path) };
+            if *has_customer {
+                let body = json!({"customer": guest::customer(*key)}).to_string().into();
+                Line { from: Some(guest::network_address(*key)), body, ..line }
+            } else {
+                line
+            }
         }
         Question::FillCart(Purchase { key, item, .. }) => {
-            let from = Some(Ipv6Addr::from_bits(key.as_u128()));
+            let from = Some(guest::network_address(*key));
             let body = json!({"item": item}).to_string().into();
             Line { method: Method::POST, from, body, ..Line::get("/api/v1/cart/items".to_owned()) }
         }
@@ -159,7 +166,7 @@ mod tests {
     const BOUGHT: &str = r#"{"message":"Item with id 3 bought successfully.","order":{"id":52,"uuid":"00000000-0000-0000-0000-000000000009","copies":2},"status":"Success","validation_code":200}"#;
 
     fn buy() -> Question {
-        Question::Buy(Purchase { key: Uuid::from_u128(5), item: ItemId(3), cart: None })
+        Question::Buy(Purchase { key: Uuid::from_u128(5), item: ItemId(3), cart: None, has_customer: false })
     }
 
     fn read_reply(question: &Question, status: u16, body: &str) -> Result<ShopReply, Failed> {
