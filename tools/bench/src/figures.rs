@@ -59,6 +59,8 @@ pub(crate) enum Unit {
     Mebibytes,
     /// A number.
     Count,
+    /// The mean of whole numbers.
+    Mean,
     /// A share of the whole.
     Share,
 }

@@ -10,8 +10,11 @@ use std::time::Duration;
 
 pub(crate) use client::outcome::Load;
 
-/// Length of the warm-up of each run, in which thousands of connections may have to be opened.
-pub(crate) const WARM_UP: Duration = Duration::from_secs(2);
+/// Length of the warm-up of each run.
+const WARM_UP: Duration = Duration::from_secs(1);
+/// Length of the warm-up with more than [`MANY_CLIENTS`], whose connections take longer to open.
+const LONG_WARM_UP: Duration = Duration::from_secs(2);
+const MANY_CLIENTS: u32 = 1000;
 /// The same seed in every run, so that customers behave the same.
 const SEED: u64 = 1;
 /// The title of all requests that use a single one.
@@ -28,8 +31,8 @@ pub(crate) enum Ask {
     OneTitle,
     /// Buy any of the shop's books.
     AnyTitle,
-    /// Put any book into a new cart, and check out.
-    Checkout,
+    /// Put any book into a new cart, and check out with an address.
+    Delivery,
     /// Search, look up and buy any of the shop's books, as the classic client does.
     Mixed,
     /// Write a list and read it.
@@ -51,7 +54,7 @@ impl Ask {
             Self::Search => Scenario::Search,
             Self::OneTitle => Scenario::FlashSale,
             Self::AnyTitle => Scenario::LongTail,
-            Self::Checkout => Scenario::Checkout,
+            Self::Delivery => Scenario::Delivery,
             Self::Mixed => Scenario::Mixed,
             Self::Lists => Scenario::Lists,
         }
@@ -61,7 +64,7 @@ impl Ask {
     fn titles(self) -> usize {
         match self {
             Self::Lookup | Self::Search | Self::OneTitle | Self::Lists => 1,
-            Self::AnyTitle | Self::Checkout | Self::Mixed => TITLES as usize,
+            Self::AnyTitle | Self::Delivery | Self::Mixed => TITLES as usize,
         }
     }
 }
@@ -76,14 +79,14 @@ impl fmt::Display for Ask {
             Self::Search => "cached search",
             Self::OneTitle => "buys of one title",
             Self::AnyTitle => "buys of any title",
-            Self::Checkout => "purchases through the cart",
+            Self::Delivery => "purchases through the cart",
             Self::Mixed => "searches, lookups and buys",
             Self::Lists => "lists",
         })
     }
 }
 
-/// Runs the load against the server at `origin`: first for [`WARM_UP`], then for the measured time `span`.
+/// Runs the load against the server at `origin`: first for a warm-up, then for the measured time `span`.
 pub(crate) async fn run(origin: &str, ask: Ask, load: Load, span: Duration) -> Result<Outcome, BenchError> {
     run_audited(&plan(origin, ask, load, span)).await
 }
@@ -99,7 +102,7 @@ fn plan(origin: &str, ask: Ask, load: Load, span: Duration) -> Plan {
         scenario: ask.scenario(),
         target: origin.to_owned(),
         load,
-        warm_up: WARM_UP,
+        warm_up: if matches!(load, Load::Clients(clients) if clients > MANY_CLIENTS) { LONG_WARM_UP } else { WARM_UP },
         span,
         seed: SEED,
         titles: ask.titles(),

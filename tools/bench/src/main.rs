@@ -4,6 +4,7 @@
 //! result is the median of the ratios.
 
 mod bare;
+mod comparison;
 mod error;
 mod figures;
 mod floor;
@@ -11,8 +12,10 @@ mod load;
 mod parts;
 mod postgres;
 mod publish;
+mod retail;
 mod run;
 mod shop;
+mod sizes;
 mod sqlite;
 mod stats;
 mod table;
@@ -54,8 +57,8 @@ struct Run {
     /// Number of rounds; the result is their median
     #[arg(long, default_value_t = 5, value_parser = clap::value_parser!(u32).range(1..))]
     rounds: u32,
-    /// Length of each measurement in seconds
-    #[arg(long, default_value_t = 4, value_parser = clap::value_parser!(u64).range(1..))]
+    /// Length of each measurement in seconds; rates of purchases through the cart take twice as long
+    #[arg(long, default_value_t = 2, value_parser = clap::value_parser!(u64).range(1..))]
     seconds: u64,
     /// Page that the tables are written to [default: docs/figures.md of the repository]
     #[arg(long, value_name = "PATH")]
@@ -66,6 +69,9 @@ struct Run {
     /// Directory of the shop's programs [default: target/release of the repository]
     #[arg(long, env = "BIN_DIR", value_name = "DIR")]
     programs: Option<PathBuf>,
+    /// Directory with another build of `bookend`, to compare purchases and lookups with
+    #[arg(long, value_name = "DIR")]
+    baseline: Option<PathBuf>,
     /// Directory for temporary data, on the disk to be measured; removed at the end [default: target]
     #[arg(long, value_name = "DIR")]
     scratch: Option<PathBuf>,

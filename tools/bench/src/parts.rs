@@ -1,9 +1,11 @@
 //! The parts of the benchmark.
 
 mod backup;
+mod baseline;
 mod cache;
 mod carts;
 mod checkout;
+mod checkout_shared;
 mod connections;
 mod desk;
 mod failover;
@@ -11,19 +13,22 @@ mod latency;
 #[cfg(target_os = "linux")]
 mod machines;
 mod million;
+mod outbox;
 mod reads;
 mod sale;
 mod shared;
+mod storage;
 
 use crate::error::BenchError;
 use crate::figures::Figure;
 use crate::postgres::Install;
 use crate::shop::ShopPaths;
+use crate::sizes::Sizes;
 use clap::ValueEnum;
 use std::fmt;
 use std::time::Duration;
 
-/// A part of the benchmark.
+/// A part of the benchmark. The parts run in this order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub(crate) enum Name {
     /// Cached lookups and searches, compared with a bare handler that returns the same bytes
@@ -43,8 +48,16 @@ pub(crate) enum Name {
     Failover,
     /// Lists on three cart replicas with a quorum, compared with a single one
     Carts,
-    /// Purchases of new guests through the cart, compared with direct purchases
+    /// Purchases through the cart, with an address and a mail: calls, commits, latency and rate, compared with the baseline
     Checkout,
+    /// The rate of these purchases with PostgreSQL, compared with the baseline
+    CheckoutShared,
+    /// The time from the last of 18,000 such purchases to the last mail
+    Outbox,
+    /// The bytes of a shipped order at an order replica, compared with the baseline
+    Storage,
+    /// Cached lookups and anonymous purchases, compared with the baseline. Needs --baseline
+    Baseline,
     /// Today, lists and searches at the desk with 20,000 orders, compared with 2,000
     Desk,
     /// Time and memory of backup and restore with 200,000 orders, compared with 20,000
@@ -56,44 +69,10 @@ pub(crate) enum Name {
     Million,
 }
 
-impl Name {
-    /// All parts, in the order in which they run.
-    pub(crate) const ALL: &[Self] = &[
-        Self::Reads,
-        Self::Connections,
-        Self::Sale,
-        Self::Shared,
-        Self::Latency,
-        Self::Cache,
-        Self::Failover,
-        Self::Carts,
-        Self::Checkout,
-        Self::Desk,
-        Self::Backup,
-        #[cfg(target_os = "linux")]
-        Self::Machines,
-        Self::Million,
-    ];
-}
-
 impl fmt::Display for Name {
     fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
-        to.write_str(match self {
-            Self::Reads => "reads",
-            Self::Connections => "connections",
-            Self::Sale => "sale",
-            Self::Shared => "shared",
-            Self::Latency => "latency",
-            Self::Cache => "cache",
-            Self::Failover => "failover",
-            Self::Carts => "carts",
-            Self::Checkout => "checkout",
-            Self::Desk => "desk",
-            Self::Backup => "backup",
-            #[cfg(target_os = "linux")]
-            Self::Machines => "machines",
-            Self::Million => "million",
-        })
+        let name = self.to_possible_value();
+        to.write_str(name.as_ref().map_or("", |name| name.get_name()))
     }
 }
 
@@ -102,21 +81,24 @@ impl fmt::Display for Name {
 pub(crate) struct Setting {
     /// The shop's program and the directory for data.
     pub(crate) place: ShopPaths,
+    /// The same with the program of another build, if there is one to compare with.
+    pub(crate) baseline: Option<ShopPaths>,
     /// Number of rounds.
     pub(crate) rounds: u32,
     /// Length of each measurement.
     pub(crate) span: Duration,
-    /// Number of entries that a stopped replica misses before it is started again.
-    pub(crate) missed: u64,
-    /// Number of titles in a large shop.
-    pub(crate) titles: u64,
-    /// Number of orders in a large shop.
-    pub(crate) orders: u32,
+    /// The amounts of data.
+    pub(crate) sizes: Sizes,
     /// The installed PostgreSQL, if there is one.
     pub(crate) postgres: Option<Install>,
 }
 
 impl Setting {
+    /// Returns the length of a measurement of purchases. It has to span several turns of the outbox.
+    pub(crate) fn purchase_span(&self) -> Duration {
+        self.span * 2
+    }
+
     /// Returns the numbers of the rounds, and prints each to stderr when it begins.
     pub(crate) fn rounds(&self) -> impl Iterator<Item = u32> + use<> {
         let rounds = self.rounds;
@@ -136,6 +118,10 @@ pub(crate) async fn measure(name: Name, setting: &Setting) -> Result<Vec<Figure>
         Name::Failover => failover::measure(setting).await,
         Name::Carts => carts::measure(setting).await,
         Name::Checkout => checkout::measure(setting).await,
+        Name::CheckoutShared => checkout_shared::measure(setting).await,
+        Name::Outbox => outbox::measure(setting).await,
+        Name::Storage => storage::measure(setting).await,
+        Name::Baseline => baseline::measure(setting).await,
         Name::Desk => desk::measure(setting).await,
         Name::Backup => backup::measure(setting).await,
         #[cfg(target_os = "linux")]

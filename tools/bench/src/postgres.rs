@@ -39,9 +39,11 @@ impl Postgres {
         Ok(Self(cluster))
     }
 
-    /// Returns the address for the `env.cfg` of a shop.
-    pub(crate) fn address(&self) -> String {
-        format!("postgres://postgres@{}/postgres", self.0.hosts())
+    /// Creates a database for a shop in place of the last one, and returns its address for `env.cfg`.
+    pub(crate) async fn empty_database(&self) -> Result<String, BenchError> {
+        self.0.sql("drop database if exists shop with (force)").await?;
+        self.0.sql("create database shop").await?;
+        Ok(format!("postgres://postgres@{}/shop", self.0.hosts()))
     }
 
     /// Measures the sales per second with `clients` clients that buy any of `titles` titles for the time `span`.

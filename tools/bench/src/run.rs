@@ -6,44 +6,34 @@ use crate::parts::{self, Name, Setting};
 use crate::postgres::Install;
 use crate::publish::Page;
 use crate::shop::ShopPaths;
+use crate::sizes::Sizes;
 use crate::{Run, table};
+use clap::ValueEnum as _;
 use launch::Program;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 use tokio::signal::unix::{SignalKind, signal};
 
-/// Entries that a replica misses while it is stopped, normally and with `--quick`.
-const MISSED: u64 = 100_000;
-const QUICK_MISSED: u64 = 2_000;
-/// Titles of a large shop, normally and with `--quick`.
-const TITLES: u64 = 1_000_000;
-const QUICK_TITLES: u64 = 5_000;
-/// Orders of a large shop, normally and with `--quick`.
-const ORDERS: u32 = 20_000;
-const QUICK_ORDERS: u32 = 2_000;
-
 /// Measures the requested parts. If one fails, the others are still measured.
 pub(crate) async fn run(options: Run) -> Result<(), BenchError> {
-    let Run { parts, rounds, seconds, figures, quick, programs, scratch } = options;
+    let Run { parts, rounds, seconds, figures, quick, programs, baseline, scratch } = options;
     let (rounds, seconds) = if quick { (1, 1) } else { (rounds, seconds) };
-    let parts = if parts.is_empty() { Name::ALL.to_vec() } else { parts };
+    let parts = select_parts(&parts, baseline.is_some());
     let repository = repository()?;
     // Checks the page before the measurements, which take minutes.
     let figures = figures.unwrap_or_else(|| repository.join("docs/figures.md"));
     let page = if quick { None } else { Some(Page::open(&figures, &parts)?) };
     let scratch = scratch.unwrap_or_else(|| repository.join("target"));
     fs::create_dir_all(&scratch).during(format!("making {}", scratch.display()))?;
-    let programs = absolute(&programs.unwrap_or_else(|| repository.join("target/release")))?;
-    let program = Program::in_directory(&programs).during("looking for the program of the shop")?;
-    let place = ShopPaths { program, scratch: absolute(&scratch)? };
+    let place = shop_paths(&programs.unwrap_or_else(|| repository.join("target/release")), &scratch)?;
+    let baseline = baseline.map(|programs| shop_paths(&programs, &scratch)).transpose()?;
     let postgres = Install::find();
     if postgres.is_none() && parts.contains(&Name::Sale) {
         eprintln!("PostgreSQL is not installed (Debian: apt-get install postgresql): its figures are skipped");
     }
-    let (missed, titles) = if quick { (QUICK_MISSED, QUICK_TITLES) } else { (MISSED, TITLES) };
-    let orders = if quick { QUICK_ORDERS } else { ORDERS };
-    let setting = Setting { place, rounds, span: Duration::from_secs(seconds), missed, titles, orders, postgres };
+    let sizes = if quick { Sizes::QUICK } else { Sizes::FULL };
+    let setting = Setting { place, baseline, rounds, span: Duration::from_secs(seconds), sizes, postgres };
     let mut failed = Vec::new();
     for name in parts {
         eprintln!("{name}:");
@@ -62,6 +52,20 @@ pub(crate) async fn run(options: Run) -> Result<(), BenchError> {
         }
     }
     if failed.is_empty() { Ok(()) } else { Err(BenchError::new(format!("not measured: {}", failed.join(", ")))) }
+}
+
+/// Returns the requested parts in the order in which they run; without a request, all that can be measured.
+fn select_parts(requested: &[Name], has_baseline: bool) -> Vec<Name> {
+    let is_selected = |name: &Name| match requested {
+        [] => has_baseline || *name != Name::Baseline,
+        _ => requested.contains(name),
+    };
+    Name::value_variants().iter().copied().filter(is_selected).collect()
+}
+
+fn shop_paths(programs: &Path, scratch: &Path) -> Result<ShopPaths, BenchError> {
+    let program = Program::in_directory(&absolute(programs)?).during("looking for the program of the shop")?;
+    Ok(ShopPaths { program, scratch: absolute(scratch)? })
 }
 
 /// Waits for a signal to stop, and returns it as an error.

@@ -1,10 +1,12 @@
 //! The shop of a run, with its own ports, data and stock. `bookend` starts and stops it.
 
+mod activity;
 mod metrics;
 mod opening;
 
 use crate::error::{BenchError, While};
 use crate::floor::client;
+use activity::Activity;
 use client::Faults;
 use cluster::Tier;
 use launch::{Ports, Program, env_cfg};
@@ -69,9 +71,9 @@ impl Shop {
         Self::open_with(place, &[]).await
     }
 
-    /// Like [`Self::open`], with the data in the PostgreSQL at this address.
-    pub(crate) async fn open_in(place: &ShopPaths, store: &str) -> Result<Self, BenchError> {
-        Self::open_as(place, &[], &format!("store={store}\n")).await
+    /// Like [`Self::open`], with these cart replicas and the data in the PostgreSQL at this address.
+    pub(crate) async fn open_in(place: &ShopPaths, carts: &[&'static str], store: &str) -> Result<Self, BenchError> {
+        Self::open_as(place, carts, &format!("store={store}\n")).await
     }
 
     /// Like [`Self::open`], with these cart replicas.
@@ -119,7 +121,28 @@ impl Shop {
         Err(BenchError::new(format!("the shop did not open: {}", log_text.trim())))
     }
 
-    /// Stops all replicas in order.
+    /// Waits until both catalogs have indexed the opening stock, which takes processor time from a measurement.
+    pub(crate) async fn wait_for_search(&self) -> Result<(), BenchError> {
+        let began = Instant::now();
+        let complete = Some(format!("{TITLES} titles"));
+        for catalog in ["catalogA", "catalogB"] {
+            while self.state(catalog).await.is_none_or(|state| state.search != complete) {
+                if began.elapsed() > Duration::from_mins(1) {
+                    return Err(BenchError::new(format!("{catalog} has not indexed its titles")));
+                }
+                tokio::time::sleep(Duration::from_millis(50)).await;
+            }
+        }
+        Ok(())
+    }
+
+    /// Stops all replicas in order, and keeps their data. [`Self::up`] starts them again.
+    pub(crate) fn down(&self) -> Result<(), BenchError> {
+        let status = self.bookend("down").stdout(Stdio::null()).status().during("bookend down")?;
+        if status.success() { Ok(()) } else { Err(BenchError::new(format!("bookend down ended with {status}"))) }
+    }
+
+    /// Stops all replicas in order, and removes their data.
     pub(crate) fn close(self) {
         drop(self);
     }
@@ -198,6 +221,15 @@ impl Shop {
         Ok(metrics::total(&text, name))
     }
 
+    /// Returns the calls and commits of all replicas since their start.
+    pub(crate) async fn activity(&self) -> Result<Activity, BenchError> {
+        let mut activity = Activity::default();
+        for replica in self.ports.keys().filter(|name| **name != SECOND) {
+            activity.add_metrics(replica, &self.text(replica, "/metrics").await?);
+        }
+        Ok(activity)
+    }
+
     /// Returns the status of a replica; `None` while it does not answer.
     pub(crate) async fn state(&self, replica: &str) -> Option<State> {
         let text = self.text(replica, "/readyz").await.ok()?;
@@ -268,8 +300,7 @@ impl Drop for Shop {
         if !self.data().exists() {
             return;
         }
-        let stopped = self.bookend("down").stdout(Stdio::null()).status();
-        if !stopped.is_ok_and(|status| status.success()) {
+        if self.down().is_err() {
             eprintln!("The shop in {} did not stop cleanly.", self.directory.path().display());
         }
     }

@@ -81,6 +81,7 @@ fn format_value(unit: Unit, value: Option<f64>) -> String {
         Unit::Seconds => format!("{value:.1} s"),
         Unit::Mebibytes => format!("{value:.0} MiB"),
         Unit::Count => thousands(value),
+        Unit::Mean => format!("{value:.1}"),
         Unit::Share if value < 10.0 => format!("{value:.2}"),
         Unit::Share => format!("{value:.0}"),
     }

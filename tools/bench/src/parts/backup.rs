@@ -33,7 +33,7 @@ struct ShopCosts {
 }
 
 pub(super) async fn measure(setting: &Setting) -> Result<Vec<Figure>, BenchError> {
-    let (few, many) = (setting.orders, setting.orders * FACTOR);
+    let (few, many) = (setting.sizes.orders, setting.sizes.orders * FACTOR);
     let (small, large) = (measure_shop(setting, few).await?, measure_shop(setting, many).await?);
     let figure = |what: &str, unit, with_many, with_few| {
         let figure =

@@ -46,7 +46,7 @@ struct Desk {
 }
 
 pub(super) async fn measure(setting: &Setting) -> Result<Vec<Figure>, BenchError> {
-    let (many, few) = (setting.orders, setting.orders / 10);
+    let (many, few) = (setting.sizes.orders, setting.sizes.orders / 10);
     let (small, large) = (Desk::open(setting, few).await?, Desk::open(setting, many).await?);
     let mut medians = vec![(Vec::new(), Vec::new()); PAGES.len()];
     for _ in setting.rounds() {

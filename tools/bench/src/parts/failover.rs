@@ -85,8 +85,8 @@ async fn measure_catch_up(shop: &Shop, absent: &'static str, setting: &Setting) 
     let before = held(shop, present).await?;
     shop.stop(absent).await?;
     let mut missed = 0;
-    while missed < setting.missed {
-        eprintln!("  {absent} is stopped and has missed {missed} of {} entries", setting.missed);
+    while missed < setting.sizes.missed_entries {
+        eprintln!("  {absent} is stopped and has missed {missed} of {} entries", setting.sizes.missed_entries);
         load::run(&shop.origin(), Ask::OneTitle, Load::Clients(CLIENTS), setting.span).await?;
         missed = total(&held(shop, present).await?) - total(&before);
     }

@@ -39,14 +39,14 @@ pub(super) async fn measure(setting: &Setting) -> Result<Vec<Figure>, BenchError
     let directory = tempfile::Builder::new().prefix("titles-").tempdir_in(&setting.place.scratch);
     let directory = directory.during("making a directory")?;
     let file = directory.path().join("titles.csv");
-    eprintln!("  generating {} titles", setting.titles);
-    let number = setting.titles.to_string();
+    eprintln!("  generating {} titles", setting.sizes.titles);
+    let number = setting.sizes.titles.to_string();
     shop.catalog(&["generate".as_ref(), number.as_ref(), "--output".as_ref(), file.as_os_str()]).await?;
     let began = Instant::now();
     shop.catalog(&["import".as_ref(), file.as_os_str()]).await?;
-    let imported = float(setting.titles) / began.elapsed().as_secs_f64();
+    let imported = float(setting.sizes.titles) / began.elapsed().as_secs_f64();
     eprintln!("  waiting for the search index");
-    let all = format!("{} titles", setting.titles + u64::from(TITLES));
+    let all = format!("{} titles", setting.sizes.titles + u64::from(TITLES));
     wait_for_index(&shop, &all).await?;
     for replica in [REPLICA, OTHER] {
         wait_for_merge(&shop.data().join(replica).join("search")).await?;
@@ -103,7 +103,7 @@ impl Times {
 async fn compare_searches(setting: &Setting, shop: &Shop, copy: &Path, file: &Path) -> Result<Vec<Figure>, BenchError> {
     let origin = &shop.origin();
     let (index, _writer, _) = Index::open(copy).during("opening a copy of the index")?;
-    let questions = Arc::new(Questions::from_file(file, setting.titles)?);
+    let questions = Arc::new(Questions::from_file(file, setting.sizes.titles)?);
     let engine = Arc::new(Engine::open(copy).during("opening a copy of the index")?);
     let index = move |ask: &IndexRequest| index.search(ask).map(drop);
     let engine = move |ask: &IndexRequest| engine.search(ask).map(drop);

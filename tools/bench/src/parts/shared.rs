@@ -18,7 +18,7 @@ pub(super) async fn measure(setting: &Setting) -> Result<Vec<Figure>, BenchError
     let ports = Ports::reserve(2).during("looking for free ports")?;
     let listen = [ports.port(0), ports.port(1)];
     let cluster = Postgres::start_on(install, &setting.place.scratch, TITLES, listen).await?;
-    let shop = Shop::open_in(&setting.place, &cluster.address()).await?;
+    let shop = Shop::open_in(&setting.place, &[], &cluster.empty_database().await?).await?;
     let mut rates = PURCHASES.map(|_| [Vec::new(), Vec::new()]);
     let mut copies = Vec::new();
     for _ in setting.rounds() {

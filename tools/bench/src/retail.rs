@@ -1,0 +1,133 @@
+//! A shop that is set up for real purchases: with carts, delivery, tax, invoices and a mail server.
+//!
+//! It uses only requests that a baseline understands too.
+
+mod guests;
+mod mail_server;
+mod staff;
+
+pub(crate) use guests::{Channel, Order};
+pub(crate) use staff::Session;
+
+use crate::error::{BenchError, While};
+use crate::load::{self, Ask, Load};
+use crate::shop::{Shop, ShopPaths};
+use mail_server::MailServer;
+use reqwest::redirect::Policy;
+use std::sync::atomic::{AtomicU64, Ordering};
+use std::time::{Duration, Instant};
+
+/// Guests who buy at the same time in a busy shop.
+pub(crate) const CLIENTS: u32 = 32;
+const CARTS: [&str; 3] = ["cartA", "cartB", "cartC"];
+/// A shop is idle after this time without a commit. It is longer than the pauses of the shop's background work.
+const IDLE_AFTER: Duration = Duration::from_secs(4);
+/// Maximum time until a shop is idle.
+const IDLE_TIMEOUT: Duration = Duration::from_mins(10);
+
+/// A running shop with its mail server.
+pub(crate) struct RetailShop {
+    pub(crate) shop: Shop,
+    http: reqwest::Client,
+    mail_server: MailServer,
+    /// The mails that the orders so far have to cause.
+    due_mails: AtomicU64,
+}
+
+impl RetailShop {
+    /// Starts a shop with its data in SQLite.
+    pub(crate) async fn open(place: &ShopPaths) -> Result<Self, BenchError> {
+        Self::set_up(Shop::open_with(place, &CARTS).await?).await
+    }
+
+    /// Starts a shop with its data in the PostgreSQL at this address.
+    pub(crate) async fn open_in(place: &ShopPaths, store: &str) -> Result<Self, BenchError> {
+        Self::set_up(Shop::open_in(place, &CARTS, store).await?).await
+    }
+
+    async fn set_up(shop: Shop) -> Result<Self, BenchError> {
+        let http = web_client::plain().redirect(Policy::none()).tcp_nodelay(true).timeout(Duration::from_secs(30));
+        let http = http.build().during("making an HTTP client")?;
+        let retail = Self { shop, http, mail_server: MailServer::start().await?, due_mails: AtomicU64::new(0) };
+        let settings = [
+            ("address", "Example Street 1\n10115 Berlin"),
+            ("country", "DE"),
+            ("tax_number", "DE123456789"),
+            ("vat", "DE 7"),
+            ("delivery", "DE 3.90"),
+            ("bank", "IBAN DE02 1203 0000 0000 2020 51"),
+            ("email", "shop@example.org"),
+            ("url", &retail.shop.origin()),
+            ("smtp", &retail.mail_server.address().to_string()),
+        ];
+        retail.sign_in().await?.submit("/desk/settings", &settings).await?;
+        retail.shop.wait_for_search().await?;
+        Ok(retail)
+    }
+
+    /// Returns a new session at the desk.
+    pub(crate) async fn sign_in(&self) -> Result<Session, BenchError> {
+        Session::open(&self.http, &self.shop).await
+    }
+
+    /// Returns the purchases a second of [`CLIENTS`] clients of the load client, which audits them.
+    pub(crate) async fn measure_rate(&self, span: Duration) -> Result<f64, BenchError> {
+        let outcome = load::run(&self.shop.origin(), Ask::Delivery, Load::Clients(CLIENTS), span).await?;
+        self.due_mails.fetch_add(outcome.audit.orders, Ordering::Relaxed);
+        let rate = load::all_answered(&outcome)?.per_second;
+        eprintln!("    {rate:.0} purchases/s; {} of {} mails wait", self.waiting_mails(), outcome.audit.orders);
+        Ok(rate)
+    }
+
+    /// Places so many orders, each for a new guest.
+    pub(crate) async fn place_orders(
+        &self,
+        channel: Channel,
+        count: u32,
+        clients: u32,
+    ) -> Result<Vec<Order>, BenchError> {
+        self.due_mails.fetch_add(count.into(), Ordering::Relaxed);
+        guests::place_orders(&self.http, &self.shop.origin(), channel, count, clients).await
+    }
+
+    /// Records the payment of these orders, packs and ships them.
+    pub(crate) async fn ship(&self, orders: &[Order]) -> Result<(), BenchError> {
+        let session = self.sign_in().await?;
+        for order in orders {
+            session.ship(order).await?;
+            self.due_mails.fetch_add(1, Ordering::Relaxed);
+        }
+        Ok(())
+    }
+
+    /// Returns the number of mails that the shop has sent.
+    pub(crate) fn sent_mails(&self) -> u64 {
+        self.mail_server.count()
+    }
+
+    /// Returns the number of mails that are still to come.
+    pub(crate) fn waiting_mails(&self) -> u64 {
+        self.due_mails.load(Ordering::Relaxed).saturating_sub(self.sent_mails())
+    }
+
+    /// Waits until the mails of all orders have arrived.
+    pub(crate) async fn wait_for_mails(&self) -> Result<(), BenchError> {
+        self.mail_server.wait_for(self.due_mails.load(Ordering::Relaxed)).await
+    }
+
+    /// Waits until the shop has sent its mails and finished its background work, such as the index of customers.
+    pub(crate) async fn wait_until_idle(&self) -> Result<(), BenchError> {
+        self.wait_for_mails().await?;
+        let began = Instant::now();
+        let mut before = self.shop.activity().await?;
+        while began.elapsed() < IDLE_TIMEOUT {
+            tokio::time::sleep(IDLE_AFTER).await;
+            let after = self.shop.activity().await?;
+            if !after.has_journal_commits_since(&before) {
+                return Ok(());
+            }
+            before = after;
+        }
+        Err(BenchError::new("the shop does not become idle"))
+    }
+}

@@ -1,0 +1,44 @@
+//! The amounts of data that the parts work with.
+
+/// The amounts of data of a run.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Sizes {
+    /// Entries that a stopped replica misses before it is started again.
+    pub(crate) missed_entries: u64,
+    /// Titles of a large shop.
+    pub(crate) titles: u64,
+    /// Orders of a large shop.
+    pub(crate) orders: u32,
+    /// Purchases whose calls and commits are counted.
+    pub(crate) counted_purchases: u32,
+    /// Purchases of a single client in a round.
+    pub(crate) timed_purchases: u32,
+    /// Orders of a burst.
+    pub(crate) burst_orders: u32,
+    /// Orders whose disk space is measured.
+    pub(crate) shipped_orders: u32,
+}
+
+impl Sizes {
+    /// The sizes of the published figures.
+    pub(crate) const FULL: Self = Self {
+        missed_entries: 100_000,
+        titles: 1_000_000,
+        orders: 20_000,
+        counted_purchases: 300,
+        timed_purchases: 150,
+        burst_orders: 18_000,
+        shipped_orders: 500,
+    };
+
+    /// The sizes for `--quick`.
+    pub(crate) const QUICK: Self = Self {
+        missed_entries: 2_000,
+        titles: 5_000,
+        orders: 2_000,
+        counted_purchases: 50,
+        timed_purchases: 20,
+        burst_orders: 200,
+        shipped_orders: 50,
+    };
+}
