@@ -23,7 +23,7 @@ Usage: ./runme.sh [COMMAND]
   sandbox --payments
                  open a temporary shop with a simulation of Stripe, to try online payment without an account
   load           run a load test against the open shop: throughput, latency, and an audit of every order
-  bench          measure a temporary shop beside a bare handler, SQLite and PostgreSQL
+  bench          measure a temporary shop beside a bare handler, PostgreSQL or another build
   chaos          break links, processes and data of a temporary shop while customers buy, and check its promises
   lighthouse     measure all pages with Lighthouse
   pictures       take the README's pictures again, in a temporary shop

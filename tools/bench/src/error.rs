@@ -3,7 +3,7 @@
 use std::fmt::Display;
 
 /// The error of a run, or of a part of it.
-#[derive(Debug, thiserror::Error)]
+#[derive(Clone, Debug, thiserror::Error)]
 #[error("{0}")]
 pub(crate) struct BenchError(String);
 

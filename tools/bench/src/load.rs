@@ -13,7 +13,7 @@ pub(crate) use client::outcome::Load;
 /// Length of the warm-up of each run.
 const WARM_UP: Duration = Duration::from_secs(1);
 /// Length of the warm-up with more than [`MANY_CLIENTS`], whose connections take longer to open.
-const LONG_WARM_UP: Duration = Duration::from_secs(2);
+pub(crate) const LONG_WARM_UP: Duration = Duration::from_secs(2);
 const MANY_CLIENTS: u32 = 1000;
 /// The same seed in every run, so that customers behave the same.
 const SEED: u64 = 1;
@@ -78,7 +78,7 @@ impl fmt::Display for Ask {
             Self::Lookup => "cached lookup",
             Self::Search => "cached search",
             Self::OneTitle => "buys of one title",
-            Self::AnyTitle => "buys of any title",
+            Self::AnyTitle => "buys of 10,000 titles",
             Self::Delivery => "purchases through the cart",
             Self::Mixed => "searches, lookups and buys",
             Self::Lists => "lists",

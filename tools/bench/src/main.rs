@@ -1,6 +1,6 @@
 //! The benchmark: measures the shop and its references in the same run.
 //!
-//! Absolute times on a shared machine vary. So every figure has a reference that is measured in the same rounds, and the
+//! Absolute times on a shared machine vary. So most figures have a reference that is measured in the same rounds, and the
 //! result is the median of the ratios.
 
 mod bare;
@@ -15,8 +15,8 @@ mod publish;
 mod retail;
 mod run;
 mod shop;
+mod shop_pair;
 mod sizes;
-mod sqlite;
 mod stats;
 mod table;
 
@@ -57,7 +57,7 @@ struct Run {
     /// Number of rounds; the result is their median
     #[arg(long, default_value_t = 5, value_parser = clap::value_parser!(u32).range(1..))]
     rounds: u32,
-    /// Length of each measurement in seconds; rates of purchases through the cart take twice as long
+    /// Length of each measurement in seconds; the rates of checkouts take twice as long
     #[arg(long, default_value_t = 2, value_parser = clap::value_parser!(u64).range(1..))]
     seconds: u64,
     /// Page that the tables are written to [default: docs/figures.md of the repository]

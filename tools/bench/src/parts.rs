@@ -9,6 +9,7 @@ mod checkout_shared;
 mod connections;
 mod desk;
 mod failover;
+mod growth;
 mod latency;
 #[cfg(target_os = "linux")]
 mod machines;
@@ -23,26 +24,27 @@ use crate::error::BenchError;
 use crate::figures::Figure;
 use crate::postgres::Install;
 use crate::shop::ShopPaths;
+use crate::shop_pair::LazyShopPair;
 use crate::sizes::Sizes;
 use clap::ValueEnum;
 use std::fmt;
 use std::time::Duration;
 
-/// A part of the benchmark. The parts run in this order.
+/// A part of the benchmark. The parts run in this order: those that share two shops come last, so that these run beside no
+/// other part.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub(crate) enum Name {
     /// Cached lookups and searches, compared with a bare handler that returns the same bytes
     Reads,
     /// Lookups over 4,096 connections, compared with 16, and the memory of the frontend
     Connections,
-    /// Purchases of one title and of any of 10,000, compared with PostgreSQL with a synchronous standby and with SQLite
-    /// alone
+    /// Purchases of one title and of any of 10,000, compared with PostgreSQL with a synchronous standby
     Sale,
     /// Purchases of a shop that keeps its data in PostgreSQL, compared with one transaction for each sale there
     Shared,
     /// Latency of a purchase at half load, compared with its disk writes and calls alone
     Latency,
-    /// Cost of the cache for a purchase, and of a cache miss for a lookup
+    /// Cost of a cache miss, and of the first lookup after a purchase
     Cache,
     /// Failed requests while replicas are killed under load, and the time in which a replica catches up
     Failover,
@@ -58,15 +60,17 @@ pub(crate) enum Name {
     Storage,
     /// Cached lookups and anonymous purchases, compared with the baseline. Needs --baseline
     Baseline,
-    /// Today, lists and searches at the desk with 20,000 orders, compared with 2,000
-    Desk,
-    /// Time and memory of backup and restore with 200,000 orders, compared with 20,000
-    Backup,
     /// A shop on three machines, compared with one on a single machine. Needs root, for network namespaces
     #[cfg(target_os = "linux")]
     Machines,
     /// A million titles: import, start and memory of a catalog, and searches compared with the index alone
     Million,
+    /// Today, lists and searches at the desk after 200,000 orders, compared with a new shop. Needs libfaketime
+    Desk,
+    /// Time and memory of backup and restore of the same two shops
+    Backup,
+    /// A month's reports, a restart and purchases in the same two shops
+    Growth,
 }
 
 impl fmt::Display for Name {
@@ -106,8 +110,12 @@ impl Setting {
     }
 }
 
-/// Measures one part with its own shop.
-pub(crate) async fn measure(name: Name, setting: &Setting) -> Result<Vec<Figure>, BenchError> {
+/// Measures one part.
+pub(crate) async fn measure(
+    name: Name,
+    setting: &Setting,
+    shop_pair: &LazyShopPair,
+) -> Result<Vec<Figure>, BenchError> {
     match name {
         Name::Reads => reads::measure(setting).await,
         Name::Connections => connections::measure(setting).await,
@@ -122,10 +130,11 @@ pub(crate) async fn measure(name: Name, setting: &Setting) -> Result<Vec<Figure>
         Name::Outbox => outbox::measure(setting).await,
         Name::Storage => storage::measure(setting).await,
         Name::Baseline => baseline::measure(setting).await,
-        Name::Desk => desk::measure(setting).await,
-        Name::Backup => backup::measure(setting).await,
         #[cfg(target_os = "linux")]
         Name::Machines => machines::measure(setting).await,
         Name::Million => million::measure(setting).await,
+        Name::Desk => desk::measure(setting, shop_pair.get(setting).await?).await,
+        Name::Backup => backup::measure(setting, shop_pair.get(setting).await?).await,
+        Name::Growth => growth::measure(setting, shop_pair.get(setting).await?).await,
     }
 }

@@ -8,6 +8,9 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 
+/// The name of the marks around the sentence that states the machine.
+const CONDITIONS: &str = "conditions";
+
 /// The page with the tables, and the JSON file beside it.
 pub(crate) struct Page {
     page: PathBuf,
@@ -15,30 +18,31 @@ pub(crate) struct Page {
 }
 
 impl Page {
-    /// Opens the page at `path`, which must have the marks for each of `parts`.
+    /// Opens the page at `path`, which must have the marks for the conditions and for each of `parts`.
     pub(crate) fn open(path: &Path, parts: &[Name]) -> Result<Self, BenchError> {
         let text = fs::read_to_string(path)
             .during(format!("reading {} (--quick measures without writing anything)", path.display()))?;
-        for name in parts {
-            table::placed(&text, &name.to_string(), "").during(path.display())?;
+        for name in parts.iter().map(Name::to_string).chain([CONDITIONS.to_owned()]) {
+            table::placed(&text, &name, "").during(path.display())?;
         }
         Ok(Self { page: path.to_owned(), values: path.with_extension("json") })
     }
 
     /// Writes the results of one part to both files, and keeps those of the others.
     pub(crate) fn take(&self, part: Part) -> Result<(), BenchError> {
-        let doing = format!("writing {}", self.page.display());
-        let text = fs::read_to_string(&self.page).during(&doing)?;
-        let text = table::placed(&text, &part.name, &table::table(&part))?;
-        fs::write(&self.page, text).during(&doing)?;
-        let doing = format!("writing {}", self.values.display());
+        let writing_page = format!("writing {}", self.page.display());
+        let writing_values = format!("writing {}", self.values.display());
+        let page = fs::read_to_string(&self.page).during(&writing_page)?;
+        let page = table::placed(&page, &part.name, &table::table(&part))?;
         let mut parts: BTreeMap<String, Part> = match fs::read_to_string(&self.values) {
-            Ok(text) => serde_json::from_str(&text).during(&doing)?,
+            Ok(text) => serde_json::from_str(&text).during(&writing_values)?,
             Err(_) => BTreeMap::new(),
         };
         parts.insert(part.name.clone(), part);
-        let text = serde_json::to_string_pretty(&parts).during(&doing)?;
-        fs::write(&self.values, text + "\n").during(&doing)
+        let page = table::placed(&page, CONDITIONS, &table::conditions(parts.values()))?;
+        fs::write(&self.page, page).during(&writing_page)?;
+        let values = serde_json::to_string_pretty(&parts).during(&writing_values)?;
+        fs::write(&self.values, values + "\n").during(&writing_values)
     }
 }
 
@@ -54,16 +58,24 @@ mod tests {
     fn a_part_is_written_into_both_files_and_the_others_stay() {
         let directory = tempfile::tempdir().expect("a directory");
         let path = directory.path().join("figures.md");
-        fs::write(&path, "# Figures\n<!-- figures: reads -->\n<!-- end -->\n<!-- figures: sale -->\n<!-- end -->\n")
-            .expect("writes");
+        let marks = [CONDITIONS, "reads", "sale"].map(|name| format!("<!-- figures: {name} -->\n<!-- end -->\n"));
+        fs::write(&path, marks.concat()).expect("writes");
         let page = Page::open(&path, &[Name::Reads, Name::Sale]).expect("the page has marks for both parts");
         page.take(part("reads")).expect("writes");
         page.take(part("sale")).expect("writes");
         let text = fs::read_to_string(&path).expect("reads");
-        assert_eq!(text.matches("Medians of 5 rounds, 4 s a measurement, on a machine.").count(), 2);
+        assert_eq!(text.matches("Medians of 5 rounds, 4 s a measurement, on a machine.").count(), 1);
         let values: BTreeMap<String, Part> =
             serde_json::from_slice(&fs::read(directory.path().join("figures.json")).expect("reads")).expect("JSON");
         assert_eq!(values.keys().collect::<Vec<_>>(), ["reads", "sale"]);
         assert!(Page::open(&path, &[Name::Cache]).is_err(), "the page has no marks for the part");
+    }
+
+    #[test]
+    fn parts_from_different_machines_are_named() {
+        let parts = [part("cache"), part("reads"), Part { machine: "another".to_owned(), ..part("sale") }];
+        let expected = "- Medians of 5 rounds, 4 s a measurement, on a machine: cache, reads.\n\
+                        - Medians of 5 rounds, 4 s a measurement, on another: sale.";
+        assert_eq!(table::conditions(&parts), expected);
     }
 }

@@ -16,9 +16,12 @@ use mail_server::MailServer;
 use reqwest::redirect::Policy;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::{Duration, Instant};
+use tokio::task::JoinSet;
 
 /// Guests who buy at the same time in a busy shop.
 pub(crate) const CLIENTS: u32 = 32;
+/// Orders that are shipped at the same time.
+const SHIPPING_BATCH: usize = 8;
 const CARTS: [&str; 3] = ["cartA", "cartB", "cartC"];
 /// A shop is idle after this time without a commit. It is longer than the pauses of the shop's background work.
 const IDLE_AFTER: Duration = Duration::from_secs(4);
@@ -37,7 +40,14 @@ pub(crate) struct RetailShop {
 impl RetailShop {
     /// Starts a shop with its data in SQLite.
     pub(crate) async fn open(place: &ShopPaths) -> Result<Self, BenchError> {
-        Self::set_up(Shop::open_with(place, &CARTS).await?).await
+        Self::open_days_ago(place, 0).await
+    }
+
+    /// Like [`Self::open`], with the shop's clock set back.
+    pub(crate) async fn open_days_ago(place: &ShopPaths, days: u32) -> Result<Self, BenchError> {
+        let shop = Shop::create(place, &CARTS, "")?;
+        shop.up_days_ago(days).await?;
+        Self::set_up(shop).await
     }
 
     /// Starts a shop with its data in the PostgreSQL at this address.
@@ -90,12 +100,25 @@ impl RetailShop {
         guests::place_orders(&self.http, &self.shop.origin(), channel, count, clients).await
     }
 
+    /// Places a direct order for a guest with this name.
+    pub(crate) async fn place_order_for(&self, name: &str) -> Result<Order, BenchError> {
+        self.due_mails.fetch_add(1, Ordering::Relaxed);
+        guests::place_order(&self.http, &self.shop.origin(), Channel::Direct, Some(name)).await
+    }
+
     /// Records the payment of these orders, packs and ships them.
     pub(crate) async fn ship(&self, orders: &[Order]) -> Result<(), BenchError> {
         let session = self.sign_in().await?;
-        for order in orders {
-            session.ship(order).await?;
-            self.due_mails.fetch_add(1, Ordering::Relaxed);
+        for batch in orders.chunks(SHIPPING_BATCH) {
+            let mut tasks = JoinSet::new();
+            for &order in batch {
+                let session = session.clone();
+                tasks.spawn(async move { session.ship(&order).await });
+            }
+            for result in tasks.join_all().await {
+                result?;
+                self.due_mails.fetch_add(1, Ordering::Relaxed);
+            }
         }
         Ok(())
     }

@@ -6,13 +6,14 @@ use crate::parts::{self, Name, Setting};
 use crate::postgres::Install;
 use crate::publish::Page;
 use crate::shop::ShopPaths;
+use crate::shop_pair::LazyShopPair;
 use crate::sizes::Sizes;
 use crate::{Run, table};
 use clap::ValueEnum as _;
 use launch::Program;
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::time::Duration;
+use std::time::{Duration, Instant};
 use tokio::signal::unix::{SignalKind, signal};
 
 /// Measures the requested parts. If one fails, the others are still measured.
@@ -34,13 +35,17 @@ pub(crate) async fn run(options: Run) -> Result<(), BenchError> {
     }
     let sizes = if quick { Sizes::QUICK } else { Sizes::FULL };
     let setting = Setting { place, baseline, rounds, span: Duration::from_secs(seconds), sizes, postgres };
+    let shop_pair = LazyShopPair::default();
     let mut failed = Vec::new();
     for name in parts {
         eprintln!("{name}:");
-        match parts::measure(name, &setting).await {
+        let began = Instant::now();
+        let result = Box::pin(parts::measure(name, &setting, &shop_pair)).await;
+        eprintln!("  {name} took {} s", began.elapsed().as_secs());
+        match result {
             Ok(figures) => {
                 let part = Part { name: name.to_string(), machine: machine(), rounds, seconds, figures };
-                println!("## {name}\n\n{}", table::table(&part));
+                println!("## {name}\n\n{}\n{}\n", table::table(&part), table::conditions([&part]));
                 if let Some(page) = &page {
                     page.take(part)?;
                 }

@@ -1,7 +1,8 @@
 //! The shop of a run, with its own ports, data and stock. `bookend` starts and stops it.
 
 mod activity;
-mod metrics;
+mod clock;
+mod memory;
 mod opening;
 
 use crate::error::{BenchError, While};
@@ -19,14 +20,12 @@ use std::path::{Path, PathBuf};
 use std::process::Stdio;
 use std::time::{Duration, Instant};
 use tempfile::TempDir;
-use tokio::process::{Child, Command};
+use tokio::process::Command;
 
 /// Number of titles.
 pub(crate) const TITLES: u32 = 10_000;
 /// Units of each title: more than any run sells.
 const UNITS: u64 = 1_000_000;
-/// The name of an additional frontend, which this program starts itself.
-const SECOND: &str = "frontendB";
 
 /// The shop's program and the directory for data.
 #[derive(Clone, Debug)]
@@ -59,12 +58,6 @@ pub(crate) struct State {
     pub(crate) search: Option<String>,
 }
 
-/// An additional frontend for the same catalogs and order replicas. Dropping it stops it.
-pub(crate) struct SecondFrontend {
-    origin: String,
-    process: Child,
-}
-
 impl Shop {
     /// Starts a shop with two catalogs, two order replicas and a frontend, and waits until all are ready.
     pub(crate) async fn open(place: &ShopPaths) -> Result<Self, BenchError> {
@@ -83,31 +76,41 @@ impl Shop {
 
     /// Starts a shop with these cart replicas and further lines in `env.cfg`.
     async fn open_as(place: &ShopPaths, carts: &[&'static str], settings: &str) -> Result<Self, BenchError> {
-        let directory = tempfile::Builder::new().prefix("shop-").tempdir_in(&place.scratch);
-        let directory = directory.during("making the directory of the shop")?;
-        let names: Vec<_> = opening::REPLICAS.iter().chain(carts).chain([&SECOND]).copied().collect();
-        let reserved = Ports::reserve(names.len()).during("looking for free ports")?;
-        let ports: BTreeMap<_, _> = names.into_iter().zip((0..).map(|index| reserved.port(index))).collect();
-        let write =
-            |name: &str, text: String| std::fs::write(directory.path().join(name), text).during("writing a file");
-        let shops = ports.iter().filter(|(name, _)| **name != SECOND);
-        write("env.cfg", env_cfg("The shop that is measured.", shops.map(|(name, port)| (name, *port))) + settings)?;
-        write(
-            "second.cfg",
-            env_cfg("With a second frontend.", ports.iter().map(|(name, port)| (name, *port))) + settings,
-        )?;
-        write_stock(&directory.path().join("books.csv"))?;
-        let shop = Self { place: place.clone(), http: client()?, ports, directory, _reserved: reserved };
+        let shop = Self::create(place, carts, settings)?;
         shop.up().await?;
         Ok(shop)
     }
 
+    /// Writes the files of such a shop, and starts nothing.
+    pub(crate) fn create(place: &ShopPaths, carts: &[&'static str], settings: &str) -> Result<Self, BenchError> {
+        let directory = tempfile::Builder::new().prefix("shop-").tempdir_in(&place.scratch);
+        let directory = directory.during("making the directory of the shop")?;
+        let names: Vec<_> = opening::REPLICAS.iter().chain(carts).copied().collect();
+        let reserved = Ports::reserve(names.len()).during("looking for free ports")?;
+        let ports: BTreeMap<_, _> = names.into_iter().zip((0..).map(|index| reserved.port(index))).collect();
+        let write =
+            |name: &str, text: String| std::fs::write(directory.path().join(name), text).during("writing a file");
+        write(
+            "env.cfg",
+            env_cfg("The shop that is measured.", ports.iter().map(|(name, port)| (name, *port))) + settings,
+        )?;
+        write_stock(&directory.path().join("books.csv"))?;
+        Ok(Self { place: place.clone(), http: client()?, ports, directory, _reserved: reserved })
+    }
+
     /// Starts all replicas that are not running, and waits until all are ready.
     pub(crate) async fn up(&self) -> Result<(), BenchError> {
+        self.up_days_ago(0).await
+    }
+
+    /// Like [`Self::up`], with the replicas' clock set back.
+    pub(crate) async fn up_days_ago(&self, days: u32) -> Result<(), BenchError> {
+        let mut command = self.bookend("up");
+        clock::set_back(&mut command, days)?;
         let log_path = self.directory.path().join("up.log");
         let output = File::create(&log_path).during("making a log")?;
         let errors = output.try_clone().during("making a log")?;
-        let mut up = UpCommand(self.bookend("up").stdout(output).stderr(errors).spawn().during("bookend up")?);
+        let mut up = UpCommand(command.stdout(output).stderr(errors).spawn().during("bookend up")?);
         let status = loop {
             match up.0.try_wait().during("bookend up")? {
                 Some(status) => break status,
@@ -152,26 +155,14 @@ impl Shop {
         self.origin_of("frontend")
     }
 
+    /// Returns the folder with the shop's `env.cfg` and its data directory.
+    pub(crate) fn folder(&self) -> &Path {
+        self.directory.path()
+    }
+
     /// Returns the shop's data directory.
     pub(crate) fn data(&self) -> PathBuf {
         self.directory.path().join("data")
-    }
-
-    /// Starts another frontend with this cache mode.
-    pub(crate) async fn second_frontend(&self, cache: &str) -> Result<SecondFrontend, BenchError> {
-        let log = File::create(self.directory.path().join("second.log")).during("making a log")?;
-        let mut command = Command::from(self.place.program.tier_command(Tier::Frontend));
-        command
-            .args(["serve", "--name", SECOND, "--cache", cache])
-            .env("ENV_CFG", self.directory.path().join("second.cfg"))
-            .env("DATA_DIR", self.data())
-            .stdin(Stdio::null())
-            .stdout(log.try_clone().during("making a log")?)
-            .stderr(log)
-            .kill_on_drop(true);
-        let process = command.spawn().during("starting a second frontend")?;
-        self.await_ready(SECOND, Duration::from_secs(20)).await?;
-        Ok(SecondFrontend { origin: self.origin_of(SECOND), process })
     }
 
     /// Returns the faults that kill this replica. Its supervisor restarts it.
@@ -201,8 +192,7 @@ impl Shop {
         let pid = self.pid(&format!("{name}.pid"))?;
         let doing = format!("reading the memory of {name}");
         let status = std::fs::read_to_string(format!("/proc/{pid}/status")).during(&doing)?;
-        metrics::resident(&status)
-            .ok_or_else(|| BenchError::new("the system does not report the memory of the process"))
+        memory::resident(&status).ok_or_else(|| BenchError::new("the system does not report the memory of the process"))
     }
 
     /// Runs an operator's command of the catalog tier and waits for its end. Its messages go to stderr.
@@ -215,16 +205,10 @@ impl Shop {
         if status.success() { Ok(()) } else { Err(BenchError::new(message())) }
     }
 
-    /// Returns the sum and count of a replica's histogram, from its `/metrics`.
-    pub(crate) async fn histogram(&self, replica: &str, name: &str) -> Result<metrics::Total, BenchError> {
-        let text = self.text(replica, "/metrics").await?;
-        Ok(metrics::total(&text, name))
-    }
-
     /// Returns the calls and commits of all replicas since their start.
     pub(crate) async fn activity(&self) -> Result<Activity, BenchError> {
         let mut activity = Activity::default();
-        for replica in self.ports.keys().filter(|name| **name != SECOND) {
+        for replica in self.ports.keys() {
             activity.add_metrics(replica, &self.text(replica, "/metrics").await?);
         }
         Ok(activity)
@@ -241,17 +225,6 @@ impl Shop {
             heads: serde_json::from_value(detail.get("heads")?.clone()).ok()?,
             search: detail.get("search").and_then(Value::as_str).map(str::to_owned),
         })
-    }
-
-    async fn await_ready(&self, name: &'static str, within: Duration) -> Result<(), BenchError> {
-        let (began, url) = (Instant::now(), format!("{}/readyz", self.origin_of(name)));
-        while !self.http.get(&url).send().await.is_ok_and(|answer| answer.status().is_success()) {
-            if began.elapsed() > within {
-                return Err(BenchError::new(format!("{name} did not become ready")));
-            }
-            tokio::time::sleep(Duration::from_millis(20)).await;
-        }
-        Ok(())
     }
 
     async fn text(&self, replica: &str, path: &str) -> Result<String, BenchError> {
@@ -317,17 +290,5 @@ struct UpCommand(std::process::Child);
 impl Drop for UpCommand {
     fn drop(&mut self) {
         drop(self.0.wait());
-    }
-}
-
-impl SecondFrontend {
-    /// Returns its URL without a slash at the end.
-    pub(crate) fn origin(&self) -> &str {
-        &self.origin
-    }
-
-    /// Stops it and waits for its end.
-    pub(crate) async fn stop(mut self) -> Result<(), BenchError> {
-        self.process.kill().await.during("stopping the second frontend")
     }
 }

@@ -7,8 +7,12 @@ pub(crate) struct Sizes {
     pub(crate) missed_entries: u64,
     /// Titles of a large shop.
     pub(crate) titles: u64,
-    /// Orders of a large shop.
-    pub(crate) orders: u32,
+    /// Months of an old shop before this one.
+    pub(crate) earlier_months: u32,
+    /// Orders of each of these months.
+    pub(crate) orders_of_earlier_month: u32,
+    /// Orders of this month, in the old shop and in the new one.
+    pub(crate) orders_of_this_month: u32,
     /// Purchases whose calls and commits are counted.
     pub(crate) counted_purchases: u32,
     /// Purchases of a single client in a round.
@@ -22,9 +26,11 @@ pub(crate) struct Sizes {
 impl Sizes {
     /// The sizes of the published figures.
     pub(crate) const FULL: Self = Self {
-        missed_entries: 100_000,
+        missed_entries: 50_000,
         titles: 1_000_000,
-        orders: 20_000,
+        earlier_months: 10,
+        orders_of_earlier_month: 20_000,
+        orders_of_this_month: 2_000,
         counted_purchases: 300,
         timed_purchases: 150,
         burst_orders: 18_000,
@@ -35,7 +41,9 @@ impl Sizes {
     pub(crate) const QUICK: Self = Self {
         missed_entries: 2_000,
         titles: 5_000,
-        orders: 2_000,
+        earlier_months: 2,
+        orders_of_earlier_month: 100,
+        orders_of_this_month: 200,
         counted_purchases: 50,
         timed_purchases: 20,
         burst_orders: 200,

@@ -3,22 +3,34 @@
 //! The text outside of the marks is not changed.
 
 use crate::error::BenchError;
-use crate::figures::{Figure, Goal, Part, Unit};
+use crate::figures::{Figure, Part, Unit};
 use crate::stats::median;
+use std::collections::BTreeMap;
 use std::fmt::Write;
 
 const END: &str = "<!-- end -->";
 
 /// Returns the table without the marks.
 pub(crate) fn table(part: &Part) -> String {
-    let mut text = String::from("| | ratio | range | goal | shop | reference |\n|---|--:|:-:|:-:|--:|---|\n");
+    let mut text = String::from("| | ratio | range | shop | reference |\n|---|--:|:-:|--:|---|\n");
     for figure in &part.figures {
         writeln!(text, "{}", row(figure)).expect("writing to a String can't fail");
     }
-    let Part { rounds, seconds, machine, .. } = part;
-    let medians = if *rounds == 1 { "One round".to_owned() } else { format!("Medians of {rounds} rounds") };
-    writeln!(text, "\n{medians}, {seconds} s a measurement, on {machine}.").expect("writing to a String can't fail");
     text
+}
+
+/// Says how and on which machine the parts were measured: in one sentence if they agree, else in one for each group.
+pub(crate) fn conditions<'a>(parts: impl IntoIterator<Item = &'a Part>) -> String {
+    let mut groups: BTreeMap<String, Vec<&str>> = BTreeMap::new();
+    for Part { name, rounds, seconds, machine, .. } in parts {
+        let medians = if *rounds == 1 { "One round".to_owned() } else { format!("Medians of {rounds} rounds") };
+        groups.entry(format!("{medians}, {seconds} s a measurement, on {machine}")).or_default().push(name);
+    }
+    let is_uniform = groups.len() == 1;
+    let sentences = groups.iter().map(|(conditions, names)| {
+        if is_uniform { format!("{conditions}.") } else { format!("- {conditions}: {}.", names.join(", ")) }
+    });
+    sentences.collect::<Vec<_>>().join("\n")
 }
 
 /// Returns `page` with the table of `name` between its marks.
@@ -35,40 +47,25 @@ pub(crate) fn placed(page: &str, name: &str, table: &str) -> Result<String, Benc
 
 fn row(figure: &Figure) -> String {
     let shop = format_value(figure.unit, median(&figure.shop));
-    let judged = figure.judged();
+    let values = figure.ratios_or_values();
     let range = |unit| {
-        let least = judged.iter().copied().reduce(f64::min);
-        let most = judged.iter().copied().reduce(f64::max);
-        if judged.len() < 2 {
+        let least = values.iter().copied().reduce(f64::min);
+        let most = values.iter().copied().reduce(f64::max);
+        if values.len() < 2 {
             String::new()
         } else {
             format!("{} to {}", format_value(unit, least), format_value(unit, most))
         }
     };
-    let (ratio, range, beside, unit) = match &figure.reference {
+    let (ratio, range, beside) = match &figure.reference {
         Some(reference) => {
-            let values = format_value(figure.unit, median(&reference.values));
-            let ratio = format_value(Unit::Share, median(&judged));
-            (ratio, range(Unit::Share), format!("{}: {values}", reference.name), Unit::Share)
+            let value = format_value(figure.unit, median(&reference.values));
+            let ratio = format_value(Unit::Share, median(&values));
+            (ratio, range(Unit::Share), format!("{}: {value}", reference.name))
         }
-        None => (String::new(), range(figure.unit), String::new(), figure.unit),
+        None => (String::new(), range(figure.unit), String::new()),
     };
-    let mark = match figure.reached() {
-        Some(true) => " ✓",
-        Some(false) => " ✗",
-        None => "",
-    };
-    let goal = figure.goal.map(|goal| format_goal(goal, unit)).unwrap_or_default();
-    format!("| {} | {ratio} | {range} | {goal}{mark} | {shop} | {beside} |", figure.what)
-}
-
-fn format_goal(goal: Goal, unit: Unit) -> String {
-    let show = |value| format_value(unit, Some(value));
-    match goal {
-        Goal::AtLeast(least) => format!("≥ {}", show(least)),
-        Goal::AtMost(most) => format!("≤ {}", show(most)),
-        Goal::Within(least, most) => format!("{} to {}", show(least), show(most)),
-    }
+    format!("| {} | {ratio} | {range} | {shop} | {beside} |", figure.what)
 }
 
 /// Formats a value with its unit.
@@ -79,6 +76,7 @@ fn format_value(unit: Unit, value: Option<f64>) -> String {
         Unit::Milliseconds if value < 10.0 => format!("{value:.2} ms"),
         Unit::Milliseconds => format!("{value:.0} ms"),
         Unit::Seconds => format!("{value:.1} s"),
+        Unit::Mebibytes if value < 10.0 => format!("{value:.1} MiB"),
         Unit::Mebibytes => format!("{value:.0} MiB"),
         Unit::Count => thousands(value),
         Unit::Mean => format!("{value:.1}"),
@@ -122,11 +120,11 @@ mod tests {
     }
 
     #[test]
-    fn a_row_shows_the_ratio_its_range_the_aim_and_both_medians() {
+    fn a_row_shows_the_ratio_its_range_and_both_medians() {
         let figure =
             Figure::beside("lookup", Unit::PerSecond, vec![19_000.0, 9_900.0], "bare", vec![20_000.0, 9_000.0]);
-        let row = row(&figure.aims(Goal::AtLeast(0.95)));
-        assert_eq!(row, "| lookup | 1.02 | 0.95 to 1.10 | ≥ 0.95 ✓ | 14,450/s | bare: 14,500/s |");
+        let row = row(&figure);
+        assert_eq!(row, "| lookup | 1.02 | 0.95 to 1.10 | 14,450/s | bare: 14,500/s |");
     }
 
     #[test]

@@ -1,104 +1,85 @@
-//! Backup and restore of a shop with very many orders, compared with a shop that has a tenth of them.
+//! Backup and restore of a shop with many orders, compared with a new shop. A restore takes long, so there is one round.
 
 use super::Setting;
-use super::desk::place_orders;
 use crate::error::{BenchError, While};
-use crate::figures::{Figure, Goal, Unit};
-use crate::shop::Shop;
+use crate::figures::{Figure, Unit};
+use crate::retail::RetailShop;
+use crate::shop_pair::{PairValues, ShopPair};
+use crate::stats::float;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Stdio;
 use std::time::{Duration, Instant};
 use tempfile::TempDir;
 
-/// The factor between the two shops. A cost that grows with the data may grow by as much.
-const FACTOR: u32 = 10;
 /// Interval for reading the memory of a command.
 const POLL: Duration = Duration::from_millis(10);
 const MEBIBYTE: f64 = 1024.0 * 1024.0;
 
-/// The cost of a command in each round.
-#[derive(Default)]
-struct Costs {
-    seconds: Vec<f64>,
-    mebibytes: Vec<f64>,
+/// The cost of a command.
+struct Cost {
+    seconds: f64,
+    mebibytes: f64,
 }
 
 /// The costs of one shop.
-#[derive(Default)]
 struct ShopCosts {
-    backup: Costs,
-    restore: Costs,
-    file_mebibytes: Vec<f64>,
+    backup: Cost,
+    restore: Cost,
+    file_mebibytes: f64,
 }
 
-pub(super) async fn measure(setting: &Setting) -> Result<Vec<Figure>, BenchError> {
-    let (few, many) = (setting.sizes.orders, setting.sizes.orders * FACTOR);
-    let (small, large) = (measure_shop(setting, few).await?, measure_shop(setting, many).await?);
-    let figure = |what: &str, unit, with_many, with_few| {
-        let figure =
-            Figure::beside(format!("{what} with {many} orders"), unit, with_many, format!("with {few}"), with_few);
-        figure.aims(Goal::AtMost(FACTOR.into()))
+pub(super) async fn measure(setting: &Setting, shops: &ShopPair) -> Result<Vec<Figure>, BenchError> {
+    let old = measure_shop(setting, &shops.old).await?;
+    let new = measure_shop(setting, &shops.new).await?;
+    let figure = |what: &str, unit, value: fn(&ShopCosts) -> f64| {
+        PairValues { old: vec![value(&old)], new: vec![value(&new)] }.figure(what, unit)
     };
     Ok(vec![
-        figure("backup, time", Unit::Seconds, large.backup.seconds, small.backup.seconds),
-        figure("backup, peak memory", Unit::Mebibytes, large.backup.mebibytes, small.backup.mebibytes),
-        figure("size of the file", Unit::Mebibytes, large.file_mebibytes, small.file_mebibytes),
-        figure("restore, time", Unit::Seconds, large.restore.seconds, small.restore.seconds),
-        figure("restore, peak memory", Unit::Mebibytes, large.restore.mebibytes, small.restore.mebibytes),
+        figure("backup, time", Unit::Seconds, |costs| costs.backup.seconds),
+        figure("backup, peak memory", Unit::Mebibytes, |costs| costs.backup.mebibytes),
+        figure("size of the file", Unit::Mebibytes, |costs| costs.file_mebibytes),
+        figure("restore, time", Unit::Seconds, |costs| costs.restore.seconds),
+        figure("restore, peak memory", Unit::Mebibytes, |costs| costs.restore.mebibytes),
     ])
 }
 
-async fn measure_shop(setting: &Setting, orders: u32) -> Result<ShopCosts, BenchError> {
+async fn measure_shop(setting: &Setting, retail: &RetailShop) -> Result<ShopCosts, BenchError> {
     let scratch = || TempDir::new_in(&setting.place.scratch).during("making a directory");
-    let shop = Shop::open_with(&setting.place, &["cartA", "cartB", "cartC"]).await?;
-    let http = web_client::plain().timeout(Duration::from_secs(30)).build().during("making an HTTP client")?;
-    place_orders(&http, &shop, orders).await?;
-    // The frontend indexes the new customers for a while, which would compete for the processors.
-    shop.stop("frontend").await?;
-    let (mut costs, mut backups) = (ShopCosts::default(), Vec::new());
-    for _ in setting.rounds() {
-        let directory = scratch()?;
-        let folder = shop.data().with_file_name("");
-        costs.backup.run(setting, &folder, "backup", directory.path()).await?;
-        let file = only_file(directory.path())?;
-        #[expect(clippy::cast_precision_loss, reason = "a file has far less than 2^52 bytes")]
-        costs.file_mebibytes.push(fs::metadata(&file).during("reading the backup")?.len() as f64 / MEBIBYTE);
-        backups.push((directory, file));
-    }
-    shop.close();
-    for (_, (_, file)) in setting.rounds().zip(&backups) {
-        costs.restore.run(setting, scratch()?.path(), "restore", file).await?;
-    }
-    Ok(costs)
+    let backups = scratch()?;
+    let backup = run(setting, retail.shop.folder(), "backup", backups.path()).await?;
+    let file = only_file(backups.path())?;
+    let file_mebibytes = float(fs::metadata(&file).during("reading the backup")?.len()) / MEBIBYTE;
+    // A restore refuses while the original runs.
+    retail.shop.down()?;
+    let restore = run(setting, scratch()?.path(), "restore", &file).await;
+    retail.shop.up().await?;
+    retail.wait_until_idle().await?;
+    Ok(ShopCosts { backup, restore: restore?, file_mebibytes })
 }
 
 fn only_file(directory: &Path) -> Result<PathBuf, BenchError> {
     let entry = fs::read_dir(directory).during("looking for the backup")?.flatten().next();
-    entry.map(|entry| entry.path()).ok_or_else(|| BenchError::new("the backup wrote no file".to_owned()))
+    entry.map(|entry| entry.path()).ok_or_else(|| BenchError::new("the backup wrote no file"))
 }
 
-impl Costs {
-    /// Runs a command of `bookend` in this folder, and records its cost.
-    async fn run(&mut self, setting: &Setting, folder: &Path, name: &str, argument: &Path) -> Result<(), BenchError> {
-        let mut command = tokio::process::Command::from(setting.place.program.command());
-        command.arg(name).arg(argument).current_dir(folder).env_remove("ENV_CFG").env_remove("DATA_DIR");
-        let began = Instant::now();
-        let mut child = command.stdin(Stdio::null()).stdout(Stdio::null()).kill_on_drop(true).spawn().during(name)?;
-        let mut peak = 0.0;
-        let status = loop {
-            peak = child.id().and_then(peak_mebibytes).unwrap_or(peak);
-            if let Ok(status) = tokio::time::timeout(POLL, child.wait()).await {
-                break status.during(name)?;
-            }
-        };
-        if !status.success() {
-            return Err(BenchError::new(format!("bookend {name} ended with {status}")));
+/// Runs a command of `bookend` in this folder, and returns its cost.
+async fn run(setting: &Setting, folder: &Path, name: &str, argument: &Path) -> Result<Cost, BenchError> {
+    let mut command = tokio::process::Command::from(setting.place.program.command());
+    command.arg(name).arg(argument).current_dir(folder).env_remove("ENV_CFG").env_remove("DATA_DIR");
+    let began = Instant::now();
+    let mut child = command.stdin(Stdio::null()).stdout(Stdio::null()).kill_on_drop(true).spawn().during(name)?;
+    let mut peak = 0.0;
+    let status = loop {
+        peak = child.id().and_then(peak_mebibytes).unwrap_or(peak);
+        if let Ok(status) = tokio::time::timeout(POLL, child.wait()).await {
+            break status.during(name)?;
         }
-        self.seconds.push(began.elapsed().as_secs_f64());
-        self.mebibytes.push(peak);
-        Ok(())
+    };
+    if !status.success() {
+        return Err(BenchError::new(format!("bookend {name} ended with {status}")));
     }
+    Ok(Cost { seconds: began.elapsed().as_secs_f64(), mebibytes: peak })
 }
 
 /// Returns the most memory that a running process has had.

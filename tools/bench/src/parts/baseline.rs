@@ -33,6 +33,6 @@ pub(super) async fn measure(setting: &Setting) -> Result<Vec<Figure>, BenchError
     .await?;
     Ok(vec![
         rates.figure(format!("cached lookups, {CLIENTS} clients"), Unit::PerSecond, |rates| rates.lookups),
-        rates.figure(format!("buys of 10,000 titles, {CLIENTS} clients"), Unit::PerSecond, |rates| rates.buys),
+        rates.figure(format!("{}, {CLIENTS} clients", Ask::AnyTitle), Unit::PerSecond, |rates| rates.buys),
     ])
 }

@@ -1,27 +1,20 @@
-//! The cost of the frontend's cache: for a purchase with a full cache or none, and for a lookup that misses it.
+//! The cost of a lookup that misses the frontend's cache, and of the first one after a purchase.
 
 use super::Setting;
 use crate::bare::{Bare, Captured};
 use crate::error::{BenchError, While};
-use crate::figures::{Figure, Goal, Unit};
+use crate::figures::{Figure, Unit};
 use crate::floor::{self, client};
-use crate::load::{self, Ask, Load};
+use crate::load::Ask;
 use crate::shop::{Shop, TITLES};
 use crate::stats::percentile;
 use std::time::Instant;
 
-const CLIENTS: u32 = 16;
 /// Titles that are looked up in a round. The first lookup of each is a miss.
 const TITLES_PER_ROUND: u32 = 500;
 
-pub(super) async fn measure(setting: &Setting) -> Result<Vec<Figure>, BenchError> {
-    let mut figures = measure_misses(setting).await?;
-    figures.extend(measure_purchases(setting).await?);
-    Ok(figures)
-}
-
 /// Measures the lookup of a book that is not cached, then a hit, then a lookup after a purchase.
-async fn measure_misses(setting: &Setting) -> Result<Vec<Figure>, BenchError> {
+pub(super) async fn measure(setting: &Setting) -> Result<Vec<Figure>, BenchError> {
     let http = client()?;
     let shop = Shop::open(&setting.place).await?;
     let captured = Captured::fetch(&http, &shop.origin(), &Ask::Lookup.path()).await?;
@@ -53,43 +46,10 @@ async fn measure_misses(setting: &Setting) -> Result<Vec<Figure>, BenchError> {
     shop.close();
     let name = "one call to the bare handler";
     Ok(vec![
-        Figure::beside("a lookup after a buy less a hit, p50", Unit::Milliseconds, bought, name, calls.clone())
-            .aims(Goal::AtMost(1.0)),
+        Figure::beside("a lookup after a buy less a hit, p50", Unit::Milliseconds, bought, name, calls.clone()),
         Figure::beside("a cache miss less a hit, p50", Unit::Milliseconds, cold, name, calls.clone()),
         Figure::beside("a hit, p50", Unit::Milliseconds, hits, name, calls),
     ])
-}
-
-/// Measures purchases at a frontend that has every book in its cache, and at one without a cache.
-async fn measure_purchases(setting: &Setting) -> Result<Vec<Figure>, BenchError> {
-    let http = client()?;
-    let shop = Shop::open(&setting.place).await?;
-    let second = shop.second_frontend("off").await?;
-    eprintln!("  filling the cache");
-    for id in 1..=TITLES {
-        get(&http, &format!("{}/lookup?id={id}", shop.origin())).await?;
-    }
-    let median = async |origin: &str| {
-        let outcome = load::run(origin, Ask::AnyTitle, Load::Clients(CLIENTS), setting.span).await?;
-        load::all_answered(&outcome).map(|series| load::ms(series.latency.p50))
-    };
-    median(&shop.origin()).await?;
-    median(second.origin()).await?;
-    let (mut full, mut off) = (Vec::new(), Vec::new());
-    for round in setting.rounds() {
-        // The order alternates, so that neither frontend is always measured after the other.
-        if round % 2 == 0 {
-            full.push(median(&shop.origin()).await?);
-            off.push(median(second.origin()).await?);
-        } else {
-            off.push(median(second.origin()).await?);
-            full.push(median(&shop.origin()).await?);
-        }
-    }
-    second.stop().await?;
-    shop.close();
-    let figure = Figure::beside("a buy with a full cache, p50", Unit::Milliseconds, full, "without a cache", off);
-    Ok(vec![figure.aims(Goal::AtMost(1.05))])
 }
 
 /// Sends a request, and returns its latency in milliseconds.

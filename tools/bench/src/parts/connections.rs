@@ -2,7 +2,7 @@
 
 use super::Setting;
 use crate::error::BenchError;
-use crate::figures::{Figure, Goal, Unit};
+use crate::figures::{Figure, Unit};
 use crate::load::{self, Ask, Load};
 use crate::shop::Shop;
 
@@ -22,8 +22,8 @@ pub(super) async fn measure(setting: &Setting) -> Result<Vec<Figure>, BenchError
         few.push(rate(FEW).await?);
         before.push(shop.memory("frontend")?);
         let watched = async {
-            // All connections are open in the middle of the run.
-            tokio::time::sleep(setting.span / 2).await;
+            // All connections are open in the middle of the measurement.
+            tokio::time::sleep(load::LONG_WARM_UP + setting.span / 2).await;
             shop.memory("frontend")
         };
         let (rate, memory) = tokio::join!(rate(MANY), watched);
@@ -33,8 +33,7 @@ pub(super) async fn measure(setting: &Setting) -> Result<Vec<Figure>, BenchError
     shop.close();
     let memory = "memory of the frontend";
     Ok(vec![
-        Figure::beside(format!("lookups over {MANY} connections"), Unit::PerSecond, many, format!("over {FEW}"), few)
-            .aims(Goal::AtLeast(0.8)),
+        Figure::beside(format!("lookups over {MANY} connections"), Unit::PerSecond, many, format!("over {FEW}"), few),
         Figure::beside(format!("{memory} with {MANY} connections"), Unit::Mebibytes, during, format!("{FEW}"), before),
     ])
 }

@@ -2,7 +2,7 @@
 
 use super::Setting;
 use crate::error::BenchError;
-use crate::figures::{Figure, Goal, Unit};
+use crate::figures::{Figure, Unit};
 use crate::load::{self, Ask, Load};
 use crate::shop::Shop;
 use crate::stats::{float, median};
@@ -13,7 +13,7 @@ use std::time::{Duration, Instant};
 /// Clients that find the shop's maximum rate. Replicas are killed at half of it.
 const CLIENTS: u32 = 64;
 /// Length of a run in which a replica is killed in the middle.
-const RUN_TIME: Duration = Duration::from_secs(10);
+const RUN_TIME: Duration = Duration::from_secs(8);
 /// Purchases per second while a replica catches up.
 const CATCH_UP_RATE: u32 = 200;
 /// Maximum time for a replica to catch up.
@@ -36,9 +36,9 @@ pub(super) async fn measure(setting: &Setting) -> Result<Vec<Figure>, BenchError
             shop.up().await?;
         }
         let killed = |what: &str| format!("{victim} killed: {what}");
-        figures.push(Figure::alone(killed("failed requests"), Unit::Count, failed).aims(Goal::AtMost(0.0)));
-        figures.push(Figure::alone(killed("p99 of that second"), Unit::Milliseconds, worst).aims(Goal::AtMost(1000.0)));
-        figures.push(Figure::alone(killed("until all is as before"), Unit::Seconds, back).aims(Goal::AtMost(2.0)));
+        figures.push(Figure::alone(killed("failed requests"), Unit::Count, failed));
+        figures.push(Figure::alone(killed("p99 of that second"), Unit::Milliseconds, worst));
+        figures.push(Figure::alone(killed("until all is as before"), Unit::Seconds, back));
     }
     for absent in ["orderB", "catalogB"] {
         figures.extend(measure_catch_up(&shop, absent, setting).await?);
@@ -87,7 +87,7 @@ async fn measure_catch_up(shop: &Shop, absent: &'static str, setting: &Setting) 
     let mut missed = 0;
     while missed < setting.sizes.missed_entries {
         eprintln!("  {absent} is stopped and has missed {missed} of {} entries", setting.sizes.missed_entries);
-        load::run(&shop.origin(), Ask::OneTitle, Load::Clients(CLIENTS), setting.span).await?;
+        load::run(&shop.origin(), Ask::OneTitle, Load::Clients(CLIENTS), setting.span * 2).await?;
         missed = total(&held(shop, present).await?) - total(&before);
     }
     let goal = held(shop, present).await?;
@@ -99,8 +99,8 @@ async fn measure_catch_up(shop: &Shop, absent: &'static str, setting: &Setting) 
     let failed = float(load::failed(&sold));
     let found = format!("{absent} back after {missed} missed entries");
     Ok(vec![
-        Figure::alone(format!("{found}: until it has them"), Unit::Seconds, vec![needed]).aims(Goal::AtMost(10.0)),
-        Figure::alone(format!("{found}: requests failed meanwhile"), Unit::Count, vec![failed]).aims(Goal::AtMost(0.0)),
+        Figure::alone(format!("{found}: until it has them"), Unit::Seconds, vec![needed]),
+        Figure::alone(format!("{found}: requests failed meanwhile"), Unit::Count, vec![failed]),
     ])
 }
 

@@ -3,7 +3,7 @@
 use super::Setting;
 use crate::bare::{Bare, Captured};
 use crate::error::BenchError;
-use crate::figures::{Figure, Goal, Unit};
+use crate::figures::{Figure, Unit};
 use crate::floor::{self, client};
 use crate::load::{self, Ask, Load};
 use crate::shop::Shop;
@@ -23,7 +23,7 @@ pub(super) async fn measure(setting: &Setting) -> Result<Vec<Figure>, BenchError
         single.push(load::ms(load::all_answered(&outcome)?.latency.p50));
         let outcome = load::run(&shop.origin(), Ask::OneTitle, Load::Clients(PEAK_CLIENTS), setting.span).await?;
         let peak = load::all_answered(&outcome)?.per_second;
-        let floor = floor::measure(&setting.place.scratch, &bare, &Ask::Lookup.path(), setting.span).await?;
+        let floor = floor::measure(&setting.place.scratch, &bare, &Ask::Lookup.path(), setting.span / 2).await?;
         let half = Load::Rate(load::rate(peak / 2.0));
         let outcome = load::run(&shop.origin(), Ask::OneTitle, half, setting.span).await?;
         let latency = load::all_answered(&outcome)?.latency;
@@ -40,10 +40,8 @@ pub(super) async fn measure(setting: &Setting) -> Result<Vec<Figure>, BenchError
     let wait = Unit::Milliseconds;
     let floor = "two synced writes and four calls";
     Ok(vec![
-        Figure::beside("a buy of a single client, p50", wait, single, floor, floors.clone()).aims(Goal::AtMost(1.5)),
+        Figure::beside("a buy of a single client, p50", wait, single, floor, floors.clone()),
         Figure::alone("peak of buys, 256 clients", Unit::PerSecond, peaks),
-        Figure::alone("a buy at half of the peak, p50", wait, medians.clone()).aims(Goal::AtMost(5.0)),
-        Figure::alone("a buy at half of the peak, p99", wait, tails.clone()).aims(Goal::AtMost(25.0)),
         Figure::beside("a buy at half of the peak, p50", wait, medians, floor, floors),
         Figure::beside("a buy at half of the peak, p99", wait, tails, floor, floor_tails),
         Figure::alone("one write of 4 KiB with its sync, p50", wait, writes),

@@ -16,7 +16,7 @@ use tempfile::TempDir;
 /// The replicas and their machines.
 const REPLICAS: [(&str, u8); 5] = [("frontend", 3), ("catalogA", 1), ("orderA", 1), ("catalogB", 2), ("orderB", 2)];
 const PORT: u16 = 8010;
-const CLIENTS: [u32; 2] = [1, 64];
+const CLIENTS: u32 = 64;
 
 /// A shop on three machines. Dropping it stops it.
 struct Spread {
@@ -95,21 +95,18 @@ fn copy_secrets(from: &Path, to: &Path) -> Result<(), BenchError> {
 
 pub(super) async fn measure(setting: &Setting) -> Result<Vec<Figure>, BenchError> {
     let (three, one) = (Spread::open(&setting.place)?, Shop::open(&setting.place).await?);
-    let mut rates = CLIENTS.map(|_| [Vec::new(), Vec::new()]);
+    let mut rates = [Vec::new(), Vec::new()];
     for round in setting.rounds() {
-        for (clients, rates) in CLIENTS.into_iter().zip(&mut rates) {
-            // The order alternates, so that neither shop is always measured after the other.
-            let mut turns = [(three.origin(), 0), (one.origin(), 1)];
-            turns.rotate_left(usize::from(round % 2 == 0));
-            for (origin, index) in turns {
-                let outcome = load::run(&origin, Ask::AnyTitle, Load::Clients(clients), setting.span).await?;
-                rates[index].push(load::all_answered(&outcome)?.per_second);
-            }
+        // The order alternates, so that neither shop is always measured after the other.
+        let mut turns = [(three.origin(), 0), (one.origin(), 1)];
+        turns.rotate_left(usize::from(round % 2 == 0));
+        for (origin, index) in turns {
+            let outcome = load::run(&origin, Ask::AnyTitle, Load::Clients(CLIENTS), setting.span).await?;
+            rates[index].push(load::all_answered(&outcome)?.per_second);
         }
     }
     one.close();
-    let figure = |(clients, [three, one]): (u32, [Vec<f64>; 2])| {
-        Figure::beside(format!("buys of 10,000 titles, {clients} clients"), Unit::PerSecond, three, "one machine", one)
-    };
-    Ok(CLIENTS.into_iter().zip(rates).map(figure).collect())
+    let [on_three, on_one] = rates;
+    let what = format!("{}, {CLIENTS} clients", Ask::AnyTitle);
+    Ok(vec![Figure::beside(what, Unit::PerSecond, on_three, "one machine", on_one)])
 }

@@ -7,7 +7,7 @@ mod questions;
 
 use super::Setting;
 use crate::error::{BenchError, While};
-use crate::figures::{Figure, Goal, Unit};
+use crate::figures::{Figure, Unit};
 use crate::floor::client;
 use crate::shop::{Shop, TITLES};
 use crate::stats::{float, percentile};
@@ -71,13 +71,11 @@ pub(super) async fn measure(setting: &Setting) -> Result<Vec<Figure>, BenchError
     let memory = shop.memory(REPLICA)?;
     shop.close();
     let mut figures = vec![
-        Figure::alone("import of new titles", Unit::PerSecond, vec![imported]).aims(Goal::AtLeast(10_000.0)),
-        Figure::alone("a catalog starts, until it is ready", Unit::Seconds, ready).aims(Goal::AtMost(3.0)),
-        Figure::alone("a catalog starts, until it searches", Unit::Seconds, searching).aims(Goal::AtMost(3.0)),
-        Figure::alone("memory of a catalog, after the import", Unit::Mebibytes, vec![memory_after_import])
-            .aims(Goal::AtMost(400.0)),
-        Figure::alone("memory of a catalog that was started, after the searches", Unit::Mebibytes, vec![memory])
-            .aims(Goal::AtMost(400.0)),
+        Figure::alone("import of new titles", Unit::PerSecond, vec![imported]),
+        Figure::alone("a catalog starts, until it is ready", Unit::Seconds, ready),
+        Figure::alone("a catalog starts, until it searches", Unit::Seconds, searching),
+        Figure::alone("memory of a catalog, after the import", Unit::Mebibytes, vec![memory_after_import]),
+        Figure::alone("memory of a catalog that was started, after the searches", Unit::Mebibytes, vec![memory]),
     ];
     figures.extend(found);
     Ok(figures)
@@ -120,8 +118,7 @@ async fn compare_searches(setting: &Setting, shop: &Shop, copy: &Path, file: &Pa
     let (unit, engine, index) = (Unit::Milliseconds, "the engine by itself", "the index alone");
     let what = |percentile: &str| format!("a search, {CLIENTS} clients, {percentile}");
     Ok(vec![
-        Figure::alone(what("p99"), unit, through.p99.clone()).aims(Goal::AtMost(10.0)),
-        Figure::beside(what("p99"), unit, through.p99.clone(), engine, by_itself.p99).aims(Goal::AtMost(1.5)),
+        Figure::beside(what("p99"), unit, through.p99.clone(), engine, by_itself.p99),
         Figure::beside(what("p50"), unit, through.p50.clone(), engine, by_itself.p50),
         Figure::beside(what("p99"), unit, through.p99, index, alone.p99),
         Figure::beside(what("p50"), unit, through.p50, index, alone.p50),

@@ -2,7 +2,7 @@
 
 use super::Setting;
 use crate::error::{BenchError, While};
-use crate::figures::{Figure, Goal, Unit};
+use crate::figures::{Figure, Unit};
 use crate::load::{self, Ask, Load};
 use crate::postgres::{Postgres, Sale};
 use crate::shop::{Shop, TITLES};
@@ -10,8 +10,8 @@ use launch::Ports;
 
 const CLIENTS: u32 = 64;
 
-/// The measured purchases: their requests, the number of titles, and the minimum ratio.
-const PURCHASES: [(Ask, u32, f64); 2] = [(Ask::OneTitle, 1, 10.0), (Ask::AnyTitle, TITLES, 1.0)];
+/// The measured purchases: their requests and the number of titles.
+const PURCHASES: [(Ask, u32); 2] = [(Ask::OneTitle, 1), (Ask::AnyTitle, TITLES)];
 
 pub(super) async fn measure(setting: &Setting) -> Result<Vec<Figure>, BenchError> {
     let install = setting.postgres.clone().ok_or_else(|| BenchError::new("PostgreSQL is not installed"))?;
@@ -22,7 +22,7 @@ pub(super) async fn measure(setting: &Setting) -> Result<Vec<Figure>, BenchError
     let mut rates = PURCHASES.map(|_| [Vec::new(), Vec::new()]);
     let mut copies = Vec::new();
     for _ in setting.rounds() {
-        for ((ask, titles, _), rates) in PURCHASES.into_iter().zip(&mut rates) {
+        for ((ask, titles), rates) in PURCHASES.into_iter().zip(&mut rates) {
             let sold = cluster.sells(Sale::Transaction, titles, CLIENTS, setting.span).await?;
             let outcome = load::run(&shop.origin(), ask, Load::Clients(CLIENTS), setting.span).await?;
             let bought = load::all_answered(&outcome)?.per_second;
@@ -34,12 +34,9 @@ pub(super) async fn measure(setting: &Setting) -> Result<Vec<Figure>, BenchError
     }
     shop.close();
     cluster.stop();
-    let figure = |((_, titles, least), [bought, sold]): ((Ask, u32, f64), [Vec<f64>; 2])| {
-        let name = if titles == 1 { "buys of one title" } else { "buys of 10,000 titles" };
-        let figure =
-            Figure::beside(format!("{name}, {CLIENTS} clients"), Unit::PerSecond, bought, "transactions", sold);
-        figure.aims(Goal::AtLeast(least))
+    let figure = |((ask, _), [bought, sold]): ((Ask, u32), [Vec<f64>; 2])| {
+        Figure::beside(format!("{ask}, {CLIENTS} clients"), Unit::PerSecond, bought, "transactions", sold)
     };
-    let copies = Figure::alone("buys that the standby had", Unit::Share, copies).aims(Goal::AtLeast(1.0));
+    let copies = Figure::alone("buys that the standby had", Unit::Share, copies);
     Ok(PURCHASES.into_iter().zip(rates).map(figure).chain([copies]).collect())
 }

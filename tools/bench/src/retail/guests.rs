@@ -20,6 +20,8 @@ const RETRY_DELAY: Duration = Duration::from_millis(200);
 pub(crate) enum Channel {
     /// They add a book to a new cart, and check out.
     Cart,
+    /// They order a book with one request, which fills a shop sooner.
+    Direct,
 }
 
 /// A confirmed order.
@@ -47,7 +49,7 @@ pub(super) async fn place_orders(
         tasks.spawn(async move {
             let mut orders = Vec::new();
             for _ in (first..count).step_by(clients as usize) {
-                orders.push(place_order(&http, &origin, channel).await?);
+                orders.push(place_order(&http, &origin, channel, None).await?);
             }
             Ok::<_, BenchError>(orders)
         });
@@ -59,9 +61,19 @@ pub(super) async fn place_orders(
     Ok(orders)
 }
 
-async fn place_order(http: &reqwest::Client, origin: &str, channel: Channel) -> Result<Order, BenchError> {
+/// Places the order of a new guest, whose name is invented unless it is given.
+pub(super) async fn place_order(
+    http: &reqwest::Client,
+    origin: &str,
+    channel: Channel,
+    name: Option<&str>,
+) -> Result<Order, BenchError> {
     let key = Uuid::new_v4();
     let item = rand::random_range(1..=TITLES);
+    let mut customer = guest::customer(key);
+    if let Some(name) = name {
+        customer["name"] = name.into();
+    }
     let address = guest::network_address(key).to_string();
     let post = |path: &str| http.post(format!("{origin}/api/v1/{path}")).header("X-Forwarded-For", &address);
     let began = Instant::now();
@@ -72,7 +84,11 @@ async fn place_order(http: &reqwest::Client, origin: &str, channel: Channel) -> 
             let request = post("cart/checkout").header(COOKIE, cookie.unwrap_or_default());
             // The connection is used again only if the body was read.
             cart.bytes().await.during("reading a cart")?;
-            request.json(&json!({"customer": guest::customer(key)}))
+            request.json(&json!({"customer": customer}))
+        }
+        Channel::Direct => {
+            let lines = json!([{"item": item, "quantity": 1}]);
+            post("orders").json(&json!({"lines": lines, "customer": customer}))
         }
     };
     let response = send(request.header("Idempotency-Key", key.to_string())).await?;

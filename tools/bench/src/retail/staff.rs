@@ -8,6 +8,7 @@ use reqwest::StatusCode;
 use reqwest::header::{COOKIE, SET_COOKIE};
 
 /// A session at the desk.
+#[derive(Clone)]
 pub(crate) struct Session {
     http: reqwest::Client,
     origin: String,

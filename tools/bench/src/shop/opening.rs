@@ -1,16 +1,16 @@
 //! The opening stock of a measured shop.
 
-use crate::sqlite::{title, topic};
 use std::fmt::Write as _;
 
 /// The replicas of the shop, in the order of `env.cfg`.
 pub(super) const REPLICAS: [&str; 5] = ["frontend", "catalogA", "catalogB", "orderA", "orderB"];
 
-/// Returns `titles` books with ids from 1 and `units` units each, as a CSV file of the catalog.
+/// Returns `titles` books with ids from 1 and `units` units each, as a CSV file of the catalog. A hundred share a topic.
 pub(super) fn csv(titles: u32, units: u64) -> String {
     let mut text = String::from("id,title,authors,year,language,topic,price,units\n");
     for id in 1..=titles {
-        writeln!(text, "{id},\"{}\",,,en,{},12.5,{units}", title(id), topic(id))
+        let topic = id / 100;
+        writeln!(text, "{id},\"The Measured Bookseller, Volume {id}\",,,en,measuring {topic},12.5,{units}")
             .expect("writing to a String can't fail");
     }
     text
