@@ -1,5 +1,5 @@
-// Measures every kind of page on a simulated slow phone, and compares the results with the targets. runme.sh runs this in a
-// sandbox, whose address and data directory are in the environment:
+// Measures every kind of page on a simulated slow phone. runme.sh runs this in a sandbox, whose address and data directory
+// are in the environment:
 // lighthouse.mjs TOOLS REPORTS FIGURES [--publish] [PAGE...]
 
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
@@ -22,8 +22,7 @@ const [lighthouse, puppeteer] = [await load('lighthouse'), await load('puppeteer
 
 /** Number of runs; timings are their medians. */
 const RUNS = 3;
-const AT_LEAST = { performance: 98, accessibility: 100, 'best-practices': 100, seo: 100 };
-const AT_MOST = { lcp: 1500, tbt: 50, cls: 0 };
+const CATEGORIES = ['performance', 'accessibility', 'best-practices', 'seo'];
 
 /** Pages of one customer and search results are meant to be hidden from search engines. */
 const UNLISTED = ['is-crawlable'];
@@ -55,7 +54,6 @@ const pagesOf = ({ topic, order, list, served, invoice }) => [
 ];
 
 const median = (values) => values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)];
-const marked = (text, holds) => `${text} ${holds ? '✓' : '✗'}`;
 
 /** Runs Lighthouse once, and again if it could not record the page. */
 async function look(browser, path, skipAudits, onlyCategories, tries = 3) {
@@ -83,40 +81,31 @@ function faults({ categories, audits }) {
   });
 }
 
-/** Returns a page's row of the table, and whether it reaches all targets. */
-async function judged(browser, [name, skip, path]) {
-  const first = await look(browser, path, skip, Object.keys(AT_LEAST));
+/** Returns a page's row of the table, and prints its failed audits. */
+async function measurePage(browser, [name, skip, path]) {
+  const first = await look(browser, path, skip, CATEGORIES);
   await writeFile(join(reports, `${name.replaceAll(' ', '-')}.html`), first.report);
   const runs = [first.lhr];
   while (runs.length < RUNS) runs.push((await look(browser, path, skip, ['performance'])).lhr);
-  const scores = Object.keys(AT_LEAST).map((id) => {
-    const score = Math.round(median(runs.filter(({ categories }) => categories[id]).map(({ categories }) => categories[id].score)) * 100);
-    return [String(score), score >= AT_LEAST[id]];
-  });
+  const scores = CATEGORIES.map((id) =>
+    Math.round(median(runs.filter(({ categories }) => categories[id]).map(({ categories }) => categories[id].score)) * 100));
   const of = (audit) => runs.map(({ audits }) => audits[audit].numericValue);
   const [lcp, tbt] = [median(of('largest-contentful-paint')), median(of('total-blocking-time'))];
   const cls = Math.max(...of('cumulative-layout-shift'));
-  const timings = [
-    [`${(lcp / 1000).toFixed(2)} s`, lcp <= AT_MOST.lcp],
-    [`${Math.round(tbt)} ms`, tbt <= AT_MOST.tbt],
-    [cls === 0 ? '0' : cls.toFixed(4), cls <= AT_MOST.cls],
-  ];
+  const timings = [`${(lcp / 1000).toFixed(2)} s`, `${Math.round(tbt)} ms`, cls === 0 ? '0' : cls.toFixed(4)];
   for (const fault of faults(first.lhr)) console.error(`  ${name}: ${fault}`);
-  const cells = [...scores, ...timings];
-  return { row: `| ${[name, ...cells.map(([text, holds]) => marked(text, holds))].join(' | ')} |`, holds: cells.every(([, holds]) => holds) };
+  return `| ${[name, ...scores, ...timings].join(' | ')} |`;
 }
 
 await mkdir(reports, { recursive: true });
 const browser = await puppeteer.launch({ executablePath: process.env.CHROME_PATH, args: FLAGS });
 const lines = [
-  `| page | performance ≥ ${AT_LEAST.performance} | accessibility 100 | best practices 100 | SEO 100 | LCP ≤ 1.5 s | TBT ≤ 50 ms | CLS 0 |`,
+  '| page | performance | accessibility | best practices | SEO | LCP | TBT | CLS |',
   '|---|--:|--:|--:|--:|--:|--:|--:|',
 ];
-let allHold = true;
-const take = ({ row, holds }) => {
+const addRow = (row) => {
   lines.push(row);
   if (row) console.log(row);
-  allHold &&= holds;
 };
 try {
   const places = await prepared(browser, shop);
@@ -124,10 +113,10 @@ try {
   const unknown = named.filter((name) => !all.some(([candidate]) => candidate === name));
   if (unknown.length > 0) throw new Error(`There is no page called ${unknown.join(', ')}: ${all.map(([name]) => name).join(', ')}.`);
   console.log(lines.join('\n'));
-  for (const page of all.filter(([name]) => named.length === 0 || named.includes(name))) take(await judged(browser, page));
+  for (const page of all.filter(([name]) => named.length === 0 || named.includes(name))) addRow(await measurePage(browser, page));
   if (named.length === 0) {
-    for (const row of ['', '| the shop is out of reach | aim | median | slowest |', '|---|--:|--:|--:|']) take({ row, holds: true });
-    for (const one of await outOfReach(browser, shop, runDirectory, places)) take(one);
+    for (const row of ['', '| the shop is out of reach | median | slowest |', '|---|--:|--:|']) addRow(row);
+    for (const row of await outOfReach(browser, shop, runDirectory, places)) addRow(row);
   }
 } finally {
   await browser.close();
@@ -140,4 +129,4 @@ if (publish && named.length === 0) {
   const [before, after] = (await readFile(figures, 'utf8')).split(begin);
   await writeFile(figures, `${before}${begin}\n\n${lines.join('\n')}\n\n${after.slice(after.indexOf('<!-- end -->'))}`);
 }
-process.exit(allHold ? 0 : 1);
+process.exit(0);

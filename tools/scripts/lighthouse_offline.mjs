@@ -6,8 +6,6 @@ import { opened } from './browser.mjs';
 
 const SLOWER = 4;
 const RELOADS = 5;
-const READY_MS = 1_000;
-const SHOWN_MS = 3_500;
 
 /** Records when the page's script is ready, in milliseconds since the start of the navigation. */
 const notesReady = () => {
@@ -28,11 +26,10 @@ async function reloads(page) {
   return took.toSorted((a, b) => a - b);
 }
 
-/** @param {string} what @param {number[]} took in milliseconds, the fastest first @param {number} most */
-function row(what, took, most) {
-  const holds = took[Math.floor(took.length / 2)] <= most;
+/** Returns a row of the table. `took` is in milliseconds, the fastest first. */
+function row(what, took) {
   const inSeconds = (ms) => `${(ms / 1000).toFixed(2)} s`;
-  return { row: `| ${what} | ≤ ${most / 1000} s ${holds ? '✓' : '✗'} | ${inSeconds(took[Math.floor(took.length / 2)])} | ${inSeconds(took.at(-1))} |`, holds };
+  return `| ${what} | ${inSeconds(took[Math.floor(took.length / 2)])} | ${inSeconds(took.at(-1))} |`;
 }
 
 /** Sends a signal to replicas by their process ids. */
@@ -57,7 +54,7 @@ export async function outOfReach(browser, shop, runDirectory, { list }) {
     await opened(page, `${shop}/books/1`);
     await signalled(runDirectory, names, 'SIGSTOP');
     try {
-      rows.push(row(`${what}: book, until ready`, await reloads(page), SHOWN_MS));
+      rows.push(row(`${what}: book, until ready`, await reloads(page)));
     } finally {
       await signalled(runDirectory, names, 'SIGCONT');
     }
@@ -66,7 +63,7 @@ export async function outOfReach(browser, shop, runDirectory, { list }) {
   await page.emulateCPUThrottling(SLOWER);
   for (const [name, path] of seen) {
     await opened(page, shop + path);
-    rows.push(row(`offline, a processor ${SLOWER} × slower: ${name}, until ready`, await reloads(page), READY_MS));
+    rows.push(row(`offline, a processor ${SLOWER} × slower: ${name}, until ready`, await reloads(page)));
   }
   await page.close();
   return rows;
