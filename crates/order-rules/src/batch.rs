@@ -95,10 +95,7 @@ impl Batch {
             Command::Compared(..) | Command::Keep(_) | Command::Forget | Command::Index(_) => None,
             Command::Event { order, .. } | Command::Relist(order) => Some(*order),
         });
-        let heard = arrived.iter().filter_map(|entry| match &entry.op {
-            Op::Place { recorded, .. } | Op::Event { recorded, .. } => Some(recorded.sale.order),
-            Op::Open { .. } => None,
-        });
+        let heard = arrived.iter().filter_map(|entry| entry.op.order());
         let mut ledger = Ledger::default();
         let stored = rows.orders(&placed.chain(heard).collect())?;
         ledger.orders.extend(stored.into_iter().map(|stored| (stored.order.id, stored)));
@@ -113,14 +110,38 @@ impl Batch {
 
     /// Returns the entry for an event, if one is to be written. A document takes its number here and commits with it, so a
     /// crash neither skips nor repeats a number.
-    fn decide_event(&mut self, order: OrderId, request: EventRequest, series: &str, now_ms: u64) -> Option<Op> {
-        let order = &self.ledger.orders.get(&order)?.order;
+    fn decide_event(
+        &mut self,
+        me: ActorId,
+        order: OrderId,
+        request: EventRequest,
+        series: &str,
+        now_ms: u64,
+    ) -> Option<Op> {
+        let stored = self.ledger.orders.get(&order)?;
+        let order = &stored.order;
         let last = self.serials.entry(series.to_owned()).or_default();
         let (kind, by) = request.decide(order, (series, *last + 1))?;
         *last += u64::from(matches!(kind, EventKind::Issued(_)));
         // After all known events, also if the clock was set back.
         let at_ms = order.events.last().map_or(now_ms, |event| now_ms.max(event.at_ms + 1)).min(domain::range::LAST_MS);
-        Some(Op::Event { recorded: sale_of(order), event: Event { at_ms, kind, by } })
+        let event = Event { at_ms, kind, by };
+        if stored.is_in_journal(me, order.sale) {
+            return Some(Op::Note { order: order.id, event });
+        }
+        Some(Op::Event { recorded: sale_of(order), event })
+    }
+
+    /// Returns the entry for a sale and its steps, if one is to be written.
+    fn decide_place(&self, me: ActorId, recorded: RecordedSale, confirmed: bool) -> Option<Op> {
+        if self.ledger.knows(&recorded, confirmed) {
+            return None;
+        }
+        let stored = self.ledger.orders.get(&recorded.sale.order);
+        if !confirmed && stored.is_some_and(|stored| stored.is_in_journal(me, recorded.at)) {
+            return Some(Op::Steps { order: recorded.sale.order, advances: recorded.advances });
+        }
+        Some(Op::Place { recorded, confirmed })
     }
 
     /// The ledger, with all changes of the batch.
@@ -192,7 +213,7 @@ impl Machine for Batch {
                 return None;
             }
             Command::Event { order, request, series, now_ms } => {
-                if let Some(op) = self.decide_event(order, request, &series, now_ms) {
+                if let Some(op) = self.decide_event(entry_writer.actor(), order, request, &series, now_ms) {
                     let seq = entry_writer.write(&op);
                     self.ledger.apply(entry_writer.actor(), seq, op);
                 }
@@ -200,8 +221,7 @@ impl Machine for Batch {
             }
         };
         let id = recorded.sale.order;
-        if !self.ledger.knows(&recorded, confirmed) {
-            let op = Op::Place { recorded, confirmed };
+        if let Some(op) = self.decide_place(entry_writer.actor(), recorded, confirmed) {
             let seq = entry_writer.write(&op);
             self.ledger.apply(entry_writer.actor(), seq, op);
         }

@@ -31,13 +31,38 @@ pub enum Op {
         #[serde(rename = "told")]
         confirmed: bool,
     },
-    /// An event of an order. It repeats the sale, because a replica may read it before the entry that placed the order.
+    /// An event of an order that another actor has placed. It repeats the sale, because a replica may read it first.
     Event {
         /// The sale.
         recorded: RecordedSale,
         /// The event.
         event: Event,
     },
+    /// Steps of an order whose sale is in an earlier entry of the same journal. Every reader has that entry.
+    Steps {
+        /// The order.
+        order: OrderId,
+        /// Its steps.
+        advances: Vec<FulfilmentStep>,
+    },
+    /// An event of an order whose sale is in an earlier entry of the same journal.
+    Note {
+        /// The order.
+        order: OrderId,
+        /// The event.
+        event: Event,
+    },
+}
+
+impl Op {
+    /// The order that the entry changes.
+    pub const fn order(&self) -> Option<OrderId> {
+        match self {
+            Self::Open { .. } => None,
+            Self::Place { recorded, .. } | Self::Event { recorded, .. } => Some(recorded.sale.order),
+            Self::Steps { order, .. } | Self::Note { order, .. } => Some(*order),
+        }
+    }
 }
 
 impl journal::Operation for Op {}
@@ -121,12 +146,10 @@ impl Ledger {
             Op::Event { recorded, event } => {
                 let id = recorded.sale.order;
                 self.place((actor, seq), recorded, false);
-                if let Some(StoredOrder { order, .. }) = self.orders.get_mut(&id)
-                    && let Err(position) = order.events.binary_search(&event)
-                {
-                    order.events.insert(position, event);
-                }
+                self.add_event((actor, seq), id, event);
             }
+            Op::Steps { order, advances } => self.add_steps((actor, seq), order, advances),
+            Op::Note { order, event } => self.add_event((actor, seq), order, event),
             Op::Open { .. } => (),
         }
     }
@@ -134,6 +157,32 @@ impl Ledger {
     /// The orders that the batch has changed.
     pub fn changed_orders(&self) -> impl Iterator<Item = &StoredOrder> {
         self.changed.iter().filter_map(|id| self.orders.get(id))
+    }
+
+    /// Marks an order as changed by this entry, and returns it.
+    fn change(&mut self, entry: (ActorId, u64), id: OrderId) -> Option<&mut Order> {
+        let stored = self.orders.get_mut(&id)?;
+        stored.placed.insert(entry);
+        self.changed.insert(id);
+        self.named.extend(stored.order.terms.as_ref().map(|terms| (terms.customer, id)));
+        Some(&mut stored.order)
+    }
+
+    fn add_event(&mut self, entry: (ActorId, u64), id: OrderId, event: Event) {
+        if let Some(order) = self.change(entry, id)
+            && let Err(position) = order.events.binary_search(&event)
+        {
+            order.events.insert(position, event);
+        }
+    }
+
+    fn add_steps(&mut self, entry: (ActorId, u64), id: OrderId, mut steps: Vec<FulfilmentStep>) {
+        let Some(order) = self.change(entry, id) else { return };
+        steps.retain(|step| !order.advances.contains(step));
+        order.advances.extend(&steps);
+        order.advances.sort_unstable();
+        order.advances.dedup();
+        self.heard.extend(steps.iter().map(|step| (step.at, id)));
     }
 
     fn place(&mut self, (actor, seq): (ActorId, u64), recorded: RecordedSale, confirmed: bool) {
@@ -159,6 +208,11 @@ impl Ledger {
 }
 
 impl StoredOrder {
+    /// Whether an entry of `actor` certainly contains this sale, so that its next entries need not repeat it.
+    pub(crate) fn is_in_journal(&self, actor: ActorId, sale: SaleRef) -> bool {
+        self.sales.keys().eq([&sale]) && self.placed.iter().any(|(writer, _)| *writer == actor)
+    }
+
     fn has(&self, sale: SaleRef, confirmed: bool) -> bool {
         self.sales.get(&sale).is_some_and(|was_confirmed| *was_confirmed || !confirmed)
     }
@@ -171,8 +225,9 @@ impl StoredOrder {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use domain::event::EventKind;
     use domain::sale::SoldLine;
-    use domain::{Buyer, Fulfilment, ItemId, Money, Quantity};
+    use domain::{Buyer, Fulfilment, ItemId, Money, OperatorName, Quantity};
     use proptest::prelude::*;
 
     fn placed(actor: u128, seq: u64) -> RecordedSale {
@@ -225,6 +280,37 @@ mod tests {
         assert_eq!(serde_json::from_str::<Op>(&plain).expect("read"), stands(1, &[]));
         let stepped = serde_json::to_string(&stands(1, &[Fulfilment::Packed])).expect("JSON");
         assert_eq!(serde_json::from_str::<Op>(&stepped).expect("read"), stands(1, &[Fulfilment::Packed]));
+    }
+
+    #[test]
+    fn short_entries_have_the_effect_of_those_that_repeat_the_sale() {
+        let recorded = placed(1, 1);
+        let order = recorded.sale.order;
+        let event = Event { at_ms: 7, kind: EventKind::Reminded, by: OperatorName::default() };
+        let steps = [Fulfilment::Shipped, Fulfilment::Packed];
+        let advances = steps.map(|to| step(1, to)).to_vec();
+        let fold = |later: [Op; 2]| {
+            let mut ledger = Ledger::default();
+            for (seq, op) in (1..).zip([stands(1, &steps[1..])].into_iter().chain(later)) {
+                ledger.apply(ActorId::from_bits(9), seq, op);
+            }
+            (ledger.orders, ledger.changed, ledger.heard)
+        };
+        assert_eq!(
+            fold([Op::Steps { order, advances }, Op::Note { order, event: event.clone() }]),
+            fold([stands(1, &steps), Op::Event { recorded, event }])
+        );
+    }
+
+    #[test]
+    fn a_sale_is_repeated_by_another_actor_and_for_an_order_with_two_sales() {
+        let (me, other, sale) = (ActorId::from_bits(9), ActorId::from_bits(8), placed(1, 1));
+        let mut ledger = Ledger::default();
+        ledger.apply(me, 1, stands(1, &[]));
+        let is_in_journal = |ledger: &Ledger, actor| ledger.orders[&sale.sale.order].is_in_journal(actor, sale.at);
+        assert!(is_in_journal(&ledger, me) && !is_in_journal(&ledger, other));
+        ledger.apply(other, 1, stands(2, &[]));
+        assert!(!is_in_journal(&ledger, me) && !is_in_journal(&ledger, other));
     }
 
     /// A sale by its actor and entry, whether it was confirmed, and a step that came with it.

@@ -126,7 +126,8 @@ pub enum OrderOp {
         /// The position of the sale in the catalog's journal.
         at: SaleRef,
     },
-    /// An event of an order.
+    /// An event of an order, or further steps.
+    #[serde(alias = "note", alias = "steps")]
     Event,
 }
 

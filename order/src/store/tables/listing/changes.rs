@@ -36,11 +36,8 @@ pub(crate) fn changes(from: &dyn Data, query: &ChangesQuery, heads: &Heads) -> s
                 return Err(sql::damaged("seq", "a journal ends before its head"));
             }
             for (at, body) in bodies {
-                let order = match body.read::<Op>().map_err(|error| sql::damaged("body", error))? {
-                    Op::Place { recorded, .. } | Op::Event { recorded, .. } => Some(recorded.sale.order),
-                    Op::Open { .. } => None,
-                };
-                let order = order.filter(|id| !ids.contains(id));
+                let op: Op = body.read().map_err(|error| sql::damaged("body", error))?;
+                let order = op.order().filter(|id| !ids.contains(id));
                 has_more = order.is_some() && ids.len() == limit;
                 if has_more {
                     break;
