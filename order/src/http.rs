@@ -21,7 +21,7 @@ use uuid::Uuid;
 use wire::paths;
 
 /// Maximum size of a request body with many purchases: a full batch with room to spare.
-const BATCH_BYTES: usize = 8 << 20;
+const BATCH_BYTES: usize = 32 << 20;
 /// Maximum size of an event: an invoice with the longest titles and authors in all its lines, with room to spare.
 const EVENT_BYTES: usize = 2 << 20;
 

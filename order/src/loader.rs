@@ -6,10 +6,11 @@ use crate::store::{JOURNALLED, OrderTables, SoldBy, Store};
 use ::serve::command_line::{Fatal, ReplicaConfig};
 use backup::Row;
 use domain::Fulfilment;
+use domain::customer::SealedCustomer;
 use domain::sale::RecordedSale;
 use futures::future::try_join_all;
 use journal::{Heads, Run};
-use order_rules::{Command, SealedCustomer};
+use order_rules::Command;
 use replica::Copied;
 
 /// Sales per read.

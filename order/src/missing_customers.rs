@@ -1,10 +1,10 @@
 //! Fetches the data of customers that orders name and this replica does not have, from one peer after another.
 //!
-//! Frontends send the data to all order replicas, so only a replica that was down lacks some.
+//! The data come with the push of an order, or from a frontend, so usually only a replica that was down lacks some.
 
 use crate::checkout::Checkout;
-use domain::customer::CustomerId;
-use order_rules::{Command, SealedCustomer};
+use domain::customer::{CustomerId, SealedCustomer};
+use order_rules::Command;
 use std::time::{Duration, Instant};
 use wire::paths;
 
@@ -14,17 +14,19 @@ const PART: u32 = 64;
 const INTERVAL: Duration = Duration::from_secs(1);
 /// Time between two deletions of data whose purchases made no order.
 const CLEANING_INTERVAL: Duration = Duration::from_hours(1);
+/// Time from the start to the first deletion. A replica that was away learns of its orders first: it may have their only customers.
+const FIRST_CLEANING: Duration = Duration::from_mins(5);
 /// Maximum time for a peer to answer.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// Fetches missing data, and deletes what no order needs, as long as the replica runs.
 pub(crate) async fn keep_fetching(checkout: Checkout) {
-    let mut cleaned = None::<Instant>;
+    let mut cleaning = Instant::now() + FIRST_CLEANING;
     loop {
         tokio::time::sleep(INTERVAL).await;
         fetch_missing(&checkout).await;
-        if cleaned.is_none_or(|at| at.elapsed() > CLEANING_INTERVAL) {
-            cleaned = Some(Instant::now());
+        if Instant::now() >= cleaning {
+            cleaning = Instant::now() + CLEANING_INTERVAL;
             if let Err(error) = checkout.replica.execute(Command::Forget).await {
                 tracing::warn!(%error, "data of customers without an order can't be deleted for now");
             }

@@ -7,15 +7,15 @@
 mod conformance;
 mod tables;
 
-use domain::customer::CustomerId;
+use domain::customer::{CustomerId, SealedCustomer};
 use domain::order::ListPosition;
 use domain::{Buyer, Fulfilment, ItemId, OrderId, OrderNumber};
 use journal::{ActorId, Heads};
+use order_rules::StoredOrder;
 use order_rules::listing::messages::{ChangesQuery, ListQuery, SearchQuery, TopSellersQuery};
 use order_rules::listing::{Count, DaySales};
 use order_rules::report::{Period, Report};
 use order_rules::tasks::Task;
-use order_rules::{SealedCustomer, StoredOrder};
 use replica::{ReadError, Readers, Replica};
 use serve::command_line::{Fatal, ReplicaConfig};
 use std::collections::{BTreeMap, BTreeSet};

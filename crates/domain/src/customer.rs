@@ -9,7 +9,8 @@ use crate::follow_up::FollowUp;
 use crate::order::Order;
 use crate::tax::TaxRate;
 use crate::{Buyer, Isbn, Money, NotValid};
-use serde::{Deserialize, Serialize};
+use base64::prelude::{BASE64_STANDARD, Engine as _};
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::fmt;
 use std::str::FromStr;
 use uuid::Uuid;
@@ -30,6 +31,24 @@ impl FromStr for CustomerId {
     fn from_str(text: &str) -> Result<Self, NotValid> {
         text.parse().map(Self).map_err(|_| NotValid("the id of a customer's data is a UUID"))
     }
+}
+
+/// The data of a customer, encrypted by a frontend.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SealedCustomer {
+    /// Its random id.
+    pub id: CustomerId,
+    /// The encrypted data; Base64 in JSON.
+    #[serde(serialize_with = "write_base64", deserialize_with = "read_base64")]
+    pub sealed: Vec<u8>,
+}
+
+fn write_base64<S: Serializer>(bytes: &[u8], serializer: S) -> Result<S::Ok, S::Error> {
+    serializer.serialize_str(&BASE64_STANDARD.encode(bytes))
+}
+
+fn read_base64<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<u8>, D::Error> {
+    BASE64_STANDARD.decode(String::deserialize(deserializer)?).map_err(serde::de::Error::custom)
 }
 
 /// How a customer gets the books.

@@ -3,7 +3,7 @@
 //! The sale is the commit of an order and contains all data of the order. So every order replica that reads it stores the same
 //! order, and nothing is left unfinished if a process fails in between.
 
-use crate::customer::Terms;
+use crate::customer::{SealedCustomer, Terms};
 use crate::fulfilment::FulfilmentStep;
 use crate::tax::Taxes;
 use crate::{
@@ -175,6 +175,9 @@ pub struct Purchase {
     /// forgotten it. Not sent to catalogs.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub repeated: bool,
+    /// The data that the terms name, unless an earlier purchase has stored them. Not sent to catalogs.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub customer: Option<Box<SealedCustomer>>,
     /// The terms of the order.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub terms: Option<Box<Terms>>,
@@ -186,7 +189,16 @@ pub struct Purchase {
 impl Purchase {
     /// A first request that belongs to no other one.
     pub fn new(order: OrderId, buyer: Buyer, basket: Basket) -> Self {
-        Self { order, buyer, basket, request_id: String::new(), repeated: false, terms: None, taxes: None }
+        Self {
+            order,
+            buyer,
+            basket,
+            request_id: String::new(),
+            repeated: false,
+            customer: None,
+            terms: None,
+            taxes: None,
+        }
     }
 }
 

@@ -5,11 +5,10 @@
 use crate::events::EventRequest;
 use crate::ledger::{Ledger, Op, StoredOrder, sale_of};
 use crate::search::CustomerTerms;
-use domain::customer::CustomerId;
+use domain::customer::SealedCustomer;
 use domain::event::{Event, EventKind};
 use domain::{OrderId, RecordedSale};
 use journal::{ActorId, Arrived, EntryWriter, Machine};
-use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The commands of an order replica's writer.
@@ -43,15 +42,6 @@ pub enum Command {
         /// The time in Unix milliseconds.
         now_ms: u64,
     },
-}
-
-/// The data of a customer, encrypted by a frontend.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct SealedCustomer {
-    /// Its random id.
-    pub id: CustomerId,
-    /// The encrypted data.
-    pub sealed: Vec<u8>,
 }
 
 /// The stored state between two batches.

@@ -26,7 +26,7 @@ mod unanswered;
 pub mod uncollected;
 pub mod withdrawals;
 
-pub use batch::{Batch, Command, Rows, SealedCustomer};
+pub use batch::{Batch, Command, Rows};
 pub use customer_key::CustomerKey;
 pub use ledger::{Ledger, Op, StoredOrder};
 pub use pace::Pace;

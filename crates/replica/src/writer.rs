@@ -25,8 +25,8 @@ pub(crate) type Answer<T> = oneshot::Sender<Result<T, WriteError>>;
 pub(crate) enum Work<M: Stored> {
     /// A command of the tier.
     Command(Command<M>, Answer<Reply<M>>),
-    /// Entries of other replicas.
-    Absorb(Vec<Run>, Answer<()>),
+    /// Entries of other replicas, and the commands of their attachments.
+    Absorb(Vec<Run>, Vec<Command<M>>, Answer<()>),
     /// An actor that a peer has found to be forked, and the reason.
     Freeze(ActorId, String),
     /// A fact about the data, and its value.
@@ -38,7 +38,8 @@ pub(crate) enum Work<M: Stored> {
 /// The queued work, and the callers that wait.
 struct Batch<M: Stored> {
     commands: Vec<Command<M>>,
-    callers: Vec<Answer<Reply<M>>>,
+    /// The caller of each command; an attachment has none.
+    callers: Vec<Option<Answer<Reply<M>>>>,
     runs: Vec<Vec<Run>>,
     senders: Vec<Answer<()>>,
     freezes: BTreeMap<ActorId, String>,
@@ -209,9 +210,11 @@ impl<M: Stored> Batch<M> {
             match work {
                 Work::Command(command, caller) => {
                     batch.commands.push(command);
-                    batch.callers.push(caller);
+                    batch.callers.push(Some(caller));
                 }
-                Work::Absorb(runs, sender) => {
+                Work::Absorb(runs, commands, sender) => {
+                    batch.callers.extend(commands.iter().map(|_| None));
+                    batch.commands.extend(commands);
                     batch.runs.push(runs);
                     batch.senders.push(sender);
                 }
@@ -241,7 +244,9 @@ impl<M: Stored> Batch<M> {
     /// Sends the replies. A caller that has gone away misses its reply, but its command stays committed.
     fn answer(self, answers: Answers<M>) {
         for (caller, reply) in self.callers.into_iter().zip(answers.replies) {
-            drop(caller.send(reply));
+            if let Some(caller) = caller {
+                drop(caller.send(reply));
+            }
         }
         for (sender, accepted) in self.senders.into_iter().zip(answers.accepted) {
             drop(sender.send(accepted));
@@ -249,7 +254,7 @@ impl<M: Stored> Batch<M> {
     }
 
     fn refuse(self, error: &WriteError) {
-        for caller in self.callers {
+        for caller in self.callers.into_iter().flatten() {
             drop(caller.send(Err(error.clone())));
         }
         for sender in self.senders {

@@ -14,7 +14,6 @@ use crate::customers::Customers;
 use crate::session::Seen;
 use crate::settings::{Recipient, SettingsStore};
 use clients::orders::{OrderLookupError, Orders};
-use domain::customer::Terms;
 use domain::event::EventKind;
 use domain::follow_up::ShopMail;
 use domain::order::{Purchase, Receipt};
@@ -22,6 +21,7 @@ use domain::sale::{Basket, Line, Refused};
 use domain::{Buyer, IdempotencyKey, OperatorName, OrderId, OrderNumber, shortfall};
 use futures::future::join_all;
 use order_rules::events::EventRequest;
+use public_api::customer::Customer;
 use serve::clock;
 use serve::request_id::{self, RequestId};
 use std::sync::Arc;
@@ -40,6 +40,21 @@ pub struct KeyedPurchase {
     pub key: IdempotencyKey,
     /// The customer's personal data, with the shop's terms; `None` for an anonymous order.
     pub recipient: Option<Recipient>,
+}
+
+/// The result of a purchase.
+#[derive(Clone, Debug)]
+pub struct Bought {
+    /// The order.
+    pub receipt: Receipt,
+    /// Its customer, if this request has brought them. That saves reading them again.
+    pub customer: Option<Customer>,
+}
+
+impl From<Receipt> for Bought {
+    fn from(receipt: Receipt) -> Self {
+        Self { receipt, customer: None }
+    }
 }
 
 /// Sells books. [`OrderService`](crate::orders::OrderService) serves the orders that result.
@@ -90,34 +105,10 @@ impl Checkout {
     ///
     /// # Errors
     /// [`PurchaseError`] says whether the purchase may have succeeded.
-    pub async fn buy(&self, purchase: &KeyedPurchase, seen: &mut Seen) -> Result<Receipt, PurchaseError> {
+    pub async fn buy(&self, purchase: &KeyedPurchase, seen: &mut Seen) -> Result<Bought, PurchaseError> {
         let order = OrderId::from_key(self.shop, &purchase.buyer, &purchase.key);
         let request = Purchase::new(order, purchase.buyer.clone(), purchase.basket.clone());
         self.buy_with_id(request, purchase.recipient.as_ref(), seen).await
-    }
-
-    /// Stores the data of a customer before the purchase, so that no order lacks them. Returns the order's terms.
-    async fn store_recipient(
-        &self,
-        purchase: &Purchase,
-        recipient: &Recipient,
-        seen: &Seen,
-    ) -> Result<Terms, PurchaseError> {
-        let unsent_purchase_error = |reason: String| self.orders.unsent_purchase_error(purchase.order, reason);
-        // Only a delivery has a price that depends on the books.
-        let books_cents = match recipient.tariff {
-            Some(_) => self
-                .price(&purchase.basket, seen)
-                .await
-                .ok_or_else(|| unsent_purchase_error("a price is not known".into()))?,
-            None => 0,
-        };
-        let id = self
-            .customers
-            .store(&recipient.customer)
-            .await
-            .map_err(|error| unsent_purchase_error(error.to_string()))?;
-        Ok(recipient.terms(id, books_cents))
     }
 
     /// Returns the price of these books in cents, as far as this frontend knows it; `None` if no catalog answers.
@@ -141,7 +132,7 @@ impl Checkout {
         purchase: Purchase,
         recipient: Option<&Recipient>,
         seen: &mut Seen,
-    ) -> Result<Receipt, PurchaseError> {
+    ) -> Result<Bought, PurchaseError> {
         let Some(recipient) = recipient else {
             // Unread settings stop no sale. The order is then assessed when it is paid.
             let settings = self.settings.current();
@@ -152,18 +143,47 @@ impl Checkout {
             if settings.mails_the_shop() && !receipt.items.is_empty() && !receipt.order.is_counter_sale() {
                 self.request_shop_mail(receipt.order.number).await;
             }
-            return Ok(receipt);
+            return Ok(receipt.into());
         };
-        let (terms, taxes) = match self.orders.order(purchase.order).await {
+        match self.orders.order(purchase.order).await {
             // A repeated purchase keeps the customer of the first one. It names the terms again, because it may reach replicas
             // that lack the first sale and make another one.
-            Ok(receipt) => (receipt.order.terms, receipt.order.sold_taxes),
+            Ok(Receipt { order, .. }) => self
+                .execute(Purchase { terms: order.terms, taxes: order.sold_taxes, ..purchase }, seen)
+                .await
+                .map(Bought::from),
             Err(OrderLookupError::Unknown | OrderLookupError::Unreachable) => {
-                let terms = self.store_recipient(&purchase, recipient, seen).await?;
-                (Some(Box::new(terms)), Some(Box::new(recipient.taxes.clone())))
+                self.buy_for(purchase, recipient, seen).await
             }
+        }
+    }
+
+    /// Buys for a customer, whose data travel with the purchase. For an order that no earlier request is known to have made.
+    pub(crate) async fn buy_for(
+        &self,
+        purchase: Purchase,
+        recipient: &Recipient,
+        seen: &mut Seen,
+    ) -> Result<Bought, PurchaseError> {
+        // Only a delivery has a price that depends on the books.
+        let books_cents = match recipient.tariff {
+            Some(_) => self.price(&purchase.basket, seen).await,
+            None => Some(0),
         };
-        self.execute(Purchase { terms, taxes, ..purchase }, seen).await
+        let Some(books_cents) = books_cents else {
+            return Err(self.orders.unsent_purchase_error(purchase.order, "a price is not known".into()));
+        };
+        let sealed = self.customers.seal(&recipient.customer);
+        let id = sealed.id;
+        let purchase = Purchase {
+            customer: Some(Box::new(sealed)),
+            terms: Some(Box::new(recipient.terms(id, books_cents))),
+            taxes: Some(Box::new(recipient.taxes.clone())),
+            ..purchase
+        };
+        let receipt = self.execute(purchase, seen).await?;
+        let customer = (receipt.order.customer_id() == Some(id)).then(|| recipient.customer.clone());
+        Ok(Bought { receipt, customer })
     }
 
     /// An anonymous order has no terms that ask for the mail to the shop. A failure here does not undo its sale.

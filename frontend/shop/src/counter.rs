@@ -64,7 +64,7 @@ impl Counter {
         basket: Basket,
         by: &OperatorName,
     ) -> Result<Order, HandOverError> {
-        let receipt = self.checkout.buy(&counter_purchase(key, basket), &mut Seen::default()).await?;
+        let receipt = self.checkout.buy(&counter_purchase(key, basket), &mut Seen::default()).await?.receipt;
         Ok(self.complete(receipt.order, by).await?)
     }
 
@@ -171,7 +171,7 @@ impl Counter {
         if !is_as_shown && !self.checkout.has_order(&purchase).await? {
             return Ok(None);
         }
-        Ok(Some(self.checkout.buy(&purchase, &mut seen).await?.order))
+        Ok(Some(self.checkout.buy(&purchase, &mut seen).await?.receipt.order))
     }
 }
 

@@ -5,7 +5,7 @@ mod index;
 pub mod request;
 
 use clients::orders::{OrderLookupError, Orders};
-use domain::customer::{CustomerId, PersonalText};
+use domain::customer::{CustomerId, PersonalText, SealedCustomer};
 use order_rules::CustomerKey;
 use order_rules::search::SearchKey;
 use public_api::customer::Customer;
@@ -56,10 +56,16 @@ impl Customers {
         Self { orders, cipher: CustomerCipher::new(secret), search_key: SearchKey::new(secret) }
     }
 
+    /// Encrypts personal data under a new id.
+    pub(crate) fn seal(&self, data: &impl Serialize) -> SealedCustomer {
+        let id = CustomerId(Uuid::new_v4());
+        SealedCustomer { id, sealed: self.cipher.seal(id, data) }
+    }
+
     /// Encrypts personal data, stores them, and returns their id.
     pub(crate) async fn store(&self, data: &impl Serialize) -> Result<CustomerId, OrderLookupError> {
-        let id = CustomerId(Uuid::new_v4());
-        self.orders.keep_customer(id, self.cipher.seal(id, data)).await.map(|()| id)
+        let SealedCustomer { id, sealed } = self.seal(data);
+        self.orders.keep_customer(id, sealed).await.map(|()| id)
     }
 
     /// Returns personal data; `None` if they are erased or lost.

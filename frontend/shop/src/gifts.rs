@@ -122,7 +122,7 @@ impl Gift {
             }
             let basket = Basket::single(item, Quantity::ONE);
             let purchase = Purchase::new(order, giver.clone(), basket);
-            let receipt = checkout.buy_with_id(purchase, recipient.as_ref(), seen).await?;
+            let receipt = checkout.buy_with_id(purchase, recipient.as_ref(), seen).await?.receipt;
             if !gives(&receipt) {
                 continue;
             }

@@ -155,6 +155,9 @@ impl World {
                 Err(Refused::OtherBasket { order: purchase.order })
             };
         }
+        if let Some(customer) = &purchase.customer {
+            self.customers.lock().expect("no panic").insert(customer.id.to_string(), customer.sealed.clone());
+        }
         let refusals = self.refusals.lock().expect("no panic");
         if let Some(refused) = requested.iter().find_map(|line| refusals.get(&line.item)) {
             return Err(refused.clone());

@@ -4,9 +4,9 @@ use super::AppState;
 use actix_web::HttpResponse;
 use actix_web::http::header::ContentType;
 use actix_web::web::{Bytes, Data, Json, Path};
-use domain::customer::CustomerId;
+use domain::customer::{CustomerId, SealedCustomer};
 use domain::{Problem, ProblemKind};
-use order_rules::{Command, SealedCustomer};
+use order_rules::Command;
 use serve::{Insider, Refusal};
 
 /// Maximum size of the data of one customer.

@@ -3,14 +3,15 @@
 use super::AppState;
 use actix_web::web::{Data, Json};
 use domain::ItemId;
+use domain::customer::SealedCustomer;
 use journal::{Heads, Held};
+use order_rules::Command;
 use order_rules::listing::messages::{
     ChangesQuery, ListQuery, Request, Response, SealedChanges, SealedPage, SearchQuery, TopSellersQuery,
 };
 use order_rules::listing::{Count, DaySales};
 use order_rules::report::Period;
 use order_rules::search::CustomerTerms;
-use order_rules::{Command, SealedCustomer};
 use serve::{Insider, Refusal, input};
 use std::collections::BTreeMap;
 use std::time::Duration;

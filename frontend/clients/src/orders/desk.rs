@@ -5,10 +5,10 @@
 
 use super::{OrderLookupError, Orders, PATIENT_TIMEOUT, QUICK_TIMEOUT, READ_TIMEOUT};
 use cluster::Member;
+use domain::customer::SealedCustomer;
 use domain::{ItemId, Problem};
 use futures::future::{join, join_all};
 use journal::Heads;
-use order_rules::SealedCustomer;
 use order_rules::listing::messages::{
     ChangesQuery, ListQuery, Request, Response, SealedChanges, SealedPage, SearchQuery, TopSellersQuery,
 };

@@ -3,6 +3,7 @@
 use super::cart_orders::{CartOrders, Slot};
 use super::purchase::{CartCheckout, CheckoutStep, Stopped};
 use super::{CartError, CartSnapshot, Carts};
+use crate::checkout::Bought;
 use crate::session::Seen;
 use crate::settings::Recipient;
 use clients::objects::{Author, Changed, ObjectsError, counters, empty_map};
@@ -130,13 +131,14 @@ impl Carts {
         buyer: &Buyer,
         request: &CartPurchase,
         seen: &mut Seen,
-    ) -> Result<Receipt, CheckoutError> {
+    ) -> Result<Bought, CheckoutError> {
         let CartPurchase { key, snapshot, total_cents, recipient } = request;
         let cart = super::key(buyer);
         let cart_orders = self.cart_orders(&cart);
         let compares = *snapshot != CartSnapshot::default() || total_cents.is_some();
         let (mut purchase, mut step) = CartCheckout::begin(cart_orders, key.clone(), compares);
         let mut written = None;
+        let mut customer = None;
         loop {
             step = match step {
                 CheckoutStep::Decide => {
@@ -154,9 +156,12 @@ impl Carts {
                 }
                 CheckoutStep::Buy(order, basket) => {
                     let order_request = domain::order::Purchase::new(order, buyer.clone(), basket);
-                    purchase.handle_purchase_result(
-                        self.checkout.buy_with_id(order_request, recipient.as_ref(), seen).await,
-                    )
+                    let bought = match recipient.as_ref().filter(|_| purchase.is_first_attempt()) {
+                        Some(recipient) => self.checkout.buy_for(order_request, recipient, seen).await,
+                        None => self.checkout.buy_with_id(order_request, recipient.as_ref(), seen).await,
+                    };
+                    customer = bought.as_ref().ok().and_then(|bought| bought.customer.clone());
+                    purchase.handle_purchase_result(bought.map(|bought| bought.receipt))
                 }
                 CheckoutStep::Settle(slot, receipt) => {
                     self.settle(&cart, written.take(), &slot, &receipt).await;
@@ -166,7 +171,7 @@ impl Carts {
                     self.forget(&cart, &attempt).await;
                     purchase.written()
                 }
-                CheckoutStep::Done(done) => return Ok(*done?),
+                CheckoutStep::Done(done) => return Ok(Bought { receipt: *done?, customer }),
             }
         }
     }

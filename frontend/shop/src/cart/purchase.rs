@@ -173,6 +173,11 @@ impl CartCheckout {
         if begun { CheckoutStep::LoadOrder(self.next.order) } else { stop(Stopped::NotAsSeen) }
     }
 
+    /// Whether the current [`CheckoutStep::Buy`] is the first for its basket, as far as the cart shows.
+    pub(super) const fn is_first_attempt(&self) -> bool {
+        matches!(self.state, State::Buying { new: true, .. })
+    }
+
     /// Takes the result of [`CheckoutStep::Buy`].
     pub(super) fn handle_purchase_result(&mut self, outcome: Result<Receipt, PurchaseError>) -> CheckoutStep {
         let error = match outcome {

@@ -5,8 +5,7 @@
 
 use super::Customers;
 use cluster::Member;
-use domain::customer::PersonalText;
-use order_rules::SealedCustomer;
+use domain::customer::{PersonalText, SealedCustomer};
 use order_rules::search::CustomerTerms;
 use public_api::customer::Customer;
 use std::sync::Arc;

@@ -46,7 +46,7 @@ async fn buy_one(
         recipient: None,
     };
     let mut session = visitor::session_or_new(request, &shop.signer);
-    let receipt = shop.checkout.buy(&purchase, &mut session.seen).await.map_err(|error| Problem::from(&error))?;
+    let receipt = shop.checkout.buy(&purchase, &mut session.seen).await.map_err(|error| Problem::from(&error))?.receipt;
     let answer = HttpResponse::Ok()
         .insert_header((SERVED_BY, shop.served_by.header_value(false)))
         .json(Bought::new(item, &receipt));

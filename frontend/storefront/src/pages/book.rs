@@ -154,7 +154,7 @@ pub(super) async fn buy(
     let line = line(item, &order).map_err(back)?;
     let purchase = purchase(line, &order, &session).map_err(back)?;
     let outcome = match NewPrice::if_changed(&shop, &request, item, order.price, FORM).await {
-        None => shop.checkout.buy(&purchase, &mut session.seen).await,
+        None => shop.checkout.buy(&purchase, &mut session.seen).await.map(|bought| bought.receipt),
         Some(new_price) => match shop.checkout.has_order(&purchase).await {
             Ok(false) => {
                 // Keeps the key: after a double click, the other request may succeed in a moment.
@@ -163,7 +163,7 @@ pub(super) async fn buy(
                 return show_again(&shop, &request, StatusCode::CONFLICT, item, &session, attempt).await;
             }
             // Buying again returns the existing order, whatever the book costs now.
-            Ok(true) => shop.checkout.buy(&purchase, &mut session.seen).await,
+            Ok(true) => shop.checkout.buy(&purchase, &mut session.seen).await.map(|bought| bought.receipt),
             Err(error) => Err(error),
         },
     };

@@ -3,7 +3,7 @@
 use super::{CATALOG, Opened, day, open, sale};
 use domain::calendar::Zone;
 use domain::correction::{Correction, CustomerPart};
-use domain::customer::CustomerId;
+use domain::customer::{CustomerId, SealedCustomer};
 use domain::event::EventKind;
 use domain::sale::{RecordedSale, SaleRef};
 use domain::{Fulfilment, FulfilmentStep, ItemId, Money, OrderId, OrderNumber};
@@ -13,7 +13,7 @@ use order_rules::listing::{Count, HandoverFilter, OrderFilter, Page, PaymentFilt
 use order_rules::report::Period;
 use order_rules::search::{CustomerTerms, SearchKey};
 use order_rules::tasks::{DAY_MS, ToDo};
-use order_rules::{Command, SealedCustomer, StoredOrder};
+use order_rules::{Command, StoredOrder};
 use pg_cluster::{Engine, on_each_engine};
 use serde_json::json;
 use uuid::Uuid;

@@ -2,10 +2,10 @@
 
 use super::listing::Entries;
 use cluster::Token;
-use domain::customer::CustomerId;
+use domain::customer::{CustomerId, SealedCustomer};
 use domain::event::EventKind;
 use domain::order::Order;
-use order_rules::{Batch, CustomerKey, SealedCustomer};
+use order_rules::{Batch, CustomerKey};
 use sql::{Data, all, each, first, of_each, parsed};
 use std::collections::BTreeMap;
 

@@ -69,7 +69,7 @@ pub(super) async fn remove(
 
 /// Buys all books in the cart, or none.
 pub(super) async fn check_out(shop: Data<Shop>, request: HttpRequest, body: Bytes) -> HttpResponse {
-    let bought = async |key| {
+    let buy = async |key| {
         intent::reject_cross_site(&request)?;
         Params::read(&request, &body)?.only(&["customer"])?;
         let has_body = !body.iter().all(u8::is_ascii_whitespace);
@@ -78,11 +78,11 @@ pub(super) async fn check_out(shop: Data<Shop>, request: HttpRequest, body: Byte
         // A visitor without a session has no cart.
         let mut session = visitor::owner(&request, &shop).await.ok_or(CheckoutError::Empty)?;
         let purchase = CartPurchase { key, snapshot: CartSnapshot::default(), total_cents: None, recipient };
-        let receipt = shop.carts.checkout(&session.buyer(), &purchase, &mut session.seen).await?;
-        session.bought_of_cart(&receipt.order);
-        Ok(created_response(&shop, &request, &receipt, Some(&session)).await)
+        let bought = shop.carts.checkout(&session.buyer(), &purchase, &mut session.seen).await?;
+        session.bought_of_cart(&bought.receipt.order);
+        Ok(created_response(&shop, &request, bought, Some(&session)).await)
     };
-    keyed(&request, ErrorStyle::Problem, bought).await
+    keyed(&request, ErrorStyle::Problem, buy).await
 }
 
 fn number(item: &str) -> Result<ItemId, Problem> {

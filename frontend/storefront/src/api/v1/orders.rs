@@ -20,7 +20,7 @@ use serve::params::Params;
 use serve::{ErrorStyle, Refusal};
 use shop::Shop;
 use shop::cart::basket_problem;
-use shop::checkout::KeyedPurchase;
+use shop::checkout::{Bought, KeyedPurchase};
 use shop::customers::request::check_customer;
 use shop::orders::OrderLookupError;
 use shop::session::{Seen, Session};
@@ -57,8 +57,8 @@ async fn create_order(
     let seen = session.as_mut().map_or(&mut unseen, |session| &mut session.seen);
     let recipient = recipient(shop, request, order.customer).await?;
     let purchase = KeyedPurchase { basket: order.lines, buyer, key, recipient };
-    let receipt = shop.checkout.buy(&purchase, seen).await.map_err(|error| basket_problem(&error))?;
-    Ok(created_response(shop, request, &receipt, session.as_ref()).await)
+    let bought = shop.checkout.buy(&purchase, seen).await.map_err(|error| basket_problem(&error))?;
+    Ok(created_response(shop, request, bought, session.as_ref()).await)
 }
 
 /// Returns the customer with the shop's terms, or checks that the caller may order without one. Mails and invoices are in the language of the request.
@@ -78,13 +78,13 @@ pub(super) async fn recipient(
 pub(super) async fn created_response(
     shop: &Shop,
     request: &HttpRequest,
-    receipt: &Receipt,
+    Bought { receipt, customer }: Bought,
     session: Option<&Session>,
 ) -> HttpResponse {
     let answer = HttpResponse::Created()
         .insert_header((LOCATION, format!("/api/v1/orders/{}", receipt.order.id)))
         .insert_header((SERVED_BY, shop.served_by.header_value(false)))
-        .json(with_customer(shop, receipt).await);
+        .json(with_customer(shop, receipt, customer).await);
     session.into_iter().fold(answer, |answer, session| visitor::with_session(shop, request, session, answer))
 }
 
@@ -114,7 +114,7 @@ pub(super) async fn list(shop: Data<Shop>, request: HttpRequest) -> Result<HttpR
 /// Returns an order by its id, which only its buyer knows.
 pub(super) async fn show(shop: Data<Shop>, id: Path<String>) -> HttpResponse {
     let mut answer = match shop.orders.by_link(&id).await {
-        Ok(receipt) => HttpResponse::Ok().json(with_customer(&shop, &receipt).await),
+        Ok(receipt) => HttpResponse::Ok().json(with_customer(&shop, receipt, None).await),
         Err(error) => ErrorStyle::Problem.answer(&error.into()),
     };
     let (name, value) = NOT_KEPT;
@@ -122,12 +122,14 @@ pub(super) async fn show(shop: Data<Shop>, id: Path<String>) -> HttpResponse {
     answer
 }
 
-/// Returns the order with its customer and the latest state of its payment, for clients that know its id.
-async fn with_customer(shop: &Shop, receipt: &Receipt) -> Order {
+/// Returns the order with its customer and the latest state of its payment, for clients that know its id. The customer
+/// is read unless the caller has them.
+async fn with_customer(shop: &Shop, receipt: Receipt, customer: Option<Customer>) -> Order {
     // A failure of the provider only leaves out `payment_url`: the books are sold.
-    let (order, _) = shop.orders.follow_payment(receipt.order.clone()).await;
-    let receipt = &Receipt { order, ..receipt.clone() };
-    let (order, customer) = join(body(shop, receipt), shop.orders.customer(&receipt.order)).await;
+    let (order, _) = shop.orders.follow_payment(receipt.order).await;
+    let receipt = &Receipt { order, ..receipt };
+    let customer = async { if customer.is_some() { customer } else { shop.orders.customer(&receipt.order).await } };
+    let (order, customer) = join(body(shop, receipt), customer).await;
     Order { customer, ..order }
 }
 

@@ -107,7 +107,7 @@ impl CheckoutVisit<'_> {
         total_cents: Option<u64>,
     ) -> Result<Receipt, Failure> {
         let purchase = CartPurchase { key, snapshot: self.form.snapshot(), total_cents, recipient };
-        let receipt = self.shop.carts.checkout(&self.session.buyer(), &purchase, &mut self.session.seen).await?;
+        let receipt = self.shop.carts.checkout(&self.session.buyer(), &purchase, &mut self.session.seen).await?.receipt;
         self.session.bought_of_cart(&receipt.order);
         Ok(receipt)
     }
@@ -127,7 +127,7 @@ impl CheckoutVisit<'_> {
         if !is_as_seen && !checkout.has_order(&purchase).await? {
             return Err(Failure::NotAsSeen);
         }
-        Ok(checkout.buy(&purchase, &mut self.session.seen).await?)
+        Ok(checkout.buy(&purchase, &mut self.session.seen).await?.receipt)
     }
 
     async fn buy_gift(

@@ -1,8 +1,7 @@
 //! The search terms of customers: stores what frontends have computed, and removes it with a correction or an erasure.
 
 use super::{Entries, read_entry};
-use domain::customer::CustomerId;
-use order_rules::SealedCustomer;
+use domain::customer::{CustomerId, SealedCustomer};
 use order_rules::listing::entry::Entry;
 use order_rules::search::CustomerTerms;
 use sql::{Data, Row, all, each, of_each, parsed};
