@@ -44,6 +44,18 @@ impl<R: Clone + PartialEq> Copies<R> {
         }
         self.sets.iter().all(|set| set.iter().filter(|replica| has(replica)).count() > set.len() / 2)
     }
+
+    /// Returns the least preferred replicas that a quorum can do without, while those that are `down` are missing too.
+    pub fn surplus(&self, down: &[R]) -> Vec<R> {
+        let mut surplus = Vec::new();
+        for candidate in self.all().into_iter().rev().filter(|replica| !down.contains(replica)) {
+            if self.are_enough(|replica| *replica != candidate && !down.contains(replica) && !surplus.contains(replica))
+            {
+                surplus.push(candidate);
+            }
+        }
+        surplus
+    }
 }
 
 #[cfg(test)]
@@ -58,6 +70,13 @@ mod tests {
             assert!(!copies.are_enough(|replica| *replica < enough - 1), "{} of {of}", enough - 1);
         }
         assert!(!Copies::<u8>::from_replicas(vec![]).are_enough(|_| true));
+    }
+
+    #[test]
+    fn the_surplus_leaves_a_quorum_of_every_set() {
+        let three = Copies::from_replicas(vec!["A", "B", "C"]);
+        assert_eq!([three.surplus(&[]), three.surplus(&["A"])], [vec!["C"], vec![]]);
+        assert_eq!(three.and(vec!["B", "C", "D"]).surplus(&[]), ["D", "A"]);
     }
 
     #[test]

@@ -3,6 +3,8 @@
 //! Requests queue while earlier calls are running. As soon as a slot is free, all queued ones are sent as one JSON array. There
 //! is no timer: a single request is sent at once, and under load the batches grow, so that the receiver commits each with one
 //! write. The response is an array of the same length and order. The caller selects the replica and retries.
+//!
+//! A request that is not urgent can wait a moment for the next call, and so needs no call and no commit of its own.
 
 use crate::caller::{CallError, Caller};
 use crate::request_id::{self, RequestId};
@@ -14,6 +16,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, mpsc, oneshot};
+use tokio::time::{Instant, timeout_at};
 
 /// The limits of a queue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -48,6 +51,8 @@ struct QueuedRequest<Q, A> {
     /// Set by the call that takes the request, or by the caller when it gives up before that.
     taken: Arc<AtomicBool>,
     request_id: Option<RequestId>,
+    /// Until when it waits for other requests; `None` if it is urgent.
+    due: Option<Instant>,
 }
 
 /// Data for each batch of a queue.
@@ -84,13 +89,23 @@ where
     /// [`CallError::Busy`] if the queue is full, or no call started in time: then it was not sent. Otherwise the error of the
     /// call.
     pub async fn ask(&self, request: Q) -> Result<A, CallError> {
+        self.ask_within(request, Duration::ZERO).await
+    }
+
+    /// Like [`Self::ask`], but joins the next call that starts within `delay`, and only then makes one.
+    ///
+    /// # Errors
+    /// As [`Self::ask`].
+    pub async fn ask_within(&self, request: Q, delay: Duration) -> Result<A, CallError> {
+        let due = (!delay.is_zero()).then(|| Instant::now() + delay);
         let (answer, mut answered) = oneshot::channel();
         let taken = Arc::new(AtomicBool::new(false));
-        let queued = QueuedRequest { request, answer, taken: Arc::clone(&taken), request_id: request_id::current() };
+        let queued =
+            QueuedRequest { request, answer, taken: Arc::clone(&taken), request_id: request_id::current(), due };
         // The queue is full or closed. Nothing was sent.
         self.queue.try_send(queued).map_err(|_| self.busy())?;
 
-        let outcome = match tokio::time::timeout(self.deadline, &mut answered).await {
+        let outcome = match tokio::time::timeout(delay + self.deadline, &mut answered).await {
             Ok(outcome) => outcome,
             Err(_) if taken.swap(true, Ordering::AcqRel) => answered.await,
             Err(_) => return Err(self.busy()),
@@ -114,8 +129,8 @@ where
     loop {
         // The slot comes first, so that requests which arrive meanwhile are included.
         let Ok(slot) = Arc::clone(&slots).acquire_owned().await else { return };
-        let mut batch = Vec::new();
-        if waiting.recv_many(&mut batch, settings.limits.batch.max(1)).await == 0 {
+        let mut batch = next_batch(&mut waiting, settings.limits.batch.max(1)).await;
+        if batch.is_empty() {
             return;
         }
         batch.retain(|queued| !queued.answer.is_closed() && !queued.taken.swap(true, Ordering::AcqRel));
@@ -123,6 +138,21 @@ where
             tokio::spawn(send_batch(Arc::clone(&settings), batch, slot));
         }
     }
+}
+
+/// Collects requests until one is due, or the batch is full. It is empty if the queue is closed.
+async fn next_batch<Q, A>(waiting: &mut mpsc::Receiver<QueuedRequest<Q, A>>, limit: usize) -> Vec<QueuedRequest<Q, A>> {
+    let mut batch = Vec::new();
+    waiting.recv_many(&mut batch, limit).await;
+    while batch.len() < limit
+        && let Some(due) = batch.iter().map(|queued| queued.due).min().flatten()
+    {
+        let room = limit - batch.len();
+        if !matches!(timeout_at(due, waiting.recv_many(&mut batch, room)).await, Ok(1..)) {
+            break;
+        }
+    }
+    batch
 }
 
 async fn send_batch<Q, A>(settings: Arc<CallSettings>, batch: Vec<QueuedRequest<Q, A>>, slot: OwnedSemaphorePermit)

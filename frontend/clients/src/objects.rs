@@ -13,11 +13,14 @@ use actor::Actors;
 use cluster::Member;
 use crdt::{Actor, CounterMap, Object};
 use domain::{Problem, ProblemKind};
+use futures::FutureExt as _;
 use membership::View;
 use quorum::{Found, Join, QuorumWriteError, Written};
+use replicas::Fanout;
 use requests::{read_and_repair, write_and_hint};
 use serve::request_id::carried;
 use serve::{Fleet, KeyedLock, clock};
+use std::fmt::Display;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 use tokio::sync::{oneshot, watch};
@@ -136,12 +139,20 @@ pub struct Objects {
     /// Edits of the same key run one after the other, because each one needs a new dot.
     turns: KeyedLock<Key>,
     actors: Arc<Actors>,
+    fanout: Fanout,
 }
 
 impl Objects {
     /// Creates the client for these replicas.
     pub fn new(replicas: Replicas) -> Self {
-        Self { replicas: Arc::new(replicas), turns: KeyedLock::default(), actors: Arc::default() }
+        Self { replicas: Arc::new(replicas), turns: KeyedLock::default(), actors: Arc::default(), fanout: Fanout::All }
+    }
+
+    /// Returns a client that makes fewer calls, for objects that are used often. It reads from a quorum only, unless one of those
+    /// replicas is slow, and the other holders get a write with their next call.
+    #[must_use]
+    pub fn with_fewer_calls(&self) -> Self {
+        Self { fanout: Fanout::Quorum, ..self.clone() }
     }
 
     /// Adds the replicas that ZooKeeper lists to `members`, now and whenever the list changes.
@@ -214,12 +225,43 @@ impl Objects {
         self.turns.run_locked(key.clone(), change).await
     }
 
-    /// Changes an object again after the change `earlier`, usually without a read. For edits that don't depend on the edits of
-    /// other frontends since then. Replicas keep those edits, but the result may lack them.
+    /// Like [`Self::change`], without a read: for a key that was made up a moment ago, and that no other request knows.
     ///
     /// # Errors
     /// As [`Self::change`].
-    pub async fn change_again<E: From<ObjectsError>>(
+    pub async fn create<E: From<ObjectsError>>(
+        &self,
+        key: &Key,
+        empty: Object,
+        edit: impl FnOnce(&mut Object, Author) -> Result<(), E>,
+    ) -> Result<Changed, E> {
+        if self.is_none() {
+            return Err(ObjectsError::None.into());
+        }
+        self.turns.run_locked(key.clone(), self.edit_and_write(key, empty, Instant::now(), edit)).await
+    }
+
+    /// Changes an object again after the change `earlier`, in the background and usually without a read. For edits that may get
+    /// lost, and that don't depend on the edits of other frontends since then. Later edits at this frontend follow it.
+    pub fn change_later<E: From<ObjectsError> + Display + Send + 'static>(
+        &self,
+        key: Key,
+        earlier: Changed,
+        edit: impl FnOnce(&mut Object, Author) -> Result<(), E> + Send + 'static,
+    ) {
+        let objects = Self { fanout: Fanout::Later, ..self.clone() };
+        let mut change = Box::pin(carried(async move {
+            if let Err(error) = objects.change_again(&key, earlier, edit).await {
+                tracing::warn!(kind = key.kind(), %error, "a change in the background was not stored");
+            }
+        }));
+        // The first poll takes the key's turn before the caller goes on.
+        if change.as_mut().now_or_never().is_none() {
+            tokio::spawn(change);
+        }
+    }
+
+    async fn change_again<E: From<ObjectsError>>(
         &self,
         key: &Key,
         earlier: Changed,
@@ -279,7 +321,7 @@ impl Objects {
         }
         let (sender, receiver) = oneshot::channel();
         // A separate task: it continues with repairs after the reader has the result.
-        tokio::spawn(carried(read_and_repair(Arc::clone(&self.replicas), key.clone(), sender)));
+        tokio::spawn(carried(read_and_repair(Arc::clone(&self.replicas), key.clone(), self.fanout, sender)));
         match receiver.await {
             Ok(found) if found.answers > 0 => Ok(found),
             _ => Err(ObjectsError::Unreachable),
@@ -308,7 +350,7 @@ impl Objects {
         let (sender, receiver) = oneshot::channel();
         let merge = Merge::new(key.clone(), object.clone());
         // A separate task: it continues until the slower replicas have their copies, and leaves hints for those that fail.
-        tokio::spawn(carried(write_and_hint(Arc::clone(&self.replicas), merge, sender)));
+        tokio::spawn(carried(write_and_hint(Arc::clone(&self.replicas), merge, self.fanout, sender)));
         receiver.await.unwrap_or(Err(QuorumWriteError { definite: false }))
     }
 }

@@ -24,7 +24,7 @@ pub use merge::{CartMerge, MergedTitle};
 pub use refill::Refill;
 pub use snapshot::CartSnapshot;
 
-use crate::browse::Browse;
+use crate::browse::{self, Browse};
 use crate::checkout::Checkout;
 use crate::session::{Seen, Session};
 use clients::objects::{Author, Objects, ObjectsError, counters, empty_map};
@@ -122,8 +122,8 @@ impl Carts {
     }
 
     /// Creates the carts, stored in `objects`. `checkout` buys them.
-    pub(crate) fn new(browse: Browse, objects: Objects, checkout: Arc<Checkout>) -> Self {
-        Self { browse, objects, checkout }
+    pub(crate) fn new(browse: Browse, objects: &Objects, checkout: Arc<Checkout>) -> Self {
+        Self { browse, objects: objects.with_fewer_calls(), checkout }
     }
 
     /// Returns the cart of this customer.
@@ -195,14 +195,33 @@ impl Carts {
     /// # Errors
     /// [`CartError`], also if the book is sold out as far as the catalogs know.
     pub async fn add(&self, buyer: &Buyer, item: ItemId, quantity: Quantity, seen: &Seen) -> Result<Cart, CartError> {
-        let book = self.browse.offered_book(item, seen).await.map_err(CartError::Book)?;
-        let state = book.value.state();
-        if state.count() == 0 {
+        let book = self.available_book(item, seen).await?;
+        let edit = |object: &mut Object, author: Author| put_in(counters(object)?, author, book.state(), quantity);
+        self.changed_and_shown(buyer, edit, seen).await
+    }
+
+    /// Like [`Self::add`], for a session that this request has created. It has no cart that would have to be read.
+    ///
+    /// # Errors
+    /// As [`Self::add`].
+    pub async fn add_to_new(&self, session: &Session, item: ItemId, quantity: Quantity) -> Result<Cart, CartError> {
+        let book = self.available_book(item, &session.seen).await?;
+        let edit = |object: &mut Object, author: Author| put_in(counters(object)?, author, book.state(), quantity);
+        match self.objects.create(&key(&session.buyer()), empty_map(), edit).await {
+            Ok(changed) => Ok(self.shown(&changed.object, &session.seen).await),
+            // The visitor gets no cookie of this session, so no request will find its cart.
+            Err(CartError::Objects(ObjectsError::Uncertain)) => Err(ObjectsError::Unreachable.into()),
+            Err(error) => Err(error),
+        }
+    }
+
+    async fn available_book(&self, item: ItemId, seen: &Seen) -> Result<Arc<browse::Book>, CartError> {
+        let book = self.browse.offered_book(item, seen).await.map_err(CartError::Book)?.value;
+        if book.state().count() == 0 {
             let message = format!("No unit of item {item} is left.");
             return Err(CartError::Book(Problem::definite(409, ProblemKind::SoldOut, message).at("item")));
         }
-        let edit = |object: &mut Object, author: Author| put_in(counters(object)?, author, state, quantity);
-        self.changed_and_shown(buyer, edit, seen).await
+        Ok(book)
     }
 
     /// Sets the quantity of a book that is in the cart; `None` removes the book. The customer has seen the current price, so

@@ -118,7 +118,7 @@ impl Session {
     }
 
     /// Subtracts the units of an order that was made from the cart.
-    pub fn bought_of_cart(&mut self, order: &Order) {
+    pub(crate) fn bought_of_cart(&mut self, order: &Order) {
         let bought: u64 = order.lines.iter().map(|line| u64::from(line.quantity.units())).sum();
         self.in_cart = self.in_cart.map(|units| units.saturating_sub(u8::try_from(bought).unwrap_or(u8::MAX)));
     }

@@ -115,7 +115,7 @@ impl Shop {
         let sign_outs = SignOuts::open(config.name.clone(), config.frontends, config.sign_outs, caller, census.clone());
         let members = if secrets.encrypt { config.members } else { Vec::new() };
         Self {
-            carts: Carts::new(browse.clone(), objects.clone(), Arc::clone(&checkout)),
+            carts: Carts::new(browse.clone(), objects, Arc::clone(&checkout)),
             checkout,
             orders: order_service,
             payments,

@@ -85,6 +85,22 @@ async fn each_request_gets_its_own_answer_and_requests_are_sent_in_batches() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn a_request_that_can_wait_joins_the_next_call_or_leaves_when_it_is_due() {
+    let squarer = Squarer::new(2);
+    let (running, batch_queue) = squarer.start();
+    let urgent = async {
+        tokio::time::sleep(Duration::from_millis(20)).await;
+        batch_queue.ask(3).await
+    };
+    let answers =
+        timeout(WAIT_TIMEOUT, async { tokio::join!(batch_queue.ask_within(2, Duration::from_hours(1)), urgent) });
+    assert_eq!(answers.await.unwrap(), (Ok(4), Ok(9)));
+    assert_eq!(batch_queue.ask_within(4, Duration::from_millis(5)).await, Ok(16));
+    assert_eq!(squarer.batches(), [vec![2, 3], vec![4]]);
+    running.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn requests_that_wait_for_a_slot_are_sent_as_one_batch_in_order() {
     let squarer = Squarer::new(0);
     let (running, batch_queue) = squarer.start();

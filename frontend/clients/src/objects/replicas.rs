@@ -52,9 +52,22 @@ pub(super) struct KeyReplicas {
     pub(super) after: Vec<ReplicaName>,
     /// Holders that seem to be down. They are asked only if the others are not enough.
     pub(super) spared: Vec<ReplicaName>,
+    /// Holders that a quorum does not need now. A read asks them like those that are down, and a write reaches them a moment later.
+    pub(super) surplus: Vec<ReplicaName>,
     /// Whether the other replicas have the same data as the one that answers.
     pub(super) is_shared: bool,
     epoch: Epoch,
+}
+
+/// Which holders of a key get a request at once.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Fanout {
+    /// All of them, so that the fastest answer and a read repairs every copy.
+    All,
+    /// Only a quorum.
+    Quorum,
+    /// None, because no caller waits for the write.
+    Later,
 }
 
 /// The reason why a replica gave no answer.
@@ -160,7 +173,7 @@ impl Replicas {
     }
 
     /// Returns the replicas of this key under the latest known layouts.
-    pub(super) fn place(&self, key: &Key) -> KeyReplicas {
+    pub(super) fn place(&self, key: &Key, fanout: Fanout) -> KeyReplicas {
         let cached = self.cached_layouts();
         let bucket = Places::bucket_of(key);
         if self.are_shared {
@@ -172,9 +185,13 @@ impl Replicas {
         let after = cached.places.as_ref().map(|places| names(places.after(bucket))).unwrap_or_default();
         let connected = self.connected();
         let down: Vec<_> = copies.all().into_iter().filter(|name| connected.fleet.is_down(name)).collect();
+        let surplus = match fanout {
+            Fanout::All => Vec::new(),
+            Fanout::Quorum | Fanout::Later => copies.surplus(&down),
+        };
         // Replicas that are down are not asked while enough others seem to be up.
         let spared = if copies.are_enough(|name| !down.contains(name)) { down } else { Vec::new() };
-        KeyReplicas { copies, after, spared, is_shared: false, epoch: cached.layouts.epoch() }
+        KeyReplicas { copies, after, spared, surplus, is_shared: false, epoch: cached.layouts.epoch() }
     }
 
     /// Chooses one replica that seems to be up. The others are asked if it fails.
@@ -185,7 +202,14 @@ impl Replicas {
         all.rotate_left(usize::from(bucket) % count);
         let chosen = all.iter().position(|name| !connected.fleet.is_down(name)).unwrap_or(0);
         let spared = all.iter().enumerate().filter(|(at, _)| *at != chosen).map(|(_, name)| name.clone()).collect();
-        KeyReplicas { copies: Copies::shared(all), after: Vec::new(), spared, is_shared: true, epoch }
+        KeyReplicas {
+            copies: Copies::shared(all),
+            after: Vec::new(),
+            spared,
+            surplus: Vec::new(),
+            is_shared: true,
+            epoch,
+        }
     }
 
     /// Reads a replica's copy of this key, and whether the answer counts towards a quorum.
@@ -203,11 +227,18 @@ impl Replicas {
         }
     }
 
-    /// Sends a state to a replica, which merges and stores it. After a refusal, the state is certainly not stored.
-    pub(super) async fn merge(&self, to: &ReplicaName, merge: Merge, place: &KeyReplicas) -> Result<(), ReplicaError> {
+    /// Sends a state to a replica, which merges and stores it. After a refusal, the state is certainly not stored. It may
+    /// wait up to `delay` for another call.
+    pub(super) async fn merge(
+        &self,
+        to: &ReplicaName,
+        merge: Merge,
+        place: &KeyReplicas,
+        delay: Duration,
+    ) -> Result<(), ReplicaError> {
         let queues = self.queues(to)?;
         let merge = Merge { epoch: Some(place.epoch), ..merge };
-        match self.record_result(to, queues.merges.ask(merge).await)? {
+        match self.record_result(to, queues.merges.ask_within(merge, delay).await)? {
             Merged::Stored => Ok(()),
             Merged::Behind(layouts) => Err(self.behind(&layouts)),
             Merged::Refused(reason) => {

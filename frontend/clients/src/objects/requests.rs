@@ -1,7 +1,7 @@
 //! Executes the steps of one quorum read or write: requests to the holders of a key, then repairs and hints.
 
 use super::Copy;
-use super::replicas::{KeyReplicas, ReplicaError, Replicas};
+use super::replicas::{Fanout, KeyReplicas, ReplicaError, Replicas};
 use cluster::ReplicaName;
 use futures::stream::{FuturesUnordered, StreamExt as _};
 use quorum::{Found, QuorumWriteError, Read, ReadStep, Write, WriteStep, Written};
@@ -18,6 +18,9 @@ const MAX_ATTEMPTS: usize = 4;
 const CHECK_INTERVAL: Duration = Duration::from_millis(50);
 /// Time without an answer after which the replicas that seem to be down are asked too.
 const HEDGE_DELAY: Duration = Duration::from_millis(100);
+
+/// Maximum time that a write which is not urgent waits for another call to its replica. A slow holder delays a quorum by as much.
+const WRITE_DELAY: Duration = Duration::from_millis(20);
 
 /// The request used outdated layouts. The newer ones are known now.
 struct Behind;
@@ -80,10 +83,15 @@ fn log_failure(replica: &ReplicaName, error: &ReplicaError, call: &'static str) 
 }
 
 /// Reads a key, sends the result to `tell`, and repairs copies that differ.
-pub(super) async fn read_and_repair(replicas: Arc<Replicas>, key: Key, sender: oneshot::Sender<Found<Copy>>) {
+pub(super) async fn read_and_repair(
+    replicas: Arc<Replicas>,
+    key: Key,
+    fanout: Fanout,
+    sender: oneshot::Sender<Found<Copy>>,
+) {
     let mut sender = Some(sender);
     for _ in 0..MAX_ATTEMPTS {
-        if read_once(&replicas, &key, &mut sender).await.is_ok() {
+        if read_once(&replicas, &key, fanout, &mut sender).await.is_ok() {
             return;
         }
     }
@@ -92,15 +100,17 @@ pub(super) async fn read_and_repair(replicas: Arc<Replicas>, key: Key, sender: o
 async fn read_once(
     replicas: &Replicas,
     key: &Key,
+    fanout: Fanout,
     sender: &mut Option<oneshot::Sender<Found<Copy>>>,
 ) -> Result<(), Behind> {
-    let place = &replicas.place(key);
+    let place = &replicas.place(key, fanout);
     let (mut read, mut steps) = Read::begin(place.copies.clone(), place.after.clone());
     let patience = &Patience::new(replicas);
     let ask = |replica: ReplicaName| async move {
         (patience.wait_for(&replica, replicas.read(&replica, key, place)).await, replica)
     };
-    let (mut pending, mut held, mut spared) = (FuturesUnordered::new(), Vec::new(), place.spared.clone());
+    let (mut pending, mut held) = (FuturesUnordered::new(), Vec::new());
+    let mut spared = [&place.spared[..], &place.surplus].concat();
     loop {
         for step in steps {
             match step {
@@ -114,7 +124,7 @@ async fn read_once(
                 ReadStep::Repair(replica, _) if spared.contains(&replica) => (),
                 ReadStep::Repair(replica, Copy(object)) => {
                     let repair = Merge::new(key.clone(), object);
-                    if let Err(error) = replicas.merge(&replica, repair, place).await {
+                    if let Err(error) = replicas.merge(&replica, repair, place, Duration::ZERO).await {
                         tracing::debug!(%replica, %error, "a copy could not be repaired; the background comparison repairs it");
                     }
                 }
@@ -150,12 +160,13 @@ async fn read_once(
 pub(super) async fn write_and_hint(
     replicas: Arc<Replicas>,
     merge: Merge,
+    fanout: Fanout,
     sender: oneshot::Sender<Result<Written, QuorumWriteError>>,
 ) {
     let mut sender = Some(sender);
     for _ in 0..MAX_ATTEMPTS {
         // Storing the same state repeatedly has no further effect.
-        if write_once(&replicas, &merge, &mut sender).await.is_ok() {
+        if write_once(&replicas, &merge, fanout, &mut sender).await.is_ok() {
             return;
         }
     }
@@ -164,15 +175,18 @@ pub(super) async fn write_and_hint(
 async fn write_once(
     replicas: &Replicas,
     merge: &Merge,
+    fanout: Fanout,
     sender: &mut Option<oneshot::Sender<Result<Written, QuorumWriteError>>>,
 ) -> Result<(), Behind> {
-    let place = &replicas.place(&merge.key);
+    let place = &replicas.place(&merge.key, fanout);
     let (mut write, mut steps) = Write::begin(place.copies.clone(), place.after.clone());
     let patience = &Patience::new(replicas);
     let send = |(to, keeps_for): (ReplicaName, Option<ReplicaName>)| {
         let owed = keeps_for.iter().map(ToString::to_string).collect();
         let merge = Merge { owed, ..merge.clone() };
-        async move { (patience.wait_for(&to, replicas.merge(&to, merge, place)).await, to) }
+        let can_wait = matches!(fanout, Fanout::Later) || place.surplus.contains(&to);
+        let delay = if can_wait { WRITE_DELAY } else { Duration::ZERO };
+        async move { (patience.wait_for(&to, replicas.merge(&to, merge, place, delay)).await, to) }
     };
     let (mut under_way, mut held, mut hints) = (FuturesUnordered::new(), Vec::new(), Vec::new());
     loop {
@@ -208,7 +222,7 @@ async fn write_once(
     }
     for (at, missing) in hints {
         let hint = Merge { owed: vec![missing.to_string()], ..merge.clone() };
-        if let Err(error) = replicas.merge(&at, hint, place).await {
+        if let Err(error) = replicas.merge(&at, hint, place, Duration::ZERO).await {
             tracing::debug!(%at, %error, "a hint could not be stored; the background comparison replaces it");
         }
     }

@@ -4,7 +4,7 @@ use super::cart_orders::{CartOrders, Slot};
 use super::purchase::{CartCheckout, CheckoutStep, Stopped};
 use super::{CartError, CartSnapshot, Carts};
 use crate::checkout::Bought;
-use crate::session::Seen;
+use crate::session::{Seen, Session};
 use crate::settings::Recipient;
 use clients::objects::{Author, Changed, ObjectsError, counters, empty_map};
 use clients::orders::PurchaseError;
@@ -126,7 +126,18 @@ impl Carts {
     ///
     /// # Errors
     /// [`CheckoutError`] says whether the cart may have been bought.
-    pub async fn checkout(
+    pub async fn checkout(&self, session: &mut Session, request: &CartPurchase) -> Result<Bought, CheckoutError> {
+        let buyer = session.buyer();
+        if session.in_cart() == Some(0) {
+            // Another frontend may have answered a checkout of this browser, and not yet recorded its order in the cart.
+            self.read(&super::key(&buyer)).await?;
+        }
+        let bought = self.run_checkout(&buyer, request, &mut session.seen).await?;
+        session.bought_of_cart(&bought.receipt.order);
+        Ok(bought)
+    }
+
+    async fn run_checkout(
         &self,
         buyer: &Buyer,
         request: &CartPurchase,
@@ -164,7 +175,11 @@ impl Carts {
                     purchase.handle_purchase_result(bought.map(|bought| bought.receipt))
                 }
                 CheckoutStep::Settle(slot, receipt) => {
-                    self.settle(&cart, written.take(), &slot, &receipt).await;
+                    match written.take() {
+                        // The answer does not wait: a request that comes first finds the attempt, and settles the order.
+                        Some(earlier) => self.objects.change_later(cart.clone(), earlier, settling(slot, &receipt)),
+                        None => drop(self.settle(&cart, slot, &receipt).await),
+                    }
                     purchase.written()
                 }
                 CheckoutStep::Forget(attempt) => {
@@ -216,20 +231,11 @@ impl Carts {
     }
 
     /// Records in the cart that this order was made from it. Returns the new cart, or `None` if it can't be written. Then the
-    /// next checkout finds the attempt and settles the order. `written` is the cart with the attempt, which saves a read.
-    async fn settle(&self, key: &Key, written: Option<Changed>, slot: &Slot, receipt: &Receipt) -> Option<Object> {
-        // Another frontend may have made the same edit already.
-        let edit = |object: &mut Object, author: Author| {
-            CartOrders::settle(counters(object)?, author, slot, &receipt.order.lines)?;
-            Ok(())
-        };
-        let changed = match written {
-            Some(earlier) => self.objects.change_again(key, earlier, edit).await,
-            None => self.objects.change(key, empty_map, edit).await,
-        };
-        match changed {
+    /// next checkout finds the attempt and settles the order.
+    async fn settle(&self, key: &Key, slot: Slot, receipt: &Receipt) -> Option<Object> {
+        match self.objects.change(key, empty_map, settling(slot, receipt)).await {
             Ok(Changed { object, .. }) => Some(object),
-            Err::<_, CartError>(error) => {
+            Err(error) => {
                 tracing::warn!(number = %receipt.order.number, why = %error, "an order was made, but not yet recorded in its cart");
                 None
             }
@@ -256,6 +262,12 @@ impl Carts {
         let next = cart_orders.next(cart);
         // The session's state of the books does not matter here.
         let receipt = self.checkout.load_and_remember_order(next.order, &mut Seen::default()).await.ok()?;
-        self.settle(key, None, &next, &receipt).await
+        self.settle(key, next, &receipt).await
     }
+}
+
+/// Returns the edit that records an order in its cart. Another frontend may have made the same one already.
+fn settling(slot: Slot, receipt: &Receipt) -> impl FnOnce(&mut Object, Author) -> Result<(), CartError> + use<> {
+    let lines = receipt.order.lines.clone();
+    move |object, author| Ok(CartOrders::settle(counters(object)?, author, &slot, &lines)?)
 }

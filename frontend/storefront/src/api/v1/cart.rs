@@ -13,6 +13,7 @@ use serve::{ErrorStyle, Refusal, intent};
 use shop::Shop;
 use shop::cart::{CartError, CartPurchase, CartSnapshot, CheckoutError};
 use shop::session::Session;
+use uuid::Uuid;
 use web::headers::NOT_KEPT;
 use web::visitor;
 
@@ -32,9 +33,16 @@ pub(super) async fn add(shop: Data<Shop>, request: HttpRequest, body: Bytes) -> 
     params.only(&["item", "quantity"])?;
     let missing = || Problem::missing("item", "item is missing: give the number of a book, such as item=1.");
     let item: ItemId = params.parsed("item")?.ok_or_else(missing)?;
-    let session = visitor::owner_or_new(&request, &shop).await;
+    let owner = visitor::owner(&request, &shop).await;
+    let is_new = owner.is_none();
+    let session = owner.unwrap_or_else(|| Session::new(Uuid::new_v4()));
     visitor::newcomer_with_cart(&request, &shop, &session).map_err(Problem::from)?;
-    let cart = shop.carts.add(&session.buyer(), item, params.quantity()?, &session.seen).await;
+    let quantity = params.quantity()?;
+    let cart = if is_new {
+        shop.carts.add_to_new(&session, item, quantity).await
+    } else {
+        shop.carts.add(&session.buyer(), item, quantity, &session.seen).await
+    };
     answer(&shop, &request, session, cart)
 }
 
@@ -78,8 +86,7 @@ pub(super) async fn check_out(shop: Data<Shop>, request: HttpRequest, body: Byte
         // A visitor without a session has no cart.
         let mut session = visitor::owner(&request, &shop).await.ok_or(CheckoutError::Empty)?;
         let purchase = CartPurchase { key, snapshot: CartSnapshot::default(), total_cents: None, recipient };
-        let bought = shop.carts.checkout(&session.buyer(), &purchase, &mut session.seen).await?;
-        session.bought_of_cart(&bought.receipt.order);
+        let bought = shop.carts.checkout(&mut session, &purchase).await?;
         Ok(created_response(&shop, &request, bought, Some(&session)).await)
     };
     keyed(&request, ErrorStyle::Problem, buy).await

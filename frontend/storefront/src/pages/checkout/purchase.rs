@@ -107,9 +107,7 @@ impl CheckoutVisit<'_> {
         total_cents: Option<u64>,
     ) -> Result<Receipt, Failure> {
         let purchase = CartPurchase { key, snapshot: self.form.snapshot(), total_cents, recipient };
-        let receipt = self.shop.carts.checkout(&self.session.buyer(), &purchase, &mut self.session.seen).await?.receipt;
-        self.session.bought_of_cart(&receipt.order);
-        Ok(receipt)
+        Ok(self.shop.carts.checkout(&mut self.session, &purchase).await?.receipt)
     }
 
     async fn buy_book(
