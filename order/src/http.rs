@@ -78,7 +78,12 @@ pub(crate) fn endpoints() -> Vec<Endpoint> {
         internal(paths::LEASE_TASKS).post(events::lease),
         internal(paths::TRADE_SO_FAR).post(events::trade_so_far),
         internal(paths::LEASE_MAILS).post(mails::lease),
-        internal(paths::CHANGE_MAIL_LEASES).post(mails::change_leases).example(r#""resume""#),
+        internal(paths::CHANGE_MAIL_LEASES).post(mails::change_leases).example(r#"["resume"]"#),
+        internal(paths::TASK_ORDERS).post(events::task_orders).example(r#"["00000000-0000-4000-8000-000000000001"]"#),
+        internal(paths::ORDER_EVENTS)
+            .body_up_to(EVENT_BYTES)
+            .post(events::record_events)
+            .example(r#"[["00000000-0000-4000-8000-000000000001",{"record":[{"paid":1250},"Ann"]}]]"#),
         internal(paths::REPORT)
             .post(events::report)
             .example(r#"{"first":"2027-01-01","last":"2027-01-31","zone":"UTC"}"#),

@@ -60,11 +60,19 @@ impl Store {
         self.0.read_once(move |data| customers::sealed(data, id)).await
     }
 
-    /// At most `limit` tasks of each queue that are due.
-    pub(crate) async fn due_tasks(&self, now_ms: u64, limit: u64) -> Result<Vec<Vec<(OrderId, Task)>>, ReadError> {
-        self.0
-            .read(move |data| Task::QUEUES.iter().map(|queue| events::due(data, queue, now_ms, limit)).collect())
-            .await
+    /// The encrypted data of these customers, as far as they are here.
+    pub(crate) async fn customers(&self, ids: Vec<CustomerId>) -> Result<BTreeMap<CustomerId, Vec<u8>>, ReadError> {
+        self.0.read_once(move |data| customers::sealed_by_id(data, ids.iter().copied())).await
+    }
+
+    /// At most `limit` tasks of a queue that are due.
+    pub(crate) async fn due_tasks(
+        &self,
+        queue: &'static str,
+        now_ms: u64,
+        limit: u64,
+    ) -> Result<Vec<(OrderId, Task)>, ReadError> {
+        self.0.read_once(move |data| events::due(data, queue, now_ms, limit)).await
     }
 
     /// A page of a list of orders.

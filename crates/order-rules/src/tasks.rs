@@ -51,8 +51,10 @@ pub enum Task {
 }
 
 impl Task {
-    /// The names of all queues. Each kind of task has its own, so that an absent mail server blocks no invoice.
-    pub const QUEUES: [&str; 7] = ["mail", "shop-mail", "issue", "restock", "provider", "lapse", "erase"];
+    /// The queues that need the mail server.
+    pub const MAIL_QUEUES: [&str; 2] = ["mail", "shop-mail"];
+    /// The other queues. Each kind of task has its own, so that tasks which fail block no other kind.
+    pub const OTHER_QUEUES: [&str; 5] = ["issue", "restock", "provider", "lapse", "erase"];
 
     /// The name of its queue.
     pub const fn queue(self) -> &'static str {
@@ -65,11 +67,6 @@ impl Task {
             Self::Remind | Self::Lapse => "lapse",
             Self::Erase | Self::EraseInvoiceAddress => "erase",
         }
-    }
-
-    /// Whether it needs the mail server.
-    pub const fn is_mail(self) -> bool {
-        matches!(self, Self::Mail(_) | Self::ShopMail(_))
     }
 }
 

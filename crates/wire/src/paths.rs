@@ -141,6 +141,10 @@ pub const ORDER_STEP: &str = "/internal/orders/{id}/step";
 pub const ORDER_LAPSE: &str = "/internal/orders/{id}/lapse";
 /// Adds an event to an order.
 pub const ORDER_EVENT: &str = "/internal/orders/{id}/event";
+/// Adds an event to each of several orders.
+pub const ORDER_EVENTS: &str = "/internal/tasks/events";
+/// Returns the orders of leased tasks, with their customers.
+pub const TASK_ORDERS: &str = "/internal/tasks/orders";
 /// Stores or returns the sealed data of a customer.
 pub const CUSTOMER: &str = "/internal/customers/{id}";
 /// Returns how far an order replica holds each journal.

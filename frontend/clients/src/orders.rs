@@ -19,9 +19,11 @@ use futures::future;
 use futures::stream::{FuturesUnordered, StreamExt as _};
 use order_rules::Pace;
 use order_rules::buying::{Buying, BuyingStep};
+use order_rules::events::EventRequest;
 use order_rules::{PurchaseRequests, Unanswered};
 use placement::home::Homes;
-use serve::{CallError, Caller, Fleet};
+use serve::{BatchLimits, BatchQueue, CallError, Caller, Fleet};
+use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
 use wire::paths;
 
@@ -70,6 +72,8 @@ impl From<OrderLookupError> for Problem {
 /// The order replicas.
 pub struct Orders {
     replicas: Replicas<Purchase, Outcome>,
+    /// The events that are recorded in batches, for each replica.
+    event_queues: BTreeMap<ReplicaName, BatchQueue<(OrderId, EventRequest), bool>>,
     homes: Homes,
     full: FullReplicas,
     unanswered: Unanswered<ReplicaName>,
@@ -82,9 +86,13 @@ impl Orders {
     /// # Panics
     /// Outside a tokio runtime.
     pub fn watch(caller: &Caller, members: Vec<Member>, homes: Homes) -> Self {
+        let limits = BatchLimits { deadline: PATIENT_TIMEOUT, ..BatchLimits::default() };
+        let queue =
+            |to: &Member| (to.name.clone(), BatchQueue::new(caller.clone(), to.clone(), paths::ORDER_EVENTS, limits));
+        let event_queues = members.iter().map(queue).collect();
         let replicas = Replicas::watch(Tier::Order, caller, members, paths::BUY, QUICK_TIMEOUT);
         let (full, unanswered) = (FullReplicas::default(), Unanswered::default());
-        Self { replicas, homes, full, unanswered, started: Instant::now() }
+        Self { replicas, event_queues, homes, full, unanswered, started: Instant::now() }
     }
 
     /// Returns the replicas and their states.

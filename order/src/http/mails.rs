@@ -12,7 +12,11 @@ pub(super) async fn lease(_: Insider, app: Data<AppState>) -> Result<Json<Vec<(O
     Ok(Json(app.tasks.lease_mails().await?))
 }
 
-/// Claims, defers or resumes mails. Returns whether the request is granted.
-pub(super) async fn change_leases(_: Insider, app: Data<AppState>, request: input::Json<LeaseRequest>) -> Json<bool> {
-    Json(app.tasks.change_mail_leases(request.into_inner()).await)
+/// Claims, defers or resumes mails. Returns whether each request is granted.
+pub(super) async fn change_leases(
+    _: Insider,
+    app: Data<AppState>,
+    requests: input::Json<Vec<LeaseRequest>>,
+) -> Json<Vec<bool>> {
+    Json(app.tasks.change_mail_leases(requests.into_inner()).await)
 }

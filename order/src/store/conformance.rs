@@ -205,8 +205,11 @@ async fn the_data_of_a_customer_are_kept_until_they_are_erased(engine: Engine) {
 async fn tasks_numbers_and_reports_follow_from_events(engine: Engine) {
     let directory = tempfile::tempdir().expect("a directory");
     let (tier, mut orders) = (open(&engine, directory.path()), Vec::new());
-    let due =
-        async || tier.store.due_tasks(0, 9).await.expect("read").concat().iter().map(|due| due.1).collect::<Vec<_>>();
+    let due = async || {
+        let queues = Task::MAIL_QUEUES.into_iter().chain(Task::OTHER_QUEUES);
+        let due = futures::future::try_join_all(queues.map(|queue| tier.store.due_tasks(queue, 0, 9))).await;
+        due.expect("read").concat().iter().map(|due| due.1).collect::<Vec<_>>()
+    };
     for number in 1..=3 {
         let order = tier.place_for(number, CustomerId(uuid::Uuid::from_u128(number.into()))).await;
         tier.record(order, EventKind::Paid(390)).await;

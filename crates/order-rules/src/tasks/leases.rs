@@ -8,6 +8,8 @@
 
 use super::Task;
 use domain::OrderId;
+use domain::customer::SealedCustomer;
+use domain::order::Order;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -16,6 +18,18 @@ use std::time::Duration;
 const LEASE: Duration = Duration::from_secs(15);
 /// Time between two renewals of a claim. One of them may get lost.
 pub const RENEWAL_INTERVAL: Duration = Duration::from_secs(4);
+
+/// Maximum mails of one queue that a lease offers.
+pub const MAX_MAILS: usize = 64;
+
+/// What a task needs.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct TaskOrder {
+    /// Its order.
+    pub order: Order,
+    /// The order's customer, if the replica has their data.
+    pub customer: Option<SealedCustomer>,
+}
 
 /// The claim of one attempt to a task.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -52,10 +66,9 @@ enum Lease {
 pub struct Leases(BTreeMap<(OrderId, Task), (Lease, Duration)>);
 
 impl Leases {
-    /// Forgets the leases that have ended, and returns the number of the others.
-    pub fn count(&mut self, now: Duration) -> usize {
+    /// Forgets the leases that have ended.
+    pub fn expire(&mut self, now: Duration) {
         self.0.retain(|_, (_, end)| now < *end);
-        self.0.len()
     }
 
     /// Offers at most `limit` of these tasks that have no lease.

@@ -20,6 +20,9 @@ use wire::paths;
 /// Timeout of a report, which reads all orders of its period.
 const REPORT_TIMEOUT: Duration = Duration::from_secs(30);
 
+/// Maximum time that an event waits for others.
+const EVENT_DELAY: Duration = Duration::from_millis(50);
+
 /// Every call can be repeated. It fails with the refusal of the order tier, or because no replica answered.
 #[expect(clippy::missing_errors_doc, reason = "the block describes them")]
 impl Orders {
@@ -49,6 +52,18 @@ impl Orders {
     /// Adds an event to an order.
     pub async fn record_event(&self, number: OrderNumber, request: EventRequest) -> Result<Order, Problem> {
         self.at_first(&paths::order_event(number), &request, PATIENT_TIMEOUT).await
+    }
+
+    /// Adds an event to an order, together with others of the next moment. For events that no visitor waits for.
+    pub async fn record_event_in_batch(&self, order: &Order, request: EventRequest) -> Result<(), Problem> {
+        let queue = self.ranked(b"").first().and_then(|member| self.event_queues.get(&member.name));
+        if let Some(queue) = queue
+            && matches!(queue.ask_within((order.id, request.clone()), EVENT_DELAY).await, Ok(true))
+        {
+            return Ok(());
+        }
+        // By itself it reaches the other replicas too, and a refusal has its reason.
+        self.record_event(order.number, request).await.map(drop)
     }
 
     /// Returns the figures of a period.

@@ -3,6 +3,7 @@
 use super::OrderService;
 use crate::mails::order_mail;
 use domain::account::Email;
+use domain::customer::SealedCustomer;
 use domain::event::{EventKind, Mail, MailOutcome};
 use domain::mail_detail::{MailDetail, MailRefusal};
 use domain::order::Order;
@@ -25,7 +26,7 @@ impl OrderService {
     /// Sends the mails again that a customer has missed, and returns the order. `texts` are those of its errors.
     pub async fn resend_mails(&self, mut order: Order, texts: Texts) -> Result<Order, Problem> {
         for mail in missed_mails(&order) {
-            let (outcome, error) = self.send_at_once(self.prepare_order_mail(&order, mail).await?, texts).await?;
+            let (outcome, error) = self.send_at_once(self.prepare_order_mail(&order, mail, None).await?, texts).await?;
             order =
                 self.record_event(&order, mail_event(&order, mail, outcome, error), OperatorName::default()).await?;
         }
@@ -52,7 +53,7 @@ impl OrderService {
         if !is_repeatable(order, mail) {
             return Err(Problem::definite(409, ProblemKind::OrderChanged, ""));
         }
-        let mut prepared = self.prepare_order_mail(order, mail).await?;
+        let mut prepared = self.prepare_order_mail(order, mail, None).await?;
         if let OrderMail::Ready { letter, .. } = &mut prepared {
             // A mail program drops a Message-ID that it has seen.
             letter.id = format!("{}-again-{before}", letter.id);
@@ -63,14 +64,23 @@ impl OrderService {
         }
     }
 
-    /// Writes a mail about an order. An error means that it has to be tried again.
-    pub(super) async fn prepare_order_mail(&self, order: &Order, mail: Mail) -> Result<OrderMail, Problem> {
+    /// Writes a mail about an order. An error means that it has to be tried again. `sealed` are data that came with the order.
+    pub(super) async fn prepare_order_mail(
+        &self,
+        order: &Order,
+        mail: Mail,
+        sealed: Option<SealedCustomer>,
+    ) -> Result<OrderMail, Problem> {
         let settings = self.settings.loaded().await?;
         let order = &self.enclose_documents(order.clone(), mail).await?;
         let Some(id) = order.customer_id().filter(|_| settings.sender().is_some()) else {
             return Ok(OrderMail::Unsendable(MailOutcome::NoServer));
         };
-        let Some(customer) = self.customers.load(id).await? else {
+        let customer = match sealed.filter(|sealed| sealed.id == id) {
+            Some(SealedCustomer { sealed, .. }) => self.customers.open(id, &sealed),
+            None => self.customers.load(id).await?,
+        };
+        let Some(customer) = customer else {
             return Ok(OrderMail::Unsendable(MailOutcome::Refused));
         };
         let mut pdfs = Vec::new();

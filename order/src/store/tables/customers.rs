@@ -73,7 +73,7 @@ pub(crate) fn sealed(from: &dyn Data, id: CustomerId) -> sql::Result<Option<Vec<
 }
 
 /// The data with these ids, as far as they are here.
-pub(super) fn sealed_by_id(
+pub(crate) fn sealed_by_id(
     from: &dyn Data,
     ids: impl Iterator<Item = CustomerId>,
 ) -> sql::Result<BTreeMap<CustomerId, Vec<u8>>> {

@@ -4,22 +4,29 @@ use super::POLL_INTERVAL;
 use crate::mails::{ConnectionPermit, Failure, Verdict};
 use crate::orders::OrderService;
 use crate::orders::order_mails::{OrderMail, mail_event};
+use domain::customer::SealedCustomer;
 use domain::event::{EventKind, MailOutcome};
 use domain::order::Order;
 use domain::{OperatorName, Problem};
+use order_rules::events::EventRequest;
 use order_rules::tasks::Task;
-use order_rules::tasks::leases::{Claim, LeaseRequest, RENEWAL_INTERVAL};
+use order_rules::tasks::leases::{Claim, LeaseRequest, MAX_MAILS, RENEWAL_INTERVAL, TaskOrder};
 use serve::clock;
 use std::convert::Infallible;
 use std::sync::Arc;
-use tokio::time::sleep;
+use std::time::Duration;
+use tokio::time::{Instant, sleep};
 use uuid::Uuid;
+
+/// Maximum age of an order's state when its mail begins. It is shorter than [`RENEWAL_INTERVAL`], so the claim is still valid.
+const MAX_AGE: Duration = Duration::from_secs(1);
 
 impl OrderService {
     /// Leases and sends mails as long as the frontend runs.
     pub(super) async fn run_mail_queue(self: Arc<Self>) {
         loop {
             sleep(POLL_INTERVAL).await;
+            self.mailer.close_idle_connections().await;
             while !self.mailer.is_paused() && self.start_due_mails().await {}
         }
     }
@@ -40,10 +47,10 @@ impl OrderService {
     /// Ends the server's pause and the delays of all mails.
     pub async fn retry_mails(&self) {
         self.mailer.resume();
-        self.orders.change_mail_leases(LeaseRequest::Resume).await;
+        self.orders.change_mail_leases(&[LeaseRequest::Resume]).await;
     }
 
-    /// Returns whether a mail was due.
+    /// Returns whether more mails may be due.
     async fn start_due_mails(self: &Arc<Self>) -> bool {
         let leased = self.orders.lease_mails().await;
         if leased.is_empty() {
@@ -51,27 +58,52 @@ impl OrderService {
         }
         // Another frontend may have got a mail server a moment ago.
         self.settings.refresh().await;
-        for (order, task) in leased {
-            let permit = self.mailer.permit().await;
-            if self.mailer.is_paused() {
-                break;
-            }
-            tokio::spawn(Arc::clone(self).claim_and_send(order, task, permit));
+        let has_more = leased.len() >= MAX_MAILS;
+        let attempt = Uuid::new_v4().as_u64_pair().1;
+        let mut waiting: Vec<Claim> = leased.into_iter().map(|(order, task)| Claim { order, task, attempt }).collect();
+        while !waiting.is_empty() && !self.mailer.is_paused() {
+            waiting = self.claim_and_start(waiting).await;
         }
-        true
+        if !waiting.is_empty() {
+            let released: Vec<_> = waiting.into_iter().map(|claim| LeaseRequest::Defer(claim, 0)).collect();
+            self.orders.change_mail_leases(&released).await;
+        }
+        has_more
     }
 
-    async fn claim_and_send(self: Arc<Self>, order: Order, task: Task, permit: ConnectionPermit) {
-        let orders = &self.orders;
-        let claim = Claim { order: order.id, task, attempt: Uuid::new_v4().as_u64_pair().1 };
-        let Some(order) = orders.claim_mail(order, claim).await else { return };
+    /// Claims mails, and starts each when a connection is free. Returns those that are left when the server gets a pause, or has
+    /// been so slow that their orders have to be read again.
+    async fn claim_and_start(self: &Arc<Self>, claims: Vec<Claim>) -> Vec<Claim> {
+        let mut first_permit = Some(self.mailer.permit().await);
+        let claimed = self.orders.claim_mails(claims).await;
+        let deadline = Instant::now() + MAX_AGE;
+        let mut left = Vec::new();
+        for (claim, latest) in claimed {
+            let permit = match first_permit.take() {
+                Some(permit) => Some(permit),
+                None if left.is_empty() => Some(self.mailer.permit().await),
+                None => None,
+            };
+            match permit.filter(|_| Instant::now() < deadline && !self.mailer.is_paused()) {
+                Some(permit) => drop(tokio::spawn(Arc::clone(self).send_claimed(claim, latest, permit))),
+                None => left.push(claim),
+            }
+        }
+        left
+    }
+
+    async fn send_claimed(self: Arc<Self>, claim: Claim, latest: TaskOrder, permit: ConnectionPermit) {
+        let TaskOrder { order, customer } = latest;
+        let task = claim.task;
         let result = tokio::select! {
-            result = Box::pin(self.send_due_mail(&order, task, &permit)) => result,
+            result = Box::pin(self.send_due_mail(&order, customer, task, permit)) => result,
             never = self.keep_claim(claim) => match never {},
         };
         match result {
             Ok(Verdict::Done(_)) => (),
-            Ok(Verdict::Retry { delay_ms }) => orders.change_mail_leases(LeaseRequest::Defer(claim, delay_ms)).await,
+            Ok(Verdict::Retry { delay_ms }) => {
+                self.orders.change_mail_leases(&[LeaseRequest::Defer(claim, delay_ms)]).await;
+            }
             Err(error) => tracing::warn!(number = %order.number, ?task, %error, "a mail failed; it is tried again"),
         }
     }
@@ -79,14 +111,20 @@ impl OrderService {
     async fn keep_claim(&self, claim: Claim) -> Infallible {
         loop {
             sleep(RENEWAL_INTERVAL).await;
-            self.orders.change_mail_leases(LeaseRequest::Claim(claim)).await;
+            self.orders.change_mail_leases(&[LeaseRequest::Claim(claim)]).await;
         }
     }
 
-    async fn send_due_mail(&self, order: &Order, task: Task, permit: &ConnectionPermit) -> Result<Verdict, Problem> {
+    async fn send_due_mail(
+        &self,
+        order: &Order,
+        customer: Option<SealedCustomer>,
+        task: Task,
+        permit: ConnectionPermit,
+    ) -> Result<Verdict, Problem> {
         let mailer = &self.mailer;
         let prepared = match task {
-            Task::Mail(mail) => self.prepare_order_mail(order, mail).await?,
+            Task::Mail(mail) => self.prepare_order_mail(order, mail, customer).await?,
             Task::ShopMail(mail) => self.prepare_shop_mail(order, mail).await?,
             _ => return Ok(Verdict::Done(MailOutcome::NoServer)),
         };
@@ -96,19 +134,20 @@ impl OrderService {
                 (mailer.record(&letter.id, Some(order.number), Err(Failure::RecipientLimit)), None)
             }
             OrderMail::Ready { letter, to } => {
-                let (verdict, error) = mailer.attempt(permit, letter, Some(order.number)).await;
+                let (verdict, error) = mailer.attempt(&permit, letter, Some(order.number)).await;
                 if verdict != Verdict::Done(MailOutcome::Accepted) {
                     mailer.limits.give_back_order_mail(&to, task);
                 }
                 (verdict, error)
             }
         };
+        drop(permit);
         let event = match (task, verdict) {
             (Task::Mail(mail), Verdict::Done(outcome)) => mail_event(order, mail, outcome, error),
             (Task::ShopMail(mail), Verdict::Done(outcome)) => EventKind::ShopMailed(mail, outcome),
             _ => return Ok(verdict),
         };
-        self.record_event(order, event, OperatorName::default()).await?;
+        self.orders.record_event_in_batch(order, EventRequest::Record(event, OperatorName::default())).await?;
         Ok(verdict)
     }
 }
