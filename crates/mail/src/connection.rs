@@ -21,13 +21,17 @@ const COMMAND_TIMEOUT: Duration = Duration::from_mins(5);
 /// Timeout of the mail itself: three minutes to write it, and ten for the reply. A client that gives up while the server is
 /// still checking the mail sends it twice.
 const CONTENT_TIMEOUT: Duration = Duration::from_mins(13);
+/// Maximum mails of one connection. Servers limit them; Microsoft Exchange sends as many.
+const MAX_MAILS: usize = 20;
 /// Timeout of `QUIT`, whose reply changes nothing.
 const QUIT_TIMEOUT: Duration = Duration::from_secs(2);
 
-/// A connection after the login, for one mail.
+/// A connection after the login.
 pub struct Connection {
     smtp: AsyncSmtpConnection,
     from: Mailbox,
+    /// The number of mails so far.
+    sent: usize,
 }
 
 impl Sender<'_> {
@@ -43,7 +47,7 @@ impl Sender<'_> {
             let credentials = Credentials::new(self.user.into(), self.password.into());
             run(Stage::Login, COMMAND_TIMEOUT, smtp.auth(DEFAULT_MECHANISMS, &credentials)).await?;
         }
-        Ok(Connection { smtp, from: Mailbox::new(Some(self.name.into()), from) })
+        Ok(Connection { smtp, from: Mailbox::new(Some(self.name.into()), from), sent: 0 })
     }
 }
 
@@ -54,8 +58,27 @@ impl Connection {
     /// [`SendError`] says whether a retry can help.
     pub async fn send(mut self, letter: Letter) -> Result<(), SendError> {
         let result = self.transfer(letter).await;
-        timeout(QUIT_TIMEOUT, self.smtp.abort()).await.ok();
+        self.close().await;
         result
+    }
+
+    /// Sends a mail. Returns the connection if it can take another one, and closes it otherwise.
+    ///
+    /// # Errors
+    /// [`SendError`] says whether a retry can help.
+    pub async fn send_and_keep(mut self, letter: Letter) -> Result<Option<Self>, SendError> {
+        let result = self.transfer(letter).await;
+        self.sent += 1;
+        if result.is_ok() && self.sent < MAX_MAILS {
+            return Ok(Some(self));
+        }
+        self.close().await;
+        result.map(|()| None)
+    }
+
+    /// Ends the session.
+    pub async fn close(mut self) {
+        timeout(QUIT_TIMEOUT, self.smtp.abort()).await.ok();
     }
 
     async fn transfer(&mut self, letter: Letter) -> Result<(), SendError> {
@@ -70,11 +93,19 @@ impl Connection {
             parameters = vec![MailParameter::SmtpUtfEight, MailParameter::Body(MailBodyParameter::EightBitMime)];
         }
         let message = letter.format(self.from.clone(), to.clone()).ok_or(SendError::Address)?;
+        let content = content(&message).ok_or(SendError::Address)?;
         run(Stage::Sender, COMMAND_TIMEOUT, self.smtp.command(Mail::new(Some(from), parameters))).await?;
         run(Stage::Recipient, COMMAND_TIMEOUT, self.smtp.command(Rcpt::new(to, Vec::new()))).await?;
         run(Stage::Content, COMMAND_TIMEOUT, self.smtp.command(Data)).await?;
-        run(Stage::Content, CONTENT_TIMEOUT, self.smtp.message(&message)).await.map(drop)
+        run(Stage::Content, CONTENT_TIMEOUT, self.smtp.command(content)).await.map(drop)
     }
+}
+
+/// Returns a message as it follows `DATA`: with doubled dots at the beginning of lines, and with its end (RFC 5321 §4.5.2).
+///
+/// lettre writes the end by itself. TCP holds that back until the server has acknowledged the rest, which it delays by 40 ms.
+pub(crate) fn content(message: &[u8]) -> Option<String> {
+    Some(str::from_utf8(message).ok()?.replace("\r\n.", "\r\n..") + "\r\n.\r\n")
 }
 
 async fn greet(Server { host, port }: &Server, hello: &ClientId) -> Result<AsyncSmtpConnection, Error> {

@@ -76,3 +76,9 @@ async fn the_same_reply_is_final_only_for_the_recipient() {
         assert_eq!(send(&sink, "shop@example.org", "ada@example.org", "Hello").await, Err(error));
     }
 }
+
+#[test]
+fn a_line_with_a_dot_does_not_end_the_mail() {
+    let content = connection::content(b"Subject: a\r\n\r\n.\r\n.b. c");
+    assert_eq!(content.as_deref(), Some("Subject: a\r\n\r\n..\r\n..b. c\r\n.\r\n"));
+}

@@ -5,11 +5,11 @@ use super::limits::RecipientLimits;
 use super::{Draft, password_mail, test_mail};
 use crate::session::rate_limiter::{Address, RateLimited};
 use crate::settings::appearance::Rendition;
-use crate::settings::{Setting, SettingsStore};
+use crate::settings::{Setting, SettingsStore, ShopSettings};
 use domain::OrderNumber;
 use domain::account::Email;
 use domain::event::MailOutcome;
-use mail::{Cause, Letter, SendError, ServerError, Stage};
+use mail::{Cause, Connection, Letter, SendError, ServerError, Stage};
 use serve::clock;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
@@ -44,6 +44,8 @@ pub struct Mailer {
     pub(crate) limits: RecipientLimits,
     backoff: Mutex<Backoff>,
     connections: Arc<Semaphore>,
+    /// Connections that can take another mail, each with the settings that it was opened with.
+    idle: Mutex<Vec<(Connection, Arc<ShopSettings>)>>,
     /// Held during a login, so that a wrong password is tried once in each pause.
     login: tokio::sync::Mutex<()>,
     /// Cancels a login that hangs, after the settings were saved.
@@ -61,6 +63,7 @@ impl Mailer {
             limits: RecipientLimits::default(),
             backoff: Mutex::default(),
             connections: Arc::new(Semaphore::new(MAX_CONNECTIONS)),
+            idle: Mutex::default(),
             login: tokio::sync::Mutex::default(),
             resumptions: watch::Sender::default(),
         }
@@ -182,6 +185,13 @@ impl Mailer {
         order: Option<OrderNumber>,
     ) -> (Verdict, Option<SendError>) {
         let letter = self.with_logo(letter).await;
+        let id = letter.id.clone();
+        let conclude = |result: Result<(), SendError>| {
+            (self.record(&id, order, result.clone().map_err(Failure::Smtp)), result.err())
+        };
+        if let Some(result) = self.send_over_idle_connection(&letter).await {
+            return conclude(result);
+        }
         let login = self.login.lock().await;
         let mut resumptions = self.resumptions.subscribe();
         let settings = self.settings.current();
@@ -193,15 +203,49 @@ impl Mailer {
             connection = Box::pin(sender.connect()) => connection,
             _ = resumptions.changed() => return (Verdict::WAIT_FOR_SERVER, None),
         };
-        let id = letter.id.clone();
-        let result = match connection {
+        match connection {
             Ok(connection) => {
                 drop(login);
-                Box::pin(connection.send(letter)).await
+                conclude(self.send_and_keep(connection, settings, letter).await)
             }
-            Err(error) => Err(error),
-        };
-        (self.record(&id, order, result.clone().map_err(Failure::Smtp)), result.err())
+            Err(error) => conclude(Err(error)),
+        }
+    }
+
+    /// Returns `None` if the mail needs a new connection: none is idle, or the server takes no further mail over it.
+    async fn send_over_idle_connection(&self, letter: &Letter) -> Option<Result<(), SendError>> {
+        let (connection, settings) = self.idle().pop()?;
+        if settings != self.settings.current() || self.is_paused() {
+            connection.close().await;
+            return None;
+        }
+        match self.send_and_keep(connection, settings, letter.clone()).await {
+            Err(SendError::Server(ServerError { stage: Stage::Sender, .. })) => None,
+            result => Some(result),
+        }
+    }
+
+    async fn send_and_keep(
+        &self,
+        connection: Connection,
+        settings: Arc<ShopSettings>,
+        letter: Letter,
+    ) -> Result<(), SendError> {
+        let connection = Box::pin(connection.send_and_keep(letter)).await?;
+        self.idle().extend(connection.map(|connection| (connection, settings)));
+        Ok(())
+    }
+
+    /// Closes the connections that no mail is using.
+    pub(crate) async fn close_idle_connections(&self) {
+        let idle = std::mem::take(&mut *self.idle());
+        for (connection, _) in idle {
+            connection.close().await;
+        }
+    }
+
+    fn idle(&self) -> MutexGuard<'_, Vec<(Connection, Arc<ShopSettings>)>> {
+        self.idle.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// Records the result of an attempt.
