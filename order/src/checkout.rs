@@ -1,15 +1,13 @@
 //! Executes a purchase: returns a stored order, or sells through a catalog, then stores the order and copies it to the peers.
-//!
-//! The customer's data are on disk here before the sale, because the sale alone makes an order. They reach the peers with the
-//! order's entry.
 
 use crate::catalogs::Catalogs;
 use crate::closed_actors::ClosedActors;
+use crate::customer_copies::CustomerCopies;
 use crate::full_disk::FullDisk;
 use crate::store::{OrderTables, Store};
 use domain::customer::SealedCustomer;
 use domain::order::{OrderState, Outcome, Purchase, Receipt};
-use domain::sale::{CommittedSale, RecordedSale, Refused, Sale, SaleRef};
+use domain::sale::{CommittedSale, RecordedSale, Refused, SaleRef};
 use domain::{OrderId, Uncertainty};
 use futures::future::join_all;
 use order_rules::Pace;
@@ -34,13 +32,19 @@ pub(crate) struct Checkout {
     /// Repeated purchases wait here for the first one.
     locks: KeyedLock<OrderId>,
     full_disk: FullDisk,
+    customer_copies: CustomerCopies,
 }
 
 impl Checkout {
-    pub(crate) fn new(replica: Replica<OrderTables>, links: Links<OrderTables>, catalogs: Catalogs) -> Self {
+    pub(crate) fn new(
+        replica: Replica<OrderTables>,
+        links: Links<OrderTables>,
+        catalogs: Catalogs,
+        customer_copies: CustomerCopies,
+    ) -> Self {
         let (closed_actors, locks, full_disk) = (ClosedActors::default(), KeyedLock::default(), FullDisk::default());
         let store = Store::from_replica(&replica);
-        Self { replica, store, links, catalogs, closed_actors, locks, full_disk }
+        Self { replica, store, links, catalogs, closed_actors, locks, full_disk, customer_copies }
     }
 
     /// Buys a batch: each purchase that a catalog can decide without asking other catalogs. The others get
@@ -92,13 +96,6 @@ impl Checkout {
             PurchaseStep::Refuse(refused) => return Err(refused),
             PurchaseStep::Show(stored) => return Ok(self.receipt_after_replication(*stored, Vec::new()).await),
             PurchaseStep::Confirm(placed) => {
-                // Another replica has sold it and failed. The customer should not depend on that one's disk.
-                if let Some(customer) = customer.filter(|customer| is_named_by(customer, &placed.sale)) {
-                    self.store_customer(&customer)
-                        .await
-                        .map_err(|error| Refused::Unsure { reason: error.to_string() })?;
-                    self.links.attach(&customer);
-                }
                 return Ok(self.receipt_after_replication(self.store_confirmed(*placed).await?, Vec::new()).await);
             }
             PurchaseStep::Sell(purchase) => purchase,
@@ -107,24 +104,22 @@ impl Checkout {
             let reason = "the disk of this order replica is full; nothing was bought".into();
             return Err(Refused::NotNow { status: 507, reason });
         }
-        if let Some(customer) = &customer {
-            let refused =
-                |error: WriteError| Refused::NotNow { status: error.problem().status, reason: error.to_string() };
-            self.store_customer(customer).await.map_err(refused)?;
+        if let Some(customer) = customer {
+            self.store_customer(&customer).await?;
         }
         let CommittedSale { sale, at, items } = self.catalogs.sell(&purchase, pace).await?;
-        if let Some(customer) = customer.filter(|customer| is_named_by(customer, &sale)) {
-            self.links.attach(&customer);
-        }
         let stored = self.store_confirmed(RecordedSale::new(sale, at)).await;
         let stored = stored.inspect_err(|_| self.catalogs.not_stored(purchase.order))?;
         Ok(self.receipt_after_replication(stored, items).await)
     }
 
-    async fn store_customer(&self, customer: &SealedCustomer) -> Result<(), WriteError> {
-        let stored = self.replica.execute(Command::Keep(customer.clone())).await;
+    /// Stores the data of a customer here and at the peers, so that no sale lacks them.
+    async fn store_customer(&self, customer: &SealedCustomer) -> Result<(), Refused> {
+        let peers = self.links.keeping_up();
+        let copies = self.customer_copies.send(customer, &peers, REPLICATION_WAIT);
+        let (stored, ()) = tokio::join!(self.replica.execute(Command::Keep(customer.clone())), copies);
         self.full_disk.note(&stored, Instant::now());
-        stored.map(drop)
+        stored.map(drop).map_err(|error| Refused::NotNow { status: error.problem().status, reason: error.to_string() })
     }
 
     /// Waits a moment until the peers have the last entry that this replica wrote for the order, so that the next page shows
@@ -240,9 +235,4 @@ impl Checkout {
         let writer = self.replica.actor_of(peer);
         stored.placed.iter().any(|(actor, seq)| writer == Some(*actor) || self.replica.held_by(peer, *actor) >= *seq)
     }
-}
-
-/// Whether the sale has this customer. The sale of an earlier request for the same order has another one.
-fn is_named_by(customer: &SealedCustomer, sale: &Sale) -> bool {
-    sale.terms.as_ref().is_some_and(|terms| terms.customer == customer.id)
 }

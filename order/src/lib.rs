@@ -13,6 +13,7 @@ mod catalogs;
 mod checkout;
 mod cli;
 mod closed_actors;
+mod customer_copies;
 mod events;
 mod full_disk;
 mod http;

@@ -1,6 +1,6 @@
 //! Fetches the data of customers that orders name and this replica does not have, from one peer after another.
 //!
-//! The data come with the push of an order, or from a frontend, so usually only a replica that was down lacks some.
+//! The data are sent to all order replicas before an order names them, so only a replica that was away lacks some.
 
 use crate::checkout::Checkout;
 use domain::customer::{CustomerId, SealedCustomer};

@@ -2,6 +2,7 @@
 
 use crate::catalogs::Catalogs;
 use crate::checkout::Checkout;
+use crate::customer_copies::CustomerCopies;
 use crate::events::Events;
 use crate::http::{self, AppState};
 use crate::missing_customers::{fetch_missing, keep_fetching};
@@ -41,7 +42,8 @@ pub(crate) async fn serve(config: ReplicaConfig, room: Option<SizeLimit>) -> Res
 
     let links =
         Links::start(replica.clone(), caller.clone(), Fleet::watch(caller.clone(), peers.clone()), JOURNALLED.pushes);
-    let checkout = Checkout::new(replica.clone(), links, Catalogs::new(caller, catalogs, homes));
+    let customer_copies = CustomerCopies::new(&caller, &peers);
+    let checkout = Checkout::new(replica.clone(), links, Catalogs::new(caller, catalogs, homes), customer_copies);
     let app = AppState::new(checkout.clone(), Events::new(checkout.clone(), &member.name), &secrets);
     let server = Server { member, secrets, certificate: None, readiness: readiness.clone(), limits: Limits::default() };
     let bound = server.bind(http::routes(&app))?;

@@ -6,7 +6,6 @@ use actix_web::web::{Data, Json};
 use journal::{ActorId, Heads, Held, Run};
 use public_api::classic::Nothing;
 use serde::{Deserialize, Serialize};
-use serde_json::value::RawValue;
 use serve::endpoint::{Endpoint, internal};
 use serve::{Insider, Refusal, input};
 use std::collections::BTreeMap;
@@ -48,9 +47,6 @@ pub(crate) struct Pull {
 pub(crate) struct Push {
     /// Entries, in runs.
     pub(crate) runs: Vec<Run>,
-    /// Data of the tier that is stored in the same commit.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub(crate) attachments: Vec<Box<RawValue>>,
 }
 
 /// The response to a push: the classic success, with the receiver's heads.
@@ -114,9 +110,7 @@ async fn push<M: Stored>(
     replica: Data<Replica<M>>,
     push: input::Json<Push>,
 ) -> Result<HttpResponse, Refusal> {
-    let Push { runs, attachments } = push.into_inner();
-    let commands = attachments.iter().filter_map(|attachment| M::command_for_attachment(attachment));
-    replica.absorb_with(runs, commands.collect()).await?;
+    replica.absorb(push.into_inner().runs).await?;
     let heads = replica.published().held.heads.clone();
     let (item, message, status) = (Nothing {}, Nothing {}, "Success".to_owned());
     Ok(HttpResponse::Created().json(Pushed { item, message, status, validation_code: 201, heads }))

@@ -5,7 +5,6 @@
 //! database, its readers, limits and backups from here.
 
 mod admission;
-mod attachments;
 mod checkpoint;
 mod copies;
 mod database;

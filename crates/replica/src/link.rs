@@ -2,16 +2,12 @@
 //!
 //! Pushing makes copies quickly; pulling makes them certain. Each alone would be safe.
 
-use crate::attachments::Attachments;
 use crate::http::{HeadsReport, MAX_ENTRIES, Pull, Push, Pushed};
 use crate::{Replica, Stored, WriteError, store};
-use cluster::{Member, ReplicaName};
+use cluster::Member;
 use journal::{ActorId, Frozen, Heads, Held, Run};
-use serde::Serialize;
 use serve::{CallError, Caller, Fleet};
 use sql::Data;
-use std::collections::BTreeMap;
-use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::Duration;
 use wire::paths;
 use wire::readiness::JournalDetail;
@@ -65,38 +61,24 @@ pub struct Links<M: Stored> {
     caller: Caller,
     fleet: Fleet,
     pushes: Pushes,
-    attachments: Arc<Mutex<BTreeMap<ReplicaName, Attachments>>>,
 }
 
 impl<M: Stored> Clone for Links<M> {
     fn clone(&self) -> Self {
         let (replica, caller, fleet) = (self.replica.clone(), self.caller.clone(), self.fleet.clone());
-        Self { replica, caller, fleet, pushes: self.pushes, attachments: Arc::clone(&self.attachments) }
+        Self { replica, caller, fleet, pushes: self.pushes }
     }
 }
 
 impl<M: Stored> Links<M> {
     /// Starts two tasks for each peer: one pushes, one pulls.
     pub fn start(replica: Replica<M>, caller: Caller, fleet: Fleet, pushes: Pushes) -> Self {
-        let links = Self { replica, caller, fleet, pushes, attachments: Arc::default() };
+        let links = Self { replica, caller, fleet, pushes };
         for peer in links.fleet.members() {
             tokio::spawn(links.clone().push(peer.clone()));
             tokio::spawn(links.clone().keep_catching_up(peer.clone()));
         }
         links
-    }
-
-    /// Sends data with the next push to each peer, which stores it in the commit of that push. Call it before the entry that
-    /// needs the data is written. A peer that pulls the entry, or is away for long, does not get it.
-    pub fn attach(&self, data: &impl Serialize) {
-        for peer in self.fleet.members() {
-            let attachment = serde_json::value::to_raw_value(data).expect("an attachment has a JSON form");
-            self.attachments().entry(peer.name.clone()).or_default().push(attachment);
-        }
-    }
-
-    fn attachments(&self) -> MutexGuard<'_, BTreeMap<ReplicaName, Attachments>> {
-        self.attachments.lock().expect("nothing panics while it holds the lock")
     }
 
     /// The peers whose copies are worth waiting for: those that are not known to be down, and not far behind.
@@ -237,13 +219,8 @@ impl<M: Stored> Links<M> {
         let Some(run) = self.own_entries_after(me, held, published.seq(me)).await else {
             return Ok(PushResult::NoProgress);
         };
-        let attachments = self.attachments().get_mut(&peer.name).map(Attachments::take).unwrap_or_default();
-        let push = Push { runs: vec![run], attachments };
-        let pushed: Result<Pushed, _> = self.caller.put(peer, self.pushes.path, &push, REQUEST_TIMEOUT).await;
-        if pushed.is_err() {
-            self.attachments().entry(peer.name.clone()).or_default().restore(push.attachments);
-        }
-        let pushed = pushed?;
+        let pushed: Pushed =
+            self.caller.put(peer, self.pushes.path, &Push { runs: vec![run] }, REQUEST_TIMEOUT).await?;
         self.replica.report(name, None, &pushed.heads);
         Ok(if self.replica.held_by(name, me) > held { PushResult::Accepted } else { PushResult::NoProgress })
     }

@@ -160,16 +160,11 @@ impl<M: Stored> Replica<M> {
     /// # Errors
     /// See [`WriteError`]. A gap is no error: [`Published::held`] shows what was accepted.
     pub async fn absorb(&self, runs: Vec<Run>) -> Result<(), WriteError> {
-        self.absorb_with(runs, Vec::new()).await
-    }
-
-    /// Like [`Self::absorb`], and executes these commands in the same batch.
-    pub(crate) async fn absorb_with(&self, runs: Vec<Run>, commands: Vec<Command<M>>) -> Result<(), WriteError> {
         if runs.is_empty() {
             return Ok(());
         }
         let (answer, answered) = oneshot::channel();
-        self.enqueue(Work::Absorb(runs, commands, answer))?;
+        self.enqueue(Work::Absorb(runs, answer))?;
         answered.await.unwrap_or(Err(WriteError::Stopping))
     }
 
@@ -190,7 +185,7 @@ impl<M: Stored> Replica<M> {
     /// See [`WriteError`].
     pub async fn settled(&self) -> Result<(), WriteError> {
         let (answer, answered) = oneshot::channel();
-        self.enqueue(Work::Absorb(Vec::new(), Vec::new(), answer))?;
+        self.enqueue(Work::Absorb(Vec::new(), answer))?;
         answered.await.unwrap_or(Err(WriteError::Stopping))
     }
 

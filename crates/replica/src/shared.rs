@@ -98,7 +98,7 @@ async fn poll_other_writers<M: Stored>(queue: mpsc::Sender<Work<M>>) {
     loop {
         tokio::time::sleep(POLL_INTERVAL).await;
         let (answer, answered) = oneshot::channel();
-        if queue.send(Work::Absorb(Vec::new(), Vec::new(), answer)).await.is_err() {
+        if queue.send(Work::Absorb(Vec::new(), answer)).await.is_err() {
             return;
         }
         drop(answered.await);

@@ -1,7 +1,6 @@
 //! The interface between the driver and a tier's tables: what one batch loads and stores.
 
 use journal::{ActorId, Arrived, Machine};
-use serde_json::value::RawValue;
 use sql::Data;
 
 /// The tables of a tier. `load` and `save` run SQL and decide nothing; the [`Machine`] decides. One batch is one transaction.
@@ -30,11 +29,6 @@ pub trait Stored: Send + 'static {
     /// Whether the batch has deleted personal data, whose remains have to leave the files of the database.
     fn needs_scrub(&self, _batch: &Self::Machine) -> bool {
         false
-    }
-
-    /// The command that stores an attachment of a push; `None` if it can't be read. See [`crate::Links::attach`].
-    fn command_for_attachment(_attachment: &RawValue) -> Option<Command<Self>> {
-        None
     }
 
     /// Called when the batch is on disk.

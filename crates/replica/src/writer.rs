@@ -25,8 +25,8 @@ pub(crate) type Answer<T> = oneshot::Sender<Result<T, WriteError>>;
 pub(crate) enum Work<M: Stored> {
     /// A command of the tier.
     Command(Command<M>, Answer<Reply<M>>),
-    /// Entries of other replicas, and the commands of their attachments.
-    Absorb(Vec<Run>, Vec<Command<M>>, Answer<()>),
+    /// Entries of other replicas.
+    Absorb(Vec<Run>, Answer<()>),
     /// An actor that a peer has found to be forked, and the reason.
     Freeze(ActorId, String),
     /// A fact about the data, and its value.
@@ -38,8 +38,7 @@ pub(crate) enum Work<M: Stored> {
 /// The queued work, and the callers that wait.
 struct Batch<M: Stored> {
     commands: Vec<Command<M>>,
-    /// The caller of each command; an attachment has none.
-    callers: Vec<Option<Answer<Reply<M>>>>,
+    callers: Vec<Answer<Reply<M>>>,
     runs: Vec<Vec<Run>>,
     senders: Vec<Answer<()>>,
     freezes: BTreeMap<ActorId, String>,
@@ -210,11 +209,9 @@ impl<M: Stored> Batch<M> {
             match work {
                 Work::Command(command, caller) => {
                     batch.commands.push(command);
-                    batch.callers.push(Some(caller));
+                    batch.callers.push(caller);
                 }
-                Work::Absorb(runs, commands, sender) => {
-                    batch.callers.extend(commands.iter().map(|_| None));
-                    batch.commands.extend(commands);
+                Work::Absorb(runs, sender) => {
                     batch.runs.push(runs);
                     batch.senders.push(sender);
                 }
@@ -244,9 +241,7 @@ impl<M: Stored> Batch<M> {
     /// Sends the replies. A caller that has gone away misses its reply, but its command stays committed.
     fn answer(self, answers: Answers<M>) {
         for (caller, reply) in self.callers.into_iter().zip(answers.replies) {
-            if let Some(caller) = caller {
-                drop(caller.send(reply));
-            }
+            drop(caller.send(reply));
         }
         for (sender, accepted) in self.senders.into_iter().zip(answers.accepted) {
             drop(sender.send(accepted));
@@ -254,7 +249,7 @@ impl<M: Stored> Batch<M> {
     }
 
     fn refuse(self, error: &WriteError) {
-        for caller in self.callers.into_iter().flatten() {
+        for caller in self.callers {
             drop(caller.send(Err(error.clone())));
         }
         for sender in self.senders {

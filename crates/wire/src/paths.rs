@@ -145,7 +145,9 @@ pub const ORDER_EVENT: &str = "/internal/orders/{id}/event";
 pub const ORDER_EVENTS: &str = "/internal/tasks/events";
 /// Returns the orders of leased tasks, with their customers.
 pub const TASK_ORDERS: &str = "/internal/tasks/orders";
-/// Stores or returns the sealed data of a customer.
+/// Stores the sealed data of customers.
+pub const CUSTOMERS: &str = "/internal/customers";
+/// Returns the sealed data of a customer.
 pub const CUSTOMER: &str = "/internal/customers/{id}";
 /// Returns how far an order replica holds each journal.
 pub const ORDER_HEADS: &str = "/internal/listing/heads";

@@ -64,8 +64,8 @@ impl Customers {
 
     /// Encrypts personal data, stores them, and returns their id.
     pub(crate) async fn store(&self, data: &impl Serialize) -> Result<CustomerId, OrderLookupError> {
-        let SealedCustomer { id, sealed } = self.seal(data);
-        self.orders.keep_customer(id, sealed).await.map(|()| id)
+        let customer = self.seal(data);
+        self.orders.keep_customer(&customer).await.map(|()| customer.id)
     }
 
     /// Returns personal data; `None` if they are erased or lost.

@@ -335,7 +335,6 @@ pub(crate) fn order(name: &str, world: &Data<World>) -> impl Fn(&mut ServiceConf
             .route("/internal/orders/alone", web::post().to(buy_patiently))
             .route("/internal/orders/of", web::post().to(of_buyer))
             .route("/internal/orders/{id}", web::get().to(find_order))
-            .route("/internal/customers/{id}", web::put().to(keep_customer))
             .route("/internal/customers/{id}", web::get().to(customer));
     }
 }
@@ -376,11 +375,6 @@ async fn of_buyer(replica: Data<Replica>, _: Insider, query: Json<OrdersOf>) -> 
     listed.sort_by_key(|receipt| std::cmp::Reverse(place(receipt)));
     listed.truncate(query.limit as usize);
     replica.answer(json(&listed)).await
-}
-
-async fn keep_customer(replica: Data<Replica>, _: Insider, id: Path<String>, sealed: Bytes) -> HttpResponse {
-    replica.world.customers.lock().expect("no panic").insert(id.into_inner(), sealed.into());
-    replica.answer(json(&())).await
 }
 
 async fn customer(replica: Data<Replica>, _: Insider, id: Path<String>) -> HttpResponse {

@@ -1,9 +1,8 @@
 //! The encrypted data of customers at the order replicas.
 
 use super::{OrderLookupError, Orders};
-use bytes::Bytes;
 use cluster::Member;
-use domain::customer::CustomerId;
+use domain::customer::{CustomerId, SealedCustomer};
 use futures::future::join_all;
 use serve::CallError;
 use std::time::Duration;
@@ -17,18 +16,19 @@ impl Orders {
     ///
     /// # Errors
     /// [`OrderLookupError::Unreachable`] if none stored them.
-    pub async fn keep_customer(&self, id: CustomerId, sealed: Vec<u8>) -> Result<(), OrderLookupError> {
-        let (path, sealed) = (paths::customer(id), Bytes::from(sealed));
-        let store = |member| self.store_customer(member, &path, sealed.clone());
+    pub async fn keep_customer(&self, customer: &SealedCustomer) -> Result<(), OrderLookupError> {
+        let store = |member| self.store_customer(member, customer);
         let members = self.fleet().members().iter().filter(|member| !self.fleet().is_down(&member.name));
         // One success is enough: the others fetch the data later.
         let stored = join_all(members.map(store).collect::<Vec<_>>()).await;
         if stored.contains(&true) { Ok(()) } else { Err(OrderLookupError::Unreachable) }
     }
 
-    async fn store_customer(&self, member: &Member, path: &str, sealed: Bytes) -> bool {
-        let stored: Result<(), _> =
-            self.fleet().while_up(member, self.replicas.caller().put_bytes(member, path, sealed, TIMEOUT)).await;
+    async fn store_customer(&self, member: &Member, customer: &SealedCustomer) -> bool {
+        let stored: Result<Vec<()>, _> = self
+            .fleet()
+            .while_up(member, self.replicas.caller().post(member, paths::CUSTOMERS, &[customer], TIMEOUT))
+            .await;
         if let Err(error) = &stored {
             tracing::warn!(replica = %member.name, %error, "an order replica did not store a customer's data");
         }

@@ -7,7 +7,6 @@ use domain::event::EventKind;
 use journal::{ActorId, Arrived};
 use order_rules::{Batch, Command, Op};
 use replica::Stored;
-use serde_json::value::RawValue;
 use serve::clock;
 use sql::{Data, signed};
 use std::cell::RefCell;
@@ -56,10 +55,6 @@ impl Stored for OrderTables {
             let had_customer = self.entries.get(&stored.order.id).is_some_and(|entry| entry.customer.is_some());
             had_customer && stored.order.has_event(&EventKind::Erased)
         })
-    }
-
-    fn command_for_attachment(attachment: &RawValue) -> Option<Command> {
-        serde_json::from_str(attachment.get()).ok().map(Command::Keep)
     }
 
     fn committed(&mut self, _batch: Batch) {}
