@@ -15,7 +15,7 @@ use order_rules::ledger::join;
 use order_rules::tasks::leases::{Claim, LeaseRequest, TaskOrder};
 use order_rules::tasks::{Task, is_open, last_activity_ms};
 use serve::clock;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use wire::paths;
 
 /// Age of a task from which other replicas than the first may lease it, in milliseconds.
@@ -25,28 +25,28 @@ impl Orders {
     /// Leases due tasks other than mails to this frontend.
     pub async fn lease_tasks(&self) -> Vec<(Order, Task)> {
         let leased = self.lease(paths::LEASE_TASKS).await;
-        let orders = self.latest_states(leased.iter().map(|(id, _)| *id).collect()).await;
-        let with_order = |(id, task)| Some((orders.get(&id)?.order.clone(), task));
-        leased.into_iter().filter_map(with_order).filter(|(order, task)| is_open(order, *task)).collect()
+        let orders = self.latest_states(leased.iter().map(|(order, _)| order).collect()).await;
+        let with_latest = |(order, task): (Order, Task)| Some((orders.get(&order.id)?.order.clone(), task));
+        leased.into_iter().filter_map(with_latest).filter(|(order, task)| is_open(order, *task)).collect()
     }
 
     /// Leases due mails to this frontend. Each has to be claimed before it is sent.
-    pub async fn lease_mails(&self) -> BTreeSet<(OrderId, Task)> {
+    pub async fn lease_mails(&self) -> Vec<(Order, Task)> {
         self.lease(paths::LEASE_MAILS).await
     }
 
     /// Claims mails, and returns each with the latest state of its order. Leaves out those that are done, deferred, or claimed by
     /// another attempt.
-    pub async fn claim_mails(&self, mut claims: Vec<Claim>) -> Vec<(Claim, TaskOrder)> {
+    pub async fn claim_mails(&self, mut claims: Vec<(Claim, Order)>) -> Vec<(Claim, TaskOrder)> {
         // In turn, so that the first replica decides between two attempts.
         for member in self.ranked(b"") {
-            let requests: Vec<_> = claims.iter().copied().map(LeaseRequest::Claim).collect();
+            let requests: Vec<_> = claims.iter().map(|(claim, _)| LeaseRequest::Claim(*claim)).collect();
             let mut grants = self.grants(&member, &requests).await.into_iter();
             // A replica that does not answer refuses nothing.
             claims.retain(|_| grants.next().unwrap_or(true));
         }
-        let orders = self.latest_states(claims.iter().map(|claim| claim.order).collect()).await;
-        let with_order = |claim: Claim| Some((claim, orders.get(&claim.order)?.clone()));
+        let orders = self.latest_states(claims.iter().map(|(_, order)| order).collect()).await;
+        let with_order = |(claim, _): (Claim, Order)| Some((claim, orders.get(&claim.order)?.clone()));
         claims.into_iter().filter_map(with_order).filter(|(claim, latest)| is_open(&latest.order, claim.task)).collect()
     }
 
@@ -66,23 +66,27 @@ impl Orders {
             .unwrap_or_default()
     }
 
-    /// Replicas that do not answer are left out.
-    async fn lease(&self, path: &str) -> BTreeSet<(OrderId, Task)> {
-        let mut leased = BTreeSet::new();
+    /// Returns the tasks of older orders first. Replicas that do not answer are left out.
+    async fn lease(&self, path: &str) -> Vec<(Order, Task)> {
+        let mut leased = BTreeMap::new();
         for (rank, member) in self.ranked(b"").iter().enumerate() {
             let due: Vec<(Order, Task)> =
                 self.replicas.caller().post(member, path, &(), QUICK_TIMEOUT).await.unwrap_or_default();
             let taken = due
                 .into_iter()
                 .filter(|(order, _)| rank == 0 || clock::now_ms().abs_diff(last_activity_ms(order)) > HEAD_START_MS);
-            leased.extend(taken.map(|(order, task)| (order.id, task)));
+            leased.extend(taken.map(|(order, task)| ((order.id, task), order)));
         }
+        let mut leased: Vec<_> = leased.into_iter().map(|((_, task), order)| (order, task)).collect();
+        leased.sort_by_key(|(order, _)| order.created_ms);
         leased
     }
 
-    /// Merges what the replicas that answer know of these orders.
-    async fn latest_states(&self, ids: BTreeSet<OrderId>) -> BTreeMap<OrderId, TaskOrder> {
-        let mut merged: BTreeMap<OrderId, TaskOrder> = BTreeMap::new();
+    /// Merges what the replicas that answer know of these orders into them.
+    async fn latest_states(&self, orders: Vec<&Order>) -> BTreeMap<OrderId, TaskOrder> {
+        let mut merged: BTreeMap<_, _> =
+            orders.into_iter().map(|order| (order.id, TaskOrder { order: order.clone(), customer: None })).collect();
+        let ids: Vec<OrderId> = merged.keys().copied().collect();
         if ids.is_empty() {
             return merged;
         }

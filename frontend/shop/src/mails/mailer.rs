@@ -220,7 +220,7 @@ impl Mailer {
             return None;
         }
         match self.send_and_keep(connection, settings, letter.clone()).await {
-            Err(SendError::Server(ServerError { stage: Stage::Sender, .. })) => None,
+            Err(SendError::Server(ServerError { stage: Stage::Sender | Stage::Recipient, .. })) => None,
             result => Some(result),
         }
     }

@@ -15,19 +15,30 @@ use serve::clock;
 use std::convert::Infallible;
 use std::sync::Arc;
 use std::time::Duration;
-use tokio::time::{Instant, sleep};
+use tokio::sync::{OwnedSemaphorePermit, Semaphore};
+use tokio::time::{Instant, sleep, timeout_at};
 use uuid::Uuid;
 
 /// Maximum age of an order's state when its mail begins. It is shorter than [`RENEWAL_INTERVAL`], so the claim is still valid.
 const MAX_AGE: Duration = Duration::from_secs(1);
+/// Maximum mails that have begun and are not recorded. A crash repeats them.
+const MAX_UNFINISHED: usize = 128;
+
+/// The permission to begin a mail.
+struct Turn {
+    /// Counts towards [`MAX_UNFINISHED`] until the result is recorded.
+    _place: OwnedSemaphorePermit,
+    connection: ConnectionPermit,
+}
 
 impl OrderService {
     /// Leases and sends mails as long as the frontend runs.
     pub(super) async fn run_mail_queue(self: Arc<Self>) {
+        let unfinished = Arc::new(Semaphore::new(MAX_UNFINISHED));
         loop {
             sleep(POLL_INTERVAL).await;
             self.mailer.close_idle_connections().await;
-            while !self.mailer.is_paused() && self.start_due_mails().await {}
+            while !self.mailer.is_paused() && self.start_due_mails(&unfinished).await {}
         }
     }
 
@@ -51,7 +62,7 @@ impl OrderService {
     }
 
     /// Returns whether more mails may be due.
-    async fn start_due_mails(self: &Arc<Self>) -> bool {
+    async fn start_due_mails(self: &Arc<Self>, unfinished: &Arc<Semaphore>) -> bool {
         let leased = self.orders.lease_mails().await;
         if leased.is_empty() {
             return false;
@@ -60,43 +71,47 @@ impl OrderService {
         self.settings.refresh().await;
         let has_more = leased.len() >= MAX_MAILS;
         let attempt = Uuid::new_v4().as_u64_pair().1;
-        let mut waiting: Vec<Claim> = leased.into_iter().map(|(order, task)| Claim { order, task, attempt }).collect();
+        let mut waiting: Vec<_> =
+            leased.into_iter().map(|(order, task)| (Claim { order: order.id, task, attempt }, order)).collect();
         while !waiting.is_empty() && !self.mailer.is_paused() {
-            waiting = self.claim_and_start(waiting).await;
+            waiting = self.claim_and_start(waiting, unfinished).await;
         }
         if !waiting.is_empty() {
-            let released: Vec<_> = waiting.into_iter().map(|claim| LeaseRequest::Defer(claim, 0)).collect();
+            let released: Vec<_> = waiting.into_iter().map(|(claim, _)| LeaseRequest::Defer(claim, 0)).collect();
             self.orders.change_mail_leases(&released).await;
         }
         has_more
     }
 
-    /// Claims mails, and starts each when a connection is free. Returns those that are left when the server gets a pause, or has
-    /// been so slow that their orders have to be read again.
-    async fn claim_and_start(self: &Arc<Self>, claims: Vec<Claim>) -> Vec<Claim> {
-        let mut first_permit = Some(self.mailer.permit().await);
-        let claimed = self.orders.claim_mails(claims).await;
+    /// Claims mails, and starts each when it has its turn. Returns those that are left when the server gets a pause, or has been
+    /// so slow that their orders have to be read again.
+    async fn claim_and_start(
+        self: &Arc<Self>,
+        claims: Vec<(Claim, Order)>,
+        unfinished: &Arc<Semaphore>,
+    ) -> Vec<(Claim, Order)> {
+        let mut turn = Some(self.next_turn(unfinished).await);
         let deadline = Instant::now() + MAX_AGE;
-        let mut left = Vec::new();
-        for (claim, latest) in claimed {
-            let permit = match first_permit.take() {
-                Some(permit) => Some(permit),
-                None if left.is_empty() => Some(self.mailer.permit().await),
-                None => None,
-            };
-            match permit.filter(|_| Instant::now() < deadline && !self.mailer.is_paused()) {
-                Some(permit) => drop(tokio::spawn(Arc::clone(self).send_claimed(claim, latest, permit))),
-                None => left.push(claim),
-            }
+        let mut claimed = self.orders.claim_mails(claims).await.into_iter();
+        while let Some(current) = turn.take().filter(|_| !self.mailer.is_paused())
+            && let Some((claim, latest)) = claimed.next()
+        {
+            tokio::spawn(Arc::clone(self).send_claimed(claim, latest, current));
+            turn = timeout_at(deadline, self.next_turn(unfinished)).await.ok().filter(|_| Instant::now() < deadline);
         }
-        left
+        claimed.map(|(claim, latest)| (claim, latest.order)).collect()
     }
 
-    async fn send_claimed(self: Arc<Self>, claim: Claim, latest: TaskOrder, permit: ConnectionPermit) {
+    async fn next_turn(&self, unfinished: &Arc<Semaphore>) -> Turn {
+        let place = Arc::clone(unfinished).acquire_owned().await.expect("the semaphore is never closed");
+        Turn { _place: place, connection: self.mailer.permit().await }
+    }
+
+    async fn send_claimed(self: Arc<Self>, claim: Claim, latest: TaskOrder, turn: Turn) {
         let TaskOrder { order, customer } = latest;
         let task = claim.task;
         let result = tokio::select! {
-            result = Box::pin(self.send_due_mail(&order, customer, task, permit)) => result,
+            result = Box::pin(self.send_due_mail(&order, customer, task, turn.connection)) => result,
             never = self.keep_claim(claim) => match never {},
         };
         match result {
