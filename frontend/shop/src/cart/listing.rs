@@ -22,7 +22,10 @@ impl Carts {
         let page = self.objects.list(Listing::Category(category), after).await?;
         // The index of a replica that was offline may list carts that no longer match.
         let confirm = |key: Key| async move {
-            let object = self.objects.certain(&key).await?;
+            let mut object = self.objects.certain(&key).await?;
+            if let Some(Object::Counters(cart)) = &object {
+                object = self.settle_interrupted_checkout(&key, cart).await.or(object);
+            }
             Ok::<_, ObjectsError>(
                 object.is_some_and(|object| has_category(&object, category)).then(|| key.name().to_owned()),
             )
