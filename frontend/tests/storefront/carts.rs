@@ -183,6 +183,8 @@ async fn any_two_of_the_cart_replicas_may_be_gone_and_without_any_nothing_is_bou
             let visitor = Visitor::new(&stage);
             visitor.add(1, 1).await;
             let cookie = visitor.cookie.into_inner();
+            // The copy beyond the quorum follows the answer.
+            stage.eventually(async || stage.world.has_cart(alive)).await;
             for name in ["cartA", "cartB", "cartC"].into_iter().filter(|name| *name != alive) {
                 stage.stop(name).await;
             }

@@ -6,7 +6,7 @@ mod search;
 
 pub(crate) use carts::cart;
 
-use actix_web::web::{Bytes, Data, Json, Path, Query, ServiceConfig};
+use actix_web::web::{Data, Json, Path, Query, ServiceConfig};
 use actix_web::{HttpResponse, web};
 use domain::customer::Terms;
 use domain::item::TopicCount;
@@ -142,6 +142,12 @@ impl World {
     fn shown(&self, replica: &str) -> BTreeMap<ItemId, ItemState> {
         let books = if self.behaviour(replica) == ReplicaBehaviour::Lags { &self.opening } else { &self.books };
         books.lock().expect("no panic").clone()
+    }
+
+    /// Whether this cart replica has a cart.
+    pub(crate) fn has_cart(&self, replica: &str) -> bool {
+        let objects = self.objects.lock().expect("no panic");
+        objects.get(replica).is_some_and(|held| held.keys().any(|key| key.kind() == "cart"))
     }
 
     fn sell(&self, purchase: &Purchase) -> Outcome {

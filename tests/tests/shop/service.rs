@@ -1,5 +1,6 @@
 //! Orders after their purchase: mails, invoices, cancellations, withdrawals and refunds; and the data of accounts.
 
+mod bursts;
 mod container;
 mod lookup;
 mod mail;

@@ -26,6 +26,7 @@ struct Inbox {
     refusals: Vec<(String, String)>,
     drops_answers: bool,
     holds_answers: bool,
+    max_mails_per_connection: Option<usize>,
 }
 
 /// A running server on a free loopback port. It ends with the process.
@@ -75,6 +76,11 @@ impl SmtpSink {
         self.release.notify_all();
     }
 
+    /// Makes the server refuse further mails on a connection that has had so many.
+    pub fn limit_mails_per_connection(&self, mails: usize) {
+        self.inbox().max_mails_per_connection = Some(mails);
+    }
+
     /// Gives this reply to every command with this beginning. `.` is the end of a mail's content.
     pub fn refuse(&self, command: &str, reply: &str) {
         self.inbox().refusals.push((command.into(), reply.into()));
@@ -104,6 +110,7 @@ impl SmtpSink {
     fn serve(&self, mut client: &TcpStream) -> Option<()> {
         let mut lines = BufReader::new(client).lines().map_while(Result::ok);
         let (mut to, mut answer) = (String::new(), "220 ready".to_owned());
+        let mut mails = 0;
         loop {
             client.write_all(format!("{answer}\r\n").as_bytes()).ok()?;
             let line = lines.next()?;
@@ -115,8 +122,10 @@ impl SmtpSink {
                 _ if !line.is_ascii() => "500 not ASCII".into(),
                 (_, "EHLO") => "250-sink\r\n250 AUTH PLAIN".into(),
                 (_, "AUTH") => "235 welcome".into(),
+                (_, "MAIL") if self.inbox().max_mails_per_connection == Some(mails) => "421 too many mails".into(),
                 (_, "RCPT") if to.starts_with("unknown") => format!("550 no mailbox {to}"),
                 (_, "DATA") => {
+                    mails += 1;
                     client.write_all(b"354 go on\r\n").ok()?;
                     self.store(read_mail(&mut lines, to.clone())?)?
                 }
