@@ -1,6 +1,6 @@
 //! The tables that follow from the events of orders: open tasks, used document numbers, and the days with events.
 
-use super::{latest, load};
+use super::{load, read_order};
 use domain::OrderId;
 use domain::order::{ListPosition, Order};
 use order_rules::Ledger;
@@ -22,13 +22,25 @@ const LAST_SERIAL: &str = "select coalesce(max(serial), 0) as serial from docume
 const ANY_DOCUMENT: &str = "select 1 from document limit 1";
 const ANY_ORDER: &str = "select 1 from orders limit 1";
 const ADD_DAY: &str = "insert into event_day (day, order_id) values (?1, ?2) on conflict do nothing";
+const PLACED_SINCE: &str = "select body, placed, sales from orders
+    where created_ms >= ?1 and (created_ms, id) < (?2, ?3) order by created_ms desc, id desc limit ?4";
 const WITH_EVENTS: &str = "select distinct order_id from event_day join orders on id = order_id
     where day between ?1 and ?2 and (created_ms < ?3 or created_ms >= ?4)";
 
 /// Every statement. A test prepares them against the tables.
 #[cfg(test)]
-pub(super) const STATEMENTS: &[&str] =
-    &[CLEAR_TASKS, ADD_TASK, DUE, ADD_DOCUMENT, LAST_SERIAL, ANY_DOCUMENT, ANY_ORDER, ADD_DAY, WITH_EVENTS];
+pub(super) const STATEMENTS: &[&str] = &[
+    CLEAR_TASKS,
+    ADD_TASK,
+    DUE,
+    ADD_DOCUMENT,
+    LAST_SERIAL,
+    ANY_DOCUMENT,
+    ANY_ORDER,
+    ADD_DAY,
+    PLACED_SINCE,
+    WITH_EVENTS,
+];
 
 /// Saves the changes of a batch.
 pub(super) fn save(to: &dyn Data, ledger: &Ledger) -> sql::Result<()> {
@@ -85,9 +97,8 @@ pub(crate) fn due(from: &dyn Data, queue: &str, now_ms: u64, limit: u64) -> sql:
 pub(crate) fn report(from: &dyn Data, period: &Period) -> sql::Result<Report> {
     let (mut report, times) = (Report::default(), period.times());
     let mut before = Some(ListPosition(times.end, OrderId(Uuid::nil())));
-    while before.is_some() {
-        let page = latest(from, None, before.take(), PAGE)?;
-        for stored in page.iter().take_while(|stored| stored.order.created_ms >= times.start) {
+    while let Some(ListPosition(ms, id)) = before.take() {
+        for stored in all(from, PLACED_SINCE, (signed(times.start), signed(ms), id.to_string(), PAGE), read_order)? {
             report.add(&stored.order, period);
             before = Some(ListPosition::from_order(&stored.order));
         }
