@@ -41,6 +41,7 @@ pub const KIND: Kind = Kind {
         include_str!("../../tables/7_events.sql"),
         replica::FACT_TABLE,
         include_str!("../../tables/8_listing.sql"),
+        include_str!("../../tables/9_term_periods.sql"),
     ],
     shared: Some(SharedTables {
         schema: "bookend_order",
@@ -51,9 +52,10 @@ pub const KIND: Kind = Kind {
             include_str!("../../tables/postgres/3_events.sql"),
             replica::FACT_TABLE,
             include_str!("../../tables/postgres/4_listing.sql"),
+            include_str!("../../tables/postgres/5_term_periods.sql"),
         ],
-        // Earlier programs would change orders without their lists.
-        works_since: 6,
+        // Earlier programs would change orders without their lists, or store terms without a period.
+        works_since: 7,
     }),
     export: replica::Export { table: "customer", rows: customers::export, layout: None },
     own_table: "orders",

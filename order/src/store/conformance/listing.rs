@@ -238,6 +238,25 @@ async fn fill_file(engine: &Engine, directory: &std::path::Path) {
 }
 
 #[tokio::test]
+async fn terms_without_a_period_are_found_after_the_update() {
+    let (engine, directory) = (Engine::sqlite(), tempfile::tempdir().expect("a directory"));
+    let tier = open(&engine, directory.path());
+    for number in [1, 70] {
+        tier.place(number, &[]).await;
+        tier.keep(number, "Ada").await;
+    }
+    tier.execute(tier.missing_terms().await).await;
+    tier.check_and_stop().await;
+    let downgrade =
+        "create table earlier as select term, created_ms, number from customer_term; drop table customer_term;
+        alter table earlier rename to customer_term; pragma user_version = 11";
+    change_file(directory.path(), downgrade);
+    let tier = open(&engine, directory.path());
+    assert_eq!(tier.found("ada").await, [70, 1]);
+    tier.check_and_stop().await;
+}
+
+#[tokio::test]
 async fn orders_of_an_earlier_version_are_listed_and_indexed() {
     let (engine, directory) = (Engine::sqlite(), tempfile::tempdir().expect("a directory"));
     fill_file(&engine, directory.path()).await;
@@ -264,7 +283,7 @@ async fn a_check_notices_damage_in_each_table() {
         ("update list_row set kind = 1", "its row in the list"),
         ("update tally set amount = 7 where name = 'sales:cents'", "the tally sales:cents"),
         ("delete from title_word", "not found by its titles"),
-        ("insert into customer_term values (1, 2, 3)", "1 search terms belong to no customer"),
+        ("insert into customer_term values (0, 1, 2, 3)", "1 search terms belong to no customer"),
         ("update customer set is_searched = false", "are erased or replaced"),
         ("update orders set listing = replace(listing, 'to-pack', 'to-ship')", "it is listed as it is not"),
     ] {

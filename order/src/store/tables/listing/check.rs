@@ -1,7 +1,7 @@
 //! Compares the lists, counts, sums and search terms with the orders. Orders that are not listed yet are left out.
 
 use super::super::read_order;
-use super::terms::read_terms;
+use super::terms::{TermRow, read_terms, term_row};
 use super::{Entries, read_entry, title_words};
 use domain::customer::CustomerId;
 use domain::{OrderId, OrderNumber};
@@ -19,8 +19,8 @@ const TALLIES: &str = "select name, slot, part, amount from tally where amount <
 const TITLE_WORDS: &str = "select word, item from title_word";
 const CUSTOMERS: &str = "select id, is_searched, terms from customer
     where id > ?1 and (is_searched = true or terms is not null) order by id limit ?2";
-const TERMS: &str = "select term, created_ms, number from customer_term
-    where (term, created_ms, number) > (?1, ?2, ?3) order by term, created_ms, number limit ?4";
+const TERMS: &str = "select period, term, created_ms, number from customer_term
+    where (period, term, created_ms, number) > (?1, ?2, ?3, ?4) order by period, term, created_ms, number limit ?5";
 const COUNT_ROWS: &str = "select count(*) as total from list_row";
 
 #[cfg(test)]
@@ -108,7 +108,7 @@ fn compare_terms(data: &dyn Data, entries: &Entries, found: &mut Vec<String>) ->
         entries.values().filter_map(|entry| Some((entry.customer?, entry))).collect();
     let read =
         |row: &Row<'_>| Ok((parsed::<CustomerId>(row, "id")?, row.get::<bool>("is_searched")?, read_terms(row)?));
-    let mut expected: BTreeSet<(i64, u64, u64)> = BTreeSet::new();
+    let mut expected: BTreeSet<TermRow> = BTreeSet::new();
     let mut after = String::new();
     loop {
         let page = all(data, CUSTOMERS, (&after, PAGE), read)?;
@@ -116,16 +116,16 @@ fn compare_terms(data: &dyn Data, entries: &Entries, found: &mut Vec<String>) ->
         after = last.to_string();
         for (id, is_searched, terms) in page {
             match searched.remove(&id).filter(|_| is_searched) {
-                Some(entry) => expected.extend(terms.into_iter().map(|term| (term, entry.created_ms, entry.number.0))),
+                Some(entry) => expected.extend(terms.into_iter().map(|term| term_row(term, entry))),
                 None => found.push(format!("the customer's data {id} are searched, but are erased or replaced")),
             }
         }
     }
     found.extend(searched.keys().map(|id| format!("the customer's data {id} are not searched")));
-    let read = |row: &Row<'_>| Ok((row.get("term")?, row.get("created_ms")?, row.get("number")?));
-    let (mut after, mut surplus) = ((i64::MIN, 0, 0), 0);
+    let read = |row: &Row<'_>| Ok((row.get("period")?, row.get("term")?, row.get("created_ms")?, row.get("number")?));
+    let (mut after, mut surplus) = ((0, i64::MIN, 0, 0), 0);
     loop {
-        let page: Vec<(i64, u64, u64)> = all(data, TERMS, (after.0, after.1, after.2, PAGE), read)?;
+        let page: Vec<TermRow> = all(data, TERMS, (after.0, after.1, after.2, after.3, PAGE), read)?;
         let Some(last) = page.last() else { break };
         after = *last;
         surplus += page.iter().filter(|row| !expected.remove(*row)).count();

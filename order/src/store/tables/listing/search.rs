@@ -21,18 +21,24 @@ const MAIN_NUMBER: &str =
     "select orders.number as number from number join orders on id = order_id where number.number = ?1";
 const WITH_NUMBER: &str = "select body, placed, sales from number join orders on id = order_id
     where number.number = ?1 and orders.number = number.number";
+const PERIOD_BEFORE: &str = "select period from customer_term where period < ?1 order by period desc limit 1";
 const FREQUENCY: &str =
-    "select count(*) as orders from (select 1 from customer_term where term = ?1 limit 1000) as found";
-const WITH_TERMS: &str = "select created_ms, number from customer_term as one where term = ?1
-    and (?2 = ?1 or exists (select 1 from customer_term where term = ?2 and created_ms = one.created_ms and number = one.number))
-    and (?3 = ?1 or exists (select 1 from customer_term where term = ?3 and created_ms = one.created_ms and number = one.number))
-    and (?4 = ?1 or exists (select 1 from customer_term where term = ?4 and created_ms = one.created_ms and number = one.number))
-    and (?5 = ?1 or exists (select 1 from customer_term where term = ?5 and created_ms = one.created_ms and number = one.number))
+    "select count(*) as orders from (select 1 from customer_term where period = ?1 and term = ?2 limit 1000) as found";
+const WITH_TERMS: &str = "select created_ms, number from customer_term as one where period = ?7 and term = ?1
+    and (?2 = ?1 or exists (select 1 from customer_term
+        where period = ?7 and term = ?2 and created_ms = one.created_ms and number = one.number))
+    and (?3 = ?1 or exists (select 1 from customer_term
+        where period = ?7 and term = ?3 and created_ms = one.created_ms and number = one.number))
+    and (?4 = ?1 or exists (select 1 from customer_term
+        where period = ?7 and term = ?4 and created_ms = one.created_ms and number = one.number))
+    and (?5 = ?1 or exists (select 1 from customer_term
+        where period = ?7 and term = ?5 and created_ms = one.created_ms and number = one.number))
     order by created_ms desc, number desc limit ?6";
 const WITH_TITLE_WORD: &str = "select item from title_word where word >= ?1 and word < ?2";
 
 #[cfg(test)]
-pub(super) const STATEMENTS: &[&str] = &[OF_LIST, MAIN_NUMBER, WITH_NUMBER, FREQUENCY, WITH_TERMS, WITH_TITLE_WORD];
+pub(super) const STATEMENTS: &[&str] =
+    &[OF_LIST, MAIN_NUMBER, WITH_NUMBER, PERIOD_BEFORE, FREQUENCY, WITH_TERMS, WITH_TITLE_WORD];
 
 /// The time and the number of an order.
 type Match = (u64, u64);
@@ -46,10 +52,7 @@ pub(crate) fn search(from: &dyn Data, SearchQuery { search, page }: &SearchQuery
     let cap = page.offset() + page.limit() + COUNTED;
     // One more shows whether the count is complete, and another one may be left out.
     let limit = cap + 2;
-    let mut of_customers = BTreeSet::new();
-    for terms in &search.customers {
-        of_customers.extend(with_terms(from, terms, limit)?);
-    }
+    let of_customers = of_customers(from, &search.customers, limit)?;
     let books = books(from, search)?;
     let mut of_books = BTreeSet::new();
     for item in books.iter().take(MAX_BOOKS) {
@@ -85,17 +88,33 @@ fn exact(from: &dyn Data, search: &Search) -> sql::Result<Option<u64>> {
     first(from, MAIN_NUMBER, [number.0], |row| row.get("number"))
 }
 
-/// The latest orders whose customers have these terms. The rarest term leads, and the four next rarest are checked.
-fn with_terms(from: &dyn Data, terms: &BTreeSet<Term>, limit: u64) -> sql::Result<Vec<Match>> {
+/// The latest orders whose customers have all terms of one of these sets: at least `limit`, if there are so many.
+fn of_customers(from: &dyn Data, term_sets: &[BTreeSet<Term>], limit: u64) -> sql::Result<BTreeSet<Match>> {
+    let (mut matches, mut later) = (BTreeSet::new(), i64::MAX);
+    while !term_sets.is_empty()
+        && (matches.len() as u64) < limit
+        && let Some(period) = first(from, PERIOD_BEFORE, [later], |row| row.get("period"))?
+    {
+        for terms in term_sets {
+            matches.extend(with_terms(from, period, terms, limit)?);
+        }
+        later = period;
+    }
+    Ok(matches)
+}
+
+/// The latest orders of a period whose customers have these terms. The rarest term leads, and the four next rarest are checked.
+fn with_terms(from: &dyn Data, period: i64, terms: &BTreeSet<Term>, limit: u64) -> sql::Result<Vec<Match>> {
     let mut by_frequency: Vec<(u64, i64)> = Vec::new();
     for term in terms {
-        let orders = if terms.len() == 1 { 1 } else { only(from, FREQUENCY, [term.0], |row| row.get("orders"))? };
+        let orders =
+            if terms.len() == 1 { 1 } else { only(from, FREQUENCY, [period, term.0], |row| row.get("orders"))? };
         by_frequency.push((orders, term.0));
     }
     by_frequency.sort_unstable();
     let Some(&(1.., rarest)) = by_frequency.first() else { return Ok(Vec::new()) };
     let term = |place: usize| by_frequency.get(place).map_or(rarest, |(_, term)| *term);
-    all(from, WITH_TERMS, (rarest, term(1), term(2), term(3), term(4), limit), read_match)
+    all(from, WITH_TERMS, (rarest, term(1), term(2), term(3), term(4), limit, period), read_match)
 }
 
 /// The books that a search names, or whose sold titles have its words.

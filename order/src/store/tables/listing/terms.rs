@@ -4,8 +4,12 @@ use super::{Entries, read_entry};
 use domain::customer::{CustomerId, SealedCustomer};
 use order_rules::listing::entry::Entry;
 use order_rules::search::CustomerTerms;
+use order_rules::tasks::DAY_MS;
 use sql::{Data, Row, all, each, of_each, parsed};
 use std::collections::BTreeMap;
+
+/// The length of a period, by which terms are sorted first. It is stored, so it can't change.
+const PERIOD_MS: u64 = 30 * DAY_MS;
 
 const UNINDEXED: &str = "select id, sealed from customer
     where is_searched = true and terms is null and sealed is not null order by kept_ms desc limit ?1";
@@ -15,11 +19,20 @@ const TERMS: &str = "select id, terms from customer where id = ?1 and terms is n
 const SET_TERMS: &str = "update customer set terms = ?2 where id = ?1";
 const CLEAR_TERMS: &str = "update customer set terms = null, is_searched = false where id = ?1";
 const ADD_TERM: &str =
-    "insert into customer_term (term, created_ms, number) values (?1, ?2, ?3) on conflict do nothing";
-const REMOVE_TERM: &str = "delete from customer_term where term = ?1 and created_ms = ?2 and number = ?3";
+    "insert into customer_term (period, term, created_ms, number) values (?1, ?2, ?3, ?4) on conflict do nothing";
+const REMOVE_TERM: &str =
+    "delete from customer_term where period = ?1 and term = ?2 and created_ms = ?3 and number = ?4";
 
 #[cfg(test)]
 pub(super) const STATEMENTS: &[&str] = &[UNINDEXED, AWAITS_TERMS, TERMS, SET_TERMS, CLEAR_TERMS, ADD_TERM, REMOVE_TERM];
+
+/// The period, term, time and number of a row of `customer_term`.
+pub(super) type TermRow = (u64, i64, u64, u64);
+
+/// The row by which this term finds the order of an entry.
+pub(super) const fn term_row(term: i64, entry: &Entry) -> TermRow {
+    (entry.created_ms / PERIOD_MS, term, entry.created_ms, entry.number.0)
+}
 
 /// Reads the column `terms`.
 pub(super) fn read_terms(row: &Row<'_>) -> sql::Result<Vec<i64>> {
@@ -36,7 +49,7 @@ pub(crate) fn remove_outdated(to: &dyn Data, old: &Entries, new: &Entries) -> sq
     let mut rows = Vec::new();
     for (id, terms) in of_each(to, TERMS, &ids, |row| Ok((parsed::<CustomerId>(row, "id")?, read_terms(row)?)))? {
         if let Some(entry) = outdated.get(&id) {
-            rows.extend(terms.into_iter().map(|term| (term, entry.created_ms, entry.number.0)));
+            rows.extend(terms.into_iter().map(|term| term_row(term, entry)));
         }
     }
     each(to, REMOVE_TERM, rows)?;
@@ -52,7 +65,7 @@ pub(crate) fn add(to: &dyn Data, customers: &[CustomerTerms]) -> sql::Result<()>
     let mut columns: Vec<(String, Vec<u8>)> = Vec::new();
     for (id, entry) in waiting {
         let (Some(customer), Some(entry)) = (by_id.get(&id), entry) else { continue };
-        rows.extend(customer.terms.iter().map(|term| (term.0, entry.created_ms, entry.number.0)));
+        rows.extend(customer.terms.iter().map(|term| term_row(term.0, &entry)));
         columns.push((id.to_string(), customer.terms.iter().flat_map(|term| term.0.to_be_bytes()).collect()));
     }
     rows.sort_unstable();
