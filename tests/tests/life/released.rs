@@ -34,8 +34,12 @@ async fn reads_orders(shop: &Cluster, expected: &Value) {
         let listed = shop.orders(name).await.expect("orders");
         assert_eq!(listed.iter().map(|row| row.number).collect::<BTreeSet<_>>(), expected_numbers, "{name}");
         let key = expected["guest_order"]["key"].as_str().expect("a key");
-        let again = shop.operator().buys(name, 1, 2, key).await.expect("the order is known by its key");
-        assert!(has(&again.answer.json(), &expected["guest_order"]["answer"]), "{}", again.answer);
+        // The answer counts the peer's copy only after the first contact with it, and a replica is ready before that.
+        wait_until(TASK_TIMEOUT, "the key returns its order", async || {
+            let again = shop.operator().buys(name, 1, 2, key).await.expect("the order is known by its key").answer;
+            if has(&again.json(), &expected["guest_order"]["answer"]) { Ok(()) } else { Err(again.to_string()) }
+        })
+        .await;
     }
 }
 
