@@ -3,13 +3,14 @@
 use super::done;
 use super::shop_backups::{back_up, restore};
 use cluster::Tier;
+use pg_cluster::{Cluster as Database, Server};
 use reqwest::Method;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use std::fs;
 use tests::desk::{at_desk, sends_from, signs_in_as};
 use tests::service::{TASK_TIMEOUT, until_status};
-use tests::{Answer, Cluster, wait_until};
+use tests::{Answer, Cluster, Ports, wait_until};
 
 const DATA: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/data");
 
@@ -115,19 +116,31 @@ async fn reads_staff_and_settings(shop: &Cluster, expected: &Value) {
 
 /// How the data of a release gets into the shop.
 #[derive(Clone, Copy)]
-enum Route {
+enum Route<'a> {
     Update,
+    /// The release's `store copy` moved the same shop to PostgreSQL, and opened it there. The archive has the output of `pg_dump`.
+    Postgres(&'a Database),
     /// A backup is made before any replica has updated the tables.
     Backup,
 }
 
+async fn load_dump(shop: &Cluster, database: &Database) {
+    let dump = fs::read_to_string(shop.data_of("orderA").with_file_name("postgres.sql")).expect("it can be read");
+    let file = database.file("dump.sql", &dump).await.expect("it can be written");
+    let arguments = ["-X", "-q", "-v", "ON_ERROR_STOP=1", "-f", &file.to_string_lossy(), "postgres"];
+    database.at(Server::First, "psql", &arguments).await.expect("the dump is loaded");
+    shop.stores_in(Some(&format!("postgres://postgres@{}/postgres", database.hosts())));
+}
+
 /// Opens the data of a release, and checks what all releases have. Returns the shop and what its data must contain.
-async fn open_release(commit: &str, route: Route) -> (Cluster, Value) {
+async fn open_release(commit: &str, route: Route<'_>) -> (Cluster, Value) {
     let expected = fs::read_to_string(format!("{DATA}/{commit}.json")).expect("it can be read");
     let expected: Value = serde_json::from_str(&expected).expect("it is JSON");
-    let shop = Cluster::builder().carts(3).archive(format!("{DATA}/{commit}.tar.gz")).bare();
+    let suffix = if matches!(route, Route::Postgres(_)) { "-postgres" } else { "" };
+    let shop = Cluster::builder().carts(3).archive(format!("{DATA}/{commit}{suffix}.tar.gz")).bare();
     match route {
         Route::Update => (),
+        Route::Postgres(database) => load_dump(&shop, database).await,
         Route::Backup => drop(restore(&shop, &[&back_up(&shop).await]).await),
     }
     shop.opens().await;
@@ -162,12 +175,12 @@ async fn sells_and_passes_its_checks(shop: &Cluster) {
     }
 }
 
-async fn format_1(route: Route) {
+async fn format_1(route: Route<'_>) {
     let (shop, _) = open_release("98527b8", route).await;
     sells_and_passes_its_checks(&shop).await;
 }
 
-async fn format_2(route: Route) {
+async fn format_2(route: Route<'_>) {
     let (shop, expected) = open_release("2260fd5", route).await;
     reads_customers_and_documents(&shop, &expected["customer_orders"]).await;
     finds_customers(&shop, &expected["customer_orders"]).await;
@@ -183,6 +196,15 @@ async fn data_of_format_1_opens_whole() {
 #[tokio::test]
 async fn data_of_format_2_opens_whole() {
     format_2(Route::Update).await;
+}
+
+#[tokio::test]
+async fn data_of_format_2_opens_whole_with_postgres() {
+    let ports = Ports::reserve(1).expect("free ports");
+    let database = Database::for_test([ports.port(0), ports.port(1)]).await;
+    // An order of the release had two copies.
+    database.add_standby().await.expect("a standby");
+    format_2(Route::Postgres(&database)).await;
 }
 
 #[tokio::test]
