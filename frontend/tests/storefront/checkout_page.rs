@@ -178,6 +178,20 @@ async fn a_price_that_changed_since_the_page_was_seen_is_shown_before_it_is_paid
 }
 
 #[actix_web::test]
+async fn a_second_tab_learns_that_the_cart_was_ordered() {
+    let stage = Stage::open().await;
+    let mut browser = Browser::new(&stage);
+    browser.puts_in(1, 1).await;
+    let first = browser.opens("/checkout").await;
+    let second = browser.opens("/checkout").await;
+    presses(&mut browser, &first).await;
+    let refused = presses(&mut browser, &second).await;
+    let cart = browser.follows(&refused).await;
+    assert!(cart.body.contains("No new order was placed: your cart was already ordered"), "{}", cart.body);
+    assert_eq!(stage.world.orders(), 1);
+}
+
+#[actix_web::test]
 async fn cart_changed_in_another_tab_is_shown_before_purchase() {
     let stage = Stage::open().await;
     let mut browser = Browser::new(&stage);

@@ -83,6 +83,8 @@ struct Done {
     joined: Option<String>,
     /// The books of an order that did not all fit back into the cart, such as `7.18`.
     refilled: Option<String>,
+    /// Present if the checkout has found the cart empty.
+    emptied: Option<String>,
 }
 
 /// The fields of the forms. `was` is the former number of copies in a line. The form on a book's page also sends `key` and
@@ -109,6 +111,9 @@ pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpR
     let texts = visitor::texts(&request);
     let notice = match &done.refilled {
         Some(short) => Some(refill_notice(&shop, texts, &cart, short).await),
+        None if done.emptied.is_some() && cart.lines.is_empty() => {
+            Some(Notice { text: texts.cart().emptied(), ..Notice::default() })
+        }
         None => notice(&shop, texts, &done).await,
     };
     Ok(render_page(&shop, &request, &mut session, StatusCode::OK, &cart, notice).await)

@@ -10,6 +10,9 @@ texts! {
         empty:
             en "Your cart is empty. Choose “Add to cart” on any book that is in stock; we keep your cart for you.",
             de "Ihr Warenkorb ist leer. Wählen Sie bei einem vorrätigen Buch „In den Warenkorb“; wir heben den Warenkorb für Sie auf.";
+        emptied:
+            en "No new order was placed: your cart was already ordered or emptied, perhaps in another window. Please look at “Your orders”.",
+            de "Es gibt keine neue Bestellung: Ihr Warenkorb war schon bestellt oder geleert, vielleicht in einem anderen Fenster. Bitte sehen Sie unter „Ihre Bestellungen“ nach.";
         changed_since_added:
             en "Changed since you added these books:",
             de "Geändert, seit Sie diese Bücher hineingelegt haben:";

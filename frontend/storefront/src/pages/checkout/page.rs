@@ -123,7 +123,8 @@ impl CheckoutVisit<'_> {
             self.session.saw_in_cart(cart.units());
         }
         if cart.lines.is_empty() {
-            return Ok(self.redirect("/cart"));
+            let has_tried_to_order = !occasion.status().is_success();
+            return Ok(self.redirect(if has_tried_to_order { "/cart?emptied=1" } else { "/cart" }));
         }
         let texts = visitor::texts(self.request);
         let settings = &self.shop.settings.current();
