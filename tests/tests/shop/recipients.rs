@@ -47,6 +47,7 @@ async fn every_order_replica_has_the_customer_until_the_desk_erases_the_data() {
     sends_from(&desk, &erase, &erase, &[]).await.has_status(303);
     let shown = desk.opens(&path).await;
     assert!(shown.has_status(200).text.contains("The data are erased") && !shown.text.contains("Lovelace"), "{shown}");
+    assert!(shown.text.contains("can’t be delivered") && !shown.text.contains("Address label"), "{shown}");
     for replica in ["orderA", "orderB"] {
         is_shown(&shop, &order, &Value::Null, replica).await;
     }

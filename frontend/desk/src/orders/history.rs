@@ -148,7 +148,7 @@ impl History<'_> {
             EventKind::ShopMailed(mail, MailOutcome::Accepted) => words.shop_mail_sent(shop_wording(texts, *mail).0),
             EventKind::ShopMailed(mail, MailOutcome::Refused) => words.shop_mail_refused(shop_wording(texts, *mail).0),
             EventKind::Corrected(correction) => texts.desk_customers().correction(correction),
-            EventKind::Erased => texts.desk_orders().erased().into(),
+            EventKind::Erased => texts.desk_orders().erasure().into(),
             EventKind::InvoiceAddressErased => texts.desk_orders().address_erased().into(),
             EventKind::Tracked(_) if order.has_event(&EventKind::Erased) => words.tracking().into(),
             EventKind::Tracked(change) => match &change.tracking {

@@ -13,7 +13,7 @@ use domain::event::{EventKind, Mail, MailOutcome};
 use domain::mail_detail::MailDetail;
 use domain::order::Order;
 use order_rules::corrections::CorrectionScope;
-use order_rules::tasks::missed_mails;
+use order_rules::tasks::{mails, missed_mails};
 use public_api::customer::Customer;
 use serde::Deserialize;
 use serve::input::Form;
@@ -131,8 +131,10 @@ impl CustomerCard {
 
 /// What staff can do about wrong data and missed mails.
 pub(super) struct Upkeep {
-    /// The mails that the present address has refused, with the reasons.
-    pub(super) refusals: Vec<String>,
+    /// Why the parcel or a mail does not reach the customer.
+    pub(super) warnings: Vec<String>,
+    /// Whether the order has an address for a label.
+    pub(super) has_address: bool,
     /// The text of the link to the correction.
     pub(super) correction: Option<&'static str>,
     /// The label and the hint of the button that sends the missed mails.
@@ -155,8 +157,13 @@ impl Upkeep {
         };
         let subjects: Vec<&str> = missed.iter().map(|mail| wording(texts, *mail).1).collect();
         let can_resend = shop.settings.current().sender().is_some() && !missed.is_empty();
+        let is_erased = order.has_event(&EventKind::Erased);
+        let is_undeliverable = is_erased && order.is_delivery() && !order.fulfilment().next().is_empty();
+        let undeliverable = is_undeliverable.then(|| texts.desk_orders().undeliverable().to_owned());
+        let refusals = missed.iter().filter_map(refusal);
         Self {
-            refusals: missed.iter().filter_map(refusal).collect(),
+            warnings: undeliverable.into_iter().chain(refusals).chain(waiting_mail(shop, texts, order)).collect(),
+            has_address: order.is_delivery() && !is_erased,
             correction: match CorrectionScope::from_order(order) {
                 CorrectionScope::Everything => Some(texts.desk_customers().correct()),
                 CorrectionScope::Email => Some(texts.desk_customers().correct_email()),
@@ -165,6 +172,13 @@ impl Upkeep {
             resend: can_resend.then(|| (label, texts.desk_customers().resend_hint(subjects.join("; ")))),
         }
     }
+}
+
+/// Says which mail waits, while the mail server fails. Otherwise it leaves within a moment.
+fn waiting_mail(shop: &Shop, texts: Texts, order: &Order) -> Option<String> {
+    shop.mailer.status().failure?;
+    let mail = mails(order).into_iter().find(|mail| order.mail_outcome(*mail).is_none())?;
+    Some(texts.desk_orders().mail_waiting(wording(texts, mail).1))
 }
 
 /// Says that a mail was refused, and why if that is known.

@@ -37,6 +37,9 @@ texts! {
         restocked: en "Returned copies are for sale again", de "Zurückgegebene Exemplare sind wieder im Bestand";
         mail_sent(subject): en "Mail sent: {subject}", de "E-Mail versandt: {subject}";
         mail_refused(subject): en "Mail refused: {subject}", de "E-Mail abgewiesen: {subject}";
+        mail_waiting(subject):
+            en "Mail waits in the outbox until the mail server works: {subject}",
+            de "E-Mail wartet im Postausgang, bis der Mailserver wieder arbeitet: {subject}";
         mail_skipped(subject):
             en "Mail not sent, no mail server: {subject}",
             de "E-Mail nicht versandt, kein Mailserver: {subject}";
@@ -46,6 +49,10 @@ texts! {
         collection: en "Collected in the shop", de "Abholung im Laden";
         phone: en "Phone", de "Telefon";
         erased: en "The data are erased.", de "Die Daten sind gelöscht.";
+        erasure: en "Customer’s data erased", de "Kundendaten gelöscht";
+        undeliverable:
+            en "This order can’t be delivered, because its address is erased. Cancel it, so that its copies are for sale again.",
+            de "Diese Bestellung lässt sich nicht liefern, weil die Anschrift gelöscht ist. Stornieren Sie sie, damit die Exemplare wieder zu verkaufen sind.";
         address_erased: en "The address on the invoice is erased.", de "Die Anschrift der Rechnung ist gelöscht.";
         data_missing:
             en "The customer’s data can’t be read: a part of the shop is down, or the shop’s secrets were lost.",

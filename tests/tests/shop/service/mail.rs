@@ -11,10 +11,12 @@ async fn mails_wait_for_a_refused_login_until_the_settings_are_saved() {
     service.smtp.refuse("AUTH", "550 authentication failed");
     service.submits("/desk/settings", &[("smtp_user", "shop"), ("smtp_password", "secret")]).await;
     let emails = ["a", "b", "c", "d", "e", "f"].map(|name| format!("{name}@example.org"));
+    let mut number = 0;
     for email in &emails {
-        orders(&service.shop.customer(), email).await;
+        number = orders(&service.shop.customer(), email).await.integer("/number");
     }
     service.shows("/desk/today", "does not accept the user and password (550). Mails wait").await;
+    service.shows(&format!("/desk/orders/{number}"), "until the mail server works: Order received").await;
     assert!(service.smtp.count("AUTH") < emails.len(), "each mail has tried the password");
 
     service.smtp.stop_refusing();
