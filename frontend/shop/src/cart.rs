@@ -97,6 +97,8 @@ impl From<ObjectsError> for Unchanged {
 pub struct Carts {
     browse: Browse,
     objects: Objects,
+    /// Reads from every holder, and so repairs a cart that only one of them has. For carts that are merged or erased.
+    all_holders: Objects,
     checkout: Arc<Checkout>,
 }
 
@@ -118,12 +120,12 @@ impl Carts {
 
     /// Erases a customer's cart.
     pub(crate) async fn erase(&self, buyer: &Buyer) -> Result<(), ObjectsError> {
-        self.objects.clear(&key(buyer)).await.map(drop)
+        self.all_holders.clear(&key(buyer)).await.map(drop)
     }
 
     /// Creates the carts, stored in `objects`. `checkout` buys them.
     pub(crate) fn new(browse: Browse, objects: &Objects, checkout: Arc<Checkout>) -> Self {
-        Self { browse, objects: objects.with_fewer_calls(), checkout }
+        Self { browse, objects: objects.with_fewer_calls(), all_holders: objects.clone(), checkout }
     }
 
     /// Returns the cart of this customer.
@@ -168,7 +170,7 @@ impl Carts {
     /// Merges one cart into another. Returns whether a quorum was read for the first cart, and the titles that both had. If
     /// a checkout of the first cart has started, the other cart adopts its order, so that the books are not bought twice.
     async fn join(&self, from: Key, to: &Key) -> Result<(bool, CartMerge), CartError> {
-        let (guests, there) = futures::join!(self.objects.see(&from), self.objects.see(to));
+        let (guests, there) = futures::join!(self.all_holders.see(&from), self.objects.see(to));
         let (guests, there) = (guests?, there?);
         let Some(mut guest) = guests.object else { return Ok((guests.quorum, CartMerge::default())) };
         let newer = self.settle_interrupted_checkout(&from, counters(&mut guest)?).await;
