@@ -91,7 +91,11 @@ pub(crate) fn endpoints() -> Vec<Endpoint> {
             .body_up_to(BATCH_BYTES)
             .post(customers::keep)
             .example(r#"[{"id":"00000000-0000-4000-8000-000000000001","sealed":"c2VhbGVk"}]"#),
-        internal(paths::CUSTOMER).get(customers::show),
+        internal(paths::CUSTOMER)
+            .body_up_to(customers::MAX_BYTES)
+            .get(customers::show)
+            .put(customers::put)
+            .example("sealed"),
         internal(paths::ORDER_STEP).post(orders::advance_order).example(r#"{"to":"packed"}"#),
         internal(paths::EVIDENCE_SALES)
             .post(evidence::sales)
