@@ -136,8 +136,13 @@ async fn run<T>(stage: Stage, limit: Duration, step: impl Future<Output = Result
         // The text of this error quotes the server.
         None if error.is_response() => failure(Cause::Connection, "no valid reply"),
         None if error.is_client() && stage == Stage::Login => failure(Cause::LoginMethod, &text),
-        None => failure(Cause::Connection, &text),
+        None => failure(Cause::Connection, without_error_number(&text)),
     })
+}
+
+/// Cuts off the number of an error of the operating system, which tells a bookseller nothing.
+fn without_error_number(text: &str) -> &str {
+    text.split_once(" (os error ").map_or(text, |(words, _)| words)
 }
 
 fn sender_error(detail: &str) -> SendError {

@@ -28,6 +28,17 @@ fn a_server_is_a_host_with_an_optional_port() {
 }
 
 #[tokio::test]
+async fn a_refused_connection_is_named_without_an_error_number() {
+    // The port is taken, and nothing listens at it.
+    let socket = tokio::net::TcpSocket::new_v4().expect("a socket");
+    socket.bind(([127, 0, 0, 1], 0).into()).expect("a free port");
+    let server = socket.local_addr().expect("an address").to_string().parse().expect("a server");
+    let sender = Sender { server, user: "", password: "", name: "Shop", address: "shop@example.org" };
+    let error = ServerError { stage: Stage::Greeting, cause: Cause::Connection, detail: "Connection refused".into() };
+    assert_eq!(sender.connect().await.err(), Some(error.into()));
+}
+
+#[tokio::test]
 async fn no_text_adds_a_header() {
     let sink = SmtpSink::start().expect("a free port");
     let text = "Bücher, \"alt\"\r\nBcc: eve@example.org";
