@@ -214,7 +214,7 @@ async fn render(
         href: href(order),
         number: order.number.short(),
         badges: [state_badge(texts, order), payment_badge(texts, order, &settings)],
-        can_cancel: order.fulfilment().next().contains(&Fulfilment::Cancelled) && next != NextAction::Cancel,
+        can_cancel: order.fulfilment().next().contains(&Fulfilment::Cancelled) && !next.is_cancellation(),
         also: (!also.is_empty()).then(|| texts.orders().other_numbers(also.join(", "))),
         notice,
         document_warnings,

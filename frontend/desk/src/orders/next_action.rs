@@ -3,6 +3,7 @@
 use super::online_refund::current_obstacle;
 use super::payments::takes_payment_at_handover;
 use domain::booking::Direction;
+use domain::event::EventKind;
 use domain::order::Order;
 use domain::{Fulfilment, ItemId};
 use order_rules::tasks::ToDo;
@@ -14,6 +15,8 @@ use text::Texts;
 pub(super) enum NextAction {
     /// The customer has withdrawn from all books before they left.
     Cancel,
+    /// The address of a delivery was erased before the books left.
+    CancelUndeliverable,
     /// Record a payment or a refund.
     Book(Direction),
     /// Nothing, until the customer has paid online.
@@ -35,6 +38,7 @@ impl NextAction {
         let withdrawn = order.lines.iter().map(|line| line.item).find(|item| order.withdrawn_units(*item) > 0);
         match (order.fulfilment(), withdrawn) {
             _ if awaits_cancellation(order) => Self::Cancel,
+            _ if is_undeliverable(order) => Self::CancelUndeliverable,
             (Fulfilment::Placed, _) if online_payment::is_awaited(order) => Self::AwaitOnlinePayment,
             (Fulfilment::Placed, _) if advance_payment::is_awaited(order) => Self::Book(Direction::Payment),
             (Fulfilment::Placed, _) => Self::Pack,
@@ -51,6 +55,15 @@ impl NextAction {
             (Fulfilment::Shipped | Fulfilment::Cancelled, _) => Self::Nothing,
         }
     }
+
+    pub(super) const fn is_cancellation(self) -> bool {
+        matches!(self, Self::Cancel | Self::CancelUndeliverable)
+    }
+}
+
+/// Whether an order is still to be delivered, and its address is erased.
+pub(super) fn is_undeliverable(order: &Order) -> bool {
+    order.is_delivery() && !order.fulfilment().next().is_empty() && order.has_event(&EventKind::Erased)
 }
 
 /// The form that packs, ships or hands over an order.
@@ -77,6 +90,7 @@ impl StepButton {
         let copies = copies_to_pack(order);
         let hint = match next {
             NextAction::Cancel => words.despite_withdrawal().into(),
+            NextAction::CancelUndeliverable => words.despite_erasure().into(),
             NextAction::Pack => texts.desk_order_page().pack_hint(copies.into()),
             NextAction::HandOverAgainstPayment => texts.desk_order_page().unpaid_handover_hint().into(),
             NextAction::HandOver => texts.desk_order_page().nothing_to_take().into(),
@@ -124,6 +138,15 @@ mod tests {
         assert_eq!(next("collection", "invoice", &["packed"], &[]), NextAction::HandOver);
         assert_eq!(next("collection", "invoice", &["cancelled"], &[&paid]), NextAction::Book(Direction::Refund));
         assert_eq!(next("collection", "invoice", &["cancelled"], &[&withdrawn]), NextAction::Nothing);
+    }
+
+    #[test]
+    fn an_erased_address_stops_only_a_delivery_that_has_not_left() {
+        let erased = json!("erased");
+        assert_eq!(next("delivery", "invoice", &[], &[&erased]), NextAction::CancelUndeliverable);
+        assert_eq!(next("delivery", "invoice", &["packed"], &[&erased]), NextAction::CancelUndeliverable);
+        assert_eq!(next("delivery", "invoice", &["cancelled"], &[&erased]), NextAction::Nothing);
+        assert_eq!(next("collection", "invoice", &[], &[&erased]), NextAction::Pack);
     }
 
     #[test]

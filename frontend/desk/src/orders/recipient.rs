@@ -158,11 +158,9 @@ impl Upkeep {
         let subjects: Vec<&str> = missed.iter().map(|mail| wording(texts, *mail).1).collect();
         let can_resend = shop.settings.current().sender().is_some() && !missed.is_empty();
         let is_erased = order.has_event(&EventKind::Erased);
-        let is_undeliverable = is_erased && order.is_delivery() && !order.fulfilment().next().is_empty();
-        let undeliverable = is_undeliverable.then(|| texts.desk_orders().undeliverable().to_owned());
         let refusals = missed.iter().filter_map(refusal);
         Self {
-            warnings: undeliverable.into_iter().chain(refusals).chain(waiting_mail(shop, texts, order)).collect(),
+            warnings: refusals.chain(waiting_mail(shop, texts, order)).collect(),
             has_address: order.is_delivery() && !is_erased,
             correction: match CorrectionScope::from_order(order) {
                 CorrectionScope::Everything => Some(texts.desk_customers().correct()),

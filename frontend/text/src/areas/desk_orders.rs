@@ -63,6 +63,9 @@ texts! {
         despite_withdrawal:
             en "Only if the customer has told you that they want the books after all.",
             de "Nur wenn die Bücher trotz des Widerrufs ausdrücklich gewünscht sind.";
+        despite_erasure:
+            en "Only if you still have the address, for example on a printed label.",
+            de "Nur wenn Sie die Anschrift noch haben, etwa auf einem gedruckten Etikett.";
         erase: en "Erase the customer’s data", de "Kundendaten löschen";
         erase_title(number):
             en "Erase the customer of order {number}?",

@@ -1,6 +1,7 @@
 //! Several orders in an address, and the reasons why an action leaves one of them out.
 
 use crate::orders::list::query::{ListQuery, address, encode_pairs};
+use crate::orders::next_action::is_undeliverable;
 use crate::orders::online::has_test_money;
 use domain::order::Order;
 use domain::{Fulfilment, OrderNumber, Problem, ProblemKind};
@@ -57,13 +58,14 @@ pub(crate) enum Obstacle {
     UnpaidOnline,
     TestPayment,
     Withdrawn,
+    Undeliverable,
     Changed,
     Unknown,
     Unavailable,
 }
 
 impl Obstacle {
-    const ALL: [Self; 10] = [
+    const ALL: [Self; 11] = [
         Self::Packed,
         Self::Shipped,
         Self::Cancelled,
@@ -71,6 +73,7 @@ impl Obstacle {
         Self::UnpaidOnline,
         Self::TestPayment,
         Self::Withdrawn,
+        Self::Undeliverable,
         Self::Changed,
         Self::Unknown,
         Self::Unavailable,
@@ -80,6 +83,7 @@ impl Obstacle {
     pub(crate) fn for_packing(order: &Order) -> Option<Self> {
         match order.fulfilment() {
             Fulfilment::Placed if awaits_cancellation(order) => Some(Self::Withdrawn),
+            Fulfilment::Placed if is_undeliverable(order) => Some(Self::Undeliverable),
             Fulfilment::Placed if online_payment::is_awaited(order) => Some(Self::UnpaidOnline),
             // Among real orders, its mark is easily overlooked.
             Fulfilment::Placed if has_test_money(order) => Some(Self::TestPayment),
@@ -127,6 +131,7 @@ impl Obstacle {
             Self::UnpaidOnline => "unpaid-online",
             Self::TestPayment => "test-payment",
             Self::Withdrawn => "withdrawn",
+            Self::Undeliverable => "undeliverable",
             Self::Changed => "changed",
             Self::Unknown => "unknown",
             Self::Unavailable => "unavailable",
@@ -156,6 +161,7 @@ impl Omission {
             Obstacle::UnpaidOnline => texts.desk_online().is_unpaid(),
             Obstacle::TestPayment => texts.desk_online().test_not_packed(),
             Obstacle::Withdrawn => texts.desk_bulk().is_withdrawn(),
+            Obstacle::Undeliverable => texts.desk_orders().undeliverable(),
             Obstacle::Changed => texts.desk_bulk().has_changed(),
             Obstacle::Unknown => texts.desk_bulk().is_unknown(),
             Obstacle::Unavailable => texts.desk_bulk().is_unavailable(),

@@ -4,6 +4,7 @@ use super::shelf::ShelfKey;
 use crate::access::{redirect_to_sign_in, session};
 use crate::orders::bulk::selection::{self, Obstacle, Omission, SelectionQuery};
 use crate::orders::list::query::ListQuery;
+use crate::orders::next_action::is_undeliverable;
 use crate::orders::online::has_test_money;
 use crate::orders::work_lists::{self, format_position};
 use crate::page::{DeskFrame, Section, frame};
@@ -67,7 +68,7 @@ pub(crate) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpR
     let Some(session) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
     let texts = visitor::texts(&request);
     let SelectionQuery { numbers, back } = SelectionQuery::parse(texts, request.query_string())?;
-    let (part, omissions, back) = if numbers.is_empty() {
+    let (part, mut omissions, back) = if numbers.is_empty() {
         let after = ListQuery::parse(texts, request.query_string())?.after;
         // Unlike the orders to pack, these include the withdrawn ones, which the page names.
         let filter = OrderFilter::from(Tab::State(Fulfilment::Placed));
@@ -78,8 +79,12 @@ pub(crate) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpR
         (OrderPage { orders, ..OrderPage::default() }, omissions, back.href())
     };
     let to_pack = part.orders.iter().filter(|listed| Tab::ToPack.contains(&listed.order));
+    let (undeliverable, to_pack): (Vec<&ListedOrder>, Vec<&ListedOrder>) =
+        to_pack.partition(|listed| is_undeliverable(&listed.order));
+    let omit = |listed: &ListedOrder| Omission { number: listed.order.number, obstacle: Obstacle::Undeliverable };
+    omissions.extend(undeliverable.into_iter().map(omit));
     let (test_orders, to_pack): (Vec<&ListedOrder>, Vec<&ListedOrder>) =
-        to_pack.partition(|listed| has_test_money(&listed.order));
+        to_pack.into_iter().partition(|listed| has_test_money(&listed.order));
     let books = picks(&shop, texts, &to_pack).await;
     let withdrawn = part.orders.iter().filter(|listed| ToDo::Withdrawal.applies_to(&listed.order));
     let later_orders = part.total.saturating_sub(part.skipped + part.orders.len() as u64);
