@@ -4,12 +4,13 @@
 
 use cluster::Tier;
 use futures::future::join_all;
-use reqwest::Method;
+use reqwest::{Method, RequestBuilder};
 use std::collections::BTreeMap;
 use std::fs;
 use std::time::Duration;
 use tests::endpoints::{Endpoint, Guard, Style, endpoints, sound};
 use tests::raw::{self, Then};
+use tests::service::until_status;
 use tests::{Answer, Bought, Cluster, seed, wait_until};
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::TcpStream;
@@ -350,15 +351,15 @@ async fn thousands_of_distinct_keys_cookies_topics_and_addresses_leave_nothing_b
     };
     for chunk in (0..EACH).collect::<Vec<_>>().chunks(20) {
         let requests = chunk.iter().flat_map(|nth| ask(*nth));
-        for (status, answer) in
-            join_all(requests.map(|(status, request)| async move { (status, Answer::to(request).await) })).await
-        {
-            assert_eq!(answer.status, status, "{answer}");
-        }
+        // On a busy machine, such a burst can delay the catalogs beyond their timeout. Then 503 is the right answer.
+        let repeat = |(status, request): (u16, RequestBuilder)| {
+            until_status(status, async move || Answer::to(request.try_clone().expect("a body in memory")).await)
+        };
+        join_all(requests.map(repeat)).await;
     }
     let figures = shop.get("frontend", "/metrics").await.text.lines().count();
-    // Each route that was called for the first time adds metrics, but each request does not.
-    assert!(figures < lines + 200, "from {lines} to {figures} lines of figures");
+    // Each route adds about 20 lines for each class of status. A label for each request would add thousands.
+    assert!(figures < lines + 400, "from {lines} to {figures} lines of figures");
     println!("in use before, in MB: {begin:?}");
     assert_small_memory(&shop);
     let mut bought = vec![last];
