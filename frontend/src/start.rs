@@ -21,6 +21,7 @@ use serve::server::Bound;
 use serve::{Caller, Certificate, ErrorStyle, Limits, Readiness, ServeError, Server, ShopUrl, clock, telemetry};
 use shop::{Shop, ShopConfig};
 use std::fs;
+use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::Duration;
@@ -71,8 +72,8 @@ pub async fn run(replica: ReplicaConfig, settings: Settings, env_cfg: PathBuf) -
     };
     let membership = watch_carts(&roster, &secrets, &paths.replica_dir(&member.name))?;
     let frontend = bind(member, secrets, tiers, settings, membership.as_ref().map(Membership::views))?;
-    frontend.readiness().set_roster(&roster);
-    frontend.readiness().watch_disk(DiskProbe::new(paths.root().to_owned()));
+    frontend.server.readiness().set_roster(&roster);
+    frontend.server.readiness().watch_disk(DiskProbe::new(paths.root().to_owned()));
     frontend.run().await?;
     if let Some(membership) = membership {
         membership.close().await;
@@ -113,6 +114,29 @@ pub struct Tiers {
     pub paths: Paths,
 }
 
+/// A frontend that listens, but does not serve yet.
+pub struct Frontend {
+    server: Bound,
+    shop: Arc<Shop>,
+}
+
+impl Frontend {
+    /// Returns its address, with the port that the system chose if the configured one was 0.
+    pub fn address(&self) -> SocketAddr {
+        self.server.address()
+    }
+
+    /// Serves until it is stopped, and then finishes the mails that have begun.
+    ///
+    /// # Errors
+    /// [`ServeError`] if the server fails.
+    pub async fn run(self) -> Result<(), ServeError> {
+        let result = self.server.run().await;
+        self.shop.orders.finish_mails().await;
+        result
+    }
+}
+
 /// Starts to listen as `member`, and to watch the other tiers. `listed` has the cart replicas that are registered in ZooKeeper.
 ///
 /// # Errors
@@ -123,7 +147,7 @@ pub fn bind(
     tiers: Tiers,
     settings: Settings,
     listed: Option<watch::Receiver<View>>,
-) -> Result<Bound, ServeError> {
+) -> Result<Frontend, ServeError> {
     let Settings { cache, currency, url, certificate, stripe_api } = settings;
     let readiness = Readiness::new(&member.name);
     let members =
@@ -182,8 +206,8 @@ pub fn bind(
     shop.spawn_tasks();
     system.spawn_tasks();
     operations.spawn_tasks();
-    tokio::spawn(release_readiness(shop, clients, readiness));
-    Ok(bound)
+    tokio::spawn(release_readiness(Arc::clone(&shop), clients, readiness));
+    Ok(Frontend { server: bound, shop })
 }
 
 /// Accepts traffic after the first attempt to reach the other tiers. A frontend without them still shows useful pages.

@@ -24,6 +24,7 @@ pub mod withdrawals;
 pub mod without_link;
 
 pub use clients::orders::{OrderLookupError, OrdersPart};
+pub(crate) use outbox::UnfinishedMails;
 
 use crate::browse::{Book, Browse};
 use crate::currency::Currency;
@@ -58,6 +59,7 @@ pub struct OrderService {
     pub(crate) settings: Arc<SettingsStore>,
     pub(crate) currency: Arc<Currency>,
     pub(crate) mailer: Arc<Mailer>,
+    pub(crate) unfinished_mails: UnfinishedMails,
     pub(crate) payments: Arc<Payments>,
     pub(crate) payment_limits: PaymentLimits,
 }

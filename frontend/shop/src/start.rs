@@ -16,9 +16,9 @@ use crate::imports::Imports;
 use crate::inventory::Inventory;
 use crate::lists::{Links, Lists};
 use crate::mails::Mailer;
-use crate::orders::OrderService;
 use crate::orders::lookups::Lookups;
 use crate::orders::online_payment::PaymentLimits;
+use crate::orders::{OrderService, UnfinishedMails};
 use crate::payments::Payments;
 use crate::session::Signer;
 use crate::session::contexts::Contexts;
@@ -100,6 +100,7 @@ impl Shop {
             settings: Arc::clone(&settings),
             currency: Arc::clone(&currency),
             mailer: Arc::clone(&mailer),
+            unfinished_mails: UnfinishedMails::new(),
             payments: Arc::clone(&payments),
             payment_limits: PaymentLimits::default(),
         };

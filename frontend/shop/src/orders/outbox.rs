@@ -6,6 +6,8 @@
 
 mod mail_queue;
 
+pub(crate) use mail_queue::UnfinishedMails;
+
 use super::OrderService;
 use domain::event::{EventKind, Return};
 use domain::order::Order;

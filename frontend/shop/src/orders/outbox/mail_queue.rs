@@ -7,22 +7,46 @@ use crate::orders::order_mails::{OrderMail, mail_event};
 use domain::customer::SealedCustomer;
 use domain::event::{EventKind, MailOutcome};
 use domain::order::Order;
-use domain::{OperatorName, Problem};
+use domain::{OperatorName, OrderId, Problem};
 use order_rules::events::EventRequest;
 use order_rules::tasks::Task;
 use order_rules::tasks::leases::{Claim, LeaseRequest, MAX_MAILS, RENEWAL_INTERVAL, TaskOrder};
 use serve::clock;
+use std::collections::BTreeSet;
 use std::convert::Infallible;
-use std::sync::Arc;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
-use tokio::time::{Instant, sleep, timeout_at};
+use tokio::time::{Instant, sleep, timeout, timeout_at};
 use uuid::Uuid;
 
 /// Maximum age of an order's state when its mail begins. It is shorter than [`RENEWAL_INTERVAL`], so the claim is still valid.
 const MAX_AGE: Duration = Duration::from_secs(1);
 /// Maximum mails that have begun and are not recorded. A crash repeats them.
-const MAX_UNFINISHED: usize = 128;
+const MAX_UNFINISHED: u8 = 128;
+/// Time for which a result waits for the order tier. Then its mail is repeated.
+const RECORD_PERIOD: Duration = Duration::from_mins(10);
+/// Pause between two attempts at that. It is shorter than [`POLL_INTERVAL`], to come before the leases of other frontends.
+const RECORD_INTERVAL: Duration = Duration::from_millis(250);
+/// Maximum time that a stopping frontend waits for its mails. `bookend down` kills it after ten seconds.
+const STOP_TIMEOUT: Duration = Duration::from_secs(5);
+
+/// The mails that have begun and are not recorded.
+pub(crate) struct UnfinishedMails {
+    places: Arc<Semaphore>,
+    /// An order replica that restarts forgets their claims, and offers them again.
+    tasks: Mutex<BTreeSet<(OrderId, Task)>>,
+}
+
+impl UnfinishedMails {
+    pub(crate) fn new() -> Self {
+        Self { places: Arc::new(Semaphore::new(MAX_UNFINISHED.into())), tasks: Mutex::default() }
+    }
+
+    fn tasks(&self) -> MutexGuard<'_, BTreeSet<(OrderId, Task)>> {
+        self.tasks.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
 
 /// The permission to begin a mail.
 struct Turn {
@@ -34,11 +58,20 @@ struct Turn {
 impl OrderService {
     /// Leases and sends mails as long as the frontend runs.
     pub(super) async fn run_mail_queue(self: Arc<Self>) {
-        let unfinished = Arc::new(Semaphore::new(MAX_UNFINISHED));
         loop {
             sleep(POLL_INTERVAL).await;
             self.mailer.close_idle_connections().await;
-            while !self.mailer.is_paused() && self.start_due_mails(&unfinished).await {}
+            while !self.mailer.is_paused() && self.start_due_mails().await {}
+        }
+    }
+
+    /// Waits until the mails that have begun are recorded, so that none is repeated. No further mail begins.
+    pub async fn finish_mails(&self) {
+        let all_places = self.unfinished_mails.places.acquire_many(MAX_UNFINISHED.into());
+        if let Ok(Ok(places)) = timeout(STOP_TIMEOUT, all_places).await {
+            places.forget();
+        } else {
+            tracing::warn!("mails are unfinished at the stop; they are sent again");
         }
     }
 
@@ -62,19 +95,20 @@ impl OrderService {
     }
 
     /// Returns whether more mails may be due.
-    async fn start_due_mails(self: &Arc<Self>, unfinished: &Arc<Semaphore>) -> bool {
-        let leased = self.orders.lease_mails().await;
+    async fn start_due_mails(self: &Arc<Self>) -> bool {
+        let mut leased = self.orders.lease_mails().await;
+        let has_more = leased.len() >= MAX_MAILS;
+        leased.retain(|(order, task)| !self.unfinished_mails.tasks().contains(&(order.id, *task)));
         if leased.is_empty() {
-            return false;
+            return has_more;
         }
         // Another frontend may have got a mail server a moment ago.
         self.settings.refresh().await;
-        let has_more = leased.len() >= MAX_MAILS;
         let attempt = Uuid::new_v4().as_u64_pair().1;
         let mut waiting: Vec<_> =
             leased.into_iter().map(|(order, task)| (Claim { order: order.id, task, attempt }, order)).collect();
         while !waiting.is_empty() && !self.mailer.is_paused() {
-            waiting = self.claim_and_start(waiting, unfinished).await;
+            waiting = self.claim_and_start(waiting).await;
         }
         if !waiting.is_empty() {
             let released: Vec<_> = waiting.into_iter().map(|(claim, _)| LeaseRequest::Defer(claim, 0)).collect();
@@ -85,25 +119,23 @@ impl OrderService {
 
     /// Claims mails, and starts each when it has its turn. Returns those that are left when the server gets a pause, or has been
     /// so slow that their orders have to be read again.
-    async fn claim_and_start(
-        self: &Arc<Self>,
-        claims: Vec<(Claim, Order)>,
-        unfinished: &Arc<Semaphore>,
-    ) -> Vec<(Claim, Order)> {
-        let mut turn = Some(self.next_turn(unfinished).await);
+    async fn claim_and_start(self: &Arc<Self>, claims: Vec<(Claim, Order)>) -> Vec<(Claim, Order)> {
+        let mut turn = Some(self.next_turn().await);
         let deadline = Instant::now() + MAX_AGE;
         let mut claimed = self.orders.claim_mails(claims).await.into_iter();
         while let Some(current) = turn.take().filter(|_| !self.mailer.is_paused())
             && let Some((claim, latest)) = claimed.next()
         {
+            self.unfinished_mails.tasks().insert((claim.order, claim.task));
             tokio::spawn(Arc::clone(self).send_claimed(claim, latest, current));
-            turn = timeout_at(deadline, self.next_turn(unfinished)).await.ok().filter(|_| Instant::now() < deadline);
+            turn = timeout_at(deadline, self.next_turn()).await.ok().filter(|_| Instant::now() < deadline);
         }
         claimed.map(|(claim, latest)| (claim, latest.order)).collect()
     }
 
-    async fn next_turn(&self, unfinished: &Arc<Semaphore>) -> Turn {
-        let place = Arc::clone(unfinished).acquire_owned().await.expect("the semaphore is never closed");
+    async fn next_turn(&self) -> Turn {
+        let places = Arc::clone(&self.unfinished_mails.places);
+        let place = places.acquire_owned().await.expect("the semaphore is never closed");
         Turn { _place: place, connection: self.mailer.permit().await }
     }
 
@@ -114,6 +146,7 @@ impl OrderService {
             result = Box::pin(self.send_due_mail(&order, customer, task, turn.connection)) => result,
             never = self.keep_claim(claim) => match never {},
         };
+        self.unfinished_mails.tasks().remove(&(claim.order, task));
         match result {
             Ok(Verdict::Done(_)) => (),
             Ok(Verdict::Retry { delay_ms }) => {
@@ -162,7 +195,22 @@ impl OrderService {
             (Task::ShopMail(mail), Verdict::Done(outcome)) => EventKind::ShopMailed(mail, outcome),
             _ => return Ok(verdict),
         };
-        self.orders.record_event_in_batch(order, EventRequest::Record(event, OperatorName::default())).await?;
+        self.record_mail_result(order, event).await?;
         Ok(verdict)
+    }
+
+    /// Outlasts a short outage of the order tier, which would otherwise repeat every unfinished mail.
+    async fn record_mail_result(&self, order: &Order, event: EventKind) -> Result<(), Problem> {
+        let request = EventRequest::Record(event, OperatorName::default());
+        let deadline = Instant::now() + RECORD_PERIOD;
+        let mut result = self.orders.record_event_in_batch(order, request.clone()).await;
+        if let Err(error) = &result {
+            tracing::warn!(number = %order.number, %error, "the result of a mail is not recorded yet");
+        }
+        while result.as_ref().is_err_and(|error| error.status >= 500) && Instant::now() < deadline {
+            sleep(RECORD_INTERVAL).await;
+            result = self.orders.record_event_in_batch(order, request.clone()).await;
+        }
+        result
     }
 }
