@@ -82,6 +82,8 @@ impl StepButton {
     pub(super) fn new(texts: Texts, order: &Order, next: NextAction) -> Option<Self> {
         let words = texts.desk_orders();
         let (to, label) = match order.fulfilment() {
+            // Packing would issue an invoice without a recipient.
+            Fulfilment::Placed if is_undeliverable(order) => return None,
             Fulfilment::Placed if !advance_payment::is_awaited(order) => (Fulfilment::Packed, words.pack()),
             Fulfilment::Packed if order.is_delivery() => (Fulfilment::Shipped, words.ship()),
             Fulfilment::Packed => (Fulfilment::Shipped, words.hand_over()),

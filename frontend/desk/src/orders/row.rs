@@ -1,6 +1,7 @@
 //! An order as a row of a list. `parts/desk_order_cells.html` renders it.
 
 use super::badges::{Badge, handover, payment_badge, short_day, state_badge};
+use super::next_action::is_undeliverable;
 use super::{href, withdrawal};
 use crate::icons::Icon;
 use domain::event::EventKind;
@@ -148,6 +149,8 @@ fn remark(texts: Texts, settings: &ShopSettings, order: &Order, customer: Option
         Some(texts.desk_withdrawals().late_withdrawal())
     } else if awaits_cancellation(order) {
         None
+    } else if is_undeliverable(order) {
+        Some(texts.desk_lists().undeliverable())
     } else if ToDo::Withdrawal.applies_to(order) {
         Some(texts.desk_lists().has_withdrawal())
     } else if has_note && order.fulfilment() == Fulfilment::Placed {

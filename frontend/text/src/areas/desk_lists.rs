@@ -51,6 +51,7 @@ texts! {
         erased: en "Data erased", de "Daten gelöscht";
         unreadable: en "Not readable now", de "Gerade nicht lesbar";
         ring: en "Ring when packed", de "Nach dem Packen anrufen";
+        undeliverable: en "No address: cancel it", de "Ohne Anschrift: stornieren";
         has_note: en "With a note", de "Mit Anmerkung";
         has_withdrawal: en "With a withdrawal", de "Mit Widerruf";
 

@@ -74,8 +74,8 @@ texts! {
             en "Name, address and messages are erased on all replicas. An invoice keeps its address. This can’t be undone.",
             de "Name, Anschrift und Nachrichten werden auf allen Replikaten gelöscht. Eine Rechnung behält ihre Anschrift. Das lässt sich nicht rückgängig machen.";
         erase_open:
-            en "This order is still open. Afterwards it can't be delivered, and gets no more mail.",
-            de "Diese Bestellung ist noch offen. Danach lässt sie sich nicht liefern und erhält keine E-Mails mehr.";
+            en "This order is still open. Afterwards it can’t be delivered, and gets no more mail. Its copies stay reserved until you cancel it.",
+            de "Diese Bestellung ist noch offen. Danach lässt sie sich nicht liefern und erhält keine E-Mails mehr. Ihre Exemplare bleiben reserviert, bis Sie sie stornieren.";
         erase_yes: en "Yes, erase the data", de "Ja, Daten löschen";
         erase_no: en "Keep the data", de "Daten behalten";
         packing_slip: en "Packing slip", de "Lieferschein";

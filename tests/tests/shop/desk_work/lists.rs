@@ -176,7 +176,7 @@ async fn invoice_number(service: &Service, order: &PlacedOrder) -> String {
 }
 
 #[tokio::test]
-async fn a_delivery_with_an_erased_address_is_not_picked_or_packed() {
+async fn a_delivery_with_an_erased_address_is_not_picked_labelled_or_packed() {
     let service = start().await;
     let erased = PlacedOrder::place(&service, &[(1, 1)], Some(address("10115", "DE"))).await;
     let other = PlacedOrder::place(&service, &[(3, 1)], Some(address("10115", "DE"))).await;
@@ -184,12 +184,17 @@ async fn a_delivery_with_an_erased_address_is_not_picked_or_packed() {
     let reason = "This order can’t be delivered, because its address is erased.";
     let left_out = format!("{} {reason}", short(&erased));
 
-    assert_has(&service.shows(&erased.desk, reason).await, &["for sale again. Cancel the order"]);
+    let page = service.shows(&erased.desk, reason).await;
+    assert_has(&page, &["for sale again. Cancel the order"]);
+    assert!(!page.text.contains("Mark as packed"), "{page}");
+    service.shows("/desk/orders?tab=to-pack", "No address: cancel it").await;
     lists(&service, "/desk/orders?tab=to-pack", &[&erased, &other]).await;
     let picking_list = service.shows("/desk/orders/pick", reason).await;
     assert_has(&picking_list, &[&left_out]);
     assert_eq!(rows(&picking_list), [format!("– 1 Almanac {}", short(&other))]);
-    assert_has(&acts(&service, &[("do", "pack")], &[&erased, &other]).await, &[&left_out]);
+    for action in ["slips", "labels", "pack"] {
+        assert_has(&acts(&service, &[("do", action)], &[&erased, &other]).await, &[&left_out]);
+    }
     lists(&service, "/desk/orders?tab=to-ship", &[&other]).await;
 }
 

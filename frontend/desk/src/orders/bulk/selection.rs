@@ -107,8 +107,10 @@ impl Obstacle {
     pub(crate) fn for_printing(order: &Order) -> Option<Self> {
         if order.fulfilment() == Fulfilment::Cancelled {
             Some(Self::Cancelled)
+        } else if awaits_cancellation(order) {
+            Some(Self::Withdrawn)
         } else {
-            awaits_cancellation(order).then_some(Self::Withdrawn)
+            is_undeliverable(order).then_some(Self::Undeliverable)
         }
     }
 
