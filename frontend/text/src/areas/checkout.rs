@@ -9,8 +9,8 @@ texts! {
             en "Your cart has changed: nothing was bought",
             de "Ihr Warenkorb hat sich geändert: Es wurde nichts gekauft";
         lines_changed:
-            en "Books were added or removed since you opened this page.",
-            de "Seit Sie diese Seite geöffnet haben, sind Bücher dazugekommen oder entfernt worden.";
+            en "Books were added or removed since you opened this page, or ordered in another window.",
+            de "Seit Sie diese Seite geöffnet haben, wurden Bücher hinzugefügt, entfernt oder in einem anderen Fenster bestellt.";
         price_changed:
             en "The price has changed: nothing was bought",
             de "Der Preis hat sich geändert: Es wurde nichts gekauft";
