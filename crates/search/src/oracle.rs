@@ -12,11 +12,15 @@ use crate::spelling::{begins_close, is_close};
 use domain::topic;
 use std::collections::BTreeMap;
 
+/// The words of a book, each with its best position.
+type BookWords = BTreeMap<String, WordPosition>;
+
 /// Searches these books, which must have different ids.
 pub fn search(books: &[Document], ask: &IndexRequest) -> IndexHits {
     if ask.after.as_ref().is_some_and(|after| after.question != ask.fingerprint()) {
         return IndexHits::default();
     }
+    let books: &[_] = &books.iter().map(|book| (book, book.words())).collect::<Vec<_>>();
     if let Some(after) = &ask.after {
         return answer(books, ask, after.strictness());
     }
@@ -33,8 +37,13 @@ pub fn search(books: &[Document], ask: &IndexRequest) -> IndexHits {
     }
 }
 
-fn answer(books: &[Document], ask: &IndexRequest, how: Strictness) -> IndexHits {
-    let matching = books.iter().filter_map(|book| Some((book, points(&ask.query, book, how)?)));
+fn answer(books: &[(&Document, BookWords)], ask: &IndexRequest, how: Strictness) -> IndexHits {
+    // Comparing spellings is slow, and large tests have many books with the same words.
+    let mut points_by_words = BTreeMap::new();
+    let matching = books.iter().filter_map(|(book, words)| {
+        let book_points = *points_by_words.entry(words).or_insert_with(|| points(&ask.query, words, how));
+        Some((*book, book_points?))
+    });
     let matching: Vec<(&Document, u32)> = matching.collect();
     let passing = matching.iter().filter(|(book, _)| fails(ask, book).count() == 0);
     let mut hits: Vec<_> = passing.map(|(book, points)| (key(ask, book, *points), book.id)).collect();
@@ -47,7 +56,7 @@ fn answer(books: &[Document], ask: &IndexRequest, how: Strictness) -> IndexHits 
     hits.truncate(ask.limit.min(MAX_HITS));
     let cursor = |(key, id): &(Key, _)| Cursor::new(ask.fingerprint(), how, key.clone(), *id);
     let unfiltered = matching.len() as u64;
-    let is_unknown = |word: &&Word| !books.iter().any(|book| fit(word, book, how).is_some());
+    let is_unknown = |word: &&Word| !points_by_words.keys().any(|words| fit(word, words, how).is_some());
     let unknown = ask.query.words.iter().filter(is_unknown).map(|word| word.text.clone());
     IndexHits {
         ids: hits.iter().map(|(_, id)| *id).collect(),
@@ -61,12 +70,11 @@ fn answer(books: &[Document], ask: &IndexRequest, how: Strictness) -> IndexHits 
     }
 }
 
-fn points(query: &Query, book: &Document, how: Strictness) -> Option<u32> {
-    let book_words = book.words();
+fn points(query: &Query, book_words: &BookWords, how: Strictness) -> Option<u32> {
     if query.meaningless || query.without.iter().any(|word| book_words.contains_key(word)) {
         return None;
     }
-    let mut fits = query.words.iter().map(|word| fit(word, book, how));
+    let mut fits = query.words.iter().map(|word| fit(word, book_words, how));
     match how {
         Strictness::Some(enough) => points_of_some(query.weights().into_iter().zip(fits), enough),
         _ => fits.try_fold(0, |points, fit| Some(points + fit?.points())),
@@ -78,8 +86,7 @@ fn is_misspelt(word: &Word, other: &str) -> bool {
         && (is_close(other, &word.text) || word.may_begin_misspelt() && begins_close(other, &word.text))
 }
 
-fn fit(word: &Word, book: &Document, how: Strictness) -> Option<Fit> {
-    let book_words = book.words();
+fn fit(word: &Word, book_words: &BookWords, how: Strictness) -> Option<Fit> {
     let fit = |(other, place): (&String, &_)| {
         if *other == word.text {
             Some(Fit::Whole(*place))
