@@ -357,9 +357,10 @@ async fn thousands_of_distinct_keys_cookies_topics_and_addresses_leave_nothing_b
         };
         join_all(requests.map(repeat)).await;
     }
-    let figures = shop.get("frontend", "/metrics").await.text.lines().count();
-    // Each route adds about 20 lines for each class of status. A label for each request would add thousands.
-    assert!(figures < lines + 400, "from {lines} to {figures} lines of figures");
+    let metrics = shop.get("frontend", "/metrics").await.text;
+    let figures = metrics.lines().filter(|line| !line.contains(r#"status="5xx""#)).count();
+    // Each route that was called for the first time adds metrics, but each request does not.
+    assert!(figures < lines + 200, "from {lines} to {figures} lines of figures");
     println!("in use before, in MB: {begin:?}");
     assert_small_memory(&shop);
     let mut bought = vec![last];

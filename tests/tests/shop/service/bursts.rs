@@ -54,17 +54,7 @@ async fn buy(shop: &Cluster, guest: usize) {
     assert_eq!(order.string("/customer/email"), email);
     // The first frontend may not have recorded the order in the cart yet.
     let there = here.at(shop.url("frontendB"));
-    let second = wait_until(TASK_TIMEOUT, "the second frontend answers", async || {
-        let answer = check_out(&there, "second").await;
-        if answer.status == 503 { Err(answer.to_string()) } else { Ok(answer) }
-    })
-    .await;
-    // A frontend that can't read the order in time repeats its purchase.
-    if second.status == 201 {
-        assert_eq!(second.string("/uuid"), order.string("/uuid"));
-    } else {
-        second.is_problem(409, "cart-empty");
-    }
+    until_status(409, async || check_out(&there, "second").await).await.is_problem(409, "cart-empty");
 }
 
 #[tokio::test]
