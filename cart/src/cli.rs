@@ -16,7 +16,7 @@ use cluster::{Ensemble, Tier};
 use locate::InputRange;
 use newcomer::{AUTO, Newcomer};
 use replica::{BackupCommand, Serving};
-use serve::command_line::{self, Fatal, ShopArgs};
+use serve::command_line::{self, Execution, Fatal, ShopArgs};
 use std::ffi::OsString;
 use std::net::SocketAddr;
 use std::process::ExitCode;
@@ -98,7 +98,12 @@ enum Command {
 
 /// Runs the command in these arguments. The first argument is the program's name.
 pub fn run(arguments: Vec<OsString>) -> ExitCode {
-    command_line::run("cart", command(Cli::parse_from(arguments)))
+    command_line::run("cart", execute(arguments))
+}
+
+/// Like [`run`], on the caller's runtime.
+pub fn execute(arguments: Vec<OsString>) -> Execution {
+    Box::pin(command(Cli::parse_from(arguments)))
 }
 
 async fn command(cli: Cli) -> Result<(), Fatal> {

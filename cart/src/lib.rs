@@ -16,7 +16,7 @@ mod serve;
 mod store;
 mod transfer;
 
-pub use cli::run;
+pub use cli::{execute, run};
 pub use loader::CartLoader;
 pub use store::KIND;
 pub use transfer::copy_store;

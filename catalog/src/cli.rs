@@ -21,7 +21,7 @@ use domain::{Money, OperatorName};
 use import::Task;
 use replica::{BackupCommand, DataCommand, Serving};
 use serve::clock;
-use serve::command_line::{self, Fatal, ShopArgs};
+use serve::command_line::{self, Execution, Fatal, ShopArgs};
 use std::ffi::OsString;
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -172,7 +172,12 @@ enum Command {
 
 /// Runs the command in these arguments. The first argument is the program's name.
 pub fn run(arguments: Vec<OsString>) -> ExitCode {
-    command_line::run("catalog", command(Cli::parse_from(arguments)))
+    command_line::run("catalog", execute(arguments))
+}
+
+/// Like [`run`], on the caller's runtime.
+pub fn execute(arguments: Vec<OsString>) -> Execution {
+    Box::pin(command(Cli::parse_from(arguments)))
 }
 
 async fn command(cli: Cli) -> Result<(), Fatal> {

@@ -27,7 +27,7 @@ mod store;
 mod totals;
 mod transfer;
 
-pub use cli::run;
+pub use cli::{execute, run};
 pub use currency::check_currency;
 pub use loader::{CatalogLoader, LoadedCatalog};
 pub use restored::skip_order_numbers;

@@ -5,7 +5,7 @@ use clap::{Args, Parser, Subcommand};
 use clients::cache::CacheMode;
 use cluster::Tier;
 use payments::stripe::StripeApi;
-use serve::command_line::{self, Fatal, ShopArgs};
+use serve::command_line::{self, Execution, Fatal, ShopArgs};
 use serve::{Certificate, ShopUrl};
 use std::ffi::OsString;
 use std::process::ExitCode;
@@ -54,19 +54,25 @@ struct Serve {
 
 /// Runs the command in these arguments. The first argument is the name of the program.
 pub fn run(arguments: Vec<OsString>) -> ExitCode {
-    let cli = Cli::parse_from(arguments);
+    command_line::run("frontend", execute(arguments))
+}
+
+/// Like [`run`], on the caller's runtime.
+pub fn execute(arguments: Vec<OsString>) -> Execution {
+    Box::pin(command(Cli::parse_from(arguments)))
+}
+
+async fn command(cli: Cli) -> Result<(), Fatal> {
     let Cli { shop, command: Command::Serve(Serve { name, cache, currency, url, stripe_api_url }) } = cli;
     let currency = currency.filter(|sign| !sign.is_empty());
-    command_line::run("frontend", async move {
-        let replica = shop.config(Tier::Frontend, &name)?;
-        let directory = replica.paths.replica_dir(&replica.member.name);
-        let files = replica.roster.certificate().cloned();
-        let certificate = files.map(|files| Certificate::open_with_copy(files, directory)).transpose();
-        let certificate = certificate.map_err(|error| Fatal::Usage(error.to_string()))?.map(Arc::new);
-        let stripe_api = match stripe_api_url.filter(|url| !url.is_empty()) {
-            Some(url) => StripeApi::from_override(&url).map_err(Fatal::Usage)?,
-            None => StripeApi::official(),
-        };
-        start::run(replica, Settings { cache, currency, url, certificate, stripe_api }, shop.env).await
-    })
+    let replica = shop.config(Tier::Frontend, &name)?;
+    let directory = replica.paths.replica_dir(&replica.member.name);
+    let files = replica.roster.certificate().cloned();
+    let certificate = files.map(|files| Certificate::open_with_copy(files, directory)).transpose();
+    let certificate = certificate.map_err(|error| Fatal::Usage(error.to_string()))?.map(Arc::new);
+    let stripe_api = match stripe_api_url.filter(|url| !url.is_empty()) {
+        Some(url) => StripeApi::from_override(&url).map_err(Fatal::Usage)?,
+        None => StripeApi::official(),
+    };
+    start::run(replica, Settings { cache, currency, url, certificate, stripe_api }, shop.env).await
 }

@@ -10,6 +10,6 @@
 mod cli;
 pub mod start;
 
-pub use cli::run;
+pub use cli::{execute, run};
 pub use start::endpoints;
 pub use storefront::api::INVITATION_PATH;

@@ -6,7 +6,7 @@ use crate::store::{JOURNALLED, OrderTables};
 use clap::{Parser, Subcommand};
 use cluster::Tier;
 use replica::{DataCommand, Serving};
-use serve::command_line::{self, Fatal, ShopArgs};
+use serve::command_line::{self, Execution, Fatal, ShopArgs};
 use std::ffi::OsString;
 use std::process::ExitCode;
 
@@ -37,7 +37,12 @@ enum Command {
 
 /// Runs the command in these arguments. The first argument is the program's name.
 pub fn run(arguments: Vec<OsString>) -> ExitCode {
-    command_line::run("order", command(Cli::parse_from(arguments)))
+    command_line::run("order", execute(arguments))
+}
+
+/// Like [`run`], on the caller's runtime.
+pub fn execute(arguments: Vec<OsString>) -> Execution {
+    Box::pin(command(Cli::parse_from(arguments)))
 }
 
 async fn command(cli: Cli) -> Result<(), Fatal> {

@@ -28,7 +28,7 @@ mod store;
 mod tasks;
 mod transfer;
 
-pub use cli::run;
+pub use cli::{execute, run};
 pub use loader::{LoadedOrders, OrderLoader};
 pub use store::KIND;
 pub use transfer::{CopiedOrders, copy_store};

@@ -4,6 +4,7 @@ use crate::Caller;
 use crate::health::Ready;
 use clap::Args;
 use cluster::{Member, Paths, ReplicaName, Roster, Secrets, Tier};
+use futures::future::LocalBoxFuture;
 use std::path::PathBuf;
 use std::process::ExitCode;
 use std::time::Duration;
@@ -121,6 +122,9 @@ impl ShopArgs {
         }
     }
 }
+
+/// A command of a tier that runs while it is polled.
+pub type Execution = LocalBoxFuture<'static, Result<(), Fatal>>;
 
 /// Runs a command, and prints its error.
 pub fn run(program: &str, command: impl Future<Output = Result<(), Fatal>>) -> ExitCode {
