@@ -7,6 +7,7 @@ use domain::{Problem, ProblemKind};
 use serve::command_line::Fatal;
 use serve::{ClassicRefusal, Refusal};
 use sql::{Data, Postgres, Servers, SharedTables};
+use std::any::Any;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::Duration;
@@ -162,6 +163,9 @@ impl std::fmt::Debug for Readers {
     }
 }
 
+/// A read without its types. tokio's code for a blocking task would otherwise be compiled again for each query.
+type Job = Box<dyn FnOnce(&Pool, OwnedSemaphorePermit) -> sql::Result<Box<dyn Any + Send>> + Send>;
+
 struct Pool {
     source: Source,
     idle: Mutex<Vec<Reader>>,
@@ -173,21 +177,29 @@ impl Pool {
         self.idle.lock().expect("nothing panics while it holds the lock")
     }
 
-    fn look<T>(&self, turn: OwnedSemaphorePermit, look: impl FnOnce(&dyn Data) -> sql::Result<T>) -> sql::Result<T> {
+    /// Returns a connection that has begun to read a snapshot.
+    fn begin(&self) -> sql::Result<Reader> {
         let idle = self.idle().pop();
+        if let Some(connection) = idle.filter(|idle| idle.begin().is_ok()) {
+            return Ok(connection);
+        }
         // Replaces a connection that was lost in a panic, or with its server.
-        let connection = if let Some(connection) = idle.filter(|idle| idle.begin().is_ok()) {
-            connection
-        } else {
-            let connection = self.source.open()?;
-            connection.begin()?;
-            connection
-        };
-        let seen = look(connection.data());
+        let connection = self.source.open()?;
+        connection.begin()?;
+        Ok(connection)
+    }
+
+    fn end(&self, connection: Reader) {
         // A transaction that can't end would show this snapshot for ever, so its connection is replaced.
         if connection.end().is_ok() {
             self.idle().push(connection);
         }
+    }
+
+    fn look<T>(&self, turn: OwnedSemaphorePermit, look: impl FnOnce(&dyn Data) -> sql::Result<T>) -> sql::Result<T> {
+        let connection = self.begin()?;
+        let seen = look(connection.data());
+        self.end(connection);
         drop(turn);
         seen
     }
@@ -265,10 +277,15 @@ impl Readers {
         &self,
         look: impl FnOnce(&Pool, OwnedSemaphorePermit) -> sql::Result<T> + Send + 'static,
     ) -> Result<T, ReadError> {
+        let value = self.run_job(Box::new(|pool, turn| Ok(Box::new(look(pool, turn)?)))).await?;
+        Ok(*value.downcast().expect("the job returns the result of `look`"))
+    }
+
+    async fn run_job(&self, job: Job) -> Result<Box<dyn Any + Send>, ReadError> {
         let turn = self.turn().await?;
         let pool = self.0.clone();
         // The permit moves to the thread, because the connection stays in use if the caller leaves.
-        let looked = tokio::task::spawn_blocking(move || look(&pool, turn));
+        let looked = tokio::task::spawn_blocking(move || job(&pool, turn));
         Ok(looked.await.unwrap_or_else(|error| Err(busy(error.to_string())))?)
     }
 

@@ -15,11 +15,16 @@ use crate::{request_id, tls};
 use bytes::Bytes;
 use cluster::{Member, ReplicaName, Secrets};
 use domain::ProblemKind;
+use futures::future::BoxFuture;
 use reqwest::header::{AUTHORIZATION, CONTENT_TYPE, HeaderMap, HeaderValue};
 use reqwest::{Client, Method, RequestBuilder, Response};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use std::time::{Duration, Instant};
+
+/// A call that yields the body of a successful response. It is boxed, because the code of an `async fn` is compiled again in each
+/// crate that awaits it.
+type Call<'a> = BoxFuture<'a, Result<Vec<u8>, CallError>>;
 
 /// Timeout for a connection. Replicas are on this machine or near it.
 const CONNECT_TIMEOUT: Duration = Duration::from_millis(250);
@@ -90,7 +95,7 @@ impl Caller {
     /// # Errors
     /// [`CallError`], which states whether another replica may help.
     pub async fn get<T: DeserializeOwned>(&self, to: &Member, path: &str, deadline: Duration) -> Result<T, CallError> {
-        self.call(to, self.http.get(self.url(to, path)), deadline).await
+        parse_answer(to, &self.call(to, self.http.get(self.url(to, path)), deadline).await?)
     }
 
     /// Sends `body` to `path` of `to` by POST and parses the response, all within `deadline`.
@@ -104,7 +109,7 @@ impl Caller {
         body: &B,
         deadline: Duration,
     ) -> Result<T, CallError> {
-        self.change(to, Method::POST, path, json_body(to, body)?, deadline).await
+        parse_answer(to, &self.change(to, Method::POST, path, json_body(to, body)?, deadline).await?)
     }
 
     /// Sends `body` to `path` of `to` by PUT and parses the response, all within `deadline`.
@@ -118,7 +123,7 @@ impl Caller {
         body: &B,
         deadline: Duration,
     ) -> Result<T, CallError> {
-        self.change(to, Method::PUT, path, json_body(to, body)?, deadline).await
+        parse_answer(to, &self.change(to, Method::PUT, path, json_body(to, body)?, deadline).await?)
     }
 
     /// Sends a GET for `path` to `to` and returns the body without parsing it.
@@ -126,11 +131,7 @@ impl Caller {
     /// # Errors
     /// As [`Self::get`].
     pub async fn get_bytes(&self, to: &Member, path: &str, deadline: Duration) -> Result<Vec<u8>, CallError> {
-        let answer = self.exchange(to, self.http.get(self.url(to, path)), deadline).await?;
-        if (200..300).contains(&answer.status) {
-            return Ok(answer.body);
-        }
-        Err(CallError::refused(to, answer.status, &answer.body))
+        self.call(to, self.http.get(self.url(to, path)), deadline).await
     }
 
     /// Sends the bytes `body` to `path` of `to` by PUT and parses the response, all within `deadline`.
@@ -145,7 +146,10 @@ impl Caller {
         deadline: Duration,
     ) -> Result<T, CallError> {
         let media = HeaderValue::from_static("application/octet-stream");
-        self.call(to, self.http.put(self.url(to, path)).header(CONTENT_TYPE, media).body(body), deadline).await
+        parse_answer(
+            to,
+            &self.call(to, self.http.put(self.url(to, path)).header(CONTENT_TYPE, media).body(body), deadline).await?,
+        )
     }
 
     /// Sends a DELETE for `path` to `to` and parses the response, all within `deadline`.
@@ -158,7 +162,7 @@ impl Caller {
         path: &str,
         deadline: Duration,
     ) -> Result<T, CallError> {
-        self.call(to, self.http.delete(self.url(to, path)), deadline).await
+        parse_answer(to, &self.call(to, self.http.delete(self.url(to, path)), deadline).await?)
     }
 
     /// Returns the URL of `path` at `to`.
@@ -183,47 +187,43 @@ impl Caller {
     }
 
     /// Sends a request that `to` refuses after `deadline`: see [`crate::expiry`].
-    async fn change<T: DeserializeOwned>(
-        &self,
-        to: &Member,
+    fn change<'a>(
+        &'a self,
+        to: &'a Member,
         method: Method,
-        path: &str,
+        path: &'a str,
         body: Bytes,
         deadline: Duration,
-    ) -> Result<T, CallError> {
-        let began = Instant::now();
-        let send = async |deadline: Duration| {
+    ) -> Call<'a> {
+        let send = move |deadline: Duration| {
             let mut request = self.http.request(method.clone(), self.url(to, path));
             if let Some(validity) = self.uptimes.header(&to.name, deadline) {
                 request = request.header(expiry::HEADER, validity);
             }
-            self.call(to, with_json(request, body.clone()), deadline).await
+            self.call(to, with_json(request, body.clone()), deadline)
         };
-        match send(deadline).await {
-            // This caller still waits, so its estimate of the uptime is wrong: the replica was restarted. Nothing was done.
-            Err(CallError::Refused { problem, .. }) if problem.kind == ProblemKind::Expired => {
-                Fleet::look_at(self, to).await;
-                send(deadline.saturating_sub(began.elapsed())).await
+        Box::pin(async move {
+            let began = Instant::now();
+            match send(deadline).await {
+                // This caller still waits, so its estimate of the uptime is wrong: the replica was restarted. Nothing was done.
+                Err(CallError::Refused { problem, .. }) if problem.kind == ProblemKind::Expired => {
+                    Fleet::look_at(self, to).await;
+                    send(deadline.saturating_sub(began.elapsed())).await
+                }
+                answer => answer,
             }
-            answer => answer,
-        }
+        })
     }
 
-    async fn call<T: DeserializeOwned>(
-        &self,
-        to: &Member,
-        request: RequestBuilder,
-        deadline: Duration,
-    ) -> Result<T, CallError> {
-        let answer = self.exchange(to, request, deadline).await?;
-        if !(200..300).contains(&answer.status) {
-            return Err(CallError::refused(to, answer.status, &answer.body));
-        }
-        // An empty body counts as `null`, so that a 204 parses as `()`.
-        let body = if answer.body.is_empty() { b"null".as_slice() } else { &answer.body };
-        // One UTF-8 check for the whole body is faster than one for each string: a page of books has hundreds.
-        let read = str::from_utf8(body).map_or_else(|_| serde_json::from_slice(body), serde_json::from_str);
-        read.map_err(|error| CallError::malformed(to, &error))
+    fn call<'a>(&'a self, to: &'a Member, request: RequestBuilder, deadline: Duration) -> Call<'a> {
+        Box::pin(async move {
+            let answer = self.exchange(to, request, deadline).await?;
+            if (200..300).contains(&answer.status) {
+                Ok(answer.body)
+            } else {
+                Err(CallError::refused(to, answer.status, &answer.body))
+            }
+        })
     }
 
     async fn exchange(&self, to: &Member, request: RequestBuilder, deadline: Duration) -> Result<Answer, CallError> {
@@ -254,6 +254,16 @@ impl Caller {
         }
         Ok(body)
     }
+}
+
+fn parse_answer<T: DeserializeOwned>(to: &Member, body: &[u8]) -> Result<T, CallError> {
+    serde_json::from_str(json_text(to, body)?).map_err(|error| CallError::malformed(to, &error))
+}
+
+/// Returns a body as text. One UTF-8 check for all of it is faster than one for each string: a page of books has hundreds. An empty
+/// body counts as `null`, so that a 204 parses as `()`.
+fn json_text<'a>(to: &Member, body: &'a [u8]) -> Result<&'a str, CallError> {
+    if body.is_empty() { Ok("null") } else { str::from_utf8(body).map_err(|error| CallError::malformed(to, &error)) }
 }
 
 fn with_json(request: RequestBuilder, body: Bytes) -> RequestBuilder {

@@ -4,8 +4,8 @@
 //! and the OpenAPI document of a frontend.
 
 use crate::access::LogOnlyFailures;
+use crate::handler::{attach, get_or_head};
 use crate::reply::ErrorStyle;
-use crate::server::get_or_head;
 use actix_web::web::{self, PayloadConfig, ServiceConfig};
 use actix_web::{FromRequest, Handler, Resource, Responder, Route};
 use serde::{Deserialize, Serialize};
@@ -129,7 +129,7 @@ impl Endpoint {
         Args: FromRequest + 'static,
         F::Output: Responder + 'static,
     {
-        self.operation(&["GET"], web::get().to(handler))
+        self.operation(&["GET"], attach(web::get(), handler))
     }
 
     /// Adds POST.
@@ -140,7 +140,7 @@ impl Endpoint {
         Args: FromRequest + 'static,
         F::Output: Responder + 'static,
     {
-        self.operation(&["POST"], web::post().to(handler))
+        self.operation(&["POST"], attach(web::post(), handler))
     }
 
     /// Adds PUT.
@@ -151,7 +151,7 @@ impl Endpoint {
         Args: FromRequest + 'static,
         F::Output: Responder + 'static,
     {
-        self.operation(&["PUT"], web::put().to(handler))
+        self.operation(&["PUT"], attach(web::put(), handler))
     }
 
     /// Adds DELETE.
@@ -162,7 +162,7 @@ impl Endpoint {
         Args: FromRequest + 'static,
         F::Output: Responder + 'static,
     {
-        self.operation(&["DELETE"], web::delete().to(handler))
+        self.operation(&["DELETE"], attach(web::delete(), handler))
     }
 
     /// Restricts the last operation to callers with the cluster's token.

@@ -23,6 +23,7 @@ pub mod fleet;
 pub mod forwarded;
 mod framing;
 pub mod guard;
+mod handler;
 pub mod health;
 pub mod input;
 pub mod intent;
@@ -45,12 +46,13 @@ pub use caller::{CallError, Caller};
 pub use certificate::{Certificate, CertificateError};
 pub use fleet::{Fleet, Seen, State};
 pub use guard::{Insider, Operator};
+pub use handler::get_or_head;
 pub use health::Readiness;
 pub use keyed_lock::KeyedLock;
 pub use origin::ShopUrl;
 pub use paged::{Page, paged};
 pub use reply::{ClassicRefusal, ErrorStyle, Refusal, extractor_config};
-pub use server::{Bound, Limits, ServeError, Server, Stopper, get_or_head};
+pub use server::{Bound, Limits, ServeError, Server, Stopper};
 
 /// The allocator of every server. The C library's allocator does not return the memory of a burst: a catalog that has imported
 /// a million titles would stay at four times the size of its data (decision 16).

@@ -16,9 +16,9 @@ use crate::connection_slots::ConnectionSlots;
 use crate::health::{self, Readiness};
 use crate::reply::{ErrorStyle, extractor_config_sized};
 use crate::{endpoint, input, telemetry, tls, unread};
+use actix_web::App;
 use actix_web::dev::{Extensions, ServerHandle};
 use actix_web::web::{Data, ServiceConfig};
-use actix_web::{App, FromRequest, Handler, Responder, Route, guard, web};
 use cluster::{Member, ReplicaName, Secrets};
 use connection::Encryption;
 use socket2::{Domain, Socket, Type};
@@ -256,17 +256,4 @@ impl StopSignals {
             () = self.stopper.0.notified() => "asked to",
         }
     }
-}
-
-/// A route for GET and HEAD, which HTTP requires of every server. The response to HEAD has no body.
-///
-/// Use it as `web::resource("/x").route(get_or_head(handler))`. A `resource` responds to other methods with 405 and `Allow`;
-/// routes that are registered by `App::route` or attribute macros respond with 404.
-pub fn get_or_head<F, Args>(handler: F) -> Route
-where
-    F: Handler<Args>,
-    Args: FromRequest + 'static,
-    F::Output: Responder + 'static,
-{
-    web::route().guard(guard::Any(guard::Get()).or(guard::Head())).to(handler)
 }

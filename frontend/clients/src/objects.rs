@@ -14,6 +14,7 @@ use cluster::Member;
 use crdt::{Actor, CounterMap, Object};
 use domain::{Problem, ProblemKind};
 use futures::FutureExt as _;
+use futures::future::BoxFuture;
 use membership::View;
 use quorum::{Found, Join, QuorumWriteError, Written};
 use replicas::Fanout;
@@ -288,13 +289,26 @@ impl Objects {
     ) -> Result<Changed, E> {
         let author = Author { actor: self.actors.actor_for_write(key, &object), stamp: clock::now_ms() };
         edit(&mut object, author)?;
-        if read_at.elapsed() > MAX_AGE {
-            tracing::warn!("an object was not written: it was read too long ago");
-            return Err(ObjectsError::Unreachable.into());
-        }
-        self.actors.wrote(key, author.actor, &object);
-        let Written { acks, quorum } = self.write(key, &object).await?;
-        Ok(Changed { object, acks, quorum, read_at })
+        Ok(self.write_edit(key, object, author.actor, read_at).await?)
+    }
+
+    /// Writes an edited state. It is boxed, so that it is not compiled again for each edit.
+    fn write_edit<'a>(
+        &'a self,
+        key: &'a Key,
+        object: Object,
+        actor: Actor,
+        read_at: Instant,
+    ) -> BoxFuture<'a, Result<Changed, ObjectsError>> {
+        Box::pin(async move {
+            if read_at.elapsed() > MAX_AGE {
+                tracing::warn!("an object was not written: it was read too long ago");
+                return Err(ObjectsError::Unreachable);
+            }
+            self.actors.wrote(key, actor, &object);
+            let Written { acks, quorum } = self.write(key, &object).await?;
+            Ok(Changed { object, acks, quorum, read_at })
+        })
     }
 
     /// Removes all items of a map, if it exists.
@@ -319,13 +333,17 @@ impl Objects {
         if self.replicas.is_empty() {
             return Err(ObjectsError::None);
         }
-        let (sender, receiver) = oneshot::channel();
-        // A separate task: it continues with repairs after the reader has the result.
-        tokio::spawn(carried(read_and_repair(Arc::clone(&self.replicas), key.clone(), self.fanout, sender)));
-        match receiver.await {
+        match self.spawn_read(key).await {
             Ok(found) if found.answers > 0 => Ok(found),
             _ => Err(ObjectsError::Unreachable),
         }
+    }
+
+    /// Reads in a separate task, which continues with repairs after the reader has the result.
+    fn spawn_read(&self, key: &Key) -> oneshot::Receiver<Found<Copy>> {
+        let (sender, receiver) = oneshot::channel();
+        tokio::spawn(carried(read_and_repair(Arc::clone(&self.replicas), key.clone(), self.fanout, sender)));
+        receiver
     }
 
     /// Writes a state. A write that no replica has confirmed in time is repeated: replicas on one disk all stall at once, and
