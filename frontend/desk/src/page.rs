@@ -3,9 +3,11 @@
 use crate::access::{is_for_sellers, role};
 use crate::icons::Icon;
 use actix_web::HttpRequest;
+use askama::Template;
 use shop::Shop;
 use shop::accounts::staff::Role;
 use shop::desk::OperatorSession;
+use std::fmt::Display;
 use text::Texts;
 use web::page::Frame;
 use web::visitor;
@@ -44,17 +46,17 @@ impl Section {
 
 /// A link of the menu.
 #[derive(Debug)]
-pub struct MenuLink {
+struct MenuLink {
     /// The address of its section.
-    pub href: &'static str,
+    href: &'static str,
     /// Its text.
-    pub name: &'static str,
+    name: &'static str,
     /// The icon before the text.
-    pub icon: Icon,
+    icon: Icon,
     /// The name of its number in `/desk/badges`, and what that number counts.
-    pub badge: Option<(&'static str, &'static str)>,
+    badge: Option<(&'static str, &'static str)>,
     /// Whether the page belongs to its section.
-    pub is_current: bool,
+    is_current: bool,
 }
 
 /// Content that all pages of the desk share.
@@ -69,6 +71,14 @@ pub struct DeskFrame {
     pub is_administrator: bool,
     /// How online payments are tried; `None` if they move real money, or are off.
     payment_trial: Option<PaymentTrial>,
+}
+
+/// A template of its own, so that it is not compiled into each page.
+#[derive(Template)]
+#[template(path = "parts/desk_navigation.html")]
+struct Navigation<'a> {
+    desk: &'a DeskFrame,
+    frame: &'a Frame,
 }
 
 /// A mode in which online payments move no real money.
@@ -93,8 +103,13 @@ impl DeskFrame {
         }
     }
 
+    /// Returns the HTML of the menu and the top bar.
+    pub fn navigation<'a>(&'a self, frame: &'a Frame) -> impl Display {
+        Navigation { desk: self, frame }
+    }
+
     /// Returns the label which says that online payments move no real money.
-    pub fn test_mark(&self, frame: &Frame) -> Option<&'static str> {
+    fn test_mark(&self, frame: &Frame) -> Option<&'static str> {
         self.payment_trial.map(|trial| match trial {
             PaymentTrial::TestMode => frame.texts.desk_online().test_mode(),
             PaymentTrial::Simulation => frame.texts.desk_online().simulation(),
@@ -102,14 +117,14 @@ impl DeskFrame {
     }
 
     /// Returns the links to the sections that this operator may open.
-    pub fn menu(&self, frame: &Frame) -> impl Iterator<Item = MenuLink> {
+    fn menu(&self, frame: &Frame) -> impl Iterator<Item = MenuLink> {
         let links = Section::ALL.map(|section| section.link(frame.texts, self.section));
         links.into_iter().filter(|link| self.is_administrator || is_for_sellers(link.href, true))
     }
 }
 
 /// Returns the frame of a page with this title, in the operator's language.
-pub fn frame(request: &HttpRequest, title: impl std::fmt::Display) -> Frame {
+pub fn frame(request: &HttpRequest, title: impl Display) -> Frame {
     Frame::titled(request, format!("{title} · {}", visitor::texts(request).desk().title())).unlisted()
 }
 

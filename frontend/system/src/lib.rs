@@ -13,8 +13,6 @@ mod trail;
 pub use routes::endpoints;
 
 use clients::Clients;
-// The template of the desk's frame names `crate::icons`.
-use desk::icons;
 use recent_counters::{Counts, RecentCounters};
 use serve::clock;
 use shop::Shop;

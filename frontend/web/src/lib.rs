@@ -12,6 +12,7 @@ pub mod events;
 pub mod failure;
 pub mod form_error;
 pub mod form_fields;
+mod frame_parts;
 pub mod headers;
 pub mod language;
 pub mod order_lines;
