@@ -1,5 +1,6 @@
 //! Runs the model checker stateright on a model, within limits.
 
+use crate::{explore, payments};
 use stateright::{Checker, HasDiscoveries, Model};
 use std::hash::Hash;
 use std::time::{Duration, Instant};
@@ -33,8 +34,22 @@ impl Limits {
     }
 }
 
-/// Visits all states until a limit is reached or the property `until` is broken.
-pub fn explore<M>(model: M, Limits { within, states }: Limits, until: Option<&'static str>) -> Explored<M::Action>
+/// Visits the states of a shop until a limit is reached or the property `until` is broken.
+pub fn explore_shop(model: explore::Model, limits: Limits, until: Option<&'static str>) -> Explored<explore::Action> {
+    run(model, limits, until)
+}
+
+/// Like [`explore_shop`], for an online payment.
+pub fn explore_payment(
+    model: payments::Model,
+    limits: Limits,
+    until: Option<&'static str>,
+) -> Explored<payments::Action> {
+    run(model, limits, until)
+}
+
+/// Private, because a generic function is compiled with its caller, and test programs are not optimised.
+fn run<M>(model: M, Limits { within, states }: Limits, until: Option<&'static str>) -> Explored<M::Action>
 where
     M: Model + Send + Sync + 'static,
     M::State: Clone + Hash + PartialEq + Send + Sync + 'static,

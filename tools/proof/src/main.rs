@@ -2,7 +2,7 @@
 
 use clap::{Args, Parser, Subcommand};
 use proof::catalog::Fault;
-use proof::checker::{Explored, Limits, explore};
+use proof::checker::{Explored, Limits, explore_payment, explore_shop};
 use proof::explore::{Budget, Model};
 use proof::payments::{self, Rule, Scenario, Story};
 use proof::simulation::{Lives, live, live_many};
@@ -167,7 +167,7 @@ fn report(lived: &Lives, began: Instant) {
 
 fn run_checker(model: Model, within: Duration) -> ExitCode {
     println!("{model:?}");
-    let explored = explore(model, Limits::within(within), None);
+    let explored = explore_shop(model, Limits::within(within), None);
     print_coverage(&explored);
     for (property, steps) in &explored.breaches {
         println!("BROKEN: {property}, by");
@@ -185,12 +185,12 @@ fn check_payments(arguments: &PaymentArguments) -> ExitCode {
     for story in stories {
         let scenario = arguments.scenario(*story);
         println!("{story:?}: {scenario:?}");
-        let explored = explore(payments::Model::new(scenario), limits, None);
+        let explored = explore_payment(payments::Model::new(scenario), limits, None);
         print_coverage(&explored);
         for (property, steps) in &explored.breaches {
             status = ExitCode::FAILURE;
             // The checker keeps the last path that it finds, so a run that stops at the first has a shorter one.
-            let repetition = explore(payments::Model::new(scenario), limits, Some(*property));
+            let repetition = explore_payment(payments::Model::new(scenario), limits, Some(*property));
             let shorter = repetition.breaches.iter().find(|(name, _)| name == property);
             let steps = shorter.map_or(steps, |(_, steps)| steps);
             println!("BROKEN: {property}, by\n{}", payments::Model::new(scenario).trace(steps));

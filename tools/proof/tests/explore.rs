@@ -1,7 +1,7 @@
 //! Model checking of small shops. Every run must hold, and every injected fault must be found.
 
 use proof::catalog::Fault;
-use proof::checker::{Explored, Limits, explore};
+use proof::checker::{Explored, Limits, explore_shop};
 use proof::explore::{Action, Budget, Model};
 use std::time::Duration;
 
@@ -9,7 +9,7 @@ use std::time::Duration;
 const TIMEOUT: Duration = Duration::from_mins(10);
 
 fn run_checker(model: &Model, limits: Limits, until: Option<&'static str>) -> Explored<Action> {
-    let explored = explore(model.clone(), limits, until);
+    let explored = explore_shop(model.clone(), limits, until);
     println!("{} states{}: {model:?}", explored.states, if explored.exhausted { " (all)" } else { "" });
     for (property, steps) in &explored.breaches {
         println!("  broken: {property}, by {steps:?}");

@@ -1,7 +1,7 @@
 //! Model checking of online payment. Every story must hold, every omitted rule must be missed, and the known limits must
 //! break only what the manual says.
 
-use proof::checker::{Explored, Limits, explore};
+use proof::checker::{Explored, Limits, explore_payment};
 use proof::payments::properties::{CANCELLED_CLOSED, EVEN, LAPSED_UNPAID, NO_EXCESS_REFUND, ONE_CHARGE, PACKED_PAID};
 use proof::payments::{Action, MAX_STATES, Model, Rule, Scenario, Story};
 use std::time::Duration;
@@ -10,7 +10,7 @@ use std::time::Duration;
 const LIMITS: Limits = Limits { within: Duration::from_mins(10), states: MAX_STATES };
 
 fn run_checker(scenario: Scenario, until: Option<&'static str>) -> Explored<Action> {
-    let explored = explore(Model::new(scenario), LIMITS, until);
+    let explored = explore_payment(Model::new(scenario), LIMITS, until);
     println!("{} states: {scenario:?}", explored.states);
     for (property, steps) in &explored.breaches {
         println!("broken: {property}, by\n{}", Model::new(scenario).trace(steps));
