@@ -1,5 +1,6 @@
 //! An HTTP answer, with assertions that print it in full when they fail.
 
+use crate::{assert_has, between, plain_text};
 use public_api::classic::Failure;
 use reqwest::RequestBuilder;
 use reqwest::header::HeaderMap;
@@ -42,6 +43,12 @@ impl Answer {
         self.headers.get(name).and_then(|value| value.to_str().ok()).unwrap_or_default()
     }
 
+    /// Returns the status and the main heading of a page.
+    #[track_caller]
+    pub fn status_and_heading(&self) -> (u16, &str) {
+        (self.status, between(&self.text, "<h1>", "</h1>"))
+    }
+
     /// Returns the body as JSON.
     #[track_caller]
     pub fn json(&self) -> Value {
@@ -73,6 +80,13 @@ impl Answer {
     #[track_caller]
     pub fn has_status(&self, status: u16) -> &Self {
         assert_eq!(self.status, status, "{self}");
+        self
+    }
+
+    /// Fails unless the text of the page has all these parts.
+    #[track_caller]
+    pub fn has_text(&self, parts: &[&str]) -> &Self {
+        assert_has(&plain_text(&self.text), parts);
         self
     }
 

@@ -3,6 +3,7 @@
 //! The tests use `WebDriver`, a W3C protocol with HTTP and JSON; this module has the commands that they need. The browsers
 //! must be installed: `./runme.sh test` does that if it can. Differences between browsers are in `engine` and `looks`.
 
+mod audit;
 mod driver;
 mod engine;
 mod keys;
@@ -12,6 +13,7 @@ mod session;
 pub use driver::Driver;
 pub use engine::Engine;
 pub use keys::{Focus, Key};
+pub use looks::Scheme;
 
 use crate::wait_until;
 use base64::Engine as _;
@@ -33,6 +35,7 @@ pub struct Browser<'a> {
     session: Session,
     /// The capabilities of its session.
     capabilities: Value,
+    has_scripts: bool,
 }
 
 impl Browser<'_> {
@@ -103,12 +106,12 @@ impl Browser<'_> {
 
     /// Runs a synchronous script in the page, with `arguments`, and returns its result. This also works if JavaScript is
     /// disabled for pages.
-    pub async fn at_once(&self, script: &str, arguments: &[Value]) -> Value {
+    pub async fn runs_sync(&self, script: &str, arguments: &[Value]) -> Value {
         self.post("/execute/sync", json!({"script": script, "args": arguments})).await
     }
 
     /// Waits until the page's script is ready.
-    pub async fn is_ready(&self) {
+    pub async fn wait_for_script(&self) {
         self.shows_where("html[data-ready]", |found| !found.is_empty(), "the page is ready").await;
     }
 
@@ -131,6 +134,11 @@ impl Browser<'_> {
     /// Waits until the first matching element has exactly this text.
     pub async fn says(&self, selector: &str, text: &str) {
         self.shows_where(selector, |texts| texts.first().is_some_and(|first| first == text), text).await;
+    }
+
+    /// Waits until the main part of the page contains this text.
+    pub async fn wait_for_text(&self, text: &str) {
+        self.shows_where("main", |texts| texts.concat().contains(text), text).await;
     }
 
     /// Waits until the matching elements have exactly these texts, in any order.
@@ -197,6 +205,7 @@ impl Browser<'_> {
         let directory = crate::programs().parent().expect("programs are in target/<profile>").join("browser");
         let directory = if self.driver.engine() == Engine::Firefox { directory.join("firefox") } else { directory };
         fs::create_dir_all(&directory).expect("target/ can be written");
+        let name = name.replace(|letter: char| !letter.is_ascii_alphanumeric(), "-");
         let path = directory.join(format!("{name}.png"));
         fs::write(&path, bytes.expect("a picture in base64")).expect("target/ can be written");
     }

@@ -2,7 +2,7 @@
 
 use crate::certificate::ShopCertificate;
 use crate::shop::Cluster;
-use crate::{Ports, seed};
+use crate::{Ports, ShiftedClock, Tiers, seed};
 use cluster::CertificateFiles;
 use std::fmt::Write as _;
 use std::fs;
@@ -21,7 +21,7 @@ pub(crate) struct Database {
     _ports: Ports,
 }
 
-/// The configuration of a shop. Default: two catalogs, two order replicas, one frontend and the usual opening stock.
+/// The configuration of a shop. Default: one replica of each tier, each a process, and the sample books.
 #[derive(Clone, Debug)]
 pub struct Builder {
     catalogs: u8,
@@ -36,14 +36,15 @@ pub struct Builder {
     stock: Option<String>,
     archive: Option<PathBuf>,
     variables: Vec<(String, String)>,
+    tiers: Option<Tiers>,
 }
 
 impl Builder {
     pub(crate) fn new() -> Self {
         Self {
-            catalogs: 2,
-            orders: 2,
-            carts: 0,
+            catalogs: 1,
+            orders: 1,
+            carts: 1,
             frontends: 1,
             zookeeper: None,
             store: None,
@@ -53,6 +54,7 @@ impl Builder {
             stock: None,
             archive: None,
             variables: Vec::new(),
+            tiers: None,
         }
     }
 
@@ -68,7 +70,7 @@ impl Builder {
         Self { orders, ..self }
     }
 
-    /// Sets the number of cart replicas; the default is 0.
+    /// Sets the number of cart replicas.
     #[must_use]
     pub fn carts(self, carts: u8) -> Self {
         Self { carts, ..self }
@@ -124,6 +126,22 @@ impl Builder {
         self
     }
 
+    /// Lets all replicas read this clock, if they start before it is dropped.
+    #[must_use]
+    pub fn clock(self, clock: &ShiftedClock) -> Self {
+        clock
+            .variables()
+            .into_iter()
+            .fold(self, |builder, (name, value)| builder.variable(name, &value.to_string_lossy()))
+    }
+
+    /// Lets [`Self::start`] run the replicas on threads of the test. They can't be killed or paused, write no log files, and
+    /// can't make backups, for which a frontend starts its own program.
+    #[must_use]
+    pub fn in_process(self, tiers: Tiers) -> Self {
+        Self { tiers: Some(tiers), ..self }
+    }
+
     /// Gives the frontends a certificate for HTTPS. They still answer plain HTTP from this machine.
     #[must_use]
     pub fn certificate(self, certificate: &ShopCertificate) -> Self {
@@ -132,21 +150,33 @@ impl Builder {
 
     /// Imports the opening stock, starts all replicas and waits until they are ready and show the same books.
     pub async fn start(self) -> Cluster {
-        let shop = self.furnished().await;
-        shop.opens().await;
+        let shop = if let Some(tiers) = self.tiers {
+            let mut shop = self.bare_with_database().await;
+            shop.open_in_process(tiers).await;
+            shop
+        } else {
+            let shop = self.prepare().await;
+            shop.opens().await;
+            shop
+        };
         // A cart replica that starts after the first layout must compare its data before it counts towards a quorum.
         shop.wait_for_complete_carts(COUNTS_WITHIN).await;
         shop
     }
 
     /// Creates the shop with its opening stock but starts no replica.
-    pub async fn furnished(mut self) -> Cluster {
-        let database = self.database().await;
-        let mut shop = self.bare();
-        shop.keeps_open(database);
+    pub async fn prepare(self) -> Cluster {
+        let shop = self.bare_with_database().await;
         let taken =
             shop.command("catalog", &["init", "--name", "catalogA", "--seed", &shop.seed().to_string_lossy()]).await;
         assert!(taken.status.success(), "the import of the opening stock failed: {taken:?}");
+        shop
+    }
+
+    async fn bare_with_database(mut self) -> Cluster {
+        let database = self.database().await;
+        let mut shop = self.bare();
+        shop.keeps_open(database);
         shop
     }
 

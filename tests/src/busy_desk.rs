@@ -1,6 +1,6 @@
 //! A shop with work in every list of its desk, for tests that visit all pages.
 
-use crate::Cluster;
+use crate::Builder;
 use crate::endpoints::{Style, endpoints};
 use crate::online::PayingShop;
 use crate::service::Service;
@@ -27,8 +27,8 @@ pub struct BusyDesk {
 
 impl BusyDesk {
     /// Starts the shop, and places the orders. The first has the last copy of book 2.
-    pub async fn start() -> Self {
-        let PayingShop { service, stripe } = PayingShop::start_with_settings(Cluster::builder(), STOCK, &[]).await;
+    pub async fn start(builder: Builder) -> Self {
+        let PayingShop { service, stripe } = PayingShop::start_with_settings(builder, STOCK, &[]).await;
         let place = async |lines, to| PlacedOrder::place(&service, lines, to).await;
         let to_pack = place(&[(1, 1), (2, 1)], None).await;
         let to_ship = place(&[(1, 2)], Some(address("10115", "DE"))).await;

@@ -1,6 +1,7 @@
 //! A customer with cookies, who uses the pages or the classic API.
 
-use crate::Answer;
+use crate::service::TASK_TIMEOUT;
+use crate::{Answer, hidden, plain_text, wait_until};
 use public_api::classic::{Item, Items};
 use reqwest::header::{ACCEPT, COOKIE, SET_COOKIE};
 use reqwest::{Client, Method, RequestBuilder};
@@ -93,6 +94,39 @@ impl Customer {
         self.send(self.request(Method::GET, path).header(ACCEPT, "text/html")).await
     }
 
+    /// Opens a page until its markup contains these words.
+    pub async fn wait_for_page(&self, path: &str, words: &str) -> Answer {
+        wait_until(TASK_TIMEOUT, &format!("{path} shows {words:?}"), async || {
+            let page = self.opens(path).await;
+            if page.text.contains(words) { Ok(page) } else { Err(page.to_string()) }
+        })
+        .await
+    }
+
+    /// Opens a page until its text has all these parts.
+    pub async fn wait_for_text(&self, path: &str, parts: &[&str]) -> Answer {
+        wait_until(TASK_TIMEOUT, &format!("{path} says {parts:?}"), async || {
+            let page = self.opens(path).await;
+            let text = plain_text(&page.text);
+            if parts.iter().all(|part| text.contains(part)) { Ok(page) } else { Err(text) }
+        })
+        .await
+    }
+
+    /// Waits until the shop offers this many copies of a book.
+    pub async fn wait_for_copies(&self, item: u32, copies: u64) {
+        wait_until(TASK_TIMEOUT, &format!("book {item} has {copies} copies"), async || {
+            let book = self.get(&format!("/api/v1/books/{item}")).await;
+            if book.json()["available"] == copies { Ok(()) } else { Err(book.to_string()) }
+        })
+        .await;
+    }
+
+    /// Sends a form with exactly these fields.
+    pub async fn posts(&self, action: &str, fields: &[(&str, &str)]) -> Answer {
+        self.send(self.request(Method::POST, action).form(fields)).await
+    }
+
     /// Opens a book's page and sends its hidden fields to `/books/{id}/buy`, which buys without a checkout.
     ///
     /// # Panics
@@ -180,14 +214,4 @@ fn items(answer: Answer) -> Result<Vec<Item>, Answer> {
     let items: Items = serde_json::from_str(&answer.text).unwrap_or_else(|error| panic!("{error}: {answer}"));
     assert_eq!(serde_json::to_string(&items).expect("plain data"), answer.text, "not the published envelope");
     Ok(items.item)
-}
-
-/// Returns the value of the first hidden field with this `name` on a page.
-pub fn hidden(page: &str, name: &str) -> Option<String> {
-    let field = page.split("<input").skip(1).find(|input| {
-        let input = input.split('>').next().unwrap_or_default();
-        input.contains(&format!("name=\"{name}\"")) && input.contains("type=\"hidden\"")
-    })?;
-    let value = field.split("value=\"").nth(1)?.split('"').next()?;
-    Some(value.to_owned())
 }

@@ -25,7 +25,11 @@ pub async fn at_desk(shop: &Cluster, name: &str) -> Customer {
 /// # Panics
 /// If the page has no token.
 pub async fn sends_from(browser: &Customer, page: &str, action: &str, fields: &[(&str, &str)]) -> Answer {
-    let page = browser.opens(page).await;
+    sends_form(browser, &browser.opens(page).await, action, fields).await
+}
+
+/// Like [`sends_from`], from a page that was opened before.
+pub async fn sends_form(browser: &Customer, page: &Answer, action: &str, fields: &[(&str, &str)]) -> Answer {
     let token = hidden(&page.text, "token").unwrap_or_else(|| panic!("no token: {page}"));
     let mut form = vec![("token".to_owned(), token)];
     form.extend(hidden(&page.text, "key").map(|key| ("key".to_owned(), key)));
@@ -51,4 +55,12 @@ pub fn with_file(fields: &[(&str, &[u8])], file: &str, file_name: &str) -> Vec<u
 pub async fn sends_file(browser: &Customer, action: &str, form: Vec<u8>) -> Answer {
     let request = browser.request(Method::POST, action).header(ACCEPT, "text/html");
     browser.send(request.header(CONTENT_TYPE, "multipart/form-data; boundary=edge").body(form)).await
+}
+
+/// Returns the label of the page's red button, of which there is at most one.
+pub fn next_action(page: &str) -> Option<&str> {
+    let mut buttons = page.split("class=\"button primary").skip(1);
+    let label = buttons.next().and_then(|rest| rest.split(['>', '<']).nth(1));
+    assert!(buttons.next().is_none(), "two red buttons: {page}");
+    label
 }

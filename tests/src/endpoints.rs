@@ -103,7 +103,7 @@ const ACTOR: &str = "00000000000000000000000000000001";
 const UUID: &str = "00000000-0000-4000-8000-000000000001";
 
 /// Returns the address of an endpoint with a valid id in place of each parameter.
-pub fn sound(endpoint: &Endpoint) -> String {
+pub fn example_path(endpoint: &Endpoint) -> String {
     let address = &endpoint.path;
     let with = if address.contains("{actor}") {
         ACTOR

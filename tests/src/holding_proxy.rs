@@ -15,19 +15,19 @@ const MAX_PIECE: usize = 64 * 1024;
 #[derive(Debug)]
 pub struct HoldingProxy {
     url: String,
-    waiting: Mutex<mpsc::UnboundedReceiver<Held>>,
+    waiting: Mutex<mpsc::UnboundedReceiver<HeldRequest>>,
 }
 
 /// A request that the proxy holds.
 #[derive(Debug)]
-pub struct Held {
-    lets_in: oneshot::Sender<()>,
+pub struct HeldRequest {
+    release: oneshot::Sender<()>,
     answered: Arc<AtomicBool>,
 }
 
 /// A request that the proxy has forwarded.
 #[derive(Debug)]
-pub struct Inside {
+pub struct ReleasedRequest {
     answered: Arc<AtomicBool>,
 }
 
@@ -38,17 +38,17 @@ impl HoldingProxy {
     /// # Panics
     /// If no port is free.
     pub async fn start(frontend: &str, begin: &'static str) -> Self {
-        let inside = frontend.strip_prefix("http://").expect("the address of a frontend").to_owned();
-        let door = TcpListener::bind("127.0.0.1:0").await.expect("a port is free");
-        let url = format!("http://{}", door.local_addr().expect("it is bound"));
+        let target = frontend.strip_prefix("http://").expect("the address of a frontend").to_owned();
+        let listener = TcpListener::bind("127.0.0.1:0").await.expect("a port is free");
+        let url = format!("http://{}", listener.local_addr().expect("it is bound"));
         let (held, waiting) = mpsc::unbounded_channel();
         tokio::spawn(async move {
-            while let Ok((client, _)) = door.accept().await {
-                let Ok(server) = TcpStream::connect(&inside).await else { continue };
-                let ((asks, hears), (answers, takes)) = (client.into_split(), server.into_split());
+            while let Ok((client, _)) = listener.accept().await {
+                let Ok(server) = TcpStream::connect(&target).await else { continue };
+                let ((from_client, to_client), (from_server, to_server)) = (client.into_split(), server.into_split());
                 let answered = Arc::new(AtomicBool::new(false));
-                tokio::spawn(goes_in(asks, takes, begin, held.clone(), answered.clone()));
-                tokio::spawn(forward_answers(answers, hears, answered));
+                tokio::spawn(forward_requests(from_client, to_server, begin, held.clone(), answered.clone()));
+                tokio::spawn(forward_answers(from_server, to_client, answered));
             }
         });
         Self { url, waiting: Mutex::new(waiting) }
@@ -63,55 +63,55 @@ impl HoldingProxy {
     ///
     /// # Panics
     /// If the proxy has stopped.
-    pub async fn comes(&self) -> Held {
+    pub async fn next_request(&self) -> HeldRequest {
         self.waiting.lock().await.recv().await.expect("the proxy runs as long as this exists")
     }
 }
 
-impl Held {
+impl HeldRequest {
     /// Forwards the request to the frontend.
-    pub fn goes_in(self) -> Inside {
+    pub fn release(self) -> ReleasedRequest {
         // The client may have closed its connection.
-        let _ = self.lets_in.send(());
-        Inside { answered: self.answered }
+        let _ = self.release.send(());
+        ReleasedRequest { answered: self.answered }
     }
 }
 
-impl Inside {
+impl ReleasedRequest {
     /// Whether the frontend has started to answer.
     pub fn is_answered(&self) -> bool {
         self.answered.load(Ordering::Acquire)
     }
 }
 
-async fn goes_in(
-    mut asks: OwnedReadHalf,
-    mut takes: OwnedWriteHalf,
+async fn forward_requests(
+    mut from_client: OwnedReadHalf,
+    mut to_server: OwnedWriteHalf,
     begin: &str,
-    held: mpsc::UnboundedSender<Held>,
+    held: mpsc::UnboundedSender<HeldRequest>,
     answered: Arc<AtomicBool>,
 ) {
     let mut piece = vec![0; MAX_PIECE];
-    while let Ok(length @ 1..) = asks.read(&mut piece).await {
+    while let Ok(length @ 1..) = from_client.read(&mut piece).await {
         if piece[..length].starts_with(begin.as_bytes()) {
-            let (lets_in, waits) = oneshot::channel();
+            let (release, released) = oneshot::channel();
             answered.store(false, Ordering::Release);
             // If the test has ended, the request is forwarded.
-            if held.send(Held { lets_in, answered: answered.clone() }).is_ok() {
-                let _ = waits.await;
+            if held.send(HeldRequest { release, answered: answered.clone() }).is_ok() {
+                let _ = released.await;
             }
         }
-        if takes.write_all(&piece[..length]).await.is_err() {
+        if to_server.write_all(&piece[..length]).await.is_err() {
             return;
         }
     }
 }
 
-async fn forward_answers(mut answers: OwnedReadHalf, mut hears: OwnedWriteHalf, answered: Arc<AtomicBool>) {
+async fn forward_answers(mut from_server: OwnedReadHalf, mut to_client: OwnedWriteHalf, answered: Arc<AtomicBool>) {
     let mut piece = vec![0; MAX_PIECE];
-    while let Ok(length @ 1..) = answers.read(&mut piece).await {
+    while let Ok(length @ 1..) = from_server.read(&mut piece).await {
         answered.store(true, Ordering::Release);
-        if hears.write_all(&piece[..length]).await.is_err() {
+        if to_client.write_all(&piece[..length]).await.is_err() {
             return;
         }
     }

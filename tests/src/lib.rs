@@ -1,22 +1,29 @@
-//! Test support: runs a whole shop as real processes.
+//! Test support: runs a whole shop as real processes, or on threads of the test.
 //!
 //! A test in `tests/` starts a [`Cluster`], lets customers and an operator use it, kills and pauses replicas, and then
-//! checks that all copies agree. This crate uses only what a user has: the programs, their addresses and their files. The
+//! checks that all copies agree. It reaches the shop only as a user does: by its commands, addresses and files. The
 //! logic inside one process is tested in its own crate.
 
 mod answer;
+mod api_client;
+mod assertions;
 mod audit;
 mod binaries;
 pub mod browser;
 mod builder;
 pub mod busy_desk;
 mod certificate;
+mod clock;
+pub mod counter;
 mod crowd;
 mod customer;
 pub mod desk;
 pub mod endpoints;
 mod holding_proxy;
+pub mod imports;
+mod in_process;
 mod lists;
+mod markup;
 pub mod noise;
 pub mod online;
 mod operator;
@@ -24,22 +31,28 @@ mod process;
 pub mod raw;
 pub mod seed;
 pub mod service;
+pub mod settings;
 mod shop;
 pub mod trade;
 mod waiting;
 mod zookeeper;
 
 pub use answer::Answer;
+pub use api_client::ApiClient;
+pub use assertions::{assert_has, assert_lacks, assert_lacks_wording};
 pub use audit::OrderRow;
 pub use binaries::{bookend, programs, repository};
-pub use browser::{Browser, Driver, Engine, Key};
+pub use browser::{Browser, Driver, Engine, Key, Scheme};
 pub use builder::Builder;
 pub use certificate::ShopCertificate;
+pub use clock::ShiftedClock;
 pub use crowd::{Crowd, Ledger};
-pub use customer::{Bought, Customer, hidden};
+pub use customer::{Bought, Customer};
 pub use holding_proxy::HoldingProxy;
+pub use in_process::Tiers;
 pub use launch::Ports;
-pub use lists::{new_list, shown};
+pub use lists::{new_gift_list, new_list, shown};
+pub use markup::{between, hidden, plain_text};
 #[cfg(target_os = "linux")]
 pub use namespaces::Machines;
 pub use operator::Operator;

@@ -1,6 +1,8 @@
 //! Lists over the public API.
 
 use crate::answer::Answer;
+use crate::customer::Customer;
+use crate::desk::sends_from;
 use crate::shop::Cluster;
 use reqwest::Method;
 use serde_json::Value;
@@ -24,4 +26,14 @@ pub async fn new_list(shop: &Cluster, frontend: &str) -> String {
 pub fn shown(object: &Value) -> BTreeSet<String> {
     let items = object["object"]["items"].as_object();
     items.map(|items| items.keys().cloned().collect()).unwrap_or_default()
+}
+
+/// Creates a gift list with one item. Returns the owner's path and the path for givers.
+pub async fn new_gift_list(owner: &Customer, item: &str) -> (String, String) {
+    let form = [("do", "make"), ("name", "Birthday"), ("kind", "gift"), ("what", item)];
+    let made = sends_from(owner, "/lists", "/lists", &form).await;
+    let path = made.has_status(303).headers["location"].to_str().expect("an address").to_owned();
+    let page = owner.opens(&path).await;
+    let to_read = page.text.split("href=\"/lists/").find(|part| part.find('"') == Some(64)).expect("a link to read");
+    (path, format!("/lists/{}", &to_read[..64]))
 }

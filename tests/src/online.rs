@@ -1,8 +1,8 @@
 //! A shop that takes online payments at a test double of Stripe, and the address that keeps all other shops away from Stripe.
 
 use crate::service::{STOCK, Service, TASK_TIMEOUT, ada};
-use crate::trade::{EMAIL, PlacedOrder, plain_text};
-use crate::{Builder, Cluster, wait_until};
+use crate::trade::{EMAIL, PlacedOrder};
+use crate::{Builder, plain_text, wait_until};
 use serde_json::{Value, json};
 use std::net::Ipv4Addr;
 use std::sync::LazyLock;
@@ -30,12 +30,7 @@ pub struct Money {
 }
 
 impl PayingShop {
-    /// Starts the shop of [`Service::start`], and saves the key.
-    pub async fn start() -> Self {
-        Self::start_with(Cluster::builder()).await
-    }
-
-    /// Like [`Self::start`], with other replicas or another store.
+    /// Starts the shop of [`Service::start_with`], and saves the key.
     pub async fn start_with(builder: Builder) -> Self {
         let shop = Self::start_without_key(builder).await;
         shop.save_key(KEY).await;
@@ -115,6 +110,16 @@ impl PayingShop {
         let session = self.session(order).await;
         assert!(self.stripe.expire(&session.id), "the session is not open: {session:?}");
         self.wait_for_order(order, "the order is cancelled", |json| json["fulfilment"] == "cancelled").await;
+    }
+
+    /// Cancels copies as the customer does. `keep` is a book and its remaining copies, such as `1:2`.
+    pub async fn cancel(&self, order: &PlacedOrder, keep: &str) {
+        self.service.posts_as_guest(303, &format!("{}/cancel", order.link), &[("keep", keep)]).await;
+    }
+
+    /// Waits until the customer's page shows this amount as refunded.
+    pub async fn wait_for_refund(&self, order: &PlacedOrder, amount: &str) {
+        self.service.shop.customer().wait_for_text(&order.link, &[&format!("Refunded {amount}")]).await;
     }
 
     /// Returns the text of the customer's page. Opening it makes the shop call the provider at once.

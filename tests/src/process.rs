@@ -1,5 +1,6 @@
 //! A child process, usually a replica, that is killed when its owner is dropped.
 
+use rustix::process::{Pid, Signal, WaitId, WaitIdOptions, kill_process, waitid};
 use std::fs::{self, OpenOptions};
 use std::io;
 use std::path::{Path, PathBuf};
@@ -47,13 +48,16 @@ impl Process {
         self.child.wait().expect("a killed child ends");
     }
 
-    /// Sends a signal by name, such as `TERM`.
-    ///
-    /// # Panics
-    /// If the signal can't be sent.
-    pub fn signal(&self, name: &str) {
-        let sent = Command::new("kill").arg(format!("-{name}")).arg(self.id().to_string()).status();
-        assert!(sent.expect("`kill` can be run").success(), "SIG{name} could not be sent to process {}", self.id());
+    /// Sends a signal. Starting the program `kill` for that can take longer than the shop waits for a paused replica.
+    pub(crate) fn signal(&self, signal: Signal) {
+        kill_process(Pid::from_child(&self.child), signal).expect("the process takes signals");
+    }
+
+    /// Sends SIGSTOP and waits until all threads have stopped.
+    pub(crate) fn pause(&self) {
+        self.signal(Signal::STOP);
+        let states = WaitIdOptions::STOPPED | WaitIdOptions::EXITED | WaitIdOptions::NOWAIT;
+        waitid(WaitId::Pid(Pid::from_child(&self.child)), states).expect("the child's state can be read");
     }
 }
 

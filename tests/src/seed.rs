@@ -43,3 +43,8 @@ pub fn units(csv: &str) -> BTreeMap<u32, u64> {
 pub fn opening_units() -> BTreeMap<u32, u64> {
     units(&fs::read_to_string(opening_stock()).expect("the seed is in the repository"))
 }
+
+/// Returns an opening stock of one sample book.
+pub fn one_sample() -> String {
+    include_str!("../../catalog/seed/books.csv").lines().take(2).flat_map(|line| [line, "\n"]).collect()
+}

@@ -27,7 +27,7 @@ pub struct Service {
 }
 
 impl Service {
-    /// Starts the shop and saves its settings.
+    /// Starts the shop with one replica of each tier, and saves its settings.
     pub async fn start() -> Self {
         Self::start_with(Cluster::builder()).await
     }
@@ -44,7 +44,7 @@ impl Service {
 
     /// Like [`Self::start_with_stock`], with settings that replace or complete the usual ones.
     pub async fn start_with_settings(builder: Builder, stock: &str, own: &[(&str, &str)]) -> Self {
-        let shop = builder.carts(3).stock(stock).start().await;
+        let shop = builder.stock(stock).start().await;
         let (desk, smtp) = (at_desk(&shop, "Ann").await, SmtpSink::start().expect("a free port"));
         let settings = [
             ("name", "Corner Books"),
@@ -77,6 +77,17 @@ impl Service {
         until_status(303, async || self.posts(action, fields).await).await
     }
 
+    /// Like [`Self::submits`], and returns the page to which the form leads.
+    pub async fn follows(&self, action: &str, fields: &[(&str, &str)]) -> Answer {
+        let redirect = self.submits(action, fields).await;
+        until_status(200, async || self.desk.opens(redirect.header("location")).await).await
+    }
+
+    /// Sends a form of the storefront without a session, and expects this status.
+    pub async fn posts_as_guest(&self, status: u16, action: &str, fields: &[(&str, &str)]) -> Answer {
+        until_status(status, async || self.shop.customer().posts(action, fields).await).await
+    }
+
     /// Waits for a mail to this address that contains these words.
     pub async fn mail(&self, to: &str, words: &str) -> Received {
         wait_until(TASK_TIMEOUT, &format!("a mail to {to} with {words:?}"), async || {
@@ -87,6 +98,21 @@ impl Service {
         .await
     }
 
+    /// Returns the subjects of the mails to an address, by time.
+    pub fn subjects(&self, to: &str) -> Vec<String> {
+        let mails = self.smtp.mails().into_iter().filter(|mail| mail.to == to);
+        mails
+            .filter_map(|mail| mail.text.lines().find_map(|line| line.strip_prefix("Subject: ").map(str::to_owned)))
+            .collect()
+    }
+
+    /// Returns the rows of a report without the header, and without their first columns.
+    pub async fn report(&self, file: &str, skipped_columns: usize) -> Vec<String> {
+        let table = self.desk.opens(&format!("/desk/reports/{file}")).await;
+        let rows = table.has_status(200).text.lines().skip(1);
+        rows.map(|row| row.split(',').skip(skipped_columns).collect::<Vec<_>>().join(",")).collect()
+    }
+
     /// Returns the path of the link in a mail.
     pub fn link(&self, mail: &Received) -> String {
         let origin = self.shop.url("frontend");
@@ -95,21 +121,12 @@ impl Service {
 
     /// Waits until the tile of a list on Today shows this number.
     pub async fn counts(&self, list: &str, orders: u64) {
-        let tile = format!("{list} {orders} ");
-        wait_until(TASK_TIMEOUT, &tile, async || {
-            let today = crate::trade::plain_text(&self.desk.opens("/desk/today").await.text);
-            if today.contains(&tile) { Ok(()) } else { Err(today) }
-        })
-        .await;
+        self.desk.wait_for_text("/desk/today", &[&format!("{list} {orders} ")]).await;
     }
 
-    /// Waits until a page of the desk contains these words.
+    /// Waits until the markup of a page of the desk contains these words.
     pub async fn shows(&self, path: &str, words: &str) -> Answer {
-        wait_until(TASK_TIMEOUT, &format!("{path} shows {words:?}"), async || {
-            let page = self.desk.opens(path).await;
-            if page.text.contains(words) { Ok(page) } else { Err(page.to_string()) }
-        })
-        .await
+        self.desk.wait_for_page(path, words).await
     }
 }
 
@@ -150,4 +167,12 @@ pub fn files_with(directory: &Path, text: &str) -> Vec<PathBuf> {
         }
     };
     fs::read_dir(directory).into_iter().flatten().flatten().flat_map(|entry| search(entry.path())).collect()
+}
+
+/// Returns the plain text of a mail, and its PDF files.
+pub fn text_and_files(mail: &Received) -> (String, Vec<Vec<u8>>) {
+    let mail = mailparse::parse_mail(mail.raw.as_bytes()).expect("a mail in MIME");
+    let of_kind = |kind: &'static str| mail.parts().filter(move |part| part.ctype.mimetype == kind);
+    let text = of_kind("text/plain").next().expect("a text").get_body().expect("a text");
+    (text, of_kind("application/pdf").map(|part| part.get_body_raw().expect("a file")).collect())
 }

@@ -3,10 +3,12 @@
 //! The actions of customers and the operator are in `customer` and `operator`, the checks in `audit`.
 
 use crate::builder::Database;
+use crate::in_process::{CommandThread, Tiers, frontend_flags};
 use crate::process::{Process, tail};
 use crate::{Answer, Builder, Customer, Operator, Ports, bookend, online, wait_until};
 use ::cluster::{Member, Paths, ReplicaName, Roster, Secrets, Tier};
 use reqwest::{Client, Method, RequestBuilder};
+use rustix::process::Signal;
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 use std::fs;
@@ -23,17 +25,18 @@ const STOPS_WITHIN: Duration = Duration::from_secs(15);
 /// Timeout of a request. No request to the shop may take longer.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(15);
 
-/// A shop of real processes with its own data, ports and secrets. Dropping it ends all processes.
+/// A shop with its own data, ports and secrets. Dropping it ends all replicas.
 #[derive(Debug)]
 pub struct Cluster {
     // Must be declared before the directory: fields are dropped in this order, and the processes write to the directory.
     processes: Mutex<BTreeMap<String, Process>>,
+    threads: Vec<CommandThread>,
     roster: Roster,
     paths: Paths,
     secrets: Secrets,
     config: PathBuf,
     seed: PathBuf,
-    /// Environment variables of all replicas.
+    /// Environment variables of all replicas, and of the launcher.
     variables: Vec<(String, String)>,
     http: Client,
     database: Option<Database>,
@@ -42,15 +45,24 @@ pub struct Cluster {
 }
 
 impl Cluster {
-    /// Starts the default shop and waits until it is ready: two catalogs, two order replicas, one frontend and the usual
-    /// opening stock.
+    /// Starts the shop of [`Self::builder`] and waits until it is ready.
     pub async fn start() -> Self {
         Self::builder().start().await
     }
 
-    /// Returns a builder for a shop with another configuration.
+    /// Returns a builder for the cheapest shop: one replica of each tier, with the sample books.
     pub fn builder() -> Builder {
         Builder::new()
+    }
+
+    /// Returns a builder for two catalogs, two order replicas and no carts: for tests of stock and orders on several replicas.
+    pub fn pairs() -> Builder {
+        Self::builder().catalogs(2).orders(2).carts(0)
+    }
+
+    /// Returns a builder for the eight replicas of a new shop: for faults, and for one journey of each feature.
+    pub fn replicated() -> Builder {
+        Self::pairs().carts(3)
     }
 
     pub(crate) fn new(
@@ -67,6 +79,7 @@ impl Cluster {
         let processes = Mutex::default();
         Self {
             processes,
+            threads: Vec::new(),
             roster,
             paths,
             secrets,
@@ -159,10 +172,15 @@ impl Cluster {
         tokio::task::spawn_blocking(move || process.kill()).await.expect("killing does not panic");
     }
 
+    /// Sends a replica SIGKILL without waiting for its end. [`Self::kill`] has to follow.
+    pub fn begin_kill(&self, name: &str) {
+        self.with(name, |process| process.signal(Signal::KILL));
+    }
+
     /// Stops a replica with SIGTERM and waits until it has finished its accepted requests.
     pub async fn stop(&self, name: &str) {
         let mut process = self.take(name);
-        process.signal("TERM");
+        process.signal(Signal::TERM);
         let status = wait_until(STOPS_WITHIN, &format!("{name} stops"), async || {
             process.ended().ok_or_else(|| format!("it runs on\n{}", self.tail_of(name)))
         })
@@ -172,12 +190,12 @@ impl Cluster {
 
     /// Pauses a replica with SIGSTOP: it accepts connections but does not answer.
     pub fn pause(&self, name: &str) {
-        self.with(name, |process| process.signal("STOP"));
+        self.with(name, |process| process.pause());
     }
 
     /// Resumes a paused replica with SIGCONT.
     pub fn resume(&self, name: &str) {
-        self.with(name, |process| process.signal("CONT"));
+        self.with(name, |process| process.signal(Signal::CONT));
     }
 
     /// Starts a replica with `<tier> serve --name <name>`, without waiting for it.
@@ -210,7 +228,7 @@ impl Cluster {
     /// Starts a replica that does not run, and waits until it is ready.
     pub async fn restart(&self, name: &str) {
         self.launch(name);
-        self.is_ready(name).await;
+        self.wait_until_ready(name).await;
     }
 
     /// Kills a replica and restarts it after `outage`, as a supervisor does.
@@ -229,7 +247,31 @@ impl Cluster {
             }
         }
         for member in self.roster.members() {
-            self.is_ready(member.name.as_str()).await;
+            self.wait_until_ready(member.name.as_str()).await;
+        }
+        self.wait_for_agreement(READY_WITHIN).await;
+    }
+
+    /// Imports the opening stock, and starts all replicas on threads of this process.
+    pub(crate) async fn open_in_process(&mut self, tiers: Tiers) {
+        let files =
+            ["--env", &self.config.to_string_lossy(), "--data", &self.paths.root().to_string_lossy()].map(String::from);
+        let start = |tier, arguments: &[&str]| {
+            CommandThread::start(tiers, tier, arguments.iter().copied().chain(files.iter().map(String::as_str)))
+        };
+        start(Tier::Catalog, &["init", "--name", "catalogA", "--seed", &self.seed.to_string_lossy()]).wait().await;
+        // A tier that finds the tiers below it ready need not wait for its next probe.
+        for tier in Tier::START_ORDER {
+            let flags = if tier == Tier::Frontend { frontend_flags(&self.variables) } else { Vec::new() };
+            for member in self.roster.in_tier(tier) {
+                let mut arguments = vec!["serve", "--name", member.name.as_str()];
+                arguments.extend(flags.iter().map(String::as_str));
+                // The last one to start is the first to be dropped.
+                self.threads.insert(0, start(tier, &arguments));
+            }
+            for name in self.names(tier) {
+                wait_until(READY_WITHIN, &format!("{name} is ready"), async || self.check_readiness(name).await).await;
+            }
         }
         self.wait_for_agreement(READY_WITHIN).await;
     }
@@ -248,7 +290,7 @@ impl Cluster {
         let mut all = std::mem::take(&mut *self.processes());
         // Sends all signals first, so that no replica notices that another has died.
         for process in all.values() {
-            process.signal("KILL");
+            process.signal(Signal::KILL);
         }
         tokio::task::spawn_blocking(move || all.values_mut().for_each(Process::kill)).await.expect("no panic");
     }
@@ -260,15 +302,19 @@ impl Cluster {
     }
 
     /// Waits until a replica is ready for requests.
-    pub async fn is_ready(&self, name: &str) {
+    pub async fn wait_until_ready(&self, name: &str) {
         wait_until(READY_WITHIN, &format!("{name} is ready"), async || {
             if let Some(status) = self.with(name, Process::ended) {
                 panic!("{name} ended with {status} instead of serving\n{}", self.tail_of(name));
             }
-            let answer = self.get(name, "/readyz").await;
-            if answer.status == 200 { Ok(()) } else { Err(format!("{answer}\n{}", self.tail_of(name))) }
+            self.check_readiness(name).await
         })
         .await;
+    }
+
+    async fn check_readiness(&self, name: &str) -> Result<(), String> {
+        let answer = self.get(name, "/readyz").await;
+        if answer.status == 200 { Ok(()) } else { Err(format!("{answer}\n{}", self.tail_of(name))) }
     }
 
     /// Whether a replica has ended by itself.
@@ -285,6 +331,7 @@ impl Cluster {
     pub async fn bookend(&self, arguments: &[&str]) -> Output {
         let mut command = tokio::process::Command::from(bookend().command());
         command.args(arguments).env("ENV_CFG", &self.config).env("DATA_DIR", self.paths.root()).kill_on_drop(true);
+        command.envs(self.variables.iter().cloned());
         let output = tokio::time::timeout(Duration::from_mins(1), command.output());
         output.await.expect("a command ends within a minute").expect("the program starts")
     }

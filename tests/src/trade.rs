@@ -1,7 +1,7 @@
-//! Orders in a [`Service`], and the text of their pages.
+//! Orders in a [`Service`].
 
 use crate::service::{Service, TASK_TIMEOUT, until_status};
-use crate::{Answer, wait_until};
+use crate::{Answer, Customer, plain_text, wait_until};
 use reqwest::Method;
 use serde_json::{Value, json};
 
@@ -63,6 +63,33 @@ impl PlacedOrder {
         service.submits(&self.desk, &[("to", to)]).await;
     }
 
+    /// Sends a form of its page at the desk, such as `/record`, and returns the page that follows.
+    pub async fn submit(&self, service: &Service, form: &str, fields: &[(&str, &str)]) -> String {
+        service.follows(&format!("{}{form}", self.desk), fields).await.text
+    }
+
+    /// Returns its number as pages show it.
+    pub fn short_number(&self) -> &str {
+        self.json["short_number"].as_str().expect("a number")
+    }
+
+    /// Returns the subject of a mail about it.
+    pub fn subject(&self, words: &str) -> String {
+        format!("{words}: {}", self.short_number())
+    }
+
+    /// Packs it, and returns the text of its invoice.
+    pub async fn pack_and_read_invoice(&self, service: &Service) -> String {
+        self.advance(service, "packed").await;
+        plain_text(&self.document(service, 0).await.text)
+    }
+
+    /// Records the payment of its total.
+    pub async fn mark_paid(&self, service: &Service) {
+        let cents = self.json["total_cents"].to_string();
+        service.submits(&format!("{}/record", self.desk), &[("what", "paid"), ("cents", &cents)]).await;
+    }
+
     /// Waits for a document, and returns its page. The invoice is at position 0.
     pub async fn document(&self, service: &Service, position: usize) -> Answer {
         let prefix = format!("{}/documents/", self.desk);
@@ -81,10 +108,19 @@ pub fn address(postal_code: &str, country: &str) -> Value {
     json!({"street": "Musterweg 1", "postal_code": postal_code, "city": "Musterstadt", "country": country})
 }
 
-/// Returns the text of a page's main part, with one space in place of tags and white space.
-pub fn plain_text(html: &str) -> String {
-    let main = html.find("<main").map_or(html, |start| &html[start..]);
-    let main = main.split("</main>").next().unwrap_or(main);
-    let texts = main.split('<').map(|part| part.split_once('>').map_or(part, |(_, text)| text));
-    texts.flat_map(str::split_whitespace).collect::<Vec<_>>().join(" ")
+/// Returns the sender and the recipient on an order's label, whose lines are joined by slashes.
+pub async fn read_label(service: &Service, order: &PlacedOrder) -> (String, String) {
+    let page = service.shows(&format!("{}/label", order.desk), "Ann Lee").await.text;
+    let (_, sheet) = page.split_once("<b>From</b>").expect("a label");
+    let (sender, rest) = sheet.split_once("<address").expect("a recipient");
+    let (recipient, _) = rest.split_once("</address>").expect("its end");
+    (plain_text(sender), plain_text(&recipient.replace("<br", " / <br")))
+}
+
+/// Orders a copy of book 1 for this customer of the API, and expects this status.
+pub async fn api_order(visitor: &Customer, status: u16, customer: &Value) -> Answer {
+    let body = json!({"lines": [{"item": 1, "quantity": 1}], "customer": customer});
+    let key = uuid::Uuid::new_v4().to_string();
+    let request = || visitor.request(Method::POST, "/api/v1/orders").header("Idempotency-Key", &key).json(&body);
+    until_status(status, async || visitor.send(request()).await).await
 }

@@ -4,6 +4,7 @@
 
 use crate::process::Process;
 use crate::{Ports, wait_until};
+use rustix::process::Signal;
 use std::fs;
 use std::io::{Read as _, Write as _};
 use std::net::{Ipv4Addr, SocketAddr, TcpStream};
@@ -60,12 +61,12 @@ impl ZooKeeper {
 
     /// Pauses the process: its connections stay open, but it does not answer.
     pub fn pause(&self) {
-        self.process.signal("STOP");
+        self.process.pause();
     }
 
     /// Resumes the process.
     pub fn resume(&self) {
-        self.process.signal("CONT");
+        self.process.signal(Signal::CONT);
     }
 
     /// Returns its address, such as `127.0.0.1:2181`.

@@ -1,8 +1,9 @@
 //! Starts the browsers of a test, each with a new profile in a temporary directory.
 
 use super::Browser;
-use super::engine::Engine;
+use super::engine::{Engine, headless_shell};
 use super::session::Session;
+use std::path::PathBuf;
 use std::sync::atomic::{AtomicU32, Ordering};
 use tempfile::TempDir;
 
@@ -10,6 +11,7 @@ use tempfile::TempDir;
 #[derive(Debug)]
 pub struct Driver {
     engine: Engine,
+    shell: Option<PathBuf>,
     directory: TempDir,
     made: AtomicU32,
 }
@@ -22,7 +24,13 @@ impl Driver {
     pub fn new(engine: Engine) -> Self {
         engine.assert_installed();
         let directory = TempDir::with_prefix("bookend-browser-").expect("a directory");
-        Self { engine, directory, made: AtomicU32::new(0) }
+        Self { engine, shell: headless_shell(), directory, made: AtomicU32::new(0) }
+    }
+
+    /// Starts whole browsers instead of Chromium's headless shell, for tests of tabs, restarts and installed apps.
+    #[must_use]
+    pub fn whole_browsers(self) -> Self {
+        Self { shell: None, ..self }
     }
 
     /// Returns the kind of browser.
@@ -56,9 +64,9 @@ impl Driver {
         let home = self.directory.path().join(self.made.fetch_add(1, Ordering::Relaxed).to_string());
         let profile = home.join("profile");
         std::fs::create_dir_all(&profile).expect("a directory can be made in a new one");
-        let capabilities = self.engine.capabilities(&profile, scripts);
+        let capabilities = self.engine.capabilities(&profile, scripts, self.shell.as_deref());
         let session = Session::start(self.engine, &home.join("log"), &capabilities).await?;
-        Ok(Browser { driver: self, session, capabilities })
+        Ok(Browser { driver: self, session, capabilities, has_scripts: scripts })
     }
 
     /// Returns the command lines of the running browsers of this driver, found by its directory.

@@ -31,6 +31,9 @@ const PROXY_HOST: &str = "127.0.0.1";
 /// Port of that proxy: the discard port, on which no program listens.
 const PROXY_PORT: u16 = 9;
 
+/// Chromium without its windows, tabs and apps. It shows pages in the same way, with a third less processor time.
+const HEADLESS_SHELL: &str = "chromium-headless-shell";
+
 /// A kind of browser.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Engine {
@@ -65,7 +68,7 @@ impl Engine {
         let mut command = match self {
             Self::Chromium => {
                 let mut command = at_normal_priority("chromedriver");
-                command.arg(format!("--port={}", ports[0])).arg("--allowed-ips=");
+                command.arg(format!("--port={}", ports[0])).arg("--allowed-ips=127.0.0.1");
                 command
             }
             Self::Firefox => {
@@ -87,19 +90,22 @@ impl Engine {
         command
     }
 
-    /// Returns the capabilities of a new session, with this profile and with or without JavaScript.
-    pub(super) fn capabilities(self, profile: &Path, scripts: bool) -> Value {
+    /// Returns the capabilities of a new session, with this profile and with or without JavaScript. `shell` replaces
+    /// the whole browser.
+    pub(super) fn capabilities(self, profile: &Path, scripts: bool, shell: Option<&Path>) -> Value {
         let profile = profile.to_string_lossy();
         let mut capabilities = match self {
             Self::Chromium => {
-                let own = [format!("--user-data-dir={profile}")];
-                let arguments: Vec<String> = FLAGS.iter().map(|&flag| flag.to_owned()).chain(own).collect();
-                let preferences =
-                    if scripts { json!({}) } else { json!({"profile.managed_default_content_settings.javascript": 2}) };
-                json!({
-                    "browserName": "chrome", "goog:loggingPrefs": {"browser": "ALL"},
-                    "goog:chromeOptions": {"args": arguments, "prefs": preferences},
-                })
+                let mut arguments = FLAGS.map(str::to_owned).to_vec();
+                arguments.push(format!("--user-data-dir={profile}"));
+                if !scripts {
+                    arguments.push("--blink-settings=scriptEnabled=false".to_owned());
+                }
+                let (name, options) = match shell {
+                    Some(shell) => ("chrome-headless-shell", json!({"args": arguments, "binary": shell})),
+                    None => ("chrome", json!({"args": arguments})),
+                };
+                json!({"browserName": name, "goog:loggingPrefs": {"browser": "ALL"}, "goog:chromeOptions": options})
             }
             Self::Firefox => json!({
                 "browserName": "firefox",
@@ -166,6 +172,11 @@ fn preferences(scripts: bool) -> Value {
         "network.proxy.allow_bypass": false,
         "network.proxy.failover_direct": false,
     })
+}
+
+/// Returns Chromium's headless shell, if it is installed.
+pub(super) fn headless_shell() -> Option<PathBuf> {
+    in_path(HEADLESS_SHELL)
 }
 
 fn firefox() -> Option<PathBuf> {

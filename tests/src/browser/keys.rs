@@ -87,7 +87,7 @@ impl Browser<'_> {
             // outline.
             self.cdp("Emulation.setFocusEmulationEnabled", json!({"enabled": true})).await;
         }
-        let result = self.at_once(FOCUS, &[]).await;
+        let result = self.runs_sync(FOCUS, &[]).await;
         if result.is_null() {
             return None;
         }
@@ -101,15 +101,15 @@ impl Browser<'_> {
     }
 
     /// Whether an element that matches has the focus.
-    pub async fn is_at(&self, selector: &str) -> bool {
+    pub async fn has_focus(&self, selector: &str) -> bool {
         let asks = "return document.activeElement !== null && document.activeElement.matches(arguments[0])";
-        self.at_once(asks, &[json!(selector)]).await == true
+        self.runs_sync(asks, &[json!(selector)]).await == true
     }
 
     /// Waits until an element that matches has the focus, and checks that the focus is visible.
-    pub async fn has_focus(&self, selector: &str) {
+    pub async fn wait_for_focus(&self, selector: &str) {
         crate::wait_until(super::SHOWN_WITHIN, &format!("{selector} has the focus"), async || {
-            if self.is_at(selector).await { Ok(()) } else { Err(self.address().await) }
+            if self.has_focus(selector).await { Ok(()) } else { Err(self.address().await) }
         })
         .await;
         self.focus().await;
@@ -126,7 +126,7 @@ impl Browser<'_> {
         for _ in 0..MAX_PRESSES {
             self.presses(key).await;
             let Some(focus) = self.focus().await else { break };
-            if self.is_at(selector).await {
+            if self.has_focus(selector).await {
                 return;
             }
             stops.push(focus.what);
@@ -141,7 +141,7 @@ impl Browser<'_> {
             const at = document.activeElement ?? document.body;
             return to && { there: to === at, behind: Boolean(at.compareDocumentPosition(to) & Node.DOCUMENT_POSITION_PRECEDING) };";
         let result = crate::wait_until(super::SHOWN_WITHIN, &format!("{selector} is there"), async || {
-            let result = self.at_once(asks, &[json!(selector)]).await;
+            let result = self.runs_sync(asks, &[json!(selector)]).await;
             if result.is_null() { Err(self.address().await) } else { Ok(result) }
         })
         .await;

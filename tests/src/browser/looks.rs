@@ -21,6 +21,15 @@ const ERRORS: &str = "
     Services.console.reset();
     return errors.map(({ sourceName, lineNumber, errorMessage }) => `${sourceName} ${lineNumber} ${errorMessage}`);";
 
+/// A colour scheme that the visitor prefers.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Scheme {
+    /// Dark text on a light page.
+    Light,
+    /// Light text on a dark page.
+    Dark,
+}
+
 impl Browser<'_> {
     /// Reloads the page, as F5 does, and waits until it has loaded.
     pub async fn reloads(&self) {
@@ -35,23 +44,27 @@ impl Browser<'_> {
         .await;
     }
 
-    /// Sets the preferred colour scheme to dark or light.
-    pub async fn is_dark(&self, dark: bool) {
+    /// Sets the preferred colour scheme.
+    pub async fn set_scheme(&self, scheme: Scheme) {
+        let (name, firefox_code) = match scheme {
+            Scheme::Dark => ("dark", 0),
+            Scheme::Light => ("light", 1),
+        };
         match self.driver.engine() {
             Engine::Chromium => {
-                let features = json!([{"name": "prefers-color-scheme", "value": if dark { "dark" } else { "light" }}]);
+                let features = json!([{"name": "prefers-color-scheme", "value": name}]);
                 self.cdp("Emulation.setEmulatedMedia", json!({"features": features})).await;
             }
             Engine::Firefox => {
                 let sets =
                     "Services.prefs.setIntPref('layout.css.prefers-color-scheme.content-override', arguments[0])";
-                self.within(sets, json!([i32::from(!dark)])).await;
+                self.within(sets, json!([firefox_code])).await;
             }
         }
     }
 
     /// Sets the size of the page in CSS pixels.
-    pub async fn is_sized(&self, width: u32, height: u32) {
+    pub async fn resize(&self, width: u32, height: u32) {
         match self.driver.engine() {
             Engine::Chromium => {
                 let size = json!({"width": width, "height": height, "deviceScaleFactor": 1, "mobile": false});
@@ -60,7 +73,7 @@ impl Browser<'_> {
             Engine::Firefox => {
                 self.within(SET_SIZE, json!([width, height])).await;
                 crate::wait_until(super::SHOWN_WITHIN, &format!("the page is {width} x {height} px"), async || {
-                    let now = self.at_once("return [innerWidth, innerHeight]", &[]).await;
+                    let now = self.runs_sync("return [innerWidth, innerHeight]", &[]).await;
                     if now == json!([width, height]) { Ok(()) } else { Err(format!("it is {now}")) }
                 })
                 .await;

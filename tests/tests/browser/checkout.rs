@@ -1,7 +1,7 @@
 //! The checkout follows the customer's choices, also with a slow or failing connection, and each of its states is accessible.
 
-use crate::pages::wrongs as wrongs_of_pages;
-use crate::shopping::{fills_in, wrong_summary, wrongs};
+use crate::pages::assert_pages_accessible;
+use crate::shopping::fills_in;
 use serde_json::{Value, json};
 use tests::service::Service;
 use tests::{Browser, Driver, Engine, HoldingProxy};
@@ -17,7 +17,7 @@ async fn start_shop() -> Service {
 }
 
 async fn value_of(browser: &Browser<'_>, id: &str) -> Value {
-    browser.at_once("return document.getElementById(arguments[0])?.value ?? null", &[json!(id)]).await
+    browser.runs_sync("return document.getElementById(arguments[0])?.value ?? null", &[json!(id)]).await
 }
 
 #[tokio::test]
@@ -26,19 +26,19 @@ async fn the_page_follows_choices_over_a_slow_or_failing_connection_with_chromiu
     let proxy = HoldingProxy::start(&service.shop.url("frontend"), "POST /checkout?").await;
     let browser = driver.browser().await;
     browser.opens(&format!("{}{CHECKOUT}", proxy.url())).await;
-    browser.is_ready().await;
+    browser.wait_for_script().await;
     fills_in(&browser).await;
 
     // The customer chooses again and types on, before either response has come.
     browser.clicks("#handover [value=delivery]").await;
-    let outdated = proxy.comes().await;
+    let outdated = proxy.next_request().await;
     browser.clicks("#country [value=HK]").await;
-    let latest = proxy.comes().await;
+    let latest = proxy.next_request().await;
     browser.types("#street", "1 Sample").await;
-    latest.goes_in();
+    latest.release();
     browser.says("#news", "Total: €30.70.").await;
-    outdated.goes_in();
-    browser.has_focus("#street").await;
+    outdated.release();
+    browser.wait_for_focus("#street").await;
     browser.writes(" Road").await;
     assert_eq!(value_of(&browser, "street").await, "1 Sample Road");
     assert_eq!(value_of(&browser, "postal_code").await, Value::Null, "Hong Kong has none");
@@ -55,7 +55,7 @@ async fn the_page_follows_choices_over_a_slow_or_failing_connection_with_chromiu
     browser.says("#order", "Order and pay €30.70").await;
     browser.cdp("Network.setBlockedURLs", json!({"urls": []})).await;
     browser.types("#city", "Berlin").await;
-    futures::join!(browser.clicks("#order"), async { proxy.comes().await.goes_in() });
+    futures::join!(browser.clicks("#order"), async { proxy.next_request().await.release() });
     browser
         .shows(
             ".notice li",
@@ -69,22 +69,22 @@ async fn no_state_of_the_checkout_breaks_a_rule_of_accessibility_with_chromium()
     let (service, driver) = (start_shop().await, Driver::new(Engine::Chromium));
     let browser = driver.browser().await;
     let pages = ["/books/1", "/shop/shipping"].map(str::to_owned).into();
-    let mut wrong = wrongs_of_pages(&browser, &service.shop, &pages, "trade-").await;
+    assert_pages_accessible(&browser, &service.shop, &pages).await;
     browser.opens(&format!("{}{CHECKOUT}", service.shop.url("frontend"))).await;
-    browser.is_ready().await;
+    browser.wait_for_script().await;
     fills_in(&browser).await;
     for selector in ["#handover [value=delivery]", "#billing", "summary", "#country [value=US]"] {
         browser.clicks(selector).await;
     }
     browser.says("#order", "Show the total").await;
-    wrong.extend(wrongs(&browser, "checkout-without-state").await);
+    browser.assert_accessible("checkout-without-state").await;
 
     browser.clicks("#order").await;
     browser.says("#trouble", "Please look again").await;
-    wrong.extend(wrong_summary(&browser, "checkout-errors").await);
-    wrong.extend(wrongs(&browser, "checkout-errors").await);
+    browser.assert_error_summary().await;
+    browser.assert_accessible("checkout-errors").await;
 
-    browser.is_ready().await;
+    browser.wait_for_script().await;
     browser.clicks("#billing").await;
     for (field, text) in [("#street", "1 Sample Road"), ("#city", "Springfield"), ("#postal_code", "62701")] {
         browser.types(field, text).await;
@@ -94,7 +94,6 @@ async fn no_state_of_the_checkout_breaks_a_rule_of_accessibility_with_chromium()
     service.submits("/desk/settings", &[("delivery", "US 12")]).await;
     browser.clicks("#order").await;
     browser.says("#trouble", "Please check your order once more").await;
-    wrong.extend(wrong_summary(&browser, "checkout-new-total").await);
-    wrong.extend(wrongs(&browser, "checkout-new-total").await);
-    assert!(wrong.is_empty(), "{} violations\n{}", wrong.len(), wrong.join("\n"));
+    browser.assert_error_summary().await;
+    browser.assert_accessible("checkout-new-total").await;
 }

@@ -3,7 +3,7 @@
 use crate::shop;
 use serde_json::json;
 use std::time::Duration;
-use tests::{Browser, Driver, Engine, wait_until};
+use tests::{Browser, Driver, Engine, Scheme, wait_until};
 
 in_each_browser! {
     a_browser_that_a_test_is_done_with_leaves_no_process_behind,
@@ -29,10 +29,10 @@ async fn a_page_is_as_dark_and_as_narrow_as_it_is_to_be(engine: Engine) {
     let browser = driver.browser().await;
     browser.opens(&format!("{}/about", shop.url("frontend"))).await;
     let shown = "return [matchMedia('(prefers-color-scheme: dark)').matches, innerWidth, innerHeight]";
-    for (dark, width) in [(false, 1000), (true, 320), (false, 360)] {
-        browser.is_dark(dark).await;
-        browser.is_sized(width, 900).await;
-        assert_eq!(browser.runs(shown, &[]).await, json!([dark, width, 900]));
+    for (scheme, width) in [(Scheme::Light, 1000), (Scheme::Dark, 320), (Scheme::Light, 360)] {
+        browser.set_scheme(scheme).await;
+        browser.resize(width, 900).await;
+        assert_eq!(browser.runs(shown, &[]).await, json!([scheme == Scheme::Dark, width, 900]));
     }
 }
 

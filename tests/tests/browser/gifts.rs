@@ -2,8 +2,8 @@
 //! of the same gift is in `journeys`.
 
 use crate::journeys::{makes_gift_list, opens_again, visible_to_owner};
-use crate::shopping::{fills_in, wrong_summary, wrongs};
-use crate::{both_ways, shop};
+use crate::shopping::fills_in;
+use crate::{both_ways, shop, shop_with};
 use serde_json::json;
 use std::time::Duration;
 use tests::{Cluster, Engine, wait_until};
@@ -17,7 +17,7 @@ in_each_browser! {
 const TIMEOUT: Duration = Duration::from_secs(20);
 
 async fn a_gift_from_elsewhere_is_marked_and_taken_back_by_who_has_it_and_the_owner_sees_nothing(engine: Engine) {
-    let (shop, driver) = shop(engine).await;
+    let (shop, driver) = shop_with(engine, Cluster::builder().frontends(2)).await;
     let owner = driver.browser().await;
     both_ways(&driver, async |giver, way| {
         let (path, to_give) = makes_gift_list(&owner, &shop, &format!("Winter {}", way.name())).await;
@@ -58,24 +58,23 @@ async fn no_state_of_a_page_for_those_who_give_breaks_a_rule_of_accessibility(en
     let (shop, driver) = shop(engine).await;
     let (owner, giver) = (driver.browser().await, driver.browser().await);
     let (_, to_give) = makes_gift_list(&owner, &shop, "Every state").await;
-    let mut wrong = Vec::new();
     let list = format!("{}{to_give}", shop.url("frontend"));
     giver.opens(&list).await;
     giver.says(".line .stock", "Only 3 left").await;
-    wrong.extend(wrongs(&giver, "gift").await);
+    giver.assert_accessible("gift").await;
     giver.clicks(".give button").await;
     giver.says("#summary h2", "Your gift").await;
-    wrong.extend(wrongs(&giver, "gift-checkout").await);
+    giver.assert_accessible("gift-checkout").await;
     fills_in(&giver).await;
     set_price(&shop, 9.5, "9.50").await;
     giver.clicks("#order").await;
     giver.says("#trouble", "The price has changed: nothing was bought").await;
-    wrong.extend(wrong_summary(&giver, "gift-new-price").await);
-    wrong.extend(wrongs(&giver, "gift-new-price").await);
+    giver.assert_error_summary().await;
+    giver.assert_accessible("gift-new-price").await;
     giver.clicks(".top nav a").await;
     giver.clicks(".mark button").await;
     giver.says(".given", "You are giving this, from elsewhere").await;
-    wrong.extend(wrongs(&giver, "gift-marked").await);
+    giver.assert_accessible("gift-marked").await;
     // A page that was opened before an update of the shop still buys at once, and may send an old price.
     let reader = driver.browser().await;
     reader.opens(&format!("{}/books/11", shop.url("frontend"))).await;
@@ -85,9 +84,8 @@ async fn no_state_of_a_page_for_those_who_give_breaks_a_rule_of_accessibility(en
         form.elements.price.value = '900';
         form.action = '/books/11/buy';
         form.submit();";
-    reader.at_once(is_old, &[]).await;
+    reader.runs_sync(is_old, &[]).await;
     reader.says("#new-price", "The price has changed: nothing was bought").await;
-    wrong.extend(wrong_summary(&reader, "book-new-price").await);
-    wrong.extend(wrongs(&reader, "book-new-price").await);
-    assert!(wrong.is_empty(), "{} violations\n{}", wrong.len(), wrong.join("\n"));
+    reader.assert_error_summary().await;
+    reader.assert_accessible("book-new-price").await;
 }

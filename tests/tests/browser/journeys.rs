@@ -2,7 +2,7 @@
 //! die.
 
 use crate::shopping::fills_in;
-use crate::{SAVED, Way, both_ways, goes_to_the_desk, makes_list, puts, puts_in_cart, shop};
+use crate::{SAVED, Way, both_ways, goes_to_the_desk, makes_list, puts, puts_in_cart, shop_with};
 use ::cluster::Tier;
 use serde_json::json;
 use std::collections::BTreeMap;
@@ -13,7 +13,7 @@ use uuid::Uuid;
 in_each_browser! {
     a_guest_finds_a_book_by_a_misspelt_author_buys_it_and_finds_the_order_again_elsewhere,
     two_carts_become_one_where_their_owner_signs_in_and_all_of_it_is_bought,
-    who_presses_for_the_last_copy_too_late_is_told_so_without_a_script_as_well,
+    late_buyer_sees_sold_out_without_javascript,
     of_two_who_give_the_same_gift_the_second_is_told_in_time_and_the_owner_sees_nothing,
     what_an_operator_puts_on_the_shelf_is_on_the_open_page_of_the_book_by_itself,
     a_checkout_succeeds_while_a_replica_is_killed,
@@ -84,21 +84,24 @@ pub(crate) async fn makes_gift_list(owner: &Browser<'_>, shop: &Cluster, name: &
 /// Reopens a list as its owner.
 pub(crate) async fn opens_again(owner: &Browser<'_>, shop: &Cluster, path: &str) {
     owner.opens(&format!("{}{path}", shop.url("frontend"))).await;
-    owner.is_ready().await;
+    owner.wait_for_script().await;
     owner.says("#status", SAVED).await;
     owner.says("#lines .title", "Dubliners").await;
 }
 
 /// Kills a replica of this tier during a checkout, and returns its name. The order replicas are paused until then, so that
 /// the purchase can't complete earlier. For the order tier, kills the replica that got the purchase.
-async fn kill_during_checkout(shop: &Cluster, door: &HoldingProxy, tier: Tier) -> String {
-    let checkout = door.comes().await;
+///
+/// Without any order replica, a frontend rightly refuses the purchase after 0.8 s. So nothing in the pause may take long on a busy
+/// machine, as the start or the end of a process does.
+async fn kill_during_checkout(shop: &Cluster, proxy: &HoldingProxy, tier: Tier) -> String {
+    let checkout = proxy.next_request().await;
     let before = purchase_counts(shop).await;
     let desks = shop.names(Tier::Order);
     for desk in &desks {
         shop.pause(desk);
     }
-    let checkout = checkout.goes_in();
+    let checkout = checkout.release();
     let is_asked = wait_until(TIMEOUT, "an order replica is asked", async || {
         let now = purchase_counts(shop).await;
         let new = now.iter().find(|(to, times)| before.get(*to) != Some(*times));
@@ -107,11 +110,12 @@ async fn kill_during_checkout(shop: &Cluster, door: &HoldingProxy, tier: Tier) -
     // A slow frontend may have given up on the paused replicas by now. It then waits until one answers again.
     let contacted = tokio::time::timeout(GIVEN_UP_AFTER, is_asked).await.unwrap_or_else(|_| desks[0].to_owned());
     let victim = if tier == Tier::Order { contacted } else { shop.names(tier)[0].to_owned() };
-    shop.kill(&victim).await;
+    shop.begin_kill(&victim);
     assert!(!checkout.is_answered(), "the checkout was over before {victim} died");
     for desk in desks.iter().filter(|desk| **desk != victim) {
         shop.resume(desk);
     }
+    shop.kill(&victim).await;
     victim
 }
 
@@ -134,7 +138,7 @@ async fn put_in_cart_from_page(browser: &Browser<'_>, way: Way, url: &str, item:
 }
 
 async fn a_guest_finds_a_book_by_a_misspelt_author_buys_it_and_finds_the_order_again_elsewhere(engine: Engine) {
-    let (shop, driver) = shop(engine).await;
+    let (shop, driver) = shop_with(engine, Cluster::builder().frontends(2)).await;
     shop.wait_for_search_index(TIMEOUT).await;
     let url = shop.url("frontend");
     both_ways(&driver, async |browser, way| {
@@ -164,7 +168,7 @@ async fn a_guest_finds_a_book_by_a_misspelt_author_buys_it_and_finds_the_order_a
 }
 
 async fn two_carts_become_one_where_their_owner_signs_in_and_all_of_it_is_bought(engine: Engine) {
-    let (shop, driver) = shop(engine).await;
+    let (shop, driver) = shop_with(engine, Cluster::replicated().frontends(2)).await;
     let (at_home, away) = (shop.url("frontend"), shop.url("frontendB"));
     both_ways(&driver, async |browser, way| {
         let (email, password) = (format!("ada-{}@example.org", way.name()), "correct horse");
@@ -193,8 +197,8 @@ async fn two_carts_become_one_where_their_owner_signs_in_and_all_of_it_is_bought
     .await;
 }
 
-async fn who_presses_for_the_last_copy_too_late_is_told_so_without_a_script_as_well(engine: Engine) {
-    let (shop, driver) = shop(engine).await;
+async fn late_buyer_sees_sold_out_without_javascript(engine: Engine) {
+    let (shop, driver) = shop_with(engine, Cluster::builder().frontends(2)).await;
     let browser = driver.without_script().await;
     let page = format!("{}/books/6", shop.url("frontend"));
     browser.opens(&page).await;
@@ -211,7 +215,7 @@ async fn who_presses_for_the_last_copy_too_late_is_told_so_without_a_script_as_w
 }
 
 async fn of_two_who_give_the_same_gift_the_second_is_told_in_time_and_the_owner_sees_nothing(engine: Engine) {
-    let (shop, driver) = shop(engine).await;
+    let (shop, driver) = shop_with(engine, Cluster::builder().frontends(2)).await;
     let owner = driver.browser().await;
     let before = shop.customer().looks_up(11).await.expect("a book").count;
     both_ways(&driver, async |second, way| {
@@ -242,7 +246,7 @@ async fn of_two_who_give_the_same_gift_the_second_is_told_in_time_and_the_owner_
 }
 
 async fn what_an_operator_puts_on_the_shelf_is_on_the_open_page_of_the_book_by_itself(engine: Engine) {
-    let (shop, driver) = shop(engine).await;
+    let (shop, driver) = shop_with(engine, Cluster::builder().frontends(2)).await;
     let (browser, operator) = (driver.browser().await, driver.browser().await);
     browser.opens(&format!("{}/books/6", shop.url("frontendB"))).await;
     browser.says("#offer .stock", "Last copy").await;
@@ -257,19 +261,23 @@ async fn what_an_operator_puts_on_the_shelf_is_on_the_open_page_of_the_book_by_i
 }
 
 async fn a_checkout_succeeds_while_a_replica_is_killed(engine: Engine) {
-    let (shop, driver) = shop(engine).await;
-    shop.wait_for_agreement(TIMEOUT).await;
-    let door = HoldingProxy::start(&shop.url("frontend"), "POST /checkout ").await;
+    let (shop, driver) = shop_with(engine, Cluster::replicated()).await;
+    wait_until(TIMEOUT, "the catalog that survives has copies to sell", async || {
+        let report = shop.get("catalogB", "/readyz").await;
+        if report.integer("/detail/units_held") > 0 { Ok(()) } else { Err(report.text) }
+    })
+    .await;
+    let proxy = HoldingProxy::start(&shop.url("frontend"), "POST /checkout ").await;
     for tier in [Tier::Catalog, Tier::Order, Tier::Cart] {
         both_ways(&driver, async |browser, way| {
             let (left, stored) = (left(&shop, 1).await, shop.orders("orderA").await.expect("an answer"));
-            put_in_cart_from_page(&browser, way, door.url(), 1).await;
+            put_in_cart_from_page(&browser, way, proxy.url(), 1).await;
             browser.clicks("main button[value='/checkout']").await;
             browser.says("h1", "Checkout").await;
-            let (receipt, victim) = futures::join!(orders(&browser), kill_during_checkout(&shop, &door, tier));
+            let (receipt, victim) = futures::join!(orders(&browser), kill_during_checkout(&shop, &proxy, tier));
             browser.keeps_picture(&format!("journey-{tier}-dies-{}", way.name())).await;
             shop.launch(&victim);
-            shop.is_ready(&victim).await;
+            shop.wait_until_ready(&victim).await;
             shop.wait_for_agreement(TIMEOUT).await;
             let orders = shop.orders("orderB").await.expect("an answer");
             let [order] = orders.difference(&stored).collect::<Vec<_>>()[..] else { panic!("{victim}: {orders:?}") };
@@ -281,7 +289,7 @@ async fn a_checkout_succeeds_while_a_replica_is_killed(engine: Engine) {
 }
 
 async fn the_link_of_an_order_opens_it_anywhere_and_another_link_opens_nothing(engine: Engine) {
-    let (shop, driver) = shop(engine).await;
+    let (shop, driver) = shop_with(engine, Cluster::builder().frontends(2)).await;
     both_ways(&driver, async |browser, way| {
         put_in_cart_from_page(&browser, way, &shop.url("frontend"), 2).await;
         browser.clicks("main button[value='/checkout']").await;

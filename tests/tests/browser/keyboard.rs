@@ -40,7 +40,7 @@ async fn sends(browser: &Browser<'_>, way: Way, key: Key) {
 async fn wait_for_property(browser: &Browser<'_>, selector: &str, name: &str, value: Value) {
     wait_until(TIMEOUT, &format!("{name} of {selector} is {value}"), async || {
         let script = "return document.querySelector(arguments[0])?.[arguments[1]] ?? null";
-        let now = browser.at_once(script, &[json!(selector), json!(name)]).await;
+        let now = browser.runs_sync(script, &[json!(selector), json!(name)]).await;
         if now == value { Ok(()) } else { Err(now.to_string()) }
     })
     .await;
@@ -48,18 +48,18 @@ async fn wait_for_property(browser: &Browser<'_>, selector: &str, name: &str, va
 
 /// Opens the filters of a search on a phone, where they are folded above the results.
 async fn open_filters(browser: &Browser<'_>, url: &str) {
-    browser.is_sized(360, 800).await;
+    browser.resize(360, 800).await;
     browser.opens(&format!("{url}/find?q=the")).await;
     let are_above = "
         const top = (selector) => document.querySelector(selector).getBoundingClientRect().top;
         return top('.facets') < top('.card') && top('.card') < innerHeight;";
-    assert_eq!(browser.at_once(are_above, &[]).await, json!(true), "the filters, and results in the same window");
+    assert_eq!(browser.runs_sync(are_above, &[]).await, json!(true), "the filters, and results in the same window");
     browser.walks_to(".facets summary").await;
     browser.presses(Key::Enter).await;
     browser.presses(Key::Tab).await;
-    browser.has_focus(".facets a").await;
+    browser.wait_for_focus(".facets a").await;
     browser.keeps_picture("keyboard-filters").await;
-    browser.is_sized(1000, 1000).await;
+    browser.resize(1000, 1000).await;
     // From a page of results, the next search would not load another page.
     browser.opens(url).await;
 }
@@ -70,11 +70,11 @@ async fn a_guest_skips_to_the_page_searches_and_orders_and_is_led_to_what_falls_
     both_ways(&driver, async |browser, way| {
         browser.opens(&shop.url("frontend")).await;
         browser.presses(Key::Tab).await;
-        browser.has_focus(".skip").await;
+        browser.wait_for_focus(".skip").await;
         browser.keeps_picture(&format!("keyboard-skip-{}", way.name())).await;
         browser.presses(Key::Enter).await;
         browser.presses(Key::Tab).await;
-        browser.has_focus("main *").await;
+        browser.wait_for_focus("main *").await;
         open_filters(&browser, &shop.url("frontend")).await;
         if way == Way::WithScript {
             fill_field(&browser, "#q", "Moby").await;
@@ -95,20 +95,20 @@ async fn a_guest_skips_to_the_page_searches_and_orders_and_is_led_to_what_falls_
         fill_field(&browser, "#quantity-18", "50").await;
         browser.sends(Key::Enter).await;
         browser.says(".total span", "Total for 50 copies").await;
-        browser.has_focus(".notice").await;
+        browser.wait_for_focus(".notice").await;
         follow_link(&browser, "main [name=next]").await;
         fill_field(&browser, "#name", "A Guest").await;
         fill_field(&browser, "#email", "guest@example.org").await;
         follow_link(&browser, "#order").await;
         browser.says("#trouble", "Not enough copies of one book: nothing was bought").await;
-        browser.has_focus(".errors").await;
+        browser.wait_for_focus(".errors").await;
         browser.keeps_picture(&format!("keyboard-errors-{}", way.name())).await;
         browser.walks_to(".errors a").await;
         browser.presses(Key::Enter).await;
-        browser.has_focus("#mend-18").await;
+        browser.wait_for_focus("#mend-18").await;
         browser.sends(Key::Space).await;
         browser.says("#order", "Order and pay €75.60").await;
-        browser.has_focus(".total").await;
+        browser.wait_for_focus(".total").await;
         browser.walks_to("#order").await;
         browser.sends(Key::Space).await;
         browser.says(".stamp", "Ordered").await;
@@ -121,21 +121,21 @@ async fn a_guest_skips_to_the_page_searches_and_orders_and_is_led_to_what_falls_
 async fn a_list_is_created_filled_renamed_and_cleared_without_losing_the_focus(engine: Engine) {
     let (shop, driver) = shop(engine).await;
     both_ways(&driver, async |browser, way| {
-        let is_ready = async || {
+        let wait_for_script = async || {
             if way == Way::WithScript {
-                browser.is_ready().await;
+                browser.wait_for_script().await;
             }
         };
         browser.opens(&format!("{}/lists", shop.url("frontend"))).await;
-        is_ready().await;
+        wait_for_script().await;
         fill_field(&browser, "main input[name=name]", "By keyboard").await;
         browser.presses(Key::Tab).await;
-        browser.has_focus("main select[name=kind]").await;
+        browser.wait_for_focus("main select[name=kind]").await;
         browser.writes("Gift").await;
         browser.presses(Key::Tab).await;
         browser.sends(Key::Enter).await;
         browser.says("h1", "By keyboard").await;
-        is_ready().await;
+        wait_for_script().await;
         browser.says("#kind", "Gift list").await;
         let list = browser.address().await;
         for what in ["Momo", "4"] {
@@ -152,7 +152,7 @@ async fn a_list_is_created_filled_renamed_and_cleared_without_losing_the_focus(e
         sends(&browser, way, Key::Enter).await;
         browser.says("[data-item='4'] .note", "the blue one").await;
         if way == Way::WithScript {
-            browser.has_focus("[data-item='4'] summary").await;
+            browser.wait_for_focus("[data-item='4'] summary").await;
         }
         browser.walks_to("summary:has(+ form #name-field)").await;
         browser.presses(Key::Space).await;
@@ -163,7 +163,7 @@ async fn a_list_is_created_filled_renamed_and_cleared_without_losing_the_focus(e
         sends(&browser, way, Key::Space).await;
         browser.shows("[data-item=Momo]", &[]).await;
         if way == Way::WithScript {
-            browser.has_focus("[data-item='4'] .remove button").await;
+            browser.wait_for_focus("[data-item='4'] .remove button").await;
             browser.says("#status", SAVED).await;
         }
         browser.opens(&list).await;
@@ -181,7 +181,7 @@ async fn an_operator_signs_in_sets_a_price_ticks_a_box_and_signs_out(engine: Eng
         browser.opens(&format!("{}/desk/sign-in", shop.url("frontend"))).await;
         fill_field(&browser, "main input[name=name]", "Ann").await;
         browser.presses(Key::Tab).await;
-        browser.has_focus("main input[name=token]").await;
+        browser.wait_for_focus("main input[name=token]").await;
         browser.writes(shop.secrets().token.expose()).await;
         browser.sends(Key::Enter).await;
         browser.says("h1", "Today").await;
@@ -215,7 +215,7 @@ async fn who_is_on_a_link_of_a_picture_that_changes_stays_there(engine: Engine) 
     let changes = "
         await new Promise((changed) => new MutationObserver(changed).observe(document.getElementById('picture'), { childList: true }));";
     browser.runs(changes, &[]).await;
-    browser.has_focus("#picture a").await;
+    browser.wait_for_focus("#picture a").await;
 }
 
 async fn the_focus_gets_to_everything_on_a_page_and_out_of_it_both_ways(engine: Engine) {
@@ -240,8 +240,8 @@ async fn the_focus_gets_to_everything_on_a_page_and_out_of_it_both_ways(engine: 
         return usable.map((one) => [...document.querySelectorAll('*')].indexOf(one));";
     for path in shop_pages.into_iter().chain(desk_pages) {
         browser.opens(&format!("{}{path}", shop.url("frontend"))).await;
-        browser.is_ready().await;
-        let expected = browser.at_once(everything, &[]).await;
+        browser.wait_for_script().await;
+        let expected = browser.runs_sync(everything, &[]).await;
         let expected: Vec<u64> = expected.as_array().expect("a list").iter().filter_map(Value::as_u64).collect();
         assert!(expected.len() > 5, "{path}: {expected:?}");
         let there = browser.stops(Key::Tab).await;
@@ -251,7 +251,7 @@ async fn the_focus_gets_to_everything_on_a_page_and_out_of_it_both_ways(engine: 
         assert!(missed.is_empty(), "{path}: the focus does not get to {missed:?}, only to {there:#?}");
         // Reloads and tabs only as far as the last control, so that the focus stays in the page. Then tabs backwards.
         browser.reloads().await;
-        browser.is_ready().await;
+        browser.wait_for_script().await;
         for _ in &places {
             browser.presses(Key::Tab).await;
         }

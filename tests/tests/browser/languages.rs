@@ -1,8 +1,8 @@
 //! The shop in German, chosen at the foot of a page.
 
-use crate::pages::wrongs;
+use crate::pages::{picture_name, script_errors};
 use crate::shopping::buys_now;
-use crate::{has_worker, makes_list, puts, shop};
+use crate::{makes_list, puts, shop, wait_for_service_worker};
 use serde_json::{Value, json};
 use tests::{Browser, Cluster, Engine};
 
@@ -38,25 +38,27 @@ async fn no_page_in_german_breaks_a_rule_of_accessibility_with_chromium() {
     let more =
         ["/", "/books/4", "/find", "/find?q=the", "/find?q=nowhere", "/cart", "/checkout", "/sign-in", "/sign-up"];
     let others = ["/orders", "/lists", "/lists?book=4", "/about", "/offline", "/nothing/here"];
-    let paths = more.into_iter().chain(others).map(str::to_owned).chain([order, list]).collect();
     browser.errors().await;
-    let wrong = wrongs(&browser, &shop, &paths, "de-").await;
-    assert!(wrong.is_empty(), "{} violations\n{}", wrong.len(), wrong.join("\n"));
+    // The colours are those of the English pages, so one scheme is enough.
+    for path in more.into_iter().chain(others).chain([order.as_str(), &list]) {
+        browser.opens(&format!("{}{path}", shop.url("frontend"))).await;
+        browser.resize(1000, 900).await;
+        browser.assert_fits(&format!("de-{}-1000", picture_name(path))).await;
+        browser.resize(320, 900).await;
+        browser.assert_usable(&format!("de-{}-320", picture_name(path))).await;
+        assert_eq!(script_errors(&browser).await, [""; 0], "{path}");
+    }
 }
 
 #[tokio::test]
 async fn pages_fit_from_right_to_left_with_chromium() {
     let (shop, driver) = shop(Engine::Chromium).await;
     let browser = driver.browser().await;
-    browser.is_sized(320, 900).await;
+    browser.resize(320, 900).await;
     for (path, name) in [("/", "home"), ("/books/4", "book"), ("/find?q=the", "find"), ("/about", "about")] {
         browser.opens(&format!("{}{path}", shop.url("frontend"))).await;
-        let turns = "
-            const { documentElement: page } = document;
-            page.dir = 'rtl';
-            return page.scrollWidth > page.clientWidth;";
-        assert_eq!(browser.runs(turns, &[]).await, json!(false), "{path} scrolls sideways");
-        browser.keeps_picture(&format!("rtl-{name}")).await;
+        browser.runs("document.documentElement.dir = 'rtl'", &[]).await;
+        browser.assert_fits(&format!("rtl-{name}")).await;
     }
 }
 
@@ -75,7 +77,7 @@ async fn what_a_browser_has_at_hand_offline_is_in_the_language_that_was_chosen(e
     let browser = driver.browser().await;
     let url = shop.url("frontend");
     browser.opens(&url).await;
-    has_worker(&browser).await;
+    wait_for_service_worker(&browser).await;
     browser.opens(&format!("{url}/about")).await;
     switch_to_german(&browser, &shop, "/lists").await;
     let path = makes_list(&browser, &shop, "Für den Sommer").await;
@@ -94,7 +96,7 @@ async fn what_a_browser_has_at_hand_offline_is_in_the_language_that_was_chosen(e
     puts(&browser, "Momo").await;
     browser.says("#status", "Offline: auf diesem Gerät gespeichert").await;
     browser.opens(&format!("{url}{path}")).await;
-    browser.is_ready().await;
+    browser.wait_for_script().await;
     browser.shows("#lines .title", &["Momo"]).await;
     browser.says(".trail a", "Listen").await;
     browser.keeps_picture("de-list-offline").await;

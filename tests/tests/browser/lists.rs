@@ -1,8 +1,8 @@
 //! Lists with two writers at once, in two tabs, and without scripts.
 
-use crate::{OFFLINE, SAVED, has_worker, makes_list, puts, shop};
+use crate::{OFFLINE, SAVED, makes_list, puts, shop, shop_with, wait_for_service_worker};
 use serde_json::json;
-use tests::Engine;
+use tests::{Cluster, Engine};
 
 in_each_browser! {
     a_list_that_two_edited_while_one_was_offline_has_what_both_did_after_both_were_restarted,
@@ -18,14 +18,15 @@ in_each_browser! {
 }
 
 async fn a_list_that_two_edited_while_one_was_offline_has_what_both_did_after_both_were_restarted(engine: Engine) {
-    let (shop, driver) = shop(engine).await;
+    let (shop, driver) = shop_with(engine, Cluster::replicated().frontends(2)).await;
+    let driver = driver.whole_browsers();
     let (mut ada, mut ben) = (driver.browser().await, driver.browser().await);
     let path = makes_list(&ada, &shop, "For the summer").await;
     puts(&ada, "4").await;
     ada.says("#status", SAVED).await;
-    has_worker(&ada).await;
+    wait_for_service_worker(&ada).await;
     ben.opens(&format!("{}{path}", shop.url("frontendB"))).await;
-    ben.is_ready().await;
+    ben.wait_for_script().await;
     puts(&ben, "Momo").await;
     ben.says("#status", SAVED).await;
     // Ada is offline: her frontend does not run.
@@ -43,12 +44,12 @@ async fn a_list_that_two_edited_while_one_was_offline_has_what_both_did_after_bo
     ben.restarts().await;
     // Her browser has the page and a copy of the list, but the shop is still down and does not know the change.
     ada.opens(&format!("{}{path}", shop.url("frontend"))).await;
-    ada.is_ready().await;
+    ada.wait_for_script().await;
     ada.says("#status", OFFLINE).await;
     assert!(ada.texts("#lines .title").await.contains(&"Something for the train".to_owned()));
     ada.keeps_picture("list-offline").await;
     ben.opens(&format!("{}{path}", shop.url("frontendB"))).await;
-    ben.is_ready().await;
+    ben.wait_for_script().await;
     shop.restart("frontend").await;
     let titles = ben.texts("[data-item=\"4\"] .title").await;
     let all = [titles[0].as_str(), "Momo", "Something for the train", "The Odyssey"];
@@ -63,14 +64,15 @@ async fn a_list_that_two_edited_while_one_was_offline_has_what_both_did_after_bo
 }
 
 async fn two_tabs_of_one_browser_see_each_other_and_no_edit_of_either_is_lost(engine: Engine) {
-    let (shop, driver) = shop(engine).await;
+    let (shop, driver) = shop_with(engine, Cluster::builder().frontends(2)).await;
+    let driver = driver.whole_browsers();
     let browser = driver.browser().await;
     let path = makes_list(&browser, &shop, "Two tabs").await;
     puts(&browser, "Momo").await;
     browser.says("#status", SAVED).await;
     let (second, first) = browser.opens_tab().await;
     browser.opens(&format!("{}{path}", shop.url("frontend"))).await;
-    browser.is_ready().await;
+    browser.wait_for_script().await;
     puts(&browser, "Emma").await;
     browser.shows("#lines .title", &["Emma", "Momo"]).await;
     browser.goes_to(&first).await;
@@ -139,7 +141,7 @@ async fn without_a_script_a_list_is_made_edited_and_passed_on_by_forms(engine: E
 }
 
 async fn a_list_says_who_put_a_line_there_where_they_gave_a_name_and_the_device_remembers_it(engine: Engine) {
-    let (shop, driver) = shop(engine).await;
+    let (shop, driver) = shop_with(engine, Cluster::builder().frontends(2)).await;
     let (ann, ben) = (driver.browser().await, driver.browser().await);
     let path = makes_list(&ann, &shop, "Our summer").await;
     ann.types("#by", "Ann <b>Lee</b>").await;
@@ -147,7 +149,7 @@ async fn a_list_says_who_put_a_line_there_where_they_gave_a_name_and_the_device_
     ann.says("[data-item=\"Momo\"] .by", "Added by Ann <b>Lee</b>").await;
     ann.says("#status", SAVED).await;
     ben.opens(&format!("{}{path}", shop.url("frontendB"))).await;
-    ben.is_ready().await;
+    ben.wait_for_script().await;
     ben.says("[data-item=\"Momo\"] .by", "Added by Ann <b>Lee</b>").await;
     puts(&ben, "Emma").await;
     ben.shows("#lines .title", &["Emma", "Momo"]).await;
@@ -157,7 +159,7 @@ async fn a_list_says_who_put_a_line_there_where_they_gave_a_name_and_the_device_
     third.opens(&format!("{}{path}", shop.url("frontend"))).await;
     third.says("#others", "· open in at least 1 other browser in the last minute").await;
     ann.reloads().await;
-    ann.is_ready().await;
+    ann.wait_for_script().await;
     ann.shows("#lines .title", &["Emma", "Momo"]).await;
     assert_eq!(ann.texts("[data-item=\"Emma\"] .by:not([hidden])").await, [""; 0], "Ben gave no name");
     puts(&ann, "Faust").await;
@@ -167,11 +169,12 @@ async fn a_list_says_who_put_a_line_there_where_they_gave_a_name_and_the_device_
 }
 
 async fn a_list_that_was_made_while_the_shop_was_away_is_there_for_others_when_it_is_back(engine: Engine) {
-    let (shop, driver) = shop(engine).await;
+    let (shop, driver) = shop_with(engine, Cluster::builder().frontends(2)).await;
+    let driver = driver.whole_browsers();
     let (mut ada, ben) = (driver.browser().await, driver.browser().await);
     let url = shop.url("frontend");
     ada.opens(&url).await;
-    has_worker(&ada).await;
+    wait_for_service_worker(&ada).await;
     shop.kill("frontend").await;
     // She has never opened this page before.
     ada.opens(&format!("{url}/lists")).await;
@@ -200,7 +203,7 @@ async fn a_book_is_put_on_a_list_while_the_shop_is_away(engine: Engine) {
     let (shop, driver) = shop(engine).await;
     let (browser, url) = (driver.browser().await, shop.url("frontend"));
     makes_list(&browser, &shop, "Presents").await;
-    has_worker(&browser).await;
+    wait_for_service_worker(&browser).await;
     browser.opens(&format!("{url}/books/11")).await;
     shop.kill("frontend").await;
     browser.clicks("a[href='/lists?book=11']").await;
@@ -217,7 +220,7 @@ async fn a_book_is_put_on_a_list_while_the_shop_is_away(engine: Engine) {
 }
 
 async fn what_was_written_by_a_clock_that_is_fast_is_taken_and_does_not_outlast_what_comes_later(engine: Engine) {
-    let (shop, driver) = shop(engine).await;
+    let (shop, driver) = shop_with(engine, Cluster::builder().frontends(2)).await;
     let (ada, ben) = (driver.browser().await, driver.browser().await);
     let path = makes_list(&ada, &shop, "Another time").await;
     let renames = "
@@ -260,7 +263,7 @@ async fn whether_lists_may_stay_for_good_is_asked_once_and_after_the_first_edit(
     }
     assert_eq!(ben.runs(read_requests, &[]).await, json!(1));
     ben.reloads().await;
-    ben.is_ready().await;
+    ben.wait_for_script().await;
     ben.runs(counts, &[]).await;
     puts(&ben, "Kim").await;
     ben.shows("#lines .title", &["Emma", "Kim", "Momo"]).await;
@@ -271,7 +274,7 @@ async fn lists_come_back_when_the_browser_has_deleted_its_copies_or_closed_its_d
     let (shop, driver) = shop(engine).await;
     let (browser, url) = (driver.browser().await, shop.url("frontend"));
     makes_list(&browser, &shop, "For good").await;
-    has_worker(&browser).await;
+    wait_for_service_worker(&browser).await;
     puts(&browser, "Momo").await;
     browser.says("#status", SAVED).await;
     // Browsers can close a database connection without notice.
@@ -299,7 +302,7 @@ async fn lists_come_back_when_the_browser_has_deleted_its_copies_or_closed_its_d
     browser.says("#status", SAVED).await;
     assert_eq!(browser.runs(deletes, &[]).await, json!(true));
     browser.opens(&format!("{url}/lists")).await;
-    browser.is_ready().await;
+    browser.wait_for_script().await;
     browser.shows("#known a", &["For good"]).await;
     browser.says("#known .hint", "3 titles").await;
     // The browser also has a copy again.
@@ -328,7 +331,7 @@ async fn a_members_lists_are_on_each_device_until_they_sign_out_there(engine: En
         browser.types("#password", "correct horse").await;
         browser.clicks("form.ask button").await;
         browser.says("h1", "Lists").await;
-        browser.is_ready().await;
+        browser.wait_for_script().await;
         browser.shows("#known a", &["Ada's wishes"]).await;
     }
     phone.clicks("#known a").await;
@@ -346,12 +349,12 @@ async fn a_members_lists_are_on_each_device_until_they_sign_out_there(engine: En
     })
     .await;
     phone.opens(&format!("{url}/lists")).await;
-    phone.is_ready().await;
+    phone.wait_for_script().await;
     phone.shows("#known a", &[]).await;
     // A list that is removed on one device is removed on all.
     home.clicks("#known button").await;
     home.shows("#known a", &[]).await;
     home.reloads().await;
-    home.is_ready().await;
+    home.wait_for_script().await;
     home.shows("#known a", &[]).await;
 }

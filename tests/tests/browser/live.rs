@@ -1,10 +1,10 @@
 //! Open pages that update themselves.
 
 use crate::shopping::buys_now;
-use crate::{goes_to_the_desk, shop};
+use crate::{goes_to_the_desk, shop_with};
 use serde_json::{Value, json};
 use std::time::Duration;
-use tests::{Engine, wait_until};
+use tests::{Cluster, Engine, wait_until};
 
 in_each_browser! {
     the_last_copy_that_is_bought_in_another_window_is_sold_out_here_and_a_restock_brings_the_form_back,
@@ -15,7 +15,7 @@ in_each_browser! {
 async fn the_last_copy_that_is_bought_in_another_window_is_sold_out_here_and_a_restock_brings_the_form_back(
     engine: Engine,
 ) {
-    let (shop, driver) = shop(engine).await;
+    let (shop, driver) = shop_with(engine, Cluster::builder().catalogs(2).frontends(2)).await;
     let browser = driver.browser().await;
     shop.operator().puts("catalogA", 4, &json!({"count": 1})).await.has_status(201);
     browser.opens(&format!("{}/books/4", shop.url("frontend"))).await;
@@ -34,7 +34,7 @@ async fn the_last_copy_that_is_bought_in_another_window_is_sold_out_here_and_a_r
 }
 
 async fn the_page_of_a_replica_says_by_itself_that_it_went_and_leads_to_what_is_to_be_done(engine: Engine) {
-    let (shop, driver) = shop(engine).await;
+    let (shop, driver) = shop_with(engine, Cluster::builder().catalogs(2)).await;
     let browser = driver.browser().await;
     let desk = format!("{}/desk", shop.url("frontend"));
     goes_to_the_desk(&browser, &shop).await;
@@ -59,7 +59,7 @@ async fn the_page_of_a_replica_says_by_itself_that_it_went_and_leads_to_what_is_
 }
 
 async fn the_desk_draws_by_itself_who_lacks_what_was_written_and_that_they_have_it_again(engine: Engine) {
-    let (shop, driver) = shop(engine).await;
+    let (shop, driver) = shop_with(engine, Cluster::builder().catalogs(2)).await;
     let browser = driver.browser().await;
     goes_to_the_desk(&browser, &shop).await;
     browser.clicks(".side a[href='/desk']").await;

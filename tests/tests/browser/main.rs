@@ -45,12 +45,17 @@ mod twin;
 
 use serde_json::json;
 use std::time::Duration;
-use tests::{Browser, Cluster, Driver, Engine};
+use tests::{Browser, Builder, Cluster, Driver, Engine};
 
-/// Starts a shop with lists and two frontends, and returns it with a driver for this kind of browser.
+/// Starts a shop with one replica of each tier, and returns it with a driver for this kind of browser.
 async fn shop(engine: Engine) -> (Cluster, Driver) {
+    shop_with(engine, Cluster::builder()).await
+}
+
+/// Like [`shop`], with other replicas.
+async fn shop_with(engine: Engine, builder: Builder) -> (Cluster, Driver) {
     let driver = Driver::new(engine);
-    (Cluster::builder().carts(3).frontends(2).start().await, driver)
+    (builder.start().await, driver)
 }
 
 /// Whether a browser runs the shop's scripts.
@@ -107,11 +112,11 @@ async fn puts_in_cart(browser: &Browser<'_>, way: Way) {
 async fn makes_list(browser: &Browser<'_>, shop: &Cluster, name: &str) -> String {
     let url = shop.url("frontend");
     browser.opens(&format!("{url}/lists")).await;
-    browser.is_ready().await;
+    browser.wait_for_script().await;
     browser.types("input[name=name]", name).await;
     browser.clicks("form:has(input[name=name]) button").await;
     browser.says("h1", name).await;
-    browser.is_ready().await;
+    browser.wait_for_script().await;
     // On a busy machine, the page may open before the shop has stored the list.
     let address = tests::wait_until(Duration::from_secs(20), "the shop has the list", async || {
         let address = browser.address().await;
@@ -127,7 +132,7 @@ async fn puts(browser: &Browser<'_>, what: &str) {
 }
 
 /// Waits until the service worker is active, so that the browser can open lists offline.
-async fn has_worker(browser: &Browser<'_>) {
+async fn wait_for_service_worker(browser: &Browser<'_>) {
     // A page that was loading when the worker started may not notice it. The next page does.
     let waits = "
         const { active } = await navigator.serviceWorker.ready;

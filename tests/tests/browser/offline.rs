@@ -1,7 +1,7 @@
 //! Pages that a browser shows while the shop is out of reach, and pages that it must never store.
 
 use crate::shopping::buys_now;
-use crate::{has_worker, makes_list, shop};
+use crate::{makes_list, shop, wait_for_service_worker};
 use serde_json::json;
 use tests::Engine;
 
@@ -17,7 +17,7 @@ async fn pages_that_were_seen_open_without_the_shop_and_others_say_what_can_be_d
     let browser = driver.browser().await;
     let url = shop.url("frontend");
     browser.opens(&url).await;
-    has_worker(&browser).await;
+    wait_for_service_worker(&browser).await;
     for path in ["/books/4", "/lists"] {
         browser.opens(&format!("{url}{path}")).await;
     }
@@ -40,7 +40,7 @@ async fn links_to_private_pages_say_that_the_shop_is_offline(engine: Engine) {
     let browser = driver.browser().await;
     let url = shop.url("frontend");
     browser.opens(&url).await;
-    has_worker(&browser).await;
+    wait_for_service_worker(&browser).await;
     let to_read = format!("/lists/{}", "0".repeat(64));
     let paths = ["/cart", "/checkout", "/orders", "/sign-in", "/account", "/desk", &to_read];
     // Opening these pages must not store them.
@@ -63,7 +63,7 @@ async fn a_shop_that_hangs_is_answered_for_from_what_was_seen(engine: Engine) {
     let browser = driver.browser().await;
     let url = shop.url("frontend");
     browser.opens(&url).await;
-    has_worker(&browser).await;
+    wait_for_service_worker(&browser).await;
     browser.opens(&format!("{url}/about")).await;
     shop.pause("frontend");
     let began = std::time::Instant::now();
@@ -77,10 +77,11 @@ async fn a_shop_that_hangs_is_answered_for_from_what_was_seen(engine: Engine) {
 
 async fn private_pages_are_not_cached(engine: Engine) {
     let (shop, driver) = shop(engine).await;
+    let driver = driver.whole_browsers();
     let browser = driver.browser().await;
     let url = shop.url("frontend");
     browser.opens(&url).await;
-    has_worker(&browser).await;
+    wait_for_service_worker(&browser).await;
     let path = makes_list(&browser, &shop, "Secret").await;
     browser.opens(&format!("{url}/books/1")).await;
     buys_now(&browser).await;

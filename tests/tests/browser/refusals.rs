@@ -1,12 +1,11 @@
 //! Accessibility of the pages that report errors.
 
-use crate::shopping::wrongs;
-use crate::{OFFLINE, SAVED, has_worker, makes_list, puts, shop};
+use crate::{OFFLINE, SAVED, makes_list, puts, shop_with, wait_for_service_worker};
 use ::cluster::Tier;
 use futures::future::join_all;
 use reqwest::Method;
 use std::time::Duration;
-use tests::{Answer, Engine, wait_until};
+use tests::{Answer, Cluster, Engine, wait_until};
 
 /// Time limit until the rate limiter refuses a request.
 const TIMEOUT: Duration = Duration::from_secs(20);
@@ -16,9 +15,8 @@ const SLOWER: &str = "A little slower, please";
 
 #[tokio::test]
 async fn no_error_page_breaks_a_rule_of_accessibility_with_chromium() {
-    let (shop, driver) = shop(Engine::Chromium).await;
+    let (shop, driver) = shop_with(Engine::Chromium, Cluster::builder().frontends(2)).await;
     let (browser, url) = (driver.browser().await, shop.url("frontend"));
-    let mut wrong = Vec::new();
     browser.opens(&format!("{url}/books/6")).await;
     browser.says("#offer .stock", "Last copy").await;
     shop.customer_at("frontendB").buys(6, 1).await.expect("sold");
@@ -26,10 +24,10 @@ async fn no_error_page_breaks_a_rule_of_accessibility_with_chromium() {
     // The event has disabled the button.
     browser.runs("document.querySelector('form.buy').submit()", &[]).await;
     browser.says("#trouble", "Not enough copies of one book").await;
-    wrong.extend(wrongs(&browser, "checkout-too-late").await);
+    browser.assert_accessible("checkout-too-late").await;
     browser.opens(&format!("{url}/books/6")).await;
     browser.says("#offer .stock", "Sold out").await;
-    wrong.extend(wrongs(&browser, "book-sold-out").await);
+    browser.assert_accessible("book-sold-out").await;
 
     browser.opens(&format!("{url}/desk/sign-in")).await;
     browser.types("input[name=name]", "Ann").await;
@@ -37,10 +35,10 @@ async fn no_error_page_breaks_a_rule_of_accessibility_with_chromium() {
     browser.clicks("main button").await;
     let refused = "The name or the password is wrong.";
     browser.says("#why", refused).await;
-    wrong.extend(wrongs(&browser, "desk-not-let-in").await);
+    browser.assert_accessible("desk-not-let-in").await;
 
     let list = makes_list(&browser, &shop, "On the train").await;
-    has_worker(&browser).await;
+    wait_for_service_worker(&browser).await;
     browser.opens(&format!("{url}/books/1")).await;
     let comes = || Answer::to(shop.request(Method::POST, "frontend", "/api/v1/lists"));
     let crowd = async {
@@ -75,20 +73,19 @@ async fn no_error_page_breaks_a_rule_of_accessibility_with_chromium() {
         }
     };
     tokio::select! { () = crowd => (), () = slowed => () }
-    wrong.extend(wrongs(&browser, "slower").await);
+    browser.assert_accessible("slower").await;
 
     for catalog in shop.names(Tier::Catalog) {
         shop.kill(catalog).await;
     }
     browser.opens(&format!("{url}/find?q=love")).await;
     browser.says("h1", "Books are unavailable right now").await;
-    wrong.extend(wrongs(&browser, "no-catalog").await);
+    browser.assert_accessible("no-catalog").await;
     browser.opens(&format!("{url}{list}")).await;
-    browser.is_ready().await;
+    browser.wait_for_script().await;
     browser.says("#status", SAVED).await;
     shop.kill("frontend").await;
     puts(&browser, "Something to eat").await;
     browser.says("#status", OFFLINE).await;
-    wrong.extend(wrongs(&browser, "list-offline").await);
-    assert!(wrong.is_empty(), "{} violations\n{}", wrong.len(), wrong.join("\n"));
+    browser.assert_accessible("list-offline").await;
 }

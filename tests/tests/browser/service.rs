@@ -1,6 +1,5 @@
 //! Orders from the checkout to the refund, on a phone: customers and staff, in both languages, with and without scripts.
 
-use crate::pages::violations;
 use crate::{Way, goes_to_the_desk};
 use serde_json::json;
 use tests::service::{Service, TASK_TIMEOUT};
@@ -21,27 +20,19 @@ impl Journey<'_> {
 
     /// Waits until the page contains a text.
     async fn reads(&self, text: [&str; 2]) {
-        wait_until(TASK_TIMEOUT, text[self.language], async || {
-            let page = self.browser.texts("main").await.concat();
-            if page.contains(text[self.language]) { Ok(()) } else { Err(page) }
-        })
-        .await;
+        self.browser.wait_for_text(text[self.language]).await;
     }
 
     /// Waits until the page contains a text, and checks its width and, where scripts run, its accessibility.
     async fn checks(&self, text: [&str; 2]) {
         self.reads(text).await;
-        self.browser
-            .keeps_picture(&format!(
-                "service-{}",
-                text[self.language].replace(|letter: char| !letter.is_ascii_alphanumeric(), "-")
-            ))
-            .await;
-        let wide = "return document.documentElement.scrollWidth > document.documentElement.clientWidth";
-        assert_eq!(self.browser.at_once(wide, &[]).await, json!(false), "{text:?} scrolls sideways");
-        if self.way == Way::WithScript {
-            assert_eq!(violations(&self.browser).await, [""; 0], "{text:?}");
-        }
+        self.browser.assert_usable(&format!("service-{}", text[self.language])).await;
+    }
+
+    /// Like [`Self::checks`], for a page whose accessibility the test of all pages checks.
+    async fn checks_width(&self, text: [&str; 2]) {
+        self.reads(text).await;
+        self.browser.assert_fits(&format!("service-{}", text[self.language])).await;
     }
 
     /// Sends the form that has a field with this value.
@@ -94,7 +85,7 @@ impl Journey<'_> {
         self.opens("/desk/today").await;
         self.reads(list).await;
         let follows = "[...document.querySelectorAll('main a')].find((link) => link.textContent.trim().startsWith(arguments[0])).href";
-        let href = self.browser.at_once(&format!("return {follows}"), &[json!(list[self.language])]).await;
+        let href = self.browser.runs_sync(&format!("return {follows}"), &[json!(list[self.language])]).await;
         self.browser.opens(href.as_str().expect("an address")).await;
         self.browser.clicks("tbody th a").await;
         self.reads(["History", "Verlauf"]).await;
@@ -102,17 +93,17 @@ impl Journey<'_> {
 
     async fn staff_print(&self) {
         self.opens("/desk/today").await;
-        self.checks(["To pack", "Zu packen"]).await;
+        self.checks_width(["To pack", "Zu packen"]).await;
         self.browser.clicks("a[href$='/pick']").await;
-        self.checks(["Copies: 1. Orders: 1.", "Exemplare: 1. Bestellungen: 1."]).await;
+        self.checks_width(["Copies: 1. Orders: 1.", "Exemplare: 1. Bestellungen: 1."]).await;
         for (page, text) in
             [("slip", ["Berlin Ada", "Berlin Ada"]), ("label", ["Germany Order ", "Deutschland Bestellung "])]
         {
             self.opens_first_work(["To pack", "Zu packen"]).await;
             self.browser.clicks(&format!(".list a[href$='/{page}']")).await;
-            self.checks(text).await;
+            self.checks_width(text).await;
             self.browser.cdp("Emulation.setEmulatedMedia", json!({"media": "print"})).await;
-            let printed = self.browser.at_once("return document.body.innerText.trim()", &[]).await.to_string();
+            let printed = self.browser.runs_sync("return document.body.innerText.trim()", &[]).await.to_string();
             let is_only_sheet = !printed.contains(["Today", "Heute"][self.language]) && !printed.contains('‹');
             assert!(is_only_sheet && printed.contains("Corner Books") && !printed.contains("Kim"), "{printed}");
             self.browser.cdp("Emulation.setEmulatedMedia", json!({"media": ""})).await;
@@ -129,9 +120,9 @@ impl Journey<'_> {
     async fn staff_hand_over_against_payment(&self) {
         self.opens_first_work(["To pack", "Zu packen"]).await;
         self.submits("packed", ["is packed", "ist gepackt"]).await;
-        self.checks(["Hand over and mark as paid", "Aushändigen und als bezahlt markieren"]).await;
+        self.checks_width(["Hand over and mark as paid", "Aushändigen und als bezahlt markieren"]).await;
         self.submits("handed-over", ["is handed over", "ist ausgehändigt"]).await;
-        self.checks(["Payment, Card: ", "Zahlung, Karte: "]).await;
+        self.checks_width(["Payment, Card: ", "Zahlung, Karte: "]).await;
     }
 
     async fn guest_withdraws_and_is_refunded(&self, order: &str) {
@@ -203,7 +194,7 @@ async fn journey(way: Way, is_german: bool) {
         way,
         language: is_german.into(),
     };
-    journey.browser.is_sized(320, 900).await;
+    journey.browser.resize(320, 900).await;
     goes_to_the_desk(&journey.browser, &journey.service.shop).await;
     if is_german {
         journey.browser.clicks(".languages button").await;
@@ -219,9 +210,11 @@ async fn journey(way: Way, is_german: bool) {
         ("/desk/staff", ["Role", "Rolle"]),
         ("/desk/alarms", ["Send a test alarm", "Probealarm senden"]),
         ("/desk/books/new", ["Publisher", "Verlag"]),
-        ("/shop/terms", ["They include VAT."; 2]),
-        ("/password", ["Send the link", "Link senden"]),
     ] {
+        journey.opens(path).await;
+        journey.checks_width(text).await;
+    }
+    for (path, text) in [("/shop/terms", ["They include VAT."; 2]), ("/password", ["Send the link", "Link senden"])] {
         journey.opens(path).await;
         journey.checks(text).await;
     }

@@ -12,6 +12,7 @@ in_each_browser! {
 
 async fn a_book_opens_in_an_eighth_tab_too_and_the_first_one_says_what_happened_meanwhile(engine: Engine) {
     let (shop, driver) = shop(engine).await;
+    let driver = driver.whole_browsers();
     let browser = driver.browser().await;
     let page = format!("{}/books/6", shop.url("frontend"));
     browser.opens(&page).await;
@@ -52,6 +53,7 @@ async fn a_page_that_is_refused_its_news_asks_again(engine: Engine) {
 
 async fn an_open_desk_asks_to_sign_in_again_after_a_sign_out_elsewhere(engine: Engine) {
     let (shop, driver) = shop(engine).await;
+    let driver = driver.whole_browsers();
     let browser = driver.browser().await;
     goes_to_the_desk(&browser, &shop).await;
     browser.clicks(".side a[href='/desk']").await;

@@ -1,7 +1,6 @@
 //! "Add to cart" without leaving the page: its message, undo, and no double execution.
 
 use crate::shop;
-use crate::shopping::wrongs;
 use serde_json::{Value, json};
 use std::time::Duration;
 use tests::{Engine, Key};
@@ -29,7 +28,7 @@ async fn a_book_is_put_into_the_cart_and_taken_out_again_on_the_page_that_it_was
     browser.walks_to(".toast button").await;
     browser.presses(Key::Enter).await;
     browser.says(".toast p", "Dubliners: Removed from your cart.").await;
-    browser.has_focus(".toast a").await;
+    browser.wait_for_focus(".toast a").await;
     browser.shows(".top .count", &[]).await;
     browser.clicks(".toast button").await;
     browser.says(".top .count", "1 in it").await;
@@ -96,12 +95,11 @@ async fn toasts_and_suggestions_break_no_rule_of_accessibility_with_chromium() {
     browser.opens(&url).await;
     browser.clicks(".card .add").await;
     browser.says(".top .count", "1 in it").await;
-    let mut wrong = wrongs(&browser, "toast-shown").await;
+    browser.assert_accessible("toast-shown").await;
     browser.types("#q", "Moby").await;
     browser.says("#suggestions li .title", "Moby-Dick; or, The Whale").await;
     browser.presses(Key::Down).await;
-    wrong.extend(wrongs(&browser, "suggestions-open").await);
+    browser.assert_accessible("suggestions-open").await;
     let open = browser.runs("return !document.querySelector('#suggestions').hidden", &[]).await;
     assert_eq!(open, Value::Bool(true), "the suggestions closed during the check");
-    assert!(wrong.is_empty(), "{} violations\n{}", wrong.len(), wrong.join("\n"));
 }

@@ -70,7 +70,7 @@ async fn live_backup_restores_as_a_new_actor_with_exact_stock() {
 
 #[tokio::test]
 async fn restored_cart_replica_is_incomplete_until_filled() {
-    let shop = Cluster::builder().catalogs(1).orders(1).carts(3).start().await;
+    let shop = Cluster::builder().carts(3).start().await;
     let write = async |list: u8| {
         let body = serde_json::json!({"object": {"type": "counters", "items": {"momo": {"count": 1}}}});
         let path = format!("/objects/list/{list}");

@@ -31,7 +31,7 @@ async fn a_currency_is_kept_without_the_setting_and_fixed_by_a_sale() {
     let shop = shop_with(5).await;
     wait_for_currency(&shop, "€").await;
     launch_with_currency(&shop, "frontend", "£").await;
-    shop.is_ready("frontend").await;
+    shop.wait_until_ready("frontend").await;
     wait_for_currency(&shop, "£").await;
     shop.customer().buys(1, 1).await.expect("it is sold");
     shop.wait_for_agreement(AGREEMENT).await;
@@ -64,16 +64,16 @@ async fn a_currency_is_kept_without_the_setting_and_fixed_by_a_sale() {
     shop.kill("catalogB").await;
     shop.restart("catalogB").await;
     launch_with_currency(&shop, "frontend", "$").await;
-    shop.is_ready("frontend").await;
+    shop.wait_until_ready("frontend").await;
     wait_for_currency(&shop, "£").await;
 }
 
 #[tokio::test]
 async fn released_data_adopts_the_first_named_currency_and_its_invoices_keep_theirs() {
-    let shop = Cluster::builder().carts(3).archive(format!("{DATA}/2260fd5.tar.gz")).bare();
+    let shop = Cluster::replicated().archive(format!("{DATA}/2260fd5.tar.gz")).bare();
     shop.opens().await;
     launch_with_currency(&shop, "catalogB", "£").await;
-    shop.is_ready("catalogB").await;
+    shop.wait_until_ready("catalogB").await;
     wait_for_currency(&shop, "£").await;
     let invoices = at_desk(&shop, "Ann").await.opens("/desk/reports/invoices.csv?from=2026-12-26&to=2026-12-26").await;
     assert_eq!(invoices.has_status(200).text.matches('€').count(), 3, "{invoices}");
@@ -81,6 +81,6 @@ async fn released_data_adopts_the_first_named_currency_and_its_invoices_keep_the
     shop.stop("catalogB").await;
     shop.wipe("catalogB");
     shop.launch_in("catalogB", &[("SHOP_CURRENCY", Path::new("$"))]);
-    shop.is_ready("catalogB").await;
+    shop.wait_until_ready("catalogB").await;
     assert_eq!(readyz(&shop, "catalogB").await["detail"]["currency"]["sign"], "£", "it has read the sales of its peer");
 }

@@ -47,7 +47,7 @@ impl<'s> Disk<'s> {
 
     async fn start_replica(&self) {
         self.launch_replica();
-        self.shop.is_ready(self.name).await;
+        self.shop.wait_until_ready(self.name).await;
     }
 
     fn fails_next(&self, what: &str) {
@@ -82,7 +82,7 @@ impl<'s> Disk<'s> {
 
 #[tokio::test]
 async fn what_is_confirmed_after_a_failed_fsync_survives_a_power_cut() {
-    let shop = Cluster::builder().catalogs(1).orders(1).stock(seed::books(stock(1_000))).furnished().await;
+    let shop = Cluster::builder().carts(0).stock(seed::books(stock(1_000))).prepare().await;
     let disk = Disk::under(&shop, "catalogA");
     disk.start_replica().await;
     shop.opens().await;
@@ -114,7 +114,7 @@ async fn what_is_confirmed_after_a_failed_fsync_survives_a_power_cut() {
 
 #[tokio::test]
 async fn a_quota_that_is_used_up_is_a_full_disk() {
-    let shop = Cluster::builder().catalogs(1).orders(1).stock(seed::books(stock(10))).furnished().await;
+    let shop = Cluster::builder().carts(0).stock(seed::books(stock(10))).prepare().await;
     let disk = Disk::under(&shop, "catalogA");
     disk.start_replica().await;
     shop.opens().await;

@@ -13,7 +13,7 @@ fn stock() -> BTreeMap<u32, u64> {
 
 #[tokio::test]
 async fn a_shop_gets_a_third_catalog_and_a_third_order_replica_and_no_purchase_fails() {
-    let mut shop = Cluster::builder().stock(seed::books(stock())).start().await;
+    let mut shop = Cluster::pairs().stock(seed::books(stock())).start().await;
     let crowd = Crowd::start(&shop, 6, &TITLES);
     crowd.buys(30).await;
     shop.env_cfg_gains(&["catalogC", "orderC"]);

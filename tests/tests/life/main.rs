@@ -31,7 +31,7 @@ fn stock(units: u64) -> BTreeMap<u32, u64> {
 }
 
 async fn shop_with(units: u64) -> Cluster {
-    Cluster::builder().stock(seed::books(stock(units))).start().await
+    Cluster::pairs().stock(seed::books(stock(units))).start().await
 }
 
 /// Waits until catalogA, which had the whole stock, has given half of every title to catalogB, and both know it.

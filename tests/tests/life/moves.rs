@@ -19,7 +19,7 @@ impl Move {
         let ports = Ports::reserve(1).expect("free ports");
         let database = Database::for_test([ports.port(0), ports.port(1)]).await;
         let address = format!("postgres://postgres@{}/postgres", database.hosts());
-        let shop = Cluster::builder().catalogs(1).orders(1).carts(carts).in_files();
+        let shop = Cluster::builder().carts(carts).in_files();
         let shop = shop.stock(seed::books(stock(5))).start().await;
         shop.customer().buys(1, 1).await.expect("it is sold");
         new_list(&shop, "frontend").await;

@@ -6,22 +6,23 @@ use cluster::Tier;
 use pg_cluster::{Cluster as Database, Server};
 use reqwest::Method;
 use serde_json::{Value, json};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use tests::desk::{at_desk, sends_from, signs_in_as};
 use tests::service::{TASK_TIMEOUT, until_status};
-use tests::{Answer, Cluster, Ports, wait_until};
+use tests::{Answer, Cluster, Ports, ShiftedClock, wait_until};
 
 const DATA: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/data");
 
 /// Whether `found` contains everything in `expected`.
-fn has(found: &Value, expected: &Value) -> bool {
+fn includes(found: &Value, expected: &Value) -> bool {
     match (found, expected) {
         (Value::Object(found), Value::Object(expected)) => {
-            expected.iter().all(|(name, expected)| found.get(name).is_some_and(|found| has(found, expected)))
+            expected.iter().all(|(name, expected)| found.get(name).is_some_and(|found| includes(found, expected)))
         }
         (Value::Array(found), Value::Array(expected)) => {
-            found.len() == expected.len() && found.iter().zip(expected).all(|(found, expected)| has(found, expected))
+            found.len() == expected.len()
+                && found.iter().zip(expected).all(|(found, expected)| includes(found, expected))
         }
         (Value::Number(found), Value::Number(expected)) => found.as_f64() == expected.as_f64(),
         _ => found == expected,
@@ -38,7 +39,7 @@ async fn reads_orders(shop: &Cluster, expected: &Value) {
         // The answer counts the peer's copy only after the first contact with it, and a replica is ready before that.
         wait_until(TASK_TIMEOUT, "the key returns its order", async || {
             let again = shop.operator().buys(name, 1, 2, key).await.expect("the order is known by its key").answer;
-            if has(&again.json(), &expected["guest_order"]["answer"]) { Ok(()) } else { Err(again.to_string()) }
+            if includes(&again.json(), &expected["guest_order"]["answer"]) { Ok(()) } else { Err(again.to_string()) }
         })
         .await;
     }
@@ -49,7 +50,7 @@ async fn reads_a_members_things(shop: &Cluster, expected: &Value) {
     let signs_in = member.request(Method::POST, "/api/v1/session").json(&expected["account"]);
     member.send(signs_in).await.has_status(200);
     let orders = member.get("/api/v1/orders").await;
-    assert!(has(&orders.has_status(200).json()["orders"], &json!([expected["member_order"]])), "{orders}");
+    assert!(includes(&orders.has_status(200).json()["orders"], &json!([expected["member_order"]])), "{orders}");
     let cart = member.get("/api/v1/cart").await;
     let lines = cart.has_status(200).json()["lines"].as_array().expect("lines").clone();
     assert_eq!(json!(lines.iter().map(|line| &line["item"]).collect::<Vec<_>>()), expected["cart_after"]);
@@ -65,7 +66,7 @@ async fn reads_customers_and_documents(shop: &Cluster, orders: &Value) {
     for order in orders.as_array().expect("a list") {
         let id = order["uuid"].as_str().expect("an id");
         let shown = shop.customer().get(&format!("/api/v1/orders/{id}")).await;
-        assert!(has(&shown.has_status(200).json(), &order["answer"]), "{shown}");
+        assert!(includes(&shown.has_status(200).json(), &order["answer"]), "{shown}");
         for (number, text) in order["documents"].as_object().expect("documents") {
             let page = shop.customer().opens(&format!("/orders/{id}/documents/{number}")).await;
             assert!(letters(&page.text).contains(&letters(text.as_str().expect("a text"))), "{text}: {page}");
@@ -75,7 +76,7 @@ async fn reads_customers_and_documents(shop: &Cluster, orders: &Value) {
     }
 }
 
-/// The release had no search, so its orders are indexed after the start.
+/// `2260fd5` had no search, so its orders are indexed after the start.
 async fn finds_customers(shop: &Cluster, orders: &Value) {
     let desk = at_desk(shop, "Ann").await;
     for order in orders.as_array().expect("a list") {
@@ -104,13 +105,31 @@ async fn reads_staff_and_settings(shop: &Cluster, expected: &Value) {
                 let parts = [("street", "Buchgasse 2"), ("postal_code", "10115"), ("city", "Berlin")];
                 ("/desk/settings", parts.map(|(part, text)| format!("name=\"address.{part}\" value=\"{text}\"")).into())
             }
-            "country" | "delivery" | "vat" => {
+            "country" | "currency" | "delivery" | "vat" => {
                 ("/desk/settings", vec![format!("name=\"{name}.shown\" value=\"{value}\"")])
             }
             _ => ("/desk/settings", vec![format!("name=\"{name}\" value=\"{value}\"")]),
         };
         let page = desk.opens(path).await;
         assert!(fields.iter().all(|field| page.text.contains(field)), "{fields:?}: {page}");
+    }
+}
+
+/// Reads orders with the release's API token, and the reports of their day.
+async fn reads_desk_orders_and_reports(shop: &Cluster, expected: &Value) {
+    let token = expected["api_token"].as_str().expect("a token");
+    for order in expected["desk_orders"].as_array().expect("a list") {
+        let request = shop.request(Method::GET, "frontend", &format!("/api/v1/desk/orders/{}", order["number"]));
+        let response = Answer::to(request.bearer_auth(token)).await;
+        assert!(includes(&response.has_status(200).json(), order), "{response}");
+    }
+    let desk = at_desk(shop, "Ann").await;
+    let day = expected["day"].as_str().expect("a day");
+    for (name, expected) in expected["reports"].as_object().expect("reports") {
+        let file = desk.opens(&format!("/desk/reports/{name}.csv?from={day}&to={day}")).await;
+        let rows: Result<Vec<BTreeMap<String, String>>, _> =
+            csv::Reader::from_reader(file.has_status(200).text.as_bytes()).deserialize().collect();
+        assert!(includes(&json!(rows.expect("a table")), expected), "{file}");
     }
 }
 
@@ -122,6 +141,8 @@ enum Route<'a> {
     Postgres(&'a Database),
     /// A backup is made before any replica has updated the tables.
     Backup,
+    /// The release itself made the backup.
+    BackupFile,
 }
 
 async fn load_dump(shop: &Cluster, database: &Database) {
@@ -137,27 +158,31 @@ async fn open_release(commit: &str, route: Route<'_>) -> (Cluster, Value) {
     let expected = fs::read_to_string(format!("{DATA}/{commit}.json")).expect("it can be read");
     let expected: Value = serde_json::from_str(&expected).expect("it is JSON");
     let suffix = if matches!(route, Route::Postgres(_)) { "-postgres" } else { "" };
-    let shop = Cluster::builder().carts(3).archive(format!("{DATA}/{commit}{suffix}.tar.gz")).bare();
+    // With today's date, the shop would erase the customers of closed orders once they are some weeks old.
+    let written_ms = expected["member_order"]["created_ms"].as_u64().expect("a time");
+    let clock = ShiftedClock::from_unix_seconds(written_ms / 1000 + 24 * 3600);
+    let shop = Cluster::replicated().clock(&clock).archive(format!("{DATA}/{commit}{suffix}.tar.gz")).bare();
     match route {
         Route::Update => (),
         Route::Postgres(database) => load_dump(&shop, database).await,
         Route::Backup => drop(restore(&shop, &[&back_up(&shop).await]).await),
+        Route::BackupFile => drop(restore(&shop, &[&format!("{DATA}/{commit}.bookend")]).await),
     }
     shop.opens().await;
     for name in shop.names(Tier::Catalog) {
         let shelf = json!(shop.shelf(name).await.expect("books"));
-        assert!(has(&shelf, &expected["items"]), "{name}: {shelf}");
+        assert!(includes(&shelf, &expected["items"]), "{name}: {shelf}");
     }
     reads_orders(&shop, &expected).await;
     reads_a_members_things(&shop, &expected).await;
     let classic = &expected["classic_cart"];
     let path = format!("/user?email={}", classic["email"].as_str().expect("a text"));
     let user = Answer::to(shop.operator().request(Method::GET, "frontend", &path)).await;
-    assert!(has(&user.has_status(200).json()["user"], classic), "{user}");
+    assert!(includes(&user.has_status(200).json()["user"], classic), "{user}");
     let list = shop.customer().get(&format!("/api/v1/lists/{}", expected["list"]["id"].as_str().expect("an id"))).await;
     let items = expected["list"]["items"].as_object().expect("items");
     let counts: Value = items.iter().map(|(item, count)| (item.clone(), json!({"count": count}))).collect();
-    assert!(has(&list.has_status(200).json()["object"]["items"], &counts), "{list}");
+    assert!(includes(&list.has_status(200).json()["object"]["items"], &counts), "{list}");
     (shop, expected)
 }
 
@@ -188,6 +213,15 @@ async fn format_2(route: Route<'_>) {
     sells_and_passes_its_checks(&shop).await;
 }
 
+async fn format_3(route: Route<'_>) {
+    let (shop, expected) = open_release("7461a7ab", route).await;
+    reads_customers_and_documents(&shop, &expected["customer_orders"]).await;
+    finds_customers(&shop, &expected["customer_orders"]).await;
+    reads_staff_and_settings(&shop, &expected).await;
+    reads_desk_orders_and_reports(&shop, &expected).await;
+    sells_and_passes_its_checks(&shop).await;
+}
+
 #[tokio::test]
 async fn data_of_format_1_opens_whole() {
     format_1(Route::Update).await;
@@ -215,4 +249,19 @@ async fn data_of_format_1_is_backed_up_whole() {
 #[tokio::test]
 async fn data_of_format_2_is_backed_up_whole() {
     format_2(Route::Backup).await;
+}
+
+#[tokio::test]
+async fn data_of_format_3_opens_whole() {
+    format_3(Route::Update).await;
+}
+
+#[tokio::test]
+async fn data_of_format_3_is_backed_up_whole() {
+    format_3(Route::Backup).await;
+}
+
+#[tokio::test]
+async fn backup_file_of_format_1_is_restored_whole() {
+    format_3(Route::BackupFile).await;
 }

@@ -113,7 +113,7 @@ async fn sales_from_lost_deliveries_are_kept_and_flagged_for_recount() {
 
 #[tokio::test]
 async fn a_retirement_is_refused_while_a_replica_that_may_know_more_is_down() {
-    let shop = Cluster::builder().catalogs(3).stock(seed::books(stock(12))).start().await;
+    let shop = Cluster::pairs().catalogs(3).stock(seed::books(stock(12))).start().await;
     let retire = &["retire", "catalogC"];
     let stranger = refused(&shop, "catalog", &["retire", "catalogQ"]).await;
     assert!(stranger.contains("no replica catalogQ"), "{stranger}");
@@ -257,7 +257,7 @@ async fn sell_at(shop: &Cluster, catalog: &str, order: OrderId) {
 
 #[tokio::test]
 async fn a_sale_that_a_lost_replica_should_have_taken_back_leaves_no_unit_missing() {
-    let shop = Cluster::builder().catalogs(3).stock(seed::books(stock(30))).start().await;
+    let shop = Cluster::pairs().catalogs(3).stock(seed::books(stock(30))).start().await;
     wait_until(Duration::from_secs(20), "all have a share", async || {
         let journal = done(&shop, "catalog", &["dump", "--name", "catalogC"]).await;
         let given = journal.matches(r#""op":"give""#).count();
@@ -302,7 +302,7 @@ async fn a_sale_that_a_lost_replica_should_have_taken_back_leaves_no_unit_missin
 #[tokio::test]
 async fn interrupted_retirement_is_resumed_without_repeats() {
     let titles = 1..=3000;
-    let shop = Cluster::builder().stock(seed::books(titles.clone().map(|item| (item, 4)))).start().await;
+    let shop = Cluster::pairs().stock(seed::books(titles.clone().map(|item| (item, 4)))).start().await;
     wait_until(Duration::from_mins(1), "catalogB has its share", async || {
         let held = readyz(&shop, "catalogB").await["detail"]["units_held"].as_u64().unwrap_or(0);
         if held == 6000 { Ok(()) } else { Err(held.to_string()) }

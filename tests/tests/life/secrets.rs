@@ -35,7 +35,7 @@ async fn fill(shop: &Cluster) -> String {
 
 #[tokio::test]
 async fn restored_backups_wait_for_their_secrets() {
-    let shop = Cluster::builder().catalogs(1).orders(1).carts(1).in_files().start().await;
+    let shop = Cluster::builder().in_files().start().await;
     let list = fill(&shop).await;
     let data = shop.paths().root();
     let backup = data.with_file_name("backup");
@@ -68,7 +68,7 @@ async fn other_secrets_are_refused_with_postgres() {
     let ports = Ports::reserve(1).expect("free ports");
     let database = Database::for_test([ports.port(0), ports.port(1)]).await;
     let address = format!("postgres://postgres@{}/postgres", database.hosts());
-    let shop = Cluster::builder().catalogs(1).orders(1).carts(1).store(address).start().await;
+    let shop = Cluster::builder().store(address).start().await;
     fill(&shop).await;
     let data = shop.paths().root();
     move_secrets(data, &data.with_file_name("lost"));
@@ -81,7 +81,7 @@ async fn other_secrets_are_refused_with_postgres() {
 
 #[tokio::test]
 async fn released_data_refuses_secrets_that_decrypt_no_customer() {
-    let shop = Cluster::builder().carts(3).archive(format!("{DATA}/2260fd5.tar.gz")).bare();
+    let shop = Cluster::replicated().archive(format!("{DATA}/2260fd5.tar.gz")).bare();
     let data = shop.paths().root();
     move_secrets(data, &data.with_file_name("lost"));
     // The first command finds no secrets, and the second creates wrong ones.
@@ -121,7 +121,7 @@ fn shared_files(path: &Path) -> Vec<PathBuf> {
 
 #[tokio::test]
 async fn released_data_and_its_backups_become_private() {
-    let shop = Cluster::builder().carts(3).archive(format!("{DATA}/2260fd5.tar.gz")).bare();
+    let shop = Cluster::replicated().archive(format!("{DATA}/2260fd5.tar.gz")).bare();
     assert!(shared_files(shop.paths().root()).contains(&shop.data_of("cartA").join("cart.db")));
     shop.opens().await;
     let backup = shop.paths().root().with_file_name("backup");

@@ -53,7 +53,7 @@ fn assert_new_numbers(earlier: &[Bought], later: &[Bought]) {
 
 #[tokio::test]
 async fn a_refused_restore_changes_nothing() {
-    let shop = Cluster::builder().catalogs(1).orders(1).in_files().stock(seed::books(stock(5))).start().await;
+    let shop = Cluster::builder().carts(0).in_files().stock(seed::books(stock(5))).start().await;
     let bought = buys(&shop, "orderA", 1).await;
     let file = back_up(&shop).await;
     assert_eq!(fs::metadata(&file).expect("a file").permissions().mode() & 0o777, 0o600);
@@ -85,7 +85,7 @@ async fn a_refused_restore_changes_nothing() {
 
 #[tokio::test]
 async fn sales_of_a_lost_catalog_are_restored_from_their_orders() {
-    let shop = Cluster::builder().in_files().stock(seed::books(stock(10))).start().await;
+    let shop = Cluster::pairs().in_files().stock(seed::books(stock(10))).start().await;
     shares(&shop).await;
     shop.kill("catalogB").await;
     let mut bought = buys(&shop, "orderA", 2).await;
@@ -109,7 +109,7 @@ async fn sales_of_a_lost_catalog_are_restored_from_their_orders() {
 
 #[tokio::test]
 async fn units_whose_transfer_is_missing_are_not_sold_twice() {
-    let shop = Cluster::builder().catalogs(2).orders(1).carts(1).in_files().stock(seed::books(stock(10))).start().await;
+    let shop = Cluster::builder().catalogs(2).in_files().stock(seed::books(stock(10))).start().await;
     shares(&shop).await;
     shop.kill("catalogA").await;
     let bought = buys(&shop, "orderA", 1).await;
@@ -154,7 +154,7 @@ async fn an_encrypted_backup_needs_its_key_with_age() {
 
 #[tokio::test]
 async fn a_backup_by_the_settings_deletes_old_ones_and_reports_a_failed_copy() {
-    let shop = Cluster::builder().catalogs(1).orders(1).in_files().stock(seed::books(stock(5))).start().await;
+    let shop = Cluster::builder().carts(0).in_files().stock(seed::books(stock(5))).start().await;
     shop.closes().await;
     add_to_env_cfg(&shop, "backup_dir=it's $here\nbackup_keep=2\nbackup_command='cp \"$1\" elsewhere/'\n");
     let failed = shop.bookend(&["backup"]).await;
@@ -169,7 +169,7 @@ async fn a_backup_by_the_settings_deletes_old_ones_and_reports_a_failed_copy() {
 
 #[tokio::test]
 async fn one_backup_is_restored_into_a_database_and_into_files_with_postgres() {
-    let shop = Cluster::builder().carts(1).in_postgres().stock(seed::books(stock(5000))).start().await;
+    let shop = Cluster::pairs().carts(1).in_postgres().stock(seed::books(stock(5000))).start().await;
     let list = format!("/api/v1/lists/{}", new_list(&shop, "frontend").await);
     let crowd = Crowd::start(&shop, 2, &[1, 2, 3, 4]);
     let confirmed = buys(&shop, "orderA", 3).await;

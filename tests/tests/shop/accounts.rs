@@ -13,7 +13,7 @@ const AGREEMENT: Duration = Duration::from_secs(10);
 const PASSWORD: &str = "correct horse";
 
 async fn shop(frontends: u8) -> Cluster {
-    Cluster::builder().catalogs(1).orders(1).carts(3).frontends(frontends).start().await
+    Cluster::builder().carts(3).frontends(frontends).start().await
 }
 
 fn who(name: &str, password: &str) -> Value {
@@ -115,7 +115,7 @@ async fn accounts_and_carts_survive_one_dead_or_paused_replica() {
 
 #[tokio::test]
 async fn with_two_replicas_down_guests_buy_and_sign_up_and_sign_in_are_unavailable() {
-    let shop = Cluster::builder().in_files().catalogs(1).orders(1).carts(3).start().await;
+    let shop = Cluster::builder().carts(3).in_files().start().await;
     let home = shop.customer();
     sign_up(&home, "ada", PASSWORD).await.has_status(201);
     shop.kill("cartA").await;

@@ -10,8 +10,7 @@ use std::path::PathBuf;
 use stripe_double::KEY;
 use tests::online::PayingShop;
 use tests::service::{STOCK, Service, TASK_TIMEOUT, files_with, orders};
-use tests::trade::plain_text;
-use tests::{Cluster, ShopCertificate, wait_until};
+use tests::{Cluster, ShopCertificate, assert_has, plain_text, wait_until};
 use wire::alarms::AlarmReport;
 
 const OWNER: &str = "shop@example.org";
@@ -116,15 +115,9 @@ impl<'a> Owner<'a> {
     }
 }
 
-fn assert_has(text: &str, parts: &[&str]) {
-    for part in parts {
-        assert!(text.contains(part), "{part:?} is missing in {text}");
-    }
-}
-
 #[tokio::test]
 async fn an_outage_is_announced_once_though_frontends_fail_meanwhile() {
-    let service = Service::start_with_settings(Cluster::builder().frontends(2), STOCK, ENGLISH).await;
+    let service = Service::start_with_settings(Cluster::replicated().frontends(2), STOCK, ENGLISH).await;
     let shop = &service.shop;
     let owner = Owner::watch(&service).await;
 
@@ -174,7 +167,7 @@ async fn an_outage_is_announced_once_though_frontends_fail_meanwhile() {
 #[tokio::test]
 async fn faults_of_stock_disk_certificate_payment_and_mail_are_announced_once() {
     let certificate = ShopCertificate::new(-1..90);
-    let builder = Cluster::builder().in_files().frontends(2).certificate(&certificate);
+    let builder = Cluster::replicated().in_files().frontends(2).certificate(&certificate);
     let paying = PayingShop::start_with_settings(builder, STOCK, ENGLISH).await;
     paying.save_key(KEY).await;
     let service = &paying.service;
@@ -246,7 +239,7 @@ async fn a_failed_and_an_overdue_backup_are_announced_once() {
 
 #[tokio::test]
 async fn the_desk_shows_where_alarms_go_and_sends_a_test() {
-    let service = Service::start_with_settings(Cluster::builder(), STOCK, &[("smtp", "")]).await;
+    let service = Service::start_with_settings(Cluster::builder().orders(2), STOCK, &[("smtp", "")]).await;
     let send_test = async || plain_text(&service.posts("/desk/alarms", &[]).await.has_status(200).text);
     assert_has(&send_test().await, &["Nothing was sent", "All is well", "E-mail Not set up", "Heartbeat Not set up"]);
 

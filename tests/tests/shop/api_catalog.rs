@@ -3,14 +3,14 @@
 use reqwest::Method;
 use serde_json::json;
 use std::time::Duration;
-use tests::{Answer, Cluster, seed};
+use tests::{Answer, Cluster, assert_has, seed};
 
 const WRITTEN: &str = r#"{"item":{},"message":{},"status":"Success","validation_code":201}"#;
 const NO_BOOK: u32 = 9_999_999;
 
 #[tokio::test]
 async fn every_replica_lists_all_books_those_of_a_topic_and_one() {
-    let shop = Cluster::start().await;
+    let shop = Cluster::pairs().start().await;
     let one = r#"{"id":1,"title":"How to get a good grade in 677 in 20 minutes a day.","topic":"distributed systems","cost":10,"count":20}"#;
     let two = r#"{"id":2,"title":"RPCs for Dummies.","topic":"distributed systems","cost":10,"count":15}"#;
     let found =
@@ -30,12 +30,12 @@ async fn every_replica_lists_all_books_those_of_a_topic_and_one() {
     }
     // Prices have no trailing zeros.
     let pride = shop.get("catalogB", "/item/5").await;
-    assert!(pride.text.contains(r#""cost":9.5,"#), "{pride}");
+    assert_has(&pride.text, &[r#""cost":9.5,"#]);
 }
 
 #[tokio::test]
 async fn an_operator_changes_price_and_stock_on_either_replica() {
-    let shop = Cluster::start().await;
+    let shop = Cluster::pairs().start().await;
     let operator = shop.operator();
     let shown = async |item: u32| {
         shop.wait_for_agreement(Duration::from_secs(5)).await;
@@ -64,7 +64,7 @@ async fn an_operator_changes_price_and_stock_on_either_replica() {
 
 #[tokio::test]
 async fn delta_with_a_repeated_key_is_added_once() {
-    let shop = Cluster::start().await;
+    let shop = Cluster::pairs().start().await;
     let repeat = async |catalog: &str, delta: i64| -> Answer {
         let request = shop.operator().request(Method::PUT, catalog, "/item/3").header("Idempotency-Key", "delivery-7");
         Answer::to(request.json(&json!({"delta": delta}))).await
@@ -80,7 +80,7 @@ async fn delta_with_a_repeated_key_is_added_once() {
 
 #[tokio::test]
 async fn a_bad_change_is_refused_by_name_and_changes_nothing() {
-    let shop = Cluster::start().await;
+    let shop = Cluster::pairs().start().await;
     let before = shop.shelf("catalogA").await.expect("listed");
     let operator = shop.operator();
     let put = async |body: &str| {
@@ -128,7 +128,7 @@ async fn a_bad_change_is_refused_by_name_and_changes_nothing() {
 
 #[tokio::test]
 async fn only_the_token_of_this_shop_opens_a_write() {
-    let shop = Cluster::start().await;
+    let shop = Cluster::pairs().start().await;
     let before = shop.shelf("catalogA").await.expect("listed");
     let operator = shop.operator();
     let (change, other) = (json!({"count": 1}), "0123456789abcdef0123456789abcdef");
@@ -157,7 +157,7 @@ async fn only_the_token_of_this_shop_opens_a_write() {
 
 #[tokio::test]
 async fn propagate_takes_entries_of_a_journal_and_nothing_that_could_mean_two_things() {
-    let shop = Cluster::start().await;
+    let shop = Cluster::pairs().start().await;
     let before = shop.shelf("catalogA").await.expect("listed");
     let operator = shop.operator();
     for path in ["/item/propagate", "/item/propagate/1"] {

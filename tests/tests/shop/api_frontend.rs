@@ -4,7 +4,7 @@ use reqwest::Method;
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
-use tests::{Answer, Bought, Cluster, Customer, seed};
+use tests::{Answer, Bought, Cluster, Customer, assert_has, seed};
 
 const FOUND: Duration = Duration::from_secs(10);
 
@@ -121,7 +121,7 @@ async fn lookup_finds_one_book_and_explains_bad_requests() {
 #[tokio::test]
 async fn a_buy_by_get_form_json_or_query_answers_the_published_body_and_takes_a_unit() {
     let stock = BTreeMap::from([(1, 15), (3, 1_000)]);
-    let shop = Cluster::builder().in_files().stock(seed::books(stock.clone())).start().await;
+    let shop = Cluster::pairs().in_files().stock(seed::books(stock.clone())).start().await;
     let customer = shop.customer();
     let mut orders = shop.connect_order_replicas(3).await;
     let form = "application/x-www-form-urlencoded";
@@ -154,7 +154,7 @@ async fn a_buy_by_get_form_json_or_query_answers_the_published_body_and_takes_a_
 
 #[tokio::test]
 async fn what_is_sold_out_unknown_or_too_much_is_refused_in_the_published_words() {
-    let shop = Cluster::builder().stock(seed::books([(1, 2), (2, 1)])).start().await;
+    let shop = Cluster::pairs().stock(seed::books([(1, 2), (2, 1)])).start().await;
     let customer = shop.customer();
     let first = customer.buys(2, 1).await.expect("the last copy");
     let sold_out = r#"{"message":"The item with id 2 is no longer present in the catalog server","status":"Failed","validation_code":404}"#;
@@ -241,7 +241,7 @@ async fn looking_ahead_another_site_and_a_head_never_buy() {
 #[tokio::test]
 async fn repeated_key_replays_the_answer() {
     let stock = seed::books([(1, 15), (2, 15), (3, 1_000)]);
-    let shop = Cluster::builder().frontends(2).stock(stock).start().await;
+    let shop = Cluster::pairs().frontends(2).stock(stock).start().await;
     shop.connect_order_replicas(3).await;
     let customer = shop.customer();
     let first = customer.buys_with_key(1, 2, "my-key").await.expect("enough units are in stock");
@@ -268,7 +268,7 @@ async fn repeated_key_replays_the_answer() {
 
 #[tokio::test]
 async fn every_server_tells_its_health_its_readiness_and_its_figures() {
-    let shop = Cluster::start().await;
+    let shop = Cluster::pairs().start().await;
     shop.customer().buys(1, 1).await.expect("enough units are in stock");
     for member in shop.roster().members() {
         let name = member.name.as_str();
@@ -277,7 +277,7 @@ async fn every_server_tells_its_health_its_readiness_and_its_figures() {
         assert_eq!((ready.status, ready.string("/replica").as_str()), (200, name), "{ready}");
         let figures = shop.get(name, "/metrics").await;
         assert!(figures.header("content-type").starts_with("text/plain"), "{figures}");
-        assert!(figures.text.contains("http_requests_total"), "{figures}");
+        assert_has(&figures.text, &["http_requests_total"]);
     }
     // The home page is at `/`, and unknown addresses answer in the format that the client accepts.
     let home = shop.customer().opens("/").await;

@@ -9,7 +9,7 @@ const NO_ORDER: &str = "00000000-0000-4000-8000-000000000000";
 
 #[tokio::test]
 async fn an_order_replica_sells_by_get_and_post_as_the_frontend_does() {
-    let shop = Cluster::builder().stock(seed::books([(1, 5), (2, 1)])).start().await;
+    let shop = Cluster::pairs().stock(seed::books([(1, 5), (2, 1)])).start().await;
     let operator = shop.operator();
     let by_get = Answer::to(operator.request(Method::GET, "orderA", "/buy/1")).await;
     let by_post = Answer::to(operator.request(Method::POST, "orderB", "/buy/1")).await;
@@ -35,7 +35,7 @@ async fn an_order_replica_sells_by_get_and_post_as_the_frontend_does() {
 
 #[tokio::test]
 async fn orders_are_listed_in_full_and_page_by_page_and_found_by_number_and_by_uuid() {
-    let shop = Cluster::start().await;
+    let shop = Cluster::pairs().start().await;
     let empty = shop.get("orderA", "/orders").await;
     empty.is(200, r#"{"order":[],"message":{},"status":"Success","validation_code":200}"#);
     let customer = shop.customer();
@@ -97,7 +97,7 @@ fn classic(row: &Value, order: &Bought) -> String {
 
 #[tokio::test]
 async fn an_order_that_both_replicas_have_is_settled() {
-    let shop = Cluster::start().await;
+    let shop = Cluster::pairs().start().await;
     let bought = shop.customer().buys(1, 1).await.expect("enough units are in stock");
     for order in ["orderA", "orderB"] {
         tests::wait_until(Duration::from_secs(5), "the order is settled", async || {
@@ -110,7 +110,7 @@ async fn an_order_that_both_replicas_have_is_settled() {
 
 #[tokio::test]
 async fn bad_questions_and_bad_buys_are_refused_by_name_and_change_nothing() {
-    let shop = Cluster::start().await;
+    let shop = Cluster::pairs().start().await;
     let operator = shop.operator();
     shop.get("orderA", &format!("/orders/{NO_ORDER}")).await.fails(404, "order");
     shop.get("orderA", "/orders/123456789").await.fails(404, "order");
@@ -160,7 +160,7 @@ async fn bad_questions_and_bad_buys_are_refused_by_name_and_change_nothing() {
 
 #[tokio::test]
 async fn only_the_token_of_this_shop_opens_a_write() {
-    let shop = Cluster::start().await;
+    let shop = Cluster::pairs().start().await;
     let operator = shop.operator();
     let other = "0123456789abcdef0123456789abcdef";
     for method in [Method::GET, Method::POST] {
@@ -183,7 +183,7 @@ async fn only_the_token_of_this_shop_opens_a_write() {
 
 #[tokio::test]
 async fn update_takes_entries_of_a_journal_and_nothing_else() {
-    let shop = Cluster::start().await;
+    let shop = Cluster::pairs().start().await;
     let operator = shop.operator();
     let put = async |body: &str| {
         let request = operator.as_replica(Method::PUT, "orderA", "/update").header("Content-Type", "application/json");

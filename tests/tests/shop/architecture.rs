@@ -1,5 +1,6 @@
 //! Checks the dependencies between the crates, and what pure crates may not use. Reads the manifests with cargo.
 
+mod build;
 mod docs;
 mod layers;
 

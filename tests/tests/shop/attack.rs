@@ -8,7 +8,7 @@ use reqwest::{Method, RequestBuilder};
 use std::collections::BTreeMap;
 use std::fs;
 use std::time::Duration;
-use tests::endpoints::{Endpoint, Guard, Style, endpoints, sound};
+use tests::endpoints::{Endpoint, Guard, Style, endpoints, example_path};
 use tests::raw::{self, Then};
 use tests::service::until_status;
 use tests::{Answer, Bought, Cluster, seed, wait_until};
@@ -30,7 +30,7 @@ const CUT_WITHIN: Duration = Duration::from_secs(25);
 const MAX_MB: u64 = 128;
 
 async fn shop() -> Cluster {
-    Cluster::builder().carts(1).stock(seed::books(STOCK)).start().await
+    Cluster::pairs().carts(1).stock(seed::books(STOCK)).start().await
 }
 
 /// Returns the data that an attacker might have changed: the books, orders and journal owners at every replica. Leaves out
@@ -82,7 +82,7 @@ async fn assert_serves(shop: &Cluster) -> Bought {
 async fn call_endpoint(shop: &Cluster, replica: &str, endpoint: &Endpoint, headers: &[(&str, &str)]) -> Vec<Answer> {
     let mut answers = Vec::new();
     for method in &endpoint.methods {
-        let mut request = shop.request(method.parse().expect("a method"), replica, &sound(endpoint));
+        let mut request = shop.request(method.parse().expect("a method"), replica, &example_path(endpoint));
         for (name, value) in headers {
             request = request.header(*name, *value);
         }
@@ -96,7 +96,7 @@ async fn call_endpoint(shop: &Cluster, replica: &str, endpoint: &Endpoint, heade
 
 #[tokio::test]
 async fn a_caller_without_the_token_of_this_cluster_is_refused_everywhere() {
-    let (shop, other) = (shop().await, Cluster::builder().bare());
+    let (shop, other) = (shop().await, Cluster::pairs().bare());
     shop.wait_for_agreement(SERVICE_TIMEOUT).await;
     let before = contents(&shop).await;
     let bearer = |shop: &Cluster| format!("Bearer {}", shop.secrets().token.expose());
@@ -261,6 +261,7 @@ async fn callers_that_send_a_byte_a_second_are_disconnected_while_others_are_ser
     while slow.len() > CALLERS / 10 {
         assert_serves(&shop).await;
         served += 1;
+        tokio::time::sleep(Duration::from_millis(100)).await;
         while let Some(cut) = slow.try_join_next() {
             assert!(cut.expect("no panic"), "a slow caller is still connected after {CUT_WITHIN:?}");
         }

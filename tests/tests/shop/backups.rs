@@ -7,14 +7,13 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 use tests::desk::{at_desk, sends_from, signs_in_as};
 use tests::service::until_status;
-use tests::trade::plain_text;
-use tests::{Answer, Builder, Cluster, Customer, hidden, wait_until};
+use tests::{Answer, Builder, Cluster, Customer, assert_has, assert_lacks, hidden, wait_until};
 
 const PAGE: &str = "/desk/settings/backups";
 const TIMEOUT: Duration = Duration::from_secs(40);
 
-fn small_shop() -> Builder {
-    Cluster::builder().catalogs(1).orders(1).carts(1).stock("id,title,topic,price,units\n1,Emma,novels,10,5\n")
+fn shop_with_few_books() -> Builder {
+    Cluster::builder().stock("id,title,topic,price,units\n1,Emma,novels,10,5\n")
 }
 
 /// Returns the folder with `env.cfg`.
@@ -48,16 +47,6 @@ fn downloads(page: &Answer) -> Vec<String> {
     links.filter_map(|rest| Some(rest.split('"').next()?.to_owned())).collect()
 }
 
-/// Waits until a page has all these words.
-async fn shows(desk: &Customer, path: &str, words: &[&str]) -> Answer {
-    wait_until(TIMEOUT, &format!("{path} shows {words:?}"), async || {
-        let page = desk.opens(path).await;
-        let text = plain_text(&page.text);
-        if words.iter().all(|word| text.contains(word)) { Ok(page) } else { Err(text) }
-    })
-    .await
-}
-
 async fn wait_for(what: &str, is_true: impl Fn() -> bool) {
     wait_until(TIMEOUT, what, async || is_true().then_some(()).ok_or_else(String::new)).await;
 }
@@ -86,15 +75,15 @@ async fn move_second_frontend(shop: &Cluster) -> PathBuf {
     }
     shop.stop("frontendB").await;
     shop.launch_in("frontendB", &[("DATA_DIR", &data)]);
-    shop.is_ready("frontendB").await;
+    shop.wait_until_ready("frontendB").await;
     data
 }
 
 #[tokio::test]
 async fn two_frontends_make_one_series_and_keep_the_newest() {
-    let shop = small_shop().frontends(2).start().await;
+    let shop = shop_with_few_books().frontends(2).start().await;
     let desk = at_desk(&shop, "Ann").await.at(shop.url("frontendB"));
-    shows(&desk, PAGE, &["Last backup None yet", "put the line backup_every=1d into"]).await;
+    desk.wait_for_text(PAGE, &["Last backup None yet", "put the line backup_every=1d into"]).await;
     assert!(is_step_open(&desk).await);
 
     let copies = folder(&shop).join("far-away");
@@ -103,7 +92,7 @@ async fn two_frontends_make_one_series_and_keep_the_newest() {
     configure(&shop, &["backup_every=2s", "backup_keep=2", &command]);
     wait_for("three backups are copied", || backups_in(&copies).len() >= 3).await;
     let page =
-        shows(&desk, PAGE, &["Every 2 seconds", "After each backup Last sent on", "The newest 2 are kept"]).await;
+        desk.wait_for_text(PAGE, &["Every 2 seconds", "After each backup Last sent on", "The newest 2 are kept"]).await;
     assert!(!page.text.contains("far-away"), "the page shows the command: {page}");
     wait_for_finished_step(&desk).await;
     let count_backups = |name| shop.log_of(name).matches("backup finished").count();
@@ -112,7 +101,7 @@ async fn two_frontends_make_one_series_and_keep_the_newest() {
     shop.kill("frontend").await;
     wait_for("the second frontend takes over", || count_backups("frontendB") >= 2).await;
     configure(&shop, &["backup_every=off", "backup_keep=2", &command]);
-    let page = shows(&desk, PAGE, &["The shop makes no backups by itself.", "Back up now"]).await;
+    let page = desk.wait_for_text(PAGE, &["The shop makes no backups by itself.", "Back up now"]).await;
     let kept = backups_in(&shop.paths().backups());
     assert_eq!(kept, backups_in(&copies)[..2]);
     assert_eq!(downloads(&page), kept);
@@ -122,7 +111,7 @@ async fn two_frontends_make_one_series_and_keep_the_newest() {
 
 #[tokio::test]
 async fn only_administrators_download_a_backup_at_any_frontend() {
-    let shop = small_shop().frontends(2).start().await;
+    let shop = shop_with_few_books().frontends(2).start().await;
     let other_data = move_second_frontend(&shop).await;
     let desk = at_desk(&shop, "Ann").await;
     let other_desk = desk.at(shop.url("frontendB"));
@@ -133,7 +122,7 @@ async fn only_administrators_download_a_backup_at_any_frontend() {
     for browser in [&desk, &other_desk] {
         let answer = browser.send(browser.request(Method::POST, PAGE).form(&form)).await;
         let words = ["is ready.", "Not encrypted", "holds the whole shop with its secrets"];
-        shows(browser, answer.has_status(303).header("location"), &words).await;
+        browser.wait_for_text(answer.has_status(303).header("location"), &words).await;
     }
     assert_eq!(shop.log_of("frontend").matches("backup finished").count(), 1);
     let directory = shop.paths().backups();
@@ -158,7 +147,7 @@ async fn only_administrators_download_a_backup_at_any_frontend() {
         assert!(response.bytes().await.expect("the whole file") == expected, "{name} differs");
     }
     wait_for_finished_step(&desk).await;
-    shows(&desk, "/desk/changes", &["Ann", &format!("Downloaded the backup {made}.")]).await;
+    desk.wait_for_text("/desk/changes", &["Ann", &format!("Downloaded the backup {made}.")]).await;
     let log = shop.log_of("frontendB");
     assert!(log.lines().any(|line| line.contains("a backup is downloaded") && line.contains("Ann")), "{log}");
 
@@ -188,7 +177,7 @@ async fn assert_others_are_refused(shop: &Cluster, desk: &Customer, download: &s
 
 #[tokio::test]
 async fn a_failure_is_shown_at_all_frontends_until_a_backup_succeeds() {
-    let shop = small_shop().frontends(2).start().await;
+    let shop = shop_with_few_books().frontends(2).start().await;
     move_second_frontend(&shop).await;
     let desk = at_desk(&shop, "Ann").await;
     let other_desk = desk.at(shop.url("frontendB"));
@@ -196,22 +185,22 @@ async fn a_failure_is_shown_at_all_frontends_until_a_backup_succeeds() {
     let fail_with = async |keep: u32, line: &str| {
         configure(&shop, &[&format!("backup_keep={keep}"), line]);
         for browser in [&desk, &other_desk] {
-            shows(browser, PAGE, &[&format!("The newest {keep} are kept")]).await;
+            browser.wait_for_text(PAGE, &[&format!("The newest {keep} are kept")]).await;
         }
         back_up(&desk).await;
     };
 
     fail_with(5, "backup_dir=env.cfg/backups\nbackup_every=off").await;
-    shows(&other_desk, PAGE, &["The backup failed on", "env.cfg/backups", "Back up now"]).await;
+    other_desk.wait_for_text(PAGE, &["The backup failed on", "env.cfg/backups", "Back up now"]).await;
     fail_with(6, "backup_command='kill -9 $PPID'").await;
-    shows(&other_desk, PAGE, &["The copy elsewhere failed on", "SIGKILL", "Back up now"]).await;
+    other_desk.wait_for_text(PAGE, &["The copy elsewhere failed on", "SIGKILL", "Back up now"]).await;
 
     let pid_file = folder(&shop).join("pid");
     fail_with(7, &format!("backup_command='echo $$ > {}; exec sleep 100'", pid_file.display())).await;
     let read_pid = || fs::read_to_string(&pid_file).ok()?.trim().parse::<u32>().ok();
     wait_for("the command runs", || read_pid().is_some()).await;
-    let page = shows(&other_desk, PAGE, &["You can leave this page."]).await;
-    assert!(page.text.contains("<noscript><meta http-equiv=\"refresh\""), "{page}");
+    let page = other_desk.wait_for_text(PAGE, &["You can leave this page."]).await;
+    assert_has(&page.text, &["<noscript><meta http-equiv=\"refresh\""]);
     shop.kill("frontend").await;
     // A process that has ended has no arguments, also before it is reaped.
     let arguments = format!("/proc/{}/cmdline", read_pid().expect("an id"));
@@ -220,10 +209,10 @@ async fn a_failure_is_shown_at_all_frontends_until_a_backup_succeeds() {
     shop.restart("frontend").await;
     let desk = at_desk(&shop, "Ann").await;
     configure(&shop, &["backup_every=2s", "backup_command=false"]);
-    shows(&desk, PAGE, &["The copy elsewhere failed on", "Next attempt"]).await;
+    desk.wait_for_text(PAGE, &["The copy elsewhere failed on", "Next attempt"]).await;
     configure(&shop, &["backup_every=2s", "backup_command=true"]);
     for browser in [desk.at(shop.url("frontendB")), desk] {
-        let page = shows(&browser, PAGE, &["Last sent on", "Next backup"]).await;
-        assert!(!page.text.contains("id=\"fault\""), "{page}");
+        let page = browser.wait_for_text(PAGE, &["Last sent on", "Next backup"]).await;
+        assert_lacks(&page.text, &["id=\"fault\""]);
     }
 }

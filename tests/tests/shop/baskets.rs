@@ -68,7 +68,7 @@ async fn left(shop: &Cluster) -> Vec<Basket> {
 
 /// Starts a shop and adds one unit of each of `items` at the second catalog.
 async fn shop_with_units_at_both(stock: &Basket, items: &[u32]) -> Cluster {
-    let shop = Cluster::builder().in_files().stock(seed::books(stock.clone())).start().await;
+    let shop = Cluster::pairs().in_files().stock(seed::books(stock.clone())).start().await;
     for item in items {
         shop.operator().puts("catalogB", *item, &json!({"delta": 1})).await.has_status(201);
     }
@@ -78,7 +78,7 @@ async fn shop_with_units_at_both(stock: &Basket, items: &[u32]) -> Cluster {
 
 #[tokio::test]
 async fn several_lines_are_one_order_under_one_key_and_its_id_opens_it() {
-    let shop = Cluster::builder().in_files().frontends(2).stock(seed::books([(1, 9), (2, 9), (3, 9)])).start().await;
+    let shop = Cluster::pairs().in_files().frontends(2).stock(seed::books([(1, 9), (2, 9), (3, 9)])).start().await;
     shop.connect_order_replicas(3).await;
     let customer = shop.customer();
     let basket = Basket::from([(1, 2), (2, 3)]);
@@ -112,7 +112,7 @@ async fn several_lines_are_one_order_under_one_key_and_its_id_opens_it() {
 #[tokio::test]
 async fn short_line_sells_nothing_and_all_short_lines_are_named() {
     let stock = Basket::from([(1, 9), (2, 2), (3, 1), (4, 9)]);
-    let shop = Cluster::builder().stock(seed::books(stock.clone())).start().await;
+    let shop = Cluster::pairs().stock(seed::books(stock.clone())).start().await;
     let customer = shop.customer();
     let gone = Basket::from([(3, 1)]);
     let mut confirmed = vec![bought(&orders(&customer, &gone, "gone").await, &gone)];
@@ -209,7 +209,7 @@ async fn buy_baskets(shop: &Cluster, nth: u32, items: u32) -> Vec<Order> {
 async fn overlapping_baskets_sell_every_unit_exactly_once() {
     const ITEMS: u32 = 8;
     let stock: Basket = (1..=ITEMS).map(|item| (item, 50)).collect();
-    let shop = Cluster::builder().catalogs(3).orders(3).stock(seed::books(stock.clone())).start().await;
+    let shop = Cluster::pairs().catalogs(3).orders(3).stock(seed::books(stock.clone())).start().await;
     let confirmed: Vec<Order> =
         join_all((0..24).map(|nth| buy_baskets(&shop, nth, ITEMS))).await.into_iter().flatten().collect();
     assert!(confirmed.iter().any(|order| order.lines.len() > 1), "baskets of several lines were sold");

@@ -9,7 +9,7 @@ const TITLES: u32 = 16;
 
 #[tokio::test]
 async fn page_names_the_other_branch_only_while_the_book_is_unsellable() {
-    let shop = Cluster::builder().in_files().stock(seed::books((1..=TITLES).map(|item| (item, 1)))).start().await;
+    let shop = Cluster::pairs().in_files().stock(seed::books((1..=TITLES).map(|item| (item, 1)))).start().await;
     let customer = shop.customer();
     wait_until(Duration::from_secs(10), "each branch has its share", async || {
         let mut held = Vec::new();

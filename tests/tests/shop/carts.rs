@@ -12,7 +12,7 @@ const TIMEOUT: Duration = Duration::from_secs(10);
 const NAMES: [&str; 3] = ["cartA", "cartB", "cartC"];
 
 async fn shop() -> Cluster {
-    Cluster::builder().in_files().catalogs(1).orders(1).carts(3).start().await
+    Cluster::builder().carts(3).in_files().start().await
 }
 
 /// Returns an object as one replica has it.
@@ -213,7 +213,7 @@ async fn every_list_is_read_and_written_while_any_one_replica_is_dead_or_paused(
 
 #[tokio::test]
 async fn a_shop_without_carts_says_so_and_sells() {
-    let shop = Cluster::start().await;
+    let shop = Cluster::pairs().start().await;
     Answer::to(shop.request(Method::POST, "frontend", "/api/v1/lists")).await.has_status(404);
     shop.customer().buys(1, 1).await.expect("it sells");
 }
@@ -274,7 +274,7 @@ async fn long_empty_cart_is_forgotten_only_when_all_replicas_agree() {
     for name in NAMES {
         shop.stop(name).await;
         shop.launch_with(name, &["--forget-after", "1"]);
-        shop.is_ready(name).await;
+        shop.wait_until_ready(name).await;
     }
     put(&shop, "cartA", "list/l", &json!({"object": items(&[])})).await.has_status(200);
     let filled = put(&shop, "cartA", "cart/c", &json!({"object": items(&["momo"])})).await.has_status(200).json();
@@ -287,7 +287,7 @@ async fn long_empty_cart_is_forgotten_only_when_all_replicas_agree() {
     tokio::time::sleep(Duration::from_secs(3)).await;
     assert_eq!((objects(&shop, "cartA").await, objects(&shop, "cartB").await), (2, 2));
     shop.launch_with("cartC", &["--forget-after", "1"]);
-    shop.is_ready("cartC").await;
+    shop.wait_until_ready("cartC").await;
     wait_until(TIMEOUT, "all replicas deleted the cart and kept the list", async || {
         let mut left = Vec::new();
         for name in NAMES {

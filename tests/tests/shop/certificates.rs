@@ -32,7 +32,7 @@ async fn wait_for_status(shop: &Cluster, code: i32) -> String {
 async fn expired_certificate_is_an_alarm_and_never_replaces_a_valid_one() {
     let certificate = ShopCertificate::new(-90..-1);
     let files = certificate.files();
-    let shop = Cluster::builder().catalogs(1).orders(1).certificate(&certificate).furnished().await;
+    let shop = Cluster::builder().carts(0).certificate(&certificate).prepare().await;
     let env_cfg = shop.paths().root().with_file_name("env.cfg");
     let settings = fs::read_to_string(&env_cfg).expect("env.cfg is there") + "alarm_after=1s\n";
     fs::write(&env_cfg, settings).expect("it can be written");

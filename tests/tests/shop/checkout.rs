@@ -22,7 +22,7 @@ type Units = BTreeMap<u32, u64>;
 
 async fn shop(frontends: u8, stock: &[(u32, u64)]) -> Cluster {
     let stock = seed::books(stock.iter().copied());
-    let shop = Cluster::builder().carts(3).frontends(frontends).stock(stock).start().await;
+    let shop = Cluster::replicated().frontends(frontends).stock(stock).start().await;
     shop.connect_order_replicas(1).await;
     shop
 }
@@ -270,11 +270,11 @@ async fn many_carts_that_want_the_same_last_units_are_bought_whole_or_stay_whole
 
 #[tokio::test]
 async fn ordered_cart_outlives_empty_ones_and_can_order_again() {
-    let shop = Cluster::builder().in_files().carts(3).stock(seed::books([(1, 90), (2, 90)])).start().await;
+    let shop = Cluster::replicated().in_files().stock(seed::books([(1, 90), (2, 90)])).start().await;
     for name in CARTS {
         shop.stop(name).await;
         shop.launch_with(name, &["--forget-after", "1"]);
-        shop.is_ready(name).await;
+        shop.wait_until_ready(name).await;
     }
     let (customer, other) = (shop.customer(), shop.customer());
     add_to_cart(&customer, 1, 1).await.has_status(200);

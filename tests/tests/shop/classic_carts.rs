@@ -10,7 +10,7 @@ const AGREEMENT: Duration = Duration::from_secs(10);
 const CARTS: [&str; 3] = ["cartA", "cartB", "cartC"];
 
 async fn shop() -> Cluster {
-    Cluster::builder().in_files().carts(3).start().await
+    Cluster::replicated().in_files().start().await
 }
 
 async fn operator(shop: &Cluster, method: Method, path: &str, body: Option<Value>) -> Answer {

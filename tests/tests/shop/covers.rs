@@ -61,7 +61,7 @@ async fn cover_address(shop: &Cluster, item: u32) -> String {
 
 #[tokio::test]
 async fn a_cover_handed_in_at_the_desk_is_shown_by_its_hash_and_taken_away_again() {
-    let shop = Cluster::start().await;
+    let shop = Cluster::pairs().start().await;
     let browser = at_desk(&shop, "Ann").await;
     let drawn = cover_address(&shop, 1).await;
     let sent = upload_at_desk(&browser, 1, "cover", &picture("icon-192.png")).await;
@@ -147,7 +147,7 @@ async fn what_is_no_cover_is_refused_and_changes_nothing() {
 
 #[tokio::test]
 async fn returning_replica_fetches_the_covers_it_missed() {
-    let mut shop = Cluster::builder().in_files().start().await;
+    let mut shop = Cluster::pairs().in_files().start().await;
     let first = put_cover(&shop, "catalogA", 1, picture("icon-192.png")).await;
     wait_for_cover(&shop, "catalogB", &first).await;
     shop.kill("catalogB").await;
@@ -185,7 +185,7 @@ async fn returning_replica_fetches_the_covers_it_missed() {
 
 #[tokio::test]
 async fn the_drawing_replaces_a_cover_that_no_reachable_catalog_has() {
-    let shop = Cluster::builder().in_files().start().await;
+    let shop = Cluster::pairs().in_files().start().await;
     let hash = put_cover(&shop, "catalogA", 1, picture("icon-192.png")).await;
     wait_for_cover(&shop, "catalogB", &hash).await;
     for name in ["catalogA", "catalogB"] {
@@ -198,7 +198,7 @@ async fn the_drawing_replaces_a_cover_that_no_reachable_catalog_has() {
     let output = command(&shop, &["check", "--name", "catalogB"]).await;
     assert!(output.contains("1 covers are not here yet"), "{output}");
     shop.launch("catalogB");
-    shop.is_ready("catalogB").await;
+    shop.wait_until_ready("catalogB").await;
     let cover = format!("/covers/{hash}.png?of=1");
     wait_until(TIMEOUT, "the generated cover is the fallback", async || {
         let answer = shop.get("frontend", &cover).await;
@@ -219,7 +219,7 @@ async fn the_drawing_replaces_a_cover_that_no_reachable_catalog_has() {
 
 #[tokio::test]
 async fn import_fetches_covers_on_request_and_lists_failures() {
-    let shop = Cluster::start().await;
+    let shop = Cluster::pairs().start().await;
     let root = shop.paths().root().to_owned();
     fs::create_dir(root.join("pictures")).expect("a directory");
     fs::write(root.join("pictures/one.png"), picture("icon-192.png")).expect("a file");

@@ -128,7 +128,7 @@ async fn collect_metrics(shop: &Cluster) -> MetricLabels {
 #[tokio::test]
 async fn the_dashboard_asks_for_what_the_tiers_tell_and_for_all_of_it() {
     let certificate = ShopCertificate::new(-1..90);
-    let shop = Cluster::builder().in_files().orders(2).carts(3).certificate(&certificate).start().await;
+    let shop = Cluster::replicated().in_files().certificate(&certificate).start().await;
     new_list(&shop, "frontend").await;
     shop.customer().opens("/").await.has_status(200);
     // This metric exists only after a retry, which happens if a replica has just died and its failure is not yet known.

@@ -3,9 +3,9 @@
 use reqwest::Method;
 use serde_json::json;
 use std::time::Duration;
-use tests::desk::{at_desk, sends_from, signs_in_as};
+use tests::desk::{at_desk, sends_from};
 use tests::service::{files_with, until_status};
-use tests::{Answer, Cluster, Customer, hidden, wait_until};
+use tests::{Answer, Cluster, Customer, assert_has, hidden, wait_until};
 
 const KNOWN: Duration = Duration::from_secs(10);
 
@@ -15,26 +15,17 @@ async fn change_book(browser: &Customer, item: u32, what: &str, value: &str) {
     sends_from(browser, &page, &page, &[("what", what), ("value", value)]).await.has_status(303);
 }
 
-/// Waits until a page contains these words, and returns it.
-async fn wait_for_page(browser: &Customer, path: &str, words: &str) -> Answer {
-    wait_until(KNOWN, words, async || {
-        let page = browser.opens(path).await;
-        if page.status == 200 && page.text.contains(words) { Ok(page) } else { Err(page.to_string()) }
-    })
-    .await
-}
-
 #[tokio::test]
 async fn change_log_is_newest_first_and_outlives_its_catalog() {
-    let shop = Cluster::builder().catalogs(2).start().await;
+    let shop = Cluster::pairs().start().await;
     let (ann, bob) = (at_desk(&shop, "Ann <b>O’Neill</b>").await, at_desk(&shop, "Bob").await);
-    assert!(ann.opens("/desk/changes").await.text.contains("No changes are recorded"));
+    assert_has(&ann.opens("/desk/changes").await.text, &["No changes are recorded"]);
     change_book(&ann, 1, "price", "12.50").await;
     change_book(&bob, 1, "count", "3").await;
     change_book(&ann, 2, "difference", "4").await;
     // The desk may ask either catalog, so both must agree.
     shop.wait_for_agreement(KNOWN).await;
-    let page = wait_for_page(&ann, "/desk/changes", "Ann").await.text;
+    let page = ann.wait_for_page("/desk/changes", "Ann").await.text;
     let place = |words: &str| page.find(words).unwrap_or_else(|| panic!("{words}: {page}"));
     assert!(!page.contains("<b>O"), "{page}");
     let rows: Vec<&str> = page.split("<tr>").skip(2).collect();
@@ -48,7 +39,7 @@ async fn change_log_is_newest_first_and_outlives_its_catalog() {
     for gone in ["catalogA", "catalogB"] {
         shop.wait_for_agreement(KNOWN).await;
         shop.kill(gone).await;
-        let page = wait_for_page(&ann, "/desk/changes", "12.50").await;
+        let page = ann.wait_for_page("/desk/changes", "12.50").await;
         assert_eq!(page.text.matches("<tr>").count(), 4, "{page}");
         shop.restart(gone).await;
     }
@@ -61,9 +52,7 @@ async fn api_changes_are_logged_without_a_name_and_no_ops_are_not() {
     shop.operator().puts("catalogA", 1, &json!({"cost": 13})).await.has_status(201);
     shop.operator().puts("catalogA", 1, &json!({"cost": 13})).await.has_status(201);
     shop.operator().puts("catalogA", 1, &json!({"delta": 2, "by": "the night shift"})).await.has_status(201);
-    // The desk may ask either catalog, so both must agree.
-    shop.wait_for_agreement(KNOWN).await;
-    let page = wait_for_page(&ann, "/desk/changes", "the night shift").await.text;
+    let page = ann.wait_for_page("/desk/changes", "the night shift").await.text;
     assert!(page.contains("no name") && page.matches("<tr>").count() == 3, "{page}");
     let file = ann.opens("/desk/changes.csv?book=1").await;
     assert_eq!(file.header("content-type"), "text/csv; charset=utf-8");
@@ -73,41 +62,6 @@ async fn api_changes_are_logged_without_a_name_and_no_ops_are_not() {
     assert!(lines[2].contains(",,edit,1,") && lines[2].contains(",price,"), "{file}");
     let check = shop.command("catalog", &["check", "--name", "catalogA"]).await;
     assert!(check.status.success(), "{}", String::from_utf8_lossy(&check.stdout));
-}
-
-#[tokio::test]
-async fn pages_of_the_record_lead_on_and_the_file_has_all_of_it() {
-    let shop = Cluster::start().await;
-    let ann = at_desk(&shop, "Ann").await;
-    for price in 1..=60 {
-        shop.operator().puts("catalogA", 1, &json!({"cost": price})).await.has_status(201);
-    }
-    shop.wait_for_agreement(KNOWN).await;
-    let first = ann.opens("/desk/changes?book=1").await.text;
-    assert_eq!(first.matches("<tr>").count(), 51, "{first}");
-    let next = first.split("rel=\"next\" href=\"").nth(1).and_then(|rest| rest.split('"').next()).expect("a next page");
-    let second = ann.opens(&next.replace("&amp;", "&").replace("&#38;", "&")).await.text;
-    assert!(second.matches("<tr>").count() == 11 && second.contains("The latest"), "{second}");
-    assert_eq!(ann.opens("/desk/changes.csv").await.text.lines().count(), 61);
-    for (wrong, status) in [("book=x", 422), ("cursor=x", 422), ("book=99999999999", 422)] {
-        assert_eq!(ann.opens(&format!("/desk/changes?{wrong}")).await.status, status, "{wrong}");
-    }
-}
-
-#[tokio::test]
-async fn signing_in_needs_a_name_and_the_change_log_needs_a_session() {
-    let shop = Cluster::start().await;
-    let browser = shop.customer();
-    let token = shop.secrets().token.expose();
-    for name in ["", "   ", &"x".repeat(61), "two\nlines"] {
-        let answer = signs_in_as(&browser, name, token).await;
-        assert!(answer.status == 422 && answer.header("set-cookie").is_empty(), "{name:?}: {answer}");
-    }
-    for path in ["/desk/changes", "/desk/changes.csv"] {
-        assert!(browser.opens(path).await.header("location").starts_with("/desk/sign-in"), "{path}");
-    }
-    let read = shop.request(Method::POST, "catalogA", "/internal/changes/read").json(&json!({"limit": 5}));
-    assert_eq!(Answer::to(read).await.status, 401);
 }
 
 const SETTINGS: &str = "/desk/settings";
@@ -120,7 +74,7 @@ async fn save(browser: &Customer, page: &Answer, fields: &[(&str, &str)]) -> Ans
 
 #[tokio::test]
 async fn two_administrators_undo_nothing_of_each_other_and_their_changes_are_recorded() {
-    let shop = Cluster::builder().catalogs(1).carts(3).start().await;
+    let shop = Cluster::builder().orders(2).carts(3).start().await;
     shop.wait_for_complete_carts(KNOWN).await;
     let (ann, bob) = (at_desk(&shop, "Ann").await, at_desk(&shop, "Bob").await);
     until_status(303, async || sends_from(&ann, "/desk/staff", SETTINGS, &[("bank", "Account 1")]).await).await;
@@ -138,7 +92,7 @@ async fn two_administrators_undo_nothing_of_each_other_and_their_changes_are_rec
     save(&ann, &conflict, &[("bank", "Account 3")]).await.has_status(303);
     shop.restart("catalogA").await;
 
-    wait_for_page(&ann, "/desk/changes", "<del>Account &#60;2&#62;</del> → <ins>Account 3</ins>").await;
+    ann.wait_for_page("/desk/changes", "<del>Account &#60;2&#62;</del> → <ins>Account 3</ins>").await;
     let file = ann.opens("/desk/changes.csv").await.text;
     let columns = |row: &str| [1, 5, 6, 7].map(|at| row.split(',').nth(at).expect("a cell")).join("|");
     let mut rows: Vec<String> = file.lines().skip(1).map(columns).collect();
@@ -155,7 +109,7 @@ async fn two_administrators_undo_nothing_of_each_other_and_their_changes_are_rec
 
 #[tokio::test]
 async fn a_plain_mail_password_leaves_the_files_and_can_be_removed() {
-    let shop = Cluster::builder().carts(3).in_files().start().await;
+    let shop = Cluster::replicated().in_files().start().await;
     shop.wait_for_complete_carts(KNOWN).await;
     shop.stop("frontend").await;
     let item = |text: &str| json!({"count": 1, "fields": {"0": text}});

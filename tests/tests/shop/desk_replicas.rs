@@ -6,7 +6,7 @@ use reqwest::header::ACCEPT;
 use std::collections::BTreeMap;
 use std::time::Duration;
 use tests::desk::{at_desk, sends_from};
-use tests::{Answer, Cluster, Customer, hidden, new_list, seed, wait_until};
+use tests::{Answer, Cluster, Customer, assert_has, assert_lacks, hidden, new_list, seed, wait_until};
 
 const KNOWN: Duration = Duration::from_secs(20);
 
@@ -35,14 +35,14 @@ async fn list_of_stranded(shop: &Cluster) -> String {
 
 #[tokio::test]
 async fn every_replica_is_listed_with_its_data_and_links_to_its_page() {
-    let shop = Cluster::builder().carts(1).start().await;
+    let shop = Cluster::pairs().carts(1).start().await;
     let ann = at_desk(&shop, "Ann").await;
     wait_for_page(&ann, "/desk/replicas", "layout 1").await;
     let page = wait_for_page(&ann, "/desk/replicas", "may sell").await.text;
     for name in ["catalogA", "catalogB", "orderA", "orderB", "cartA"] {
         assert!(page.contains(&format!("<a href=\"/desk/replicas/{name}\">{name}</a>")), "{name}: {page}");
         let one = ann.opens(&format!("/desk/replicas/{name}")).await;
-        assert!(one.has_status(200).text.contains("It answers, and is of this cluster"), "{one}");
+        assert_has(&one.has_status(200).text, &["It answers, and is of this cluster"]);
     }
     for words in ["in step with its peers", "0 orders", "/desk/replicas/catalogC", "/desk/replicas/cartB"] {
         assert!(page.contains(words), "{words}: {page}");
@@ -57,13 +57,13 @@ async fn every_replica_is_listed_with_its_data_and_links_to_its_page() {
 
 #[tokio::test]
 async fn a_lost_catalog_is_retired_when_its_name_was_typed_and_all_it_had_is_sold() {
-    let shop = Cluster::builder().in_files().stock(seed::books(stock())).start().await;
+    let shop = Cluster::pairs().in_files().stock(seed::books(stock())).start().await;
     let (ann, bob) = (at_desk(&shop, "Ann").await, at_desk(&shop, "Bob").await);
     let leave = "/desk/replicas/catalogB/leave";
     let alive = ann.opens(leave).await;
-    assert!(alive.has_status(200).text.contains("stop it first"), "{alive}");
+    assert_has(&alive.has_status(200).text, &["stop it first"]);
     assert!(!alive.text.contains("name=\"confirm\""), "the desk offers an action that the plan forbids: {alive}");
-    assert!(alive.text.contains("bookend down catalogB"), "{alive}");
+    assert_has(&alive.text, &["bookend down catalogB"]);
     assert_eq!(confirm_action(&ann, leave, "retire", "catalogB").await.status, 409);
     shop.wait_for_agreement(KNOWN).await;
     shop.kill("catalogB").await;
@@ -81,20 +81,21 @@ async fn a_lost_catalog_is_retired_when_its_name_was_typed_and_all_it_had_is_sol
     let stranger = shop.customer();
     assert_eq!(stranger.opens(leave).await.header("location"), format!("/desk/sign-in?next={leave}"));
     let mistyped = confirm_action(&ann, leave, "retire", "catalogA").await;
-    assert!(mistyped.has_status(422).text.contains("type catalogB"), "{mistyped}");
+    assert_has(&mistyped.has_status(422).text, &["type catalogB"]);
     assert_eq!(
         confirm_action(&ann, leave, "give-up", "catalogB").await.status,
         409,
         "something else than the page said"
     );
     assert!(list_of_stranded(&shop).await.contains("not retired"), "nothing was done");
-    assert!(wait_for_page(&ann, "/desk/replicas", "not retired").await.text.contains("Stranded copies"));
+    assert_has(&wait_for_page(&ann, "/desk/replicas", "not retired").await.text, &["Stranded copies"]);
 
     let done = confirm_action(&ann, leave, "retire", "catalogB").await;
-    assert!(done.has_status(200).text.contains("Done: catalogA took over"), "{done}");
-    assert!(done.text.contains("What is left to do") && !done.text.contains("name=\"confirm\""), "{done}");
+    assert_has(&done.has_status(200).text, &["Done: catalogA took over"]);
+    assert_has(&done.text, &["What is left to do"]);
+    assert_lacks(&done.text, &["name=\"confirm\""]);
     let again = wait_for_page(&ann, leave, "no stranded units").await;
-    assert!(!again.text.contains("name=\"confirm\""), "{again}");
+    assert_lacks(&again.text, &["name=\"confirm\""]);
     let record = wait_for_page(&ann, "/desk/changes", "Retired").await.text;
     assert!(record.contains("Ann") && record.contains("catalogB"), "{record}");
     for (item, units) in stock() {
@@ -105,36 +106,38 @@ async fn a_lost_catalog_is_retired_when_its_name_was_typed_and_all_it_had_is_sol
 
 #[tokio::test]
 async fn the_desk_refuses_a_retirement_while_a_replica_that_may_know_more_is_down() {
-    let shop = Cluster::builder().in_files().stock(seed::books(stock())).start().await;
+    let shop = Cluster::pairs().in_files().stock(seed::books(stock())).start().await;
     let ann = at_desk(&shop, "Ann").await;
     shop.kill("catalogB").await;
     shop.stop("orderB").await;
     let leave = "/desk/replicas/catalogB/leave";
     let refused = wait_for_page(&ann, leave, "may know last sales that no other replica knows").await;
-    assert!(refused.text.contains("bookend up") && !refused.text.contains("name=\"confirm\""), "{refused}");
+    assert_has(&refused.text, &["bookend up"]);
+    assert_lacks(&refused.text, &["name=\"confirm\""]);
     assert_eq!(confirm_action(&ann, leave, "retire", "catalogB").await.status, 409);
     shop.restart("orderB").await;
     wait_for_page(&ann, leave, "name=\"confirm\"").await;
     shop.kill("catalogA").await;
     let away = wait_for_page(&ann, leave, "runs retirements, and does not answer").await;
-    assert!(!away.text.contains("name=\"confirm\""), "{away}");
-    assert!(wait_for_page(&ann, "/desk/replicas", "No catalog answers").await.text.contains("Down"));
+    assert_lacks(&away.text, &["name=\"confirm\""]);
+    assert_has(&wait_for_page(&ann, "/desk/replicas", "No catalog answers").await.text, &["Down"]);
 }
 
 #[tokio::test]
 async fn a_catalog_and_an_order_replica_are_followed_on_their_way_into_the_shop() {
-    let mut shop = Cluster::builder().in_files().catalogs(1).orders(1).start().await;
+    let mut shop = Cluster::builder().carts(0).in_files().start().await;
     let ann = at_desk(&shop, "Ann").await;
     let page = ann.opens("/desk/replicas/catalogB").await;
     for words in ["catalogB_ip=127.0.0.1", "catalogB_port=", "catalog join --name catalogB", "bookend reload"] {
         assert!(page.has_status(200).text.contains(words), "{words}: {page}");
     }
     let only = ann.opens("/desk/replicas/orderA/leave").await;
-    assert!(only.has_status(200).text.contains("only order replica"), "{only}");
+    assert_has(&only.has_status(200).text, &["only order replica"]);
     shop.env_cfg_gains(&["catalogB", "orderB"]);
     let page = ann.opens("/desk/replicas/catalogB").await;
-    assert!(page.text.contains("new in env.cfg") && !page.text.contains("catalogB_ip="), "{page}");
-    assert!(page.text.contains("Not yet"), "{page}");
+    assert_has(&page.text, &["new in env.cfg"]);
+    assert_lacks(&page.text, &["catalogB_ip="]);
+    assert_has(&page.text, &["Not yet"]);
     for (tier, name) in [("catalog", "catalogB"), ("order", "orderB")] {
         let joined = shop.command(tier, &["join", "--name", name]).await;
         assert!(joined.status.success(), "{joined:?}");
@@ -151,12 +154,12 @@ async fn a_catalog_and_an_order_replica_are_followed_on_their_way_into_the_shop(
     wait_for_page(&ann, "/desk/replicas/catalogB", "It was given its share: it may sell").await;
     wait_for_page(&ann, "/desk/replicas/orderB", "<h2>It takes part</h2>").await;
     let leave = wait_for_page(&ann, "/desk/replicas/orderB/leave", "bookend down orderB").await;
-    assert!(leave.text.contains("orderA has every order that orderB took"), "{leave}");
+    assert_has(&leave.text, &["orderA has every order that orderB took"]);
 }
 
 #[tokio::test]
 async fn a_cart_replica_gets_its_part_and_another_gives_its_own_away_at_the_desk() {
-    let mut shop = Cluster::builder().in_files().catalogs(1).orders(1).carts(3).start().await;
+    let mut shop = Cluster::builder().carts(3).in_files().start().await;
     let ann = at_desk(&shop, "Ann").await;
     let list = new_list(&shop, "frontend").await;
     shop.env_cfg_gains(&["cartD"]);
@@ -166,16 +169,16 @@ async fn a_cart_replica_gets_its_part_and_another_gives_its_own_away_at_the_desk
     }
     shop.restart("cartD").await;
     let page = wait_for_page(&ann, "/desk/replicas/cartD", "is not in layout").await;
-    assert!(page.text.contains("/desk/replicas/cartD/join"), "{page}");
+    assert_has(&page.text, &["/desk/replicas/cartD/join"]);
     let join = wait_for_page(&ann, "/desk/replicas/cartD/join", "name=\"confirm\"").await;
-    assert!(join.text.contains("copies of buckets would be moved"), "{join}");
+    assert_has(&join.text, &["copies of buckets would be moved"]);
     let added = confirm_action(&ann, "/desk/replicas/cartD/join", "add", "cartD").await;
     assert_eq!((added.status, added.header("location")), (303, "/desk/replicas/cartD?done=add"), "{added}");
     wait_for_page(&ann, "/desk/replicas/cartD", "It has its part of layout 2").await;
     let removed = confirm_action(&ann, "/desk/replicas/cartB/leave", "remove", "cartB").await;
     assert_eq!(removed.status, 303, "{removed}");
     let left = wait_for_page(&ann, "/desk/replicas/cartB/leave", "holds nothing under layout 3").await;
-    assert!(left.text.contains("bookend down cartB"), "{left}");
+    assert_has(&left.text, &["bookend down cartB"]);
     for name in ["cartA", "cartC", "cartD"] {
         assert!(layouts(&shop, name).await.next().is_none(), "{name} knows that the change has ended");
     }
@@ -184,7 +187,7 @@ async fn a_cart_replica_gets_its_part_and_another_gives_its_own_away_at_the_desk
     // A replica that does not answer can only be given up, and the page says so.
     shop.kill("cartC").await;
     let away = wait_for_page(&ann, "/desk/replicas/cartC/leave", "gives up all data").await;
-    assert!(away.text.contains("on 2 replicas only"), "{away}");
+    assert_has(&away.text, &["on 2 replicas only"]);
     assert_eq!(confirm_action(&ann, "/desk/replicas/cartC/leave", "give-up", "cartC").await.status, 303);
     wait_for_page(&ann, "/desk/replicas/cartC/leave", "holds nothing under layout 4").await;
     let record = wait_for_page(&ann, "/desk/changes", "cartC is given up").await.text;

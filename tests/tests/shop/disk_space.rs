@@ -5,7 +5,7 @@ use tests::{Cluster, wait_until};
 
 #[tokio::test]
 async fn each_tier_reports_its_space_and_a_limit_that_is_nearly_reached() {
-    let shop = Cluster::builder().in_files().catalogs(1).orders(1).carts(1).start().await;
+    let shop = Cluster::builder().in_files().start().await;
     for name in ["catalogA", "orderA", "cartA", "frontend"] {
         let state = shop.get(name, "/readyz").await;
         let free_bytes = state.integer("/disk/file_system/free_bytes");
@@ -16,7 +16,7 @@ async fn each_tier_reports_its_space_and_a_limit_that_is_nearly_reached() {
         for (mib, nearly_full) in [("0.01", true), ("100", false)] {
             shop.stop(name).await;
             shop.launch_with(name, &["--most-data-mib", mib]);
-            shop.is_ready(name).await;
+            shop.wait_until_ready(name).await;
             wait_until(Duration::from_secs(10), "the limit is measured", async || {
                 let disk = shop.get(name, "/readyz").await.json()["disk"].take();
                 if disk["limit"]["nearly_full"] == nearly_full { Ok(()) } else { Err(format!("{name}: {disk}")) }

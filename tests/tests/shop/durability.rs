@@ -16,7 +16,7 @@ fn stock(units: u64) -> BTreeMap<u32, u64> {
 }
 
 async fn shop_with(units: u64) -> Cluster {
-    Cluster::builder().in_files().stock(seed::books(stock(units))).start().await
+    Cluster::pairs().in_files().stock(seed::books(stock(units))).start().await
 }
 
 async fn bought_in(shop: &Cluster, orders: usize) -> Vec<Bought> {
@@ -177,10 +177,10 @@ async fn an_order_replica_that_lost_its_data_gets_every_order_back() {
 
 /// Starts a shop with one replica per tier, so that no other can replace `name`, and fills the disk space of that replica.
 async fn shop_with_full_replica(name: &str) -> (Cluster, Vec<Bought>) {
-    let shop = Cluster::builder().in_files().catalogs(1).orders(1).stock(seed::books(stock(100_000))).start().await;
+    let shop = Cluster::builder().carts(0).in_files().stock(seed::books(stock(100_000))).start().await;
     shop.stop(name).await;
     shop.launch_with(name, &["--most-data-mib", "0.3"]);
-    shop.is_ready(name).await;
+    shop.wait_until_ready(name).await;
     let customer = shop.customer();
     let mut bought = Vec::new();
     for nth in 0..5_000 {
@@ -234,7 +234,7 @@ async fn an_order_replica_without_room_keeps_what_was_sold_meanwhile_when_it_has
 
 #[tokio::test]
 async fn room_that_is_no_number_is_refused_with_status_two_and_named() {
-    let shop = Cluster::builder().bare();
+    let shop = Cluster::pairs().bare();
     for wrong in ["0", "lots"] {
         let refused = shop.command("catalog", &["serve", "--name", "catalogA", "--most-data-mib", wrong]).await;
         let stderr = String::from_utf8_lossy(&refused.stderr);
@@ -259,7 +259,7 @@ async fn data_that_is_in_use_and_a_port_that_is_in_use_are_refused_in_a_clear_se
     let shop = shop_with(10).await;
     let ports = Ports::reserve(1).expect("free ports");
     let elsewhere = shop.paths().root().join("other.cfg");
-    let usual: Builder = Cluster::builder();
+    let usual: Builder = Cluster::pairs();
     fs::write(&elsewhere, usual.env_cfg(&ports)).expect("a file can be written");
     for (tier, name) in [("catalog", "catalogA"), ("order", "orderB")] {
         let second = shop.command_at(&elsewhere, tier, &["serve", "--name", name]).await;
@@ -278,7 +278,7 @@ async fn data_that_is_in_use_and_a_port_that_is_in_use_are_refused_in_a_clear_se
 
 #[tokio::test]
 async fn a_wrong_name_and_a_wrong_env_cfg_end_with_status_two_and_name_every_mistake() {
-    let shop = Cluster::builder().bare();
+    let shop = Cluster::pairs().bare();
     let wrong = shop.paths().root().join("wrong.cfg");
     let text = "frontend_ip=127.0.0.1\nfrontend_port=80x\ncatalogA_ip=127.0.0.1\ncatalogA_prt=8011\norderA_ip=1.2.3\norderA_port=8013\n";
     fs::write(&wrong, text).expect("a file can be written");
@@ -297,7 +297,7 @@ async fn a_wrong_name_and_a_wrong_env_cfg_end_with_status_two_and_name_every_mis
 
 #[tokio::test]
 async fn stock_is_opened_once_and_an_empty_directory_never_opens_it_by_itself() {
-    let shop = Cluster::builder().bare();
+    let shop = Cluster::pairs().bare();
     shop.opens().await;
     assert_eq!(shop.shelf("catalogA").await.map(|items| items.len()), Ok(0));
     shop.closes().await;

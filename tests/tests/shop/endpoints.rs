@@ -2,8 +2,8 @@
 
 use cluster::Tier;
 use std::collections::BTreeSet;
-use tests::endpoints::{Endpoint, Guard, Style, endpoints, sound};
-use tests::{Answer, Cluster, raw};
+use tests::endpoints::{Endpoint, Guard, Style, endpoints, example_path};
+use tests::{Answer, Cluster, assert_has, assert_lacks, raw};
 
 /// Whether an answer says that the address or the method does not exist.
 fn is_unrouted(answer: &Answer) -> bool {
@@ -52,12 +52,12 @@ async fn assert_parameters_used(shop: &Cluster) {
 
 #[tokio::test]
 async fn every_route_has_its_methods_and_caching() {
-    let shop = Cluster::builder().carts(1).start().await;
+    let shop = Cluster::start().await;
     for endpoint in endpoints() {
         let member = shop.roster().in_tier(endpoint.tier).next().expect("a replica of each tier");
-        let routed = methods(endpoint.tier, &sound(endpoint));
+        let routed = methods(endpoint.tier, &example_path(endpoint));
         for method in ["GET", "HEAD", "POST", "PUT", "DELETE", "PATCH"] {
-            let request = raw::request(method, sound(endpoint).as_bytes(), &[], b"");
+            let request = raw::request(method, example_path(endpoint).as_bytes(), &[], b"");
             let answer = raw::exchange(member.address(), &request, raw::Then::Waits).await.expect("an answer");
             let what = format!("{} {method} {}: {answer}", member.name, endpoint.path);
             match (routed.contains(method), method) {
@@ -89,7 +89,7 @@ fn is_public(endpoint: &Endpoint) -> bool {
 
 #[tokio::test]
 async fn openapi_document_matches_the_api_routes() {
-    let shop = Cluster::builder().carts(1).start().await;
+    let shop = Cluster::start().await;
     let document = shop.get("frontend", "/api/openapi.json").await;
     let document = document.has_status(200).json();
     assert!(document["openapi"].as_str().is_some_and(|version| version.starts_with("3.1")), "{}", document["openapi"]);
@@ -124,5 +124,6 @@ async fn openapi_document_matches_the_api_routes() {
     // The HTML documentation is generated from the document and works without scripts.
     let page = shop.customer().opens("/api/docs").await;
     assert_eq!(page.status, 200);
-    assert!(!page.text.contains("<script>") && page.text.contains("/api/v1/books"), "{page}");
+    assert_has(&page.text, &["/api/v1/books"]);
+    assert_lacks(&page.text, &["<script>"]);
 }

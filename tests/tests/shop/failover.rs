@@ -17,7 +17,7 @@ fn plenty() -> BTreeMap<u32, u64> {
 }
 
 async fn shop_with_plenty() -> Cluster {
-    Cluster::builder().stock(seed::books(plenty())).start().await
+    Cluster::pairs().stock(seed::books(plenty())).start().await
 }
 
 /// Kills and restarts a replica while 16 customers buy. No purchase may fail.
@@ -271,7 +271,7 @@ async fn a_catalog_that_hangs_keeps_only_its_own_units_from_being_sold() {
 
 #[tokio::test]
 async fn sold_out_stays_final_when_a_silent_replica_resumes() {
-    let shop = Cluster::builder().stock(seed::books([(1, 1), (2, 1)])).start().await;
+    let shop = Cluster::pairs().stock(seed::books([(1, 1), (2, 1)])).start().await;
     let customer = shop.customer();
     let mut bought = vec![customer.buys(1, 1).await.expect("there is one copy")];
     shop.wait_for_agreement(AGREEMENT).await;
@@ -305,7 +305,7 @@ async fn an_order_replica_whose_disk_is_full_sends_no_customer_away() {
     let shop = shop_with_plenty().await;
     shop.stop("orderB").await;
     shop.launch_with("orderB", &["--most-data-mib", "0.3"]);
-    shop.is_ready("orderB").await;
+    shop.wait_until_ready("orderB").await;
     let (operator, customer, mut bought) = (shop.operator(), shop.customer(), Vec::new());
     for nth in 0..5_000 {
         let key = format!("full-{nth}");

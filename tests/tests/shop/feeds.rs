@@ -3,7 +3,7 @@
 use serde_json::Value;
 use std::collections::BTreeSet;
 use std::time::Duration;
-use tests::{Cluster, wait_until};
+use tests::{Cluster, assert_has, wait_until};
 
 /// Returns the addresses in a sitemap.
 fn places(map: &str) -> Vec<String> {
@@ -12,7 +12,7 @@ fn places(map: &str) -> Vec<String> {
 
 #[tokio::test]
 async fn sitemap_leads_robots_to_every_book_and_topic() {
-    let shop = Cluster::start().await;
+    let shop = Cluster::pairs().start().await;
     let robots = shop.get("frontend", "/robots.txt").await;
     let origin = shop.url("frontend");
     let sitemap_url =
@@ -42,7 +42,7 @@ async fn sitemap_leads_robots_to_every_book_and_topic() {
         shop.get("frontend", &page[origin.len()..]).await.has_status(200);
     }
     assert!(topics > 0 && pages.contains(&format!("{origin}/")), "{pages:?}");
-    assert!(shop.get("frontend", "/sitemaps/85899.xml").await.has_status(404).text.contains("no-such-part"));
+    assert_has(&shop.get("frontend", "/sitemaps/85899.xml").await.has_status(404).text, &["no-such-part"]);
     shop.kill("catalogA").await;
     wait_until(Duration::from_secs(5), "the other catalog serves the sitemap too", async || {
         let index = shop.get("frontend", "/sitemap.xml").await;
@@ -108,7 +108,7 @@ async fn opds_reader_reaches_every_book_and_can_search() {
         ("/opds/find", 400),
         ("/opds/books?cursor=7", 422),
     ] {
-        assert!(shop.get("frontend", path).await.has_status(status).text.contains("\"status\""), "{path}");
+        assert_has(&shop.get("frontend", path).await.has_status(status).text, &["\"status\""]);
     }
 }
 
@@ -119,10 +119,10 @@ async fn the_new_titles_are_a_feed_of_atom_too() {
     assert!(feed.has_status(200).header("content-type").starts_with("application/atom+xml"), "{feed}");
     assert!(feed.text.matches("<entry>").count() >= 50 && feed.text.contains("<updated>20"), "{feed}");
     let start = shop.get("frontend", "/opds1").await;
-    assert!(start.has_status(200).text.contains("kind=acquisition"), "{start}");
+    assert_has(&start.has_status(200).text, &["kind=acquisition"]);
     for path in ["/opds1/books", "/opds1/books/1"] {
-        assert!(shop.get("frontend", path).await.has_status(200).text.contains("acquisition/buy"), "{path}");
+        assert_has(&shop.get("frontend", path).await.has_status(200).text, &["acquisition/buy"]);
     }
     let search = shop.get("frontend", "/opensearch.xml").await;
-    assert!(search.has_status(200).text.contains("/opds1/find?query={searchTerms}"), "{search}");
+    assert_has(&search.has_status(200).text, &["/opds1/find?query={searchTerms}"]);
 }

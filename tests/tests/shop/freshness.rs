@@ -38,7 +38,7 @@ async fn assert_shown_soon(shop: &Cluster, item: u32, cost: &str, count: u64) {
 
 #[tokio::test]
 async fn change_reaches_catalogs_within_one_second_and_frontends_in_two() {
-    let builder = Cluster::builder().catalogs(3).frontends(2);
+    let builder = Cluster::pairs().catalogs(3).frontends(2);
     let shop = builder.stock(seed::books((1..=9).map(|item| (item, 20)))).start().await;
     let operator = shop.operator();
     // Fills the caches.
@@ -58,7 +58,7 @@ async fn change_reaches_catalogs_within_one_second_and_frontends_in_two() {
 
 #[tokio::test]
 async fn a_sale_at_one_frontend_shows_to_strangers_at_the_other_within_two_seconds() {
-    let shop = Cluster::builder().frontends(2).stock(seed::books([(1, 20)])).start().await;
+    let shop = Cluster::pairs().frontends(2).stock(seed::books([(1, 20)])).start().await;
     for name in ["frontend", "frontendB"] {
         shop.get(name, "/lookup?id=1").await.has_status(200);
     }
@@ -79,7 +79,7 @@ async fn assert_count_seen(customer: &Customer, item: u32, count: u64) {
 
 #[tokio::test]
 async fn after_ones_own_purchase_the_old_count_is_never_seen_at_any_frontend() {
-    let shop = Cluster::builder().frontends(2).stock(seed::books([(1, 60), (11, 60)])).start().await;
+    let shop = Cluster::pairs().frontends(2).stock(seed::books([(1, 60), (11, 60)])).start().await;
     shop.wait_for_search_index(SEARCH_TIMEOUT).await;
     let here = shop.customer();
     let there = here.at(shop.url("frontendB"));
@@ -97,7 +97,7 @@ async fn after_ones_own_purchase_the_old_count_is_never_seen_at_any_frontend() {
 
 #[tokio::test]
 async fn after_ones_own_purchase_no_page_shows_the_old_count() {
-    let shop = Cluster::builder().frontends(2).stock(seed::books([(1, 4), (11, 30)])).start().await;
+    let shop = Cluster::pairs().frontends(2).stock(seed::books([(1, 4), (11, 30)])).start().await;
     shop.wait_for_search_index(SEARCH_TIMEOUT).await;
     let here = shop.customer();
     let there = here.at(shop.url("frontendB"));
@@ -121,7 +121,7 @@ async fn after_ones_own_purchase_no_page_shows_the_old_count() {
 
 #[tokio::test]
 async fn a_form_sent_twice_buys_once_and_one_that_is_not_ours_buys_nothing() {
-    let shop = Cluster::builder().stock(seed::books([(1, 10)])).start().await;
+    let shop = Cluster::pairs().stock(seed::books([(1, 10)])).start().await;
     let customer = shop.customer();
     let page = customer.opens("/books/1").await;
     let (first, second) = tokio::join!(customer.sends_form(1, &page), customer.sends_form(1, &page));
@@ -146,7 +146,7 @@ async fn a_form_sent_twice_buys_once_and_one_that_is_not_ours_buys_nothing() {
 
 #[tokio::test]
 async fn a_price_is_that_of_the_moment_of_the_sale() {
-    let shop = Cluster::builder().stock(seed::books([(1, 10)])).start().await;
+    let shop = Cluster::pairs().stock(seed::books([(1, 10)])).start().await;
     let customer = shop.customer();
     let receipt = customer.presses_buy(1).await;
     shop.operator().puts("catalogA", 1, &json!({"cost": 99})).await.has_status(201);
@@ -159,7 +159,7 @@ async fn a_price_is_that_of_the_moment_of_the_sale() {
 
 #[tokio::test]
 async fn open_page_shows_sell_out_and_restock() {
-    let shop = Cluster::builder().frontends(2).stock(seed::books([(1, 1)])).start().await;
+    let shop = Cluster::pairs().frontends(2).stock(seed::books([(1, 1)])).start().await;
     let mut open = shop.request(Method::GET, "frontendB", "/books/1/events").send().await.expect("an answer");
     assert_eq!(open.headers()["content-type"], "text/event-stream");
     let mut received = String::new();

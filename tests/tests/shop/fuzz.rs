@@ -190,7 +190,7 @@ async fn survives(shop: &Cluster, source: &mut Source, rounds: usize, seed: u64)
 async fn random_requests_without_secrets_are_refused_and_harmless() {
     let seed = setting("FUZZ_SEED", 677);
     println!("FUZZ_SEED={seed}");
-    let shop = Cluster::builder().carts(1).stock(seed::books(STOCK)).start().await;
+    let shop = Cluster::pairs().carts(1).stock(seed::books(STOCK)).start().await;
     let mut bought = shop.connect_order_replicas(STOCK[0].0).await;
     survives(&shop, &mut Source::new(seed, None), setting("FUZZ_ROUNDS", ROUNDS), seed).await;
     assert_unharmed(&shop, &mut bought).await;
@@ -200,7 +200,7 @@ async fn random_requests_without_secrets_are_refused_and_harmless() {
 async fn random_requests_with_the_secrets_break_nothing_and_replicas_still_agree() {
     let seed = setting("FUZZ_SEED", 677);
     println!("FUZZ_SEED={seed}");
-    let shop = Cluster::builder().carts(1).stock(seed::books(STOCK)).start().await;
+    let shop = Cluster::pairs().carts(1).stock(seed::books(STOCK)).start().await;
     let mut bought = shop.connect_order_replicas(STOCK[0].0).await;
     let secrets = shop.secrets();
     let credentials = Credentials { cluster: secrets.cluster.to_string(), token: secrets.token.expose().to_owned() };

@@ -4,7 +4,7 @@ use futures::future::join_all;
 use reqwest::Method;
 use serde_json::json;
 use std::time::Duration;
-use tests::{Answer, Cluster, Customer, wait_until};
+use tests::{Answer, Cluster, Customer, assert_has, assert_lacks_wording, new_gift_list, wait_until};
 
 /// Time limit until restarted replicas work again.
 const TIMEOUT: Duration = Duration::from_secs(20);
@@ -31,17 +31,6 @@ async fn visible_to_owner(owner: &Customer, path: &str) -> [String; 3] {
     responses.map(|answer| answer.has_status(200).text.clone())
 }
 
-/// Creates a gift list with one item. Returns the owner's path and the path for givers.
-pub(crate) async fn list(owner: &Customer, item: &str) -> (String, String) {
-    let page = owner.opens("/lists").await;
-    let form = [("do", "make"), ("name", "Birthday"), ("kind", "gift"), ("what", item)];
-    let made = send_form(owner, "/lists", &page, &form).await;
-    let path = made.has_status(303).headers["location"].to_str().expect("an address").to_owned();
-    let page = owner.opens(&path).await;
-    let to_read = page.text.split("href=\"/lists/").find(|part| part.find('"') == Some(64)).expect("a link to read");
-    (path, format!("/lists/{}", &to_read[..64]))
-}
-
 /// Buys a gift from a page that was opened before.
 async fn give_item(giver: &Customer, path: &str, page: &Answer, item: &str) -> Answer {
     send_form(giver, path, page, &[("do", "give"), ("item", item)]).await
@@ -58,9 +47,9 @@ async fn unmark_item(giver: &Customer, path: &str, page: &Answer, item: &str) ->
 
 #[tokio::test]
 async fn of_many_who_give_the_same_copy_at_once_one_buys_it_and_the_owner_sees_nothing() {
-    let shop = Cluster::builder().carts(3).frontends(2).start().await;
+    let shop = Cluster::replicated().frontends(2).start().await;
     let owner = shop.customer();
-    let (own, to_give) = list(&owner, "4").await;
+    let (own, to_give) = new_gift_list(&owner, "4").await;
     let before = visible_to_owner(&owner, &own).await;
     let stock = owner.looks_up(4).await.expect("a book").count;
     let givers: Vec<_> =
@@ -78,18 +67,18 @@ async fn of_many_who_give_the_same_copy_at_once_one_buys_it_and_the_owner_sees_n
     let order = &answers[given[0]].headers["location"];
     assert_eq!(&again.has_status(303).headers["location"], order);
     let order = order.to_str().expect("an address");
-    assert!(givers[given[0]].opens(order).await.has_status(200).text.contains("Cooking for the Impatient"));
+    assert_has(&givers[given[0]].opens(order).await.has_status(200).text, &["Cooking for the Impatient"]);
     let left = shop.customer().looks_up(4).await.expect("a book").count;
     assert_eq!(left, stock - 1, "one copy is sold");
-    assert!(shop.customer().opens(&to_give).await.text.contains("Given already"));
+    assert_has(&shop.customer().opens(&to_give).await.text, &["Given already"]);
     assert_eq!(visible_to_owner(&owner, &own).await, before, "the owner's view is unchanged");
 }
 
 #[tokio::test]
 async fn concurrent_givers_have_one_winner_hidden_from_the_owner() {
-    let shop = Cluster::builder().carts(3).frontends(2).start().await;
+    let shop = Cluster::replicated().frontends(2).start().await;
     let owner = shop.customer();
-    let (own, to_give) = list(&owner, "A red kite").await;
+    let (own, to_give) = new_gift_list(&owner, "A red kite").await;
     let before = visible_to_owner(&owner, &own).await;
     let givers: Vec<_> =
         (0..8).map(|at| shop.customer_at(if at % 2 == 0 { "frontend" } else { "frontendB" })).collect();
@@ -122,9 +111,9 @@ async fn concurrent_givers_have_one_winner_hidden_from_the_owner() {
 
 #[tokio::test]
 async fn a_book_is_either_bought_or_marked_and_never_given_twice() {
-    let shop = Cluster::builder().carts(3).frontends(2).start().await;
+    let shop = Cluster::replicated().frontends(2).start().await;
     let (owner, ada, ben) = (shop.customer(), shop.customer(), shop.customer_at("frontendB"));
-    let (own, to_give) = list(&owner, "4").await;
+    let (own, to_give) = new_gift_list(&owner, "4").await;
     let stock = owner.looks_up(4).await.expect("a book").count;
     let pages = [ada.opens(&to_give).await, ben.opens(&to_give).await];
     mark_item(&ada, &to_give, &pages[0], "4").await.has_status(303);
@@ -141,18 +130,18 @@ async fn a_book_is_either_bought_or_marked_and_never_given_twice() {
     send_form(&owner, &own, &page, &[("do", "count"), ("item", "4"), ("count", "2")]).await.has_status(303);
     let eve = shop.customer();
     let page = eve.opens(&to_give).await;
-    assert!(page.text.contains("1 of 2 given"), "{page}");
+    assert_has(&page.text, &["1 of 2 given"]);
     mark_item(&ada, &to_give, &pages[0], "4").await.has_status(303);
-    assert!(eve.opens(&to_give).await.text.contains("Given already"));
+    assert_has(&eve.opens(&to_give).await.text, &["Given already"]);
     mark_item(&eve, &to_give, &page, "4").await.has_status(409);
     give_item(&eve, &to_give, &page, "4").await.has_status(409);
 }
 
 #[tokio::test]
 async fn no_gift_is_confirmed_while_two_cart_replicas_are_down() {
-    let shop = Cluster::builder().in_files().carts(3).start().await;
+    let shop = Cluster::replicated().in_files().start().await;
     let (owner, ada) = (shop.customer(), shop.customer());
-    let (_, to_give) = list(&owner, "A red kite").await;
+    let (_, to_give) = new_gift_list(&owner, "A red kite").await;
     let page = ada.opens(&to_give).await;
     for replica in ["cartA", "cartB"] {
         shop.kill(replica).await;
@@ -166,21 +155,21 @@ async fn no_gift_is_confirmed_while_two_cart_replicas_are_down() {
         if answer.status == 303 { Ok(()) } else { Err(answer.to_string()) }
     })
     .await;
-    assert!(ada.opens(&to_give).await.text.contains("You are giving this, from elsewhere"));
+    assert_has(&ada.opens(&to_give).await.text, &["You are giving this, from elsewhere"]);
 }
 
 #[tokio::test]
 async fn of_two_copies_that_are_wanted_two_can_be_given_and_nothing_else_on_the_list() {
-    let shop = Cluster::builder().carts(3).start().await;
+    let shop = Cluster::start().await;
     let owner = shop.customer();
-    let (own, to_give) = list(&owner, "4").await;
+    let (own, to_give) = new_gift_list(&owner, "4").await;
     let page = owner.opens(&own).await;
     send_form(&owner, &own, &page, &[("do", "count"), ("item", "4"), ("count", "2")]).await.has_status(303);
     let (ada, ben, eve) = (shop.customer(), shop.customer(), shop.customer());
     let pages = [ada.opens(&to_give).await, eve.opens(&to_give).await];
     give_item(&ada, &to_give, &pages[0], "4").await.has_status(303);
     let ben_sees = ben.opens(&to_give).await;
-    assert!(ben_sees.text.contains("1 of 2 given"), "{ben_sees}");
+    assert_has(&ben_sees.text, &["1 of 2 given"]);
     // Repeated requests buy only one copy.
     give_item(&ada, &to_give, &pages[0], "4").await.has_status(303);
     give_item(&ben, &to_give, &ben_sees, "4").await.has_status(303);
@@ -197,9 +186,9 @@ async fn of_two_copies_that_are_wanted_two_can_be_given_and_nothing_else_on_the_
 
 #[tokio::test]
 async fn a_gift_whose_order_was_cancelled_can_be_given_again() {
-    let shop = Cluster::builder().carts(3).start().await;
+    let shop = Cluster::start().await;
     let owner = shop.customer();
-    let (_, to_give) = list(&owner, "4").await;
+    let (_, to_give) = new_gift_list(&owner, "4").await;
     let (ada, ben) = (shop.customer(), shop.customer());
     let page = ada.opens(&to_give).await;
     let first = give_item(&ada, &to_give, &page, "4").await.has_status(303).header("location").to_owned();
@@ -209,8 +198,8 @@ async fn a_gift_whose_order_was_cancelled_can_be_given_again() {
         shop.operator().as_replica(Method::POST, "orderA", &step).json(&serde_json::json!({"to": "cancelled"}));
     Answer::to(cancel).await.has_status(200);
     let page = ben.opens(&to_give).await;
-    assert!(!page.text.contains("Given already"), "{page}");
+    assert_lacks_wording(&page.text, &["Given already"]);
     let second = give_item(&ben, &to_give, &page, "4").await.has_status(303).header("location").to_owned();
     assert_ne!(first, second);
-    assert!(ada.opens(&to_give).await.text.contains("Given already"));
+    assert_has(&ada.opens(&to_give).await.text, &["Given already"]);
 }

@@ -60,7 +60,7 @@ async fn export(shop: &Cluster, name: &str) -> String {
 
 #[tokio::test]
 async fn export_round_trips_the_opening_stock() {
-    let shop = Cluster::start().await;
+    let shop = Cluster::pairs().start().await;
     let stock = fs::read_to_string(seed::opening_stock()).expect("the seed is in the repository");
     for name in ["catalogA", "catalogB"] {
         assert_eq!(rows(&export(&shop, name).await), rows(&stock));
@@ -80,7 +80,7 @@ async fn export_round_trips_the_opening_stock() {
 
 #[tokio::test]
 async fn an_import_brings_new_books_and_changed_ones_to_the_frontend() {
-    let shop = Cluster::builder().stock(seed::books([(1, 5), (2, 5)])).start().await;
+    let shop = Cluster::pairs().stock(seed::books([(1, 5), (2, 5)])).start().await;
     let customer = shop.customer();
     assert_eq!(customer.looks_up(1).await.expect("it is there").count, 5);
     let csv = format!(
@@ -155,7 +155,7 @@ async fn titled(shop: &Cluster, title: &str) -> Vec<[String; 5]> {
 
 #[tokio::test]
 async fn books_without_id_match_by_isbn_or_get_the_next_id() {
-    let shop = Cluster::builder().stock(seed::books([(7, 5)])).start().await;
+    let shop = Cluster::pairs().stock(seed::books([(7, 5)])).start().await;
     let csv = "title,topic,price,isbn,units\nOne,fiction / crime,12.50,978-0-306-40615-7,2\nTwo,poetry,8,080442957X,\n";
     let imported = import(&shop, csv, &[]).await;
     assert!(output_text(&imported).contains("2 books added, 0 changed"), "{imported:?}");
@@ -198,7 +198,7 @@ async fn what_a_file_says_of_a_book_last_holds_whichever_part_of_it_says_so() {
 /// A small shop scans its books for a search at the desk; a large one uses the search index.
 #[tokio::test]
 async fn books_of_a_large_shop_are_found_by_their_words_and_come_by_their_numbers() {
-    let shop = Cluster::builder().stock(seed::books([(7, 5)])).start().await;
+    let shop = Cluster::pairs().stock(seed::books([(7, 5)])).start().await;
     let names = "id,title,topic,price,units\n".to_owned();
     let file = (101..=20_100).fold(names, |file, id| file + &format!("{id},New {id},novels,5,1\n"));
     let imported = import(&shop, &(file + "90,The Rare Orchid,novels,5,1\n80,Orchid,novels,5,1\n"), &[]).await;
@@ -257,7 +257,7 @@ async fn after_import(shop: &Cluster, csv: &str, more: &[&str], title: &str) -> 
 
 #[tokio::test]
 async fn a_file_changes_only_what_it_names_and_never_brings_back_sold_copies() {
-    let shop = Cluster::builder().stock(seed::books([(7, 5)])).start().await;
+    let shop = Cluster::pairs().stock(seed::books([(7, 5)])).start().await;
     let (file, title) = ("isbn,title,price,units\n9780306406157,Wax Moon,9.50,4\n", "Wax Moon");
     let (price, units, _) = after_import(&shop, file, &[], title).await;
     assert_eq!((price.as_str(), units.as_str()), ("9.50", "4"));

@@ -1,10 +1,10 @@
 //! Suppliers' files and typed books in a running shop: an import changes only what was meant.
 
-use crate::desk_import::{start_at_desk, wait_for_state};
 use std::fs;
 use std::time::Duration;
 use tests::desk::{at_desk, sends_from};
-use tests::{Cluster, seed};
+use tests::imports::{start_import, wait_for_import};
+use tests::{Cluster, assert_has, seed};
 
 /// Imports a file on the command line. Returns whether that succeeded, and the output.
 async fn import(shop: &Cluster, file: impl AsRef<[u8]>, options: &[&str]) -> (bool, String) {
@@ -39,9 +39,9 @@ async fn a_suppliers_deletion_keeps_the_copies_and_lists_the_title() {
     }
     let browser = at_desk(&shop, "Ann").await;
     for (what, state) in [("check", "Checked"), ("import", "Imported")] {
-        let path = start_at_desk(&browser, &[("what", what)], deletion).await;
-        let page = wait_for_state(&browser, &path, state).await;
-        assert!(page.text.contains("Deleted by the supplier") && page.text.contains("Wax Moon"), "{page}");
+        let path = start_import(&browser, &[("what", what)], deletion).await;
+        let page = wait_for_import(&browser, &path, state).await;
+        assert_has(&page.text, &["Deleted by the supplier", "Wax Moon"]);
     }
     assert_eq!(books(&shop).await, ["Wax Moon; 9; 4"]);
 }
@@ -56,8 +56,8 @@ async fn empty_cells_leave_a_known_book_alone_and_are_bad_for_a_new_one() {
     assert_eq!(books(&shop).await, ["Wax Moon; 9; 0", "Tin Sun; 8; 0"]);
 
     let browser = at_desk(&shop, "Ann").await;
-    let path = start_at_desk(&browser, &[("what", "import"), ("skip_bad", "yes")], file).await;
-    wait_for_state(&browser, &path, "Imported 2 books").await;
+    let path = start_import(&browser, &[("what", "import"), ("skip_bad", "yes")], file).await;
+    wait_for_import(&browser, &path, "Imported 2 books").await;
     assert_eq!(books(&shop).await, ["Wax Moon; 12; 0", "Tin Star; 8; 0"]);
     import(&shop, file, &["--price", "5"]).await;
     assert_eq!(books(&shop).await, ["Wax Moon; 12; 0", "Tin Star; 8; 0", "Rain; 5; 0"]);
@@ -69,14 +69,14 @@ async fn the_encoding_can_be_named_and_ignored_columns_chosen() {
     import(&shop, b"sku,title,price\nA,Caf\x8e,9\n", &["--encoding", "macintosh"]).await;
     let browser = at_desk(&shop, "Ann").await;
     let options = [("what", "check"), ("encoding", "macintosh")];
-    let path = start_at_desk(&browser, &options, b"sku,title,price,Lager\nB,Th\x8e,9,3\n").await;
-    let page = wait_for_state(&browser, &path, "Checked").await;
-    assert!(page.text.contains("Columns not imported: Lager") && page.text.contains("Choose other columns"), "{page}");
-    assert!(page.text.contains("No column was recognised as the number of copies."), "{page}");
+    let path = start_import(&browser, &options, b"sku,title,price,Lager\nB,Th\x8e,9,3\n").await;
+    let page = wait_for_import(&browser, &path, "Checked").await;
+    assert_has(&page.text, &["Columns not imported: Lager", "Choose other columns"]);
+    assert_has(&page.text, &["No column was recognised as the number of copies."]);
     let form =
         [("what", "import"), ("column-0", "sku"), ("column-1", "title"), ("column-2", "price"), ("column-3", "units")];
     sends_from(&browser, &path, &format!("{path}/again"), &form).await.has_status(303);
-    wait_for_state(&browser, &path, "Imported 1 book").await;
+    wait_for_import(&browser, &path, "Imported 1 book").await;
     assert_eq!(books(&shop).await, ["Café; 9; 0", "Thé; 9; 3"]);
 }
 

@@ -13,7 +13,7 @@ use wire::cart::{COPIES, Key, LayoutReport, Layouts, Places};
 const TIMEOUT: Duration = Duration::from_secs(20);
 
 async fn shop() -> Cluster {
-    Cluster::builder().in_files().catalogs(1).orders(1).carts(3).start().await
+    Cluster::builder().carts(3).in_files().start().await
 }
 
 fn text(output: &Output) -> String {

@@ -7,7 +7,7 @@ use tests::Cluster;
 
 #[tokio::test(flavor = "multi_thread")]
 async fn classic_mix_notices_no_crash_and_passes_the_audit() {
-    let shop = Cluster::start().await;
+    let shop = Cluster::pairs().start().await;
     let plan = plan(&shop, Scenario::Mixed, Load::Clients(8));
     let customers = client::run(&plan, Progress::Silent, std::future::pending());
     let crashes = async {
@@ -24,7 +24,7 @@ async fn classic_mix_notices_no_crash_and_passes_the_audit() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn list_writers_read_their_own_writes_and_notice_no_crash_of_a_cart_replica() {
-    let shop = Cluster::builder().catalogs(1).orders(1).carts(3).start().await;
+    let shop = Cluster::builder().carts(3).start().await;
     let plan = plan(&shop, Scenario::Lists, Load::Rate(40));
     let customers = client::run(&plan, Progress::Silent, std::future::pending());
     let crashes = async {
@@ -41,7 +41,7 @@ async fn list_writers_read_their_own_writes_and_notice_no_crash_of_a_cart_replic
 
 #[tokio::test(flavor = "multi_thread")]
 async fn guests_buy_each_unit_once_through_their_carts() {
-    let shop = Cluster::builder().catalogs(1).orders(1).carts(3).stock(tests::seed::books([(1, 3)])).start().await;
+    let shop = Cluster::builder().carts(3).stock(tests::seed::books([(1, 3)])).start().await;
     let plan = Plan { span: Duration::from_secs(1), ..plan(&shop, Scenario::Checkout, Load::Clients(4)) };
     let outcome = client::run(&plan, Progress::Silent, std::future::pending()).await.expect("the shop is there");
     assert!(outcome.audit.holds() && outcome.audit.orders == 3, "{:#?}", outcome.audit);

@@ -57,7 +57,7 @@ async fn assert_failures_logged(shop: &Cluster, customer: &Customer, [list, orde
 
 #[tokio::test]
 async fn logs_have_failure_reasons_but_no_secret_ids() {
-    let shop = Cluster::builder().carts(1).stock(seed::books([(1, 20)])).start().await;
+    let shop = Cluster::pairs().carts(1).stock(seed::books([(1, 20)])).start().await;
     let customer = shop.customer();
     let form = customer.opens("/books/1").await;
     let list = new_list(&shop, "frontend").await;

@@ -24,7 +24,7 @@ struct CommandOutput {
 
 impl Site {
     fn new() -> Self {
-        Self::with_replicas(&Cluster::builder())
+        Self::with_replicas(&Cluster::pairs())
     }
 
     fn with_replicas(replicas: &Builder) -> Self {
@@ -252,7 +252,7 @@ async fn reload_restarts_outdated_replicas_in_turn_while_selling() {
 
 #[tokio::test]
 async fn a_catalog_is_taken_away_and_nothing_of_the_stock_goes_with_it() {
-    let site = Site::with_replicas(&Cluster::builder().catalogs(3));
+    let site = Site::with_replicas(&Cluster::pairs().catalogs(3));
     let frontend = FRONTEND + 1;
     site.runs(&["up"], &[]).ended_with(0);
     site.get(frontend, "/buy?id=1").await.has_status(200);

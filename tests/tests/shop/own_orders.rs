@@ -14,7 +14,7 @@ const ORDERS: &str = "/api/v1/orders";
 
 async fn shop() -> Cluster {
     let stock = seed::books((1..=5).map(|item| (item, 100)));
-    let shop = Cluster::builder().carts(3).frontends(2).stock(stock).start().await;
+    let shop = Cluster::replicated().frontends(2).stock(stock).start().await;
     shop.connect_order_replicas(1).await;
     shop
 }
@@ -117,7 +117,7 @@ async fn orders_are_listed_after_everything_was_stopped_and_started() {
 
 #[tokio::test]
 async fn the_list_of_an_order_replica_is_for_replicas_of_the_cluster_only() {
-    let shop = Cluster::start().await;
+    let shop = Cluster::pairs().start().await;
     let body = json!({"buyer": "somebody", "after": null, "limit": 10});
     let address = format!("{}/internal/orders/of", shop.url("orderA"));
     let stranger =

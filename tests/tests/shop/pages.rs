@@ -3,7 +3,7 @@
 
 use reqwest::Method;
 use std::time::Duration;
-use tests::{Answer, Cluster, Customer, wait_until};
+use tests::{Answer, Cluster, Customer, assert_has, assert_lacks, wait_until};
 
 /// Time limit until both catalogs have units.
 const TIMEOUT: Duration = Duration::from_secs(10);
@@ -25,7 +25,7 @@ async fn send_form(customer: &Customer, page: &Answer, path: &str, fields: &[(&s
 
 #[tokio::test]
 async fn a_shop_without_carts_offers_none_and_sells_as_ever() {
-    let shop = Cluster::start().await;
+    let shop = Cluster::pairs().start().await;
     let customer = shop.customer();
     for path in ["/", "/books/1", "/find?q=the"] {
         let page = customer.opens(path).await;
@@ -38,12 +38,12 @@ async fn a_shop_without_carts_offers_none_and_sells_as_ever() {
     }
     let book = customer.opens("/books/1").await;
     let checkout = send_form(&customer, &book, "/books/1/checkout", &[("quantity", "2")]).await;
-    assert!(!checkout.has_status(200).text.contains("/sign-in"), "{checkout}");
+    assert_lacks(&checkout.has_status(200).text, &["/sign-in"]);
     let (key, amount) = (field(&checkout, "key"), field(&checkout, "amount"));
     let form =
         [("key", &*key), ("amount", &amount), ("handover", "collection"), ("name", "Ann"), ("email", "a@example.org")];
     let receipt = send_form(&customer, &checkout, "/checkout?book=1&quantity=2", &form).await;
-    assert!(receipt.has_status(200).text.contains("€20.00"), "{receipt}");
+    assert_has(&receipt.has_status(200).text, &["€20.00"]);
     let bought = customer.presses_buy(1).await;
     let place = bought.has_status(303).header("location").to_owned();
     assert!(customer.opens("/orders").await.has_status(200).text.contains(&place), "a guest's own orders are there");
@@ -51,7 +51,7 @@ async fn a_shop_without_carts_offers_none_and_sells_as_ever() {
 
 #[tokio::test]
 async fn a_guest_buys_by_forms_alone_while_a_replica_of_each_tier_is_dead() {
-    let shop = Cluster::builder().carts(3).frontends(2).start().await;
+    let shop = Cluster::replicated().frontends(2).start().await;
     shop.connect_order_replicas(1).await;
     // Units of a dead catalog can't be sold, so the other one needs some.
     wait_until(TIMEOUT, "the other catalog holds some of book 1", async || {
@@ -66,12 +66,12 @@ async fn a_guest_buys_by_forms_alone_while_a_replica_of_each_tier_is_dead() {
         shop.kill(name).await;
     }
     let cart = send_form(&customer, &shelf, "/cart/items", &[("item", "1")]).await;
-    assert!(cart.has_status(200).text.contains("Added to your cart"), "{cart}");
+    assert_has(&cart.has_status(200).text, &["Added to your cart"]);
     // The other frontend shows the same cart.
     let customer = customer.at(shop.url("frontendB"));
     let page = customer.opens("/checkout").await;
     let (key, total) = (field(page.has_status(200), "key"), field(&page, "total"));
     let receipt = send_form(&customer, &page, "/checkout", &[("key", &key), ("total", &total)]).await;
-    assert!(receipt.has_status(200).text.contains("Thank you for your order."), "{receipt}");
-    assert!(customer.opens("/cart").await.text.contains("Your cart is empty"));
+    assert_has(&receipt.has_status(200).text, &["Thank you for your order."]);
+    assert_has(&customer.opens("/cart").await.text, &["Your cart is empty"]);
 }

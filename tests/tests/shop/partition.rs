@@ -42,7 +42,7 @@ fn links_around(side: &[Replica]) -> Vec<Link> {
 
 impl Parted {
     async fn opens() -> Self {
-        let shop = Cluster::builder().catalogs(1).orders(1).carts(3).frontends(2).furnished().await;
+        let shop = Cluster::builder().carts(3).frontends(2).prepare().await;
         let ports = Ports::reserve(1).expect("free ports");
         let port = |name: &str| shop.roster().members().iter().find(|member| member.name.as_str() == name);
         let port = |name: &str| port(name).expect("a member").port;

@@ -21,7 +21,7 @@ const IN_CART: u32 = 2;
 
 async fn shop() -> Cluster {
     let stock = seed::books((1..=4).map(|item| (item, 20)));
-    Cluster::builder().carts(1).stock(stock).start().await
+    Cluster::pairs().carts(1).stock(stock).start().await
 }
 
 /// A member with a list, a cart and an order.

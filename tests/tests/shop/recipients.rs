@@ -4,7 +4,7 @@ use serde_json::Value;
 use std::time::Duration;
 use tests::desk::sends_from;
 use tests::service::{Service, ada, files_with, orders};
-use tests::{Cluster, wait_until};
+use tests::{Cluster, assert_has, assert_lacks, assert_lacks_wording, wait_until};
 
 const KNOWN: Duration = Duration::from_secs(10);
 
@@ -22,7 +22,7 @@ async fn is_shown(shop: &Cluster, order: &str, customer: &Value, replica: &str) 
 
 #[tokio::test]
 async fn every_order_replica_has_the_customer_until_the_desk_erases_the_data() {
-    let Service { shop, desk, .. } = Service::start().await;
+    let Service { shop, desk, .. } = Service::start_with(Cluster::replicated()).await;
     let ada = ada("ada@example.org");
     shop.kill("orderB").await;
     let bought = orders(&shop.customer(), "ada@example.org").await;
@@ -33,7 +33,7 @@ async fn every_order_replica_has_the_customer_until_the_desk_erases_the_data() {
         is_shown(&shop, &order, &ada, replica).await;
     }
     let page = shop.customer().opens(&format!("/orders/{order}")).await;
-    assert!(page.has_status(200).text.contains("Ada Lovelace") && page.text.contains("80331 München"), "{page}");
+    assert_has(&page.has_status(200).text, &["Ada Lovelace", "80331 München"]);
     assert!(files_with(shop.paths().root(), "Lovelace").is_empty(), "a file shows the customer's name");
 
     for path in ["/orders".to_owned(), format!("/orders/{number}")] {
@@ -42,12 +42,14 @@ async fn every_order_replica_has_the_customer_until_the_desk_erases_the_data() {
     }
     let path = format!("/desk/orders/{number}");
     let shown = desk.opens(&path).await;
-    assert!(shown.has_status(200).text.contains("Ring twice"), "{shown}");
+    assert_has(&shown.has_status(200).text, &["Ring twice"]);
     let erase = format!("{path}/erase");
     sends_from(&desk, &erase, &erase, &[]).await.has_status(303);
     let shown = desk.opens(&path).await;
-    assert!(shown.has_status(200).text.contains("The data are erased") && !shown.text.contains("Lovelace"), "{shown}");
-    assert!(shown.text.contains("can’t be delivered") && !shown.text.contains("Address label"), "{shown}");
+    assert_has(&shown.has_status(200).text, &["The data are erased"]);
+    assert_lacks(&shown.text, &["Lovelace"]);
+    assert_has(&shown.text, &["can’t be delivered"]);
+    assert_lacks_wording(&shown.text, &["Address label"]);
     for replica in ["orderA", "orderB"] {
         is_shown(&shop, &order, &Value::Null, replica).await;
     }

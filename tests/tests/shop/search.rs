@@ -4,7 +4,7 @@ use cluster::Tier;
 use serde_json::{Value, json};
 use std::path::PathBuf;
 use std::time::Duration;
-use tests::{Cluster, seed, wait_until};
+use tests::{Cluster, assert_has, seed, wait_until};
 
 /// Time limit until a change is found, on a busy machine with debug builds.
 const TIMEOUT: Duration = Duration::from_secs(10);
@@ -49,7 +49,7 @@ fn words(q: &str) -> Value {
 
 #[tokio::test]
 async fn a_customer_finds_books_misspelt_unaccented_unfinished_and_by_topic() {
-    let shop = Cluster::builder().stock(stock()).start().await;
+    let shop = Cluster::pairs().stock(stock()).start().await;
     shop.wait_for_search_index(TIMEOUT).await;
     let customer = shop.customer();
     for (q, expected) in [
@@ -72,12 +72,12 @@ async fn a_customer_finds_books_misspelt_unaccented_unfinished_and_by_topic() {
     let topics = counted["facets"]["topics"].as_array().expect("a list");
     assert_eq!(topics.iter().filter_map(|topic| topic["books"].as_u64()).sum::<u64>(), 3, "{counted}");
     let page = customer.opens("/find?q=tolstoi").await;
-    assert!(page.text.contains("Did you mean") && page.text.contains("War and Peace"), "{page}");
+    assert_has(&page.text, &["Did you mean", "War and Peace"]);
 }
 
 #[tokio::test]
 async fn a_changed_price_title_and_stock_is_soon_found_at_every_catalog() {
-    let shop = Cluster::builder().stock(stock()).start().await;
+    let shop = Cluster::pairs().stock(stock()).start().await;
     let operator = shop.operator();
     let dear = json!({"q": "war", "min_price": 70, "limit": 10});
     let to_be_had = json!({"topic": "strategy", "available": true, "limit": 10});
@@ -111,7 +111,7 @@ fn index_of(shop: &Cluster, catalog: &str) -> PathBuf {
 
 #[tokio::test]
 async fn missing_damaged_or_foreign_index_is_rebuilt() {
-    let shop = Cluster::builder().stock(stock()).start().await;
+    let shop = Cluster::pairs().stock(stock()).start().await;
     wait_for_results(&shop, "catalogA", words("peace"), &[1]).await;
 
     shop.stop("catalogA").await;
@@ -146,7 +146,7 @@ async fn missing_damaged_or_foreign_index_is_rebuilt() {
 
 #[tokio::test]
 async fn after_a_crash_the_index_catches_up_with_what_happened_meanwhile() {
-    let shop = Cluster::builder().stock(stock()).start().await;
+    let shop = Cluster::pairs().stock(stock()).start().await;
     wait_for_results(&shop, "catalogB", words("peace"), &[1]).await;
     shop.kill("catalogB").await;
     shop.operator().puts("catalogA", 1, &json!({"cost": 99})).await.has_status(201);
@@ -156,7 +156,7 @@ async fn after_a_crash_the_index_catches_up_with_what_happened_meanwhile() {
 
 #[tokio::test]
 async fn when_a_catalog_dies_the_other_one_answers_searches() {
-    let shop = Cluster::builder().stock(stock()).start().await;
+    let shop = Cluster::pairs().stock(stock()).start().await;
     for catalog in shop.names(Tier::Catalog) {
         wait_for_results(&shop, catalog, words("peace"), &[1]).await;
     }
@@ -170,7 +170,7 @@ async fn when_a_catalog_dies_the_other_one_answers_searches() {
 
 #[tokio::test]
 async fn a_catalog_names_what_is_wrong_with_a_question_and_survives_hostile_ones() {
-    let shop = Cluster::builder().stock(stock()).start().await;
+    let shop = Cluster::pairs().stock(stock()).start().await;
     wait_for_results(&shop, "catalogA", words("peace"), &[1]).await;
     for (request, field) in [
         (json!({"q": "x".repeat(10_240), "limit": 1}), "q"),

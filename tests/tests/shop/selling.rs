@@ -72,7 +72,7 @@ async fn assert_sold_out(shop: &Cluster, stock: &BTreeMap<u32, u64>, bought: &[B
 #[tokio::test]
 async fn sixty_four_buyers_at_once_buy_one_title_to_the_last_unit() {
     let stock = BTreeMap::from([(1, 300)]);
-    let shop = Cluster::builder().stock(seed::books(stock.clone())).start().await;
+    let shop = Cluster::pairs().stock(seed::books(stock.clone())).start().await;
     let bought = sell_out(&shop, 64, &[1]).await;
     assert_sold_out(&shop, &stock, &bought).await;
 }
@@ -80,7 +80,7 @@ async fn sixty_four_buyers_at_once_buy_one_title_to_the_last_unit() {
 #[tokio::test]
 async fn sixty_four_buyers_at_once_buy_two_hundred_single_copies_each_once() {
     let stock: BTreeMap<u32, u64> = (1..=200).map(|item| (item, 1)).collect();
-    let shop = Cluster::builder().stock(seed::books(stock.clone())).start().await;
+    let shop = Cluster::pairs().stock(seed::books(stock.clone())).start().await;
     let items: Vec<u32> = stock.keys().copied().collect();
     let bought = sell_out(&shop, 64, &items).await;
     assert_sold_out(&shop, &stock, &bought).await;
@@ -89,7 +89,7 @@ async fn sixty_four_buyers_at_once_buy_two_hundred_single_copies_each_once() {
 #[tokio::test]
 async fn three_catalogs_and_three_order_replicas_sell_to_the_unit_as_well() {
     let stock: BTreeMap<u32, u64> = (1..=3).map(|item| (item, 60)).chain((10..60).map(|item| (item, 1))).collect();
-    let builder = Cluster::builder().catalogs(3).orders(3).frontends(2);
+    let builder = Cluster::pairs().catalogs(3).orders(3).frontends(2);
     let shop = builder.stock(seed::books(stock.clone())).start().await;
     let items: Vec<u32> = stock.keys().copied().collect();
     let bought = sell_out(&shop, 32, &items).await;
@@ -98,7 +98,7 @@ async fn three_catalogs_and_three_order_replicas_sell_to_the_unit_as_well() {
 
 #[tokio::test]
 async fn concurrent_purchases_with_one_key_make_one_order() {
-    let shop = Cluster::builder().stock(seed::books([(1, 10), (2, 1), (3, 1_000)])).start().await;
+    let shop = Cluster::pairs().stock(seed::books([(1, 10), (2, 1), (3, 1_000)])).start().await;
     shop.connect_order_replicas(3).await;
     let operator = shop.operator();
     // Includes the last copy: none of the ten requests may be told that it is sold out.
@@ -123,7 +123,7 @@ async fn concurrent_purchases_with_one_key_make_one_order() {
 
 #[tokio::test]
 async fn one_key_ten_times_at_once_at_two_frontends_is_one_order_and_ten_equal_answers() {
-    let shop = Cluster::builder().frontends(2).stock(seed::books([(1, 10), (3, 1_000)])).start().await;
+    let shop = Cluster::pairs().frontends(2).stock(seed::books([(1, 10), (3, 1_000)])).start().await;
     let mut orders = shop.connect_order_replicas(3).await;
     let tenfold = (0..10).map(|nth| {
         let customer = shop.customer_at(if nth % 2 == 0 { "frontend" } else { "frontendB" });
@@ -141,7 +141,7 @@ async fn one_key_ten_times_at_once_at_two_frontends_is_one_order_and_ten_equal_a
 #[tokio::test]
 async fn several_units_in_one_order_are_sold_all_or_none() {
     let stock = BTreeMap::from([(1, 100)]);
-    let shop = Cluster::builder().stock(seed::books(stock.clone())).start().await;
+    let shop = Cluster::pairs().stock(seed::books(stock.clone())).start().await;
     let one = async |nth: u64| {
         let customer = shop.customer();
         let mut bought = Vec::new();
@@ -177,7 +177,7 @@ async fn several_units_in_one_order_are_sold_all_or_none() {
 #[tokio::test]
 async fn the_last_copy_is_sold_whichever_catalog_holds_it_and_whichever_is_asked() {
     let stock: BTreeMap<u32, u64> = (1..=12).map(|item| (item, 1)).collect();
-    let shop = Cluster::builder().stock(seed::books(stock.clone())).start().await;
+    let shop = Cluster::pairs().stock(seed::books(stock.clone())).start().await;
     // The opening stock is at catalogA, but these books are requested at catalogB first.
     let elsewhere = |item: &u32| home::home(&ItemId(*item).key(), ["catalogA", "catalogB"]) == Some("catalogB");
     assert!(stock.keys().any(elsewhere), "some book has its home at catalogB");
@@ -190,7 +190,7 @@ async fn the_last_copy_is_sold_whichever_catalog_holds_it_and_whichever_is_asked
 
 #[tokio::test]
 async fn stock_that_comes_in_while_a_crowd_buys_is_sold_to_the_unit() {
-    let shop = Cluster::builder().stock(seed::books([(1, 40)])).start().await;
+    let shop = Cluster::pairs().stock(seed::books([(1, 40)])).start().await;
     let operator = shop.operator();
     let delivery = async |nth: usize| {
         let catalog = if nth.is_multiple_of(2) { "catalogA" } else { "catalogB" };
@@ -207,7 +207,7 @@ async fn stock_that_comes_in_while_a_crowd_buys_is_sold_to_the_unit() {
 
 #[tokio::test]
 async fn two_counts_of_one_title_at_once_do_not_add_up() {
-    let shop = Cluster::builder().stock(seed::books([(1, 5), (2, 5), (3, 5), (4, 5)])).start().await;
+    let shop = Cluster::pairs().stock(seed::books([(1, 5), (2, 5), (3, 5), (4, 5)])).start().await;
     for item in 1..=4 {
         let count = json!({"count": 50});
         let operator = shop.operator();

@@ -2,7 +2,6 @@
 
 mod bursts;
 mod container;
-mod lookup;
 mod mail;
 
 use futures::future::join;
@@ -11,7 +10,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 use tests::desk::sends_from;
 use tests::service::{Service, TASK_TIMEOUT, ada, files_with, orders, until_status};
-use tests::{Answer, wait_until};
+use tests::{Answer, Cluster, assert_has, assert_lacks, wait_until};
 
 /// Sends a form of an order's page, without a session.
 async fn by_link(service: &Service, path: &str, item: &str) -> Answer {
@@ -56,7 +55,7 @@ async fn order_with_crashes(service: &Service, victim: &str, delay: Duration, em
 
 #[tokio::test]
 async fn each_order_replica_is_killed_at_every_step_and_no_mail_or_number_is_missing() {
-    let service = Service::start().await;
+    let service = Service::start_with(Cluster::replicated()).await;
     let rounds = [("orderA", 0), ("orderB", 0), ("orderA", 30), ("orderB", 30)]
         .map(|(victim, ms)| (victim, ms, format!("{victim}-{ms}@example.org")));
     for (victim, ms, email) in &rounds {
@@ -97,11 +96,11 @@ async fn each_order_replica_is_killed_at_every_step_and_no_mail_or_number_is_mis
 
 #[tokio::test]
 async fn unconfirmed_mail_is_resent_and_refused_mail_is_listed() {
-    let service = Service::start().await;
+    let service = Service::start_with(Cluster::replicated()).await;
     service.smtp.drop_answers(true);
     orders(&service.shop.customer(), "ada@example.org").await;
     let first = service.mail("ada@example.org", "Total: €36.00").await;
-    assert!(first.text.contains("Kim &#38; Co") && first.text.contains("They include VAT."), "{}", first.text);
+    assert_has(&first.text, &["Kim &#38; Co", "They include VAT."]);
     service.shows("/desk/today", "The last mail was not sent").await;
     service.shop.kill_all().await;
     service.smtp.drop_answers(false);
@@ -117,42 +116,9 @@ async fn unconfirmed_mail_is_resent_and_refused_mail_is_listed() {
 }
 
 #[tokio::test]
-async fn an_invoice_stays_as_it_was_and_late_or_foreign_changes_are_refused() {
-    let service = Service::start().await;
-    let bought = orders(&service.shop.customer(), "ada@example.org").await;
-    let (link, desk) =
-        (format!("/orders/{}", bought.string("/uuid")), format!("/desk/orders/{}", bought.integer("/number")));
-    by_link(&service, &format!("{link}/withdraw"), "1").await.has_status(409);
-    by_link(&service, &format!("{link}/cancel"), "3").await.has_status(422);
-    service.posts(&desk, &[("to", "packed"), ("lines", "3")]).await.has_status(409);
-    service.submits(&desk, &[("to", "packed")]).await;
-    by_link(&service, &format!("{link}/cancel"), "1").await.has_status(409);
-    service.posts(&format!("{desk}/record"), &[("what", "paid"), ("cents", "1")]).await.has_status(409);
-    let anonymous = service.shop.customer().buys(1, 1).await.expect("bought").uuid;
-    by_link(&service, &format!("/orders/{anonymous}/cancel"), "1").await.has_status(403);
-
-    let page = service.shows(&link, "/documents/").await.text;
-    let invoice = page.split('"').find(|href| href.contains("/documents/")).expect("a link");
-    let before = service.shows(&format!("{invoice}.pdf"), "%PDF-").await.text;
-    service.submits("/desk/books/1/edit", &[("title", "Persuasion")]).await;
-    service.submits("/desk/settings", &[("name", "Other Books"), ("vat", "DE 19")]).await;
-    service.submits(&format!("{desk}/record"), &[("what", "paid"), ("cents", "3600")]).await;
-    service.submits(&format!("{desk}/erase"), &[]).await;
-    assert!(service.shows(&format!("{invoice}.pdf"), "%PDF-").await.text == before, "the file has changed");
-    for words in
-        ["Corner Books", "Ada Lovelace", "Emma", "ISBN 9780306406157", "7\u{a0}%", "2.36", "Pay to account 12345."]
-    {
-        service.shows(invoice, words).await;
-    }
-    service.shows("/desk/reports/takings.csv", ",7,33.64,2.36,36.00,€").await;
-    service.shows("/desk/reports/reorder.csv", "1,978-0306406157,Persuasion,,,3,17").await;
-    service.desk.opens("/desk/reports/takings.csv?from=2027-02-30").await.has_status(422);
-}
-
-#[tokio::test]
 async fn a_member_resets_the_password_exports_the_account_and_leaves_no_trace() {
     const EMAIL: &str = "Countess@example.org";
-    let service = Service::start().await;
+    let service = Service::start_with(Cluster::replicated()).await;
     let (shop, member) = (&service.shop, service.shop.customer());
     sends_from(&shop.customer(), "/sign-up", "/sign-up", &[("email", EMAIL), ("password", "forgotten one")])
         .await
@@ -175,7 +141,7 @@ async fn a_member_resets_the_password_exports_the_account_and_leaves_no_trace() 
     let export = until_status(200, async || member.get("/account/export").await).await.json();
     assert_eq!((export["email"].as_str(), &export["orders"][0]["customer"]), (Some(EMAIL), &ada(EMAIL)));
     until_status(303, async || posts("/account/delete", "password", "correct horse").await).await;
-    assert!(!service.shows(&desk, "The data are erased").await.text.contains("Lovelace"));
+    assert_lacks(&service.shows(&desk, "The data are erased").await.text, &["Lovelace"]);
 
     let root = shop.paths().root();
     let traces = || {

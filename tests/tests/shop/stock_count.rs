@@ -5,7 +5,7 @@ use reqwest::header::ACCEPT;
 use std::fs;
 use std::time::Duration;
 use tests::desk::{at_desk, sends_from};
-use tests::{Answer, Bought, Cluster, Customer, hidden, seed};
+use tests::{Answer, Bought, Cluster, Customer, assert_has, hidden, seed};
 
 const AGREEMENT: Duration = Duration::from_secs(10);
 
@@ -38,39 +38,35 @@ async fn imports(shop: &Cluster, csv: &str, more: &[&str]) -> String {
     String::from_utf8(output.stdout).expect("UTF-8")
 }
 
-fn assert_shows(page: &Answer, words: &str) {
-    assert!(page.text.contains(words), "no {words:?}: {page}");
-}
-
 #[tokio::test]
 async fn count_at_the_desk_subtracts_unpacked_orders_and_is_booked_once() {
-    let shop = Cluster::builder().stock(seed::books([(1, 3)])).start().await;
+    let shop = Cluster::pairs().stock(seed::books([(1, 3)])).start().await;
     let (desk, customer) = (at_desk(&shop, "Ann").await, shop.customer());
     let first = customer.buys(1, 2).await.expect("sold");
     let page = desk.opens("/desk/books/1").await;
-    assert_shows(&counts(&desk, &page, "3").await, "3 counted, 2 ordered, 1 for sale.");
+    assert_has(&counts(&desk, &page, "3").await.text, &["3 counted, 2 ordered, 1 for sale."]);
     assert_eq!(for_sale(&shop).await, [1]);
 
     // The last copy is sold and leaves the shelf. Then the same form is sent again, and one with another number.
     let last = customer.buys(1, 1).await.expect("sold");
     packs(&shop, &desk, &last).await;
-    assert_shows(&counts(&desk, &page, "3").await, "This count was saved before.");
-    assert_shows(counts(&desk, &page, "4").await.has_status(409), "after you opened this page");
+    assert_has(&counts(&desk, &page, "3").await.text, &["This count was saved before."]);
+    assert_has(&counts(&desk, &page, "4").await.has_status(409).text, &["after you opened this page"]);
     assert_eq!(for_sale(&shop).await, [0]);
 
     let page = desk.opens("/desk/books/1").await;
     let page = counts(&desk, &page, "1").await;
-    assert_shows(&page, "1 counted, 2 ordered, 0 for sale. Missing for orders: 1.");
+    assert_has(&page.text, &["1 counted, 2 ordered, 0 for sale. Missing for orders: 1."]);
     packs(&shop, &desk, &first).await;
-    assert_shows(&desk.opens("/desk/changes?book=1").await, "1 counted, 2 ordered. Missing for orders: 1.");
+    assert_has(&desk.opens("/desk/changes?book=1").await.text, &["1 counted, 2 ordered. Missing for orders: 1."]);
     let page = desk.opens("/desk/books/1").await;
-    assert_shows(&counts(&desk, &page, "4").await, "4 counted, 0 ordered, 4 for sale.");
+    assert_has(&counts(&desk, &page, "4").await.text, &["4 counted, 0 ordered, 4 for sale."]);
     assert_eq!(for_sale(&shop).await, [4]);
 }
 
 #[tokio::test]
 async fn imported_count_subtracts_unpacked_orders_and_is_booked_once() {
-    let shop = Cluster::builder().stock(seed::books([(1, 3), (2, 8), (3, 1)])).start().await;
+    let shop = Cluster::pairs().stock(seed::books([(1, 3), (2, 8), (3, 1)])).start().await;
     let (desk, customer) = (at_desk(&shop, "Ann").await, shop.customer());
     customer.buys(1, 2).await.expect("sold");
     assert_eq!(for_sale(&shop).await, [1, 8, 1]);

@@ -1,8 +1,6 @@
-//! Settings and orders as shops in several countries have them: tax, addresses, payments, cancellations and documents.
+//! The parts of the trade that need processes: commands, a stopped replica, another clock, missing fonts.
 
-mod addresses;
-mod checkout;
 mod copies;
-mod documents;
-mod payments;
-mod tax;
+mod corrections;
+mod fonts;
+mod time_zone;

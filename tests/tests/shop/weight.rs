@@ -97,7 +97,7 @@ async fn measure_page(customer: &Customer, path: &str) -> Weight {
 
 #[tokio::test]
 async fn every_page_weighs_what_it_may() {
-    let shop = Cluster::builder().carts(3).start().await;
+    let shop = Cluster::start().await;
     let customer = shop.customer();
     let order = customer.presses_buy(1).await.has_status(303).header("location").to_owned();
     let put = shop.request(Method::POST, "frontend", "/api/v1/cart/items").json(&serde_json::json!({"item": 2}));
@@ -140,7 +140,7 @@ async fn every_page_weighs_what_it_may() {
 #[tokio::test]
 async fn a_page_with_24_books_and_their_covers_weighs_what_it_may() {
     let stock = tests::seed::books((1..=24).map(|id| (id * 10, 5)));
-    let shop = Cluster::builder().carts(3).stock(stock).start().await;
+    let shop = Cluster::builder().stock(stock).start().await;
     let customer = shop.customer();
     for path in ["/", "/topics/topic%200", "/find?q=title"] {
         let weight = measure_page(&customer, path).await;

@@ -26,7 +26,7 @@ async fn every_unit_is_sold_once_and_no_order_is_missing_after_the_primary_is_lo
     database.add_standby().await.expect("a standby");
     let stock: BTreeMap<u32, u64> = [(1, 100_000)].into_iter().chain((2..100).map(|item| (item, 1))).collect();
     let address = format!("postgres://postgres@{}/postgres", database.hosts());
-    let shop = Cluster::builder().carts(3).store(address).stock(seed::books(stock.clone())).start().await;
+    let shop = Cluster::replicated().store(address).stock(seed::books(stock.clone())).start().await;
     let first = shop.customer().buys(1, 1).await.expect("it is sold");
     assert_eq!(first.copies, 2, "the primary and its standby");
     for name in ["catalogA", "catalogB"] {
@@ -45,7 +45,7 @@ async fn every_unit_is_sold_once_and_no_order_is_missing_after_the_primary_is_lo
     shop.kill("catalogA").await;
     crowd.buys(100).await;
     shop.launch("catalogA");
-    shop.is_ready("catalogA").await;
+    shop.wait_until_ready("catalogA").await;
     let ledger = crowd.stop().await;
 
     assert_replica_with_files_is_refused(&shop).await;
@@ -97,7 +97,7 @@ async fn a_closed_shop_moves_to_postgresql_and_back_with_all_its_data() {
     let database = Database::for_test([ports.port(0), ports.port(1)]).await;
     let address = format!("postgres://postgres@{}/postgres", database.hosts());
     let stock: BTreeMap<u32, u64> = (1..50).map(|item| (item, 8)).collect();
-    let shop = Cluster::builder().carts(3).stock(seed::books(stock.clone())).start().await;
+    let shop = Cluster::replicated().stock(seed::books(stock.clone())).start().await;
     let (mut bought, mut lists) = (Vec::new(), Vec::new());
     for store in [Some(address.as_str()), None, Some(address.as_str()), None] {
         bought.push(shop.customer().buys(1, 1).await.expect("it is sold"));

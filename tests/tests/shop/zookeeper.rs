@@ -128,7 +128,7 @@ async fn wait_for_all_members(shop: &Cluster, fresh: bool) {
 #[tokio::test(flavor = "multi_thread")]
 async fn lists_outlast_a_crash_a_pause_and_an_expired_session_with_zookeeper() {
     let mut zookeeper = ZooKeeper::start().await;
-    let builder = Cluster::builder().catalogs(1).orders(1).carts(3).frontends(2).zookeeper(zookeeper.address());
+    let builder = Cluster::builder().carts(3).frontends(2).zookeeper(zookeeper.address());
     let shop = Arc::new(builder.start().await);
     wait_for_all_members(&shop, true).await;
     let mut load = Load::begins(&shop);
@@ -163,7 +163,7 @@ async fn lists_outlast_a_crash_a_pause_and_an_expired_session_with_zookeeper() {
 async fn a_shop_opens_and_keeps_lists_where_the_zookeeper_of_its_env_cfg_never_answers() {
     let unused_ports = tests::Ports::reserve(1).expect("free ports");
     let address = format!("127.0.0.1:{}", unused_ports.port(0));
-    let builder = Cluster::builder().catalogs(1).orders(1).carts(3).zookeeper(address);
+    let builder = Cluster::builder().carts(3).zookeeper(address);
     let shop = Arc::new(builder.start().await);
     let mut load = Load::begins(&shop);
     load.wait_for_requests().await;
@@ -173,8 +173,7 @@ async fn a_shop_opens_and_keeps_lists_where_the_zookeeper_of_its_env_cfg_never_a
 #[tokio::test(flavor = "multi_thread")]
 async fn unlisted_cart_replicas_get_their_share_and_are_asked_with_zookeeper() {
     let zookeeper = ZooKeeper::start().await;
-    let shop =
-        Cluster::builder().catalogs(1).orders(1).carts(3).zookeeper(zookeeper.address()).in_files().start().await;
+    let shop = Cluster::builder().carts(3).zookeeper(zookeeper.address()).in_files().start().await;
     for _ in 0..20 {
         new_list(&shop, "frontend").await;
     }

@@ -1,7 +1,6 @@
 //! The owner's first minutes: the link of `bookend up`, an account for a seller, and a token for a till.
 
 use crate::shop;
-use crate::shopping::wrongs;
 use reqwest::Method;
 use tests::service::until_status;
 use tests::{Answer, Engine, Key};
@@ -17,10 +16,9 @@ async fn the_owner_opens_the_link_and_admits_a_seller_and_a_till(engine: Engine)
         async || Answer::to(shop.operator().as_replica(Method::GET, "frontend", "/internal/invitation")).await;
     let link = until_status(200, request).await.string("");
     let browser = driver.browser().await;
-    let mut wrong = Vec::new();
 
     browser.opens(&format!("{url}{link}")).await;
-    wrong.extend(wrongs(&browser, "desk-welcome").await);
+    browser.assert_accessible("desk-welcome").await;
     browser.walks_to("#name").await;
     browser.writes("Ann").await;
     for _ in ["password", "repeat"] {
@@ -37,14 +35,14 @@ async fn the_owner_opens_the_link_and_admits_a_seller_and_a_till(engine: Engine)
     browser.shows(".holders b", &["Ann", "Bo"]).await;
     browser.clicks(".holders li:last-child a").await;
     browser.says("#account h2", "The account of Bo").await;
-    wrong.extend(wrongs(&browser, "desk-staff-change").await);
+    browser.assert_accessible("desk-staff-change").await;
 
     browser.opens(&format!("{url}/desk/tokens")).await;
     browser.types("#name", "Till").await;
     browser.clicks("main .primary").await;
     browser.says(".secret h2", "The token for Till").await;
     browser.clicks(".holders summary").await;
-    wrong.extend(wrongs(&browser, "desk-token-created").await);
+    browser.assert_accessible("desk-token-created").await;
     browser.clicks(".holders .danger").await;
     browser.says(".notice", "The token is revoked.").await;
 
@@ -55,6 +53,5 @@ async fn the_owner_opens_the_link_and_admits_a_seller_and_a_till(engine: Engine)
     browser.types("#password", "battery staple").await;
     browser.clicks("main button").await;
     browser.says("h1", "This needs an administrator").await;
-    wrong.extend(wrongs(&browser, "desk-needs-administrator").await);
-    assert_eq!(wrong, [""; 0]);
+    browser.assert_accessible("desk-needs-administrator").await;
 }

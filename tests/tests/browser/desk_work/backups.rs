@@ -1,7 +1,7 @@
 //! A backup from the desk.
 
 use crate::goes_to_the_desk;
-use crate::pages::wrongs;
+use crate::pages::assert_pages_accessible;
 use std::fs;
 use tests::{Cluster, Driver, Engine};
 
@@ -10,7 +10,7 @@ const PAGE: &str = "/desk/settings/backups";
 #[tokio::test]
 async fn the_page_follows_a_backup_to_its_end_with_chromium() {
     let driver = Driver::new(Engine::Chromium);
-    let shop = Cluster::builder().catalogs(1).orders(1).carts(1).furnished().await;
+    let shop = Cluster::builder().prepare().await;
     let folder = shop.paths().root().parent().expect("the folder of the shop");
     let release = folder.join("release");
     let command = format!("backup_command='until test -e {}; do sleep 0.1; done; false'\n", release.display());
@@ -29,6 +29,5 @@ async fn the_page_follows_a_backup_to_its_end_with_chromium() {
     let fault = browser.texts("#fault strong").await.concat();
     assert!(fault.starts_with("The copy elsewhere failed on"), "{fault}");
     assert_eq!(browser.texts(".backup-files a").await.len(), 1);
-    let wrong = wrongs(&browser, &shop, &[PAGE.to_owned()].into(), "").await;
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    assert_pages_accessible(&browser, &shop, &[PAGE.to_owned()].into()).await;
 }

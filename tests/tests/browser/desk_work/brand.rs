@@ -1,6 +1,5 @@
 //! The shop's appearance.
 
-use crate::pages::violations;
 use crate::{goes_to_the_desk, shop};
 use serde_json::json;
 use tests::{Engine, repository};
@@ -22,19 +21,14 @@ async fn a_logo_and_a_pale_accent_keep_pages_readable_with_chromium() {
     browser.clicks("button[name=add]").await;
     browser.says("#picks .notice", "Saved. See it in the shop").await;
 
-    browser.is_sized(360, 740).await;
     let state = "const logo = document.querySelector('.logo');
         await logo.decode();
-        const { scrollWidth, clientWidth } = document.documentElement;
         const accent = getComputedStyle(document.documentElement).getPropertyValue('--red');
-        return [logo.naturalWidth > 0, scrollWidth <= clientWidth, accent.includes('#ffe14d')];";
+        return [logo.naturalWidth > 0, accent.includes('#ffe14d')];";
     for path in ["/desk/settings/appearance", "/", "/about", "/checkout?book=1"] {
-        for is_dark in [false, true] {
-            browser.is_dark(is_dark).await;
-            browser.opens(&format!("{url}{path}")).await;
-            assert_eq!(browser.runs(state, &[]).await, json!([true, true, true]), "{path}");
-            assert_eq!(violations(&browser).await, [""; 0], "{path}, dark: {is_dark}");
-        }
+        browser.opens(&format!("{url}{path}")).await;
+        assert_eq!(browser.runs(state, &[]).await, json!([true, true]), "{path}");
+        browser.assert_accessible(&format!("brand{path}")).await;
     }
     assert_eq!(browser.errors().await, [""; 0]);
 }

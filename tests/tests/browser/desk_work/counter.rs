@@ -1,9 +1,7 @@
 //! The scanning page at a phone's width, with a scanner that types as a keyboard does.
 
-use crate::pages::violations;
 use crate::{Way, goes_to_the_desk};
 use domain::Isbn;
-use serde_json::json;
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 use std::time::Duration;
@@ -39,13 +37,13 @@ struct Clerk<'a> {
 impl<'a> Clerk<'a> {
     async fn start(driver: &'a Driver, way: Way, shop: &Cluster, mode: &str) -> Self {
         let browser = way.browser(driver).await;
-        browser.is_sized(360, 800).await;
+        browser.resize(360, 800).await;
         goes_to_the_desk(&browser, shop).await;
         browser.opens(&format!("{}/desk/scan?mode={mode}", shop.url("frontend"))).await;
         if way == Way::WithScript {
-            browser.is_ready().await;
+            browser.wait_for_script().await;
         }
-        browser.has_focus("#code").await;
+        browser.wait_for_focus("#code").await;
         Self { browser, way }
     }
 
@@ -56,7 +54,7 @@ impl<'a> Clerk<'a> {
             return self.browser.writes(&codes.concat()).await;
         }
         for item in items {
-            self.browser.has_focus("#code").await;
+            self.browser.wait_for_focus("#code").await;
             self.browser.writes(&isbn(*item)).await;
             self.browser.sends(Key::Enter).await;
         }
@@ -73,16 +71,6 @@ impl<'a> Clerk<'a> {
     async fn fills(&self, selector: &str, text: &str) {
         self.browser.walks_to(selector).await;
         self.browser.writes(text).await;
-    }
-
-    /// Checks that the page fits the phone and is accessible.
-    async fn checks_page(&self, name: &str) {
-        let fits = self.browser.at_once("return document.documentElement.scrollWidth <= innerWidth", &[]).await;
-        assert_eq!(fits, json!(true), "{name} is wider than the phone");
-        if self.way == Way::WithScript {
-            assert_eq!(violations(&self.browser).await, [""; 0], "{name}");
-        }
-        self.browser.keeps_picture(&format!("scan-{name}-{}", self.way.name())).await;
     }
 }
 
@@ -104,8 +92,8 @@ async fn receive_box(way: Way) {
     let books: Vec<u32> = (1..=TITLES).chain([101]).chain(1..=TITLES).chain([102]).collect();
     clerk.scans(&books).await;
     browser.says("#tally", "18 items, and 2 unknown").await;
-    browser.has_focus("#code").await;
-    clerk.checks_page("receive").await;
+    browser.wait_for_focus("#code").await;
+    browser.assert_usable("scan-receive").await;
 
     for (item, tally) in [(101, "19 items, and 1 unknown"), (102, "20 items")] {
         browser.walks_to(&format!("a[href*='new?isbn={}']", isbn(item))).await;
@@ -117,7 +105,7 @@ async fn receive_box(way: Way) {
     }
     clerk.presses("#finish").await;
     browser.says("#last", "Received: 20 copies of 11 titles.").await;
-    browser.has_focus("#code").await;
+    browser.wait_for_focus("#code").await;
     wait_for_stock(&service.shop, &[("Title 1", 5), ("Title 9", 5), ("New 101", 1), ("New 102", 1)]).await;
 }
 
@@ -155,7 +143,7 @@ async fn two_copies_are_sold_and_scans_outlast_a_dead_frontend_with_chromium() {
     browser.says("#tally", "2 items, and 1 refused").await;
     browser.reloads().await;
     browser.says("#finish", "Hand over 2 items").await;
-    clerk.checks_page("hand-over").await;
+    browser.assert_usable("scan-hand-over").await;
 
     shop.kill("frontend").await;
     clerk.presses("#finish").await;
@@ -163,7 +151,7 @@ async fn two_copies_are_sold_and_scans_outlast_a_dead_frontend_with_chromium() {
     browser.says("#queue", "Waiting to be sent: 3").await;
     shop.restart("frontend").await;
     browser.shows(".scan-lines .title", &["Title 4", "Title 5"]).await;
-    browser.has_focus("#code").await;
+    browser.wait_for_focus("#code").await;
     wait_for_stock(shop, &[("Title 1", 1), ("Title 2", 3), ("Title 4", 3)]).await;
 
     clerk.presses("#finish").await;
@@ -181,13 +169,13 @@ async fn a_shelf_with_ordered_copies_is_counted_with_chromium() {
     let clerk = Clerk::start(&driver, Way::WithScript, &service.shop, "count").await;
     let browser = &clerk.browser;
     clerk.fills("#shelf", &format!("A1{ENTER}")).await;
-    browser.has_focus("#code").await;
+    browser.wait_for_focus("#code").await;
     clerk.scans(&[1, 1, 2, 1, 2]).await;
     browser.says("#tally", "5 items").await;
     clerk.presses("#finish").await;
     browser.shows(".scan-lines .stock", &["1 missing · 3 expected, 1 of them ordered"]).await;
     browser.shows("#unscanned .title", &["Title 3"]).await;
-    clerk.checks_page("count").await;
+    browser.assert_usable("scan-count").await;
 
     clerk.presses("#unscanned li button").await;
     browser.says("#finish", "Book the count of 3 titles").await;
@@ -204,12 +192,12 @@ async fn an_order_is_taken_by_phone_with_chromium() {
     let browser = &clerk.browser;
     browser.writes(&format!("title 7{ENTER}")).await;
     browser.says("#choices .title", "Title 7").await;
-    clerk.checks_page("choices").await;
+    browser.assert_usable("scan-choices").await;
     clerk.presses("#choices button").await;
     browser.says("#tally", "1 item").await;
     clerk.presses("#finish").await;
     browser.says("#place", "Place the order: €10.00").await;
-    browser.is_ready().await;
+    browser.wait_for_script().await;
 
     clerk.fills("#name", "Felix Fiction").await;
     clerk.fills("#phone", "030 1234").await;
@@ -219,12 +207,12 @@ async fn an_order_is_taken_by_phone_with_chromium() {
     for (field, text) in [("#street", "Musterweg 1"), ("#postal_code", "10115"), ("#city", "Berlin")] {
         clerk.fills(field, text).await;
     }
-    clerk.checks_page("phone").await;
+    browser.assert_usable("scan-phone").await;
     browser.walks_to("#place").await;
     browser.sends(Key::Enter).await;
     browser.says("#last b", "The order is placed.").await;
     wait_for_stock(&service.shop, &[("Title 7", 2)]).await;
-    browser.is_ready().await;
+    browser.wait_for_script().await;
     clerk.scans(&[8]).await;
     browser.shows(".scan-lines .title", &["Title 8"]).await;
 }

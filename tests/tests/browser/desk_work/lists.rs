@@ -1,6 +1,5 @@
 //! Staff find and pack orders by keyboard on a phone, and print their sheets.
 
-use crate::pages::violations;
 use crate::{Way, both_ways, goes_to_the_desk};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -19,7 +18,7 @@ async fn start() -> Service {
 }
 
 async fn sign_in_on_a_phone(browser: &Browser<'_>, service: &Service) {
-    browser.is_sized(360, 800).await;
+    browser.resize(360, 800).await;
     goes_to_the_desk(browser, &service.shop).await;
 }
 
@@ -27,16 +26,6 @@ async fn sign_in_on_a_phone(browser: &Browser<'_>, service: &Service) {
 async fn follow(browser: &Browser<'_>, selector: &str) {
     browser.walks_to(selector).await;
     browser.sends(Key::Enter).await;
-}
-
-/// Checks that the page does not scroll sideways, and that axe, which needs scripts, finds nothing.
-async fn assert_usable(browser: &Browser<'_>, way: Way, name: &str) {
-    let is_wide = "return document.documentElement.scrollWidth > document.documentElement.clientWidth";
-    assert_eq!(browser.at_once(is_wide, &[]).await, json!(false), "{name} scrolls sideways");
-    if way == Way::WithScript {
-        assert_eq!(violations(browser).await, Vec::<String>::new(), "{name}");
-        browser.keeps_picture(&format!("desk-lists-{name}")).await;
-    }
 }
 
 #[tokio::test]
@@ -57,7 +46,7 @@ async fn an_order_is_found_by_part_of_a_name_and_handed_over_with_its_payment_wi
         browser.sends(Key::Enter).await;
         browser.shows(".order-customer > span", &[name]).await;
         browser.shows("tbody .badge", &["On collection", "To collect"]).await;
-        assert_usable(&browser, way, "search").await;
+        browser.assert_usable("desk-lists-search").await;
         follow(&browser, ".order-number a").await;
         browser.walks_to("main [name=method]:checked").await;
         follow(&browser, "main .primary").await;
@@ -83,21 +72,21 @@ async fn ten_orders_are_packed_at_once_with_chromium() {
         browser.presses(Key::Enter).await;
         if way == Way::WithScript {
             browser.says("output", "1 selected").await;
-            browser.has_focus("[value=pack]").await;
+            browser.wait_for_focus("[value=pack]").await;
         }
         browser.walks_to("[name=all]").await;
         browser.presses(Key::Space).await;
         if way == Way::WithScript {
             browser.says("output", "10 selected").await;
         }
-        assert_usable(&browser, way, "selection").await;
+        browser.assert_usable("desk-lists-selection").await;
         follow(&browser, "[value=pack]").await;
         browser.says("#outcome strong", "10 orders were marked as packed.").await;
         browser.says(".empty strong", "Nothing to pack").await;
-        assert_usable(&browser, way, "outcome").await;
+        browser.assert_usable("desk-lists-outcome").await;
         follow(&browser, "#outcome [href*=slips]").await;
         assert_eq!(browser.texts(".packing-slip").await.len(), 10);
-        assert_usable(&browser, way, "slips").await;
+        browser.assert_fits("desk-lists-slips").await;
     })
     .await;
 }
@@ -134,7 +123,7 @@ async fn each_slip_and_label_has_a_page_of_its_own_with_chromium_with_pdftotext(
         browser
             .opens(&format!("{}/desk/orders/{page}?orders={}", service.shop.url("frontend"), numbers.join(",")))
             .await;
-        assert_usable(&browser, Way::WithScript, page).await;
+        browser.assert_usable(&format!("desk-lists-{page}")).await;
     };
     for page in ["slips", "labels"] {
         open(page).await;

@@ -2,7 +2,6 @@
 
 use crate::goes_to_the_desk;
 use serde_json::json;
-
 use tests::service::Service;
 use tests::trade::{EMAIL, PlacedOrder, address};
 use tests::{Driver, Engine, Key};
@@ -18,15 +17,15 @@ async fn a_scanner_ships_a_parcel_on_a_phone_without_scripts_with_chromium() {
     let service = Service::start().await;
     let order = PlacedOrder::place(&service, &[(1, 2), (2, 1)], Some(address("10115", "DE"))).await;
     let browser = driver.without_script().await;
-    browser.is_sized(360, 800).await;
+    browser.resize(360, 800).await;
     goes_to_the_desk(&browser, &service.shop).await;
     browser.opens(&format!("{}{}", service.shop.url("frontend"), order.desk)).await;
-    assert_eq!(browser.at_once(FITS, &[]).await, json!(true));
+    assert_eq!(browser.runs_sync(FITS, &[]).await, json!(true));
 
     browser.walks_to(".next-action .primary").await;
     browser.sends(Key::Enter).await;
     browser.says("#why", "The order is packed.").await;
-    assert_eq!(browser.at_once(FITS, &[]).await, json!(true));
+    assert_eq!(browser.runs_sync(FITS, &[]).await, json!(true));
     browser.keeps_picture("desk-order-to-ship").await;
 
     browser.walks_to("[name=carrier]").await;

@@ -1,6 +1,5 @@
 //! The settings, and the checklist.
 
-use crate::shopping::wrongs;
 use crate::{Way, goes_to_the_desk};
 use serde_json::{Value, json};
 use tests::online::PayingShop;
@@ -13,7 +12,7 @@ const PROPOSED: &str = "Saved. What is usual in your country was filled in. Plea
     “Prices and tax”.";
 
 async fn value_of(browser: &Browser<'_>, selector: &str) -> Value {
-    browser.at_once("return document.querySelector(arguments[0]).value", &[json!(selector)]).await
+    browser.runs_sync("return document.querySelector(arguments[0]).value", &[json!(selector)]).await
 }
 
 async fn adds_row(browser: &Browser<'_>, table: &str, first_field: &str, value: &str) {
@@ -22,17 +21,17 @@ async fn adds_row(browser: &Browser<'_>, table: &str, first_field: &str, value: 
 }
 
 async fn owner_fills_in_rows(way: Way) {
-    let (shop, driver) = (Cluster::builder().carts(3).start().await, Driver::new(Engine::Chromium));
+    let (shop, driver) = (Cluster::start().await, Driver::new(Engine::Chromium));
     let browser = way.browser(&driver).await;
-    let is_ready = async || {
+    let wait_for_script = async || {
         if way == Way::WithScript {
-            browser.is_ready().await;
+            browser.wait_for_script().await;
         }
     };
     goes_to_the_desk(&browser, &shop).await;
-    browser.is_sized(390, 800).await;
+    browser.resize(390, 800).await;
     browser.opens(&format!("{}/desk/settings", shop.url("frontend"))).await;
-    is_ready().await;
+    wait_for_script().await;
     browser.clicks("#country [value=CH]").await;
     browser.types("#name", &format!("Seeblick{ENTER}")).await;
     browser.says("#shop .notice", if way == Way::WithScript { "Saved." } else { PROPOSED }).await;
@@ -41,7 +40,7 @@ async fn owner_fills_in_rows(way: Way) {
         ["CHF", "Europe/Zurich"]
     );
 
-    is_ready().await;
+    wait_for_script().await;
     for (row, country, price) in [(0, "AT", "9"), (1, "CH", "twelve")] {
         adds_row(&browser, "delivery", &format!("#delivery-{row}-country"), country).await;
         browser.types(&format!("#delivery-{row}-price"), price).await;
@@ -50,11 +49,13 @@ async fn owner_fills_in_rows(way: Way) {
     browser.shows("#delivery [name=remove]", &["Remove: Switzerland"]).await;
     browser.types("#delivery [name$=free_from]", &format!("75{ENTER}")).await;
     browser.says("#delivery .error", "Enter the amount in figures, such as 12.00.").await;
-    let mut wrong = if way == Way::WithScript { wrongs(&browser, "settings-refused").await } else { Vec::new() };
+    if way == Way::WithScript {
+        browser.assert_accessible("settings-refused").await;
+    }
     browser.types("#delivery-0-price", &format!("12{ENTER}")).await;
     browser.says("#delivery .notice", "Saved.").await;
 
-    is_ready().await;
+    wait_for_script().await;
     adds_row(&browser, "vat", "#vat-0-place", "CH").await;
     browser.types("#vat-0-rate", "2.6").await;
     adds_row(&browser, "vat", "#vat-1-place", "CH").await;
@@ -63,7 +64,7 @@ async fn owner_fills_in_rows(way: Way) {
     browser.types("#vat-1-rate", &format!("8,1{ENTER}")).await;
     browser.says("#vat .notice", "Saved.").await;
 
-    is_ready().await;
+    wait_for_script().await;
     adds_row(&browser, "mails", "#mails-0-mail", "ready").await;
     browser.types("#mails-0-text", "Come by.").await;
     browser.clicks("#mail [data-save]").await;
@@ -74,9 +75,8 @@ async fn owner_fills_in_rows(way: Way) {
         assert_eq!(value_of(&browser, &format!("[name='{name}.shown']")).await, text);
     }
     if way == Way::WithScript {
-        wrong.extend(wrongs(&browser, "settings").await);
+        browser.assert_accessible("settings").await;
     }
-    assert_eq!(wrong, [""; 0]);
 }
 
 #[tokio::test]
@@ -96,14 +96,14 @@ async fn the_owner_tests_and_saves_a_key_with_chromium() {
     let browser = Way::WithScript.browser(&driver).await;
     goes_to_the_desk(&browser, &shop.service.shop).await;
     browser.opens(&format!("{}/desk/settings", shop.service.shop.url("frontend"))).await;
-    browser.is_ready().await;
+    browser.wait_for_script().await;
     browser.types("#stripe_key", stripe_double::KEY).await;
     browser.clicks("#stripe [name=test]").await;
     browser.says("#payment .notice", "The test key ending in nKey works. The test has saved nothing.").await;
 
     shop.stripe.revoke_key(stripe_double::KEY);
-    browser.is_ready().await;
+    browser.wait_for_script().await;
     browser.types("#advance_days", &format!("5{ENTER}")).await;
     browser.shows("#payment .badge", &["Test mode", "Key refused"]).await;
-    assert_eq!(wrongs(&browser, "settings-payment").await, [""; 0]);
+    browser.assert_accessible("settings-payment").await;
 }

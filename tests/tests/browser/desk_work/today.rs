@@ -1,22 +1,21 @@
 //! The desk's frame, and the accessibility of all its pages.
 
 use crate::goes_to_the_desk;
-use crate::pages::wrongs;
+use crate::pages::assert_pages_accessible;
 use tests::busy_desk::BusyDesk;
-use tests::{Driver, Engine};
+use tests::{Cluster, Driver, Engine};
 
 #[tokio::test]
 async fn no_page_of_the_desk_breaks_a_rule_of_accessibility_with_chromium() {
     let driver = Driver::new(Engine::Chromium);
-    let busy = BusyDesk::start().await.with_online_orders().await;
+    let busy = BusyDesk::start(Cluster::builder()).await.with_online_orders().await;
     let browser = driver.browser().await;
     goes_to_the_desk(&browser, &busy.service.shop).await;
     browser.says("[data-badge=orders]:not([hidden])", "2 to pack").await;
     browser.writes("/").await;
-    browser.has_focus("#desk-search").await;
+    browser.wait_for_focus("#desk-search").await;
     // German has the longer words.
     browser.clicks(".languages [value=de]").await;
     browser.says("h1", "Heute").await;
-    let wrong = wrongs(&browser, &busy.service.shop, &busy.pages().await, "").await;
-    assert!(wrong.is_empty(), "{} violations\n{}", wrong.len(), wrong.join("\n"));
+    assert_pages_accessible(&browser, &busy.service.shop, &busy.pages().await).await;
 }

@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Child, Stdio};
 use std::time::Duration;
 use tempfile::TempDir;
-use tests::wait_until;
+use tests::{assert_has, wait_until};
 
 const TIMEOUT: Duration = Duration::from_secs(30);
 /// A login script that prints to both streams, also when it ends, and leaves the home.
@@ -113,11 +113,6 @@ fn mode_of(file: &Path) -> u32 {
     fs::metadata(file).expect("the file exists").permissions().mode() & 0o777
 }
 
-#[track_caller]
-fn assert_has(output: &str, words: &str) {
-    assert!(output.contains(words), "no {words:?} in: {output}");
-}
-
 #[test]
 fn an_open_shop_returns_after_a_power_cut_and_a_closed_one_does_not_with_namespaces_with_ssh() {
     let shop = Shop::on_three_machines();
@@ -125,7 +120,7 @@ fn an_open_shop_returns_after_a_power_cut_and_a_closed_one_does_not_with_namespa
     shop.write(3, "crontab", OWN_CRONTAB);
     let up = shop.command(1, &["up"]).env("SHOP_URL", SHOP_URL).output().expect("it can be run");
     assert!(up.status.success(), "{}", output_text(&up));
-    assert_has(&output_text(&up), "`bookend host autostart on` changes that");
+    assert_has(&output_text(&up), &["`bookend host autostart on` changes that"]);
     assert_eq!(shop.boot_commands(1), [""; 0], "the first machine waits for its owner's choice");
 
     // These commands are typed without the settings of `up`.
@@ -161,7 +156,7 @@ fn an_open_shop_returns_after_a_power_cut_and_a_closed_one_does_not_with_namespa
     for pid_file in [shop.data(1).join("run/frontend.pid"), shop.directory(2).join("data/run/frontendB.pid")] {
         let pid = fs::read_to_string(pid_file).expect("a process id");
         let environment = fs::read_to_string(format!("/proc/{}/environ", pid.trim())).expect("it runs");
-        assert_has(&environment, &format!("SHOP_URL={SHOP_URL}\0"));
+        assert_has(&environment, &[&format!("SHOP_URL={SHOP_URL}\0")]);
     }
 
     shop.exits(0, &["down"]);
@@ -189,22 +184,25 @@ fn commands_reach_other_machines_and_fail_if_they_cannot_with_namespaces_with_ss
     // The home is a mount that only this machine's SSH server sees.
     shop.run_on(3, "mount -o remount,bind,noexec ~");
     let output = shop.exits(1, &["up"]);
-    assert_has(&output, "the program does not run on 10.77.0.3: programs in .local/share/bookend of the user may not");
-    assert_has(&output, "10.77.0.3 did not start: the reason is above. The other replicas keep running");
-    assert_has(&output, "10.77.0.2  Warning: the replicas of this machine will not start when it boots");
+    assert_has(
+        &output,
+        &["the program does not run on 10.77.0.3: programs in .local/share/bookend of the user may not"],
+    );
+    assert_has(&output, &["10.77.0.3 did not start: the reason is above. The other replicas keep running"]);
+    assert_has(&output, &["10.77.0.2  Warning: the replicas of this machine will not start when it boots"]);
     shop.sells("frontendB");
     shop.exits(0, &["up", "--here"]);
 
     shop.run_on(3, "mount -o remount,bind,exec ~");
-    assert_has(&shop.exits(0, &["up"]), ".local/bin/bookend is another program");
+    assert_has(&shop.exits(0, &["up"]), &[".local/bin/bookend is another program"]);
     assert_eq!(shop.read(3, ".local/bin/bookend"), "another program");
-    assert_has(&shop.run_on(2, "cd /tmp && bookend status"), "cartC");
+    assert_has(&shop.run_on(2, "cd /tmp && bookend status"), &["cartC"]);
     assert_eq!(mode_of(&shop.directory(2).join("env.cfg")), 0o600);
 
     let backups = shop.folder.path().join("backups");
     let directory = backups.to_str().expect("a plain path");
     for (tier, name) in [("catalog", "catalogB"), ("order", "orderB"), ("cart", "cartC")] {
-        assert_has(&shop.exits(0, &[tier, "check", "--name", name]), "10.77.0.");
+        assert_has(&shop.exits(0, &[tier, "check", "--name", name]), &["10.77.0."]);
         shop.exits(0, &[tier, "backup", "--name", name, directory]);
         let file = backups.join(format!("{name}.db"));
         assert_eq!(mode_of(&file), 0o600);
@@ -213,10 +211,10 @@ fn commands_reach_other_machines_and_fail_if_they_cannot_with_namespaces_with_ss
         let restored = restore.arg(&file).env("DATA_DIR", shop.data(4)).output().expect("it can be run");
         assert!(restored.status.success(), "{}", output_text(&restored));
     }
-    assert_has(&shop.exits(1, &["cart", "backup", "--name", "cartC", directory]), "cartC.db is there already");
+    assert_has(&shop.exits(1, &["cart", "backup", "--name", "cartC", directory]), &["cartC.db is there already"]);
     let left = files_in(&shop.directory(3).join("data"));
     assert!(!left.iter().any(|file| file.to_string_lossy().contains("/backup-")), "{left:?}");
-    assert_has(&shop.exits(0, &["logs", "cartC"]), "\"timestamp\"");
+    assert_has(&shop.exits(0, &["logs", "cartC"]), &["\"timestamp\""]);
 
     // A login that runs no command fails at once, where a lost machine takes the time of a timeout.
     shop.write(3, "login.sh", "echo 'This account is not available.'; exit 0\n");
@@ -230,7 +228,7 @@ fn commands_reach_other_machines_and_fail_if_they_cannot_with_namespaces_with_ss
         &["reload"],
         &["down"],
     ] {
-        assert_has(&shop.exits(1, command), "ends without running a command (This account is not available.)");
+        assert_has(&shop.exits(1, command), &["ends without running a command (This account is not available.)"]);
     }
     assert_eq!(files_in(&other), Vec::<PathBuf>::new());
     shop.write(3, "login.sh", "");
@@ -238,7 +236,7 @@ fn commands_reach_other_machines_and_fail_if_they_cannot_with_namespaces_with_ss
     let env_cfg = shop.folder.path().join("env.cfg");
     let correct = fs::read_to_string(&env_cfg).expect("a file");
     fs::write(&env_cfg, format!("{correct}mistake\n")).expect("written");
-    assert_has(&shop.exits(1, &["down"]), "the shop may still run on other machines");
+    assert_has(&shop.exits(1, &["down"]), &["the shop may still run on other machines"]);
     fs::write(&env_cfg, correct).expect("written");
 }
 

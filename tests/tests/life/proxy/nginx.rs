@@ -10,7 +10,7 @@ use tests::{Cluster, Customer, Ports, Process, seed, wait_until};
 #[tokio::test]
 async fn a_shop_sells_at_one_address_while_a_frontend_is_stopped_with_nginx() {
     let stock = format!("{}\n1,Title,Author,1900,en,either/or,12.50,100000\n", seed::HEADER);
-    let shop = Cluster::builder().frontends(2).carts(3).stock(stock).start().await;
+    let shop = Cluster::replicated().frontends(2).stock(stock).start().await;
     let ports = Ports::reserve(1).expect("a free port");
     let url = format!("http://127.0.0.1:{}", ports.port(0));
     let config = String::from_utf8(shop.bookend(&["proxy", "nginx", "--url", &url]).await.stdout).expect("text");
@@ -39,7 +39,7 @@ async fn a_shop_sells_at_one_address_while_a_frontend_is_stopped_with_nginx() {
             customer.buys(1, 1).await.unwrap_or_else(|answer| panic!("without {frontend}: {answer}"));
         }
         shop.launch(frontend);
-        shop.is_ready(frontend).await;
+        shop.wait_until_ready(frontend).await;
     }
 
     // Each frontend counts for itself, so both visitors have to use the same one.

@@ -1,28 +1,24 @@
 //! Books, imports and the record of changes.
 
-use crate::desk_import::{start_at_desk, wait_for_state};
 use reqwest::Method;
 use serde_json::json;
 use std::time::Duration;
 use tests::desk::{at_desk, sends_from};
+use tests::imports::{start_import, wait_for_import};
 use tests::service::{Service, orders};
-use tests::{Answer, Cluster, Customer, wait_until};
+use tests::{Answer, Cluster, Customer, assert_has, assert_lacks, assert_lacks_wording, wait_until};
 
 const TIMEOUT: Duration = Duration::from_secs(30);
 const LIST: &str = "/desk/books";
 const SAMPLES: &str = "/desk/books/samples";
 
-/// Waits until a page contains these words, or until it no longer does.
-async fn wait_for(browser: &Customer, path: &str, words: &str, is_shown: bool) -> Answer {
-    wait_until(TIMEOUT, &format!("{path} has {words:?}: {is_shown}"), async || {
+/// Waits until a page no longer contains these words.
+async fn wait_for_absence(browser: &Customer, path: &str, words: &str) -> Answer {
+    wait_until(TIMEOUT, &format!("{path} lacks {words:?}"), async || {
         let page = browser.opens(path).await;
-        if page.status < 500 && page.text.contains(words) == is_shown { Ok(page) } else { Err(page.to_string()) }
+        if page.status < 500 && !page.text.contains(words) { Ok(page) } else { Err(page.to_string()) }
     })
     .await
-}
-
-async fn shows(browser: &Customer, path: &str, words: &str) -> Answer {
-    wait_for(browser, path, words, true).await
 }
 
 /// Sends a form of the desk that has no key, and returns the address of the next page.
@@ -37,7 +33,7 @@ async fn export(shop: &Cluster) -> String {
 
 #[tokio::test]
 async fn an_archived_book_leaves_the_shop_stays_in_orders_and_comes_back() {
-    let service = Service::start().await;
+    let service = Service::start_with(Cluster::replicated()).await;
     let (shop, desk, customer) = (&service.shop, &service.desk, service.shop.customer());
     let bought = orders(&customer, "ada@example.org").await;
     let add_to_cart = async || {
@@ -60,20 +56,20 @@ async fn an_archived_book_leaves_the_shop_stays_in_orders_and_comes_back() {
         ("/sitemaps/0.xml", "/books/1<"),
     ];
     for (path, words) in places {
-        shows(&customer, path, words).await;
+        customer.wait_for_page(path, words).await;
     }
-    shows(&customer, "/books/1", "9780306406157</dd>").await;
+    customer.wait_for_page("/books/1", "9780306406157</dd>").await;
 
     let done = submit(desk, "/desk/books/archive", &[("what", "archive"), ("book-1", "yes")]).await;
     let list = desk.opens(&done).await.text;
     assert!(list.contains("1 book was archived.") && !list.contains("Emma"), "{list}");
-    assert!(desk.opens("/desk/books?show=archived").await.text.contains("Emma"));
+    assert_has(&desk.opens("/desk/books?show=archived").await.text, &["Emma"]);
     for (path, words) in places {
-        wait_for(&customer, path, words, false).await;
+        wait_for_absence(&customer, path, words).await;
     }
-    shows(&customer, "/books/1", "We no longer sell this book").await.has_status(404);
+    customer.wait_for_page("/books/1", "We no longer sell this book").await.has_status(404);
     for path in ["/cart", made.has_status(303).header("location"), "/checkout?book=1&quantity=1"] {
-        shows(&customer, path, "We no longer sell this book.").await.has_status(200);
+        customer.wait_for_page(path, "We no longer sell this book.").await.has_status(200);
     }
     for path in ["/lookup?id=1", "/api/v1/books/1", "/opds/books/1"] {
         customer.get(path).await.has_status(404);
@@ -87,40 +83,40 @@ async fn an_archived_book_leaves_the_shop_stays_in_orders_and_comes_back() {
     service.submits(&order, &[("to", "shipped")]).await;
     service.shows(&order, "Emma").await;
     service.shows("/desk/reports/reorder.csv", "Emma").await;
-    let page = shows(&customer, &format!("/orders/{}", bought.string("/uuid")), "/documents/").await.text;
-    shows(&customer, page.split('"').find(|href| href.contains("/documents/")).expect("a link"), "Emma").await;
+    let page = customer.wait_for_page(&format!("/orders/{}", bought.string("/uuid")), "/documents/").await.text;
+    customer.wait_for_page(page.split('"').find(|href| href.contains("/documents/")).expect("a link"), "Emma").await;
 
     let delivery = [("what", "difference"), ("value", "2")];
     let received = sends_from(desk, "/desk/books/1", "/desk/books/1", &delivery).await;
-    let page = shows(desk, received.has_status(303).header("location"), "so it is on sale again").await;
-    assert!(page.text.contains("<dt>For sale</dt><dd>20</dd>"), "{page}");
+    let page = desk.wait_for_page(received.has_status(303).header("location"), "so it is on sale again").await;
+    assert_has(&page.text, &["<dt>For sale</dt><dd>20</dd>"]);
     for (path, words) in places {
-        shows(&customer, path, words).await;
+        customer.wait_for_page(path, words).await;
     }
     shop.customer().buys(1, 1).await.expect("it is back");
-    let changes = shows(desk, "/desk/changes?book=1", "Brought back from the archive.").await;
-    assert!(changes.text.contains("<ins>Archived.</ins>"), "{changes}");
+    let changes = desk.wait_for_page("/desk/changes?book=1", "Brought back from the archive.").await;
+    assert_has(&changes.text, &["<ins>Archived.</ins>"]);
     sends_from(desk, LIST, "/desk/books/archive", &[("what", "archive")]).await.has_status(422);
 }
 
 #[tokio::test]
 async fn samples_are_archived_for_good_except_those_that_the_shop_has_made_its_own() {
-    let shop = Cluster::start().await;
+    let shop = Cluster::pairs().start().await;
     let desk = at_desk(&shop, "Ann").await;
-    let list = shows(&desk, LIST, "404 sample books are on sale.").await;
-    assert!(list.text.contains("1–50 of 404 books") && list.text.contains("Page 1 of 9"), "{list}");
-    shows(&desk, "/desk/books?page=99", "401–404 of 404 books").await;
+    let list = desk.wait_for_page(LIST, "404 sample books are on sale.").await;
+    assert_has(&list.text, &["1–50 of 404 books", "Page 1 of 9"]);
+    desk.wait_for_page("/desk/books?page=99", "401–404 of 404 books").await;
     submit(&desk, "/desk/books/5/edit", &[("title", "Pride and Prejudice"), ("isbn", "9780141439518")]).await;
     let import = async |file: &str, books: &str| {
-        let path = start_at_desk(&desk, &[("what", "import")], file).await;
-        wait_for_state(&desk, &path, &format!("Imported {books}")).await
+        let path = start_import(&desk, &[("what", "import")], file).await;
+        wait_for_import(&desk, &path, &format!("Imported {books}")).await
     };
     import("isbn,price\n9780141439518,11\n", "1 book").await;
     shop.wait_for_agreement(TIMEOUT).await;
 
-    shows(&desk, SAMPLES, "Archive 403 sample books").await;
+    desk.wait_for_page(SAMPLES, "Archive 403 sample books").await;
     let done = submit(&desk, SAMPLES, &[("what", "archive")]).await;
-    shows(&desk, &done, "403 sample books are archived.").await;
+    desk.wait_for_page(&done, "403 sample books are archived.").await;
     shop.wait_for_agreement(TIMEOUT).await;
     let changes = desk.opens("/desk/changes").await.text;
     assert!(changes.contains("Sample books archived: 403.") && !changes.contains("<ins>Archived."), "{changes}");
@@ -138,15 +134,15 @@ async fn samples_are_archived_for_good_except_those_that_the_shop_has_made_its_o
 
     let file = "id,isbn,title,price,units\n6,,,,2\n7,,,5,\n,9780306406157,New,9,0\n";
     let page = import(file, "3 books").await;
-    assert!(page.text.contains("1 archived book comes back") && page.text.contains("1 book stays archived"), "{page}");
+    assert_has(&page.text, &["1 archived book comes back", "1 book stays archived"]);
     let list = desk.opens(LIST).await.text;
     assert!(list.contains("1–3 of 3 books") && list.contains("/desk/books/405"), "{list}");
-    let sold_out = shows(&desk, "/desk/books?show=sold-out", "/desk/books/405").await;
-    assert!(!sold_out.text.contains("Pride"), "{sold_out}");
-    shows(&desk, "/desk/books?show=archived&q=rihla", "/desk/books/7\"").await;
+    let sold_out = desk.wait_for_page("/desk/books?show=sold-out", "/desk/books/405").await;
+    assert_lacks(&sold_out.text, &["Pride"]);
+    desk.wait_for_page("/desk/books?show=archived&q=rihla", "/desk/books/7\"").await;
 
     submit(&desk, SAMPLES, &[("what", "bring-back")]).await;
-    shows(&desk, LIST, "1–50 of 405 books").await;
+    desk.wait_for_page(LIST, "1–50 of 405 books").await;
 }
 
 #[tokio::test]
@@ -164,12 +160,12 @@ async fn a_typed_book_has_a_shelf_is_found_by_its_publisher_and_is_no_import() {
     ];
     assert_eq!(submit(&desk, "/desk/books/new", &book).await, "/desk/books/405?done=saved");
     for words in ["suesskind", "sueskind", "suskind", "nebelhorn"] {
-        shows(&desk, &format!("/find?q={words}"), "Das Parfum").await;
-        shows(&desk, &format!("{LIST}?q={words}"), "Krimi 2").await;
+        desk.wait_for_page(&format!("/find?q={words}"), "Das Parfum").await;
+        desk.wait_for_page(&format!("{LIST}?q={words}"), "Krimi 2").await;
     }
-    let changes = shows(&desk, "/desk/changes", "A new book.").await;
-    assert!(!changes.text.contains("Import of"), "{changes}");
-    shows(&desk, "/desk/imports", "No file was sent").await;
+    let changes = desk.wait_for_page("/desk/changes", "A new book.").await;
+    assert_lacks_wording(&changes.text, &["Import of"]);
+    desk.wait_for_page("/desk/imports", "No file was sent").await;
 
     submit(&desk, "/desk/books/405/edit", &[("title", "Parfum")]).await;
     let exported = export(&shop).await;
@@ -180,37 +176,7 @@ async fn a_typed_book_has_a_shelf_is_found_by_its_publisher_and_is_no_import() {
     let scanned = |isbn, next| [("isbn", isbn), ("title", "Kim"), ("price", "9"), ("units", "4"), ("next", next)];
     let next = "/desk/scan?mode=receive";
     assert_eq!(submit(&desk, "/desk/books/new", &scanned("9780140449136", next)).await, next);
-    shows(&desk, "/desk/books/406", "<dt>For sale</dt><dd>0</dd>").await;
+    desk.wait_for_page("/desk/books/406", "<dt>For sale</dt><dd>0</dd>").await;
     let elsewhere = submit(&desk, "/desk/books/new", &scanned("9780141439518", "/cart")).await;
     assert_eq!(elsewhere, "/desk/books/407?done=saved");
-}
-
-#[tokio::test]
-async fn the_example_is_imported_as_it_is_and_mistakes_are_explained_in_german() {
-    let shop = Cluster::start().await;
-    let desk = at_desk(&shop, "Ann").await;
-    for (language, state) in [("en", "Imported 2 books"), ("de", "2 Bücher importiert")] {
-        desk.chooses_language(language);
-        let example = desk.opens("/desk/imports/example.csv").await;
-        let path = start_at_desk(&desk, &[("what", "import")], &example.has_status(200).text).await;
-        let page = wait_for_state(&desk, &path, state).await;
-        assert!(!page.text.contains("<li dir"), "every column is known: {page}");
-    }
-    let page = shows(&desk, "/desk/books/405", "Leuchtturmwärters").await;
-    assert!(page.text.contains("18,90") && page.text.contains(">A1</dd>"), "{page}");
-    shows(&desk, "/desk/changes", "Import von spring.csv: 0 neu, 2 geändert").await;
-
-    let file = "ISBN;Titel;Preis;Farbe\n9780140449137;Kim;12;rot\n9780141439518;Emma;teuer;blau\n";
-    let path = start_at_desk(&desk, &[], file).await;
-    let page = wait_for_state(&desk, &path, "Geprüft: 0 gute Zeilen und 2 fehlerhafte").await;
-    for words in [
-        "<td>Zeile 2</td><td>Spalte 1 (ISBN)</td>",
-        "Die Prüfziffer dieser ISBN passt nicht",
-        "Ein Preis ist eine Zahl von 0 bis 10000000",
-        "Nicht importierte Spalten: Farbe",
-    ] {
-        assert!(page.text.contains(words), "{words}: {page}");
-    }
-    let path = start_at_desk(&desk, &[], "%PDF-1.7\n").await;
-    wait_for_state(&desk, &path, "Aus einem PDF lassen sich keine Bücher lesen").await;
 }

@@ -55,7 +55,7 @@ fn has_terms(path: &Path, terms: &BTreeSet<[u8; 8]>) -> bool {
 
 #[tokio::test]
 async fn an_order_is_found_at_every_replica_until_its_customer_is_erased() {
-    let service = Service::start_with(Cluster::builder().in_files()).await;
+    let service = Service::start_with(Cluster::replicated().in_files()).await;
     let shop = &service.shop;
     let other = json!({"name": "山田 太郎", "email": "taro@example.org"});
     let other = PlacedOrder::place_for(&service, &[(2, 1)], Some(other)).await;
@@ -117,7 +117,7 @@ async fn changes(shop: &Cluster, replica: &str, cursor: &mut Value) -> Vec<(u64,
 
 #[tokio::test]
 async fn a_cursor_skips_no_change_when_a_replica_that_is_behind_answers() {
-    let service = Service::start_with(Cluster::builder().in_files()).await;
+    let service = Service::start_with(Cluster::replicated().in_files()).await;
     let shop = &service.shop;
     let number = |order: &PlacedOrder| order.json["number"].as_u64().expect("a number");
     let mut cursor = json!({});

@@ -16,7 +16,7 @@ const GUESTS: usize = 80;
 #[tokio::test]
 async fn guests_of_a_burst_have_an_empty_cart_and_one_mail() {
     let stock = "id,title,topic,price,units\n1,Emma,novels,10.70,1000\n";
-    let service = Service::start_with_stock(Cluster::builder().frontends(2).in_files(), stock).await;
+    let service = Service::start_with_stock(Cluster::replicated().frontends(2).in_files(), stock).await;
     wait_until(TASK_TIMEOUT, "the second frontend has the settings", async || {
         let info = service.shop.get("frontendB", "/api/v1/shop").await;
         if info.json()["delivery"] == json!([]) { Err(info.to_string()) } else { Ok(()) }
@@ -59,7 +59,7 @@ async fn buy(shop: &Cluster, guest: usize) {
 
 #[tokio::test]
 async fn the_released_route_stores_one_customer() {
-    let shop = Cluster::builder().catalogs(1).orders(1).start().await;
+    let shop = Cluster::builder().carts(0).start().await;
     let path = paths::customer(CustomerId(Uuid::new_v4()));
     Answer::to(shop.operator().as_replica(Method::PUT, "orderA", &path).body("sealed")).await.has_status(200);
     assert_eq!(Answer::to(shop.operator().as_replica(Method::GET, "orderA", &path)).await.text, "sealed");
@@ -67,7 +67,7 @@ async fn the_released_route_stores_one_customer() {
 
 #[tokio::test]
 async fn both_order_replicas_have_a_customer_before_the_catalog_decides() {
-    let shop = Cluster::builder().in_files().start().await;
+    let shop = Cluster::pairs().in_files().start().await;
     let buy = async || {
         let id = Uuid::new_v4();
         // No such book is sold, so no order makes a replica fetch the customer.

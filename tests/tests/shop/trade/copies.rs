@@ -4,24 +4,9 @@ use reqwest::Method;
 use serde_json::json;
 use std::fs;
 use std::path::Path;
-use tests::service::{Service, TASK_TIMEOUT, until_status};
-use tests::trade::{EMAIL, PlacedOrder, address, plain_text};
-use tests::{Answer, Cluster, hidden, wait_until};
-
-/// Sends a form of the customer's pages, and expects this status.
-async fn post(service: &Service, status: u16, path: &str, fields: &[(&str, &str)]) -> Answer {
-    let request = || service.shop.request(Method::POST, "frontend", path).form(fields);
-    until_status(status, async || Answer::to(request()).await).await
-}
-
-/// Waits until the text of a page contains these words, and returns it.
-async fn reads(service: &Service, path: &str, words: &str) -> String {
-    wait_until(TASK_TIMEOUT, &format!("{path} reads {words:?}"), async || {
-        let text = plain_text(&service.desk.opens(path).await.text);
-        if text.contains(words) { Ok(text) } else { Err(text) }
-    })
-    .await
-}
+use tests::service::{Service, TASK_TIMEOUT};
+use tests::trade::{EMAIL, PlacedOrder, address};
+use tests::{Answer, Cluster, assert_has, hidden, plain_text, wait_until};
 
 /// Changes a book at a catalog.
 async fn put(shop: &Cluster, item: u32, change: serde_json::Value) -> Answer {
@@ -45,11 +30,11 @@ async fn passes_checks(shop: &Cluster) {
 
 #[tokio::test]
 async fn an_article_has_a_tax_class_that_its_sale_keeps() {
-    let service = Service::start().await;
+    let service = Service::start_with(Cluster::replicated()).await;
     let shop = &service.shop;
     let lamp = [("sku", "LAMP"), ("title", "Lamp"), ("price", "19.99"), ("units", "5"), ("tax_class", "standard")];
     service.submits("/desk/books/new", &lamp).await;
-    reads(&service, "/desk/books/3", "Tax class standard").await;
+    service.desk.wait_for_text("/desk/books/3", &["Tax class standard"]).await;
     service.shows("/api/v1/books/3", r#""tax_class":"standard""#).await;
     service.shows("/api/v1/books/1", r#""tax_class":"books""#).await;
     service.posts("/desk/books/3/edit", &[("title", "Lamp"), ("tax_class", "19 %")]).await.has_status(422);
@@ -84,11 +69,11 @@ async fn an_article_has_a_tax_class_that_its_sale_keeps() {
 #[tokio::test]
 async fn a_shop_with_yen_refuses_new_prices_with_decimals() {
     const REASON: &str = "1234.56 has decimals, but JPY has none";
-    let service = Service::start().await;
+    let service = Service::start_with(Cluster::builder().catalogs(2)).await;
     let shop = &service.shop;
     shop.stop("frontend").await;
     shop.launch_in("frontend", &[("SHOP_CURRENCY", Path::new("JPY"))]);
-    shop.is_ready("frontend").await;
+    shop.wait_until_ready("frontend").await;
     wait_until(TASK_TIMEOUT, "the catalogs have the currency", async || {
         let answers = [shop.get("catalogA", "/readyz").await, shop.get("catalogB", "/readyz").await];
         answers.iter().find(|answer| !answer.text.contains("JPY")).map_or(Ok(()), |answer| Err(answer.to_string()))
@@ -100,7 +85,7 @@ async fn a_shop_with_yen_refuses_new_prices_with_decimals() {
     for refusal in
         [service.posts("/desk/books/1", &price("1234.56")).await, service.posts("/desk/books/new", &book).await]
     {
-        assert!(refusal.has_status(422).text.contains("currency has no decimals"), "{refusal}");
+        assert_has(&refusal.has_status(422).text, &["currency has no decimals"]);
     }
     put(shop, 1, json!({"cost": 1234.56, "delta": 1})).await.fails(422, REASON);
     let product = json!({"name": "Kokoro", "quantity": 1, "id": 9, "price": 1234.56, "category": "novels"});
@@ -117,25 +102,25 @@ async fn a_shop_with_yen_refuses_new_prices_with_decimals() {
 
 #[tokio::test]
 async fn a_customer_cancels_some_copies_and_staff_pack_the_rest() {
-    let service = Service::start().await;
+    let service = Service::start_with(Cluster::replicated()).await;
     let order = PlacedOrder::place(&service, &[(1, 3), (2, 1)], None).await;
     let cancel = format!("{}/cancel", order.link);
     service.shows(&cancel, r#"<option value="1:2">1 of 3</option>"#).await;
     for wrong in ["", "1:3", "1:-1", "1", "9:0"] {
-        post(&service, 422, &cancel, &[("keep", wrong)]).await;
+        service.posts_as_guest(422, &cancel, &[("keep", wrong)]).await;
     }
     for _ in 0..2 {
-        post(&service, 303, &cancel, &[("keep", "1:2")]).await;
+        service.posts_as_guest(303, &cancel, &[("keep", "1:2")]).await;
     }
-    reads(&service, &order.link, "Emma (1 cancelled)").await;
-    reads(&service, "/desk/books/1", "For sale 18 Ordered, not packed 2").await;
+    service.desk.wait_for_text(&order.link, &["Emma (1 cancelled)"]).await;
+    service.desk.wait_for_text("/desk/books/1", &["For sale 18 Ordered, not packed 2"]).await;
     let mail = service.mail(EMAIL, "Subject: Order changed").await;
-    assert!(mail.text.contains("32.10"), "{}", mail.text);
+    assert_has(&mail.text, &["32.10"]);
     let changed = PlacedOrder::from_link(&service, &order.link).await.json;
     let line = json!({"item": 1, "title": "Emma", "quantity": 2, "price_cents": 1070, "cancelled_quantity": 1});
     assert_eq!((&changed["lines"][0], &changed["total_cents"]), (&line, &json!(3210)));
-    reads(&service, "/desk/orders/pick", "Copies: 3. Orders: 1.").await;
-    reads(&service, &format!("{}/slip", order.desk), "2 Emma (1 cancelled)").await;
+    service.desk.wait_for_text("/desk/orders/pick", &["Copies: 3. Orders: 1."]).await;
+    service.desk.wait_for_text(&format!("{}/slip", order.desk), &["2 Emma (1 cancelled)"]).await;
     let table = service.shows("/desk/orders.csv", ",cancelled,").await.text;
     let cells = |row: &str| {
         row.split(',').enumerate().filter(|(at, _)| [2, 6].contains(at)).map(|(_, cell)| cell.to_owned()).collect()
@@ -147,58 +132,24 @@ async fn a_customer_cancels_some_copies_and_staff_pack_the_rest() {
     service.posts(&order.desk, &[("to", "packed"), ("copies", "4")]).await.has_status(409);
     let page = service.shows(&order.desk, "Cancelled: 1 × Emma").await.text;
     service.submits(&order.desk, &[("to", "packed"), ("copies", &hidden(&page, "copies").expect("copies"))]).await;
-    post(&service, 409, &cancel, &[("keep", "1:1")]).await;
+    service.posts_as_guest(409, &cancel, &[("keep", "1:1")]).await;
     assert!(plain_text(&order.document(&service, 0).await.text).contains("€32.10"));
     passes_checks(&service.shop).await;
 }
 
 #[tokio::test]
-async fn a_cancellation_that_ends_free_delivery_says_so_first_and_charges_it() {
-    let service = Service::start().await;
-    service.submits("/desk/settings", &[("delivery", "DE 3.90; 0 from 30")]).await;
-    let (is_done, output) = import(&service.shop, "id,price\n1,30.00\n2,1.00\n").await;
-    assert!(is_done, "{output}");
-    service.shows("/api/v1/books/1", r#""price_cents":3000"#).await;
-    let order = PlacedOrder::place(&service, &[(1, 2), (2, 1)], Some(address("10115", "DE"))).await;
-    let cancel = format!("{}/cancel", order.link);
-    let total = async || PlacedOrder::from_link(&service, &order.link).await.json["total_cents"].clone();
-
-    // The rest is still delivered free, so nothing is asked.
-    post(&service, 303, &cancel, &[("keep", "1:1")]).await;
-    post(&service, 409, &cancel, &[("item", "1"), ("total", "100")]).await;
-    let question = post(&service, 409, &cancel, &[("item", "1")]).await.text;
-    for words in ["no longer free: it costs €3.90.", "Delivery €3.90 Total €4.90", "pay €4.90 in total"] {
-        assert!(plain_text(&question).contains(words), "{words}: {question}");
-    }
-    assert_eq!(total().await, 3100);
-    let [keep, confirmed] = ["keep", "total"].map(|name| hidden(&question, name).expect(name));
-    for _ in 0..2 {
-        post(&service, 303, &cancel, &[("keep", &keep), ("total", &confirmed)]).await;
-    }
-    assert_eq!(total().await, 490);
-    service.mail(EMAIL, "4.90").await;
-    order.advance(&service, "packed").await;
-    assert!(plain_text(&order.document(&service, 0).await.text).contains("€4.90"));
-
-    // Without any book there is no delivery to ask about.
-    let other = PlacedOrder::place(&service, &[(1, 1)], Some(address("10115", "DE"))).await;
-    post(&service, 303, &format!("{}/cancel", other.link), &[("item", "1")]).await;
-    assert_eq!(PlacedOrder::from_link(&service, &other.link).await.json["fulfilment"], "cancelled");
-}
-
-#[tokio::test]
 async fn a_customer_withdraws_from_one_of_three_copies() {
-    let service = Service::start().await;
+    let service = Service::start_with(Cluster::replicated()).await;
     let order = PlacedOrder::place(&service, &[(1, 3)], Some(address("10115", "DE"))).await;
     order.advance(&service, "packed").await;
     order.advance(&service, "shipped").await;
     let withdraw = format!("{}/withdraw", order.link);
     service.shows(&withdraw, r#"<option value="1:0" selected>3 of 3</option>"#).await;
     for _ in 0..2 {
-        post(&service, 303, &withdraw, &[("keep", "1:2")]).await;
+        service.posts_as_guest(303, &withdraw, &[("keep", "1:2")]).await;
     }
-    let page = reads(&service, &order.link, "Emma (1 withdrawn)").await;
-    assert_eq!(page.matches("We received your withdrawal").count(), 1, "{page}");
+    let page = service.desk.wait_for_text(&order.link, &["Emma (1 withdrawn)"]).await;
+    assert_eq!(page.text.matches("We received your withdrawal").count(), 1, "{page}");
     let receipt = service.mail(EMAIL, "Subject: Withdrawal received").await.text;
     assert!(receipt.contains("10.70") && !receipt.contains("32.10"), "{receipt}");
     service.counts("Withdrawals", 1).await;
@@ -211,33 +162,7 @@ async fn a_customer_withdraws_from_one_of_three_copies() {
     service.shows(&withdraw, r#"<option value="1:0" selected>2 of 2</option>"#).await;
     // The form without the link takes the rest.
     let number = order.json["short_number"].as_str().expect("a number");
-    post(&service, 200, "/withdraw", &[("number", number), ("email", EMAIL), ("name", "Ann Lee")]).await;
-    reads(&service, &order.link, "Emma (2 withdrawn, 1 returned)").await;
+    service.posts_as_guest(200, "/withdraw", &[("number", number), ("email", EMAIL), ("name", "Ann Lee")]).await;
+    service.desk.wait_for_text(&order.link, &["Emma (2 withdrawn, 1 returned)"]).await;
     passes_checks(&service.shop).await;
-}
-
-#[tokio::test]
-async fn staff_record_a_withdrawal_by_letter_and_undo_it() {
-    let service = Service::start().await;
-    let order = PlacedOrder::place(&service, &[(1, 3)], None).await;
-    let letter = format!("{}/withdrawal", order.desk);
-    let form = service.shows(&letter, r#"type="date""#).await.text;
-    let today = form.split(r#"type="date""#).nth(1).and_then(|rest| rest.split(r#"value=""#).nth(1)?.get(..10));
-    let today = today.expect("a day");
-    for (day, keep) in [("2001-01-01", "1:1"), ("9999-01-01", "1:1"), ("", "1:1"), (today, "")] {
-        service.posts(&letter, &[("date", day), ("keep", keep)]).await.has_status(422);
-    }
-    for _ in 0..2 {
-        service.submits(&letter, &[("date", today), ("keep", "1:1")]).await;
-    }
-    service.mail(EMAIL, "We have received your withdrawal of").await;
-    reads(&service, "/desk/orders/pick", "Copies: 1. Orders: 1.").await;
-    reads(&service, &format!("{}/slip", order.desk), "1 Emma (2 withdrawn)").await;
-    let page = service.shows(&order.desk, "Leave them out").await.text;
-    assert_eq!(page.matches("Withdrawal by letter of").count(), 1, "{page}");
-
-    service.submits(&format!("{letter}/undo"), &[("at_ms", &hidden(&page, "at_ms").expect("a time"))]).await;
-    reads(&service, "/desk/orders/pick", "Copies: 3. Orders: 1.").await;
-    assert!(!service.desk.opens(&order.link).await.text.contains("your withdrawal"));
-    service.counts("Withdrawals", 0).await;
 }

@@ -45,7 +45,7 @@ async fn no_order_or_invoice_number_is_given_twice_after_a_restore() {
     let database = Database::for_test([ports.port(0), ports.port(1)]).await;
     database.sql("create database shop").await.expect("created");
     let address = format!("postgres://postgres@{}/shop", database.hosts());
-    let service = Service::start_with(Cluster::builder().catalogs(1).orders(1).store(address)).await;
+    let service = Service::start_with(Cluster::builder().store(address)).await;
     let shop = &service.shop;
     let witnesses = shop.paths().root().join("witness");
     shop.closes().await;

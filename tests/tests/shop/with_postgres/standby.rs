@@ -6,7 +6,7 @@ use reqwest::Method;
 use serde_json::json;
 use std::time::Duration;
 use tests::service::until_status;
-use tests::{Answer, Cluster, Ports, new_list, seed};
+use tests::{Answer, Cluster, Ports, assert_has, new_list, seed};
 
 /// Finds the session whose commit waits for the standby.
 const WAITING: &str = "select pid from pg_stat_activity where wait_event = 'SyncRep'";
@@ -19,7 +19,7 @@ async fn a_withdrawal_is_not_confirmed_until_the_standby_has_it() {
     database.sql("alter system set synchronous_commit = local").await.expect("set");
     database.add_standby().await.expect("a standby");
     let address = format!("postgres://postgres@{}/postgres", database.hosts());
-    let shop = Cluster::builder().catalogs(1).orders(1).store(address).stock(seed::books([(1, 5)])).start().await;
+    let shop = Cluster::builder().carts(0).store(address).stock(seed::books([(1, 5)])).start().await;
     let operator = shop.operator();
     let bought = operator.buys("orderA", 1, 1, "first").await.expect("it is sold");
     assert_eq!(bought.copies, 2);
@@ -53,7 +53,7 @@ async fn a_withdrawal_is_not_confirmed_until_the_standby_has_it() {
     assert_eq!(withdrawal.await.expect("no panic").expect("an answer").status(), 200);
     database.fail_over().await.expect("the standby takes over");
     let receipt = until_status(200, read).await;
-    assert!(receipt.text.contains("withdrawn"), "{receipt}");
+    assert_has(&receipt.text, &["withdrawn"]);
     let again = until_status(200, async || {
         operator.buys("orderA", 1, 1, "second").await.map_or_else(|refusal| refusal, |bought| bought.answer)
     });
@@ -67,7 +67,7 @@ async fn lists_are_read_from_a_restarted_primary_only_with_its_standby() {
     let database = Database::for_test([ports.port(0), ports.port(1)]).await;
     database.add_standby().await.expect("a standby");
     let address = format!("postgres://postgres@{}/postgres", database.hosts());
-    let shop = Cluster::builder().catalogs(1).orders(1).carts(3).store(address).stock(seed::books([(1, 5)]));
+    let shop = Cluster::builder().carts(3).store(address).stock(seed::books([(1, 5)]));
     let shop = shop.start().await;
     let list = format!("/api/v1/lists/{}", new_list(&shop, "frontend").await);
 

@@ -31,7 +31,7 @@ async fn run_waits_for_a_postgresql_that_starts_later() {
     let database = Database::for_test([ports.port(0), ports.port(1)]).await;
     database.stop(Server::First);
     let address = format!("postgres://postgres@{}/postgres", database.hosts());
-    let shop = Cluster::builder().catalogs(1).orders(1).store(address).bare();
+    let shop = Cluster::builder().carts(0).store(address).bare();
     let launcher = Launcher(&shop);
     let log = shop.paths().logs().join("run.txt");
     let _run =
@@ -53,7 +53,7 @@ async fn the_authorities_of_the_system_count_only_on_request() {
     let ports = Ports::reserve(1).expect("free ports");
     let database = Database::for_test([ports.port(0), ports.port(1)]).await;
     let directory = database.serve_tls(Certificate::Signed).await.expect("a certificate");
-    let shop = Cluster::builder().catalogs(1).orders(1).bare();
+    let shop = Cluster::builder().carts(0).bare();
     let launcher = Launcher(&shop);
     let up = |roots: &str| {
         let hosts = database.hosts();
@@ -72,7 +72,7 @@ async fn a_paused_replica_loses_the_lock_of_the_journal() {
     let ports = Ports::reserve(1).expect("free ports");
     let database = Database::for_test([ports.port(0), ports.port(1)]).await;
     let address = format!("postgres://postgres@{}/postgres", database.hosts());
-    let shop = Cluster::builder().catalogs(1).orders(1).store(address).stock(seed::books([(1, 5)])).start().await;
+    let shop = Cluster::builder().carts(0).store(address).stock(seed::books([(1, 5)])).start().await;
     // This holds up a sale in the middle of its batch.
     let obstacle = database.sql("begin; lock table bookend_catalog.sale in share mode; select pg_sleep(60)");
     let pause = async {

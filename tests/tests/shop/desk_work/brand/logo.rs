@@ -1,11 +1,11 @@
 //! The logo on pages, in mails and on documents.
 
-use super::{PAGE, between, saves};
 use reqwest::Method;
-use tests::desk::{sends_file, with_file};
+use tests::desk::{sends_file, sends_from, with_file};
 use tests::service::{Service, orders, until_status};
-use tests::{Answer, Cluster, Customer, hidden};
+use tests::{Answer, Cluster, Customer, assert_lacks, between, hidden};
 
+const PAGE: &str = "/desk/settings/appearance";
 const WIDE: &[u8] = include_bytes!("../../../../data/logo-wide.png");
 const SQUARE: &[u8] = include_bytes!("../../../../data/logo-square.jpg");
 
@@ -39,7 +39,7 @@ fn has_image(pdf: &[u8]) -> bool {
 
 #[tokio::test]
 async fn a_logo_shows_everywhere_and_issued_documents_keep_theirs() {
-    let service = Service::start_with(Cluster::builder().catalogs(1).orders(1)).await;
+    let service = Service::start_with(Cluster::builder().carts(3)).await;
     let (shop, desk, visitor) = (&service.shop, &service.desk, &service.shop.customer());
     let plain = format!("{}.pdf", invoice(&service, "early@example.org").await);
     let plain_pdf = download(visitor, &plain).await;
@@ -56,10 +56,10 @@ async fn a_logo_shows_everywhere_and_issued_documents_keep_theirs() {
     }
     let without_session = with_file(&[("token", b"x"), ("file", b"x")], "file", "logo");
     sends_file(visitor, &format!("{PAGE}/logo"), without_session).await.has_status(403);
-    saves(desk, &[("logo", &format!("{} 1x1", "0".repeat(32)))]).await.has_status(422);
+    sends_from(desk, PAGE, PAGE, &[("logo", &format!("{} 1x1", "0".repeat(32)))]).await.has_status(422);
 
     uploads(desk, WIDE).await.has_status(303);
-    saves(desk, &[("accent", "#1d6b4f")]).await.has_status(303);
+    sends_from(desk, PAGE, PAGE, &[("accent", "#1d6b4f")]).await.has_status(303);
     let wide = logo_on(visitor, "/").await;
     assert_eq!([logo_on(visitor, "/checkout?book=1").await, logo_on(desk, "/desk/today").await], [wide.as_str(); 2]);
     let manifest = visitor.get("/manifest.webmanifest").await;
@@ -84,10 +84,10 @@ async fn a_logo_shows_everywhere_and_issued_documents_keep_theirs() {
     assert_ne!(logo_on(visitor, "/").await, wide);
     let page = desk.opens(replaced.header("location")).await.text;
     let button = page.lines().find(|line| line.contains("Bring back the previous logo")).expect("a button");
-    saves(desk, &[("logo", between(button, "value=\"", "\""))]).await.has_status(303);
+    sends_from(desk, PAGE, PAGE, &[("logo", between(button, "value=\"", "\""))]).await.has_status(303);
     assert_eq!(logo_on(visitor, "/").await, wide);
-    saves(desk, &[("logo", ""), ("accent", "")]).await.has_status(303);
-    assert!(!visitor.opens("/").await.text.contains("/static/brand/"));
+    sends_from(desk, PAGE, PAGE, &[("logo", ""), ("accent", "")]).await.has_status(303);
+    assert_lacks(&visitor.opens("/").await.text, &["/static/brand/"]);
 
     // The picture is in no frontend's memory now, and one of its copies is gone.
     shop.kill("cartA").await;

@@ -1,17 +1,27 @@
 //! A frontend dies while it books a list, and the same form goes to another one.
 
-use super::{Clerk, TIMEOUT, assert_says, button, list_of, stock_at, uniform_list, wait_for_stock};
 use domain::order::Purchase;
 use domain::sale::Basket;
 use domain::{Buyer, ItemId, OrderId, Quantity};
 use reqwest::Method;
 use reqwest::header::COOKIE;
+use std::fmt::Write as _;
+use tests::counter::{Clerk, TIMEOUT, button_value, list_of, stock_at, wait_for_stock};
 use tests::{Answer, Cluster, seed, wait_until};
 
 const DESK_COOKIE: &str = "bookend-desk";
 
+/// Returns a list with the same line for each of the first `titles` books, such as `3:2`.
+fn uniform_list(key: &str, line: &str, titles: u32) -> String {
+    let mut list = format!("{key} open");
+    for item in 1..=titles {
+        write!(list, " {line}:{item}").expect("a string takes text");
+    }
+    list
+}
+
 async fn start_shop(titles: u32) -> Cluster {
-    Cluster::builder().frontends(2).stock(seed::books((1..=titles).map(|item| (item, 2)))).start().await
+    Cluster::pairs().frontends(2).stock(seed::books((1..=titles).map(|item| (item, 2)))).start().await
 }
 
 /// Sends a list, and kills the frontend as soon as a catalog has changed. Returns the clerk at the other frontend.
@@ -45,12 +55,12 @@ async fn an_interrupted_hand_over_is_completed_by_the_same_form() {
     let request = shop.operator().as_replica(Method::POST, "orderA", wire::paths::BUY);
     Answer::to(request.json(&[purchase])).await.has_status(200);
     let sold = clerk.books("second open 1:2:2").await;
-    assert!(button(&sold, "undo-sale").is_some());
+    assert!(button_value(&sold, "undo-sale").is_some());
 
     wait_for_stock(&shop, &[1, 1]).await;
     let counter = Clerk { mode: "count", ..clerk };
     let review = counter.sends("k open 1:1:1 1:1:2", &[("do", "review")]).await;
-    assert_says(&review, 200, "2 titles match");
+    review.has_status(200).has_text(&["2 titles match"]);
 }
 
 #[tokio::test]
@@ -63,7 +73,7 @@ async fn an_interrupted_delivery_is_received_once() {
     let clerk = interrupt(&shop, clerk, &list).await;
     assert!(stock_at(&shop, "catalogA").await.expect("it runs").contains(&2), "only a part is booked");
     shop.resume("catalogB");
-    assert_says(&clerk.books(&list).await, 200, "Received: 180 copies of 60 titles.");
+    clerk.books(&list).await.has_status(200).has_text(&["Received: 180 copies of 60 titles."]);
     wait_for_stock(&shop, &[5; TITLES as usize]).await;
 }
 
@@ -73,14 +83,14 @@ async fn an_interrupted_count_of_2000_titles_is_booked_once() {
     let shop = start_shop(TITLES + 150).await;
     let clerk = Clerk::at_desk(&shop, "count").await;
     let scanned = clerk.sends(&uniform_list("count", "1:2", TITLES - 1), &[("do", &format!("add {TITLES}"))]).await;
-    assert_says(&scanned, 200, "1–50 of 2,000");
+    scanned.has_status(200).has_text(&["1–50 of 2,000"]);
     let review = clerk.presses(&scanned, "review").await;
-    assert_says(&review, 200, "Book the count of 2,000 titles");
-    assert_says(&review, 200, "Mark these 100 as not there");
-    assert_says(&clerk.presses(&review, "review 2100").await, 200, "Mark these 50 as not there");
+    review.has_status(200).has_text(&["Book the count of 2,000 titles"]);
+    review.has_status(200).has_text(&["Mark these 100 as not there"]);
+    clerk.presses(&review, "review 2100").await.has_status(200).has_text(&["Mark these 50 as not there"]);
 
     let list = list_of(&review);
     let clerk = interrupt(&shop, clerk, &list).await;
-    assert_says(&clerk.books(&list).await, 200, "Count booked: 2,000 titles, with 2000 differences.");
+    clerk.books(&list).await.has_status(200).has_text(&["Count booked: 2,000 titles, with 2000 differences."]);
     wait_for_stock(&shop, &[vec![1; TITLES as usize], vec![2; 150]].concat()).await;
 }

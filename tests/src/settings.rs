@@ -1,0 +1,24 @@
+//! The page of the settings.
+
+use crate::service::{Service, TASK_TIMEOUT};
+use crate::{Answer, Cluster, hidden, wait_until};
+
+/// Its path.
+pub const SETTINGS: &str = "/desk/settings";
+
+/// Sends a section of a page that was opened before, with the hidden fields that have these names.
+pub async fn send_section(service: &Service, page: &Answer, names: &[&str], fields: &[(&str, &str)]) -> Answer {
+    let values: Vec<(&str, String)> =
+        names.iter().chain(&["baseline"]).map(|name| (*name, hidden(&page.text, name).expect(name))).collect();
+    let values = values.iter().map(|(name, value)| (*name, value.as_str()));
+    service.posts(SETTINGS, &values.chain(fields.iter().copied()).collect::<Vec<_>>()).await
+}
+
+/// Waits until the API names this currency.
+pub async fn wait_for_currency(shop: &Cluster, code: &str) {
+    wait_until(TASK_TIMEOUT, &format!("the currency is {code}"), async || {
+        let currency = shop.get("frontend", "/api/v1/shop").await.json()["currency"].take();
+        if currency == code { Ok(()) } else { Err(currency.to_string()) }
+    })
+    .await;
+}

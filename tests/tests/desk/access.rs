@@ -1,0 +1,155 @@
+//! Signing in and out, staff and their roles, and the desk's refusals.
+
+use crate::small_shop;
+use reqwest::Method;
+use reqwest::header::{ACCEPT, REFERER};
+use serde_json::json;
+use tests::desk::{at_desk, sends_form, sends_from, signs_in_as};
+use tests::service::{Service, orders, until_status};
+use tests::{Answer, Customer, assert_has, assert_lacks, hidden};
+
+const PASSWORD: &str = "correct horse";
+
+#[tokio::test]
+async fn staff_return_to_their_page_and_read_refusals_in_their_language() {
+    let shop = small_shop().start().await;
+    let operator = at_desk(&shop, "Operator").await;
+    let saves = async |browser: &Customer, fields: &[(&str, &str)]| {
+        sends_from(browser, "/desk/staff", "/desk/staff", fields).await
+    };
+    let bo = [("name", "Bo"), ("password", PASSWORD), ("role", "seller"), ("new", "true")];
+    until_status(303, async || saves(&operator, &bo).await).await;
+    assert_has(&saves(&operator, &bo).await.has_status(409).text, &["is in use already"]);
+
+    let seller = shop.customer();
+    let sign_in = seller.opens("/desk/orders?q=emma").await;
+    assert_eq!(sign_in.header("location"), "/desk/sign-in?next=/desk/orders%3Fq%3Demma");
+    let next = hidden(&seller.opens(sign_in.header("location")).await.text, "next").expect("the page to return to");
+    for (next, location) in [("https://example.org/desk", "/desk/today"), (&next, "/desk/orders?q=emma")] {
+        let answer = seller.posts("/desk/sign-in", &[("name", "bo"), ("token", PASSWORD), ("next", next)]).await;
+        assert_eq!(answer.header("location"), location);
+    }
+    for path in ["/desk/today", "/desk/orders", "/desk/scan", "/desk/badges"] {
+        seller.opens(path).await.has_status(200);
+    }
+    for path in ["/desk/reports", "/desk/tokens", "/desk/orders/A1/erase"] {
+        assert_eq!(seller.opens(path).await.status_and_heading(), (403, "This needs an administrator"), "{path}");
+    }
+
+    seller.chooses_language("de");
+    for (path, expected) in [
+        ("/desk/orders/Z999", (404, "Bestellung nicht gefunden")),
+        ("/desk/nothing", (404, "Seite nicht gefunden")),
+        ("/desk/orders?state=x", (422, "Das hat nicht geklappt")),
+    ] {
+        let page = seller.opens(path).await;
+        assert_eq!(page.status_and_heading(), expected);
+        assert_has(&page.text, &[r#"href="/desk/today">Zur Verwaltung"#]);
+        assert_lacks(&page.text, &["<strong>"]);
+    }
+    assert_eq!(
+        seller.posts("/desk/sign-out", &[("token", "old")]).await.status_and_heading(),
+        (403, "Dieses Formular ist veraltet")
+    );
+
+    // A new role keeps the password, and ends the sessions.
+    saves(&operator, &[("name", "Bo"), ("role", "administrator")]).await.has_status(303);
+    let form = seller.request(Method::POST, "/desk/orders/A1").form(&[("token", "x"), ("to", "packed")]);
+    let refusal = seller.send(form.header(REFERER, format!("{}/desk/orders/A1", shop.url("frontend")))).await;
+    assert_eq!(refusal.status_and_heading(), (403, "Sie sind abgemeldet"));
+    assert_has(&refusal.text, &[r#"href="/desk/sign-in?next=/desk/orders/A1""#]);
+    signs_in_as(&seller, "Bo", PASSWORD).await.has_status(303);
+    saves(&seller, &[("name", "Bo"), ("password", "battery staple"), ("role", "administrator")]).await.has_status(303);
+    seller.opens("/desk/tokens").await.has_status(200);
+    signs_in_as(&shop.customer(), "Bo", PASSWORD).await.has_status(401);
+}
+
+#[tokio::test]
+async fn a_visitor_without_a_session_sees_nothing_of_the_desk_and_changes_nothing() {
+    let shop = small_shop().start().await;
+    let browser = shop.customer();
+    for path in ["/desk", "/desk/books", "/desk/books/1"] {
+        let answer = browser.opens(path).await;
+        assert!(answer.has_status(303).header("location").starts_with("/desk/sign-in"), "{path}: {answer}");
+    }
+    assert_eq!(browser.opens("/desk/events").await.status, 401);
+    for token in ["", "x", &shop.secrets().token.expose()[1..], "a customer's password"] {
+        let answer = signs_in_as(&browser, "Ann", token).await;
+        assert!(answer.status == 401 && answer.header("set-cookie").is_empty(), "{answer}");
+    }
+    let before = shop.customer().looks_up(1).await.expect("it is there");
+    let form = [("token", "x"), ("key", "k"), ("what", "count"), ("value", "0")];
+    let request = browser.request(Method::POST, "/desk/books/1").header(ACCEPT, "text/html");
+    assert_eq!(browser.send(request.form(&form)).await.status, 403);
+    // The token of another session is not valid.
+    let (mine, other) = (at_desk(&shop, "Ann").await, at_desk(&shop, "Ann").await);
+    let page = other.opens("/desk/books/1").await;
+    assert_eq!(sends_form(&mine, &page, "/desk/books/1", &[("what", "count"), ("value", "0")]).await.status, 403);
+    assert_eq!(shop.customer().looks_up(1).await.expect("it is there"), before);
+}
+
+#[tokio::test]
+async fn signing_out_takes_the_session_from_the_browser_and_guesses_are_slowed() {
+    let shop = small_shop().start().await;
+    let browser = at_desk(&shop, "Ann").await;
+    let token = hidden(&browser.opens("/desk").await.text, "token").expect("a token");
+    let leave = |token: &str| browser.request(Method::POST, "/desk/sign-out").form(&[("token", token)]);
+    assert_eq!(browser.send(leave("x")).await.status, 403);
+    browser.send(leave(&token)).await.has_status(303);
+    assert_eq!(browser.opens("/desk").await.header("location"), "/desk/sign-in");
+    let stranger = shop.customer();
+    for _ in 0..10 {
+        assert_eq!(signs_in_as(&stranger, "Ann", "guess").await.status, 401);
+    }
+    let slowed = signs_in_as(&stranger, "Ann", "guess").await;
+    assert!(slowed.status == 429 && !slowed.header("retry-after").is_empty(), "{slowed}");
+}
+
+#[tokio::test]
+async fn signing_in_needs_a_name_and_the_change_log_needs_a_session() {
+    let shop = small_shop().start().await;
+    let browser = shop.customer();
+    let token = shop.secrets().token.expose();
+    for name in ["", "   ", &"x".repeat(61), "two\nlines"] {
+        let answer = signs_in_as(&browser, name, token).await;
+        assert!(answer.status == 422 && answer.header("set-cookie").is_empty(), "{name:?}: {answer}");
+    }
+    for path in ["/desk/changes", "/desk/changes.csv"] {
+        assert!(browser.opens(path).await.header("location").starts_with("/desk/sign-in"), "{path}");
+    }
+    let read = shop.request(Method::POST, "catalogA", "/internal/changes/read").json(&json!({"limit": 5}));
+    assert_eq!(Answer::to(read).await.status, 401);
+}
+
+#[tokio::test]
+async fn a_seller_packs_orders_but_administers_nothing_and_is_signed_out_when_removed() {
+    let service = Service::start_with(small_shop()).await;
+    service.posts("/desk/staff", &[("name", "Bo"), ("password", "short")]).await.has_status(422);
+    service.submits("/desk/staff", &[("name", "Bo"), ("password", "correct horse"), ("role", "seller")]).await;
+    let seller = service.shop.customer();
+    signs_in_as(&seller, "Bo", "wrong horse").await.has_status(401);
+    signs_in_as(&seller, "bo", "correct horse").await.has_status(303);
+    let order =
+        format!("/desk/orders/{}", orders(&service.shop.customer(), "ada@example.org").await.string("/short_number"));
+    sends_from(&seller, &order, &order, &[("to", "packed")]).await.has_status(303);
+    seller.opens("/desk/books/1").await.has_status(200);
+    for path in [
+        "/desk/settings",
+        "/desk/staff",
+        "/desk/alarms",
+        "/desk/replicas",
+        "/desk/books/new",
+        "/desk/books/n%65w",
+        "/desk/reports/takings.csv",
+    ] {
+        assert_has(&seller.opens(path).await.has_status(403).text, &["This needs an administrator"]);
+    }
+    for path in ["/desk/settings", "/desk/staff", "/desk/alarms", "/desk/books/new", &format!("{order}/erase")] {
+        sends_from(&seller, &order, path, &[]).await.has_status(403);
+    }
+    sends_from(&seller, &order, "/desk/books/1", &[("key", "k"), ("what", "price"), ("value", "1")])
+        .await
+        .has_status(403);
+    service.submits("/desk/staff", &[("name", "Bo"), ("remove", "true")]).await;
+    assert_eq!(seller.opens(&order).await.header("location"), format!("/desk/sign-in?next={order}"));
+}

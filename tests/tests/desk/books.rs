@@ -1,0 +1,76 @@
+//! The forms of a book, and the record of changes.
+
+use crate::small_shop;
+use serde_json::json;
+use tests::assert_has;
+use tests::desk::{at_desk, sends_form};
+use tests::service::Service;
+
+#[tokio::test]
+async fn a_book_is_entered_once_found_by_its_isbn_and_a_tenfold_price_is_confirmed() {
+    let service = Service::start_with(small_shop()).await;
+    let book = |isbn| [("isbn", isbn), ("title", "=Momo, \"neu\""), ("price", "19,90"), ("units", "2")];
+    let refused = service.posts("/desk/books/new", &book("978-3-16-148410-1")).await;
+    assert_has(&refused.has_status(422).text, &["This is not an ISBN", "19,90"]);
+    let saved = service.submits("/desk/books/new", &book("978-3-16-148410-0")).await;
+    let page = saved.header("location").strip_suffix("?done=saved").expect("the book's page");
+    service.shows(page, "<h1>=Momo, &#34;neu&#34;</h1>").await;
+    let again = service.submits("/desk/books/new", &book("9783161484100")).await;
+    assert_eq!(again.header("location"), format!("{page}?done=exists"));
+    assert_eq!(service.desk.opens("/desk/books?q=9783161484100").await.header("location"), page);
+
+    let price =
+        |confirmed| [("key", "k"), ("what", "price"), ("was", "1990"), ("value", "1990"), ("confirmed", confirmed)];
+    assert_has(&service.posts(page, &price("1")).await.has_status(409).text, &["<dd>€19.90"]);
+    service.submits(page, &price("199000")).await;
+    service.shows(page, "<dd>€1,990.00").await;
+}
+
+#[tokio::test]
+async fn an_operator_changes_price_and_stock_and_a_form_sent_twice_adds_once() {
+    let shop = small_shop().start().await;
+    let browser = at_desk(&shop, "Ann").await;
+    let count = async || shop.customer().looks_up(1).await.expect("it is there").count;
+    let before = count().await;
+    let page = browser.opens("/desk/books/1").await;
+    assert!(
+        page.has_status(200).text.contains("Technical details") && page.header("cache-control") == "private, no-store",
+        "{page}"
+    );
+    let more = [("what", "difference"), ("value", "5")];
+    for _ in 0..2 {
+        let sent = sends_form(&browser, &page, "/desk/books/1", &more).await;
+        assert_eq!((sent.status, sent.header("location")), (303, "/desk/books/1?done=difference"), "{sent}");
+    }
+    assert_eq!(count().await, before + 5);
+    let page = browser.opens("/desk/books/1?done=difference").await;
+    assert_has(&page.text, &["The stock is changed."]);
+    sends_form(&browser, &page, "/desk/books/1", &[("what", "count"), ("value", "3")]).await.has_status(303);
+    assert_eq!(count().await, 3);
+    sends_form(&browser, &page, "/desk/books/1", &[("what", "price"), ("value", "12.50")]).await.has_status(303);
+    assert_has(&shop.get("frontend", "/lookup?id=1").await.text, &["\"cost\":12.5"]);
+    for (what, value) in [("price", "cheap"), ("count", "-1"), ("difference", "-4")] {
+        let refused = sends_form(&browser, &page, "/desk/books/1", &[("what", what), ("value", value)]).await;
+        assert!((400..500).contains(&refused.status) && refused.text.contains("role=\"alert\""), "{what}: {refused}");
+        assert!(refused.text.contains(&format!("value=\"{value}\"")), "the form keeps its input: {refused}");
+    }
+    assert_eq!(count().await, 3);
+}
+
+#[tokio::test]
+async fn pages_of_the_record_lead_on_and_the_file_has_all_of_it() {
+    let shop = small_shop().start().await;
+    let ann = at_desk(&shop, "Ann").await;
+    for price in 1..=60 {
+        shop.operator().puts("catalogA", 1, &json!({"cost": price})).await.has_status(201);
+    }
+    let first = ann.opens("/desk/changes?book=1").await.text;
+    assert_eq!(first.matches("<tr>").count(), 51, "{first}");
+    let next = first.split("rel=\"next\" href=\"").nth(1).and_then(|rest| rest.split('"').next()).expect("a next page");
+    let second = ann.opens(&next.replace("&amp;", "&").replace("&#38;", "&")).await.text;
+    assert!(second.matches("<tr>").count() == 11 && second.contains("The latest"), "{second}");
+    assert_eq!(ann.opens("/desk/changes.csv").await.text.lines().count(), 61);
+    for (wrong, status) in [("book=x", 422), ("cursor=x", 422), ("book=99999999999", 422)] {
+        assert_eq!(ann.opens(&format!("/desk/changes?{wrong}")).await.status, status, "{wrong}");
+    }
+}

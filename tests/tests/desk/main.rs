@@ -1,0 +1,49 @@
+//! Tests of the desk, and of the trade that staff set up there, with the real tiers on threads of the test.
+//!
+//! A test that kills a replica, runs a command, reads a log or needs another clock belongs in `../shop`.
+
+mod access;
+mod api;
+mod appearance;
+mod books;
+mod counter;
+mod imports;
+mod lists;
+mod long_lists;
+mod lookup;
+mod mails_and_documents;
+mod online_payment;
+mod order;
+mod outbox;
+mod page_text;
+mod settings;
+mod today;
+mod trade;
+
+use cluster::Tier;
+use futures::TryFutureExt as _;
+use futures::future::LocalBoxFuture;
+use std::ffi::OsString;
+use tests::{Builder, Cluster};
+
+/// Returns a builder for a shop with one replica of each tier, in which each step sees the one before.
+fn small_shop() -> Builder {
+    Cluster::builder().in_process(execute)
+}
+
+/// Returns a builder for a shop with eight replicas, for one journey of each feature.
+fn replicated_shop() -> Builder {
+    Cluster::replicated().in_process(execute)
+}
+
+fn execute(tier: Tier, arguments: Vec<OsString>) -> LocalBoxFuture<'static, Result<(), String>> {
+    // A process has one log, and the first call sets it. The runner shows this one when a test fails.
+    drop(tracing_subscriber::fmt().with_env_filter("warn").with_test_writer().try_init());
+    let execution = match tier {
+        Tier::Catalog => catalog::execute(arguments),
+        Tier::Order => ::order::execute(arguments),
+        Tier::Cart => cart::execute(arguments),
+        Tier::Frontend => frontend::execute(arguments),
+    };
+    Box::pin(execution.map_err(|error| error.to_string()))
+}

@@ -1,0 +1,6 @@
+//! Customers pay online, at a test double of the provider.
+
+mod customer;
+mod desk;
+mod faults;
+mod settings;

@@ -1,0 +1,9 @@
+//! Settings and orders as shops in several countries have them: tax, addresses, payments, cancellations and documents.
+
+mod addresses;
+mod checkout;
+mod copies;
+mod countries;
+mod documents;
+mod payments;
+mod tax;

@@ -1,0 +1,205 @@
+//! The checkout without JavaScript: its total, its limits, and what other pages say about prices.
+
+use crate::page_text::assert_page;
+use crate::small_shop;
+use reqwest::Method;
+use serde_json::{Value, json};
+use tests::service::{Service, until_status};
+use tests::trade::{EMAIL, PlacedOrder};
+use tests::{Answer, Customer, assert_has, assert_lacks, hidden, plain_text};
+
+const ANN: [(&str, &str); 2] = [("name", "Ann Lee"), ("email", EMAIL)];
+const TO_VIENNA: [(&str, &str); 5] =
+    [("handover", "delivery"), ("country", "AT"), ("street", "Musterweg 1"), ("postal_code", "1010"), ("city", "Wien")];
+
+/// Puts a copy of book 1 into a new customer's cart, and opens the checkout.
+async fn open_checkout(service: &Service) -> (Customer, Answer) {
+    let customer = service.shop.customer();
+    let request = || customer.request(Method::POST, "/api/v1/cart/items").json(&json!({"item": 1}));
+    until_status(200, async || customer.send(request()).await).await;
+    let page = customer.opens("/checkout").await;
+    (customer, page)
+}
+
+/// Sends the hidden fields of the checkout with these.
+pub(super) async fn submit(customer: &Customer, page: &Answer, fields: &[&[(&str, &str)]]) -> Answer {
+    let names = ["token", "key", "lines", "total", "amount", "prices"];
+    let hidden = names.map(|name| (name, hidden(&page.text, name).unwrap_or_else(|| panic!("no {name}: {page}"))));
+    let form: Vec<(&str, &str)> =
+        hidden.iter().map(|(name, value)| (*name, value.as_str())).chain(fields.concat()).collect();
+    customer.send(customer.request(Method::POST, "/checkout").form(&form)).await
+}
+
+async fn total_of(service: &Service, bought: &Answer) -> Value {
+    PlacedOrder::from_link(service, bought.has_status(303).header("location")).await.json["total_cents"].clone()
+}
+
+#[tokio::test]
+async fn nothing_is_bought_at_a_total_that_the_button_did_not_name() {
+    let service = Service::start_with(small_shop()).await;
+    service.submits("/desk/settings", &[("delivery", "DE 3.90\nAT 8.90"), ("vat", "DE 7\nAT 10")]).await;
+    let (customer, page) = open_checkout(&service).await;
+    assert_page("checkout-collection", &page.has_status(200).text);
+    // Another handover and country.
+    let typed = [&ANN[..], &TO_VIENNA, &[("note", "Ring twice")]];
+    let page = submit(&customer, &page, &typed).await;
+    page.has_status(409)
+        .has_text(&["Please check your order once more The total is now €19.60. Nothing has been ordered yet."]);
+    page.has_status(409).has_text(&["Delivery to Austria €8.90 Total €19.60 Includes 10 % VAT €1.78"]);
+    for kept in ["value=\"Musterweg 1\"", "value=\"AT\" selected", "value=\"delivery\" checked", ">Ring twice<"] {
+        assert!(page.text.contains(kept), "{kept}: {page}");
+    }
+    // Another price of the delivery.
+    service.submits("/desk/settings", &[("delivery", "DE 3.90\nAT 9.90")]).await;
+    let page = submit(&customer, &page, &typed).await;
+    page.has_status(409).has_text(&["Order and pay €20.60"]);
+    // Asking for the total orders nothing, although it is the one on the button.
+    submit(&customer, &page, &[&ANN, &TO_VIENNA, &[("update", "1")]])
+        .await
+        .has_status(200)
+        .has_text(&["Order and pay €20.60"]);
+    // A way to pay that the owner does not allow for deliveries.
+    service.submits("/desk/settings", &[("delivery_payments", "in-advance")]).await;
+    let page = submit(&customer, &page, &[&ANN, &TO_VIENNA, &[("payment", "invoice")]]).await;
+    page.has_status(409).has_text(&["“Bank transfer in advance” is selected instead."]);
+    let bought = submit(&customer, &page, &typed).await;
+    assert_eq!(total_of(&service, &bought).await, 2060);
+    // The same form finds its order, whatever it would cost now.
+    service.submits("/desk/settings", &[("delivery", "AT 1")]).await;
+    assert_eq!(submit(&customer, &page, &typed).await.header("location"), bought.header("location"));
+}
+
+#[tokio::test]
+async fn added_tax_waits_for_the_state() {
+    let service = Service::start_with(small_shop()).await;
+    let vat = "US-NY 8.875\nUS-IL 6.25";
+    let settings = [("country", "US"), ("region", "NY"), ("delivery", "US 5"), ("vat", vat), ("tax_mode", "added")];
+    service.submits("/desk/settings", &settings).await;
+    let (customer, page) = open_checkout(&service).await;
+    customer.opens("/cart").await.has_status(200).has_text(&["Sales tax is added at the checkout where it applies."]);
+    let address = [
+        ("handover", "delivery"),
+        ("country", "US"),
+        ("street", "1 Sample Road"),
+        ("city", "Springfield"),
+        ("postal_code", "62701"),
+    ];
+    let page = submit(&customer, &page, &[&address, &[("update", "1")]]).await;
+    assert_page("checkout-without-state", &page.has_status(200).text);
+    let typed = [&ANN[..], &address, &[("region", "IL")]];
+    let page = submit(&customer, &page, &typed).await;
+    page.has_status(409).has_text(&["Sales tax 6.25 % €0.98 Total €16.68"]);
+    // Another rate.
+    service.submits("/desk/settings", &[("vat", "US-NY 8.875\nUS-IL 10")]).await;
+    let page = submit(&customer, &page, &typed).await;
+    page.has_status(409).has_text(&["Order and pay €17.27"]);
+    assert_eq!(total_of(&service, &submit(&customer, &page, &typed).await).await, 1727);
+}
+
+/// Orders book 1 with a form of the second release, which has neither a total on its button nor billing fields.
+async fn submit_earlier_form(service: &Service, fields: &str) -> Answer {
+    let (customer, page) = open_checkout(service).await;
+    let hidden = ["token", "key", "lines", "total", "prices"]
+        .map(|name| format!("{name}={}", hidden(&page.text, name).expect(name)));
+    let request =
+        customer.request(Method::POST, "/checkout").header("Content-Type", "application/x-www-form-urlencoded");
+    customer.send(request.body(format!("{}&name=Ann+Lee&email={EMAIL}&{fields}", hidden.join("&")))).await
+}
+
+#[tokio::test]
+async fn forms_of_the_second_release_get_the_checks_of_addresses() {
+    let service = Service::start_with(small_shop()).await;
+    service.submits("/desk/settings", &[("delivery", "DE 3.90\nHK 20\nUS 10")]).await;
+    for (fields, on_invoice) in [
+        // A country without postal codes.
+        ("handover=delivery&street=1+Sample+Road&postal_code=&city=Kowloon&country=HK", "1 Sample Road Kowloon"),
+        // The state behind the town.
+        (
+            "handover=delivery&street=1+Sample+Road&postal_code=62701&city=Springfield+IL&country=US",
+            "Springfield IL 62701",
+        ),
+        // The address of a collection is for the invoice.
+        (
+            "handover=collection&payment=invoice&company=Town+Library&street=Musterweg+1&postal_code=10115&city=Berlin&country=DE",
+            "Musterweg 1 10115 Berlin",
+        ),
+        // An invisible character behind the e-mail address is dropped.
+        ("handover=collection&email=ann@example.org%E2%80%8B", "Ann Lee"),
+    ] {
+        let bought = submit_earlier_form(&service, fields).await;
+        let order = PlacedOrder::from_link(&service, bought.has_status(303).header("location")).await;
+        order.advance(&service, "packed").await;
+        order.document(&service, 0).await.has_status(200).has_text(&[on_invoice]);
+    }
+    for (field, error) in [
+        ("name=%E2%80%8B", "Full name: please fill this in."),
+        ("name=%E3%80%80", "Full name: please fill this in."),
+        ("email=ann..lee@example.org", "Enter an e-mail address"),
+        ("email=mailto:ann@example.org", "Enter an e-mail address"),
+    ] {
+        submit_earlier_form(&service, &format!("handover=collection&{field}")).await.has_status(422).has_text(&[error]);
+    }
+    // An address without a top-level domain is asked about once.
+    let (customer, page) = open_checkout(&service).await;
+    let typed = [("handover", "collection"), ("name", "Ann Lee"), ("email", "ann@gmail")];
+    let page = submit(&customer, &page, &[&typed]).await;
+    page.has_status(422).has_text(&["Is ann@gmail right?"]);
+    let confirmed = hidden(&page.text, "confirmed_email").expect("a field");
+    submit(&customer, &page, &[&typed, &[("confirmed_email", &confirmed)]]).await.has_status(303);
+}
+
+#[tokio::test]
+async fn every_text_may_be_full_of_four_byte_characters() {
+    let service = Service::start_with(small_shop()).await;
+    service.submits("/desk/settings", &[("delivery", "KE 0")]).await;
+    let [short, phone, town, line, message] = [20, 50, 100, 200, 1000].map(|length| "𠮷".repeat(length));
+    let lines = ["name", "company", "street", "line2", "billing_name", "billing_street", "billing_line2"];
+    let mut form: Vec<(&str, &str)> = lines.map(|name| (name, line.as_str())).into();
+    form.extend(["city", "region", "billing_city", "billing_region"].map(|name| (name, town.as_str())));
+    form.extend([("phone", phone.as_str()), ("vat_number", &short), ("note", &message), ("gift_message", &message)]);
+    form.extend([("email", EMAIL), ("handover", "delivery"), ("has_billing", "yes")]);
+    form.extend([("country", "KE"), ("billing_country", "KE")]);
+    let (customer, page) = open_checkout(&service).await;
+    let bought = submit(&customer, &page, &[&form]).await;
+    let order = PlacedOrder::from_link(&service, bought.has_status(303).header("location")).await;
+    assert_eq!(service.desk.opens(&order.desk).await.text.matches(&message).count(), 2);
+
+    // Many JSON libraries write each such character as two escapes.
+    let address = json!({"street": line, "line2": line, "city": town, "region": town, "country": "KE"});
+    let details = json!({
+        "name": line, "email": EMAIL, "phone": phone, "company": line, "vat_number": short, "note": message,
+        "gift_message": message, "address": address, "billing_name": line, "billing_address": address,
+    });
+    let (customer, _) = open_checkout(&service).await;
+    for (path, key, body) in [
+        ("/api/v1/orders", "lines", json!({"lines": [{"item": 1, "quantity": 1}], "customer": details})),
+        ("/api/v1/cart/checkout", "cart", json!({"customer": details})),
+    ] {
+        let request = customer.request(Method::POST, path).header("Idempotency-Key", key);
+        let body = body.to_string().replace('𠮷', "\\ud842\\udfb7");
+        let order = customer.send(request.header("Content-Type", "application/json").body(body)).await;
+        assert_eq!(order.has_status(201).string("/customer/gift_message"), message, "{path}");
+    }
+}
+
+#[tokio::test]
+async fn prices_say_what_they_include_and_link_the_delivery_costs() {
+    let service = Service::start_with(small_shop()).await;
+    service.submits("/desk/settings", &[("delivery", "DE 3.90; 1.90 from 20; 0 from 30\nAT 8.90")]).await;
+    let (customer, _) = open_checkout(&service).await;
+    for path in ["/books/1", "/cart"] {
+        let page = customer.opens(path).await;
+        page.has_status(200).has_text(&["Prices include VAT. Plus delivery costs unless you collect."]);
+        assert_has(&page.text, &["<a href=\"/shop/shipping\">delivery costs</a>"]);
+    }
+    assert_eq!(
+        plain_text(&customer.opens("/shop/shipping").await.text),
+        "Delivery and payment Delivery to Price per order Germany €3.90 €1.90 for orders from €20.00 \
+         Free for orders from €30.00 Austria €8.90 Collection at the shop Free Prices include VAT."
+    );
+    service.submits("/desk/settings", &[("delivery", ""), ("vat", "DE 0")]).await;
+    for path in ["/books/1", "/cart"] {
+        assert_lacks(&customer.opens(path).await.has_status(200).text, &["price-note"]);
+    }
+    customer.opens("/shop/shipping").await.has_status(404);
+}

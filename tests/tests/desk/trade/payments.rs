@@ -1,0 +1,231 @@
+//! Ways to pay, transfer in advance, bookings at the desk, and what the customer reads about them.
+
+use crate::{replicated_shop, small_shop};
+use reqwest::Method;
+use serde_json::{Value, json};
+use std::time::{SystemTime, UNIX_EPOCH};
+use tests::service::{Service, text_and_files, until_status};
+use tests::trade::{EMAIL, PlacedOrder, address};
+use tests::{Answer, assert_has, assert_lacks, plain_text};
+
+fn customer(email: &str, payment: Option<&str>) -> Value {
+    let mut customer = json!({"name": "Ann Lee", "email": email, "address": address("10115", "DE")});
+    if let Some(payment) = payment {
+        customer["payment"] = payment.into();
+    }
+    customer
+}
+
+/// Orders one book with a delivery, for 14.60.
+async fn place(service: &Service, email: &str, payment: Option<&str>) -> PlacedOrder {
+    PlacedOrder::place_for(service, &[(1, 1)], Some(customer(email, payment))).await
+}
+
+async fn book(service: &Service, order: &PlacedOrder, fields: &[(&str, &str)]) -> Answer {
+    service.posts(&format!("{}/bookings", order.desk), fields).await
+}
+
+async fn transfer(service: &Service, order: &PlacedOrder, before: &str, amount: &str) -> Answer {
+    book(service, order, &[("what", "paid"), ("before", before), ("amount", amount), ("method", "transfer")]).await
+}
+
+/// Waits until the API has these cents as paid and due, and returns the order's state.
+async fn wait_for_balance(service: &Service, order: &PlacedOrder, paid: u64, due: u64) -> String {
+    let balance = format!("\"paid_cents\":{paid},\"due_cents\":{due},");
+    service.shows(&format!("/api/v1{}", order.link), &balance).await.string("/fulfilment")
+}
+
+/// Waits for a mail with this subject, and returns its plain text and the number of its attachments.
+async fn mail(service: &Service, to: &str, subject: &str) -> (String, usize) {
+    let received = service.mail(to, &format!("Subject: {subject}")).await;
+    let (text, files) = text_and_files(&received);
+    (text.replace("\r\n", "\n"), files.len())
+}
+
+#[tokio::test]
+async fn the_owner_chooses_the_ways_to_pay() {
+    let service = Service::start_with(small_shop()).await;
+    // An order of the API with an address and no payment is by invoice, as in the form.
+    let order = place(&service, EMAIL, None).await;
+    assert_eq!(order.json["customer"]["payment"], "invoice");
+    order.advance(&service, "packed").await;
+    assert_has(&order.document(&service, 0).await.text, &["Pay to account 12345."]);
+
+    // Saving the page with untouched boxes is no choice, so programs can still order what they always could.
+    service.submits("/desk/settings", &[("delivery_payments.shown", ""), ("delivery_payments.invoice", "yes")]).await;
+    assert_eq!(place(&service, EMAIL, Some("on-receipt")).await.json["customer"]["payment"], "on-receipt");
+
+    // Deliveries are paid by invoice, and the bank details are missing.
+    service.submits("/desk/settings", &[("bank", "")]).await;
+    service.shows("/desk/today", "no bank details are set").await;
+
+    let in_advance = [("delivery_payments.shown", ""), ("delivery_payments.in-advance", "yes")];
+    for (fields, cause) in [(&in_advance[..1], "Tick at least one way"), (&in_advance[..], "need your bank details")] {
+        assert_has(&service.posts("/desk/settings", fields).await.has_status(422).text, &[cause]);
+    }
+    service.submits("/desk/settings", &[&in_advance[..], &[("bank", "IBAN 1"), ("advance_days", "3")]].concat()).await;
+    service.shows("/desk/settings", "name=\"delivery_payments.in-advance\" value=\"yes\" checked").await;
+    let listed = json!({"collection": ["on-receipt", "invoice"], "delivery": ["in-advance"], "advance_days": 3});
+    assert_eq!(service.shop.customer().get("/api/v1/shop").await.json()["payments"], listed);
+    assert_eq!(place(&service, EMAIL, None).await.json["customer"]["payment"], "in-advance");
+    let body = json!({"lines": [{"item": 1, "quantity": 1}], "customer": customer(EMAIL, Some("invoice"))});
+    let refused = Answer::to(service.shop.request(Method::POST, "frontend", "/api/v1/orders").json(&body)).await;
+    assert_eq!(refused.is_problem(409, "payment-not-offered").string("/field"), "customer.payment");
+}
+
+#[tokio::test]
+async fn an_order_in_advance_is_packed_only_when_it_is_paid() {
+    let service = Service::start_with(replicated_shop()).await;
+    service.submits("/desk/settings", &[("delivery_payments", "in-advance")]).await;
+    let order = place(&service, EMAIL, Some("in-advance")).await;
+    let number = order.json["short_number"].as_str().expect("a number");
+    let (first_mail, _) = mail(&service, EMAIL, "Order received").await;
+    let reference = format!("Still to pay: €14.60\nReference: {number}\nTo reach us by: ");
+    assert_has(
+        &first_mail,
+        &[&reference, "Bank details: Pay to account 12345.", "\n\nPrices\n------\nThey include VAT."],
+    );
+    let page = plain_text(&service.shows(&order.link, "Awaiting payment").await.text);
+    assert_has(&page, &[&format!("Still to pay €14.60 Reference {number} To reach us by"), "12345", EMAIL]);
+
+    service.counts("On hold", 1).await;
+    service.counts("To pack", 0).await;
+    assert_lacks(&service.desk.opens("/desk/orders/pick").await.text, &["Emma"]);
+    transfer(&service, &order, "0", "14,59").await.has_status(303);
+    assert_has(&mail(&service, EMAIL, "Payment received").await.0, &["Paid: €14.59", "Still to pay: €0.01"]);
+    let refused = service.posts(&order.desk, &[("to", "packed")]).await;
+    assert_has(&refused.has_status(409).text, &["Record its payment first", "while €0.01 is open"]);
+
+    transfer(&service, &order, "1", "0.01").await.has_status(303);
+    service.shows("/desk/orders/pick", "Emma").await;
+    order.advance(&service, "packed").await;
+    order.advance(&service, "shipped").await;
+    let (text, attachments) = mail(&service, EMAIL, "Order sent").await;
+    assert_has(&text, &["Attached: Invoice ", "Paid: €14.60"]);
+    assert_eq!((attachments, text.contains("Still to pay")), (1, false));
+    service.shows(&order.link, "Paid in full").await;
+}
+
+/// Orders the same again as a frontend would have a week ago, so that the order lapses at this time.
+async fn place_again(service: &Service, order: &PlacedOrder, lapse_ms: u128) -> PlacedOrder {
+    let operator = service.shop.operator();
+    let receipt =
+        async || Answer::to(operator.as_replica(Method::GET, "orderA", &format!("/internal{}", order.link))).await;
+    let mut terms = until_status(200, receipt).await.json()["order"]["terms"].clone();
+    terms["pay_by_ms"] = json!(lapse_ms - 60_000);
+    let id = uuid::Uuid::new_v4();
+    let basket = json!([{"item": 1, "quantity": 1}]);
+    let purchase = json!({"order": id, "buyer": "", "basket": basket, "request_id": "r", "terms": terms});
+    Answer::to(operator.as_replica(Method::POST, "orderA", wire::paths::BUY_PATIENTLY).json(&purchase))
+        .await
+        .has_status(200);
+    PlacedOrder::from_link(service, &format!("/orders/{id}")).await
+}
+
+#[tokio::test]
+async fn an_unpaid_order_lapses_and_a_late_payment_is_to_be_refunded() {
+    let service = Service::start_with(small_shop()).await;
+    service.submits("/desk/settings", &[("delivery_payments", "in-advance")]).await;
+    let model = place(&service, EMAIL, None).await;
+    let lapse_ms = SystemTime::now().duration_since(UNIX_EPOCH).expect("a clock").as_millis() + 10_000;
+    let paid = place_again(&service, &model, lapse_ms).await;
+    transfer(&service, &paid, "0", "14.60").await.has_status(303);
+    let unpaid = place_again(&service, &model, lapse_ms).await;
+
+    let (text, _) = mail(&service, EMAIL, "Order cancelled, not paid in time").await;
+    assert_has(&text, &["because no payment reached us in time"]);
+    service.shows(&unpaid.link, "because no payment reached us in time").await;
+    service.shows("/desk/books/1", "<dd>18</dd>").await;
+    // A frontend that leased the task before the payment was recorded changes nothing.
+    for order in [&paid, &model] {
+        let path = format!("/internal{}/lapse", order.link);
+        Answer::to(service.shop.operator().as_replica(Method::POST, "orderA", &path)).await.has_status(200);
+    }
+    assert_eq!(wait_for_balance(&service, &paid, 1460, 0).await, "placed");
+    assert_eq!(wait_for_balance(&service, &model, 0, 1460).await, "placed");
+
+    assert_has(&transfer(&service, &unpaid, "0", "14.60").await.has_status(200).text, &["a refund of €14.60"]);
+    let confirmed = [("what", "paid"), ("before", "0"), ("amount", "14.60"), ("method", "transfer"), ("sure", "yes")];
+    book(&service, &unpaid, &confirmed).await.has_status(303);
+    service.shows("/desk/today", "Refunds to pay (1)").await;
+    service.shows(&unpaid.link, "We will refund €14.60.").await;
+}
+
+#[tokio::test]
+async fn staff_record_any_amount_once_and_can_reverse_it() {
+    let service = Service::start_with(small_shop()).await;
+    // A part of an invoice arrives, and the form is sent twice.
+    let order = place(&service, EMAIL, None).await;
+    for _ in 0..2 {
+        transfer(&service, &order, "0", "5,00 €").await.has_status(303);
+    }
+    wait_for_balance(&service, &order, 500, 960).await;
+    assert_has(&plain_text(&service.desk.opens(&order.desk).await.text), &["Paid €5.00 Open €9.60"]);
+    transfer(&service, &order, "0", "6").await.has_status(409);
+    for amount in ["five", "0", "-5"] {
+        assert_has(&transfer(&service, &order, "1", amount).await.has_status(422).text, &["is no amount"]);
+    }
+    let refund = [("what", "refunded"), ("before", "1"), ("amount", "5.01"), ("method", "cash")];
+    assert_has(&book(&service, &order, &refund).await.has_status(422).text, &["exceed the €5.00"]);
+    book(&service, &order, &[("what", "reversed"), ("before", "0"), ("cents", "500")]).await.has_status(303);
+    wait_for_balance(&service, &order, 0, 1460).await;
+
+    // "Mark as paid" was a slip, and the money comes later after all.
+    let mark = async |what, cents| {
+        service.submits(&format!("{}/record", order.desk), &[("what", what), ("cents", cents)]).await
+    };
+    mark("paid", "1460").await;
+    book(&service, &order, &[("what", "reversed"), ("before", "1"), ("cents", "1460")]).await.has_status(303);
+    wait_for_balance(&service, &order, 0, 1460).await;
+    mark("paid", "1460").await;
+    mark("paid", "1460").await;
+    wait_for_balance(&service, &order, 1460, 0).await;
+    service.submits(&order.desk, &[("to", "cancelled"), ("sure", "yes")]).await;
+    mark("refunded", "1460").await;
+    mark("refunded", "1460").await;
+    assert_has(&plain_text(&service.desk.opens(&order.desk).await.text), &["Paid €14.60 Refunded €14.60 Open €0.00"]);
+
+    // One action hands over and takes the payment, also if its first attempt ended after the booking.
+    let handover = [("what", "handed-over"), ("before", "0"), ("cents", "1070"), ("method", "cash")];
+    for is_interrupted in [false, true] {
+        let order = PlacedOrder::place(&service, &[(1, 1)], None).await;
+        book(&service, &order, &handover).await.has_status(409);
+        order.advance(&service, "packed").await;
+        service.shows(&order.desk, "Hand over and mark as paid").await;
+        assert_has(
+            &plain_text(&service.shows(&order.link, "collect them by").await.text),
+            &["Corner Books Marktplatz 1"],
+        );
+        if is_interrupted {
+            book(&service, &order, &[("what", "paid"), ("before", "0"), ("amount", "10.70"), ("method", "cash")]).await;
+        }
+        for _ in 0..2 {
+            book(&service, &order, &handover).await.has_status(303);
+        }
+        assert_eq!(wait_for_balance(&service, &order, 1070, 0).await, "shipped");
+    }
+}
+
+#[tokio::test]
+async fn the_customer_of_an_unpaid_order_gets_its_credit_note_and_the_reduced_amount() {
+    let service = Service::start_with(small_shop()).await;
+    // Two copies are delivered and not paid; one comes back with credit.
+    let order = PlacedOrder::place(&service, &[(1, 2)], Some(address("10115", "DE"))).await;
+    order.advance(&service, "packed").await;
+    order.advance(&service, "shipped").await;
+    let (text, attachments) = mail(&service, EMAIL, "Order sent").await;
+    assert_has(&text, &["Attached: Invoice ", "Still to pay: €25.30", "To reach us by: ", "Pay to account 12345."]);
+    assert_eq!(attachments, 1);
+    let returned = [("what", "returned"), ("item", "1"), ("quantity", "1"), ("disposal", "shelf"), ("credit", "true")];
+    service.submits(&format!("{}/record", order.desk), &returned).await;
+    let (text, attachments) = mail(&service, EMAIL, "Your credit note").await;
+    assert_has(&text, &["Attached: Credit note ", "Credited: €10.70", "Still to pay: €14.60"]);
+    assert_eq!(attachments, 1);
+    let page = plain_text(&service.shows(&order.link, "Credited").await.text);
+    assert_has(&page, &["You pay by invoice. Still to pay €14.60", "Total €25.30"]);
+    wait_for_balance(&service, &order, 0, 1460).await;
+
+    // The mail server refuses a customer's address.
+    let refused = place(&service, "unknown@example.org", None).await;
+    service.shows(&refused.link, "We could not deliver an e-mail to unknown@example.org.").await;
+}

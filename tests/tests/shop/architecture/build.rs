@@ -1,0 +1,38 @@
+//! Checks what the shortcuts of the test build rely on: `.ci/rustc`, the profiles in `Cargo.toml`, and `tools/scripts/test.sh`.
+
+use super::{crates, sources};
+use std::fs;
+use tests::repository;
+
+/// Returns the sources of all crates that meet a condition.
+fn sources_where(condition: impl Fn(&str) -> bool) -> Vec<String> {
+    let all = crates().into_values().flat_map(|member| sources(&member.directory));
+    let paths = all.filter(|(_, text)| condition(text)).map(|(path, _)| path);
+    paths.map(|path| path.strip_prefix(repository()).expect("in the repository").display().to_string()).collect()
+}
+
+/// Clippy sees a crate only together with its unit tests, and allows wildcard imports there.
+#[test]
+fn no_code_escapes_the_lints() {
+    for (name, member) in crates() {
+        let manifest = fs::read_to_string(member.directory.join("Cargo.toml")).expect("a manifest can be read");
+        assert!(!manifest.contains("\ntest = false"), "{name} would not be linted");
+    }
+    assert_eq!(sources_where(|text| text.contains("not(test)")), [""; 0], "this code would not be linted");
+    let is_wildcard =
+        |line: &str| line.ends_with("::*;") && !line.ends_with("prelude::*;") && !line.ends_with(" super::*;");
+    assert_eq!(sources_where(|text| text.lines().any(is_wildcard)), [""; 0], "import each name");
+}
+
+#[test]
+fn no_debug_assertion_is_switched_off() {
+    let mut files = sources_where(|text| ["debug_assert!", "debug_assert_"].iter().any(|name| text.contains(name)));
+    files.retain(|path| !path.starts_with("crates/stock/"));
+    assert_eq!(files, [""; 0], "use assert!, or set debug-assertions for the crate in Cargo.toml and name it here");
+}
+
+#[test]
+fn no_doc_comment_has_a_test() {
+    let has_example = |text: &str| text.split("```").skip(1).step_by(2).any(|block| !block.starts_with("text"));
+    assert_eq!(sources_where(has_example), [""; 0], "nothing runs such examples: write a unit test");
+}

@@ -1,0 +1,45 @@
+//! The shop's currency across a restart.
+
+use tests::desk::at_desk;
+use tests::seed::one_sample;
+use tests::service::Service;
+use tests::settings::{SETTINGS, send_section, wait_for_currency};
+use tests::trade::PlacedOrder;
+use tests::{Cluster, assert_has};
+
+#[tokio::test]
+async fn the_currency_of_the_desk_survives_a_restart_and_is_fixed_by_an_invoice() {
+    let builder = Cluster::builder().catalogs(2).variable("SHOP_CURRENCY", "GBP");
+    let service = Service::start_with_settings(builder, &one_sample(), &[("country", ""), ("vat", "")]).await;
+    let trial = PlacedOrder::place(&service, &[(1, 1)], None).await;
+    let fields = [
+        ("section", "shop"),
+        ("country", "US"),
+        ("region", "IL"),
+        ("currency", ""),
+        ("time_zone", ""),
+        ("address.street", "1 Sample Road"),
+        ("address.postal_code", "62701"),
+        ("address.city", "Springfield"),
+    ];
+    let page = service.desk.opens(SETTINGS).await;
+    let saved = send_section(&service, &page, &["country.shown", "currency.shown"], &fields).await;
+    assert_eq!(saved.has_status(303).header("location"), "/desk/settings?saved=shop&with-proposals#shop");
+    let proposals = ["value=\"USD\" selected", "value=\"America/New_York\" selected", "value=\"added\" selected"];
+    assert_has(&service.desk.opens(SETTINGS).await.text, &proposals);
+    assert_has(&service.shop.customer().opens("/").await.text, &["Springfield IL 62701"]);
+
+    // The page that was opened before still shows pounds, and changes nothing.
+    send_section(&service, &page, &["currency.shown"], &[("currency", "GBP")]).await.has_status(303);
+    assert_has(&service.posts(SETTINGS, &[("currency", "KWD")]).await.has_status(422).text, &["is no currency"]);
+    service.shop.closes().await;
+    service.shop.opens().await;
+    wait_for_currency(&service.shop, "USD").await;
+
+    let service = Service { desk: at_desk(&service.shop, "Ann").await, ..service };
+    service.shows(SETTINGS, "nothing is converted").await;
+    trial.advance(&service, "packed").await;
+    service.shows(SETTINGS, "has issued an invoice").await;
+    service.posts(SETTINGS, &[("currency", "CAD"), ("name", "Other")]).await.has_status(422);
+    assert_has(&service.desk.opens(SETTINGS).await.text, &["value=\"USD\" selected", "value=\"Corner Books\""]);
+}
