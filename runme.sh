@@ -19,7 +19,7 @@ Usage: ./runme.sh [COMMAND]
   test [ARGS]    run all tests, with a browser, ZooKeeper and PostgreSQL too where they can be installed, and check the API against
                  its document; arguments go to the test runner, which is then all that runs
   test --quick [ARGS]
-                 run the tests that need no shop, browser or server
+                 run the tests that start no replica as a process, and no browser or server
   sandbox --payments
                  open a temporary shop with a simulation of Stripe, to try online payment without an account
   load           run a load test against the open shop: throughput, latency, and an audit of every order

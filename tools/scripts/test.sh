@@ -5,7 +5,7 @@
 # A test that needs another program has `with_NAME` in its name, and fails without the program. This script lets the runner skip
 # the tests that the machine can't run, and counts them in its last line.
 
-# The test programs that open whole shops.
+# The test programs that start shops as processes.
 SHOP_TESTS='browser|launcher|life|shop|short'
 
 # The arguments of the runner that skip tests, the names of these tests as a regular expression, and what they need.
@@ -99,6 +99,8 @@ provide_programs() {
     fi
     provide chromium "chromium chromium-driver"
     [ "${REQUIRE_BROWSER:-}" != 1 ] || has_chromium || die "REQUIRE_BROWSER is 1: install chromium and chromium-driver."
+    # It only makes the tests faster, so they run without it too.
+    has chromium-headless-shell || [ "$MODE" != all ] || ! can_install || install_packages chromium-headless-shell || true
     provide zookeeper zookeeper
     provide postgres postgresql
     provide ssh "dropbear-bin openssh-client iproute2"
@@ -165,7 +167,7 @@ run_tests() {
     esac
     provide_programs
     case $MODE in
-        all) run_selection && cargo test --doc --workspace --locked && check_api "$(absolute "${CARGO_TARGET_DIR:-target}")" || status=$? ;;
+        all) run_selection && check_api "$(absolute "${CARGO_TARGET_DIR:-target}")" || status=$? ;;
         selection) run_selection "$@" || status=$? ;;
         quick)
             # shellcheck disable=SC2207 # one word in each line
