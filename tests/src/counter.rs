@@ -89,6 +89,9 @@ pub fn button_value(page: &Answer, words: &str) -> Option<String> {
 }
 
 /// Returns the copies for sale of each book at a catalog, by id.
+///
+/// # Errors
+/// If the catalog does not answer.
 pub async fn stock_at(shop: &Cluster, catalog: &str) -> Result<Vec<u64>, String> {
     Ok(shop.shelf(catalog).await?.iter().map(|item| item.count).collect())
 }
