@@ -53,8 +53,13 @@ impl Process {
         kill_process(Pid::from_child(&self.child), signal).expect("the process takes signals");
     }
 
+    /// Resumes a paused process.
+    pub fn resume(&self) {
+        self.signal(Signal::CONT);
+    }
+
     /// Sends SIGSTOP and waits until all threads have stopped.
-    pub(crate) fn pause(&self) {
+    pub fn pause(&self) {
         self.signal(Signal::STOP);
         let states = WaitIdOptions::STOPPED | WaitIdOptions::EXITED | WaitIdOptions::NOWAIT;
         waitid(WaitId::Pid(Pid::from_child(&self.child)), states).expect("the child's state can be read");

@@ -195,7 +195,7 @@ impl Cluster {
 
     /// Resumes a paused replica with SIGCONT.
     pub fn resume(&self, name: &str) {
-        self.with(name, |process| process.signal(Signal::CONT));
+        self.with(name, |process| process.resume());
     }
 
     /// Starts a replica with `<tier> serve --name <name>`, without waiting for it.

@@ -4,7 +4,6 @@
 
 use crate::process::Process;
 use crate::{Ports, wait_until};
-use rustix::process::Signal;
 use std::fs;
 use std::io::{Read as _, Write as _};
 use std::net::{Ipv4Addr, SocketAddr, TcpStream};
@@ -66,7 +65,7 @@ impl ZooKeeper {
 
     /// Resumes the process.
     pub fn resume(&self) {
-        self.process.signal(Signal::CONT);
+        self.process.resume();
     }
 
     /// Returns its address, such as `127.0.0.1:2181`.

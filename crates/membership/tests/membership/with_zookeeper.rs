@@ -114,9 +114,9 @@ async fn a_paused_process_leaves_the_list_until_it_resumes_and_a_killed_one_leav
     let a = Membership::start(member(&at, SESSION, "orderA", 1));
     let mut b = start_process(&at, "orderB", 2);
     until_there(&a, &["orderA 01", "orderB 02"]).await;
-    b.signal("STOP");
+    b.pause();
     until_there(&a, &["orderA 01"]).await;
-    b.signal("CONT");
+    b.resume();
     until_there(&a, &["orderA 01", "orderB 02"]).await;
     b.kill();
     until_there(&a, &["orderA 01"]).await;
