@@ -3,6 +3,7 @@
 //! A block is a line. `#` marks a heading, `|` a cell, `[…]` a button and `{…}` a field with its value.
 
 use regex::Regex;
+use std::panic::Location;
 use tests::between;
 
 /// The elements that begin and end a line.
@@ -37,6 +38,8 @@ const VALUES: [(&str, &str); 6] = [
 /// Fails unless the main part of an English page reads as the file `snapshots/NAME.snap`.
 #[track_caller]
 pub(crate) fn assert_page(name: &str, html: &str) {
+    // A failure of insta names only the line of its macro.
+    println!("{}: comparing the page {name}", Location::caller());
     insta::with_settings!({prepend_module_to_snapshot => false, omit_expression => true}, {
         insta::assert_snapshot!(name, page_text(html));
     });
