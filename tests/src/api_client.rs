@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 /// A program with a token.
 pub struct ApiClient<'a> {
     shop: &'a Cluster,
-    /// Its token.
+    /// The bearer token, which the desk shows only once.
     pub secret: String,
 }
 

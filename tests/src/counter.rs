@@ -18,7 +18,7 @@ pub const STOCK: &str = "id,isbn,sku,title,topic,price,shelf,units\n\
 
 /// A member of staff at the scanning page.
 pub struct Clerk {
-    /// Their browser.
+    /// A client that is signed in at the desk.
     pub browser: Customer,
     /// The token of their forms.
     pub token: String,

@@ -94,11 +94,11 @@ impl Customer {
         self.send(self.request(Method::GET, path).header(ACCEPT, "text/html")).await
     }
 
-    /// Opens a page until its markup contains these words.
+    /// Opens a page until its markup contains these words. The page of a server error does not count.
     pub async fn wait_for_page(&self, path: &str, words: &str) -> Answer {
         wait_until(TASK_TIMEOUT, &format!("{path} shows {words:?}"), async || {
             let page = self.opens(path).await;
-            if page.text.contains(words) { Ok(page) } else { Err(page.to_string()) }
+            if page.status < 500 && page.text.contains(words) { Ok(page) } else { Err(page.to_string()) }
         })
         .await
     }

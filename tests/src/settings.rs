@@ -3,7 +3,7 @@
 use crate::service::{Service, TASK_TIMEOUT};
 use crate::{Answer, Cluster, hidden, wait_until};
 
-/// Its path.
+/// The address of the page, to which all its sections are posted too.
 pub const SETTINGS: &str = "/desk/settings";
 
 /// Sends a section of a page that was opened before, with the hidden fields that have these names.

@@ -2,11 +2,15 @@
 //!
 //! The actions of customers and the operator are in `customer` and `operator`, the checks in `audit`.
 
+mod in_process;
+
+pub use in_process::Tiers;
+
 use crate::builder::Database;
-use crate::in_process::{CommandThread, Tiers, frontend_flags};
 use crate::process::{Process, tail};
 use crate::{Answer, Builder, Customer, Operator, Ports, bookend, online, wait_until};
 use ::cluster::{Member, Paths, ReplicaName, Roster, Secrets, Tier};
+use in_process::CommandThread;
 use reqwest::{Client, Method, RequestBuilder};
 use rustix::process::Signal;
 use std::collections::BTreeMap;
@@ -248,30 +252,6 @@ impl Cluster {
         }
         for member in self.roster.members() {
             self.wait_until_ready(member.name.as_str()).await;
-        }
-        self.wait_for_agreement(READY_WITHIN).await;
-    }
-
-    /// Imports the opening stock, and starts all replicas on threads of this process.
-    pub(crate) async fn open_in_process(&mut self, tiers: Tiers) {
-        let files =
-            ["--env", &self.config.to_string_lossy(), "--data", &self.paths.root().to_string_lossy()].map(String::from);
-        let start = |tier, arguments: &[&str]| {
-            CommandThread::start(tiers, tier, arguments.iter().copied().chain(files.iter().map(String::as_str)))
-        };
-        start(Tier::Catalog, &["init", "--name", "catalogA", "--seed", &self.seed.to_string_lossy()]).wait().await;
-        // A tier that finds the tiers below it ready need not wait for its next probe.
-        for tier in Tier::START_ORDER {
-            let flags = if tier == Tier::Frontend { frontend_flags(&self.variables) } else { Vec::new() };
-            for member in self.roster.in_tier(tier) {
-                let mut arguments = vec!["serve", "--name", member.name.as_str()];
-                arguments.extend(flags.iter().map(String::as_str));
-                // The last one to start is the first to be dropped.
-                self.threads.insert(0, start(tier, &arguments));
-            }
-            for name in self.names(tier) {
-                wait_until(READY_WITHIN, &format!("{name} is ready"), async || self.check_readiness(name).await).await;
-            }
         }
         self.wait_for_agreement(READY_WITHIN).await;
     }

@@ -198,7 +198,7 @@ async fn pay_in_the_last_second(punctual: &Visitor<'_>, late: &Visitor<'_>) -> [
     late.browser.clicks("#back").await;
     late.reload_until("not paid in time").await;
 
-    // Nobody has opened this order's page since the payment.
+    // The customer has not returned to the order's page, so the outbox has to find the payment.
     let mail = shop.service.mail("punctual@example.org", "your payment has reached us").await;
     punctual.open(&shop.service.link(&mail)).await;
     punctual.read("Paid in full. Thank you.").await;

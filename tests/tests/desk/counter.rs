@@ -25,9 +25,7 @@ async fn a_seller_hands_over_once_is_warned_of_ordered_copies_and_undoes_a_slip(
     wait_for_stock(shop, &[5, 0, 3, 0]).await;
     let scanned = clerk.scans(&["0-306-40615-2", "978030640615752400", "X-007", "9780804429573"]).await;
     assert_eq!(lines_of(&scanned), "open 1:0:2 1:3:3 2:5:1");
-    scanned
-        .has_status(200)
-        .has_text(&[&format!("order {} for Ann Lee", online.json["short_number"].as_str().expect("text"))]);
+    scanned.has_status(200).has_text(&[&format!("order {} for Ann Lee", online.short_number())]);
     assert_eq!(button_value(&scanned, "found"), None);
     let forced = clerk.sends(&list_of(&scanned), &[("do", "found 2 k")]).await;
     forced.has_status(409).has_text(&["Nothing was handed over."]);

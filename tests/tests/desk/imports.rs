@@ -95,7 +95,7 @@ async fn an_import_needs_a_desk_session_and_a_valid_form() {
         assert!(response.has_status(303).header("location").starts_with("/desk/sign-in"), "{response}");
     }
     for path in
-        ["catalogA/x", "catalogA/00000000-0000-4000-8000-000000000001", "nobody/00000000-0000-4000-8000-000000000001"]
+        ["catalogA/x", "catalogA/00000000-0000-4000-8000-000000000001", "unknown/00000000-0000-4000-8000-000000000001"]
     {
         browser.opens(&format!("/desk/imports/{path}")).await.has_status(404);
     }

@@ -2,9 +2,8 @@
 
 use crate::page_text::assert_page;
 use crate::small_shop;
-use reqwest::Method;
 use tests::desk::sends_from;
-use tests::service::{Service, orders, until_status};
+use tests::service::{Service, orders};
 use tests::{Answer, assert_lacks};
 
 const ADA: &str = "ada@example.org";
@@ -12,8 +11,7 @@ const ADA: &str = "ada@example.org";
 /// Sends the form of `/orders` or `/withdraw`, without a session.
 async fn post(service: &Service, status: u16, path: &str, [number, email, name]: [&str; 3]) -> Answer {
     let fields = [("number", number), ("email", email), ("name", name)];
-    let request = || service.shop.request(Method::POST, "frontend", path).form(&fields);
-    until_status(status, async || Answer::to(request()).await).await
+    service.posts_as_guest(status, path, &fields).await
 }
 
 /// Places an order through the API. Returns its number and its id.

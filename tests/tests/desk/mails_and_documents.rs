@@ -89,8 +89,7 @@ impl<'s> Order<'s> {
 
     /// Sends a form of the storefront.
     async fn post(&self, status: u16, path: &str, fields: &[(&str, &str)]) {
-        let request = || self.visitor.request(Method::POST, path).form(fields);
-        until_status(status, async || self.visitor.send(request()).await).await;
+        until_status(status, async || self.visitor.posts(path, fields).await).await;
     }
 
     async fn advance(&self, state: &str) {

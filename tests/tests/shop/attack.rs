@@ -261,6 +261,7 @@ async fn callers_that_send_a_byte_a_second_are_disconnected_while_others_are_ser
     while slow.len() > CALLERS / 10 {
         assert_serves(&shop).await;
         served += 1;
+        // Paces the customers, who would otherwise keep a processor busy until the timeouts end.
         tokio::time::sleep(Duration::from_millis(100)).await;
         while let Some(cut) = slow.try_join_next() {
             assert!(cut.expect("no panic"), "a slow caller is still connected after {CUT_WITHIN:?}");

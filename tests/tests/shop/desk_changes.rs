@@ -25,7 +25,7 @@ async fn change_log_is_newest_first_and_outlives_its_catalog() {
     change_book(&ann, 2, "difference", "4").await;
     // The desk may ask either catalog, so both must agree.
     shop.wait_for_agreement(KNOWN).await;
-    let page = ann.wait_for_page("/desk/changes", "Ann").await.text;
+    let page = ann.wait_for_page("/desk/changes", "Ann").await.has_status(200).text.clone();
     let place = |words: &str| page.find(words).unwrap_or_else(|| panic!("{words}: {page}"));
     assert!(!page.contains("<b>O"), "{page}");
     let rows: Vec<&str> = page.split("<tr>").skip(2).collect();
@@ -40,7 +40,7 @@ async fn change_log_is_newest_first_and_outlives_its_catalog() {
         shop.wait_for_agreement(KNOWN).await;
         shop.kill(gone).await;
         let page = ann.wait_for_page("/desk/changes", "12.50").await;
-        assert_eq!(page.text.matches("<tr>").count(), 4, "{page}");
+        assert_eq!(page.has_status(200).text.matches("<tr>").count(), 4, "{page}");
         shop.restart(gone).await;
     }
 }
@@ -52,7 +52,7 @@ async fn api_changes_are_logged_without_a_name_and_no_ops_are_not() {
     shop.operator().puts("catalogA", 1, &json!({"cost": 13})).await.has_status(201);
     shop.operator().puts("catalogA", 1, &json!({"cost": 13})).await.has_status(201);
     shop.operator().puts("catalogA", 1, &json!({"delta": 2, "by": "the night shift"})).await.has_status(201);
-    let page = ann.wait_for_page("/desk/changes", "the night shift").await.text;
+    let page = ann.wait_for_page("/desk/changes", "the night shift").await.has_status(200).text.clone();
     assert!(page.contains("no name") && page.matches("<tr>").count() == 3, "{page}");
     let file = ann.opens("/desk/changes.csv?book=1").await;
     assert_eq!(file.header("content-type"), "text/csv; charset=utf-8");
@@ -92,7 +92,7 @@ async fn two_administrators_undo_nothing_of_each_other_and_their_changes_are_rec
     save(&ann, &conflict, &[("bank", "Account 3")]).await.has_status(303);
     shop.restart("catalogA").await;
 
-    ann.wait_for_page("/desk/changes", "<del>Account &#60;2&#62;</del> → <ins>Account 3</ins>").await;
+    ann.wait_for_page("/desk/changes", "<del>Account &#60;2&#62;</del> → <ins>Account 3</ins>").await.has_status(200);
     let file = ann.opens("/desk/changes.csv").await.text;
     let columns = |row: &str| [1, 5, 6, 7].map(|at| row.split(',').nth(at).expect("a cell")).join("|");
     let mut rows: Vec<String> = file.lines().skip(1).map(columns).collect();

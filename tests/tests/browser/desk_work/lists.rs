@@ -115,7 +115,7 @@ async fn each_slip_and_label_has_a_page_of_its_own_with_chromium_with_pdftotext(
     for name in &names {
         let customer = json!({"name": name, "email": "a@example.org", "address": address("10115", "DE")});
         let order = PlacedOrder::place_for(&service, &[(1, 1), (2, 1)], Some(customer)).await;
-        numbers.push(order.json["short_number"].as_str().expect("a number").to_owned());
+        numbers.push(order.short_number().to_owned());
     }
     let browser = driver.browser().await;
     sign_in_on_a_phone(&browser, &service).await;

@@ -22,7 +22,7 @@ async fn start_shop() -> PayingShop {
 }
 
 async fn post(customer: &Customer, path: &str, fields: &[(&str, &str)]) -> Answer {
-    until_status(303, async || customer.send(customer.request(Method::POST, path).form(fields)).await).await
+    until_status(303, async || customer.posts(path, fields).await).await
 }
 
 /// Sends the checkout for a collection, and returns the order. Without `payment`, the form lacks that field.

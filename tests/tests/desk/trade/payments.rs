@@ -78,7 +78,7 @@ async fn an_order_in_advance_is_packed_only_when_it_is_paid() {
     let service = Service::start_with(replicated_shop()).await;
     service.submits("/desk/settings", &[("delivery_payments", "in-advance")]).await;
     let order = place(&service, EMAIL, Some("in-advance")).await;
-    let number = order.json["short_number"].as_str().expect("a number");
+    let number = order.short_number();
     let (first_mail, _) = mail(&service, EMAIL, "Order received").await;
     let reference = format!("Still to pay: €14.60\nReference: {number}\nTo reach us by: ");
     assert_has(

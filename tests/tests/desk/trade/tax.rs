@@ -73,7 +73,7 @@ async fn each_line_has_the_rate_of_its_class_country_and_day_of_supply() {
     assert_eq!(service.report("takings.csv", 1).await, takings);
 
     // Both files call an order what its pages call it.
-    let number = mixed.json["short_number"].as_str().expect("a number");
+    let number = mixed.short_number();
     service.shows("/desk/orders.csv", &format!("\n{number},")).await;
     service
         .shows("/desk/reports/invoices.csv", &format!(",invoice,{number},,19,18.99,3.61,22.60,€,DE,,invoice,"))

@@ -1,4 +1,4 @@
-//! Orders that nobody collects.
+//! Reminders and lapses of uncollected orders.
 
 use reqwest::Method;
 use std::time::Duration;

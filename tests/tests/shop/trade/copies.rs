@@ -161,7 +161,7 @@ async fn a_customer_withdraws_from_one_of_three_copies() {
     service.counts("Withdrawals", 0).await;
     service.shows(&withdraw, r#"<option value="1:0" selected>2 of 2</option>"#).await;
     // The form without the link takes the rest.
-    let number = order.json["short_number"].as_str().expect("a number");
+    let number = order.short_number();
     service.posts_as_guest(200, "/withdraw", &[("number", number), ("email", EMAIL), ("name", "Ann Lee")]).await;
     service.desk.wait_for_text(&order.link, &["Emma (2 withdrawn, 1 returned)"]).await;
     passes_checks(&service.shop).await;

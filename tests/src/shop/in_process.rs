@@ -1,6 +1,7 @@
 //! Runs the commands of tiers on threads of the test, for shops that need no second process.
 
-use crate::online;
+use super::{Cluster, READY_WITHIN};
+use crate::{online, wait_until};
 use cluster::Tier;
 use futures::future::LocalBoxFuture;
 use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
@@ -11,19 +12,44 @@ use std::sync::Once;
 use std::thread::{self, JoinHandle};
 use tokio::sync::oneshot;
 
-/// Executes a command line of a tier. A test program provides it, so that this crate and the other test programs are not compiled
-/// again after each change of a tier.
+/// Executes a command line of a tier. A test program provides it, so that this library does not depend on the tiers.
 pub type Tiers = fn(Tier, Vec<OsString>) -> LocalBoxFuture<'static, Result<(), String>>;
+
+impl Cluster {
+    /// Imports the opening stock, and starts all replicas on threads of this process.
+    pub(crate) async fn open_in_process(&mut self, tiers: Tiers) {
+        let files =
+            ["--env", &self.config.to_string_lossy(), "--data", &self.paths.root().to_string_lossy()].map(String::from);
+        let start = |tier, arguments: &[&str]| {
+            CommandThread::start(tiers, tier, arguments.iter().copied().chain(files.iter().map(String::as_str)))
+        };
+        start(Tier::Catalog, &["init", "--name", "catalogA", "--seed", &self.seed.to_string_lossy()]).wait().await;
+        // A tier that finds the tiers below it ready need not wait for its next probe.
+        for tier in Tier::START_ORDER {
+            let flags = if tier == Tier::Frontend { frontend_flags(&self.variables) } else { Vec::new() };
+            for member in self.roster.in_tier(tier) {
+                let mut arguments = vec!["serve", "--name", member.name.as_str()];
+                arguments.extend(flags.iter().map(String::as_str));
+                // The last one to start is the first to be dropped.
+                self.threads.insert(0, start(tier, &arguments));
+            }
+            for name in self.names(tier) {
+                wait_until(READY_WITHIN, &format!("{name} is ready"), async || self.check_readiness(name).await).await;
+            }
+        }
+        self.wait_for_agreement(READY_WITHIN).await;
+    }
+}
 
 /// A command with a thread and a runtime of its own. Dropping it ends the command and its tasks.
 #[derive(Debug)]
-pub(crate) struct CommandThread {
+pub(super) struct CommandThread {
     result: oneshot::Receiver<()>,
     thread: Option<JoinHandle<()>>,
 }
 
 impl CommandThread {
-    pub(crate) fn start<'a>(tiers: Tiers, tier: Tier, arguments: impl Iterator<Item = &'a str>) -> Self {
+    fn start<'a>(tiers: Tiers, tier: Tier, arguments: impl Iterator<Item = &'a str>) -> Self {
         static PREPARATION: Once = Once::new();
         PREPARATION.call_once(prepare_process);
         let arguments = std::iter::once(tier.as_str()).chain(arguments).map(OsString::from).collect();
@@ -36,14 +62,14 @@ impl CommandThread {
                     () = sender.closed() => (),
                 }
             });
-            // Nobody waits for a command that was dropped.
+            // The receiver is closed if the command was dropped.
             let _ = sender.send(());
         });
         Self { result, thread: Some(thread) }
     }
 
     /// Waits until the command has succeeded.
-    pub(crate) async fn wait(mut self) {
+    async fn wait(mut self) {
         (&mut self.result).await.expect("the command succeeds");
     }
 }
@@ -72,7 +98,7 @@ fn prepare_process() {
 }
 
 /// Returns the flags of a frontend that stand for these environment variables. Threads share one environment.
-pub(crate) fn frontend_flags(variables: &[(String, String)]) -> Vec<String> {
+fn frontend_flags(variables: &[(String, String)]) -> Vec<String> {
     // No test reaches Stripe, whatever key it saves.
     let mut flags = BTreeMap::from([("--stripe-api-url", online::closed_url())]);
     for (name, value) in variables {
