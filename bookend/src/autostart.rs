@@ -11,7 +11,7 @@ use crate::database::wait_for_postgres;
 use crate::environment::is_setting;
 use crate::out::{say, warn};
 use crate::shell::{quoted, quoted_path, write_script};
-use crate::shop::{Shop, failed};
+use crate::shop::{Shop, failed, failed_at};
 use crate::start::start_here;
 use clap::ValueEnum;
 use cluster::Roster;
@@ -51,7 +51,7 @@ impl Autostart {
             Self::On => "on\n",
             Self::Off => "off\n",
         };
-        fs::write(Self::file(shop), text).map_err(failed)
+        fs::write(Self::file(shop), text).map_err(failed_at(&Self::file(shop)))
     }
 }
 
@@ -128,7 +128,7 @@ fn install(shop: &Shop) -> Result<(), Fatal> {
     if entry.script.to_string_lossy().contains(|character: char| character.is_control() || character == '\\') {
         return Err(failed("no start at boot is possible with a line break or a backslash in the path of the data"));
     }
-    write_script(&entry.script, &script(shop)).map_err(failed)?;
+    write_script(&entry.script, &script(shop)).map_err(failed_at(&entry.script))?;
     let _lock = lock_home();
     let service = match systemd::install(&entry) {
         Ok(unit) => {
@@ -211,6 +211,7 @@ pub(crate) async fn boot(shop: &mut Shop, how: &Start) {
 }
 
 async fn start_unless_closed(shop: &mut Shop, how: &Start) -> Result<(), Fatal> {
+    shop.reject_lost_data()?;
     let roster = shop.roster()?;
     shop.create_directories()?;
     let here = shop.members_here(&roster)?;
@@ -228,6 +229,8 @@ async fn start_unless_closed(shop: &mut Shop, how: &Start) -> Result<(), Fatal> 
         return Ok(());
     }
     shop.check_data(&roster).await?;
+    shop.reject_lost_database(&roster).await?;
+    shop.reject_second_shop(&roster).await?;
     start_here(shop, &roster, how, false).await?;
     if !script.exists() {
         // `down` came just before the start, and has found nothing to stop.

@@ -9,8 +9,10 @@ use crate::data_checks::blocking;
 use crate::machine_files::MachineFiles;
 use crate::out::{say, warn};
 use crate::progress::{Progress, size};
+use crate::shell::quoted;
 use crate::shop::{Shop, failed};
 use backup::directory::{BackupDirectory, BackupFile};
+use backup::folder::{UsedFolder, is_same_disk};
 use backup::status::{BackupFailure, BackupStage, BackupStatus, StatusWriter};
 use backup::{BackupReader, BackupWriter, Header, Recipients};
 use clap::Args;
@@ -51,7 +53,17 @@ pub(crate) async fn back_up(shop: Shop, arguments: BackupArgs) -> Result<(), Fat
     }
     let roster = shop.roster()?;
     let data = shop.paths.root();
-    if !data.join("cluster.id").exists() {
+    shop.reject_unfinished_restore()?;
+    if shop.paths.rehearsal().exists() {
+        return Err(Fatal::Usage(
+            "a rehearsal makes no backups, because they would pass for those of the real shop".into(),
+        ));
+    }
+    if shop.paths.outdated().exists() && arguments.directory.is_none() {
+        return Err(serve::fence::refusal(&shop.paths));
+    }
+    clock::watch(&shop.paths);
+    if !shop.has_secrets() {
         let data = data.display();
         return Err(Fatal::Usage(format!("{data} has no shop: run the command in the shop's folder, or set DATA_DIR")));
     }
@@ -64,7 +76,7 @@ pub(crate) async fn back_up(shop: Shop, arguments: BackupArgs) -> Result<(), Fat
     blocking(move || {
         let on_wait = || say("Another backup is being made on this machine: waiting for it.");
         let status = StatusWriter::lock(&shop.paths, on_wait).map_err(at(shop.paths.root()))?;
-        let mut attempt = Attempt { shop, roster, secrets, directory, status };
+        let mut attempt = Attempt { shop, roster, secrets, directory, status, has_warned: false };
         attempt.record(|status| status.percent = Some(0));
         match arguments.directory {
             Some(_) => attempt.write_file().map(drop),
@@ -81,6 +93,8 @@ struct Attempt {
     secrets: Secrets,
     directory: BackupDirectory,
     status: StatusWriter,
+    /// Whether it has said that the status can't be written.
+    has_warned: bool,
 }
 
 impl Attempt {
@@ -100,11 +114,13 @@ impl Attempt {
 
     fn newest_file(&self) -> Result<BackupFile, Fatal> {
         let path = self.directory.path();
-        let newest = self.directory.list().map_err(at(path))?.into_iter().next();
+        // One from the future was made with a wrong clock.
+        let files = self.directory.list().map_err(at(path))?;
+        let newest = files.into_iter().min_by_key(|file| file.at_ms > clock::now_ms());
         newest.ok_or_else(|| Fatal::Failed(format!("{} has no backup yet: run `bookend backup`", path.display())))
     }
 
-    fn write_file(&mut self) -> Result<(BackupFile, Header), Fatal> {
+    fn write_file(&mut self) -> Result<BackupFile, Fatal> {
         let folder = self.directory.path().to_owned();
         fs::create_dir_all(&folder).map_err(at(&folder))?;
         remove_abandoned_files(&folder);
@@ -119,20 +135,25 @@ impl Attempt {
         drop(File::open(&folder).and_then(|folder| folder.sync_all()));
 
         let file = self.directory.find(&name).ok_or_else(|| failed(format!("{} has disappeared", path.display())))?;
-        self.record(|status| status.last = Some(file.clone()));
+        let file = BackupFile { missing: header.missing, ..file };
+        let is_elsewhere = !is_same_disk(&folder, self.shop.paths.root());
+        let used =
+            self.roster.backups().directory.as_deref().filter(|path| *path == folder).and_then(UsedFolder::from_path);
+        self.record(|status| {
+            status.folder = used.or(status.folder.take());
+            status.last = Some(file.clone());
+            status.other_disk_ms = is_elsewhere.then_some(at_ms).or(status.other_disk_ms);
+        });
         say(format_args!("The shop is in {} ({}), checked.", path.display(), size(file.bytes)));
-        if !header.missing.is_empty() {
-            warn(format_args!(
-                "It lacks the last changes that only these replicas have: {}.",
-                header.missing.join(", ")
-            ));
+        if !file.missing.is_empty() {
+            warn(format_args!("It lacks the last changes that only these replicas have: {}.", file.missing.join(", ")));
         }
         say(if is_encrypted {
             "It is encrypted: `bookend restore` needs the private key."
         } else {
             "It is not encrypted, and has the shop's secrets: keep it safe, also away from this machine."
         });
-        Ok((file, header))
+        Ok(file)
     }
 
     /// Returns the time and the name of a backup that begins now. Names have whole seconds, so this may wait for the next one.
@@ -176,16 +197,41 @@ impl Attempt {
 
     /// Writes a backup, and deletes the oldest ones. If that fails, the new one is still good, and a full disk has its own alarm.
     fn write_and_prune(&mut self) -> Result<BackupFile, Fatal> {
-        let (file, header) = self.write_file()?;
+        self.reject_lost_folder()?;
+        let file = self.write_file()?;
+        let directory = self.directory.clone();
+        self.record(|status| {
+            status.incomplete.push(file.clone());
+            status.incomplete.retain(|file| !file.missing.is_empty() && directory.find(&file.name).is_some());
+        });
+        if clock::jump().is_some() {
+            warn("No older backup is deleted, because the clock has jumped ahead: see System, Alarms at the desk.");
+            return Ok(file);
+        }
         let keep = self.roster.backups().keep;
         // Backups without a replica must not push out all those with it, nor fill the disk if it never returns.
-        let keep = if header.missing.is_empty() { keep } else { keep.saturating_mul(2) };
+        let keep = if file.missing.is_empty() { keep } else { keep.saturating_mul(2) };
         match self.directory.prune(&file.name, keep) {
             Ok(0) => (),
             Ok(count) => say(format_args!("Deleted {count} of the older backups; the last {keep} stay.")),
-            Err(error) => warn(format_args!("Older backups can't be deleted: {error}")),
+            Err(error) => {
+                warn(format_args!("Older backups in {} can't be deleted: {error}", directory.path().display()));
+            }
         }
         Ok(file)
+    }
+
+    fn reject_lost_folder(&self) -> Result<(), Fatal> {
+        let path = self.directory.path();
+        if !self.status.status().folder.as_ref().is_some_and(|folder| folder.is_gone_from(path)) {
+            return Ok(());
+        }
+        Err(Fatal::Failed(format!(
+            "no backup was made, because the folder with the earlier ones is gone from {}. Connect and mount its disk. If you have \
+             removed it on purpose, name another backup_dir in env.cfg, or begin it anew: bookend backup {}",
+            path.display(),
+            quoted(&path.to_string_lossy())
+        )))
     }
 
     fn copy(&mut self, file: &BackupFile) -> Result<(), Fatal> {
@@ -200,7 +246,9 @@ impl Attempt {
 
     /// Changes the status. A full data disk must not prevent a backup to another one.
     fn record(&mut self, change: impl FnOnce(&mut BackupStatus)) {
-        if let Err(error) = self.status.update(change) {
+        if let Err(error) = self.status.update(change)
+            && !std::mem::replace(&mut self.has_warned, true)
+        {
             warn(format_args!("The state of the backup can't be recorded for the desk: {error}"));
         }
     }

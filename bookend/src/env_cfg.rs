@@ -13,7 +13,7 @@ const FIRST_PORT: u16 = 8010;
 const PORTS: u16 = 8;
 /// Distance between the ports of two shops on one machine.
 const STEP: u16 = 10;
-const LAST_PORT: u16 = 8990;
+const MAX_SHOPS: usize = 99;
 
 impl Shop {
     /// Writes an `env.cfg` for a new shop, if neither that file nor any data exists.
@@ -22,16 +22,21 @@ impl Shop {
         if self.env_cfg.exists() || has_data {
             return Ok(());
         }
-        let is_free =
-            |port: &u16| (*port..*port + PORTS).all(|port| TcpListener::bind((Ipv4Addr::LOCALHOST, port)).is_ok());
-        let first = (FIRST_PORT..=LAST_PORT).step_by(STEP.into()).find(is_free).unwrap_or(FIRST_PORT);
+
         let folder = self.env_cfg.parent().map_or(Ok(()), fs::create_dir_all);
         folder
-            .and_then(|()| fs::write(&self.env_cfg, with_ports_from(first)))
+            .and_then(|()| fs::write(&self.env_cfg, with_free_ports(FIRST_PORT)))
             .map_err(|error| Fatal::Failed(format!("{} can't be written: {error}", self.env_cfg.display())))?;
         say(format_args!("This is a new shop. Its replicas and their addresses are in {}.", self.env_cfg.display()));
         Ok(())
     }
+}
+
+/// Returns the default `env.cfg` with the first free ports from this one on.
+pub(crate) fn with_free_ports(lowest: u16) -> String {
+    let is_free =
+        |port: &u16| (*port..*port + PORTS).all(|port| TcpListener::bind((Ipv4Addr::LOCALHOST, port)).is_ok());
+    with_ports_from((lowest..).step_by(STEP.into()).take(MAX_SHOPS).find(is_free).unwrap_or(lowest))
 }
 
 /// Returns the default `env.cfg` with other ports.

@@ -4,7 +4,7 @@
 //! from the cluster's token, so only a machine with the code gets the files.
 
 use crate::machine_files::MachineFiles;
-use crate::out::{say, warn};
+use crate::out::say;
 use crate::shop::{Shop, failed};
 use crate::signals::Signals;
 use actix_web::web::{self, Data, Json};
@@ -13,10 +13,7 @@ use serde_json::Value;
 use serve::command_line::Fatal;
 use serve::{Caller, Insider, Limits, Readiness, Server};
 use std::fmt;
-use std::fs::{self, Permissions};
-use std::io::ErrorKind;
 use std::net::{IpAddr, SocketAddr};
-use std::os::unix::fs::PermissionsExt as _;
 use std::str::FromStr;
 use std::time::Duration;
 use tokio::sync::Notify;
@@ -128,16 +125,9 @@ pub(crate) async fn join(shop: &mut Shop, code: &Code) -> Result<(), Fatal> {
     Ok(())
 }
 
-/// Stores the files of the shop on this machine, readable only by their owner: `env.cfg` may contain passwords.
+/// Stores the files that another machine has sent.
 pub(crate) fn store(shop: &mut Shop, files: &MachineFiles) -> Result<(), Fatal> {
-    // New files are private, but one that is overwritten keeps its permissions.
-    for file in [shop.env_cfg.clone(), shop.env_cfg.with_extension("cfg.old")] {
-        if let Err(error) = fs::set_permissions(&file, Permissions::from_mode(0o600))
-            && error.kind() != ErrorKind::NotFound
-        {
-            warn(format_args!("Other users may be able to read {}: {error}", file.display()));
-        }
-    }
+    files.admit(shop)?;
     files.store(shop)
 }
 

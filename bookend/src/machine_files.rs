@@ -1,14 +1,17 @@
 //! The files that every machine of a shop needs: `env.cfg`, the secrets, and a certificate beside `env.cfg`.
 
 use crate::out::warn;
-use crate::shop::{Shop, failed};
-use cluster::{CertificateFiles, Roster, SECRET_FILES, Secrets, write_secret};
+use crate::shop::{Shop, failed, failed_at};
+use cluster::{CertificateFiles, Restore, Roster, SECRET_FILES, Secrets, write_secret};
+use replica::DataPlace;
 use serde::{Deserialize, Serialize};
-use serve::Certificate;
 use serve::command_line::Fatal;
+use serve::{Certificate, fence};
+use std::cmp::Ordering;
 use std::collections::BTreeMap;
-use std::fs;
-use std::io::Read;
+use std::fs::{self, Permissions};
+use std::io::{ErrorKind, Read};
+use std::os::unix::fs::PermissionsExt as _;
 use std::path::{Component, Path};
 
 /// The files, by name.
@@ -48,7 +51,7 @@ impl MachineFiles {
         if let Some(error) = &error {
             warn(format_args!("{error}. Other machines that have a valid certificate keep it."));
         }
-        let env_cfg = fs::read_to_string(&shop.env_cfg).map_err(failed)?;
+        let env_cfg = fs::read_to_string(&shop.env_cfg).map_err(failed_at(&shop.env_cfg))?;
         Ok(Self { env_cfg, secrets: secrets.collect(), beside, is_certificate_unfit: error.is_some() })
     }
 
@@ -67,12 +70,29 @@ impl MachineFiles {
         backup::ShopFiles { env_cfg: self.env_cfg, secrets: self.secrets, beside: self.beside }
     }
 
-    /// Stores the files on this machine. An `env.cfg` with another text is kept as `env.cfg.old`.
-    ///
-    /// # Errors
-    /// If this machine has data of another shop; then nothing is changed.
-    pub(crate) fn store(&self, shop: &mut Shop) -> Result<(), Fatal> {
-        let data = shop.paths.root().to_owned();
+    /// Lets the files of another machine in, unless one of the two has missed a restore of the shop.
+    pub(crate) fn admit(&self, shop: &Shop) -> Result<(), Fatal> {
+        self.reject_other_shop(shop)?;
+        let own = Secrets::last_restore(shop.paths.root()).map_err(failed)?;
+        let theirs: Option<Restore> = self.secrets.get(Restore::FILE).and_then(|text| text.parse().ok());
+        let has_own_data = || {
+            shop.roster()
+                .is_ok_and(|roster| roster.store().is_none() && !shop.places(&roster).iter().all(DataPlace::is_empty))
+        };
+        match own.cmp(&theirs) {
+Ordering::Equal => Ok(()),
+Ordering::Less if has_own_data() => Err(fence::mark_outdated(&shop.paths)),
+Ordering::Less => {
+// There may be no such mark.
+drop(fs::remove_file(shop.paths.outdated())); Ok(()) }
+Ordering::Greater => Err(Fatal::Usage(
+                "the shop was restored from a backup, and the machine that sends its files is from before that: see \"An old \
+                 machine returns\" in docs/backups.md".into())),
+}
+    }
+
+    pub(crate) fn reject_other_shop(&self, shop: &Shop) -> Result<(), Fatal> {
+        let data = shop.paths.root();
         let id = "cluster.id";
         let own = fs::read_to_string(data.join(id)).ok();
         if own.is_some_and(|own| self.secrets.get(id).is_none_or(|new| own.trim() != new.trim())) {
@@ -82,6 +102,17 @@ impl MachineFiles {
                  has created new ones there, move cluster.id and the .token files away"
             )));
         }
+        Ok(())
+    }
+
+    /// Stores the files on this machine, readable only by their owner: `env.cfg` may contain passwords.
+    /// An `env.cfg` with another text is kept as `env.cfg.old`.
+    ///
+    /// # Errors
+    /// If this machine has data of another shop; then nothing is changed.
+    pub(crate) fn store(&self, shop: &mut Shop) -> Result<(), Fatal> {
+        let data = shop.paths.root().to_owned();
+        self.reject_other_shop(shop)?;
         if let Some(name) = self.beside.keys().find(|name| !is_beside(Path::new(name))) {
             return Err(Fatal::Failed(format!("{name} is not beside env.cfg")));
         }
@@ -92,6 +123,14 @@ impl MachineFiles {
                 .and_then(|()| fs::write(path, text))
                 .map_err(|error| Fatal::Failed(format!("{} can't be written: {error}", path.display())))
         };
+        // New files are private, but one that is overwritten keeps its permissions.
+        for file in [shop.env_cfg.clone(), shop.env_cfg.with_extension("cfg.old")] {
+            if let Err(error) = fs::set_permissions(&file, Permissions::from_mode(0o600))
+                && error.kind() != ErrorKind::NotFound
+            {
+                warn(format_args!("Other users may be able to read {}: {error}", file.display()));
+            }
+        }
         let old = fs::read_to_string(&shop.env_cfg).ok();
         if old.as_deref() != Some(self.env_cfg.as_str()) {
             if let Some(old) = old {
@@ -110,7 +149,7 @@ impl MachineFiles {
             let name = Path::new(name);
             let (file, directory) = (name.file_name().unwrap_or_default().to_string_lossy(), folder.join(name));
             let directory = directory.parent().unwrap_or(&folder);
-            fs::create_dir_all(directory).map_err(failed)?;
+            fs::create_dir_all(directory).map_err(failed_at(directory))?;
             write_secret(directory, &file, text).map_err(failed)?;
         }
         Ok(())

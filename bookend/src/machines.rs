@@ -5,7 +5,7 @@
 
 use crate::machine_files::MachineFiles;
 use crate::out::{say, say_of, warn};
-use crate::shop::{Shop, failed};
+use crate::shop::{Shop, failed, failed_at};
 use crate::ssh::{Machine, ProgramCopy, SHOPS};
 use crate::start::READY_WITHIN;
 use cluster::{ClusterId, Member, ReplicaName, Roster, Tier, machines};
@@ -67,7 +67,7 @@ impl Shop {
         if !roster.spans_machines() || self.unfinished_stock().exists() {
             return Ok(true);
         }
-        if self.paths.root().join("cluster.id").exists() {
+        if self.has_secrets() {
             return Ok(false);
         }
         let copy = |from: IpAddr| {
@@ -82,7 +82,7 @@ impl Shop {
                 return Err(copy(member.ip));
             }
         }
-        let env_cfg = fs::read_to_string(&self.env_cfg).map_err(failed)?;
+        let env_cfg = fs::read_to_string(&self.env_cfg).map_err(failed_at(&self.env_cfg))?;
         for machine in self.other_machines(roster) {
             // A machine that can't be reached is reported when its replicas are started.
             if machine.has_shop_with_config(&env_cfg).await.unwrap_or(false) {
@@ -153,9 +153,9 @@ impl Shop {
     /// Appends the new log lines of these machines to their copies on this machine. Returns the errors.
     pub(crate) async fn fetch_logs(&self, roster: &Roster, machines: &[Machine]) -> Vec<Fatal> {
         let fetch = async |machine: &Machine| {
-            fs::create_dir_all(self.paths.logs()).map_err(failed)?;
+            fs::create_dir_all(self.paths.logs()).map_err(failed_at(&self.paths.logs()))?;
             for member in roster.members().iter().filter(|member| member.ip == machine.ip) {
-                let log = self.paths.logs().join(format!("{}.log", member.name));
+                let log = self.log_of(&member.name);
                 machine.fetch_log(member.name.as_str(), &log).await?;
             }
             Ok::<(), Fatal>(())

@@ -36,6 +36,7 @@ mod shop;
 mod signals;
 mod ssh;
 mod start;
+mod start_guard;
 mod status;
 mod stop;
 mod store;

@@ -1,7 +1,7 @@
 //! The opening stock: imported once, before the first replica of a new shop starts.
 
 use crate::out::say_of;
-use crate::shop::{Shop, failed};
+use crate::shop::{Shop, failed, failed_at};
 use cluster::{Member, Roster, Tier};
 use serve::command_line::Fatal;
 use std::fs;
@@ -35,7 +35,7 @@ impl Shop {
             ("takes in the opening stock", "the opening stock could not be taken in")
         };
         say_of(&first.name, action);
-        fs::write(&unfinished, "").map_err(failed)?;
+        fs::write(&unfinished, "").map_err(failed_at(&unfinished))?;
         let mut command = self.program.tier_command(Tier::Catalog);
         command.args(["init", "--name", first.name.as_str()]);
         if let Some(stock) = stock {
@@ -50,7 +50,7 @@ impl Shop {
     /// Removes the marker file: the first catalog has the opening stock.
     pub(crate) fn finish_stock(&self) -> Result<(), Fatal> {
         match fs::remove_file(self.unfinished_stock()) {
-            Err(error) if error.kind() != ErrorKind::NotFound => Err(failed(error)),
+            Err(error) if error.kind() != ErrorKind::NotFound => Err(failed_at(&self.unfinished_stock())(error)),
             _ => Ok(()),
         }
     }
@@ -60,7 +60,7 @@ impl Shop {
     }
 
     /// The directories of catalogs and order replicas that contain a database, whether or not `env.cfg` names them.
-    fn databases(&self) -> Vec<PathBuf> {
+    pub(crate) fn databases(&self) -> Vec<PathBuf> {
         let entries = fs::read_dir(self.paths.root()).into_iter().flatten().flatten().map(|entry| entry.path());
         let has_database = |path: &PathBuf| {
             let name = path.file_name().and_then(|name| name.to_str()).unwrap_or_default();

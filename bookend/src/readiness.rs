@@ -2,7 +2,8 @@
 
 use crate::out::{say, warn};
 use crate::shop::Shop;
-use cluster::Member;
+use cluster::{Member, Secrets, Tier};
+use futures::future::join_all;
 use serde_json::Value;
 use serve::health::Ready;
 use std::fs;
@@ -33,10 +34,30 @@ impl Shop {
     pub(crate) async fn not_ready(&self, member: &Member) -> Option<String> {
         match self.state(member).await {
             Ok(state) if state.replica != member.name.as_str() => Some(format!("{} answers there", state.replica)),
+            Ok(state) if self.is_from_before_restore(&state) => Some(
+                "it is from before the restore, and is kept out: run `bookend down --here` on its machine, and see \
+                 \"An old machine returns\" in docs/backups.md"
+                    .into(),
+            ),
             Ok(state) if state.ready => None,
             Ok(state) => Some(state.reasons.into_iter().map(|reason| reason.message).collect::<Vec<_>>().join("; ")),
             Err(error) => Some(error),
         }
+    }
+
+    /// Whether a replica has missed the restore that this machine knows.
+    pub(crate) fn is_from_before_restore(&self, state: &Ready) -> bool {
+        let own = Secrets::last_restore(self.paths.root()).unwrap_or_default();
+        state.restore.as_ref().map(|proof| proof.at_ms) < own.map(|restore| restore.at_ms)
+    }
+
+    /// Returns the names of the replicas that refuse writes for lack of space.
+    pub(crate) async fn full_replicas(&self, members: &[Member]) -> Vec<String> {
+        let states =
+            join_all(members.iter().filter(|member| member.tier != Tier::Frontend).map(|member| self.state(member)))
+                .await;
+        let full = states.into_iter().flatten().filter(|state| state.disk.is_some_and(|disk| disk.is_full()));
+        full.map(|state| state.replica).collect()
     }
 
     /// Waits until all these replicas accept requests. Prints the reasons and returns false if one exits or exceeds the
@@ -67,6 +88,12 @@ impl Shop {
                 for member in still {
                     self.explain(member).await;
                 }
+                if serve::disk::lacks_room(self.paths.root()) {
+                    warn(format_args!(
+                        "The disk of {} is full. Free some space: supervised replicas then start by themselves.",
+                        self.paths.root().display()
+                    ));
+                }
                 return false;
             }
             waiting = still;
@@ -93,7 +120,7 @@ impl Shop {
             return warn(format_args!("{name} is not ready: {reason}. `bookend logs {name}` shows its log"));
         }
         let reason = if self.run_dir.has_ended(name) { "it has ended".into() } else { reason };
-        let path = self.paths.logs().join(format!("{name}.log"));
+        let path = self.log_of(name);
         warn(format_args!("{name} is not ready: {reason}\n  The end of {}:", path.display()));
         let log = fs::read_to_string(path).unwrap_or_default();
         let lines: Vec<&str> = log.lines().collect();

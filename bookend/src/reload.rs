@@ -41,6 +41,8 @@ pub(crate) async fn reload(shop: &mut Shop, named: &[ReplicaName]) -> Result<(),
     if let Some(stranger) = named.iter().find(|name| roster.member(name.as_str()).is_none()) {
         return Err(Fatal::Usage(format!("{} has no {stranger}", shop.env_cfg.display())));
     }
+    shop.reject_lost_data()?;
+    shop.reject_second_shop(&roster).await?;
     shop.create_directories()?;
     let all = shop.other_machines(&roster);
     let count = all.len();

@@ -6,16 +6,17 @@ mod batches;
 mod env_cfg_edits;
 mod load;
 mod machines;
+mod unfinished;
 
 use crate::data_checks::blocking;
 use crate::machine_files::MachineFiles;
 use crate::out::{say, warn};
 use crate::progress::Progress;
-use crate::shop::{Shop, failed};
+use crate::shop::{Shop, failed_at};
 use crate::store::Location;
 use backup::{BackupReader, FileError, Header, Part, PrivateKeys, Record};
 use clap::Args;
-use cluster::{ClusterId, Roster, Tier};
+use cluster::{ClusterId, Restore, Roster, Tier};
 use futures::future::join_all;
 use load::{Loaded, Targets};
 use machines::Placement;
@@ -27,9 +28,26 @@ use std::io::{self, Read};
 use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::{Duration, UNIX_EPOCH};
+use unfinished::{TentativeMark, set_flag};
 
 /// The file in the data directory with the backup's `env.cfg`, if the restored shop has another one.
 const ORIGINAL_ENV_CFG: &str = "env.cfg.from-backup";
+
+const AFTER_RESTORE: &str = "
+What happened after the backup is not in the shop:
+  - Copies that were sold since are in stock again, and deliveries are missing. Count the shelf.
+  - Later orders, invoices and payments are only in your mailbox, on paper, and at your bank or Stripe.
+  - Changes of books, settings and staff are undone, and so are erasures of customers' data. Repeat them.
+Order numbers jump ahead, and invoices begin a new series, so that no number is given twice.
+
+Next: bookend up
+To open the shop again after each reboot: bookend host autostart on";
+
+const AFTER_REHEARSAL: &str = "
+This copy is a rehearsal. It sends no mail and no alarm, moves no money, and makes no backups.
+
+Next: bookend up
+When you have seen enough, run `bookend down` and delete this folder: it has your customers' data and the shop's secrets.";
 
 /// The options of the command.
 #[derive(Args, Clone, Debug)]
@@ -42,6 +60,9 @@ pub(crate) struct RestoreArgs {
     /// Only check that the file is whole, and say from when it is
     #[arg(long)]
     check: bool,
+    /// Make a copy that can run beside the real shop: on free ports of this machine, without mails, alarms, payments and backups
+    #[arg(long, conflicts_with_all = ["check", "same_machines", "store"])]
+    rehearsal: bool,
     /// Keep the addresses in the backup's env.cfg, also if its other machines do not answer over SSH
     #[arg(long)]
     same_machines: bool,
@@ -52,6 +73,9 @@ pub(crate) struct RestoreArgs {
 
 /// Runs the command.
 pub(crate) async fn restore(mut shop: Shop, arguments: RestoreArgs) -> Result<(), Fatal> {
+    // A shop that is there must still open if the restore is killed before its refusal.
+    let is_empty = !shop.has_secrets() && shop.databases().is_empty();
+    let early_mark = if is_empty && !arguments.check { TentativeMark::set(&shop)? } else { TentativeMark::default() };
     let keys = arguments.identity.as_deref().map(PrivateKeys::from_file).transpose();
     let keys = keys.map_err(|error| Fatal::Usage(error.to_string()))?.unwrap_or_default();
     let file = Arc::new(Input { path: arguments.file.clone(), keys });
@@ -70,19 +94,22 @@ pub(crate) async fn restore(mut shop: Shop, arguments: RestoreArgs) -> Result<()
             "the backup has accounts or settings, but {env_cfg} has no cart replica for them"
         )));
     }
-    let original = Roster::parse(&header.files.env_cfg, &shop.env_cfg).ok();
+    let original = Roster::parse(&header.files.env_cfg, &shop.env_cfg).ok().filter(|_| !arguments.rehearsal);
     reject_running_shop(&shop, original.iter().chain([&placement.roster]), cluster).await?;
     let targets = Targets::check(&shop, &placement.roster).await?;
 
-    for note in &placement.notes {
-        say(note);
-    }
-    let mut files = backup::ShopFiles { env_cfg: placement.env_cfg.clone(), ..header.files.clone() };
-    // A certificate that is there already is newer.
-    files.beside.retain(|name, _| !shop.env_cfg.with_file_name(name).exists());
-    MachineFiles::from_backup(files).store(&mut shop)?;
+    let files = files_to_store(&shop, &header, &placement, arguments.rehearsal);
+    files.reject_other_shop(&shop)?;
+
+    early_mark.keep();
+    TentativeMark::set(&shop)?.keep();
+    placement.notes.iter().for_each(say);
+    set_flag(&shop.paths.rehearsal(), arguments.rehearsal)?;
+    set_flag(&shop.paths.outdated(), false)?;
+    files.store(&mut shop)?;
     if placement.env_cfg != header.files.env_cfg {
-        fs::write(shop.paths.root().join(ORIGINAL_ENV_CFG), &header.files.env_cfg).map_err(failed)?;
+        let path = shop.paths.root().join(ORIGINAL_ENV_CFG);
+        fs::write(&path, &header.files.env_cfg).map_err(failed_at(&path))?;
     }
     let _lock = shop.lock()?;
     let loading = shop.clone();
@@ -90,7 +117,22 @@ pub(crate) async fn restore(mut shop: Shop, arguments: RestoreArgs) -> Result<()
     let loaded = loaded.map_err(|error| Fatal::Failed(format!("{error}. The restore is unfinished: run it again")))?;
     placement.add_machines().await;
     report(&shop, &header, &placement, &loaded);
+    say(if arguments.rehearsal { AFTER_REHEARSAL } else { AFTER_RESTORE });
     Ok(())
+}
+
+/// Returns the files of the backup, with the chosen `env.cfg` and the record of this restore.
+fn files_to_store(shop: &Shop, header: &Header, placement: &Placement, is_rehearsal: bool) -> MachineFiles {
+    let mut files = backup::ShopFiles { env_cfg: placement.env_cfg.clone(), ..header.files.clone() };
+    // A certificate that is there already is newer.
+    files.beside.retain(|name, _| !is_rehearsal && !shop.env_cfg.with_file_name(name).exists());
+    // A rehearsal must never outdate the real shop.
+    if !is_rehearsal {
+        let last: Option<Restore> = files.secrets.get(Restore::FILE).and_then(|text| text.parse().ok());
+        let at_ms = clock::now_ms().max(last.map_or(0, |last| last.at_ms + 1));
+        files.secrets.insert(Restore::FILE.into(), Restore { at_ms, backup_ms: header.at_ms }.to_string());
+    }
+    MachineFiles::from_backup(files)
 }
 
 /// The file of a backup, and the keys for it.
@@ -193,15 +235,6 @@ fn report(shop: &Shop, header: &Header, placement: &Placement, loaded: &Loaded) 
     if placement.env_cfg != header.files.env_cfg {
         say(format_args!("The backup's own env.cfg is in {}.", shop.paths.root().join(ORIGINAL_ENV_CFG).display()));
     }
-    say("
-What happened after the backup is not in the shop:
-  - Copies that were sold since are in stock again, and deliveries are missing. Count the shelf.
-  - Later orders, invoices and payments are only in your mailbox, on paper, and at your bank or Stripe.
-  - Changes of books, settings and staff are undone, and so are erasures of customers' data. Repeat them.
-Order numbers jump ahead, and invoices begin a new series, so that no number is given twice.
-
-Next: bookend up
-To open the shop again after each reboot: bookend host autostart on");
 }
 
 /// Returns a time such as `2026-12-26 at 19:34:01 UTC, 3h 5m ago`.

@@ -65,7 +65,7 @@ impl Shop {
             })
         };
         create(self.paths.logs())?;
-        self.paths = Paths::new(fs::canonicalize(self.paths.root()).map_err(failed)?);
+        self.paths = Paths::new(fs::canonicalize(self.paths.root()).map_err(failed_at(self.paths.root()))?);
         self.run_dir = RunDir::new(&self.paths);
         self.run_dir.create().map_err(failed)?;
         replica::restrict_files(&self.paths);
@@ -100,6 +100,10 @@ impl Shop {
         command.env("ENV_CFG", &self.env_cfg).env("DATA_DIR", self.paths.root())
     }
 
+    pub(crate) fn log_of(&self, name: &ReplicaName) -> PathBuf {
+        self.paths.logs().join(format!("{name}.log"))
+    }
+
     /// Starts a replica, with a supervisor or alone. Its output goes to its log.
     pub(crate) fn launch(&self, name: &ReplicaName, supervised: bool) -> Result<(), Fatal> {
         if name.tier() == Tier::Frontend
@@ -110,12 +114,13 @@ impl Shop {
                 format_args!("sends online payments to a simulation, not to Stripe: {STRIPE_API_URL} is {url}"),
             );
         }
-        let path = self.paths.logs().join(format!("{name}.log"));
-        let log = OpenOptions::new().create(true).append(true).mode(0o600).open(path).map_err(failed)?;
+        let path = self.log_of(name);
+        let log = OpenOptions::new().create(true).append(true).mode(0o600).open(&path).map_err(failed_at(&path))?;
+        launch::rotate_log(&log, &path);
         let mut command = self.program.command();
         command.arg(if supervised { SUPERVISE } else { ALONE }).arg(name.as_str());
         self.configure(&mut command).stdin(Stdio::null()).stdout(log.try_clone().map_err(failed)?).stderr(log);
-        command.spawn().map_err(failed)?;
+        command.spawn().map_err(failed_at(self.program.path()))?;
         Ok(())
     }
 }
@@ -124,4 +129,9 @@ impl Shop {
 #[expect(clippy::needless_pass_by_value, reason = "for `map_err(failed)`")]
 pub(crate) fn failed(reason: impl ToString) -> Fatal {
     Fatal::Failed(reason.to_string())
+}
+
+/// Converts the error of a file or directory.
+pub(crate) fn failed_at(path: &Path) -> impl Fn(std::io::Error) -> Fatal + '_ {
+    move |error| failed(cluster::path_error(path, &error))
 }

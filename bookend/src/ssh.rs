@@ -10,7 +10,7 @@ pub(crate) use program::ProgramCopy;
 use crate::environment::SETTINGS;
 use crate::out::say_of;
 use crate::shell::quoted;
-use crate::shop::failed;
+use crate::shop::{failed, failed_at};
 use cluster::{ClusterId, ReplicaName, Ssh};
 use serve::command_line::Fatal;
 use std::fs::File;
@@ -160,8 +160,8 @@ impl Machine {
     /// Appends the new part of a replica's log to `log`, the copy on this machine.
     pub(crate) async fn fetch_log(&self, name: &str, log: &Path) -> Result<(), Fatal> {
         loop {
-            let copy = File::options().create(true).append(true).open(log).map_err(failed)?;
-            let copied_bytes = copy.metadata().map_err(failed)?.len();
+            let copy = File::options().create(true).append(true).open(log).map_err(failed_at(log))?;
+            let copied_bytes = copy.metadata().map_err(failed_at(log))?.len();
             let script = format!(
                 "cd {}/data/logs 2>/dev/null && [ -f {name}.log ] || exit 0; \
                  [ \"$(wc -c <{name}.log)\" -ge {copied_bytes} ] || exit {ROTATED}; tail -c +{} {name}.log",
@@ -172,7 +172,7 @@ impl Machine {
             if status != ROTATED {
                 return self.check(status);
             }
-            File::create(log).map_err(failed)?;
+            File::create(log).map_err(failed_at(log))?;
         }
     }
 

@@ -6,7 +6,7 @@ use crate::cli::{Start, Supervision};
 use crate::database::wait_for_postgres;
 use crate::machines::{reached, warn_of_needed_machines};
 use crate::out::{say, say_of, warn};
-use crate::shop::{Shop, failed};
+use crate::shop::{Shop, failed, failed_at};
 use crate::ssh::Machine;
 use crate::{autostart, path_command};
 use cluster::{Member, Roster, Secrets, Tier};
@@ -72,6 +72,11 @@ pub(crate) async fn up(shop: &mut Shop, how: &Start) -> Result<(), Fatal> {
 
 /// Opens the shop, with this time limit for a PostgreSQL that is not up yet. Other machines that don't start are no error.
 pub(crate) async fn open(shop: &mut Shop, how: &Start, postgres_timeout: Option<Duration>) -> Result<Opening, Fatal> {
+    shop.reject_unfinished_restore()?;
+    // An opening stock says that a new shop is meant.
+    let is_new_on_purpose = how.opening_stock.as_ref().is_some_and(|stock| stock.is_file());
+    let allow_new_shop = |shop: &Shop, refusal| if is_new_on_purpose { shop.remove_mark() } else { Err(refusal) };
+    shop.reject_lost_data().or_else(|refusal| allow_new_shop(shop, refusal))?;
     shop.create_env_cfg()?;
     let roster = shop.roster()?;
     shop.create_directories()?;
@@ -80,8 +85,10 @@ pub(crate) async fn open(shop: &mut Shop, how: &Start, postgres_timeout: Option<
     let began = Instant::now();
     let may_need_opening_stock = shop.may_need_opening_stock(&roster, &here).await?;
     shop.check_data(&roster).await?;
+    shop.reject_lost_database(&roster).await.or_else(|refusal| allow_new_shop(shop, refusal))?;
+    shop.reject_second_shop(&roster).await?;
     if may_need_opening_stock && roster.spans_machines() {
-        fs::write(shop.unfinished_stock(), "").map_err(failed)?;
+        fs::write(shop.unfinished_stock(), "").map_err(failed_at(&shop.unfinished_stock()))?;
     }
     let (others, done) = tokio::join!(
         start_others(shop, &roster, how, may_need_opening_stock),
@@ -93,10 +100,20 @@ pub(crate) async fn open(shop: &mut Shop, how: &Start, postgres_timeout: Option<
         return Err(Fatal::Failed("not all replicas are ready: the reasons are above".into()));
     };
     let (count, seconds) = (started.len(), began.elapsed().as_secs_f64());
-    if is_complete {
+    let full = if roster.store().is_none() { shop.full_replicas(&started).await } else { Vec::new() };
+    if is_complete && full.is_empty() {
         say(format_args!("All {count} replicas are ready after {seconds:.1} s."));
     } else {
         say(format_args!("{count} replicas run after {seconds:.1} s."));
+    }
+    if !full.is_empty() {
+        warn(format_args!(
+            "ALARM: {} have no room left, and store no orders or changes. Free some disk space, or raise MOST_DATA_MIB if it is set.",
+            full.join(", ")
+        ));
+    }
+    if shop.paths.rehearsal().exists() {
+        say("This is a rehearsal: it sends no mail and no alarm, and moves no money.");
     }
     shop.wait_for_replaced_data(&roster).await;
     shop.warn_of_unfit_certificate(&roster);
@@ -152,7 +169,7 @@ async fn start_others(
         let members = roster.members().iter().filter(|member| member.ip == machine.ip);
         // Concurrently: sequential requests would take long if a machine is off.
         let answers = join_all(members.map(|member| shop.state(member))).await;
-        if answers.iter().any(Result::is_err) {
+        if !answers.iter().all(|answer| answer.as_ref().is_ok_and(|state| !shop.is_from_before_restore(state))) {
             stopped.push(machine);
         }
     }

@@ -1,20 +1,26 @@
 //! A replica's supervisor: a process that starts the replica, and restarts it when it ends.
 //!
 //! Its output is the replica's log. SIGTERM stops both; SIGUSR1 ends a delay before a restart. A replica that ends with
-//! status 2 is not restarted: its configuration has to be changed first.
+//! status 2 is not restarted: its configuration has to be changed first. No full disk ends a supervisor.
 
-use crate::shop::{Shop, failed};
+use crate::shop::{Shop, failed, failed_at};
 use cluster::ReplicaName;
-use launch::{RestartDelay, Signal, send_signal};
+use launch::{RestartDelay, Signal, rotate_log, send_signal};
 use serve::clock;
 use serve::command_line::Fatal;
+use std::convert::Infallible;
+use std::fs::File;
+use std::os::fd::AsFd as _;
 use std::os::unix::process::CommandExt as _;
+use std::process::ExitStatus;
 use std::time::{Duration, Instant, UNIX_EPOCH};
 use tokio::process::Child;
 use tokio::signal::unix::{Signal as Signals, SignalKind, signal};
 
 /// Interval for polling a replica that another process started.
 const POLL: Duration = Duration::from_millis(200);
+/// Time between two looks at the log and the files with process ids.
+const FILE_INTERVAL: Duration = Duration::from_secs(1);
 
 /// Replaces this process with the replica (`exec`).
 pub(crate) fn run_alone(shop: &Shop, name: &ReplicaName) -> Result<(), Fatal> {
@@ -29,12 +35,31 @@ pub(crate) async fn supervise(shop: &Shop, name: &ReplicaName) -> Result<(), Fat
     let mut terminate = signal(SignalKind::terminate()).map_err(failed)?;
     let mut wake = signal(SignalKind::user_defined1()).map_err(failed)?;
     shop.run_dir.write_supervisor(name, std::process::id()).map_err(failed)?;
-    let is_stopping = adopt(shop, name, &mut terminate).await;
-    if !is_stopping && !keep_running(shop, name, &mut terminate, &mut wake).await? {
-        return Ok(());
+    let supervision = async {
+        Ok::<_, Fatal>(
+            adopt(shop, name, &mut terminate).await || keep_running(shop, name, &mut terminate, &mut wake).await?,
+        )
+    };
+    let is_stopped = tokio::select! {
+        is_stopped = supervision => is_stopped?,
+        never = keep_files(shop, name) => match never {},
+    };
+    if is_stopped {
+        shop.run_dir.forget(name);
     }
-    shop.run_dir.forget(name);
     Ok(())
+}
+
+/// Limits the log, and writes the supervisor's id again if a full disk has not taken it.
+async fn keep_files(shop: &Shop, name: &ReplicaName) -> Infallible {
+    let log = std::io::stdout().as_fd().try_clone_to_owned().map(File::from);
+    loop {
+        tokio::time::sleep(FILE_INTERVAL).await;
+        if let Ok(log) = &log {
+            rotate_log(log, &shop.log_of(name));
+        }
+        drop(shop.run_dir.write_supervisor(name, std::process::id()));
+    }
 }
 
 /// Restarts the replica whenever it exits. Returns true after SIGTERM, and false after exit status 2.
@@ -47,24 +72,45 @@ async fn keep_running(
     let mut delay = RestartDelay::default();
     loop {
         let began = Instant::now();
-        let mut command = shop.program.serve(name);
-        shop.configure(&mut command);
-        let mut child = tokio::process::Command::from(command).spawn().map_err(failed)?;
-        shop.run_dir.write_replica(name, child.id().unwrap_or_default()).map_err(failed)?;
-        let status = tokio::select! {
-            status = child.wait() => status.map_err(failed)?,
-            _ = terminate.recv() => return stop(child).await.map(|()| true),
+        let outcome = match start(shop, name) {
+            Err(error) => format!("could not start ({error})"),
+            Ok(mut child) => {
+                let status = tokio::select! {
+                    status = wait(shop, name, &mut child) => status?,
+                    _ = terminate.recv() => return stop(child).await.map(|()| true),
+                };
+                if status.code() == Some(2) {
+                    log("ERROR", &format!("{name} refused to run (exit status 2) and is not restarted"));
+                    return Ok(false);
+                }
+                format!("ended ({status})")
+            }
         };
-        if status.code() == Some(2) {
-            log("ERROR", &format!("{name} refused to run (exit status 2) and is not restarted"));
-            return Ok(false);
-        }
         let pause = delay.after(began.elapsed());
-        log("WARN", &format!("{name} ended ({status}) and is restarted in {} ms", pause.as_millis()));
+        log("WARN", &format!("{name} {outcome} and is restarted in {} ms", pause.as_millis()));
         tokio::select! {
             () = tokio::time::sleep(pause) => {}
             _ = wake.recv() => {}
             _ = terminate.recv() => return Ok(true),
+        }
+    }
+}
+
+fn start(shop: &Shop, name: &ReplicaName) -> Result<Child, Fatal> {
+    // The disk may have gone since the last start, and the replica would begin an empty shop in its place.
+    shop.reject_lost_data()?;
+    let mut command = shop.program.serve(name);
+    shop.configure(&mut command);
+    tokio::process::Command::from(command).spawn().map_err(failed_at(shop.program.path()))
+}
+
+/// Waits for the end of the replica, and meanwhile keeps its id in its file.
+async fn wait(shop: &Shop, name: &ReplicaName, child: &mut Child) -> Result<ExitStatus, Fatal> {
+    loop {
+        // Without the file, `down` still reaches the replica through this process.
+        drop(shop.run_dir.write_replica(name, child.id().unwrap_or_default()));
+        if let Ok(status) = tokio::time::timeout(FILE_INTERVAL, child.wait()).await {
+            return status.map_err(failed);
         }
     }
 }

@@ -9,7 +9,7 @@ use membership::{BootId, Membership, Settings, View};
 use replica::SizeLimit;
 use serde_json::json;
 use serve::command_line::{Fatal, ReplicaConfig};
-use serve::{Caller, Fleet, Limits, Readiness, Server, clock};
+use serve::{Caller, Fleet, Limits, Readiness, Server, clock, task};
 use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Duration;
@@ -36,7 +36,7 @@ pub(crate) async fn serve(
     room: Option<SizeLimit>,
     forget_after: Duration,
 ) -> Result<(), Fatal> {
-    serve::telemetry::start(config.member.name.as_str());
+    config.begin_serving()?;
     KIND.admit(&config)?;
     let disk = KIND.disk_probe(&config, room);
     let ReplicaConfig { roster, mut secrets, member, paths } = config;
@@ -82,7 +82,7 @@ pub(crate) async fn serve(
     let joined_marker = directory.join("share-taken");
     let healer = Healer { app, caller, origin, joined_marker, readiness, forget_after };
     let (stop, stopped) = oneshot::channel();
-    let healing = tokio::spawn(healer.rejoin_and_heal(members, membership.views(), stopped));
+    let healing = task::spawn(healer.rejoin_and_heal(members, membership.views(), stopped));
     bound.run().await?;
 
     drop(stop);
@@ -157,32 +157,36 @@ impl Healer {
         let peers = Peers { app: self.app.clone(), caller, fleet, compared: compared.clone() };
         let mut tasks = JoinSet::new();
         if is_shared {
-            tasks.spawn(heal::forget_empty(peers.clone(), self.forget_after));
+            tasks.spawn(task::essential(heal::forget_empty(peers.clone(), self.forget_after)));
             // Replicas of env.cfg only: ZooKeeper may list the others to one replica earlier than to another.
             let is_new = self.app.objects.layout_status().is_none();
             let is_named = |one: &&Member| self.origin == Origin::EnvCfg || one.name != self.app.me.name;
             let (readiness, named) =
                 (self.readiness.clone(), members.iter().filter(is_named).cloned().collect::<Vec<_>>());
-            tasks.spawn(async move {
+            tasks.spawn(task::essential(async move {
                 if is_new {
                     heal::init_shared_layout(&peers, &named).await;
                 }
                 readiness.release("layout");
-            });
+            }));
             return tasks;
         }
-        tasks.spawn(heal::refuse_beside_shared_store(peers.clone(), others.clone(), self.readiness.clone()));
-        tasks.spawn(heal::deliver(peers.clone()));
-        tasks.spawn(heal::move_misplaced_objects(peers.clone()));
+        tasks.spawn(task::essential(heal::refuse_beside_shared_store(
+            peers.clone(),
+            others.clone(),
+            self.readiness.clone(),
+        )));
+        tasks.spawn(task::essential(heal::deliver(peers.clone())));
+        tasks.spawn(task::essential(heal::move_misplaced_objects(peers.clone())));
         for other in others {
-            tasks.spawn(heal::compare(peers.clone(), other));
+            tasks.spawn(task::essential(heal::compare(peers.clone(), other)));
         }
-        tasks.spawn(heal::forget_empty(peers.clone(), self.forget_after));
-        tasks.spawn(heal::mark_complete_when_synced(peers.clone()));
+        tasks.spawn(task::essential(heal::forget_empty(peers.clone(), self.forget_after)));
+        tasks.spawn(task::essential(heal::mark_complete_when_synced(peers.clone())));
         let (readiness, members, joined_marker) =
             (self.readiness.clone(), members.to_vec(), self.joined_marker.clone());
         let is_named = self.origin == Origin::EnvCfg;
-        tasks.spawn(async move {
+        tasks.spawn(task::essential(async move {
             if let Err(error) = heal::find_layout(&peers, &members, is_named).await {
                 // Without a layout, this replica refuses all reads and writes.
                 tracing::error!(%error, "can't join the shop");
@@ -201,7 +205,7 @@ impl Healer {
                     tracing::warn!(%error, "can't record the join: a restart joins the layout again");
                 }
             }
-        });
+        }));
         tasks
     }
 }

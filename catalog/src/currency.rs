@@ -13,7 +13,7 @@ use futures::future::join_all;
 use replica::{DataPlace, Fact, Replica};
 use serve::command_line::{Fatal, ReplicaConfig};
 use serve::fleet::Seen;
-use serve::{Caller, Fleet, clock};
+use serve::{Caller, Fleet, clock, task};
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::sync::{Mutex, watch};
@@ -187,7 +187,7 @@ impl Currency {
         let heard = ask_catalogs(&peers.caller, answering.iter()).await;
         let settled = self.update(heard, self.named.as_deref()).await;
         let settled = settled.inspect_err(|error| tracing::warn!(%error, "can't store the currency; will retry"));
-        tokio::spawn(self.clone().follow(peers.fleet.clone(), self.named.clone().filter(|_| settled.is_err())));
+        task::spawn(self.clone().follow(peers.fleet.clone(), self.named.clone().filter(|_| settled.is_err())));
     }
 
     async fn follow(self, peers: Fleet, mut named: Option<String>) {

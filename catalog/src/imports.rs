@@ -28,6 +28,7 @@ use crate::currency::Currency;
 use crate::peers::Peers;
 use domain::{Problem, ProblemKind};
 use job::Job;
+use serve::task::essential;
 use std::collections::BTreeMap;
 use std::fs;
 use std::io::ErrorKind;
@@ -116,13 +117,13 @@ impl Imports {
         if kept.len() >= MAX_ACTIVE {
             let oldest = kept.into_iter().min_by_key(|job| job.status().began_ms).cloned();
             if let Some(job) = oldest {
-                self.inner.runtime.spawn(forget(Duration::ZERO, job));
+                self.inner.runtime.spawn(essential(forget(Duration::ZERO, job)));
             }
         }
         let shop_currency = self.inner.currency.current().map(|currency| currency.sign);
         let job = Arc::new(Job::new(id, options, path, now_ms).in_currency(shop_currency));
         jobs.insert(id, job.clone());
-        self.inner.runtime.spawn(watch_upload(UPLOAD_TIMEOUT, job));
+        self.inner.runtime.spawn(essential(watch_upload(UPLOAD_TIMEOUT, job)));
         Ok(id)
     }
 
@@ -162,10 +163,10 @@ impl Imports {
 
     fn run(&self, job: Arc<Job>) {
         let peers = self.inner.peers.clone();
-        self.inner.runtime.spawn(async move {
+        self.inner.runtime.spawn(essential(async move {
             run::run(&job, &peers).await;
             forget(UPLOAD_TIMEOUT, job).await;
-        });
+        }));
     }
 
     /// Cancels an import. Books that were imported stay.
@@ -175,7 +176,7 @@ impl Imports {
     pub(crate) fn cancel(&self, id: Uuid) -> Result<(), Problem> {
         let job = self.job(id)?;
         job.cancel();
-        self.inner.runtime.spawn(remove_upload(job));
+        self.inner.runtime.spawn(essential(remove_upload(job)));
         Ok(())
     }
 

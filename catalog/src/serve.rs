@@ -17,14 +17,14 @@ use crate::totals::Totals;
 use cluster::{Member, Tier};
 use replica::{Links, Replica, Setup, SizeLimit};
 use serve::command_line::{Fatal, ReplicaConfig};
-use serve::{Caller, Fleet, Limits, Readiness, Server, clock};
+use serve::{Caller, Fleet, Limits, Readiness, Server, clock, task};
 use std::sync::Arc;
 use std::time::Duration;
 use wire::readiness::CatalogDetail;
 
 /// Serves until the process is told to stop. All accepted requests are on disk when it returns.
 pub(crate) async fn serve(config: ReplicaConfig, room: Option<SizeLimit>) -> Result<(), Fatal> {
-    serve::telemetry::start(config.member.name.as_str());
+    config.begin_serving()?;
     KIND.admit(&config)?;
     check_currency(&KIND.place(&config))?;
     let setup = Setup::new(&config, JOURNALLED, room);
@@ -84,12 +84,12 @@ pub(crate) async fn serve(config: ReplicaConfig, room: Option<SizeLimit>) -> Res
     show_detail(&readiness, peers.clone(), finder, stranded.clone(), currency.clone());
     let all_frontends = Fleet::watch(caller.clone(), frontends.iter().map(|(_, frontend)| frontend.clone()).collect());
     for (follower, frontend) in frontends {
-        tokio::spawn(push_to_frontend(follower, frontend, caller.clone(), all_frontends.clone()));
+        task::spawn(push_to_frontend(follower, frontend, caller.clone(), all_frontends.clone()));
     }
-    tokio::spawn(return_to_service(peers.clone(), stranded, currency, readiness));
-    tokio::spawn(retire_replaced(replaced, peers.clone()));
-    let repair = tokio::spawn(repair_covers(peers.clone()));
-    let spreading = tokio::spawn(spread(peers, to_spread));
+    task::spawn(return_to_service(peers.clone(), stranded, currency, readiness));
+    task::spawn(retire_replaced(replaced, peers.clone()));
+    let repair = task::spawn(repair_covers(peers.clone()));
+    let spreading = task::spawn(spread(peers, to_spread));
     bound.run().await?;
 
     spreading.abort();
@@ -133,7 +133,7 @@ async fn return_to_service(peers: Peers, stranded: StrandedUnits, currency: Curr
 /// Adds details to `/readyz` and the about page.
 fn show_detail(readiness: &Readiness, peers: Peers, finder: Finder, stranded: StrandedUnits, currency: Currency) {
     let totals = Totals::default();
-    tokio::spawn(totals.clone().count(peers.clone()));
+    task::spawn(totals.clone().count(peers.clone()));
     readiness.set_detail(Arc::new(move || {
         let detail = CatalogDetail {
             journal: peers.links.detail(),

@@ -9,7 +9,6 @@ mod offline;
 mod tables;
 
 use crate::store::tables::{books, changes, covers, found_by, ids, ledger, listing, news, stranded, topics};
-use domain::change::ChangePlace;
 use domain::item::TopicCount;
 use domain::sale::ListedSale;
 use domain::sale::SoldLine;
@@ -21,6 +20,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use stock::{Accounts, Book, KnownSale};
 use tokio::sync::OwnedMutexGuard;
+use wire::change::ChangeQuery;
 use wire::count::ShelfStock;
 use wire::currency::ShopCurrency;
 
@@ -244,14 +244,9 @@ impl Store {
         self.0.read(ledger::incarnations).await
     }
 
-    /// At most `limit` changes with a cause, latest first: those of one book, or all that are listed.
-    pub(crate) async fn changes(
-        &self,
-        item: Option<ItemId>,
-        before: Option<ChangePlace>,
-        limit: u32,
-    ) -> Result<NamedChanges, ReadError> {
-        self.0.read(move |data| changes::named_changes(data, item, before, limit)).await
+    /// The changes that a query asks for, latest first.
+    pub(crate) async fn changes(&self, query: ChangeQuery) -> Result<NamedChanges, ReadError> {
+        self.0.read(move |data| changes::named_changes(data, &query)).await
     }
 
     /// Whether the journals here, which end at `held`, contain the entries up to `position`.

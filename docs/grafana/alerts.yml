@@ -73,6 +73,13 @@ groups:
           summary: "The certificate ends within two weeks, is not valid, or its renewal was rejected."
           description: "`bookend status` names the cause."
 
+      - alert: BookendClockJumped
+        expr: max without (instance, replica) (frontend_alarms{kind="clock"}) > 0
+        labels: { severity: critical }
+        annotations:
+          summary: "The clock of a machine has jumped ahead."
+          description: "Set it, or confirm the date at the desk under System, Alarms."
+
       - alert: BookendPaymentFails
         expr: max without (instance, replica) (frontend_alarms{kind="payment"}) > 0
         labels: { severity: critical }

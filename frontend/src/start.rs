@@ -18,7 +18,7 @@ use serve::command_line::{Fatal, ReplicaConfig};
 use serve::disk::DiskProbe;
 use serve::endpoint::{self, Endpoint, Listed};
 use serve::server::Bound;
-use serve::{Caller, Certificate, ErrorStyle, Limits, Readiness, ServeError, Server, ShopUrl, clock, telemetry};
+use serve::{Caller, Certificate, ErrorStyle, Limits, Readiness, ServeError, Server, ShopUrl, clock, task};
 use shop::{Shop, ShopConfig};
 use std::fs;
 use std::net::SocketAddr;
@@ -56,8 +56,8 @@ pub struct Settings {
 /// # Errors
 /// If the frontend can't listen, or fails while running.
 pub async fn run(replica: ReplicaConfig, settings: Settings, env_cfg: PathBuf) -> Result<(), Fatal> {
+    replica.begin_serving()?;
     let ReplicaConfig { roster, secrets, member, paths } = replica;
-    telemetry::start(member.name.as_str());
     let members = |tier| roster.in_tier(tier).cloned().collect();
     let tiers = Tiers {
         frontends: members(Tier::Frontend),
@@ -86,7 +86,7 @@ fn watch_carts(roster: &Roster, secrets: &Secrets, directory: &Path) -> Result<O
     if *roster.membership() == MembershipSetting::Static {
         return Ok(None);
     }
-    fs::create_dir_all(directory).map_err(|error| Fatal::Usage(format!("{}: {error}", directory.display())))?;
+    fs::create_dir_all(directory).map_err(|error| Fatal::Failed(format!("{}: {error}", directory.display())))?;
     let settings = membership::Settings::new(roster, Tier::Cart, secrets.cluster, clock::now_ms).accepting_others();
     Ok(Some(Membership::start(settings.remembering(directory.join("carts.json")))))
 }
@@ -160,8 +160,9 @@ pub fn bind(
         objects: Objects::new(objects::Replicas::watch(&caller, tiers.carts.clone(), tiers.share_database)),
     };
     if let Some(listed) = listed {
-        tokio::spawn(clients.objects.clone().follow(tiers.carts, listed));
+        task::spawn(clients.objects.clone().follow(tiers.carts, listed));
     }
+    let is_rehearsal = tiers.paths.rehearsal().exists();
     let operations_config = Config::new(member.clone(), secrets.cluster, tiers.paths, tiers.env_cfg.clone());
     let config = ShopConfig {
         name: member.name.clone(),
@@ -172,6 +173,7 @@ pub fn bind(
         sign_outs: tiers.sign_outs,
         url: url.as_ref().map(ToString::to_string),
         stripe_api,
+        is_rehearsal,
     };
     let shop = Arc::new(Shop::new(config, &secrets, &clients, caller.clone(), &readiness));
     let operations = Arc::new(Operations::new(
@@ -181,6 +183,7 @@ pub fn bind(
         Arc::clone(&shop),
         clients.clone(),
         readiness.clone(),
+        secrets.restore,
     ));
     let system = Arc::new(System::new(Arc::clone(&shop), clients.clone()));
     let reporting = Arc::clone(&shop);
@@ -206,7 +209,7 @@ pub fn bind(
     shop.spawn_tasks();
     system.spawn_tasks();
     operations.spawn_tasks();
-    tokio::spawn(release_readiness(Arc::clone(&shop), clients, readiness));
+    task::spawn(release_readiness(Arc::clone(&shop), clients, readiness));
     Ok(Frontend { server: bound, shop })
 }
 

@@ -6,6 +6,13 @@ use domain::{Fulfilment, OrderId, Problem, ProblemKind};
 use order_rules::tasks::lapse_ms;
 use serve::clock;
 
+/// Returns the time with which the dates of lapses and erasures are compared. After a jump of the clock it is 0: then only the
+/// payment provider's word lets an order lapse.
+pub(crate) fn deadline_clock_ms() -> u64 {
+    let now_ms = clock::now_ms();
+    if clock::jump().is_some() { 0 } else { now_ms }
+}
+
 impl Events {
     /// Cancels the order if it is overdue, and returns it.
     ///
@@ -17,7 +24,7 @@ impl Events {
         let lapse = async {
             let unknown = || Problem::definite(404, ProblemKind::NoSuchOrder, "There is no such order.");
             let stored = self.checkout.confirmed_orders(vec![id]).await?.remove(&id).ok_or_else(unknown)?;
-            if lapse_ms(&stored.order).is_none_or(|due_ms| clock::now_ms() < due_ms) {
+            if lapse_ms(&stored.order).is_none_or(|due_ms| deadline_clock_ms() < due_ms) {
                 return Ok(stored.order);
             }
             let is_packed = stored.order.fulfilment() == Fulfilment::Packed;

@@ -25,7 +25,7 @@ pub(crate) async fn keep_fetching(checkout: Checkout) {
     loop {
         tokio::time::sleep(INTERVAL).await;
         fetch_missing(&checkout).await;
-        if Instant::now() >= cleaning {
+        if Instant::now() >= cleaning && serve::clock::jump().is_none() {
             cleaning = Instant::now() + CLEANING_INTERVAL;
             if let Err(error) = checkout.replica.execute(Command::Forget).await {
                 tracing::warn!(%error, "data of customers without an order can't be deleted for now");

@@ -13,7 +13,7 @@ use cluster::{Member, Tier};
 use placement::home::Homes;
 use replica::{Links, Replica, Setup, SizeLimit};
 use serve::command_line::{Fatal, ReplicaConfig};
-use serve::{Caller, Fleet, Limits, Readiness, Server};
+use serve::{Caller, Fleet, Limits, Readiness, Server, task};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicI64, Ordering};
 use std::time::{Duration, Instant};
@@ -24,7 +24,7 @@ const PEER_STARTUP_WAIT: Duration = Duration::from_millis(400);
 
 /// Serves until the process is told to stop. All accepted requests are on disk when it returns.
 pub(crate) async fn serve(config: ReplicaConfig, room: Option<SizeLimit>) -> Result<(), Fatal> {
-    serve::telemetry::start(config.member.name.as_str());
+    config.begin_serving()?;
     KIND.admit(&config)?;
     let setup = Setup::new(&config, JOURNALLED, room);
     let disk = KIND.disk_probe(&config, room);
@@ -49,10 +49,10 @@ pub(crate) async fn serve(config: ReplicaConfig, room: Option<SizeLimit>) -> Res
     let bound = server.bind(http::routes(&app))?;
 
     show_detail(&readiness, checkout.clone());
-    tokio::spawn(return_to_service(checkout.clone(), peers, readiness));
-    let fetching = tokio::spawn(keep_fetching(checkout.clone()));
-    let listing = tokio::spawn(keep_listing(checkout.clone()));
-    let rolling = tokio::spawn(roll_forward(checkout));
+    task::spawn(return_to_service(checkout.clone(), peers, readiness));
+    let fetching = task::spawn(keep_fetching(checkout.clone()));
+    let listing = task::spawn(keep_listing(checkout.clone()));
+    let rolling = task::spawn(roll_forward(checkout));
     bound.run().await?;
 
     rolling.abort();
@@ -88,7 +88,7 @@ async fn return_to_service(checkout: Checkout, peers: Vec<Member>, readiness: Re
 fn show_detail(readiness: &Readiness, checkout: Checkout) {
     let orders = Arc::new(AtomicI64::new(0));
     let (counted, shown) = (orders.clone(), checkout.clone());
-    tokio::spawn(async move {
+    task::spawn(async move {
         loop {
             if let Ok(count) = checkout.store.count().await {
                 counted.store(count, Ordering::Relaxed);

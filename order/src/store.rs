@@ -117,7 +117,7 @@ impl Store {
 
     /// The sales, takings and documents of a period.
     pub(crate) async fn report(&self, period: Period) -> Result<Report, ReadError> {
-        self.0.read(move |data| events::report(data, &period)).await
+        self.0.read(move |data| events::report(data, &period, serve::clock::now_ms())).await
     }
 
     /// Whether there are any orders, and any documents.

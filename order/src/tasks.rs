@@ -1,6 +1,7 @@
 //! Leases the due tasks of orders to frontends. `order_rules::tasks` decides.
 
 use crate::checkout::Checkout;
+use crate::lapse::deadline_clock_ms;
 use domain::OrderId;
 use domain::customer::SealedCustomer;
 use domain::order::Order;
@@ -70,7 +71,8 @@ impl Tasks {
     ) -> Result<Vec<(OrderId, Task)>, ReadError> {
         let (mut offered, mut rows) = (Vec::new(), 2 * limit);
         loop {
-            let due = self.checkout.store.due_tasks(queue, clock::now_ms(), rows as u64).await?;
+            let now_ms = if Task::DATED_QUEUES.contains(&queue) { deadline_clock_ms() } else { clock::now_ms() };
+            let due = self.checkout.store.due_tasks(queue, now_ms, rows as u64).await?;
             let has_more = due.len() == rows;
             offered.extend(leases.lock().await.offer(due, limit - offered.len(), self.started.elapsed()));
             if offered.len() == limit || !has_more {

@@ -51,8 +51,14 @@ impl Sources {
     /// If the others do not have all confirmed data of a tier.
     pub(super) fn open(shop: &Shop, roster: &Roster, secrets: &Secrets) -> Result<Self, Fatal> {
         let (mut tiers, mut missing) = (Vec::new(), Vec::new());
+        // No other machine answers one that has missed a restore. What it has alone is still worth reading.
+        let is_outdated = shop.paths.outdated().exists() && roster.store().is_none();
         for (part, kind) in PARTS {
-            let members = members(roster, kind.tier, secrets);
+            let mut members = members(roster, kind.tier, secrets);
+            let absent = members.extract_if(.., |member| {
+                is_outdated && !DataPlace::new(kind, &shop.paths, &member.name, None).exists()
+            });
+            missing.extend(absent.map(|member| member.name.to_string()));
             let mut sources = Vec::new();
             for member in &members {
                 let source = open_source(shop, roster, secrets, kind, member);
@@ -65,7 +71,9 @@ impl Sources {
                     }
                 }
             }
-            reject_gaps(&members, &sources)?;
+            if !is_outdated {
+                reject_gaps(&members, &sources)?;
+            }
             let journals = plan::journals(&sources.iter().map(|(_, overview)| &overview.held).collect::<Vec<_>>());
             tiers.push(TierSources { part, sources, journals });
         }

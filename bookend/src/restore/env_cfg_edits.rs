@@ -33,6 +33,31 @@ pub(super) fn with_store(text: &str, store: Option<&StoreAddress>) -> String {
     without_keys(text, &["store"]) + &line.unwrap_or_default()
 }
 
+/// Adds the settings for backups, alarms and the heartbeat that only the `original` has, if the file `can_change`. Also returns
+/// notes that name them, and all other settings that are not as they were.
+pub(super) fn with_unattended_settings(text: &str, original: &str, can_change: bool) -> (String, Vec<String>) {
+    let mut merged = text.to_owned();
+    let (mut kept, mut dropped) = (Vec::new(), Vec::new());
+    for (line, (key, value)) in lines(original).filter_map(|line| Some((line, setting(line)?))) {
+        let own: Vec<&str> =
+            lines(text).filter_map(setting).filter(|(own, _)| *own == key).map(|(_, value)| value).collect();
+        let is_unattended = ["backup_", "alarm_", "heartbeat_"].iter().any(|prefix| key.starts_with(prefix));
+        if own.is_empty() && is_unattended && can_change {
+            merged = format!("{}\n{line}\n", merged.trim_end());
+            kept.push(key);
+        } else if !own.contains(&value) && !key.ends_with("_ip") && !key.ends_with("_port") {
+            dropped.push(key);
+        }
+    }
+    let notes = [
+        ("These settings of the backup were added to your env.cfg", kept),
+        ("These settings of the backup are missing or different in your env.cfg", dropped),
+    ];
+    let notes =
+        notes.iter().filter(|(_, keys)| !keys.is_empty()).map(|(words, keys)| format!("{words}: {}.", keys.join(", ")));
+    (merged, notes.collect())
+}
+
 /// Turns the lines with these keys into comments.
 pub(super) fn without_keys(text: &str, keys: &[&str]) -> String {
     edit(text, |line| keys.contains(&setting(line)?.0).then(|| format!("#{line}")))
@@ -54,7 +79,7 @@ fn setting(line: &str) -> Option<(&str, &str)> {
 
 #[cfg(test)]
 mod tests {
-    use super::{on_one_machine, with_store};
+    use super::*;
 
     #[test]
     fn replicas_of_three_machines_get_ports_of_their_own() {
@@ -70,5 +95,20 @@ mod tests {
         let address = "postgres://new/shop".parse().expect("an address");
         assert_eq!(with_store("store=postgres://old/shop", None), "#store=postgres://old/shop\n");
         assert_eq!(with_store("backup_keep=3\n", Some(&address)), "backup_keep=3\nstore=postgres://new/shop\n");
+    }
+
+    #[test]
+    fn settings_of_the_backup_are_kept_or_named() {
+        let original = "orderA_port=1\nbackup_keep=3\n#alarm_after=1m\nheartbeat_url='https://a.example/?b=c'\ntrusted_proxies=192.0.2.1\n";
+        let (text, notes) = with_unattended_settings("orderA_port=2\r\nbackup_keep=9", original, true);
+        assert_eq!(text, "orderA_port=2\r\nbackup_keep=9\nheartbeat_url='https://a.example/?b=c'\n");
+        assert_eq!(
+            notes,
+            [
+                "These settings of the backup were added to your env.cfg: heartbeat_url.",
+                "These settings of the backup are missing or different in your env.cfg: backup_keep, trusted_proxies."
+            ]
+        );
+        assert_eq!(with_unattended_settings(original, original, true), (original.to_owned(), Vec::new()));
     }
 }

@@ -84,6 +84,8 @@ impl Targets {
             member: member.clone(),
         };
         self.target.begin()?;
+        // From here on the databases have the mark themselves.
+        super::unfinished::set_flag(&shop.paths.unfinished_restore(), false)?;
         let catalog = CatalogLoader::start(&config(&self.catalog))?;
         let order = OrderLoader::start(&config(&self.order))?;
         let carts: Vec<CartLoader> =

@@ -1,13 +1,15 @@
 //! Chooses the `env.cfg` of a restored shop, and so its machines.
 //!
-//! 1. An `env.cfg` that the operator has put there.
+//! 1. An `env.cfg` that the operator has put there, with the backup's settings for backups and alarms.
 //! 2. The backup's, if all its machines are there.
 //! 3. The backup's, with all replicas on this machine.
+//!
+//! A rehearsal gets that of a new shop.
 
 use super::RestoreArgs;
-use super::env_cfg_edits::{on_one_machine, with_store, without_keys};
+use super::env_cfg_edits::{on_one_machine, with_store, with_unattended_settings, without_keys};
 use super::load::absent_tier;
-use crate::env_cfg::DEFAULT;
+use crate::env_cfg::{DEFAULT, with_free_ports};
 use crate::out::warn;
 use crate::shop::Shop;
 use crate::ssh::{Machine, SHOPS, ShopData};
@@ -18,7 +20,11 @@ use serve::command_line::Fatal;
 use std::fs;
 use std::path::Path;
 
-const OLD_MACHINES: &str = "If an old machine still has its disk, keep it off the network until its data is removed: it would sell the same copies.";
+const OLD_MACHINES: &str = "An old machine that returns is kept out. Before you switch one on, read \"An old machine returns\" in docs/backups.md.";
+/// The first line of a rehearsal's `env.cfg`.
+const REHEARSAL: &str = "# A rehearsal of a restore.\n";
+/// The lowest port of a rehearsal. It is above those of new shops, so that no proxy leads customers there.
+const REHEARSAL_PORT: u16 = 9010;
 
 /// Where a shop is restored.
 pub(super) struct Placement {
@@ -42,10 +48,45 @@ impl Placement {
         cluster: ClusterId,
         arguments: &RestoreArgs,
     ) -> Result<Self, Fatal> {
+        let own = fs::read_to_string(&shop.env_cfg).ok().filter(|text| !text.starts_with(REHEARSAL));
+        if arguments.rehearsal && own.is_some() {
+            return Err(Fatal::Usage(format!(
+                "{} belongs to a shop. A rehearsal needs an empty folder: run the command in one, or name one in ENV_CFG and DATA_DIR",
+                shop.env_cfg.display()
+            )));
+        }
+        if arguments.rehearsal {
+            return Self::from_text(
+                shop,
+                files,
+                REHEARSAL.to_owned() + &without_keys(&with_free_ports(REHEARSAL_PORT), &["backup_every"]),
+            );
+        }
         // A package installs the default file.
-        let own = fs::read_to_string(&shop.env_cfg).ok().filter(|text| text != DEFAULT);
+        let own = own.filter(|text| text != DEFAULT);
         let is_fixed = own.is_some() || arguments.same_machines;
-        let mut text = own.unwrap_or_else(|| files.env_cfg.clone());
+        let can_write = fs::File::options().append(true).open(&shop.env_cfg).is_ok();
+        let (text, notes) = with_unattended_settings(own.as_ref().unwrap_or(&files.env_cfg), &files.env_cfg, can_write);
+        let mut placement = Self::choose_machines(shop, files, cluster, arguments, text, is_fixed).await?;
+        placement.notes.extend(notes);
+        let missing = placement.roster.backups().directory.as_ref().filter(|folder| !folder.exists());
+        placement.notes.extend(missing.map(|folder| {
+            format!(
+                "The folder for backups, {}, does not exist here. If it is on another disk, mount that now.",
+                folder.display()
+            )
+        }));
+        Ok(placement)
+    }
+
+    async fn choose_machines(
+        shop: &Shop,
+        files: &ShopFiles,
+        cluster: ClusterId,
+        arguments: &RestoreArgs,
+        mut text: String,
+        is_fixed: bool,
+    ) -> Result<Self, Fatal> {
         if let Some(store) = &arguments.store {
             text = with_store(&text, store.clone().address().as_ref());
         }

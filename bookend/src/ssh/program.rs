@@ -3,7 +3,7 @@
 use super::{Machine, SHOPS};
 use crate::out::say_of;
 use crate::shell::quoted;
-use crate::shop::{Shop, failed};
+use crate::shop::{Shop, failed, failed_at};
 use serve::command_line::Fatal;
 
 /// The exit statuses of a shell for a file that may not be executed, and for one that is missing or lacks its loader.
@@ -21,7 +21,7 @@ pub(crate) struct ProgramCopy {
 impl ProgramCopy {
     /// Reads the running program.
     pub(crate) fn of_this_program(shop: &Shop) -> Result<Self, Fatal> {
-        let bytes = std::fs::read(shop.program.path()).map_err(failed)?;
+        let bytes = std::fs::read(shop.program.path()).map_err(failed_at(shop.program.path()))?;
         let system = std::process::Command::new("uname").arg("-sm").output().map_err(failed)?;
         let hash = blake3::hash(&bytes).to_hex()[..16].to_owned();
         Ok(Self { hash, bytes, system: String::from_utf8_lossy(&system.stdout).trim().to_owned() })

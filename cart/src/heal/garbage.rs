@@ -38,7 +38,7 @@ pub(crate) async fn forget_empty(peers: Peers, after: Duration) {
 }
 
 async fn forget_once(peers: &Peers, layout_status: &LayoutStatus, after: Duration) -> Result<usize, HealError> {
-    let before_ms = clock::now_ms().saturating_sub(u64::try_from(after.as_millis()).unwrap_or(u64::MAX));
+    let before_ms = clock::trusted_ms().saturating_sub(u64::try_from(after.as_millis()).unwrap_or(u64::MAX));
     let empty = peers.app.objects.empty_since(before_ms).await?;
     let is_mine = |key: &Key| {
         let first = layout_status.places().sets(Places::bucket_of(key)).next().and_then(<[String]>::first);

@@ -26,7 +26,7 @@ pub(crate) async fn deliver(peers: Peers) {
         };
         for due in due {
             let peers = peers.clone();
-            sending.spawn(async move {
+            sending.spawn(serve::task::essential(async move {
                 match send(&peers, &due).await {
                     Ok(()) => peers.app.objects.owed().delivered(&due),
                     Err(error) => {
@@ -34,7 +34,7 @@ pub(crate) async fn deliver(peers: Peers) {
                         peers.app.objects.owed().failed(&due.to);
                     }
                 }
-            });
+            }));
         }
     }
 }

@@ -11,7 +11,7 @@ use crate::store::tables;
 use cluster::StoreAddress;
 use crdt::{Actor, Content, Context};
 use quorum::Hints;
-use replica::{Checkpoints, Database, ExitOnWriterPanic, ReadError, Readers, Shared, SizeLimit, WriteError};
+use replica::{Checkpoints, Database, ReadError, Readers, Shared, SizeLimit, WriteError};
 use serve::clock;
 use serve::command_line::Fatal;
 use sql::Data;
@@ -114,7 +114,7 @@ impl Store {
         let store = Self { queue, readers, digests, owed: Arc::default(), layout_status, is_shared };
         let (digests, owed) = (store.digests.clone(), store.owed.clone());
         let writer = Writer { database, me, actor, digests, owed, stands };
-        (store, std::thread::spawn(move || writer.run(work)))
+        (store, serve::task::spawn_thread("writer", move || writer.run(work)).expect("the system starts a thread"))
     }
 
     /// Whether the other replicas write to the same tables. Then there are no digests and no hints.
@@ -219,7 +219,6 @@ struct Writer {
 
 impl Writer {
     fn run(mut self, mut queue: mpsc::Receiver<Work>) {
-        let _ends = ExitOnWriterPanic;
         let mut work = Vec::with_capacity(MAX_BATCH);
         while queue.blocking_recv_many(&mut work, MAX_BATCH) > 0 {
             if work.iter().any(|work| matches!(work, Work::Stop)) {

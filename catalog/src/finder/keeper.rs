@@ -97,7 +97,7 @@ impl Keeper {
         let (published, runtime) = (replica.follow(), Handle::current());
         let mut keeper =
             Self { finder, store: Store::from_replica(replica), directory, published, runtime, ended: false };
-        std::thread::Builder::new().name("search".into()).spawn(move || keeper.run()).map(KeeperThread)
+        serve::task::spawn_thread("search", move || keeper.run()).map(KeeperThread)
     }
 
     fn run(&mut self) {

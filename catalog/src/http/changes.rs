@@ -22,9 +22,8 @@ pub(super) async fn read(
     app: Data<AppState>,
     query: input::Json<ChangeQuery>,
 ) -> Result<Json<Vec<Change>>, Refusal> {
-    let ChangeQuery { item, before, limit } = query.0;
-    let NamedChanges { entries, titles, numbers, replicas } =
-        app.store.changes(item, before, limit.min(MAX_CHANGES)).await?;
+    let query = ChangeQuery { limit: query.0.limit.min(MAX_CHANGES), ..query.0 };
+    let NamedChanges { entries, titles, numbers, replicas } = app.store.changes(query).await?;
     let names = Names { titles, numbers, replicas };
     Ok(Json(entries.into_iter().map(|entry| describe_entry(entry, &names)).collect()))
 }

@@ -13,6 +13,7 @@ use serve::{Caller, Readiness};
 use std::path::Path;
 use stock::Fields;
 use stock::command::{Command, NewBook, Reply};
+use wire::change::ChangeQuery;
 
 /// An open catalog.
 struct Opened {
@@ -186,10 +187,18 @@ async fn a_change_is_listed_with_its_cause_and_the_old_value(engine: Engine) {
     let cause = Cause { by: OperatorName::default(), way: ChangeKind::Edit };
     let fields = Fields { cost: Money::from_cents(1250).ok(), ..Fields::default() };
     catalog.ask(Command::Set { item: ItemId(1), fields }.caused(cause)).await.adjusted().expect("changed");
-    let changes = catalog.store.changes(Some(ItemId(1)), None, 9).await.expect("read");
+    let changes = catalog
+        .store
+        .changes(ChangeQuery { item: Some(ItemId(1)), before: None, limit: 9, containing: None })
+        .await
+        .expect("read");
     let [entry] = &changes.entries[..] else { panic!("one change: {changes:?}") };
     let before = entry.op.provenance().and_then(|provenance| provenance.fields.as_ref()).expect("the old fields");
     assert_eq!(before.cost, Money::from_cents(1000).ok());
     assert_eq!(changes.titles.get(&ItemId(1)).map(String::as_str), Some("Emma"));
+    for (text, count) in [("edit", 1), ("no such text", 0)] {
+        let query = ChangeQuery { item: None, before: None, limit: 9, containing: Some(text.into()) };
+        assert_eq!(catalog.store.changes(query).await.expect("read").entries.len(), count, "{text}");
+    }
     catalog.close().await;
 }

@@ -25,6 +25,9 @@ pub struct BackupFile {
     pub bytes: u64,
     /// Whether it is encrypted.
     pub is_encrypted: bool,
+    /// The replicas that it could not read, as far as the status of its machine tells.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub missing: Vec<String>,
 }
 
 /// A directory with backups of one shop. Other files in it, also backups of other shops, are left alone.
@@ -56,14 +59,19 @@ impl BackupDirectory {
         format!("{}{}{}", self.prefix, time.strftime(TIME), if is_encrypted { ENCRYPTED } else { PLAIN })
     }
 
+    /// Returns the time in the name of one of the shop's backups.
+    pub fn time_of(&self, name: &str) -> Option<u64> {
+        let time = name.strip_suffix(ENCRYPTED).or_else(|| name.strip_suffix(PLAIN))?.strip_prefix(&self.prefix)?;
+        let time = TimeZone::UTC.to_timestamp(DateTime::strptime(TIME, time).ok()?).ok()?;
+        u64::try_from(time.as_millisecond()).ok()
+    }
+
     /// Returns the backup with this name, if it is one and exists. The name may come from a request.
     pub fn find(&self, name: &str) -> Option<BackupFile> {
+        let at_ms = self.time_of(name)?;
         let is_encrypted = name.ends_with(ENCRYPTED);
-        let time = name.strip_prefix(&self.prefix)?.strip_suffix(if is_encrypted { ENCRYPTED } else { PLAIN })?;
-        let time = TimeZone::UTC.to_timestamp(DateTime::strptime(TIME, time).ok()?).ok()?;
-        let at_ms = u64::try_from(time.as_millisecond()).ok()?;
         let metadata = fs::metadata(self.path.join(name)).ok().filter(fs::Metadata::is_file)?;
-        Some(BackupFile { name: name.to_owned(), at_ms, bytes: metadata.len(), is_encrypted })
+        Some(BackupFile { name: name.to_owned(), at_ms, bytes: metadata.len(), is_encrypted, missing: Vec::new() })
     }
 
     /// Returns the backups, newest first; none if the directory does not exist.
@@ -83,12 +91,14 @@ impl BackupDirectory {
         Ok(files)
     }
 
-    /// Deletes the oldest backups until `keep` are left, and returns their number. `newest` stays even if the clock was wrong.
+    /// Deletes the oldest backups until `keep` are left, and returns their number. Those with a later time than `newest` are from
+    /// another setting of the clock: they stay, and push out no others.
     ///
     /// # Errors
     /// If one can't be deleted.
     pub fn prune(&self, newest: &str, keep: usize) -> io::Result<usize> {
-        let others = self.list()?.into_iter().filter(|file| file.name != newest);
+        // Names sort by time.
+        let others = self.list()?.into_iter().filter(|file| file.name.as_str() < newest);
         let outdated: Vec<BackupFile> = others.skip(keep.saturating_sub(1)).collect();
         outdated.iter().try_for_each(|file| fs::remove_file(self.path.join(&file.name)))?;
         Ok(outdated.len())

@@ -3,6 +3,7 @@
 //! `bookend backup` and `bookend restore` write and read the file. Frontends schedule backups and show them.
 
 pub mod directory;
+pub mod folder;
 mod keys;
 mod reader;
 mod record;

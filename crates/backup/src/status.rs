@@ -1,6 +1,7 @@
 //! What `bookend backup` records of its attempts on this machine, for the desk and the alarms.
 
 use crate::directory::BackupFile;
+use crate::folder::UsedFolder;
 use cluster::Paths;
 use serde::{Deserialize, Serialize};
 use std::fs::{self, File};
@@ -20,6 +21,12 @@ pub struct BackupStatus {
     pub failure: Option<BackupFailure>,
     /// When `backup_command` last succeeded.
     pub copied_ms: Option<u64>,
+    /// When the last backup was begun that went to another disk than that of the data.
+    pub other_disk_ms: Option<u64>,
+    /// The `backup_dir` that got the last backup.
+    pub folder: Option<UsedFolder>,
+    /// The scheduled backups that lack a replica.
+    pub incomplete: Vec<BackupFile>,
     /// How far the running backup is, from 0 to 100; `None` if none runs.
     pub percent: Option<u8>,
 }
@@ -46,6 +53,11 @@ pub enum BackupStage {
 }
 
 impl BackupStatus {
+    /// Adds to a file of the directory which replicas it lacks.
+    pub fn describe(&self, file: BackupFile) -> BackupFile {
+        self.incomplete.iter().chain(&self.last).find(|recorded| recorded.name == file.name).cloned().unwrap_or(file)
+    }
+
     /// Reads the status. A missing or damaged file counts as no attempt.
     pub fn read(paths: &Paths) -> Self {
         let bytes = fs::read(paths.root().join(STATUS_FILE)).unwrap_or_default();
@@ -61,21 +73,30 @@ impl BackupStatus {
 pub struct StatusWriter {
     path: PathBuf,
     status: BackupStatus,
-    _lock: File,
+    /// `None` in a data directory that can't be written.
+    _lock: Option<File>,
 }
 
 impl StatusWriter {
     /// Waits until no other backup runs. Calls `on_wait` if one does.
     ///
     /// # Errors
-    /// If the data directory can't be written.
+    /// If the lock can't be taken.
     pub fn lock(paths: &Paths, on_wait: impl FnOnce()) -> io::Result<Self> {
-        let lock = File::options().create(true).append(true).open(paths.root().join(LOCK_FILE))?;
-        if lock.try_lock().is_err() {
+        let path = paths.root().join(LOCK_FILE);
+        let lock = File::options().create(true).append(true).open(&path).or_else(|_| File::open(&path)).ok();
+        if let Some(lock) = &lock
+            && lock.try_lock().is_err()
+        {
             on_wait();
             lock.lock()?;
         }
         Ok(Self { path: paths.root().join(STATUS_FILE), status: BackupStatus::read(paths), _lock: lock })
+    }
+
+    /// Returns the status.
+    pub const fn status(&self) -> &BackupStatus {
+        &self.status
     }
 
     /// Changes the status. Readers see the old or the new one.
@@ -85,8 +106,8 @@ impl StatusWriter {
     pub fn update(&mut self, change: impl FnOnce(&mut BackupStatus)) -> io::Result<()> {
         change(&mut self.status);
         let draft = self.path.with_extension("new");
-        fs::write(&draft, serde_json::to_vec(&self.status)?)?;
-        fs::rename(&draft, &self.path)
+        let result = fs::write(&draft, serde_json::to_vec(&self.status)?).and_then(|()| fs::rename(&draft, &self.path));
+        result.map_err(|error| cluster::path_error(&self.path, &error))
     }
 }
 

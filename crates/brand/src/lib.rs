@@ -1,11 +1,14 @@
 //! A shop's logo and accent colour: turns what an owner uploads and chooses into pictures and shades that work everywhere.
+//! Also removes the metadata of covers.
 //!
 //! This crate does no I/O. Reading a large picture takes seconds, so async code calls it on a blocking thread.
 
 mod accent;
 mod logo;
+mod metadata;
 mod picture;
 
 pub use accent::{Accent, Rgb};
 pub use logo::{Logo, LogoHash, Rendition};
+pub use metadata::without_metadata;
 pub use picture::{Picture, PictureError};

@@ -1,5 +1,6 @@
 //! A picture as pixels, and the operations that a logo needs.
 
+mod decode;
 mod files;
 
 use crate::accent::{Rgb, blend};

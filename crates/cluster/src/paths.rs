@@ -2,6 +2,7 @@
 //!
 //! Nothing is created here: the code that writes to a directory creates it.
 
+use std::io;
 use std::path::{Path, PathBuf};
 
 use crate::name::ReplicaName;
@@ -49,6 +50,31 @@ impl Paths {
     pub fn run(&self) -> PathBuf {
         self.root.join("run")
     }
+
+    /// Returns the file that exists while a jump of this machine's clock is neither undone nor confirmed.
+    pub fn clock_jump(&self) -> PathBuf {
+        self.root.join("clock-jump.json")
+    }
+
+    /// Returns the file that exists from the start of a restore to its end.
+    pub fn unfinished_restore(&self) -> PathBuf {
+        self.root.join("restore.unfinished")
+    }
+
+    /// Returns the file which says that the shop was restored elsewhere, so that this data must not be served.
+    pub fn outdated(&self) -> PathBuf {
+        self.root.join("outdated")
+    }
+
+    /// Returns the file that makes the shop a rehearsal, which sends nothing.
+    pub fn rehearsal(&self) -> PathBuf {
+        self.root.join("rehearsal")
+    }
+}
+
+/// Adds the path to the error of a file.
+pub fn path_error(path: &Path, error: &io::Error) -> io::Error {
+    io::Error::new(error.kind(), format!("{}: {error}", path.display()))
 }
 
 #[cfg(test)]

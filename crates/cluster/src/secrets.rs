@@ -7,6 +7,7 @@
 //! under a unique name and then *links* it to the final name, which succeeds for only one. All then read the final file. The
 //! comparison with a token from a caller is not here, because it must take constant time.
 
+use crate::Restore;
 use std::fmt::{self, Write as _};
 use std::fs::{self, File, OpenOptions};
 use std::io::{self, Read as _, Write as _};
@@ -23,8 +24,8 @@ const OPERATOR_FILE: &str = "operator.token";
 const SIGNING_FILE: &str = "signing.token";
 const NAMES_FILE: &str = "names.token";
 const TOKEN_BYTES: usize = 32;
-/// The files that all machines of a shop need. The last two may be missing.
-pub const SECRET_FILES: [&str; 5] = [ID_FILE, TOKEN_FILE, OPERATOR_FILE, SIGNING_FILE, NAMES_FILE];
+/// The files that all machines of a shop need. The last three may be missing.
+pub const SECRET_FILES: [&str; 6] = [ID_FILE, TOKEN_FILE, OPERATOR_FILE, SIGNING_FILE, NAMES_FILE, Restore::FILE];
 
 /// The secrets of a cluster, from its data directory.
 #[derive(Clone, Debug)]
@@ -39,6 +40,8 @@ pub struct Secrets {
     pub signing: Token,
     /// The secret from which order ids and the storage keys of accounts and lists are derived. It is never replaced.
     pub names: Token,
+    /// The last restore, if the shop comes from a backup.
+    pub restore: Option<Restore>,
     /// Whether calls between replicas are encrypted, because they are on several machines.
     pub encrypt: bool,
 }
@@ -68,7 +71,17 @@ impl Secrets {
             if has_own { Token::read(data_dir, name) } else { Ok(token.clone()) }
         };
         let (signing, names) = (own_or_shared(SIGNING_FILE)?, own_or_shared(NAMES_FILE)?);
-        Ok(Self { cluster, token, operator, signing, names, encrypt: false })
+        Ok(Self { cluster, token, operator, signing, names, restore: Self::last_restore(data_dir)?, encrypt: false })
+    }
+
+    /// Reads [`Self::restore`] alone, and creates nothing.
+    ///
+    /// # Errors
+    /// [`SecretsError::Io`].
+    pub fn last_restore(data_dir: &Path) -> Result<Option<Restore>, SecretsError> {
+        let path = data_dir.join(Restore::FILE);
+        let damaged = |_| SecretsError::io("read", &path, io::ErrorKind::InvalidData.into());
+        path.exists().then(|| read(&path)?.0.parse().map_err(damaged)).transpose()
     }
 
     /// Replaces one secret in `data_dir`. The others stay. No process of the cluster may run.
@@ -101,6 +114,7 @@ impl Secrets {
             signing: token.clone(),
             names: token.clone(),
             token,
+            restore: None,
             encrypt: true,
         }
     }

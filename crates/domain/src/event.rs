@@ -20,13 +20,16 @@ use std::cmp::Reverse;
 /// An event of an order. Events sort by time.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Event {
-    /// The time in Unix milliseconds, by the clock of the order replica.
+    /// The time in Unix milliseconds, by the clock of the order replica, but after all earlier events of the order.
     #[serde(deserialize_with = "range::moment")]
     pub at_ms: u64,
     /// The kind of event, with its data.
     pub kind: EventKind,
     /// The member of staff; empty for the customer and for automatic work.
     pub by: OperatorName,
+    /// What the clock showed, if that was well before `at_ms` because the clock had been set back.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub clock_ms: Option<u64>,
 }
 
 /// A kind of event.
@@ -164,6 +167,12 @@ pub enum MailOutcome {
 }
 
 impl Order {
+    /// The time for people and reports of what is sorted at `at_ms`.
+    pub fn clock_ms(&self, at_ms: u64) -> u64 {
+        let event = self.events.iter().find(|event| event.at_ms == at_ms);
+        event.and_then(|event| event.clock_ms).map_or(at_ms, |clock_ms| clock_ms.min(at_ms))
+    }
+
     /// Whether the order has this event.
     pub fn has_event(&self, kind: &EventKind) -> bool {
         self.events.iter().any(|event| event.kind == *kind)

@@ -5,6 +5,7 @@
 
 mod attached;
 mod config;
+mod log;
 mod ports;
 mod process;
 mod program;
@@ -13,6 +14,7 @@ mod run_dir;
 
 pub use attached::{AttachedGroup, attach, end_with_parent};
 pub use config::env_cfg;
+pub use log::rotate_log;
 pub use ports::{Ports, PortsError};
 pub use process::{Signal, process_exists, send_signal};
 pub use program::Program;

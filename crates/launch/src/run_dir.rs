@@ -4,9 +4,10 @@
 //! the system uses ids again, and no other process may be stopped.
 
 use crate::process::{check_arguments, has_variable};
-use cluster::{Member, Paths, ReplicaName, Tier};
+use cluster::{Member, Paths, ReplicaName, Tier, path_error};
 use std::fs::{self, File};
 use std::io;
+use std::os::unix::fs::symlink;
 use std::path::{Path, PathBuf};
 
 /// First argument of a supervisor, before the name of its replica.
@@ -37,7 +38,7 @@ impl RunDir {
     /// # Errors
     /// When it can't be written.
     pub fn create(&self) -> io::Result<()> {
-        fs::create_dir_all(&self.directory)
+        fs::create_dir_all(&self.directory).map_err(|error| path_error(&self.directory, &error))
     }
 
     /// Whether any launcher has used it yet.
@@ -50,7 +51,9 @@ impl RunDir {
     /// # Errors
     /// When the file of the lock can't be written.
     pub fn lock(&self, on_wait: impl FnOnce()) -> io::Result<RunLock> {
-        let file = File::create(self.directory.join("lock"))?;
+        let path = self.directory.join("lock");
+        // `down` has to work on a disk that has become read-only.
+        let file = File::create(&path).or_else(|error| File::open(&path).map_err(|_| path_error(&path, &error)))?;
         if file.try_lock().is_err() {
             on_wait();
             file.lock()?;
@@ -76,7 +79,7 @@ impl RunDir {
     /// Whether a replica was started, and both its process and its supervisor have since exited or been killed.
     pub fn has_ended(&self, name: &ReplicaName) -> bool {
         let files = [format!("{name}.supervisor.pid"), format!("{name}.pid")];
-        let started = files.iter().any(|file| self.directory.join(file).exists());
+        let started = files.iter().any(|file| self.directory.join(file).symlink_metadata().is_ok());
         started && !self.is_running(name)
     }
 
@@ -106,7 +109,7 @@ impl RunDir {
 
     /// Returns the address at which a replica was started, if it differs from the one in `env.cfg`.
     pub fn other_address(&self, member: &Member) -> Option<String> {
-        let started = fs::read_to_string(self.directory.join(format!("{}.address", member.name))).ok()?;
+        let started = read(&self.directory.join(format!("{}.address", member.name)))?;
         (started.trim() != address(member)).then(|| started.trim().replace(' ', " port "))
     }
 
@@ -134,7 +137,7 @@ impl RunDir {
 
     /// Returns the id in `file` if that process belongs to this shop and has one of these sequences of arguments.
     fn process(&self, file: &str, commands: &[&[&str]]) -> Option<u32> {
-        let pid = fs::read_to_string(self.directory.join(file)).ok()?.trim().parse().ok()?;
+        let pid = read(&self.directory.join(file))?.trim().parse().ok()?;
         let is_ours = |arguments: &[String]| {
             commands.iter().any(|command| arguments.windows(command.len()).any(|some| some == *command))
                 && has_variable(pid, "DATA_DIR", &self.data)
@@ -148,11 +151,23 @@ fn address(member: &Member) -> String {
 }
 
 /// Replaces a file in one step: a reader never sees half a number.
+///
+/// On a full disk it becomes a symbolic link with the text as its target, which needs no block.
 fn write_whole(path: &Path, text: &str) -> io::Result<()> {
+    if fs::read_to_string(path).is_ok_and(|current| current.trim() == text) {
+        return Ok(());
+    }
     let mut new = path.as_os_str().to_owned();
     new.push(".new");
-    fs::write(&new, format!("{text}\n"))?;
-    fs::rename(new, path)
+    let as_link = |error| fs::remove_file(&new).and_then(|()| symlink(text, &new)).or(Err(error));
+    // A killed process may have left a link.
+    drop(fs::remove_file(&new));
+    let result = fs::write(&new, format!("{text}\n")).or_else(as_link).and_then(|()| fs::rename(&new, path));
+    result.map_err(|error| path_error(path, &error))
+}
+
+fn read(path: &Path) -> Option<String> {
+    fs::read_link(path).map(|text| text.display().to_string()).or_else(|_| fs::read_to_string(path)).ok()
 }
 
 #[cfg(test)]

@@ -2,6 +2,7 @@
 //!
 //! Pure. The rows come through [`Rows`].
 
+use crate::advance_payment::CLOCK_MARGIN_MS;
 use crate::events::EventRequest;
 use crate::ledger::{Ledger, Op, StoredOrder, sale_of};
 use crate::search::CustomerTerms;
@@ -115,7 +116,8 @@ impl Batch {
         *last += u64::from(matches!(kind, EventKind::Issued(_)));
         // After all known events, also if the clock was set back.
         let at_ms = order.events.last().map_or(now_ms, |event| now_ms.max(event.at_ms + 1)).min(domain::range::LAST_MS);
-        let event = Event { at_ms, kind, by };
+        let clock_ms = (at_ms.saturating_sub(now_ms) > CLOCK_MARGIN_MS).then_some(now_ms);
+        let event = Event { at_ms, kind, by, clock_ms };
         if stored.is_in_journal(me, order.sale) {
             return Some(Op::Note { order: order.id, event });
         }

@@ -286,7 +286,7 @@ mod tests {
     fn short_entries_have_the_effect_of_those_that_repeat_the_sale() {
         let recorded = placed(1, 1);
         let order = recorded.sale.order;
-        let event = Event { at_ms: 7, kind: EventKind::Reminded, by: OperatorName::default() };
+        let event = Event { at_ms: 7, clock_ms: None, kind: EventKind::Reminded, by: OperatorName::default() };
         let steps = [Fulfilment::Shipped, Fulfilment::Packed];
         let advances = steps.map(|to| step(1, to)).to_vec();
         let fold = |later: [Op; 2]| {

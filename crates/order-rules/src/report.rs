@@ -135,7 +135,7 @@ impl Report {
         let taxes = order.taxes();
         let place = PlaceOfSupply { country: taxes.country, region: taxes.region };
         for taking in takings::takings(order) {
-            let day = period.zone.day(taking.at_ms);
+            let day = period.zone.day(order.clock_ms(taking.at_ms));
             let method = taking.method;
             let is_test = order.has_test_payment();
             for amounts in taking.amounts.rates.iter().filter(|_| period.contains(day)) {

@@ -56,6 +56,9 @@ impl Task {
     /// The other queues. Each kind of task has its own, so that tasks which fail block no other kind.
     pub const OTHER_QUEUES: [&str; 5] = ["issue", "restock", "provider", "lapse", "erase"];
 
+    /// The queues whose tasks wait for a date, and can't be undone. Those of the others wait for seconds at most.
+    pub const DATED_QUEUES: [&str; 2] = ["lapse", "erase"];
+
     /// The name of its queue.
     pub const fn queue(self) -> &'static str {
         match self {

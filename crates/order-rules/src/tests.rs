@@ -37,7 +37,10 @@ pub(crate) fn shipped() -> Order {
 /// Returns whether an event was written.
 fn ask(order: &mut Order, series: &str, request: EventRequest) -> bool {
     let at_ms = order.events.len() as u64;
-    request.decide(order, (series, at_ms)).map(|(kind, by)| order.events.push(Event { at_ms, kind, by })).is_some()
+    request
+        .decide(order, (series, at_ms))
+        .map(|(kind, by)| order.events.push(Event { at_ms, clock_ms: None, kind, by }))
+        .is_some()
 }
 
 pub(crate) fn record(order: &mut Order, kind: EventKind) -> bool {

@@ -69,7 +69,7 @@ pub enum Lateness {
 
 /// Returns why the withdrawal that was recorded at `at_ms` may be late; `None` if it is certainly in time.
 pub fn lateness(order: &Order, at_ms: u64, withdrawal: &Withdrawal, zone: &Zone) -> Option<Lateness> {
-    let sent = withdrawal.letter_day().unwrap_or_else(|| zone.day(at_ms));
+    let sent = withdrawal.letter_day().unwrap_or_else(|| zone.day(order.clock_ms(at_ms)));
     let last = last_day(zone.day(order.reached_ms()));
     if order.fulfilment() != Fulfilment::Shipped || sent <= last {
         return None;

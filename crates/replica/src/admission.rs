@@ -4,10 +4,12 @@
 //! without a fingerprint adopts the secrets with which it is first opened.
 
 use crate::facts::{CopyMark, Fact, has_table};
+use crate::place::OpenData;
 use crate::{DataPlace, Kind, make_new_files_private, restrict_files};
-use cluster::{Paths, Secrets, Token};
+use cluster::{Paths, Restore, Secrets, Token};
 use serve::command_line::{Fatal, ReplicaConfig};
 use sql::{Data, first};
+use std::cmp::Ordering;
 
 /// The files from which the secret of customers' data is read.
 const NAME_SECRETS: [&str; 2] = ["names.token", "cluster.token"];
@@ -20,6 +22,8 @@ pub(crate) struct Standing {
     pub(crate) unfinished_copy: Option<CopyMark>,
     pub(crate) is_unfinished_restore: bool,
     pub(crate) fingerprint: Option<String>,
+    /// See [`Fact::Generation`].
+    pub(crate) generation: Option<u64>,
     /// Whether it has books, orders or objects.
     pub(crate) has_rows: bool,
     pub(crate) is_shared: bool,
@@ -50,10 +54,33 @@ impl Standing {
             unfinished_copy: Fact::UnfinishedCopy.read(data)?,
             is_unfinished_restore: Fact::UnfinishedRestore.read(data)?.unwrap_or(false),
             fingerprint,
+            generation: Fact::Generation.read(data)?,
             has_rows,
             is_shared: data.is_shared(),
             contradicts_secret,
         })
+    }
+
+    /// Checks that a file belongs to the restore that the data directory names.
+    pub(crate) fn check_generation(&self, place: &DataPlace) -> Result<(), Fatal> {
+        if self.is_shared || !self.has_rows {
+            return Ok(());
+        }
+        let file = place.paths.root().join(Restore::FILE);
+        match self.generation.cmp(&generation(&place.paths)?) {
+            Ordering::Equal => Ok(()),
+            Ordering::Less => Err(Fatal::Usage(format!(
+                "the data in {place} is from before the restore that {} names, and would sell the same copies again: move it \
+                 away, or see \"An old machine returns\" in docs/backups.md. If that restore only served to get lost secrets \
+                 back, delete that file",
+                file.display()
+            ))),
+            Ordering::Greater => Err(Fatal::Usage(format!(
+                "the data in {place} is from a restore that {} does not name: copy that file from another machine of the shop, \
+                 or from a backup",
+                file.display()
+            ))),
+        }
     }
 
     /// The reason to refuse the data on a machine whose secret has this fingerprint, or which has no secrets.
@@ -126,6 +153,11 @@ pub(crate) fn existing_secret(paths: &Paths) -> Result<Option<Token>, Fatal> {
     Ok(Some(secrets.names))
 }
 
+fn generation(paths: &Paths) -> Result<Option<u64>, Fatal> {
+    let restore = Secrets::last_restore(paths.root()).map_err(|error| Fatal::Usage(error.to_string()))?;
+    Ok(restore.map(|restore| restore.at_ms))
+}
+
 impl Kind {
     /// Prepares the start of a replica: makes the data directory private, checks the data, and records the secret in it.
     ///
@@ -141,10 +173,11 @@ impl Kind {
         if let Some(objection) = standing.objection(Some(&own)) {
             return Err(objection.at(&place));
         }
-        if standing.fingerprint.as_ref() == Some(&own) {
+        standing.check_generation(&place)?;
+        if standing.fingerprint.as_ref() == Some(&own) && standing.generation == generation(&config.paths)? {
             return Ok(());
         }
-        data.with(|data| Fact::Secret.write(data, &own))
+        place.record_owner(&data, &own)
     }
 }
 
@@ -157,7 +190,21 @@ impl DataPlace {
         let secret = existing_secret(&self.paths)?;
         let standing = self.read(|data| Standing::read(self.kind, data, secret.as_ref()))?;
         let objection = standing.objection(secret.as_ref().map(fingerprint).as_deref());
-        objection.map_or(Ok(()), |objection| Err(objection.at(self)))
+        objection.map_or_else(|| standing.check_generation(self), |objection| Err(objection.at(self)))
+    }
+
+    /// Whether the data is known to have no books, orders or objects.
+    pub fn is_empty(&self) -> bool {
+        self.read(|data| Standing::read(self.kind, data, None)).is_ok_and(|standing| !standing.has_rows)
+    }
+
+    /// Records that the data belongs to the secret with this fingerprint, and to the last restore.
+    pub(crate) fn record_owner(&self, data: &OpenData, fingerprint: &str) -> Result<(), Fatal> {
+        let generation = generation(&self.paths)?;
+        data.with(|data| {
+            Fact::Secret.write(data, &fingerprint)?;
+            generation.map_or_else(|| Fact::Generation.remove(data), |at_ms| Fact::Generation.write(data, &at_ms))
+        })
     }
 
     /// Records that the data belongs to these secrets, whichever it had before.
@@ -165,7 +212,7 @@ impl DataPlace {
     /// # Errors
     /// If the data can't be changed.
     pub fn accept_secrets(&self, secrets: &Secrets) -> Result<(), Fatal> {
-        self.open()?.with(|data| Fact::Secret.write(data, &fingerprint(&secrets.names)))
+        self.record_owner(&self.open()?, &fingerprint(&secrets.names))
     }
 
     /// Removes the mark that the shop was moved away from this data. Returns whether it had one.

@@ -25,6 +25,8 @@ pub enum Fact {
     UnfinishedCopy,
     /// `bookend restore` has begun to fill this data, and has not finished.
     UnfinishedRestore,
+    /// The time of the last `bookend restore` of the shop to which this data belongs, in Unix milliseconds.
+    Generation,
     /// The currency of the shop, in the data of catalogs.
     Currency,
     /// The time at which a restore of shared tables was last recorded, in Unix milliseconds.
@@ -49,6 +51,7 @@ impl Fact {
             Self::Moved => "moved",
             Self::UnfinishedCopy => "unfinished-copy",
             Self::UnfinishedRestore => "unfinished-restore",
+            Self::Generation => "generation",
             Self::Currency => "currency",
             Self::Restored => "restored",
             Self::Loss => "loss",

@@ -56,7 +56,7 @@ pub use replica::{Published, Replica, WriteError};
 pub use restore::record_restore;
 pub use restore_target::RestoreTarget;
 pub use room::{InvalidRoom, Serving, SizeLimit};
-pub use start::{ExitOnWriterPanic, Setup, WriterThread};
+pub use start::{Setup, WriterThread};
 pub use store::{bodies_after, entries, hash_at};
 pub use store_copy::{Source, StoreCopy};
 pub use stored::{Command, Op, Reply, Stored};

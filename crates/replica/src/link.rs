@@ -6,7 +6,7 @@ use crate::http::{HeadsReport, MAX_ENTRIES, Pull, Push, Pushed};
 use crate::{Replica, Stored, WriteError, store};
 use cluster::Member;
 use journal::{ActorId, Frozen, Heads, Held, Run};
-use serve::{CallError, Caller, Fleet};
+use serve::{CallError, Caller, Fleet, task};
 use sql::Data;
 use std::time::Duration;
 use wire::paths;
@@ -75,8 +75,8 @@ impl<M: Stored> Links<M> {
     pub fn start(replica: Replica<M>, caller: Caller, fleet: Fleet, pushes: Pushes) -> Self {
         let links = Self { replica, caller, fleet, pushes };
         for peer in links.fleet.members() {
-            tokio::spawn(links.clone().push(peer.clone()));
-            tokio::spawn(links.clone().keep_catching_up(peer.clone()));
+            task::spawn(links.clone().push(peer.clone()));
+            task::spawn(links.clone().keep_catching_up(peer.clone()));
         }
         links
     }
@@ -107,6 +107,7 @@ impl<M: Stored> Links<M> {
         };
         let heads = published.held.heads.iter().map(|(actor, head)| (actor.to_string(), head.seq));
         JournalDetail {
+            database_fails: published.is_failing,
             actor: published.me.map(|me| me.to_string()),
             heads: heads.collect(),
             lag: Some(self.peers().into_iter().map(lacks).collect()),

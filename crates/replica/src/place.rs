@@ -25,6 +25,8 @@ pub struct DataPlace {
 /// Data that is open for changes. No replica can open the file meanwhile.
 pub(crate) struct OpenData {
     pub(crate) connection: Reader,
+    /// The file or schema, for errors.
+    location: String,
     _lock: Option<File>,
 }
 
@@ -32,7 +34,7 @@ impl OpenData {
     /// Runs statements. Each is committed when it returns.
     pub(crate) fn with<T>(&self, work: impl FnOnce(&dyn Data) -> sql::Result<T>) -> Result<T, Fatal> {
         let done = self.connection.wait(|connection| work(connection.data()));
-        done.map_err(|error| Fatal::Failed(format!("the data can't be used: {error}")))
+        done.map_err(|error| Fatal::Failed(format!("the data in {} can't be used: {error}", self.location)))
     }
 }
 
@@ -96,10 +98,14 @@ impl DataPlace {
     pub(crate) fn open(&self) -> Result<OpenData, OpenError> {
         if let Some((address, tables)) = self.store.as_ref().zip(self.kind.shared) {
             drop(Shared::open(address, tables)?);
-            return Ok(OpenData { connection: Reader::shared(address, self.kind)?, _lock: None });
+            return Ok(OpenData {
+                connection: Reader::shared(address, self.kind)?,
+                location: self.to_string(),
+                _lock: None,
+            });
         }
         let Database { writer, lock, .. } = Database::open(&self.directory(), self.kind.file, self.kind.tables)?;
-        Ok(OpenData { connection: Reader::File(writer), _lock: Some(lock) })
+        Ok(OpenData { connection: Reader::File(writer), location: self.to_string(), _lock: Some(lock) })
     }
 
     /// Makes room for other data: drops shared tables, or moves a file into a new directory and returns that.

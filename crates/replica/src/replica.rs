@@ -26,6 +26,8 @@ pub struct Published {
     pub held: Held,
     /// The number of synchronous standbys of a shared database that are sure to have everything that is committed.
     pub standbys: usize,
+    /// Whether the shared database has failed since.
+    pub is_failing: bool,
 }
 
 impl Published {
@@ -75,6 +77,7 @@ impl WriteError {
     pub fn of_disk(error: &sql::Error, database: &Connection) -> Self {
         if is_full(error, database) {
             tracing::error!(%error, "the disk is full: nothing was written, nothing was lost; free some space");
+            serve::disk::report_refused_write();
             return Self::Full;
         }
         exit_on_database_error(error)

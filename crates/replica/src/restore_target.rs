@@ -76,10 +76,9 @@ impl RestoreTarget {
     /// If a place can't be written. Then the restore has to be repeated.
     pub fn finish(&self, secret: &Token) -> Result<(), Fatal> {
         self.places.iter().rev().try_for_each(|place| {
-            place.open()?.with(|data| {
-                Fact::Secret.write(data, &fingerprint(secret))?;
-                Fact::UnfinishedRestore.remove(data)
-            })
+            let data = place.open()?;
+            place.record_owner(&data, &fingerprint(secret))?;
+            data.with(|data| Fact::UnfinishedRestore.remove(data))
         })
     }
 }

@@ -9,9 +9,8 @@ use crate::kind::Kind;
 use clap::Args;
 use rusqlite::{Connection, ErrorCode, ffi};
 use serve::command_line::ReplicaConfig;
-use serve::disk::DiskProbe;
+use serve::disk::{DiskProbe, lacks_room};
 use std::fs;
-use std::io::ErrorKind;
 use std::path::Path;
 use std::str::FromStr;
 
@@ -90,9 +89,6 @@ fn used_bytes(file: &Path) -> rusqlite::Result<u64> {
     reader(file)?.query_row(USED_BYTES, (), |row| row.get(0))
 }
 
-/// The size of the test file that shows whether the disk is full: more than SQLite writes in one call.
-const PROBE: usize = 1 << 20;
-
 /// Whether an error of `database` means that the disk is full or the user's quota is exhausted.
 pub(crate) fn is_full(error: &sql::Error, database: &Connection) -> bool {
     let sql::Error::Sqlite(error) = error else { return false };
@@ -100,16 +96,7 @@ pub(crate) fn is_full(error: &sql::Error, database: &Connection) -> bool {
     let unwritten = |code| matches!(code, ffi::SQLITE_IOERR_WRITE | ffi::SQLITE_IOERR_SHMSIZE);
     error.sqlite_error_code() == Some(ErrorCode::DiskFull)
         || error.sqlite_error().is_some_and(|error| unwritten(error.extended_code))
-            && database.path().and_then(|path| Path::new(path).parent()).is_some_and(is_disk_full)
-}
-
-/// Whether the disk has no space for another file in this directory.
-fn is_disk_full(directory: &Path) -> bool {
-    let probe = directory.join("room-probe");
-    let written = fs::write(&probe, vec![1; PROBE]);
-    // If this fails, the next probe overwrites the file.
-    let _ = fs::remove_file(&probe);
-    written.is_err_and(|error| matches!(error.kind(), ErrorKind::StorageFull | ErrorKind::QuotaExceeded))
+            && database.path().and_then(|path| Path::new(path).parent()).is_some_and(lacks_room)
 }
 
 #[cfg(test)]

@@ -10,9 +10,9 @@ use crate::shared_state;
 use crate::store;
 use crate::stored::Stored;
 use crate::writer::{Work, Writer};
-use crate::{ExitOnWriterPanic, OpenError, WriterThread};
+use crate::{OpenError, WriterThread};
 use journal::{ActorId, Head, Held, Witness};
-use serve::Readiness;
+use serve::{Readiness, task};
 use sql::{Postgres, each};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
@@ -39,7 +39,7 @@ pub(crate) fn start<M: Stored>(
     }
     let (me, held, standbys) = joined.map_err(OpenError::Shared)?;
     tracing::info!(actor = %me, "this replica writes to PostgreSQL");
-    let (published, follow) = watch::channel(Arc::new(Published { me: Some(me), held, standbys }));
+    let (published, follow) = watch::channel(Arc::new(Published { me: Some(me), held, standbys, is_failing: false }));
     let (queue, work) = queue;
     let tail = Arc::new(Mutex::new(None));
     let replica = Replica {
@@ -51,13 +51,12 @@ pub(crate) fn start<M: Stored>(
         reached: watch::channel(()).0,
     };
     let writer = Writer { tables: machine, database: Engine::Shared(shared, watch), tail, me, published };
-    let thread = std::thread::Builder::new().name("writer".into()).spawn(move || {
-        let _guard = ExitOnWriterPanic;
+    let thread = task::spawn_thread("writer", move || {
         writer.run(work);
     });
     let thread = thread.map_err(|error| OpenError::Shared(sql::Error::NoServer(format!("no thread: {error}"))))?;
     readiness.release("identity");
-    tokio::spawn(poll_other_writers(replica.queue.clone()));
+    task::spawn(poll_other_writers(replica.queue.clone()));
     Ok((replica, WriterThread(thread)))
 }
 

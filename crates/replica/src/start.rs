@@ -11,7 +11,7 @@ use futures::future::join_all;
 use journal::{ActorId, Claim, Rejoin, Tail, Verdict, Witness, judge, rejoin};
 use rusqlite::Connection;
 use serve::command_line::ReplicaConfig;
-use serve::{Caller, Readiness};
+use serve::{Caller, Readiness, task};
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
@@ -79,20 +79,6 @@ impl WriterThread {
     }
 }
 
-/// Held by the writer's thread. If the writer breaks down, the process must not stay ready: it ends, and the supervisor
-/// restarts it.
-#[derive(Debug)]
-pub struct ExitOnWriterPanic;
-
-impl Drop for ExitOnWriterPanic {
-    fn drop(&mut self) {
-        if std::thread::panicking() {
-            tracing::error!("the writer failed; this process ends");
-            std::process::exit(1);
-        }
-    }
-}
-
 /// The decision from the files at startup.
 struct Files {
     database: Connection,
@@ -143,7 +129,8 @@ impl<M: Stored> Replica<M> {
             // The last process may have ended between a commit and its witness. From now on the commit may be visible.
             witness.write(&Witness { actor, head }).map_err(unwitnessed)?;
         }
-        let (published, follow) = watch::channel(Arc::new(Published { me: None, held, standbys: 0 }));
+        let (published, follow) =
+            watch::channel(Arc::new(Published { me: None, held, standbys: 0, is_failing: false }));
         let (queue, work) = mpsc::channel(QUEUE_LENGTH);
         let tail = Arc::new(Mutex::new(None));
         let replica = Self {
@@ -154,13 +141,12 @@ impl<M: Stored> Replica<M> {
             peers: Arc::new(Mutex::new(Peers::default())),
             reached: watch::channel(()).0,
         };
-        tokio::spawn(hold_readiness_when_actor_ends(replica.follow(), readiness.clone()));
+        task::spawn(hold_readiness_when_actor_ends(replica.follow(), readiness.clone()));
         let files = Files { database: database.writer, witness, tail, actor, rejoin };
         let lock = database.lock;
         let runtime = tokio::runtime::Handle::current();
         // It waits for the disk, so it has its own thread.
-        let thread = std::thread::Builder::new().name("writer".into()).spawn(move || {
-            let _guard = ExitOnWriterPanic;
+        let thread = task::spawn_thread("writer", move || {
             let writer = runtime.block_on(choose_actor(files, &setup, tables, &caller, published));
             tracing::info!(actor = %writer.me, ?rejoin, "chose this replica's actor");
             readiness.release("identity");

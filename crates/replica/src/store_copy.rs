@@ -89,10 +89,9 @@ impl StoreCopy {
         }
         let source = CopyMark { copy: copy.id.clone(), store: from.map(StoreAddress::public) };
         for target in targets.iter().rev() {
-            target.open()?.with(|data| {
-                Fact::UnfinishedCopy.write(data, &source)?;
-                Fact::Secret.write(data, &secret)
-            })?;
+            let data = target.open()?;
+            data.with(|data| Fact::UnfinishedCopy.write(data, &source))?;
+            target.record_owner(&data, &secret)?;
         }
         Ok(copy)
     }

@@ -78,7 +78,15 @@ impl<M: Stored> Writer<M> {
             }
             match self.commit(&mut batch) {
                 Ok(answers) => batch.answer(answers),
-                Err(error) => batch.refuse(&self.database.handle_batch_error(&error)),
+                Err(error) => {
+                    let error = self.database.handle_batch_error(&error);
+                    if matches!(self.database, Engine::Shared(..)) {
+                        self.published.send_if_modified(|published| {
+                            !std::mem::replace(&mut Arc::make_mut(published).is_failing, true)
+                        });
+                    }
+                    batch.refuse(&error);
+                }
             }
             metrics::histogram!("journal_commit_seconds").record(started.elapsed());
             self.database.after_commit();
@@ -90,8 +98,8 @@ impl<M: Stored> Writer<M> {
     fn commit(&mut self, batch: &mut Batch<M>) -> sql::Result<Answers<M>> {
         let mut before = self.published.borrow().clone();
         // With shared tables, an empty batch looks for writes of other replicas. News need a transaction, whose commit proves that
-        // the standbys have them. So does the first entry of a new journal.
-        let is_poll = batch.is_empty() && before.seq(self.me) > 0;
+        // the standbys have them. So do the first entry of a new journal, and the end of a failure.
+        let is_poll = batch.is_empty() && before.seq(self.me) > 0 && !before.is_failing;
         if is_poll
             && let Some(SharedState { held, standbys, .. }) = self.database.read_shared_state()?
             && held == before.held
@@ -106,7 +114,7 @@ impl<M: Stored> Writer<M> {
         if let Some(held) = held.filter(|held| *held != before.held) {
             // Another replica has written to the same tables.
             self.tables.forget();
-            before = Arc::new(Published { me: Some(self.me), held, standbys: before.standbys });
+            before = Arc::new(Published { me: Some(self.me), held, ..*before });
         }
         let mut draft = Draft::new(self.me, before.held.clone());
         for (actor, reason) in std::mem::take(&mut batch.freezes) {
@@ -155,7 +163,7 @@ impl<M: Stored> Writer<M> {
         if shown.me.is_none() || (&shown.held.frozen, &shown.held.retired) != (&held.frozen, &held.retired) {
             export_ended_journals(self.me, &held);
         }
-        self.published.send_replace(Arc::new(Published { me: Some(self.me), held, standbys }));
+        self.published.send_replace(Arc::new(Published { me: Some(self.me), held, standbys, is_failing: false }));
     }
 }
 

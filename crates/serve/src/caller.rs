@@ -10,7 +10,7 @@ pub use error::CallError;
 
 use crate::expiry::{self, Uptimes};
 use crate::fleet::Fleet;
-use crate::guard::{CLUSTER_HEADER, REPLICA_HEADER};
+use crate::guard::{CLUSTER_HEADER, REPLICA_HEADER, RESTORE_HEADER};
 use crate::{request_id, tls};
 use bytes::Bytes;
 use cluster::{Member, ReplicaName, Secrets};
@@ -59,11 +59,14 @@ impl Caller {
     pub fn new(secrets: &Secrets, me: &ReplicaName) -> Self {
         let mut token = header_value(&format!("Bearer {}", secrets.token.expose()));
         token.set_sensitive(true);
-        let headers = HeaderMap::from_iter([
+        let mut headers = HeaderMap::from_iter([
             (AUTHORIZATION, token),
             (CLUSTER_HEADER.parse().expect("a header's name"), header_value(&secrets.cluster.to_string())),
             (REPLICA_HEADER.parse().expect("a header's name"), header_value(me.as_str())),
         ]);
+        if let Some(restore) = secrets.restore {
+            headers.insert(RESTORE_HEADER, restore.at_ms.into());
+        }
         let http = web_client::with_tls(tls::client(secrets))
             .default_headers(headers)
             .redirect(reqwest::redirect::Policy::none())

@@ -1,10 +1,11 @@
 //! The common part of all command lines: finds the shop and the replica, runs the command, and sets the exit status.
 
-use crate::Caller;
 use crate::health::Ready;
+use crate::{Caller, clock, fence, task, telemetry};
 use clap::Args;
 use cluster::{Member, Paths, ReplicaName, Roster, Secrets, Tier};
 use futures::future::LocalBoxFuture;
+use std::io::Write as _;
 use std::path::PathBuf;
 use std::process::ExitCode;
 use std::time::Duration;
@@ -40,6 +41,18 @@ pub struct ReplicaConfig {
 const MAX_DIFFERENCES: usize = 50;
 
 impl ReplicaConfig {
+    /// Starts what every serving replica has: logs, metrics, and the watch for a jump of the clock and for a later restore.
+    ///
+    /// # Errors
+    /// [`Fatal::Usage`] if the shop was restored elsewhere.
+    pub fn begin_serving(&self) -> Result<(), Fatal> {
+        telemetry::start(self.member.name.as_str());
+        fence::check(&self.paths)?;
+        fence::watch(self);
+        clock::watch(&self.paths);
+        Ok(())
+    }
+
     /// Prints the differences that a check of this replica has found.
     ///
     /// # Errors
@@ -131,7 +144,9 @@ pub fn run(program: &str, command: impl Future<Output = Result<(), Fatal>>) -> E
     let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build();
     let done = match runtime {
         Ok(runtime) => {
+            task::set_owns_process(true);
             let done = runtime.block_on(command);
+            task::set_owns_process(false);
             // Other tasks are not needed any more.
             runtime.shutdown_timeout(Duration::from_secs(1));
             done
@@ -139,7 +154,8 @@ pub fn run(program: &str, command: impl Future<Output = Result<(), Fatal>>) -> E
         Err(error) => Err(Fatal::Failed(format!("can't start: {error}"))),
     };
     let Err(error) = done else { return ExitCode::SUCCESS };
-    eprintln!("{program}: {error}");
+    // On a full disk, `eprintln!` would panic and change the exit status.
+    drop(writeln!(std::io::stderr(), "{program}: {error}"));
     match error {
         Fatal::Usage(_) => ExitCode::from(2),
         Fatal::Failed(_) => ExitCode::from(1),

@@ -3,11 +3,32 @@
 //! The replica itself decides whether the space is nearly full, so that all frontends and Prometheus agree.
 
 use serde::{Deserialize, Serialize};
-use std::fmt;
-use std::path::PathBuf;
+use std::io::ErrorKind;
+use std::path::{Path, PathBuf};
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::{fmt, fs};
 
 /// The free space that is enough on a disk of any size, unless the database is large.
 const RESERVE_BYTES: u64 = 2 << 30;
+/// The free space below which a disk is full: more than SQLite writes in one call.
+const MIN_FREE_BYTES: usize = 1 << 20;
+
+/// Whether a write of this process has found no room since the last measurement.
+static HAS_REFUSED_WRITE: AtomicBool = AtomicBool::new(false);
+
+/// Reports a write that has found no room. Nothing else shows an exhausted quota.
+pub fn report_refused_write() {
+    HAS_REFUSED_WRITE.store(true, Ordering::Relaxed);
+}
+
+/// Whether another file can't be written in this directory, because the disk is full or the user's quota is exhausted.
+pub fn lacks_room(directory: &Path) -> bool {
+    let probe = directory.join("room-probe");
+    let written = fs::write(&probe, vec![1; MIN_FREE_BYTES]);
+    // If this fails, the next probe overwrites the file.
+    let _ = fs::remove_file(&probe);
+    written.is_err_and(|error| matches!(error.kind(), ErrorKind::StorageFull | ErrorKind::QuotaExceeded))
+}
 
 /// The space for a replica's data.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -21,6 +42,11 @@ pub struct DiskStatus {
 }
 
 impl DiskStatus {
+    /// Whether the file system or the size limit leaves no space for writes.
+    pub fn is_full(&self) -> bool {
+        self.file_system.full || self.limit.is_some_and(|limit| limit.full)
+    }
+
     /// Whether the file system or the size limit leaves little space.
     pub fn is_nearly_full(&self) -> bool {
         self.file_system.nearly_full || self.limit.is_some_and(|limit| limit.nearly_full)
@@ -44,6 +70,9 @@ pub struct Space {
     pub total_bytes: u64,
     /// Whether so little is left that somebody has to act.
     pub nearly_full: bool,
+    /// Whether writes are refused.
+    #[serde(default)]
+    pub full: bool,
 }
 
 impl Space {
@@ -53,7 +82,11 @@ impl Space {
         let reserve = RESERVE_BYTES.max(database_bytes.saturating_mul(2)).min(total_bytes / 5);
         let was_nearly_full = previous.is_some_and(|previous| previous.nearly_full);
         let threshold = if was_nearly_full { reserve + reserve / 2 } else { reserve };
-        Self { free_bytes, total_bytes, nearly_full: free_bytes < threshold }
+        Self { free_bytes, total_bytes, nearly_full: free_bytes < threshold, full: false }
+    }
+
+    const fn full_if(self, full: bool) -> Self {
+        Self { full, nearly_full: self.nearly_full || full, ..self }
     }
 
     #[expect(clippy::cast_precision_loss, reason = "exact up to 8 PiB")]
@@ -100,9 +133,20 @@ impl DiskProbe {
             database_bytes.unwrap_or(0),
             previous.map(|previous| previous.file_system),
         );
+        let has_refused = HAS_REFUSED_WRITE.swap(false, Ordering::Relaxed);
+        let usable_blocks = if rustix::process::geteuid().is_root() { blocks.f_bfree } else { blocks.f_bavail };
+        let is_exhausted =
+            file_system.nearly_full && usable_blocks.saturating_mul(blocks.f_frsize) < MIN_FREE_BYTES as u64;
+        let is_suspect = has_refused || previous.is_some_and(|previous| previous.file_system.full);
+        let file_system = file_system.full_if(is_exhausted || is_suspect && lacks_room(&self.directory));
         let previous_limit = previous.and_then(|previous| previous.limit);
         let limit = self.limit_bytes.zip(database_bytes);
         let limit = limit.map(|(limit, used)| Space::new(limit.saturating_sub(used), limit, used, previous_limit));
+        let limit = limit.map(|limit| {
+            let is_as_full =
+                previous_limit.is_some_and(|previous| previous.full && previous.free_bytes >= limit.free_bytes);
+            limit.full_if(limit.free_bytes == 0 || is_as_full || has_refused && limit.nearly_full && !file_system.full)
+        });
         let status = DiskStatus { file_system, limit: limit.or(previous_limit) };
         status.publish_metrics();
         match (previous.is_some_and(|previous| previous.is_nearly_full()), status.is_nearly_full()) {
@@ -166,7 +210,7 @@ mod tests {
         let probe = |used| DiskProbe::with_database(folder.path().join("not/yet"), Some(100), move || used);
         let status = probe(Some(90)).measure(None).expect("a status");
         assert!(status.file_system.total_bytes > 0);
-        assert_eq!(status.limit, Some(Space { free_bytes: 10, total_bytes: 100, nearly_full: true }));
+        assert_eq!(status.limit, Some(Space { free_bytes: 10, total_bytes: 100, nearly_full: true, full: false }));
         assert!(status.is_nearly_full());
         assert_eq!(probe(None).measure(Some(status)).expect("a status").limit, status.limit);
     }

@@ -10,7 +10,7 @@ mod table;
 pub use table::{Seen, State};
 
 use crate::caller::{CallError, Caller};
-use crate::clock;
+use crate::{clock, task};
 use cluster::{Member, ReplicaName};
 use std::fmt;
 use std::sync::Arc;
@@ -45,7 +45,7 @@ impl Fleet {
         let table = Arc::new(Table::new(&members));
         let mut probers = JoinSet::new();
         for (at, member) in members.iter().enumerate() {
-            probers.spawn(probe::forever(Arc::clone(&table), at, caller.clone(), member.clone()));
+            probers.spawn(task::essential(probe::forever(Arc::clone(&table), at, caller.clone(), member.clone())));
         }
         Self(Arc::new(Inner { members, table, turn: AtomicUsize::new(0), _probers: probers }))
     }

@@ -22,6 +22,9 @@ pub const CLUSTER_HEADER: &str = "bookend-cluster";
 /// The header with the name of the calling replica. It is for the log only and gives no rights.
 pub const REPLICA_HEADER: &str = "bookend-replica";
 
+/// The header with the time of the last restore that the calling replica knows.
+pub(crate) const RESTORE_HEADER: &str = "bookend-restore";
+
 /// Proof that the caller sent the cluster's id and token, as its replicas do.
 #[derive(Clone, Debug)]
 pub struct Insider {
@@ -90,7 +93,7 @@ fn no_secrets() -> Result<(), Problem> {
 }
 
 fn check_headers(headers: &HeaderMap, secrets: &Secrets, audience: Audience) -> Result<(), Problem> {
-    let named = same_cluster(headers, &secrets.cluster)?;
+    let named = same_cluster(headers, secrets)?;
     if !named && matches!(audience, Audience::Replica) {
         let detail = "Only replicas of this cluster may call this: the Bookend-Cluster header is missing.";
         return Err(Problem::definite(401, ProblemKind::MissingCluster, detail));
@@ -111,10 +114,16 @@ fn check_headers(headers: &HeaderMap, secrets: &Secrets, audience: Audience) -> 
 /// Whether the caller sent the cluster's id.
 ///
 /// # Errors
-/// 403 `another-cluster` if it sent another one.
-pub(crate) fn same_cluster(headers: &HeaderMap, ours: &ClusterId) -> Result<bool, Problem> {
+/// 403 `another-cluster` if it sent another one, or is a replica with another restore.
+pub(crate) fn same_cluster(headers: &HeaderMap, secrets: &Secrets) -> Result<bool, Problem> {
+    let ours = &secrets.cluster;
     let Some(named) = headers.get(CLUSTER_HEADER) else { return Ok(false) };
     let same = named.to_str().ok().and_then(|text| text.parse::<ClusterId>().ok()).is_some_and(|id| id == *ours);
+    let restore_ms = headers.get(RESTORE_HEADER).and_then(|value| value.to_str().ok()?.parse().ok());
+    if same && headers.contains_key(REPLICA_HEADER) && restore_ms != secrets.restore.map(|restore| restore.at_ms) {
+        let detail = "The shop was restored from a backup, and one of these two replicas is from before that.";
+        return Err(Problem::definite(403, ProblemKind::WrongCluster, detail));
+    }
     if same {
         return Ok(true);
     }

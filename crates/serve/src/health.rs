@@ -6,13 +6,15 @@
 //! the probes. `/readyz` also shows the disk space and the certificate, which never make a replica not ready.
 
 use crate::certificate::{Certificate, CertificateStatus};
+use crate::clock::{self, ClockJump};
 use crate::disk::{DiskProbe, DiskStatus};
 use crate::endpoint::{Endpoint, at};
+use crate::fence::RestoreProof;
 use crate::guard::same_cluster;
 use crate::reply::Refusal;
-use crate::{clock, telemetry};
+use crate::{task, telemetry};
 use actix_web::{HttpRequest, HttpResponse, web};
-use cluster::{ClusterId, ReplicaName, Roster, Secrets};
+use cluster::{ReplicaName, Roster, Secrets};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
@@ -87,6 +89,12 @@ pub struct Ready {
     /// The certificate that it shows to customers, if it has one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub certificate: Option<CertificateStatus>,
+    /// A jump of its clock that is neither undone nor confirmed.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub clock_jump: Option<ClockJump>,
+    /// The last restore, if the shop comes from a backup.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub restore: Option<RestoreProof>,
     /// Details that depend on its tier; `{}` if there are none.
     #[cfg_attr(feature = "openapi", schema(value_type = Object))]
     pub detail: Value,
@@ -182,7 +190,7 @@ impl Readiness {
     fn check_regularly(&self, name: &str, check: impl Fn(&Inner) + Send + 'static) {
         check(&self.0);
         let weak = Arc::downgrade(&self.0);
-        let result = thread::Builder::new().name(name.to_owned()).spawn(move || {
+        let result = task::spawn_thread(name, move || {
             loop {
                 thread::sleep(CHECK_INTERVAL);
                 let Some(inner) = weak.upgrade() else { return };
@@ -199,19 +207,21 @@ impl Readiness {
         u64::try_from(self.0.started.elapsed().as_millis()).unwrap_or(u64::MAX)
     }
 
-    fn state(&self, cluster: &ClusterId) -> Ready {
+    fn state(&self, secrets: &Secrets) -> Ready {
         let reasons = self.reasons();
         // The tier's function must run without this lock, because it may call methods that take it.
         let detail = lock(&self.0.detail).clone();
         Ready {
             ready: reasons.is_empty(),
             replica: self.0.replica.to_string(),
-            cluster: cluster.to_string(),
+            cluster: secrets.cluster.to_string(),
             roster: lock(&self.0.roster).clone(),
             uptime_ms: self.uptime_ms(),
             reasons,
             disk: self.disk(),
             certificate: self.certificate(),
+            clock_jump: clock::jump(),
+            restore: secrets.restore.map(|restore| RestoreProof::new(secrets, restore.at_ms)),
             detail: detail.map_or_else(|| json!({}), |detail| detail()),
         }
     }
@@ -233,7 +243,7 @@ pub const METRICS: &str = "text/plain; version=0.0.4; charset=utf-8";
 
 /// The endpoints of every server.
 pub fn endpoints() -> Vec<Endpoint> {
-    vec![at("/healthz").read(healthz), at("/readyz").read(readyz), at("/metrics").read(render)]
+    vec![at("/healthz").read(healthz), at("/readyz").read(readyz), at("/metrics").read(render), clock::endpoint()]
 }
 
 async fn healthz(readiness: web::Data<Readiness>) -> HttpResponse {
@@ -245,8 +255,8 @@ async fn readyz(
     readiness: web::Data<Readiness>,
     secrets: web::Data<Secrets>,
 ) -> Result<HttpResponse, Refusal> {
-    same_cluster(request.headers(), &secrets.cluster)?;
-    let state = readiness.state(&secrets.cluster);
+    same_cluster(request.headers(), &secrets)?;
+    let state = readiness.state(&secrets);
     let mut answer = if state.ready { HttpResponse::Ok() } else { HttpResponse::ServiceUnavailable() };
     Ok(answer.json(state))
 }
@@ -296,13 +306,13 @@ mod tests {
     #[test]
     fn the_detail_of_the_tier_is_read_for_each_request() {
         let readiness = readiness();
-        let cluster = "0123456789abcdef0123456789abcdef".parse().expect("an id");
-        assert_eq!(readiness.state(&cluster).detail, json!({}));
+        let secrets = cluster::Secrets::of_code("any");
+        assert_eq!(readiness.state(&secrets).detail, json!({}));
         let inner = readiness.clone();
         readiness.set_detail(Arc::new(move || json!({"topics": inner.reasons().len()})));
-        assert_eq!(readiness.state(&cluster).detail, json!({"topics": 1}));
+        assert_eq!(readiness.state(&secrets).detail, json!({"topics": 1}));
         readiness.release("starting");
-        let state = readiness.state(&cluster);
+        let state = readiness.state(&secrets);
         assert_eq!((state.ready, state.detail), (true, json!({"topics": 0})));
     }
 }

@@ -116,6 +116,8 @@ where
     // serde escapes the name, once for all lines.
     let prefix = format!("{{\"replica\":{},", serde_json::Value::from(replica));
     log()
+        // It would report a line that it can't write on stderr, which is on the same full disk, and panic.
+        .log_internal_errors(false)
         .json()
         .event_format(LineFormat { prefix, rest: Format::default().json().flatten_event(true).with_span_list(false) })
         .with_env_filter(filter)

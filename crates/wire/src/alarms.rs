@@ -11,7 +11,7 @@ pub enum AlarmKind {
     ReplicaDown,
     /// There are units that no catalog can sell.
     StrandedUnits,
-    /// A disk is nearly full, or a database has nearly reached its size limit.
+    /// A disk is full or nearly so, or a database has nearly reached its size limit.
     Disk,
     /// Mail can't be sent.
     Mail,
@@ -23,11 +23,13 @@ pub enum AlarmKind {
     Certificate,
     /// Online payment does not work.
     Payment,
+    /// The clock of a machine has jumped ahead.
+    Clock,
 }
 
 impl AlarmKind {
     /// All kinds.
-    pub const ALL: [Self; 8] = [
+    pub const ALL: [Self; 9] = [
         Self::ReplicaDown,
         Self::StrandedUnits,
         Self::Disk,
@@ -36,6 +38,7 @@ impl AlarmKind {
         Self::BackupOverdue,
         Self::Certificate,
         Self::Payment,
+        Self::Clock,
     ];
 
     /// Returns its name in JSON, and in the label `kind` of the metric `frontend_alarms`.
@@ -49,6 +52,7 @@ impl AlarmKind {
             Self::BackupOverdue => "backup_overdue",
             Self::Certificate => "certificate",
             Self::Payment => "payment",
+            Self::Clock => "clock",
         }
     }
 }

@@ -5,7 +5,7 @@ use domain::{Cause, ItemId};
 use serde::{Deserialize, Serialize};
 
 /// A query for changes, the latest first.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ChangeQuery {
     /// Only the changes of this book, including imports. Without it, all listed changes.
@@ -14,6 +14,9 @@ pub struct ChangeQuery {
     pub before: Option<ChangePlace>,
     /// Maximum changes of the response.
     pub limit: u32,
+    /// Only the listed entries with this text in them, which must not have `%`, `_` or quotes.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub containing: Option<String>,
 }
 
 /// A note for a change that no other journal entry describes.

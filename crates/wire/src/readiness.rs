@@ -22,6 +22,9 @@ pub struct JournalDetail {
     pub frozen: BTreeMap<String, String>,
     /// The retired actors.
     pub retired: Vec<String>,
+    /// Whether its shared database takes no writes.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub database_fails: bool,
 }
 
 impl JournalDetail {

@@ -16,7 +16,7 @@ use domain::{Problem, ProblemKind};
 use futures::FutureExt as _;
 use futures::future::BoxFuture;
 use membership::View;
-use quorum::{Found, Join, QuorumWriteError, Written};
+use quorum::{Found, Join, Written};
 use replicas::Fanout;
 use requests::{read_and_repair, write_and_hint};
 use serve::request_id::carried;
@@ -50,6 +50,9 @@ pub enum ObjectsError {
     /// Replicas were asked to write and did not confirm it. The change may have been made.
     #[error("no cart replica confirmed the write")]
     Uncertain,
+    /// The replicas have no room. Nothing was changed.
+    #[error("the disks of the cart replicas are full")]
+    Full,
 }
 
 impl From<ObjectsError> for Problem {
@@ -61,6 +64,9 @@ impl From<ObjectsError> for Problem {
                 ProblemKind::CartReplicasUnavailable,
                 "Carts and lists don't answer at the moment: nothing was changed. Try again in a moment.",
             ),
+            ObjectsError::Full => {
+                Self::definite(507, ProblemKind::DiskFull, "The disk is full: nothing was changed. Try again later.")
+            }
             ObjectsError::Uncertain => Self::uncertain(
                 503,
                 ProblemKind::NoAnswer,
@@ -354,8 +360,9 @@ impl Objects {
         loop {
             match self.try_write(key, object).await {
                 Ok(written) => return Ok(written),
-                Err(QuorumWriteError { definite: false }) => error = ObjectsError::Uncertain,
-                Err(QuorumWriteError { definite: true }) => (),
+                // An earlier attempt may have been stored.
+                Err(_) if error == ObjectsError::Uncertain => (),
+                Err(latest) => error = latest,
             }
             if error != ObjectsError::Uncertain || began.elapsed() > WRITE_TIMEOUT {
                 return Err(error);
@@ -364,11 +371,11 @@ impl Objects {
         }
     }
 
-    async fn try_write(&self, key: &Key, object: &Object) -> Result<Written, QuorumWriteError> {
+    async fn try_write(&self, key: &Key, object: &Object) -> Result<Written, ObjectsError> {
         let (sender, receiver) = oneshot::channel();
         let merge = Merge::new(key.clone(), object.clone());
         // A separate task: it continues until the slower replicas have their copies, and leaves hints for those that fail.
         tokio::spawn(carried(write_and_hint(Arc::clone(&self.replicas), merge, self.fanout, sender)));
-        receiver.await.unwrap_or(Err(QuorumWriteError { definite: false }))
+        receiver.await.unwrap_or(Err(ObjectsError::Uncertain))
     }
 }

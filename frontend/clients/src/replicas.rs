@@ -39,7 +39,7 @@ where
             caller: caller.clone(),
             queues,
             deadline,
-            budget: Mutex::new(RetryBudget::usual(clock::now_ms())),
+            budget: Mutex::new(RetryBudget::usual(clock::steady_ms())),
             last: Mutex::new(None),
         }
     }
@@ -85,7 +85,7 @@ where
 
     /// Whether a failed request may be sent to another replica. The budget keeps retries from overloading the tier.
     pub fn may_retry(&self) -> bool {
-        let may = self.budget.lock().unwrap_or_else(PoisonError::into_inner).may_retry(clock::now_ms());
+        let may = self.budget.lock().unwrap_or_else(PoisonError::into_inner).may_retry(clock::steady_ms());
         let allowed = if may { "yes" } else { "no" };
         metrics::counter!("frontend_retries_total", "tier" => self.tier.as_str(), "allowed" => allowed).increment(1);
         may

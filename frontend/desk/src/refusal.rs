@@ -147,6 +147,7 @@ pub(crate) fn failure_text(texts: Texts, problem: &Problem) -> FailureText {
         (429, _) => texts.failures().rate_limited(),
         (503, _) if problem.definite => texts.desk_failures().unavailable(),
         (503, _) => texts.desk_failures().uncertain(),
+        (507, _) => texts.desk_failures().disk_full(),
         (500.., _) => texts.failures().internal_error(),
         _ => texts.desk_failures().invalid(),
     }

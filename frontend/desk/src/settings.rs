@@ -151,6 +151,7 @@ fn store_failure(problem: &Problem, texts: Texts) -> &str {
     match problem.status {
         404 => texts.desk_settings().no_store(),
         503 => texts.desk_settings().store_unavailable(),
+        507 => texts.desk_outcomes().disk_full(),
         _ => &problem.detail,
     }
 }
@@ -201,6 +202,7 @@ fn address_after(submission: &Submission, draft: &Draft) -> String {
 async fn send_test_mail(shop: &Shop, draft: &Draft, texts: Texts) -> Notice {
     let mut notice = match shop.mailer.send_test_mail(texts).await {
         Ok(()) => Notice::done(texts.desk_settings().test_sent()),
+        Err(_) if shop.settings.current().is_rehearsal() => Notice::refusal(texts.layout().rehearsal()),
         Err(_) if shop.settings.current().sender().is_none() => {
             Notice::refusal(format!("{} {}", texts.desk().saved(), texts.mail_errors().no_server()))
         }

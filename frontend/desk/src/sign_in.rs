@@ -153,7 +153,7 @@ async fn authenticate(
     let from = visitor::address(request);
     let id = Uuid::new_v4();
     let now_ms = clock::now_ms();
-    let session = shop.desk.gate.sign_in(secret, who.clone(), from, id, now_ms);
+    let session = shop.desk.gate.sign_in(secret, who.clone(), from, id, now_ms, clock::steady_ms());
     if session == Err(DeskSignInError::Wrong)
         && let Some(account) = staff::verify(shop, who, secret).await?
     {

@@ -1,5 +1,6 @@
 //! `/desk/staff`: creates, changes and removes staff accounts.
 
+mod leftovers;
 pub(crate) mod tokens;
 
 use crate::access::{form_session, redirect_to_sign_in, session};
@@ -12,11 +13,14 @@ use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use domain::account::Password;
 use domain::{OperatorName, Problem};
+use leftovers::Leftovers;
+use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use serde::Deserialize;
 use serve::clock;
 use serve::input::{Form, Query};
 use shop::Shop;
-use shop::accounts::staff::{self, Role, StaffAccount};
+use shop::accounts::is_common_password;
+use shop::accounts::staff::{self, Role, StaffAccount, StaffError};
 use shop::desk::OperatorSession;
 use text::Texts;
 use uuid::Uuid;
@@ -37,6 +41,8 @@ struct StaffPage<'a> {
     chosen: Option<StaffAccount>,
     form: &'a StaffForm,
     done: Option<&'static str>,
+    /// Those of an administrator who was just removed, or may be.
+    leftovers: Option<Leftovers>,
     error: FormError,
 }
 
@@ -50,6 +56,7 @@ impl<'a> StaffPage<'a> {
             chosen: form.name.parse().ok().filter(|_| !form.new).and_then(|name| staff::find(shop, &name)),
             form,
             done: None,
+            leftovers: None,
             error: FormError::default(),
         }
     }
@@ -76,6 +83,8 @@ pub(crate) struct StaffQuery {
     /// The account to change.
     name: String,
     saved: Option<String>,
+    /// An account that has just ceased to be an administrator.
+    former: Option<OperatorName>,
 }
 
 #[derive(Default, Deserialize)]
@@ -113,7 +122,13 @@ impl From<FormError> for SaveError {
 
 /// Parses a new password.
 pub(crate) fn parse_password(texts: Texts, password: &str) -> Result<Password, FormError> {
-    password.to_owned().try_into().map_err(|_| FormError::new("password", texts.accounts().invalid_password()))
+    let parsed =
+        password.to_owned().try_into().map_err(|_| FormError::new("password", texts.accounts().invalid_password()))?;
+    if is_common_password(password) {
+        Err(FormError::new("password", texts.desk_access().common_password()))
+    } else {
+        Ok(parsed)
+    }
 }
 
 pub(crate) async fn show(shop: Data<Shop>, Query(query): Query<StaffQuery>, request: HttpRequest) -> HttpResponse {
@@ -122,7 +137,12 @@ pub(crate) async fn show(shop: Data<Shop>, Query(query): Query<StaffQuery>, requ
     let texts = visitor::texts(&request).desk_access();
     let done = query.saved.map(|what| if what == "removal" { texts.account_removed() } else { texts.account_saved() });
     let form = StaffForm { name: query.name, ..StaffForm::default() };
-    private_page(StatusCode::OK, &StaffPage { done, ..StaffPage::new(&shop, &request, &session, &form) })
+    let mut page = StaffPage { done, ..StaffPage::new(&shop, &request, &session, &form) };
+    let removable = page.chosen.as_ref().filter(|account| account.role == Role::Administrator && !page.is_own(account));
+    if let Some(name) = query.former.or_else(|| removable.map(|account| account.name.clone())) {
+        page.leftovers = Some(Leftovers::load(&shop, name).await);
+    }
+    private_page(StatusCode::OK, &page)
 }
 
 pub(crate) async fn change(
@@ -131,14 +151,21 @@ pub(crate) async fn change(
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
     let session = form_session(&shop, &request, &form.token)?;
-    let account = match apply(&shop, visitor::texts(&request), &form).await {
-        Ok(account) => account,
+    let (account, former_role) = match apply(&shop, visitor::texts(&request), &form, session.who()).await {
+        Ok(change) => change,
         Err(SaveError(status, error)) => {
             return Ok(private_page(status, &StaffPage { error, ..StaffPage::new(&shop, &request, &session, &form) }));
         }
     };
     tracing::info!(operator = session.name(), who = %session.who(), account = form.name, removed = form.remove, "a staff account was changed");
-    let Some(account) = account else { return Ok(see_other(&format!("{SAVED}=removal"))) };
+    let is_demoted =
+        former_role == Some(Role::Administrator) && account.as_ref().map(|account| account.role) != former_role;
+    let former = if is_demoted {
+        format!("&former={}", utf8_percent_encode(&form.name, NON_ALPHANUMERIC))
+    } else {
+        String::new()
+    };
+    let Some(account) = account else { return Ok(see_other(&format!("{SAVED}=removal{former}"))) };
     let is_own =
         session.staff.is_some() && staff::find(&shop, session.who()).is_some_and(|own| own.version == account.version);
     if is_own {
@@ -146,26 +173,43 @@ pub(crate) async fn change(
         let session = OperatorSession::from_account(account, Uuid::new_v4(), clock::now_ms());
         return Ok(enter(&shop, &request, &session, SAVED));
     }
-    Ok(see_other(SAVED))
+    Ok(see_other(&format!("{SAVED}{former}")))
 }
 
-/// Returns the saved account; `None` after a removal.
-async fn apply(shop: &Shop, texts: Texts, form: &StaffForm) -> Result<Option<StaffAccount>, SaveError> {
-    let unsaved = |problem: Problem| SaveError::from_problem(texts, &problem);
+/// Returns the saved account, or `None` after a removal, and the role that it had.
+async fn apply(
+    shop: &Shop,
+    texts: Texts,
+    form: &StaffForm,
+    by: &OperatorName,
+) -> Result<(Option<StaffAccount>, Option<Role>), SaveError> {
     let name = parse_name(texts, &form.name, OperatorName::MAX)?;
-    if form.remove {
-        return staff::remove(shop, &name).await.map(|()| None).map_err(unsaved);
+    let account = if form.remove { None } else { Some(read_account(shop, texts, form, name.clone()).await?) };
+    match staff::set(shop, &name, account.as_ref(), by).await {
+        Ok(former_role) => Ok((account, former_role)),
+        Err(StaffError::LastAdministrator) => {
+            Err(SaveError(StatusCode::CONFLICT, FormError::new("", texts.desk_access().last_administrator(&name))))
+        }
+        Err(StaffError::Store(problem)) => Err(SaveError::from_problem(texts, &problem)),
     }
+}
+
+async fn read_account(
+    shop: &Shop,
+    texts: Texts,
+    form: &StaffForm,
+    name: OperatorName,
+) -> Result<StaffAccount, SaveError> {
     shop.settings.refresh().await;
     let role = form.role.unwrap_or(Role::Seller);
-    let account = match staff::find(shop, &name) {
-        Some(account) if form.new => return Err(SaveError::name_taken(texts, &account.name)),
-        Some(account) if form.password.is_empty() => account.with_role(role),
+    match staff::find(shop, &name) {
+        Some(account) if form.new => Err(SaveError::name_taken(texts, &account.name)),
+        Some(account) if form.password.is_empty() => Ok(account.with_role(role)),
         _ => {
             let password = parse_password(texts, &form.password)?;
-            StaffAccount::new(shop, name, role, password).await.map_err(|error| unsaved(error.into()))?
+            StaffAccount::new(shop, name, role, password)
+                .await
+                .map_err(|error| SaveError::from_problem(texts, &error.into()))
         }
-    };
-    staff::save(shop, &account).await.map_err(unsaved)?;
-    Ok(Some(account))
+    }
 }

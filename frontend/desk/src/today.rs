@@ -4,7 +4,7 @@ mod alarms;
 mod sold_out;
 mod work;
 
-use crate::access::{redirect_to_sign_in, session};
+use crate::access::{form_session, redirect_to_sign_in, session};
 use crate::page::{DeskFrame, Section, frame};
 use crate::reports::chart::Chart;
 use crate::reports::period::last_days;
@@ -14,12 +14,15 @@ use actix_web::{HttpRequest, HttpResponse};
 use alarms::{Alarm, alarms};
 use askama::Template;
 use operations::Operations;
+use serde::Deserialize;
+use serve::input::Form;
 use shop::Shop;
 use shop::orders::listing::DaySales;
 use shop::setup::{self, Checklist};
 use sold_out::SoldOut;
 use text::Texts;
-use web::page::{Frame, private_page};
+use web::failure::PageRefusal;
+use web::page::{Frame, private_page, see_other};
 use web::visitor;
 use work::Work;
 
@@ -32,6 +35,8 @@ struct TodayPage {
     frame: Frame,
     desk: DeskFrame,
     date: String,
+    /// The moment to which a restore has taken the shop back, until the notice is dismissed.
+    restored_to: Option<String>,
     alarms: Vec<Alarm>,
     /// `None` if the orders can't be read.
     work: Option<Work>,
@@ -79,10 +84,12 @@ pub(super) async fn show(shop: Data<Shop>, operations: Data<Operations>, request
     }
     let weekday =
         texts.desk_today().weekdays()[usize::from(period.last.weekday().to_monday_zero_offset().unsigned_abs())];
+    let restore = operations.restore.as_ref().filter(|notice| notice.is_open() && !settings.is_rehearsal());
     let page = TodayPage {
         frame: frame(&request, texts.desk().today()),
         desk: DeskFrame::new(&shop, &session, Section::Today),
         date: format!("{weekday}, {}", texts.day(period.last)),
+        restored_to: restore.map(|notice| texts.moment(notice.backup_ms, settings.zone()).shown),
         alarms,
         work: work.ok(),
         sales: sales.ok().map(|sales| Sales::new(texts, &shop.currency, &sales.days)),
@@ -90,4 +97,23 @@ pub(super) async fn show(shop: Data<Shop>, operations: Data<Operations>, request
         checklist,
     };
     private_page(StatusCode::OK, &page)
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct DismissalForm {
+    token: String,
+}
+
+pub(super) async fn dismiss_restore(
+    shop: Data<Shop>,
+    operations: Data<Operations>,
+    Form(form): Form<DismissalForm>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
+    let session = form_session(&shop, &request, &form.token)?;
+    if let Some(notice) = &operations.restore {
+        notice.dismiss(session.who()).await?;
+    }
+    Ok(see_other("/desk/today"))
 }

@@ -4,6 +4,7 @@
 //! `record.rs` what is to be announced; `delivery.rs` sends that. An alarm leaves the list as soon as its fault is gone, and its end
 //! is announced once the fault has stayed away.
 
+mod clock_confirmation;
 mod delivery;
 mod exchange;
 mod fault;
@@ -26,7 +27,7 @@ use exchange::{LocalStatus, RecordFile};
 use fault::{Fault, Translations};
 use observation::{Observation, Replica};
 use record::{Channel, Record};
-use serve::{Readiness, clock};
+use serve::{Readiness, Seen, clock, task};
 use shop::Shop;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
@@ -35,6 +36,7 @@ use timers::Timers;
 use tokio::time::{Instant, sleep};
 use webhook::Webhooks;
 use wire::alarms::{AlarmKind, AlarmReport};
+use wire::readiness::JournalDetail;
 use wording::Writer;
 
 /// Time between two looks at the shop.
@@ -135,11 +137,11 @@ impl Alarms {
     /// Starts the tasks that run as long as the frontend does.
     pub(crate) fn spawn_tasks(self: &Arc<Self>) {
         set_gauges(&[]);
-        tokio::spawn(Arc::clone(self).keep_watching());
-        tokio::spawn(Arc::clone(self).keep_rechecking());
-        tokio::spawn(Arc::clone(self).keep_announcing(Channel::Mail));
-        tokio::spawn(Arc::clone(self).keep_announcing(Channel::Url));
-        tokio::spawn(Arc::clone(self).keep_beating());
+        task::spawn(Arc::clone(self).keep_watching());
+        task::spawn(Arc::clone(self).keep_rechecking());
+        task::spawn(Arc::clone(self).keep_announcing(Channel::Mail));
+        task::spawn(Arc::clone(self).keep_announcing(Channel::Url));
+        task::spawn(Arc::clone(self).keep_beating());
     }
 
     /// Returns what is wrong at this moment.
@@ -208,23 +210,31 @@ impl Alarms {
         }
     }
 
+    fn others(&self) -> impl Iterator<Item = Seen> {
+        let Clients { catalogs, orders, objects, .. } = &self.clients;
+        [catalogs.fleet().view(), orders.fleet().view(), objects.fleet().view(), self.frontends.view()]
+            .into_iter()
+            .flatten()
+    }
+
     fn observe(&self) -> Observation {
         self.update_own_status();
         let roster = self.config.roster();
-        let Clients { catalogs, orders, objects, .. } = &self.clients;
+        let Clients { catalogs, objects, .. } = &self.clients;
         let machine = |member: &Member| self.spans_machines.then(|| member.ip.to_string());
-        let others = [catalogs.fleet().view(), orders.fleet().view(), objects.fleet().view(), self.frontends.view()];
+
         // A replica that has left env.cfg is meant to be down, unless it still holds carts. Some of those are only in ZooKeeper.
         let is_listed = |name: &str| {
             objects.is_in_layout(name) || roster.as_ref().is_none_or(|roster| roster.member(name).is_some())
         };
-        let others = others.into_iter().flatten().filter(|seen| is_listed(seen.member.name.as_str()));
+        let others = self.others().filter(|seen| is_listed(seen.member.name.as_str()));
         let others = others.map(|seen| Replica {
             machine: machine(&seen.member),
             name: seen.member.name,
-            state: seen.state,
+            state: working_state(seen.state, &seen.detail),
             disk: seen.disk,
             certificate: seen.certificate,
+            clock_jump: seen.clock_jump,
         });
         let own = Replica {
             machine: machine(self.config.member()),
@@ -232,6 +242,7 @@ impl Alarms {
             state: serve::State::Ready,
             disk: self.readiness.disk(),
             certificate: self.readiness.certificate(),
+            clock_jump: clock::jump(),
         };
         let mut replicas: Vec<Replica> = others.chain([own]).collect();
         replicas.sort_by(|one, other| one.name.cmp(&other.name));
@@ -275,7 +286,8 @@ impl Alarms {
     }
 
     fn settings(&self) -> AlarmSettings {
-        self.config.roster().map(|roster| roster.alarms().clone()).unwrap_or_default()
+        let roster = self.config.roster().filter(|_| !self.shop.settings.current().is_rehearsal());
+        roster.map(|roster| roster.alarms().clone()).unwrap_or_default()
     }
 
     fn after_ms(&self) -> u64 {
@@ -284,6 +296,16 @@ impl Alarms {
 
     fn state(&self) -> MutexGuard<'_, State> {
         self.state.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+/// A replica stays ready while PostgreSQL fails, because no other could do better. But it sells nothing.
+fn working_state(state: serve::State, detail: &serde_json::Value) -> serve::State {
+    match state {
+        serve::State::Ready if JournalDetail::from_json(detail).database_fails => {
+            serve::State::NotReady("PostgreSQL does not answer, or takes no writes".into())
+        }
+        other => other,
     }
 }
 

@@ -24,7 +24,7 @@ use cluster::{BackupSettings, Member, ReplicaName};
 use domain::Problem;
 use futures::future::join_all;
 use http::BackupRequest;
-use serve::clock;
+use serve::{clock, task};
 use state::{DiskState, State};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
@@ -79,6 +79,8 @@ pub struct BackupOverview {
     pub has_command: bool,
     /// When it last succeeded.
     pub copied_ms: Option<u64>,
+    /// The time of the newest backup that has left the shop's disk, if that is over 30 days old.
+    pub old_copy_ms: Option<u64>,
 }
 
 /// The backups of the shop.
@@ -108,12 +110,24 @@ impl Backups {
 
     /// Starts the tasks that run as long as the frontend does.
     pub fn spawn_tasks(self: &Arc<Self>) {
-        tokio::spawn(Arc::clone(self).drive());
+        task::spawn(Arc::clone(self).drive());
     }
 
     /// Returns what is wrong, without waiting. After some seconds it is the same at all frontends.
     pub fn fault(&self) -> Option<BackupFault> {
         self.state().fault(&self.settings(), clock::now_ms())
+    }
+
+    /// Returns what was last read of the backups, without waiting.
+    pub fn known_overview(&self) -> BackupOverview {
+        self.state().overview(&self.settings(), clock::now_ms())
+    }
+
+    /// Notes that the backup with this name was downloaded.
+    pub fn note_download(&self, name: &str) {
+        if let Some(at_ms) = self.directory().time_of(name) {
+            self.change(|state| state.note_download(at_ms, clock::now_ms()));
+        }
     }
 
     /// Looks at all machines, and returns their backups.
@@ -167,7 +181,14 @@ impl Backups {
         let directory = self.directory();
         let paths = self.config.paths().clone();
         // The files come first: a file counts as a success if the status, read later, shows neither progress nor a failure.
-        let read = move || DiskState { files: directory.list().ok(), status: BackupStatus::read(&paths) };
+        let read = move || {
+            let files = directory.list().ok();
+            let status = BackupStatus::read(&paths);
+            DiskState {
+                files: files.map(|files| files.into_iter().map(|file| status.describe(file)).collect()),
+                status,
+            }
+        };
         let finish_reading = async {
             let mut reading = self.reading.lock().await;
             let result = reading.get_or_insert_with(|| tokio::task::spawn_blocking(read)).await;

@@ -4,16 +4,18 @@ pub mod alarms;
 pub mod backups;
 mod config;
 pub mod frontends;
+mod restore_notice;
 
 pub use config::Config;
+pub use restore_notice::RestoreNotice;
 
 use alarms::{Alarms, Sources};
 use backups::Backups;
 use clients::Clients;
-use cluster::Member;
+use cluster::{Member, Restore, ShopMark};
 use frontends::Frontends;
 use serve::endpoint::Endpoint;
-use serve::{Caller, Readiness};
+use serve::{Caller, Readiness, task};
 use shop::Shop;
 use std::sync::Arc;
 
@@ -23,6 +25,8 @@ pub struct Operations {
     pub alarms: Arc<Alarms>,
     /// The scheduled backups.
     pub backups: Arc<Backups>,
+    /// The notice about the last restore, if there was one.
+    pub restore: Option<RestoreNotice>,
     config: Config,
     frontends: Frontends,
     shop: Arc<Shop>,
@@ -37,21 +41,35 @@ impl Operations {
         shop: Arc<Shop>,
         clients: Clients,
         readiness: Readiness,
+        restore: Option<Restore>,
     ) -> Self {
         let frontends = Frontends::watch(config.clone(), caller, frontends);
         let backups = Arc::new(Backups::new(config.clone(), frontends.clone()));
         let sources = Sources { shop: Arc::clone(&shop), clients, readiness, backups: Arc::clone(&backups) };
         let alarms = Arc::new(Alarms::new(config.clone(), frontends.clone(), sources));
-        Self { alarms, backups, config, frontends, shop }
+        let restore = restore.map(|restore| RestoreNotice::new(Arc::clone(&shop), config.paths(), restore));
+        Self { alarms, backups, restore, config, frontends, shop }
     }
 
     /// Starts the tasks that run as long as the frontend does.
     pub fn spawn_tasks(&self) {
-        tokio::spawn(self.config.clone().keep_current());
-        tokio::spawn(self.frontends.clone().follow_roster());
+        task::spawn(self.config.clone().keep_current());
+        task::spawn(self.frontends.clone().follow_roster());
         self.alarms.spawn_tasks();
         self.backups.spawn_tasks();
-        tokio::spawn(Arc::clone(&self.backups).follow_checklist(Arc::clone(&self.shop)));
+        task::spawn(Arc::clone(&self.backups).follow_checklist(Arc::clone(&self.shop)));
+        task::spawn(Arc::clone(&self.backups).follow_downloads(Arc::clone(&self.shop)));
+        if let Some(env_cfg) = self.config.env_cfg() {
+            task::spawn(mark_shop(Arc::clone(&self.shop), ShopMark::new(env_cfg, self.config.paths())));
+        }
+    }
+}
+
+/// Sets the mark once the shop is more than a sample.
+async fn mark_shop(shop: Arc<Shop>, mark: ShopMark) {
+    shop.settings.until_set_up().await;
+    if let Err(error) = mark.set() {
+        tracing::warn!(%error, "if the data directory goes missing, a start will open a new shop");
     }
 }
 

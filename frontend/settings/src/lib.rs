@@ -85,6 +85,7 @@ pub struct ShopSettings {
     mails: MailTexts,
     /// Whether the shop has a key for online payments, but a currency that can't be named to the provider.
     has_unclear_currency: bool,
+    is_rehearsal: bool,
 }
 
 /// The texts, from which all else follows, without those of secrets.
@@ -120,8 +121,16 @@ impl ShopSettings {
             .flat_map(|setting| self.text(setting).lines())
     }
 
-    /// The sender of mails; `None` without a mail server.
+    /// Whether this is a copy of a shop from `bookend restore --rehearsal`, which sends nothing.
+    pub const fn is_rehearsal(&self) -> bool {
+        self.is_rehearsal
+    }
+
+    /// The sender of mails; `None` without a mail server, and in a rehearsal.
     pub fn sender(&self) -> Option<mail::Sender<'_>> {
+        if self.is_rehearsal {
+            return None;
+        }
         Some(mail::Sender {
             server: self.text(Setting::Smtp).parse().ok()?,
             user: self.text(Setting::SmtpUser),

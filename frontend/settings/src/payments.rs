@@ -143,7 +143,7 @@ impl ShopSettings {
     pub(super) fn pay_by_ms(&self, method: Payment) -> Option<u64> {
         if method.is_online() {
             // Providers count whole seconds.
-            return Some((serve::clock::now_ms() + PAYMENT_WINDOW_MS).next_multiple_of(1000));
+            return Some((serve::clock::trusted_ms() + PAYMENT_WINDOW_MS).next_multiple_of(1000));
         }
         payment::is_in_advance(method).then(|| self.zone().end_ms(add_days(self.today(), self.advance_days().into())))
     }

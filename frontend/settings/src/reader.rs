@@ -48,7 +48,17 @@ impl ShopSettings {
             return Err(reader.errors);
         }
         let home = country.map(|country| Destination { country, region });
-        Ok(Self { texts: values, home, delivery, tax_rates, adds_tax, zone, mails, has_unclear_currency: false })
+        Ok(Self {
+            texts: values,
+            home,
+            delivery,
+            tax_rates,
+            adds_tax,
+            zone,
+            mails,
+            has_unclear_currency: false,
+            is_rehearsal: false,
+        })
     }
 }
 

@@ -71,6 +71,7 @@ pub struct SettingsStore {
     pub logos: Logos,
     objects: Objects,
     cipher: SettingsCipher,
+    is_rehearsal: bool,
     /// The sign or code of the shop's currency, which the catalogs store.
     currency: Arc<dyn Deref<Target = str> + Send + Sync>,
     /// The merge of all states that were read, so that an outdated replica can't undo a change. `None` before the first read.
@@ -83,14 +84,26 @@ impl SettingsStore {
         objects: Objects,
         secret: &str,
         currency: Arc<impl Deref<Target = str> + Send + Sync + 'static>,
+        is_rehearsal: bool,
     ) -> Self {
         let logos = Logos::new(objects.clone());
-        Self { logos, objects, cipher: SettingsCipher::new(secret), currency, cached: watch::Sender::default() }
+        Self {
+            logos,
+            objects,
+            cipher: SettingsCipher::new(secret),
+            is_rehearsal,
+            currency,
+            cached: watch::Sender::default(),
+        }
     }
 
     /// The last known settings, for pages.
     pub fn current(&self) -> Arc<ShopSettings> {
-        let settings = self.cached.borrow().as_ref().map(|(_, settings)| settings.clone()).unwrap_or_default();
+        let mut settings: Arc<ShopSettings> =
+            self.cached.borrow().as_ref().map(|(_, settings)| settings.clone()).unwrap_or_default();
+        if self.is_rehearsal {
+            Arc::make_mut(&mut settings).is_rehearsal = true;
+        }
         // The desk saves no key in such a currency, but an operator can name one afterwards.
         if settings.stripe_key().is_some() && stripe_key::is_unclear_currency(&self.currency) {
             return Arc::new(ShopSettings { has_unclear_currency: true, ..Arc::unwrap_or_clone(settings) });
@@ -108,6 +121,14 @@ impl SettingsStore {
             self.refresh().await;
         }
         if is_loaded() { Ok(self.current()) } else { Err(ObjectsError::Unreachable) }
+    }
+
+    /// Waits until the shop has staff or settings.
+    pub async fn until_set_up(&self) {
+        let is_set_up =
+            |cached: &Option<_>| matches!(cached, Some((Object::Counters(map), _)) if !map.lines().is_empty());
+        // The sender lives as long as `self`.
+        drop(self.cached.subscribe().wait_for(is_set_up).await);
     }
 
     /// Reads the settings periodically, and encrypts plain secrets. Never returns, unless the shop has no carts.
@@ -221,7 +242,11 @@ impl SettingsStore {
         self.change(|map, author| Ok(edit(map, author)?)).await
     }
 
-    async fn change<E: From<ObjectsError>>(
+    /// Like [`Self::edit`], with an error of the caller.
+    ///
+    /// # Errors
+    /// As [`Self::edit`].
+    pub async fn change<E: From<ObjectsError>>(
         &self,
         edit: impl FnOnce(&mut CounterMap, Author) -> Result<(), E>,
     ) -> Result<(), E> {

@@ -6,6 +6,7 @@
 //!
 //! `accounts/directory.rs` finds the object of an address, however it is spelled.
 
+mod common_passwords;
 mod directory;
 pub mod invitation;
 mod listing;
@@ -28,11 +29,12 @@ use domain::{Problem, ProblemKind};
 use moka::sync::Cache;
 use password::{Busy, Passwords};
 use record::Record;
-use serve::{ClassicRefusal, clock};
+use serve::{ClassicRefusal, clock, task};
 use std::time::Duration;
 use uuid::Uuid;
 use wire::cart::Key;
 
+pub use common_passwords::is_common_password;
 pub(crate) use spelling::comparison_form;
 pub use spelling::is_same_address;
 
@@ -116,6 +118,7 @@ impl From<AccountError> for Problem {
             AccountError::Objects(ObjectsError::None) => {
                 Self::definite(404, ProblemKind::NoAccounts, "This shop has no accounts; customers buy as guests.")
             }
+            AccountError::Objects(error @ ObjectsError::Full) => error.into(),
             AccountError::Objects(ObjectsError::Unreachable) => Self::definite(
                 503,
                 ProblemKind::AccountsUnavailable,
@@ -150,7 +153,7 @@ impl Accounts {
     pub(crate) fn new(objects: Objects, token: &str) -> Self {
         let key = |context| blake3::derive_key(context, token.as_bytes());
         let directory = Directory::new(objects.clone(), key("bookend frontend account name v1"));
-        tokio::spawn(directory.clone().add_references());
+        task::spawn(directory.clone().add_references());
         Self {
             objects,
             directory,
@@ -188,7 +191,7 @@ impl Accounts {
         // A new account loses the invisible characters of its address. Older ones may have them.
         let visible = email::parse(given.email.as_str()).filter(|visible| *visible != given.email);
         let guessed = self.directory.common_name(visible.as_ref().unwrap_or(&given.email));
-        self.guesses.take(&guessed, from, clock::now_ms())?;
+        self.guesses.take(&guessed, from, clock::steady_ms())?;
         let mut found = self.directory.find(&given.email).await?;
         if let Some(visible) = &visible {
             found = found.or(self.directory.find(visible).await?);
@@ -310,7 +313,7 @@ impl Accounts {
     ) -> Result<Record, AccountError> {
         let account = self.load(member).await?;
         let guessed = self.directory.common_name(&account.email);
-        self.guesses.take(&guessed, from, clock::now_ms())?;
+        self.guesses.take(&guessed, from, clock::steady_ms())?;
         let is_right = match (password, account.password.clone()) {
             (None, None) => true,
             (Some(old), Some(kept)) => self.passwords.is_right(old, Some(kept)).await?,
@@ -353,6 +356,11 @@ impl Accounts {
         short.copy_from_slice(&hash.as_bytes()[..8]);
         short
     }
+}
+
+/// Whether a link has not expired. One that a clock far ahead has issued must not outlast its lifetime.
+fn is_link_valid(expires_ms: u64, lifetime_ms: u64) -> bool {
+    (1..=lifetime_ms + order_rules::tasks::DAY_MS).contains(&expires_ms.saturating_sub(clock::now_ms()))
 }
 
 fn key(name: [u8; 32]) -> Key {

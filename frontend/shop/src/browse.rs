@@ -105,9 +105,9 @@ impl Browse {
         self.0.catalogs.held_elsewhere(item).await
     }
 
-    /// Returns the uploaded cover with this hash; `None` if no catalog that answers has it.
+    /// Returns the uploaded cover with this hash, without its metadata; `None` if no catalog that answers has it.
     pub async fn uploaded_cover(&self, hash: Hash) -> Option<Vec<u8>> {
-        self.0.catalogs.cover(hash).await.ok().flatten()
+        brand::without_metadata(&self.0.catalogs.cover(hash).await.ok().flatten()?)
     }
 
     /// Returns the numbers of the ranges of `size` ids that contain a book.

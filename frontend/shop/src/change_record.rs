@@ -1,14 +1,33 @@
-//! [`ChangeRecord`]: who changed which price, stock or setting. The journals of the catalogs store it.
+//! [`ChangeRecord`]: who changed which price, stock, setting or access. The journals of the catalogs store it.
+
+mod notes;
+
+pub use notes::Note;
 
 use crate::settings::{Draft, SettingChange};
 use clients::catalogs::Catalogs;
-use domain::change::{Change, ChangePlace};
+use domain::change::{Change, ChangePlace, Changed};
 use domain::{Cause, ChangeKind, ItemId, OperatorName, Problem};
+use serve::task;
 use std::sync::Arc;
 use std::time::Duration;
+use wire::change::ChangeQuery;
 
 /// Delay before notes are offered to the catalogs again.
 const RETRY_DELAY: Duration = Duration::from_secs(2);
+/// Downloads in one request to a catalog.
+const DOWNLOAD_PAGE: u32 = 500;
+
+/// A backup that has left the shop through the desk.
+#[derive(Clone, Debug)]
+pub struct BackupDownload {
+    /// The administrator.
+    pub by: OperatorName,
+    /// The time of the download, in Unix milliseconds.
+    pub at_ms: u64,
+    /// The name of the file.
+    pub file: String,
+}
 
 /// Reads the record of changes, and adds changes of settings to it. Catalogs record changes of books themselves.
 #[derive(Clone)]
@@ -32,7 +51,35 @@ impl ChangeRecord {
         before: Option<ChangePlace>,
         limit: usize,
     ) -> Result<Vec<Change>, Problem> {
-        Ok(self.catalogs.changes(item, before, limit).await?)
+        let limit = u32::try_from(limit).unwrap_or(u32::MAX);
+        Ok(self.catalogs.changes(&ChangeQuery { item, before, limit, containing: None }).await?)
+    }
+
+    /// Returns all downloads of backups, latest first. A catalog searches its whole record for them.
+    ///
+    /// # Errors
+    /// 503 if no catalog answers.
+    pub async fn downloads(&self) -> Result<Vec<BackupDownload>, Problem> {
+        let mut query =
+            ChangeQuery { item: None, before: None, limit: DOWNLOAD_PAGE, containing: Some(notes::DOWNLOAD.into()) };
+        let mut downloads = Vec::new();
+        loop {
+            let changes = self.catalogs.changes(&query).await?;
+            query.before = changes.get(DOWNLOAD_PAGE as usize - 1).map(|last| last.place);
+            downloads.extend(changes.into_iter().filter_map(|change| {
+                let Changed::Note(note) = change.what else { return None };
+                let file = note.strip_prefix(notes::DOWNLOAD)?.strip_suffix('.')?.to_owned();
+                Some(BackupDownload { by: change.cause.by, at_ms: change.place.at_ms, file })
+            }));
+            if query.before.is_none() {
+                return Ok(downloads);
+            }
+        }
+    }
+
+    /// Records what a person has done.
+    pub async fn record(&self, by: &OperatorName, note: Note<'_>) {
+        self.record_notes(by, vec![note.to_string()]).await;
     }
 
     /// Records the changes of a saved draft.
@@ -50,7 +97,7 @@ impl ChangeRecord {
         }
         tracing::warn!(who = %by, ?notes, "changes wait for a catalog to record them");
         let record = self.clone();
-        tokio::spawn(async move {
+        task::spawn(async move {
             while !notes.is_empty() {
                 tokio::time::sleep(RETRY_DELAY).await;
                 record.write_notes(&cause, &mut notes).await;

@@ -60,7 +60,7 @@ pub(crate) fn next(seen: &[Attempt], mine: Uuid, now_ms: u64) -> ClaimStep {
     if own.is_some_and(|own| own.sure) {
         return ClaimStep::Done;
     }
-    if let Some(abandoned) = others().find(|other| other.created_ms + ABANDONED_MS <= now_ms) {
+    if let Some(abandoned) = others().find(|other| other.created_ms.abs_diff(now_ms) >= ABANDONED_MS) {
         return ClaimStep::Remove(abandoned.id);
     }
     match (own, seen.first()) {

@@ -192,8 +192,7 @@ impl Lists {
         request: &ListSync,
         limit_new_objects: impl FnOnce() -> Result<(), RateLimited>,
     ) -> Result<ListSynced, ListError> {
-        let now_ms = clock::now_ms();
-        sync::check(request, now_ms)?;
+        sync::check(request, clock::now_ms())?;
         let there = self.objects.read(&key(id)).await?;
         let there = there.or_else(|| sync::begins(request).then(empty_map)).ok_or(ListError::Unknown)?;
         let (mut object, taken, acks) = match &request.delta {
@@ -214,7 +213,7 @@ impl Lists {
             }
         };
         let context = self.contexts.seal(&key(id), &object.context());
-        let others = self.presence.asks(id, request.actor, now_ms);
+        let others = self.presence.asks(id, request.actor, clock::steady_ms());
         Ok(ListSynced { others, ..sync::answer(counters(&mut object)?, request, taken, context, acks) })
     }
 }

@@ -27,6 +27,7 @@ pub use clients::orders::{OrderLookupError, OrdersPart};
 pub(crate) use outbox::UnfinishedMails;
 
 use crate::browse::{Book, Browse};
+use crate::change_record::ChangeRecord;
 use crate::currency::Currency;
 use crate::customers::Customers;
 use crate::inventory::Inventory;
@@ -51,6 +52,7 @@ use std::sync::Arc;
 ///
 /// A method fails with the refusal of the order tier, or with 503 if no replica answers. Every call can be repeated.
 pub struct OrderService {
+    pub(crate) changes: ChangeRecord,
     pub(crate) orders: Arc<Orders>,
     pub(crate) customers: Arc<Customers>,
     pub(crate) lookups: Lookups,

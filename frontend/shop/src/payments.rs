@@ -181,7 +181,7 @@ impl Payments {
         }
         if let Ok(checking) = Arc::clone(&self.checking).try_lock_owned() {
             let payments = Arc::clone(self);
-            tokio::spawn(async move {
+            serve::task::spawn(async move {
                 if tokio::time::timeout(PAGE_TIMEOUT, payments.check_key(&key)).await.is_err() {
                     payments.observe(&key, Some(&timeout()));
                 }

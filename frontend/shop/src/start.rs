@@ -29,7 +29,7 @@ use crate::{ServedBy, Shop};
 use clients::Clients;
 use cluster::{Member, ReplicaName, Secrets};
 use payments::stripe::StripeApi;
-use serve::{Caller, Readiness};
+use serve::{Caller, Readiness, task};
 use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Duration;
@@ -61,6 +61,8 @@ pub struct ShopConfig {
     pub url: Option<String>,
     /// The address of the payment provider.
     pub stripe_api: StripeApi,
+    /// Whether the shop is a copy that must send nothing.
+    pub is_rehearsal: bool,
 }
 
 impl Shop {
@@ -77,11 +79,13 @@ impl Shop {
         let browse = Browse::new(Arc::clone(cache), Arc::clone(catalogs));
         let inventory = Inventory::new(Arc::clone(catalogs), Arc::clone(cache), browse.clone());
         let currency = Arc::new(Currency::new(catalogs.fleet().clone(), caller.clone(), config.currency));
-        let settings = Arc::new(SettingsStore::new(objects.clone(), secret, Arc::clone(&currency)));
+        let settings =
+            Arc::new(SettingsStore::new(objects.clone(), secret, Arc::clone(&currency), config.is_rehearsal));
         let mailer = Arc::new(Mailer::new(Arc::clone(&settings)));
         // All frontends have to name the same address to the provider.
         let default_url = config.url.or_else(|| config.frontends.first().map(Member::url)).unwrap_or_default();
-        let payments = Arc::new(Payments::new(config.stripe_api, Arc::clone(&settings), default_url));
+        let stripe_api = if config.is_rehearsal { StripeApi::disconnected() } else { config.stripe_api };
+        let payments = Arc::new(Payments::new(stripe_api, Arc::clone(&settings), default_url));
         let customers = Arc::new(Customers::new(Arc::clone(orders), secret));
         let checkout = Arc::new(Checkout::new(
             browse.clone(),
@@ -94,6 +98,7 @@ impl Shop {
         let order_service = OrderService {
             orders: Arc::clone(orders),
             customers,
+            changes: ChangeRecord::new(Arc::clone(catalogs)),
             lookups: Lookups::new(objects.clone(), secret),
             browse: browse.clone(),
             inventory: inventory.clone(),
@@ -147,12 +152,12 @@ impl Shop {
     pub fn spawn_tasks(self: &Arc<Self>) {
         crate::payments::report_failing(false);
         let currency = Arc::clone(&self.currency);
-        tokio::spawn(async move { currency.keep_current().await });
+        task::spawn(async move { currency.keep_current().await });
         let settings = Arc::clone(&self.settings);
-        tokio::spawn(async move { settings.keep_current().await });
+        task::spawn(async move { settings.keep_current().await });
         let shop = Arc::clone(self);
-        tokio::spawn(async move { shop.desk.sign_outs.keep_current().await });
-        tokio::spawn(Arc::clone(&self.orders).run_outbox());
-        tokio::spawn(Arc::clone(&self.orders.customers).keep_indexing());
+        task::spawn(async move { shop.desk.sign_outs.keep_current().await });
+        task::spawn(Arc::clone(&self.orders).run_outbox());
+        task::spawn(Arc::clone(&self.orders.customers).keep_indexing());
     }
 }

@@ -1,4 +1,4 @@
-//! `/desk/alarms`: what is wrong and what to do, where alarms go, and the button for a test alarm.
+//! `/desk/alarms`: what is wrong and what to do, where alarms go, and the buttons for a test alarm and the date.
 
 use actix_web::http::StatusCode;
 use actix_web::web::Data;
@@ -7,15 +7,16 @@ use askama::Template;
 use desk::access::{form_session, redirect_to_sign_in, session};
 use desk::page::{DeskFrame, Notice, Section, frame};
 use operations::Operations;
-use operations::alarms::{Description, Overview, Receiver, Receivers};
+use operations::alarms::{Description, Overview, PAGE, Receiver, Receivers};
 use serde::Deserialize;
+use serve::clock::ClockJump;
 use serve::input::Form;
 use shop::Shop;
 use shop::desk::OperatorSession;
 use shop::settings::Setting;
 use text::Texts;
 use web::failure::PageRefusal;
-use web::page::{Frame, private_page};
+use web::page::{Frame, private_page, see_other};
 use web::visitor;
 
 #[derive(Template)]
@@ -130,4 +131,24 @@ pub(crate) async fn send_test(
     let notices = test_notices(texts, shop.settings.current().text(Setting::Email), &results);
     let page = AlarmsPage { notices, ..AlarmsPage::new(&shop, &operations, &request, &session, results) };
     Ok(private_page(StatusCode::OK, &page))
+}
+
+/// The confirmation of the jump that the page has shown.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct ClockForm {
+    token: String,
+    from_ms: u64,
+    to_ms: u64,
+}
+
+pub(crate) async fn confirm_clock(
+    shop: Data<Shop>,
+    operations: Data<Operations>,
+    request: HttpRequest,
+    Form(ClockForm { token, from_ms, to_ms }): Form<ClockForm>,
+) -> Result<HttpResponse, PageRefusal> {
+    let session = form_session(&shop, &request, &token)?;
+    operations.alarms.confirm_clock(ClockJump { to_ms, from_ms }, session.who()).await?;
+    Ok(see_other(PAGE))
 }

@@ -14,7 +14,7 @@ pub use routes::endpoints;
 
 use clients::Clients;
 use recent_counters::{Counts, RecentCounters};
-use serve::clock;
+use serve::{clock, task};
 use shop::Shop;
 use std::sync::Arc;
 use std::time::Duration;
@@ -42,8 +42,8 @@ impl System {
 
     /// Starts to record the history, as long as the frontend runs.
     pub fn spawn_tasks(self: &Arc<Self>) {
-        tokio::spawn(Arc::clone(self).update_counters());
-        tokio::spawn(Arc::clone(self).update_trails());
+        task::spawn(Arc::clone(self).update_counters());
+        task::spawn(Arc::clone(self).update_trails());
     }
 
     async fn update_counters(self: Arc<Self>) {

@@ -9,6 +9,7 @@ pub fn endpoints() -> Vec<Endpoint> {
         page_at("/desk").read(picture::show),
         page_at("/desk/events").get(picture::events),
         page_at("/desk/alarms").read(alarms::show).post(alarms::send_test).example("token=x"),
+        page_at("/desk/alarms/clock").post(alarms::confirm_clock).example("token=x&from_ms=0&to_ms=1"),
         page_at("/desk/replicas").read(replicas::list),
         page_at("/desk/replicas/{name}").read(replicas::show),
         page_at("/desk/replicas/{name}/events").get(replicas::events),

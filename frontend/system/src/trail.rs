@@ -148,7 +148,16 @@ mod tests {
         let member = Member { name, tier, letter, ip: Ipv4Addr::LOCALHOST.into(), port: 8011 };
         let heads: BTreeMap<_, _> = heads.iter().copied().collect();
         let detail = json!({"actor": actor, "heads": heads});
-        Seen { member, state: State::Ready, since_ms: 0, detail, disk: None, certificate: None, rtt_us: None }
+        Seen {
+            member,
+            state: State::Ready,
+            since_ms: 0,
+            detail,
+            disk: None,
+            certificate: None,
+            clock_jump: None,
+            rtt_us: None,
+        }
     }
 
     fn both(a: u64, b_of_a: u64, b: u64, a_of_b: u64) -> [Seen; 2] {

@@ -242,6 +242,7 @@ fn failure_text(texts: Texts, status: StatusCode, kind: &ProblemKind) -> Failure
         (503, ProblemKind::NoAnswer) => failures.order_uncertain(),
         (503, ProblemKind::CheckoutUnavailable | ProblemKind::NotNow) => failures.paused_nothing_bought(),
         (503, _) => failures.paused(),
+        (507, _) => failures.no_room(),
         _ => failures.internal_error(),
     }
 }

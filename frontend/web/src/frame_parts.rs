@@ -49,7 +49,18 @@ struct DeskLanguages<'a> {
     frame: &'a Frame,
 }
 
+#[derive(Template)]
+#[template(path = "parts/rehearsal.html")]
+struct RehearsalNotice<'a> {
+    frame: &'a Frame,
+}
+
 impl Frame {
+    /// Returns the HTML which says that the shop is a rehearsal; nothing in a real one.
+    pub fn rehearsal_notice(&self) -> impl Display {
+        RehearsalNotice { frame: self }
+    }
+
     /// Returns the HTML of the shop's logo and name.
     pub fn brand(&self) -> impl Display {
         Brand { frame: self }

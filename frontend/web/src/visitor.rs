@@ -90,7 +90,7 @@ pub fn texts(request: &HttpRequest) -> Texts {
 /// # Errors
 /// [`RateLimited`].
 pub fn limit_new_objects(request: &HttpRequest, shop: &Shop) -> Result<(), RateLimited> {
-    shop.newcomers.take(&address(request), clock::now_ms())
+    shop.newcomers.take(&address(request), clock::steady_ms())
 }
 
 /// Like [`limit_new_objects`], for a visitor who puts a book into a cart. A member and a guest with books in the cart create no new
@@ -108,7 +108,7 @@ pub fn newcomer_with_cart(request: &HttpRequest, shop: &Shop, session: &Session)
 /// # Errors
 /// [`RateLimited`].
 pub fn limit_orders(request: &HttpRequest, shop: &Shop) -> Result<(), RateLimited> {
-    shop.newcomers.take(&("orders", address(request)), clock::now_ms())
+    shop.newcomers.take(&("orders", address(request)), clock::steady_ms())
 }
 
 /// Returns the visitor's address: the other end of the connection. If that is a local or trusted proxy, the address that

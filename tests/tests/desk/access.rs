@@ -1,11 +1,13 @@
 //! Signing in and out, staff and their roles, and the desk's refusals.
 
+use crate::page_text::assert_page;
 use crate::small_shop;
 use reqwest::Method;
 use reqwest::header::{ACCEPT, REFERER};
 use serde_json::json;
 use tests::desk::{at_desk, sends_form, sends_from, signs_in_as};
 use tests::service::{Service, orders, until_status};
+use tests::trade::PlacedOrder;
 use tests::{Answer, Customer, assert_has, assert_lacks, hidden};
 
 const PASSWORD: &str = "correct horse";
@@ -152,4 +154,44 @@ async fn a_seller_packs_orders_but_administers_nothing_and_is_signed_out_when_re
         .has_status(403);
     service.submits("/desk/staff", &[("name", "Bo"), ("remove", "true")]).await;
     assert_eq!(seller.opens(&order).await.header("location"), format!("/desk/sign-in?next={order}"));
+}
+
+#[tokio::test]
+async fn the_last_administrator_stays_and_changes_of_access_are_listed() {
+    let service = Service::start_with(small_shop()).await;
+    let account = |name, password| [("name", name), ("password", password), ("role", "administrator")];
+    service.posts("/desk/staff", &account("Bo", "12345678")).await.has_status(422).has_text(&["a stranger would try"]);
+    service.submits("/desk/staff", &account("Bo", PASSWORD)).await;
+    for change in [("remove", "true"), ("role", "seller")] {
+        service
+            .posts("/desk/staff", &[("name", "Bo"), change])
+            .await
+            .has_status(409)
+            .has_text(&["Bo is the only administrator"]);
+    }
+    let bo = at_desk(&service.shop, "Bo").await;
+    sends_from(&bo, "/desk/tokens", "/desk/tokens", &[("name", "Till"), ("role", "seller")]).await.has_status(200);
+    service.submits("/desk/staff", &account("Cy", PASSWORD)).await;
+    let page = service.follows("/desk/staff", &[("name", "Bo"), ("role", "seller")]).await;
+    assert_page("staff-after-demotion", &page.text);
+    for _ in 0..2 {
+        service.submits("/desk/staff", &[("name", "Bo"), ("remove", "true")]).await;
+    }
+    let order = PlacedOrder::place(&service, &[(1, 1)], None).await;
+    order.advance(&service, "cancelled").await;
+    order.submit(&service, "/erase", &[]).await;
+
+    let changes = service.desk.opens("/desk/changes.csv").await.text;
+    let notes: Vec<&str> =
+        changes.lines().rev().filter_map(|row| row.split_once(",note,,")?.1.split('.').next()).collect();
+    let erasure = format!("Erased the customer of order {}", order.short_number());
+    let expected = [
+        "Added the administrator Bo",
+        "\"Created the API token Till, which sells",
+        "Added the administrator Cy",
+        "Changed the role of Bo to seller",
+        "Removed the account of Bo",
+        &erasure,
+    ];
+    assert_eq!(notes, expected);
 }

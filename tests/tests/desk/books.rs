@@ -4,6 +4,7 @@ use crate::small_shop;
 use serde_json::json;
 use tests::assert_has;
 use tests::desk::{at_desk, sends_form};
+use tests::desk::{sends_file, with_file};
 use tests::service::Service;
 
 #[tokio::test]
@@ -73,4 +74,17 @@ async fn pages_of_the_record_lead_on_and_the_file_has_all_of_it() {
     for (wrong, status) in [("book=x", 422), ("cursor=x", 422), ("book=99999999999", 422)] {
         assert_eq!(ann.opens(&format!("/desk/changes?{wrong}")).await.status, status, "{wrong}");
     }
+}
+
+#[tokio::test]
+async fn a_cover_is_served_without_its_metadata() {
+    let service = Service::start_with(small_shop()).await;
+    let picture = include_bytes!("../../../crates/brand/samples/grey.jpg");
+    let photo = [&picture[..2], b"\xff\xe1\0\x0eExif\0\0Berlin", &picture[2..]].concat();
+    let token = tests::hidden(&service.desk.opens("/desk/books/1").await.text, "token").expect("a token");
+    let form = with_file(&[("token", token.as_bytes()), ("cover", &photo)], "cover", "front.jpg");
+    sends_file(&service.desk, "/desk/books/1/cover", form).await.has_status(303);
+    let page = service.shows("/desk/books/1", ".jpeg?of=1").await.text;
+    let path = page.split('"').find(|text| text.ends_with(".jpeg?of=1")).expect("a cover");
+    assert_eq!(service.shop.customer().get(path).await.text, String::from_utf8_lossy(picture));
 }

@@ -1,7 +1,9 @@
 //! An operator's work on replicas: backup, restore, join, retire and check. These tests run the commands in
 //! `docs/backups.md`, `docs/recovery.md` and `docs/replicas.md`.
 
+mod after_restore;
 mod check;
+mod clock;
 mod copies;
 mod currency;
 #[cfg(target_os = "linux")]
@@ -9,6 +11,7 @@ mod disk;
 mod join;
 #[cfg(target_os = "linux")]
 mod machines;
+mod missing_disk;
 mod moves;
 mod proxy;
 mod released;

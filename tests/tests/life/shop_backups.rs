@@ -9,14 +9,14 @@ use std::process::Command;
 use tests::{Bought, Cluster, Crowd, Ports, new_list, seed};
 
 /// Runs a command that must succeed, and returns its output.
-async fn succeeds(shop: &Cluster, arguments: &[&str]) -> String {
+pub(super) async fn succeeds(shop: &Cluster, arguments: &[&str]) -> String {
     let output = shop.bookend(arguments).await;
     assert!(output.status.success(), "{arguments:?}: {}", output_text(&output));
     output_text(&output)
 }
 
 /// Returns a path beside the data directory.
-fn beside(shop: &Cluster, name: &str) -> String {
+pub(super) fn beside(shop: &Cluster, name: &str) -> String {
     shop.paths().root().with_file_name(name).display().to_string()
 }
 
@@ -27,7 +27,7 @@ pub(super) async fn back_up(shop: &Cluster) -> String {
 }
 
 /// Deletes the data directory of a closed shop, with its secrets.
-fn lose_data(shop: &Cluster) {
+pub(super) fn lose_data(shop: &Cluster) {
     fs::remove_dir_all(shop.paths().root()).expect("removed");
 }
 
@@ -37,12 +37,12 @@ pub(super) async fn restore(shop: &Cluster, arguments: &[&str]) -> String {
     succeeds(shop, &[&["restore"], arguments].concat()).await
 }
 
-fn add_to_env_cfg(shop: &Cluster, lines: &str) {
+pub(super) fn add_to_env_cfg(shop: &Cluster, lines: &str) {
     let path = beside(shop, "env.cfg");
     fs::write(&path, fs::read_to_string(&path).expect("read") + lines).expect("written");
 }
 
-fn names_in(directory: &Path) -> Vec<PathBuf> {
+pub(super) fn names_in(directory: &Path) -> Vec<PathBuf> {
     fs::read_dir(directory).into_iter().flatten().map(|entry| entry.expect("an entry").path()).collect()
 }
 

@@ -263,3 +263,29 @@ fn every_crate_follows_the_lints_of_the_workspace() {
         assert!(allows.is_empty(), "write #[expect(…, reason = \"…\")] instead: {allows:?}");
     }
 }
+
+/// All other tasks and threads are started by `serve::task`, which ends the process if they panic.
+#[test]
+fn only_work_for_one_request_may_fail_alone() {
+    let is_bare = |text: &str| {
+        let code = text.split("mod tests {").next().unwrap_or_default();
+        ["tokio::spawn(", "thread::spawn(", "thread::Builder"].iter().any(|call| code.contains(call))
+    };
+    let servers = crates().into_iter().filter(|(name, member)| name == "serve" || member.needs.contains("serve"));
+    let files = servers.flat_map(|(_, member)| sources(&member.directory)).filter(|(_, text)| is_bare(text));
+    let files: BTreeSet<PathBuf> = files
+        .map(|(path, _)| path.strip_prefix(repository()).expect("in the repository").to_owned())
+        .filter(|path| !path.starts_with("tools") && !path.starts_with("tests"))
+        .collect();
+    let expected = [
+        "bookend/src/join.rs",
+        "catalog/src/imports/importer.rs",
+        "crates/serve/src/batch_queue.rs",
+        "crates/serve/src/task.rs",
+        "frontend/clients/src/cache/single_flight.rs",
+        "frontend/clients/src/objects.rs",
+        "frontend/desk/src/settings/backups.rs",
+        "frontend/operations/src/backups/child.rs",
+    ];
+    assert_eq!(files, expected.map(PathBuf::from).into());
+}

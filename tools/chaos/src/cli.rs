@@ -15,8 +15,9 @@ use std::time::Duration;
 /// Exit status: 0 when every promise held; 1 when one did not, or the run failed; 2 for wrong use. Ctrl-C ends a run early,
 /// with its report. Faults: links cut, blackholed, slow, one-way or half open; kill -9; SIGSTOP; old data restored; a
 /// second process on the same data; a copy that writes with the same identity; a full disk (a mounted one if this program
-/// may mount, otherwise a size limit of the database); a clock that is an hour ahead (needs libfaketime); lost answers,
-/// stored errors, silence and refusals of a simulated payment provider.
+/// may mount, otherwise a size limit of the database); a clock that is an hour ahead (needs a C compiler); lost answers,
+/// stored errors, silence and refusals of a simulated payment provider. A second shop, on one machine, has its whole disk
+/// filled and its clock set back and ahead.
 #[derive(Parser)]
 #[command(name = "chaos", version)]
 struct Cli {

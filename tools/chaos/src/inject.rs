@@ -8,6 +8,7 @@ use crate::shop::{Shop, files, name};
 use crate::wares;
 use journal::ActorId;
 use serde::{Deserialize, Serialize};
+use shifted_clock::ShiftedClock;
 use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 use tokio::sync::watch;
@@ -31,14 +32,6 @@ const POLL_INTERVAL: Duration = Duration::from_millis(50);
 const MAX_UNNOTICED_PAUSE_MS: u64 = 100;
 /// Time limit for a catalog to read everything from the other one. It counts as absent meanwhile.
 const RESYNC_TIMEOUT: Duration = Duration::from_mins(10);
-/// Possible paths of libfaketime.
-const FAKETIME_PATHS: [&str; 4] = [
-    "/usr/lib/x86_64-linux-gnu/faketime/libfaketime.so.1",
-    "/usr/lib/aarch64-linux-gnu/faketime/libfaketime.so.1",
-    "/usr/lib/faketime/libfaketime.so.1",
-    "/usr/lib64/faketime/libfaketime.so.1",
-];
-
 /// A fault that was carried out.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct InjectedFault {
@@ -346,18 +339,12 @@ async fn run_with_wrong_clock(
     replica: Replica,
     lasts: impl Future<Output = ()>,
 ) -> Result<Outcome, ChaosError> {
-    let Some(library) = FAKETIME_PATHS.into_iter().find(|path| Path::new(path).exists()) else {
-        return Ok(Outcome::Skipped("libfaketime is not installed".to_owned()));
+    let Ok(clock) = block_in_place(|| ShiftedClock::new(3600)) else {
+        return Ok(Outcome::Skipped("there is no C compiler".to_owned()));
     };
-    let settings = [
-        ("LD_PRELOAD", library),
-        ("FAKETIME", "+1h"),
-        // Timeouts use the monotonic clock, which a wrong time of day does not change.
-        ("FAKETIME_DONT_FAKE_MONOTONIC", "1"),
-        ("DONT_FAKE_MONOTONIC", "1"),
-    ];
     shop.replica(replica).hold().await;
-    shop.replica(replica).release(settings.map(|(name, value)| (name.to_owned(), value.to_owned())).into());
+    shop.replica(replica)
+        .release(clock.variables().map(|(name, value)| (name.to_owned(), value.display().to_string())).into());
     lasts.await;
     shop.replica(replica).hold().await;
     shop.replica(replica).release(Vec::new());

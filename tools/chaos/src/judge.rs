@@ -8,6 +8,7 @@ mod availability;
 mod incarnations;
 mod keys;
 mod lists;
+pub(crate) mod machine;
 mod orders;
 mod payments;
 mod service;

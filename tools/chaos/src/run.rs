@@ -6,9 +6,11 @@ use crate::customer::{CUSTOMERS, shops};
 use crate::error::{ChaosError, While as _};
 use crate::fault::{Replica, TimedFault};
 use crate::inject::{InjectedFault, does};
-use crate::judge::{Case, Verdict, judge};
+use crate::judge::machine::MachineRecord;
+use crate::judge::{self, Case, Verdict, judge};
 use crate::ledger::{Answer, Ask, Entry, Ledger};
 use crate::lists::{ListAnswer, ListEntry, writer};
+use crate::machine::{self, MachineShop};
 use crate::operator::{Retirement, Retirer, restocks};
 use crate::outcome::{ListTally, Outcome, Tally, absences, timeline};
 use crate::payments::payer::Payers;
@@ -68,14 +70,23 @@ pub async fn run(
     says(progress, &format!("seed {}: {} faults in {} s", plan.seed, spells.len(), plan.length.as_secs()));
     // The customer of `service` and the clerk come after the others.
     let stock = wares::stock(CLERK + 1);
+    let machine_shop = MachineShop::open(plan).await?;
     let shop = Shop::open(&plan.programs, &logs, &stock, plan.length).await?;
     wait_until_open(&shop).await?;
     let began_ms = client::now_ms();
     let mut retirer = Retirer::new(&shop).await?;
+    let (end, ended) = watch::channel(false);
+    // A task of its own, because the checks below keep this one busy.
+    let machine = tokio::spawn(machine::run(machine_shop, plan.seed, move || *ended.borrow()));
     let recording = acts(&shop, plan, progress, (ledger, lists), &spells, &mut retirer, interrupted).await?;
+    end.send_replace(true);
     says(progress, "all faults and customers have ended; checking the replicas");
-    let outcome = evaluate(&shop, plan, recording, retirer, stock, began_ms).await;
+    let mut outcome = evaluate(&shop, plan, recording, retirer, stock, began_ms).await;
     shop.close().await;
+    let record = machine.await.during("running the second shop")?;
+    let record =
+        record.unwrap_or_else(|error| MachineRecord { failures: vec![error.to_string()], ..MachineRecord::default() });
+    outcome.verdict.checks.extend(judge::machine::judge(&record));
     Ok(outcome)
 }
 

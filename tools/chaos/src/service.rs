@@ -3,6 +3,7 @@
 
 use crate::clerk::Clerk;
 use crate::customer::CUSTOMERS;
+use crate::desk::DeskSession;
 use crate::error::{ChaosError, While as _};
 use crate::fault::Replica;
 use crate::ledger::{Answer, Who};
@@ -10,7 +11,7 @@ use crate::run_context::{Asker, REQUEST_TIMEOUT, RunContext};
 use crate::shop::{Shop, client};
 use crate::wares;
 use domain::order::{Order, Receipt};
-use reqwest::header::{COOKIE, SET_COOKIE};
+use reqwest::header::COOKIE;
 use serde_json::{Value, json};
 use smtp_sink::SmtpSink;
 use std::collections::{BTreeMap, BTreeSet};
@@ -74,31 +75,9 @@ pub(crate) struct Service {
 impl Service {
     /// Signs in at the desk and sets the mail server and the key of the payment provider.
     pub(crate) async fn open(shop: &Shop) -> Result<Self, ChaosError> {
-        let (http, url, doing) = (client()?, shop.url(Replica::FRONTENDS[0]), "signing in at the desk");
-        let sign_in =
-            http.post(format!("{url}/desk/sign-in")).form(&[("name", "chaos"), ("token", shop.secrets.token.expose())]);
-        let answer = sign_in.send().await.during(doing)?;
-        let cookie = answer
-            .headers()
-            .get(SET_COOKIE)
-            .and_then(|cookie| cookie.to_str().ok()?.split(';').next())
-            .unwrap_or_default()
-            .to_owned();
-        let page = http
-            .get(format!("{url}/desk/staff"))
-            .header(COOKIE, &cookie)
-            .send()
-            .await
-            .during(doing)?
-            .text()
-            .await
-            .during(doing)?;
-        let token = page
-            .split("name=\"token\" value=\"")
-            .nth(1)
-            .and_then(|rest| rest.split('"').next())
-            .unwrap_or_default()
-            .to_owned();
+        let http = client()?;
+        let url = shop.url(Replica::FRONTENDS[0]);
+        let (DeskSession { cookie, token }, _) = DeskSession::open(&http, &url, shop.secrets.token.expose()).await?;
         let service = Self {
             http,
             cookie,

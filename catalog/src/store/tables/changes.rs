@@ -7,17 +7,20 @@ use journal::ActorId;
 use sql::{Data, Row, all, each, parsed, read_json, signed};
 use std::collections::{BTreeMap, BTreeSet};
 use stock::{ChangeRow, Op};
+use wire::change::ChangeQuery;
 
 const ADD: &str = "insert into change (item, at_ms, actor, seq, listed) values (?1, ?2, ?3, ?4, ?5)";
 const LISTED: &str = "select item, at_ms, actor, seq, body from change join journal using (actor, seq)
     where listed and (at_ms, actor, seq) < (?1, ?2, ?3) order by at_ms desc, actor desc, seq desc limit ?4";
+const CONTAINING: &str = "select item, at_ms, actor, seq, body from change join journal using (actor, seq)
+    where listed and body like ?5 and (at_ms, actor, seq) < (?1, ?2, ?3) order by at_ms desc, actor desc, seq desc limit ?4";
 const OF_BOOK: &str = "select item, at_ms, actor, seq, body from change join journal using (actor, seq)
     where item = ?5 and (at_ms, actor, seq) < (?1, ?2, ?3) order by at_ms desc, actor desc, seq desc limit ?4";
 const EVERY: &str = "select item, at_ms, actor, seq, listed from change";
 
 /// Every statement. A test prepares them against the tables.
 #[cfg(test)]
-pub(super) const STATEMENTS: &[&str] = &[ADD, LISTED, OF_BOOK, EVERY];
+pub(super) const STATEMENTS: &[&str] = &[ADD, LISTED, CONTAINING, OF_BOOK, EVERY];
 
 /// The value for changes without a book.
 const NO_BOOK: i64 = -1;
@@ -51,20 +54,17 @@ pub(super) fn write(to: &dyn Data, rows: &[ChangeRow]) -> sql::Result<()> {
     each(to, ADD, rows.iter().map(row))
 }
 
-/// At most `limit` entries before `before`, the latest first: those about the book `of`, or all that are listed.
-pub(crate) fn changes(
-    from: &dyn Data,
-    of: Option<ItemId>,
-    before: Option<ChangePlace>,
-    limit: u32,
-) -> sql::Result<Vec<WantedEntry>> {
+/// The entries that a query asks for, the latest first.
+fn changes(from: &dyn Data, query: &ChangeQuery) -> sql::Result<Vec<WantedEntry>> {
+    let ChangeQuery { item: book, before, limit, .. } = *query;
     let (at_ms, actor, seq) = before.map_or((i64::MAX, AFTER_ALL.to_owned(), 0), |before| {
         (signed(before.at_ms), before.actor.to_string(), signed(before.seq))
     });
     let read = |row: &Row<'_>| Ok(WantedEntry { place: place(row)?, item: item(row)?, op: read_json(row, "body")? });
-    match of {
-        None => all(from, LISTED, (at_ms, actor, seq, limit), read),
-        Some(of) => all(from, OF_BOOK, (at_ms, actor, seq, limit, of.0), read),
+    match (book, &query.containing) {
+        (None, Some(text)) => all(from, CONTAINING, (at_ms, actor, seq, limit, format!("%{text}%")), read),
+        (None, None) => all(from, LISTED, (at_ms, actor, seq, limit), read),
+        (Some(of), _) => all(from, OF_BOOK, (at_ms, actor, seq, limit, of.0), read),
     }
 }
 
@@ -81,13 +81,8 @@ pub(crate) struct NamedChanges {
 }
 
 /// Like [`changes`], with names.
-pub(crate) fn named_changes(
-    from: &dyn Data,
-    of: Option<ItemId>,
-    before: Option<ChangePlace>,
-    limit: u32,
-) -> sql::Result<NamedChanges> {
-    let entries = changes(from, of, before, limit)?;
+pub(crate) fn named_changes(from: &dyn Data, query: &ChangeQuery) -> sql::Result<NamedChanges> {
+    let entries = changes(from, query)?;
     let items: Vec<ItemId> = entries.iter().filter_map(|entry| entry.item).collect();
     let title = |state: &String| serde_json::from_str::<ItemState>(state).ok().map(|state| state.title.value);
     let titles = books::states(from, &items)?.iter().filter_map(|(item, state)| Some((*item, title(state)?))).collect();

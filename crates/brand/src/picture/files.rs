@@ -1,14 +1,9 @@
 //! Reads PNG and JPEG files, and writes PNG files.
 
+use super::decode::{decode_jpeg, decode_png};
 use super::{Picture, Pixel};
-use png::{ColorType, Compression, Transformations};
-use std::io::Cursor;
-use zune_jpeg::JpegDecoder;
-use zune_jpeg::zune_core::colorspace::ColorSpace;
-use zune_jpeg::zune_core::options::DecoderOptions;
-
-/// The number of the Exif tag `Orientation`.
-const ORIENTATION: u16 = 0x0112;
+use crate::metadata::orientation;
+use png::{ColorType, Compression};
 
 /// Why a file is no usable picture.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
@@ -19,19 +14,16 @@ pub enum PictureError {
     /// The file is cut off or damaged, or uses a rare variant of its format.
     #[error("the picture can't be read")]
     Damaged,
-    /// The picture has more than [`Picture::MAX_MEGAPIXELS`].
+    /// The picture has more than this many millions of pixels, which is the limit for its kind of file.
     #[error("the picture has too many pixels")]
-    TooManyPixels,
+    TooManyPixels(usize),
     /// The picture is all white or all transparent.
     #[error("the picture is blank")]
     Blank,
 }
 
 impl Picture {
-    /// Maximum millions of pixels in a file. Reading it needs several bytes of memory for each.
-    pub const MAX_MEGAPIXELS: u64 = 52;
-
-    /// Reads a PNG or JPEG file.
+    /// Reads a PNG or JPEG file. A large picture is reduced to a few million pixels.
     ///
     /// # Errors
     /// [`PictureError`].
@@ -61,64 +53,12 @@ impl Picture {
         file
     }
 
-    fn from_samples(width: usize, pixels: Vec<Pixel>, exif: Option<&[u8]>) -> Result<Self, PictureError> {
+    pub(super) fn from_samples(width: usize, pixels: Vec<Pixel>, exif: Option<&[u8]>) -> Result<Self, PictureError> {
         if width == 0 || pixels.len() < width {
             return Err(PictureError::Damaged);
         }
         Ok(Self { width, pixels }.upright(exif.and_then(orientation).unwrap_or_default()))
     }
-}
-
-fn check_size(width: u32, height: u32) -> Result<(), PictureError> {
-    let fits = u64::from(width) * u64::from(height) <= Picture::MAX_MEGAPIXELS * 1_000_000;
-    if fits { Ok(()) } else { Err(PictureError::TooManyPixels) }
-}
-
-fn decode_png(file: &[u8]) -> Result<Picture, PictureError> {
-    let damaged = |_| PictureError::Damaged;
-    let mut decoder = png::Decoder::new(Cursor::new(file));
-    decoder.set_transformations(Transformations::normalize_to_color8());
-    let (width, height) = decoder.read_header_info().map_err(damaged)?.size();
-    check_size(width, height)?;
-    let mut reader = decoder.read_info().map_err(damaged)?;
-    let mut samples = vec![0; reader.output_buffer_size().ok_or(PictureError::Damaged)?];
-    let frame = reader.next_frame(&mut samples).map_err(damaged)?;
-    let pixel = |samples: &[u8]| match *samples {
-        [grey] => [grey, grey, grey, u8::MAX],
-        [grey, alpha] => [grey, grey, grey, alpha],
-        [red, green, blue] => [red, green, blue, u8::MAX],
-        [red, green, blue, alpha] => [red, green, blue, alpha],
-        _ => [0; 4],
-    };
-    let pixels = samples[..frame.buffer_size()].chunks_exact(frame.color_type.samples()).map(pixel).collect();
-    Picture::from_samples(frame.width as usize, pixels, reader.info().exif_metadata.as_deref())
-}
-
-fn decode_jpeg(file: &[u8]) -> Result<Picture, PictureError> {
-    let damaged = |_| PictureError::Damaged;
-    let options = DecoderOptions::default().jpeg_set_out_colorspace(ColorSpace::RGB);
-    let options = options.set_max_width(u16::MAX.into()).set_max_height(u16::MAX.into());
-    let mut decoder = JpegDecoder::new_with_options(Cursor::new(file), options);
-    decoder.decode_headers().map_err(damaged)?;
-    // A file may name its height only at its end, when it is too late for the check.
-    let info = decoder.info().filter(|info| info.height > 0).ok_or(PictureError::Damaged)?;
-    check_size(info.width.into(), info.height.into())?;
-    let samples = decoder.decode().map_err(damaged)?;
-    let pixels = samples.as_chunks::<3>().0.iter().map(|&[red, green, blue]| [red, green, blue, u8::MAX]).collect();
-    Picture::from_samples(info.width.into(), pixels, info.exif_data.as_deref())
-}
-
-/// Returns the orientation in Exif data, which are a TIFF header and its first directory.
-fn orientation(exif: &[u8]) -> Option<u16> {
-    let is_big_endian = exif.starts_with(b"MM");
-    let short = |at: usize| {
-        let bytes = *exif.get(at..)?.first_chunk::<2>()?;
-        Some(if is_big_endian { u16::from_be_bytes(bytes) } else { u16::from_le_bytes(bytes) })
-    };
-    // Exif data are shorter than 64 KiB, so the lower half of the offset is enough.
-    let directory = usize::from(short(if is_big_endian { 6 } else { 4 })?);
-    let mut entries = (0..usize::from(short(directory)?)).map(|entry| directory + 2 + 12 * entry);
-    short(entries.find(|entry| short(*entry) == Some(ORIENTATION))? + 8)
 }
 
 /// Returns the name of a format in which people have logos and photos.
@@ -150,18 +90,20 @@ mod tests {
 
     #[test]
     fn the_usual_variants_of_both_formats_are_read() {
-        let files: [(&str, &[u8]); 7] = [
+        let files: [(&str, &[u8]); 8] = [
             ("progressive", include_bytes!("../../samples/progressive.jpg")),
             ("grey", include_bytes!("../../samples/grey.jpg")),
             ("CMYK", include_bytes!("../../samples/cmyk.jpg")),
             ("turned left", include_bytes!("../../samples/orientation-6.jpg")),
             ("turned right", include_bytes!("../../samples/orientation-8.jpg")),
             ("palette", include_bytes!("../../samples/palette.png")),
+            ("interlaced", include_bytes!("../../samples/interlaced.png")),
             ("16 bits", include_bytes!("../../samples/16-bits.png")),
         ];
         for (name, file) in files {
             assert!(is_sample(&Picture::decode(file).expect(name)), "{name}");
             assert_eq!(Picture::decode(&file[..40]), Err(PictureError::Damaged), "the beginning of {name}");
+            assert_eq!(Picture::decode(&file[..file.len() - 24]), Err(PictureError::Damaged), "most of {name}");
         }
     }
 
@@ -182,6 +124,6 @@ mod tests {
     fn too_many_pixels_are_refused_before_they_are_read() {
         let mut file = Vec::new();
         drop(png::Encoder::new(&mut file, 60_000, 60_000).write_header().expect("a header"));
-        assert_eq!(Picture::decode(&file), Err(PictureError::TooManyPixels));
+        assert_eq!(Picture::decode(&file), Err(PictureError::TooManyPixels(52)));
     }
 }

@@ -30,7 +30,7 @@ fn order(handover: &str, state: &str, at_ms: u64) -> Order {
 fn send(order: &mut Order, request: &EventRequest) -> bool {
     let at_ms = order.events.len() as u64;
     if let Some((kind, by)) = request.clone().decide(order, ("", 0)) {
-        order.events.push(Event { at_ms, kind, by });
+        order.events.push(Event { at_ms, clock_ms: None, kind, by });
     }
     request.is_fulfilled(order)
 }
@@ -84,7 +84,7 @@ fn returned_and_cancelled_copies_are_not_withdrawn() {
 fn a_stored_withdrawal_without_copies_is_from_whole_lines() {
     let mut order = order("delivery", "shipped", 0);
     let kind = EventKind::Withdrawn(Withdrawal::Lines(vec![BOOK]));
-    order.events.push(Event { at_ms: 0, kind, by: OperatorName::default() });
+    order.events.push(Event { at_ms: 0, clock_ms: None, kind, by: OperatorName::default() });
     assert_eq!((order.withdrawn_units(BOOK), withdrawable(&order, BOOK), receipts(&order)), (3, 0, vec![3]));
 }
 

@@ -29,15 +29,27 @@ pub struct StripeApi(Arc<Shared>);
 #[derive(Debug)]
 struct Shared {
     base: Url,
-    is_override: bool,
+    destination: Destination,
     /// Built for the first request, so that a shop without online payment needs no certificates.
     client: OnceCell<Client>,
+}
+
+#[derive(Clone, Copy, Debug)]
+enum Destination {
+    Stripe,
+    Simulation,
+    Nowhere,
 }
 
 impl StripeApi {
     /// Stripe itself.
     pub fn official() -> Self {
-        Self::new(Url::parse(STRIPE_URL).expect("a valid address"), false)
+        Self::new(Url::parse(STRIPE_URL).expect("a valid address"), Destination::Stripe)
+    }
+
+    /// Sends nothing: every request fails as if Stripe were down.
+    pub fn disconnected() -> Self {
+        Self::new(Url::parse(STRIPE_URL).expect("a valid address"), Destination::Nowhere)
     }
 
     /// A simulation of Stripe on this machine, as the variable `STRIPE_API_URL` names it. Does not connect.
@@ -50,7 +62,7 @@ impl StripeApi {
         };
         match Url::parse(url) {
             Ok(url) if matches!(url.scheme(), "http" | "https") && is_loopback(&url) && is_plain(&url) => {
-                Ok(Self::new(url, true))
+                Ok(Self::new(url, Destination::Simulation))
             }
             _ => Err("STRIPE_API_URL must be an address on this machine, such as http://127.0.0.1:12111; \
                       unset it to use Stripe"
@@ -58,17 +70,20 @@ impl StripeApi {
         }
     }
 
-    fn new(base: Url, is_override: bool) -> Self {
-        Self(Arc::new(Shared { base, is_override, client: OnceCell::new() }))
+    fn new(base: Url, destination: Destination) -> Self {
+        Self(Arc::new(Shared { base, destination, client: OnceCell::new() }))
     }
 
     /// Whether this is a simulation, and not Stripe.
     pub fn is_override(&self) -> bool {
-        self.0.is_override
+        matches!(self.0.destination, Destination::Simulation)
     }
 
     /// Sends a request once, and returns the response, whatever its status.
     pub(super) async fn send(&self, request: &Request, key: &Key) -> Result<Response, Failure> {
+        if matches!(self.0.destination, Destination::Nowhere) {
+            return Err(Failure::Unavailable("a rehearsal does not call Stripe".into()));
+        }
         let client = self.0.client.get_or_try_init(|| build_client(self.0.base.scheme() == "https")).await?;
         let builder = self.prepare(client, request).bearer_auth(key.secret());
         receive(builder.send().await.map_err(|error| network_failure(&error))?).await

@@ -1,7 +1,7 @@
 //! The state of all members of a fleet, with notification of changes.
 
 use crate::certificate::CertificateStatus;
-use crate::clock;
+use crate::clock::{self, ClockJump};
 use crate::disk::DiskStatus;
 use crate::health::Ready;
 use cluster::{Member, ReplicaName};
@@ -48,6 +48,8 @@ pub struct Seen {
     pub disk: Option<DiskStatus>,
     /// Its certificate for customers in its last `/readyz`.
     pub certificate: Option<CertificateStatus>,
+    /// The jump of its clock in its last `/readyz`.
+    pub clock_jump: Option<ClockJump>,
     /// The duration of its last successful probe, in microseconds.
     pub rtt_us: Option<u64>,
 }
@@ -64,24 +66,25 @@ pub(super) struct Report {
     detail: Value,
     disk: Option<DiskStatus>,
     certificate: Option<CertificateStatus>,
+    clock_jump: Option<ClockJump>,
 }
 
 impl Default for Report {
     fn default() -> Self {
-        Self { detail: json!({}), disk: None, certificate: None }
+        Self { detail: json!({}), disk: None, certificate: None, clock_jump: None }
     }
 }
 
 impl From<Ready> for Report {
-    fn from(Ready { detail, disk, certificate, .. }: Ready) -> Self {
-        Self { detail, disk, certificate }
+    fn from(Ready { detail, disk, certificate, clock_jump, .. }: Ready) -> Self {
+        Self { detail, disk, certificate, clock_jump }
     }
 }
 
 impl Seen {
     /// A member in unknown state.
     pub(super) fn unknown(member: &Member, now_ms: u64) -> Self {
-        let Report { detail, disk, certificate } = Report::default();
+        let Report { detail, disk, certificate, clock_jump } = Report::default();
         Self {
             member: member.clone(),
             state: State::Unknown,
@@ -89,6 +92,7 @@ impl Seen {
             detail,
             disk,
             certificate,
+            clock_jump,
             rtt_us: None,
         }
     }
@@ -97,6 +101,7 @@ impl Seen {
         self.detail = report.detail;
         self.disk = report.disk;
         self.certificate = report.certificate;
+        self.clock_jump = report.clock_jump;
     }
 
     /// Stores the details of a probe, and returns the resulting state.

@@ -2,7 +2,7 @@
 
 use super::{CatalogAnswer, Catalogs, CatalogsError};
 use cluster::Member;
-use domain::change::{Change, ChangePlace};
+use domain::change::Change;
 use domain::{Cause, ItemId, Problem};
 use serve::CallError;
 use std::time::Duration;
@@ -13,18 +13,11 @@ use wire::paths;
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(2);
 
 impl Catalogs {
-    /// Returns at most `limit` changes before `before`, newest first: those of one book, or all that are listed. A catalog
-    /// knows the entries that it has read of the other journals.
+    /// Returns the changes that a query asks for, newest first. A catalog knows the entries that it has read of the other journals.
     ///
     /// # Errors
     /// [`CatalogsError`].
-    pub async fn changes(
-        &self,
-        item: Option<ItemId>,
-        before: Option<ChangePlace>,
-        limit: usize,
-    ) -> Result<Vec<Change>, CatalogsError> {
-        let query = &ChangeQuery { item, before, limit: u32::try_from(limit).unwrap_or(u32::MAX) };
+    pub async fn changes(&self, query: &ChangeQuery) -> Result<Vec<Change>, CatalogsError> {
         let ask = |member: Member| async move {
             let result = self.replicas.caller().post(&member, paths::READ_CHANGES, query, REQUEST_TIMEOUT).await;
             result.map(CatalogAnswer::Answer)

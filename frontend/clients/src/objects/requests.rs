@@ -1,10 +1,11 @@
 //! Executes the steps of one quorum read or write: requests to the holders of a key, then repairs and hints.
 
-use super::Copy;
 use super::replicas::{Fanout, KeyReplicas, ReplicaError, Replicas};
+use super::{Copy, ObjectsError};
 use cluster::ReplicaName;
 use futures::stream::{FuturesUnordered, StreamExt as _};
-use quorum::{Found, QuorumWriteError, Read, ReadStep, Write, WriteStep, Written};
+use quorum::{Found, Read, ReadStep, Write, WriteStep, Written};
+use serve::CallError;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
@@ -161,7 +162,7 @@ pub(super) async fn write_and_hint(
     replicas: Arc<Replicas>,
     merge: Merge,
     fanout: Fanout,
-    sender: oneshot::Sender<Result<Written, QuorumWriteError>>,
+    sender: oneshot::Sender<Result<Written, ObjectsError>>,
 ) {
     let mut sender = Some(sender);
     for _ in 0..MAX_ATTEMPTS {
@@ -176,7 +177,7 @@ async fn write_once(
     replicas: &Replicas,
     merge: &Merge,
     fanout: Fanout,
-    sender: &mut Option<oneshot::Sender<Result<Written, QuorumWriteError>>>,
+    sender: &mut Option<oneshot::Sender<Result<Written, ObjectsError>>>,
 ) -> Result<(), Behind> {
     let place = &replicas.place(&merge.key, fanout);
     let (mut write, mut steps) = Write::begin(place.copies.clone(), place.after.clone());
@@ -188,6 +189,7 @@ async fn write_once(
         let delay = if can_wait { WRITE_DELAY } else { Duration::ZERO };
         async move { (patience.wait_for(&to, replicas.merge(&to, merge, place, delay)).await, to) }
     };
+    let mut refusal = ObjectsError::Unreachable;
     let (mut under_way, mut held, mut hints) = (FuturesUnordered::new(), Vec::new(), Vec::new());
     loop {
         for step in steps {
@@ -196,6 +198,8 @@ async fn write_once(
                 WriteStep::Send { to, keeps_for } => under_way.push(send((to, keeps_for))),
                 WriteStep::Hint { at, missing } => hints.push((at, missing)),
                 WriteStep::Tell(written) => {
+                    let written =
+                        written.map_err(|error| if error.definite { refusal } else { ObjectsError::Uncertain });
                     let _ = sender.take().map(|sender| sender.send(written));
                 }
             }
@@ -205,6 +209,9 @@ async fn write_once(
             Some((Err(ReplicaError::Behind), _)) if sender.is_some() => return Err(Behind),
             Some((Err(error), replica)) => {
                 log_failure(&replica, &error, "write");
+                if matches!(&error, ReplicaError::Call(CallError::Refused { problem, .. }) if problem.status == 507) {
+                    refusal = ObjectsError::Full;
+                }
                 under_way.extend(held.drain(..).map(send));
                 write.failed(&replica, error.definite())
             }

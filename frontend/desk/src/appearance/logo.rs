@@ -9,7 +9,7 @@ use actix_web::http::StatusCode;
 use actix_web::web::{Bytes, Data};
 use futures::TryStreamExt as _;
 use shop::Shop;
-use shop::settings::appearance::{Logo, Picture, PictureError, UploadError};
+use shop::settings::appearance::{Logo, PictureError, UploadError};
 use shop::settings::{Setting, SettingsForm};
 use std::time::Duration;
 use text::Texts;
@@ -65,7 +65,7 @@ fn explain(texts: Texts, error: PictureError) -> String {
         PictureError::Unsupported(Some(format)) => words.other_format(format),
         PictureError::Unsupported(None) => words.no_picture().into(),
         PictureError::Damaged => words.damaged_picture().into(),
-        PictureError::TooManyPixels => words.many_pixels(Picture::MAX_MEGAPIXELS),
+        PictureError::TooManyPixels(megapixels) => words.many_pixels(megapixels),
         PictureError::Blank => words.blank_picture().into(),
     }
 }

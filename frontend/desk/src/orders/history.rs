@@ -48,7 +48,13 @@ impl History<'_> {
 
     fn entry(&self, at_ms: u64, what: String, details: impl IntoIterator<Item = String>) -> Entry {
         let details: Vec<String> = details.into_iter().filter(|detail| !detail.is_empty()).collect();
-        Entry { when: self.times.at(at_ms), what, is_step: false, detail: details.join(" · "), repeatable_ms: None }
+        Entry {
+            when: self.times.at(self.order.clock_ms(at_ms)),
+            what,
+            is_step: false,
+            detail: details.join(" · "),
+            repeatable_ms: None,
+        }
     }
 
     fn title(&self, item: ItemId) -> &str {

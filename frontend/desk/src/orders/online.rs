@@ -58,7 +58,7 @@ fn test_warning(texts: Texts, order: &Order) -> Option<&'static str> {
 fn outlook(shop: &Shop, texts: Texts, order: &Order) -> String {
     let words = texts.desk_online();
     match advance_payment::deadline_ms(order) {
-        Some(deadline_ms) if online_payment::is_payable(order, clock::now_ms()) => {
+        Some(deadline_ms) if online_payment::is_payable(order, clock::trusted_ms()) => {
             words.payable_until(shop.settings.current().zone().local_time(deadline_ms).strftime("%H:%M"))
         }
         _ if online_payment::is_undecided(order) => words.undecided().into(),

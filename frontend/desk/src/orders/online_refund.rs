@@ -88,7 +88,7 @@ pub(super) fn after_event(order: &Order, kind: EventKind) -> Option<u64> {
 /// Returns the order as it would be after this event.
 pub(super) fn with_event(order: &Order, kind: EventKind) -> Order {
     let mut changed = order.clone();
-    changed.events.push(Event { at_ms: last_activity_ms(order), kind, by: OperatorName::default() });
+    changed.events.push(Event { at_ms: last_activity_ms(order), clock_ms: None, kind, by: OperatorName::default() });
     changed
 }
 

@@ -82,7 +82,7 @@ impl Payments {
             let reference = order.booking_reference(booking);
             let refund_cents = online_refund::after_event(order, EventKind::Reversed(booking));
             BookingRow {
-                when: times.at(at_ms),
+                when: times.at(order.clock_ms(at_ms)),
                 name: booking_name(texts, booking.direction, booking.method),
                 amount: money(booking.cents),
                 before: booking.before,

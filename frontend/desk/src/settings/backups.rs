@@ -11,22 +11,26 @@ use actix_web::http::header::{CONTENT_DISPOSITION, ContentType};
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
+use domain::calendar::Zone;
 use domain::{Problem, ProblemKind};
 use futures::TryStreamExt as _;
 use operations::Operations;
+use operations::backups::BackupOverview;
 use picture::Picture;
 use serde::Deserialize;
 use serve::input::{Form, Query};
 use shop::Shop;
+use shop::change_record::Note;
 use shop::settings::checklist::Mark;
 use shop::setup::add_mark;
+use text::Texts;
 use web::events::{LiveUpdate, event, going_on, no_place};
 use web::failure::PageRefusal;
 use web::headers::NOT_KEPT;
 use web::page::{Frame, private_page, see_other};
 use web::visitor;
 
-const PATH: &str = "/desk/settings/backups";
+pub(crate) const PATH: &str = "/desk/settings/backups";
 
 #[derive(Template)]
 #[template(path = "pages/desk/backups.html")]
@@ -120,11 +124,12 @@ pub(crate) async fn download(
     })?;
     let file = download.file.clone();
     tracing::info!(who = %session.who(), file = file.name, bytes = file.bytes, "a backup is downloaded");
-    shop.changes.record_notes(session.who(), vec![format!("Downloaded the backup {}.", file.name)]).await;
+    shop.changes.record(session.who(), Note::BackupDownloaded(&file.name)).await;
     let mut sent = 0;
     let parts = download.into_stream().inspect_ok(move |part| {
         sent += part.len() as u64;
         if sent == file.bytes {
+            operations.backups.note_download(&name);
             let shop = shop.clone();
             tokio::spawn(async move { add_mark(&shop, Mark::BackedUp).await });
         }
@@ -140,4 +145,12 @@ pub(crate) async fn download(
 
 fn way_back(problem: Problem) -> PageRefusal {
     PageRefusal::from(problem).with_way_back(PATH.to_owned())
+}
+
+/// Returns what is wrong with backups that have not failed, for this page and for Today.
+pub(crate) fn warnings(texts: Texts, zone: &Zone, backups: &BackupOverview) -> Vec<String> {
+    let words = texts.desk_backups();
+    let incomplete = backups.last.as_ref().filter(|last| !last.missing.is_empty());
+    let incomplete = incomplete.map(|last| words.last_lacks(last.missing.join(", ")));
+    incomplete.into_iter().chain(backups.old_copy_ms.map(|at_ms| words.old_copy(texts.day(zone.day(at_ms))))).collect()
 }

@@ -85,7 +85,7 @@ pub(crate) async fn change(
 ) -> Result<HttpResponse, PageRefusal> {
     let session = form_session(&shop, &request, &form.token)?;
     if let Some(id) = form.revoke {
-        tokens::revoke(&shop, id).await?;
+        tokens::revoke(&shop, id, session.who()).await?;
         tracing::info!(operator = session.name(), who = %session.who(), %id, "an API token was revoked");
         return Ok(see_other("/desk/tokens?revoked"));
     }

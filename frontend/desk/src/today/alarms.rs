@@ -3,8 +3,9 @@
 use super::work::Work;
 use crate::access::is_for_sellers;
 use crate::orders::{document_warnings, online};
+use crate::settings::backups;
 use operations::Operations;
-use operations::alarms::{Description, Overview, PAGE};
+use operations::alarms::{Description, Overview, PAGE, Receiver};
 use shop::payments::Status;
 use shop::settings::Setting;
 use shop::{Shop, setup};
@@ -32,7 +33,8 @@ impl Alarm {
     }
 }
 
-/// Returns the faults of the shop's one list, and then the warnings about mails, fonts, settings and payments.
+/// Returns the faults of the shop's one list, and then the warnings about mails, fonts, settings, payments, backups and
+/// the heartbeat.
 pub(super) async fn alarms(
     shop: &Shop,
     operations: &Operations,
@@ -65,6 +67,17 @@ pub(super) async fn alarms(
         alarms.push(Alarm::with_link(warning.text, setting_href(warning.setting), words.check_setting()));
     }
     alarms.extend(order_payment_alarm(shop, texts));
+    if !settings.is_rehearsal() {
+        let warnings = backups::warnings(texts, settings.zone(), &operations.backups.known_overview());
+        alarms.extend(
+            warnings
+                .into_iter()
+                .map(|text| Alarm::with_link(text, backups::PATH.into(), texts.alarms().check_backups())),
+        );
+    }
+    if let Receiver::Failing(reason) = operations.alarms.receivers(texts).heartbeat {
+        alarms.push(Alarm::with_link(texts.alarms().heartbeat_fails(reason), PAGE.into(), words.check_system()));
+    }
     alarms
 }
 

@@ -147,7 +147,7 @@ impl Alarms {
         let is_first = self.frontends.is_first();
         let state = self.state();
         let notice = state.record.notice(channel, &state.timers, after_ms, now_ms);
-        notice.filter(|notice| is_first || now_ms.saturating_sub(notice.arose_ms) > TAKEOVER_MS)
+        notice.filter(|notice| is_first || now_ms.abs_diff(notice.arose_ms) > TAKEOVER_MS)
     }
 
     /// Returns whether nothing is left to send.

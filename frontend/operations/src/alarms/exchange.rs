@@ -88,6 +88,7 @@ impl Alarms {
         let payments = &self.shop.payments;
         let payment = match payments.known_status() {
             Status::Off | Status::Ready => None,
+            Status::Failing(_) if settings.is_rehearsal() => None,
             Status::Failing(_) if payments.is_simulated() && !settings.is_payment_test() => {
                 Some(PaymentFault::LiveKeyInSimulation)
             }
@@ -99,7 +100,8 @@ impl Alarms {
         let own = &mut self.state().own;
         own.payment = payment;
         own.mail_failure = mail_failure;
-        own.mail_sent_ms = own.mail_sent_ms.max(mail.sent_ms);
+        // A time from a clock that was ahead would hide all failures until then.
+        own.mail_sent_ms = own.mail_sent_ms.max(mail.sent_ms).min(serve::clock::now_ms());
     }
 }
 
@@ -140,7 +142,9 @@ impl RecordFile {
         match result {
             Ok(record) => self.content = record,
             Err(_) if had_failed => (),
-            Err(error) => tracing::warn!(%error, "the alarms are not stored: a restart may announce them again"),
+            Err(error) => {
+                tracing::warn!(%error, file = %self.path.display(), "the alarms are not stored: a restart may announce them again");
+            }
         }
     }
 }

@@ -1,6 +1,7 @@
 //! What can be wrong with a shop. Frontends store these values, and send them to each other.
 
 use serde::{Deserialize, Serialize};
+use serve::clock::ClockJump;
 use std::collections::BTreeMap;
 use wire::alarms::AlarmKind;
 
@@ -13,7 +14,14 @@ pub(super) enum Fault {
     /// No catalog can sell these units until the command is run.
     Stranded { units: u64, command: String },
     /// These replicas are running out of space: on the disk of their machine, or below `MOST_DATA_MIB`.
-    Disk { machine: Machine, replicas: Vec<String>, free_bytes: u64, is_limit: bool },
+    Disk {
+        machine: Machine,
+        replicas: Vec<String>,
+        free_bytes: u64,
+        is_limit: bool,
+        #[serde(default)]
+        is_full: bool,
+    },
     /// The mail server can't be used.
     Mail(Translations),
     /// The last backup has failed, or only `backup_command` after it.
@@ -24,6 +32,8 @@ pub(super) enum Fault {
     Certificate { frontends: Vec<String>, ends_ms: u64, ends_soon: bool, rejection: Option<String> },
     /// Customers can't pay online.
     Payment(PaymentFault),
+    /// The clock of this machine has jumped ahead.
+    Clock { machine: Machine, jump: ClockJump },
 }
 
 /// The address of a machine; `None` if the shop has only one.
@@ -52,14 +62,18 @@ impl Fault {
             Self::BackupOverdue { .. } => AlarmKind::BackupOverdue,
             Self::Certificate { .. } => AlarmKind::Certificate,
             Self::Payment(_) => AlarmKind::Payment,
+            Self::Clock { .. } => AlarmKind::Clock,
         }
     }
 
     /// Returns what identifies the fault at all frontends, while its details change.
     pub(super) fn key(&self) -> String {
-        let kind = self.kind().label();
+        // An owner who has heard of a nearly full disk has to hear again when it stops the shop.
+        let kind = if matches!(self, Self::Disk { is_full: true, .. }) { "disk_full" } else { self.kind().label() };
         match self {
-            Self::Replica { name: place, .. } | Self::Disk { machine: Some(place), .. } => format!("{kind} {place}"),
+            Self::Replica { name: place, .. }
+            | Self::Disk { machine: Some(place), .. }
+            | Self::Clock { machine: Some(place), .. } => format!("{kind} {place}"),
             _ => kind.to_owned(),
         }
     }

@@ -6,6 +6,7 @@ use backup::status::BackupStage;
 use cluster::{ReplicaName, Tier};
 use serve::State;
 use serve::certificate::CertificateStatus;
+use serve::clock::ClockJump;
 use serve::disk::{DiskStatus, Space};
 use std::collections::BTreeSet;
 use wire::retirement::StrandedAlarm;
@@ -34,6 +35,7 @@ pub(super) struct Replica {
     pub(super) state: State,
     pub(super) disk: Option<DiskStatus>,
     pub(super) certificate: Option<CertificateStatus>,
+    pub(super) clock_jump: Option<ClockJump>,
 }
 
 /// What customers notice.
@@ -72,7 +74,10 @@ impl Observation {
         let StrandedAlarm { units, command, settling } = self.stranded.clone();
         faults.extend((units > 0 && !settling).then_some(Fault::Stranded { units, command }));
         let machines: BTreeSet<&Machine> = self.replicas.iter().map(|replica| &replica.machine).collect();
-        faults.extend(machines.into_iter().filter_map(|machine| self.disk_fault(machine.as_deref())));
+        for machine in machines {
+            faults.extend(self.disk_fault(machine.as_deref()));
+            faults.extend(self.clock_fault(machine.as_deref()));
+        }
         faults.extend(self.mail.clone().map(Fault::Mail));
         faults.extend(self.backup.clone().map(|fault| match fault {
             BackupFault::Failed { failure, .. } => {
@@ -85,13 +90,16 @@ impl Observation {
         faults
     }
 
-    /// Whether this fault would go unnoticed now, because the replicas that report it are down. Its alarm must not end then.
+    /// Whether this fault would go unnoticed now, because the replicas that report it are down, or a worse one shows.
+    /// Its alarm must not end then.
     pub(super) fn hides(&self, fault: &Fault) -> bool {
         let is_silent = |names: &[String]| {
             let is_named = |replica: &&Replica| names.iter().any(|name| name == replica.name.as_str());
             self.replicas.iter().filter(is_named).any(|replica| !replica.answers())
         };
         match fault {
+            Fault::Disk { machine, is_full: false, .. } if self.disk_fault(machine.as_deref()).is_some() => true,
+            Fault::Clock { machine, .. } => self.answering_at(machine.as_deref()).next().is_none(),
             Fault::Disk { replicas: names, .. } | Fault::Certificate { frontends: names, .. } => is_silent(names),
             Fault::Stranded { .. } => !self.in_tier(Tier::Catalog).any(Replica::answers),
             // Their settings are in the cart tier.
@@ -102,8 +110,8 @@ impl Observation {
 
     /// Returns what customers notice. Nothing else counts beside [`Effect::NoSales`].
     pub(super) fn effects(&self) -> Vec<Effect> {
-        let is_all_away = |tier| self.in_tier(tier).all(Replica::is_away);
-        let is_any_away = |tier| self.in_tier(tier).any(Replica::is_away);
+        let is_all_away = |tier| self.in_tier(tier).all(|replica| self.stores_nothing(replica));
+        let is_any_away = |tier| self.in_tier(tier).any(|replica| self.stores_nothing(replica));
         if is_all_away(Tier::Catalog) || is_all_away(Tier::Order) {
             return vec![Effect::NoSales];
         }
@@ -117,6 +125,20 @@ impl Observation {
         effects.into_iter().filter_map(|(effect, applies)| applies.then_some(effect)).collect()
     }
 
+    fn stores_nothing(&self, replica: &Replica) -> bool {
+        let has_own_data = !self.shares_database && replica.name.tier() != Tier::Frontend;
+        replica.is_away() || has_own_data && replica.disk.is_some_and(|disk| disk.is_full())
+    }
+
+    fn answering_at(&self, machine: Option<&str>) -> impl Iterator<Item = &Replica> {
+        self.replicas.iter().filter(move |replica| replica.machine.as_deref() == machine && replica.answers())
+    }
+
+    fn clock_fault(&self, machine: Option<&str>) -> Option<Fault> {
+        let jump = self.answering_at(machine).filter_map(|replica| replica.clock_jump).max()?;
+        Some(Fault::Clock { machine: machine.map(str::to_owned), jump })
+    }
+
     fn in_tier(&self, tier: Tier) -> impl Iterator<Item = &Replica> {
         self.replicas.iter().filter(move |replica| replica.name.tier() == tier)
     }
@@ -124,7 +146,7 @@ impl Observation {
     /// Whether some carts may lack their quorum.
     fn stops_carts(&self) -> bool {
         let all = self.in_tier(Tier::Cart).count();
-        let away = self.in_tier(Tier::Cart).filter(|replica| replica.is_away()).count();
+        let away = self.in_tier(Tier::Cart).filter(|replica| self.stores_nothing(replica)).count();
         let fatal = if self.shares_database { all } else { all.min(CART_COPIES).div_ceil(2) };
         away > 0 && away >= fatal
     }
@@ -132,16 +154,15 @@ impl Observation {
     /// A full disk counts before a limit, because it stops every replica of the machine.
     fn disk_fault(&self, machine: Option<&str>) -> Option<Fault> {
         let fault = |is_limit: bool| {
-            let here =
-                self.replicas.iter().filter(|replica| replica.machine.as_deref() == machine && replica.answers());
-            let spaces = here.filter_map(|replica| {
+            let spaces = self.answering_at(machine).filter_map(|replica| {
                 let disk = replica.disk.as_ref()?;
                 let space = if is_limit { disk.limit.as_ref()? } else { &disk.file_system };
                 space.nearly_full.then_some((replica.name.to_string(), space))
             });
             let (replicas, spaces): (Vec<String>, Vec<&Space>) = spaces.unzip();
             let free_bytes = spaces.iter().map(|space| space.free_bytes).min()?;
-            Some(Fault::Disk { machine: machine.map(str::to_owned), replicas, free_bytes, is_limit })
+            let is_full = spaces.iter().any(|space| space.full);
+            Some(Fault::Disk { machine: machine.map(str::to_owned), replicas, free_bytes, is_limit, is_full })
         };
         fault(false).or_else(|| fault(true))
     }
@@ -173,7 +194,14 @@ mod tests {
         let replica = |text: &str| {
             let name: ReplicaName = text.parse().expect("a name");
             let state = if down.contains(&text) { State::Down(String::new()) } else { State::Ready };
-            Replica { machine: Some(name.letter().into()), name, state, disk: None, certificate: None }
+            Replica {
+                machine: Some(name.letter().into()),
+                name,
+                state,
+                disk: None,
+                certificate: None,
+                clock_jump: None,
+            }
         };
         Observation { replicas: names.map(replica).into(), ..Observation::default() }
     }
@@ -197,14 +225,14 @@ mod tests {
     fn a_disk_is_one_fault_for_its_machine_and_is_hidden_while_that_is_down() {
         let with_full_disk = |mut shop: Observation| {
             for replica in shop.replicas.iter_mut().filter(|replica| replica.name.letter() == 'B') {
-                let file_system = Space { free_bytes: 7, total_bytes: 1000, nearly_full: true };
+                let file_system = Space { free_bytes: 7, total_bytes: 1000, nearly_full: true, full: false };
                 replica.disk = Some(DiskStatus { file_system, limit: None });
             }
             shop
         };
         let machine = ["catalogB", "orderB", "cartB", "frontendB"];
         let replicas = machine.map(String::from).into();
-        let fault = Fault::Disk { machine: Some("B".into()), replicas, free_bytes: 7, is_limit: false };
+        let fault = Fault::Disk { machine: Some("B".into()), replicas, free_bytes: 7, is_limit: false, is_full: false };
         assert!(!shop(&["catalogA"]).hides(&fault));
         assert!(with_full_disk(shop(&machine)).hides(&fault));
         assert_eq!(with_full_disk(shop(&[])).faults(), [fault]);
@@ -216,5 +244,27 @@ mod tests {
         assert_eq!(Observation { stranded: stranded(true), ..shop(&[]) }.faults(), []);
         let fault = Fault::Stranded { units: 3, command: "retire".into() };
         assert_eq!(Observation { stranded: stranded(false), ..shop(&[]) }.faults(), [fault]);
+    }
+
+    #[test]
+    fn a_shop_with_full_disks_does_not_sell() {
+        let mut shop = shop(&[]);
+        let file_system = Space { free_bytes: 0, total_bytes: 1000, nearly_full: true, full: true };
+        for replica in &mut shop.replicas {
+            replica.disk = Some(DiskStatus { file_system, limit: None });
+        }
+        assert_eq!(shop.effects(), [Effect::NoSales]);
+        let warning = Fault::Disk {
+            machine: Some("A".into()),
+            replicas: Vec::new(),
+            free_bytes: 7,
+            is_limit: false,
+            is_full: false,
+        };
+        assert!(
+            shop.hides(&warning) && shop.faults()[0].key() != warning.key(),
+            "a new alarm, which does not end the first"
+        );
+        assert_eq!(Observation { shares_database: true, ..shop }.effects(), []);
     }
 }

@@ -48,6 +48,9 @@ struct End {
 struct Announcement {
     episode: u64,
     is_end: bool,
+    /// Counts the announcements on the channel, because the clock may have been set back between two.
+    #[serde(default)]
+    serial: u64,
     at_ms: u64,
 }
 
@@ -145,7 +148,8 @@ impl Episode {
             return Some((Phase::Beginning, self.start.raised_ms));
         };
         let due_ms = last.at_ms.saturating_add(DAY_MS);
-        (is_present && now_ms >= due_ms).then_some((Phase::Reminder { previous_ms: last.at_ms }, due_ms))
+        (is_present && now_ms.abs_diff(last.at_ms) >= DAY_MS)
+            .then_some((Phase::Reminder { previous_ms: last.at_ms }, due_ms))
     }
 }
 
@@ -217,7 +221,8 @@ impl Record {
         for news in &notice.news {
             let is_end = matches!(news.phase, Phase::End { .. });
             if let Some(episode) = self.0.get_mut(&news.fault.key()) {
-                episode.announce(channel, Announcement { episode: news.episode, is_end, at_ms });
+                let serial = episode.announcements.get(&channel).map_or(0, |last| last.serial.saturating_add(1));
+                episode.announce(channel, Announcement { episode: news.episode, is_end, serial, at_ms });
                 if !is_end && episode.number == news.episode {
                     episode.announced = Some((at_ms, news.fault.clone()));
                 }
@@ -357,7 +362,7 @@ mod tests {
     fn the_end_names_what_the_beginning_has_named() {
         let disk = |names: &[&str]| {
             let replicas = names.iter().map(ToString::to_string).collect();
-            [Fault::Disk { machine: None, replicas, free_bytes: 0, is_limit: false }]
+            [Fault::Disk { machine: None, replicas, free_bytes: 0, is_limit: false, is_full: false }]
         };
         let mut frontend = Frontend::new();
         frontend.run(125, &disk(&["cartA"]));
@@ -395,5 +400,13 @@ mod tests {
         assert_eq!(frontend.run(600, &mail), NONE);
         assert_eq!(Frontend { channel: Some(Channel::Url), ..frontend.successor() }.run(600, &mail), ["begins"]);
         assert_eq!(frontend.run(600, &[]), ["ends"]);
+    }
+
+    #[test]
+    fn alarms_last_and_end_after_the_clock_was_set_back() {
+        let mut frontend = Frontend { now_ms: 400 * DAY_MS, ..Frontend::new() };
+        assert_eq!(frontend.run(5 * MINUTE_S, &[down("cartA"), down("cartB")]), ["cartA begins, cartB begins"]);
+        frontend.now_ms = DAY_MS;
+        assert_eq!(frontend.run(5 * MINUTE_S, &[down("cartA")]), ["cartA lasts", "cartB ends"]);
     }
 }

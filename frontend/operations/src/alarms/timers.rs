@@ -36,8 +36,12 @@ impl Timers {
     /// Takes the faults that are present now.
     pub(super) fn advance(&mut self, faults: Vec<Fault>, after_ms: u64, now_ms: u64) {
         let step_ms = now_ms.saturating_sub(self.now_ms).min(MAX_STEP_MS);
+        // If the clock was set back, no time stays in the future. Otherwise no alarm would end until the clock has caught up.
+        self.started_ms = self.started_ms.min(now_ms);
         self.now_ms = now_ms;
         for timer in self.by_key.values_mut() {
+            timer.since_ms = timer.since_ms.min(now_ms);
+            timer.last_seen_ms = timer.last_seen_ms.min(now_ms);
             timer.elapsed_ms = match timer.fault.take() {
                 Some(_) => (timer.elapsed_ms + step_ms).min(after_ms),
                 None => timer.elapsed_ms.saturating_sub(step_ms),

@@ -11,6 +11,8 @@ use tokio::sync::OnceCell;
 
 /// Timeout of a call.
 const TIMEOUT: Duration = Duration::from_secs(10);
+/// How much of an answer is read.
+const MAX_BODY_BYTES: usize = 64;
 
 /// Why a call has failed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -21,6 +23,8 @@ pub(super) enum CallFailure {
     Timeout,
     Connection,
     NoCertificates,
+    /// Healthchecks has no check at this address.
+    UnknownCheck,
 }
 
 impl CallFailure {
@@ -30,6 +34,7 @@ impl CallFailure {
         match self {
             Self::Status(status @ 300..400) => words.call_redirected(status),
             Self::Status(status) => words.call_refused(status),
+            Self::UnknownCheck => words.call_unknown_check().into(),
             Self::Timeout => words.call_timeout().into(),
             Self::Connection => words.call_connection().into(),
             Self::NoCertificates => words.call_no_certificates().into(),
@@ -79,9 +84,45 @@ fn build(builder: ClientBuilder) -> Result<Client, CallFailure> {
 
 async fn send(request: RequestBuilder) -> Result<(), CallFailure> {
     match request.send().await {
-        Ok(response) if response.status().is_success() => Ok(()),
+        Ok(response) if response.status().is_success() => check_body(response).await,
         Ok(response) => Err(CallFailure::Status(response.status().as_u16())),
         Err(error) if error.is_timeout() => Err(CallFailure::Timeout),
         Err(_) => Err(CallFailure::Connection),
+    }
+}
+
+/// Healthchecks answers a ping that it ignores with the status 200 too (<https://healthchecks.io/docs/http_api/>).
+async fn check_body(mut response: reqwest::Response) -> Result<(), CallFailure> {
+    let mut body = Vec::new();
+    while body.len() < MAX_BODY_BYTES
+        && let Ok(Some(chunk)) = response.chunk().await
+    {
+        body.extend(chunk);
+    }
+    match body.trim_ascii() {
+        b"OK (not found)" => Err(CallFailure::UnknownCheck),
+        b"OK (rate limited)" => Err(CallFailure::Status(429)),
+        _ => Ok(()),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[tokio::test]
+    async fn a_ping_that_healthchecks_ignores_has_failed() {
+        use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
+        let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.expect("a free port");
+        let url = format!("http://{}", listener.local_addr().expect("an address"));
+        for (body, expected) in [("OK", Ok(())), ("OK (not found)", Err(CallFailure::UnknownCheck))] {
+            let answer = async {
+                let (mut stream, _) = listener.accept().await.expect("a call");
+                assert_ne!(stream.read(&mut [0; 1024]).await.expect("a request"), 0);
+                stream.write_all(format!("HTTP/1.1 200 OK\r\n\r\n{body}").as_bytes()).await.expect("sent");
+            };
+            let client = build(web_client::plain()).expect("a client");
+            assert_eq!(tokio::join!(send(client.get(&url)), answer).0, expected);
+        }
     }
 }

@@ -4,6 +4,7 @@ use super::Alarm;
 use super::fault::{Fault, PaymentFault};
 use super::observation::Effect;
 use super::record::{News, Notice, Phase};
+use serve::clock::ClockJump;
 use shop::settings::{Setting, ShopSettings};
 use std::collections::BTreeSet;
 use text::{ENGLISH, Texts};
@@ -33,10 +34,12 @@ pub struct Description {
     until_ms: Option<u64>,
     /// Whether it has lasted long enough to be announced.
     pub is_raised: bool,
-    /// Whether it is about replicas that are away.
+    /// Whether it is about replicas that are away, or have no room.
     pub is_outage: bool,
     /// What a short notice has to add: why replicas are not ready, or that mails wait.
     pub remark: Option<String>,
+    /// The jump of a clock that an administrator can confirm.
+    pub clock_jump: Option<ClockJump>,
 }
 
 /// A notice in words.
@@ -70,6 +73,9 @@ fn title(texts: Texts, fault: &Fault) -> String {
     match fault {
         Fault::Replica { name, .. } => words.outage(name),
         Fault::Stranded { .. } => words.stranded().into(),
+        Fault::Disk { is_limit: false, is_full: true, .. } => words.disk_full().into(),
+        Fault::Disk { is_limit: true, is_full: true, .. } => words.limit_reached().into(),
+        Fault::Clock { .. } => words.clock().into(),
         Fault::Disk { is_limit: false, .. } => words.disk().into(),
         Fault::Disk { is_limit: true, .. } => words.limit().into(),
         Fault::Mail(_) => words.mail().into(),
@@ -149,6 +155,7 @@ impl Writer<'_> {
         let commands = match fault {
             Fault::Replica { name, .. } => vec!["bookend up".into(), format!("bookend logs {name}")],
             Fault::Stranded { command, .. } => vec![command.clone()],
+            Fault::Clock { .. } => vec!["sudo timedatectl set-ntp true".into()],
             Fault::BackupFailed { .. } | Fault::BackupOverdue { .. } => vec!["bookend backup".into()],
             _ => Vec::new(),
         };
@@ -163,7 +170,8 @@ impl Writer<'_> {
             since_ms: alarm.since_ms,
             until_ms: alarm.until_ms,
             is_raised: alarm.is_raised,
-            is_outage: matches!(fault, Fault::Replica { .. }),
+            is_outage: matches!(fault, Fault::Replica { .. } | Fault::Disk { is_full: true, .. }),
+            clock_jump: if let Fault::Clock { jump, .. } = fault { Some(*jump) } else { None },
             remark: matches!(fault, Fault::Mail(_)).then(|| self.texts.mail_errors().all_wait().into()),
         }
     }
@@ -178,6 +186,13 @@ impl Writer<'_> {
             }
             Fault::Stranded { units, .. } => words.stranded_text().format(*units),
             Fault::Disk { is_limit: true, .. } => words.limit_text(fault.subject()),
+            Fault::Disk { machine: None, is_full: true, .. } => words.disk_full_text().into(),
+            Fault::Disk { machine: Some(machine), is_full: true, .. } => words.machine_disk_full_text(machine),
+            Fault::Clock { machine, jump } => {
+                let clock =
+                    machine.as_ref().map_or_else(|| words.shop_clock().into(), |machine| words.machine_clock(machine));
+                words.clock_text(clock, self.moment(jump.from_ms), self.moment(jump.to_ms))
+            }
             Fault::Disk { machine: None, free_bytes, .. } => words.disk_text(megabytes(*free_bytes)),
             Fault::Disk { machine: Some(machine), free_bytes, .. } => {
                 words.machine_disk_text(machine, megabytes(*free_bytes))
@@ -210,6 +225,7 @@ impl Writer<'_> {
             Fault::Disk { is_limit: false, .. } => words.disk_action(),
             Fault::Disk { is_limit: true, .. } => words.limit_action(),
             Fault::Mail(_) => words.mail_action(),
+            Fault::Clock { .. } => words.clock_action(),
             Fault::BackupFailed { .. } | Fault::BackupOverdue { .. } => words.backup_action(),
             Fault::Certificate { .. } => words.certificate_action(),
             Fault::Payment(PaymentFault::LiveKeyInSimulation) => words.simulation_action(),
@@ -229,7 +245,11 @@ impl Writer<'_> {
             Fault::Payment(PaymentFault::BadKey) => {
                 Some((setting(Setting::StripeKey), self.texts.desk_online().check_key()))
             }
-            Fault::Replica { .. } | Fault::Disk { .. } | Fault::Certificate { .. } | Fault::Payment(_) => None,
+            Fault::Replica { .. }
+            | Fault::Disk { .. }
+            | Fault::Certificate { .. }
+            | Fault::Clock { .. }
+            | Fault::Payment(_) => None,
         }
     }
 
@@ -305,6 +325,8 @@ impl Writer<'_> {
     fn period(self, description: &Description) -> String {
         let since = self.moment(description.since_ms);
         match description.until_ms {
+            // The clock was set back meanwhile.
+            Some(until_ms) if until_ms < description.since_ms => self.texts.alarms().ended(self.moment(until_ms)),
             Some(until_ms) => self.texts.alarms().lasted(since, self.moment(until_ms)),
             None => self.texts.alarms().began(since),
         }

@@ -13,6 +13,8 @@ use tokio::time::{sleep, timeout};
 const IDLE_PAUSE: Duration = Duration::from_secs(3);
 /// The same while a backup runs or is due.
 const BUSY_PAUSE: Duration = Duration::from_secs(1);
+/// Time between two searches for downloads. Frontends tell each other of new ones at once.
+const DOWNLOADS_PAUSE: Duration = Duration::from_hours(6);
 
 impl Backups {
     pub(super) async fn drive(self: Arc<Self>) {
@@ -42,6 +44,8 @@ impl Backups {
 
     async fn run(&self, job: Job) {
         let began_ms = clock::now_ms();
+        // This records a jump that has just made the backup due. The child then deletes no older one.
+        clock::jump();
         let result = child::run(child::command(&self.config, job), self.until_stalled()).await;
         match &result {
             Ok(()) => tracing::info!(?job, "backup finished"),
@@ -69,6 +73,17 @@ impl Backups {
             }
         }
         format!("the backup made no progress for {} minutes, and was stopped", limit.as_secs() / 60)
+    }
+
+    /// Reads the downloads from the record of changes, as long as the frontend runs.
+    pub(crate) async fn follow_downloads(self: Arc<Self>, shop: Arc<Shop>) {
+        let mut pause = BUSY_PAUSE;
+        loop {
+            sleep(pause).await;
+            let downloads = shop.changes.downloads().await;
+            pause = if downloads.is_ok() { DOWNLOADS_PAUSE } else { (2 * pause).min(DOWNLOADS_PAUSE) };
+            downloads.iter().flatten().for_each(|download| self.note_download(&download.file));
+        }
     }
 
     /// Ticks off the checklist's step after a success of `backup_command`, as long as the frontend runs.

@@ -9,6 +9,8 @@ use std::collections::BTreeMap;
 
 /// How far the clock of another machine may be ahead. A later time is from a wrong clock, and must not put off backups.
 const CLOCK_TOLERANCE_MS: u64 = 5 * 60 * 1000;
+/// The age of the newest copy elsewhere from which the owner is reminded.
+const MAX_COPY_AGE_MS: u64 = 30 * 24 * 60 * 60 * 1000;
 
 /// What one frontend knows of the backups on its machine.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -25,6 +27,10 @@ pub(super) struct Report {
     pub(super) success_ms: Option<u64>,
     /// When `backup_command` last succeeded.
     pub(super) copied_ms: Option<u64>,
+    /// The time of the last backup on another disk.
+    pub(super) other_disk_ms: Option<u64>,
+    /// The time of the newest backup that was downloaded.
+    pub(super) downloaded_ms: Option<u64>,
     /// The progress of a running backup.
     pub(super) percent: Option<u8>,
     pub(super) uptime_ms: u64,
@@ -80,6 +86,12 @@ impl<'a> Reports<'a> {
         self.latest(self.all().filter_map(|report| report.copied_ms))
     }
 
+    /// Returns the time of the newest copy away from the shop's disk, if it is too old. The checklist asks for the first one.
+    pub(super) fn old_copy_ms(&self) -> Option<u64> {
+        let times = self.all().flat_map(|report| [report.copied_ms, report.other_disk_ms, report.downloaded_ms]);
+        self.latest(times.flatten()).filter(|at_ms| self.now_ms > at_ms + MAX_COPY_AGE_MS)
+    }
+
     /// Returns the last failure that no success has followed, with the first frontend that reports it. The failure of a command
     /// also ends when `env.cfg` has none any more.
     pub(super) fn failure(&self, has_command: bool) -> Option<(&'a ReplicaName, &'a BackupFailure)> {
@@ -127,7 +139,13 @@ mod tests {
     const NOW_MS: u64 = 10_000;
 
     fn with_files(times: &[u64]) -> Report {
-        let file = |at_ms: &u64| BackupFile { name: at_ms.to_string(), at_ms: *at_ms, bytes: 1, is_encrypted: false };
+        let file = |at_ms: &u64| BackupFile {
+            name: at_ms.to_string(),
+            at_ms: *at_ms,
+            bytes: 1,
+            is_encrypted: false,
+            missing: Vec::new(),
+        };
         Report { files: Some(times.iter().map(file).collect()), ..Report::default() }
     }
 

@@ -44,6 +44,7 @@ pub(super) struct State {
     /// The failure of a child that could not record it.
     unrecorded_failure: Option<BackupFailure>,
     moved_ms: Option<u64>,
+    downloaded_ms: Option<u64>,
     success_ms: Option<u64>,
     /// The uptime at which a backup became due, and the time of the one before it.
     due_since: Option<(u64, Option<u64>)>,
@@ -59,6 +60,7 @@ impl State {
             keys: VecDeque::new(),
             unrecorded_failure: None,
             moved_ms: None,
+            downloaded_ms: None,
             success_ms: None,
             due_since: None,
         }
@@ -74,6 +76,11 @@ impl State {
 
     pub(super) fn set_disk(&mut self, disk: DiskState) {
         self.disk = disk;
+    }
+
+    /// A time in the future is from a wrong clock.
+    pub(super) fn note_download(&mut self, at_ms: u64, now_ms: u64) {
+        self.downloaded_ms = self.downloaded_ms.into_iter().chain([at_ms]).filter(|at_ms| *at_ms <= now_ms).max();
     }
 
     /// Takes the answers of the other frontends that are up. One that has not answered this time keeps its last report.
@@ -93,6 +100,8 @@ impl State {
             failure: failures.max_by_key(|failure| failure.at_ms).cloned(),
             success_ms: self.success_ms,
             copied_ms: status.copied_ms,
+            other_disk_ms: status.other_disk_ms,
+            downloaded_ms: self.downloaded_ms,
             percent: status.percent.or((self.activity != Activity::Idle).then_some(0)),
             uptime_ms,
             due_for_ms: 0,
@@ -153,6 +162,7 @@ impl State {
             encrypts: !settings.recipients.is_empty(),
             has_command: settings.command.is_some(),
             copied_ms: reports.copied_ms(),
+            old_copy_ms: reports.old_copy_ms(),
         }
     }
 
@@ -228,7 +238,13 @@ mod tests {
     }
 
     fn disk(times: &[u64]) -> DiskState {
-        let file = |at_ms: &u64| BackupFile { name: at_ms.to_string(), at_ms: *at_ms, bytes: 1, is_encrypted: false };
+        let file = |at_ms: &u64| BackupFile {
+            name: at_ms.to_string(),
+            at_ms: *at_ms,
+            bytes: 1,
+            is_encrypted: false,
+            missing: Vec::new(),
+        };
         DiskState { files: Some(times.iter().map(file).collect()), status: BackupStatus::default() }
     }
 

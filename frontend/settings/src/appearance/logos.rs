@@ -36,7 +36,7 @@ pub enum UploadError {
 pub struct Logos {
     objects: Objects,
     renditions: Cache<(LogoHash, Rendition), Bytes>,
-    /// Uploads are read one at a time, because a photo needs hundreds of megabytes.
+    /// Uploads are read one at a time, because a photo needs up to 150 MB.
     upload_turn: Arc<Semaphore>,
 }
 

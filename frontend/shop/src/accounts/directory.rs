@@ -142,7 +142,10 @@ impl Directory {
                 claim::ClaimStep::Write => {
                     // An attempt that is not sure is no account, so a failure here has no effect.
                     let write = |map: &mut _, Author { actor, stamp }| record::write(map, actor, stamp, mine);
-                    self.change(name, write).await.map_err(|_| ObjectsError::Unreachable)?;
+                    self.change(name, write).await.map_err(|error| match error {
+                        AccountError::Objects(ObjectsError::Full) => ObjectsError::Full,
+                        _ => ObjectsError::Unreachable,
+                    })?;
                 }
                 claim::ClaimStep::Remove(id) => {
                     let remove = |map: &mut _, author: Author| record::remove(map, author.actor, id, mine.id);

@@ -1,9 +1,9 @@
 //! The link that `bookend up` prints while the shop has no administrator, and that creates the first one.
 //!
 //! Its code is the time of its issue with a signature, so every frontend accepts it and none stores it. Its use is a
-//! [claim] in an object that is named after that time: of two people with one link, at most one gets in.
+//! [claim] in one object for all links: of two people, at most one gets in, and that ends every link that was issued before.
 
-use super::staff::{self, Role, StaffAccount};
+use super::staff::{self, Role, StaffAccount, StaffError};
 use super::{AccountError, LOOK_PAUSE};
 use crate::Shop;
 use crate::claim::{self, Attempt, ClaimStep};
@@ -20,7 +20,7 @@ use wire::cart::Key;
 pub const PATH: &str = "/desk/welcome";
 /// Lifetime of a link, in milliseconds.
 const LIFETIME_MS: u64 = 24 * 60 * 60 * 1000;
-/// Maximum wait for others who use the same link.
+/// Maximum wait for others who use a link.
 const CLAIM_TIMEOUT: Duration = Duration::from_secs(8);
 /// Hexadecimal digits of the time and of the signature in a code.
 const DIGITS: (usize, usize) = (12, 32);
@@ -47,6 +47,7 @@ impl From<AccountError> for InvitationError {
 /// A valid link that has not been used.
 pub struct Invitation {
     claims: Key,
+    issued_ms: u64,
 }
 
 /// Returns the path and query of a new link; `None` if the shop has an administrator, or can't have accounts.
@@ -67,7 +68,7 @@ fn code(shop: &Shop, issued_ms: u64) -> String {
 
 async fn has_administrator(shop: &Shop) -> Result<bool, AccountError> {
     let is_certain = shop.settings.refresh().await;
-    let is_found = staff::all(shop).iter().any(|account| account.role == Role::Administrator);
+    let is_found = shop.settings.inspect(|map| Some(staff::has_administrator(map))) == Some(true);
     if is_found || is_certain { Ok(is_found) } else { Err(ObjectsError::Unreachable.into()) }
 }
 
@@ -84,11 +85,11 @@ impl Invitation {
         if has_administrator(shop).await? {
             return Err(InvitationError::Used);
         }
-        if clock::now_ms() >= issued_ms + LIFETIME_MS {
+        if !super::is_link_valid(issued_ms + LIFETIME_MS, LIFETIME_MS) {
             return Err(InvitationError::Invalid);
         }
-        let claims = Key::from_parts("invitation", issued_ms.to_string()).map_err(|_| InvitationError::Invalid)?;
-        let invitation = Self { claims };
+        let claims = Key::from_parts("invitation", "all").map_err(|_| InvitationError::Invalid)?;
+        let invitation = Self { claims, issued_ms };
         let is_used = invitation.attempts(&shop.accounts.objects).await?.iter().any(|attempt| attempt.sure);
         if is_used { Err(InvitationError::Used) } else { Ok(invitation) }
     }
@@ -112,8 +113,11 @@ impl Invitation {
             drop(self.change(objects, withdraw).await);
             return Err(error);
         }
-        staff::save(shop, &account).await.map_err(InvitationError::Unavailable)?;
-        Ok(account)
+        match staff::set(shop, &account.name, Some(&account), &account.name).await {
+            Ok(_) => Ok(account),
+            Err(StaffError::Store(problem)) => Err(InvitationError::Unavailable(problem)),
+            Err(StaffError::LastAdministrator) => unreachable!("the account is an administrator"),
+        }
     }
 
     async fn claim(&self, objects: &Objects, mine: Uuid) -> Result<(), InvitationError> {
@@ -127,7 +131,7 @@ impl Invitation {
                 ClaimStep::Write => {
                     let write = |map: &mut CounterMap, Author { actor, stamp }| {
                         map.add(actor, &item, 1)?;
-                        map.set(actor, &item, CREATED, &stamp.to_string(), stamp).map(drop)
+                        map.set(actor, &item, CREATED, &stamp.max(self.issued_ms).to_string(), stamp).map(drop)
                     };
                     self.change(objects, write).await?;
                 }
@@ -158,6 +162,8 @@ impl Invitation {
             Some(Attempt { id: item.parse().ok()?, created_ms, sure: map.field(item, SURE).is_some() })
         };
         let mut attempts: Vec<Attempt> = map.lines().keys().filter_map(attempt).collect();
+        // A link that was issued after a use is for a shop whose administrator was not saved.
+        attempts.retain(|attempt| !attempt.sure || attempt.created_ms >= self.issued_ms);
         attempts.sort_by_key(Attempt::rank);
         Ok(attempts)
     }

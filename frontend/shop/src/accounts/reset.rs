@@ -31,8 +31,9 @@ impl Accounts {
         let (name, expires_ms, signature) = parse(code).ok_or(AccountError::Wrong)?;
         let account = self.directory.account_in(name, self.directory.see(name).await?.as_ref());
         // Hashes compare in constant time.
-        let is_valid =
-            |account: &Record| self.signature(account, expires_ms) == signature && clock::now_ms() < expires_ms;
+        let is_valid = |account: &Record| {
+            self.signature(account, expires_ms) == signature && super::is_link_valid(expires_ms, LIFETIME_MS)
+        };
         self.store_password(name, account.filter(is_valid).ok_or(AccountError::Wrong)?, new).await
     }
 

@@ -4,8 +4,10 @@
 use super::AccountError;
 use super::password::StoredPassword;
 use crate::Shop;
-use clients::objects::Author;
-use crdt::CounterMap;
+use crate::change_record::Note;
+use crate::settings::ChangeError;
+use clients::objects::{Author, ObjectsError};
+use crdt::{CounterMap, EditError};
 use domain::account::Password;
 use domain::{OperatorName, Problem};
 use serde::{Deserialize, Serialize};
@@ -90,25 +92,77 @@ pub async fn verify(shop: &Shop, name: &OperatorName, password: &str) -> Result<
     Ok(account.filter(|_| is_right))
 }
 
-/// Creates or replaces an account.
-///
-/// # Errors
-/// If the cart tier can't store it.
-pub async fn save(shop: &Shop, account: &StaffAccount) -> Result<(), Problem> {
-    let item = item(&account.name);
-    let account = serde_json::json!(account).to_string();
-    let replace = |map: &mut CounterMap, Author { actor, stamp }| {
-        map.remove(actor, &item)?;
-        map.add(actor, &item, 1)?;
-        map.set(actor, &item, FIELD, &account, stamp).map(drop)
-    };
-    Ok(shop.settings.edit(replace).await?)
+/// Why an account was not changed.
+#[derive(Debug)]
+pub enum StaffError {
+    /// The shop would have no administrator left.
+    LastAdministrator,
+    /// The cart tier can't store the change.
+    Store(Problem),
 }
 
-/// Removes an account.
+impl From<ObjectsError> for StaffError {
+    fn from(error: ObjectsError) -> Self {
+        Self::Store(ChangeError::from(error).into())
+    }
+}
+
+/// Creates, replaces or (with `None`) removes the account with this name, and records that. Returns the role that it had.
 ///
 /// # Errors
-/// If the cart tier can't store the change.
-pub async fn remove(shop: &Shop, name: &OperatorName) -> Result<(), Problem> {
-    Ok(shop.settings.edit(|map, author| map.remove(author.actor, &item(name)).map(drop)).await?)
+/// [`StaffError`].
+pub async fn set(
+    shop: &Shop,
+    name: &OperatorName,
+    account: Option<&StaffAccount>,
+    by: &OperatorName,
+) -> Result<Option<Role>, StaffError> {
+    let item = item(name);
+    let mut former = None;
+    let replace = |map: &mut CounterMap, author| {
+        former = read(map, &item);
+        let had_administrator = has_administrator(map);
+        write(map, author, &item, account).map_err(|error| StaffError::Store(ChangeError::from(error).into()))?;
+        if had_administrator && !has_administrator(map) { Err(StaffError::LastAdministrator) } else { Ok(()) }
+    };
+    shop.settings.change(replace).await?;
+    for note in notes(former.as_ref(), account) {
+        shop.changes.record(by, note).await;
+    }
+    Ok(former.map(|account| account.role))
+}
+
+/// Whether two names are those of one account.
+pub fn is_same_name(one: &OperatorName, other: &OperatorName) -> bool {
+    item(one) == item(other)
+}
+
+pub(super) fn has_administrator(map: &CounterMap) -> bool {
+    map.lines().keys().filter_map(|item| read(map, item)).any(|account| account.role == Role::Administrator)
+}
+
+fn write(
+    map: &mut CounterMap,
+    Author { actor, stamp }: Author,
+    item: &str,
+    account: Option<&StaffAccount>,
+) -> Result<(), EditError> {
+    map.remove(actor, item)?;
+    let Some(account) = account else { return Ok(()) };
+    map.add(actor, item, 1)?;
+    map.set(actor, item, FIELD, &serde_json::json!(account).to_string(), stamp).map(drop)
+}
+
+fn notes<'a>(former: Option<&'a StaffAccount>, new: Option<&'a StaffAccount>) -> Vec<Note<'a>> {
+    match (former, new) {
+        (None, None) => Vec::new(),
+        (None, Some(new)) => vec![Note::AccountAdded(&new.name, new.role)],
+        (Some(former), None) => vec![Note::AccountRemoved(&former.name)],
+        (Some(former), Some(new)) => {
+            let role = (former.role != new.role).then_some(Note::RoleChanged(&new.name, new.role));
+            role.into_iter()
+                .chain((former.password != new.password).then_some(Note::PasswordChanged(&new.name)))
+                .collect()
+        }
+    }
 }

@@ -4,6 +4,7 @@
 //! frontend follows a change when it reads the settings. An item is named after the hash of its secret, which is not stored.
 
 use crate::Shop;
+use crate::change_record::Note;
 use clients::objects::Author;
 use crdt::CounterMap;
 use domain::{OperatorName, Problem};
@@ -87,12 +88,14 @@ pub fn all(shop: &Shop) -> Vec<ApiToken> {
 pub async fn create(shop: &Shop, name: OperatorName, role: TokenRole, by: &OperatorName) -> Result<String, Problem> {
     let secret = format!("{PREFIX}{}{}", Uuid::new_v4().simple(), Uuid::new_v4().simple());
     let token = ApiToken { id: Uuid::new_v4(), name, role, created_ms: clock::now_ms(), created_by: by.clone() };
-    let (item, token) = (item(&secret), serde_json::json!(token).to_string());
+    let item = item(&secret);
+    let json = serde_json::json!(token).to_string();
     let add = |map: &mut CounterMap, Author { actor, stamp }| {
         map.add(actor, &item, 1)?;
-        map.set(actor, &item, FIELD, &token, stamp).map(drop)
+        map.set(actor, &item, FIELD, &json, stamp).map(drop)
     };
     shop.settings.edit(add).await?;
+    shop.changes.record(by, Note::TokenCreated(&token.name, role)).await;
     Ok(secret)
 }
 
@@ -100,10 +103,16 @@ pub async fn create(shop: &Shop, name: OperatorName, role: TokenRole, by: &Opera
 ///
 /// # Errors
 /// If the cart tier can't store the change.
-pub async fn revoke(shop: &Shop, id: Uuid) -> Result<(), Problem> {
+pub async fn revoke(shop: &Shop, id: Uuid, by: &OperatorName) -> Result<(), Problem> {
+    let mut revoked = None;
     let remove = |map: &mut CounterMap, author: Author| {
         let item = map.lines().into_keys().find(|item| read(map, item).is_some_and(|token| token.id == id));
+        revoked = item.as_ref().and_then(|item| read(map, item));
         item.map_or(Ok(()), |item| map.remove(author.actor, &item).map(drop))
     };
-    Ok(shop.settings.edit(remove).await?)
+    shop.settings.edit(remove).await?;
+    if let Some(token) = revoked {
+        shop.changes.record(by, Note::TokenRevoked(&token.name)).await;
+    }
+    Ok(())
 }

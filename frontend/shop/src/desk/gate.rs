@@ -126,8 +126,9 @@ impl Gate {
         from: Address,
         id: Uuid,
         now_ms: u64,
+        steady_ms: u64,
     ) -> Result<OperatorSession, DeskSignInError> {
-        self.guesses.take(&from, now_ms)?;
+        self.guesses.take(&from, steady_ms)?;
         let shown = blake3::keyed_hash(&self.tokens, shown.trim().as_bytes());
         if !self.accepted.contains(&shown) {
             return Err(DeskSignInError::Wrong);
@@ -198,7 +199,7 @@ mod tests {
     }
 
     fn signed_in(gate: &Gate) -> OperatorSession {
-        gate.sign_in("the token", ann(), from(), Uuid::from_u128(7), NOW_MS).expect("let in")
+        gate.sign_in("the token", ann(), from(), Uuid::from_u128(7), NOW_MS, 0).expect("let in")
     }
 
     #[test]
@@ -236,12 +237,16 @@ mod tests {
             signed_in(&gate);
         }
         for wrong in ["", "the", "the token!", "THE TOKEN"].iter().cycle().take(10) {
-            assert_eq!(gate.sign_in(wrong, ann(), from(), Uuid::nil(), NOW_MS), Err(DeskSignInError::Wrong), "{wrong}");
+            assert_eq!(
+                gate.sign_in(wrong, ann(), from(), Uuid::nil(), NOW_MS, 0),
+                Err(DeskSignInError::Wrong),
+                "{wrong}"
+            );
         }
-        let slowed = gate.sign_in("the token", ann(), from(), Uuid::nil(), NOW_MS);
+        let slowed = gate.sign_in("the token", ann(), from(), Uuid::nil(), NOW_MS, 0);
         assert!(matches!(slowed, Err(DeskSignInError::RateLimited(_))), "also the right one");
         for right in ["the token", "of the replicas"] {
-            assert!(gate.sign_in(right, ann(), from(), Uuid::nil(), NOW_MS + 10_000).is_ok(), "{right}");
+            assert!(gate.sign_in(right, ann(), from(), Uuid::nil(), NOW_MS, 10_000).is_ok(), "{right}");
         }
     }
 

@@ -54,6 +54,12 @@ struct Knowledge {
 }
 
 impl Knowledge {
+    /// Takes the time of the start as the clock is set now. After it was set back, new sessions would seem older than the record.
+    fn follow_clock(&mut self, started_s: u64) {
+        self.started_s = self.started_s.min(started_s);
+        self.record.since_s = self.record.since_s.min(started_s);
+    }
+
     fn refuses(&self, digest: &str, since_s: u64) -> bool {
         let complete_since_s = if self.unheard.is_empty() { self.record.since_s } else { self.started_s };
         since_s < complete_since_s || self.record.ended.contains_key(digest)
@@ -70,6 +76,8 @@ pub struct SignOuts {
     frontends: Vec<Member>,
     caller: Caller,
     census: Census,
+    /// The start of this frontend, by [`clock::steady_ms`].
+    steady_start_ms: u64,
 }
 
 impl SignOuts {
@@ -81,16 +89,19 @@ impl SignOuts {
         caller: Caller,
         census: Census,
     ) -> Self {
-        let started_s = now_s();
+        let steady_start_ms = clock::steady_ms();
+        let started_s = clock::now_ms() / 1000;
         let stored = file.as_ref().and_then(|file| serde_json::from_slice(&fs::read(file).ok()?).ok());
         let record = stored.unwrap_or(SignOutRecord { since_s: started_s, ended: BTreeMap::new() });
         let unheard = frontends.iter().map(|member| member.name.clone()).filter(|name| *name != me).collect();
         let knowledge = watch::Sender::new(Knowledge { record, unheard, started_s });
-        Self { knowledge, file: file.map(Mutex::new), me, frontends, caller, census }
+        Self { knowledge, file: file.map(Mutex::new), me, frontends, caller, census, steady_start_ms }
     }
 
     /// Whether the session was ended, or may have been.
     pub fn refuses(&self, session: &OperatorSession) -> bool {
+        let started_s = clock::wall_ms(self.steady_start_ms) / 1000;
+        self.knowledge.send_modify(|knowledge| knowledge.follow_clock(started_s));
         self.knowledge.borrow().refuses(&session.digest(), session.since_s)
     }
 
@@ -103,7 +114,7 @@ impl SignOuts {
 
     /// Adds the record of another frontend, and returns the result.
     pub async fn merge(&self, other: SignOutRecord) -> SignOutRecord {
-        if self.knowledge.send_if_modified(|knowledge| knowledge.record.merge(other, now_s())) {
+        if self.knowledge.send_if_modified(|knowledge| knowledge.record.merge(other, clock::trusted_ms() / 1000)) {
             self.save().await;
         }
         self.record()
@@ -152,10 +163,6 @@ impl SignOuts {
             tracing::warn!(%error, file = %file.display(), "sign-outs are not stored: a restart may end all desk sessions");
         }
     }
-}
-
-fn now_s() -> u64 {
-    clock::now_ms() / 1000
 }
 
 /// Overwrites the file in place. If that fails halfway, it is unreadable, which is safe; an outdated file would not be.

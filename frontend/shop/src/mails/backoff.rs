@@ -1,4 +1,4 @@
-//! Decides when a mail is tried again, and remembers why it waits. Pure; times are Unix milliseconds.
+//! Decides when a mail is tried again, and remembers why it waits. Pure; times are those of `clock::steady_ms`.
 //!
 //! A failure of the server pauses all mails, and a deferral only its own. Both delays double with each failure.
 
@@ -70,7 +70,7 @@ pub(crate) struct Backoff {
     pause: Delay,
     /// When the server last failed, and when it last took a mail.
     pub(crate) failed_ms: u64,
-    pub(crate) sent_ms: u64,
+    pub(crate) sent_ms: Option<u64>,
     /// By the id of the mail.
     deferrals: BTreeMap<String, Deferral>,
 }
@@ -127,7 +127,7 @@ impl Backoff {
         now_ms: u64,
     ) -> Verdict {
         let Err(failure) = result else {
-            self.sent_ms = now_ms;
+            self.sent_ms = Some(now_ms);
             return self.finish(id, MailOutcome::Accepted);
         };
         match &failure {

@@ -40,8 +40,8 @@ impl Default for RecipientLimits {
 
 impl RecipientLimits {
     /// Counts a mail about an order.
-    pub(crate) fn take_order_mail(&self, to: &Email, task: Task, now_ms: u64) -> Result<(), RateLimited> {
-        self.limiter(task).map_or(Ok(()), |limiter| limiter.take(&mailbox(to), now_ms))
+    pub(crate) fn take_order_mail(&self, to: &Email, task: Task, steady_ms: u64) -> Result<(), RateLimited> {
+        self.limiter(task).map_or(Ok(()), |limiter| limiter.take(&mailbox(to), steady_ms))
     }
 
     /// Takes back the count of a mail that was not sent.
@@ -60,8 +60,8 @@ impl RecipientLimits {
     }
 
     /// Counts a request for a link. Callers count it whether or not there is a link to send, so that the limit reveals nothing.
-    pub(crate) fn take_link(&self, to: &Email, from: Address, now_ms: u64) -> Result<(), RateLimited> {
-        self.links.take(&mailbox(to), from, now_ms)
+    pub(crate) fn take_link(&self, to: &Email, from: Address, steady_ms: u64) -> Result<(), RateLimited> {
+        self.links.take(&mailbox(to), from, steady_ms)
     }
 }
 
@@ -101,7 +101,7 @@ mod tests {
     #[test]
     fn all_spellings_of_a_mailbox_share_a_limit_that_spares_mails_of_staff() {
         let limits = RecipientLimits::default();
-        let take = |to: &str, mail, now_ms| limits.take_order_mail(&email(to), Task::Mail(mail), now_ms).is_ok();
+        let take = |to: &str, mail, steady_ms| limits.take_order_mail(&email(to), Task::Mail(mail), steady_ms).is_ok();
         assert_eq!((0..100).filter(|nth| take(&format!("A.da+{nth}@example.org"), Mail::Received, 0)).count(), 30);
         assert!(!take("ada@example.org", Mail::Cancelled, 0));
         assert!(take("ada@example.org", Mail::Sent, 0));

@@ -96,8 +96,8 @@ impl Mailer {
     /// Returns how the mail server has answered.
     pub fn status(&self) -> MailStatus {
         let backoff = self.backoff();
-        let failure = backoff.server_error().map(|error| (backoff.failed_ms, error.clone()));
-        MailStatus { sent_ms: backoff.sent_ms, failure }
+        let failure = backoff.server_error().map(|error| (clock::wall_ms(backoff.failed_ms), error.clone()));
+        MailStatus { sent_ms: backoff.sent_ms.map_or(0, clock::wall_ms), failure }
     }
 
     /// Connects again to a server that has failed before a mail began, unless a waiting mail does that anyway. Other
@@ -105,15 +105,15 @@ impl Mailer {
     pub async fn recheck(&self) {
         let is_due = {
             let mut backoff = self.backoff();
-            backoff.expire(clock::now_ms());
-            let is_idle = !backoff.is_paused(clock::now_ms().saturating_sub(RETRY_GRACE_MS));
+            backoff.expire(clock::steady_ms());
+            let is_idle = !backoff.is_paused(clock::steady_ms().saturating_sub(RETRY_GRACE_MS));
             is_idle && backoff.server_error().is_some_and(|error| error.stage <= Stage::Login)
         };
         let settings = self.settings.current();
         let Some(sender) = settings.sender().filter(|_| is_due && self.login.try_lock().is_ok()) else { return };
         match Box::pin(sender.connect()).await {
             Ok(_) => self.resume(),
-            Err(error) => _ = self.backoff().record("", None, Err(Failure::Smtp(error)), clock::now_ms()),
+            Err(error) => _ = self.backoff().record("", None, Err(Failure::Smtp(error)), clock::steady_ms()),
         }
     }
 
@@ -122,7 +122,7 @@ impl Mailer {
     /// # Errors
     /// [`RateLimited`].
     pub fn limit_link_mail(&self, to: &Email, from: Address) -> Result<(), RateLimited> {
-        self.limits.take_link(to, from, clock::now_ms())
+        self.limits.take_link(to, from, clock::steady_ms())
     }
 
     /// Mails the link for a new password, which is at `path`.
@@ -134,7 +134,7 @@ impl Mailer {
     /// in no outbox: after a restart, the customer has to ask again.
     pub fn send_link(self: &Arc<Self>, letter: Letter) {
         let mailer = Arc::clone(self);
-        tokio::spawn(async move {
+        serve::task::spawn(async move {
             let deadline = Instant::now() + LINK_RETRY_PERIOD;
             while Instant::now() < deadline {
                 let permit = mailer.permit().await;
@@ -253,12 +253,12 @@ impl Mailer {
         if let Err(failure) = &result {
             tracing::warn!(number = order.map(|number| number.0), ?failure, "a mail was not sent");
         }
-        self.backoff().record(id, order, result, clock::now_ms())
+        self.backoff().record(id, order, result, clock::steady_ms())
     }
 
     /// Whether all mails wait, because the server has failed.
     pub fn is_paused(&self) -> bool {
-        self.backoff().is_paused(clock::now_ms())
+        self.backoff().is_paused(clock::steady_ms())
     }
 
     /// Ends the pause.
@@ -282,11 +282,13 @@ impl Mailer {
     /// Like [`Self::alarms`], without the failure of the server.
     pub fn warnings(&self, texts: Texts) -> Vec<String> {
         if self.settings.current().sender().is_none() {
-            return vec![texts.mail_errors().no_server().into()];
+            return Vec::from_iter(
+                (!self.settings.current().is_rehearsal()).then(|| texts.mail_errors().no_server().into()),
+            );
         }
         let backoff = self.backoff();
         let mut alarms = Vec::new();
-        for (failure, orders) in backoff.deferred_orders(clock::now_ms()) {
+        for (failure, orders) in backoff.deferred_orders(clock::steady_ms()) {
             let reason = match failure {
                 Failure::Smtp(SendError::Server(error)) if backoff.server_error() == Some(&error) => continue,
                 Failure::Smtp(error) => texts.mail_errors().send_error(&error),

@@ -152,7 +152,7 @@ fn details(texts: Texts, currency: &str, zone: &Zone, order: &Order, mail: Mail)
             let mut lines = Vec::new();
             for (_, withdrawal) in order.withdrawals().filter(|(recorded_ms, _)| *recorded_ms == at_ms) {
                 lines.extend(withdrawal.lines(order).iter().map(book));
-                lines.push(texts.withdrawal_receipt(at_ms, withdrawal, zone));
+                lines.push(texts.withdrawal_receipt(order.clock_ms(at_ms), withdrawal, zone));
             }
             lines
         }

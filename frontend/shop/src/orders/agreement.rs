@@ -211,7 +211,9 @@ impl Trade {
     fn request(&mut self, request: EventRequest) -> bool {
         self.now_ms += 1;
         let decision = request.decide(&self.order, ("A", self.order.events.len() as u64));
-        decision.map(|(kind, by)| self.order.events.push(Event { at_ms: self.now_ms, kind, by })).is_some()
+        decision
+            .map(|(kind, by)| self.order.events.push(Event { at_ms: self.now_ms, clock_ms: None, kind, by }))
+            .is_some()
     }
 
     fn issue_documents(&mut self) {

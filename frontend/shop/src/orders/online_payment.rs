@@ -105,7 +105,7 @@ impl OrderService {
         if self.payment_limits.queued.is_under_way(&id) {
             return;
         }
-        tokio::spawn(async move {
+        serve::task::spawn(async move {
             let limits = &service.payment_limits;
             // `Payments` has noted a failure, and the task is leased again.
             // The turn comes first, so that the order's page does not wait for the queue.
@@ -132,7 +132,7 @@ impl OrderService {
             step = match step {
                 PaymentStep::Call(call) => {
                     let answer = self.call_with_key(&settings, order, &call).await;
-                    steps::next(order, call, answer, clock::now_ms())
+                    steps::next(order, call, answer, clock::trusted_ms())
                 }
                 PaymentStep::Record(event) => {
                     let recorded = self.record_event(order, event.into(), OperatorName::default()).await;

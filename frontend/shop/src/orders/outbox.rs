@@ -23,8 +23,8 @@ const POLL_INTERVAL: Duration = Duration::from_secs(1);
 impl OrderService {
     /// Leases and does tasks as long as the frontend runs.
     pub(crate) async fn run_outbox(self: Arc<Self>) {
-        tokio::spawn(Arc::clone(&self).run_mail_queue());
-        tokio::spawn(Arc::clone(&self).follow_settings());
+        serve::task::spawn(Arc::clone(&self).run_mail_queue());
+        serve::task::spawn(Arc::clone(&self).follow_settings());
         loop {
             tokio::time::sleep(POLL_INTERVAL).await;
             while self.do_due_tasks().await {}

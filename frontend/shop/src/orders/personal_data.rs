@@ -1,6 +1,7 @@
 //! Exports and erases the personal data of an order.
 
 use super::OrderService;
+use crate::change_record::Note;
 use domain::event::EventKind;
 use domain::order::{Order, Receipt};
 use domain::{OperatorName, Problem};
@@ -13,6 +14,10 @@ impl OrderService {
         self.lookups.forget(order).await?;
         if order.terms.is_some() {
             self.record_event(order, EventKind::Erased, by.clone()).await?;
+            if !order.has_event(&EventKind::Erased) {
+                let note = if by.is_anonymous() { Note::ErasedByCustomer } else { Note::CustomerErased };
+                self.changes.record(by, note(order.number)).await;
+            }
         }
         Ok(())
     }

@@ -114,7 +114,7 @@ impl OrderService {
     /// is right.
     async fn find(&self, claim: &OrderClaim) -> Result<Option<FoundOrder>, Problem> {
         let OrderClaim { number, email, from, .. } = claim;
-        self.lookups.guesses.take(&comparison_form(email), *from, clock::now_ms())?;
+        self.lookups.guesses.take(&comparison_form(email), *from, clock::steady_ms())?;
         let order = match self.by_number(*number).await {
             Ok(order) => order,
             Err(OrderLookupError::Unknown) => return Ok(None),

@@ -49,7 +49,7 @@ pub struct RateLimiter {
     burst: u64,
     every_ms: u64,
     hasher: RandomState,
-    /// The time at which each key has its full burst again, in Unix milliseconds. It is stored by the hash of the key, so
+    /// The time at which each key has its full burst again. It is stored by the hash of the key, so
     /// limiters of all kinds of keys are one type. Two keys with the same hash would share a limit, which is very unlikely.
     full_at: Cache<u64, Arc<AtomicU64>>,
 }
@@ -66,14 +66,14 @@ impl RateLimiter {
         Self { burst: burst.max(1).into(), every_ms, hasher: RandomState::new(), full_at }
     }
 
-    /// Counts one action at `now_ms` (Unix milliseconds).
+    /// Counts one action at this time of `clock::steady_ms`. With the wall clock, setting it back would lock everyone out.
     ///
     /// # Errors
     /// [`RateLimited`]. A rejected action is not counted.
-    pub fn take(&self, key: &impl Hash, now_ms: u64) -> Result<(), RateLimited> {
+    pub fn take(&self, key: &impl Hash, steady_ms: u64) -> Result<(), RateLimited> {
         let full_at = self.full_at.get_with(self.hasher.hash_one(key), Arc::default);
-        let latest = now_ms + (self.burst - 1) * self.every_ms;
-        let advance = |full_at: u64| (full_at <= latest).then(|| full_at.max(now_ms) + self.every_ms);
+        let latest = steady_ms + (self.burst - 1) * self.every_ms;
+        let advance = |full_at: u64| (full_at <= latest).then(|| full_at.max(steady_ms) + self.every_ms);
         match full_at.fetch_update(Ordering::Relaxed, Ordering::Relaxed, advance) {
             Ok(_) => Ok(()),
             Err(full_at) => {
@@ -113,10 +113,10 @@ impl GuessLimiter {
     ///
     /// # Errors
     /// [`RateLimited`].
-    pub fn take(&self, at: &impl Hash, from: Address, now_ms: u64) -> Result<(), RateLimited> {
-        self.from.take(&from, now_ms)?;
-        self.at.take(&(at, from), now_ms)?;
-        self.in_all.take(at, now_ms)
+    pub fn take(&self, at: &impl Hash, from: Address, steady_ms: u64) -> Result<(), RateLimited> {
+        self.from.take(&from, steady_ms)?;
+        self.at.take(&(at, from), steady_ms)?;
+        self.in_all.take(at, steady_ms)
     }
 
     /// Takes back the count of a guess that was correct.

@@ -130,7 +130,10 @@ pub(super) fn in_words(error: CartError) -> Problem {
     let kind = match &error {
         CartError::Objects(ObjectsError::Unreachable) => ProblemKind::CartUnavailable,
         CartError::Objects(ObjectsError::Uncertain) => ProblemKind::CartUncertain,
-        CartError::Objects(ObjectsError::None) | CartError::Book(_) | CartError::NotInIt(_) | CartError::TooMuch(_) => {
+        CartError::Objects(ObjectsError::None | ObjectsError::Full)
+        | CartError::Book(_)
+        | CartError::NotInIt(_)
+        | CartError::TooMuch(_) => {
             return error.into();
         }
     };
@@ -301,7 +304,7 @@ async fn not_changed(
         CartError::Book(problem) if problem.kind == ProblemKind::SoldOut => {
             (StatusCode::CONFLICT, cart_texts.just_sold_out())
         }
-        CartError::Objects(ObjectsError::Unreachable) => {
+        CartError::Objects(ObjectsError::Unreachable | ObjectsError::Full) => {
             return Err(PageRefusal::from(in_words(error)).with_retry(retry));
         }
         _ => return Err(PageRefusal::from(in_words(error)).with_way_back("/cart".into())),

@@ -99,7 +99,7 @@ pub(super) async fn order(
 ) -> Result<HttpResponse, PageRefusal> {
     let order = shop.orders.by_link(&id).await.map_err(Problem::from)?.order;
     let (order, failure) = &shop.orders.follow_payment(order).await;
-    let now_ms = serve::clock::now_ms();
+    let now_ms = serve::clock::trusted_ms();
     let arrival = Arrival::from_query(request.query_string());
     let stage = PaymentStage::new(order, arrival, now_ms);
     let handover = if order.is_delivery() { Handover::Delivery } else { Handover::Collection };
@@ -166,7 +166,7 @@ pub(super) async fn order(
 
 fn outlook(settings: &ShopSettings, texts: Texts, order: &Order) -> Vec<String> {
     let mut sentences = progress::outlook(settings, texts, order);
-    let receipt = |(at_ms, withdrawal)| texts.withdrawal_receipt(at_ms, withdrawal, settings.zone());
+    let receipt = |(at_ms, withdrawal)| texts.withdrawal_receipt(order.clock_ms(at_ms), withdrawal, settings.zone());
     sentences.extend(order.withdrawals().map(receipt));
     sentences
 }

@@ -195,7 +195,7 @@ pub(super) fn describe_refusal(texts: Texts, error: AccountError) -> (StatusCode
         AccountError::NotSignedIn => ("", texts.accounts().not_signed_in().into()),
         AccountError::RateLimited(often) => ("", texts.accounts().rate_limited(u64::from(often.after_s.get()))),
         AccountError::Busy => ("", texts.accounts().busy().into()),
-        AccountError::Objects(ObjectsError::None | ObjectsError::Unreachable) => {
+        AccountError::Objects(ObjectsError::None | ObjectsError::Unreachable | ObjectsError::Full) => {
             ("", texts.accounts().unavailable().to_owned())
         }
         AccountError::Objects(ObjectsError::Uncertain) | AccountError::Unsure => {

@@ -35,6 +35,7 @@ pub(super) fn status(name: &str, detail: Value) -> ReplicaStatus {
         detail,
         disk: None,
         certificate: None,
+        clock_jump: None,
         rtt_us: None,
     };
     ReplicaStatus { seen, in_fleet: true, written: true }

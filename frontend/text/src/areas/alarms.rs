@@ -47,10 +47,18 @@ texts! {
         machine_disk_text(machine, free):
             en "The disk of the machine {machine} has only {free} MB left. Once it is full, no order can be stored on it.",
             de "Auf der Festplatte des Rechners {machine} sind nur noch {free} MB frei. Ist sie voll, lässt sich dort keine Bestellung speichern.";
+        disk_full: en "Disk full", de "Festplatte voll";
+        disk_full_text:
+            en "The shop’s disk is full. Nothing is lost, and the shop goes on by itself once there is room.",
+            de "Die Festplatte des Shops ist voll. Nichts ist verloren, und sobald Platz ist, geht es von selbst weiter.";
+        machine_disk_full_text(machine):
+            en "The disk of the machine {machine} is full. Nothing is lost, and the machine goes on by itself once there is room.",
+            de "Die Festplatte des Rechners {machine} ist voll. Nichts ist verloren, und sobald Platz ist, geht es von selbst weiter.";
         disk_action:
             en "Move old backups and other large files elsewhere, or have the disk enlarged. Delete nothing else in the shop’s data folder.",
             de "Verschieben Sie alte Sicherungen und andere große Dateien, oder lassen Sie die Festplatte vergrößern. Löschen Sie sonst nichts im Datenordner des Shops.";
         limit: en "Data close to its size limit", de "Daten nahe der Größengrenze";
+        limit_reached: en "Data at its size limit", de "Daten an der Größengrenze";
         limit_text(names):
             en "The data of {names} is close to the size that MOST_DATA_MIB allows, or above it. Beyond that size, nothing is stored there.",
             de "Die Daten von {names} liegen nahe an der Größe, die MOST_DATA_MIB erlaubt, oder darüber. Jenseits davon wird dort nichts gespeichert.";
@@ -103,6 +111,20 @@ texts! {
             en "Remove STRIPE_API_URL, and restart the shop.",
             de "Entfernen Sie STRIPE_API_URL, und starten Sie den Shop neu.";
 
+        clock: en "Clock jumped ahead", de "Uhr vorgesprungen";
+        shop_clock: en "The shop’s clock", de "Die Uhr des Shops";
+        machine_clock(machine): en "The clock of the machine {machine}", de "Die Uhr des Rechners {machine}";
+        clock_text(clock, from, to):
+            en "{clock} has jumped from {from} to {to}. For now it cancels no overdue order, and deletes no customer’s data and no old backup. New orders and invoices get the new date.",
+            de "{clock} ist vom {from} auf den {to} gesprungen. Vorerst werden deshalb keine überfälligen Bestellungen storniert und keine Kundendaten oder alten Sicherungen gelöscht. Neue Bestellungen und Rechnungen tragen das neue Datum.";
+        clock_action:
+            en "If the new date is wrong, set the machine’s clock, for example with this command. If it is right, confirm it at the desk under System, Alarms.",
+            de "Ist das neue Datum falsch, stellen Sie die Uhr des Rechners, etwa mit diesem Befehl. Stimmt es, bestätigen Sie es in der Verwaltung unter System, Alarme.";
+        clock_is_right:
+            en "The new date is right. Overdue orders may be cancelled and old data deleted, which can’t be undone.",
+            de "Das neue Datum stimmt. Überfällige Bestellungen dürfen storniert und alte Daten gelöscht werden; das ist endgültig.";
+        confirm_clock: en "Confirm the date", de "Datum bestätigen";
+
         sells: en "The shop is open and selling.", de "Der Shop ist geöffnet und verkauft.";
         no_sales: en "The shop can’t sell at the moment.", de "Der Shop kann derzeit nicht verkaufen.";
         browser_warning:
@@ -123,6 +145,7 @@ texts! {
         subject_end(titles): en "Alarm over: {titles}", de "Alarm beendet: {titles}";
         began(time): en "It began on {time}.", de "Beginn: {time}.";
         lasted(since, until): en "It lasted from {since} until {until}.", de "Beginn: {since}. Ende: {until}.";
+        ended(time): en "It ended on {time}.", de "Ende: {time}.";
         cause(reason): en "Cause: {reason}", de "Ursache: {reason}";
         what_to_do: en "What to do:", de "Was zu tun ist:";
         other_alarms(titles): en "These alarms continue: {titles}.", de "Diese Alarme dauern an: {titles}.";
@@ -143,8 +166,8 @@ texts! {
             de "Eine Störung wird nach {time} zum Alarm, damit ein Neustart niemanden weckt.";
         all_well: en "All is well", de "Alles in Ordnung";
         watched:
-            en "The shop watches its replicas, disks, backups, certificate, mail and online payment.",
-            de "Der Shop überwacht seine Replikate, Festplatten und Sicherungen, sein Zertifikat, E-Mail und Online-Zahlung.";
+            en "The shop watches its replicas, disks, clocks, backups, certificate, mail and online payment.",
+            de "Der Shop überwacht seine Replikate, Festplatten, Uhren und Sicherungen, sein Zertifikat, E-Mail und Online-Zahlung.";
         raised_since(time): en "Alarm since {time}", de "Alarm seit {time}";
         not_raised: en "No alarm yet", de "Noch kein Alarm";
         receivers: en "Where alarms go", de "Wohin Alarme gehen";
@@ -195,5 +218,10 @@ texts! {
         call_no_certificates:
             en "This machine can’t use HTTPS. Install the package ca-certificates.",
             de "Dieser Rechner kann kein HTTPS verwenden. Installieren Sie das Paket ca-certificates.";
+
+        call_unknown_check:
+            en "The service has no check at this address, so it would not notice an outage. Copy the address from there again.",
+            de "Der Dienst kennt diese Adresse nicht und würde keinen Ausfall bemerken. Kopieren Sie die Adresse dort noch einmal.";
+        heartbeat_fails(reason): en "The shop’s heartbeat does not arrive. {reason}", de "Das Lebenszeichen des Shops kommt nicht an. {reason}";
     }
 }

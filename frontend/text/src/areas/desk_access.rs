@@ -128,5 +128,31 @@ texts! {
         too_many_tokens(most):
             en "A shop has at most {most} tokens. Revoke one first.",
             de "Ein Laden hat höchstens {most} Tokens. Widerrufen Sie erst eines.";
+
+        common_password:
+            en "This password is among the first that a stranger would try. Choose another, such as three unrelated words.",
+            de "Dieses Passwort probieren Fremde als eines der ersten. Wählen Sie ein anderes, etwa drei Wörter ohne Zusammenhang.";
+        last_administrator(name):
+            en "{name} is the only administrator, so nothing was changed. Make another person an administrator first.",
+            de "Nur {name} darf den Shop verwalten, daher wurde nichts geändert. Geben Sie diese Rolle zuerst einer weiteren Person.";
+        leftovers(name): en "What {name} may still have", de "Was {name} noch haben kann";
+        leftovers_hint:
+            en "These keep working when an administrator’s account is removed.",
+            de "Das bleibt nutzbar, auch wenn das Konto entfernt wird.";
+        no_leftovers: en "None.", de "Keine.";
+        leftover_tokens_action:
+            en "Revoke them, and give new ones to the programs that you still use.",
+            de "Widerrufen Sie sie, und geben Sie den Programmen, die Sie weiter nutzen, neue.";
+        open_tokens: en "Go to the tokens", de "Zu den Tokens";
+        downloaded_backups: en "Downloaded backups", de "Heruntergeladene Sicherungen";
+        leftover_backups_text:
+            en "A backup has your customers’ data, and secrets that open this desk. An encrypted one (.age) needs its key.",
+            de "Eine Sicherung enthält Kundendaten und Geheimnisse, die diese Verwaltung öffnen. Eine verschlüsselte (.age) braucht ihren Schlüssel.";
+        leftover_backups_action:
+            en "Ask for the files to be deleted. Change the password of the mail server, the Stripe key and the passwords in env.cfg. Then run these commands in the shop’s folder; staff and customers sign in again afterwards.",
+            de "Lassen Sie die Dateien löschen. Ändern Sie das Passwort des Mailservers, den Stripe-Schlüssel und die Passwörter in env.cfg. Führen Sie dann diese Befehle im Ordner des Shops aus; Personal und Kundschaft melden sich danach neu an.";
+        downloads_unavailable:
+            en "The downloads can’t be listed at the moment. Reload the page shortly.",
+            de "Die Downloads lassen sich gerade nicht auflisten. Laden Sie die Seite gleich noch einmal.";
     }
 }

@@ -128,5 +128,13 @@ texts! {
         confirm: en "Backups are arranged", de "Die Sicherung ist geregelt";
         confirmed: en "The checklist counts backups as arranged.", de "Die Sicherung gilt als geregelt.";
         undo: en "Take that back", de "Zurücknehmen";
+
+        lacks_replicas: en "Incomplete", de "Unvollständig";
+        last_lacks(names):
+            en "The last backup is incomplete: {names} could not be read, so the latest changes may be missing. Make another once the whole shop runs.",
+            de "Die letzte Sicherung ist unvollständig (nicht lesbar: {names}), die neuesten Änderungen können fehlen. Sichern Sie erneut, sobald der ganze Shop läuft.";
+        old_copy(day):
+            en "Your newest backup away from the shop’s disk is from {day}. If that disk fails, everything since is lost. Download a new one.",
+            de "Ihre neueste Sicherung außerhalb der Festplatte des Shops ist vom {day}. Fällt die Platte aus, ist alles seither verloren. Laden Sie eine neue herunter.";
     }
 }

@@ -83,5 +83,9 @@ texts! {
                 "Vielleicht wurde Ihre Änderung trotzdem gespeichert. Öffnen Sie die Seite neu und sehen Sie nach, bevor Sie sie wiederholen.",
             );
         to_desk: en "To the desk", de "Zur Verwaltung";
+
+        disk_full:
+            en ("The shop’s disk is full", "Nothing was changed. Try again once some space has been freed."),
+            de ("Die Festplatte des Shops ist voll", "Es wurde nichts geändert. Versuchen Sie es erneut, sobald wieder Platz ist.");
     }
 }

@@ -44,5 +44,24 @@ texts! {
         orders_unavailable:
             en "Orders can't be read at the moment, so this page is incomplete.",
             de "Bestellungen sind gerade nicht lesbar, diese Seite ist unvollständig.";
+
+        restored(time): en "The shop went back to {time}", de "Der Shop wurde auf den {time} zurückgesetzt";
+        restored_text:
+            en "It was restored from a backup. What happened after that moment is missing here.",
+            de "Er wurde aus einer Sicherung wiederhergestellt. Was danach geschah, fehlt hier.";
+        restored_steps:
+            en [
+                "Count the shelf: copies that were sold since are on sale again, and deliveries are missing.",
+                "Look for later orders, invoices and payments in your mailbox, on paper, and at your bank or Stripe.",
+                "Check each open order before you pack or refund it: that may have been done already.",
+                "Repeat later changes of books, settings, staff and API tokens, and erasures of customers’ data.",
+            ],
+            de [
+                "Zählen Sie das Regal: Seither verkaufte Exemplare sind wieder im Angebot, und Lieferungen fehlen.",
+                "Suchen Sie spätere Bestellungen, Rechnungen und Zahlungen im Postfach, auf Papier und bei Ihrer Bank oder Stripe.",
+                "Prüfen Sie jede offene Bestellung, bevor Sie packen oder erstatten: Das kann schon geschehen sein.",
+                "Wiederholen Sie spätere Änderungen an Büchern, Einstellungen, Personal und API-Tokens sowie Löschungen von Kundendaten.",
+            ];
+        dismiss_restore: en "All done: hide this notice", de "Alles erledigt: Hinweis ausblenden";
     }
 }

@@ -221,5 +221,12 @@ texts! {
         resend_form:
             en "The shop did not answer. Please send the form again: nothing happens twice.",
             de "Der Laden hat nicht geantwortet. Bitte senden Sie das Formular noch einmal: Nichts geschieht doppelt.";
+
+        no_room:
+            en ("The shop can’t take orders or changes right now", "Nothing was bought or changed. Please try again later."),
+            de (
+                "Der Shop nimmt gerade keine Bestellungen und Änderungen an",
+                "Es wurde nichts gekauft oder geändert. Bitte versuchen Sie es später noch einmal.",
+            );
     }
 }

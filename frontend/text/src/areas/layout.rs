@@ -42,5 +42,9 @@ texts! {
         unnamed_book(number): en "Book no. {number}", de "Buch Nr. {number}";
         app_description(shop): en "Find and order books at {shop}.", de "Bücher finden und bestellen bei {shop}.";
         search_description: en "Books by title, author, topic or ISBN", de "Bücher nach Titel, Autor, Thema oder ISBN";
+
+        rehearsal:
+            en "Rehearsal: this is a copy from a backup, not the real shop. It sends no mail and moves no money.",
+            de "Probelauf: Dies ist eine Kopie aus einer Sicherung, nicht der echte Shop. Sie versendet keine E-Mails und bewegt kein Geld.";
     }
 }

@@ -31,8 +31,14 @@ fn phrases(pattern: &str) -> Vec<&str> {
 
 #[test]
 fn each_listed_message_is_in_the_sources() {
-    let directories =
-        ["crates/book-files/src", "crates/domain/src", "catalog/src", "frontend/desk/src", "frontend/system/src"];
+    let directories = [
+        "crates/book-files/src",
+        "crates/domain/src",
+        "catalog/src",
+        "frontend/desk/src",
+        "frontend/system/src",
+        "frontend/shop/src/change_record",
+    ];
     let sources = directories.map(|directory| code(directory, &[])).concat();
     // The notes about imports are put together from single words, and some are those of earlier versions.
     let whole = MESSAGES.iter().filter(|message| !message.pattern.starts_with("Import "));

@@ -2,21 +2,26 @@
 
 use super::{load, read_order};
 use domain::OrderId;
+use domain::calendar::Zone;
 use domain::order::{ListPosition, Order};
 use order_rules::Ledger;
 use order_rules::report::{Period, Report};
 use order_rules::tasks::{DAY_MS, Task, tasks};
-use sql::{Data, all, each, first, json, only, parsed, read_json, signed};
+use sql::{Data, Row, all, each, first, json, only, parsed, read_json, signed};
 use uuid::Uuid;
 use wire::currency::TradeSoFar;
 
 /// Orders per query of a report.
 const PAGE: u32 = 500;
+/// A task without a date that is due later than this has its time from a clock that was ahead.
+const MAX_WAIT_MS: u64 = 10_000;
 
 const CLEAR_TASKS: &str = "delete from task where order_id = ?1";
 const ADD_TASK: &str = "insert into task (order_id, queue, body, due_ms) values (?1, ?2, ?3, ?4)";
 const DUE: &str =
     "select order_id, body from task where queue = ?1 and due_ms <= ?2 order by due_ms, order_id limit ?3";
+const DUE_OR_MISDATED: &str = "select order_id, body from task where queue = ?1 and (due_ms <= ?2 or due_ms > ?4)
+    order by due_ms, order_id limit ?3";
 const ADD_DOCUMENT: &str = "insert into document (series, serial) values (?1, ?2) on conflict do nothing";
 const LAST_SERIAL: &str = "select coalesce(max(serial), 0) as serial from document where series = ?1";
 const ANY_DOCUMENT: &str = "select 1 from document limit 1";
@@ -25,7 +30,7 @@ const ADD_DAY: &str = "insert into event_day (day, order_id) values (?1, ?2) on 
 const PLACED_SINCE: &str = "select body, placed, sales from orders
     where created_ms >= ?1 and (created_ms, id) < (?2, ?3) order by created_ms desc, id desc limit ?4";
 const WITH_EVENTS: &str = "select distinct order_id from event_day join orders on id = order_id
-    where day between ?1 and ?2 and (created_ms < ?3 or created_ms >= ?4)";
+    where (day between ?1 and ?2 or day between ?5 and ?6) and (created_ms < ?3 or created_ms >= ?4)";
 
 /// Every statement. A test prepares them against the tables.
 #[cfg(test)]
@@ -33,6 +38,7 @@ pub(super) const STATEMENTS: &[&str] = &[
     CLEAR_TASKS,
     ADD_TASK,
     DUE,
+    DUE_OR_MISDATED,
     ADD_DOCUMENT,
     LAST_SERIAL,
     ANY_DOCUMENT,
@@ -58,11 +64,14 @@ pub(super) fn save(to: &dyn Data, ledger: &Ledger) -> sql::Result<()> {
         ADD_DOCUMENT,
         orders().flat_map(Order::documents).map(|(_, document)| (&document.series, document.serial)),
     )?;
-    each(
-        to,
-        ADD_DAY,
-        orders().flat_map(|order| order.events.iter().map(|event| (utc_day(event.at_ms), order.id.to_string()))),
-    )
+    each(to, ADD_DAY, orders().flat_map(|order| report_times(order).map(|ms| (utc_day(ms), order.id.to_string()))))
+}
+
+/// The times whose reports need an order. A document has its day from the clock of a frontend.
+fn report_times(order: &Order) -> impl Iterator<Item = u64> {
+    let of_documents =
+        order.documents().map(|(at_ms, document)| Zone::default().start_ms(document.day_of_issue(at_ms)));
+    order.events.iter().map(|event| event.clock_ms.unwrap_or(event.at_ms)).chain(of_documents)
 }
 
 /// The day of a time in Unix milliseconds, counted from 1970.
@@ -88,13 +97,21 @@ pub(crate) fn trade_so_far(from: &dyn Data) -> sql::Result<TradeSoFar> {
 
 /// At most `limit` tasks of a queue that are due.
 pub(crate) fn due(from: &dyn Data, queue: &str, now_ms: u64, limit: u64) -> sql::Result<Vec<(OrderId, Task)>> {
-    all(from, DUE, (queue, signed(now_ms), signed(limit)), |row| {
-        Ok((parsed(row, "order_id")?, read_json(row, "body")?))
-    })
+    let read = |row: &Row<'_>| Ok((parsed(row, "order_id")?, read_json(row, "body")?));
+    if Task::DATED_QUEUES.contains(&queue) {
+        all(from, DUE, (queue, signed(now_ms), signed(limit)), read)
+    } else {
+        all(
+            from,
+            DUE_OR_MISDATED,
+            (queue, signed(now_ms), signed(limit), signed(now_ms.saturating_add(MAX_WAIT_MS))),
+            read,
+        )
+    }
 }
 
 /// The report of a period, from the orders that were placed or had events in it.
-pub(crate) fn report(from: &dyn Data, period: &Period) -> sql::Result<Report> {
+pub(crate) fn report(from: &dyn Data, period: &Period, now_ms: u64) -> sql::Result<Report> {
     let (mut report, times) = (Report::default(), period.times());
     let mut before = Some(ListPosition(times.end, OrderId(Uuid::nil())));
     while let Some(ListPosition(ms, id)) = before.take() {
@@ -103,9 +120,16 @@ pub(crate) fn report(from: &dyn Data, period: &Period) -> sql::Result<Report> {
             before = Some(ListPosition::from_order(&stored.order));
         }
     }
-    // A document has the day of the time zone that the shop had then.
-    let parameters =
-        (utc_day(times.start).saturating_sub(2), utc_day(times.end) + 2, signed(times.start), signed(times.end));
+    // A document has the day of the time zone that the shop had then. Data of format 3 may have it under a future day, from a clock
+    // that was ahead.
+    let parameters = (
+        utc_day(times.start).saturating_sub(2),
+        utc_day(times.end) + 2,
+        signed(times.start),
+        signed(times.end),
+        utc_day(now_ms) + 1,
+        utc_day(u64::MAX),
+    );
     let others: Vec<OrderId> = all(from, WITH_EVENTS, parameters, |row| parsed(row, "order_id"))?;
     for ids in others.chunks(PAGE as usize) {
         load(from, ids)?.iter().for_each(|stored| report.add(&stored.order, period));

@@ -1,6 +1,6 @@
 //! All disks of a shop on three machines are lost, and a backup brings it back.
 
-use super::{CUSTOMERS, Shop, THREE, four_machines};
+use super::{CUSTOMERS, Shop, THREE, TWO, four_machines};
 use reqwest::Method;
 use serde_json::json;
 use std::collections::BTreeSet;
@@ -10,7 +10,7 @@ use std::time::Duration;
 use tempfile::TempDir;
 use tests::desk::{sends_file, sends_from, signs_in_as, with_file};
 use tests::service::{TASK_TIMEOUT, orders, until_status};
-use tests::{Bought, Crowd, Customer, hidden, repository, seed, wait_until};
+use tests::{Bought, Crowd, Customer, assert_has, hidden, repository, seed, wait_until};
 
 /// The units of the books that customers buy during the backup.
 const UNITS: u64 = 1500;
@@ -234,4 +234,55 @@ fn two_commands_bring_back_three_lost_machines_with_namespaces_with_ssh() {
         );
         shop.machines.run(CUSTOMERS, async || assert_restored(&url, &order_replica, &trade, &mut numbers).await);
     }
+}
+
+#[test]
+fn an_old_machine_stays_out_and_shows_its_orders_with_namespaces_with_ssh() {
+    let mut machines = four_machines();
+    let folder = TempDir::with_prefix("bookend-machines-").expect("a folder");
+    machines.open_ssh(1..=2, folder.path());
+    let shop = Shop::new(machines, &TWO, folder);
+    let path = |name: &str| shop.folder.path().join(name);
+    let only_entry =
+        |folder: &Path| fs::read_dir(folder).expect("a folder").next().expect("an entry").expect("read").path();
+    let expect = |status, (actual, output): (Option<i32>, String)| {
+        assert_eq!(actual, Some(status), "{output}");
+        output
+    };
+    fs::write(path("stock.csv"), seed::books([(1, 10)])).expect("written");
+    expect(0, shop.bookend(1, &["up", "--stock", &path("stock.csv").to_string_lossy()]));
+    expect(0, shop.bookend(1, &["backup", &path("copies").to_string_lossy()]));
+    shop.sells("frontendB");
+    shop.has_orders("orderB", 1);
+    shop.machines.disconnect(2);
+    expect(0, shop.bookend(1, &["down", "--here"]));
+    fs::remove_dir_all(shop.data(1)).expect("removed");
+    expect(0, shop.bookend(1, &["restore", "--here", &only_entry(&path("copies")).to_string_lossy()]));
+    expect(0, shop.bookend(1, &["up", "--here"]));
+
+    shop.machines.reconnect(2);
+    let old = only_entry(&shop.home(2).join(".local/share/bookend"));
+    shop.machines.run(CUSTOMERS, async || {
+        wait_until(TASK_TIMEOUT, "the old machine stops by itself", async || {
+            let (_, status) = shop.in_folder(2, &old, &["status", "--here"]);
+            if status.matches("stopped").count() == 3 { Ok(()) } else { Err(status) }
+        })
+        .await;
+    });
+    for output in [expect(1, shop.bookend(1, &["up"])), expect(2, shop.in_folder(2, &old, &["up", "--here"]))] {
+        assert_has(&output, &["has data from before that", "To read its later orders"]);
+    }
+    shop.has_orders("orderA", 0);
+
+    expect(0, shop.in_folder(2, &old, &["backup", "later"]));
+    fs::create_dir(path("rehearsal")).expect("created");
+    let later = only_entry(&old.join("later"));
+    assert_has(
+        &expect(0, shop.in_folder(2, &path("rehearsal"), &["restore", "--rehearsal", &later.to_string_lossy()])),
+        &["Orders: 1."],
+    );
+    fs::rename(old.join("data"), old.join("data.old")).expect("moved");
+    expect(0, shop.bookend(1, &["host", "add", &shop.machines.address(2).to_string()]));
+    expect(0, shop.bookend(1, &["up"]));
+    shop.sells("frontendB");
 }

@@ -4,7 +4,7 @@ mod api;
 
 use futures::future::join_all;
 use reqwest::Method;
-use tests::desk::{at_desk, sends_from};
+
 use tests::service::{TASK_TIMEOUT, until_status};
 use tests::{Answer, Cluster, Customer, assert_has, wait_until};
 
@@ -28,11 +28,12 @@ async fn accepts(browser: &Customer, link: &str, name: &str, repeat: &str) -> An
 }
 
 #[tokio::test]
-async fn one_link_admits_one_administrator() {
+async fn all_links_together_admit_one_administrator() {
     let shop = Cluster::replicated().frontends(2).start().await;
     let link = invitation(&shop).await.expect("a new shop has no administrator");
     let visitor = shop.customer();
     assert_eq!(visitor.opens(&link).await.status_and_heading(), (200, "Welcome to your shop"));
+    let second_link = invitation(&shop).await.expect("each `bookend up` prints one");
     let forged = format!("{}{}", &link[..link.len() - 1], if link.ends_with('0') { '1' } else { '0' });
     for wrong in [&forged, &link[..link.len() - 1], "/desk/welcome?code="] {
         assert_eq!(visitor.opens(wrong).await.status_and_heading(), (404, "This link does not work"), "{wrong}");
@@ -43,8 +44,14 @@ async fn one_link_admits_one_administrator() {
     let frontends = shop.names(cluster::Tier::Frontend);
     let names = ["Ann", "Bo", "Cy", "Di"];
     let browsers: Vec<Customer> = frontends.iter().cycle().take(4).map(|name| shop.customer_at(name)).collect();
-    let answers =
-        join_all(browsers.iter().zip(names).map(|(browser, name)| accepts(browser, &link, name, PASSWORD))).await;
+    let answers = join_all(
+        browsers
+            .iter()
+            .zip(names)
+            .zip([&link, &second_link].repeat(2))
+            .map(|((browser, name), link)| accepts(browser, link, name, PASSWORD)),
+    )
+    .await;
     let mut statuses: Vec<u16> = answers.iter().map(|answer| answer.status).collect();
     let winner =
         statuses.iter().position(|status| *status == 303).unwrap_or_else(|| panic!("nobody gets in: {statuses:?}"));
@@ -55,12 +62,4 @@ async fn one_link_admits_one_administrator() {
     accepts(&shop.customer(), &link, names[winner], PASSWORD).await.has_status(303);
     assert_eq!(visitor.opens(&link).await.status_and_heading(), (410, "This link is used up"));
     assert_eq!(invitation(&shop).await, None);
-
-    // Without an administrator, there is a new link, and the old one stays used.
-    let operator = at_desk(&shop, "Operator").await;
-    sends_from(&operator, "/desk/staff", "/desk/staff", &[("name", names[winner]), ("remove", "true")])
-        .await
-        .has_status(303);
-    accepts(&visitor, &link, "Eve", PASSWORD).await.has_status(410);
-    accepts(&visitor, &invitation(&shop).await.expect("a link"), "Flo", PASSWORD).await.has_status(303);
 }

@@ -5,6 +5,7 @@ use pg_cluster::{Certificate, Cluster as Database, Server};
 use std::fs::{self, File};
 use std::process::{Command, Stdio};
 use std::time::Duration;
+use tests::service::Service;
 use tests::{Cluster, Ports, Process, bookend, seed, wait_until};
 
 /// The launcher of a shop. Dropping it closes the shop.
@@ -86,4 +87,22 @@ async fn a_paused_replica_loses_the_lock_of_the_journal() {
     drop(tokio::join!(obstacle, pause));
     let locked = database.sql("set lock_timeout = '15s'; select seq from bookend_catalog.head for update").await;
     locked.expect("the lock is free");
+}
+
+#[tokio::test]
+async fn a_failing_database_is_an_alarm_and_an_emptied_one_gets_no_new_shop() {
+    let ports = Ports::reserve(1).expect("free ports");
+    let database = Database::for_test([ports.port(0), ports.port(1)]).await;
+    let address = |name: &str| format!("postgres://postgres@{}/{name}", database.hosts());
+    let service = Service::start_with(Cluster::builder().store(address("postgres"))).await;
+    database.stop(Server::First);
+    service.desk.wait_for_text("/desk/alarms", &["can’t sell at the moment", "PostgreSQL does not answer"]).await;
+    database.launch(Server::First).expect("it starts");
+    service.shows("/desk/alarms", "All is well").await;
+
+    service.shop.closes().await;
+    database.sql("create database empty").await.expect("created");
+    service.shop.stores_in(Some(&address("empty")));
+    let output = Launcher(&service.shop).command("up").output().expect("it runs");
+    assert!(String::from_utf8_lossy(&output.stderr).contains("the data of this shop is missing"), "{output:?}");
 }

@@ -1,4 +1,4 @@
-//! A small in-memory disk for the data of one replica, which a fault can fill.
+//! A small in-memory disk for the data of a replica or a machine, which a fault can fill.
 //!
 //! It is filled by shrinking it first, because the disk of a long run has gigabytes.
 
@@ -19,7 +19,7 @@ const MAX_MIB: u64 = 12 * 1024;
 /// Maximum attempts to shrink the disk to its content while the replica continues to write.
 const ATTEMPTS: u64 = 32;
 
-/// The disk of one replica.
+/// A mounted disk.
 #[derive(Debug)]
 pub(crate) struct Disk {
     at: PathBuf,
@@ -28,7 +28,7 @@ pub(crate) struct Disk {
 
 impl Disk {
     /// Mounts a disk for a run of this length at `directory`. Returns nothing if this process may not mount.
-    pub(super) async fn under(directory: &Path, length: Duration) -> Option<Self> {
+    pub(crate) async fn under(directory: &Path, length: Duration) -> Option<Self> {
         let disk = Self { at: directory.to_owned(), mib: size_mib(length)? };
         fs::create_dir_all(directory).ok()?;
         disk.run_mount(&format!("size={}m", disk.mib)).await.ok()?;
@@ -46,7 +46,12 @@ impl Disk {
             }
         }
         shrunk?;
-        let mut file = fs::File::create(self.filler())?;
+        self.top_up()
+    }
+
+    /// Takes the space that has become free since it was filled.
+    pub(crate) fn top_up(&self) -> io::Result<()> {
+        let mut file = fs::File::options().create(true).append(true).open(self.filler())?;
         let block = vec![0_u8; 64 * 1024];
         for block in [block.as_slice(), &block[..4096]] {
             while file.write_all(block).is_ok() {}
@@ -67,9 +72,10 @@ impl Disk {
         if status.success() { Ok(()) } else { Err(io::Error::other(format!("mount -o {options}: {status}"))) }
     }
 
-    /// Returns the total size of all files in bytes.
+    /// Returns the bytes in use.
     fn used(&self) -> io::Result<u64> {
-        fs::read_dir(&self.at)?.map(|file| file?.metadata().map(|file| file.len())).sum()
+        let blocks = rustix::fs::statvfs(&self.at)?;
+        Ok((blocks.f_blocks - blocks.f_bfree) * blocks.f_frsize)
     }
 
     fn filler(&self) -> PathBuf {

@@ -27,7 +27,7 @@ pub(super) fn seen_by(me: Replica, mine: u16, links: &BTreeMap<Link, u16>) -> St
 }
 
 /// Returns the opening stock as a CSV file for `catalog init`.
-pub(super) fn books(stock: &BTreeMap<u32, u64>) -> String {
+pub(crate) fn books(stock: &BTreeMap<u32, u64>) -> String {
     let price = format!("{}.{:02}", PRICE_CENTS / 100, PRICE_CENTS % 100);
     let rows = stock
         .iter()

@@ -89,7 +89,7 @@ impl Knowledge {
             advances: reduction.into_iter().chain(advance).collect(),
             terms: Some(Box::new(terms(self.sale))),
             sold_taxes: None,
-            events: kinds.map(|kind| Event { at_ms, kind, by: OperatorName::default() }).collect(),
+            events: kinds.map(|kind| Event { at_ms, clock_ms: None, kind, by: OperatorName::default() }).collect(),
         }
     }
 }

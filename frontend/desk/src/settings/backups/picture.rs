@@ -108,6 +108,10 @@ impl Picture {
         })
     }
 
+    fn warnings(&self) -> Vec<String> {
+        super::warnings(self.texts, &self.zone, &self.backups)
+    }
+
     fn schedule(&self) -> Option<String> {
         self.backups.interval.map(|interval| rhythm(self.texts, interval))
     }

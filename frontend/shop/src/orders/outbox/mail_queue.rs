@@ -127,7 +127,7 @@ impl OrderService {
             && let Some((claim, latest)) = claimed.next()
         {
             self.unfinished_mails.tasks().insert((claim.order, claim.task));
-            tokio::spawn(Arc::clone(self).send_claimed(claim, latest, current));
+            serve::task::spawn(Arc::clone(self).send_claimed(claim, latest, current));
             turn = timeout_at(deadline, self.next_turn()).await.ok().filter(|_| Instant::now() < deadline);
         }
         claimed.map(|(claim, latest)| (claim, latest.order)).collect()
@@ -178,7 +178,9 @@ impl OrderService {
         };
         let (verdict, error) = match prepared {
             OrderMail::Unsendable(outcome) => (Verdict::Done(outcome), None),
-            OrderMail::Ready { letter, to } if mailer.limits.take_order_mail(&to, task, clock::now_ms()).is_err() => {
+            OrderMail::Ready { letter, to }
+                if mailer.limits.take_order_mail(&to, task, clock::steady_ms()).is_err() =>
+            {
                 (mailer.record(&letter.id, Some(order.number), Err(Failure::RecipientLimit)), None)
             }
             OrderMail::Ready { letter, to } => {

@@ -11,7 +11,7 @@ use text::Texts;
 
 /// Whether the shop asks the customer to pay now. It does not ask a customer who has withdrawn from the order.
 pub fn invites_payment(order: &Order) -> bool {
-    is_payable(order, serve::clock::now_ms()) && !awaits_cancellation(order)
+    is_payable(order, serve::clock::trusted_ms()) && !awaits_cancellation(order)
 }
 
 /// Whether the order has ended without a payment, so that its customer may still want the books.

@@ -25,7 +25,9 @@ use public_api::v1::{
 use serde::Serialize;
 use serde_json::{Value, json};
 use serve::certificate::{CertificateFault, CertificateStatus};
+use serve::clock::ClockJump;
 use serve::disk::{DiskStatus, Space};
+use serve::fence::RestoreProof;
 use serve::health::{Ready, Reason, Up};
 use serve::params::MAX_TEXT_LENGTH;
 use utoipa::openapi::path::{
@@ -164,6 +166,8 @@ pub(super) fn components() -> Components {
         named_schema::<Ready>,
         named_schema::<Reason>,
         named_schema::<DiskStatus>,
+        named_schema::<ClockJump>,
+        named_schema::<RestoreProof>,
         named_schema::<Space>,
         named_schema::<CertificateStatus>,
         named_schema::<CertificateFault>,

@@ -29,9 +29,16 @@ fn readyz() -> Described {
         roster: "1f3a9c5e7b2d4f60".into(),
         reasons: Vec::new(),
         disk: Some(DiskStatus {
-            file_system: Space { free_bytes: 31_000_000_000, total_bytes: 40_000_000_000, nearly_full: false },
+            file_system: Space {
+                free_bytes: 31_000_000_000,
+                total_bytes: 40_000_000_000,
+                nearly_full: false,
+                full: false,
+            },
             limit: None,
         }),
+        clock_jump: None,
+        restore: None,
         certificate: None,
         detail: json!({"cache": {"items": 48}}),
     };

@@ -136,6 +136,6 @@ async fn with_customer(shop: &Shop, receipt: Receipt, customer: Option<Customer>
 async fn body(shop: &Shop, receipt: &Receipt) -> Order {
     let books = shop.orders.books(&receipt.order).await;
     let titles = books.into_iter().map(|book| Some(book?.state().title.value.clone()));
-    let payment_url = online_payment::payment_url(&receipt.order, serve::clock::now_ms()).map(str::to_owned);
+    let payment_url = online_payment::payment_url(&receipt.order, serve::clock::trusted_ms()).map(str::to_owned);
     Order { payment_url, ..Order::new(receipt, titles) }
 }

@@ -126,7 +126,8 @@ mod tests {
             json!({"customer": Uuid::nil(), "handover": "collection", "payment": "online", "pay_by_ms": DEADLINE_MS});
         order.terms = Some(serde_json::from_value(terms).expect("terms"));
         order.lines[0].cost = "10.00".parse::<Money>().expect("a price");
-        let record = |event: PaymentEvent| Event { at_ms: 1, kind: event.into(), by: OperatorName::default() };
+        let record =
+            |event: PaymentEvent| Event { at_ms: 1, clock_ms: None, kind: event.into(), by: OperatorName::default() };
         order.events = events.into_iter().map(record).collect();
         order
     }

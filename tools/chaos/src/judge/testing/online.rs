@@ -58,7 +58,7 @@ impl Case {
     }
 
     pub(in crate::judge) fn record(&mut self, kind: EventKind) {
-        self.online_order().events.push(Event { at_ms: PAID_MS, kind, by: OperatorName::default() });
+        self.online_order().events.push(Event { at_ms: PAID_MS, clock_ms: None, kind, by: OperatorName::default() });
     }
 
     pub(in crate::judge) fn credit_return(&mut self, before: u32) {

@@ -31,7 +31,7 @@ fn order(language: &str, payment: &str) -> Order {
 }
 
 fn with_event(mut order: Order, kind: EventKind) -> Order {
-    order.events.push(Event { at_ms: PACKED_MS, kind, by: OperatorName::default() });
+    order.events.push(Event { at_ms: PACKED_MS, clock_ms: None, kind, by: OperatorName::default() });
     order
 }
 

@@ -379,7 +379,7 @@ fn desk_payment(order: &Order, RecordedBooking { booking, at_ms, reversed_ms }: 
         amount_cents: booking.cents,
         method: booking.method,
         reference: order.booking_reference(booking).map(ToString::to_string),
-        recorded_ms: at_ms,
+        recorded_ms: order.clock_ms(at_ms),
         reversed_ms,
     }
 }

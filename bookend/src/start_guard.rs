@@ -1,0 +1,104 @@
+//! Refuses a start that would open the wrong shop: a new one in the place of a lost one, a half restored one, or an outdated one.
+
+use crate::data_checks::blocking;
+use crate::shell::quoted;
+use crate::shop::{Shop, failed, failed_at};
+use cluster::{MembershipSetting, Roster, Secrets, ShopMark};
+use futures::future::join_all;
+use replica::DataPlace;
+use serve::command_line::Fatal;
+use serve::fence;
+use std::fs;
+
+impl Shop {
+    pub(crate) fn mark(&self) -> ShopMark {
+        ShopMark::new(&self.env_cfg, &self.paths)
+    }
+
+    pub(crate) fn has_secrets(&self) -> bool {
+        self.paths.root().join("cluster.id").exists()
+    }
+
+    pub(crate) fn reject_unfinished_restore(&self) -> Result<(), Fatal> {
+        if !self.paths.unfinished_restore().exists() {
+            return Ok(());
+        }
+        let data = self.paths.root().display();
+        Err(Fatal::Usage(format!("the data in {data} is only a part of a backup: run `bookend restore` again")))
+    }
+
+    /// Rejects a data directory that has lost its shop. Call it before anything is written there: it may be a mount point.
+    ///
+    /// A machine that has got the secrets from others gets its data from them too, or from PostgreSQL.
+    pub(crate) fn reject_lost_data(&self) -> Result<(), Fatal> {
+        self.reject_unfinished_restore()?;
+        let has_data_elsewhere =
+            || self.roster().is_ok_and(|roster| roster.spans_machines() || roster.store().is_some());
+        if !self.databases().is_empty() || self.has_secrets() && has_data_elsewhere() {
+            return Ok(());
+        }
+        let data = self.paths.root().display();
+        let advice = if has_data_elsewhere() {
+            "\n- If another machine has the shop, run `bookend host invite` there and `bookend host join` here, or copy cluster.id \
+             and all .token files from there."
+        } else {
+            ""
+        };
+        self.reject_new_shop(&format!(
+            "the data of this shop is missing from {data}, so it was not opened.\n\
+             - If its disk is not mounted, or the folder was moved, put that right and repeat the command.{advice}"
+        ))
+    }
+
+    /// Rejects a PostgreSQL that has lost its shop.
+    pub(crate) async fn reject_lost_database(&self, roster: &Roster) -> Result<(), Fatal> {
+        let Some(address) = roster.store().filter(|_| self.mark().file().is_some()) else { return Ok(()) };
+        let places = self.places(roster);
+        if !blocking(move || Ok(places.iter().all(DataPlace::is_empty))).await? {
+            return Ok(());
+        }
+        self.reject_new_shop(&format!(
+            "the data of this shop is missing from {}, so it was not opened.\n\
+             - Check the line store=… in env.cfg. To move a shop there, use `bookend store copy`.",
+            address.public()
+        ))
+    }
+
+    fn reject_new_shop(&self, reason: &str) -> Result<(), Fatal> {
+        let mark = self.mark();
+        let Some(file) = mark.file() else { return Ok(()) };
+        Err(Fatal::Usage(format!(
+            "{reason}\n\
+             - If the data is lost, bring back the last backup: bookend restore FILE\n\
+             - To begin a new shop on purpose, first run: rm {}",
+            quoted(&file.to_string_lossy())
+        )))
+    }
+
+    /// Lets a new shop begin where another has been.
+    pub(crate) fn remove_mark(&self) -> Result<(), Fatal> {
+        self.mark().file().map_or(Ok(()), |file| fs::remove_file(file).map_err(failed_at(file)))
+    }
+
+    /// Rejects data that must not meet the other replicas of `env.cfg`: from before a restore, or of a rehearsal.
+    pub(crate) async fn reject_second_shop(&self, roster: &Roster) -> Result<(), Fatal> {
+        fence::check(&self.paths)?;
+        let reaches_out =
+            roster.spans_machines() || roster.store().is_some() || *roster.membership() != MembershipSetting::Static;
+        if reaches_out && self.paths.rehearsal().exists() {
+            return Err(Fatal::Usage(
+                "this is a rehearsal, so its env.cfg must name no other machine, PostgreSQL or ZooKeeper. For a real shop, restore \
+                 the backup in another folder, without --rehearsal"
+                    .into(),
+            ));
+        }
+        if !roster.spans_machines() || !self.has_secrets() {
+            return Ok(());
+        }
+        let secrets = Secrets::open(self.paths.root()).map_err(failed)?;
+        let others = roster.members().iter().filter(|member| !self.is_on_this_machine(member));
+        let states = join_all(others.map(|member| self.state(member))).await;
+        let mut proofs = states.into_iter().flatten().filter_map(|state| state.restore);
+        if proofs.any(|proof| proof.outdates(&secrets)) { Err(fence::mark_outdated(&self.paths)) } else { Ok(()) }
+    }
+}

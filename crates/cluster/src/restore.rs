@@ -1,0 +1,33 @@
+//! The last restore of a shop. All its machines have the same record, and replicas with different ones refuse each other.
+
+use std::fmt;
+use std::str::FromStr;
+
+/// A restore from a backup. A later one is the greater.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Restore {
+    /// When it was made, in Unix milliseconds.
+    pub at_ms: u64,
+    /// The moment to which the shop went back.
+    pub backup_ms: u64,
+}
+
+impl Restore {
+    /// Its file in the data directory. It is named like a secret, because it has to be copied wherever those are.
+    pub const FILE: &str = "restore.token";
+}
+
+impl fmt::Display for Restore {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{} {}", self.at_ms, self.backup_ms)
+    }
+}
+
+impl FromStr for Restore {
+    type Err = std::num::ParseIntError;
+
+    fn from_str(text: &str) -> Result<Self, Self::Err> {
+        let (at_ms, backup_ms) = text.trim().split_once(' ').unwrap_or_default();
+        Ok(Self { at_ms: at_ms.parse()?, backup_ms: backup_ms.parse()? })
+    }
+}

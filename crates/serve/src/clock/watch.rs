@@ -1,0 +1,81 @@
+//! Watches this process's clocks for a jump, and records it in a file for the processes that start later.
+
+use super::jump::{ClockJump, JumpDetector, Reading};
+use crate::Insider;
+use crate::endpoint::{Endpoint, internal};
+use crate::input::Json;
+use actix_web::HttpResponse;
+use cluster::Paths;
+use std::path::{Path, PathBuf};
+use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::{fs, io};
+
+/// The path at which each replica takes the confirmation of a [`ClockJump`].
+pub const CONFIRM_PATH: &str = "/internal/clock";
+
+static WATCH: Mutex<Option<Watch>> = Mutex::new(None);
+
+struct Watch {
+    detector: JumpDetector,
+    file: PathBuf,
+    /// What this process has last read from the file, or written to it.
+    recorded: Option<ClockJump>,
+}
+
+/// Starts to watch the clock of the machine with this data directory.
+pub fn watch(paths: &Paths) {
+    let file = paths.clock_jump();
+    let recorded = fs::read(&file).ok().and_then(|bytes| serde_json::from_slice(&bytes).ok());
+    *lock() = Some(Watch { detector: JumpDetector::new(read_clocks(), recorded), file, recorded });
+}
+
+/// Returns the jump ahead that is neither undone nor confirmed. While there is one, do nothing by the date that can't be undone.
+///
+/// It reads the clocks itself, so it knows of any jump that an earlier [`now_ms`](super::now_ms) has shown.
+pub fn jump() -> Option<ClockJump> {
+    let mut watch = lock();
+    let watch = watch.as_mut()?;
+    let jump = watch.detector.observe(read_clocks());
+    if jump != watch.recorded && record(&watch.file, jump).is_ok() {
+        watch.recorded = jump;
+        if let Some(ClockJump { from_ms, to_ms }) = jump {
+            tracing::warn!(from_ms, to_ms, "the clock has jumped ahead: lapses and erasures wait");
+        } else {
+            tracing::info!("the clock is back, or confirmed");
+        }
+    }
+    jump
+}
+
+pub(crate) fn endpoint() -> Endpoint {
+    internal(CONFIRM_PATH).post(confirm).example(r#"{"to_ms":1,"from_ms":0}"#)
+}
+
+async fn confirm(_: Insider, Json(confirmed): Json<ClockJump>) -> HttpResponse {
+    if let Some(watch) = lock().as_mut() {
+        watch.detector.confirm(read_clocks(), confirmed.to_ms);
+    }
+    HttpResponse::Ok().json(jump())
+}
+
+fn record(file: &Path, jump: Option<ClockJump>) -> io::Result<()> {
+    let Some(jump) = jump else { return if file.exists() { fs::remove_file(file) } else { Ok(()) } };
+    // All replicas of the machine write it.
+    let draft = file.with_extension(uuid::Uuid::new_v4().to_string());
+    let result = fs::write(&draft, serde_json::to_vec(&jump)?).and_then(|()| fs::rename(&draft, file));
+    result.inspect_err(|_| drop(fs::remove_file(&draft)))
+}
+
+/// Reads again if the process was suspended between the two clocks.
+fn read_clocks() -> Reading {
+    loop {
+        let reading = Reading { steady_ms: super::steady_ms(), wall_ms: super::now_ms() };
+        if super::steady_ms() - reading.steady_ms < 1000 {
+            return reading;
+        }
+    }
+}
+
+fn lock() -> MutexGuard<'static, Option<Watch>> {
+    WATCH.lock().unwrap_or_else(PoisonError::into_inner)
+}

@@ -1,0 +1,24 @@
+//! What an administrator keeps without their account: the API tokens that they created, and the backups that they downloaded.
+
+use domain::OperatorName;
+use shop::Shop;
+use shop::accounts::staff::is_same_name;
+use shop::accounts::tokens::{self, ApiToken};
+use shop::change_record::BackupDownload;
+
+pub(super) struct Leftovers {
+    pub(super) name: OperatorName,
+    pub(super) tokens: Vec<ApiToken>,
+    /// `None` if the record of changes can't be read now.
+    pub(super) downloads: Option<Vec<BackupDownload>>,
+}
+
+impl Leftovers {
+    pub(super) async fn load(shop: &Shop, name: OperatorName) -> Self {
+        let tokens = tokens::all(shop).into_iter().filter(|token| is_same_name(&token.created_by, &name)).collect();
+        let downloads = shop.changes.downloads().await.ok();
+        let downloads =
+            downloads.map(|all| all.into_iter().filter(|download| is_same_name(&download.by, &name)).collect());
+        Self { name, tokens, downloads }
+    }
+}

@@ -1,0 +1,105 @@
+//! The clock of a running shop is set back or ahead.
+
+use crate::shop_backups::{add_to_env_cfg, names_in, succeeds};
+use serde_json::json;
+use tests::desk::at_desk;
+use tests::online::PayingShop;
+use tests::service::{STOCK, Service, TASK_TIMEOUT};
+use tests::trade::{EMAIL, PlacedOrder};
+use tests::{Cluster, ShiftedClock, assert_lacks_wording, hidden, wait_until};
+
+const YEAR_S: i64 = 365 * 24 * 3600;
+
+/// Sets the clock, and signs in again.
+async fn set_clock(service: &mut Service, clock: &ShiftedClock, offset_s: i64) {
+    clock.set(offset_s);
+    service.desk = at_desk(&service.shop, "Ann").await;
+}
+
+#[tokio::test]
+async fn a_clock_that_is_set_back_keeps_the_shop_open_and_its_reports_whole() {
+    let clock = ShiftedClock::new(0).expect("a clock");
+    let mut service = Service::start_with(Cluster::builder().clock(&clock)).await;
+    PlacedOrder::place(&service, &[(1, 1)], None).await;
+    set_clock(&mut service, &clock, -3600).await;
+    service.desk.opens("/desk/today").await.has_status(200);
+    PlacedOrder::place(&service, &[(1, 1)], None).await;
+
+    set_clock(&mut service, &clock, YEAR_S).await;
+    let order = PlacedOrder::place(&service, &[(1, 1)], None).await;
+    order.pack_and_read_invoice(&service).await;
+    set_clock(&mut service, &clock, 0).await;
+    service.shows("/desk/alarms", "All is well").await;
+    order.mark_paid(&service).await;
+    order.advance(&service, "cancelled").await;
+    order.document(&service, 1).await;
+    let documents = service.report("invoices.csv", 2).await;
+    assert!(matches!(&documents[..], [only] if only.starts_with("credit note")), "{documents:?}");
+    assert_eq!(service.report("takings.csv", 1).await.len(), 1, "the payment is of today");
+}
+
+#[tokio::test]
+async fn a_jump_holds_what_cannot_be_undone_until_it_is_confirmed() {
+    let clock = ShiftedClock::new(0).expect("a clock");
+    let settings = [("collection_payments", "in-advance")];
+    let mut paying = PayingShop::start_with_settings(Cluster::builder().clock(&clock), STOCK, &settings).await;
+    paying.save_key(stripe_double::KEY).await;
+    let service = &mut paying.service;
+    let customer = json!({"name": "Ann Lee", "email": EMAIL, "payment": "in-advance"});
+    let waiting = PlacedOrder::place_for(service, &[(1, 1)], Some(customer.clone())).await;
+    let completed = PlacedOrder::place_for(service, &[(2, 1)], Some(customer)).await;
+    completed.advance(service, "cancelled").await;
+    service.shows(&completed.desk, "Ann Lee").await;
+    service.mail(EMAIL, "cancelled").await;
+    add_to_env_cfg(&service.shop, "backup_keep=1\n");
+    succeeds(&service.shop, &["backup"]).await;
+
+    set_clock(service, &clock, YEAR_S).await;
+    service.shows("/desk/today", "clock has jumped").await;
+    service.shop.kill("orderA").await;
+    service.shop.restart("orderA").await;
+    succeeds(&service.shop, &["backup"]).await;
+    assert_eq!(names_in(&service.shop.paths().backups()).len(), 2);
+    // The provider decides this lapse. So the outbox has been at the queue of the other order too.
+    paying.lapse(&paying.order(&[(2, 1)]).await).await;
+    let service = &paying.service;
+    assert_eq!(PlacedOrder::from_link(service, &waiting.link).await.json["fulfilment"], "placed");
+    service.desk.opens(&completed.desk).await.has_text(&["Ann Lee"]);
+
+    let page = service.shows("/desk/alarms", "Confirm the date").await.text;
+    let [from_ms, to_ms] = ["from_ms", "to_ms"].map(|name| hidden(&page, name).expect("a time"));
+    service.submits("/desk/alarms/clock", &[("from_ms", &from_ms), ("to_ms", &to_ms)]).await;
+    service.shows("/desk/alarms", "All is well").await;
+    service.shop.customer().wait_for_copies(1, 20).await;
+    wait_until(TASK_TIMEOUT, "the customer is erased", async || {
+        if service.desk.opens(&completed.desk).await.text.contains("Ann Lee") { Err(String::new()) } else { Ok(()) }
+    })
+    .await;
+}
+
+#[tokio::test]
+async fn the_desk_warns_of_an_incomplete_backup_and_of_an_old_download() {
+    let clock = ShiftedClock::new(0).expect("a clock");
+    let mut service = Service::start_with(Cluster::builder().orders(2).in_files().clock(&clock)).await;
+    service.shop.kill("orderB").await;
+    service.shop.wipe("orderB");
+    let download = async |service: &Service| {
+        succeeds(&service.shop, &["backup"]).await;
+        let newest = names_in(&service.shop.paths().backups()).into_iter().max().expect("a backup");
+        let name = newest.file_name().expect("a name").display().to_string();
+        service.desk.get(&format!("/desk/settings/backups/{name}")).await.has_status(200);
+        name
+    };
+    let name = download(&service).await;
+    service.desk.wait_for_text("/desk/settings/backups", &["is incomplete: orderB", "Incomplete"]).await;
+    service.desk.opens("/desk/staff?former=ann").await.has_text(&[&name, "bookend secrets replace operator"]);
+
+    service.shop.closes().await;
+    clock.set(YEAR_S / 4);
+    service.shop.opens().await;
+    service.desk = at_desk(&service.shop, "Ann").await;
+    let reminder = "Your newest backup away from";
+    assert_lacks_wording(&service.shows("/desk/today", reminder).await.text, &["has jumped from"]);
+    download(&service).await;
+    assert_lacks_wording(&service.desk.opens("/desk/today").await.text, &[reminder]);
+}

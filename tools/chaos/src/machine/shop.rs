@@ -1,0 +1,172 @@
+//! A shop as `bookend up` opens it, with its data, logs and process ids on one small disk, and a clock that can be set.
+
+use crate::desk::DeskSession;
+use crate::error::{ChaosError, While as _};
+use crate::judge::machine::{MachineState, Visit};
+use crate::run::Plan;
+use crate::shop::{Disk, files};
+use cluster::Secrets;
+use launch::{Ports, Program};
+use reqwest::header::COOKIE;
+use reqwest::{Client, Response};
+use serde_json::{Value, json};
+use shifted_clock::ShiftedClock;
+use smtp_sink::SmtpSink;
+use std::fs;
+use std::net::{Ipv4Addr, TcpStream};
+use std::path::PathBuf;
+use std::process::{Command, Output};
+use std::sync::Arc;
+use std::time::Duration;
+use tempfile::TempDir;
+use text::ENGLISH;
+use uuid::Uuid;
+
+pub(super) const REPLICAS: [&str; 6] = ["frontend", "catalogA", "catalogB", "orderA", "orderB", "cartA"];
+/// Longer than a frontend waits for any other tier.
+const TIMEOUT: Duration = Duration::from_secs(20);
+
+/// Dropping it ends its processes and removes its data.
+pub(crate) struct MachineShop {
+    /// `None` if this process may not mount.
+    pub(super) disk: Option<Arc<Disk>>,
+    /// `None` without a C compiler.
+    pub(super) clock: Option<Arc<ShiftedClock>>,
+    program: Program,
+    http: Client,
+    url: String,
+    password: String,
+    smtp: SmtpSink,
+    read_mails: usize,
+    /// The ids of the confirmed orders.
+    orders: Vec<String>,
+    /// Where its logs are kept afterwards.
+    logs: PathBuf,
+    ports: Ports,
+    directory: TempDir,
+}
+
+impl MachineShop {
+    pub(crate) async fn open(plan: &Plan) -> Result<Self, ChaosError> {
+        let directory = TempDir::with_prefix("bookend-chaos-").during("making a directory")?;
+        let ports = Ports::reserve(REPLICAS.len()).during("looking for free ports")?;
+        let replicas = REPLICAS.into_iter().enumerate().map(|(index, name)| (name, ports.port(index)));
+        let env_cfg = launch::env_cfg("A shop on one machine.", replicas) + "alarm_after=1s\n";
+        fs::write(directory.path().join("env.cfg"), env_cfg).during("writing env.cfg")?;
+        fs::write(directory.path().join("books.csv"), files::books(&[(1, 500_000)].into()))
+            .during("writing the books")?;
+        let data = directory.path().join("data");
+        let http = web_client::plain().redirect(reqwest::redirect::Policy::none()).timeout(TIMEOUT);
+        let shop = Self {
+            // Each replica has a log of 16 MiB beside its database.
+            disk: Disk::under(&data, plan.length + Duration::from_mins(3)).await.map(Arc::new),
+            clock: ShiftedClock::new(0).ok().map(Arc::new),
+            program: Program::in_directory(&plan.programs).during("looking for the program of the shop")?,
+            http: http.build().during("making an HTTP client")?,
+            url: format!("http://127.0.0.1:{}", ports.port(0)),
+            password: Secrets::open(&data).during("making the secrets")?.operator.expose().to_owned(),
+            smtp: SmtpSink::start().during("starting a mail server")?,
+            read_mails: 0,
+            orders: Vec::new(),
+            logs: plan.report.join("logs/machine"),
+            ports,
+            directory,
+        };
+        let up = shop.bookend(&["up", "--stock", "books.csv"]).await?;
+        if !up.status.success() {
+            return Err(ChaosError::new(format!("bookend up: {}", String::from_utf8_lossy(&up.stderr))));
+        }
+        shop.save_settings().await?;
+        Ok(shop)
+    }
+
+    async fn save_settings(&self) -> Result<(), ChaosError> {
+        let (session, _) = DeskSession::open(&self.http, &self.url, &self.password).await?;
+        let form = [
+            ("token", session.token.as_str()),
+            ("email", "shop@example.org"),
+            ("language", "en"),
+            ("bank", "Pay to account 12345."),
+            ("collection_payments", "in-advance"),
+            ("url", &self.url),
+            ("smtp", &self.smtp.address()),
+        ];
+        let request = self.http.post(format!("{}/desk/settings", self.url)).header(COOKIE, &session.cookie).form(&form);
+        request.send().await.and_then(Response::error_for_status).map(drop).during("saving the settings")
+    }
+
+    /// Orders and searches as a customer, and reads the desk and the new mails as the owner.
+    pub(super) async fn visit(&mut self, state: MachineState, at: Duration) -> Visit {
+        let order = self.order().await;
+        let search = self.http.get(format!("{}/api/v1/books?q=title", self.url)).send().await;
+        let page = DeskSession::open(&self.http, &self.url, &self.password).await.ok().map(|(_, page)| page);
+        let mails = self.smtp.mails().split_off(self.read_mails);
+        self.read_mails += mails.len();
+        let words = ENGLISH.alarms();
+        let mut messages = page.iter().chain(mails.iter().map(|mail| &mail.text));
+        Visit {
+            state,
+            at,
+            order,
+            search: search.ok().map(|answer| answer.status().as_u16()),
+            shows_alarm: page.as_ref().map(|page| !page.contains(words.all_well())),
+            says_selling: messages.any(|text| text.contains(words.sells()) || text.contains(words.all_well())),
+        }
+    }
+
+    async fn order(&mut self) -> Option<u16> {
+        let key = Uuid::new_v4().simple().to_string();
+        let customer = json!({"name": "A customer", "email": format!("{key}@example.org"), "payment": "in-advance"});
+        let body = json!({"lines": [{"item": 1, "quantity": 1}], "customer": customer});
+        let request = self.http.post(format!("{}/api/v1/orders", self.url)).header("Idempotency-Key", key).json(&body);
+        let answer = request.send().await.ok()?;
+        let status = answer.status().as_u16();
+        self.orders.extend(answer.json::<Value>().await.ok()?["uuid"].as_str().map(str::to_owned));
+        Some(status)
+    }
+
+    /// Returns the confirmed orders that no longer wait for their payment.
+    pub(super) async fn lapsed_orders(&self) -> Result<Vec<String>, ChaosError> {
+        let mut lapsed = Vec::new();
+        for id in &self.orders {
+            let answer =
+                self.http.get(format!("{}/api/v1/orders/{id}", self.url)).send().await.during("reading an order")?;
+            let order: Value = answer.json().await.during("reading an order")?;
+            lapsed.extend((order["fulfilment"] != "placed").then(|| id.clone()));
+        }
+        Ok(lapsed)
+    }
+
+    /// Runs `bookend down`, and returns the replicas that still answer.
+    pub(super) async fn close(&self) -> Result<Vec<String>, ChaosError> {
+        self.bookend(&["down"]).await?;
+        files::copy(&self.directory.path().join("data/logs"), &self.logs).during("keeping the logs")?;
+        let answers = |index: &usize| TcpStream::connect((Ipv4Addr::LOCALHOST, self.ports.port(*index))).is_ok();
+        Ok((0..REPLICAS.len()).filter(answers).map(|index| REPLICAS[index].to_owned()).collect())
+    }
+
+    pub(super) async fn bookend(&self, arguments: &[&str]) -> Result<Output, ChaosError> {
+        // Ctrl-C ends the run, not this command.
+        tokio::process::Command::from(self.command())
+            .args(arguments)
+            .process_group(0)
+            .output()
+            .await
+            .during("running bookend")
+    }
+
+    fn command(&self) -> Command {
+        let mut command = Command::new(std::path::absolute(self.program.path()).unwrap_or_default());
+        command.current_dir(&self.directory).envs(self.clock.iter().flat_map(|clock| clock.variables()));
+        for setting in ["ENV_CFG", "DATA_DIR", "SUPERVISE", "MOST_DATA_MIB", "SHOP_URL"] {
+            command.env_remove(setting);
+        }
+        command
+    }
+}
+
+impl Drop for MachineShop {
+    fn drop(&mut self) {
+        drop(self.command().arg("down").output());
+    }
+}
