@@ -60,7 +60,7 @@ impl PlacedOrder {
 
     /// Marks it as `packed`, `shipped` or `cancelled`.
     pub async fn advance(&self, service: &Service, to: &str) {
-        service.submits(&self.desk, &[("to", to)]).await;
+        service.submits(&self.desk, &[("to", to), ("sure", "yes")]).await;
     }
 
     /// Sends a form of its page at the desk, such as `/record`, and returns the page that follows.

@@ -121,9 +121,9 @@ mod tests {
         for name in names.iter().chain(&others) {
             fs::write(folder.path().join(name), "x").expect("written");
         }
-        assert_eq!(ours.prune(&names[0], 2).expect("pruned"), 1);
+        assert_eq!(ours.prune(&names[1], 1).expect("pruned"), 1);
         let times: Vec<u64> = ours.list().expect("listed").iter().map(|file| file.at_ms).collect();
-        assert_eq!(times, [3000, 1000]);
+        assert_eq!(times, [3000, 2000], "one from a clock that was ahead does not count");
         assert!(others.iter().all(|name| folder.path().join(name).exists() && ours.find(name).is_none()));
     }
 }

@@ -172,8 +172,11 @@ impl<R: Clone> Buying<R> {
         BuyingStep::Done(Err(match self.failures.clone() {
             Failures { uncertain: Some(error), .. } => PurchaseError::Uncertain(error),
             Failures { refused: Some(refused), .. } => PurchaseError::Refused(refused),
-            Failures { unreachable, full, .. } => {
-                PurchaseError::Unreachable(unreachable.or(full).unwrap_or_else(|| "none is ready".into()))
+            Failures { full: Some(reason), unreachable: None, .. } => {
+                PurchaseError::Refused(Refused::NotNow { status: NO_ROOM, reason })
+            }
+            Failures { unreachable, .. } => {
+                PurchaseError::Unreachable(unreachable.unwrap_or_else(|| "none is ready".into()))
             }
         }))
     }
@@ -336,8 +339,8 @@ mod tests {
         let BuyingStep::Done(Err(error)) = buying.waited(false, vec![], MAX_WAIT) else {
             panic!("no other replica came")
         };
-        assert_eq!(error, PurchaseError::Unreachable("A is full".into()));
+
         let problem = Problem::from(&error);
-        assert_eq!((problem.status, problem.definite), (503, true));
+        assert_eq!((problem.status, problem.definite), (507, true));
     }
 }

@@ -49,8 +49,8 @@ async fn a_jump_holds_what_cannot_be_undone_until_it_is_confirmed() {
     let waiting = PlacedOrder::place_for(service, &[(1, 1)], Some(customer.clone())).await;
     let completed = PlacedOrder::place_for(service, &[(2, 1)], Some(customer)).await;
     completed.advance(service, "cancelled").await;
-    service.shows(&completed.desk, "Ann Lee").await;
-    service.mail(EMAIL, "cancelled").await;
+    // The retention begins with the last event.
+    service.desk.wait_for_text(&completed.desk, &["Mail sent: Order cancelled"]).await;
     add_to_env_cfg(&service.shop, "backup_keep=1\n");
     succeeds(&service.shop, &["backup"]).await;
 

@@ -183,7 +183,7 @@ async fn faults_of_stock_disk_certificate_payment_and_mail_are_announced_once() 
     service.shows("/desk/today", "Stripe does not accept").await;
     let alarms = [
         ("stranded_units", "Copies that can’t be sold", "bookend catalog retire catalogB"),
-        ("disk orderB", "Data close to its size limit", "Raise or remove MOST_DATA_MIB"),
+        ("disk orderB", "Data at its size limit", "Raise or remove MOST_DATA_MIB"),
         ("certificate", "Certificate running out", "Renew the certificate"),
         ("payment", "Online payment failing", "/desk/settings#stripe_key"),
     ];

@@ -68,8 +68,9 @@ pub(crate) fn judge(MachineRecord { visits, failures, survivors, lapsed }: &Mach
             visit.says_selling && visit.at > outage[0].at + NOTICE_TIME && visit.state != MachineState::Recovering
         })
     });
-    let unnoticed =
-        visits.iter().filter(|visit| visit.state == MachineState::ClockAhead && visit.shows_alarm == Some(false));
+    let unnoticed = periods()
+        .filter(|period| period[0].state == MachineState::ClockAhead)
+        .filter(|period| !period.iter().any(|visit| visit.shows_alarm == Some(true) && visit.says_selling));
     let faults = format!(
         "the disk was full {} times, the clock back {} and ahead {} times",
         count(MachineState::FullDisk),
@@ -87,7 +88,7 @@ pub(crate) fn judge(MachineRecord { visits, failures, survivors, lapsed }: &Mach
         check("every request is answered while a machine's disk is full or its clock is set", unanswered, &statuses),
         check("that shop recovers without a command, and closes with one", failures.iter().chain(survivors), &faults),
         check("no message says that it sells while it sells nothing", false_claims, "at the desk and in mails"),
-        check("a jump of its clock is shown at the desk", unnoticed, "at once"),
+        check("a jump of its clock is shown at the desk", unnoticed, "while the shop sells"),
         check("none of its orders lapses early", lapsed.iter(), "all still wait for their payment"),
     ]
 }

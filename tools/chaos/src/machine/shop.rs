@@ -19,10 +19,12 @@ use std::process::{Command, Output};
 use std::sync::Arc;
 use std::time::Duration;
 use tempfile::TempDir;
-use text::ENGLISH;
 use uuid::Uuid;
 
 pub(super) const REPLICAS: [&str; 6] = ["frontend", "catalogA", "catalogB", "orderA", "orderB", "cartA"];
+/// The words of the alarms. A run fails if they change: it has to see the first after each fault, and the second after a jump.
+const ALL_WELL: &str = "All is well";
+const SELLING: &str = "open and selling";
 /// Longer than a frontend waits for any other tier.
 const TIMEOUT: Duration = Duration::from_secs(20);
 
@@ -102,15 +104,14 @@ impl MachineShop {
         let page = DeskSession::open(&self.http, &self.url, &self.password).await.ok().map(|(_, page)| page);
         let mails = self.smtp.mails().split_off(self.read_mails);
         self.read_mails += mails.len();
-        let words = ENGLISH.alarms();
         let mut messages = page.iter().chain(mails.iter().map(|mail| &mail.text));
         Visit {
             state,
             at,
             order,
             search: search.ok().map(|answer| answer.status().as_u16()),
-            shows_alarm: page.as_ref().map(|page| !page.contains(words.all_well())),
-            says_selling: messages.any(|text| text.contains(words.sells()) || text.contains(words.all_well())),
+            shows_alarm: page.as_ref().map(|page| !page.contains(ALL_WELL)),
+            says_selling: messages.any(|text| text.contains(SELLING) || text.contains(ALL_WELL)),
         }
     }
 
