@@ -9,7 +9,7 @@ use crate::data_checks::blocking;
 use crate::machine_files::MachineFiles;
 use crate::out::{say, warn};
 use crate::progress::{Progress, size};
-use crate::shell::quoted;
+
 use crate::shop::{Shop, failed};
 use backup::directory::{BackupDirectory, BackupFile};
 use backup::folder::{UsedFolder, is_same_disk};
@@ -54,6 +54,9 @@ pub(crate) async fn back_up(shop: Shop, arguments: BackupArgs) -> Result<(), Fat
     let roster = shop.roster()?;
     let data = shop.paths.root();
     shop.reject_unfinished_restore()?;
+    if !shop.has_secrets() {
+        shop.reject_lost_data()?;
+    }
     if shop.paths.rehearsal().exists() {
         return Err(Fatal::Usage(
             "a rehearsal makes no backups, because they would pass for those of the real shop".into(),
@@ -121,6 +124,7 @@ impl Attempt {
     }
 
     fn write_file(&mut self) -> Result<BackupFile, Fatal> {
+        self.reject_lost_folder()?;
         let folder = self.directory.path().to_owned();
         fs::create_dir_all(&folder).map_err(at(&folder))?;
         remove_abandoned_files(&folder);
@@ -137,10 +141,10 @@ impl Attempt {
         let file = self.directory.find(&name).ok_or_else(|| failed(format!("{} has disappeared", path.display())))?;
         let file = BackupFile { missing: header.missing, ..file };
         let is_elsewhere = !is_same_disk(&folder, self.shop.paths.root());
-        let used =
-            self.roster.backups().directory.as_deref().filter(|path| *path == folder).and_then(UsedFolder::from_path);
+        let is_backup_dir = self.is_backup_dir();
         self.record(|status| {
-            status.folder = used.or(status.folder.take());
+            let used = if is_backup_dir { &mut status.folder } else { &mut status.other_folder };
+            *used = UsedFolder::from_path(&folder);
             status.last = Some(file.clone());
             status.other_disk_ms = is_elsewhere.then_some(at_ms).or(status.other_disk_ms);
         });
@@ -197,7 +201,6 @@ impl Attempt {
 
     /// Writes a backup, and deletes the oldest ones. If that fails, the new one is still good, and a full disk has its own alarm.
     fn write_and_prune(&mut self) -> Result<BackupFile, Fatal> {
-        self.reject_lost_folder()?;
         let file = self.write_file()?;
         let directory = self.directory.clone();
         self.record(|status| {
@@ -221,16 +224,31 @@ impl Attempt {
         Ok(file)
     }
 
+    fn is_backup_dir(&self) -> bool {
+        self.roster.backups().directory.as_deref() == Some(self.directory.path())
+    }
+
+    /// A script may delete its own folder before each backup, but no folder may change its disk unnoticed.
     fn reject_lost_folder(&self) -> Result<(), Fatal> {
         let path = self.directory.path();
-        if !self.status.status().folder.as_ref().is_some_and(|folder| folder.is_gone_from(path)) {
+        let is_lost = match self.status.status() {
+            // An earlier version has recorded no folder. Unless it used the default one, it was this.
+            BackupStatus { folder: None, other_folder: None, last: Some(_), .. } => {
+                self.is_backup_dir() && !path.exists() && !self.shop.paths.backups().exists()
+            }
+            BackupStatus { folder: Some(folder), .. } if self.is_backup_dir() => folder.is_gone_from(path),
+            BackupStatus { other_folder, .. } => {
+                path != self.shop.paths.backups()
+                    && other_folder.as_ref().is_some_and(|folder| folder.is_unmounted_from(path))
+            }
+        };
+        if !is_lost {
             return Ok(());
         }
         Err(Fatal::Failed(format!(
             "no backup was made, because the folder with the earlier ones is gone from {}. Connect and mount its disk. If you have \
-             removed it on purpose, name another backup_dir in env.cfg, or begin it anew: bookend backup {}",
-            path.display(),
-            quoted(&path.to_string_lossy())
+             deleted the folder, create it again. If the disk is gone for good, name another folder",
+            path.display()
         )))
     }
 

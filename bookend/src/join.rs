@@ -128,6 +128,8 @@ pub(crate) async fn join(shop: &mut Shop, code: &Code) -> Result<(), Fatal> {
 /// Stores the files that another machine has sent.
 pub(crate) fn store(shop: &mut Shop, files: &MachineFiles) -> Result<(), Fatal> {
     files.admit(shop)?;
+    // The machine gets its data from the others, so a restore that was given up no longer counts.
+    drop(std::fs::remove_file(shop.paths.unfinished_restore()));
     files.store(shop)
 }
 

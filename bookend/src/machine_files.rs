@@ -14,6 +14,9 @@ use std::io::{ErrorKind, Read};
 use std::os::unix::fs::PermissionsExt as _;
 use std::path::{Component, Path};
 
+const OUTDATED_SENDER: &str = "the shop was restored from a backup, and the machine that sends its files is from before that: \
+    see \"An old machine returns\" in docs/backups.md";
+
 /// The files, by name.
 #[derive(Debug, Default, Serialize, Deserialize)]
 pub(crate) struct MachineFiles {
@@ -74,21 +77,21 @@ impl MachineFiles {
     pub(crate) fn admit(&self, shop: &Shop) -> Result<(), Fatal> {
         self.reject_other_shop(shop)?;
         let own = Secrets::last_restore(shop.paths.root()).map_err(failed)?;
-        let theirs: Option<Restore> = self.secrets.get(Restore::FILE).and_then(|text| text.parse().ok());
+        let theirs = self.secrets.get(Restore::FILE).and_then(|text| Restore::last_in(text));
         let has_own_data = || {
             shop.roster()
                 .is_ok_and(|roster| roster.store().is_none() && !shop.places(&roster).iter().all(DataPlace::is_empty))
         };
         match own.cmp(&theirs) {
-Ordering::Equal => Ok(()),
-Ordering::Less if has_own_data() => Err(fence::mark_outdated(&shop.paths)),
-Ordering::Less => {
-// There may be no such mark.
-drop(fs::remove_file(shop.paths.outdated())); Ok(()) }
-Ordering::Greater => Err(Fatal::Usage(
-                "the shop was restored from a backup, and the machine that sends its files is from before that: see \"An old \
-                 machine returns\" in docs/backups.md".into())),
-}
+            Ordering::Equal => Ok(()),
+            Ordering::Less if has_own_data() => Err(fence::mark_outdated(&shop.paths)),
+            Ordering::Less => {
+                // There may be no such mark.
+                drop(fs::remove_file(shop.paths.outdated()));
+                Ok(())
+            }
+            Ordering::Greater => Err(Fatal::Usage(OUTDATED_SENDER.into())),
+        }
     }
 
     pub(crate) fn reject_other_shop(&self, shop: &Shop) -> Result<(), Fatal> {

@@ -37,7 +37,8 @@ const AFTER_RESTORE: &str = "
 What happened after the backup is not in the shop:
   - Copies that were sold since are in stock again, and deliveries are missing. Count the shelf.
   - Later orders, invoices and payments are only in your mailbox, on paper, and at your bank or Stripe.
-  - Changes of books, settings and staff are undone, and so are erasures of customers' data. Repeat them.
+  - Changes of books, settings, staff and secrets are undone, and so are erasures of customers' data. Repeat them.
+No order of the backup is cancelled as overdue until you dismiss the notice on the desk's page Today.
 Order numbers jump ahead, and invoices begin a new series, so that no number is given twice.
 
 Next: bookend up
@@ -81,6 +82,12 @@ pub(crate) async fn restore(mut shop: Shop, arguments: RestoreArgs) -> Result<()
     let file = Arc::new(Input { path: arguments.file.clone(), keys });
     let (header, has_objects) = file.check()?;
     say(format_args!("{} is whole. It has the shop as it was on {}.", file.path.display(), moment(header.at_ms)));
+    if !header.missing.is_empty() {
+        warn(format_args!(
+            "But the backup could not read {}: changes that only they had are missing.",
+            header.missing.join(" and ")
+        ));
+    }
     if arguments.check {
         return Ok(());
     }
@@ -128,9 +135,9 @@ fn files_to_store(shop: &Shop, header: &Header, placement: &Placement, is_rehear
     files.beside.retain(|name, _| !is_rehearsal && !shop.env_cfg.with_file_name(name).exists());
     // A rehearsal must never outdate the real shop.
     if !is_rehearsal {
-        let last: Option<Restore> = files.secrets.get(Restore::FILE).and_then(|text| text.parse().ok());
-        let at_ms = clock::now_ms().max(last.map_or(0, |last| last.at_ms + 1));
-        files.secrets.insert(Restore::FILE.into(), Restore { at_ms, backup_ms: header.at_ms }.to_string());
+        let lines = files.secrets.entry(Restore::FILE.into()).or_default();
+        let at_ms = clock::now_ms().max(Restore::last_in(lines).map_or(0, |last| last.at_ms + 1));
+        *lines = format!("{}\n{}", lines.trim(), Restore { at_ms, backup_ms: header.at_ms }).trim().into();
     }
     MachineFiles::from_backup(files)
 }
@@ -207,7 +214,7 @@ async fn reject_running_shop(
         None => Ok(()),
         Some((member, _)) => Err(Fatal::Usage(format!(
             "this shop still runs ({} answers at {}), and a second one would sell the same copies. Close it with `bookend down` \
-             first. To try only the file, use --check",
+             first. To try only the file, use --check, or --rehearsal in an empty folder",
             member.name,
             member.address()
         ))),
@@ -226,12 +233,7 @@ fn report(shop: &Shop, header: &Header, placement: &Placement, loaded: &Loaded) 
              Bookend made the backup, restore it again with that."
         ));
     }
-    if !header.missing.is_empty() {
-        warn(format_args!(
-            "The backup could not read {}: changes that only they had are missing.",
-            header.missing.join(" and ")
-        ));
-    }
+
     if placement.env_cfg != header.files.env_cfg {
         say(format_args!("The backup's own env.cfg is in {}.", shop.paths.root().join(ORIGINAL_ENV_CFG).display()));
     }
@@ -245,7 +247,8 @@ fn moment(at_ms: u64) -> String {
         Some(age_ms) if age_ms < 60_000 => format!("{time}, less than a minute ago"),
         Some(age_ms) => format!("{time}, {} ago", humantime::format_duration(Duration::from_mins(age_ms / 60_000))),
         None => format!(
-            "{time}, which is in the future: set the clock of this machine, or order numbers may be given twice"
+            "{time}, which is in the future. Either a wrong clock made it, and another backup may be newer. Or this \
+             machine's clock is behind: then set it, or order numbers may be given twice"
         ),
     }
 }

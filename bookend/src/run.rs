@@ -41,7 +41,7 @@ pub(crate) async fn run(mut shop: Shop, how: &Start, sample_purchases: bool) -> 
 }
 
 async fn open(shop: &mut Shop, how: &Start, sample_purchases: bool) -> Result<(), Fatal> {
-    start::open(shop, how, None).await?;
+    start::open(shop, how, start::Opener::Run).await?;
     let roster = shop.roster()?;
     if sample_purchases {
         let mut frontends = roster.in_tier(Tier::Frontend);

@@ -4,7 +4,7 @@ mod payments;
 
 use crate::cli::Sandbox;
 use crate::out::{say, warn};
-use crate::shop::{Shop, failed};
+use crate::shop::{Shop, failed, failed_at};
 use crate::signals::Signals;
 use crate::{start, stop};
 use cluster::Tier;
@@ -22,7 +22,7 @@ pub(crate) async fn sandbox(options: &Sandbox) -> Result<ExitCode, Fatal> {
     let ports = Ports::reserve(REPLICAS.len()).map_err(failed)?;
     let env = directory.path().join("env.cfg");
     let replicas = REPLICAS.into_iter().enumerate().map(|(index, name)| (name, ports.port(index)));
-    fs::write(&env, env_cfg("A temporary shop.", replicas)).map_err(failed)?;
+    fs::write(&env, env_cfg("A temporary shop.", replicas)).map_err(failed_at(&env))?;
     let mut shop = Shop::new(&ShopArgs { env, data: directory.path().join("data") }, None, true)?;
     // The only place where the program starts the simulation.
     let stripe = options.payments.then(Double::start).transpose().map_err(failed)?;

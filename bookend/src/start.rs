@@ -34,6 +34,14 @@ pub(crate) enum Before {
     Stopped,
 }
 
+/// The command that opens the shop.
+#[derive(Clone, Copy)]
+pub(crate) enum Opener {
+    Up,
+    /// It may be a service, which has the same arguments at each boot, and can wait for PostgreSQL.
+    Run,
+}
+
 /// The result of [`open`].
 pub(crate) struct Opening {
     /// The number of replicas that run.
@@ -47,7 +55,7 @@ pub(crate) struct Opening {
 /// # Errors
 /// Also if another machine did not start. The replicas that did start keep running.
 pub(crate) async fn up(shop: &mut Shop, how: &Start) -> Result<(), Fatal> {
-    let opening = open(shop, how, Some(READY_WITHIN)).await;
+    let opening = open(shop, how, Opener::Up).await;
     autostart::renew(shop);
     let Opening { running, failed_machines } = opening.inspect_err(|_| {
         if shop.is_running() && shop.roster().is_ok_and(|roster| roster.spans_machines()) {
@@ -70,13 +78,15 @@ pub(crate) async fn up(shop: &mut Shop, how: &Start) -> Result<(), Fatal> {
     )))
 }
 
-/// Opens the shop, with this time limit for a PostgreSQL that is not up yet. Other machines that don't start are no error.
-pub(crate) async fn open(shop: &mut Shop, how: &Start, postgres_timeout: Option<Duration>) -> Result<Opening, Fatal> {
+/// Opens the shop. Other machines that don't start are no error.
+pub(crate) async fn open(shop: &mut Shop, how: &Start, opener: Opener) -> Result<Opening, Fatal> {
     shop.reject_unfinished_restore()?;
-    // An opening stock says that a new shop is meant.
-    let is_new_on_purpose = how.opening_stock.as_ref().is_some_and(|stock| stock.is_file());
-    let allow_new_shop = |shop: &Shop, refusal| if is_new_on_purpose { shop.remove_mark() } else { Err(refusal) };
-    shop.reject_lost_data().or_else(|refusal| allow_new_shop(shop, refusal))?;
+    let (is_new_on_purpose, postgres_timeout) = match opener {
+        Opener::Up => (how.opening_stock.as_ref().is_some_and(|stock| stock.is_file()), Some(READY_WITHIN)),
+        Opener::Run => (false, None),
+    };
+    let is_lost = |check: Result<(), Fatal>| if is_new_on_purpose { Ok(check.is_err()) } else { check.map(|()| false) };
+    let lacks_data = is_lost(shop.reject_lost_data())?;
     shop.create_env_cfg()?;
     let roster = shop.roster()?;
     shop.create_directories()?;
@@ -85,8 +95,11 @@ pub(crate) async fn open(shop: &mut Shop, how: &Start, postgres_timeout: Option<
     let began = Instant::now();
     let may_need_opening_stock = shop.may_need_opening_stock(&roster, &here).await?;
     shop.check_data(&roster).await?;
-    shop.reject_lost_database(&roster).await.or_else(|refusal| allow_new_shop(shop, refusal))?;
+    let lacks_database = is_lost(shop.reject_lost_database(&roster).await)?;
     shop.reject_second_shop(&roster).await?;
+    if may_need_opening_stock && (lacks_data || lacks_database) {
+        shop.remove_mark()?;
+    }
     if may_need_opening_stock && roster.spans_machines() {
         fs::write(shop.unfinished_stock(), "").map_err(failed_at(&shop.unfinished_stock()))?;
     }
@@ -111,6 +124,9 @@ pub(crate) async fn open(shop: &mut Shop, how: &Start, postgres_timeout: Option<
             "ALARM: {} have no room left, and store no orders or changes. Free some disk space, or raise MOST_DATA_MIB if it is set.",
             full.join(", ")
         ));
+    }
+    if shop.paths.clock_jump().exists() {
+        warn("ALARM: The clock has jumped ahead. Set it, or confirm the date at the desk: System, Alarms.");
     }
     if shop.paths.rehearsal().exists() {
         say("This is a rehearsal: it sends no mail and no alarm, and moves no money.");

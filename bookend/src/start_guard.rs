@@ -24,7 +24,11 @@ impl Shop {
             return Ok(());
         }
         let data = self.paths.root().display();
-        Err(Fatal::Usage(format!("the data in {data} is only a part of a backup: run `bookend restore` again")))
+        let file = self.paths.unfinished_restore();
+        Err(Fatal::Usage(format!(
+            "a restore in {data} was interrupted: run `bookend restore` again. To give it up, delete {}",
+            file.display()
+        )))
     }
 
     /// Rejects a data directory that has lost its shop. Call it before anything is written there: it may be a mount point.
@@ -45,7 +49,7 @@ impl Shop {
             ""
         };
         self.reject_new_shop(&format!(
-            "the data of this shop is missing from {data}, so it was not opened.\n\
+            "the data of this shop is missing from {data}.\n\
              - If its disk is not mounted, or the folder was moved, put that right and repeat the command.{advice}"
         ))
     }
@@ -58,7 +62,7 @@ impl Shop {
             return Ok(());
         }
         self.reject_new_shop(&format!(
-            "the data of this shop is missing from {}, so it was not opened.\n\
+            "the data of this shop is missing from {}.\n\
              - Check the line store=… in env.cfg. To move a shop there, use `bookend store copy`.",
             address.public()
         ))

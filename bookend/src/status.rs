@@ -1,7 +1,7 @@
 //! `bookend status`: all replicas of `env.cfg` with their processes, and the alarms.
 
 use crate::machines::warn_of_needed_machines;
-use crate::out::say;
+use crate::out::{say, warn};
 use crate::shop::Shop;
 use cluster::Member;
 use serve::command_line::Fatal;
@@ -20,6 +20,9 @@ pub(crate) async fn status(shop: &Shop, ignore_alarms: bool) -> Result<ExitCode,
         all_ready &= is_ready;
     }
     warn_of_needed_machines(&roster);
+    if !all_ready && let Err(error) = shop.reject_lost_data().and_then(|()| serve::fence::check(&shop.paths)) {
+        warn(format_args!("bookend: {error}"));
+    }
     let has_alarm = shop.print_alarms(&roster).await;
     Ok(if all_ready && (!has_alarm || ignore_alarms || shop.only_here) { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }

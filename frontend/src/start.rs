@@ -162,8 +162,8 @@ pub fn bind(
     if let Some(listed) = listed {
         task::spawn(clients.objects.clone().follow(tiers.carts, listed));
     }
-    let is_rehearsal = tiers.paths.rehearsal().exists();
-    let operations_config = Config::new(member.clone(), secrets.cluster, tiers.paths, tiers.env_cfg.clone());
+
+    let operations_config = Config::new(member.clone(), secrets.cluster, tiers.paths.clone(), tiers.env_cfg.clone());
     let config = ShopConfig {
         name: member.name.clone(),
         frontends: tiers.frontends.clone(),
@@ -173,7 +173,7 @@ pub fn bind(
         sign_outs: tiers.sign_outs,
         url: url.as_ref().map(ToString::to_string),
         stripe_api,
-        is_rehearsal,
+        paths: tiers.paths,
     };
     let shop = Arc::new(Shop::new(config, &secrets, &clients, caller.clone(), &readiness));
     let operations = Arc::new(Operations::new(
@@ -183,7 +183,6 @@ pub fn bind(
         Arc::clone(&shop),
         clients.clone(),
         readiness.clone(),
-        secrets.restore,
     ));
     let system = Arc::new(System::new(Arc::clone(&shop), clients.clone()));
     let reporting = Arc::clone(&shop);

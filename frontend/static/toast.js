@@ -29,7 +29,8 @@ document.addEventListener('submit', async (event) => {
   setTimeout(() => pressed.delete(button), DOUBLE_MS);
   if (answer?.ok && !answer.redirected) return show(await answer.text());
   // Without an answer, the change may still have been made. The cart's page shows that.
-  if (!answer || answer.ok || answer.status > 499) return location.assign('/cart');
+  const isDiskFull = answer?.status === 507;
+  if (!answer || answer.ok || (answer.status > 499 && !isDiskFull)) return location.assign('/cart');
   byItself = true;
   form.requestSubmit(button);
 });

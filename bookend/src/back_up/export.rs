@@ -172,7 +172,8 @@ fn reject_gaps(members: &[Member], sources: &[(Source, Overview)]) -> Result<(),
         return Ok(());
     }
     Err(Fatal::Failed(format!(
-        "no backup was made, because it would lack the data of {}. Replicas on other machines have to run: see `bookend status`",
+        "no backup was made, because it would lack the data of {}. Replicas whose data is not on this machine have to run: \
+         see `bookend status`",
         needed.join(" and ")
     )))
 }

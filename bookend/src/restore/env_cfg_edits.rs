@@ -37,21 +37,22 @@ pub(super) fn with_store(text: &str, store: Option<&StoreAddress>) -> String {
 /// notes that name them, and all other settings that are not as they were.
 pub(super) fn with_unattended_settings(text: &str, original: &str, can_change: bool) -> (String, Vec<String>) {
     let mut merged = text.to_owned();
-    let (mut kept, mut dropped) = (Vec::new(), Vec::new());
+    let mut additions = Vec::new();
+    let mut differences = Vec::new();
     for (line, (key, value)) in lines(original).filter_map(|line| Some((line, setting(line)?))) {
         let own: Vec<&str> =
             lines(text).filter_map(setting).filter(|(own, _)| *own == key).map(|(_, value)| value).collect();
         let is_unattended = ["backup_", "alarm_", "heartbeat_"].iter().any(|prefix| key.starts_with(prefix));
         if own.is_empty() && is_unattended && can_change {
             merged = format!("{}\n{line}\n", merged.trim_end());
-            kept.push(key);
+            additions.push(key);
         } else if !own.contains(&value) && !key.ends_with("_ip") && !key.ends_with("_port") {
-            dropped.push(key);
+            differences.push(key);
         }
     }
     let notes = [
-        ("These settings of the backup were added to your env.cfg", kept),
-        ("These settings of the backup are missing or different in your env.cfg", dropped),
+        ("These settings of the backup were added to your env.cfg", additions),
+        ("These settings of the backup are missing or different in your env.cfg", differences),
     ];
     let notes =
         notes.iter().filter(|(_, keys)| !keys.is_empty()).map(|(words, keys)| format!("{words}: {}.", keys.join(", ")));

@@ -20,7 +20,7 @@ use serve::command_line::Fatal;
 use std::fs;
 use std::path::Path;
 
-const OLD_MACHINES: &str = "An old machine that returns is kept out. Before you switch one on, read \"An old machine returns\" in docs/backups.md.";
+const OLD_MACHINES: &str = "An old machine that returns is kept out. Before you start one, read \"An old machine returns\" in docs/backups.md.";
 /// The first line of a rehearsal's `env.cfg`.
 const REHEARSAL: &str = "# A rehearsal of a restore.\n";
 /// The lowest port of a rehearsal. It is above those of new shops, so that no proxy leads customers there.
@@ -49,10 +49,12 @@ impl Placement {
         arguments: &RestoreArgs,
     ) -> Result<Self, Fatal> {
         let own = fs::read_to_string(&shop.env_cfg).ok().filter(|text| !text.starts_with(REHEARSAL));
-        if arguments.rehearsal && own.is_some() {
+        let has_real_data = shop.has_secrets() && !shop.paths.rehearsal().exists();
+        if arguments.rehearsal && (own.is_some() || has_real_data) {
+            let path = if has_real_data { shop.paths.root() } else { &shop.env_cfg };
             return Err(Fatal::Usage(format!(
                 "{} belongs to a shop. A rehearsal needs an empty folder: run the command in one, or name one in ENV_CFG and DATA_DIR",
-                shop.env_cfg.display()
+                path.display()
             )));
         }
         if arguments.rehearsal {

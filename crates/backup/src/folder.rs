@@ -21,10 +21,16 @@ impl UsedFolder {
         Some(Self { path: path.to_owned(), mount_point: mount_point.to_owned() })
     }
 
-    /// Whether this folder was at `path`, and now nothing is there, or only the directory over which its disk was mounted.
+    /// Whether this folder was at `path`, and has been removed or its disk is not mounted.
     pub fn is_gone_from(&self, path: &Path) -> bool {
-        let is_uncovered = |now: Self| now != *self && self.mount_point.starts_with(now.mount_point);
-        self.path == path && Self::from_path(path).is_none_or(is_uncovered)
+        self.path == path && !path.exists() || self.is_unmounted_from(path)
+    }
+
+    /// Whether this folder was at `path`, which now leads to the disk over which its own was mounted.
+    pub fn is_unmounted_from(&self, path: &Path) -> bool {
+        let is_uncovered =
+            |now: Self| now.mount_point != self.mount_point && self.mount_point.starts_with(now.mount_point);
+        self.path == path && path.ancestors().find_map(Self::from_path).is_some_and(is_uncovered)
     }
 }
 

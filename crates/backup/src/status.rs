@@ -25,6 +25,8 @@ pub struct BackupStatus {
     pub other_disk_ms: Option<u64>,
     /// The `backup_dir` that got the last backup.
     pub folder: Option<UsedFolder>,
+    /// The last other folder that got one.
+    pub other_folder: Option<UsedFolder>,
     /// The scheduled backups that lack a replica.
     pub incomplete: Vec<BackupFile>,
     /// How far the running backup is, from 0 to 100; `None` if none runs.

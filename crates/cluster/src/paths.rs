@@ -56,7 +56,7 @@ impl Paths {
         self.root.join("clock-jump.json")
     }
 
-    /// Returns the file that exists from the start of a restore to its end.
+    /// Returns the file that exists from the start of a restore until the databases are marked as unfinished.
     pub fn unfinished_restore(&self) -> PathBuf {
         self.root.join("restore.unfinished")
     }

@@ -1,4 +1,4 @@
-//! The last restore of a shop. All its machines have the same record, and replicas with different ones refuse each other.
+//! The restores of a shop. All its machines have the same record, and replicas with different ones refuse each other.
 
 use std::fmt;
 use std::str::FromStr;
@@ -13,8 +13,13 @@ pub struct Restore {
 }
 
 impl Restore {
-    /// Its file in the data directory. It is named like a secret, because it has to be copied wherever those are.
+    /// The file in the data directory with a line for each. It is named like a secret, because it has to be copied with those.
     pub const FILE: &str = "restore.token";
+
+    /// Returns the last one in the text of that file.
+    pub fn last_in(text: &str) -> Option<Self> {
+        text.lines().last()?.parse().ok()
+    }
 }
 
 impl fmt::Display for Restore {

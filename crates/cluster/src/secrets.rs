@@ -40,8 +40,8 @@ pub struct Secrets {
     pub signing: Token,
     /// The secret from which order ids and the storage keys of accounts and lists are derived. It is never replaced.
     pub names: Token,
-    /// The last restore, if the shop comes from a backup.
-    pub restore: Option<Restore>,
+    /// The restores from backups that have led to this shop, in their order.
+    pub restores: Vec<Restore>,
     /// Whether calls between replicas are encrypted, because they are on several machines.
     pub encrypt: bool,
 }
@@ -71,7 +71,12 @@ impl Secrets {
             if has_own { Token::read(data_dir, name) } else { Ok(token.clone()) }
         };
         let (signing, names) = (own_or_shared(SIGNING_FILE)?, own_or_shared(NAMES_FILE)?);
-        Ok(Self { cluster, token, operator, signing, names, restore: Self::last_restore(data_dir)?, encrypt: false })
+        Ok(Self { cluster, token, operator, signing, names, restores: read_restores(data_dir)?, encrypt: false })
+    }
+
+    /// Returns the last restore.
+    pub fn restore(&self) -> Option<Restore> {
+        self.restores.last().copied()
     }
 
     /// Reads [`Self::restore`] alone, and creates nothing.
@@ -79,9 +84,7 @@ impl Secrets {
     /// # Errors
     /// [`SecretsError::Io`].
     pub fn last_restore(data_dir: &Path) -> Result<Option<Restore>, SecretsError> {
-        let path = data_dir.join(Restore::FILE);
-        let damaged = |_| SecretsError::io("read", &path, io::ErrorKind::InvalidData.into());
-        path.exists().then(|| read(&path)?.0.parse().map_err(damaged)).transpose()
+        Ok(read_restores(data_dir)?.pop())
     }
 
     /// Replaces one secret in `data_dir`. The others stay. No process of the cluster may run.
@@ -114,7 +117,7 @@ impl Secrets {
             signing: token.clone(),
             names: token.clone(),
             token,
-            restore: None,
+            restores: Vec::new(),
             encrypt: true,
         }
     }
@@ -261,6 +264,13 @@ impl SecretsError {
     fn io(doing: &'static str, path: &Path, reason: io::Error) -> Self {
         Self::Io { doing, path: path.to_owned(), reason }
     }
+}
+
+fn read_restores(data_dir: &Path) -> Result<Vec<Restore>, SecretsError> {
+    let path = data_dir.join(Restore::FILE);
+    let failed = |reason| SecretsError::io("read", &path, reason);
+    let text = if path.exists() { fs::read_to_string(&path).map_err(failed)? } else { String::new() };
+    text.lines().map(|line| line.parse().map_err(|_| failed(io::ErrorKind::InvalidData.into()))).collect()
 }
 
 /// Creates `dir/name` with this text, if it does not exist.

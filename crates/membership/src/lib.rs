@@ -67,7 +67,7 @@ impl Membership {
         let views = Arc::new(watch::Sender::new(first));
         let (stop, stopped) = oneshot::channel();
         let mut task = JoinSet::new();
-        task.spawn(Driver::new(settings, &ensemble, Arc::clone(&views)).run(stopped));
+        task.spawn(task::essential(Driver::new(settings, &ensemble, Arc::clone(&views)).run(stopped)));
         Self { views, running: Some(Running { stop, task }) }
     }
 

@@ -210,9 +210,14 @@ impl DataPlace {
     /// Records that the data belongs to these secrets, whichever it had before.
     ///
     /// # Errors
-    /// If the data can't be changed.
+    /// If the data can't be changed, or is from before a restore that the secrets name.
     pub fn accept_secrets(&self, secrets: &Secrets) -> Result<(), Fatal> {
-        self.record_owner(&self.open()?, &fingerprint(&secrets.names))
+        let data = self.open()?;
+        // Secrets with a restore are no new ones: they are those of a shop that has gone on without this data.
+        if secrets.restore().is_some() {
+            data.with(|data| Standing::read(self.kind, data, None))?.check_generation(self)?;
+        }
+        self.record_owner(&data, &fingerprint(&secrets.names))
     }
 
     /// Removes the mark that the shop was moved away from this data. Returns whether it had one.

@@ -146,7 +146,7 @@ impl Engine {
                     tracing::error!(%error, "PostgreSQL rejected a batch; nothing was written");
                 }
                 shared.connection = None;
-                WriteError::NoDatabase(error.to_string())
+                if error.is_disk_full() { WriteError::Full } else { WriteError::NoDatabase(error.to_string()) }
             }
         }
     }

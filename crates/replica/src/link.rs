@@ -107,7 +107,7 @@ impl<M: Stored> Links<M> {
         };
         let heads = published.held.heads.iter().map(|(actor, head)| (actor.to_string(), head.seq));
         JournalDetail {
-            database_fails: published.is_failing,
+            database_fails: published.is_failing || published.is_full,
             actor: published.me.map(|me| me.to_string()),
             heads: heads.collect(),
             lag: Some(self.peers().into_iter().map(lacks).collect()),

@@ -28,6 +28,8 @@ pub struct Published {
     pub standbys: usize,
     /// Whether the shared database has failed since.
     pub is_failing: bool,
+    /// Whether the shared database had no room for a write, and has stored no entry since.
+    pub is_full: bool,
 }
 
 impl Published {

@@ -39,7 +39,8 @@ pub(crate) fn start<M: Stored>(
     }
     let (me, held, standbys) = joined.map_err(OpenError::Shared)?;
     tracing::info!(actor = %me, "this replica writes to PostgreSQL");
-    let (published, follow) = watch::channel(Arc::new(Published { me: Some(me), held, standbys, is_failing: false }));
+    let (published, follow) =
+        watch::channel(Arc::new(Published { me: Some(me), held, standbys, is_failing: false, is_full: false }));
     let (queue, work) = queue;
     let tail = Arc::new(Mutex::new(None));
     let replica = Replica {

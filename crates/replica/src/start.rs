@@ -130,7 +130,7 @@ impl<M: Stored> Replica<M> {
             witness.write(&Witness { actor, head }).map_err(unwitnessed)?;
         }
         let (published, follow) =
-            watch::channel(Arc::new(Published { me: None, held, standbys: 0, is_failing: false }));
+            watch::channel(Arc::new(Published { me: None, held, standbys: 0, is_failing: false, is_full: false }));
         let (queue, work) = mpsc::channel(QUEUE_LENGTH);
         let tail = Arc::new(Mutex::new(None));
         let replica = Self {

@@ -79,13 +79,8 @@ impl<M: Stored> Writer<M> {
             match self.commit(&mut batch) {
                 Ok(answers) => batch.answer(answers),
                 Err(error) => {
-                    let error = self.database.handle_batch_error(&error);
-                    if matches!(self.database, Engine::Shared(..)) {
-                        self.published.send_if_modified(|published| {
-                            !std::mem::replace(&mut Arc::make_mut(published).is_failing, true)
-                        });
-                    }
-                    batch.refuse(&error);
+                    self.publish_failure(&error);
+                    batch.refuse(&self.database.handle_batch_error(&error));
                 }
             }
             metrics::histogram!("journal_commit_seconds").record(started.elapsed());
@@ -158,12 +153,31 @@ impl<M: Stored> Writer<M> {
         Ok(Answers { replies: decided.replies.into_iter().map(Ok).collect(), accepted })
     }
 
+    fn publish_failure(&self, error: &sql::Error) {
+        let shown = self.published.borrow().clone();
+        if matches!(self.database, Engine::Shared(..)) && (!shown.is_failing || error.is_disk_full()) {
+            let is_full = shown.is_full || error.is_disk_full();
+            self.published.send_replace(Arc::new(Published {
+                is_failing: true,
+                is_full,
+                ..Arc::unwrap_or_clone(shown)
+            }));
+        }
+    }
+
     fn publish(&self, held: Held, standbys: usize) {
         let shown = self.published.borrow().clone();
         if shown.me.is_none() || (&shown.held.frozen, &shown.held.retired) != (&held.frozen, &held.retired) {
             export_ended_journals(self.me, &held);
         }
-        self.published.send_replace(Arc::new(Published { me: Some(self.me), held, standbys, is_failing: false }));
+        let is_full = shown.is_full && shown.held == held;
+        self.published.send_replace(Arc::new(Published {
+            me: Some(self.me),
+            held,
+            standbys,
+            is_failing: false,
+            is_full,
+        }));
     }
 }
 

@@ -77,7 +77,7 @@ where
     pub fn new(caller: Caller, to: Member, path: impl Into<String>, limits: BatchLimits) -> Self {
         let (queue, waiting) = mpsc::channel(limits.queue.max(1));
         let settings = Arc::new(CallSettings { caller, to: to.clone(), path: path.into(), limits });
-        crate::task::spawn(dispatch(settings, waiting));
+        task::spawn(dispatch(settings, waiting));
         Self { to, deadline: limits.deadline, queue }
     }
 

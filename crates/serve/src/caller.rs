@@ -64,7 +64,7 @@ impl Caller {
             (CLUSTER_HEADER.parse().expect("a header's name"), header_value(&secrets.cluster.to_string())),
             (REPLICA_HEADER.parse().expect("a header's name"), header_value(me.as_str())),
         ]);
-        if let Some(restore) = secrets.restore {
+        if let Some(restore) = secrets.restore() {
             headers.insert(RESTORE_HEADER, restore.at_ms.into());
         }
         let http = web_client::with_tls(tls::client(secrets))

@@ -1,7 +1,7 @@
 //! The common part of all command lines: finds the shop and the replica, runs the command, and sets the exit status.
 
 use crate::health::Ready;
-use crate::{Caller, clock, fence, task, telemetry};
+use crate::{Caller, clock, fence, telemetry};
 use clap::Args;
 use cluster::{Member, Paths, ReplicaName, Roster, Secrets, Tier};
 use futures::future::LocalBoxFuture;

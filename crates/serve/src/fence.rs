@@ -32,7 +32,7 @@ impl RestoreProof {
 
     /// Whether it shows a later restore of the shop with these secrets.
     pub fn outdates(&self, secrets: &Secrets) -> bool {
-        secrets.restore.is_none_or(|own| own.at_ms < self.at_ms) && *self == Self::new(secrets, self.at_ms)
+        secrets.restore().is_none_or(|own| own.at_ms < self.at_ms) && *self == Self::new(secrets, self.at_ms)
     }
 }
 
@@ -73,7 +73,7 @@ pub(crate) fn watch(ReplicaConfig { roster, paths, secrets, member }: &ReplicaCo
     let paths = paths.clone();
     let secrets = secrets.clone();
     let http = web_client::plain().timeout(INTERVAL).build().expect("this client needs nothing from its surroundings");
-    crate::task::spawn(async move {
+    task::spawn(async move {
         while !paths.outdated().exists() {
             let proofs = join_all(others.iter().map(|url| fetch_proof(&http, url))).await;
             if proofs.iter().flatten().any(|proof| proof.outdates(&secrets)) {
@@ -97,7 +97,8 @@ mod tests {
 
     #[test]
     fn only_a_later_restore_of_the_same_shop_outdates_data() {
-        let secrets = Secrets { restore: "5 1".parse().ok(), ..Secrets::of_code("shop") };
+        let secrets =
+            Secrets { restores: vec![cluster::Restore { at_ms: 5, backup_ms: 1 }], ..Secrets::of_code("shop") };
         assert_eq!([4, 5, 6].map(|at_ms| RestoreProof::new(&secrets, at_ms).outdates(&secrets)), [false, false, true]);
         assert!(!RestoreProof::new(&Secrets::of_code("stranger"), 6).outdates(&secrets));
     }

@@ -10,7 +10,7 @@ mod table;
 pub use table::{Seen, State};
 
 use crate::caller::{CallError, Caller};
-use crate::{clock, task};
+use crate::clock;
 use cluster::{Member, ReplicaName};
 use std::fmt;
 use std::sync::Arc;

@@ -120,7 +120,7 @@ pub(crate) fn same_cluster(headers: &HeaderMap, secrets: &Secrets) -> Result<boo
     let Some(named) = headers.get(CLUSTER_HEADER) else { return Ok(false) };
     let same = named.to_str().ok().and_then(|text| text.parse::<ClusterId>().ok()).is_some_and(|id| id == *ours);
     let restore_ms = headers.get(RESTORE_HEADER).and_then(|value| value.to_str().ok()?.parse().ok());
-    if same && headers.contains_key(REPLICA_HEADER) && restore_ms != secrets.restore.map(|restore| restore.at_ms) {
+    if same && headers.contains_key(REPLICA_HEADER) && restore_ms != secrets.restore().map(|restore| restore.at_ms) {
         let detail = "The shop was restored from a backup, and one of these two replicas is from before that.";
         return Err(Problem::definite(403, ProblemKind::WrongCluster, detail));
     }

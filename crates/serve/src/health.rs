@@ -12,7 +12,7 @@ use crate::endpoint::{Endpoint, at};
 use crate::fence::RestoreProof;
 use crate::guard::same_cluster;
 use crate::reply::Refusal;
-use crate::{task, telemetry};
+use crate::telemetry;
 use actix_web::{HttpRequest, HttpResponse, web};
 use cluster::{ReplicaName, Roster, Secrets};
 use serde::{Deserialize, Serialize};
@@ -221,7 +221,7 @@ impl Readiness {
             disk: self.disk(),
             certificate: self.certificate(),
             clock_jump: clock::jump(),
-            restore: secrets.restore.map(|restore| RestoreProof::new(secrets, restore.at_ms)),
+            restore: secrets.restore().map(|restore| RestoreProof::new(secrets, restore.at_ms)),
             detail: detail.map_or_else(|| json!({}), |detail| detail()),
         }
     }

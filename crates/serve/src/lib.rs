@@ -35,7 +35,6 @@ pub mod params;
 pub mod reply;
 pub mod request_id;
 pub mod server;
-pub mod task;
 pub mod telemetry;
 mod tls;
 mod unread;
@@ -55,6 +54,7 @@ pub use origin::ShopUrl;
 pub use paged::{Page, paged};
 pub use reply::{ClassicRefusal, ErrorStyle, Refusal, extractor_config};
 pub use server::{Bound, Limits, ServeError, Server, Stopper};
+pub use task;
 
 /// The allocator of every server. The C library's allocator does not return the memory of a burst: a catalog that has imported
 /// a million titles would stay at four times the size of its data (decision 16).

@@ -20,7 +20,7 @@ pub use crate::input::{extractor_config, extractor_config_sized};
 /// The media type of RFC 9457.
 const PROBLEM_JSON: &str = "application/problem+json";
 
-/// Default `Retry-After` of a 503, in seconds. A crashed replica restarts within one second.
+/// Default `Retry-After` of a 503 or 507, in seconds. A crashed replica restarts within one second.
 const RETRY_AFTER_S: NonZeroU16 = NonZeroU16::MIN;
 
 /// The format of errors that no handler has formatted.
@@ -114,7 +114,8 @@ fn classic_answer(problem: &Problem) -> HttpResponse {
 fn answer(problem: &Problem, media_type: &str, body: serde_json::Result<Vec<u8>>) -> HttpResponse {
     let status = status(problem);
     let mut answer = HttpResponse::build(status);
-    let soon = (status == StatusCode::SERVICE_UNAVAILABLE).then_some(RETRY_AFTER_S);
+    let soon =
+        matches!(status, StatusCode::SERVICE_UNAVAILABLE | StatusCode::INSUFFICIENT_STORAGE).then_some(RETRY_AFTER_S);
     if let Some(seconds) = problem.after_s.or(soon) {
         answer.insert_header((header::RETRY_AFTER, seconds.to_string()));
     }

@@ -15,7 +15,7 @@ use crate::certificate::Certificate;
 use crate::connection_slots::ConnectionSlots;
 use crate::health::{self, Readiness};
 use crate::reply::{ErrorStyle, extractor_config_sized};
-use crate::{endpoint, input, task, telemetry, tls, unread};
+use crate::{endpoint, input, telemetry, tls, unread};
 use actix_web::App;
 use actix_web::dev::{Extensions, ServerHandle};
 use actix_web::web::{Data, ServiceConfig};

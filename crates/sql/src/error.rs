@@ -59,6 +59,11 @@ impl Error {
         }
     }
 
+    /// Whether PostgreSQL has no room on its disk.
+    pub fn is_disk_full(&self) -> bool {
+        self.code().as_deref() == Some("53100")
+    }
+
     /// Whether an attempt to connect fails again until an operator changes something, such as a password.
     pub fn is_permanent(&self) -> bool {
         // The classes of refused logins and of unknown databases.

@@ -59,7 +59,7 @@ impl Session {
     pub(crate) fn begin_transaction(self: &Arc<Self>) -> Result<()> {
         if !self.has_heartbeat.load(Ordering::Relaxed) {
             let session = Arc::downgrade(self);
-            let thread = std::thread::Builder::new().name("heartbeat".into()).spawn(move || {
+            let thread = task::spawn_thread("heartbeat", move || {
                 while session.upgrade().map(|session| session.send_heartbeat()).is_some() {
                     std::thread::sleep(HEARTBEAT_INTERVAL);
                 }

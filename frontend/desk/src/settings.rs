@@ -151,7 +151,7 @@ fn store_failure(problem: &Problem, texts: Texts) -> &str {
     match problem.status {
         404 => texts.desk_settings().no_store(),
         503 => texts.desk_settings().store_unavailable(),
-        507 => texts.desk_outcomes().disk_full(),
+        507 => texts.desk_failures().disk_full().help,
         _ => &problem.detail,
     }
 }

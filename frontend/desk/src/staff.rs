@@ -36,6 +36,7 @@ struct StaffPage<'a> {
     frame: Frame,
     desk: DeskFrame,
     accounts: Vec<StaffAccount>,
+    former_administrators: Vec<OperatorName>,
     session: &'a OperatorSession,
     /// The account that the form changes; `None` if it adds one.
     chosen: Option<StaffAccount>,
@@ -52,6 +53,7 @@ impl<'a> StaffPage<'a> {
             frame: frame(request, visitor::texts(request).desk().staff()),
             desk: DeskFrame::new(shop, session, Section::Settings),
             accounts: staff::all(shop),
+            former_administrators: staff::former_administrators(shop),
             session,
             chosen: form.name.parse().ok().filter(|_| !form.new).and_then(|name| staff::find(shop, &name)),
             form,
@@ -83,7 +85,7 @@ pub(crate) struct StaffQuery {
     /// The account to change.
     name: String,
     saved: Option<String>,
-    /// An account that has just ceased to be an administrator.
+    /// An account that has ceased to be an administrator.
     former: Option<OperatorName>,
 }
 
@@ -120,11 +122,16 @@ impl From<FormError> for SaveError {
     }
 }
 
-/// Parses a new password.
-pub(crate) fn parse_password(texts: Texts, password: &str) -> Result<Password, FormError> {
+/// Parses the new password of the account with this name.
+pub(crate) fn parse_password(
+    shop: &Shop,
+    texts: Texts,
+    name: &OperatorName,
+    password: &str,
+) -> Result<Password, FormError> {
     let parsed =
         password.to_owned().try_into().map_err(|_| FormError::new("password", texts.accounts().invalid_password()))?;
-    if is_common_password(password) {
+    if is_common_password(password, &[name.as_str(), shop.settings.current().name()]) {
         Err(FormError::new("password", texts.desk_access().common_password()))
     } else {
         Ok(parsed)
@@ -206,7 +213,7 @@ async fn read_account(
         Some(account) if form.new => Err(SaveError::name_taken(texts, &account.name)),
         Some(account) if form.password.is_empty() => Ok(account.with_role(role)),
         _ => {
-            let password = parse_password(texts, &form.password)?;
+            let password = parse_password(shop, texts, &name, &form.password)?;
             StaffAccount::new(shop, name, role, password)
                 .await
                 .map_err(|error| SaveError::from_problem(texts, &error.into()))

@@ -18,6 +18,7 @@ use serde::Deserialize;
 use serve::input::Form;
 use shop::Shop;
 use shop::orders::listing::DaySales;
+use shop::restore_notice::RestoreNotice;
 use shop::setup::{self, Checklist};
 use sold_out::SoldOut;
 use text::Texts;
@@ -84,12 +85,12 @@ pub(super) async fn show(shop: Data<Shop>, operations: Data<Operations>, request
     }
     let weekday =
         texts.desk_today().weekdays()[usize::from(period.last.weekday().to_monday_zero_offset().unsigned_abs())];
-    let restore = operations.restore.as_ref().filter(|notice| notice.is_open() && !settings.is_rehearsal());
+    let restored_ms = shop.restore.as_ref().and_then(RestoreNotice::shown_ms);
     let page = TodayPage {
         frame: frame(&request, texts.desk().today()),
         desk: DeskFrame::new(&shop, &session, Section::Today),
         date: format!("{weekday}, {}", texts.day(period.last)),
-        restored_to: restore.map(|notice| texts.moment(notice.backup_ms, settings.zone()).shown),
+        restored_to: restored_ms.map(|at_ms| texts.moment(at_ms, settings.zone()).shown),
         alarms,
         work: work.ok(),
         sales: sales.ok().map(|sales| Sales::new(texts, &shop.currency, &sales.days)),
@@ -107,12 +108,11 @@ pub(super) struct DismissalForm {
 
 pub(super) async fn dismiss_restore(
     shop: Data<Shop>,
-    operations: Data<Operations>,
     Form(form): Form<DismissalForm>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
     let session = form_session(&shop, &request, &form.token)?;
-    if let Some(notice) = &operations.restore {
+    if let Some(notice) = &shop.restore {
         notice.dismiss(session.who()).await?;
     }
     Ok(see_other("/desk/today"))

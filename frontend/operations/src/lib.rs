@@ -4,15 +4,13 @@ pub mod alarms;
 pub mod backups;
 mod config;
 pub mod frontends;
-mod restore_notice;
 
 pub use config::Config;
-pub use restore_notice::RestoreNotice;
 
 use alarms::{Alarms, Sources};
 use backups::Backups;
 use clients::Clients;
-use cluster::{Member, Restore, ShopMark};
+use cluster::{Member, ShopMark};
 use frontends::Frontends;
 use serve::endpoint::Endpoint;
 use serve::{Caller, Readiness, task};
@@ -25,8 +23,6 @@ pub struct Operations {
     pub alarms: Arc<Alarms>,
     /// The scheduled backups.
     pub backups: Arc<Backups>,
-    /// The notice about the last restore, if there was one.
-    pub restore: Option<RestoreNotice>,
     config: Config,
     frontends: Frontends,
     shop: Arc<Shop>,
@@ -41,14 +37,12 @@ impl Operations {
         shop: Arc<Shop>,
         clients: Clients,
         readiness: Readiness,
-        restore: Option<Restore>,
     ) -> Self {
         let frontends = Frontends::watch(config.clone(), caller, frontends);
         let backups = Arc::new(Backups::new(config.clone(), frontends.clone()));
         let sources = Sources { shop: Arc::clone(&shop), clients, readiness, backups: Arc::clone(&backups) };
         let alarms = Arc::new(Alarms::new(config.clone(), frontends.clone(), sources));
-        let restore = restore.map(|restore| RestoreNotice::new(Arc::clone(&shop), config.paths(), restore));
-        Self { alarms, backups, restore, config, frontends, shop }
+        Self { alarms, backups, config, frontends, shop }
     }
 
     /// Starts the tasks that run as long as the frontend does.
@@ -68,8 +62,9 @@ impl Operations {
 /// Sets the mark once the shop is more than a sample.
 async fn mark_shop(shop: Arc<Shop>, mark: ShopMark) {
     shop.settings.until_set_up().await;
-    if let Err(error) = mark.set() {
+    while let Err(error) = mark.set() {
         tracing::warn!(%error, "if the data directory goes missing, a start will open a new shop");
+        tokio::time::sleep(std::time::Duration::from_hours(1)).await;
     }
 }
 

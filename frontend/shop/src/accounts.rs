@@ -368,3 +368,15 @@ fn key(name: [u8; 32]) -> Key {
     // A kind and 64 hexadecimal digits always form a valid key.
     Key::from_parts("account", name).unwrap_or_else(|_| unreachable!("a hash is short and visible"))
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_link_from_a_clock_that_was_ahead_is_not_valid() {
+        let hour_ms = 3_600_000;
+        let is_valid = |hours: u64| is_link_valid(clock::now_ms() + hours * hour_ms, hour_ms);
+        assert_eq!([0, 1, 2, 9000].map(is_valid), [false, true, true, false]);
+    }
+}

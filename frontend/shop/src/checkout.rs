@@ -14,6 +14,7 @@ use crate::customers::Customers;
 use crate::session::Seen;
 use crate::settings::{Recipient, SettingsStore};
 use clients::orders::{OrderLookupError, Orders};
+use cluster::Secrets;
 use domain::event::EventKind;
 use domain::follow_up::ShopMail;
 use domain::order::{Purchase, Receipt};
@@ -66,19 +67,21 @@ pub struct Checkout {
     currency: Arc<Currency>,
     /// The namespace of the shop's order ids.
     shop: Uuid,
+    /// The times of the shop's restores.
+    pub(crate) restores: Vec<u64>,
     /// The number of successful purchases.
     purchases: AtomicU64,
 }
 
 impl Checkout {
-    /// Creates a checkout with these order replicas, for the shop with this secret; see [`domain::ids::shop_namespace`].
+    /// Creates a checkout with these order replicas, for the shop with these secrets; see [`domain::ids::shop_namespace`].
     pub(crate) fn new(
         browse: Browse,
         orders: Arc<Orders>,
         customers: Arc<Customers>,
         settings: Arc<SettingsStore>,
         currency: Arc<Currency>,
-        secret: &str,
+        secrets: &Secrets,
     ) -> Self {
         Self {
             browse,
@@ -86,7 +89,8 @@ impl Checkout {
             customers,
             settings,
             currency,
-            shop: domain::ids::shop_namespace(secret),
+            shop: domain::ids::shop_namespace(secrets.names.expose()),
+            restores: secrets.restores.iter().map(|restore| restore.at_ms).collect(),
             purchases: AtomicU64::new(0),
         }
     }
@@ -255,4 +259,12 @@ fn outcome_name(outcome: &Result<Receipt, PurchaseError>) -> &'static str {
             Refused::Unsure { .. } => "uncertain",
         },
     }
+}
+
+/// Derives an id or a namespace for the time after a restore.
+///
+/// Carts and gift lists number their orders. So the next one would get the id of one that the restore has lost, and with it that
+/// customer's link, and its session at the payment provider.
+pub(crate) fn after_restore(id: Uuid, restore_ms: Option<u64>) -> Uuid {
+    restore_ms.map_or(id, |at_ms| Uuid::new_v5(&id, format!("restore {at_ms}").as_bytes()))
 }

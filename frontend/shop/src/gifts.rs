@@ -6,7 +6,7 @@
 
 mod marks;
 
-use crate::checkout::Checkout;
+use crate::checkout::{Checkout, after_restore};
 use crate::lists::ListError;
 use crate::lists::edit::Item;
 use crate::session::Seen;
@@ -72,16 +72,22 @@ impl Gift {
     /// # Errors
     /// [`OrderLookupError::Unreachable`] if no order replica can tell.
     async fn bought(&self, checkout: &Checkout) -> Result<Vec<Receipt>, OrderLookupError> {
+        self.bought_in(checkout, &namespaces(checkout)).await
+    }
+
+    async fn bought_in(&self, checkout: &Checkout, namespaces: &[Uuid]) -> Result<Vec<Receipt>, OrderLookupError> {
         let mut bought = Vec::new();
-        for (_, order) in self.orders(checkout.namespace()) {
-            match checkout.receipt(order).await {
-                Ok(receipt) => bought.extend(Some(receipt).filter(gives)),
-                // Orders are made in sequence, so there are no more.
-                Err(OrderLookupError::Unknown) => break,
-                Err(error @ OrderLookupError::Unreachable) => return Err(error),
-            }
-            if bought.len() as u64 >= self.requested {
-                break;
+        for namespace in namespaces {
+            for (_, order) in self.orders(*namespace) {
+                match checkout.receipt(order).await {
+                    Ok(receipt) => bought.extend(Some(receipt).filter(gives)),
+                    // Orders are made in sequence, so there are no more.
+                    Err(OrderLookupError::Unknown) => break,
+                    Err(error @ OrderLookupError::Unreachable) => return Err(error),
+                }
+                if bought.len() as u64 >= self.requested {
+                    return Ok(bought);
+                }
             }
         }
         Ok(bought)
@@ -115,8 +121,17 @@ impl Gift {
         seen: &mut Seen,
     ) -> Result<Receipt, GiftError> {
         let recipient = recipient.map(Recipient::for_gift);
-        let mut taken = marked.givers(&self.item);
-        for (item, order) in self.orders(checkout.namespace()) {
+        let mut namespaces = namespaces(checkout);
+        let current = namespaces.pop().expect("a shop has a namespace");
+        let earlier = self
+            .bought_in(checkout, &namespaces)
+            .await
+            .map_err(|error| PurchaseError::Unreachable(error.to_string()))?;
+        let mut taken = marked.givers(&self.item) + earlier.len() as u64;
+        if let Some(own) = earlier.into_iter().find(|receipt| receipt.order.buyer == *giver) {
+            return Ok(own);
+        }
+        for (item, order) in self.orders(current) {
             if taken >= self.requested {
                 break;
             }
@@ -152,6 +167,12 @@ impl Gift {
         marks.take_back(self, giver).await?;
         Err(error)
     }
+}
+
+/// Returns the namespaces of the ids of gifts: the first, and one after each restore.
+fn namespaces(checkout: &Checkout) -> Vec<Uuid> {
+    let restores = std::iter::once(None).chain(checkout.restores.iter().copied().map(Some));
+    restores.map(|restore_ms| after_restore(checkout.namespace(), restore_ms)).collect()
 }
 
 fn gives(receipt: &Receipt) -> bool {

@@ -21,6 +21,7 @@ pub mod mails;
 pub mod orders;
 pub mod payments;
 pub mod privacy;
+pub mod restore_notice;
 mod served_by;
 pub mod session;
 pub mod setup;
@@ -52,6 +53,7 @@ use crate::lists::Lists;
 use crate::mails::Mailer;
 use crate::orders::OrderService;
 use crate::payments::Payments;
+use crate::restore_notice::RestoreNotice;
 use crate::session::Signer;
 use crate::session::contexts::Contexts;
 use crate::session::rate_limiter::RateLimiter;
@@ -80,6 +82,8 @@ pub struct Shop {
     pub imports: Imports,
     /// The record of changes to prices, stock and settings.
     pub changes: ChangeRecord,
+    /// The notice about the last restore, if there was one.
+    pub restore: Option<RestoreNotice>,
     /// Lists.
     pub lists: Lists,
     /// Marks on gift lists for books that were bought elsewhere.

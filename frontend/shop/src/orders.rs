@@ -33,6 +33,7 @@ use crate::customers::Customers;
 use crate::inventory::Inventory;
 use crate::mails::Mailer;
 use crate::payments::Payments;
+use crate::restore_notice::RestoreNotice;
 use crate::session::Seen;
 use crate::settings::SettingsStore;
 use clients::orders::Orders;
@@ -53,6 +54,7 @@ use std::sync::Arc;
 /// A method fails with the refusal of the order tier, or with 503 if no replica answers. Every call can be repeated.
 pub struct OrderService {
     pub(crate) changes: ChangeRecord,
+    pub(crate) restore: Option<RestoreNotice>,
     pub(crate) orders: Arc<Orders>,
     pub(crate) customers: Arc<Customers>,
     pub(crate) lookups: Lookups,

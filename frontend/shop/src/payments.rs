@@ -2,6 +2,8 @@
 
 use crate::settings::{Setting, SettingsStore, ShopSettings};
 use domain::OrderNumber;
+use domain::order::Order;
+use order_rules::online_payment::payment_url;
 use payments::stripe::{Stripe, StripeApi};
 use payments::{Failure, Provider as _};
 use std::collections::BTreeMap;
@@ -66,6 +68,11 @@ impl Payments {
     /// Whether a program on this machine plays the provider.
     pub fn is_simulated(&self) -> bool {
         self.api.is_override()
+    }
+
+    /// Returns the provider's page on which an order can be paid now. A rehearsal leads to none: it would take real money.
+    pub fn page_url<'a>(&self, order: &'a Order) -> Option<&'a str> {
+        payment_url(order, serve::clock::trusted_ms()).filter(|_| !self.settings.current().is_rehearsal())
     }
 
     /// Returns the last known status at once. An old one is checked in the background.

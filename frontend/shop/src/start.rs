@@ -20,6 +20,7 @@ use crate::orders::lookups::Lookups;
 use crate::orders::online_payment::PaymentLimits;
 use crate::orders::{OrderService, UnfinishedMails};
 use crate::payments::Payments;
+use crate::restore_notice::RestoreNotice;
 use crate::session::Signer;
 use crate::session::contexts::Contexts;
 use crate::session::rate_limiter::RateLimiter;
@@ -27,7 +28,7 @@ use crate::settings::SettingsStore;
 use crate::watchers::{Most, Watchers};
 use crate::{ServedBy, Shop};
 use clients::Clients;
-use cluster::{Member, ReplicaName, Secrets};
+use cluster::{Member, Paths, ReplicaName, Secrets};
 use payments::stripe::StripeApi;
 use serve::{Caller, Readiness, task};
 use std::path::PathBuf;
@@ -61,8 +62,8 @@ pub struct ShopConfig {
     pub url: Option<String>,
     /// The address of the payment provider.
     pub stripe_api: StripeApi,
-    /// Whether the shop is a copy that must send nothing.
-    pub is_rehearsal: bool,
+    /// The layout of the data directory.
+    pub paths: Paths,
 }
 
 impl Shop {
@@ -75,16 +76,16 @@ impl Shop {
         readiness: &Readiness,
     ) -> Self {
         let Clients { cache, catalogs, orders, objects } = clients;
+        let is_rehearsal = config.paths.rehearsal().exists();
         let secret = secrets.names.expose();
         let browse = Browse::new(Arc::clone(cache), Arc::clone(catalogs));
         let inventory = Inventory::new(Arc::clone(catalogs), Arc::clone(cache), browse.clone());
         let currency = Arc::new(Currency::new(catalogs.fleet().clone(), caller.clone(), config.currency));
-        let settings =
-            Arc::new(SettingsStore::new(objects.clone(), secret, Arc::clone(&currency), config.is_rehearsal));
+        let settings = Arc::new(SettingsStore::new(objects.clone(), secret, Arc::clone(&currency), is_rehearsal));
         let mailer = Arc::new(Mailer::new(Arc::clone(&settings)));
         // All frontends have to name the same address to the provider.
         let default_url = config.url.or_else(|| config.frontends.first().map(Member::url)).unwrap_or_default();
-        let stripe_api = if config.is_rehearsal { StripeApi::disconnected() } else { config.stripe_api };
+        let stripe_api = if is_rehearsal { StripeApi::disconnected() } else { config.stripe_api };
         let payments = Arc::new(Payments::new(stripe_api, Arc::clone(&settings), default_url));
         let customers = Arc::new(Customers::new(Arc::clone(orders), secret));
         let checkout = Arc::new(Checkout::new(
@@ -93,12 +94,18 @@ impl Shop {
             Arc::clone(&customers),
             Arc::clone(&settings),
             Arc::clone(&currency),
-            secret,
+            secrets,
         ));
+        let changes = ChangeRecord::new(Arc::clone(catalogs));
+        let folder = objects.is_none().then(|| config.paths.root());
+        let restore = secrets
+            .restore()
+            .map(|restore| RestoreNotice::new(restore, Arc::clone(&settings), changes.clone(), folder));
         let order_service = OrderService {
+            restore: restore.clone(),
             orders: Arc::clone(orders),
             customers,
-            changes: ChangeRecord::new(Arc::clone(catalogs)),
+            changes: changes.clone(),
             lookups: Lookups::new(objects.clone(), secret),
             browse: browse.clone(),
             inventory: inventory.clone(),
@@ -128,7 +135,8 @@ impl Shop {
             counter,
             inventory,
             imports: Imports::new(Arc::clone(catalogs)),
-            changes: ChangeRecord::new(Arc::clone(catalogs)),
+            changes,
+            restore,
             browse,
             lists: Lists::new(objects.clone(), contexts, Links::new(secret)),
             marks: Marks::new(objects.clone(), secret),

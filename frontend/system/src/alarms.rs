@@ -63,6 +63,11 @@ impl ReceiverRow {
 }
 
 impl AlarmsPage {
+    const fn has_failing_heartbeat(&self) -> bool {
+        let [.., heartbeat] = &self.receivers;
+        heartbeat.failure.is_some()
+    }
+
     fn new(
         shop: &Shop,
         operations: &Operations,

@@ -71,7 +71,7 @@ async fn a_full_disk_is_reported_as_a_temporary_failure() {
     let stage = Stage::open().await;
     stage.world.refuse(Refused::NotNow { status: 507, reason: "the disk is full".into() });
     let answer = stage.get("/buy?id=1").await;
-    assert_eq!((answer.status, answer.header("retry-after")), (503, "1"));
+    assert_eq!((answer.status, answer.header("retry-after")), (507, "1"));
 }
 
 #[actix_web::test]

@@ -113,7 +113,7 @@ async fn an_order_replica_whose_disk_is_full_costs_no_customer_a_purchase() {
     assert!(answers.iter().all(|status| *status == 200), "{answers:?}");
     stage.world.set_mood("orderB", ReplicaBehaviour::Full);
     let answer = stage.buy(1, "one-more").await;
-    assert_eq!((answer.status, answer.header("retry-after")), (503, "1"), "{answer:?}");
+    assert_eq!((answer.status, answer.header("retry-after")), (507, "1"), "{answer:?}");
     assert!(answer.body.contains("nothing was bought"), "{}", answer.body);
 }
 
@@ -234,7 +234,7 @@ async fn a_purchase_waits_for_a_full_replica_that_restarts_with_room() {
     for name in ["orderA", "orderB"] {
         stage.world.set_mood(name, ReplicaBehaviour::Full);
     }
-    assert_eq!(stage.buy(1, "k").await.status, 503);
+    assert_eq!(stage.buy(1, "k").await.status, 507);
     for name in ["orderA", "orderB"] {
         stage.stop(name).await;
         stage.until(name, "down").await;

@@ -163,7 +163,7 @@ impl PageRefusal {
 
     /// Adds to the page when to try again, and what the access log states.
     fn explain(&self, mut page: HttpResponse) -> HttpResponse {
-        if matches!(self.problem.status, 429 | 503) {
+        if matches!(self.problem.status, 429 | 503 | 507) {
             page.headers_mut().insert(RETRY_AFTER, self.problem.after_s.map_or(1, NonZeroU16::get).into());
         }
         reply::explain(page, &self.problem)

@@ -205,9 +205,9 @@ async fn the_data_of_a_customer_are_kept_until_they_are_erased(engine: Engine) {
 async fn tasks_numbers_and_reports_follow_from_events(engine: Engine) {
     let directory = tempfile::tempdir().expect("a directory");
     let (tier, mut orders) = (open(&engine, directory.path()), Vec::new());
-    let due = async || {
+    let due = async |now_ms| {
         let queues = Task::MAIL_QUEUES.into_iter().chain(Task::OTHER_QUEUES);
-        let due = futures::future::try_join_all(queues.map(|queue| tier.store.due_tasks(queue, 0, 9))).await;
+        let due = futures::future::try_join_all(queues.map(|queue| tier.store.due_tasks(queue, now_ms, 9))).await;
         due.expect("read").concat().iter().map(|due| due.1).collect::<Vec<_>>()
     };
     for number in 1..=3 {
@@ -215,11 +215,12 @@ async fn tasks_numbers_and_reports_follow_from_events(engine: Engine) {
         tier.record(order, EventKind::Paid(390)).await;
         orders.push(order);
     }
-    assert_eq!(due().await, [Task::Issue(0); 3]);
+    assert_eq!(due(5 * DAY_MS).await, [Task::Issue(0); 3]);
+    assert_eq!(due(0).await.len(), 6, "after the clock was set back, mails wait for no document");
     let issue = |order: &OrderId| tier.issue(*order, None);
     issue(&orders[0]).await;
     futures::future::join_all(orders.iter().chain(&orders).map(issue)).await;
-    assert_eq!(due().await, [Task::Mail(Mail::Received); 3]);
+    assert_eq!(due(5 * DAY_MS).await, [Task::Mail(Mail::Received); 3]);
     for (first, days) in [(0, 2), (5, 1)] {
         let report =
             tier.store.report(Period { first: day(first), last: day(5), zone: Zone::UTC }).await.expect("read");

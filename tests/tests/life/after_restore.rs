@@ -7,8 +7,9 @@ use std::process::Output;
 use tempfile::TempDir;
 use tests::desk::{at_desk, sends_from, signs_in_as};
 use tests::online::{API_URL, PayingShop};
-use tests::service::{Service, orders, until_status};
-use tests::{Cluster, Customer, assert_has, assert_lacks_wording, bookend};
+use tests::service::{STOCK, Service, orders, until_status};
+use tests::trade::{EMAIL, PlacedOrder};
+use tests::{Cluster, Customer, ShiftedClock, assert_has, assert_lacks_wording, bookend, new_gift_list};
 
 #[tokio::test]
 async fn a_restore_keeps_settings_is_shown_on_today_and_refuses_older_data() {
@@ -61,6 +62,9 @@ async fn a_rehearsal_runs_beside_the_shop_and_sends_nothing() {
 
     let rehearsal = Rehearsal(TempDir::new().expect("a folder"), paying.stripe.url().to_owned());
     assert_has(&output_text(&rehearsal.bookend(&["restore", "--rehearsal", &file])), &["Orders: 1."]);
+    let env_cfg = rehearsal.0.path().join("env.cfg");
+    let lines = fs::read_to_string(&env_cfg).expect("read");
+    fs::write(&env_cfg, format!("{lines}alarm_url={}\n", tests::online::closed_url())).expect("written");
     let output = output_text(&rehearsal.bookend(&["up"]));
     let url = output.lines().find_map(|line| line.strip_prefix("The shop:")).expect(&output);
     let browser = Customer::from_address(url.trim().trim_end_matches('/').to_owned());
@@ -71,9 +75,58 @@ async fn a_rehearsal_runs_beside_the_shop_and_sends_nothing() {
         browser.opens(path).await.has_text(&notice);
     }
     until_status(303, async || browser.posts(&format!("{}/cancel", order.link), &[("keep", "1:0")]).await).await;
+    // This page asks the provider for the refund, and waits for it.
+    browser.opens(&order.link).await.has_status(200);
     let new = orders(&browser, "new@example.org").await.integer("/number");
     browser.wait_for_text(&format!("/desk/orders/{new}"), &["no mail server"]).await;
     sends_from(&browser, "/desk/alarms", "/desk/alarms", &[]).await.has_text(&["Nothing was sent"]);
     assert_eq!((paying.money(&order).refunded, paying.service.subjects("new@example.org")), (0, Vec::new()));
     assert_eq!(rehearsal.bookend(&["backup"]).status.code(), Some(2));
+}
+
+#[tokio::test]
+async fn overdue_orders_of_a_backup_wait_until_the_notice_is_dismissed() {
+    let clock = ShiftedClock::new(0).expect("a clock");
+    let settings = [("collection_payments", "in-advance")];
+    let mut service = Service::start_with_settings(Cluster::builder().in_files().clock(&clock), STOCK, &settings).await;
+    let customer = serde_json::json!({"name": "Ann Lee", "email": EMAIL, "payment": "in-advance"});
+    let old = PlacedOrder::place_for(&service, &[(1, 1)], Some(customer.clone())).await;
+    let shop = &service.shop;
+    let file = back_up(shop).await;
+    shop.closes().await;
+    restore(shop, &[&file]).await;
+    shop.opens().await;
+    PlacedOrder::place_for(&service, &[(2, 1)], Some(customer)).await;
+    shop.closes().await;
+    clock.set(40 * 24 * 3600);
+    shop.opens().await;
+    service.mail(EMAIL, "not paid in time").await;
+    assert_eq!(
+        PlacedOrder::from_link(&service, &old.link).await.json["fulfilment"],
+        "placed",
+        "only the new order has lapsed"
+    );
+    service.desk = at_desk(shop, "Ann").await;
+    service.submits("/desk/restore/dismiss", &[]).await;
+    service.mail(EMAIL, &old.subject("not paid in time")).await;
+}
+
+#[tokio::test]
+async fn after_a_restore_a_gift_stays_given_and_the_link_of_a_lost_one_is_not_reused() {
+    let shop = Cluster::builder().in_files().start().await;
+    let (_, early) = new_gift_list(&shop.customer(), "4").await;
+    let (_, late) = new_gift_list(&shop.customer(), "4").await;
+    // The token comes from the page that still has a form.
+    let give = async |to_give: &str| {
+        let giver = shop.customer();
+        sends_from(&giver, &late, to_give, &[("do", "give"), ("item", "4")]).await
+    };
+    give(&early).await.has_status(303);
+    let file = back_up(&shop).await;
+    let lost = give(&late).await;
+    shop.closes().await;
+    restore(&shop, &[&file]).await;
+    shop.opens().await;
+    give(&early).await.has_status(409);
+    assert_ne!(give(&late).await.has_status(303).headers["location"], lost.has_status(303).headers["location"]);
 }

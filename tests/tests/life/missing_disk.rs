@@ -59,7 +59,7 @@ async fn a_backup_fails_if_its_folder_is_gone() {
     fs::remove_dir_all(&folder).expect("removed");
     assert_eq!((shop.bookend(&["backup"]).await.status.code(), Path::new(&folder).exists()), (Some(1), false));
     service.desk.wait_for_text("/desk/alarms", &["Backup failed", "Connect and mount its disk"]).await;
-    succeeds(shop, &["backup", &folder]).await;
+    fs::create_dir(&folder).expect("created");
     succeeds(shop, &["backup"]).await;
 }
 

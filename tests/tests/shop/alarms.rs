@@ -240,6 +240,8 @@ async fn a_failed_and_an_overdue_backup_are_announced_once() {
 #[tokio::test]
 async fn the_desk_shows_where_alarms_go_and_sends_a_test() {
     let service = Service::start_with_settings(Cluster::builder().orders(2), STOCK, &[("smtp", "")]).await;
+    // The frontend learns a moment after the test that all replicas are ready.
+    service.shows("/desk/alarms", "All is well").await;
     let send_test = async || plain_text(&service.posts("/desk/alarms", &[]).await.has_status(200).text);
     assert_has(&send_test().await, &["Nothing was sent", "All is well", "E-mail Not set up", "Heartbeat Not set up"]);
 

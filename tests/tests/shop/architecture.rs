@@ -270,8 +270,10 @@ fn only_work_for_one_request_may_fail_alone() {
     let is_bare = |text: &str| {
         let code = text.split("mod tests {").next().unwrap_or_default();
         ["tokio::spawn(", "thread::spawn(", "thread::Builder"].iter().any(|call| code.contains(call))
+            || code.contains("JoinSet::new") && !code.contains("essential(")
     };
-    let servers = crates().into_iter().filter(|(name, member)| name == "serve" || member.needs.contains("serve"));
+    let servers =
+        crates().into_iter().filter(|(_, member)| member.needs.contains("task") || member.needs.contains("serve"));
     let files = servers.flat_map(|(_, member)| sources(&member.directory)).filter(|(_, text)| is_bare(text));
     let files: BTreeSet<PathBuf> = files
         .map(|(path, _)| path.strip_prefix(repository()).expect("in the repository").to_owned())
@@ -281,7 +283,7 @@ fn only_work_for_one_request_may_fail_alone() {
         "bookend/src/join.rs",
         "catalog/src/imports/importer.rs",
         "crates/serve/src/batch_queue.rs",
-        "crates/serve/src/task.rs",
+        "crates/sql/src/tunnel.rs",
         "frontend/clients/src/cache/single_flight.rs",
         "frontend/clients/src/objects.rs",
         "frontend/desk/src/settings/backups.rs",

@@ -187,7 +187,7 @@ async fn shop_with_full_replica(name: &str) -> (Cluster, Vec<Bought>) {
         match customer.buys_with_key(1, 1, &format!("full-{nth}")).await {
             Ok(order) => bought.push(order),
             Err(full) => {
-                full.fails(503, "");
+                full.fails(507, "");
                 return (shop, bought);
             }
         }

@@ -64,7 +64,7 @@ fn changes(from: &dyn Data, query: &ChangeQuery) -> sql::Result<Vec<WantedEntry>
     match (book, &query.containing) {
         (None, Some(text)) => all(from, CONTAINING, (at_ms, actor, seq, limit, format!("%{text}%")), read),
         (None, None) => all(from, LISTED, (at_ms, actor, seq, limit), read),
-        (Some(of), _) => all(from, OF_BOOK, (at_ms, actor, seq, limit, of.0), read),
+        (Some(book), _) => all(from, OF_BOOK, (at_ms, actor, seq, limit, book.0), read),
     }
 }
 

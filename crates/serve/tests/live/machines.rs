@@ -123,3 +123,18 @@ async fn from_another_machine_the_token_opens_nothing_without_encryption() {
     assert_eq!(get_from([127, 0, 0, 2], &shop, "/public", &ours).await, (200, "for everybody".to_owned()));
     shop.stop().await;
 }
+
+#[tokio::test]
+async fn replicas_from_before_and_after_a_restore_refuse_each_other() {
+    for old in [secrets(), secrets_of_several_machines()] {
+        let new = Secrets { restores: vec![cluster::Restore { at_ms: 2, backup_ms: 1 }], ..old.clone() };
+        for (server, client) in [(&old, &new), (&new, &old)] {
+            let shop = shop(server);
+            let ask = async |secrets| caller(secrets).get::<String>(&shop.member, "/replicas", TIMEOUT).await;
+            assert!(ask(server).await.is_ok());
+            // Between machines the handshake fails, which an earlier version needs no check for.
+            assert_eq!(matches!(ask(client).await.unwrap_err(), serve::CallError::Refused { .. }), !old.encrypt);
+            shop.stop().await;
+        }
+    }
+}

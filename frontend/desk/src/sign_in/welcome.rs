@@ -53,9 +53,9 @@ pub(crate) struct WelcomeForm {
 }
 
 impl WelcomeForm {
-    fn credentials(&self, texts: Texts) -> Result<(OperatorName, Password), FormError> {
+    fn credentials(&self, shop: &Shop, texts: Texts) -> Result<(OperatorName, Password), FormError> {
         let name = parse_name(texts, &self.name, OperatorName::MAX)?;
-        let password = parse_password(texts, &self.password)?;
+        let password = parse_password(shop, texts, &name, &self.password)?;
         if self.password != self.repeat {
             return Err(FormError::new("password", texts.desk_access().passwords_differ()));
         }
@@ -86,7 +86,7 @@ pub(crate) async fn submit(
 ) -> Result<HttpResponse, PageRefusal> {
     serve::intent::reject_cross_site(&request)?;
     let invitation = Invitation::open(&shop, &form.code).await;
-    let (name, password) = match (form.credentials(visitor::texts(&request)), &invitation) {
+    let (name, password) = match (form.credentials(&shop, visitor::texts(&request)), &invitation) {
         (Ok(credentials), _) => credentials,
         (Err(error), Ok(_)) => return Ok(render(&request, StatusCode::UNPROCESSABLE_ENTITY, &form, error)),
         (Err(_), Err(error)) => return refuse(&request, error.clone()),

@@ -148,7 +148,9 @@ impl Episode {
             return Some((Phase::Beginning, self.start.raised_ms));
         };
         let due_ms = last.at_ms.saturating_add(DAY_MS);
-        (is_present && now_ms.abs_diff(last.at_ms) >= DAY_MS)
+        // A clock that was set back must not put reminders off. But that is just how its own alarm ends.
+        let was_set_back = last.at_ms > now_ms + DAY_MS && !matches!(self.start.fault, Fault::Clock { .. });
+        (is_present && (now_ms >= due_ms || was_set_back))
             .then_some((Phase::Reminder { previous_ms: last.at_ms }, due_ms))
     }
 }

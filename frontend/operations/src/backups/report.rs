@@ -59,10 +59,10 @@ pub(super) struct Reports<'a> {
 }
 
 impl<'a> Reports<'a> {
-    /// Returns all backups, newest first. Frontends on one machine report the same files.
+    /// Returns all backups, newest first, and those from a wrong clock last. Frontends on one machine report the same files.
     pub(super) fn files(&self) -> Vec<BackupFile> {
         let mut files: Vec<BackupFile> = self.all().flat_map(Report::files).cloned().collect();
-        files.sort_by_key(|file| Reverse((file.at_ms, file.name.clone())));
+        files.sort_by_key(|file| Reverse((self.is_past(file.at_ms), file.at_ms, file.name.clone())));
         files.dedup_by(|one, other| one.name == other.name);
         files
     }

@@ -15,6 +15,8 @@ use uuid::Uuid;
 
 /// The field with the account as JSON. One field, so that concurrent changes do not mix.
 const FIELD: &str = "staff";
+/// The field with the name of a person who was an administrator, in an item of its own.
+const FORMER_FIELD: &str = "former-administrator";
 
 /// The rights of a member of staff.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -132,6 +134,13 @@ pub async fn set(
     Ok(former.map(|account| account.role))
 }
 
+/// Returns the names of those who were removed as administrators, or made sellers.
+pub fn former_administrators(shop: &Shop) -> Vec<OperatorName> {
+    let names =
+        |map: &CounterMap| map.lines().keys().filter_map(|item| map.field(item, FORMER_FIELD)?.parse().ok()).collect();
+    shop.settings.inspect(|map| Some(names(map))).unwrap_or_default()
+}
+
 /// Whether two names are those of one account.
 pub fn is_same_name(one: &OperatorName, other: &OperatorName) -> bool {
     item(one) == item(other)
@@ -147,6 +156,14 @@ fn write(
     item: &str,
     account: Option<&StaffAccount>,
 ) -> Result<(), EditError> {
+    let former_item = format!("former-{item}");
+    let is_administrator = |account: &StaffAccount| account.role == Role::Administrator;
+    if account.is_some_and(is_administrator) {
+        map.remove(actor, &former_item)?;
+    } else if let Some(former) = read(map, item).filter(is_administrator) {
+        map.add(actor, &former_item, 1)?;
+        map.set(actor, &former_item, FORMER_FIELD, former.name.as_str(), stamp)?;
+    }
     map.remove(actor, item)?;
     let Some(account) = account else { return Ok(()) };
     map.add(actor, item, 1)?;

@@ -17,6 +17,7 @@
 //! A guest's cart can be merged into a member's while the result of an attempt is unknown. Then the member's cart *adopts* that
 //! order: it is the next one to be asked for, so its books are not bought twice.
 
+use crate::checkout::after_restore;
 use clients::objects::Author;
 use crdt::{Actor, CounterMap, Dot, EditError};
 use domain::sale::{Basket, Line, SoldLine};
@@ -35,6 +36,8 @@ const OF_CART: &str = "cart";
 const NTH: &str = "nth";
 /// The field of an attempt with its basket.
 const LINES: &str = "lines";
+/// The field of an attempt with the time of the last restore before it, on which the id of its order depends.
+const RESTORE: &str = "restore";
 /// Prefix of the fields with the callers' keys.
 const KEY: &str = "key/";
 /// Maximum keys that are stored with an attempt. An item has at most 32 fields.
@@ -97,6 +100,7 @@ pub(super) struct Slot {
     /// Its name in the cart: a hash, because the id itself gives access to the order. Also the actor of its sale in carts that
     /// have one for each order.
     alias: Actor,
+    restore_ms: Option<u64>,
 }
 
 /// Derives an actor from the id of an order.
@@ -130,20 +134,30 @@ pub(super) struct CartOrders {
     cart: Key,
     /// The actor of all sales, and of nothing else.
     seller: Actor,
+    /// The time of the shop's last restore.
+    restore_ms: Option<u64>,
 }
 
 impl CartOrders {
     /// Creates the orders of this cart. `shop` is the namespace of the shop's order ids.
-    pub(super) fn new(shop: Uuid, cart: Key) -> Self {
+    pub(super) fn new(shop: Uuid, cart: Key, restore_ms: Option<u64>) -> Self {
         let seller = derived_actor("bookend frontend seller of a cart v1", OrderId::of_cart(shop, cart.as_str(), 1));
-        Self { shop, cart, seller }
+        Self { shop, cart, seller, restore_ms }
     }
 
-    /// Returns the cart's `nth` order, from 1.
+    /// Returns the cart's `nth` order, from 1, with its id in a shop that was never restored.
     pub(super) fn slot(&self, nth: u64) -> Slot {
         let order = OrderId::of_cart(self.shop, self.cart.as_str(), nth);
         let alias = derived_actor("bookend frontend sale of a cart v1", order);
-        Slot { order, sale: Dot { actor: self.seller, n: nth }, alias }
+        Slot { order, sale: Dot { actor: self.seller, n: nth }, alias, restore_ms: None }
+    }
+
+    /// Gives an order its id after the last restore, unless it was begun before that.
+    fn with_current_id(&self, cart: &CounterMap, slot: &Slot) -> Slot {
+        let of_attempt = |attempt: &Attempt| cart.field(&attempt.name, RESTORE)?.parse().ok();
+        let restore_ms =
+            self.restore_ms.and_then(|last| Self::attempts(cart, slot).first().map_or(Some(last), of_attempt));
+        Slot { order: OrderId(after_restore(slot.order.0, restore_ms)), restore_ms, ..*slot }
     }
 
     /// Returns how many of the cart's own orders are settled.
@@ -159,14 +173,14 @@ impl CartOrders {
     /// Returns the order that the next checkout asks for.
     pub(super) fn next(&self, cart: &CounterMap) -> Slot {
         let adopted = self.adopted(cart).into_iter().find(|slot| !slot.is_settled(cart));
-        adopted.unwrap_or_else(|| self.slot(self.settled(cart) + 1))
+        self.with_current_id(cart, &adopted.unwrap_or_else(|| self.slot(self.settled(cart) + 1)))
     }
 
     /// Returns the orders that this cart has adopted from other carts.
     fn adopted(&self, cart: &CounterMap) -> Vec<Slot> {
         let slot = |(name, line): (String, crdt::Line)| {
             let of: Key = line.fields.get(OF_CART)?.parse().ok()?;
-            let slot = Self::new(self.shop, of).slot(line.fields.get(NTH)?.parse().ok()?);
+            let slot = Self::new(self.shop, of, self.restore_ms).slot(line.fields.get(NTH)?.parse().ok()?);
             (slot.adopted() == name).then_some(slot)
         };
         cart.lines().into_iter().filter(|(name, _)| name.starts_with(ADOPTED)).filter_map(slot).collect()
@@ -231,10 +245,11 @@ impl CartOrders {
     /// Returns the order that was asked for with this key, if the key is still stored.
     pub(super) fn asked_for(&self, cart: &CounterMap, key: &IdempotencyKey) -> Option<Slot> {
         let (field, lines) = (field_of(key), cart.lines());
-        self.remembered(cart).find(|slot| {
+        let slot = self.remembered(cart).find(|slot| {
             let beginning = slot.attempts();
             lines.iter().any(|(name, line)| name.starts_with(&beginning) && line.fields.contains_key(&field))
-        })
+        })?;
+        Some(self.with_current_id(cart, &slot))
     }
 
     /// Returns the orders whose attempts are kept.
@@ -264,6 +279,9 @@ impl CartOrders {
         if new {
             cart.add(author.actor, &name, 1)?;
             cart.set(author.actor, &name, LINES, &text, author.stamp)?;
+            if let Some(at_ms) = slot.restore_ms {
+                cart.set(author.actor, &name, RESTORE, &at_ms.to_string(), author.stamp)?;
+            }
         }
         let fields = cart.lines().remove(&name).map(|line| line.fields).unwrap_or_default();
         let field = field_of(key);

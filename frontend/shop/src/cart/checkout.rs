@@ -201,7 +201,7 @@ impl Carts {
     }
 
     pub(super) fn cart_orders(&self, cart: &Key) -> CartOrders {
-        CartOrders::new(self.checkout.namespace(), cart.clone())
+        CartOrders::new(self.checkout.namespace(), cart.clone(), self.checkout.restores.last().copied())
     }
 
     /// Returns the next step, and the cart if an attempt was recorded in it.

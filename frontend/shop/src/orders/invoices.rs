@@ -48,7 +48,13 @@ impl OrderService {
             None => None,
         };
         let logo = self.document_logo(document).await?;
-        Ok(DocumentText::new(order, document, at_ms, addressee.unwrap_or_default(), logo))
+        let mut text = DocumentText::new(order, document, at_ms, addressee.unwrap_or_default(), logo);
+        if self.settings.current().is_rehearsal()
+            && let DocumentText::Sheet(sheet) = &mut text
+        {
+            sheet.void.get_or_insert_with(|| Texts::for_order(order).layout().rehearsal().into());
+        }
+        Ok(text)
     }
 
     /// Returns the logo that a document was issued with. It goes without only if the picture is lost, not while that is out of reach.

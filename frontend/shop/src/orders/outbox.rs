@@ -39,14 +39,24 @@ impl OrderService {
         }
         // Another frontend may have changed the letterhead a moment ago.
         self.settings.refresh().await;
-        let (payments, others): (Vec<_>, Vec<_>) =
-            leased.into_iter().partition(|(_, task)| matches!(task, Task::Collect | Task::Refund));
+        let (payments, others): (Vec<_>, Vec<_>) = leased
+            .into_iter()
+            .filter(|(order, task)| !self.is_held(order, *task))
+            .partition(|(_, task)| matches!(task, Task::Collect | Task::Refund));
         let has_payments = !payments.is_empty();
         for (order, _) in payments {
             self.queue_payment(order);
         }
         let attempts: Vec<_> = others.iter().map(|(order, task)| self.try_task(order, *task)).collect();
         join_all(attempts).await.contains(&true) || has_payments
+    }
+
+    /// Whether a task waits because the order is from a backup. The payment provider's word holds all the same.
+    fn is_held(&self, order: &Order, task: Task) -> bool {
+        let is_by_date = task == Task::Remind || task == Task::Lapse && !order.is_paid_online();
+        is_by_date
+            && (self.settings.current().is_rehearsal()
+                || self.restore.as_ref().is_some_and(|notice| notice.holds(order)))
     }
 
     /// Issues documents, restocks returns and pays back online at once, so that the next page shows them. The outbox repeats what fails.

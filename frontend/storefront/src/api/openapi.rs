@@ -26,7 +26,8 @@ use web::static_files::CACHE_ONE_MINUTE;
 
 const DESCRIPTION: &str = "A bookshop on replicated catalogs and orders. \"Classic\" is the published bookstore API. \"v1\" is \
     for new programs: prices in cents, cursors, and RFC 9457 problems. A purchase happens once for each \
-    `Idempotency-Key`: after a timeout or a 503, repeat the request with the same key.";
+    `Idempotency-Key`: after a timeout or a 503, repeat the request with the same key. While the shop's disk is full, \
+    any write can get 507, and has changed nothing.";
 
 /// The OpenAPI document.
 pub static DOCUMENT: LazyLock<OpenApi> = LazyLock::new(|| {

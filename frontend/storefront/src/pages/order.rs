@@ -101,7 +101,7 @@ pub(super) async fn order(
     let (order, failure) = &shop.orders.follow_payment(order).await;
     let now_ms = serve::clock::trusted_ms();
     let arrival = Arrival::from_query(request.query_string());
-    let stage = PaymentStage::new(order, arrival, now_ms);
+    let stage = PaymentStage::new(order, arrival, shop.payments.page_url(order), now_ms);
     let handover = if order.is_delivery() { Handover::Delivery } else { Handover::Collection };
     let texts = visitor::texts(&request);
     let (lines, books, customer) =

@@ -115,11 +115,11 @@ texts! {
         shop_clock: en "The shop’s clock", de "Die Uhr des Shops";
         machine_clock(machine): en "The clock of the machine {machine}", de "Die Uhr des Rechners {machine}";
         clock_text(clock, from, to):
-            en "{clock} has jumped from {from} to {to}. For now it cancels no overdue order, and deletes no customer’s data and no old backup. New orders and invoices get the new date.",
-            de "{clock} ist vom {from} auf den {to} gesprungen. Vorerst werden deshalb keine überfälligen Bestellungen storniert und keine Kundendaten oder alten Sicherungen gelöscht. Neue Bestellungen und Rechnungen tragen das neue Datum.";
+            en "{clock} has jumped from {from} to {to}. For now it cancels no overdue order, and deletes no customer’s data and no old backup. New orders and invoices get the new date, and keep it.",
+            de "{clock} ist vom {from} auf den {to} gesprungen. Vorerst werden deshalb keine überfälligen Bestellungen storniert und keine Kundendaten oder alten Sicherungen gelöscht. Neue Bestellungen und Rechnungen erhalten dauerhaft das neue Datum.";
         clock_action:
-            en "If the new date is wrong, set the machine’s clock, for example with this command. If it is right, confirm it at the desk under System, Alarms.",
-            de "Ist das neue Datum falsch, stellen Sie die Uhr des Rechners, etwa mit diesem Befehl. Stimmt es, bestätigen Sie es in der Verwaltung unter System, Alarme.";
+            en "If the new date is wrong, set the machine’s clock, for example with this command. If it is right, confirm it at the desk under System, Alarms: until then, online payments fail.",
+            de "Ist das neue Datum falsch, stellen Sie die Uhr des Rechners, etwa mit diesem Befehl. Stimmt es, bestätigen Sie es in der Verwaltung unter System, Alarme: Bis dahin scheitern Online-Zahlungen.";
         clock_is_right:
             en "The new date is right. Overdue orders may be cancelled and old data deleted, which can’t be undone.",
             de "Das neue Datum stimmt. Überfällige Bestellungen dürfen storniert und alte Daten gelöscht werden; das ist endgültig.";

@@ -37,8 +37,8 @@ texts! {
             en "This file has more than {megabytes} MB. Save a smaller copy, and upload that.",
             de "Diese Datei hat mehr als {megabytes} MB. Speichern Sie eine kleinere Kopie, und laden Sie diese hoch.";
         many_pixels(megapixels):
-            en "This picture has more than {megapixels} megapixels. Save a smaller copy, and upload that.",
-            de "Dieses Bild hat mehr als {megapixels} Megapixel. Speichern Sie eine kleinere Kopie, und laden Sie diese hoch.";
+            en "This picture has more than {megapixels} megapixels, the limit for its kind of file. Save a smaller copy, and upload that.",
+            de "Dieses Bild hat mehr als {megapixels} Megapixel, die Grenze für diese Dateiart. Speichern Sie eine kleinere Kopie, und laden Sie diese hoch.";
         other_format(format):
             en "{format} files can’t be used as a logo. Open the file, save or export it as PNG or JPEG, and upload that.",
             de "{format}-Dateien lassen sich nicht als Logo verwenden. Öffnen Sie die Datei, speichern oder exportieren Sie sie als PNG oder JPEG, und laden Sie diese hoch.";

@@ -11,8 +11,8 @@ texts! {
         last: en "Last backup", de "Letzte Sicherung";
         none_yet: en "None yet", de "Noch keine";
         last_elsewhere:
-            en "It was stored in another place, so it is not among the files below.",
-            de "Sie wurde an einem anderen Ort abgelegt und fehlt deshalb unten bei den Dateien.";
+            en "It is not among the files below: it is in another place, or its disk is not connected.",
+            de "Sie fehlt unten bei den Dateien: Sie liegt an einem anderen Ort, oder ihre Platte ist nicht angeschlossen.";
         encrypted: en "Encrypted", de "Verschlüsselt";
         unencrypted: en "Not encrypted", de "Unverschlüsselt";
 
@@ -111,8 +111,8 @@ texts! {
 
         restore: en "Restoring", de "Wiederherstellen";
         restore_about:
-            en "The shop returns as it was when the backup began. To try only a file and its key, add --check.",
-            de "Der Laden kehrt so zurück, wie er zu Beginn der Sicherung war. Um nur eine Datei und ihren Schlüssel zu prüfen, ergänzen Sie --check.";
+            en "The shop returns as it was when the backup began. To try only a file and its key, add --check. For a trial copy that sends nothing, add --rehearsal.",
+            de "Der Laden kehrt so zurück, wie er zu Beginn der Sicherung war. Um nur eine Datei und ihren Schlüssel zu prüfen, ergänzen Sie --check. Für einen Probelauf, der nichts versendet, ergänzen Sie --rehearsal.";
         restore_folder:
             en "Put the file into an empty folder, on a machine that has Bookend.",
             de "Legen Sie die Datei in einen leeren Ordner, auf einem Rechner mit Bookend.";
@@ -129,12 +129,13 @@ texts! {
         confirmed: en "The checklist counts backups as arranged.", de "Die Sicherung gilt als geregelt.";
         undo: en "Take that back", de "Zurücknehmen";
 
+        misdated: en "Wrong date", de "Falsches Datum";
         lacks_replicas: en "Incomplete", de "Unvollständig";
         last_lacks(names):
             en "The last backup is incomplete: {names} could not be read, so the latest changes may be missing. Make another once the whole shop runs.",
             de "Die letzte Sicherung ist unvollständig (nicht lesbar: {names}), die neuesten Änderungen können fehlen. Sichern Sie erneut, sobald der ganze Shop läuft.";
         old_copy(day):
-            en "Your newest backup away from the shop’s disk is from {day}. If that disk fails, everything since is lost. Download a new one.",
-            de "Ihre neueste Sicherung außerhalb der Festplatte des Shops ist vom {day}. Fällt die Platte aus, ist alles seither verloren. Laden Sie eine neue herunter.";
+            en "Your newest backup away from the shop’s disk is from {day}, as far as the shop knows. If that disk fails, everything since may be lost. Download a new one.",
+            de "Ihre neueste Sicherung außerhalb der Festplatte des Shops ist, soweit bekannt, vom {day}. Fällt die Platte aus, kann alles seither verloren sein. Laden Sie eine neue herunter.";
     }
 }

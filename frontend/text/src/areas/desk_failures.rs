@@ -85,7 +85,7 @@ texts! {
         to_desk: en "To the desk", de "Zur Verwaltung";
 
         disk_full:
-            en ("The shop’s disk is full", "Nothing was changed. Try again once some space has been freed."),
-            de ("Die Festplatte des Shops ist voll", "Es wurde nichts geändert. Versuchen Sie es erneut, sobald wieder Platz ist.");
+            en ("The shop’s disk is full", "Nothing was changed. Try again once the shop’s disk has room."),
+            de ("Die Festplatte des Shops ist voll", "Es wurde nichts geändert. Versuchen Sie es erneut, sobald die Festplatte wieder Platz hat.");
     }
 }

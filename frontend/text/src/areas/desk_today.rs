@@ -47,20 +47,20 @@ texts! {
 
         restored(time): en "The shop went back to {time}", de "Der Shop wurde auf den {time} zurückgesetzt";
         restored_text:
-            en "It was restored from a backup. What happened after that moment is missing here.",
-            de "Er wurde aus einer Sicherung wiederhergestellt. Was danach geschah, fehlt hier.";
+            en "It was restored from a backup. What happened after that moment is missing here. While this notice shows, no order from before is cancelled as overdue.",
+            de "Er wurde aus einer Sicherung wiederhergestellt. Was danach geschah, fehlt hier. Solange dieser Hinweis steht, wird keine ältere Bestellung als überfällig storniert.";
         restored_steps:
             en [
                 "Count the shelf: copies that were sold since are on sale again, and deliveries are missing.",
                 "Look for later orders, invoices and payments in your mailbox, on paper, and at your bank or Stripe.",
-                "Check each open order before you pack or refund it: that may have been done already.",
-                "Repeat later changes of books, settings, staff and API tokens, and erasures of customers’ data.",
+                "Check each open order: it may have been paid, sent, collected or refunded since. Record that again.",
+                "Repeat later changes of books, settings, staff, API tokens and secrets, and erasures of customers’ data.",
             ],
             de [
                 "Zählen Sie das Regal: Seither verkaufte Exemplare sind wieder im Angebot, und Lieferungen fehlen.",
                 "Suchen Sie spätere Bestellungen, Rechnungen und Zahlungen im Postfach, auf Papier und bei Ihrer Bank oder Stripe.",
-                "Prüfen Sie jede offene Bestellung, bevor Sie packen oder erstatten: Das kann schon geschehen sein.",
-                "Wiederholen Sie spätere Änderungen an Büchern, Einstellungen, Personal und API-Tokens sowie Löschungen von Kundendaten.",
+                "Prüfen Sie jede offene Bestellung: Sie kann seither bezahlt, versandt, abgeholt oder erstattet sein. Tragen Sie das nach.",
+                "Wiederholen Sie spätere Änderungen an Büchern, Einstellungen, Personal, API-Tokens und Geheimnissen sowie Löschungen von Kundendaten.",
             ];
         dismiss_restore: en "All done: hide this notice", de "Alles erledigt: Hinweis ausblenden";
     }

@@ -50,10 +50,10 @@ texts! {
                 "Dieser Laden hat keine Warenkörbe, keine Listen und keine Konten. Kaufen Sie ein Buch nach dem anderen, mit „Jetzt kaufen“ auf seiner Seite.",
             );
         order_not_found:
-            en ("Order not found", "Check that you copied the whole link. It is long because it is secret."),
+            en ("Order not found", "Check that you copied the whole link. It is long because it is secret. If it is whole, ask the shop."),
             de (
                 "Bestellung nicht gefunden",
-                "Prüfen Sie, ob Sie den ganzen Link kopiert haben. Er ist lang, weil er geheim ist.",
+                "Prüfen Sie, ob Sie den ganzen Link kopiert haben. Er ist lang, weil er geheim ist. Ist er vollständig, fragen Sie im Laden nach.",
             );
         list_not_found:
             en ("List not found", "Check that you copied the whole link. It is long because it is secret."),

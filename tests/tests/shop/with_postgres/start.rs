@@ -5,7 +5,7 @@ use pg_cluster::{Certificate, Cluster as Database, Server};
 use std::fs::{self, File};
 use std::process::{Command, Stdio};
 use std::time::Duration;
-use tests::service::Service;
+use tests::service::{Service, until_status};
 use tests::{Cluster, Ports, Process, bookend, seed, wait_until};
 
 /// The launcher of a shop. Dropping it closes the shop.
@@ -99,6 +99,12 @@ async fn a_failing_database_is_an_alarm_and_an_emptied_one_gets_no_new_shop() {
     service.desk.wait_for_text("/desk/alarms", &["can’t sell at the moment", "PostgreSQL does not answer"]).await;
     database.launch(Server::First).expect("it starts");
     service.shows("/desk/alarms", "All is well").await;
+
+    let refuse = "create function refuse() returns trigger language plpgsql as 'begin raise disk_full; end';
+        create trigger refuse before insert on bookend_catalog.journal for each row execute function refuse()";
+    database.sql(refuse).await.expect("created");
+    until_status(507, async || service.shop.customer().get("/buy?id=1").await).await;
+    service.desk.wait_for_text("/desk/alarms", &["can’t sell at the moment"]).await;
 
     service.shop.closes().await;
     database.sql("create database empty").await.expect("created");

@@ -72,6 +72,11 @@ impl Picture {
         self.moment(file.at_ms)
     }
 
+    /// Whether a clock that was ahead has dated it. Such a file is never the last one.
+    fn is_misdated(&self, file: &BackupFile) -> bool {
+        self.backups.last.as_ref().is_none_or(|last| file.at_ms > last.at_ms)
+    }
+
     fn file_size(&self, file: &BackupFile) -> String {
         size(self.texts, file.bytes)
     }

@@ -4,7 +4,7 @@ use super::*;
 use domain::Money;
 
 pub(in crate::cart) fn cart_orders(cart: &str) -> CartOrders {
-    CartOrders::new(Uuid::from_u128(1), Key::from_parts("cart", cart).expect("a key"))
+    CartOrders::new(Uuid::from_u128(1), Key::from_parts("cart", cart).expect("a key"), None)
 }
 
 pub(in crate::cart) fn author(bits: u128) -> Author {
@@ -195,5 +195,18 @@ fn a_basket_can_be_read_back_from_its_text_and_invalid_texts_are_rejected() {
     }
     for text in ["", "3", "3:0", "3:1,3:1", "3:1,", "x:1"] {
         assert_eq!(read(text), None, "{text:?}");
+    }
+}
+
+#[test]
+fn after_a_restore_only_an_order_that_was_begun_keeps_its_id() {
+    let [never, once, twice] = [None, Some(5), Some(9)].map(|restore_ms| CartOrders { restore_ms, ..cart_orders("c") });
+    for (before, after) in [(&never, &once), (&once, &twice)] {
+        let mut cart = cart(&[(1, 1)]);
+        let slot = before.next(&cart);
+        assert_ne!(after.next(&cart).order, slot.order);
+        before.begin(&mut cart, author(1), &slot, &basket_of(&[(1, 1)]), &key("k")).expect("room");
+        assert_eq!(after.next(&cart), slot);
+        assert_eq!(after.asked_for(&cart, &key("k")), Some(slot));
     }
 }

@@ -374,7 +374,7 @@ impl Described {
             let address = HeaderBuilder::new().schema(String::schema()).description(Some("The new address."));
             answer = answer.header("Location", address.build());
         }
-        if matches!(status, 429 | 503) {
+        if matches!(status, 429 | 503 | 507) {
             let seconds =
                 HeaderBuilder::new().schema(whole(1, 60)).description(Some("Seconds until the next attempt."));
             answer = answer.header("Retry-After", seconds.build());

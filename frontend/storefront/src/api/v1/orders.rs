@@ -12,7 +12,6 @@ use actix_web::{HttpRequest, HttpResponse};
 use domain::order::Receipt;
 use domain::{IdempotencyKey, Problem, ProblemKind};
 use futures::future::{join, join_all};
-use order_rules::online_payment;
 use public_api::customer::Customer;
 use public_api::v1::{NewOrder, Order, Orders};
 use serve::input::Json;
@@ -136,6 +135,6 @@ async fn with_customer(shop: &Shop, receipt: Receipt, customer: Option<Customer>
 async fn body(shop: &Shop, receipt: &Receipt) -> Order {
     let books = shop.orders.books(&receipt.order).await;
     let titles = books.into_iter().map(|book| Some(book?.state().title.value.clone()));
-    let payment_url = online_payment::payment_url(&receipt.order, serve::clock::trusted_ms()).map(str::to_owned);
+    let payment_url = shop.payments.page_url(&receipt.order).map(str::to_owned);
     Order { payment_url, ..Order::new(receipt, titles) }
 }

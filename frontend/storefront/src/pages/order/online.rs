@@ -45,14 +45,14 @@ pub(super) enum PaymentStage {
 
 impl PaymentStage {
     /// The stage at this time, in Unix milliseconds; `None` if the order waits for no online payment.
-    pub(super) fn new(order: &Order, arrival: Arrival, now_ms: u64) -> Option<Self> {
+    pub(super) fn new(order: &Order, arrival: Arrival, page_url: Option<&str>, now_ms: u64) -> Option<Self> {
         if arrival == Arrival::AfterPaying && online_payment::is_undecided(order) && order.charges().is_empty() {
             return Some(Self::Checking);
         }
         if !online_payment::is_awaited(order) || awaits_cancellation(order) {
             return None;
         }
-        Some(match online_payment::payment_url(order, now_ms) {
+        Some(match page_url {
             Some(url) => Self::Payable(url.into()),
             None if online_payment::is_payable(order, now_ms) => Self::NotOpen,
             None => Self::Expired,
@@ -135,7 +135,9 @@ mod tests {
     #[test]
     fn the_link_ends_with_the_deadline() {
         let open = order(vec![opened()]);
-        let stage = |order: &Order, now_ms| PaymentStage::new(order, Arrival::Other, now_ms);
+        let stage = |order: &Order, now_ms| {
+            PaymentStage::new(order, Arrival::Other, online_payment::payment_url(order, now_ms), now_ms)
+        };
         assert_eq!(stage(&open, DEADLINE_MS - 1), Some(PaymentStage::Payable(URL.into())));
         assert_eq!(PaymentStage::Payable(URL.into()).refresh_s(&open, DEADLINE_MS - 2_500), 3);
         assert_eq!(stage(&open, DEADLINE_MS), Some(PaymentStage::Expired));
@@ -145,7 +147,7 @@ mod tests {
 
     #[test]
     fn only_the_provider_ends_a_check() {
-        let stage = |events| PaymentStage::new(&order(events), Arrival::from_query("paid"), DEADLINE_MS);
+        let stage = |events| PaymentStage::new(&order(events), Arrival::from_query("paid"), None, DEADLINE_MS);
         let charge = Charge { session: session(), payment: ProviderId("pi_1".into()), cents: 1000, is_test: false };
         let lapse = PaymentEvent::Ended(Some(session()), Ending::Lapse);
         assert_eq!(stage(vec![opened()]), Some(PaymentStage::Checking));

@@ -13,7 +13,8 @@ use tokio::task::JoinHandle;
 /// False while the runtime shuts down, and where replicas share a process, as in tests.
 static OWNS_PROCESS: AtomicBool = AtomicBool::new(false);
 
-pub(crate) fn set_owns_process(owns_process: bool) {
+/// Chooses whether a panic ends the process.
+pub fn set_owns_process(owns_process: bool) {
     OWNS_PROCESS.store(owns_process, Ordering::Relaxed);
 }
 
@@ -54,18 +55,16 @@ mod tests {
     use super::*;
 
     /// Runs itself in a child process, which gets the kind of work in `FAILING_WORK`.
-    #[test]
-    fn a_panic_ends_the_process() {
+    #[tokio::test]
+    async fn a_panic_ends_the_process() {
         match std::env::var("FAILING_WORK") {
             Ok(kind) => {
-                _ = crate::command_line::run("child", async {
-                    if kind == "task" {
-                        drop(spawn(async { panic!("planted") }).await);
-                    } else {
-                        drop(spawn_thread("failing", || panic!("planted")).expect("a thread").join());
-                    }
-                    Ok(())
-                });
+                set_owns_process(true);
+                if kind == "task" {
+                    drop(spawn(async { panic!("planted") }).await);
+                } else {
+                    drop(spawn_thread("failing", || panic!("planted")).expect("a thread").join());
+                }
             }
             Err(_) => {
                 for kind in ["task", "thread"] {
