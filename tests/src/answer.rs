@@ -98,7 +98,8 @@ impl Answer {
         let envelope = serde_json::to_string(&Failure::new(status, message.clone())).expect("plain data");
         assert_eq!(self.text, envelope, "not the classic envelope");
         assert!(message.to_lowercase().contains(&words.to_lowercase()), "the message does not name {words:?}: {self}");
-        assert_eq!(status == 503, !self.header("retry-after").is_empty(), "Retry-After belongs to 503: {self}");
+        let has_retry_after = !self.header("retry-after").is_empty();
+        assert_eq!(matches!(status, 503 | 507), has_retry_after, "Retry-After belongs to 503 and 507: {self}");
         self
     }
 

@@ -176,7 +176,8 @@ async fn an_order_replica_that_lost_its_data_gets_every_order_back() {
 }
 
 /// Starts a shop with one replica per tier, so that no other can replace `name`, and fills the disk space of that replica.
-async fn shop_with_full_replica(name: &str) -> (Cluster, Vec<Bought>) {
+/// The first purchase that does not fit gets `status`.
+async fn shop_with_full_replica(name: &str, status: u16) -> (Cluster, Vec<Bought>) {
     let shop = Cluster::builder().carts(0).in_files().stock(seed::books(stock(100_000))).start().await;
     shop.stop(name).await;
     shop.launch_with(name, &["--most-data-mib", "0.3"]);
@@ -187,7 +188,7 @@ async fn shop_with_full_replica(name: &str) -> (Cluster, Vec<Bought>) {
         match customer.buys_with_key(1, 1, &format!("full-{nth}")).await {
             Ok(order) => bought.push(order),
             Err(full) => {
-                full.fails(507, "");
+                full.fails(status, "");
                 return (shop, bought);
             }
         }
@@ -197,7 +198,7 @@ async fn shop_with_full_replica(name: &str) -> (Cluster, Vec<Bought>) {
 
 #[tokio::test]
 async fn full_catalog_answers_507_and_recovers_without_loss() {
-    let (shop, mut bought) = shop_with_full_replica("catalogA").await;
+    let (shop, mut bought) = shop_with_full_replica("catalogA", 507).await;
     let mut stocked = stock(100_000);
     // Entries smaller than a purchase may still fit for a while.
     let full = loop {
@@ -220,7 +221,7 @@ async fn full_catalog_answers_507_and_recovers_without_loss() {
 
 #[tokio::test]
 async fn an_order_replica_without_room_keeps_what_was_sold_meanwhile_when_it_has_room() {
-    let (shop, mut bought) = shop_with_full_replica("orderA").await;
+    let (shop, mut bought) = shop_with_full_replica("orderA", 503).await;
     let answer = shop.get("orderA", "/orders").await;
     answer.has_status(200);
     shop.stop("orderA").await;
