@@ -2,7 +2,7 @@
 
 use crate::out::{say, warn};
 use crate::shop::Shop;
-use cluster::{Member, Secrets, Tier};
+use cluster::{Member, Roster, Secrets, Tier};
 use futures::future::join_all;
 use serde_json::Value;
 use serve::health::Ready;
@@ -51,13 +51,23 @@ impl Shop {
         state.restore.as_ref().map(|proof| proof.at_ms) < own.map(|restore| restore.at_ms)
     }
 
-    /// Returns the names of the replicas that refuse writes for lack of space.
-    pub(crate) async fn full_replicas(&self, members: &[Member]) -> Vec<String> {
+    /// Names the replicas that refuse writes for lack of space, and returns whether there are any.
+    pub(crate) async fn warn_of_full_replicas(&self, roster: &Roster, members: &[Member]) -> bool {
+        if roster.store().is_some() {
+            return false;
+        }
         let states =
             join_all(members.iter().filter(|member| member.tier != Tier::Frontend).map(|member| self.state(member)))
                 .await;
         let full = states.into_iter().flatten().filter(|state| state.disk.is_some_and(|disk| disk.is_full()));
-        full.map(|state| state.replica).collect()
+        let names: Vec<String> = full.map(|state| state.replica).collect();
+        if !names.is_empty() {
+            warn(format_args!(
+                "ALARM: {} have no room left, and store no orders or changes. Free some disk space, or raise MOST_DATA_MIB if it is set.",
+                names.join(", ")
+            ));
+        }
+        !names.is_empty()
     }
 
     /// Waits until all these replicas accept requests. Prints the reasons and returns false if one exits or exceeds the

@@ -113,17 +113,11 @@ pub(crate) async fn open(shop: &mut Shop, how: &Start, opener: Opener) -> Result
         return Err(Fatal::Failed("not all replicas are ready: the reasons are above".into()));
     };
     let (count, seconds) = (started.len(), began.elapsed().as_secs_f64());
-    let full = if roster.store().is_none() { shop.full_replicas(&started).await } else { Vec::new() };
-    if is_complete && full.is_empty() {
+    let is_full = shop.warn_of_full_replicas(&roster, &started).await;
+    if is_complete && !is_full {
         say(format_args!("All {count} replicas are ready after {seconds:.1} s."));
     } else {
         say(format_args!("{count} replicas run after {seconds:.1} s."));
-    }
-    if !full.is_empty() {
-        warn(format_args!(
-            "ALARM: {} have no room left, and store no orders or changes. Free some disk space, or raise MOST_DATA_MIB if it is set.",
-            full.join(", ")
-        ));
     }
     if shop.paths.clock_jump().exists() {
         warn("ALARM: The clock has jumped ahead. Set it, or confirm the date at the desk: System, Alarms.");

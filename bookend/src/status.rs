@@ -13,17 +13,21 @@ use std::time::Duration;
 pub(crate) async fn status(shop: &Shop, ignore_alarms: bool) -> Result<ExitCode, Fatal> {
     let roster = shop.roster()?;
     let mut all_ready = true;
+    let mut ready = Vec::new();
     say(format_args!("{:<10} {:<8} {:<28} {:<12} STATE", "NAME", "PID", "URL", "UPTIME"));
     for member in roster.members().iter().filter(|member| !shop.only_here || shop.is_on_this_machine(member)) {
         let (line, is_ready) = shop.describe(member).await;
         say(line);
         all_ready &= is_ready;
+        ready.extend(is_ready.then(|| member.clone()));
     }
     warn_of_needed_machines(&roster);
     if !all_ready && let Err(error) = shop.reject_lost_data().and_then(|()| serve::fence::check(&shop.paths)) {
         warn(format_args!("bookend: {error}"));
     }
-    let has_alarm = shop.print_alarms(&roster).await;
+    // The shop's own alarm comes only after `alarm_after`.
+    let is_full = shop.warn_of_full_replicas(&roster, &ready).await;
+    let has_alarm = shop.print_alarms(&roster).await || is_full;
     Ok(if all_ready && (!has_alarm || ignore_alarms || shop.only_here) { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
 
