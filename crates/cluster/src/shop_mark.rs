@@ -28,7 +28,7 @@ impl ShopMark {
         self.files.iter().map(PathBuf::as_path).find(|file| file.exists())
     }
 
-    /// Sets it.
+    /// Records that a real shop uses the data directory, so that no new shop opens in its place.
     ///
     /// # Errors
     /// If neither folder can be written.

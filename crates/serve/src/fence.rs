@@ -58,7 +58,7 @@ pub fn mark_outdated(paths: &Paths) -> Fatal {
 /// Checks that the data is not marked as outdated.
 ///
 /// # Errors
-/// Its refusal.
+/// If the shop was restored elsewhere, so this data must not be served.
 pub fn check(paths: &Paths) -> Result<(), Fatal> {
     if paths.outdated().exists() { Err(refusal(paths)) } else { Ok(()) }
 }
