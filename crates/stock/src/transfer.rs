@@ -4,7 +4,7 @@
 //! journal. So a repeated request gives nothing twice.
 
 use crate::{Op, Shelf};
-use domain::ItemId;
+use domain::{ItemId, range};
 use journal::ActorId;
 use serde::{Deserialize, Serialize};
 
@@ -57,7 +57,8 @@ impl Shelf {
     pub fn grant(&self, request: &TransferRequest) -> Granted {
         let book = self.book(request.item);
         let given = book.map_or(0, |book| book.given(self.me, request.to));
-        let held = book.map_or(0, |book| book.units_of(self.me));
+        // Other replicas refuse a total beyond the range.
+        let held = book.map_or(0, |book| book.units_of(self.me)).min(range::MAX.saturating_sub(given));
         if request.at_least <= given {
             return Granted::Before;
         }

@@ -189,3 +189,18 @@ fn an_operation_beyond_the_range_is_refused_by_name_of_its_number() {
     let refused = Body::from_text(text.to_string()).expect("JSON").read::<Op>().expect_err("too many units");
     assert!(refused.to_string().contains("18446744073709551615 is too large"), "{refused}");
 }
+
+#[test]
+fn transfers_end_at_the_largest_total_that_others_can_read() {
+    let mut shelf = Shelf::new(ME, Numbers::new('A', 0, false));
+    let item = ItemId(1);
+    for giver in [11, 12] {
+        shelf.apply(ActorId::from_bits(giver), 1, Op::Give { item, to: ME, cum: range::MAX });
+    }
+    let to = ActorId::from_bits(11);
+    let request = TransferRequest { item, to, at_least: u64::MAX, mode: TransferMode::Balance { keep: 0 } };
+    let last = Op::Give { item, to, cum: range::MAX };
+    assert_eq!(shelf.grant(&request), Granted::Now(last.clone()));
+    shelf.apply(ME, 1, last);
+    assert_eq!(shelf.grant(&request), Granted::Few);
+}
