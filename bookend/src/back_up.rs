@@ -143,8 +143,11 @@ impl Attempt {
         let is_elsewhere = !is_same_disk(&folder, self.shop.paths.root());
         let is_backup_dir = self.is_backup_dir();
         self.record(|status| {
-            let used = if is_backup_dir { &mut status.folder } else { &mut status.other_folder };
-            *used = UsedFolder::from_path(&folder);
+            if is_backup_dir {
+                status.folder = UsedFolder::from_path(&folder);
+            } else if is_elsewhere {
+                status.other_folder = UsedFolder::from_path(&folder);
+            }
             status.last = Some(file.clone());
             status.other_disk_ms = is_elsewhere.then_some(at_ms).or(status.other_disk_ms);
         });

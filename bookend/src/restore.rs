@@ -38,7 +38,7 @@ What happened after the backup is not in the shop:
   - Copies that were sold since are in stock again, and deliveries are missing. Count the shelf.
   - Later orders, invoices and payments are only in your mailbox, on paper, and at your bank or Stripe.
   - Changes of books, settings, staff and secrets are undone, and so are erasures of customers' data. Repeat them.
-No order of the backup is cancelled as overdue until you dismiss the notice on the desk's page Today.
+Until you dismiss the notice on the desk's page Today, no order of the backup is cancelled as overdue, unless it was to be paid online.
 Order numbers jump ahead, and invoices begin a new series, so that no number is given twice.
 
 Next: bookend up

@@ -24,10 +24,14 @@ impl Shop {
             return Ok(());
         }
         let data = self.paths.root().display();
-        let file = self.paths.unfinished_restore();
+        // With the backup's secrets and settings, a sample shop would pass for the real one.
+        let way_out = if self.has_secrets() {
+            "move that folder and env.cfg away".to_owned()
+        } else {
+            format!("delete {}", self.paths.unfinished_restore().display())
+        };
         Err(Fatal::Usage(format!(
-            "a restore in {data} was interrupted: run `bookend restore` again. To give it up, delete {}",
-            file.display()
+            "a restore in {data} was interrupted: run `bookend restore` again. To give it up, {way_out}"
         )))
     }
 

@@ -114,6 +114,18 @@ impl Engine {
         }
     }
 
+    /// Whether shared tables can grow. Without this trial, a quiet shop would not notice that a full disk has been freed.
+    pub(crate) fn has_room(&mut self) -> bool {
+        let Self::Shared(shared, _) = self else { return true };
+        let trial = shared.connect().and_then(|connection| {
+            connection.begin("begin")?;
+            store::append_ballast(connection)?;
+            connection.send_changes()?;
+            connection.rollback()
+        });
+        trial.inspect_err(|_| shared.connection = None).is_ok()
+    }
+
     /// Maintenance after each batch.
     pub(crate) fn after_commit(&mut self) {
         if let Self::Own(own) = self {

@@ -83,6 +83,12 @@ pub(crate) fn append(to: &dyn Data, entries: &[Entry]) -> sql::Result<()> {
     each(to, SET_HEAD, last.into_values().map(row))
 }
 
+/// Writes a row that needs new pages, because it is large and can't be compressed. The caller has to roll it back.
+pub(crate) fn append_ballast(to: &dyn Data) -> sql::Result<()> {
+    let body: String = (0..1000_u16).map(|n| blake3::hash(&n.to_le_bytes()).to_string()).collect();
+    each(to, APPEND, [("", 0_u64, "", body.as_str())])
+}
+
 /// The hash of entry `at` of an actor; the genesis hash for 0.
 ///
 /// # Errors

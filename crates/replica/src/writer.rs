@@ -13,11 +13,14 @@ use journal::{ActorId, Draft, Held, Operation, Run, Tail, Witness};
 use sql::Data;
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex};
-use std::time::Instant;
+use std::time::{Duration, Instant};
 use tokio::sync::{mpsc, oneshot, watch};
 
 /// Maximum work of one transaction. It limits how long the first caller waits.
 const MAX_BATCH: usize = 1024;
+
+/// Time between two trial writes to a PostgreSQL whose disk was full.
+const TRIAL_INTERVAL: Duration = Duration::from_secs(5);
 
 pub(crate) type Answer<T> = oneshot::Sender<Result<T, WriteError>>;
 
@@ -69,6 +72,7 @@ impl<M: Stored> Writer<M> {
         if let Err(error) = self.commit(&mut Batch::from_work(std::iter::empty())) {
             self.database.handle_batch_error(&error);
         }
+        let mut last_trial = Instant::now();
         while queue.blocking_recv_many(&mut work, MAX_BATCH) > 0 {
             let started = Instant::now();
             metrics::histogram!("journal_batch_size").record(u32::try_from(work.len()).unwrap_or(u32::MAX));
@@ -85,6 +89,11 @@ impl<M: Stored> Writer<M> {
             }
             metrics::histogram!("journal_commit_seconds").record(started.elapsed());
             self.database.after_commit();
+            if self.published.borrow().is_full && last_trial.elapsed() > TRIAL_INTERVAL {
+                let is_full = !self.database.has_room();
+                self.published.send_modify(|published| Arc::make_mut(published).is_full = is_full);
+                last_trial = Instant::now();
+            }
         }
         self.database.close();
     }

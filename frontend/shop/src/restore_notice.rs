@@ -42,7 +42,8 @@ impl RestoreNotice {
 
     /// Whether staff have yet to check this order: the restore may have lost its payment or its collection.
     pub(crate) fn holds(&self, order: &Order) -> bool {
-        order.created_ms < self.restore.at_ms && self.is_dismissed() != Some(true)
+        // The clock of a new machine may have been behind.
+        order.created_ms < self.restore.at_ms.max(self.restore.backup_ms) && self.is_dismissed() != Some(true)
     }
 
     /// `None` until the settings are read.

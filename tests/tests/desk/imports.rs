@@ -52,7 +52,7 @@ async fn more_bad_rows_than_a_page_shows_are_counted_and_in_the_file() {
     assert_has(&page.text, &["The file has the first 10,000 of 10,100 bad rows."]);
     assert_eq!(page.text.matches("<tr><td>").count(), 50);
     let table = browser.opens(&format!("{path}/bad.csv")).await;
-    assert_eq!(table.text.lines().count(), 10_001);
+    assert_eq!(table.has_status(200).text.lines().count(), 10_001);
 }
 
 #[tokio::test]

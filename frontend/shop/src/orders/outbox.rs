@@ -31,7 +31,7 @@ impl OrderService {
         }
     }
 
-    /// Returns whether a task succeeded or was queued.
+    /// Returns whether a task succeeded, was queued or is held: then more may be due.
     async fn do_due_tasks(self: &Arc<Self>) -> bool {
         let leased = self.orders.lease_tasks().await;
         if leased.is_empty() {
@@ -39,16 +39,17 @@ impl OrderService {
         }
         // Another frontend may have changed the letterhead a moment ago.
         self.settings.refresh().await;
+        let count = leased.len();
         let (payments, others): (Vec<_>, Vec<_>) = leased
             .into_iter()
             .filter(|(order, task)| !self.is_held(order, *task))
             .partition(|(_, task)| matches!(task, Task::Collect | Task::Refund));
-        let has_payments = !payments.is_empty();
+
         for (order, _) in payments {
             self.queue_payment(order);
         }
         let attempts: Vec<_> = others.iter().map(|(order, task)| self.try_task(order, *task)).collect();
-        join_all(attempts).await.contains(&true) || has_payments
+        join_all(attempts).await.contains(&true) || others.len() < count
     }
 
     /// Whether a task waits because the order is from a backup. The payment provider's word holds all the same.

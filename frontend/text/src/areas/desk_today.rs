@@ -47,8 +47,8 @@ texts! {
 
         restored(time): en "The shop went back to {time}", de "Der Shop wurde auf den {time} zurückgesetzt";
         restored_text:
-            en "It was restored from a backup. What happened after that moment is missing here. While this notice shows, no order from before is cancelled as overdue.",
-            de "Er wurde aus einer Sicherung wiederhergestellt. Was danach geschah, fehlt hier. Solange dieser Hinweis steht, wird keine ältere Bestellung als überfällig storniert.";
+            en "It was restored from a backup. What happened after that moment is missing here. While this notice shows, no order from before gets a reminder or is cancelled as overdue, unless it was to be paid online.",
+            de "Er wurde aus einer Sicherung wiederhergestellt. Was danach geschah, fehlt hier. Solange dieser Hinweis steht, wird keine ältere Bestellung angemahnt oder als überfällig storniert, außer sie war online zu bezahlen.";
         restored_steps:
             en [
                 "Count the shelf: copies that were sold since are on sale again, and deliveries are missing.",

@@ -105,6 +105,8 @@ async fn a_failing_database_is_an_alarm_and_an_emptied_one_gets_no_new_shop() {
     database.sql(refuse).await.expect("created");
     until_status(507, async || service.shop.customer().get("/buy?id=1").await).await;
     service.desk.wait_for_text("/desk/alarms", &["can’t sell at the moment"]).await;
+    database.sql("drop function refuse cascade").await.expect("dropped");
+    service.shows("/desk/alarms", "All is well").await;
 
     service.shop.closes().await;
     database.sql("create database empty").await.expect("created");
