@@ -145,7 +145,7 @@ impl Attempt {
         self.record(|status| {
             if is_backup_dir {
                 status.folder = UsedFolder::from_path(&folder);
-            } else if is_elsewhere {
+            } else if is_elsewhere || status.other_folder.is_none() {
                 status.other_folder = UsedFolder::from_path(&folder);
             }
             status.last = Some(file.clone());
