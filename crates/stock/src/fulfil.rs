@@ -9,7 +9,7 @@
 use crate::{KnownSale, Op, Shelf};
 use domain::fulfilment::{Remainder, open_line};
 use domain::sale::SoldLine;
-use domain::{Fulfilment, FulfilmentStep, ItemId, OrderId};
+use domain::{Buyer, Fulfilment, FulfilmentStep, ItemId, OrderId};
 use journal::ActorId;
 
 /// Why an order is not advanced here. Nothing has changed.
@@ -92,11 +92,14 @@ impl Shelf {
     pub fn voids(&self, orders: impl IntoIterator<Item = OrderId>) -> Vec<Op> {
         let must_void = |order: &OrderId| {
             let live = self.live_sales(*order);
-            let mine = live.iter().any(|sale| sale.at.actor == self.me);
+            let Some(mine) = live.iter().find(|sale| sale.at.actor == self.me) else { return false };
             let stands = live.first().is_some_and(|sale| sale.at.actor == self.me);
             let cancelled = || self.steps(*order).any(|step| step.to == Fulfilment::Cancelled);
-            // A sale that was shipped here is never cancelled: if both replicas shipped, two copies have left the shop.
-            mine && !self.shipped_by(*order, self.me) && (!stands || cancelled())
+            if self.shipped_by(*order, self.me) {
+                // If both replicas shipped, two parcels have left the shop. At the counter, a retry has repeated one handover.
+                return !stands && mine.sale.buyer == Buyer::counter() && mine.sale.terms.is_none();
+            }
+            !stands || cancelled()
         };
         let entries =
             |order| if must_void(&order) { vec![Op::Void { order }] } else { self.follow_line_cancellations(order) };

@@ -186,6 +186,23 @@ fn shipped_sale_wins_when_an_order_was_sold_twice() {
 }
 
 #[test]
+fn a_counter_sale_that_was_repeated_apart_takes_one_copy() {
+    for (buyer, left) in [(Buyer::counter(), 3), (Buyer::default(), 2)] {
+        let [mut small, mut large] = [SMALL, LARGE].map(|me| {
+            let mut replica = Replica::new(me);
+            let purchase = Purchase::new(ORDER, buyer.clone(), Basket::single(BOOK, Quantity::ONE));
+            let Sold::Now(sale) = replica.shelf.sell(&purchase, 0) else { panic!("not sold") };
+            replica.write(sale);
+            assert_eq!((replica.advance(Packed), replica.advance(Shipped)), (Ok(1), Ok(1)));
+            replica
+        });
+        large.read(&small);
+        small.read(&large);
+        assert_eq!(small.shelf.book(BOOK).expect("a book").total(), left);
+    }
+}
+
+#[test]
 fn a_cancelled_line_returns_its_units_once_and_the_last_line_cancels_the_order() {
     let (seller, mut heir) = (Replica::sells_two(SMALL), Replica::new(LARGE));
     heir.read(&seller);
