@@ -4,7 +4,8 @@ use crate::checkout::Checkout;
 use domain::fulfilment::{AdvanceOrder, Fulfilment, Remainder};
 use domain::order::Receipt;
 use domain::{OperatorName, Problem, ProblemKind};
-use order_rules::{StoredOrder, advance_payment};
+use order_rules::StoredOrder;
+use order_rules::step_obstacle::{Prohibition, prohibition};
 
 impl Checkout {
     /// Advances an order: the catalog that sold it decides. The step is stored here and copied to the peers.
@@ -18,13 +19,10 @@ impl Checkout {
         by: OperatorName,
         lines: Vec<Remainder>,
     ) -> Result<Receipt, Problem> {
-        if to == Fulfilment::Packed && advance_payment::is_awaited(&stored.order) {
-            let detail = if stored.order.is_paid_online() {
-                "This order is to be paid online, and can't be packed until the payment provider has the money."
-            } else {
-                "This order is to be paid in advance, and can't be packed until its payment is recorded in full."
-            };
-            return Err(Problem::definite(409, ProblemKind::NotPaid, detail));
+        match prohibition(&stored.order, to) {
+            // This replica may not have heard of the packing yet. The catalog knows, and refuses an order that is not packed.
+            None | Some(Prohibition::NotPacked) => (),
+            Some(prohibition) => return Err(prohibition.into()),
         }
         let order = stored.order.id;
         let recorded =

@@ -19,6 +19,7 @@ mod purchase;
 pub mod report;
 pub mod search;
 pub mod selling;
+pub mod step_obstacle;
 pub mod tasks;
 #[cfg(test)]
 mod tests;

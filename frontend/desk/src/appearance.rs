@@ -6,7 +6,7 @@ pub(crate) mod logo;
 mod page;
 pub(crate) mod picks;
 
-use crate::access::{form_session, redirect_to_sign_in, session};
+use crate::access::{Administrator, AdministratorForm};
 use actix_web::http::StatusCode;
 use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
@@ -14,7 +14,7 @@ use domain::{Problem, ProblemKind};
 use page::{Part, View};
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use serde::Deserialize;
-use serve::input::{Form, parse_pairs};
+use serve::input::parse_pairs;
 use shop::Shop;
 use shop::desk::OperatorSession;
 use shop::settings::appearance::{Accent, Logo, PublicStatus, Rendition};
@@ -41,8 +41,7 @@ struct SavedQuery {
     was: String,
 }
 
-pub(crate) async fn show(shop: Data<Shop>, request: HttpRequest) -> Response {
-    let Some(session) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
+pub(crate) async fn show(Administrator(session): Administrator, shop: Data<Shop>, request: HttpRequest) -> Response {
     let query: SavedQuery = parse_pairs(request.query_string().as_bytes())?;
     // Another frontend may have changed the settings a moment ago.
     shop.settings.refresh().await;
@@ -53,10 +52,9 @@ pub(crate) async fn show(shop: Data<Shop>, request: HttpRequest) -> Response {
 /// Saves the fields that a form sends. The field `logo` names a stored picture, or is empty to remove the logo.
 pub(crate) async fn change(
     shop: Data<Shop>,
-    Form(mut fields): Form<BTreeMap<String, String>>,
+    AdministratorForm(session, mut fields): AdministratorForm<BTreeMap<String, String>>,
     request: HttpRequest,
 ) -> Response {
-    let session = form_session(&shop, &request, &fields.remove("token").unwrap_or_default())?;
     let editor = Editor { shop: &shop, request: &request, session };
     let mut form = SettingsForm { baseline: fields.remove("baseline").unwrap_or_default(), ..SettingsForm::default() };
     let mut part = Part::Home;

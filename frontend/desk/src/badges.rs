@@ -1,6 +1,6 @@
 //! `/desk/badges`: the numbers in the desk's menu. A script loads them, so that no page waits for the order tier.
 
-use crate::access::{redirect_to_sign_in, session};
+use crate::access::Seller;
 use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
 use operations::Operations;
@@ -9,10 +9,12 @@ use shop::orders::listing::Tab;
 use web::page::no_store;
 use web::visitor;
 
-pub(super) async fn show(shop: Data<Shop>, operations: Data<Operations>, request: HttpRequest) -> HttpResponse {
-    if session(&shop, &request).is_none() {
-        return redirect_to_sign_in();
-    }
+pub(super) async fn show(
+    _: Seller,
+    shop: Data<Shop>,
+    operations: Data<Operations>,
+    request: HttpRequest,
+) -> HttpResponse {
     let to_pack = shop.orders.counts().await.ok().map(|counts| counts.get(Tab::ToPack).orders);
     let alarms = operations.alarms.overview(visitor::texts(&request)).faults.len();
     no_store(HttpResponse::Ok().json(serde_json::json!({ "orders": to_pack, "system": alarms })))

@@ -3,7 +3,7 @@
 //! The form is imported as a file with one row. So it has the checks of an import, and gets a free id in the same way. Its
 //! texts stay as they were typed.
 
-use crate::access::{form_session, redirect_to_sign_in, session};
+use crate::access::{Administrator, AdministratorForm};
 use crate::book_price::{parse_price, tax_class_name};
 use crate::books::{fields, refusal};
 use crate::page::{DeskFrame, Notice, Section, frame};
@@ -13,7 +13,7 @@ use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use domain::tax::TaxClass;
 use domain::{Isbn, ItemId, ItemState, OperatorName, Problem};
-use serve::input::{Form, parse_pairs};
+use serve::input::parse_pairs;
 use shop::Shop;
 use shop::desk::OperatorSession;
 use shop::imports::BookImport;
@@ -182,8 +182,11 @@ fn values_of(book: ItemState) -> Values {
     values.map(|(name, value)| (name.to_owned(), value)).into()
 }
 
-pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
-    let Some(session) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
+pub(super) async fn show(
+    Administrator(session): Administrator,
+    shop: Data<Shop>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
     let edited = edited_book(&request)?;
     let values = match edited {
         Some(id) => {
@@ -196,10 +199,9 @@ pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpR
 
 pub(super) async fn save(
     shop: Data<Shop>,
-    Form(values): Form<Values>,
+    AdministratorForm(session, values): AdministratorForm<Values>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    let session = form_session(&shop, &request, values.get("token").map_or("", String::as_str))?;
     let edited = edited_book(&request)?;
     let texts = visitor::texts(&request);
     let mut page = BookFormPage::new(&shop, &request, &session, edited, &values);

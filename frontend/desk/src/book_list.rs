@@ -1,6 +1,6 @@
 //! `/desk/books`: lists and finds books. A scanned ISBN, the shop's own number or an id opens its book at once.
 
-use crate::access::{redirect_to_sign_in, session};
+use crate::access::Seller;
 use crate::books::archive::{Action, format_ids, parse_ids};
 use crate::page::{DeskFrame, Notice, Section, frame};
 use actix_web::http::StatusCode;
@@ -182,8 +182,11 @@ impl Row {
     }
 }
 
-pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
-    let Some(session) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
+pub(super) async fn show(
+    Seller(session): Seller,
+    shop: Data<Shop>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
     let view: ListView = parse_pairs(request.query_string().as_bytes())?;
     // Links within the list name a page, and stay in the list.
     if view.page.is_none()

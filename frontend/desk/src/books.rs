@@ -9,7 +9,7 @@ pub(crate) mod samples;
 
 pub(crate) use refusal::refusal;
 
-use crate::access::{form_session, redirect_to_sign_in, session};
+use crate::access::{AdministratorForm, Seller};
 use crate::book_price::{format_price, parse_price, tax_class_name};
 use crate::page::{DeskFrame, Notice, Section, frame};
 use actix_web::http::StatusCode;
@@ -18,7 +18,7 @@ use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use domain::{IdempotencyKey, ItemId, Money, OperatorName, Problem, ProblemKind};
 use serde::Deserialize;
-use serve::input::{Form, parse_pairs};
+use serve::input::parse_pairs;
 use shop::Shop;
 use shop::desk::OperatorSession;
 use shop::inventory::{HolderState, Holding};
@@ -83,7 +83,6 @@ struct BookQuery {
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(super) struct BookChangeForm {
-    token: String,
     key: String,
     what: ChangedValue,
     value: String,
@@ -182,11 +181,11 @@ fn count_notice(texts: Texts, counted: u64, ordered: u64) -> Notice {
 }
 
 pub(super) async fn show(
+    Seller(session): Seller,
     shop: Data<Shop>,
     id: Path<String>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    let Some(session) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
     let query: BookQuery = parse_pairs(request.query_string().as_bytes())?;
     let desk = DeskFrame::new(&shop, &session, Section::Books);
     let notice = done(visitor::texts(&request), &query);
@@ -198,10 +197,8 @@ pub(super) async fn change(
     shop: Data<Shop>,
     id: Path<String>,
     request: HttpRequest,
-    form: Form<BookChangeForm>,
+    AdministratorForm(session, sent): AdministratorForm<BookChangeForm>,
 ) -> Result<HttpResponse, PageRefusal> {
-    let Form(sent) = form;
-    let session = form_session(&shop, &request, &sent.token)?;
     let id = parse_book_id(&id)?;
     let (texts, unconfirmed) = (visitor::texts(&request), sent.unconfirmed_prices());
     let money = |cents: u32| texts.money(cents.into(), &shop.currency);

@@ -2,7 +2,7 @@
 
 mod row;
 
-use crate::access::{redirect_to_sign_in, session};
+use crate::access::Administrator;
 use crate::csv;
 use crate::page::{DeskFrame, Notice, Section, frame};
 use actix_web::http::StatusCode;
@@ -82,8 +82,11 @@ impl ChangeLogQuery {
     }
 }
 
-pub(super) async fn list(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
-    let Some(session) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
+pub(super) async fn list(
+    Administrator(session): Administrator,
+    shop: Data<Shop>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
     let query = ChangeLogQuery::read(&request)?;
     let desk = DeskFrame::new(&shop, &session, Section::Books);
     let texts = visitor::texts(&request);
@@ -141,8 +144,7 @@ fn order(number: Option<OrderNumber>) -> String {
 }
 
 /// Returns the file with all changes, or with those of one book, latest first.
-pub(super) async fn csv(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
-    let Some(_) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
+pub(super) async fn csv(_: Administrator, shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
     let item = ChangeLogQuery::read(&request)?.item(visitor::texts(&request))?;
     // The first part is loaded before the response starts, so that an error is shown as a page.
     let first = shop.changes.list(item, None, EXPORT_BATCH).await?;

@@ -2,7 +2,7 @@
 //!
 //! The catalogs decide which pictures are valid. This module reads the form, up to its maximum size.
 
-use crate::access::{form_session, session};
+use crate::access::{AdministratorUpload, check_token};
 use crate::books::refused;
 use actix_multipart::Multipart;
 use actix_web::web::{Data, Path};
@@ -28,6 +28,7 @@ struct CoverForm {
 }
 
 pub(super) async fn change(
+    AdministratorUpload(session): AdministratorUpload,
     shop: Data<Shop>,
     id: Path<String>,
     request: HttpRequest,
@@ -35,13 +36,12 @@ pub(super) async fn change(
 ) -> Result<HttpResponse, PageRefusal> {
     let item = parse_book_id(&id)?;
     let texts = visitor::texts(&request);
-    // Without a session, the server does not read the body.
-    let reader = session(&shop, &request).map_or_else(|| form_session(&shop, &request, ""), Ok)?;
+
     let CoverForm { token, remove, picture } = match read(form, texts).await {
         Ok(form) => form,
-        Err(problem) => return refused(&shop, &request, &reader, item, problem).await,
+        Err(problem) => return refused(&shop, &request, &session, item, problem).await,
     };
-    let session = form_session(&shop, &request, &token)?;
+    check_token(&shop, &session, &token)?;
     let changed = match (remove, picture.is_empty()) {
         (true, _) => shop.inventory.remove_cover(item, session.who()).await,
         (false, false) => shop.inventory.set_cover(item, picture.into(), session.who()).await,

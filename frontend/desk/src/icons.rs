@@ -4,7 +4,6 @@ use std::fmt;
 
 /// An icon, which displays as an SVG element.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[expect(missing_docs, reason = "the names say what is drawn")]
 pub enum Icon {
     Today,
     Orders,

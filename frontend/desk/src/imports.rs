@@ -8,7 +8,7 @@ pub(crate) mod example;
 mod progress;
 mod status_text;
 
-use crate::access::{form_session, redirect_to_sign_in, role, session};
+use crate::access::{Administrator, AdministratorEvents, AdministratorForm, AdministratorUpload, NoFields, role};
 use crate::page::{DeskFrame, Notice, Section, frame};
 use crate::{csv, upload};
 use actix_multipart::Multipart;
@@ -19,8 +19,6 @@ use askama::Template;
 use domain::{Problem, ProblemKind};
 use futures::stream;
 use progress::{Progress, translate_row};
-use serde::Deserialize;
-use serve::input::Form;
 use shop::Shop;
 use shop::desk::OperatorSession;
 use status_text::{file_name, state};
@@ -82,12 +80,6 @@ struct ImportPage {
     progress: Progress,
 }
 
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-pub(super) struct ImportTokenForm {
-    token: String,
-}
-
 fn href(catalog: &str, id: Uuid) -> String {
     format!("/desk/imports/{catalog}/{id}")
 }
@@ -108,8 +100,11 @@ fn refusal(texts: Texts, problem: &Problem) -> String {
     }
 }
 
-pub(super) async fn list(shop: Data<Shop>, request: HttpRequest) -> HttpResponse {
-    let Some(session) = session(&shop, &request) else { return redirect_to_sign_in() };
+pub(super) async fn list(
+    Administrator(session): Administrator,
+    shop: Data<Shop>,
+    request: HttpRequest,
+) -> HttpResponse {
     page(&shop, &request, &session, new_form(&shop, &session), None).await
 }
 
@@ -138,12 +133,12 @@ async fn page(
 }
 
 /// Receives a file and redirects to the page with its progress.
-pub(super) async fn send(shop: Data<Shop>, request: HttpRequest, form: Multipart) -> Result<HttpResponse, PageRefusal> {
-    serve::intent::reject_cross_site(&request)?;
-    let Some(session) = session(&shop, &request) else {
-        // Without a session, the server does not read the body.
-        return form_session(&shop, &request, "").map(|_| redirect_to_sign_in());
-    };
+pub(super) async fn send(
+    AdministratorUpload(session): AdministratorUpload,
+    shop: Data<Shop>,
+    request: HttpRequest,
+    form: Multipart,
+) -> Result<HttpResponse, PageRefusal> {
     let mut options = new_form(&shop, &session);
     Ok(match upload::receive(&shop, &session, &request, form, &mut options).await {
         Ok((catalog, id)) => {
@@ -155,11 +150,11 @@ pub(super) async fn send(shop: Data<Shop>, request: HttpRequest, form: Multipart
 }
 
 pub(super) async fn show(
+    Administrator(session): Administrator,
     shop: Data<Shop>,
     place: Path<(String, String)>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    let Some(session) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
     let (texts, (catalog, id)) = (visitor::texts(&request), parse_place(&request, &place)?);
     let (status, progress) = match Progress::load(&shop, &session, texts, (catalog, id)).await {
         Ok(progress) => progress,
@@ -180,9 +175,8 @@ pub(super) async fn cancel(
     shop: Data<Shop>,
     place: Path<(String, String)>,
     request: HttpRequest,
-    form: Form<ImportTokenForm>,
+    AdministratorForm(session, _): AdministratorForm<NoFields>,
 ) -> Result<HttpResponse, PageRefusal> {
-    let session = form_session(&shop, &request, &form.0.token)?;
     let (catalog, id) = parse_place(&request, &place)?;
     shop.imports.cancel(catalog, id).await.map_err(|problem| back(&request, problem))?;
     tracing::info!(operator = session.name(), who = %session.who(), catalog, %id, "an import is cancelled at the desk");
@@ -199,13 +193,12 @@ pub(super) async fn import_again(
     shop: Data<Shop>,
     place: Path<(String, String)>,
     request: HttpRequest,
-    form: Form<BTreeMap<String, String>>,
+    AdministratorForm(session, form): AdministratorForm<BTreeMap<String, String>>,
 ) -> Result<HttpResponse, PageRefusal> {
-    let value = |name: &str| form.0.get(name).map(String::as_str).unwrap_or_default();
-    let session = form_session(&shop, &request, value("token"))?;
+    let value = |name: &str| form.get(name).map(String::as_str).unwrap_or_default();
     let (catalog, id) = parse_place(&request, &place)?;
     let status = shop.imports.status(catalog, id).await.map_err(|problem| back(&request, problem))?;
-    let map = if status.columns.is_empty() { status.options.map.clone() } else { mapping(&status.columns, &form.0) };
+    let map = if status.columns.is_empty() { status.options.map.clone() } else { mapping(&status.columns, &form) };
     let options = ImportOptions {
         by: session.who().clone(),
         map,
@@ -231,12 +224,11 @@ fn mapping(columns: &[FileColumn], sent: &BTreeMap<String, String>) -> String {
 
 /// Streams the progress until the import is over.
 pub(super) async fn events(
+    AdministratorEvents(session): AdministratorEvents,
     shop: Data<Shop>,
     place: Path<(String, String)>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    let refused = || PageRefusal::from(Problem::definite(401, ProblemKind::NotSignedIn, "Sign in at the desk first."));
-    let session = session(&shop, &request).ok_or_else(refused)?;
     let (catalog, id) = parse_place(&request, &place).map(|(catalog, id)| (catalog.to_owned(), id))?;
     // An unknown import is an error, not an empty stream.
     shop.imports.status(&catalog, id).await.map_err(|problem| back(&request, problem))?;
@@ -259,11 +251,11 @@ pub(super) async fn events(
 
 /// Returns the bad rows as a CSV file.
 pub(super) async fn bad_rows(
+    _: Administrator,
     shop: Data<Shop>,
     place: Path<(String, String)>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    let Some(_) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
     let (catalog, id) = parse_place(&request, &place)?;
     let rows = shop.imports.bad_rows(catalog, id, MAX_BAD).await.map_err(|problem| back(&request, problem))?;
     let mut text = csv::row(["place", "field", "why"]);

@@ -1,6 +1,6 @@
 //! What all pages of the desk share: the navigation, the title, and the notice after a form.
 
-use crate::access::{is_for_sellers, role};
+use crate::access::role;
 use crate::icons::Icon;
 use actix_web::HttpRequest;
 use askama::Template;
@@ -14,7 +14,6 @@ use web::visitor;
 
 /// An entry of the desk's menu.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[expect(missing_docs, reason = "the names are those of the menu")]
 pub enum Section {
     Today,
     Orders,
@@ -28,6 +27,13 @@ pub enum Section {
 impl Section {
     const ALL: [Self; 7] =
         [Self::Today, Self::Orders, Self::Scan, Self::Books, Self::Reports, Self::Settings, Self::System];
+
+    const fn is_for_sellers(self) -> bool {
+        match self {
+            Self::Today | Self::Orders | Self::Scan | Self::Books => true,
+            Self::Reports | Self::Settings | Self::System => false,
+        }
+    }
 
     fn link(self, texts: Texts, current: Self) -> MenuLink {
         let texts = texts.desk();
@@ -118,8 +124,8 @@ impl DeskFrame {
 
     /// Returns the links to the sections that this operator may open.
     fn menu(&self, frame: &Frame) -> impl Iterator<Item = MenuLink> {
-        let links = Section::ALL.map(|section| section.link(frame.texts, self.section));
-        links.into_iter().filter(|link| self.is_administrator || is_for_sellers(link.href, true))
+        let sections = Section::ALL.into_iter().filter(|section| self.is_administrator || section.is_for_sellers());
+        sections.map(|section| section.link(frame.texts, self.section))
     }
 }
 

@@ -1,6 +1,6 @@
 //! Shows the errors below `/desk` as pages of the desk, in the reader's language and with a way back.
 
-use crate::access::{SessionRequired, needs_administrator, signed_in};
+use crate::access::signed_in;
 use crate::page::{DeskFrame, Section, frame};
 use crate::sign_in;
 use actix_web::body::{BoxBody, MessageBody};
@@ -16,7 +16,7 @@ use serve::request_id;
 use shop::Shop;
 use text::{FailureText, Language, Texts};
 use web::failure::{PageRefusal, Retry, with_page_by};
-use web::page::{Frame, private_page, see_other, status_of};
+use web::page::{Frame, private_page, status_of};
 use web::paths::is_under;
 use web::visitor;
 
@@ -48,7 +48,7 @@ struct PlainFailurePage<'a> {
     failure: Failure<'a>,
 }
 
-/// The middleware that turns errors below `/desk` into pages, and completes the redirects to the sign-in page.
+/// The middleware that turns errors below `/desk` into pages.
 ///
 /// # Errors
 /// Errors of inner middleware.
@@ -61,22 +61,12 @@ where
         return Ok(response);
     }
     let Some(shop) = response.request().app_data::<Data<Shop>>().cloned() else { return Ok(response) };
-    let is_session_required = response.response().extensions().contains::<SessionRequired>();
-    let response = if is_session_required { without_access(&shop, response) } else { response };
+
     Ok(with_page_by(response, |refusal, request| page(&shop, refusal, request)))
 }
 
-/// Tells a seller that the page is for administrators, and sends everybody else to sign in and come back.
-fn without_access(shop: &Shop, response: ServiceResponse<BoxBody>) -> ServiceResponse<BoxBody> {
-    if signed_in(shop, response.request()).is_some() {
-        return response.error_response(PageRefusal::from(needs_administrator()));
-    }
-    let redirect = see_other(&sign_in::href(own_address(response.request())));
-    response.into_response(redirect)
-}
-
 /// Returns the address of a request that can be repeated by a link.
-fn own_address(request: &HttpRequest) -> Option<&str> {
+pub(crate) fn own_address(request: &HttpRequest) -> Option<&str> {
     Some(request.uri().path_and_query()?.as_str()).filter(|_| request.method().is_safe())
 }
 

@@ -5,7 +5,7 @@ pub(crate) mod files;
 pub(crate) mod period;
 pub(crate) mod sellers;
 
-use crate::access::{redirect_to_sign_in, session};
+use crate::access::Administrator;
 use crate::orders::payments::method_name;
 use crate::page::{DeskFrame, Notice, Section, frame};
 use actix_web::http::StatusCode;
@@ -127,8 +127,11 @@ fn every_day(report: &Report, period: &Period) -> Vec<DaySales> {
     successors(Some(period.first), |day| day.tomorrow().ok()).take_while(|day| *day <= period.last).map(sales).collect()
 }
 
-pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
-    let Some(session) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
+pub(super) async fn show(
+    Administrator(session): Administrator,
+    shop: Data<Shop>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
     let texts = visitor::texts(&request);
     let query: ReportQuery = parse_pairs(request.query_string().as_bytes())?;
     let settings = shop.settings.current();

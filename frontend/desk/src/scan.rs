@@ -13,7 +13,7 @@ mod row;
 mod sale;
 mod stock;
 
-use crate::access::{form_session, needs_administrator, redirect_to_sign_in, role, session};
+use crate::access::{Seller, SellerForm, needs_administrator, role};
 use actix_web::http::StatusCode;
 use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
@@ -22,7 +22,7 @@ use form::{Action, ScanForm, View};
 use list::{Article, ListError, Mode, ScanLine, ScanList};
 use page::{Button, Link, Report};
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
-use serve::input::{Form, parse_pairs};
+use serve::input::parse_pairs;
 use shop::Shop;
 use shop::accounts::staff::Role;
 use shop::desk::OperatorSession;
@@ -47,8 +47,11 @@ struct Visit<'a> {
 }
 
 /// Shows the page. Its address may contain a list, to which another page returns.
-pub(crate) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
-    let Some(session) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
+pub(crate) async fn show(
+    Seller(session): Seller,
+    shop: Data<Shop>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
     let form = ScanForm::from_fields(parse_pairs(request.query_string().as_bytes())?)?;
     let mut visit = Visit::new(&shop, &request, session, &form)?;
     visit.identify_unknown_codes().await;
@@ -65,10 +68,9 @@ pub(crate) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpR
 pub(crate) async fn submit(
     shop: Data<Shop>,
     request: HttpRequest,
-    Form(fields): Form<Vec<(String, String)>>,
+    SellerForm(session, fields): SellerForm<Vec<(String, String)>>,
 ) -> Result<HttpResponse, PageRefusal> {
     let form = ScanForm::from_fields(fields)?;
-    let session = form_session(&shop, &request, &form.token)?;
     let mut visit = Visit::new(&shop, &request, session, &form)?;
     let is_as_shown = visit.take_typed_copies(&form.copies);
     match form.action {

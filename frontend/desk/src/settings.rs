@@ -18,7 +18,7 @@ mod table;
 pub(crate) use field::field;
 pub(crate) use section::tabs;
 
-use crate::access::{form_session, redirect_to_sign_in, session};
+use crate::access::{Administrator, AdministratorForm};
 use crate::page::Notice;
 use actix_web::http::StatusCode;
 use actix_web::web::Data;
@@ -26,7 +26,6 @@ use actix_web::{HttpRequest, HttpResponse};
 use domain::Problem;
 use page::{Entries, SettingsPage};
 use section::SettingsSection;
-use serve::input::Form;
 use shop::Shop;
 use shop::desk::OperatorSession;
 use shop::settings::stripe_key::can_mean;
@@ -47,8 +46,11 @@ const WITHOUT_PASSWORD: &str = "without-password";
 /// The word in the query after the country has filled in other settings.
 const WITH_PROPOSALS: &str = "with-proposals";
 
-pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
-    let Some(session) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
+pub(super) async fn show(
+    Administrator(session): Administrator,
+    shop: Data<Shop>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
     // Another frontend may have changed the settings a moment ago.
     shop.settings.refresh().await;
     shop.settings.loaded().await.map_err(Problem::from)?;
@@ -69,10 +71,9 @@ pub(super) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpR
 /// Saves the settings that the administrator has changed, all or none. Those that the form omits stay.
 pub(super) async fn change(
     shop: Data<Shop>,
-    Form(mut fields): Form<BTreeMap<String, String>>,
+    AdministratorForm(session, fields): AdministratorForm<BTreeMap<String, String>>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    let session = form_session(&shop, &request, &fields.remove("token").unwrap_or_default())?;
     let texts = visitor::texts(&request);
     let settings = shop.settings.loaded().await.map_err(Problem::from)?;
     let submission = Submission::read(fields, &shop, &settings, texts)?;

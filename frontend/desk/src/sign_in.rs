@@ -2,7 +2,7 @@
 
 pub(crate) mod welcome;
 
-use crate::access::{form_session, signed_in};
+use crate::access::{NoFields, SellerForm, signed_in};
 use crate::page::frame;
 use actix_web::http::StatusCode;
 use actix_web::http::header::{HeaderName, HeaderValue, RETRY_AFTER};
@@ -79,12 +79,6 @@ pub(crate) struct DeskSignInForm {
     token: String,
     #[serde(default)]
     next: String,
-}
-
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-pub(crate) struct SignOutForm {
-    token: String,
 }
 
 /// Returns the address of the sign-in page that leads on to `next`.
@@ -195,9 +189,8 @@ pub(crate) async fn sign_in(
 pub(crate) async fn sign_out(
     shop: Data<Shop>,
     request: HttpRequest,
-    Form(form): Form<SignOutForm>,
+    SellerForm(session, _): SellerForm<NoFields>,
 ) -> Result<HttpResponse, PageRefusal> {
-    let session = form_session(&shop, &request, &form.token)?;
     shop.desk.sign_outs.end(&session).await;
     tracing::info!(operator = session.name(), "signed out of the desk");
     Ok(visitor::with_cookie(see_other(PATH), &Gate::ended(visitor::is_https(&request))))

@@ -3,7 +3,7 @@
 mod leftovers;
 pub(crate) mod tokens;
 
-use crate::access::{form_session, redirect_to_sign_in, session};
+use crate::access::{Administrator, AdministratorForm};
 use crate::page::{DeskFrame, Section, frame};
 use crate::refusal::failure_text;
 use crate::sign_in::{FormError, enter, parse_name};
@@ -17,7 +17,7 @@ use leftovers::Leftovers;
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use serde::Deserialize;
 use serve::clock;
-use serve::input::{Form, Query};
+use serve::input::Query;
 use shop::Shop;
 use shop::accounts::is_common_password;
 use shop::accounts::staff::{self, Role, StaffAccount, StaffError};
@@ -92,7 +92,6 @@ pub(crate) struct StaffQuery {
 #[derive(Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub(crate) struct StaffForm {
-    token: String,
     name: String,
     /// Empty to keep the password of an account.
     password: String,
@@ -138,8 +137,12 @@ pub(crate) fn parse_password(
     }
 }
 
-pub(crate) async fn show(shop: Data<Shop>, Query(query): Query<StaffQuery>, request: HttpRequest) -> HttpResponse {
-    let Some(session) = session(&shop, &request) else { return redirect_to_sign_in() };
+pub(crate) async fn show(
+    Administrator(session): Administrator,
+    shop: Data<Shop>,
+    Query(query): Query<StaffQuery>,
+    request: HttpRequest,
+) -> HttpResponse {
     shop.settings.refresh().await;
     let texts = visitor::texts(&request).desk_access();
     let done = query.saved.map(|what| if what == "removal" { texts.account_removed() } else { texts.account_saved() });
@@ -154,10 +157,9 @@ pub(crate) async fn show(shop: Data<Shop>, Query(query): Query<StaffQuery>, requ
 
 pub(crate) async fn change(
     shop: Data<Shop>,
-    Form(form): Form<StaffForm>,
+    AdministratorForm(session, form): AdministratorForm<StaffForm>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    let session = form_session(&shop, &request, &form.token)?;
     let (account, former_role) = match apply(&shop, visitor::texts(&request), &form, session.who()).await {
         Ok(change) => change,
         Err(SaveError(status, error)) => {

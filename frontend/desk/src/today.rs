@@ -4,7 +4,7 @@ mod alarms;
 mod sold_out;
 mod work;
 
-use crate::access::{form_session, redirect_to_sign_in, session};
+use crate::access::{AdministratorForm, NoFields, Seller};
 use crate::page::{DeskFrame, Section, frame};
 use crate::reports::chart::Chart;
 use crate::reports::period::last_days;
@@ -14,8 +14,6 @@ use actix_web::{HttpRequest, HttpResponse};
 use alarms::{Alarm, alarms};
 use askama::Template;
 use operations::Operations;
-use serde::Deserialize;
-use serve::input::Form;
 use shop::Shop;
 use shop::orders::listing::DaySales;
 use shop::restore_notice::RestoreNotice;
@@ -66,8 +64,12 @@ impl Sales {
     }
 }
 
-pub(super) async fn show(shop: Data<Shop>, operations: Data<Operations>, request: HttpRequest) -> HttpResponse {
-    let Some(session) = session(&shop, &request) else { return redirect_to_sign_in() };
+pub(super) async fn show(
+    Seller(session): Seller,
+    shop: Data<Shop>,
+    operations: Data<Operations>,
+    request: HttpRequest,
+) -> HttpResponse {
     let texts = visitor::texts(&request);
     let settings = shop.settings.current();
     let period = last_days(&settings, CHART_DAYS);
@@ -100,18 +102,10 @@ pub(super) async fn show(shop: Data<Shop>, operations: Data<Operations>, request
     private_page(StatusCode::OK, &page)
 }
 
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-pub(super) struct DismissalForm {
-    token: String,
-}
-
 pub(super) async fn dismiss_restore(
     shop: Data<Shop>,
-    Form(form): Form<DismissalForm>,
-    request: HttpRequest,
+    AdministratorForm(session, _): AdministratorForm<NoFields>,
 ) -> Result<HttpResponse, PageRefusal> {
-    let session = form_session(&shop, &request, &form.token)?;
     if let Some(notice) = &shop.restore {
         notice.dismiss(session.who()).await?;
     }

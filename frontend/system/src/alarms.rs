@@ -4,13 +4,12 @@ use actix_web::http::StatusCode;
 use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
-use desk::access::{form_session, redirect_to_sign_in, session};
+use desk::access::{Administrator, AdministratorForm, NoFields};
 use desk::page::{DeskFrame, Notice, Section, frame};
 use operations::Operations;
 use operations::alarms::{Description, Overview, PAGE, Receiver, Receivers};
 use serde::Deserialize;
 use serve::clock::ClockJump;
-use serve::input::Form;
 use shop::Shop;
 use shop::desk::OperatorSession;
 use shop::settings::Setting;
@@ -41,13 +40,6 @@ struct ReceiverRow {
     state: &'static str,
     /// The CSS class of its badge.
     tone: &'static str,
-}
-
-/// The form of a test alarm.
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-pub(crate) struct TestAlarmForm {
-    token: String,
 }
 
 impl ReceiverRow {
@@ -118,8 +110,12 @@ fn test_notices(texts: Texts, mailbox: &str, results: &Receivers) -> Vec<Notice>
     if notices.is_empty() { vec![Notice { text: words.test_nowhere().into(), refused: true }] } else { notices }
 }
 
-pub(crate) async fn show(shop: Data<Shop>, operations: Data<Operations>, request: HttpRequest) -> HttpResponse {
-    let Some(session) = session(&shop, &request) else { return redirect_to_sign_in() };
+pub(crate) async fn show(
+    Administrator(session): Administrator,
+    shop: Data<Shop>,
+    operations: Data<Operations>,
+    request: HttpRequest,
+) -> HttpResponse {
     let receivers = operations.alarms.receivers(visitor::texts(&request));
     private_page(StatusCode::OK, &AlarmsPage::new(&shop, &operations, &request, &session, receivers))
 }
@@ -128,9 +124,8 @@ pub(crate) async fn send_test(
     shop: Data<Shop>,
     operations: Data<Operations>,
     request: HttpRequest,
-    form: Form<TestAlarmForm>,
+    AdministratorForm(session, _): AdministratorForm<NoFields>,
 ) -> Result<HttpResponse, PageRefusal> {
-    let session = form_session(&shop, &request, &form.into_inner().token)?;
     let texts = visitor::texts(&request);
     let results = Box::pin(operations.alarms.send_test(texts, &session.who().to_string())).await;
     let notices = test_notices(texts, shop.settings.current().text(Setting::Email), &results);
@@ -142,18 +137,15 @@ pub(crate) async fn send_test(
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct ClockForm {
-    token: String,
     from_ms: u64,
     to_ms: u64,
 }
 
 pub(crate) async fn confirm_clock(
-    shop: Data<Shop>,
     operations: Data<Operations>,
-    request: HttpRequest,
-    Form(ClockForm { token, from_ms, to_ms }): Form<ClockForm>,
+
+    AdministratorForm(session, ClockForm { from_ms, to_ms }): AdministratorForm<ClockForm>,
 ) -> Result<HttpResponse, PageRefusal> {
-    let session = form_session(&shop, &request, &token)?;
     operations.alarms.confirm_clock(ClockJump { to_ms, from_ms }, session.who()).await?;
     Ok(see_other(PAGE))
 }

@@ -15,15 +15,16 @@ use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use cluster::ReplicaName;
-use desk::access::{redirect_to_sign_in, role, session, signed_in};
+use desk::access::{AdministratorEvents, Seller, role};
 use desk::page::{DeskFrame, Section, frame};
-use domain::{ItemId, Problem, ProblemKind};
+use domain::{ItemId, Problem};
 use drawing::{Curve, Map};
 use operations::Operations;
 use serde::Deserialize;
 use serve::input::parse_pairs;
 use serve::{Fleet, Seen, State, clock};
 use shop::about::{Replica, replicas, stranded};
+use shop::accounts::staff::Role;
 use spread::Spread;
 use std::collections::BTreeMap;
 use text::Texts;
@@ -88,8 +89,8 @@ struct PictureQuery {
 impl PictureQuery {
     fn read(request: &HttpRequest) -> Result<Option<ItemId>, Problem> {
         let Self { book } = parse_pairs(request.query_string().as_bytes())?;
-        let wrong = |_| Problem::invalid("book", visitor::texts(request).desk_system().invalid_book());
-        Some(book.trim()).filter(|book| !book.is_empty()).map(|book| book.parse().map_err(wrong)).transpose()
+        let invalid = |_| Problem::invalid("book", visitor::texts(request).desk_system().invalid_book());
+        Some(book.trim()).filter(|book| !book.is_empty()).map(|book| book.parse().map_err(invalid)).transpose()
     }
 }
 
@@ -105,21 +106,21 @@ impl Picture {
         let tier = |(tier, fleet, last): (_, &Fleet, Option<ReplicaName>)| Tier {
             name: tier_name(texts, tier),
             replicas: replicas(texts, fleet, last.as_ref()),
-            behind: behind(&fleet.view()),
+            behind: lags(&fleet.view()),
         };
         let tiers: Vec<Tier> =
             tiers.into_iter().filter(|(_, fleet, _)| !fleet.members().is_empty()).map(tier).collect();
         let names: Vec<String> = catalogs.fleet().members().iter().map(|member| member.name.to_string()).collect();
-        let beats = system.counters.per_second();
-        let share = |beat: &Counts| (beat.hits * 100).checked_div(beat.hits + beat.misses);
+        let seconds = system.counters.per_second();
+        let share = |second: &Counts| (second.hits * 100).checked_div(second.hits + second.misses);
         Self {
             texts,
             faults: operations.alarms.overview(texts).faults.into_iter().map(|fault| fault.title).collect(),
             stranded: stranded(catalogs.fleet()),
             map: Map::from_tiers(texts, system.shop.about.name(), &tiers),
             spread: Spread::from_trails(texts, &system.trails.latest(), &names, clock::now_ms()),
-            buys: Curve::from_values(beats.iter().map(|beat| Some(beat.buys)), None),
-            hits: Curve::from_values(beats.iter().map(share), Some(100)),
+            buys: Curve::from_values(seconds.iter().map(|second| Some(second.buys)), None),
+            hits: Curve::from_values(seconds.iter().map(share), Some(100)),
             cached: system.clients.cache.tally().items,
             copies: match book {
                 Some(item) => Some(Copies::load(system, texts, item).await),
@@ -139,28 +140,26 @@ impl Copies {
 }
 
 /// Returns how many entries each replica lacks, according to the replicas that answer.
-fn behind(seen: &[Seen]) -> BTreeMap<String, u64> {
+fn lags(replicas: &[Seen]) -> BTreeMap<String, u64> {
     let mut behind = BTreeMap::new();
-    let tells = seen.iter().filter(|one| matches!(one.state, State::Ready | State::NotReady(_)));
-    for (name, lag) in tells.filter_map(|one| JournalDetail::from_json(&one.detail).lag).flatten() {
-        let most: &mut u64 = behind.entry(name).or_default();
-        *most = lag.max(*most);
+    let answering = replicas.iter().filter(|replica| matches!(replica.state, State::Ready | State::NotReady(_)));
+    for (name, lag) in answering.filter_map(|replica| JournalDetail::from_json(&replica.detail).lag).flatten() {
+        let max_lag: &mut u64 = behind.entry(name).or_default();
+        *max_lag = lag.max(*max_lag);
     }
     behind
 }
 
 pub(crate) async fn show(
+    Seller(session): Seller,
     system: Data<System>,
     operations: Data<Operations>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    let Some(session) = session(&system.shop, &request) else {
-        return Ok(if signed_in(&system.shop, &request).is_some() {
-            see_other("/desk/today")
-        } else {
-            redirect_to_sign_in()
-        });
-    };
+    // `/desk` is the address that all staff type.
+    if role(&system.shop, &session) != Some(Role::Administrator) {
+        return Ok(see_other("/desk/today"));
+    }
     let book = PictureQuery::read(&request)?;
     let texts = visitor::texts(&request);
     let query = book.map_or_else(String::new, |book| format!("?book={book}"));
@@ -178,13 +177,11 @@ pub(crate) async fn show(
 
 /// Streams the drawing until the operator's session ends.
 pub(crate) async fn events(
+    AdministratorEvents(session): AdministratorEvents,
     system: Data<System>,
     operations: Data<Operations>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    let problem = |status, kind, message: &str| PageRefusal::from(Problem::definite(status, kind, message.to_owned()));
-    let session = session(&system.shop, &request)
-        .ok_or_else(|| problem(401, ProblemKind::NotSignedIn, "Sign in at the desk first."))?;
     let book = PictureQuery::read(&request)?;
     let texts = visitor::texts(&request);
     let Some(place) = system.shop.desk.watchers.place(visitor::address(&request)) else { return Ok(no_place()) };

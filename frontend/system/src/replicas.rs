@@ -11,7 +11,7 @@ use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use cluster::{ReplicaName, Tier};
-use desk::access::{redirect_to_sign_in, role, session};
+use desk::access::{Administrator, AdministratorEvents, role};
 use desk::page::{DeskFrame, Section, frame};
 use domain::{Problem, ProblemKind};
 use serde::Deserialize;
@@ -124,8 +124,11 @@ fn describe(texts: Texts, status: &ReplicaStatus) -> Replica {
     replica
 }
 
-pub(crate) async fn list(system: Data<System>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
-    let Some(session) = session(&system.shop, &request) else { return Ok(redirect_to_sign_in()) };
+pub(crate) async fn list(
+    Administrator(session): Administrator,
+    system: Data<System>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
     let texts = visitor::texts(&request);
     let mut tiers = Vec::new();
     for tier in TIERS {
@@ -163,11 +166,11 @@ impl Live {
 }
 
 pub(crate) async fn show(
+    Administrator(session): Administrator,
     system: Data<System>,
     name: Path<String>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    let Some(session) = session(&system.shop, &request) else { return Ok(redirect_to_sign_in()) };
     let query: ReplicasQuery = parse_pairs(request.query_string().as_bytes())?;
     let texts = visitor::texts(&request);
     let name = named(&request, &name)?;
@@ -202,12 +205,11 @@ pub(crate) async fn show(
 
 /// Streams the replica's progress until the operator's session ends.
 pub(crate) async fn events(
+    AdministratorEvents(session): AdministratorEvents,
     system: Data<System>,
     name: Path<String>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    let session = session(&system.shop, &request)
-        .ok_or_else(|| Problem::definite(401, ProblemKind::NotSignedIn, "Sign in at the desk first."))?;
     let texts = visitor::texts(&request);
     let name = named(&request, &name)?;
     let Some(place) = system.shop.desk.watchers.place(visitor::address(&request)) else { return Ok(no_place()) };

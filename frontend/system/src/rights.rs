@@ -72,11 +72,11 @@ impl Rights {
     }
 
     fn drawn(holders: Vec<Holder>) -> Self {
-        let most = u128::from(holders.iter().map(|holder| holder.units).max().unwrap_or(0).max(1));
+        let maximum = u128::from(holders.iter().map(|holder| holder.units).max().unwrap_or(0).max(1));
         let room = WIDTH - MARGINS.0 - MARGINS.1;
         let says: Vec<String> = holders.iter().map(|holder| format!("{} {}", holder.name, holder.says)).collect();
         let bar = |(nth, Holder { name, units, says, style }): (u32, Holder)| {
-            let length = u32::try_from(u128::from(units) * u128::from(room) / most).unwrap_or(room);
+            let length = u32::try_from(u128::from(units) * u128::from(room) / maximum).unwrap_or(room);
             let top = nth * ROW.0 + 2;
             let (left, end) = (MARGINS.0, MARGINS.0 + length + 10);
             Bar { holder: name, says, style, top, length, thickness: ROW.1, left, end, line: top + 13 }

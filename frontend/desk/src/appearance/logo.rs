@@ -2,7 +2,7 @@
 
 use super::page::Part;
 use super::{Editor, Response, form_with};
-use crate::access::{form_session, session};
+use crate::access::{AdministratorUpload, check_token};
 use actix_multipart::Multipart;
 use actix_web::HttpRequest;
 use actix_web::http::StatusCode;
@@ -21,10 +21,13 @@ const MAX_UPLOAD_TIME: Duration = Duration::from_mins(5);
 /// Maximum size of the token, in bytes.
 const MAX_TOKEN_BYTES: usize = 512;
 
-pub(crate) async fn upload(shop: Data<Shop>, request: HttpRequest, mut form: Multipart) -> Response {
-    // Without a session, the server does not read the body.
-    let token = if session(&shop, &request).is_some() { read_token(&mut form).await } else { None };
-    let session = form_session(&shop, &request, &token.unwrap_or_default())?;
+pub(crate) async fn upload(
+    AdministratorUpload(session): AdministratorUpload,
+    shop: Data<Shop>,
+    request: HttpRequest,
+    mut form: Multipart,
+) -> Response {
+    check_token(&shop, &session, &read_token(&mut form).await.unwrap_or_default())?;
     let editor = Editor { shop: &shop, request: &request, session };
     serve::arrives_within(&request, MAX_UPLOAD_TIME);
     let file = match read_file(&mut form, editor.texts()).await {

@@ -2,14 +2,13 @@
 
 use super::page::{Part, View};
 use super::{Editor, Response, form_with};
-use crate::access::form_session;
+use crate::access::AdministratorForm;
 use actix_web::HttpRequest;
 use actix_web::http::StatusCode;
 use actix_web::web::Data;
 use domain::{ItemId, Problem};
 use futures::future::join_all;
 use serde::Deserialize;
-use serve::input::Form;
 use shop::Shop;
 use shop::browse::Book;
 use shop::session::Seen;
@@ -73,16 +72,17 @@ pub(super) async fn pick_rows(shop: &Shop, texts: Texts, picks: &[ItemId]) -> Ve
 #[derive(Deserialize)]
 pub(crate) struct PicksForm {
     #[serde(default)]
-    token: String,
-    #[serde(default)]
     q: String,
     add: Option<u32>,
     up: Option<u32>,
     remove: Option<u32>,
 }
 
-pub(crate) async fn change(shop: Data<Shop>, Form(form): Form<PicksForm>, request: HttpRequest) -> Response {
-    let session = form_session(&shop, &request, &form.token)?;
+pub(crate) async fn change(
+    shop: Data<Shop>,
+    AdministratorForm(session, form): AdministratorForm<PicksForm>,
+    request: HttpRequest,
+) -> Response {
     let editor = Editor { shop: &shop, request: &request, session };
     shop.settings.refresh().await;
     let mut picks = shop.settings.loaded().await.map_err(Problem::from)?.picks();

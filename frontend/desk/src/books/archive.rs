@@ -1,14 +1,13 @@
 //! `/desk/books/archive`: archives the ticked books, or brings them back. The next page offers to undo it.
 
 use super::refusal;
-use crate::access::form_session;
+use crate::access::{Administrator, AdministratorForm};
 use crate::book_list::{self, ListView};
 use crate::page::Notice;
 use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
 use domain::{ItemId, Problem};
 use serde::Deserialize;
-use serve::input::Form;
 use shop::Shop;
 use std::collections::{BTreeMap, BTreeSet};
 use text::Texts;
@@ -88,17 +87,16 @@ pub(crate) fn parse_ids(text: &str) -> Vec<ItemId> {
 }
 
 /// Redirects a reload of the form's address to the list.
-pub(crate) async fn back() -> HttpResponse {
+pub(crate) async fn back(_: Administrator) -> HttpResponse {
     see_other("/desk/books")
 }
 
 pub(crate) async fn change(
     shop: Data<Shop>,
     request: HttpRequest,
-    Form(fields): Form<BTreeMap<String, String>>,
+    AdministratorForm(session, fields): AdministratorForm<BTreeMap<String, String>>,
 ) -> Result<HttpResponse, PageRefusal> {
     let form = ArchiveForm(fields);
-    let session = form_session(&shop, &request, form.value("token"))?;
     let texts = visitor::texts(&request);
     let action = form.action().ok_or_else(|| Problem::invalid("what", texts.desk_books().unreadable_form()))?;
     let view: ListView = serve::input::parse_pairs(form.value("view").as_bytes())?;

@@ -2,14 +2,14 @@
 
 use super::archive::Action;
 use super::refusal;
-use crate::access::{form_session, redirect_to_sign_in, session};
+use crate::access::{Administrator, AdministratorForm};
 use crate::page::{DeskFrame, Notice, Section, frame};
 use actix_web::http::StatusCode;
 use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use serde::Deserialize;
-use serve::input::{Form, parse_pairs};
+use serve::input::parse_pairs;
 use shop::Shop;
 use shop::desk::OperatorSession;
 use web::failure::PageRefusal;
@@ -49,12 +49,14 @@ struct SamplesQuery {
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct SamplesForm {
-    token: String,
     what: Action,
 }
 
-pub(crate) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
-    let Some(session) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
+pub(crate) async fn show(
+    Administrator(session): Administrator,
+    shop: Data<Shop>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
     let query: SamplesQuery = parse_pairs(request.query_string().as_bytes())?;
     let texts = visitor::texts(&request).desk_books();
     let notice = query.done.map(|action| match action {
@@ -67,9 +69,8 @@ pub(crate) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpR
 pub(crate) async fn change(
     shop: Data<Shop>,
     request: HttpRequest,
-    Form(form): Form<SamplesForm>,
+    AdministratorForm(session, form): AdministratorForm<SamplesForm>,
 ) -> Result<HttpResponse, PageRefusal> {
-    let session = form_session(&shop, &request, &form.token)?;
     match shop.inventory.set_archived(BookSelection::Samples, form.what.archives(), session.who()).await {
         Ok(_) => Ok(see_other(&format!("/desk/books/samples?done={}", form.what.name()))),
         Err(problem) => {

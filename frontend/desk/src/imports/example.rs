@@ -1,6 +1,6 @@
 //! The example of a file with books, as a table on the page and as a download.
 
-use crate::access::{redirect_to_sign_in, session};
+use crate::access::Administrator;
 use crate::book_price::format_price;
 use crate::csv;
 use actix_web::web::{Bytes, Data};
@@ -27,8 +27,7 @@ pub(super) fn rows(texts: Texts, currency: &str) -> [[String; 7]; 3] {
     ]
 }
 
-pub(crate) async fn download(shop: Data<Shop>, request: HttpRequest) -> HttpResponse {
-    let Some(_) = session(&shop, &request) else { return redirect_to_sign_in() };
+pub(crate) async fn download(_: Administrator, shop: Data<Shop>, request: HttpRequest) -> HttpResponse {
     let texts = visitor::texts(&request);
     // Spreadsheets expect semicolons where numbers have a decimal comma.
     let delimiter = if texts.formats().decimal_separator() == "," { ";" } else { "," };

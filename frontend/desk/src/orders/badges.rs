@@ -1,15 +1,14 @@
 //! The state, the payment and the handover of an order, each in a word or two.
 
-use super::online::has_test_money;
 use super::online_refund::current_obstacle;
 use crate::icons::Icon;
 use askama::Template;
 use domain::Fulfilment;
 use domain::calendar::{Date, add_days};
 use domain::order::Order;
+use order_rules::step_obstacle::{awaits_cancellation, has_test_money};
 use order_rules::{advance_payment, online_payment};
 use serve::clock;
-use shop::orders::packing::awaits_cancellation;
 use shop::payment;
 use shop::settings::ShopSettings;
 use text::Texts;

@@ -4,7 +4,7 @@ use super::detail::{show_rejection, show_result};
 use super::outcome::{Done, Rejection};
 use super::question::ask;
 use super::{href, load, online, online_refund};
-use crate::access::form_session;
+use crate::access::SellerForm;
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use domain::booking::{Booking, Direction, Method};
@@ -12,7 +12,6 @@ use domain::event::EventKind;
 use domain::order::Order;
 use domain::{Fulfilment, Problem, ProblemKind};
 use serde::Deserialize;
-use serve::input::Form;
 use shop::Shop;
 use shop::desk::OperatorSession;
 use shop::orders::packing::StaffStep;
@@ -37,7 +36,6 @@ enum BookingAction {
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct BookingForm {
-    token: String,
     what: BookingAction,
     /// The number of bookings before this one.
     before: usize,
@@ -59,9 +57,8 @@ pub(crate) async fn submit(
     shop: Data<Shop>,
     number: Path<String>,
     request: HttpRequest,
-    Form(form): Form<BookingForm>,
+    SellerForm(session, form): SellerForm<BookingForm>,
 ) -> Result<HttpResponse, PageRefusal> {
-    let session = form_session(&shop, &request, &form.token)?;
     let order = load(&shop, &number).await?;
     let texts = visitor::texts(&request);
     let (result, done) = match form.what {
@@ -134,7 +131,13 @@ async fn book(
             return refuse(texts.desk_payments().refund_too_large(texts.money(held_cents, &shop.currency))).await;
         }
         if let Some(warning) = excess_warning(texts, &shop.currency, order, booking).filter(|_| form.sure.is_none()) {
-            return Ok(ask(shop, request, session, order, question(shop, request, order, form, booking, warning)));
+            return Ok(ask(
+                shop,
+                request,
+                session,
+                order,
+                question(shop, request, session, order, form, booking, warning),
+            ));
         }
     }
     let result = shop.orders.record_booking(order, booking, session.who()).await;
@@ -159,6 +162,7 @@ fn excess_warning(texts: Texts, currency: &str, order: &Order, booking: Booking)
 fn question(
     shop: &Shop,
     request: &HttpRequest,
+    session: &OperatorSession,
     order: &Order,
     form: &BookingForm,
     booking: Booking,
@@ -176,7 +180,7 @@ fn question(
     Dialog {
         paragraphs: std::iter::once(warning).chain(refund).collect(),
         hidden: vec![
-            ("token", form.token.clone()),
+            ("token", shop.desk.gate.form_token(session)),
             ("what", what.into()),
             ("before", booking.before.to_string()),
             ("amount", form.amount.clone()),

@@ -8,7 +8,7 @@ pub(crate) mod selection;
 use super::list::query::ListQuery;
 use super::online_refund;
 use super::row::OrderRow;
-use crate::access::{form_session, redirect_to_sign_in, session};
+use crate::access::{Seller, SellerForm};
 use crate::page::{DeskFrame, Section, frame};
 use actix_web::http::StatusCode;
 use actix_web::web::Data;
@@ -17,8 +17,7 @@ use askama::Template;
 use domain::{OrderNumber, Problem};
 use futures::{StreamExt as _, stream};
 use outcome::{Change, Outcome};
-use selection::{CONCURRENCY, Obstacle, Omission, SelectionQuery};
-use serve::input::Form;
+use selection::{CONCURRENCY, Omission, OmissionCause, SelectionQuery};
 use shop::Shop;
 use shop::desk::OperatorSession;
 use shop::orders::packing::StaffStep;
@@ -77,10 +76,9 @@ impl BulkForm {
 pub(crate) async fn submit(
     shop: Data<Shop>,
     request: HttpRequest,
-    Form(fields): Form<Vec<(String, String)>>,
+    SellerForm(session, fields): SellerForm<Vec<(String, String)>>,
 ) -> Result<HttpResponse, PageRefusal> {
     let form = BulkForm(fields);
-    let session = form_session(&shop, &request, form.value("token"))?;
     let texts = visitor::texts(&request);
     let query = SelectionQuery { numbers: form.numbers(texts)?, back: ListQuery::parse(texts, form.value("back"))? };
     if query.numbers.is_empty() {
@@ -109,10 +107,10 @@ async fn apply(
     let attempt = || apply_once(shop, session, change, number, shown_copies);
     match attempt().await {
         // Many orders at once can keep a replica from answering in time.
-        Err(Omission { obstacle: Obstacle::Unavailable, .. }) => match (change, attempt().await) {
+        Err(Omission { cause: OmissionCause::Unavailable, .. }) => match (change, attempt().await) {
             // The first attempt has succeeded after all.
-            (Change::Pack, Err(Omission { obstacle: Obstacle::Packed, .. }))
-            | (Change::Cancel, Err(Omission { obstacle: Obstacle::Cancelled, .. })) => Ok(number),
+            (Change::Pack, Err(Omission { cause: OmissionCause::Packed, .. }))
+            | (Change::Cancel, Err(Omission { cause: OmissionCause::Cancelled, .. })) => Ok(number),
             (_, result) => result,
         },
         result => result,
@@ -126,25 +124,25 @@ async fn apply_once(
     number: OrderNumber,
     shown_copies: Option<u32>,
 ) -> Result<OrderNumber, Omission> {
-    let obstacle = match change {
-        Change::Pack => Obstacle::for_packing,
-        Change::Cancel => Obstacle::for_cancelling,
-    };
-    let order = selection::load_order(shop, number, obstacle).await?;
+    let order = selection::load_order(shop, number, |order| OmissionCause::for_step(order, change.target())).await?;
     let step = StaffStep { order: &order, shown_lines: None, shown_copies, by: session.who() };
     let result = shop.orders.advance_order(step, change.target()).await;
-    result.map_err(|problem| Omission { number, obstacle: Obstacle::from_problem(&problem) })?;
+    result.map_err(|problem| Omission { number, cause: OmissionCause::from_problem(&problem) })?;
     let done = change.target().as_str();
     tracing::info!(operator = session.name(), who = %session.who(), %number, done, "an order was changed at the desk");
     Ok(number)
 }
 
 /// Lists the orders that would be cancelled, and asks for confirmation.
-pub(crate) async fn confirm(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
-    let Some(session) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
+pub(crate) async fn confirm(
+    Seller(session): Seller,
+    shop: Data<Shop>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
     let texts = visitor::texts(&request);
     let SelectionQuery { numbers, back } = SelectionQuery::parse(texts, request.query_string())?;
-    let (orders, omissions) = selection::load(&shop, &numbers, Obstacle::for_cancelling).await;
+    let (orders, omissions) =
+        selection::load(&shop, &numbers, |order| OmissionCause::for_step(order, Change::Cancel.target())).await;
     let count = orders.len() as u64;
     let title =
         if count == 0 { texts.desk_bulk().nothing_to_cancel().into() } else { texts.desk_bulk().cancel_title(count) };

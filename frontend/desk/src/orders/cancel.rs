@@ -6,11 +6,12 @@ use super::outcome::Rejection;
 use super::question::ask;
 use super::steps::step_name;
 use super::{href, load, online_refund};
-use crate::access::{redirect_to_sign_in, session};
+use crate::access::Seller;
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use domain::Fulfilment;
 use order_rules::online_payment;
+use order_rules::step_obstacle::prohibition;
 use shop::Shop;
 use web::dialog::Dialog;
 use web::failure::PageRefusal;
@@ -19,17 +20,17 @@ use web::visitor;
 
 /// Asks for confirmation. Shows the order and the reason if it can't be cancelled.
 pub(crate) async fn confirm(
+    Seller(session): Seller,
     shop: Data<Shop>,
     number: Path<String>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    let Some(session) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
     let (order, texts) = (load(&shop, &number).await?, visitor::texts(&request));
     let state = match order.fulfilment() {
         Fulfilment::Cancelled => texts.desk_orders().cancelled().to_lowercase(),
         state => step_name(texts, &order, state).to_lowercase(),
     };
-    if !order.fulfilment().next().contains(&Fulfilment::Cancelled) {
+    if order.fulfilment() == Fulfilment::Cancelled || prohibition(&order, Fulfilment::Cancelled).is_some() {
         let rejection = Rejection::conflict(texts.desk_orders().cancel_refused(state));
         return show_rejection(&shop, &request, &session, &number, rejection).await;
     }

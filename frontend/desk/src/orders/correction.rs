@@ -3,7 +3,7 @@
 use super::detail::{show_rejection, show_result};
 use super::outcome::{Done, Rejection};
 use super::{href, load, recipient};
-use crate::access::{form_session, redirect_to_sign_in, session};
+use crate::access::{Seller, SellerForm};
 use crate::page::{DeskFrame, Section, frame};
 use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};
@@ -15,7 +15,6 @@ use domain::{Problem, ProblemKind};
 use order_rules::corrections::CorrectionScope;
 use public_api::customer::Customer;
 use serde::Deserialize;
-use serve::input::Form;
 use shop::Shop;
 use shop::desk::OperatorSession;
 use shop::orders::corrections::CorrectionRequest;
@@ -61,7 +60,6 @@ struct AddressFields {
 #[derive(Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 struct CorrectionForm {
-    token: String,
     correction: u32,
 }
 
@@ -155,11 +153,11 @@ impl Subject {
 
 /// Shows the form, or the order with the reason why its customer can't be corrected.
 pub(crate) async fn show(
+    Seller(session): Seller,
     shop: Data<Shop>,
     number: Path<String>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    let Some(session) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
     let subject = match Subject::load(&shop, visitor::texts(&request), load(&shop, &number).await?).await {
         Ok(subject) => subject,
         Err(rejection) => return show_rejection(&shop, &request, &session, &number, rejection).await,
@@ -173,10 +171,9 @@ pub(crate) async fn save(
     shop: Data<Shop>,
     number: Path<String>,
     request: HttpRequest,
-    Form(pairs): Form<Vec<(String, String)>>,
+    SellerForm(session, pairs): SellerForm<Vec<(String, String)>>,
 ) -> Result<HttpResponse, PageRefusal> {
-    let (form, CorrectionForm { token, correction: shown_number }) = CustomerForm::split(pairs)?;
-    let session = form_session(&shop, &request, &token)?;
+    let (form, CorrectionForm { correction: shown_number }) = CustomerForm::split(pairs)?;
     let texts = visitor::texts(&request);
     let subject = match Subject::load(&shop, texts, load(&shop, &number).await?).await {
         Ok(subject) => subject,

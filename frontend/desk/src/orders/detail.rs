@@ -15,7 +15,7 @@ use super::times::Times;
 use super::tracking::TrackingFields;
 use super::withdrawal::WithdrawalSection;
 use super::{href, load};
-use crate::access::{redirect_to_sign_in, session};
+use crate::access::Seller;
 use crate::icons::Icon;
 use crate::page::{DeskFrame, Notice, Section, frame};
 use actix_web::http::StatusCode;
@@ -111,11 +111,11 @@ enum Occasion {
 }
 
 pub(crate) async fn show(
+    Seller(session): Seller,
     shop: Data<Shop>,
     number: Path<String>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    let Some(session) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
     let order = load(&shop, &number).await?;
     let (order, failure) = Box::pin(shop.orders.follow_payment(order)).await;
     let done = request.query_string().strip_prefix("done=").and_then(Done::from_name);
@@ -124,13 +124,11 @@ pub(crate) async fn show(
 
 /// Shows an invoice or a credit note.
 pub(crate) async fn document(
+    _: Seller,
     shop: Data<Shop>,
     path: Path<(String, String)>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    if session(&shop, &request).is_none() {
-        return Ok(redirect_to_sign_in());
-    }
     let order = load(&shop, &path.0).await?;
     document::render(&shop, &request, &order, &href(&order), &path.1).await
 }

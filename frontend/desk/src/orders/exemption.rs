@@ -3,7 +3,7 @@
 use super::detail::show_result;
 use super::outcome::{Done, Rejection};
 use super::{load, online_refund};
-use crate::access::form_session;
+use crate::access::SellerForm;
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use domain::event::EventKind;
@@ -11,7 +11,6 @@ use domain::order::Order;
 use domain::tax::{Exemption, Taxes};
 use domain::{Fulfilment, ProblemKind};
 use serde::Deserialize;
-use serve::input::Form;
 use shop::Shop;
 use shop::settings::Setting;
 use text::Texts;
@@ -86,7 +85,6 @@ fn missing_rate(shop: &Shop, texts: Texts, order: &Order, taxes: &Taxes) -> Opti
 #[derive(Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub(crate) struct ExemptionForm {
-    token: String,
     /// The name of an [`Exemption`]; empty for an order with tax.
     reason: String,
 }
@@ -95,9 +93,8 @@ pub(crate) async fn submit(
     shop: Data<Shop>,
     number: Path<String>,
     request: HttpRequest,
-    Form(form): Form<ExemptionForm>,
+    SellerForm(session, form): SellerForm<ExemptionForm>,
 ) -> Result<HttpResponse, PageRefusal> {
-    let session = form_session(&shop, &request, &form.token)?;
     let order = load(&shop, &number).await?;
     let texts = visitor::texts(&request);
     let reason = Exemption::ALL.into_iter().find(|reason| reason.as_str() == form.reason);

@@ -8,7 +8,7 @@ pub(crate) mod table;
 
 use super::bulk::outcome::Outcome;
 use super::{search, work_lists};
-use crate::access::{redirect_to_sign_in, session};
+use crate::access::Seller;
 use crate::page::{DeskFrame, Section, frame};
 use actix_web::http::StatusCode;
 use actix_web::web::Data;
@@ -81,8 +81,11 @@ struct NumberQuery {
     number: String,
 }
 
-pub(crate) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
-    let Some(session) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
+pub(crate) async fn show(
+    Seller(session): Seller,
+    shop: Data<Shop>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
     let texts = visitor::texts(&request);
     let NumberQuery { number } = parse_pairs(request.query_string().as_bytes())?;
     if !number.trim().is_empty() {

@@ -3,12 +3,12 @@
 use super::online_refund::current_obstacle;
 use super::payments::takes_payment_at_handover;
 use domain::booking::Direction;
-use domain::event::EventKind;
 use domain::order::Order;
 use domain::{Fulfilment, ItemId};
+use order_rules::online_payment;
+use order_rules::step_obstacle::{Prohibition, awaits_cancellation, is_undeliverable, prohibition};
 use order_rules::tasks::ToDo;
-use order_rules::{advance_payment, online_payment};
-use shop::orders::packing::{awaits_cancellation, copies_to_pack};
+use shop::orders::packing::copies_to_pack;
 use text::Texts;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -39,9 +39,12 @@ impl NextAction {
         match (order.fulfilment(), withdrawn) {
             _ if awaits_cancellation(order) => Self::Cancel,
             _ if is_undeliverable(order) => Self::CancelUndeliverable,
-            (Fulfilment::Placed, _) if online_payment::is_awaited(order) => Self::AwaitOnlinePayment,
-            (Fulfilment::Placed, _) if advance_payment::is_awaited(order) => Self::Book(Direction::Payment),
-            (Fulfilment::Placed, _) => Self::Pack,
+            (Fulfilment::Placed, _) => match prohibition(order, Fulfilment::Packed) {
+                None => Self::Pack,
+                Some(Prohibition::UnpaidOnline) => Self::AwaitOnlinePayment,
+                Some(Prohibition::Unpaid) => Self::Book(Direction::Payment),
+                Some(_) => Self::Nothing,
+            },
             (Fulfilment::Packed, _) if order.is_delivery() => Self::Ship,
             (Fulfilment::Packed, _) if takes_payment_at_handover(order) => Self::HandOverAgainstPayment,
             (Fulfilment::Packed, _) => Self::HandOver,
@@ -61,11 +64,6 @@ impl NextAction {
     }
 }
 
-/// Whether an order is still to be delivered, and its address is erased.
-pub(super) fn is_undeliverable(order: &Order) -> bool {
-    order.is_delivery() && !order.fulfilment().next().is_empty() && order.has_event(&EventKind::Erased)
-}
-
 /// The form that packs, ships or hands over an order.
 pub(super) struct StepButton {
     pub(super) to: Fulfilment,
@@ -82,12 +80,10 @@ impl StepButton {
     pub(super) fn new(texts: Texts, order: &Order, next: NextAction) -> Option<Self> {
         let words = texts.desk_orders();
         let (to, label) = match order.fulfilment() {
-            // Packing would issue an invoice without a recipient.
-            Fulfilment::Placed if is_undeliverable(order) => return None,
-            Fulfilment::Placed if !advance_payment::is_awaited(order) => (Fulfilment::Packed, words.pack()),
+            Fulfilment::Placed => (Fulfilment::Packed, words.pack()),
             Fulfilment::Packed if order.is_delivery() => (Fulfilment::Shipped, words.ship()),
             Fulfilment::Packed => (Fulfilment::Shipped, words.hand_over()),
-            Fulfilment::Placed | Fulfilment::Shipped | Fulfilment::Cancelled => return None,
+            Fulfilment::Shipped | Fulfilment::Cancelled => return None,
         };
         let copies = copies_to_pack(order);
         let hint = match next {
@@ -99,7 +95,7 @@ impl StepButton {
             _ => words.ship_hint().into(),
         };
         let is_next = matches!(next, NextAction::Pack | NextAction::Ship | NextAction::HandOver);
-        Some(Self { to, copies, label, hint, is_next })
+        prohibition(order, to).is_none().then_some(Self { to, copies, label, hint, is_next })
     }
 }
 

@@ -8,6 +8,7 @@ use domain::booking::{Booking, Direction, Method};
 use domain::online_payment::provider::Failure;
 use domain::online_payment::{Charge, Ending, Obstacle, PaymentEvent, ProviderId};
 use domain::order::Order;
+use order_rules::step_obstacle::has_test_money;
 use order_rules::{advance_payment, online_payment};
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use serve::clock;
@@ -64,11 +65,6 @@ fn outlook(shop: &Shop, texts: Texts, order: &Order) -> String {
         _ if online_payment::is_undecided(order) => words.undecided().into(),
         _ => words.about_to_lapse().into(),
     }
-}
-
-/// Whether the order counts as paid although no real money has moved.
-pub(crate) fn has_test_money(order: &Order) -> bool {
-    order.charges().iter().any(|charge| charge.is_test)
 }
 
 /// Says why the payment of the order with this short number does not get on, and what to do.

@@ -3,7 +3,7 @@
 use super::detail::show_result;
 use super::load;
 use super::outcome::Done;
-use crate::access::form_session;
+use crate::access::SellerForm;
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use domain::event::{Event, EventKind};
@@ -14,7 +14,6 @@ use order_rules::online_payment::steps::UNKNOWN_PAYMENT;
 use order_rules::online_payment::{automatic_refund, obstacles};
 use order_rules::tasks::last_activity_ms;
 use serde::Deserialize;
-use serve::input::Form;
 use shop::Shop;
 use text::{FailureText, Texts};
 use web::failure::PageRefusal;
@@ -113,7 +112,6 @@ fn added_refund(order: &Order, changed: &Order) -> Option<u64> {
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct RetryForm {
-    token: String,
     /// The [`RefundState::stops`] that the page showed.
     stops: Option<usize>,
 }
@@ -123,9 +121,8 @@ pub(crate) async fn retry(
     shop: Data<Shop>,
     number: Path<String>,
     request: HttpRequest,
-    Form(form): Form<RetryForm>,
+    SellerForm(session, form): SellerForm<RetryForm>,
 ) -> Result<HttpResponse, PageRefusal> {
-    let session = form_session(&shop, &request, &form.token)?;
     let order = load(&shop, &number).await?;
     let result = if form.stops.is_some_and(|stops| stops != stop_count(&order)) {
         Err(Problem::definite(409, ProblemKind::OrderChanged, ""))

@@ -10,6 +10,7 @@ use domain::event::{EventKind, Mail};
 use domain::order::Order;
 use domain::{Fulfilment, Problem, ProblemKind};
 use order_rules::online_payment::automatic_refund;
+use order_rules::step_obstacle::{Prohibition, prohibition};
 use order_rules::tasks::mails;
 use public_api::customer::Customer;
 use shop::Shop;
@@ -163,6 +164,8 @@ fn balance(texts: Texts, currency: &str, order: &Order) -> String {
 pub(super) enum Rejection {
     /// A service has refused it, or failed.
     Problem(Problem),
+    /// The same for the step into this state.
+    Step(Fulfilment, Problem),
     /// The desk has refused it, with this text in the operator's language.
     Text(StatusCode, String),
     /// A field of the tracking is not valid. The page shows what was typed.
@@ -188,8 +191,17 @@ impl Rejection {
 
     pub(super) fn explain(self, texts: Texts, order: &Order) -> (StatusCode, Notice) {
         match self {
-            Self::Problem(problem) if problem.kind == ProblemKind::NotPaid && order.is_paid_online() => {
-                (status_of(&problem), Notice::refusal(texts.desk_online().not_packed()))
+            Self::Step(to, problem) => {
+                let text = match prohibition(order, to).filter(|_| problem.status == 409) {
+                    Some(Prohibition::Unpaid) => texts.desk_payments().not_packed().into(),
+                    Some(Prohibition::UnpaidOnline) => texts.desk_online().not_packed().into(),
+                    Some(Prohibition::AddressErased) => texts.desk_outcomes().address_erased().into(),
+                    Some(
+                        Prohibition::Cancelled | Prohibition::Shipped | Prohibition::Packed | Prohibition::NotPacked,
+                    )
+                    | None => refusal(texts, &problem),
+                };
+                (status_of(&problem), Notice::refusal(text))
             }
             Self::Problem(problem) => (status_of(&problem), Notice::refusal(refusal(texts, &problem))),
             Self::Text(status, text) => (status, Notice::refusal(text)),
@@ -205,7 +217,7 @@ pub(crate) fn refusal(texts: Texts, problem: &Problem) -> String {
         // The service has written these in the operator's language.
         (ProblemKind::MailRefused | ProblemKind::MailNotSent, _) => problem.detail.as_str(),
         (ProblemKind::OrderChanged, _) => texts.desk_orders().order_changed(),
-        (ProblemKind::NotPaid, _) => texts.desk_payments().not_packed(),
+
         _ if !problem.definite => words.uncertain(),
         (_, 404 | 409) => words.step_refused(),
         (_, 400 | 422) => words.incomplete(),

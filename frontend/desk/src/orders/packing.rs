@@ -4,12 +4,11 @@ use super::detail::show_result;
 use super::outcome::{Done, Rejection};
 use super::tracking::TrackingFields;
 use super::{href, load, parse_state};
-use crate::access::form_session;
+use crate::access::SellerForm;
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use domain::{Fulfilment, Problem};
 use serde::Deserialize;
-use serve::input::Form;
 use shop::Shop;
 use shop::orders::packing::StaffStep;
 use web::failure::PageRefusal;
@@ -19,7 +18,6 @@ use web::visitor;
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct StepForm {
-    token: String,
     to: String,
     /// The number of wanted lines that the page showed.
     lines: Option<usize>,
@@ -40,9 +38,8 @@ pub(crate) async fn advance_order(
     shop: Data<Shop>,
     number: Path<String>,
     request: HttpRequest,
-    Form(form): Form<StepForm>,
+    SellerForm(session, form): SellerForm<StepForm>,
 ) -> Result<HttpResponse, PageRefusal> {
-    let session = form_session(&shop, &request, &form.token)?;
     let to = parse_state(&form.to)?
         .ok_or_else(|| Problem::missing("to", visitor::texts(&request).desk_outcomes().incomplete()))?;
     let order = load(&shop, &number).await?;
@@ -51,10 +48,11 @@ pub(crate) async fn advance_order(
     }
     let step = StaffStep { order: &order, shown_lines: form.lines, shown_copies: form.copies, by: session.who() };
     let fields = TrackingFields { carrier: form.carrier, number: form.tracking, ..TrackingFields::default() };
+    let reject = |problem| Rejection::Step(to, problem);
     let result = match (to, fields.read(visitor::texts(&request))) {
         (_, Err(rejection)) => Err(rejection),
-        (Fulfilment::Shipped, Ok(tracking)) => shop.orders.ship_order(step, tracking).await.map_err(Rejection::from),
-        (_, Ok(_)) => shop.orders.advance_order(step, to).await.map_err(Rejection::from),
+        (Fulfilment::Shipped, Ok(tracking)) => shop.orders.ship_order(step, tracking).await.map_err(reject),
+        (_, Ok(_)) => shop.orders.advance_order(step, to).await.map_err(reject),
     };
     show_result(&shop, &request, &session, &number, result, Done::Step(to)).await
 }

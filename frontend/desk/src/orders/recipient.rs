@@ -5,7 +5,7 @@ use super::detail::show_result;
 use super::outcome::Done;
 use super::question::ask;
 use super::{href, load};
-use crate::access::{form_session, redirect_to_sign_in, session};
+use crate::access::{Administrator, AdministratorForm, NoFields};
 use crate::icons::Icon;
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
@@ -15,8 +15,6 @@ use domain::order::Order;
 use order_rules::corrections::CorrectionScope;
 use order_rules::tasks::{mails, missed_mails};
 use public_api::customer::Customer;
-use serde::Deserialize;
-use serve::input::Form;
 use shop::Shop;
 use shop::mails::wording;
 use shop::orders::listing::ListedOrder;
@@ -188,19 +186,13 @@ pub(super) fn refused_mail(texts: Texts, mail: Mail, detail: &MailDetail) -> Str
     }
 }
 
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-pub(crate) struct Confirmed {
-    token: String,
-}
-
 /// Asks for confirmation.
 pub(crate) async fn confirm(
+    Administrator(session): Administrator,
     shop: Data<Shop>,
     number: Path<String>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    let Some(session) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
     let order = load(&shop, &number).await?;
     let texts = visitor::texts(&request);
     let warning = (!order_rules::tasks::is_completed(&order)).then(|| texts.desk_orders().erase_open().into());
@@ -222,9 +214,8 @@ pub(crate) async fn erase(
     shop: Data<Shop>,
     number: Path<String>,
     request: HttpRequest,
-    form: Form<Confirmed>,
+    AdministratorForm(session, _): AdministratorForm<NoFields>,
 ) -> Result<HttpResponse, PageRefusal> {
-    let session = form_session(&shop, &request, &form.0.token)?;
     let order = load(&shop, &number).await?;
     let result = shop.orders.erase_customer(&order, session.who()).await;
     show_result(&shop, &request, &session, &number, result.map(|()| order), Done::Erased).await

@@ -4,7 +4,7 @@
 use super::detail::{show_rejection, show_result};
 use super::outcome::Done;
 use super::{load, online};
-use crate::access::form_session;
+use crate::access::SellerForm;
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use domain::booking::Direction;
@@ -12,7 +12,6 @@ use domain::event::{Disposal, EventKind, Mail, Return};
 use domain::order::Order;
 use domain::{ItemId, Problem, Quantity};
 use serde::Deserialize;
-use serve::input::Form;
 use shop::Shop;
 use web::failure::PageRefusal;
 use web::visitor;
@@ -20,7 +19,6 @@ use web::visitor;
 #[derive(Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub(crate) struct EventForm {
-    token: String,
     what: String,
     cents: u64,
     item: Option<ItemId>,
@@ -65,9 +63,8 @@ pub(crate) async fn submit(
     shop: Data<Shop>,
     number: Path<String>,
     request: HttpRequest,
-    Form(form): Form<EventForm>,
+    SellerForm(session, form): SellerForm<EventForm>,
 ) -> Result<HttpResponse, PageRefusal> {
-    let session = form_session(&shop, &request, &form.token)?;
     let order = load(&shop, &number).await?;
     let texts = visitor::texts(&request);
     if let Some(Err(rejection)) = form.direction().map(|direction| online::check_booking(texts, &order, direction)) {

@@ -1,7 +1,6 @@
 //! An order as a row of a list. `parts/desk_order_cells.html` renders it.
 
 use super::badges::{Badge, handover, payment_badge, short_day, state_badge};
-use super::next_action::is_undeliverable;
 use super::{href, withdrawal};
 use crate::icons::Icon;
 use domain::event::EventKind;
@@ -10,12 +9,13 @@ use domain::sale::SoldLine;
 use domain::{Fulfilment, OrderNumber};
 use futures::future::join_all;
 use order_rules::online_payment;
+use order_rules::step_obstacle::{awaits_cancellation, is_undeliverable};
 use order_rules::tasks::ToDo;
 use public_api::customer::Customer;
 use serve::clock;
 use shop::Shop;
 use shop::orders::listing::ListedOrder;
-use shop::orders::packing::{awaits_cancellation, copies_to_pack};
+use shop::orders::packing::copies_to_pack;
 use shop::settings::ShopSettings;
 use text::Texts;
 use text::formats::Moment;

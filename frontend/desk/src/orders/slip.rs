@@ -3,10 +3,9 @@
 pub(crate) mod pick;
 mod shelf;
 
-use super::bulk::selection::{self, Obstacle, Omission, SelectionQuery};
-use super::online::has_test_money;
+use super::bulk::selection::{self, Omission, OmissionCause, SelectionQuery};
 use super::{href, load};
-use crate::access::{redirect_to_sign_in, session};
+use crate::access::Seller;
 use crate::page::{DeskFrame, Section, frame};
 use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};
@@ -17,7 +16,9 @@ use domain::customer::Country;
 use domain::event::EventKind;
 use futures::future::join_all;
 use order_rules::advance_payment;
+use order_rules::step_obstacle::has_test_money;
 use shop::Shop;
+use shop::desk::OperatorSession;
 use shop::orders::listing::ListedOrder;
 use shop::settings::ShopSettings;
 use text::{Language, Texts, countries};
@@ -116,8 +117,13 @@ fn sender(settings: &ShopSettings, texts: Texts, destination: Option<Country>) -
 }
 
 /// Shows the sheet of one order.
-async fn show_one(shop: &Shop, request: &HttpRequest, number: &str, sheet: Sheet) -> Result<HttpResponse, PageRefusal> {
-    let Some(session) = session(shop, request) else { return Ok(redirect_to_sign_in()) };
+async fn show_one(
+    shop: &Shop,
+    session: &OperatorSession,
+    request: &HttpRequest,
+    number: &str,
+    sheet: Sheet,
+) -> Result<HttpResponse, PageRefusal> {
     let texts = visitor::texts(request);
     let order = load(shop, number).await?;
     let title = match sheet {
@@ -126,7 +132,7 @@ async fn show_one(shop: &Shop, request: &HttpRequest, number: &str, sheet: Sheet
     };
     let page = SheetsPage {
         frame: frame(request, format!("{title} · {}", texts.order_name(&order))),
-        desk: DeskFrame::new(shop, &session, Section::Orders),
+        desk: DeskFrame::new(shop, session, Section::Orders),
         title,
         back: (href(&order), texts.orders().back_to_order()),
         are_labels: matches!(sheet, Sheet::Label),
@@ -139,18 +145,22 @@ async fn show_one(shop: &Shop, request: &HttpRequest, number: &str, sheet: Sheet
 }
 
 /// Shows the sheets of the orders in the address.
-async fn show_several(shop: &Shop, request: &HttpRequest, sheet: Sheet) -> Result<HttpResponse, PageRefusal> {
-    let Some(session) = session(shop, request) else { return Ok(redirect_to_sign_in()) };
+async fn show_several(
+    shop: &Shop,
+    session: &OperatorSession,
+    request: &HttpRequest,
+    sheet: Sheet,
+) -> Result<HttpResponse, PageRefusal> {
     let texts = visitor::texts(request);
     let SelectionQuery { numbers, back } = SelectionQuery::parse(texts, request.query_string())?;
-    let (orders, omissions) = selection::load(shop, &numbers, Obstacle::for_printing).await;
+    let (orders, omissions) = selection::load(shop, &numbers, OmissionCause::for_printing).await;
     let title = match sheet {
         Sheet::Slip => texts.desk_bulk().slips(),
         Sheet::Label => texts.desk_bulk().labels(),
     };
     let page = SheetsPage {
         frame: frame(request, title),
-        desk: DeskFrame::new(shop, &session, Section::Orders),
+        desk: DeskFrame::new(shop, session, Section::Orders),
         title,
         back: (back.href(), texts.desk_bulk().back()),
         are_labels: matches!(sheet, Sheet::Label),
@@ -161,25 +171,35 @@ async fn show_several(shop: &Shop, request: &HttpRequest, sheet: Sheet) -> Resul
 }
 
 pub(crate) async fn slip(
+    Seller(session): Seller,
     shop: Data<Shop>,
     number: Path<String>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    show_one(&shop, &request, &number, Sheet::Slip).await
+    show_one(&shop, &session, &request, &number, Sheet::Slip).await
 }
 
 pub(crate) async fn label(
+    Seller(session): Seller,
     shop: Data<Shop>,
     number: Path<String>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    show_one(&shop, &request, &number, Sheet::Label).await
+    show_one(&shop, &session, &request, &number, Sheet::Label).await
 }
 
-pub(crate) async fn slips(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
-    show_several(&shop, &request, Sheet::Slip).await
+pub(crate) async fn slips(
+    Seller(session): Seller,
+    shop: Data<Shop>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
+    show_several(&shop, &session, &request, Sheet::Slip).await
 }
 
-pub(crate) async fn labels(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
-    show_several(&shop, &request, Sheet::Label).await
+pub(crate) async fn labels(
+    Seller(session): Seller,
+    shop: Data<Shop>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
+    show_several(&shop, &session, &request, Sheet::Label).await
 }

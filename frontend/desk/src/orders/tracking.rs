@@ -3,14 +3,13 @@
 use super::detail::show_result;
 use super::load;
 use super::outcome::{Done, Rejection};
-use crate::access::form_session;
+use crate::access::SellerForm;
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use domain::order::Order;
 use domain::tracking::{Tracking, TrackingError};
 use order_rules::events::takes_tracking;
 use serde::Deserialize;
-use serve::input::Form;
 use shop::Shop;
 use text::Texts;
 use web::failure::PageRefusal;
@@ -61,7 +60,6 @@ impl TrackingFields {
 #[derive(Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub(crate) struct TrackingForm {
-    token: String,
     carrier: String,
     /// The number, or a link.
     tracking: String,
@@ -73,9 +71,8 @@ pub(crate) async fn submit(
     shop: Data<Shop>,
     id: Path<String>,
     request: HttpRequest,
-    Form(TrackingForm { token, carrier, tracking: number, link }): Form<TrackingForm>,
+    SellerForm(session, TrackingForm { carrier, tracking: number, link }): SellerForm<TrackingForm>,
 ) -> Result<HttpResponse, PageRefusal> {
-    let session = form_session(&shop, &request, &token)?;
     let order = load(&shop, &id).await?;
     let result = async {
         let tracking = TrackingFields { carrier, number, link, invalid: "" }.read(visitor::texts(&request))?;

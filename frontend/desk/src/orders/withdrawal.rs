@@ -4,7 +4,7 @@ use super::detail::show_result;
 use super::outcome::Done;
 use super::question::ask;
 use super::{href, load};
-use crate::access::{form_session, redirect_to_sign_in, session};
+use crate::access::{Seller, SellerForm};
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use domain::calendar::{Zone, parse_day};
@@ -15,7 +15,6 @@ use domain::{Fulfilment, ItemId};
 use order_rules::tasks::ToDo;
 use order_rules::withdrawals::{Lateness, lateness, undoable, withdrawable};
 use serde::Deserialize;
-use serve::input::Form;
 use shop::Shop;
 use shop::desk::OperatorSession;
 use shop::orders::packing::copies_to_pack;
@@ -88,11 +87,11 @@ pub(super) fn describe<'a>(
 
 /// Shows the form for a letter, with all copies chosen.
 pub(crate) async fn show(
+    Seller(session): Seller,
     shop: Data<Shop>,
     number: Path<String>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    let Some(session) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
     let order = load(&shop, &number).await?;
     let chosen: Vec<Remainder> = order.lines.iter().map(|line| Remainder::nothing(line.item)).collect();
     let today = shop.settings.current().today().to_string();
@@ -105,9 +104,8 @@ pub(crate) async fn record(
     shop: Data<Shop>,
     number: Path<String>,
     request: HttpRequest,
-    Form(form): Form<Vec<(String, String)>>,
+    SellerForm(session, form): SellerForm<Vec<(String, String)>>,
 ) -> Result<HttpResponse, PageRefusal> {
-    let session = form_session(&shop, &request, value(&form, "token").unwrap_or_default())?;
     let order = load(&shop, &number).await?;
     let texts = visitor::texts(&request);
     let settings = shop.settings.current();
@@ -132,7 +130,6 @@ pub(crate) async fn record(
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct UndoForm {
-    token: String,
     /// The time at which the letter was recorded, in Unix milliseconds.
     at_ms: u64,
 }
@@ -142,9 +139,8 @@ pub(crate) async fn undo(
     shop: Data<Shop>,
     number: Path<String>,
     request: HttpRequest,
-    Form(form): Form<UndoForm>,
+    SellerForm(session, form): SellerForm<UndoForm>,
 ) -> Result<HttpResponse, PageRefusal> {
-    let session = form_session(&shop, &request, &form.token)?;
     let order = load(&shop, &number).await?;
     let result = shop.orders.undo_withdrawal(&order, form.at_ms, session.who()).await;
     show_result(&shop, &request, &session, &number, result, Done::WithdrawalUndone).await

@@ -1,7 +1,7 @@
 //! `/desk/reports/{file}`: the takings by day, the invoices and credit notes, and the reorder list of a period, as CSV.
 
 use super::period::ReportQuery;
-use crate::access::{redirect_to_sign_in, session};
+use crate::access::Administrator;
 use crate::csv::{self, Dialect};
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
@@ -19,13 +19,11 @@ use web::failure::PageRefusal;
 use web::visitor;
 
 pub(crate) async fn download(
+    _: Administrator,
     shop: Data<Shop>,
     file: Path<String>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    if session(&shop, &request).is_none() {
-        return Ok(redirect_to_sign_in());
-    }
     let query: ReportQuery = parse_pairs(request.query_string().as_bytes())?;
     let settings = shop.settings.loaded().await.map_err(Problem::from)?;
     let period = query

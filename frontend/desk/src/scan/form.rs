@@ -77,7 +77,6 @@ pub(super) struct View {
 /// The content of the form, or of the page's address.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct ScanForm {
-    pub(super) token: String,
     pub(super) mode: Mode,
     /// The text of the list.
     pub(super) list: String,
@@ -104,7 +103,6 @@ impl ScanForm {
 
     fn read_field(&mut self, name: &str, value: String) -> Option<()> {
         match name {
-            "token" => self.token = value,
             "mode" => self.mode = Mode::ALL.into_iter().find(|mode| mode.name() == value)?,
             "list" => self.list = value,
             "shelf" => self.view.shelf = value.trim().into(),

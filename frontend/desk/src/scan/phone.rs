@@ -2,7 +2,7 @@
 
 use super::list::{Mode, ScanList};
 use super::{encode, parse_list};
-use crate::access::{form_session, redirect_to_sign_in, session};
+use crate::access::{Seller, SellerForm};
 use crate::page::{DeskFrame, Section, frame};
 use actix_web::http::StatusCode;
 use actix_web::web::Data;
@@ -14,7 +14,7 @@ use domain::sale::{Basket, Refused};
 use domain::{OrderNumber, Problem};
 use public_api::customer::Customer;
 use serde::Deserialize;
-use serve::input::{Form, parse_pairs};
+use serve::input::parse_pairs;
 use shop::checkout::PurchaseError;
 use shop::counter::derived_key;
 use shop::desk::OperatorSession;
@@ -64,7 +64,6 @@ struct PhonePage {
 #[derive(Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 struct PhoneForm {
-    token: String,
     list: String,
     handover: String,
     payment: String,
@@ -94,8 +93,11 @@ pub(super) fn href(list: &ScanList) -> String {
 }
 
 /// Shows the empty form.
-pub(crate) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
-    let Some(session) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
+pub(crate) async fn show(
+    Seller(session): Seller,
+    shop: Data<Shop>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
     let form: PhoneForm = parse_pairs(request.query_string().as_bytes())?;
     let order = PhoneOrder::new(&shop, &request, shop.settings.current(), CustomerForm::default(), form)?;
     if order.list.basket().is_none() {
@@ -108,10 +110,9 @@ pub(crate) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpR
 pub(crate) async fn place(
     shop: Data<Shop>,
     request: HttpRequest,
-    Form(fields): Form<Vec<(String, String)>>,
+    SellerForm(session, fields): SellerForm<Vec<(String, String)>>,
 ) -> Result<HttpResponse, PageRefusal> {
     let (customer, form): (CustomerForm, PhoneForm) = CustomerForm::split(fields)?;
-    let session = form_session(&shop, &request, &form.token)?;
     let settings = shop.settings.loaded().await.map_err(Problem::from)?;
     let mut order = PhoneOrder::new(&shop, &request, settings, customer, form)?;
     let (status, errors) = match order.list.basket().filter(|_| order.form.update.is_empty()) {

@@ -4,7 +4,7 @@ use super::code::is_misread_isbn;
 use super::list::{Article, Mode, ScanLine};
 use super::page::{Button, Link};
 use super::{Visit, encode, fresh_key, href};
-use crate::access::{is_for_sellers, role};
+use crate::access::role;
 use domain::{Fulfilment, Isbn, ItemId, ItemState};
 use shop::accounts::staff::Role;
 use shop::browse::Book;
@@ -112,7 +112,7 @@ impl Visit<'_> {
     fn unknown_row(&self, code: &str, row: Row) -> Row {
         let texts = self.texts.desk_scan();
         let is_isbn = code.parse::<Isbn>().is_ok();
-        let may_enter = role(self.shop, &self.session) == Some(Role::Administrator) || is_for_sellers(NEW_BOOK, false);
+        let may_enter = role(self.shop, &self.session) == Some(Role::Administrator);
         let mut advice = Advice::default();
         if is_misread_isbn(code) {
             advice.text = texts.misread().into();

@@ -3,7 +3,7 @@
 
 mod picture;
 
-use crate::access::{form_session, redirect_to_sign_in, role, session};
+use crate::access::{Administrator, AdministratorEvents, AdministratorForm, role};
 use crate::page::{DeskFrame, Section, frame};
 use actix_web::body::SizedStream;
 use actix_web::http::StatusCode;
@@ -11,14 +11,14 @@ use actix_web::http::header::{CONTENT_DISPOSITION, ContentType};
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
+use domain::Problem;
 use domain::calendar::Zone;
-use domain::{Problem, ProblemKind};
 use futures::TryStreamExt as _;
 use operations::Operations;
 use operations::backups::BackupOverview;
 use picture::Picture;
 use serde::Deserialize;
-use serve::input::{Form, Query};
+use serve::input::Query;
 use shop::Shop;
 use shop::change_record::Note;
 use shop::settings::checklist::Mark;
@@ -53,18 +53,17 @@ pub(crate) struct PageQuery {
 #[derive(Default, Deserialize)]
 #[serde(default)]
 pub(crate) struct StartForm {
-    token: String,
     /// Random for each page, so that a double press makes one backup.
     key: String,
 }
 
 pub(crate) async fn show(
+    Administrator(session): Administrator,
     shop: Data<Shop>,
     operations: Data<Operations>,
     Query(query): Query<PageQuery>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    let Some(session) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
     let texts = visitor::texts(&request);
     // The page is needed most when parts of the shop are down, so it does without the settings then.
     let (settings, backups) = futures::join!(shop.settings.loaded(), operations.backups.overview());
@@ -78,12 +77,9 @@ pub(crate) async fn show(
 }
 
 pub(crate) async fn start(
-    shop: Data<Shop>,
     operations: Data<Operations>,
-    Form(form): Form<StartForm>,
-    request: HttpRequest,
+    AdministratorForm(session, form): AdministratorForm<StartForm>,
 ) -> Result<HttpResponse, PageRefusal> {
-    let session = form_session(&shop, &request, &form.token)?;
     operations.backups.request(&form.key).await.map_err(way_back)?;
     tracing::info!(who = %session.who(), "a backup was requested");
     Ok(see_other(&format!("{PATH}?started=yes")))
@@ -91,12 +87,11 @@ pub(crate) async fn start(
 
 /// Updates the page until the running backup has ended.
 pub(crate) async fn events(
+    AdministratorEvents(session): AdministratorEvents,
     shop: Data<Shop>,
     operations: Data<Operations>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    let signed_out = || Problem::definite(401, ProblemKind::NotSignedIn, "Sign in at the desk first.");
-    let session = session(&shop, &request).ok_or_else(signed_out)?;
     let Some(place) = shop.desk.watchers.place(visitor::address(&request)) else { return Ok(no_place()) };
     let texts = visitor::texts(&request);
     let mut is_over = false;
@@ -112,12 +107,12 @@ pub(crate) async fn events(
 }
 
 pub(crate) async fn download(
+    Administrator(session): Administrator,
     shop: Data<Shop>,
     operations: Data<Operations>,
     name: Path<String>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    let Some(session) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
     let download = operations.backups.download(&name).await.map_err(|problem| match problem.status {
         404 => way_back(Problem { detail: visitor::texts(&request).desk_backups().gone().to_owned(), ..problem }),
         _ => way_back(problem),

@@ -1,7 +1,7 @@
 //! `/desk/settings/checklist`, which has the checklist also while Today does not show it.
 
 use super::store_failure;
-use crate::access::{form_session, redirect_to_sign_in, session};
+use crate::access::{Administrator, AdministratorForm};
 use crate::page::{DeskFrame, Section, frame};
 use actix_web::http::StatusCode;
 use actix_web::web::Data;
@@ -9,7 +9,6 @@ use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use domain::Problem;
 use serde::Deserialize;
-use serve::input::Form;
 use shop::Shop;
 use shop::settings::SaveError;
 use shop::settings::checklist::Mark;
@@ -30,15 +29,17 @@ struct ChecklistPage {
 #[derive(Default, Deserialize)]
 #[serde(default)]
 pub(crate) struct MarkForm {
-    token: String,
     set: Option<String>,
     unset: Option<String>,
     /// The address of the page with the button.
     back: String,
 }
 
-pub(crate) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
-    let Some(session) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
+pub(crate) async fn show(
+    Administrator(session): Administrator,
+    shop: Data<Shop>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
     shop.settings.loaded().await.map_err(Problem::from)?;
     let texts = visitor::texts(&request);
     let (checklist, _) = Checklist::read(&shop, texts).await;
@@ -53,10 +54,9 @@ pub(crate) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpR
 /// Sets or removes a mark.
 pub(crate) async fn mark(
     shop: Data<Shop>,
-    Form(form): Form<MarkForm>,
+    AdministratorForm(_, form): AdministratorForm<MarkForm>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    form_session(&shop, &request, &form.token)?;
     let texts = visitor::texts(&request);
     let name = form.set.as_deref().or(form.unset.as_deref()).unwrap_or_default();
     let unknown = || Problem::invalid("set", texts.desk_settings().no_setting(name));

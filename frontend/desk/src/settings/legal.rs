@@ -2,7 +2,7 @@
 
 use super::field::{Control, Field};
 use super::{Unsaved, save};
-use crate::access::{form_session, redirect_to_sign_in, session};
+use crate::access::{Administrator, AdministratorForm};
 use crate::page::{DeskFrame, Notice, Section, frame};
 use actix_web::http::StatusCode;
 use actix_web::web::Data;
@@ -10,7 +10,6 @@ use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use domain::{Problem, ProblemKind};
 use serde::Deserialize;
-use serve::input::Form;
 use shop::Shop;
 use shop::desk::OperatorSession;
 use shop::settings::{Draft, Setting, SettingError, SettingsForm, ShopSettings};
@@ -79,8 +78,6 @@ impl LegalPage {
 #[derive(Deserialize)]
 pub(crate) struct LegalForm {
     #[serde(default)]
-    token: String,
-    #[serde(default)]
     baseline: String,
     text: String,
 }
@@ -92,8 +89,11 @@ fn find(request: &HttpRequest, texts: Texts) -> Result<Setting, Problem> {
     setting.ok_or_else(|| Problem::definite(404, ProblemKind::NoSuchPage, texts.desk_settings().no_setting(name)))
 }
 
-pub(crate) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
-    let Some(session) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
+pub(crate) async fn show(
+    Administrator(session): Administrator,
+    shop: Data<Shop>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
     let texts = visitor::texts(&request);
     let setting = find(&request, texts)?;
     shop.settings.refresh().await;
@@ -106,10 +106,9 @@ pub(crate) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpR
 
 pub(crate) async fn change(
     shop: Data<Shop>,
-    Form(LegalForm { token, baseline, text }): Form<LegalForm>,
+    AdministratorForm(session, LegalForm { baseline, text }): AdministratorForm<LegalForm>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    let session = form_session(&shop, &request, &token)?;
     let texts = visitor::texts(&request);
     let setting = find(&request, texts)?;
     shop.settings.loaded().await.map_err(Problem::from)?;

@@ -1,7 +1,7 @@
 //! `/desk/tokens`: creates and revokes API tokens.
 
 use super::SaveError;
-use crate::access::{form_session, redirect_to_sign_in, session};
+use crate::access::{Administrator, AdministratorForm};
 use crate::page::{DeskFrame, Section, frame};
 use crate::sign_in::{FormError, parse_name};
 use actix_web::http::StatusCode;
@@ -9,7 +9,6 @@ use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use serde::Deserialize;
-use serve::input::Form;
 use shop::Shop;
 use shop::accounts::tokens::{self, ApiToken, MAX_NAME_LENGTH, MAX_TOKENS, TokenRole};
 use shop::desk::OperatorSession;
@@ -55,7 +54,6 @@ impl<'a> TokensPage<'a> {
 #[serde(default, deny_unknown_fields)]
 pub(crate) struct TokenForm {
     /// The token of the form, not one of the API.
-    token: String,
     name: String,
     role: Option<TokenRole>,
     revoke: Option<Uuid>,
@@ -67,8 +65,11 @@ impl TokenForm {
     }
 }
 
-pub(crate) async fn show(shop: Data<Shop>, request: HttpRequest) -> HttpResponse {
-    let Some(session) = session(&shop, &request) else { return redirect_to_sign_in() };
+pub(crate) async fn show(
+    Administrator(session): Administrator,
+    shop: Data<Shop>,
+    request: HttpRequest,
+) -> HttpResponse {
     shop.settings.refresh().await;
     let done = (request.query_string() == "revoked").then(|| visitor::texts(&request).desk_access().token_revoked());
     private_page(
@@ -80,10 +81,9 @@ pub(crate) async fn show(shop: Data<Shop>, request: HttpRequest) -> HttpResponse
 /// Creates or revokes a token. A new secret is in the response itself, because it is stored nowhere.
 pub(crate) async fn change(
     shop: Data<Shop>,
-    Form(form): Form<TokenForm>,
+    AdministratorForm(session, form): AdministratorForm<TokenForm>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    let session = form_session(&shop, &request, &form.token)?;
     if let Some(id) = form.revoke {
         tokens::revoke(&shop, id, session.who()).await?;
         tracing::info!(operator = session.name(), who = %session.who(), %id, "an API token was revoked");

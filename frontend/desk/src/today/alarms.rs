@@ -1,7 +1,6 @@
 //! What goes wrong until somebody acts, each with a link to the place where it is put right.
 
 use super::work::Work;
-use crate::access::is_for_sellers;
 use crate::orders::{document_warnings, online};
 use crate::settings::backups;
 use operations::Operations;
@@ -25,7 +24,7 @@ impl Alarm {
 
     /// Whether sellers may follow its link.
     pub(super) fn is_link_for_sellers(&self) -> bool {
-        self.link.as_ref().is_some_and(|(href, _)| is_for_sellers(href, true))
+        self.link.as_ref().is_some_and(|(href, _)| href.starts_with("/desk/orders"))
     }
 
     fn with_link(text: String, href: String, label: &'static str) -> Self {

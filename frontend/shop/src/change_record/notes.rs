@@ -10,7 +10,6 @@ pub(super) const DOWNLOAD: &str = "Downloaded the backup ";
 
 /// What a person has done.
 #[derive(Clone, Copy, Debug)]
-#[expect(missing_docs, reason = "their wording is below")]
 pub enum Note<'a> {
     AccountAdded(&'a OperatorName, Role),
     RoleChanged(&'a OperatorName, Role),

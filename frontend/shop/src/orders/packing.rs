@@ -130,11 +130,6 @@ pub fn lines_to_pack(order: &Order) -> usize {
     order.lines.iter().filter(|line| order.wanted_units(line.item) > 0).count()
 }
 
-/// Whether the customer has withdrawn from all books before they left the shop.
-pub fn awaits_cancellation(order: &Order) -> bool {
-    order.fulfilment().next().contains(&Fulfilment::Cancelled) && lines_to_pack(order) == 0
-}
-
 /// Returns the day until which the shop keeps an order that is ready for collection; `None` for any other, and for one that
 /// is kept until its customer comes.
 pub fn last_day_to_collect(settings: &ShopSettings, order: &Order) -> Option<Date> {

@@ -2,11 +2,12 @@
 
 pub mod online;
 
-use super::packing::{awaits_cancellation, lapses_uncollected, last_day_to_collect};
+use super::packing::{lapses_uncollected, last_day_to_collect};
 use crate::settings::{Setting, ShopSettings};
 use domain::Fulfilment;
 use domain::event::MailOutcome;
 use domain::order::Order;
+use order_rules::step_obstacle::awaits_cancellation;
 use order_rules::tasks::{ToDo, mails};
 use order_rules::{advance_payment, online_payment, uncollected};
 use text::Texts;

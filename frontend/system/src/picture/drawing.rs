@@ -90,22 +90,22 @@ pub(super) struct Curve {
     /// The latest value; a dash if there was nothing to count.
     pub(super) now: String,
     /// The value at the top edge.
-    pub(super) most: u64,
+    pub(super) maximum: u64,
 }
 
 impl Curve {
-    /// Returns the curve of these values, one per second, the latest last. The top edge is `most`, or the highest value.
-    pub(super) fn from_values(seconds: impl Iterator<Item = Option<u64>>, most: Option<u64>) -> Self {
+    /// Returns the curve of these values, one per second, the latest last. The top edge is `maximum`, or the highest value.
+    pub(super) fn from_values(seconds: impl Iterator<Item = Option<u64>>, maximum: Option<u64>) -> Self {
         let seconds: Vec<Option<u64>> = seconds.collect();
-        let most = most.unwrap_or_else(|| seconds.iter().flatten().copied().max().unwrap_or(0)).max(1);
+        let maximum = maximum.unwrap_or_else(|| seconds.iter().flatten().copied().max().unwrap_or(0)).max(1);
         let step = CURVE.0 / MAX_SECONDS;
-        let y = |value: u64| u64::from(CURVE.1) - value.min(most) * u64::from(CURVE.1) / most;
+        let y = |value: u64| u64::from(CURVE.1) - value.min(maximum) * u64::from(CURVE.1) / maximum;
         let points: Vec<String> = (0..=MAX_SECONDS)
             .zip(seconds.iter().rev())
             .filter_map(|(ago, value)| Some(format!("{},{}", CURVE.0.saturating_sub(ago * step), y((*value)?))))
             .collect();
         let now = seconds.last().copied().flatten().map_or_else(|| "–".to_owned(), |now| now.to_string());
-        Self { width: CURVE.0, height: CURVE.1, points: points.join(" "), now, most }
+        Self { width: CURVE.0, height: CURVE.1, points: points.join(" "), now, maximum }
     }
 }
 
@@ -151,7 +151,7 @@ mod tests {
     #[test]
     fn a_curve_ends_with_the_latest_value_and_fits_its_frame() {
         let curve = Curve::from_values([Some(0), None, Some(10), Some(5)].into_iter(), None);
-        assert_eq!((curve.points.as_str(), curve.now.as_str(), curve.most), ("300,30 295,0 285,60", "5", 10));
+        assert_eq!((curve.points.as_str(), curve.now.as_str(), curve.maximum), ("300,30 295,0 285,60", "5", 10));
         let share = Curve::from_values([Some(150), None].into_iter(), Some(100));
         assert_eq!((share.points.as_str(), share.now.as_str()), ("295,0", "–"));
         assert_eq!(Curve::from_values([].into_iter(), None).points, "");

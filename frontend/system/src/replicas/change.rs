@@ -15,11 +15,10 @@ use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use cluster::{ReplicaName, Tier};
-use desk::access::{form_session, redirect_to_sign_in, session};
+use desk::access::{Administrator, AdministratorForm};
 use desk::page::{Notice, Section, frame};
 use domain::{Cause, ChangeKind, ItemId, OperatorName, Problem, ProblemKind};
 use serde::Deserialize;
-use serve::input::Form;
 use shop::desk::OperatorSession;
 use text::areas::DeskPlanTexts;
 use web::failure::PageRefusal;
@@ -47,7 +46,6 @@ struct ChangePage {
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct ReplicaChangeForm {
-    token: String,
     /// The change to make.
     #[serde(rename = "do")]
     act: String,
@@ -170,66 +168,68 @@ fn page(
 
 async fn show(
     system: &System,
+    session: &OperatorSession,
     name: &str,
     direction: Direction,
     request: &HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    let Some(session) = session(&system.shop, request) else { return Ok(redirect_to_sign_in()) };
     let texts = visitor::texts(request).desk_plans();
     let name = named(request, name)?;
     let (plan, _) = plan(texts, system, &name, direction, session.who()).await?;
-    Ok(private_page(StatusCode::OK, &page(system, request, &session, &name, direction, plan)))
+    Ok(private_page(StatusCode::OK, &page(system, request, session, &name, direction, plan)))
 }
 
 pub(crate) async fn show_leave(
+    Administrator(session): Administrator,
     system: Data<System>,
     name: Path<String>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    show(&system, &name, Direction::Out, &request).await
+    show(&system, &session, &name, Direction::Out, &request).await
 }
 
 pub(crate) async fn show_join(
+    Administrator(session): Administrator,
     system: Data<System>,
     name: Path<String>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    show(&system, &name, Direction::In, &request).await
+    show(&system, &session, &name, Direction::In, &request).await
 }
 
 pub(crate) async fn leave(
     system: Data<System>,
     name: Path<String>,
     request: HttpRequest,
-    form: Form<ReplicaChangeForm>,
+    AdministratorForm(session, form): AdministratorForm<ReplicaChangeForm>,
 ) -> Result<HttpResponse, PageRefusal> {
-    change(&system, &name, Direction::Out, &request, &form.0).await
+    change(&system, &session, &name, Direction::Out, &request, &form).await
 }
 
 pub(crate) async fn join(
     system: Data<System>,
     name: Path<String>,
     request: HttpRequest,
-    form: Form<ReplicaChangeForm>,
+    AdministratorForm(session, form): AdministratorForm<ReplicaChangeForm>,
 ) -> Result<HttpResponse, PageRefusal> {
-    change(&system, &name, Direction::In, &request, &form.0).await
+    change(&system, &session, &name, Direction::In, &request, &form).await
 }
 
 /// Makes the confirmed change, unless the state of the shop now requires another one.
 async fn change(
     system: &System,
+    session: &OperatorSession,
     name: &str,
     direction: Direction,
     request: &HttpRequest,
     form: &ReplicaChangeForm,
 ) -> Result<HttpResponse, PageRefusal> {
-    let session = form_session(&system.shop, request, &form.token)?;
     let texts = visitor::texts(request).desk_plans();
     let name = named(request, name)?;
     let act: Act = form.act.parse().map_err(|error: domain::NotValid| Problem::invalid("do", format!("{error}.")))?;
     let (plan, difference) = plan(texts, system, &name, direction, session.who()).await?;
     let refuse = |plan: Plan, status, text: String| {
-        let page = page(system, request, &session, &name, direction, plan);
+        let page = page(system, request, session, &name, direction, plan);
         Ok(private_page(status, &ChangePage { notice: Some(Notice { text, refused: true }), ..page }))
     };
     if plan.allowed() != Some(act) {
@@ -240,8 +240,8 @@ async fn change(
         return refuse(plan, StatusCode::UNPROCESSABLE_ENTITY, text);
     }
     let done = match act {
-        Act::Retire => retire(system, request, &session, &name, form).await,
-        Act::Remove | Act::GiveUp | Act::Add => lay_out(system, &session, &name, act, &difference).await,
+        Act::Retire => retire(system, request, session, &name, form).await,
+        Act::Remove | Act::GiveUp | Act::Add => lay_out(system, session, &name, act, &difference).await,
     };
     match done {
         Ok(answer) => Ok(answer),

@@ -56,5 +56,9 @@ texts! {
         invalid_link(most):
             en "Nothing was saved: a link begins with https://, and has at most {most} characters and no spaces.",
             de "Nichts wurde gespeichert: Ein Link beginnt mit https:// und hat höchstens {most} Zeichen, ohne Leerzeichen.";
+
+        address_erased:
+            en "Not packed: the address of this delivery was erased. Cancel the order.",
+            de "Nicht gepackt: Die Lieferadresse wurde gelöscht. Stornieren Sie die Bestellung.";
     }
 }

@@ -1,6 +1,6 @@
 //! The result of an action on several orders. The address of the next page carries it, so that a reload changes nothing.
 
-use super::selection::{Obstacle, Omission, SelectionQuery, format_numbers, parse_numbers};
+use super::selection::{Omission, OmissionCause, SelectionQuery, format_numbers, parse_numbers};
 use crate::orders::list::query::{ListQuery, address, optional};
 use domain::{Fulfilment, OrderNumber, Problem};
 use serde::Deserialize;
@@ -52,8 +52,8 @@ impl Outcome {
         })?;
         let Some(change) = change else { return Ok(None) };
         let omission = |text: &str| {
-            let (number, obstacle) = text.split_once('.')?;
-            Some(Omission { number: number.parse().ok()?, obstacle: Obstacle::from_name(obstacle)? })
+            let (number, cause) = text.split_once('.')?;
+            Some(Omission { number: number.parse().ok()?, cause: OmissionCause::from_name(cause)? })
         };
         let omissions =
             optional(texts, "left", &left, |left| left.split(',').map(omission).collect::<Option<Vec<_>>>())?;
@@ -63,7 +63,7 @@ impl Outcome {
 
     /// Returns the address of a list that shows this outcome.
     pub(super) fn href(&self, list: &ListQuery) -> String {
-        let omission = |omission: &Omission| format!("{}.{}", omission.number.short(), omission.obstacle.name());
+        let omission = |omission: &Omission| format!("{}.{}", omission.number.short(), omission.cause.name());
         let parameters = [
             ("done", self.change.target().to_string()),
             ("orders", format_numbers(&self.done)),
@@ -108,7 +108,7 @@ mod tests {
 
     #[test]
     fn an_outcome_survives_the_redirect() {
-        let omissions = vec![Omission { number: OrderNumber(27), obstacle: Obstacle::Shipped }];
+        let omissions = vec![Omission { number: OrderNumber(27), cause: OmissionCause::Shipped }];
         let outcome = Outcome { change: Change::Cancel, done: vec![OrderNumber(26), OrderNumber(52)], omissions };
         let href = outcome.href(&ListQuery::default());
         assert_eq!(href, "/desk/orders?done=cancelled&orders=A1,A2&left=B1.shipped");

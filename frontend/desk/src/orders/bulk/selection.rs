@@ -1,17 +1,16 @@
 //! Several orders in an address, and the reasons why an action leaves one of them out.
 
 use crate::orders::list::query::{ListQuery, address, encode_pairs};
-use crate::orders::next_action::is_undeliverable;
-use crate::orders::online::has_test_money;
 use domain::order::Order;
 use domain::{Fulfilment, OrderNumber, Problem, ProblemKind};
 use futures::{StreamExt as _, stream};
-use order_rules::{advance_payment, online_payment};
+use order_rules::step_obstacle::{
+    Prohibition, StepObstacle, Warning, awaits_cancellation, is_undeliverable, step_obstacle,
+};
 use serde::Deserialize;
 use serve::input::parse_pairs;
 use shop::Shop;
 use shop::orders::listing::ListedOrder;
-use shop::orders::packing::awaits_cancellation;
 use text::Texts;
 use web::page::Frame;
 
@@ -50,7 +49,7 @@ pub(crate) fn invalid(texts: Texts) -> Problem {
 
 /// Why an action leaves an order out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Obstacle {
+pub(crate) enum OmissionCause {
     Packed,
     Shipped,
     Cancelled,
@@ -64,7 +63,7 @@ pub(crate) enum Obstacle {
     Unavailable,
 }
 
-impl Obstacle {
+impl OmissionCause {
     const ALL: [Self; 11] = [
         Self::Packed,
         Self::Shipped,
@@ -79,27 +78,29 @@ impl Obstacle {
         Self::Unavailable,
     ];
 
-    /// Returns why an order can't be picked and packed.
-    pub(crate) fn for_packing(order: &Order) -> Option<Self> {
-        match order.fulfilment() {
-            Fulfilment::Placed if awaits_cancellation(order) => Some(Self::Withdrawn),
-            Fulfilment::Placed if is_undeliverable(order) => Some(Self::Undeliverable),
-            Fulfilment::Placed if online_payment::is_awaited(order) => Some(Self::UnpaidOnline),
-            // Among real orders, its mark is easily overlooked.
-            Fulfilment::Placed if has_test_money(order) => Some(Self::TestPayment),
-            Fulfilment::Placed => advance_payment::is_awaited(order).then_some(Self::Unpaid),
-            Fulfilment::Packed => Some(Self::Packed),
-            Fulfilment::Shipped => Some(Self::Shipped),
-            Fulfilment::Cancelled => Some(Self::Cancelled),
-        }
-    }
-
-    /// Returns why an order can't be cancelled.
-    pub(crate) fn for_cancelling(order: &Order) -> Option<Self> {
-        match order.fulfilment() {
-            Fulfilment::Placed | Fulfilment::Packed => None,
-            Fulfilment::Shipped => Some(Self::Shipped),
-            Fulfilment::Cancelled => Some(Self::Cancelled),
+    /// Returns why a step leaves an order out. A warning does too: among many orders, it is easily overlooked.
+    pub(crate) fn for_step(order: &Order, to: Fulfilment) -> Option<Self> {
+        match step_obstacle(order, to) {
+            Some(StepObstacle::Prohibition(prohibition)) => Some(match prohibition {
+                Prohibition::Cancelled => Self::Cancelled,
+                Prohibition::Shipped => Self::Shipped,
+                Prohibition::Packed => Self::Packed,
+                Prohibition::NotPacked => Self::Changed,
+                Prohibition::Unpaid => Self::Unpaid,
+                Prohibition::UnpaidOnline => Self::UnpaidOnline,
+                Prohibition::AddressErased => Self::Undeliverable,
+            }),
+            Some(StepObstacle::Warning(warning)) => Some(match warning {
+                Warning::Withdrawn => Self::Withdrawn,
+                Warning::AddressErased => Self::Undeliverable,
+                Warning::TestPayment => Self::TestPayment,
+            }),
+            None => (order.fulfilment() == to).then_some(match to {
+                Fulfilment::Placed => Self::Changed,
+                Fulfilment::Packed => Self::Packed,
+                Fulfilment::Shipped => Self::Shipped,
+                Fulfilment::Cancelled => Self::Cancelled,
+            }),
         }
     }
 
@@ -141,7 +142,7 @@ impl Obstacle {
     }
 
     pub(super) fn from_name(name: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|obstacle| obstacle.name() == name)
+        Self::ALL.into_iter().find(|cause| cause.name() == name)
     }
 }
 
@@ -149,24 +150,24 @@ impl Obstacle {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Omission {
     pub(crate) number: OrderNumber,
-    pub(crate) obstacle: Obstacle,
+    pub(crate) cause: OmissionCause,
 }
 
 impl Omission {
     pub(crate) const fn reason(&self, frame: &Frame) -> &'static str {
         let texts = frame.texts;
-        match self.obstacle {
-            Obstacle::Packed => texts.desk_bulk().is_packed(),
-            Obstacle::Shipped => texts.desk_bulk().has_left(),
-            Obstacle::Cancelled => texts.desk_bulk().is_cancelled(),
-            Obstacle::Unpaid => texts.desk_bulk().is_unpaid(),
-            Obstacle::UnpaidOnline => texts.desk_online().is_unpaid(),
-            Obstacle::TestPayment => texts.desk_online().test_not_packed(),
-            Obstacle::Withdrawn => texts.desk_bulk().is_withdrawn(),
-            Obstacle::Undeliverable => texts.desk_orders().undeliverable(),
-            Obstacle::Changed => texts.desk_bulk().has_changed(),
-            Obstacle::Unknown => texts.desk_bulk().is_unknown(),
-            Obstacle::Unavailable => texts.desk_bulk().is_unavailable(),
+        match self.cause {
+            OmissionCause::Packed => texts.desk_bulk().is_packed(),
+            OmissionCause::Shipped => texts.desk_bulk().has_left(),
+            OmissionCause::Cancelled => texts.desk_bulk().is_cancelled(),
+            OmissionCause::Unpaid => texts.desk_bulk().is_unpaid(),
+            OmissionCause::UnpaidOnline => texts.desk_online().is_unpaid(),
+            OmissionCause::TestPayment => texts.desk_online().test_not_packed(),
+            OmissionCause::Withdrawn => texts.desk_bulk().is_withdrawn(),
+            OmissionCause::Undeliverable => texts.desk_orders().undeliverable(),
+            OmissionCause::Changed => texts.desk_bulk().has_changed(),
+            OmissionCause::Unknown => texts.desk_bulk().is_unknown(),
+            OmissionCause::Unavailable => texts.desk_bulk().is_unavailable(),
         }
     }
 }
@@ -180,21 +181,22 @@ pub(crate) fn left_out(frame: &Frame, omissions: &[Omission]) -> String {
 pub(crate) async fn load_order(
     shop: &Shop,
     number: OrderNumber,
-    obstacle: fn(&Order) -> Option<Obstacle>,
+    cause: impl Fn(&Order) -> Option<OmissionCause> + Copy,
 ) -> Result<Order, Omission> {
-    let omission = |obstacle| Omission { number, obstacle };
-    let order = shop.orders.by_number(number).await.map_err(|error| omission(Obstacle::from_problem(&error.into())))?;
-    obstacle(&order).map_or(Ok(order), |obstacle| Err(omission(obstacle)))
+    let omission = |cause| Omission { number, cause };
+    let order =
+        shop.orders.by_number(number).await.map_err(|error| omission(OmissionCause::from_problem(&error.into())))?;
+    cause(&order).map_or(Ok(order), |cause| Err(omission(cause)))
 }
 
 /// Returns the orders that are fit for an action, with their customers, and those that it leaves out.
 pub(crate) async fn load(
     shop: &Shop,
     numbers: &[OrderNumber],
-    obstacle: fn(&Order) -> Option<Obstacle>,
+    cause: impl Fn(&Order) -> Option<OmissionCause> + Copy,
 ) -> (Vec<ListedOrder>, Vec<Omission>) {
     let with_customer = |number| async move {
-        let order = load_order(shop, number, obstacle).await?;
+        let order = load_order(shop, number, cause).await?;
         Ok::<_, Omission>(ListedOrder { customer: shop.orders.customer(&order).await, order })
     };
     partition(stream::iter(numbers.iter().copied()).map(with_customer).buffered(CONCURRENCY).collect().await)

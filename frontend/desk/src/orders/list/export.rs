@@ -2,7 +2,7 @@
 
 use super::latest;
 use super::query::{ListQuery, handover_value, payment_value};
-use crate::access::{redirect_to_sign_in, session};
+use crate::access::Seller;
 use crate::csv;
 use crate::orders::row;
 use actix_web::web::{Bytes, Data};
@@ -46,10 +46,7 @@ const COLUMNS: [&str; 18] = [
 ];
 
 /// Streams the file.
-pub(crate) async fn download(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
-    if session(&shop, &request).is_none() {
-        return Ok(redirect_to_sign_in());
-    }
+pub(crate) async fn download(_: Seller, shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
     let query = ListQuery::parse(visitor::texts(&request), request.query_string())?.at_page(1);
     let now_ms = clock::now_ms();
     // The first chunk is loaded before the response starts, so that an error is shown as a page and not as half a table.

@@ -2,8 +2,9 @@
 
 use super::pager::Pager;
 use super::query::{ListQuery, PAGE_SIZE};
-use crate::orders::bulk::selection::Obstacle;
+use crate::orders::bulk::selection::OmissionCause;
 use crate::orders::row::OrderRow;
+use domain::Fulfilment;
 use domain::Problem;
 use shop::Shop;
 use shop::orders::listing::{OrderPage, Page};
@@ -26,8 +27,14 @@ impl OrderTable {
         Self {
             rows: OrderRow::all(shop, texts, &part.orders).await,
             pager: Pager::new(texts, query, part, part.orders.len()),
-            can_pack: part.orders.iter().any(|listed| Obstacle::for_packing(&listed.order).is_none()),
-            can_cancel: part.orders.iter().any(|listed| Obstacle::for_cancelling(&listed.order).is_none()),
+            can_pack: part
+                .orders
+                .iter()
+                .any(|listed| OmissionCause::for_step(&listed.order, Fulfilment::Packed).is_none()),
+            can_cancel: part
+                .orders
+                .iter()
+                .any(|listed| OmissionCause::for_step(&listed.order, Fulfilment::Cancelled).is_none()),
             stale: part.stale,
         }
     }

@@ -1,11 +1,9 @@
 //! `/desk/orders/pick`: the books to take from the shelves, for all orders to pack or for selected ones.
 
 use super::shelf::ShelfKey;
-use crate::access::{redirect_to_sign_in, session};
-use crate::orders::bulk::selection::{self, Obstacle, Omission, SelectionQuery};
+use crate::access::Seller;
+use crate::orders::bulk::selection::{self, Omission, OmissionCause, SelectionQuery};
 use crate::orders::list::query::ListQuery;
-use crate::orders::next_action::is_undeliverable;
-use crate::orders::online::has_test_money;
 use crate::orders::work_lists::{self, format_position};
 use crate::page::{DeskFrame, Section, frame};
 use actix_web::http::StatusCode;
@@ -64,10 +62,14 @@ struct Pick {
 }
 
 /// Shows the books by shelf, except those that customers have withdrawn.
-pub(crate) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
-    let Some(session) = session(&shop, &request) else { return Ok(redirect_to_sign_in()) };
+pub(crate) async fn show(
+    Seller(session): Seller,
+    shop: Data<Shop>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
     let texts = visitor::texts(&request);
     let SelectionQuery { numbers, back } = SelectionQuery::parse(texts, request.query_string())?;
+    let for_packing = |order: &Order| OmissionCause::for_step(order, Fulfilment::Packed);
     let (part, mut omissions, back) = if numbers.is_empty() {
         let after = ListQuery::parse(texts, request.query_string())?.after;
         // Unlike the orders to pack, these include the withdrawn ones, which the page names.
@@ -75,16 +77,18 @@ pub(crate) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpR
         let part = shop.orders.list(&filter, Page { after, ..Page::first(MAX_ORDERS) }).await?;
         (part, Vec::new(), work_lists::href(Tab::ToPack))
     } else {
-        let (orders, omissions) = selection::load(&shop, &numbers, Obstacle::for_packing).await;
+        let (orders, omissions) = selection::load(&shop, &numbers, for_packing).await;
         (OrderPage { orders, ..OrderPage::default() }, omissions, back.href())
     };
-    let to_pack = part.orders.iter().filter(|listed| Tab::ToPack.contains(&listed.order));
-    let (undeliverable, to_pack): (Vec<&ListedOrder>, Vec<&ListedOrder>) =
-        to_pack.partition(|listed| is_undeliverable(&listed.order));
-    let omit = |listed: &ListedOrder| Omission { number: listed.order.number, obstacle: Obstacle::Undeliverable };
-    omissions.extend(undeliverable.into_iter().map(omit));
-    let (test_orders, to_pack): (Vec<&ListedOrder>, Vec<&ListedOrder>) =
-        to_pack.into_iter().partition(|listed| has_test_money(&listed.order));
+    let mut to_pack = Vec::new();
+    let mut test_orders = Vec::new();
+    for listed in part.orders.iter().filter(|listed| Tab::ToPack.contains(&listed.order)) {
+        match for_packing(&listed.order) {
+            None => to_pack.push(listed),
+            Some(OmissionCause::TestPayment) => test_orders.push(listed.order.number),
+            Some(cause) => omissions.push(Omission { number: listed.order.number, cause }),
+        }
+    }
     let books = picks(&shop, texts, &to_pack).await;
     let withdrawn = part.orders.iter().filter(|listed| ToDo::Withdrawal.applies_to(&listed.order));
     let later_orders = part.total.saturating_sub(part.skipped + part.orders.len() as u64);
@@ -96,7 +100,7 @@ pub(crate) async fn show(shop: Data<Shop>, request: HttpRequest) -> Result<HttpR
         books,
         moment: texts.moment(clock::now_ms(), shop.settings.current().zone()).shown,
         withdrawn: withdrawn.map(|listed| listed.order.number).collect(),
-        test_orders: test_orders.iter().map(|listed| listed.order.number).collect(),
+        test_orders,
         notes: to_pack.iter().copied().filter_map(note).collect(),
         omissions,
         next: part.next.map(|next| (format!("/desk/orders/pick?after={}", format_position(next)), later_orders)),

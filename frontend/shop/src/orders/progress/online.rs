@@ -1,12 +1,12 @@
 //! What pages and mails tell a customer about the money of an order that is paid online. This module does no I/O.
 
-use crate::orders::packing::awaits_cancellation;
 use crate::settings::ShopSettings;
 use domain::Fulfilment;
 use domain::booking::{Direction, Method};
 use domain::online_payment::{Ending, PaymentEvent};
 use domain::order::Order;
 use order_rules::online_payment::{automatic_refund, is_awaited, is_payable, is_undecided};
+use order_rules::step_obstacle::awaits_cancellation;
 use text::Texts;
 
 /// Whether the shop asks the customer to pay now. It does not ask a customer who has withdrawn from the order.

@@ -3,8 +3,8 @@
 //! The way to the provider is a link, because the content security policy forbids a form to lead there.
 
 use domain::order::Order;
+use order_rules::step_obstacle::awaits_cancellation;
 use order_rules::{advance_payment, online_payment};
-use shop::orders::packing::awaits_cancellation;
 use text::Texts;
 
 /// Seconds after which a page that waits for the provider loads itself again.

@@ -12,12 +12,13 @@ use domain::money::has_decimals;
 use domain::order::Order;
 use domain::tracking::Tracking;
 use domain::{Fulfilment, Money, Problem, ProblemKind};
+use order_rules::step_obstacle::{StepObstacle, Warning, step_obstacle};
 use serde::de::DeserializeOwned;
 use serve::Refusal;
 use serve::input::{Json, parse_json};
 use shop::Shop;
 use shop::orders::OrderLookupError;
-use shop::orders::packing::{StaffStep, awaits_cancellation};
+use shop::orders::packing::StaffStep;
 use web::headers::NOT_KEPT;
 
 async fn load(shop: &Shop, number: &str) -> Result<Order, Problem> {
@@ -56,16 +57,16 @@ async fn advance(
     tracking: Option<Tracking>,
 ) -> Result<Order, Problem> {
     use Fulfilment::{Cancelled, Packed, Placed, Shipped};
-    match (step.order.fulfilment(), to) {
-        (Shipped, Packed) => Ok(step.order.clone()),
-        (Cancelled, Packed | Shipped) => Err(not_allowed("This order is cancelled.")),
-        (Shipped, Cancelled) => Err(not_allowed("This order has left the shop. Record a return at the desk.")),
-        (Placed, Shipped) => Err(not_allowed("This order is not packed yet. Pack it first.")),
-        (_, Packed | Shipped) if awaits_cancellation(step.order) => {
+    let from = step.order.fulfilment();
+    match step_obstacle(step.order, to) {
+        // A program may repeat its request after the parcel has left.
+        _ if (from, to) == (Shipped, Packed) => Ok(step.order.clone()),
+        Some(StepObstacle::Prohibition(prohibition)) => Err(prohibition.into()),
+        Some(StepObstacle::Warning(Warning::Withdrawn)) => {
             Err(not_allowed("The customer has withdrawn from all books of this order. Cancel it."))
         }
-        // A repetition succeeds, whatever the customer has done since.
-        (from, _) => {
+        Some(StepObstacle::Warning(Warning::AddressErased | Warning::TestPayment)) | None => {
+            // A repetition succeeds, whatever the customer has done since.
             let step = StaffStep { shown_copies: step.shown_copies.filter(|_| from != to), ..step };
             match to {
                 Shipped => shop.orders.ship_order(step, tracking).await,

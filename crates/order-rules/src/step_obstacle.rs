@@ -1,0 +1,96 @@
+//! Decides whether an order may be packed, shipped or cancelled.
+//!
+//! The order tier enforces prohibitions. Buttons, bulk actions and the API only show the answer, and each decides whether a
+//! warning stops it.
+
+use crate::{advance_payment, online_payment};
+use domain::event::EventKind;
+use domain::order::Order;
+use domain::{Fulfilment, Problem, ProblemKind};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum StepObstacle {
+    Prohibition(Prohibition),
+    Warning(Warning),
+}
+
+/// Why nobody may take a step. The texts are those of the API.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum Prohibition {
+    #[error("This order is cancelled.")]
+    Cancelled,
+    #[error("This order has left the shop. Record a return at the desk.")]
+    Shipped,
+    #[error("This order is packed, and that can't be undone.")]
+    Packed,
+    #[error("This order is not packed yet. Pack it first.")]
+    NotPacked,
+    #[error("This order is to be paid in advance, and can't be packed until its payment is recorded in full.")]
+    Unpaid,
+    #[error("This order is to be paid online, and can't be packed until the payment provider has the money.")]
+    UnpaidOnline,
+    /// Packing would issue an invoice without a recipient.
+    #[error("The address of this delivery was erased, so it can't be packed. Cancel it.")]
+    AddressErased,
+}
+
+/// Why staff should look at an order before they take a step.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Warning {
+    /// The customer has withdrawn from all books.
+    Withdrawn,
+    /// The parcel may have got its label before the erasure.
+    AddressErased,
+    TestPayment,
+}
+
+impl From<Prohibition> for Problem {
+    fn from(prohibition: Prohibition) -> Self {
+        let is_unpaid = matches!(prohibition, Prohibition::Unpaid | Prohibition::UnpaidOnline);
+        let kind = if is_unpaid { ProblemKind::NotPaid } else { ProblemKind::StepNotAllowed };
+        Self::definite(409, kind, prohibition.to_string())
+    }
+}
+
+/// Returns the gravest obstacle to a step. The repetition of the last step has none: it changes nothing.
+pub fn step_obstacle(order: &Order, to: Fulfilment) -> Option<StepObstacle> {
+    use Fulfilment::{Cancelled, Packed, Placed, Shipped};
+    let forbid = |prohibition| Some(StepObstacle::Prohibition(prohibition));
+    let warn = |warning| Some(StepObstacle::Warning(warning));
+    match (order.fulfilment(), to) {
+        (Cancelled, Placed | Packed | Shipped) => forbid(Prohibition::Cancelled),
+        (Shipped, Placed | Packed | Cancelled) => forbid(Prohibition::Shipped),
+        (Packed, Placed) => forbid(Prohibition::Packed),
+        (Placed, Shipped) => forbid(Prohibition::NotPacked),
+        (Placed, Packed) if is_undeliverable(order) => forbid(Prohibition::AddressErased),
+        (Placed, Packed) if online_payment::is_awaited(order) => forbid(Prohibition::UnpaidOnline),
+        (Placed, Packed) if advance_payment::is_awaited(order) => forbid(Prohibition::Unpaid),
+        (Placed, Packed) | (Packed, Shipped) if awaits_cancellation(order) => warn(Warning::Withdrawn),
+        (Placed, Packed) if has_test_money(order) => warn(Warning::TestPayment),
+        (Packed, Shipped) if is_undeliverable(order) => warn(Warning::AddressErased),
+        (Placed, Placed) | (Placed | Packed, Packed) | (Packed | Shipped, Shipped) | (_, Cancelled) => None,
+    }
+}
+
+/// Returns the obstacle to a step, unless it is only a warning.
+pub fn prohibition(order: &Order, to: Fulfilment) -> Option<Prohibition> {
+    match step_obstacle(order, to)? {
+        StepObstacle::Prohibition(prohibition) => Some(prohibition),
+        StepObstacle::Warning(_) => None,
+    }
+}
+
+/// Whether the customer has withdrawn from all books before they left the shop.
+pub fn awaits_cancellation(order: &Order) -> bool {
+    !order.fulfilment().next().is_empty() && order.lines.iter().all(|line| order.wanted_units(line.item) == 0)
+}
+
+/// Whether an order is still to be delivered, and its address is erased.
+pub fn is_undeliverable(order: &Order) -> bool {
+    order.is_delivery() && !order.fulfilment().next().is_empty() && order.has_event(&EventKind::Erased)
+}
+
+/// Whether the order counts as paid although no real money has moved.
+pub fn has_test_money(order: &Order) -> bool {
+    order.charges().iter().any(|charge| charge.is_test)
+}
