@@ -65,7 +65,7 @@ build() {
         return 0
     fi
     need cc gcc "a C compiler, which builds SQLite" || exit 1
-    for package in "$@"; do packages+=(-p "$package"); done
+    for package in "$@"; do packages+=(-p "${package/#client/load-client}"); done
     (cd -- "$HERE" && cargo build --profile "$PROFILE" --locked "${packages[@]}") >&2 || die "The build failed."
     # The programs of the tiers had files of their own once.
     for package in catalog order cart frontend; do ln -sf bookend "$BIN_DIR/$package"; done

@@ -6,13 +6,12 @@
 mod cron;
 mod systemd;
 
-use crate::cli::Start;
 use crate::database::wait_for_postgres;
 use crate::environment::is_setting;
+use crate::local_start::{Start, start_here};
 use crate::out::{say, warn};
 use crate::shell::{quoted, quoted_path, write_script};
 use crate::shop::{Shop, failed, failed_at};
-use crate::start::start_here;
 use clap::ValueEnum;
 use cluster::Roster;
 use launch::RestartDelay;

@@ -1,16 +1,17 @@
 //! The command line of the launcher.
 
 use crate::autostart::{self, Autostart};
+use crate::local_start::Start;
 use crate::machine_files::MachineFiles;
 use crate::proxy::{self, Proxy};
+use crate::sandbox::Sandbox;
 use crate::shop::Shop;
 use crate::{join, logs, out, reload, restored, routes, run, sandbox, secrets, start, status, stop, store, supervise};
-use clap::{Args, Parser, Subcommand, ValueEnum};
+use clap::{Args, Parser, Subcommand};
 use cluster::ReplicaName;
 use serve::command_line::{Fatal, ShopArgs};
 use std::ffi::OsString;
 use std::net::IpAddr;
-use std::path::PathBuf;
 use std::process::ExitCode;
 
 /// A bookshop that keeps selling when half of it is down, and never sells the same copy twice.
@@ -213,45 +214,6 @@ enum Store {
     /// Skips the order numbers that may have been given since the backup, begins new series of invoices, and ends the alarm. Run it
     /// after every restore, also without an alarm, on one machine. It is safe to repeat.
     Restored,
-}
-
-/// The options of a temporary shop.
-#[derive(Args)]
-pub(crate) struct Sandbox {
-    #[command(flatten)]
-    pub(crate) start: Start,
-    /// Offer online payment at a simulation of Stripe, which needs no account. Without a command, the shop stays until Ctrl-C
-    #[arg(long)]
-    pub(crate) payments: bool,
-    /// The command and its arguments
-    #[arg(required_unless_present = "payments", trailing_var_arg = true, allow_hyphen_values = true)]
-    pub(crate) command: Vec<OsString>,
-}
-
-/// How replicas are started.
-#[derive(Args, Clone, Debug)]
-pub(crate) struct Start {
-    /// Restart replicas that end
-    #[arg(long, env = "SUPERVISE", default_value = "on", value_name = "on|off")]
-    pub(crate) supervise: Supervision,
-    /// Opening stock of a new shop, in a file as `bookend catalog import` reads it [default: a few hundred classics]
-    #[arg(long = "stock", env = "SEED", value_name = "FILE")]
-    pub(crate) opening_stock: Option<PathBuf>,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
-pub(crate) enum Supervision {
-    On,
-    Off,
-}
-
-impl Supervision {
-    pub(crate) fn as_str(self) -> &'static str {
-        match self {
-            Self::On => "on",
-            Self::Off => "off",
-        }
-    }
 }
 
 /// `main` passes these commands on before they are read here; they are listed for `--help`.

@@ -1,7 +1,6 @@
 //! The environment variables of a shop: those that other machines get, and those that a later start needs.
 
-use crate::machines::has_address;
-use crate::shop::Shop;
+use crate::shop::{Shop, has_address};
 use std::collections::BTreeMap;
 use std::fs;
 

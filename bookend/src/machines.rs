@@ -5,14 +5,14 @@
 
 use crate::machine_files::MachineFiles;
 use crate::out::{say, say_of, warn};
-use crate::shop::{Shop, failed, failed_at};
+use crate::readiness::READY_WITHIN;
+use crate::shop::{Shop, failed, failed_at, has_address};
 use crate::ssh::{Machine, ProgramCopy, SHOPS};
-use crate::start::READY_WITHIN;
 use cluster::{ClusterId, Member, ReplicaName, Roster, Tier, machines};
 use futures::future::join_all;
 use serve::command_line::Fatal;
 use std::fs;
-use std::net::{IpAddr, UdpSocket};
+use std::net::IpAddr;
 use std::time::{Duration, Instant};
 
 /// Interval for polling replicas that are starting.
@@ -171,12 +171,6 @@ pub(crate) fn names_other_machines(env_cfg: &str, own: Option<IpAddr>) -> bool {
         value.trim().trim_matches(['"', '\'']).parse::<IpAddr>().ok()
     };
     env_cfg.lines().filter_map(address).any(|ip| Some(ip) != own && !has_address(ip))
-}
-
-/// Whether an interface of this machine has this address.
-pub(crate) fn has_address(ip: IpAddr) -> bool {
-    // Binding works only for such an address. Nothing is sent.
-    UdpSocket::bind((ip, 0)).is_ok()
 }
 
 /// Returns the machines whose command succeeded, and prints the errors of the others.

@@ -13,6 +13,7 @@ mod database;
 mod env_cfg;
 mod environment;
 mod join;
+mod local_start;
 mod logs;
 mod machine_files;
 mod machines;

@@ -10,6 +10,9 @@ use std::fs;
 use std::time::{Duration, Instant};
 use wire::readiness::JournalDetail;
 
+/// Maximum time until all replicas are ready.
+pub(crate) const READY_WITHIN: Duration = Duration::from_secs(30);
+
 /// Interval for polling a replica that is starting.
 const POLL: Duration = Duration::from_millis(50);
 /// Time between two messages about replicas that are catching up.

@@ -4,10 +4,10 @@
 //! when the previous one is ready again. New replicas start after the catalog, order and cart replicas have restarted, so that
 //! these know a new catalog before it holds any units. Frontends are restarted last.
 
-use crate::cli::{Start, Supervision};
+use crate::local_start::{Before, Start, Supervision, start_here};
 use crate::out::{say, say_of};
+use crate::readiness::READY_WITHIN;
 use crate::shop::{Shop, failed};
-use crate::start::{Before, READY_WITHIN, start_here};
 use crate::stop::STOPS_WITHIN;
 use clap::ValueEnum;
 use cluster::{Member, ReplicaName, Roster, Tier};

@@ -1,6 +1,6 @@
 //! `bookend run`: the shop in the foreground, for a terminal or a service manager.
 
-use crate::cli::Start;
+use crate::local_start::Start;
 use crate::out::{say, warn};
 use crate::shop::Shop;
 use crate::signals::Signals;
@@ -78,12 +78,5 @@ async fn until_stopped(shop: &Shop) {
     }
     while shop.is_running() {
         tokio::time::sleep(POLL).await;
-    }
-}
-
-impl Shop {
-    /// Whether any replica runs on this machine.
-    pub(crate) fn is_running(&self) -> bool {
-        self.run_dir.replicas().iter().any(|name| self.run_dir.is_running(name))
     }
 }

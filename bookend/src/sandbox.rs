@@ -2,17 +2,32 @@
 
 mod payments;
 
-use crate::cli::Sandbox;
+use crate::local_start::Start;
 use crate::out::{say, warn};
 use crate::shop::{Shop, failed, failed_at};
 use crate::signals::Signals;
 use crate::{start, stop};
+use clap::Args;
 use cluster::Tier;
 use launch::{Ports, env_cfg};
 use serve::command_line::{Fatal, ShopArgs};
+use std::ffi::OsString;
 use std::fs;
 use std::process::ExitCode;
 use stripe_double::Double;
+
+/// The options of a temporary shop.
+#[derive(Args)]
+pub(crate) struct Sandbox {
+    #[command(flatten)]
+    start: Start,
+    /// Offer online payment at a simulation of Stripe, which needs no account. Without a command, the shop stays until Ctrl-C
+    #[arg(long)]
+    payments: bool,
+    /// The command and its arguments
+    #[arg(required_unless_present = "payments", trailing_var_arg = true, allow_hyphen_values = true)]
+    command: Vec<OsString>,
+}
 
 const REPLICAS: [&str; 8] = ["frontend", "catalogA", "catalogB", "orderA", "orderB", "cartA", "cartB", "cartC"];
 

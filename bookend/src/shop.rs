@@ -5,7 +5,7 @@ use cluster::{Paths, ReplicaName, Roster, Tier};
 use launch::{ALONE, Program, RunDir, RunLock, SUPERVISE};
 use serve::command_line::{Fatal, ShopArgs};
 use std::fs::{self, OpenOptions};
-use std::net::IpAddr;
+use std::net::{IpAddr, UdpSocket};
 use std::os::unix::fs::OpenOptionsExt as _;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
@@ -123,6 +123,11 @@ impl Shop {
         command.spawn().map_err(failed_at(self.program.path()))?;
         Ok(())
     }
+
+    /// Whether any replica runs on this machine.
+    pub(crate) fn is_running(&self) -> bool {
+        self.run_dir.replicas().iter().any(|name| self.run_dir.is_running(name))
+    }
 }
 
 /// Converts an error to [`Fatal::Failed`].
@@ -134,4 +139,10 @@ pub(crate) fn failed(reason: impl ToString) -> Fatal {
 /// Converts the error of a file or directory.
 pub(crate) fn failed_at(path: &Path) -> impl Fn(std::io::Error) -> Fatal + '_ {
     move |error| failed(cluster::path_error(path, &error))
+}
+
+/// Whether an interface of this machine has this address.
+pub(crate) fn has_address(ip: IpAddr) -> bool {
+    // Binding works only for such an address. Nothing is sent.
+    UdpSocket::bind((ip, 0)).is_ok()
 }

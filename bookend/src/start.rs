@@ -2,37 +2,20 @@
 //!
 //! Everything that could keep a replica from starting is checked before the first one starts. Then all start at once.
 
-use crate::cli::{Start, Supervision};
 use crate::database::wait_for_postgres;
+use crate::local_start::{Start, start_here};
 use crate::machines::{reached, warn_of_needed_machines};
-use crate::out::{say, say_of, warn};
-use crate::shop::{Shop, failed, failed_at};
+use crate::out::{say, warn};
+use crate::readiness::READY_WITHIN;
+use crate::shop::{Shop, failed_at};
 use crate::ssh::Machine;
 use crate::{autostart, path_command};
 use cluster::{Member, Roster, Secrets, Tier};
 use futures::future::join_all;
-use launch::{Signal, send_signal};
 use serve::command_line::Fatal;
 use std::fs;
-use std::io::ErrorKind;
-use std::net::{IpAddr, TcpListener};
-use std::time::{Duration, Instant};
-
-/// Maximum time until all replicas are ready.
-pub(crate) const READY_WITHIN: Duration = Duration::from_secs(30);
-/// Interval for polling a process that is starting.
-const POLL: Duration = Duration::from_millis(20);
-
-/// The state of a replica's process before a command starts the missing replicas.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Before {
-    Running,
-    /// Running, without the supervisor it should have.
-    Unsupervised,
-    /// Its supervisor is about to restart it.
-    Restarting,
-    Stopped,
-}
+use std::net::IpAddr;
+use std::time::Instant;
 
 /// The command that opens the shop.
 #[derive(Clone, Copy)]
@@ -147,23 +130,6 @@ pub(crate) async fn start_over_ssh(shop: &mut Shop, how: &Start, may_need_openin
     Ok(())
 }
 
-/// Starts the replicas of this machine that are not running. `may_need_opening_stock`: whether the shop needs its opening stock.
-pub(crate) async fn start_here(
-    shop: &Shop,
-    roster: &Roster,
-    how: &Start,
-    may_need_opening_stock: bool,
-) -> Result<(), Fatal> {
-    let here = shop.members_here(roster)?;
-    let _lock = shop.lock()?;
-    let before = shop.processes(&here, how.supervise);
-    shop.check_addresses(&here, &before)?;
-    if may_need_opening_stock && roster.in_tier(Tier::Catalog).next().is_some_and(|first| here.contains(first)) {
-        shop.take_opening_stock(roster, how.opening_stock.as_deref())?;
-    }
-    shop.start_missing(&here, &before, how.supervise).await
-}
-
 /// Starts the replicas of the other machines, and returns those of the machines that could be reached.
 async fn start_others(
     shop: &Shop,
@@ -215,95 +181,4 @@ async fn start_others(
     let is_started = |member: &&Member| reached.iter().any(|machine| machine.ip == member.ip);
     started.extend(roster.members().iter().filter(is_started).cloned());
     Ok(started)
-}
-
-impl Shop {
-    /// Returns the process state of each of these replicas.
-    pub(crate) fn processes(&self, members: &[Member], supervise: Supervision) -> Vec<Before> {
-        let state = |member: &Member| {
-            let is_supervised = self.run_dir.supervisor(&member.name).is_some();
-            match self.run_dir.replica(&member.name) {
-                Some(_) if is_supervised || supervise == Supervision::Off => Before::Running,
-                Some(_) => Before::Unsupervised,
-                None if is_supervised => Before::Restarting,
-                None => Before::Stopped,
-            }
-        };
-        members.iter().map(state).collect()
-    }
-
-    /// Checks that the port of each stopped replica is free, and that running replicas listen at their addresses in `env.cfg`.
-    pub(crate) fn check_addresses(&self, members: &[Member], before: &[Before]) -> Result<(), Fatal> {
-        let mut problems = Vec::new();
-        for (member, before) in members.iter().zip(before) {
-            let Member { name, port, .. } = member;
-            if *before == Before::Stopped {
-                if TcpListener::bind(member.listen_address()).is_err_and(|error| error.kind() == ErrorKind::AddrInUse) {
-                    problems.push(format!(
-                        "Port {port}, which {name} needs, is used by another program: stop that, or change {name}_port in {}.",
-                        self.env_cfg.display()
-                    ));
-                }
-            } else if let Some(address) = self.run_dir.other_address(member) {
-                problems.push(format!(
-                    "{name} runs at {address}, but {} now says {} port {port}: run `bookend down` first.",
-                    self.env_cfg.display(),
-                    member.ip
-                ));
-            }
-        }
-        if problems.is_empty() { Ok(()) } else { Err(Fatal::Failed(problems.join("\n"))) }
-    }
-
-    /// Starts the replicas that are not running, and prints the result for each replica.
-    pub(crate) async fn start_missing(
-        &self,
-        members: &[Member],
-        before: &[Before],
-        supervise: Supervision,
-    ) -> Result<(), Fatal> {
-        for (member, before) in members.iter().zip(before) {
-            match before {
-                Before::Running => {}
-                Before::Unsupervised => self.launch(&member.name, true)?,
-                Before::Restarting => {
-                    if let Some(supervisor) = self.run_dir.supervisor(&member.name) {
-                        send_signal(supervisor, Signal::USR1);
-                    }
-                }
-                Before::Stopped => {
-                    self.run_dir.forget(&member.name);
-                    self.run_dir.write_address(member).map_err(failed)?;
-                    self.launch(&member.name, supervise == Supervision::On)?;
-                }
-            }
-        }
-        let began = Instant::now();
-        for (member, before) in members.iter().zip(before) {
-            let name = &member.name;
-            while self.run_dir.replica(name).is_none()
-                && !self.run_dir.has_ended(name)
-                && began.elapsed() < READY_WITHIN
-            {
-                tokio::time::sleep(POLL).await;
-            }
-            let done = match before {
-                Before::Running => "already running",
-                Before::Unsupervised => "already running, supervised again",
-                Before::Restarting => "restarted",
-                Before::Stopped => "started",
-            };
-            match self.run_dir.replica(name) {
-                Some(pid) => say_of(name, format_args!("{done} (pid {pid})")),
-                None => say_of(name, done),
-            }
-        }
-        for name in self.run_dir.replicas() {
-            if !members.iter().any(|member| member.name == name) && self.run_dir.is_running(&name) {
-                let config = self.env_cfg.display();
-                say_of(&name, format_args!("still running, but no longer in {config}: `bookend down {name}` stops it"));
-            }
-        }
-        Ok(())
-    }
 }

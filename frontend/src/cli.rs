@@ -2,7 +2,6 @@
 
 use crate::start::{self, Settings};
 use clap::{Args, Parser, Subcommand};
-use clients::cache::CacheMode;
 use cluster::Tier;
 use payments::stripe::StripeApi;
 use serve::command_line::{self, Execution, Fatal, ShopArgs};
@@ -10,6 +9,7 @@ use serve::{Certificate, ShopUrl};
 use std::ffi::OsString;
 use std::process::ExitCode;
 use std::sync::Arc;
+use tier_clients::cache::CacheMode;
 
 /// The frontend of the bookshop: pages, and the classic JSON API.
 #[derive(Parser)]

@@ -4,7 +4,7 @@
 //! cookie, and orders are in the order tier. So there may be any number of frontends, and each may fail.
 //!
 //! This crate starts a frontend and wires its layers. From the outside in: [`storefront`] and [`desk`] read requests and write
-//! responses, with what [`web`] has for both. [`shop`] has the services, [`clients`] asks the other tiers, and the crate `text`
+//! responses, with what [`web`] has for both. [`shop`] has the services, [`tier_clients`] asks the other tiers, and the crate `text`
 //! has all texts. There is no SQL here and no decision about stock: a frontend never says "sold out" by itself.
 
 mod cli;

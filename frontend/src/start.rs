@@ -4,12 +4,8 @@ use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
 use actix_web::middleware::from_fn;
 use actix_web::web::{Data, ServiceConfig, scope, to};
-use clients::Clients;
-use clients::cache::{Cache, CacheMode};
-use clients::catalogs::Catalogs;
-use clients::objects::{self, Objects};
-use clients::orders::Orders;
 use cluster::{Member, MembershipSetting, Paths, Roster, Secrets, Tier, TrustedProxies};
+use desk_system::System;
 use membership::{Membership, View};
 use operations::{Config, Operations};
 use payments::stripe::StripeApi;
@@ -26,7 +22,11 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::Duration;
 use storefront::{api, feeds, pages};
-use system::System;
+use tier_clients::Clients;
+use tier_clients::cache::{Cache, CacheMode};
+use tier_clients::catalogs::Catalogs;
+use tier_clients::objects::{self, Objects};
+use tier_clients::orders::Orders;
 use tokio::sync::watch;
 use web::failure::as_pages;
 use web::{compression, headers, static_files};
@@ -242,7 +242,7 @@ fn routes(config: &mut ServiceConfig, shop: &Data<Shop>, system: &Data<System>) 
 }
 
 fn page_endpoints() -> Vec<Endpoint> {
-    [static_files::endpoints(), feeds::endpoints(), pages::endpoints(), desk::endpoints(), system::endpoints()]
+    [static_files::endpoints(), feeds::endpoints(), pages::endpoints(), desk::endpoints(), desk_system::endpoints()]
         .into_iter()
         .flatten()
         .collect()

@@ -1,6 +1,6 @@
 //! Records events of orders: payments, withdrawals, returns, invoices and mails. `order_rules::events` decides.
 
-use crate::checkout::Checkout;
+use crate::coordinator::Coordinator;
 use cluster::ReplicaName;
 use domain::event::EventKind;
 use domain::order::Order;
@@ -12,15 +12,15 @@ use serve::{KeyedLock, clock};
 /// The events of this replica's orders. Cheap to clone.
 #[derive(Clone)]
 pub(crate) struct Events {
-    pub(crate) checkout: Checkout,
+    pub(crate) coordinator: Coordinator,
     /// Keeps the events that prevent a lapse apart from it.
     pub(crate) booking_locks: KeyedLock<OrderId>,
     letter: char,
 }
 
 impl Events {
-    pub(crate) fn new(checkout: Checkout, replica: &ReplicaName) -> Self {
-        Self { checkout, booking_locks: KeyedLock::default(), letter: replica.letter() }
+    pub(crate) fn new(coordinator: Coordinator, replica: &ReplicaName) -> Self {
+        Self { coordinator, booking_locks: KeyedLock::default(), letter: replica.letter() }
     }
 
     /// Adds an event to an order, copies it to the peers, and returns the order.
@@ -41,12 +41,12 @@ impl Events {
             EventRequest::Record(..) | EventRequest::Withdraw(..) => String::new(),
         };
         let command = Command::Event { order, request: request.clone(), series, now_ms };
-        let stored = self.checkout.replica.execute(command).await.map_err(|error| error.problem())?;
+        let stored = self.coordinator.replica.execute(command).await.map_err(|error| error.problem())?;
         let refused = || {
             Problem::definite(409, ProblemKind::OrderChanged, "The order does not allow this now: nothing was changed.")
         };
         let stored = stored.filter(|stored| request.is_fulfilled(&stored.order)).ok_or_else(refused)?;
-        self.checkout.wait_for_last_change(&stored).await;
+        self.coordinator.wait_for_last_change(&stored).await;
         Ok(stored.order)
     }
 
@@ -54,7 +54,7 @@ impl Events {
     /// which numbers the former actor has used.
     fn series(&self, year: i16) -> Result<String, Problem> {
         let starting = || Problem::definite(503, ProblemKind::NotNow, "this order replica is starting; try again");
-        let actor = self.checkout.replica.published().me.ok_or_else(starting)?.to_string().to_uppercase();
+        let actor = self.coordinator.replica.published().me.ok_or_else(starting)?.to_string().to_uppercase();
         Ok(format!("{}{actor:.5}-{year}", self.letter))
     }
 }

@@ -9,7 +9,7 @@ mod mails;
 mod orders;
 mod purchases;
 
-use crate::checkout::Checkout;
+use crate::coordinator::Coordinator;
 use crate::events::Events;
 use crate::store::OrderTables;
 use crate::tasks::Tasks;
@@ -28,7 +28,7 @@ const EVENT_BYTES: usize = 2 << 20;
 /// The shared state of the handlers.
 #[derive(Clone)]
 pub(crate) struct AppState {
-    pub(crate) checkout: Checkout,
+    pub(crate) coordinator: Coordinator,
     pub(crate) events: Events,
     /// Leases the tasks of orders.
     pub(crate) tasks: Tasks,
@@ -37,10 +37,10 @@ pub(crate) struct AppState {
 }
 
 impl AppState {
-    pub(crate) fn new(checkout: Checkout, events: Events, secrets: &Secrets) -> Self {
+    pub(crate) fn new(coordinator: Coordinator, events: Events, secrets: &Secrets) -> Self {
         Self {
-            tasks: Tasks::new(checkout.clone()),
-            checkout,
+            tasks: Tasks::new(coordinator.clone()),
+            coordinator,
             events,
             namespace: domain::ids::shop_namespace(secrets.names.expose()),
         }
@@ -50,7 +50,7 @@ impl AppState {
 pub(crate) fn routes(app: &AppState) -> impl Fn(&mut ServiceConfig) + Send + Sync + 'static {
     let app = app.clone();
     move |config| {
-        let replica: Replica<OrderTables> = app.checkout.replica.clone();
+        let replica: Replica<OrderTables> = app.coordinator.replica.clone();
         config.app_data(Data::new(Exporter { kind: crate::KIND, readers: replica.readers().clone() }));
         config.app_data(Data::new(app.clone())).app_data(Data::new(replica));
         endpoint::register(config, endpoints(), |resource| resource);

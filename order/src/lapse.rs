@@ -23,14 +23,14 @@ impl Events {
     pub(crate) async fn lapse_order(&self, id: OrderId) -> Result<Order, Problem> {
         let lapse = async {
             let unknown = || Problem::definite(404, ProblemKind::NoSuchOrder, "There is no such order.");
-            let stored = self.checkout.confirmed_orders(vec![id]).await?.remove(&id).ok_or_else(unknown)?;
+            let stored = self.coordinator.confirmed_orders(vec![id]).await?.remove(&id).ok_or_else(unknown)?;
             if lapse_ms(&stored.order).is_none_or(|due_ms| deadline_clock_ms() < due_ms) {
                 return Ok(stored.order);
             }
             let is_packed = stored.order.fulfilment() == Fulfilment::Packed;
             let by = if is_packed { "the collection deadline" } else { "the payment deadline" };
             let by = by.parse().expect("it is a short line");
-            Ok(self.checkout.advance_order(stored, Fulfilment::Cancelled, by, Vec::new()).await?.order)
+            Ok(self.coordinator.advance_order(stored, Fulfilment::Cancelled, by, Vec::new()).await?.order)
         };
         self.booking_locks.run_locked(id, lapse).await
     }

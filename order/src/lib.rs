@@ -2,7 +2,7 @@
 //!
 //! The sale in a catalog's journal is the commit of an order. The pure crate `order-rules` decides. This crate has:
 //!
-//! - [`checkout`], which executes a purchase, and [`catalogs`], the client of the catalog tier;
+//! - [`coordinator`], which executes a purchase, and [`catalogs`], the client of the catalog tier;
 //! - [`packing`], [`events`], [`lapse`] and [`tasks`], which serve an order afterwards;
 //! - [`roll_forward`], which finds orders whose customer got no answer;
 //! - [`relist`], which puts the orders of an earlier version into the lists of the desk;
@@ -10,9 +10,9 @@
 //! - [`http`], the endpoints; [`store`], the data; and [`transfer`], which copies them to another database.
 
 mod catalogs;
-mod checkout;
 mod cli;
 mod closed_actors;
+mod coordinator;
 mod customer_copies;
 mod events;
 mod full_disk;

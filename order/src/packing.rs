@@ -1,13 +1,13 @@
 //! Packs, ships or cancels an order: passes the step to the catalog that sold it, and stores the result.
 
-use crate::checkout::Checkout;
+use crate::coordinator::Coordinator;
 use domain::fulfilment::{AdvanceOrder, Fulfilment, Remainder};
 use domain::order::Receipt;
 use domain::{OperatorName, Problem, ProblemKind};
 use order_rules::StoredOrder;
 use order_rules::step_obstacle::{Prohibition, prohibition};
 
-impl Checkout {
+impl Coordinator {
     /// Advances an order: the catalog that sold it decides. The step is stored here and copied to the peers.
     ///
     /// # Errors

@@ -1,6 +1,6 @@
 //! Puts the orders of an earlier version into the lists of the desk, while the replica serves.
 
-use crate::checkout::Checkout;
+use crate::coordinator::Coordinator;
 use futures::future::try_join_all;
 use order_rules::Command;
 use std::time::Duration;
@@ -11,22 +11,22 @@ const PART: u32 = 200;
 const INTERVAL: Duration = Duration::from_secs(10);
 
 /// Lists such orders as long as the replica runs.
-pub(crate) async fn keep_listing(checkout: Checkout) {
+pub(crate) async fn keep_listing(coordinator: Coordinator) {
     loop {
-        if let Err(error) = relist(&checkout).await {
+        if let Err(error) = relist(&coordinator).await {
             tracing::warn!(%error, "orders of an earlier version can't be listed for now");
         }
         tokio::time::sleep(INTERVAL).await;
     }
 }
 
-async fn relist(checkout: &Checkout) -> Result<(), String> {
+async fn relist(coordinator: &Coordinator) -> Result<(), String> {
     loop {
-        let orders = checkout.store.unlisted_orders(PART).await.map_err(|error| error.to_string())?;
+        let orders = coordinator.store.unlisted_orders(PART).await.map_err(|error| error.to_string())?;
         if orders.is_empty() {
             return Ok(());
         }
-        let commands = orders.into_iter().map(|order| checkout.replica.execute(Command::Relist(order)));
+        let commands = orders.into_iter().map(|order| coordinator.replica.execute(Command::Relist(order)));
         try_join_all(commands).await.map_err(|error| error.to_string())?;
     }
 }

@@ -4,7 +4,7 @@
 //! without an order. Each order replica compares the sales of the catalogs with its orders and stores missing ones; every
 //! replica computes the same order. Missing fulfilment steps are found in the same way.
 
-use crate::checkout::Checkout;
+use crate::coordinator::Coordinator;
 use cluster::{Member, ReplicaName};
 use domain::RecordedSale;
 use domain::sale::ListedSale;
@@ -23,13 +23,13 @@ const EVERY: Duration = Duration::from_secs(1);
 const MAX: usize = 500;
 
 /// Runs as long as the process.
-pub(crate) async fn roll_forward(checkout: Checkout) {
-    let compared = checkout.store.compared().await;
+pub(crate) async fn roll_forward(coordinator: Coordinator) {
+    let compared = coordinator.store.compared().await;
     let mut comparison = Comparison::from(compared.unwrap_or_default());
     loop {
         tokio::time::sleep(EVERY).await;
-        for catalog in checkout.catalogs.ready() {
-            if let Err(error) = compare_and_list_sales(&mut comparison, &checkout, &catalog).await {
+        for catalog in coordinator.catalogs.ready() {
+            if let Err(error) = compare_and_list_sales(&mut comparison, &coordinator, &catalog).await {
                 tracing::debug!(catalog = %catalog.name, %error, "can't compare a catalog's sales; will retry");
             }
         }
@@ -39,16 +39,16 @@ pub(crate) async fn roll_forward(checkout: Checkout) {
 /// Compares the sales that the last round listed, then lists new ones of `catalog`.
 async fn compare_and_list_sales(
     comparison: &mut Comparison<ReplicaName>,
-    checkout: &Checkout,
+    coordinator: &Coordinator,
     catalog: &Member,
 ) -> Result<(), CallError> {
-    let caller = checkout.catalogs.caller();
+    let caller = coordinator.catalogs.caller();
     let heads: HeadsReport = caller.get(catalog, paths::JOURNAL_HEADS, REQUEST_TIMEOUT).await?;
-    checkout.closed_actors.apply_retirements(&heads.held.retired).await;
+    coordinator.closed_actors.apply_retirements(&heads.held.retired).await;
     for (actor, head) in heads.held.heads {
         let listed = comparison.due(&catalog.name, actor);
         let retired = heads.held.retired.contains_key(&actor);
-        compare(comparison, checkout, catalog, (actor, retired), &listed).await?;
+        compare(comparison, coordinator, catalog, (actor, retired), &listed).await?;
         if let Some(after) = comparison.list_after(actor, head.seq) {
             let path = format!("{}?actor={actor}&after={after}", paths::SALES);
             comparison.list(&catalog.name, actor, caller.get(catalog, &path, REQUEST_TIMEOUT).await?);
@@ -59,7 +59,7 @@ async fn compare_and_list_sales(
 
 async fn compare(
     comparison: &mut Comparison<ReplicaName>,
-    checkout: &Checkout,
+    coordinator: &Coordinator,
     catalog: &Member,
     (actor, retired): (ActorId, bool),
     listed: &[ListedSale],
@@ -67,12 +67,12 @@ async fn compare(
     // The list is sorted by entry number.
     let (Some(first), Some(last)) = (listed.first(), listed.last()) else { return Ok(()) };
     let (first, last) = (first.seq, last.seq);
-    let Ok(seen) = checkout.store.sales_between(actor, first, last).await else { return Ok(()) };
+    let Ok(seen) = coordinator.store.sales_between(actor, first, last).await else { return Ok(()) };
     for orders in missing(listed, &seen).chunks(MAX) {
         let sales: Vec<RecordedSale> =
-            checkout.catalogs.caller().post(catalog, paths::READ_SALES, orders, REQUEST_TIMEOUT).await?;
+            coordinator.catalogs.caller().post(catalog, paths::READ_SALES, orders, REQUEST_TIMEOUT).await?;
         let complete = is_complete(orders, &sales);
-        let placed = sales.into_iter().map(|recorded| checkout.store_order(recorded, false));
+        let placed = sales.into_iter().map(|recorded| coordinator.store_order(recorded, false));
         let placed = futures::future::join_all(placed).await;
         let made = placed.iter().filter(|placed| matches!(placed, Ok(Some(_)))).count();
         if made > 0 {
@@ -87,6 +87,6 @@ async fn compare(
     }
     comparison.done(actor, last);
     // After a crash these sales are compared again, which changes nothing.
-    drop(checkout.replica.execute(Command::Compared(actor, last)).await);
+    drop(coordinator.replica.execute(Command::Compared(actor, last)).await);
     Ok(())
 }

@@ -1,7 +1,7 @@
 //! `order serve`: starts a replica, serves requests, and stops cleanly.
 
 use crate::catalogs::Catalogs;
-use crate::checkout::Checkout;
+use crate::coordinator::Coordinator;
 use crate::customer_copies::CustomerCopies;
 use crate::events::Events;
 use crate::http::{self, AppState};
@@ -43,16 +43,16 @@ pub(crate) async fn serve(config: ReplicaConfig, room: Option<SizeLimit>) -> Res
     let links =
         Links::start(replica.clone(), caller.clone(), Fleet::watch(caller.clone(), peers.clone()), JOURNALLED.pushes);
     let customer_copies = CustomerCopies::new(&caller, &peers);
-    let checkout = Checkout::new(replica.clone(), links, Catalogs::new(caller, catalogs, homes), customer_copies);
-    let app = AppState::new(checkout.clone(), Events::new(checkout.clone(), &member.name), &secrets);
+    let coordinator = Coordinator::new(replica.clone(), links, Catalogs::new(caller, catalogs, homes), customer_copies);
+    let app = AppState::new(coordinator.clone(), Events::new(coordinator.clone(), &member.name), &secrets);
     let server = Server { member, secrets, certificate: None, readiness: readiness.clone(), limits: Limits::default() };
     let bound = server.bind(http::routes(&app))?;
 
-    show_detail(&readiness, checkout.clone());
-    task::spawn(return_to_service(checkout.clone(), peers, readiness));
-    let fetching = task::spawn(keep_fetching(checkout.clone()));
-    let listing = task::spawn(keep_listing(checkout.clone()));
-    let rolling = task::spawn(roll_forward(checkout));
+    show_detail(&readiness, coordinator.clone());
+    task::spawn(return_to_service(coordinator.clone(), peers, readiness));
+    let fetching = task::spawn(keep_fetching(coordinator.clone()));
+    let listing = task::spawn(keep_listing(coordinator.clone()));
+    let rolling = task::spawn(roll_forward(coordinator));
     bound.run().await?;
 
     rolling.abort();
@@ -65,13 +65,13 @@ pub(crate) async fn serve(config: ReplicaConfig, room: Option<SizeLimit>) -> Res
 
 /// Rejoins the tier: reports this replica ready once it has read the entries that it missed. If no peer answers, its own data
 /// is enough, because a catalog returns the existing sale for a repeated purchase: a missing order is not sold again.
-async fn return_to_service(checkout: Checkout, peers: Vec<Member>, readiness: Readiness) {
+async fn return_to_service(coordinator: Coordinator, peers: Vec<Member>, readiness: Readiness) {
     readiness.hold("catching-up", "reading what the other replicas wrote meanwhile");
     readiness.release("starting");
     let began = Instant::now();
     for peer in &peers {
         // Replicas that start together find each other first, so that `copies` counts the peer from the first order on.
-        while let Err(error) = checkout.links.catch_up_with(peer).await {
+        while let Err(error) = coordinator.links.catch_up_with(peer).await {
             if began.elapsed() > PEER_STARTUP_WAIT {
                 tracing::info!(peer = %peer.name, %error, "can't fetch missed entries from a peer; will retry");
                 break;
@@ -80,17 +80,17 @@ async fn return_to_service(checkout: Checkout, peers: Vec<Member>, readiness: Re
         }
     }
     // Frontends read customer data that are still missing here from the peers.
-    let _ = tokio::time::timeout(PEER_STARTUP_WAIT, fetch_missing(&checkout)).await;
+    let _ = tokio::time::timeout(PEER_STARTUP_WAIT, fetch_missing(&coordinator)).await;
     readiness.release("catching-up");
 }
 
 /// Adds details to `/readyz` and the about page. Orders are counted every few seconds only.
-fn show_detail(readiness: &Readiness, checkout: Checkout) {
+fn show_detail(readiness: &Readiness, coordinator: Coordinator) {
     let orders = Arc::new(AtomicI64::new(0));
-    let (counted, shown) = (orders.clone(), checkout.clone());
+    let (counted, shown) = (orders.clone(), coordinator.clone());
     task::spawn(async move {
         loop {
-            if let Ok(count) = checkout.store.count().await {
+            if let Ok(count) = coordinator.store.count().await {
                 counted.store(count, Ordering::Relaxed);
             }
             tokio::time::sleep(Duration::from_secs(5)).await;

@@ -1,6 +1,6 @@
 //! Leases the due tasks of orders to frontends. `order_rules::tasks` decides.
 
-use crate::checkout::Checkout;
+use crate::coordinator::Coordinator;
 use crate::lapse::deadline_clock_ms;
 use domain::OrderId;
 use domain::customer::SealedCustomer;
@@ -19,7 +19,7 @@ const MAX_TASKS: usize = 8;
 /// The tasks of this replica's orders. Cheap to clone.
 #[derive(Clone)]
 pub(crate) struct Tasks {
-    checkout: Checkout,
+    coordinator: Coordinator,
     /// The origin of the leases' times.
     started: Instant,
     /// Frontends lease mails apart, so that a slow mail server holds up no other task.
@@ -28,8 +28,8 @@ pub(crate) struct Tasks {
 }
 
 impl Tasks {
-    pub(crate) fn new(checkout: Checkout) -> Self {
-        Self { checkout, started: Instant::now(), mail_leases: Arc::default(), task_leases: Arc::default() }
+    pub(crate) fn new(coordinator: Coordinator) -> Self {
+        Self { coordinator, started: Instant::now(), mail_leases: Arc::default(), task_leases: Arc::default() }
     }
 
     /// Returns due tasks other than mails that no frontend is working on, each with its order.
@@ -51,9 +51,9 @@ impl Tasks {
     /// Returns these orders with their customers. Unknown orders are omitted.
     pub(crate) async fn orders(&self, ids: Vec<OrderId>) -> Result<Vec<TaskOrder>, ReadError> {
         let orders: Vec<Order> =
-            self.checkout.confirmed_orders(ids).await?.into_values().map(|stored| stored.order).collect();
+            self.coordinator.confirmed_orders(ids).await?.into_values().map(|stored| stored.order).collect();
         let mut customers =
-            self.checkout.store.customers(orders.iter().filter_map(Order::customer_id).collect()).await?;
+            self.coordinator.store.customers(orders.iter().filter_map(Order::customer_id).collect()).await?;
         let with_customer = |order: Order| {
             let customer =
                 order.customer_id().and_then(|id| Some(SealedCustomer { id, sealed: customers.remove(&id)? }));
@@ -72,7 +72,7 @@ impl Tasks {
         let (mut offered, mut rows) = (Vec::new(), 2 * limit);
         loop {
             let now_ms = if Task::DATED_QUEUES.contains(&queue) { deadline_clock_ms() } else { clock::now_ms() };
-            let due = self.checkout.store.due_tasks(queue, now_ms, rows as u64).await?;
+            let due = self.coordinator.store.due_tasks(queue, now_ms, rows as u64).await?;
             let has_more = due.len() == rows;
             offered.extend(leases.lock().await.offer(due, limit - offered.len(), self.started.elapsed()));
             if offered.len() == limit || !has_more {
@@ -96,7 +96,7 @@ impl Tasks {
         if due.is_empty() {
             return Ok(Vec::new());
         }
-        let orders = self.checkout.confirmed_orders(due.iter().map(|(id, _)| *id).collect()).await?;
+        let orders = self.coordinator.confirmed_orders(due.iter().map(|(id, _)| *id).collect()).await?;
         Ok(due.into_iter().filter_map(|(id, task)| Some((orders.get(&id)?.order.clone(), task))).collect())
     }
 }

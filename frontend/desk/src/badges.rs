@@ -15,7 +15,7 @@ pub(super) async fn show(
     operations: Data<Operations>,
     request: HttpRequest,
 ) -> HttpResponse {
-    let to_pack = shop.orders.counts().await.ok().map(|counts| counts.get(Tab::ToPack).orders);
+    let to_pack = shop.order_reader.counts().await.ok().map(|counts| counts.get(Tab::ToPack).orders);
     let alarms = operations.alarms.overview(visitor::texts(&request)).faults.len();
     no_store(HttpResponse::Ok().json(serde_json::json!({ "orders": to_pack, "system": alarms })))
 }

@@ -48,7 +48,7 @@ fn parse_state(state: &str) -> Result<Option<Fulfilment>, Problem> {
 
 /// Loads the order whose number is in an address.
 async fn load(shop: &Shop, number: &str) -> Result<Order, Problem> {
-    Ok(shop.orders.by_number(parsed(number)?).await?)
+    Ok(shop.order_reader.by_number(parsed(number)?).await?)
 }
 
 /// Returns the address of an order's page.

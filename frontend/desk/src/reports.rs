@@ -166,8 +166,8 @@ pub(super) async fn show(
 }
 
 async fn load(shop: &Shop, texts: Texts, period: &Period) -> Result<Figures, Problem> {
-    let report = shop.orders.report(period).await?;
-    let sold = shop.orders.best_sellers(&report, BEST_SELLERS).await?;
+    let report = shop.order_reader.report(period).await?;
+    let sold = shop.order_reader.best_sellers(&report, BEST_SELLERS).await?;
     let best_sellers = sold.iter().map(|(book, copies)| SoldTitle::new(book, *copies)).collect();
     Ok(Figures::new(texts, &shop.currency, &report, period, shop.settings.current().today(), best_sellers))
 }

@@ -75,7 +75,7 @@ pub(super) async fn show(
     let period = last_days(&settings, CHART_DAYS);
     let (work, sales, sold_out, checklist, _) = futures::join!(
         Work::load(&shop, texts),
-        shop.orders.daily_sales(period.first, period.last),
+        shop.order_reader.daily_sales(period.first, period.last),
         SoldOut::load(&shop, request.query_string() == "titles=all"),
         setup::checklist(&shop, texts),
         // Staff may be looking because a customer could not pay.

@@ -9,13 +9,13 @@ pub use config::Config;
 
 use alarms::{Alarms, Sources};
 use backups::Backups;
-use clients::Clients;
 use cluster::{Member, ShopMark};
 use frontends::Frontends;
 use serve::endpoint::Endpoint;
 use serve::{Caller, Readiness, task};
 use shop::Shop;
 use std::sync::Arc;
+use tier_clients::Clients;
 
 /// The services that watch over the shop.
 pub struct Operations {

@@ -1,67 +1,35 @@
-//! What a delivery costs: a line per country, such as `DE 3.90; 0 from 30`.
+//! Reads what a delivery costs: a line per country, such as `DE 3.90; 0 from 30`.
 
 use super::typed;
 use domain::billing::Tariff;
-use domain::customer::Country;
+use pricing::{DeliveryCost, DeliveryCosts};
 use text::Texts;
 
-/// What a delivery to a country costs.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct DeliveryCost {
-    /// The country.
-    pub country: Country,
-    /// The prices.
-    pub tariff: Tariff,
-}
-
-impl DeliveryCost {
-    fn read(line: &str, texts: Texts) -> Result<Self, String> {
-        let wrong = || texts.setup().no_delivery_price(line);
-        let (country, prices) = typed::split_country(line);
-        let mut parts = prices.split(';').map(str::trim).filter(|part| !part.is_empty());
-        let price = parts.next().and_then(typed::amount).ok_or_else(wrong)?;
-        let step = |part: &str| {
-            let words: Vec<&str> = part.split(' ').collect();
-            let position = words.iter().position(|word| typed::is_from(word))?;
-            Some((typed::amount(&words[position + 1..].join(" "))?, typed::amount(&words[..position].join(" "))?))
-        };
-        let mut steps = parts.map(step).collect::<Option<Vec<_>>>().ok_or_else(wrong)?;
-        steps.sort();
-        Ok(Self { country: typed::country(country, texts)?, tariff: Tariff { price, steps } })
-    }
-}
-
-/// What deliveries cost, in the order in which the shop lists the countries.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct DeliveryCosts(Vec<DeliveryCost>);
-
-impl DeliveryCosts {
-    pub(super) fn read(text: &str, texts: Texts) -> Result<Self, String> {
-        let mut costs = Self::default();
-        for line in typed::lines(text) {
-            let cost = DeliveryCost::read(&line, texts)?;
-            if costs.to(cost.country).is_some() {
-                return Err(texts.setup().two_delivery_prices(cost.country));
-            }
-            costs.0.push(cost);
+pub(super) fn read_costs(text: &str, texts: Texts) -> Result<DeliveryCosts, String> {
+    let mut costs = DeliveryCosts::default();
+    for line in typed::lines(text) {
+        let cost = read_cost(&line, texts)?;
+        if costs.to(cost.country).is_some() {
+            return Err(texts.setup().two_delivery_prices(cost.country));
         }
-        Ok(costs)
+        costs.0.push(cost);
     }
+    Ok(costs)
+}
 
-    /// The cost of a delivery to this country; `None` if the shop does not deliver there.
-    pub fn to(&self, country: Country) -> Option<&DeliveryCost> {
-        self.0.iter().find(|cost| cost.country == country)
-    }
-
-    /// All countries with their costs.
-    pub fn all(&self) -> &[DeliveryCost] {
-        &self.0
-    }
-
-    /// A short hash of all costs. A form sends it back, so that a customer pays what the page has shown.
-    pub fn fingerprint(&self) -> String {
-        blake3::hash(format!("{:?}", self.0).as_bytes()).to_hex()[..16].to_owned()
-    }
+fn read_cost(line: &str, texts: Texts) -> Result<DeliveryCost, String> {
+    let wrong = || texts.setup().no_delivery_price(line);
+    let (country, prices) = typed::split_country(line);
+    let mut parts = prices.split(';').map(str::trim).filter(|part| !part.is_empty());
+    let price = parts.next().and_then(typed::amount).ok_or_else(wrong)?;
+    let step = |part: &str| {
+        let words: Vec<&str> = part.split(' ').collect();
+        let position = words.iter().position(|word| typed::is_from(word))?;
+        Some((typed::amount(&words[position + 1..].join(" "))?, typed::amount(&words[..position].join(" "))?))
+    };
+    let mut steps = parts.map(step).collect::<Option<Vec<_>>>().ok_or_else(wrong)?;
+    steps.sort();
+    Ok(DeliveryCost { country: typed::country(country, texts)?, tariff: Tariff { price, steps } })
 }
 
 #[cfg(test)]
@@ -71,12 +39,12 @@ mod tests {
     use text::{ENGLISH, Language};
 
     fn read(text: &str) -> Result<DeliveryCosts, String> {
-        DeliveryCosts::read(text, ENGLISH)
+        read_costs(text, ENGLISH)
     }
 
     #[test]
     fn a_larger_order_has_another_price() {
-        let tariff = DeliveryCost::read("DE 3,90; 0 from 50; 1.90 from 20", ENGLISH).expect("a cost").tariff;
+        let tariff = read_cost("DE 3,90; 0 from 50; 1.90 from 20", ENGLISH).expect("a cost").tariff;
         let prices = [0, 1999, 2000, 4999, 5000].map(|cents| tariff.price_for(cents).cents());
         assert_eq!((prices, tariff.free_from().map(Money::cents)), ([390, 390, 190, 190, 0], Some(5000)));
     }
@@ -102,6 +70,6 @@ mod tests {
         assert!(read("Germany 3").expect_err("no code").contains("“Germany” is no country"));
         assert!(read("ZZ 3").is_err(), "no country has this code");
         assert_eq!(read("DE 3\n\n DE 4 "), Err("DE has two lines.".into()));
-        assert_eq!(DeliveryCosts::read("DE 3\nDE 4", Language::German.texts()), Err("DE hat zwei Zeilen.".into()));
+        assert_eq!(read_costs("DE 3\nDE 4", Language::German.texts()), Err("DE hat zwei Zeilen.".into()));
     }
 }

@@ -18,36 +18,33 @@ mod orders;
 pub mod payment;
 pub mod payments;
 pub mod proposals;
-mod quote;
 mod reader;
+mod recipient;
 mod record;
 pub mod rows;
 mod secret;
 mod setting;
 mod store;
 pub mod stripe_key;
-mod tax_in_prices;
 mod tax_rates;
 mod typed;
 
 use domain::calendar::{Date, Zone};
 use domain::customer::Country;
 use domain::tax::TaxClass;
+use pricing::{DeliveryCosts, Pricing};
 use serve::clock;
 use std::collections::BTreeMap;
 use std::fmt;
-use tax_rates::TaxRates;
 
-pub use delivery::{DeliveryCost, DeliveryCosts};
 pub use edit::{Draft, SettingsForm};
 pub use history::SettingChange;
 pub use mail_texts::MailTexts;
 pub use orders::{EVERYONE, WITH_TOKEN, YES};
-pub use quote::{Destination, NoDelivery, QuoteLine, Recipient, RecipientError};
+pub use recipient::{Recipient, RecipientError};
 pub use setting::Setting;
 pub use store::SaveError;
 pub use store::{ChangeError, SettingsStore};
-pub use tax_in_prices::TaxInPrices;
 
 /// The value of [`Setting::TaxMode`] for prices that include tax, which is the default.
 pub const TAX_INCLUDED: &str = "included";
@@ -76,11 +73,7 @@ pub struct SettingError {
 #[derive(Clone, Default, PartialEq, Eq)]
 pub struct ShopSettings {
     texts: BTreeMap<Setting, String>,
-    /// Where the shop is.
-    home: Option<Destination>,
-    delivery: DeliveryCosts,
-    tax_rates: TaxRates,
-    adds_tax: bool,
+    pub pricing: Pricing,
     zone: Zone,
     mails: MailTexts,
     /// Whether the shop has a key for online payments, but a currency that can't be named to the provider.
@@ -152,18 +145,18 @@ impl ShopSettings {
 
     /// The pages of the shop that have a text. That about shipping needs none if the shop delivers: it lists the costs.
     pub fn pages(&self) -> impl Iterator<Item = Setting> {
-        let lists_costs = |page: &Setting| matches!(page, Setting::Shipping) && !self.delivery.all().is_empty();
+        let lists_costs = |page: &Setting| matches!(page, Setting::Shipping) && !self.pricing.delivery.all().is_empty();
         Setting::PAGES.into_iter().filter(move |page| self.texts.contains_key(page) || lists_costs(page))
     }
 
     /// What deliveries cost. There are none if the shop does not deliver.
     pub fn delivery(&self) -> &DeliveryCosts {
-        &self.delivery
+        &self.pricing.delivery
     }
 
     /// The shop's country.
     pub fn country(&self) -> Option<Country> {
-        self.home.as_ref().map(|home| home.country)
+        self.pricing.home.as_ref().map(|home| home.country)
     }
 
     /// The shop's time zone.
@@ -178,21 +171,24 @@ impl ShopSettings {
 
     /// Whether tax is added to the prices at the checkout; otherwise they include it.
     pub const fn adds_tax(&self) -> bool {
-        self.adds_tax
+        self.pricing.adds_tax
     }
 
     /// Whether the shop's own books have the rate zero, and the line does not say why.
     pub fn has_zero_without_reason(&self) -> bool {
-        self.home.as_ref().is_some_and(|home| self.tax_rates.has_zero_without_reason(home, self.today()))
+        self.pricing
+            .home
+            .as_ref()
+            .is_some_and(|home| self.pricing.tax_rates.has_zero_without_reason(home, self.today()))
     }
 
     /// Whether the tax of a delivery to this country depends on its state or province.
     pub fn taxes_by_region(&self, country: Country) -> bool {
-        self.tax_rates.has_regions(country)
+        self.pricing.tax_rates.has_regions(country)
     }
 
     /// The tax classes that articles can have: `books`, `standard`, and those that have a rate.
     pub fn tax_classes(&self) -> Vec<TaxClass> {
-        self.tax_rates.classes()
+        self.pricing.tax_rates.classes()
     }
 }

@@ -40,16 +40,16 @@ impl ShopSettings {
     }
 
     fn tax_mistake(&self, day: Date, texts: Texts) -> Option<SettingError> {
-        if self.tax_rates.is_empty() {
+        if self.pricing.tax_rates.is_empty() {
             return None;
         }
-        let (setting, message) = match (self.tax_rates.mistake(texts), &self.home) {
+        let (setting, message) = match (crate::tax_rates::mistake(&self.pricing.tax_rates, texts), &self.pricing.home) {
             (Some(mistake), _) => (Setting::Vat, mistake),
             (None, None) => (Setting::Country, texts.setup().country_missing().into()),
-            (None, Some(home)) if home.region.is_none() && self.tax_rates.has_regions(home.country) => {
+            (None, Some(home)) if home.region.is_none() && self.pricing.tax_rates.has_regions(home.country) => {
                 (Setting::Region, texts.setup().region_missing().into())
             }
-            (None, Some(home)) if !self.tax_rates.has_rate(home, &TaxClass::BOOKS, day) => {
+            (None, Some(home)) if !self.pricing.tax_rates.has_rate(home, &TaxClass::BOOKS, day) => {
                 (Setting::Vat, texts.setup().no_rate_today(home))
             }
             (None, Some(_)) => return None,
@@ -59,7 +59,7 @@ impl ShopSettings {
 
     fn delivery_mistake(&self, currency: &str, texts: Texts) -> Option<SettingError> {
         let prices = self
-            .delivery
+            .delivery()
             .all()
             .iter()
             .flat_map(|cost| cost.tariff.steps.iter().map(|(_, price)| *price).chain([cost.tariff.price]));

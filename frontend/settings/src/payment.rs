@@ -1,8 +1,8 @@
-//! Everything that depends on how a customer pays.
+//! The ways to pay: their names and texts, and which fits a collection or a delivery.
 //!
 //! Each decision is an exhaustive match, so the compiler lists what a new value of [`Payment`] needs. No other source of the
-//! product names a value; the test `only_one_module_decides_by_payment` checks that. The order tier knows only whether an order
-//! has a time at which it lapses.
+//! product names a value; the test `only_one_module_decides_by_payment` checks that. The rules of an order ask only for its
+//! deadline and for [`Payment::is_online`].
 
 use crate::ShopSettings;
 use domain::customer::{Handover, Payment};

@@ -1,11 +1,10 @@
 //! Reads the texts of the settings, and collects the errors of all that can't be read.
 
-use crate::tax_rates::TaxRates;
-use crate::{
-    DeliveryCosts, Destination, Setting, SettingError, SettingTexts, ShopSettings, TAX_ADDED, TAX_INCLUDED, normalise,
-    typed,
-};
+use crate::delivery::read_costs;
+use crate::tax_rates::read_rates;
+use crate::{Setting, SettingError, SettingTexts, ShopSettings, TAX_ADDED, TAX_INCLUDED, normalise, typed};
 use domain::address::has_regions;
+use pricing::{Destination, Pricing};
 use serve::ShopUrl;
 use text::Texts;
 
@@ -34,8 +33,8 @@ impl ShopSettings {
                 .transpose()
         });
         let zone = reader.read(Setting::TimeZone, |text| typed::zone(text, texts));
-        let delivery = reader.read(Setting::Delivery, |text| DeliveryCosts::read(text, texts));
-        let tax_rates = reader.read(Setting::Vat, |text| TaxRates::read(text, texts));
+        let delivery = reader.read(Setting::Delivery, |text| read_costs(text, texts));
+        let tax_rates = reader.read(Setting::Vat, |text| read_rates(text, texts));
         let adds_tax = reader.read(Setting::TaxMode, |text| match text {
             TAX_INCLUDED => Ok(false),
             TAX_ADDED => Ok(true),
@@ -50,10 +49,7 @@ impl ShopSettings {
         let home = country.map(|country| Destination { country, region });
         Ok(Self {
             texts: values,
-            home,
-            delivery,
-            tax_rates,
-            adds_tax,
+            pricing: Pricing { home, delivery, tax_rates, adds_tax },
             zone,
             mails,
             has_unclear_currency: false,

@@ -6,8 +6,8 @@
 use super::cipher::SettingsCipher;
 use super::secret::{SECRETS, Secret};
 use super::{Setting, SettingTexts};
-use clients::objects::Author;
 use crdt::{CounterMap, EditError};
+use tier_clients::objects::Author;
 
 /// Maximum bytes of a part.
 const PART: usize = 1_900;

@@ -3,13 +3,13 @@
 use super::appearance::Logos;
 use super::cipher::SettingsCipher;
 use super::{Draft, Setting, SettingError, SettingsForm, ShopSettings, record, stripe_key};
-use clients::objects::{Author, Objects, ObjectsError, counters, empty_map};
 use crdt::{CounterMap, EditError, Object};
 use domain::{Problem, ProblemKind};
 use std::ops::Deref;
 use std::sync::Arc;
 use std::time::Duration;
 use text::{ENGLISH, Texts};
+use tier_clients::objects::{Author, Objects, ObjectsError, counters, empty_map};
 use tokio::sync::watch;
 use wire::cart::Key;
 

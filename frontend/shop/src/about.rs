@@ -8,13 +8,13 @@ mod machines;
 pub use machines::MachineText;
 pub use machines::describe as describe_machines;
 
-use clients::Clients;
-use clients::cache::Tally;
 use cluster::{Member, ReplicaName};
 use serde_json::{Value, json};
 use serve::{Fleet, Seen, State, clock};
 use std::time::Instant;
 use text::Texts;
+use tier_clients::Clients;
+use tier_clients::cache::Tally;
 use wire::readiness::{CartDetail, CatalogDetail, JournalDetail, OrderDetail};
 use wire::retirement::StrandedAlarm;
 

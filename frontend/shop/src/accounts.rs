@@ -21,7 +21,6 @@ pub mod tokens;
 use crate::customers::email;
 use crate::session::Member;
 use crate::session::rate_limiter::{Address, GuessLimiter, RateLimited};
-use clients::objects::{Author, Objects, ObjectsError};
 use crdt::{CounterMap, EditError, Object};
 use directory::Directory;
 use domain::account::{Credentials, Email, NewPassword, Password, Visitor};
@@ -31,6 +30,7 @@ use password::{Busy, Passwords};
 use record::Record;
 use serve::{ClassicRefusal, clock, task};
 use std::time::Duration;
+use tier_clients::objects::{Author, Objects, ObjectsError};
 use uuid::Uuid;
 use wire::cart::Key;
 

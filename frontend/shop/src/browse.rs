@@ -4,15 +4,13 @@
 //! return older data marked as stale. A session that has seen a change of a book gets no older state while any replica has a
 //! newer one.
 //!
-//! Lists are in `lists`. [`clients::cache`] merges the answers, and [`clients::catalogs`] selects the replicas.
+//! Lists are in `lists`. [`tier_clients::cache`] merges the answers, and [`tier_clients::catalogs`] selects the replicas.
 
 mod lists;
 mod search;
 mod titles;
 
 use crate::session::Seen;
-use clients::cache::{Age, BookList, BookUpdate, Cache, Flight, ListKey, SingleFlight};
-use clients::catalogs::{Catalogs, CatalogsError};
 use domain::item::TopicCount;
 use domain::{ItemId, ItemState, Problem, ProblemKind};
 use futures::StreamExt as _;
@@ -21,6 +19,8 @@ use std::future::Future;
 use std::pin::pin;
 use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
+use tier_clients::cache::{Age, BookList, BookUpdate, Cache, Flight, ListKey, SingleFlight};
+use tier_clients::catalogs::{Catalogs, CatalogsError};
 
 /// Maximum time to look for a state that the session has seen, before an older one is returned.
 const CATCH_UP_TIMEOUT: Duration = Duration::from_millis(300);
@@ -65,9 +65,9 @@ impl From<BrowseError> for Problem {
     }
 }
 
-pub use clients::cache::{Book, list_body};
 pub use lists::Part;
 pub use search::Results;
+pub use tier_clients::cache::{Book, list_body};
 
 type Topics = Arc<Vec<TopicCount>>;
 type Answer<T> = Result<T, BrowseError>;

@@ -27,7 +27,6 @@ pub use snapshot::CartSnapshot;
 use crate::browse::{self, Browse};
 use crate::checkout::Checkout;
 use crate::session::{Seen, Session};
-use clients::objects::{Author, Objects, ObjectsError, counters, empty_map};
 use crdt::{CounterMap, EditError, Object};
 use domain::sale::Basket;
 use domain::{Buyer, ItemId, ItemState, Problem, ProblemKind, Quantity};
@@ -35,6 +34,7 @@ use futures::future::join_all;
 use public_api::v1::{Book, Cart, CartLine};
 use std::fmt::Display;
 use std::sync::Arc;
+use tier_clients::objects::{Author, Objects, ObjectsError, counters, empty_map};
 use wire::cart::{CATEGORY, Key, PRICE_CENTS};
 
 /// Why a cart can't be shown or changed. Nothing was changed, except possibly with [`ObjectsError::Uncertain`].

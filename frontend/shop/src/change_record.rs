@@ -5,12 +5,12 @@ mod notes;
 pub use notes::Note;
 
 use crate::settings::{Draft, SettingChange};
-use clients::catalogs::Catalogs;
 use domain::change::{Change, ChangePlace, Changed};
 use domain::{Cause, ChangeKind, ItemId, OperatorName, Problem};
 use serve::task;
 use std::sync::Arc;
 use std::time::Duration;
+use tier_clients::catalogs::Catalogs;
 use wire::change::ChangeQuery;
 
 /// Delay before notes are offered to the catalogs again.

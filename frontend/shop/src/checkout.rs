@@ -2,18 +2,17 @@
 //!
 //! The order's id is computed here from the customer and the key, so a repeated purchase is the same one. The states of the
 //! sold books go into the cache before the response leaves, so the customer's next page does not show the old count.
-//! [`clients::orders`] selects the replicas.
+//! [`tier_clients::orders`] selects the replicas.
 
 mod total;
 
-pub use clients::orders::PurchaseError;
+pub use tier_clients::orders::PurchaseError;
 
 use crate::browse::Browse;
 use crate::currency::Currency;
 use crate::customers::Customers;
 use crate::session::Seen;
 use crate::settings::{Recipient, SettingsStore};
-use clients::orders::{OrderLookupError, Orders};
 use cluster::Secrets;
 use domain::event::EventKind;
 use domain::follow_up::ShopMail;
@@ -28,6 +27,7 @@ use serve::request_id::{self, RequestId};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Instant;
+use tier_clients::orders::{OrderLookupError, Orders};
 use uuid::Uuid;
 
 /// A purchase of a customer, with the key that makes its repetitions harmless.
@@ -140,7 +140,7 @@ impl Checkout {
         let Some(recipient) = recipient else {
             // Unread settings stop no sale. The order is then assessed when it is paid.
             let settings = self.settings.current();
-            let taxes = Some(settings.taxes(None, settings.today(), &self.currency));
+            let taxes = Some(settings.pricing.taxes(None, settings.today(), &self.currency));
             let taxes = taxes.filter(|taxes| !taxes.rates.is_empty()).map(Box::new);
             let receipt = self.execute(Purchase { taxes, ..purchase }, seen).await?;
             // A repeated purchase has no `items`. Its order may be older than the owner's wish for mails.

@@ -13,13 +13,13 @@ use crate::orders::OrderService;
 use crate::orders::packing::StaffStep;
 use crate::session::Seen;
 use crate::settings::Recipient;
-use clients::catalogs::Catalogs;
 use domain::event::{Disposal, Return};
 use domain::order::Order;
 use domain::sale::{Basket, Line, Refused};
 use domain::{Buyer, Fulfilment, IdempotencyKey, OperatorName, OrderId, Problem, ProblemKind, Quantity};
 use order_rules::events::returnable;
 use std::sync::Arc;
+use tier_clients::catalogs::Catalogs;
 
 /// The buyer of orders by phone.
 const PHONE: &str = "phone";

@@ -4,7 +4,6 @@ pub mod email;
 mod index;
 pub mod request;
 
-use clients::orders::{OrderLookupError, Orders};
 use domain::customer::{CustomerId, PersonalText, SealedCustomer};
 use order_rules::CustomerKey;
 use order_rules::search::SearchKey;
@@ -12,6 +11,7 @@ use public_api::customer::Customer;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use std::sync::Arc;
+use tier_clients::orders::{OrderLookupError, Orders};
 use uuid::Uuid;
 
 /// Returns a text with a space in place of each run of line breaks.

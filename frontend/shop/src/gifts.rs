@@ -11,10 +11,10 @@ use crate::lists::ListError;
 use crate::lists::edit::Item;
 use crate::session::Seen;
 use crate::settings::Recipient;
-use clients::orders::{OrderLookupError, PurchaseError};
 use domain::order::{Purchase, Receipt};
 use domain::sale::Basket;
 use domain::{Buyer, Fulfilment, ItemId, OrderId, Quantity};
+use tier_clients::orders::{OrderLookupError, PurchaseError};
 use uuid::Uuid;
 
 pub use marks::{Marked, Marks};

@@ -1,11 +1,11 @@
 //! [`Imports`]: sends files with books to a catalog, which imports them, and follows their progress.
 
-pub use clients::catalogs::importing::Sending;
+pub use tier_clients::catalogs::importing::Sending;
 
-use clients::catalogs::Catalogs;
 use domain::{OperatorName, Problem};
 use std::sync::Arc;
 use std::time::Duration;
+use tier_clients::catalogs::Catalogs;
 use uuid::Uuid;
 use wire::import::{BadRow, ImportOptions, Phase, Status};
 

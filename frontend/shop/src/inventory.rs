@@ -2,17 +2,17 @@
 
 mod archive;
 
-pub use clients::catalogs::stocking::NewBook;
+pub use tier_clients::catalogs::stocking::NewBook;
 
 use crate::browse::Browse;
 use crate::session::Seen;
 use bytes::Bytes;
-use clients::cache::{BookUpdate, Cache};
-use clients::catalogs::Catalogs;
 use cluster::Member;
 use domain::{IdempotencyKey, Isbn, ItemId, ItemState, Money, OperatorName, Problem, ProblemKind};
 use std::sync::{Arc, Mutex};
 use std::time::Instant;
+use tier_clients::cache::{BookUpdate, Cache};
+use tier_clients::catalogs::Catalogs;
 use wire::count::{BookCount, CountOutcome, ShelfStock};
 
 /// Changes books at the catalogs. The new state goes into the cache, so the next page shows it.

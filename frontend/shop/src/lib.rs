@@ -30,11 +30,11 @@ pub mod topics;
 pub mod totals;
 pub mod watchers;
 
-pub use clients::objects::ObjectsError;
 pub use covers as cover;
 pub use served_by::ServedBy;
 pub use settings::{self, payment};
 pub use start::ShopConfig;
+pub use tier_clients::objects::ObjectsError;
 
 use crate::about::About;
 use crate::accounts::Accounts;
@@ -51,7 +51,7 @@ use crate::imports::Imports;
 use crate::inventory::Inventory;
 use crate::lists::Lists;
 use crate::mails::Mailer;
-use crate::orders::OrderService;
+use crate::orders::{Documents, OnlinePayments, OrderReader, OrderService};
 use crate::payments::Payments;
 use crate::restore_notice::RestoreNotice;
 use crate::session::Signer;
@@ -70,7 +70,9 @@ pub struct Shop {
     pub carts: Carts,
     /// Purchases.
     pub checkout: Arc<Checkout>,
-    /// Orders after their purchase: packing, payments, returns, invoices, mails and reports.
+    pub order_reader: Arc<OrderReader>,
+    pub documents: Arc<Documents>,
+    pub online_payments: Arc<OnlinePayments>,
     pub orders: Arc<OrderService>,
     /// The payment provider.
     pub payments: Arc<Payments>,

@@ -12,7 +12,6 @@ mod sync;
 
 use crate::session::contexts::{Contexts, ForeignContext};
 use crate::session::rate_limiter::RateLimited;
-use clients::objects::{Author, Changed, Objects, ObjectsError, counters, empty_map};
 use crdt::{Content, Context, CounterMap, Gap, Object};
 use domain::{Problem, ProblemKind, Quantity};
 use edit::{Edit, ListEditError};
@@ -20,6 +19,7 @@ use presence::Presence;
 use public_api::v1::{LIST_LIMITS, List, ListPut, ListSync, ListSynced, ListWritten};
 use serve::clock;
 use sync::SyncError;
+use tier_clients::objects::{Author, Changed, Objects, ObjectsError, counters, empty_map};
 use uuid::Uuid;
 use wire::cart::Key;
 

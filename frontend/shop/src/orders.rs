@@ -1,4 +1,4 @@
-//! [`OrderService`]: everything that happens to an order after its purchase. This file reads orders; each module has one job.
+//! [`OrderService`]: the changes of an order after its purchase, with a module for each job.
 //!
 //! The crate `order-rules` decides what an order accepts, and which tasks follow from it.
 
@@ -7,49 +7,41 @@ mod agreement;
 pub mod balance;
 pub mod corrections;
 pub mod document_text;
-mod invoices;
+mod documents;
 pub mod listing;
 pub(crate) mod lookups;
-pub(crate) mod online_payment;
+mod online_payment;
 mod order_mails;
 mod outbox;
 pub mod packing;
 mod payments;
 mod personal_data;
 pub mod progress;
+mod reader;
 mod reports;
 mod shop_mails;
-mod taxes;
 pub mod withdrawals;
 pub mod without_link;
 
-pub use clients::orders::{OrderLookupError, OrdersPart};
+pub use documents::Documents;
+pub use online_payment::OnlinePayments;
 pub(crate) use outbox::UnfinishedMails;
+pub use reader::OrderReader;
+pub use tier_clients::orders::{OrderLookupError, OrdersPart};
 
-use crate::browse::{Book, Browse};
+use crate::browse::Browse;
 use crate::change_record::ChangeRecord;
 use crate::currency::Currency;
 use crate::customers::Customers;
 use crate::inventory::Inventory;
 use crate::mails::Mailer;
-use crate::payments::Payments;
 use crate::restore_notice::RestoreNotice;
-use crate::session::Seen;
 use crate::settings::SettingsStore;
-use clients::orders::Orders;
-use domain::event::EventKind;
-use domain::order::{Latest, ListPosition, Order, OrdersOf, Receipt};
-use domain::sale::SoldLine;
-use domain::{Buyer, OperatorName, OrderId, OrderNumber, Problem};
-use futures::future::join_all;
 use lookups::Lookups;
-use online_payment::PaymentLimits;
-use order_rules::advance_payment;
-use order_rules::events::EventRequest;
-use public_api::customer::Customer;
 use std::sync::Arc;
+use tier_clients::orders::Orders;
 
-/// Serves orders: packing, cancellations, payments, returns, invoices, mails and reports.
+/// Packs and cancels orders, records their payments and returns, and mails their customers.
 ///
 /// A method fails with the refusal of the order tier, or with 503 if no replica answers. Every call can be repeated.
 pub struct OrderService {
@@ -64,67 +56,7 @@ pub struct OrderService {
     pub(crate) currency: Arc<Currency>,
     pub(crate) mailer: Arc<Mailer>,
     pub(crate) unfinished_mails: UnfinishedMails,
-    pub(crate) payments: Arc<Payments>,
-    pub(crate) payment_limits: PaymentLimits,
-}
-
-#[expect(clippy::missing_errors_doc, reason = "the type describes them")]
-impl OrderService {
-    /// Returns the order of a link. The id in the link is secret. An order number is not, so it opens nothing here.
-    pub async fn by_link(&self, id: &str) -> Result<Receipt, OrderLookupError> {
-        let order: OrderId = id.parse().map_err(|_| OrderLookupError::Unknown)?;
-        self.orders.order(order).await
-    }
-
-    /// Returns the order with this number, for staff.
-    pub async fn by_number(&self, number: OrderNumber) -> Result<Order, OrderLookupError> {
-        Ok(self.orders.numbered(number).await?.order)
-    }
-
-    /// Returns orders of this customer, latest first: at most `limit` after `after`.
-    pub async fn by_buyer(
-        &self,
-        buyer: Buyer,
-        after: Option<ListPosition>,
-        limit: u32,
-    ) -> Result<OrdersPart, OrderLookupError> {
-        self.orders.of_buyer(&OrdersOf { buyer, after, limit }).await
-    }
-
-    /// Returns a part of all orders, or of those in one state, latest first.
-    pub async fn latest(&self, query: &Latest) -> Result<OrdersPart, OrderLookupError> {
-        self.orders.latest(query).await
-    }
-
-    /// Returns the book of each line; `None` for one that can't be shown now. An order can be shown without any catalog: it has
-    /// the prices, only the titles are missing.
-    pub async fn books(&self, order: &Order) -> Vec<Option<Arc<Book>>> {
-        // A slightly outdated title does no harm.
-        let seen = Seen::default();
-        let book = async |line: &SoldLine| Some(self.browse.book(line.item, &seen).await.ok()?.value);
-        join_all(order.lines.iter().map(book)).await
-    }
-
-    /// Returns the customer of an order; `None` if it has none, the data were erased, or no replica that answers has them.
-    pub async fn customer(&self, order: &Order) -> Option<Customer> {
-        self.customers.load(order.customer_id()?).await.ok()?
-    }
-
-    /// Returns the customer of the buyer's latest order, if it has one. The data fill in the form of the next order.
-    pub async fn last_customer(&self, buyer: Buyer) -> Option<Customer> {
-        let latest = self.by_buyer(buyer, None, 1).await.ok()?;
-        let order = &latest.receipts.first()?.order;
-        let mut customer = self.customer(order).await?;
-        // They have given this payment up, probably to pay in another way.
-        if progress::online::is_abandoned(order) && !advance_payment::has_lapsed(order) {
-            let methods = self.settings.current().payment_methods(order.terms.as_ref()?.handover);
-            customer.payment = methods.into_iter().find(|method| !method.is_online());
-        }
-        Some(customer)
-    }
-
-    /// Adds an event to an order, and returns the order. Only staff have a name.
-    async fn record_event(&self, order: &Order, event: EventKind, by: OperatorName) -> Result<Order, Problem> {
-        self.orders.record_event(order.number, EventRequest::Record(event, by)).await
-    }
+    pub(crate) reader: Arc<OrderReader>,
+    pub(crate) documents: Arc<Documents>,
+    pub(crate) online_payments: Arc<OnlinePayments>,
 }

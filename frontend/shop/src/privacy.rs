@@ -2,11 +2,11 @@
 
 use crate::Shop;
 use crate::session::{Member, Seen};
-use clients::orders::OrderLookupError;
 use domain::order::{Order, Receipt};
 use domain::{Buyer, OperatorName, OrderNumber, Problem};
 use order_rules::tasks::is_completed;
 use serde_json::{Value, json};
+use tier_clients::orders::OrderLookupError;
 
 /// Orders per request.
 const PAGE: u32 = 200;
@@ -23,7 +23,7 @@ pub enum Deletion {
 async fn all_orders(shop: &Shop, buyer: &Buyer) -> Result<Vec<Receipt>, Problem> {
     let (mut all, mut after) = (Vec::new(), None);
     loop {
-        let part = shop.orders.by_buyer(buyer.clone(), after, PAGE).await?;
+        let part = shop.order_reader.by_buyer(buyer.clone(), after, PAGE).await?;
         if part.stale {
             return Err(OrderLookupError::Unreachable.into());
         }

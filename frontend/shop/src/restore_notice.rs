@@ -4,13 +4,13 @@
 
 use crate::change_record::{ChangeRecord, Note};
 use crate::settings::SettingsStore;
-use clients::objects::Author;
 use cluster::Restore;
 use crdt::CounterMap;
 use domain::order::Order;
 use domain::{OperatorName, Problem, ProblemKind};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
+use tier_clients::objects::Author;
 
 /// The notice about the last restore.
 #[derive(Clone)]

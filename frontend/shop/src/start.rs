@@ -17,8 +17,7 @@ use crate::inventory::Inventory;
 use crate::lists::{Links, Lists};
 use crate::mails::Mailer;
 use crate::orders::lookups::Lookups;
-use crate::orders::online_payment::PaymentLimits;
-use crate::orders::{OrderService, UnfinishedMails};
+use crate::orders::{Documents, OnlinePayments, OrderReader, OrderService, UnfinishedMails};
 use crate::payments::Payments;
 use crate::restore_notice::RestoreNotice;
 use crate::session::Signer;
@@ -27,13 +26,13 @@ use crate::session::rate_limiter::RateLimiter;
 use crate::settings::SettingsStore;
 use crate::watchers::{Most, Watchers};
 use crate::{ServedBy, Shop};
-use clients::Clients;
 use cluster::{Member, Paths, ReplicaName, Secrets};
 use payments::stripe::StripeApi;
 use serve::{Caller, Readiness, task};
 use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Duration;
+use tier_clients::Clients;
 use uuid::Uuid;
 
 /// Maximum new lists, carts and accounts of guests at one address: this many at once, and then one more in each
@@ -101,7 +100,13 @@ impl Shop {
         let restore = secrets
             .restore()
             .map(|restore| RestoreNotice::new(restore, Arc::clone(&settings), changes.clone(), folder));
-        let order_service = OrderService {
+        let reader = Arc::new(OrderReader {
+            orders: Arc::clone(orders),
+            customers: Arc::clone(&customers),
+            browse: browse.clone(),
+            settings: Arc::clone(&settings),
+        });
+        let order_service = Arc::new(OrderService {
             restore: restore.clone(),
             orders: Arc::clone(orders),
             customers,
@@ -113,10 +118,10 @@ impl Shop {
             currency: Arc::clone(&currency),
             mailer: Arc::clone(&mailer),
             unfinished_mails: UnfinishedMails::new(),
-            payments: Arc::clone(&payments),
-            payment_limits: PaymentLimits::default(),
-        };
-        let order_service = Arc::new(order_service);
+            documents: Arc::new(Documents::new(&reader, &currency)),
+            online_payments: Arc::new(OnlinePayments::new(&reader, &currency, Arc::clone(&payments))),
+            reader,
+        });
         let counter = Counter {
             checkout: Arc::clone(&checkout),
             orders: Arc::clone(&order_service),
@@ -130,6 +135,9 @@ impl Shop {
         Self {
             carts: Carts::new(browse.clone(), objects, Arc::clone(&checkout)),
             checkout,
+            order_reader: Arc::clone(&order_service.reader),
+            documents: Arc::clone(&order_service.documents),
+            online_payments: Arc::clone(&order_service.online_payments),
             orders: order_service,
             payments,
             counter,

@@ -12,12 +12,12 @@ mod trail;
 
 pub use routes::endpoints;
 
-use clients::Clients;
 use recent_counters::{Counts, RecentCounters};
 use serve::{clock, task};
 use shop::Shop;
 use std::sync::Arc;
 use std::time::Duration;
+use tier_clients::Clients;
 use tokio::time::MissedTickBehavior;
 use trail::Trails;
 

@@ -3,11 +3,11 @@
 use crate::browser::Browser;
 use crate::fakes::ReplicaBehaviour;
 use crate::stage::{Answer, Stage};
-use clients::cache::CacheMode;
 use crdt::Content;
 use reqwest::Method;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
+use tier_clients::cache::CacheMode;
 use wire::cart::Key;
 
 const SESSION: &str = "/api/v1/session";

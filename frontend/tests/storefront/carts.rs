@@ -131,7 +131,7 @@ async fn every_line_without_enough_stock_is_named_and_the_cart_does_not_change()
 #[actix_web::test]
 async fn a_purchase_whose_answer_was_lost_is_finished_when_the_cart_is_next_read() {
     let mut stage = Stage::open().await;
-    stage.add_frontend("frontendB", clients::cache::CacheMode::Join).await;
+    stage.add_frontend("frontendB", tier_clients::cache::CacheMode::Join).await;
     let visitor = Visitor::new(&stage);
     visitor.add(1, 2).await;
     for name in ["orderA", "orderB"] {

@@ -2,11 +2,11 @@
 
 use crate::fakes::ReplicaBehaviour;
 use crate::stage::{Answer, Stage};
-use clients::cache::CacheMode;
 use crdt::{Actor, CounterMap, VersionVector};
 use public_api::v1::{List, ListSync, ListSynced, ListWritten};
 use reqwest::Method;
 use serde_json::{Value, json};
+use tier_clients::cache::CacheMode;
 use uuid::Uuid;
 
 fn read<T: serde::de::DeserializeOwned>(answer: &Answer, status: u16) -> T {

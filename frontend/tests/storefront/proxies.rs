@@ -1,9 +1,9 @@
 //! The shop behind a proxy: the addresses in its answers, and the forms that it accepts.
 
 use crate::stage::{Answer, Stage};
-use clients::cache::CacheMode;
 use frontend::start::Settings;
 use reqwest::{Method, RequestBuilder};
+use tier_clients::cache::CacheMode;
 
 /// Buys book 1 like a browser that opened the page at `origin`, through a proxy that adds the headers `forwarded`. Browsers
 /// send no `Sec-Fetch-Site` to a shop without HTTPS.

@@ -2,10 +2,10 @@
 
 use crate::fakes::{ReplicaBehaviour, book};
 use crate::stage::{Stage, WAIT_TIMEOUT};
-use clients::cache::CacheMode;
 use domain::{ItemId, Part};
 use reqwest::Method;
 use std::time::Instant;
+use tier_clients::cache::CacheMode;
 
 fn count(body: &str) -> u64 {
     let body: serde_json::Value = serde_json::from_str(body).expect("JSON");

@@ -4,7 +4,6 @@
 use crate::fakes::{self, World, book};
 use actix_web::rt;
 use actix_web::web::{Data, ServiceConfig};
-use clients::cache::CacheMode;
 use cluster::{Member, ReplicaName, Secrets};
 use frontend::start::{Settings, Tiers, bind};
 use reqwest::{Client, Method, RequestBuilder, Response, StatusCode};
@@ -14,6 +13,7 @@ use std::collections::BTreeMap;
 use std::net::{IpAddr, Ipv4Addr, SocketAddr};
 use std::time::Duration;
 use tempfile::TempDir;
+use tier_clients::cache::CacheMode;
 use tokio::task::JoinHandle;
 
 /// Timeout for anything that a test waits for, even on a busy machine.

@@ -67,7 +67,7 @@ pub async fn render(
     name: &str,
 ) -> Result<HttpResponse, PageRefusal> {
     let number = name.strip_suffix(".pdf").unwrap_or(name);
-    let text = shop.orders.document_text(order, number).await?;
+    let text = shop.documents.document_text(order, number).await?;
     if number != name {
         let Ok(file) = text.to_pdf().await else { return Ok(see_other(&format!("{base}/documents/{number}"))) };
         let disposition = ContentDisposition::attachment(name);

@@ -27,7 +27,7 @@ pub struct OrderLine {
 impl OrderLine {
     /// Returns all lines, also cancelled ones.
     pub async fn all(shop: &Shop, texts: Texts, order: &Order) -> Vec<Self> {
-        let books = shop.orders.books(order).await;
+        let books = shop.order_reader.books(order).await;
         let lines = order.lines.iter().zip(books).map(|(line, book)| {
             let item = line.item;
             let is_cancelled = order.is_line_cancelled(item);

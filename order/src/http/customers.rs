@@ -17,7 +17,7 @@ pub(super) const MAX_BYTES: usize = 32 * 1024;
 /// Stores the data of one customer. Replicas use [`keep`]; this route stays because a release has it.
 pub(super) async fn put(_: Insider, app: Data<AppState>, id: Path<String>, body: Bytes) -> Result<Json<()>, Refusal> {
     let customer = SealedCustomer { id: parse(&id)?, sealed: body.into() };
-    app.checkout.replica.execute(Command::Keep(customer)).await?;
+    app.coordinator.replica.execute(Command::Keep(customer)).await?;
     Ok(Json(()))
 }
 
@@ -27,13 +27,13 @@ pub(super) async fn keep(
     app: Data<AppState>,
     customers: input::Json<Vec<SealedCustomer>>,
 ) -> Result<Json<Vec<()>>, Refusal> {
-    let keep = |customer| app.checkout.replica.execute(Command::Keep(customer)).map_ok(drop);
+    let keep = |customer| app.coordinator.replica.execute(Command::Keep(customer)).map_ok(drop);
     Ok(Json(try_join_all(customers.into_inner().into_iter().map(keep)).await?))
 }
 
 pub(super) async fn show(_: Insider, app: Data<AppState>, id: Path<String>) -> Result<HttpResponse, Refusal> {
     let none = || Problem::definite(404, ProblemKind::NoSuchCustomer, "this replica has no data with this id");
-    let sealed = app.checkout.store.customer(parse(&id)?).await?.ok_or_else(none)?;
+    let sealed = app.coordinator.store.customer(parse(&id)?).await?.ok_or_else(none)?;
     Ok(HttpResponse::Ok().content_type(ContentType::octet_stream()).body(sealed))
 }
 

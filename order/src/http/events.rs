@@ -59,9 +59,9 @@ pub(super) async fn report(
     app: Data<AppState>,
     period: input::Json<Period>,
 ) -> Result<Json<Report>, Refusal> {
-    Ok(Json(app.checkout.store.report(period.into_inner()).await?))
+    Ok(Json(app.coordinator.store.report(period.into_inner()).await?))
 }
 
 pub(super) async fn trade_so_far(_: Insider, app: Data<AppState>) -> Result<Json<TradeSoFar>, Refusal> {
-    Ok(Json(app.checkout.store.trade_so_far().await?))
+    Ok(Json(app.coordinator.store.trade_so_far().await?))
 }

@@ -17,8 +17,8 @@ use wire::evidence::{LastSales, LastSalesRequest};
 const MAX_SALES: u32 = 1_000;
 
 pub(super) async fn highest(_: Insider, app: Data<AppState>, actor: Path<ActorId>) -> Result<Json<Evidence>, Refusal> {
-    app.checkout.wait_for_running_purchases().await?;
-    Ok(Json(Evidence { seq: app.checkout.store.last_sale(*actor).await? }))
+    app.coordinator.wait_for_running_purchases().await?;
+    Ok(Json(Evidence { seq: app.coordinator.store.last_sale(*actor).await? }))
 }
 
 /// The sales of one actor after an entry, as far as orders here contain them, one part at a time.
@@ -29,11 +29,11 @@ pub(super) async fn sales(
 ) -> Result<Json<LastSales>, Refusal> {
     let LastSalesRequest { actor, after, from, close } = which.into_inner();
     if close {
-        app.checkout.closed_actors.close(actor, after).await;
+        app.coordinator.closed_actors.close(actor, after).await;
         // A sale may still be in the writer's queue although its caller has left.
-        app.checkout.replica.settled().await?;
+        app.coordinator.replica.settled().await?;
     }
-    let SoldBy { orders, next } = app.checkout.store.sold_by(actor, after.max(from), MAX_SALES).await?;
+    let SoldBy { orders, next } = app.coordinator.store.sold_by(actor, after.max(from), MAX_SALES).await?;
     Ok(Json(LastSales { sales: orders.iter().filter_map(|order| made_by(order, actor, after)).collect(), next }))
 }
 
@@ -46,6 +46,6 @@ pub(crate) fn made_by(stored: &StoredOrder, actor: ActorId, after: u64) -> Optio
 
 /// Accepts sales of an actor again that was not retired after all.
 pub(super) async fn reopen(_: Insider, app: Data<AppState>, actor: input::Json<ActorId>) -> HttpResponse {
-    app.checkout.closed_actors.reopen(actor.0).await;
+    app.coordinator.closed_actors.reopen(actor.0).await;
     HttpResponse::NoContent().finish()
 }

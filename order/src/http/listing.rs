@@ -25,7 +25,7 @@ type Answer<T> = Result<Json<Response<T>>, Refusal>;
 
 /// How far this replica holds each journal.
 pub(super) async fn heads(_: Insider, app: Data<AppState>) -> Json<Heads> {
-    Json(app.checkout.replica.published().held.heads.clone())
+    Json(app.coordinator.replica.published().held.heads.clone())
 }
 
 pub(super) async fn list(
@@ -34,8 +34,8 @@ pub(super) async fn list(
     request: input::Json<Request<ListQuery>>,
 ) -> Answer<SealedPage> {
     let (query, state) = begin(&app, request.into_inner()).await?;
-    let page = app.checkout.store.list(query).await?;
-    app.checkout.wait_for_standbys(&page.orders.orders).await?;
+    let page = app.coordinator.store.list(query).await?;
+    app.coordinator.wait_for_standbys(&page.orders.orders).await?;
     Ok(state.answer(page.into()))
 }
 
@@ -45,7 +45,7 @@ pub(super) async fn counts(
     request: input::Json<Request<()>>,
 ) -> Answer<BTreeMap<String, Count>> {
     let ((), state) = begin(&app, request.into_inner()).await?;
-    Ok(state.answer(app.checkout.store.counts().await?))
+    Ok(state.answer(app.coordinator.store.counts().await?))
 }
 
 pub(super) async fn search(
@@ -54,8 +54,8 @@ pub(super) async fn search(
     request: input::Json<Request<SearchQuery>>,
 ) -> Answer<SealedPage> {
     let (query, state) = begin(&app, request.into_inner()).await?;
-    let page = app.checkout.store.search(query).await?;
-    app.checkout.wait_for_standbys(&page.orders.orders).await?;
+    let page = app.coordinator.store.search(query).await?;
+    app.coordinator.wait_for_standbys(&page.orders.orders).await?;
     Ok(state.answer(page.into()))
 }
 
@@ -64,14 +64,14 @@ pub(super) async fn changes(
     app: Data<AppState>,
     request: input::Json<Request<ChangesQuery>>,
 ) -> Answer<SealedChanges> {
-    let replica = &app.checkout.replica;
+    let replica = &app.coordinator.replica;
     if replica.is_shared() {
         // The cursor may come from another replica, whose writes this one has not read yet.
         replica.settled().await?;
     }
     let (query, state) = begin(&app, request.into_inner()).await?;
-    let changes = app.checkout.store.changes(query, replica.published().held.heads.clone()).await?;
-    app.checkout.wait_for_standbys(&changes.orders.orders).await?;
+    let changes = app.coordinator.store.changes(query, replica.published().held.heads.clone()).await?;
+    app.coordinator.wait_for_standbys(&changes.orders.orders).await?;
     let orders = changes.orders.into_sealed();
     Ok(state.answer(SealedChanges { orders, cursor: changes.cursor, has_more: changes.has_more }))
 }
@@ -82,7 +82,7 @@ pub(super) async fn daily_sales(
     request: input::Json<Request<Period>>,
 ) -> Answer<Vec<DaySales>> {
     let (period, state) = begin(&app, request.into_inner()).await?;
-    Ok(state.answer(app.checkout.store.daily_sales(period).await?))
+    Ok(state.answer(app.coordinator.store.daily_sales(period).await?))
 }
 
 pub(super) async fn top_sellers(
@@ -91,12 +91,12 @@ pub(super) async fn top_sellers(
     request: input::Json<Request<TopSellersQuery>>,
 ) -> Answer<Vec<(ItemId, u64)>> {
     let (query, state) = begin(&app, request.into_inner()).await?;
-    Ok(state.answer(app.checkout.store.top_sellers(query).await?))
+    Ok(state.answer(app.coordinator.store.top_sellers(query).await?))
 }
 
 /// Some customers whose search terms are missing, and whether there are more.
 pub(super) async fn unindexed(_: Insider, app: Data<AppState>) -> Result<Json<(Vec<SealedCustomer>, bool)>, Refusal> {
-    let mut customers = app.checkout.store.unindexed_customers(MAX_UNINDEXED + 1).await?;
+    let mut customers = app.coordinator.store.unindexed_customers(MAX_UNINDEXED + 1).await?;
     let has_more = customers.len() > MAX_UNINDEXED as usize;
     customers.truncate(MAX_UNINDEXED as usize);
     Ok(Json((customers, has_more)))
@@ -108,7 +108,7 @@ pub(super) async fn index(
     app: Data<AppState>,
     terms: input::Json<Vec<CustomerTerms>>,
 ) -> Result<Json<()>, Refusal> {
-    app.checkout.replica.execute(Command::Index(terms.into_inner())).await?;
+    app.coordinator.replica.execute(Command::Index(terms.into_inner())).await?;
     Ok(Json(()))
 }
 
@@ -126,12 +126,12 @@ impl TableState {
 
 /// Waits a moment for the entries that a request names.
 async fn begin<Q>(app: &AppState, Request { query, wait_for }: Request<Q>) -> Result<(Q, TableState), Refusal> {
-    let replica = &app.checkout.replica;
+    let replica = &app.coordinator.replica;
     let mut published = replica.follow();
     let has_entries = async { published.wait_for(|published| !published.held.lacks(&wait_for)).await.is_ok() };
     // The response shows whether they came.
     let _ = tokio::time::timeout(ENTRY_WAIT, has_entries).await;
     let held = (!replica.is_shared()).then(|| replica.published().held.clone());
-    let is_complete = app.checkout.store.unlisted_orders(1).await?.is_empty();
+    let is_complete = app.coordinator.store.unlisted_orders(1).await?.is_empty();
     Ok((query, TableState { held, is_complete }))
 }

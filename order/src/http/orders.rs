@@ -47,8 +47,8 @@ struct Next {
 async fn page(app: &AppState, Next { after, left }: Next, shows_ids: bool) -> Result<Page<Next>, ReadError> {
     let most = left.unwrap_or(PAGE).min(PAGE);
     let limit = u32::try_from(most).unwrap_or(u32::MAX);
-    let page = app.checkout.store.after_number(after, limit).await?;
-    app.checkout.wait_for_standbys(&page).await?;
+    let page = app.coordinator.store.after_number(after, limit).await?;
+    app.coordinator.wait_for_standbys(&page).await?;
     let left = left.map(|left| left.saturating_sub(page.len()));
     let goes_on = page.len() == most && left != Some(0);
     let last = page.last().map(|stored| stored.order.number.0);
@@ -63,7 +63,7 @@ async fn page(app: &AppState, Next { after, left }: Next, shows_ids: bool) -> Re
 fn rows(app: &AppState, stored: &StoredOrder, shows_ids: bool) -> String {
     let uuid =
         if shows_ids || stored.order.terms.is_none() { stored.order.id } else { stored.order.id.without_secret() };
-    let (_, state) = app.checkout.copies(stored);
+    let (_, state) = app.coordinator.copies(stored);
     let created = UNIX_EPOCH + Duration::from_millis(stored.order.created_ms);
     let created = humantime::format_rfc3339_millis(created).to_string();
     let row = |line: &domain::sale::SoldLine| ClassicOrder {
@@ -102,7 +102,7 @@ pub(super) async fn of_buyer(
 ) -> Result<Json<Vec<Receipt>>, Refusal> {
     let OrdersOf { buyer, after, limit } = query.into_inner();
     let limit = limit.min(MAX_LISTED);
-    receipts(&app, app.checkout.store.of_buyer(buyer, after, limit).await?).await
+    receipts(&app, app.coordinator.store.of_buyer(buyer, after, limit).await?).await
 }
 
 /// The orders for the desk, all or those in one state, latest first.
@@ -113,16 +113,16 @@ pub(super) async fn latest(
 ) -> Result<Json<Vec<Receipt>>, Refusal> {
     let Latest { fulfilment, after, limit } = query.into_inner();
     let limit = limit.min(MAX_LISTED);
-    receipts(&app, app.checkout.store.latest(fulfilment, after, limit).await?).await
+    receipts(&app, app.coordinator.store.latest(fulfilment, after, limit).await?).await
 }
 
 async fn receipts(app: &AppState, page: Vec<StoredOrder>) -> Result<Json<Vec<Receipt>>, Refusal> {
-    app.checkout.wait_for_standbys(&page).await?;
+    app.coordinator.wait_for_standbys(&page).await?;
     Ok(Json(page.into_iter().map(|stored| receipt_of(app, stored)).collect()))
 }
 
 fn receipt_of(app: &AppState, stored: StoredOrder) -> Receipt {
-    let (copies, state) = app.checkout.copies(&stored);
+    let (copies, state) = app.coordinator.copies(&stored);
     Receipt { order: stored.order, copies, state, items: Vec::new() }
 }
 
@@ -135,11 +135,11 @@ pub(super) async fn advance_order(
 ) -> Result<Json<Receipt>, Refusal> {
     let stored = find(&app, &name).await.map_err(Refusal)?;
     let StepRequest { to, by, lines } = step.into_inner();
-    app.checkout.advance_order(stored, to, by, lines).await.map(Json).map_err(Refusal)
+    app.coordinator.advance_order(stored, to, by, lines).await.map(Json).map_err(Refusal)
 }
 
 pub(super) async fn find(app: &AppState, name: &str) -> Result<StoredOrder, Problem> {
-    let store = &app.checkout.store;
+    let store = &app.coordinator.store;
     let id = match (name.parse::<u64>(), name.parse::<OrderId>()) {
         (Ok(number), _) => store.by_number(OrderNumber(number)).await?,
         (_, Ok(id)) => Some(id),
@@ -148,5 +148,5 @@ pub(super) async fn find(app: &AppState, name: &str) -> Result<StoredOrder, Prob
     let unknown =
         || Problem::definite(404, ProblemKind::NoSuchOrder, format!("Order {name} not found in the order server."));
     let id = id.ok_or_else(unknown)?;
-    app.checkout.confirmed_orders(vec![id]).await?.remove(&id).ok_or_else(unknown)
+    app.coordinator.confirmed_orders(vec![id]).await?.remove(&id).ok_or_else(unknown)
 }

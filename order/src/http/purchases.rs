@@ -7,10 +7,10 @@ use serve::{Insider, input};
 
 /// `POST /internal/orders`: buys a batch. No purchase waits for the units of another catalog.
 pub(super) async fn buy(_: Insider, app: Data<AppState>, purchases: input::Json<Vec<Purchase>>) -> Json<Vec<Outcome>> {
-    Json(app.checkout.buy_batch(purchases.into_inner()).await)
+    Json(app.coordinator.buy_batch(purchases.into_inner()).await)
 }
 
 /// `POST /internal/orders/alone`: buys one basket, and may wait for the units of another catalog.
 pub(super) async fn buy_patiently(_: Insider, app: Data<AppState>, purchase: input::Json<Purchase>) -> Json<Outcome> {
-    Json(app.checkout.buy_patiently(purchase.into_inner()).await)
+    Json(app.coordinator.buy_patiently(purchase.into_inner()).await)
 }

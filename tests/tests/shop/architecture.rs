@@ -12,8 +12,8 @@ use std::process::Command;
 use tests::repository;
 
 const TIERS: [&str; 4] = ["catalog", "order", "cart", "frontend"];
-const PURE: [&str; 9] =
-    ["crdt", "domain", "journal", "order-rules", "placement", "public-api", "quorum", "stock", "wire"];
+const PURE: [&str; 10] =
+    ["crdt", "domain", "journal", "order-rules", "placement", "pricing", "public-api", "quorum", "stock", "wire"];
 
 /// A crate of this workspace: its directory and its dependencies, without those for tests only.
 struct Crate {
@@ -151,7 +151,7 @@ fn what_decides_about_a_checkout_touches_nothing_but_its_arguments() {
 #[test]
 fn what_an_operator_is_told_about_replicas_that_come_and_go_follows_from_what_was_seen() {
     const FORBIDDEN: [&str; 6] = ["async", "Instant", "clock", "Caller", "tokio", "tracing"];
-    let source = crates()["system"].directory.join("src");
+    let source = crates()["desk-system"].directory.join("src");
     for file in ["plan.rs", "plan/joining.rs", "plan/leaving.rs"] {
         let text = fs::read_to_string(source.join(file)).expect("a source can be read");
         let wrong: Vec<_> = FORBIDDEN.iter().filter(|word| text.contains(**word)).collect();

@@ -1,7 +1,7 @@
 //! The load client with a shop of real processes, some of which crash.
 
-use client::outcome::{Load, Outcome};
-use client::{Plan, Progress, Scenario};
+use load_client::outcome::{Load, Outcome};
+use load_client::{Plan, Progress, Scenario};
 use std::time::Duration;
 use tests::Cluster;
 
@@ -9,7 +9,7 @@ use tests::Cluster;
 async fn classic_mix_notices_no_crash_and_passes_the_audit() {
     let shop = Cluster::pairs().start().await;
     let plan = plan(&shop, Scenario::Mixed, Load::Clients(8));
-    let customers = client::run(&plan, Progress::Silent, std::future::pending());
+    let customers = load_client::run(&plan, Progress::Silent, std::future::pending());
     let crashes = async {
         for name in ["catalogA", "orderB"] {
             shop.crashes(name, Duration::from_millis(300)).await;
@@ -26,7 +26,7 @@ async fn classic_mix_notices_no_crash_and_passes_the_audit() {
 async fn list_writers_read_their_own_writes_and_notice_no_crash_of_a_cart_replica() {
     let shop = Cluster::builder().carts(3).start().await;
     let plan = plan(&shop, Scenario::Lists, Load::Rate(40));
-    let customers = client::run(&plan, Progress::Silent, std::future::pending());
+    let customers = load_client::run(&plan, Progress::Silent, std::future::pending());
     let crashes = async {
         for name in ["cartA", "cartC"] {
             shop.crashes(name, Duration::from_millis(300)).await;
@@ -43,7 +43,7 @@ async fn list_writers_read_their_own_writes_and_notice_no_crash_of_a_cart_replic
 async fn guests_buy_each_unit_once_through_their_carts() {
     let shop = Cluster::builder().carts(3).stock(tests::seed::books([(1, 3)])).start().await;
     let plan = Plan { span: Duration::from_secs(1), ..plan(&shop, Scenario::Checkout, Load::Clients(4)) };
-    let outcome = client::run(&plan, Progress::Silent, std::future::pending()).await.expect("the shop is there");
+    let outcome = load_client::run(&plan, Progress::Silent, std::future::pending()).await.expect("the shop is there");
     assert!(outcome.audit.holds() && outcome.audit.orders == 3, "{:#?}", outcome.audit);
     assert_eq!(outcome.series[0].failures, []);
 }

@@ -3,12 +3,12 @@
 use crate::error::BenchError;
 use crate::shop::TITLES;
 use crate::stats::float;
-use client::outcome::{Latency, Outcome, Series};
-use client::{Faults, Plan, Progress, Scenario};
+use load_client::outcome::{Latency, Outcome, Series};
+use load_client::{Faults, Plan, Progress, Scenario};
 use std::fmt;
 use std::time::Duration;
 
-pub(crate) use client::outcome::Load;
+pub(crate) use load_client::outcome::Load;
 
 /// Length of the warm-up of each run.
 const WARM_UP: Duration = Duration::from_secs(1);
@@ -114,7 +114,7 @@ fn plan(origin: &str, ask: Ask, load: Load, span: Duration) -> Plan {
 
 /// Runs a plan. Fails if the audit fails, because figures of a shop that sold too much are worthless.
 async fn run_audited(plan: &Plan) -> Result<Outcome, BenchError> {
-    let outcome = client::run(plan, Progress::Silent, std::future::pending()).await;
+    let outcome = load_client::run(plan, Progress::Silent, std::future::pending()).await;
     let outcome = outcome.map_err(|error| BenchError::new(error.to_string()))?;
     match outcome.audit.checks.iter().find(|check| !check.held) {
         Some(broken) => Err(BenchError::new(format!("failed check: {}: {}", broken.says, broken.detail))),

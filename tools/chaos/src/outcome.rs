@@ -9,7 +9,7 @@ use crate::ledger::{Answer, Ask, Entry};
 use crate::lists::{ListAnswer, ListEntry};
 use crate::operator::Retirement;
 use crate::payments::PaymentTally;
-use client::outcome::Second;
+use load_client::outcome::Second;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 

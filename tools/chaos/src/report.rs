@@ -8,8 +8,8 @@ use crate::inject::{InjectedFault, Outcome as Became};
 use crate::operator::Retirement;
 use crate::outcome::Outcome;
 use askama::Template;
-use client::outcome::{Audit, Load, Outcome as Drawn};
-use client::report::part::{self, Bar};
+use load_client::outcome::{Audit, Load, Outcome as Drawn};
+use load_client::report::part::{self, Bar};
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 

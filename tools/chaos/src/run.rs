@@ -20,8 +20,8 @@ use crate::service::Service;
 use crate::shop::Shop;
 use crate::watch::{Looks, Progress, detect_stalls, says, tells, watches};
 use crate::{schedule, wares};
-use client::outcome::Check;
 use futures::stream::StreamExt as _;
+use load_client::outcome::Check;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 use std::sync::{Arc, Mutex, PoisonError};
@@ -73,7 +73,7 @@ pub async fn run(
     let machine_shop = MachineShop::open(plan).await?;
     let shop = Shop::open(&plan.programs, &logs, &stock, plan.length).await?;
     wait_until_open(&shop).await?;
-    let began_ms = client::now_ms();
+    let began_ms = load_client::now_ms();
     let mut retirer = Retirer::new(&shop).await?;
     let (end, ended) = watch::channel(false);
     // A task of its own, because the checks below keep this one busy.

@@ -1,5 +1,5 @@
 //! The `client` program; see the library.
 
 fn main() -> std::process::ExitCode {
-    client::main()
+    load_client::main()
 }

@@ -2,8 +2,8 @@
 
 mod shop;
 
-use client::outcome::{Load, NOT_OVERSOLD, Outcome, SAME_ORDER_AGAIN, STOCK_DECREASED, UNIQUE_ORDERS};
-use client::{Plan, Progress, Scenario};
+use load_client::outcome::{Load, NOT_OVERSOLD, Outcome, SAME_ORDER_AGAIN, STOCK_DECREASED, UNIQUE_ORDERS};
+use load_client::{Plan, Progress, Scenario};
 use shop::{Fault, Shop};
 use std::process::{Command, Output};
 use std::time::Duration;
@@ -24,7 +24,7 @@ fn plan(shop: &Shop, scenario: Scenario, load: Load) -> Plan {
 }
 
 async fn run(plan: &Plan) -> Outcome {
-    client::run(plan, Progress::Silent, std::future::pending()).await.expect("the shop is there")
+    load_client::run(plan, Progress::Silent, std::future::pending()).await.expect("the shop is there")
 }
 
 /// Returns the checks that failed.

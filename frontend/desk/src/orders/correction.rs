@@ -79,7 +79,7 @@ impl Subject {
             return Err(Rejection::conflict(texts.desk_customers().too_late()));
         }
         let unreadable = || Rejection::Text(StatusCode::SERVICE_UNAVAILABLE, texts.desk_orders().data_missing().into());
-        let customer = shop.orders.customer(&order).await.ok_or_else(unreadable)?;
+        let customer = shop.order_reader.customer(&order).await.ok_or_else(unreadable)?;
         let present = customer.address.as_ref().map(|address| address.country);
         let settings = shop.settings.current();
         let others = settings.delivery().all().iter().map(|cost| cost.country).filter(|other| Some(*other) != present);

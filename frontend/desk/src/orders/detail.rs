@@ -117,7 +117,7 @@ pub(crate) async fn show(
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
     let order = load(&shop, &number).await?;
-    let (order, failure) = Box::pin(shop.orders.follow_payment(order)).await;
+    let (order, failure) = Box::pin(shop.online_payments.follow_payment(order)).await;
     let done = request.query_string().strip_prefix("done=").and_then(Done::from_name);
     Ok(render(&shop, &request, &session, &order, Occasion::Visit(done, failure)).await)
 }
@@ -174,8 +174,8 @@ async fn render(
     let texts = visitor::texts(request);
     let (lines, books, customer, mut tracking, document_warnings) = Box::pin(futures::future::join5(
         OrderLine::all(shop, texts, order),
-        shop.orders.books(order),
-        shop.orders.customer(order),
+        shop.order_reader.books(order),
+        shop.order_reader.customer(order),
         TrackingFields::from_order(shop, order),
         document_warnings::for_order(shop, texts, order),
     ))

@@ -31,7 +31,7 @@ pub(super) async fn for_order(shop: &Shop, texts: Texts, order: &Order) -> Vec<D
         }
         None => (),
     }
-    if let Some(missing) = shop.orders.missing_characters(order).await {
+    if let Some(missing) = shop.documents.missing_characters(order).await {
         warnings.push(DocumentWarning { text: font_warning(texts, &[order.number], &missing), setting: None });
     }
     warnings
@@ -39,7 +39,7 @@ pub(super) async fn for_order(shop: &Shop, texts: Texts, order: &Order) -> Vec<D
 
 /// Returns the alarm about all orders whose documents lack a font.
 pub(crate) async fn font_alarm(shop: &Shop, texts: Texts) -> Option<String> {
-    let (numbers, missing) = shop.orders.orders_without_font().await?;
+    let (numbers, missing) = shop.documents.orders_without_font().await?;
     Some(font_warning(texts, &numbers, &missing))
 }
 

@@ -74,7 +74,7 @@ const fn reasons(is_tax_added: bool) -> &'static [Exemption] {
 /// The invoice takes the rates of its day, so a rate that has been added since the sale counts.
 fn missing_rate(shop: &Shop, texts: Texts, order: &Order, taxes: &Taxes) -> Option<String> {
     let settings = shop.settings.current();
-    let own_rates = settings.taxes(None, settings.today(), &shop.currency).rates;
+    let own_rates = settings.pricing.taxes(None, settings.today(), &shop.currency).rates;
     let mut classes = order.open_lines().map(|line| taxes.class(line.item));
     let class = classes.find(|class| !taxes.rates.contains_key(class) && !own_rates.contains_key(class))?;
     let matters = !taxes.is_added && !taxes.rates.is_empty() && taxes.exemption.is_none();
@@ -102,11 +102,11 @@ pub(crate) async fn submit(
     let result = if reason.is_none() && !form.reason.is_empty() {
         Err(Rejection::invalid(texts.tax().unknown_reason()))
     } else if needs_vat_number
-        && shop.orders.customer(&order).await.is_none_or(|customer| customer.vat_number.is_none())
+        && shop.order_reader.customer(&order).await.is_none_or(|customer| customer.vat_number.is_none())
     {
         Err(Rejection::conflict(texts.tax().needs_vat_number()))
     } else {
-        shop.orders.exempt(&order, reason, session.who()).await.map_err(|problem| match problem.kind {
+        shop.documents.exempt(&order, reason, session.who()).await.map_err(|problem| match problem.kind {
             ProblemKind::OrderChanged => Rejection::conflict(texts.tax().has_invoice()),
             _ => problem.into(),
         })

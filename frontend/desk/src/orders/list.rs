@@ -96,7 +96,7 @@ pub(crate) async fn show(
     if !query.search.is_empty() {
         return Ok(search::show(&shop, &request, &session, query, outcome).await?);
     }
-    let (table, counts) = futures::join!(load_table(&shop, texts, &mut query), shop.orders.counts());
+    let (table, counts) = futures::join!(load_table(&shop, texts, &mut query), shop.order_reader.counts());
     let table = table?;
     let book = match query.book {
         Some(item) => Some(texts.desk_lists().with_book(title_of(&shop, texts, item).await)),
@@ -132,7 +132,7 @@ async fn load_table(shop: &Shop, texts: Texts, query: &mut ListQuery) -> Result<
         return Ok(OrderTable { pager: Pager::from_cursor(query, next), ..table });
     }
     let filter = query.filter(shop.settings.current().zone(), clock::now_ms());
-    let part = read_page(query, async |page| shop.orders.list(&filter, page).await).await?;
+    let part = read_page(query, async |page| shop.order_reader.list(&filter, page).await).await?;
     Ok(OrderTable::new(shop, texts, query, &part).await)
 }
 

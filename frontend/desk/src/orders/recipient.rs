@@ -93,7 +93,7 @@ impl CustomerCard {
         let is_erased = order.has_event(&EventKind::Erased);
         let contact = match customer {
             Some(customer) => {
-                let others = shop.orders.of_same_customer(order).await.unwrap_or_default();
+                let others = shop.order_reader.of_same_customer(order).await.unwrap_or_default();
                 let other_order = |ListedOrder { order, .. }: &ListedOrder| OtherOrder {
                     href: href(order),
                     number: order.number.short(),

@@ -79,7 +79,7 @@ pub(crate) async fn submit(
         ("repeat", _, Some(mail)) => {
             (Box::pin(orders.repeat_mail(&order, (mail, form.before as usize), by, texts)).await, Done::Resent)
         }
-        ("looked-up", ..) => (orders.mark_looked_up(&order, by).await, Done::LookedUp),
+        ("looked-up", ..) => (shop.online_payments.mark_looked_up(&order, by).await, Done::LookedUp),
         ("keep", ..) => (orders.keep_order(&order, by).await, Done::Kept),
         ("reshelved", ..) => (orders.mark_reshelved(&order, by).await, Done::Reshelved),
         _ => (Err(Problem::missing("what", "")), Done::Booked),

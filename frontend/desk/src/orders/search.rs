@@ -69,14 +69,14 @@ pub(super) async fn show(
     let texts = visitor::texts(request);
     let text = query.search.clone();
     let numbered = match parse_number(&text) {
-        Some(number) => shop.orders.by_number(number).await.ok(),
+        Some(number) => shop.order_reader.by_number(number).await.ok(),
         None => None,
     };
     // Digits alone may as well be a title, such as 1984, or a phone number.
     if let Some(order) = numbered.as_ref().filter(|_| text.parse::<u64>().is_err()) {
         return Ok(see_other(&href(order)));
     }
-    let orders = read_page(&mut query, async |page| shop.orders.search(&text, page).await);
+    let orders = read_page(&mut query, async |page| shop.order_reader.search(&text, page).await);
     let (part, books) = futures::join!(orders, find_books(shop, texts, &text));
     let part = part?;
     let has_no_books = books.as_ref().is_none_or(|books| books.rows.is_empty());
@@ -104,7 +104,7 @@ pub(super) async fn open(
         return Ok(see_other(&format!("/desk/orders/{number}")));
     }
     let query = ListQuery { search: text.to_owned(), ..ListQuery::default() };
-    let part = shop.orders.search(text, query.part()).await?;
+    let part = shop.order_reader.search(text, query.part()).await?;
     let status = match part.orders.as_slice() {
         [] => StatusCode::NOT_FOUND,
         [only] => return Ok(see_other(&href(&only.order))),

@@ -137,7 +137,7 @@ async fn show_one(
         back: (href(&order), texts.orders().back_to_order()),
         are_labels: matches!(sheet, Sheet::Label),
         parcels: vec![
-            Parcel::new(shop, texts, ListedOrder { customer: shop.orders.customer(&order).await, order }).await,
+            Parcel::new(shop, texts, ListedOrder { customer: shop.order_reader.customer(&order).await, order }).await,
         ],
         omissions: Vec::new(),
     };

@@ -29,12 +29,12 @@ pub(crate) async fn download(
     let period = query
         .period(&settings)
         .ok_or_else(|| Problem::invalid("from", visitor::texts(&request).desk_reports().invalid_period()))?;
-    let report = shop.orders.report(&period);
+    let report = shop.order_reader.report(&period);
     let dialect = query.dialect;
     let table = match file.as_str() {
         "takings.csv" => takings(dialect, &report.await?, &shop.currency),
         "invoices.csv" => invoices(dialect, &report.await?, &shop.currency),
-        "reorder.csv" => reorder(dialect, &shop.orders.best_sellers(&report.await?, usize::MAX).await?),
+        "reorder.csv" => reorder(dialect, &shop.order_reader.best_sellers(&report.await?, usize::MAX).await?),
         _ => return Err(Problem::definite(404, ProblemKind::NoSuchReport, "There is no such report.").into()),
     };
     Ok(csv::file(&file, stream::iter([Ok(table.into())])))

@@ -12,6 +12,7 @@ use domain::billing::Amounts;
 use domain::customer::{Country, Handover, Payment};
 use domain::sale::{Basket, Refused};
 use domain::{OrderNumber, Problem};
+use pricing::Destination;
 use public_api::customer::Customer;
 use serde::Deserialize;
 use serve::input::parse_pairs;
@@ -19,7 +20,7 @@ use shop::checkout::PurchaseError;
 use shop::counter::derived_key;
 use shop::desk::OperatorSession;
 use shop::session::Seen;
-use shop::settings::{Destination, Recipient, RecipientError, ShopSettings};
+use shop::settings::{Recipient, RecipientError, ShopSettings};
 use shop::totals::Totals;
 use shop::{Shop, payment};
 use std::sync::Arc;
@@ -217,7 +218,10 @@ impl<'a> PhoneOrder<'a> {
             let (copies, title) = (line.quantity.units(), title_of(self.shop, self.texts, line.item).await);
             lines.push((copies, title, self.texts.money(line.cost.times(copies), currency)));
         }
-        Some((lines, self.settings.quote(self.destination().as_ref(), &quoted, currency).ok()?))
+        Some((
+            lines,
+            self.settings.pricing.quote(self.destination().as_ref(), &quoted, self.settings.today(), currency).ok()?,
+        ))
     }
 
     fn extra_fields(&self, errors: &[Error]) -> Fields {

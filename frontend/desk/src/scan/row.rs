@@ -177,7 +177,7 @@ impl Visit<'_> {
     async fn advice_on_orders(&self, item: ItemId) -> Advice {
         let (texts, settings) = (self.texts.desk_scan(), self.shop.settings.current());
         let filter = OrderFilter { tab: Tab::State(Fulfilment::Placed), book: Some(item), ..OrderFilter::default() };
-        let page = self.shop.orders.list(&filter, Page::first(MAX_NAMED_ORDERS)).await.unwrap_or_default();
+        let page = self.shop.order_reader.list(&filter, Page::first(MAX_NAMED_ORDERS)).await.unwrap_or_default();
         let describe = |ListedOrder { order, customer }: &ListedOrder| {
             let (number, time) = (order.number.short(), self.texts.moment(order.created_ms, settings.zone()).shown);
             match customer {

@@ -107,7 +107,7 @@ impl Visit<'_> {
     }
 
     pub(super) async fn undo_sale(&mut self, number: OrderNumber) {
-        let result = match self.shop.orders.by_number(number).await {
+        let result = match self.shop.order_reader.by_number(number).await {
             Ok(order) => self.shop.counter.undo_hand_over(order, self.session.who()).await,
             Err(error) => Err(Problem::from(error)),
         };

@@ -78,7 +78,7 @@ pub(super) async fn obstacle(shop: &Shop, form: &SettingsForm, texts: Texts) -> 
         let words = texts.desk_stripe();
         return Ok(Some(key_error(format!("{} {}", words.saved_key_stays(), words.bad_key()))));
     }
-    let order = shop.orders.payment_stranded_by(key.as_deref()).await?;
+    let order = shop.online_payments.payment_stranded_by(key.as_deref()).await?;
     Ok(order.map(|number| key_error(texts.desk_stripe().stranded(number))))
 }
 

@@ -23,7 +23,7 @@ impl SoldOut {
     pub(super) async fn load(shop: &Shop, wants_all: bool) -> Result<Self, Problem> {
         let week = last_days(&shop.settings.current(), DAYS);
         let (max_lookups, max_titles) = if wants_all { (u32::MAX, usize::MAX) } else { (MAX_LOOKUPS, MAX_TITLES) };
-        let sold = shop.orders.top_sellers(week.first, week.last, max_lookups).await?;
+        let sold = shop.order_reader.top_sellers(week.first, week.last, max_lookups).await?;
         let books = sold.iter().filter_map(|seller| Some((seller.book.as_ref()?, seller.copies)));
         let mut sold_out = books.filter(|(book, _)| book.state().count() == 0 && !book.state().is_archived());
         let titles = sold_out.by_ref().take(max_titles).map(|(book, copies)| SoldTitle::new(book, copies)).collect();

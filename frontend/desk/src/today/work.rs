@@ -52,12 +52,14 @@ pub(super) struct WaitingOrder {
 impl Work {
     pub(super) async fn load(shop: &Shop, texts: Texts) -> Result<Self, Problem> {
         let to_pack = OrderFilter::from(Tab::ToPack);
-        let (counts, oldest) =
-            futures::try_join!(shop.orders.counts(), shop.orders.list(&to_pack, Page::first(OLDEST_ORDERS)))?;
+        let (counts, oldest) = futures::try_join!(
+            shop.order_reader.counts(),
+            shop.order_reader.list(&to_pack, Page::first(OLDEST_ORDERS))
+        )?;
         let has_orders = |to_do| counts.get(Tab::ToDo(to_do)).orders > 0;
         let uneven = if has_orders(ToDo::UnevenPayment) {
             let filter = OrderFilter::from(Tab::ToDo(ToDo::UnevenPayment));
-            shop.orders.list(&filter, Page::first(UNEVEN_ORDERS)).await?.orders
+            shop.order_reader.list(&filter, Page::first(UNEVEN_ORDERS)).await?.orders
         } else {
             Vec::new()
         };

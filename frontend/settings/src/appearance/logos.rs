@@ -7,10 +7,10 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use brand::{Logo, LogoHash, PictureError, Rendition};
 use bytes::Bytes;
-use clients::objects::{Author, Objects, ObjectsError, counters, empty_map};
 use crdt::{CounterMap, EditError, Object};
 use moka::sync::Cache;
 use std::sync::Arc;
+use tier_clients::objects::{Author, Objects, ObjectsError, counters, empty_map};
 use tokio::sync::Semaphore;
 use wire::cart::Key;
 

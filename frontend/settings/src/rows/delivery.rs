@@ -1,7 +1,8 @@
 //! The prices of deliveries as rows.
 
 use super::{CellErrors, Column, Row};
-use crate::{DeliveryCosts, typed};
+use crate::delivery::read_costs;
+use crate::typed;
 use domain::Money;
 use domain::customer::Country;
 use std::collections::BTreeMap;
@@ -12,7 +13,7 @@ use text::typed_amounts::parse_amount;
 pub(super) fn to_rows(text: &str, currency: &str, texts: Texts) -> Option<Vec<Row>> {
     let amount = |amount: Money| texts.typed_amount(amount.cents().into(), currency);
     let mut rows = Vec::new();
-    for cost in DeliveryCosts::read(text, texts).ok()?.all() {
+    for cost in read_costs(text, texts).ok()?.all() {
         let row =
             |price| Row::default().with(Column::Country, cost.country.as_str()).with(Column::Price, &amount(price));
         // Of two prices from the same total, the last one applies.

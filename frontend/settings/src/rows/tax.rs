@@ -1,10 +1,11 @@
 //! The tax rates as rows.
 
 use super::{CellErrors, Column, Row};
-use crate::tax_rates::line::{RateLine, Start};
-use crate::{Destination, typed};
+use crate::tax_rates::line::{rate_as_fraction, read_line};
+use crate::typed;
 use domain::calendar::parse_day;
 use domain::tax::{Exemption, TaxClass, TaxRate};
+use pricing::{Destination, RateLine, Start};
 use std::collections::BTreeSet;
 use text::Texts;
 
@@ -12,13 +13,13 @@ use text::Texts;
 pub const NEW_CLASS: &str = "+";
 
 pub(super) fn to_rows(text: &str, texts: Texts) -> Option<Vec<Row>> {
-    typed::lines(text).map(|line| RateLine::read(line, texts).ok().map(|line| to_row(&line, texts))).collect()
+    typed::lines(text).map(|line| read_line(line, texts).ok().map(|line| to_row(&line, texts))).collect()
 }
 
 fn to_row(line: &RateLine, texts: Texts) -> Row {
     let mut rate = line.tax.rate.to_string().replace('.', texts.formats().decimal_separator());
     // The sign says that a rate below 1 is meant.
-    if (1..1000).contains(&line.tax.rate.thousandths()) && line.rate_as_fraction().is_none() {
+    if (1..1000).contains(&line.tax.rate.thousandths()) && rate_as_fraction(line).is_none() {
         rate.push_str(" %");
     }
     let start = match line.start {
@@ -39,7 +40,7 @@ pub(super) fn to_lines(rows: &[(usize, &Row)], texts: Texts, errors: &mut CellEr
     let mut lines = Vec::new();
     for &(index, row) in rows {
         let Some(line) = read_row(index, row, texts, errors) else { continue };
-        if let Some(percent) = line.rate_as_fraction() {
+        if let Some(percent) = rate_as_fraction(&line) {
             errors.add(index, Column::Rate, &texts.setup().rate_as_fraction(percent, line.tax.rate));
         }
         if !seen.insert((line.place.to_string(), line.class, line.start)) {
@@ -79,7 +80,7 @@ fn read_row(index: usize, row: &Row, texts: Texts, errors: &mut CellErrors) -> O
     let class_name = if class.is_books() { "" } else { class.as_str() };
     let text = typed::lines(&format!("{place} {class_name} {rate} {reason} {start}")).next()?;
     // A class that is named like a state would be read as that state.
-    let line = RateLine::read(text, texts).ok().filter(|line| line.place == place && line.class == class);
+    let line = read_line(text, texts).ok().filter(|line| line.place == place && line.class == class);
     errors.require(line, index, class_column, words.no_class())
 }
 

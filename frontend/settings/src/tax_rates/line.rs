@@ -1,86 +1,61 @@
 //! One line of the tax rates, such as `DE 7`, `AT standard 20`, `US-NY 8.875`, `CH 0 export` or `DE 9 from 2027-01-01`.
 
-use crate::{Destination, typed};
+use crate::typed;
 use domain::address::{has_regions, region_code};
-use domain::calendar::{Date, parse_day};
+use domain::calendar::parse_day;
 use domain::tax::{Exemption, Tax, TaxClass, TaxRate};
+use pricing::{Destination, RateLine, Start};
 use text::Texts;
 
-/// A rate of one class at one place.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct RateLine {
-    /// The line, for messages.
-    pub(crate) text: String,
-    pub(crate) place: Destination,
-    pub(crate) class: TaxClass,
-    pub(crate) tax: Tax,
-    pub(crate) start: Start,
+pub(crate) fn read_line(text: String, texts: Texts) -> Result<RateLine, String> {
+    let wrong = || texts.setup().no_rate(&text);
+    let (country, rest) = typed::split_country(&text);
+    let spaced = rest
+        .strip_prefix('-')
+        .filter(|region| region.starts_with(char::is_alphabetic))
+        .unwrap_or(rest)
+        .trim_end_matches([';', ',', ' '])
+        .replace('%', " ");
+    let words: Vec<&str> = spaced.split_whitespace().collect();
+    let rate_position = words.iter().position(|word| word.starts_with(|first: char| first.is_ascii_digit()));
+    let (before, [rate, after @ ..]) = words.split_at(rate_position.ok_or_else(wrong)?) else {
+        return Err(wrong());
+    };
+    let rate: TaxRate = rate.replace(',', ".").parse().map_err(|_| wrong())?;
+    let country = typed::country(country, texts)?;
+
+    // `US-NY`, `US NY` and `US New York`, each with or without a class behind it.
+    let is_region = |length: &usize| region_code(country, &before[..*length].join(" ")).is_some();
+    let has_code = |word: &&str| rest.starts_with('-') || (has_regions(country) && word.len() == 2);
+    let length = (1..=before.len()).rev().find(is_region).unwrap_or(before.first().is_some_and(has_code).into());
+    let (region, class) = before.split_at(length);
+    let region = (length > 0).then(|| typed::region(country, &region.join(" "), texts)).transpose()?;
+    let class = match class {
+        [] => TaxClass::BOOKS,
+        [class] => class.parse().map_err(|_| wrong())?,
+        _ => return Err(wrong()),
+    };
+    let (start, reason) = match after.iter().position(|word| typed::is_from(word)) {
+        Some(position) => {
+            let start = after.get(position + 1).and_then(|day| start(day)).ok_or_else(wrong)?;
+            (start, [&after[..position], &after[position + 2..]].concat())
+        }
+        None => (Start::Always, after.to_vec()),
+    };
+    let exemption = match reason.as_slice() {
+        [] => None,
+        _ if rate != TaxRate::ZERO => return Err(wrong()),
+        words => Some(exemption(&words.join("-")).ok_or_else(|| texts.setup().no_reason(&text))?),
+    };
+    Ok(RateLine { place: Destination { country, region }, class, tax: Tax { rate, exemption }, start, text })
 }
 
-/// When a rate begins. Of two rates that have begun, the greater one applies.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Start {
-    Always,
-    /// The year lacks digits. Such a line is refused, but one that is stored has applied at once, and still does.
-    Unclear,
-    Day(Date),
-}
-
-impl RateLine {
-    pub(crate) fn read(text: String, texts: Texts) -> Result<Self, String> {
-        let wrong = || texts.setup().no_rate(&text);
-        let (country, rest) = typed::split_country(&text);
-        let spaced = rest
-            .strip_prefix('-')
-            .filter(|region| region.starts_with(char::is_alphabetic))
-            .unwrap_or(rest)
-            .trim_end_matches([';', ',', ' '])
-            .replace('%', " ");
-        let words: Vec<&str> = spaced.split_whitespace().collect();
-        let rate_position = words.iter().position(|word| word.starts_with(|first: char| first.is_ascii_digit()));
-        let (before, [rate, after @ ..]) = words.split_at(rate_position.ok_or_else(wrong)?) else {
-            return Err(wrong());
-        };
-        let rate: TaxRate = rate.replace(',', ".").parse().map_err(|_| wrong())?;
-        let country = typed::country(country, texts)?;
-
-        // `US-NY`, `US NY` and `US New York`, each with or without a class behind it.
-        let is_region = |length: &usize| region_code(country, &before[..*length].join(" ")).is_some();
-        let has_code = |word: &&str| rest.starts_with('-') || (has_regions(country) && word.len() == 2);
-        let length = (1..=before.len()).rev().find(is_region).unwrap_or(before.first().is_some_and(has_code).into());
-        let (region, class) = before.split_at(length);
-        let region = (length > 0).then(|| typed::region(country, &region.join(" "), texts)).transpose()?;
-        let class = match class {
-            [] => TaxClass::BOOKS,
-            [class] => class.parse().map_err(|_| wrong())?,
-            _ => return Err(wrong()),
-        };
-        let (start, reason) = match after.iter().position(|word| typed::is_from(word)) {
-            Some(position) => {
-                let start = after.get(position + 1).and_then(|day| start(day)).ok_or_else(wrong)?;
-                (start, [&after[..position], &after[position + 2..]].concat())
-            }
-            None => (Start::Always, after.to_vec()),
-        };
-        let exemption = match reason.as_slice() {
-            [] => None,
-            _ if rate != TaxRate::ZERO => return Err(wrong()),
-            words => Some(exemption(&words.join("-")).ok_or_else(|| texts.setup().no_reason(&text))?),
-        };
-        Ok(Self { place: Destination { country, region }, class, tax: Tax { rate, exemption }, start, text })
-    }
-
-    pub(crate) fn has_begun(&self, day: Date) -> bool {
-        self.start <= Start::Day(day)
-    }
-
-    /// The percentage that is probably meant, if the rate looks like a fraction: 7 for `0.07`. A percent sign removes the doubt.
-    pub(crate) fn rate_as_fraction(&self) -> Option<String> {
-        let thousandths = self.tax.rate.thousandths();
-        let is_doubtful = (1..1000).contains(&thousandths) && !self.text.contains('%');
-        let percent = format!("{}.{}", thousandths / 10, thousandths % 10);
-        is_doubtful.then(|| percent.trim_end_matches(".0").to_owned())
-    }
+/// The percentage that is probably meant, if the rate looks like a fraction: 7 for `0.07`. A percent sign removes the doubt.
+pub(crate) fn rate_as_fraction(line: &RateLine) -> Option<String> {
+    let thousandths = line.tax.rate.thousandths();
+    let is_doubtful = (1..1000).contains(&thousandths) && !line.text.contains('%');
+    let percent = format!("{}.{}", thousandths / 10, thousandths % 10);
+    is_doubtful.then(|| percent.trim_end_matches(".0").to_owned())
 }
 
 fn start(text: &str) -> Option<Start> {

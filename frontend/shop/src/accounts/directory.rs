@@ -13,11 +13,11 @@ use super::record::{self, Record};
 use super::spelling::comparison_form;
 use super::{AccountError, LOOK_PAUSE, key};
 use crate::claim;
-use clients::objects::{Author, Listing, Objects, ObjectsError, counters, empty_map};
 use crdt::{CounterMap, EditError, Object};
 use domain::account::Email;
 use serve::clock;
 use std::time::Duration;
+use tier_clients::objects::{Author, Listing, Objects, ObjectsError, counters, empty_map};
 use uuid::Uuid;
 use wire::cart::Key;
 

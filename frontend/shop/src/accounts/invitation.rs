@@ -7,12 +7,12 @@ use super::staff::{self, Role, StaffAccount, StaffError};
 use super::{AccountError, LOOK_PAUSE};
 use crate::Shop;
 use crate::claim::{self, Attempt, ClaimStep};
-use clients::objects::{Author, Objects, ObjectsError, counters, empty_map};
 use crdt::{CounterMap, EditError, Object};
 use domain::account::Password;
 use domain::{OperatorName, Problem};
 use serve::clock;
 use std::time::{Duration, Instant};
+use tier_clients::objects::{Author, Objects, ObjectsError, counters, empty_map};
 use uuid::Uuid;
 use wire::cart::Key;
 

@@ -1,10 +1,10 @@
 //! Lists all accounts, for operators.
 
 use super::{AccountError, Accounts};
-use clients::objects::Listing;
 use domain::Problem;
 use domain::account::Email;
 use futures::{StreamExt as _, TryStreamExt as _, stream};
+use tier_clients::objects::Listing;
 use uuid::Uuid;
 use wire::cart::Key;
 

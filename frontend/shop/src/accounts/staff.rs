@@ -6,11 +6,11 @@ use super::password::StoredPassword;
 use crate::Shop;
 use crate::change_record::Note;
 use crate::settings::ChangeError;
-use clients::objects::{Author, ObjectsError};
 use crdt::{CounterMap, EditError};
 use domain::account::Password;
 use domain::{OperatorName, Problem};
 use serde::{Deserialize, Serialize};
+use tier_clients::objects::{Author, ObjectsError};
 use uuid::Uuid;
 
 /// The field with the account as JSON. One field, so that concurrent changes do not mix.

@@ -5,11 +5,11 @@
 
 use crate::Shop;
 use crate::change_record::Note;
-use clients::objects::Author;
 use crdt::CounterMap;
 use domain::{OperatorName, Problem};
 use serde::{Deserialize, Serialize};
 use serve::clock;
+use tier_clients::objects::Author;
 use uuid::Uuid;
 
 /// The start of every secret. It tells an API token from the operator's token.

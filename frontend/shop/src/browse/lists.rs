@@ -6,12 +6,12 @@ use super::{Answer, Browse, Found, Topics, landed};
 use crate::session::Seen;
 use crate::topics::has_topics;
 use bytes::Bytes;
-use clients::cache::{Book, BookList, ListKey};
 use domain::{ItemId, ItemState};
 use std::collections::HashMap;
 use std::future::Future;
 use std::sync::{Arc, PoisonError};
 use std::time::Instant;
+use tier_clients::cache::{Book, BookList, ListKey};
 
 /// Books per request to a catalog.
 const BOOKS_PER_REQUEST: usize = 1_000;
@@ -49,7 +49,7 @@ impl Browse {
             None => Box::pin(self.fetched(cached, self.fetch_topic(topic))).await?,
         };
         if let Some(books) = Box::pin(self.newer_books(&found.value, seen)).await {
-            let body = clients::cache::list_body(books.iter().map(Arc::as_ref));
+            let body = tier_clients::cache::list_body(books.iter().map(Arc::as_ref));
             let stale = found.stale || any_is_older(&books, seen);
             return Ok(Found { value: body, hit: found.hit, stale });
         }

@@ -3,11 +3,11 @@
 use super::lists::any_is_older;
 use super::{Browse, BrowseError, Found};
 use crate::session::Seen;
-use clients::cache::{Book, BookList};
 use domain::Problem;
 use public_api::v1;
 use std::sync::Arc;
 use std::time::Instant;
+use tier_clients::cache::{Book, BookList};
 use wire::search::{SearchRequest, Suggestion};
 
 /// Maximum books in one answer of a catalog.

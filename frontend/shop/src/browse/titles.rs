@@ -3,9 +3,9 @@
 
 use super::{Answer, Browse};
 use crate::session::Seen;
-use clients::cache::Book;
 use domain::ItemId;
 use std::sync::Arc;
+use tier_clients::cache::Book;
 
 /// Books per request.
 const BOOKS_PER_REQUEST: usize = 200;

@@ -3,14 +3,14 @@
 use super::{CartError, Carts, key, put_in};
 use crate::session::Seen;
 use crate::session::contexts::Contexts;
-use clients::cache::Book;
-use clients::objects::{Author, counters};
 use crdt::Object;
 use domain::{Buyer, Money, Problem, ProblemKind, Quantity};
 use public_api::classic::carts::InCart;
 use public_api::v1::Cart;
 use std::collections::BTreeMap;
 use std::sync::Arc;
+use tier_clients::cache::Book;
+use tier_clients::objects::{Author, counters};
 
 /// A cart by titles.
 #[derive(Clone, Debug)]

@@ -18,10 +18,10 @@
 //! order: it is the next one to be asked for, so its books are not bought twice.
 
 use crate::checkout::after_restore;
-use clients::objects::Author;
 use crdt::{Actor, CounterMap, Dot, EditError};
 use domain::sale::{Basket, Line, SoldLine};
 use domain::{IdempotencyKey, ItemId, OrderId, Quantity};
+use tier_clients::objects::Author;
 use uuid::Uuid;
 use wire::cart::Key;
 

@@ -6,13 +6,13 @@ use super::{CartError, CartSnapshot, Carts};
 use crate::checkout::Bought;
 use crate::session::{Seen, Session};
 use crate::settings::Recipient;
-use clients::objects::{Author, Changed, ObjectsError, counters, empty_map};
-use clients::orders::PurchaseError;
 use crdt::{CounterMap, EditError, Object};
 use domain::order::Receipt;
 use domain::sale::{Basket, Line, Refused};
 use domain::{Buyer, IdempotencyKey, Problem, ProblemKind, shortfall};
 use futures::future::join_all;
+use tier_clients::objects::{Author, Changed, ObjectsError, counters, empty_map};
+use tier_clients::orders::PurchaseError;
 use wire::cart::Key;
 
 /// A request to buy a cart.

@@ -1,9 +1,9 @@
 //! Lists the carts that have a book of a category, for operators.
 
 use super::Carts;
-use clients::objects::{Listing, ObjectsError};
 use crdt::{Content, Object};
 use futures::{StreamExt as _, TryStreamExt as _, stream};
+use tier_clients::objects::{Listing, ObjectsError};
 use wire::cart::{CATEGORY, Key};
 
 /// Maximum carts that are loaded concurrently.

@@ -13,12 +13,12 @@
 //! case, whatever the cart has or costs now.
 
 use super::cart_orders::{Attempt, CartOrders, Slot, basket, covers};
-use clients::objects::Author;
-use clients::orders::{OrderLookupError, PurchaseError};
 use crdt::{CounterMap, EditError};
 use domain::order::Receipt;
 use domain::sale::{Basket, Refused};
 use domain::{IdempotencyKey, OrderId, Problem};
+use tier_clients::objects::Author;
+use tier_clients::orders::{OrderLookupError, PurchaseError};
 
 /// Maximum restarts of one checkout while it finishes an earlier attempt.
 const MAX_CHECKOUT_RESTARTS: u32 = 4;

@@ -3,7 +3,6 @@
 use super::{CartError, Carts, put_in};
 use crate::browse::{Book, BrowseError};
 use crate::session::Seen;
-use clients::objects::{Author, counters};
 use crdt::Object;
 use domain::order::Order;
 use domain::sale::SoldLine;
@@ -11,6 +10,7 @@ use domain::{Buyer, ItemId, Quantity};
 use futures::future::try_join_all;
 use public_api::v1::Cart;
 use std::sync::Arc;
+use tier_clients::objects::{Author, counters};
 
 /// A refilled cart.
 pub struct Refill {

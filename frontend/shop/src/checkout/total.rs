@@ -2,18 +2,19 @@
 
 use super::Checkout;
 use crate::session::Seen;
-use crate::settings::{QuoteLine, Recipient};
+use crate::settings::Recipient;
 use domain::billing::{Amounts, goods_cents};
 use domain::sale::{Basket, Line, SoldLine};
 use domain::tax::Taxes;
 use futures::future::join_all;
+use pricing::QuoteLine;
 
 impl Checkout {
     /// Returns the lines with their prices and tax classes, as far as this frontend knows them; `None` if a book can't be loaded.
     pub async fn quote_lines(&self, lines: &[Line], seen: &Seen) -> Option<Vec<QuoteLine>> {
         let quote = async |line: &Line| {
             let found = self.browse.book(line.item, seen).await.ok()?;
-            Some(QuoteLine::new(&found.value, line.quantity))
+            Some(QuoteLine::new(found.value.state(), line.quantity))
         };
         join_all(lines.iter().map(quote)).await.into_iter().collect()
     }
@@ -29,9 +30,10 @@ impl Checkout {
     ) -> bool {
         let Some(total_cents) = total_cents else { return true };
         let Some(lines) = self.quote_lines(basket.lines(), seen).await else { return false };
+        let settings = self.settings.current();
         let amounts = match recipient {
             Some(recipient) => Some(amounts(recipient, &lines)),
-            None => self.settings.current().quote(None, &lines, &self.currency).ok(),
+            None => settings.pricing.quote(None, &lines, settings.today(), &self.currency).ok(),
         };
         amounts.is_some_and(|amounts| amounts.total_cents() == total_cents)
     }

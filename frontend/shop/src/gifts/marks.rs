@@ -8,12 +8,12 @@ use super::Gift;
 use crate::claim::{self, Attempt, ClaimStep};
 use crate::lists::ListError;
 use crate::lists::edit::{Item, ListEditError};
-use clients::objects::{Author, Objects, ObjectsError, counters, empty_map};
 use crdt::{CounterMap, EditError, Line, Object};
 use domain::Buyer;
 use public_api::v1::LIST_LIMITS;
 use serve::clock;
 use std::time::Duration;
+use tier_clients::objects::{Author, Objects, ObjectsError, counters, empty_map};
 use uuid::Uuid;
 use wire::cart::Key;
 

@@ -1,10 +1,10 @@
 //! Archives books and brings them back: single ones, or all samples.
 
 use super::Inventory;
-use clients::cache::BookUpdate;
 use domain::{ItemId, OperatorName, Problem};
 use std::sync::PoisonError;
 use std::time::{Duration, Instant};
+use tier_clients::cache::BookUpdate;
 use wire::item::{ArchiveRequest, BookListPage, BookListRequest, BookSelection, SampleCounts};
 
 /// How long the number of samples is cached.

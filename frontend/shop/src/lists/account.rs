@@ -3,8 +3,8 @@
 use super::edit::ListEditError;
 use super::{ListError, Lists};
 use crate::session::MAX_LISTS;
-use clients::objects::{Author, counters, empty_map};
 use crdt::{CounterMap, Object};
+use tier_clients::objects::{Author, counters, empty_map};
 use uuid::Uuid;
 use wire::cart::Key;
 

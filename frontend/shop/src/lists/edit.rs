@@ -3,12 +3,12 @@
 //! A line is a book of the shop or a free text. Its name alone tells which: digits are a book. The list's name and kind are
 //! stored in an item that is not shown as a line. Browsers use the same names (`static/list.js`).
 
-use clients::objects::Author;
 use crdt::CounterMap;
 use domain::{ItemId, Quantity};
 use std::fmt;
 use std::str::FromStr;
 use text::Texts;
+use tier_clients::objects::Author;
 
 /// The item with the list's name and kind.
 pub const ABOUT: &str = "@list";

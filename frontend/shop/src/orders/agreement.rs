@@ -7,7 +7,7 @@ use super::balance::Balance;
 use super::document_text::wording::Wording;
 use crate::mails::order_mail;
 use crate::payment;
-use crate::settings::{Destination, QuoteLine, Setting, ShopSettings};
+use crate::settings::{Setting, ShopSettings};
 use crate::totals::Totals;
 use domain::billing::content::Content;
 use domain::billing::{DocumentDraft, Letterhead, signed};
@@ -24,6 +24,7 @@ use order_rules::events::{EventRequest, returnable};
 use order_rules::online_payment::{automatic_refund, is_awaited};
 use order_rules::report::{Period, Report, TaxedAmount};
 use order_rules::tasks::DAY_MS;
+use pricing::{Destination, QuoteLine};
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 use public_api::customer::Customer;
@@ -130,7 +131,8 @@ impl Trade {
             "sold_taxes": Taxes { classes, ..recipient.taxes.clone() },
         });
         let order: Order = serde_json::from_str(&order.to_string()).expect("an order");
-        let quote = settings.quote(Destination::from_customer(&customer).as_ref(), &quoted, currency);
+        let quote =
+            settings.pricing.quote(Destination::from_customer(&customer).as_ref(), &quoted, settings.today(), currency);
         assert_eq!(quote, Ok(order.ordered_amounts()), "the button has the amount of the order");
         Self { settings, currency, unit, customer, order, now_ms: 0, held: 0 }
     }

@@ -29,7 +29,7 @@ impl OrderService {
         let parts = changed_parts(request.current, request.corrected);
         if parts.is_empty() {
             // The form may be sent again because this step has failed.
-            return self.assess(order).await;
+            return self.documents.assess(order).await;
         }
         if request.shown_number != order.correction_number() {
             return Err(Problem::definite(409, ProblemKind::OrderChanged, ""));
@@ -37,12 +37,12 @@ impl OrderService {
         let has_new_email = parts.contains(&CustomerPart::Email);
         let customer = self.customers.store(request.corrected).await?;
         let correction = Correction { number: request.shown_number.saturating_add(1), customer, parts };
-        let order = self.record_event(order, EventKind::Corrected(correction), request.by.clone()).await?;
+        let order = self.orders.add_event(order, EventKind::Corrected(correction), request.by.clone()).await?;
         if has_new_email {
             // A mail may be waiting for the former mailbox.
             self.retry_mails().await;
         }
-        self.assess(&order).await
+        self.documents.assess(&order).await
     }
 
     /// Returns the data that the customer entered; `None` unless staff have corrected them.

@@ -3,10 +3,9 @@
 pub use order_rules::listing::cursor::ChangeCursor;
 pub use order_rules::listing::{Count, DaySales, HandoverFilter, OrderFilter, Page, PaymentFilter, Tab, WorkPosition};
 
-use super::OrderService;
+use super::OrderReader;
 use crate::browse::Book;
 use crate::session::Seen;
-use clients::orders::Reading;
 use domain::calendar::{Date, add_days};
 use domain::event::EventKind;
 use domain::order::Order;
@@ -19,6 +18,7 @@ use order_rules::search::words::has_words;
 use public_api::customer::Customer;
 use std::collections::BTreeMap;
 use std::sync::Arc;
+use tier_clients::orders::Reading;
 use wire::search::SearchRequest;
 
 /// Maximum other orders of a customer that are shown with an order.
@@ -105,7 +105,7 @@ pub struct TopSeller {
 }
 
 #[expect(clippy::missing_errors_doc, reason = "the type describes them")]
-impl OrderService {
+impl OrderReader {
     /// Returns a page of a list. Work lists begin with the oldest order, the others with the latest.
     pub async fn list(&self, filter: &OrderFilter, page: Page) -> Result<OrderPage, Problem> {
         let reading = self.orders.list(&ListQuery { filter: filter.clone(), page }).await?;

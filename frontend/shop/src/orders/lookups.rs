@@ -7,13 +7,13 @@
 
 use crate::accounts::comparison_form;
 use crate::session::rate_limiter::GuessLimiter;
-use clients::objects::{Author, Objects, ObjectsError, counters, empty_map};
 use crdt::{Line, Object};
 use domain::OrderNumber;
 use domain::account::Email;
 use domain::order::Order;
 use public_api::customer::Customer;
 use std::time::Duration;
+use tier_clients::objects::{Author, Objects, ObjectsError, counters, empty_map};
 use unicode_normalization::UnicodeNormalization as _;
 use unicode_normalization::char::is_combining_mark;
 use wire::cart::Key;

@@ -4,9 +4,11 @@
 
 mod session_request;
 
-use super::OrderService;
-use crate::payments::{PAGE_TIMEOUT, timeout};
-use crate::settings::ShopSettings;
+use super::OrderReader;
+use crate::browse::Browse;
+use crate::currency::Currency;
+use crate::payments::{PAGE_TIMEOUT, Payments, timeout};
+use crate::settings::{SettingsStore, ShopSettings};
 use domain::online_payment::PaymentEvent;
 use domain::order::Order;
 use domain::{OperatorName, OrderId, OrderNumber, Problem};
@@ -19,6 +21,7 @@ use payments::{Failure, Provider};
 use serve::{KeyedLock, clock};
 use session_request::session_request;
 use std::sync::Arc;
+use tier_clients::orders::Orders;
 use tokio::sync::Semaphore;
 
 /// Maximum steps at a time. An order needs fewer, unless the owner has made many refunds at the provider.
@@ -29,7 +32,7 @@ const MAX_FOR_PAGES: usize = 8;
 const MAX_FOR_OUTBOX: usize = 4;
 
 /// Limits the work that a frontend does at the provider.
-pub(crate) struct PaymentLimits {
+struct PaymentLimits {
     orders: KeyedLock<OrderId>,
     /// The orders that the outbox has taken.
     queued: KeyedLock<OrderId>,
@@ -48,8 +51,33 @@ impl Default for PaymentLimits {
     }
 }
 
+/// The charges and refunds of orders at the payment provider.
+///
+/// A method fails with the refusal of the order tier, or with 503 if no replica answers. Every call can be repeated.
+pub struct OnlinePayments {
+    reader: Arc<OrderReader>,
+    orders: Arc<Orders>,
+    settings: Arc<SettingsStore>,
+    currency: Arc<Currency>,
+    browse: Browse,
+    payments: Arc<Payments>,
+    limits: PaymentLimits,
+}
+
 #[expect(clippy::missing_errors_doc, reason = "the type describes them")]
-impl OrderService {
+impl OnlinePayments {
+    pub(crate) fn new(reader: &Arc<OrderReader>, currency: &Arc<Currency>, payments: Arc<Payments>) -> Self {
+        Self {
+            reader: Arc::clone(reader),
+            orders: Arc::clone(&reader.orders),
+            settings: Arc::clone(&reader.settings),
+            currency: Arc::clone(currency),
+            browse: reader.browse.clone(),
+            payments,
+            limits: PaymentLimits::default(),
+        }
+    }
+
     /// Does what is open of an order's online payment now, within a few seconds. Returns the order as far as it has come, and
     /// what has stopped it.
     pub async fn follow_payment(&self, mut order: Order) -> (Order, Option<Failure>) {
@@ -57,8 +85,8 @@ impl OrderService {
             return (order, None);
         }
         // The lock comes first, so that many requests for one order take one turn.
-        let work = self.payment_limits.orders.run_locked(order.id, async {
-            let _turn = self.payment_limits.pages.acquire().await;
+        let work = self.limits.orders.run_locked(order.id, async {
+            let _turn = self.limits.pages.acquire().await;
             self.settle_and_observe(&mut order).await
         });
         let result = tokio::time::timeout(PAGE_TIMEOUT, Box::pin(work)).await;
@@ -70,7 +98,7 @@ impl OrderService {
         let mut resumed = order.clone();
         for obstacle in obstacles(order) {
             resumed =
-                self.record_event(order, PaymentEvent::RefundResumed(obstacle.clone()).into(), by.clone()).await?;
+                self.orders.add_event(order, PaymentEvent::RefundResumed(obstacle.clone()).into(), by.clone()).await?;
         }
         Ok(self.follow_payment(resumed).await.0)
     }
@@ -78,7 +106,7 @@ impl OrderService {
     /// Records that staff have looked an order's payment up in the shop's former account.
     pub async fn mark_looked_up(&self, order: &Order, by: &OperatorName) -> Result<Order, Problem> {
         let Some(session) = lost_session(order) else { return Ok(order.clone()) };
-        self.record_event(order, PaymentEvent::LookedUp(session.clone()).into(), by.clone()).await
+        self.orders.add_event(order, PaymentEvent::LookedUp(session.clone()).into(), by.clone()).await
     }
 
     /// Returns an order that waits for real money which the shop could not see with this key, or without one.
@@ -87,7 +115,7 @@ impl OrderService {
         if !is_live {
             return Ok(None);
         }
-        let on_hold = self.list(&Tab::OnHold.into(), Page::first(Page::MAX_SIZE)).await?.orders;
+        let on_hold = self.reader.list(&Tab::OnHold.into(), Page::first(Page::MAX_SIZE)).await?.orders;
         let mut open = on_hold.iter().map(|listed| &listed.order).filter(|order| is_undecided(order));
         let Some(key) = new_key else {
             return Ok(open.find(|order| !order.has_test_payment()).map(|order| order.number));
@@ -102,11 +130,11 @@ impl OrderService {
     /// Does a task of the outbox in the background, so that a slow provider holds up no other task.
     pub(super) fn queue_payment(self: &Arc<Self>, mut order: Order) {
         let (service, id) = (Arc::clone(self), order.id);
-        if self.payment_limits.queued.is_under_way(&id) {
+        if self.limits.queued.is_under_way(&id) {
             return;
         }
         serve::task::spawn(async move {
-            let limits = &service.payment_limits;
+            let limits = &service.limits;
             // `Payments` has noted a failure, and the task is leased again.
             // The turn comes first, so that the order's page does not wait for the queue.
             let work = Box::pin(async {
@@ -135,7 +163,7 @@ impl OrderService {
                     steps::next(order, call, answer, clock::trusted_ms())
                 }
                 PaymentStep::Record(event) => {
-                    let recorded = self.record_event(order, event.into(), OperatorName::default()).await;
+                    let recorded = self.orders.add_event(order, event.into(), OperatorName::default()).await;
                     *order = join(order.clone(), recorded.map_err(|problem| own_failure(order, &problem))?);
                     steps::first(order)
                 }
@@ -160,7 +188,7 @@ impl OrderService {
         let provider = self.payments.provider(key);
         let answer = match call {
             Call::Open => {
-                let customer = self.customer(order).await;
+                let customer = self.reader.customer(order).await;
                 let request = session_request(order, customer.as_ref(), currency, self.payments.shop_url(settings));
                 provider.open(&request).await.map(Answer::Session)
             }

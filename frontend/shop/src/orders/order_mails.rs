@@ -27,8 +27,10 @@ impl OrderService {
     pub async fn resend_mails(&self, mut order: Order, texts: Texts) -> Result<Order, Problem> {
         for mail in missed_mails(&order) {
             let (outcome, error) = self.send_at_once(self.prepare_order_mail(&order, mail, None).await?, texts).await?;
-            order =
-                self.record_event(&order, mail_event(&order, mail, outcome, error), OperatorName::default()).await?;
+            order = self
+                .orders
+                .add_event(&order, mail_event(&order, mail, outcome, error), OperatorName::default())
+                .await?;
         }
         if !missed_mails(&order).is_empty() {
             return Err(refused(texts));
@@ -59,7 +61,7 @@ impl OrderService {
             letter.id = format!("{}-again-{before}", letter.id);
         }
         match self.send_at_once(prepared, texts).await? {
-            (MailOutcome::Accepted, _) => self.record_event(order, event, by.clone()).await,
+            (MailOutcome::Accepted, _) => self.orders.add_event(order, event, by.clone()).await,
             (MailOutcome::Refused | MailOutcome::NoServer, _) => Err(refused(texts)),
         }
     }
@@ -86,7 +88,7 @@ impl OrderService {
         let mut pdfs = Vec::new();
         let mut without_file = Vec::new();
         for document in enclosed(order, mail) {
-            match self.document_pdf(order, &document.number()).await? {
+            match self.documents.document_pdf(order, &document.number()).await? {
                 Some(file) => pdfs.push((format!("{}.pdf", document.number()), file)),
                 None => without_file.push(document.index),
             }
@@ -106,7 +108,7 @@ impl OrderService {
             return Ok(order);
         }
         while let Some(due) = order.document_due() {
-            match self.issue_document(&order).await {
+            match self.documents.issue_document(&order).await {
                 Ok(issued) if issued.valid_document(due.index).is_some() => order = issued,
                 Err(problem) if !problem.definite => return Err(problem),
                 // The document may wait for days. It gets a mail of its own then.
@@ -114,7 +116,7 @@ impl OrderService {
             }
         }
         for index in to_enclose(&order, mail) {
-            order = self.record_event(&order, EventKind::Enclosed(mail, index), OperatorName::default()).await?;
+            order = self.orders.add_event(&order, EventKind::Enclosed(mail, index), OperatorName::default()).await?;
         }
         Ok(order)
     }

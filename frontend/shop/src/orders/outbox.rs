@@ -46,7 +46,7 @@ impl OrderService {
             .partition(|(_, task)| matches!(task, Task::Collect | Task::Refund));
 
         for (order, _) in payments {
-            self.queue_payment(order);
+            self.online_payments.queue_payment(order);
         }
         let attempts: Vec<_> = others.iter().map(|(order, task)| self.try_task(order, *task)).collect();
         join_all(attempts).await.contains(&true) || others.len() < count
@@ -67,7 +67,7 @@ impl OrderService {
                 self.try_task(order, task).await;
             }
         }
-        self.follow_payment(order.clone()).await;
+        self.online_payments.follow_payment(order.clone()).await;
     }
 
     async fn try_task(&self, order: &Order, task: Task) -> bool {
@@ -81,7 +81,7 @@ impl OrderService {
     /// Does a task at once and records it. Returns the order.
     async fn do_task(&self, order: &Order, task: Task) -> Result<Order, Problem> {
         let done = match task {
-            Task::Issue(_) => return self.issue_document(order).await,
+            Task::Issue(_) => return self.documents.issue_document(order).await,
             Task::Remind | Task::Lapse if self.is_switched_off(order, task).await? => EventKind::Kept,
             Task::Remind => EventKind::Reminded,
             Task::Lapse => return self.orders.lapse_order(order.number).await,
@@ -91,7 +91,7 @@ impl OrderService {
             Task::Erase => self.lookups.forget(order).await.map(|()| EventKind::Erased)?,
             Task::EraseInvoiceAddress => EventKind::InvoiceAddressErased,
         };
-        self.record_event(order, done, OperatorName::default()).await
+        self.orders.add_event(order, done, OperatorName::default()).await
     }
 
     /// Whether the owner no longer wants this task for a collection. A reminder also stays as the warning before a lapse.

@@ -79,25 +79,25 @@ impl OrderService {
             return Err(Problem::definite(409, ProblemKind::StepNotAllowed, detail));
         }
         let change = TrackingChange { tracking, is_late: order.fulfilment() == Fulfilment::Shipped };
-        self.record_event(order, EventKind::Tracked(Box::new(change)), by.clone()).await
+        self.orders.add_event(order, EventKind::Tracked(Box::new(change)), by.clone()).await
     }
 
     /// Returns the carrier of the latest order that names one.
     pub async fn usual_carrier(&self) -> Option<String> {
         let query = Latest { fulfilment: Some(Fulfilment::Shipped), after: None, limit: RECENT_ORDERS };
-        let shipped = self.latest(&query).await.ok()?.receipts;
+        let shipped = self.reader.latest(&query).await.ok()?.receipts;
         let mut carriers = shipped.iter().filter_map(|receipt| receipt.order.tracking()).map(Tracking::carrier);
         carriers.find(|carrier| !carrier.is_empty()).map(str::to_owned)
     }
 
     /// Keeps a packed collection until its customer comes.
     pub async fn keep_order(&self, order: &Order, by: &OperatorName) -> Result<Order, Problem> {
-        self.record_event(order, EventKind::Kept, by.clone()).await
+        self.orders.add_event(order, EventKind::Kept, by.clone()).await
     }
 
     /// Records that the books of a lapsed collection are back on the shelf.
     pub async fn mark_reshelved(&self, order: &Order, by: &OperatorName) -> Result<Order, Problem> {
-        self.record_event(order, EventKind::Reshelved, by.clone()).await
+        self.orders.add_event(order, EventKind::Reshelved, by.clone()).await
     }
 
     /// Records the payment of what is open, and marks the order as handed over. After a failure in between, the same call does
@@ -115,7 +115,7 @@ impl OrderService {
 
     /// Records who brought an order into its state. The step is taken, so a failure only leaves it without a name.
     pub(super) async fn record_author(&self, order: Order, by: OperatorName) -> Order {
-        let recorded = self.record_event(&order, EventKind::Stepped(order.fulfilment()), by).await;
+        let recorded = self.orders.add_event(&order, EventKind::Stepped(order.fulfilment()), by).await;
         recorded.unwrap_or(order)
     }
 }

@@ -17,7 +17,7 @@ impl OrderService {
         }
         // An order that was placed at an order replica has no rates, and no invoice that would bring them.
         if order.terms.is_none() && order.taxes().rates.is_empty() {
-            self.assess(order).await?;
+            self.documents.assess(order).await?;
         }
         self.record_for_staff(order, EventKind::Booked(booking), by).await
     }
@@ -61,7 +61,7 @@ impl OrderService {
     }
 
     async fn record_for_staff(&self, order: &Order, event: EventKind, by: &OperatorName) -> Result<Order, Problem> {
-        let order = self.record_event(order, event, by.clone()).await?;
+        let order = self.orders.add_event(order, event, by.clone()).await?;
         self.do_visible_tasks(&order).await;
         Ok(order)
     }

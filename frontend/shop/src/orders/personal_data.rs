@@ -13,7 +13,7 @@ impl OrderService {
     pub async fn erase_customer(&self, order: &Order, by: &OperatorName) -> Result<(), Problem> {
         self.lookups.forget(order).await?;
         if order.terms.is_some() {
-            self.record_event(order, EventKind::Erased, by.clone()).await?;
+            self.orders.add_event(order, EventKind::Erased, by.clone()).await?;
             if !order.has_event(&EventKind::Erased) {
                 let note = if by.is_anonymous() { Note::ErasedByCustomer } else { Note::CustomerErased };
                 self.changes.record(by, note(order.number)).await;
@@ -25,7 +25,7 @@ impl OrderService {
     /// Returns everything that the shop stores about an order, in the form of the JSON API.
     pub(crate) async fn export_order(&self, receipt: &Receipt) -> Result<Value, Problem> {
         let order = &receipt.order;
-        let titles = self.books(order).await.into_iter().map(|book| Some(book?.state().title.value.clone()));
+        let titles = self.reader.books(order).await.into_iter().map(|book| Some(book?.state().title.value.clone()));
         let mut exported = json!(public_api::v1::Order::new(receipt, titles));
         let customer = order.customer_id().filter(|_| !order.has_event(&EventKind::Erased));
         let address = order.valid_document(0).and_then(|invoice| invoice.letterhead.address);

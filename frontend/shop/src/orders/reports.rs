@@ -1,6 +1,6 @@
 //! The figures of a period: sales, takings, documents and best sellers. `order_rules::report` computes them.
 
-use super::OrderService;
+use super::OrderReader;
 use crate::browse::Book;
 use crate::session::Seen;
 use domain::{ItemId, Problem};
@@ -12,7 +12,7 @@ use std::sync::Arc;
 const MAX_LOOKUPS: usize = 64;
 
 #[expect(clippy::missing_errors_doc, reason = "the type describes them")]
-impl OrderService {
+impl OrderReader {
     /// Returns the figures of a period.
     pub async fn report(&self, period: &Period) -> Result<Report, Problem> {
         self.orders.report(period).await

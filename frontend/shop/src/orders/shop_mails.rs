@@ -12,7 +12,7 @@ impl OrderService {
     /// Asks for a mail about what a customer is going to do, if the owner wants such mails.
     pub(super) async fn request_shop_mail(&self, order: &Order, mail: ShopMail) -> Result<(), Problem> {
         if self.settings.current().mails_the_shop() && !order.is_counter_sale() {
-            self.record_event(order, EventKind::ShopMailRequested(mail), OperatorName::default()).await?;
+            self.orders.add_event(order, EventKind::ShopMailRequested(mail), OperatorName::default()).await?;
         }
         Ok(())
     }
@@ -23,7 +23,7 @@ impl OrderService {
         if !settings.mails_the_shop() || settings.sender().is_none() {
             return Ok(OrderMail::Unsendable(MailOutcome::NoServer));
         }
-        let (customer, books) = futures::join!(self.customer(order), self.books(order));
+        let (customer, books) = futures::join!(self.reader.customer(order), self.reader.books(order));
         let letter = shop_mail(&settings, &self.currency, order, customer.as_ref(), &books, mail);
         Ok(match letter.to.parse() {
             Ok(to) => OrderMail::Ready { letter, to },

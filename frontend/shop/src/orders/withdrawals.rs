@@ -19,7 +19,7 @@ impl OrderService {
         if changed.fulfilment() == Fulfilment::Cancelled && order.fulfilment() != Fulfilment::Cancelled {
             self.record_author(changed.clone(), OperatorName::default()).await;
         }
-        self.follow_payment(changed).await;
+        self.online_payments.follow_payment(changed).await;
         Ok(())
     }
 
@@ -44,7 +44,7 @@ impl OrderService {
 
     /// Undoes the letter that staff recorded by mistake at this time, in Unix milliseconds.
     pub async fn undo_withdrawal(&self, order: &Order, at_ms: u64, by: &OperatorName) -> Result<Order, Problem> {
-        self.record_event(order, EventKind::WithdrawalUndone(at_ms), by.clone()).await
+        self.orders.add_event(order, EventKind::WithdrawalUndone(at_ms), by.clone()).await
     }
 
     /// Records the withdrawal from a whole order. Returns its time, also of an earlier one; `None` if none is possible.

@@ -115,7 +115,7 @@ impl OrderService {
     async fn find(&self, claim: &OrderClaim) -> Result<Option<FoundOrder>, Problem> {
         let OrderClaim { number, email, from, .. } = claim;
         self.lookups.guesses.take(&comparison_form(email), *from, clock::steady_ms())?;
-        let order = match self.by_number(*number).await {
+        let order = match self.reader.by_number(*number).await {
             Ok(order) => order,
             Err(OrderLookupError::Unknown) => return Ok(None),
             Err(error @ OrderLookupError::Unreachable) => return Err(error.into()),

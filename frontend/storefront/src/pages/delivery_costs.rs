@@ -2,7 +2,8 @@
 
 use super::checkout::price_or_free;
 use domain::Money;
-use shop::settings::{DeliveryCost, ShopSettings};
+use pricing::DeliveryCost;
+use shop::settings::ShopSettings;
 use text::{Texts, countries};
 
 /// A country with the prices of a delivery there.

@@ -12,6 +12,6 @@ pub(super) async fn show(
     path: Path<(String, String)>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    let order = shop.orders.by_link(&path.0).await.map_err(Problem::from)?.order;
+    let order = shop.order_reader.by_link(&path.0).await.map_err(Problem::from)?.order;
     render(&shop, &request, &order, &format!("/orders/{}", order.id), &path.1).await
 }

@@ -41,7 +41,10 @@ pub(super) async fn show(
         frame: Frame::titled(&request, title),
         title,
         costs: if is_shipping { delivery_costs::rows(&settings, texts, &shop.currency) } else { Vec::new() },
-        tax: tax_sentence(settings.tax_in_prices(&settings.tax_classes(), &shop.currency), texts),
+        tax: tax_sentence(
+            settings.pricing.tax_in_prices(&settings.tax_classes(), settings.today(), &shop.currency),
+            texts,
+        ),
         paragraphs: paragraphs(settings.text(shown)),
     };
     Ok(page(StatusCode::OK, &legal))

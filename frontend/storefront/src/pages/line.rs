@@ -7,11 +7,11 @@ use domain::sale::Line;
 use domain::tax::TaxClass;
 use domain::{Quantity, Shortfall};
 use futures::future::join_all;
+use pricing::QuoteLine;
 use public_api::v1::{Cart, CartLine};
 use shop::Shop;
 use shop::cart::{CartMerge, CartSnapshot, MergedTitle};
 use shop::session::Seen;
-use shop::settings::QuoteLine;
 use text::Texts;
 use web::page::cover_href;
 

@@ -97,15 +97,16 @@ pub(super) async fn order(
     id: Path<String>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    let order = shop.orders.by_link(&id).await.map_err(Problem::from)?.order;
-    let (order, failure) = &shop.orders.follow_payment(order).await;
+    let order = shop.order_reader.by_link(&id).await.map_err(Problem::from)?.order;
+    let (order, failure) = &shop.online_payments.follow_payment(order).await;
     let now_ms = serve::clock::trusted_ms();
     let arrival = Arrival::from_query(request.query_string());
     let stage = PaymentStage::new(order, arrival, shop.payments.page_url(order), now_ms);
     let handover = if order.is_delivery() { Handover::Delivery } else { Handover::Collection };
     let texts = visitor::texts(&request);
     let (lines, books, customer) =
-        join3(OrderLine::all(&shop, texts, order), shop.orders.books(order), shop.orders.customer(order)).await;
+        join3(OrderLine::all(&shop, texts, order), shop.order_reader.books(order), shop.order_reader.customer(order))
+            .await;
     let covers = books.into_iter().map(|book| book.as_deref().map(cover_href));
     let session = visitor::session(&request, &shop.signer);
     let also: Vec<_> = order.also.iter().map(|number| number.short()).collect();

@@ -94,7 +94,7 @@ pub(super) async fn render(
         visitor::certain_owner(request, shop).await.map_err(|_| out_of_reach(OrderLookupError::Unreachable))?;
     let (receipts, next, stale) = match &session {
         Some(session) => {
-            let part = shop.orders.by_buyer(session.buyer(), after, PAGE).await.map_err(out_of_reach)?;
+            let part = shop.order_reader.by_buyer(session.buyer(), after, PAGE).await.map_err(out_of_reach)?;
             (part.receipts, part.next, part.stale)
         }
         None => (Vec::new(), None, false),

@@ -2,8 +2,8 @@
 
 use askama::Template;
 use domain::tax::TaxClass;
+use pricing::TaxInPrices;
 use shop::Shop;
-use shop::settings::TaxInPrices;
 use text::Texts;
 
 /// What a customer has to know about prices before the checkout. It says only what holds in this shop.
@@ -21,7 +21,7 @@ impl PriceNote {
     /// Creates the note for articles of these classes.
     pub(super) fn new(shop: &Shop, texts: Texts, classes: &[TaxClass]) -> Self {
         let settings = shop.settings.current();
-        let tax = tax_sentence(settings.tax_in_prices(classes, &shop.currency), texts);
+        let tax = tax_sentence(settings.pricing.tax_in_prices(classes, settings.today(), &shop.currency), texts);
         Self { texts, tax, delivers: !settings.delivery().all().is_empty() }
     }
 }

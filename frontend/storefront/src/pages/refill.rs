@@ -27,7 +27,7 @@ pub(super) struct RefillForm {
 
 /// Redirects a reload to the order.
 pub(super) async fn back(shop: Data<Shop>, id: Path<String>) -> Result<HttpResponse, PageRefusal> {
-    let order = shop.orders.by_link(&id).await.map_err(Problem::from)?.order;
+    let order = shop.order_reader.by_link(&id).await.map_err(Problem::from)?.order;
     Ok(no_store(see_other(&format!("/orders/{}", order.id))))
 }
 
@@ -38,13 +38,13 @@ pub(super) async fn submit(
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
     serve::intent::reject_cross_site(&request)?;
-    let order = shop.orders.by_link(&id).await.map_err(Problem::from)?.order;
+    let order = shop.order_reader.by_link(&id).await.map_err(Problem::from)?.order;
     let page = format!("/orders/{}", order.id);
     let refusal = |problem: Problem| PageRefusal::from(problem).with_way_back(page.clone());
     let mut session = visitor::owner_or_new(&request, &shop).await;
     visitor::newcomer_with_cart(&request, &shop, &session).map_err(|error| refusal(error.into()))?;
     // The customer may have paid in another tab.
-    let (mut order, _) = shop.orders.follow_payment(order).await;
+    let (mut order, _) = shop.online_payments.follow_payment(order).await;
     if form.cancel.is_some() && online_payment::is_awaited(&order) {
         order = cancel(&shop, &order).await.map_err(refusal)?;
     }
@@ -71,5 +71,5 @@ pub(super) async fn submit(
 async fn cancel(shop: &Shop, order: &Order) -> Result<Order, Problem> {
     let lines: Vec<Remainder> = order.open_lines().map(|line| Remainder::nothing(line.item)).collect();
     shop.orders.cancel_copies(order, &lines).await?;
-    Ok(shop.orders.by_link(&order.id.to_string()).await?.order)
+    Ok(shop.order_reader.by_link(&order.id.to_string()).await?.order)
 }

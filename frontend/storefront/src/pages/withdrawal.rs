@@ -100,8 +100,8 @@ impl Undo {
     }
 
     async fn show(self, shop: &Shop, request: &HttpRequest, id: &str) -> Result<HttpResponse, PageRefusal> {
-        let order = shop.orders.by_link(id).await.map_err(Problem::from)?.order;
-        let (order, _) = shop.orders.follow_payment(order).await;
+        let order = shop.order_reader.by_link(id).await.map_err(Problem::from)?.order;
+        let (order, _) = shop.online_payments.follow_payment(order).await;
         let books = self.books(shop, request, &order);
         let is_all_chosen = match self {
             Self::Cancel => books.iter().map(|item| order.open_units(*item)).sum::<u32>() == 1,
@@ -119,7 +119,7 @@ impl Undo {
         Form(form): Chosen,
     ) -> Result<HttpResponse, PageRefusal> {
         serve::intent::reject_cross_site(request)?;
-        let order = shop.orders.by_link(id).await.map_err(Problem::from)?.order;
+        let order = shop.order_reader.by_link(id).await.map_err(Problem::from)?.order;
         let texts = visitor::texts(request);
         let chosen = parse_remainders(&form, &order);
         let is_confirmed = |changed: &Order| value(&form, "total") == Some(changed.total_cents().to_string().as_str());
@@ -179,7 +179,7 @@ impl Undo {
                 ..dialog
             };
         }
-        let customer = shop.orders.customer(order).await.filter(|_| shop.settings.current().sender().is_some());
+        let customer = shop.order_reader.customer(order).await.filter(|_| shop.settings.current().sender().is_some());
         let receipt = customer.and_then(|customer| {
             Some(texts.withdrawal().receipt_to(customer.name.as_str(), customer.email.as_ref()?.as_str()))
         });

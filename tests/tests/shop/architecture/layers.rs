@@ -6,16 +6,16 @@ use tests::repository;
 
 /// The crates of the frontend from the top down, each with those of them that it may use.
 const LAYERS: [(&str, &[&str]); 11] = [
-    ("frontend", &["storefront", "system", "desk", "web", "operations", "shop", "clients"]),
+    ("frontend", &["storefront", "desk-system", "desk", "web", "operations", "shop", "tier-clients"]),
     ("storefront", &["web", "shop", "text"]),
-    ("system", &["desk", "web", "operations", "shop", "text", "clients"]),
+    ("desk-system", &["desk", "web", "operations", "shop", "text", "tier-clients"]),
     ("desk", &["web", "operations", "shop", "text"]),
     ("web", &["shop", "text"]),
-    ("operations", &["shop", "text", "clients"]),
-    ("shop", &["settings", "covers", "clients", "text"]),
-    ("settings", &["clients", "text"]),
+    ("operations", &["shop", "text", "tier-clients"]),
+    ("shop", &["settings", "covers", "tier-clients", "text"]),
+    ("settings", &["tier-clients", "text"]),
     ("covers", &["text"]),
-    ("clients", &[]),
+    ("tier-clients", &[]),
     ("text", &[]),
 ];
 
@@ -58,7 +58,7 @@ fn imports_run_downwards() {
 #[test]
 fn no_handler_calls_a_tier_by_itself() {
     // A handler that had a `Caller` could reach the tiers without the crate of their clients.
-    assert_eq!(files_with(&["storefront", "system", "desk", "web"], "Caller"), [""; 0]);
+    assert_eq!(files_with(&["storefront", "desk-system", "desk", "web"], "Caller"), [""; 0]);
 }
 
 #[test]

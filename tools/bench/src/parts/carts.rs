@@ -8,7 +8,7 @@ use crate::error::BenchError;
 use crate::figures::{Figure, Unit};
 use crate::load::{self, Ask, Load};
 use crate::shop::Shop;
-use client::outcome::Latency;
+use load_client::outcome::Latency;
 
 /// Arrivals per second, which leave the machine idle for half of the time.
 const RATE: u32 = 200;

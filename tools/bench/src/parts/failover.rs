@@ -6,7 +6,7 @@ use crate::figures::{Figure, Unit};
 use crate::load::{self, Ask, Load};
 use crate::shop::Shop;
 use crate::stats::{float, median};
-use client::outcome::{Outcome, Second};
+use load_client::outcome::{Outcome, Second};
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
 

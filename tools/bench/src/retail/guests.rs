@@ -2,7 +2,7 @@
 
 use crate::error::{BenchError, While};
 use crate::shop::TITLES;
-use client::guest;
+use load_client::guest;
 use reqwest::header::{COOKIE, SET_COOKIE};
 use reqwest::{RequestBuilder, Response, StatusCode};
 use serde::Deserialize;

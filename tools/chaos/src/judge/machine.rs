@@ -1,6 +1,6 @@
 //! Checks what the customer and the owner of a shop saw while its machine's disk was full, or its clock was wrong.
 
-use client::outcome::Check;
+use load_client::outcome::Check;
 use std::time::Duration;
 
 /// How long a shop may take to notice that it can't sell. Replicas measure their disks every two seconds.

@@ -7,7 +7,7 @@ use crate::inject::{InjectedFault, Outcome as Became};
 use crate::judge::{Count, Verdict};
 use crate::outcome::{Absence, ListTally, Outcome, Tally};
 use crate::payments::PaymentTally;
-use client::outcome::{Check, Second};
+use load_client::outcome::{Check, Second};
 
 fn outcome() -> Outcome {
     let cut = Fault::Links { links: vec![Link::between(Replica::OrderA, Replica::CatalogB)], trouble: LinkFault::Cut };

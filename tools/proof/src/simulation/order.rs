@@ -1,4 +1,4 @@
-//! A simulated order replica. The product makes the decisions; this module does the waiting, as `order/src/checkout.rs`
+//! A simulated order replica. The product makes the decisions; this module does the waiting, as `order/src/coordinator.rs`
 //! does.
 
 use super::executor::Node;
@@ -11,10 +11,11 @@ use domain::OrderId;
 use domain::order::{OrderState, Outcome, Purchase, Receipt};
 use domain::sale::{CommittedSale, RecordedSale, Refused, SaleRef};
 use journal::{ActorId, Arrived};
-use order_rules::Pace;
 use order_rules::comparison::{Comparison, is_complete, missing};
 use order_rules::selling::{Selling, SellingStep};
-use order_rules::{Batch, Command, Op, PurchaseRequests, PurchaseStep, Rows, StoredOrder, Unanswered, purchase_step};
+use order_rules::{
+    Batch, Command, Op, Pace, PurchaseRequests, PurchaseStep, Rows, StoredOrder, Unanswered, purchase_step,
+};
 use placement::home;
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};

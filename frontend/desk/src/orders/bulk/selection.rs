@@ -184,8 +184,11 @@ pub(crate) async fn load_order(
     cause: impl Fn(&Order) -> Option<OmissionCause> + Copy,
 ) -> Result<Order, Omission> {
     let omission = |cause| Omission { number, cause };
-    let order =
-        shop.orders.by_number(number).await.map_err(|error| omission(OmissionCause::from_problem(&error.into())))?;
+    let order = shop
+        .order_reader
+        .by_number(number)
+        .await
+        .map_err(|error| omission(OmissionCause::from_problem(&error.into())))?;
     cause(&order).map_or(Ok(order), |cause| Err(omission(cause)))
 }
 
@@ -197,7 +200,7 @@ pub(crate) async fn load(
 ) -> (Vec<ListedOrder>, Vec<Omission>) {
     let with_customer = |number| async move {
         let order = load_order(shop, number, cause).await?;
-        Ok::<_, Omission>(ListedOrder { customer: shop.orders.customer(&order).await, order })
+        Ok::<_, Omission>(ListedOrder { customer: shop.order_reader.customer(&order).await, order })
     };
     partition(stream::iter(numbers.iter().copied()).map(with_customer).buffered(CONCURRENCY).collect().await)
 }

@@ -79,12 +79,12 @@ async fn load_chunk(
         return Ok((part.orders, cursor.is_some().then_some(ListQuery { cursor, ..query })));
     }
     let filter = query.filter(shop.settings.current().zone(), now_ms);
-    let part = shop.orders.list(&filter, Page { after: query.after, ..Page::first(CHUNK) }).await?;
+    let part = shop.order_reader.list(&filter, Page { after: query.after, ..Page::first(CHUNK) }).await?;
     Ok((part.orders, part.next.is_some().then_some(ListQuery { after: part.next, ..query })))
 }
 
 async fn rows(shop: &Shop, ListedOrder { order, customer }: &ListedOrder) -> String {
-    let books = shop.orders.books(order).await;
+    let books = shop.order_reader.books(order).await;
     let country = order.taxes().country.map(String::from).unwrap_or_default();
     let customer = customer.as_ref().map(row::name).unwrap_or_default();
     let invoice = order.valid_document(0).map(Document::number).unwrap_or_default();

@@ -19,9 +19,10 @@ pub(super) async fn load(
 ) -> Result<(OrderPage, Option<ListPosition>), Problem> {
     let fulfilment = if let Tab::State(state) = query.tab { Some(state) } else { None };
     let OrdersPart { receipts, next, stale } =
-        shop.orders.latest(&Latest { fulfilment, after: query.cursor, limit }).await?;
-    let with_customer =
-        |Receipt { order, .. }| async move { ListedOrder { customer: shop.orders.customer(&order).await, order } };
+        shop.order_reader.latest(&Latest { fulfilment, after: query.cursor, limit }).await?;
+    let with_customer = |Receipt { order, .. }| async move {
+        ListedOrder { customer: shop.order_reader.customer(&order).await, order }
+    };
     let orders = stream::iter(receipts).map(with_customer).buffered(CONCURRENCY).collect().await;
     Ok((OrderPage { orders, stale, ..OrderPage::default() }, next))
 }

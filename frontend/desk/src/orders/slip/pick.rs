@@ -74,7 +74,7 @@ pub(crate) async fn show(
         let after = ListQuery::parse(texts, request.query_string())?.after;
         // Unlike the orders to pack, these include the withdrawn ones, which the page names.
         let filter = OrderFilter::from(Tab::State(Fulfilment::Placed));
-        let part = shop.orders.list(&filter, Page { after, ..Page::first(MAX_ORDERS) }).await?;
+        let part = shop.order_reader.list(&filter, Page { after, ..Page::first(MAX_ORDERS) }).await?;
         (part, Vec::new(), work_lists::href(Tab::ToPack))
     } else {
         let (orders, omissions) = selection::load(&shop, &numbers, for_packing).await;

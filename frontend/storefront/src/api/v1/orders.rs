@@ -103,7 +103,7 @@ pub(super) async fn list(shop: Data<Shop>, request: HttpRequest) -> Result<HttpR
     else {
         return Ok(answer.json(Orders { orders: Vec::new(), next: None }));
     };
-    let part = shop.orders.by_buyer(session.buyer(), after, limit).await.map_err(Problem::from)?;
+    let part = shop.order_reader.by_buyer(session.buyer(), after, limit).await.map_err(Problem::from)?;
     visitor::mark_stale(&mut answer, part.stale);
     let orders = join_all(part.receipts.iter().map(|receipt| body(&shop, receipt))).await;
     let answer = answer.json(Orders { orders, next: part.next.map(|place| OrderCursor(place).to_string()) });
@@ -112,7 +112,7 @@ pub(super) async fn list(shop: Data<Shop>, request: HttpRequest) -> Result<HttpR
 
 /// Returns an order by its id, which only its buyer knows.
 pub(super) async fn show(shop: Data<Shop>, id: Path<String>) -> HttpResponse {
-    let mut answer = match shop.orders.by_link(&id).await {
+    let mut answer = match shop.order_reader.by_link(&id).await {
         Ok(receipt) => HttpResponse::Ok().json(with_customer(&shop, receipt, None).await),
         Err(error) => ErrorStyle::Problem.answer(&error.into()),
     };
@@ -125,15 +125,16 @@ pub(super) async fn show(shop: Data<Shop>, id: Path<String>) -> HttpResponse {
 /// is read unless the caller has them.
 async fn with_customer(shop: &Shop, receipt: Receipt, customer: Option<Customer>) -> Order {
     // A failure of the provider only leaves out `payment_url`: the books are sold.
-    let (order, _) = shop.orders.follow_payment(receipt.order).await;
+    let (order, _) = shop.online_payments.follow_payment(receipt.order).await;
     let receipt = &Receipt { order, ..receipt };
-    let customer = async { if customer.is_some() { customer } else { shop.orders.customer(&receipt.order).await } };
+    let customer =
+        async { if customer.is_some() { customer } else { shop.order_reader.customer(&receipt.order).await } };
     let (order, customer) = join(body(shop, receipt), customer).await;
     Order { customer, ..order }
 }
 
 async fn body(shop: &Shop, receipt: &Receipt) -> Order {
-    let books = shop.orders.books(&receipt.order).await;
+    let books = shop.order_reader.books(&receipt.order).await;
     let titles = books.into_iter().map(|book| Some(book?.state().title.value.clone()));
     let payment_url = shop.payments.page_url(&receipt.order).map(str::to_owned);
     Order { payment_url, ..Order::new(receipt, titles) }

@@ -3,9 +3,10 @@
 use actix_web::HttpResponse;
 use actix_web::http::header::CACHE_CONTROL;
 use actix_web::web::Data;
+use pricing::DeliveryCost;
 use public_api::shop::{DeliveryPrice, DeliveryStep, ShopInfo};
 use shop::Shop;
-use shop::settings::{DeliveryCost, Setting};
+use shop::settings::Setting;
 use web::static_files::CACHE_ONE_MINUTE;
 
 pub(super) async fn show(shop: Data<Shop>) -> HttpResponse {

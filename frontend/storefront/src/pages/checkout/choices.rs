@@ -2,8 +2,9 @@
 
 use super::summary::price_or_free;
 use domain::customer::{Handover, Payment};
+use pricing::DeliveryCost;
 use shop::payment;
-use shop::settings::{DeliveryCost, ShopSettings};
+use shop::settings::ShopSettings;
 use text::{Texts, countries};
 
 /// The option of a delivery, for the chosen country.

@@ -2,11 +2,12 @@
 
 use domain::customer::{Handover, Payment};
 use domain::{IdempotencyKey, ItemId, Problem, Quantity};
+use pricing::{DeliveryCost, Destination};
 use public_api::customer::Customer;
 use serde::Deserialize;
 use shop::cart::CartSnapshot;
 use shop::payment;
-use shop::settings::{DeliveryCost, Destination, ShopSettings};
+use shop::settings::ShopSettings;
 use web::customer_form::CustomerForm;
 
 /// Value of `handover` for books that are collected in the shop.

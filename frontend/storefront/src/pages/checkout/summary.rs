@@ -1,7 +1,8 @@
 //! The sums above the checkout's button, and the button's text. This module does no I/O.
 
 use domain::address::has_regions;
-use shop::settings::{Destination, QuoteLine, ShopSettings};
+use pricing::{Destination, QuoteLine};
+use shop::settings::ShopSettings;
 use shop::totals::{Totals, TotalsRow};
 use text::{Texts, countries};
 
@@ -28,7 +29,8 @@ impl Summary {
         lines: Option<&[QuoteLine]>,
         destination: Option<&Destination>,
     ) -> Self {
-        let amounts = lines.and_then(|lines| settings.quote(destination, lines, currency).ok());
+        let amounts =
+            lines.and_then(|lines| settings.pricing.quote(destination, lines, settings.today(), currency).ok());
         let Some((lines, amounts)) = lines.zip(amounts) else { return Self::unknown(texts) };
         let handover = match destination {
             Some(destination) => texts.checkout().delivery_to(countries::name(destination.country, texts.language)),

@@ -293,13 +293,13 @@ fn whole_or_null<'de, D: Deserializer<'de>>(from: D) -> Result<Option<u32>, D::E
 impl DeskOrder {
     /// Loads the customer and the books of an order.
     pub(super) async fn load(shop: &Shop, order: Order) -> Self {
-        let customer = shop.orders.customer(&order).await;
+        let customer = shop.order_reader.customer(&order).await;
         Self::from_listed(shop, ListedOrder { order, customer }).await
     }
 
     /// Loads the books of an order.
     pub(super) async fn from_listed(shop: &Shop, ListedOrder { order, customer }: ListedOrder) -> Self {
-        let books = shop.orders.books(&order).await;
+        let books = shop.order_reader.books(&order).await;
         let lines = order.lines.iter().zip(&books);
         let amounts = order.ordered_amounts();
         let payment = PaymentFilter::from_order(&order);

@@ -131,7 +131,7 @@ async fn list(
         Some(WorkPosition { since_ms: since_ms.parse().ok()?, number: number.parse().ok()? })
     };
     let after = cursor.map(|cursor| parse(cursor).ok_or_else(wrong_cursor)).transpose()?;
-    let page = shop.orders.list(filter, Page { after, ..Page::first(size) }).await?;
+    let page = shop.order_reader.list(filter, Page { after, ..Page::first(size) }).await?;
     let next = page.next.map(|position| format!("{}-{}", position.since_ms, position.number));
     Ok((page, next))
 }
@@ -148,7 +148,7 @@ async fn search(
     }
     let number = cursor.map_or(Some(1), |cursor| cursor.parse::<u16>().ok().filter(|number| *number > 0));
     let number = u32::from(number.ok_or_else(wrong_cursor)?);
-    let page = shop.orders.search(text, Page::new(number, size)).await?;
+    let page = shop.order_reader.search(text, Page::new(number, size)).await?;
     let has_more = page.is_total_capped || u64::from(number * size) < page.total;
     Ok((page, has_more.then(|| (number + 1).to_string())))
 }
@@ -163,7 +163,7 @@ pub(super) async fn changes(
         .cursor
         .parse()
         .map_err(|error: NotValid| Problem::invalid("cursor", format!("cursor is wrong: {error}.")))?;
-    let changes = shop.orders.changed_since(&cursor, limit(query.limit)?).await?;
+    let changes = shop.order_reader.changed_since(&cursor, limit(query.limit)?).await?;
     let orders = bodies(&shop, changes.orders).await;
     Ok(respond(&OrderChanges { orders, cursor: changes.cursor.to_string(), has_more: changes.has_more }, changes.stale))
 }

@@ -23,7 +23,7 @@ use web::headers::NOT_KEPT;
 
 async fn load(shop: &Shop, number: &str) -> Result<Order, Problem> {
     let unknown = || Problem::definite(404, ProblemKind::NoSuchOrder, "There is no order with this number.");
-    shop.orders.by_number(number.parse().map_err(|_| unknown())?).await.map_err(|error| match error {
+    shop.order_reader.by_number(number.parse().map_err(|_| unknown())?).await.map_err(|error| match error {
         OrderLookupError::Unknown => unknown(),
         OrderLookupError::Unreachable => error.into(),
     })
@@ -88,7 +88,7 @@ pub(super) async fn document(
     path: Path<(String, String)>,
 ) -> Result<HttpResponse, Refusal> {
     let (number, document) = path.into_inner();
-    let text = shop.orders.document_text(&load(&shop, &number).await?, &document).await?;
+    let text = shop.documents.document_text(&load(&shop, &number).await?, &document).await?;
     let file = text.to_pdf().await.map_err(|_| {
         let detail = "The shop's server has no font for a character of this document. Print its page at the desk.";
         Problem::definite(409, ProblemKind::Unreadable, detail)

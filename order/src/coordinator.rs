@@ -10,8 +10,7 @@ use domain::order::{OrderState, Outcome, Purchase, Receipt};
 use domain::sale::{CommittedSale, RecordedSale, Refused, SaleRef};
 use domain::{OrderId, Uncertainty};
 use futures::future::join_all;
-use order_rules::Pace;
-use order_rules::{Command, PurchaseStep, StoredOrder, purchase_step};
+use order_rules::{Command, Pace, PurchaseStep, StoredOrder, purchase_step};
 use replica::{Links, ReadError, Replica, WriteError};
 use serve::KeyedLock;
 use std::collections::BTreeMap;
@@ -20,9 +19,9 @@ use std::time::{Duration, Instant};
 /// Maximum time that an answer waits for copies at the peers. Peers that are down are not waited for.
 const REPLICATION_WAIT: Duration = Duration::from_millis(250);
 
-/// The purchases of this replica. Cheap to clone.
+/// Has a catalog decide a purchase or a step of an order, stores the result, and copies it to the peers. Cheap to clone.
 #[derive(Clone)]
-pub(crate) struct Checkout {
+pub(crate) struct Coordinator {
     pub(crate) replica: Replica<OrderTables>,
     pub(crate) store: Store,
     pub(crate) links: Links<OrderTables>,
@@ -35,7 +34,7 @@ pub(crate) struct Checkout {
     customer_copies: CustomerCopies,
 }
 
-impl Checkout {
+impl Coordinator {
     pub(crate) fn new(
         replica: Replica<OrderTables>,
         links: Links<OrderTables>,

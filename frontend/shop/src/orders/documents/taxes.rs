@@ -1,16 +1,17 @@
 //! Brings the tax of an order up to date before its invoice, and lets staff exempt it.
 
-use super::OrderService;
-use crate::settings::{Destination, ShopSettings};
+use super::Documents;
+use crate::settings::ShopSettings;
 use domain::calendar::Date;
 use domain::event::EventKind;
 use domain::order::Order;
 use domain::tax::{Exemption, Taxes};
 use domain::{OperatorName, Problem};
+use pricing::Destination;
 use serve::clock;
 
 #[expect(clippy::missing_errors_doc, reason = "the type describes them")]
-impl OrderService {
+impl Documents {
     /// Gives an order the rates of its current address and its day of supply, and returns it. An invoice ends this.
     pub async fn assess(&self, order: &Order) -> Result<Order, Problem> {
         if order.valid_document(0).is_some() {
@@ -18,7 +19,7 @@ impl OrderService {
         }
         let settings = self.settings.loaded().await?;
         let destination = if order.is_delivery() {
-            let Some(customer) = self.customer(order).await else { return Ok(order.clone()) };
+            let Some(customer) = self.reader.customer(order).await else { return Ok(order.clone()) };
             Destination::from_customer(&customer)
         } else {
             None
@@ -26,7 +27,7 @@ impl OrderService {
         let day = settings.zone().day(order.supply_ms().unwrap_or_else(clock::now_ms));
         match new_assessment(&settings, order, destination.as_ref(), day, self.currency.confirmed()?) {
             Some(taxes) => {
-                self.record_event(order, EventKind::Assessed(Box::new(taxes)), OperatorName::default()).await
+                self.orders.add_event(order, EventKind::Assessed(Box::new(taxes)), OperatorName::default()).await
             }
             None => Ok(order.clone()),
         }
@@ -34,7 +35,7 @@ impl OrderService {
 
     /// Makes an order tax-free, or takes that back. Fails with 409 once it has its invoice.
     pub async fn exempt(&self, order: &Order, reason: Option<Exemption>, by: &OperatorName) -> Result<Order, Problem> {
-        self.record_event(order, EventKind::Exempted(reason), by.clone()).await
+        self.orders.add_event(order, EventKind::Exempted(reason), by.clone()).await
     }
 }
 
@@ -51,8 +52,11 @@ fn new_assessment(
 ) -> Option<Taxes> {
     let old = Taxes { exemption: None, ..order.taxes() };
     let day = if old.is_added { settings.zone().day(order.created_ms) } else { day_of_supply };
-    let new =
-        Taxes { is_added: old.is_added, classes: old.classes.clone(), ..settings.taxes(destination, day, currency) };
+    let new = Taxes {
+        is_added: old.is_added,
+        classes: old.classes.clone(),
+        ..settings.pricing.taxes(destination, day, currency)
+    };
     let has_moved = (new.country, &new.region) != (old.country, &old.region);
     let has_other_rates = order.lines.iter().any(|line| new.tax(line.item) != old.tax(line.item));
     // Rates that were removed from the settings by mistake must not make an order tax-free.

@@ -4,12 +4,16 @@
 //! `domain::billing` decides the amounts, `document_text/wording.rs` writes the content, and an order replica gives the number.
 //! `order_mails.rs` mails the invoice.
 
-use super::OrderService;
+mod taxes;
+
+use super::OrderReader;
 use super::document_text::wording::{ArticleDetails, Wording};
 use super::document_text::{Addressee, DocumentText, MissingCharacters};
 use super::listing::{Page, Tab};
-use crate::settings::ShopSettings;
+use crate::currency::Currency;
+use crate::customers::Customers;
 use crate::settings::appearance::{Logo, Rendition};
+use crate::settings::{SettingsStore, ShopSettings};
 use bytes::Bytes;
 use domain::billing::{Document, DocumentDraft, Hold, Letterhead};
 use domain::customer::CustomerId;
@@ -21,7 +25,9 @@ use order_rules::events::EventRequest;
 use order_rules::tasks::ToDo;
 use public_api::customer::Customer;
 use std::collections::BTreeMap;
+use std::sync::Arc;
 use text::Texts;
+use tier_clients::orders::Orders;
 
 /// Maximum authors that a document names for a book.
 const MAX_AUTHORS: usize = 3;
@@ -36,8 +42,29 @@ enum AddresseeState {
     Unreadable,
 }
 
+/// The invoices and credit notes of orders, and their tax.
+///
+/// A method fails with the refusal of the order tier, or with 503 if no replica answers. Every call can be repeated.
+pub struct Documents {
+    reader: Arc<OrderReader>,
+    orders: Arc<Orders>,
+    settings: Arc<SettingsStore>,
+    currency: Arc<Currency>,
+    customers: Arc<Customers>,
+}
+
 #[expect(clippy::missing_errors_doc, reason = "the type describes them")]
-impl OrderService {
+impl Documents {
+    pub(crate) fn new(reader: &Arc<OrderReader>, currency: &Arc<Currency>) -> Self {
+        Self {
+            reader: Arc::clone(reader),
+            orders: Arc::clone(&reader.orders),
+            settings: Arc::clone(&reader.settings),
+            currency: Arc::clone(currency),
+            customers: Arc::clone(&reader.customers),
+        }
+    }
+
     /// Returns the text of the invoice or credit note with this number.
     pub async fn document_text(&self, order: &Order, number: &str) -> Result<DocumentText, Problem> {
         let none =
@@ -73,7 +100,7 @@ impl OrderService {
     pub(super) async fn document_pdf(&self, order: &Order, number: &str) -> Result<Option<Vec<u8>>, Problem> {
         let file = self.document_text(order, number).await?.to_pdf().await.ok();
         if file.is_none() && !order.has_event(&EventKind::FontMissing) {
-            self.record_event(order, EventKind::FontMissing, OperatorName::default()).await?;
+            self.orders.add_event(order, EventKind::FontMissing, OperatorName::default()).await?;
         }
         Ok(file)
     }
@@ -93,7 +120,7 @@ impl OrderService {
 
     /// Returns orders whose documents have no PDF files, and the characters that they lack; `None` if there are none.
     pub async fn orders_without_font(&self) -> Option<(Vec<OrderNumber>, MissingCharacters)> {
-        let page = self.list(&Tab::ToDo(ToDo::MissingFont).into(), Page::first(MAX_FONT_CHECKS)).await.ok()?;
+        let page = self.reader.list(&Tab::ToDo(ToDo::MissingFont).into(), Page::first(MAX_FONT_CHECKS)).await.ok()?;
         let check = async |order: &Order| Some((order.number, self.missing_characters(order).await?.0));
         let (numbers, characters): (Vec<_>, Vec<_>) =
             join_all(page.orders.iter().map(|listed| check(&listed.order))).await.into_iter().flatten().unzip();
@@ -138,7 +165,7 @@ impl OrderService {
             return Ok(order);
         }
         tracing::warn!(number = %order.number, ?reason, "an invoice or a credit note has to wait");
-        self.record_event(&order, EventKind::DocumentHeld(index, reason), OperatorName::default()).await
+        self.orders.add_event(&order, EventKind::DocumentHeld(index, reason), OperatorName::default()).await
     }
 
     /// Stores the customer a second time for the invoice, without the data that it does not need. Credit notes use that copy.
@@ -167,7 +194,7 @@ impl OrderService {
 
     /// Returns the details of the articles that a catalog can tell now. A document is complete without them.
     async fn article_details(&self, order: &Order) -> BTreeMap<ItemId, ArticleDetails> {
-        let books = self.books(order).await;
+        let books = self.reader.books(order).await;
         let details = books.iter().flatten().map(|book| book.state()).map(|state| {
             let authors = state.author_names().take(MAX_AUTHORS).collect::<Vec<_>>().join(";");
             (state.id, ArticleDetails { authors, sku: state.sku.value.clone() })

@@ -1,0 +1,136 @@
+//! The shop's tax rates by place, class and day, and which of them applies to a supply.
+
+use crate::Destination;
+use domain::calendar::Date;
+use domain::customer::Country;
+use domain::tax::{Exemption, Tax, TaxClass, TaxRate};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The member states of the European Union.
+const EU: [&str; 27] = [
+    "AT", "BE", "BG", "CY", "CZ", "DE", "DK", "EE", "ES", "FI", "FR", "GR", "HR", "HU", "IE", "IT", "LT", "LU", "LV",
+    "MT", "NL", "PL", "PT", "RO", "SE", "SI", "SK",
+];
+
+/// A rate of one class at one place.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct RateLine {
+    /// The line, for messages.
+    pub text: String,
+    pub place: Destination,
+    pub class: TaxClass,
+    pub tax: Tax,
+    pub start: Start,
+}
+
+/// When a rate begins. Of two rates that have begun, the greater one applies.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Start {
+    Always,
+    /// The year lacks digits. Such a line is refused, but one that is stored has applied at once, and still does.
+    Unclear,
+    Day(Date),
+}
+
+impl RateLine {
+    pub fn has_begun(&self, day: Date) -> bool {
+        self.start <= Start::Day(day)
+    }
+}
+
+/// The tax rates of a shop.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct TaxRates(pub Vec<RateLine>);
+
+/// A supply whose rates are looked up.
+#[derive(Clone, Copy)]
+pub struct Supply<'a> {
+    /// Where the shop is.
+    pub home: Option<&'a Destination>,
+    /// Where the goods go.
+    pub place: &'a Destination,
+    pub day: Date,
+    pub is_tax_added: bool,
+}
+
+impl TaxRates {
+    pub fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    /// `books`, `standard`, and the shop's own classes.
+    pub fn classes(&self) -> Vec<TaxClass> {
+        let mut classes = vec![TaxClass::BOOKS, TaxClass::STANDARD];
+        let own: BTreeSet<&TaxClass> =
+            self.0.iter().map(|line| &line.class).filter(|class| !classes.contains(class)).collect();
+        classes.extend(own.into_iter().cloned());
+        classes
+    }
+
+    /// Whether the rates differ within this country.
+    pub fn has_regions(&self, country: Country) -> bool {
+        self.0.iter().any(|line| line.place.country == country && line.place.region.is_some())
+    }
+
+    /// The rate of each class that has one for this supply.
+    pub fn for_supply(&self, supply: Supply<'_>) -> BTreeMap<TaxClass, Tax> {
+        let with_tax = |class: TaxClass| self.tax(supply, &class).map(|tax| (class, tax));
+        self.classes().into_iter().filter_map(with_tax).collect()
+    }
+
+    /// A place without a rate gets that of the shop's own place, unless tax is added: that is owed only where the goods go,
+    /// and goods for another country are an export.
+    fn tax(&self, supply: Supply<'_>, class: &TaxClass) -> Option<Tax> {
+        let at = |place: &Destination| {
+            let own = self.line(place, class, supply.day).map(|line| with_reason(line, supply));
+            // An export or a small business has no tax on any goods.
+            let of_books = || self.line(place, &TaxClass::BOOKS, supply.day).map(|line| with_reason(line, supply));
+            own.or_else(|| of_books().filter(|tax| tax.exemption.is_some_and(|reason| reason != Exemption::ZeroRated)))
+        };
+        let otherwise = |home: &Destination| match (supply.is_tax_added, home.country == supply.place.country) {
+            (false, _) => at(home),
+            (true, false) => (class.is_books() && !self.is_empty()).then(|| Exemption::Export.into()),
+            (true, true) => None,
+        };
+        at(supply.place).or_else(|| otherwise(supply.home?))
+    }
+
+    /// The line of the region, or else of the country. A region that taxes books taxes other goods like them, unless it has a
+    /// line for those.
+    fn line(&self, place: &Destination, class: &TaxClass, day: Date) -> Option<&RateLine> {
+        let latest = |region: Option<&String>, class: &TaxClass| {
+            let is_there =
+                |line: &&RateLine| line.place.country == place.country && line.place.region.as_ref() == region;
+            let lines = self.0.iter().filter(is_there).filter(|line| line.class == *class && line.has_begun(day));
+            lines.max_by_key(|line| line.start)
+        };
+        let fallbacks: &[TaxClass] = if class.is_books() { &[] } else { &[TaxClass::STANDARD, TaxClass::BOOKS] };
+        let in_region = |region| std::iter::once(class).chain(fallbacks).find_map(|class| latest(Some(region), class));
+        place.region.as_ref().and_then(in_region).or_else(|| latest(None, class))
+    }
+
+    /// Whether a class has a rate of its own at this place.
+    pub fn has_rate(&self, place: &Destination, class: &TaxClass, day: Date) -> bool {
+        self.line(place, class, day).is_some()
+    }
+
+    /// Whether books have the rate zero at this place, and the line does not say why.
+    pub fn has_zero_without_reason(&self, place: &Destination, day: Date) -> bool {
+        self.line(place, &TaxClass::BOOKS, day).is_some_and(|line| line.tax == TaxRate::ZERO.into())
+    }
+}
+
+/// A rate of zero without a reason is an export if the goods leave the shop's country and the EU. Otherwise the goods are
+/// zero-rated. A state without sales tax needs no reason.
+fn with_reason(line: &RateLine, supply: Supply<'_>) -> Tax {
+    if line.tax != TaxRate::ZERO.into() {
+        return line.tax;
+    }
+    let is_in_eu = |country: Country| EU.contains(&country.to_string().as_str());
+    let there = line.place.country;
+    match supply.home.map(|home| home.country) {
+        Some(home) if home != there && !(is_in_eu(home) && is_in_eu(there)) => Exemption::Export.into(),
+        _ if supply.is_tax_added => line.tax,
+        _ => Exemption::ZeroRated.into(),
+    }
+}
