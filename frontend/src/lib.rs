@@ -7,6 +7,7 @@
 //! responses, with what [`web`] has for both. [`shop`] has the services, [`tier_clients`] asks the other tiers, and the crate `text`
 //! has all texts. There is no SQL here and no decision about stock: a frontend never says "sold out" by itself.
 
+mod api;
 mod cli;
 pub mod start;
 

@@ -1,5 +1,6 @@
 //! Starts a frontend: connects it to the other tiers, registers its endpoints, and runs its background tasks.
 
+use crate::api::{DOCUMENT, scopes};
 use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
 use actix_web::middleware::from_fn;
@@ -225,7 +226,8 @@ async fn release_readiness(shop: Arc<Shop>, clients: Clients, readiness: Readine
 
 /// Registers all endpoints. Errors are JSON for programs and pages for people.
 fn routes(config: &mut ServiceConfig, shop: &Data<Shop>, system: &Data<System>) {
-    api::routes(config, shop, operations::endpoints());
+    config.app_data(Data::new(&DOCUMENT));
+    api::routes(config, shop, scopes());
     config.service(
         scope("")
             .app_data(shop.clone())
@@ -242,16 +244,21 @@ fn routes(config: &mut ServiceConfig, shop: &Data<Shop>, system: &Data<System>) 
 }
 
 fn page_endpoints() -> Vec<Endpoint> {
-    [static_files::endpoints(), feeds::endpoints(), pages::endpoints(), desk::endpoints(), desk_system::endpoints()]
-        .into_iter()
-        .flatten()
-        .collect()
+    [
+        static_files::endpoints(),
+        feeds::endpoints(),
+        pages::endpoints(),
+        desk::endpoints(),
+        desk_office::endpoints(),
+        desk_system::endpoints(),
+    ]
+    .into_iter()
+    .flatten()
+    .collect()
 }
 
 /// Lists all operations of a frontend.
 pub fn endpoints() -> Vec<Listed> {
-    let apis = api::scopes(operations::endpoints())
-        .into_iter()
-        .flat_map(|(scope, endpoints)| endpoint::list(scope, &endpoints));
+    let apis = scopes().into_iter().flat_map(|(scope, endpoints)| endpoint::list(scope, &endpoints));
     apis.chain(endpoint::list("", &page_endpoints())).collect()
 }

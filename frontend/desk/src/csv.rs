@@ -23,7 +23,7 @@ pub(super) enum Dialect {
 impl Dialect {
     /// Returns a row. A text that a spreadsheet would run as a formula gets an apostrophe before it. A negative amount
     /// stays a number.
-    pub(super) fn row<'a>(self, cells: impl IntoIterator<Item = &'a str>) -> String {
+    pub(crate) fn row<'a>(self, cells: impl IntoIterator<Item = &'a str>) -> String {
         let separator = match self {
             Self::Comma => ",",
             Self::Semicolon => ";",
@@ -42,7 +42,7 @@ impl Dialect {
 }
 
 /// Returns a row with commas; see [`Dialect::row`].
-pub(super) fn row<'a>(cells: impl IntoIterator<Item = &'a str>) -> String {
+pub fn row<'a>(cells: impl IntoIterator<Item = &'a str>) -> String {
     Dialect::Comma.row(cells)
 }
 
@@ -65,7 +65,7 @@ fn cell(text: &str, separator: &str) -> String {
 const BYTE_ORDER_MARK: &[u8] = "\u{feff}".as_bytes();
 
 /// Returns a file with this name that streams its rows. If the stream fails, the browser reports an incomplete download.
-pub(super) fn file(name: &str, rows: impl Stream<Item = io::Result<Bytes>> + 'static) -> HttpResponse {
+pub fn file(name: &str, rows: impl Stream<Item = io::Result<Bytes>> + 'static) -> HttpResponse {
     HttpResponse::Ok()
         .insert_header(NOT_KEPT)
         .insert_header((CONTENT_TYPE, "text/csv; charset=utf-8"))

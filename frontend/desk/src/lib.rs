@@ -1,31 +1,22 @@
-//! `/desk`: the pages for the operators of the shop. All but the sign-in page require an operator's session.
+//! `/desk`: the daily work of staff, as pages and as an API: Today, orders, the counter and reports.
 //!
-//! A handler reads the request, calls a service of [`shop`], and renders the result. The crate `system` adds the pages about
-//! replicas, with the frame and the sessions of this one.
+//! A handler reads the request, calls a service of [`shop`], and renders the result. The crates `desk-office` and `desk-system`
+//! add pages, with the frame and the sessions of this one.
 
 pub mod access;
-mod appearance;
+pub mod api;
+pub mod backup_warnings;
 mod badges;
-mod book_form;
-mod book_list;
-mod book_price;
-mod books;
-mod changes;
-mod cover;
-mod csv;
+pub mod csv;
 pub mod icons;
-mod imports;
 mod orders;
 pub mod page;
 mod refusal;
 mod reports;
 mod routes;
 mod scan;
-mod settings;
-mod sign_in;
-mod staff;
+pub mod sign_in;
 mod today;
-mod upload;
 
-pub use refusal::as_desk_pages;
+pub use refusal::{as_desk_pages, failure_text};
 pub use routes::endpoints;

@@ -144,11 +144,11 @@ pub struct Notice {
 }
 
 impl Notice {
-    pub(crate) fn done(text: impl Into<String>) -> Self {
+    pub fn done(text: impl Into<String>) -> Self {
         Self { text: text.into(), refused: false }
     }
 
-    pub(crate) fn refusal(text: impl Into<String>) -> Self {
+    pub fn refusal(text: impl Into<String>) -> Self {
         Self { text: text.into(), refused: true }
     }
 }

@@ -123,7 +123,7 @@ fn section(path: &str) -> Section {
 }
 
 /// Returns what happened, and what staff can do now.
-pub(crate) fn failure_text(texts: Texts, problem: &Problem) -> FailureText {
+pub fn failure_text(texts: Texts, problem: &Problem) -> FailureText {
     match (problem.status, &problem.kind) {
         (_, ProblemKind::NotSignedIn) => texts.desk_failures().signed_out(),
         (_, ProblemKind::WrongRole) => texts.desk_failures().needs_administrator(),

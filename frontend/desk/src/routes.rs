@@ -1,12 +1,9 @@
 //! The route table of the desk, with a file for each area.
 
 mod access;
-mod books;
-mod brand;
 mod counter;
 mod lists;
 mod order;
-mod settings;
 mod today;
 
 use serve::endpoint::Endpoint;
@@ -14,15 +11,6 @@ use serve::endpoint::Endpoint;
 /// Returns the routes of the desk. They need [`shop::Shop`] as application data.
 pub fn endpoints() -> Vec<Endpoint> {
     // The first match wins: `/desk/orders/pick` has to come before `/desk/orders/{id}`.
-    let areas = [
-        today::endpoints(),
-        lists::endpoints(),
-        order::endpoints(),
-        counter::endpoints(),
-        books::endpoints(),
-        settings::endpoints(),
-        brand::endpoints(),
-        access::endpoints(),
-    ];
+    let areas = [today::endpoints(), lists::endpoints(), order::endpoints(), counter::endpoints(), access::endpoints()];
     areas.into_iter().flatten().collect()
 }

@@ -9,13 +9,14 @@ use actix_web::http::header::{HeaderName, HeaderValue, RETRY_AFTER};
 use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
+use domain::account::Password;
 use domain::{OperatorName, Problem};
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use serde::Deserialize;
 use serve::clock;
 use serve::input::{Form, Query};
 use shop::Shop;
-use shop::accounts::staff;
+use shop::accounts::{is_common_password, staff};
 use shop::desk::{DeskSignInError, Gate, OperatorSession};
 use text::Texts;
 use uuid::Uuid;
@@ -43,19 +44,19 @@ struct SignInPage<'a> {
 
 /// What is wrong with a form for an account or a token. The default is no error.
 #[derive(Default)]
-pub(crate) struct FormError {
+pub struct FormError {
     /// The name of the field; empty if the error is not that of one field.
     field: &'static str,
-    pub(crate) text: String,
+    pub text: String,
 }
 
 impl FormError {
-    pub(crate) fn new(field: &'static str, text: impl Into<String>) -> Self {
+    pub fn new(field: &'static str, text: impl Into<String>) -> Self {
         Self { field, text: text.into() }
     }
 
     /// Returns the attributes of an input. They mark and focus it if it is wrong, and link it to `why` or to its hint.
-    pub(crate) fn attributes(&self, field: &str, hint: &str) -> String {
+    pub fn attributes(&self, field: &str, hint: &str) -> String {
         match (self.field == field, hint) {
             (true, _) => r#"aria-invalid="true" aria-describedby="why" autofocus"#.to_owned(),
             (false, "") => String::new(),
@@ -104,7 +105,10 @@ fn destination(next: &str) -> &str {
 }
 
 /// Parses the name of a person or a token.
-pub(crate) fn parse_name(texts: Texts, name: &str, max_length: usize) -> Result<OperatorName, FormError> {
+///
+/// # Errors
+/// If it is empty or too long.
+pub fn parse_name(texts: Texts, name: &str, max_length: usize) -> Result<OperatorName, FormError> {
     match name.parse::<OperatorName>() {
         Ok(name) if name.is_anonymous() => Err(FormError::new("name", texts.desk_access().name_missing())),
         Ok(name) if name.as_str().chars().count() <= max_length => Ok(name),
@@ -113,7 +117,7 @@ pub(crate) fn parse_name(texts: Texts, name: &str, max_length: usize) -> Result<
 }
 
 /// Redirects to `next` with the cookie of a new session.
-pub(crate) fn enter(shop: &Shop, request: &HttpRequest, session: &OperatorSession, next: &str) -> HttpResponse {
+pub fn enter(shop: &Shop, request: &HttpRequest, session: &OperatorSession, next: &str) -> HttpResponse {
     tracing::info!(operator = session.name(), who = %session.who(), "signed in at the desk");
     visitor::with_cookie(see_other(next), &shop.desk.gate.seal(session, visitor::is_https(request)))
 }
@@ -194,6 +198,20 @@ pub(crate) async fn sign_out(
     shop.desk.sign_outs.end(&session).await;
     tracing::info!(operator = session.name(), "signed out of the desk");
     Ok(visitor::with_cookie(see_other(PATH), &Gate::ended(visitor::is_https(&request))))
+}
+
+/// Parses the new password of the account with this name.
+///
+/// # Errors
+/// If it is too short, too long or too common.
+pub fn parse_password(shop: &Shop, texts: Texts, name: &OperatorName, password: &str) -> Result<Password, FormError> {
+    let parsed =
+        password.to_owned().try_into().map_err(|_| FormError::new("password", texts.accounts().invalid_password()))?;
+    if is_common_password(password, &[name.as_str(), shop.settings.current().name()]) {
+        Err(FormError::new("password", texts.desk_access().common_password()))
+    } else {
+        Ok(parsed)
+    }
 }
 
 #[cfg(test)]

@@ -30,10 +30,13 @@ pub const INVITATION_PATH: &str = "/internal/invitation";
 /// Maximum size of a push from another replica, in bytes.
 const PUSH_BYTES: usize = 4 * 1024 * 1024;
 
+/// Path prefixes with their endpoints.
+pub type Scopes = [(&'static str, Vec<Endpoint>); 3];
+
 /// Registers the APIs and the endpoints for other tiers. They are outside the pages' scope, so that the most frequent requests
 /// skip middleware that only pages need.
-pub fn routes(config: &mut ServiceConfig, shop: &Data<Shop>, more_internal: Vec<Endpoint>) {
-    for (scope, endpoints) in scopes(more_internal) {
+pub fn routes(config: &mut ServiceConfig, shop: &Data<Shop>, scopes: Scopes) {
+    for (scope, endpoints) in scopes {
         let add = |config: &mut ServiceConfig| {
             endpoint::register(config, endpoints, |resource| resource.app_data(shop.clone()));
         };
@@ -44,10 +47,14 @@ pub fn routes(config: &mut ServiceConfig, shop: &Data<Shop>, more_internal: Vec<
     }
 }
 
-/// All endpoints of the APIs, by path prefix. A router has each prefix once, so `more_internal` adds those of other crates.
-pub fn scopes(more_internal: Vec<Endpoint>) -> [(&'static str, Vec<Endpoint>); 3] {
+/// All endpoints of the APIs, by path prefix. A router has each prefix once, so the arguments add those of other crates.
+pub fn scopes(more_v1: Vec<Endpoint>, more_internal: Vec<Endpoint>) -> Scopes {
     let internal = internal_endpoints().into_iter().chain(more_internal).collect();
-    [("/api/v1", v1::endpoints()), ("", classic_endpoints()), (paths::SCOPE, internal)]
+    [
+        ("/api/v1", v1::endpoints().into_iter().chain(more_v1).collect()),
+        ("", classic_endpoints()),
+        (paths::SCOPE, internal),
+    ]
 }
 
 fn internal_endpoints() -> Vec<Endpoint> {

@@ -1,9 +1,9 @@
-//! The pages and feeds for customers, and all JSON APIs.
+//! The pages, feeds and JSON APIs for customers.
 //!
 //! A handler reads the request, calls a service of [`shop`], and renders the result.
 
+mod anonymous;
 pub mod api;
-mod bearer;
 pub mod feeds;
 mod own_lists;
 pub mod pages;

@@ -1,6 +1,7 @@
 //! The part of a form for one postal address. Its fields, their order and their labels follow the chosen country.
 
-use crate::form_fields::{Field, FieldReader, Width};
+use crate::field::{Control, Field};
+use crate::form_fields::FieldReader;
 use domain::address::{AddressFormat, AddressPart, has_regions, region_code, regions, split_region};
 use domain::customer::{Country, PersonalText};
 use public_api::customer::Address;
@@ -165,23 +166,23 @@ impl AddressForm {
         let format = country.map_or(AddressFormat::FREE, AddressFormat::from_country);
         let choice = |country: &Country| (country.to_string(), countries::name(*country, texts.language));
         let mut fields = vec![Field {
-            name: kind.country_name(),
-            label: texts.addresses().country(),
-            value: country.map(String::from).unwrap_or_default(),
             autocomplete: kind.autocomplete("country"),
-            choices: offered.iter().map(choice).collect(),
-            ..Field::default()
+            control: Control::from_choices(
+                offered.iter().map(choice).collect(),
+                &country.map(String::from).unwrap_or_default(),
+            ),
+            ..Field::new(kind.country_name(), texts.addresses().country())
         }];
         let (city, region) = city_and_region(country, &self.city, &self.region);
         let parts = parts(&format);
         let city_width = city_width(&parts);
         for part in parts {
             let (value, token, max, width) = match part {
-                AddressPart::Street => (self.street.as_str(), "address-line1", 200, Width::Half),
-                AddressPart::Line2 => (self.line2.as_str(), "address-line2", 200, Width::Half),
-                AddressPart::PostalCode => (self.postal_code.as_str(), "postal-code", 20, Width::Third),
+                AddressPart::Street => (self.street.as_str(), "address-line1", 200, "half"),
+                AddressPart::Line2 => (self.line2.as_str(), "address-line2", 200, "half"),
+                AddressPart::PostalCode => (self.postal_code.as_str(), "postal-code", 20, "third"),
                 AddressPart::City => (city, "address-level2", 100, city_width),
-                AddressPart::Region => (region, "address-level1", 100, Width::Half),
+                AddressPart::Region => (region, "address-level1", 100, "half"),
             };
             let (is_optional, choices) = match part {
                 AddressPart::Street | AddressPart::City => (false, Vec::new()),
@@ -190,15 +191,13 @@ impl AddressForm {
                 AddressPart::Region => (!country.is_some_and(has_regions), region_choices(texts, country)),
             };
             fields.push(Field {
-                name: kind.name(part),
-                label: texts.addresses().part_label(&format, part),
                 value: value.into(),
                 autocomplete: kind.autocomplete(token),
                 max,
                 is_optional,
-                choices,
-                width,
-                ..Field::default()
+                control: Control::from_choices(choices, value),
+                class: width,
+                ..Field::new(kind.name(part), texts.addresses().part_label(&format, part))
             });
         }
         fields
@@ -218,14 +217,14 @@ fn parts(format: &AddressFormat) -> Vec<AddressPart> {
 }
 
 /// Returns the width with which the town fills a row together with its neighbour.
-fn city_width(parts: &[AddressPart]) -> Width {
+fn city_width(parts: &[AddressPart]) -> &'static str {
     let is_beside = |other| parts.windows(2).any(|pair| pair.contains(&AddressPart::City) && pair.contains(&other));
     if is_beside(AddressPart::PostalCode) {
-        Width::Rest
+        "rest"
     } else if is_beside(AddressPart::Region) {
-        Width::Half
+        "half"
     } else {
-        Width::Full
+        ""
     }
 }
 

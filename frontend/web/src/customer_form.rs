@@ -1,8 +1,9 @@
 //! The fields of a customer, which the checkout and the desk's correction share: contact, company and both addresses.
 
 use crate::address_form::{AddressForm, AddressKind};
+use crate::field::{Choice, Control, Field};
 use crate::form_error::Error;
-use crate::form_fields::{Field, FieldReader, Fields, Width};
+use crate::form_fields::{FieldReader, Fields};
 use domain::Problem;
 use domain::account::Email;
 use domain::customer::{Country, Handover};
@@ -216,10 +217,10 @@ impl CustomerForm {
             Field { is_required: true, ..text_field("name", labels.name(), &self.name, "name") },
             Field { is_required: needs_email, is_optional: !needs_email, ..self.email_field(texts, email_hint) },
             Field {
-                input_type: "tel",
+                control: Control::Input("tel"),
                 max: 50,
                 is_optional: needs_email,
-                hint: phone_hint,
+                hint: phone_hint.into(),
                 ..half_field("phone", labels.phone(), &self.phone, "tel")
             },
         ];
@@ -229,11 +230,11 @@ impl CustomerForm {
     /// Returns the field for the e-mail address.
     pub fn email_field(&self, texts: Texts, hint: &'static str) -> Field {
         Field {
-            input_type: "email",
+            control: Control::Input("email"),
             max: Email::MAX,
             is_required: true,
-            hint,
-            width: Width::Half,
+            hint: hint.into(),
+            class: "half",
             ..text_field("email", texts.accounts().email(), &self.email, "email")
         }
     }
@@ -254,7 +255,7 @@ impl CustomerForm {
         let mut fields = self.delivery.field_list(AddressKind::Delivery, texts, offered);
         if asks_name || !self.delivery_name.is_empty() {
             let name = text_field("delivery_name", labels.delivery_name(), &self.delivery_name, "shipping name");
-            fields.insert(0, Field { is_optional: true, hint: labels.other_name_hint(), ..name });
+            fields.insert(0, Field { is_optional: true, hint: labels.other_name_hint().into(), ..name });
         }
         Fields::new(texts, fields, errors)
     }
@@ -265,11 +266,16 @@ impl CustomerForm {
         let mut offered = countries::all(texts.language);
         offered.sort_by_key(|country| Some(*country) != home);
         let name = text_field("billing_name", labels.billing_name(), &self.billing_name, "billing name");
-        let mut fields = vec![Field { is_optional: true, hint: labels.other_name_hint(), ..name }];
+        let mut fields = vec![Field { is_optional: true, hint: labels.other_name_hint().into(), ..name }];
         let mut address = self.billing.field_list(AddressKind::Billing, texts, &offered);
-        if let Some(country) = address.first_mut().filter(|_| home.or(self.billing.country()).is_none()) {
-            country.value.clear();
-            country.choices.insert(0, (String::new(), labels.choose().into()));
+        if let Some(country) = address.first_mut().filter(|_| home.or(self.billing.country()).is_none())
+            && let Control::Choice(groups) = &mut country.control
+        {
+            let choices = &mut groups[0].choices;
+            for choice in choices.iter_mut() {
+                choice.is_selected = false;
+            }
+            choices.insert(0, Choice { is_selected: true, ..Choice::new("", labels.choose()) });
         }
         fields.extend(address);
         Fields::new(texts, fields, errors)
@@ -277,12 +283,12 @@ impl CustomerForm {
 }
 
 fn text_field(name: &'static str, label: &'static str, value: &str, autocomplete: &str) -> Field {
-    Field { name, label, value: value.into(), autocomplete: autocomplete.into(), max: 200, ..Field::default() }
+    Field { value: value.into(), autocomplete: autocomplete.into(), max: 200, ..Field::new(name, label) }
 }
 
 /// Returns an optional field that takes half a row.
 fn half_field(name: &'static str, label: &'static str, value: &str, autocomplete: &str) -> Field {
-    Field { is_optional: true, width: Width::Half, ..text_field(name, label, value, autocomplete) }
+    Field { is_optional: true, class: "half", ..text_field(name, label, value, autocomplete) }
 }
 
 #[cfg(test)]

@@ -1,70 +1,18 @@
 //! Labelled fields in a grid, and the reading of their texts with errors in the visitor's language.
 
+use crate::field::{Control, Field};
 use crate::form_error::Error;
 use askama::Template;
 use domain::customer::PersonalText;
 use shop::customers::one_line;
 use text::Texts;
 
-/// The share of a row that a field takes on a wide screen.
-#[derive(Clone, Copy, Debug, Default)]
-pub enum Width {
-    /// All of it.
-    #[default]
-    Full,
-    /// A half.
-    Half,
-    /// A third.
-    Third,
-    /// Two thirds.
-    Rest,
-}
-
-impl Width {
-    const fn class(self) -> &'static str {
-        match self {
-            Self::Full => "full",
-            Self::Half => "half",
-            Self::Third => "third",
-            Self::Rest => "rest",
-        }
-    }
-}
-
-/// A text field, or a list to choose from.
-#[derive(Debug, Default)]
-pub struct Field {
-    /// Its name and id.
-    pub name: &'static str,
-    /// Its label.
-    pub label: &'static str,
-    /// Its content.
-    pub value: String,
-    /// The `type` of the input; empty for text.
-    pub input_type: &'static str,
-    /// What browsers may fill in.
-    pub autocomplete: String,
-    /// Maximum characters.
-    pub max: usize,
-    /// Whether its label says that it may stay empty.
-    pub is_optional: bool,
-    /// Whether the browser insists on it. A field that a page can hide must not be required.
-    pub is_required: bool,
-    /// A sentence below it; may be empty.
-    pub hint: &'static str,
-    /// The value and the text of each choice; empty for a text field.
-    pub choices: Vec<(String, String)>,
-    /// Its width.
-    pub width: Width,
-}
-
 /// Fields with their errors, as a part of a page: `{{ fields|safe }}`.
 #[derive(Debug, Template)]
 #[template(path = "parts/fields.html")]
 pub struct Fields {
     texts: Texts,
-    /// Each field with its error, which may be empty.
-    rows: Vec<(Field, String)>,
+    rows: Vec<Field>,
 }
 
 impl Fields {
@@ -72,7 +20,7 @@ impl Fields {
     pub fn new(texts: Texts, fields: Vec<Field>, errors: &[Error]) -> Self {
         let with_error = |field: Field| {
             let error = errors.iter().find(|error| error.field == field.name);
-            (field, error.map(|error| error.text.clone()).unwrap_or_default())
+            Field { error: error.map(|error| error.text.clone()).unwrap_or_default(), ..field }
         };
         Self { texts, rows: fields.into_iter().map(with_error).collect() }
     }
@@ -80,8 +28,8 @@ impl Fields {
     /// Keeps browsers from filling in their user's data, for a form in which staff edit a customer.
     #[must_use]
     pub fn without_autocomplete(mut self) -> Self {
-        for (field, _) in &mut self.rows {
-            field.autocomplete = "off".into();
+        for field in &mut self.rows {
+            field.autocomplete.clear();
         }
         self
     }

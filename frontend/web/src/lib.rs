@@ -1,6 +1,7 @@
 //! What the storefront and the desk share: the visitor of a request, the frame of a page, error pages and static files.
 
 pub mod address_form;
+pub mod bearer;
 pub mod brand;
 pub mod compression;
 pub mod copies_form;
@@ -10,11 +11,13 @@ pub mod dialog;
 pub mod document;
 pub mod events;
 pub mod failure;
+pub mod field;
 pub mod form_error;
 pub mod form_fields;
 mod frame_parts;
 pub mod headers;
 pub mod language;
+pub mod openapi;
 pub mod order_lines;
 pub mod page;
 pub mod paths;

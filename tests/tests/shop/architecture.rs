@@ -286,7 +286,7 @@ fn only_work_for_one_request_may_fail_alone() {
         "crates/sql/src/tunnel.rs",
         "frontend/clients/src/cache/single_flight.rs",
         "frontend/clients/src/objects.rs",
-        "frontend/desk/src/settings/backups.rs",
+        "frontend/office/src/settings/backups.rs",
         "frontend/operations/src/backups/child.rs",
     ];
     assert_eq!(files, expected.map(PathBuf::from).into());

@@ -1,17 +1,11 @@
-//! The routes of signing in, staff and API tokens.
+//! The routes of signing in and out.
 
 use crate::sign_in::{self, welcome};
-use crate::staff::{self, tokens};
 use serve::endpoint::{Endpoint, page_at};
 use shop::accounts::invitation;
 
 pub(super) fn endpoints() -> Vec<Endpoint> {
     vec![
-        page_at("/desk/staff")
-            .read(staff::show)
-            .post(staff::change)
-            .example("token=x&name=Ann&role=seller&password=correct+horse"),
-        page_at("/desk/tokens").read(tokens::show).post(tokens::change).example("token=x&name=Till&role=seller"),
         page_at(invitation::PATH)
             .read(welcome::show)
             .post(welcome::submit)

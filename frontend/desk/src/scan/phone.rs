@@ -27,8 +27,9 @@ use std::sync::Arc;
 use text::{Language, Texts};
 use web::customer_form::{CustomerForm, EmailRule};
 use web::failure::PageRefusal;
+use web::field::{Control, Field};
 use web::form_error::Error;
-use web::form_fields::{Field, FieldReader, Fields, Width};
+use web::form_fields::{FieldReader, Fields};
 use web::page::{Frame, private_page, see_other, title_of};
 use web::visitor;
 
@@ -226,20 +227,18 @@ impl<'a> PhoneOrder<'a> {
 
     fn extra_fields(&self, errors: &[Error]) -> Fields {
         let language = Field {
-            name: "language",
-            label: self.texts.desk_scan().customer_language(),
-            value: self.language().tag().into(),
-            choices: Language::ALL.map(|language| (language.tag().to_owned(), language.name().to_owned())).into(),
-            width: Width::Half,
-            ..Field::default()
+            control: Control::from_choices(
+                Language::ALL.map(|language| (language.tag().to_owned(), language.name().to_owned())).into(),
+                self.language().tag(),
+            ),
+            class: "half",
+            ..Field::new("language", self.texts.desk_scan().customer_language())
         };
         let note = Field {
-            name: "note",
-            label: self.texts.checkout().note(),
             value: self.form.note.clone(),
             max: 1000,
             is_optional: true,
-            ..Field::default()
+            ..Field::new("note", self.texts.checkout().note())
         };
         Fields::new(self.texts, vec![language, note], errors).without_autocomplete()
     }

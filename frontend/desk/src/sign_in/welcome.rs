@@ -1,9 +1,8 @@
 //! `/desk/welcome`: the page behind the link of `bookend up`, which creates the first administrator.
 
-use super::{FormError, HOME, authenticate, enter, parse_name};
+use super::{FormError, HOME, authenticate, enter, parse_name, parse_password};
 use crate::access::signed_in;
 use crate::page::frame;
-use crate::staff::parse_password;
 use actix_web::http::StatusCode;
 use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};

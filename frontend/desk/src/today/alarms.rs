@@ -1,8 +1,8 @@
 //! What goes wrong until somebody acts, each with a link to the place where it is put right.
 
 use super::work::Work;
+use crate::backup_warnings;
 use crate::orders::{document_warnings, online};
-use crate::settings::backups;
 use operations::Operations;
 use operations::alarms::{Description, Overview, PAGE, Receiver};
 use shop::payments::Status;
@@ -67,11 +67,11 @@ pub(super) async fn alarms(
     }
     alarms.extend(order_payment_alarm(shop, texts));
     if !settings.is_rehearsal() {
-        let warnings = backups::warnings(texts, settings.zone(), &operations.backups.known_overview());
+        let warnings = backup_warnings::warnings(texts, settings.zone(), &operations.backups.known_overview());
         alarms.extend(
             warnings
                 .into_iter()
-                .map(|text| Alarm::with_link(text, backups::PATH.into(), texts.alarms().check_backups())),
+                .map(|text| Alarm::with_link(text, backup_warnings::PATH.into(), texts.alarms().check_backups())),
         );
     }
     if let Receiver::Failing(reason) = operations.alarms.receivers(texts).heartbeat {

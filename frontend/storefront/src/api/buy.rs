@@ -1,7 +1,7 @@
 //! `GET /buy` and `POST /buy`: buys one book, once per `Idempotency-Key`.
 
 use super::keyed::keyed;
-use crate::bearer::check_anonymous_purchase;
+use crate::anonymous::check_anonymous_purchase;
 use actix_web::web::{Bytes, Data};
 use actix_web::{HttpRequest, HttpResponse};
 use domain::sale::Basket;

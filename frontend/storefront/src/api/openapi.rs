@@ -8,10 +8,9 @@ pub(super) mod account;
 pub(super) mod by_title;
 pub(super) mod cart;
 pub(super) mod classic;
-mod describe;
-pub(super) mod desk;
 mod health;
 pub(super) mod orders;
+mod schemas;
 pub(super) mod shop_info;
 pub(super) mod v1;
 
@@ -20,8 +19,9 @@ use actix_web::http::header::{CACHE_CONTROL, CONTENT_TYPE};
 use actix_web::web::Data;
 use serve::endpoint::Endpoint;
 use shop::Shop;
-use std::sync::LazyLock;
+use std::sync::{LazyLock, OnceLock};
 use utoipa::openapi::{InfoBuilder, LicenseBuilder, OpenApi, OpenApiBuilder, PathsBuilder};
+use web::openapi::{self, NamedSchema};
 use web::static_files::CACHE_ONE_MINUTE;
 
 const DESCRIPTION: &str = "A bookshop on replicated catalogs and orders. \"Classic\" is the published bookstore API. \"v1\" is \
@@ -29,8 +29,11 @@ const DESCRIPTION: &str = "A bookshop on replicated catalogs and orders. \"Class
     `Idempotency-Key`: after a timeout or a 503, repeat the request with the same key. While the shop's disk is full, \
     any write can get 507, and has changed nothing.";
 
-/// The OpenAPI document.
-pub static DOCUMENT: LazyLock<OpenApi> = LazyLock::new(|| {
+/// The document, which the handlers need as application data. It is built when it is first read.
+pub type ApiDocument = &'static LazyLock<OpenApi>;
+
+/// Describes these endpoints. `more_schemas` are those of other crates.
+pub fn build(scopes: super::Scopes, more_schemas: &[fn() -> NamedSchema]) -> OpenApi {
     let info =
         InfoBuilder::new().title("Bookend").version(env!("CARGO_PKG_VERSION")).description(Some(DESCRIPTION)).license(
             Some(LicenseBuilder::new().name("MIT OR Apache-2.0").identifier(Some("MIT OR Apache-2.0")).build()),
@@ -38,75 +41,25 @@ pub static DOCUMENT: LazyLock<OpenApi> = LazyLock::new(|| {
     let describe = |paths, (scope, endpoints): (&str, Vec<Endpoint>)| {
         endpoints.iter().fold(paths, |paths, endpoint| {
             let (address, operations) = endpoint.descriptions();
-            describe::path(paths, &format!("{scope}{address}"), operations)
+            openapi::path(paths, &format!("{scope}{address}"), operations)
         })
     };
-    let paths = super::scopes(Vec::new()).into_iter().fold(health::paths(PathsBuilder::new()), describe);
+    let paths = scopes.into_iter().fold(health::paths(PathsBuilder::new()), describe);
     OpenApiBuilder::new()
         .info(info.build())
         .paths(paths)
-        .components(Some(describe::components()))
-        .tags(Some(describe::tags()))
+        .components(Some(schemas::components(more_schemas)))
+        .tags(Some(openapi::tags()))
         .build()
-});
-
-static TEXT: LazyLock<String> = LazyLock::new(|| DOCUMENT.to_json().expect("a document has a JSON form"));
+}
 
 /// Answers with the document, under the shop's name.
-pub(super) async fn document(shop: Data<Shop>) -> HttpResponse {
+pub(super) async fn document(shop: Data<Shop>, document: Data<ApiDocument>) -> HttpResponse {
+    static TEXT: OnceLock<String> = OnceLock::new();
+    let text = TEXT.get_or_init(|| document.to_json().expect("a document has a JSON form"));
     let title = format!(r#""title":{}"#, serde_json::json!(shop.settings.current().name()));
     HttpResponse::Ok()
         .insert_header((CONTENT_TYPE, "application/json"))
         .insert_header((CACHE_CONTROL, CACHE_ONE_MINUTE))
-        .body(TEXT.replacen(r#""title":"Bookend""#, &title, 1))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::DOCUMENT;
-    use serde_json::Value;
-
-    /// Collects `value` and all objects inside it.
-    fn objects(value: &Value, found: &mut Vec<serde_json::Map<String, Value>>) {
-        match value {
-            Value::Object(object) => {
-                found.push(object.clone());
-                object.values().for_each(|inner| objects(inner, found));
-            }
-            Value::Array(list) => list.iter().for_each(|inner| objects(inner, found)),
-            _ => (),
-        }
-    }
-
-    #[test]
-    fn the_schemas_are_exactly_those_that_are_referred_to() {
-        let document = serde_json::to_value(&*DOCUMENT).expect("JSON");
-        let mut all = Vec::new();
-        objects(&document, &mut all);
-        let mut used: Vec<String> = all
-            .iter()
-            .filter_map(|object| object.get("$ref")?.as_str()?.rsplit('/').next().map(str::to_owned))
-            .collect();
-        used.sort();
-        used.dedup();
-        let there: Vec<String> =
-            document["components"]["schemas"].as_object().expect("schemas").keys().cloned().collect();
-        assert_eq!(used, there);
-    }
-
-    #[test]
-    fn every_answer_with_a_body_has_a_schema_and_an_example() {
-        let document = serde_json::to_value(&*DOCUMENT).expect("JSON");
-        for (path, operations) in document["paths"].as_object().expect("paths") {
-            for (method, operation) in operations.as_object().expect("operations") {
-                for (status, answer) in operation["responses"].as_object().expect("answers") {
-                    let contents = answer["content"].as_object().expect("an answer has a body");
-                    for (media, content) in contents {
-                        let what = format!("{method} {path} {status} {media}");
-                        assert!(content["schema"].is_object() && !content["example"].is_null(), "{what}: {content}");
-                    }
-                }
-            }
-        }
-    }
+        .body(text.replacen(r#""title":"Bookend""#, &title, 1))
 }

@@ -3,7 +3,6 @@
 mod accounts;
 mod books;
 mod cart;
-pub(super) mod desk;
 mod lists;
 mod orders;
 mod session;
@@ -47,7 +46,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .example(r#"{"lines":[{"item":4294967000,"quantity":1},{"item":4294967001,"quantity":2}]}"#),
         at("/orders/{id}").read(orders::show).described(docs::orders::show),
     ];
-    catalog.into_iter().chain(visitor).chain(carts_and_lists()).chain(desk::endpoints()).collect()
+    catalog.into_iter().chain(visitor).chain(carts_and_lists()).collect()
 }
 
 fn carts_and_lists() -> [Endpoint; 7] {

@@ -11,7 +11,7 @@ use super::form::{Visit, signed_out, verify_form_session};
 use super::live::Offer;
 use super::price::NewPrice;
 use super::price_note::PriceNote;
-use crate::bearer::check_anonymous_form;
+use crate::anonymous::check_anonymous_form;
 use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};

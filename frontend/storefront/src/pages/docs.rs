@@ -2,12 +2,13 @@
 //!
 //! The page has everything without a script, so the browser's own search finds it. Each operation and schema has an anchor.
 
-use crate::api::openapi::DOCUMENT;
+use crate::api::openapi::ApiDocument;
 use actix_web::http::StatusCode;
+use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
 use askama::Template;
 use serde_json::Value;
-use std::sync::LazyLock;
+use std::sync::OnceLock;
 use web::page::{Frame, page};
 
 #[derive(Template)]
@@ -72,25 +73,22 @@ struct SchemaWords {
     fields: Vec<Part>,
 }
 
-static GROUPS: LazyLock<Vec<Group>> = LazyLock::new(|| groups(&json()));
-static SCHEMAS: LazyLock<Vec<SchemaWords>> = LazyLock::new(|| schemas(&json()));
+static GROUPS: OnceLock<Vec<Group>> = OnceLock::new();
+static SCHEMAS: OnceLock<Vec<SchemaWords>> = OnceLock::new();
 
-pub(super) async fn docs(request: HttpRequest) -> HttpResponse {
-    let about = DOCUMENT.info.description.as_deref().unwrap_or_default();
+pub(super) async fn docs(request: HttpRequest, document: Data<ApiDocument>) -> HttpResponse {
+    let json = || serde_json::to_value(&***document.get_ref()).expect("a document has a JSON form");
+    let about = document.info.description.as_deref().unwrap_or_default();
     page(
         StatusCode::OK,
         &DocsPage {
             frame: Frame::titled(&request, "For programs"),
             document: "/api/openapi.json",
             about: pieces(about),
-            groups: &GROUPS,
-            schemas: &SCHEMAS,
+            groups: GROUPS.get_or_init(|| groups(&json())),
+            schemas: SCHEMAS.get_or_init(|| schemas(&json())),
         },
     )
-}
-
-fn json() -> Value {
-    serde_json::to_value(&*DOCUMENT).expect("a document has a JSON form")
 }
 
 fn groups(document: &Value) -> Vec<Group> {
@@ -251,10 +249,11 @@ mod tests {
 
     #[test]
     fn every_operation_of_the_document_is_on_the_page_once() {
-        let document = json();
+        let document = json!(crate::api::openapi::build(crate::api::scopes(Vec::new(), Vec::new()), &[]));
+        let groups = groups(&document);
         let paths = document["paths"].as_object().expect("paths");
         let documented: usize = paths.values().map(|item| item.as_object().expect("operations").len()).sum();
-        let shown: Vec<&str> = GROUPS.iter().flat_map(|group| &group.operations).map(|one| one.id.as_str()).collect();
+        let shown: Vec<&str> = groups.iter().flat_map(|group| &group.operations).map(|one| one.id.as_str()).collect();
         let distinct: std::collections::BTreeSet<&str> = shown.iter().copied().collect();
         assert_eq!((shown.len(), distinct.len()), (documented, documented), "{shown:?}");
     }

@@ -8,7 +8,7 @@ use super::form::{admitted_to_list, signed_out};
 use super::list::{ListEditForm, Notice, in_words, shown};
 use super::live::Offer;
 use super::price::NewPrice;
-use crate::bearer::check_anonymous_form;
+use crate::anonymous::check_anonymous_form;
 use actix_web::http::StatusCode;
 use actix_web::{HttpRequest, HttpResponse};
 use domain::{ItemId, Problem};

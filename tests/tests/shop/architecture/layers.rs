@@ -5,10 +5,11 @@ use std::path::{Path, PathBuf};
 use tests::repository;
 
 /// The crates of the frontend from the top down, each with those of them that it may use.
-const LAYERS: [(&str, &[&str]); 11] = [
-    ("frontend", &["storefront", "desk-system", "desk", "web", "operations", "shop", "tier-clients"]),
+const LAYERS: [(&str, &[&str]); 12] = [
+    ("frontend", &["storefront", "desk-system", "desk-office", "desk", "web", "operations", "shop", "tier-clients"]),
     ("storefront", &["web", "shop", "text"]),
     ("desk-system", &["desk", "web", "operations", "shop", "text", "tier-clients"]),
+    ("desk-office", &["desk", "web", "operations", "shop", "text"]),
     ("desk", &["web", "operations", "shop", "text"]),
     ("web", &["shop", "text"]),
     ("operations", &["shop", "text", "tier-clients"]),
@@ -58,7 +59,7 @@ fn imports_run_downwards() {
 #[test]
 fn no_handler_calls_a_tier_by_itself() {
     // A handler that had a `Caller` could reach the tiers without the crate of their clients.
-    assert_eq!(files_with(&["storefront", "desk-system", "desk", "web"], "Caller"), [""; 0]);
+    assert_eq!(files_with(&["storefront", "desk-system", "desk-office", "desk", "web"], "Caller"), [""; 0]);
 }
 
 #[test]

@@ -1,9 +1,9 @@
 //! Descriptions of the account and session endpoints of `/api/v1`.
 
-use super::describe::{Described, ErrorRow, V1, json_body_of};
 use domain::ProblemKind;
 use domain::account::{Credentials, Email, NewPassword, Visitor};
 use serde_json::{Value, json};
+use web::openapi::{Described, ErrorRow, V1, json_body_of};
 
 const EMAIL: &str = "ada@example.org";
 const BROKEN: ErrorRow = (400, ProblemKind::BrokenJson, "The body is not JSON.");

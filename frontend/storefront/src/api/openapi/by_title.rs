@@ -1,7 +1,6 @@
 //! Descriptions of the classic endpoints for carts, products and users, including those for the operator.
 
 use super::classic::cursor;
-use super::describe::{CLASSIC, Described, body, key, query, reference, whole, words};
 use domain::account::Email;
 use domain::item::Versions;
 use domain::sale::Basket;
@@ -15,6 +14,7 @@ use utoipa::openapi::request_body::{RequestBody, RequestBodyBuilder};
 use utoipa::openapi::schema::{AdditionalProperties, ObjectBuilder, Schema, Type};
 use utoipa::openapi::{ContentBuilder, RefOr, Required};
 use web::cursor::Cursor;
+use web::openapi::{CLASSIC, Described, body, key, query, reference, whole, words};
 
 const TITLE: &str = "RPCs for Dummies.";
 const EMAIL: &str = "ada@example.org";

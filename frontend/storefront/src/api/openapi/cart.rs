@@ -1,7 +1,6 @@
 //! Descriptions of the cart endpoints of `/api/v1`.
 
-use super::describe::{Described, ErrorRow, V1, body, key, optional_json_body, part, quantity_or_null, reference};
-use super::orders::{customer, delivered, short};
+use super::orders::delivered;
 use super::v1::{NO_CARTS, TOO_OFTEN, novel};
 use domain::shortfall::not_enough;
 use domain::{ItemId, Problem, ProblemKind, Quantity};
@@ -11,6 +10,9 @@ use serde_json::json;
 use utoipa::openapi::RefOr;
 use utoipa::openapi::path::Parameter;
 use utoipa::openapi::schema::{AdditionalProperties, ObjectBuilder, Schema, Type};
+use web::openapi::{
+    Described, ErrorRow, V1, body, customer, key, optional_json_body, part, quantity_or_null, reference, short,
+};
 
 fn cart() -> Cart {
     Cart { lines: vec![CartLine { item: ItemId(44), quantity: 1, put_in_at_cents: Some(1250), book: Some(novel()) }] }
@@ -102,7 +104,7 @@ pub(in crate::api) fn check_out() -> Described {
     ))
     .answers(201, "Bought. Keep `uuid` secret: it opens the order.", &delivered())
     .refuses(&[BROKEN, OTHER_SITE, (404, ProblemKind::NoCarts, "This shop has no carts and no lists.")])
-    .refuses(&[(401, ProblemKind::MissingToken, crate::bearer::CLOSED)])
+    .refuses(&[(401, ProblemKind::MissingToken, crate::anonymous::CLOSED)])
     .refuses_as(not_enough(&[short(1, Some(0)), short(44, Some(1))]))
     .refuses(&[TOO_LARGE, UNREADABLE, WRONG, TOO_OFTEN])
     .refuses_as(Problem::uncertain(

@@ -1,6 +1,6 @@
 //! Descriptions of the classic endpoints for searches and purchases.
 
-use super::describe::{CLASSIC, Described, body, item, key, quantity_or_null, query, reference, whole, wish, words};
+use super::schemas::{item, wish};
 use domain::{ItemId, OrderId, OrderNumber, Quantity};
 use public_api::classic::{Bought, BoughtOrder, Items};
 use serve::params::MAX_LIMIT;
@@ -8,6 +8,7 @@ use utoipa::openapi::RefOr;
 use utoipa::openapi::schema::{AdditionalProperties, ObjectBuilder, Schema, Type};
 use uuid::Uuid;
 use web::cursor::Cursor;
+use web::openapi::{CLASSIC, Described, body, key, quantity_or_null, query, reference, whole, words};
 
 /// Errors that any endpoint may return.
 const TOO_LARGE: (u16, &str) = (413, "The body is larger than this route allows.");
@@ -91,7 +92,7 @@ fn bought(operation: Described) -> Described {
     };
     operation.answers(200, "Bought. The same key always gets the same order.", &body).refuses_classic(&[
         (400, "id is missing: give the number of an item, such as id=1."),
-        (401, crate::bearer::CLOSED),
+        (401, crate::anonymous::CLOSED),
         (403, "A purchase must be begun on a page of this shop."),
         (404, "The item with id 1 is no longer present in the catalog server"),
         (409, "The item with id 1 has only 2 left"),

@@ -1,10 +1,10 @@
 //! Descriptions of the health endpoints.
 
-use super::describe::{Described, HEALTH, path};
 use serde_json::json;
 use serve::disk::{DiskStatus, Space};
 use serve::health::{METRICS, Ready, Reason, Up};
 use utoipa::openapi::PathsBuilder;
+use web::openapi::{Described, HEALTH, path};
 
 pub(super) fn paths(paths: PathsBuilder) -> PathsBuilder {
     let paths = path(paths, "/healthz", [("GET", healthz().into())]);

@@ -1,11 +1,9 @@
 //! Descriptions of the order endpoints of `/api/v1`.
 
-use super::describe::{Described, V1, id, json_body, key, query, whole};
 use domain::order::{ListPosition, OrderState};
 use domain::sale::{Basket, Line};
-use domain::shortfall::{Shortfall, not_enough};
+use domain::shortfall::not_enough;
 use domain::{Fulfilment, ItemId, OrderId, OrderNumber, ProblemKind, Quantity};
-use public_api::customer::Customer;
 use public_api::tax::OrderTax;
 use public_api::v1::{NewOrder, Order, OrderLine, Orders};
 use serde_json::json;
@@ -13,16 +11,10 @@ use serve::params::MAX_LIMIT;
 use utoipa::openapi::schema::{ObjectBuilder, Type};
 use uuid::Uuid;
 use web::cursor::OrderCursor;
+use web::openapi::{Described, V1, customer, id, json_body, key, query, short, whole};
 
 fn quantity(units: u64) -> Quantity {
     units.try_into().expect("a quantity")
-}
-
-pub(super) fn customer() -> Customer {
-    let address = json!({"street": "Kurfürstendamm 1", "postal_code": "10719", "city": "Berlin", "country": "DE"});
-    let customer =
-        json!({"name": "Ada Lovelace", "email": "ada@example.org", "address": address, "payment": "invoice"});
-    serde_json::from_value(customer).expect("a customer")
 }
 
 fn example_new_order() -> NewOrder {
@@ -79,11 +71,6 @@ pub(super) fn delivered() -> Order {
         customer: Some(customer()),
         ..order()
     }
-}
-
-/// Example of a line with too little stock.
-pub(super) fn short(item: u32, left: Option<u64>) -> Shortfall {
-    Shortfall { item: ItemId(item), requested: quantity(2), left }
 }
 
 pub(in crate::api) fn create() -> Described {

@@ -1,9 +1,9 @@
 //! Description of `/api/v1/shop`.
 
-use super::describe::{Described, V1};
 use domain::ProblemKind;
 use public_api::shop::{DeliveryPrice, DeliveryStep, ShopInfo};
 use shop::settings::ShopSettings;
+use web::openapi::{Described, V1};
 
 pub(in crate::api) fn show() -> Described {
     let germany = DeliveryPrice {

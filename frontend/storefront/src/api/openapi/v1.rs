@@ -1,7 +1,6 @@
 //! Descriptions of the `/api/v1` endpoints for books and lists, and of this document.
 
 use super::classic::any_cursor;
-use super::describe::{Described, ErrorRow, V1, id, json_body, part, query, reference, whole, words};
 use crdt::{Actor, Content, CounterMap, Line, VersionVector};
 use domain::{Format, ItemId, ProblemKind};
 use public_api::v1::{Book, Books, List, ListPut, ListSync, ListSynced, ListWritten, Suggestions};
@@ -9,6 +8,7 @@ use serde_json::json;
 use serve::params::MAX_LIMIT;
 use utoipa::openapi::schema::{ObjectBuilder, Type};
 use web::cursor::Cursor;
+use web::openapi::{Described, ErrorRow, V1, id, json_body, part, query, reference, whole, words};
 use wire::search::{Choice, Facets, PriceBand, Suggestion};
 
 pub(super) fn novel() -> Book {

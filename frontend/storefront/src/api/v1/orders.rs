@@ -4,8 +4,8 @@
 //! in the classic API. These endpoints never start a session: the new buyer would turn a retry with the same key into another
 //! order.
 
+use crate::anonymous::check_anonymous_purchase;
 use crate::api::keyed::keyed;
-use crate::bearer::check_anonymous_purchase;
 use actix_web::http::header::LOCATION;
 use actix_web::web::{Bytes, Data, Path};
 use actix_web::{HttpRequest, HttpResponse};

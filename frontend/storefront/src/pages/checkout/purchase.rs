@@ -4,7 +4,7 @@ use super::customer::{Details, DetailsError};
 use super::form::ShownTotal;
 use super::notice::Occasion;
 use super::{CheckoutVisit, FOUND, GiftSource, Source};
-use crate::bearer::check_anonymous_form;
+use crate::anonymous::check_anonymous_form;
 use crate::pages::cart::{in_words, with_alert};
 use crate::pages::give::{self, GiftRefusal};
 use actix_web::HttpResponse;

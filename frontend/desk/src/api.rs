@@ -1,0 +1,60 @@
+//! `/api/v1/desk`: the work of the desk for tills, shipping tools and scripts. Every operation needs a token.
+
+mod bodies;
+mod counter;
+mod docs;
+mod lists;
+mod order;
+
+pub use docs::SCHEMAS;
+
+use actix_web::HttpResponse;
+use serde::Serialize;
+use serve::endpoint::{Endpoint, at};
+use web::headers::NOT_KEPT;
+use web::visitor;
+
+/// Maximum size of a request with books, in bytes.
+const LINES_BYTES: usize = 256 * 1024;
+const LINES: &str = r#"{"lines":[{"item":4294967000,"quantity":1}]}"#;
+
+/// The endpoints, with paths relative to `/api/v1`.
+pub fn endpoints() -> Vec<Endpoint> {
+    vec![
+        at("/desk/orders").read(lists::orders).operator().described(docs::orders),
+        at("/desk/order-changes").read(lists::changes).operator().described(docs::changes),
+        at("/desk/orders/{number}").read(order::show).operator().described(docs::order),
+        at("/desk/orders/{number}/documents/{document}").read(order::document).operator().described(docs::document),
+        at("/desk/orders/{number}/pack").post(order::pack).operator().described(docs::pack).example(r#"{"copies":1}"#),
+        at("/desk/orders/{number}/ship")
+            .post(order::ship)
+            .operator()
+            .described(docs::ship)
+            .example(r#"{"carrier":"DHL","number":"00340434"}"#),
+        at("/desk/orders/{number}/cancel").post(order::cancel).operator().described(docs::cancel),
+        at("/desk/orders/{number}/payments")
+            .post(order::pay)
+            .operator()
+            .described(docs::pay)
+            .example(r#"{"before":0,"amount_cents":1250,"method":"transfer"}"#),
+        at("/desk/counter-sales")
+            .body_up_to(LINES_BYTES)
+            .post(counter::hand_over)
+            .operator()
+            .described(docs::hand_over)
+            .example(LINES),
+        at("/desk/deliveries")
+            .body_up_to(LINES_BYTES)
+            .post(counter::receive)
+            .operator()
+            .described(docs::receive)
+            .example(LINES),
+    ]
+}
+
+/// Returns a response that no cache may store. `stale`: whether the latest orders may be missing.
+fn respond(body: &impl Serialize, stale: bool) -> HttpResponse {
+    let mut response = HttpResponse::Ok();
+    visitor::mark_stale(&mut response, stale);
+    response.insert_header(NOT_KEPT).json(body)
+}

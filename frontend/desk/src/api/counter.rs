@@ -1,0 +1,152 @@
+//! Sales at the counter and deliveries of books, each once for its `Idempotency-Key`.
+
+use super::bodies::{BookLine, BookLines, DeskOrder, ReceivedBook, ReceivedBooks};
+use super::respond;
+use actix_web::web::Data;
+use actix_web::{HttpRequest, HttpResponse};
+use domain::sale::{Basket, Line};
+use domain::{IdempotencyKey, Isbn, ItemId, NotValid, OperatorName, Problem, ProblemKind};
+use futures::{StreamExt as _, TryStreamExt as _, stream};
+use serve::Refusal;
+use serve::input::Json;
+use serve::params::idempotency_key;
+use shop::Shop;
+use shop::cart::basket_problem;
+use shop::counter::{HandOverError, MAX_COPIES, MAX_RECEIVED_TITLES, derived_key};
+use shop::session::Seen;
+use std::collections::BTreeMap;
+use web::bearer::SellerToken;
+
+/// Books that are looked up at once.
+const CONCURRENT_BOOKS: usize = 16;
+/// Maximum characters of an item number that is looked up.
+const MAX_SKU_LENGTH: usize = 200;
+
+/// Returns the key of a request. It belongs to the token's name: two tills may print the same receipt number, and a new token
+/// with the old name repeats the old requests.
+fn key(request: &HttpRequest, by: &OperatorName) -> Result<IdempotencyKey, Problem> {
+    let detail = "Idempotency-Key is missing: send the number of the receipt or the delivery note.";
+    let key = idempotency_key(request)?.ok_or_else(|| Problem::missing("Idempotency-Key", detail))?;
+    Ok(derived_key(&key, &by.as_str().to_lowercase()))
+}
+
+/// Returns the book with this ISBN, item number or id. `path` leads to these fields in the request.
+pub(super) async fn find_book(
+    shop: &Shop,
+    isbn: Option<Isbn>,
+    sku: Option<&str>,
+    item: Option<ItemId>,
+    path: &str,
+) -> Result<ItemId, Problem> {
+    let (field, found) = match (isbn, sku.map(str::trim), item) {
+        (Some(isbn), None, None) => ("isbn", shop.inventory.by_isbn(isbn).await?),
+        (None, Some(sku), None) if sku.is_empty() || sku.chars().count() > MAX_SKU_LENGTH => ("sku", None),
+        (None, Some(sku), None) => ("sku", shop.inventory.by_sku(sku).await?),
+        (None, None, Some(item)) => match shop.browse.book(item, &Seen::default()).await.map_err(Problem::from) {
+            Ok(_) => ("item", Some(item)),
+            Err(problem) if problem.status == 404 => ("item", None),
+            Err(problem) => return Err(problem),
+        },
+        _ => return Err(Problem::invalid(&format!("{path}isbn"), "Name a book by exactly one of isbn, sku and item.")),
+    };
+    found.ok_or_else(|| {
+        let detail = format!("{path}{field}: the shop has no such book. Enter it at the desk first.");
+        Problem::definite(404, ProblemKind::NoSuchItem, detail).at(&format!("{path}{field}"))
+    })
+}
+
+/// Returns the copies of each book. Nothing is booked unless all books are known.
+async fn copies_by_book(shop: &Shop, lines: Vec<BookLine>) -> Result<BTreeMap<ItemId, u32>, Problem> {
+    if !(1..=MAX_RECEIVED_TITLES).contains(&lines.len()) {
+        return Err(Problem::invalid("lines", format!("lines has 1 to {MAX_RECEIVED_TITLES} entries.")));
+    }
+    let find = |(index, line): (usize, BookLine)| async move {
+        let item =
+            find_book(shop, line.isbn, line.sku.as_deref(), line.item.map(ItemId), &format!("lines[{index}].")).await?;
+        Ok::<_, Problem>((item, line.quantity.unwrap_or(1)))
+    };
+    let found: Vec<_> = stream::iter(lines).enumerate().map(find).buffered(CONCURRENT_BOOKS).try_collect().await?;
+    let mut books = BTreeMap::<ItemId, u32>::new();
+    for (index, (item, quantity)) in found.into_iter().enumerate() {
+        let copies = books.entry(item).or_default();
+        *copies = copies.saturating_add(quantity);
+        if quantity == 0 || *copies > MAX_COPIES {
+            let detail = format!("A book has 1 to {MAX_COPIES} copies.");
+            return Err(Problem::invalid(&format!("lines[{index}].quantity"), detail));
+        }
+    }
+    Ok(books)
+}
+
+fn basket(books: BTreeMap<ItemId, u32>) -> Result<Basket, NotValid> {
+    let line = |(item, copies): (ItemId, u32)| Ok(Line { item, quantity: u64::from(copies).try_into()? });
+    books.into_iter().map(line).collect::<Result<Vec<_>, NotValid>>()?.try_into()
+}
+
+/// Sells books that a customer takes along.
+pub(super) async fn hand_over(
+    SellerToken(by): SellerToken,
+    shop: Data<Shop>,
+    request: HttpRequest,
+    Json(BookLines { lines }): Json<BookLines>,
+) -> Result<HttpResponse, Refusal> {
+    let key = key(&request, &by)?;
+    let basket =
+        basket(copies_by_book(&shop, lines).await?).map_err(|error| Problem::named(format!("lines: {error}.")))?;
+    let order = shop.counter.hand_over(&key, basket, &by).await.map_err(|error| match error {
+        HandOverError::Purchase(error) => basket_problem(&error),
+        HandOverError::Step(problem) => problem,
+    })?;
+    Ok(respond(&DeskOrder::load(&shop, order).await, false))
+}
+
+/// Adds delivered copies to the stock.
+pub(super) async fn receive(
+    SellerToken(by): SellerToken,
+    shop: Data<Shop>,
+    request: HttpRequest,
+    Json(BookLines { lines }): Json<BookLines>,
+) -> Result<HttpResponse, Refusal> {
+    let key = key(&request, &by)?;
+    let copies = copies_by_book(&shop, lines).await?;
+    let mut books = Vec::new();
+    let mut failures = Vec::new();
+    for (item, result) in shop.counter.receive(&key, &copies, &by).await {
+        match result {
+            Ok(book) => {
+                let available = book.count();
+                books.push(ReceivedBook { item, title: book.title.value, quantity: copies[&item], available });
+            }
+            Err(problem) => failures.push((item, problem)),
+        }
+    }
+    match incomplete(&failures, copies.len()) {
+        Some(problem) => Err(problem.into()),
+        None => Ok(respond(&ReceivedBooks { books }, false)),
+    }
+}
+
+/// Returns the problem of a delivery of which some titles failed. One that a repetition can solve comes first.
+fn incomplete(failures: &[(ItemId, Problem)], titles: usize) -> Option<Problem> {
+    let (item, problem) = failures.iter().find(|(_, problem)| problem.status >= 500).or(failures.first())?;
+    let advice = if problem.status >= 500 { " Repeat the request with the same key." } else { "" };
+    let detail =
+        format!("{} of {titles} titles are booked. Item {item}: {}{advice}", titles - failures.len(), problem.detail);
+    let definite = failures.len() == titles && failures.iter().all(|(_, problem)| problem.definite);
+    Some(Problem { detail, definite, ..problem.clone() })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_delivery_that_is_booked_in_part_says_so() {
+        let down = (ItemId(7), Problem::definite(503, ProblemKind::HomeUnavailable, "Its catalog is down."));
+        let detail = "2 of 3 titles are booked. Item 7: Its catalog is down. Repeat the request with the same key.";
+        let failures = [down];
+        assert_eq!(incomplete(&failures, 3), Some(Problem::uncertain(503, ProblemKind::HomeUnavailable, detail)));
+        assert!(incomplete(&failures, 1).is_some_and(|problem| problem.definite));
+        assert_eq!(incomplete(&[], 3), None);
+    }
+}

@@ -1,0 +1,324 @@
+//! Descriptions of the endpoints under `/api/v1/desk`.
+
+use super::bodies;
+use super::bodies::{
+    BookLines, DeskDocument, DeskLine, DeskOrder, DeskOrders, DeskPayment, NewPayment, OrderChanges, Packing,
+    ReceivedBook, ReceivedBooks, Shipment,
+};
+use super::lists::{DEFAULT_LIMIT, MAX_LIMIT, list_names};
+use domain::booking::{Direction, Method};
+use domain::shortfall::not_enough;
+use domain::{Fulfilment, ItemId, OrderNumber, Problem, ProblemKind};
+use public_api::tax::OrderTax;
+use public_api::v1::OrderTracking;
+use serde_json::json;
+use shop::orders::listing::{HandoverFilter, PaymentFilter};
+use utoipa::openapi::Required;
+use utoipa::openapi::path::Parameter;
+use utoipa::openapi::request_body::RequestBody;
+use utoipa::openapi::schema::{ObjectBuilder, SchemaFormat, Type};
+use web::bearer::{NO_TOKEN, ONLY_READS};
+use web::openapi::{
+    DESK, Described, ErrorRow, NamedSchema, customer, json_body_of, named_schema, part, query, reference, required_key,
+    short, whole,
+};
+
+const ISBN: &str = "9780306406157";
+const INVOICE: &str = "A3F9C1-2027-000123";
+const CREATED_MS: u64 = 1_799_053_200_000;
+
+const NO_ORDER: ErrorRow = (404, ProblemKind::NoSuchOrder, "There is no order with this number.");
+const NO_BOOK: ErrorRow =
+    (404, ProblemKind::NoSuchItem, "lines[0].isbn: the shop has no such book. Enter it at the desk first.");
+const WRONG_MEDIA_TYPE: ErrorRow =
+    (415, ProblemKind::WrongMediaType, "The body must be sent as Content-Type: application/json.");
+const WRONG_LIMIT: ErrorRow = (422, ProblemKind::Invalid, "limit is a whole number from 1 to 200.");
+
+fn example_order() -> DeskOrder {
+    let number = OrderNumber(196);
+    let line = DeskLine {
+        item: ItemId(44),
+        isbn: ISBN.parse().ok(),
+        sku: None,
+        title: Some("Pride and Prejudice".into()),
+        shelf: Some("Novels A".into()),
+        quantity: 2,
+        to_pack: 2,
+        returned: 0,
+        price_cents: 875,
+    };
+    let payment = DeskPayment {
+        direction: Direction::Payment,
+        amount_cents: 2140,
+        method: Some(Method::Transfer),
+        reference: None,
+        recorded_ms: CREATED_MS + 3_600_000,
+        reversed_ms: None,
+    };
+    let invoice = DeskDocument {
+        number: INVOICE.into(),
+        is_invoice: true,
+        day: "2027-01-04".into(),
+        net_cents: 2000,
+        tax_cents: 140,
+        gross_cents: 2140,
+        replaced_by: None,
+        pdf: format!("/api/v1/desk/orders/{number}/documents/{INVOICE}"),
+    };
+    DeskOrder {
+        number,
+        short_number: number.short(),
+        created_ms: CREATED_MS,
+        fulfilment: Fulfilment::Shipped,
+        fulfilment_ms: CREATED_MS + 7_200_000,
+        handover: HandoverFilter::Delivery,
+        payment: Some(PaymentFilter::Paid),
+        customer: Some(customer()),
+        customer_missing: None,
+        lines: vec![line],
+        copies: 2,
+        total_cents: 2140,
+        delivery_cents: 390,
+        taxes: vec![OrderTax { percent: "7".into(), net_cents: 2000, tax_cents: 140, exemption: None }],
+        tax_added: false,
+        paid_cents: 2140,
+        refunded_cents: 0,
+        due_cents: 0,
+        refund_due_cents: 0,
+        payments: vec![payment],
+        online_payment: None,
+        documents: vec![invoice],
+        tracking: Some(OrderTracking { carrier: Some("Bike courier".into()), number: Some("17".into()), link: None }),
+    }
+}
+
+fn text() -> ObjectBuilder {
+    ObjectBuilder::new().schema_type(Type::String)
+}
+
+fn choice(values: &[&str]) -> ObjectBuilder {
+    text().enum_values(Some(values.iter().copied()))
+}
+
+fn number() -> Parameter {
+    part("number", text(), "`number` or `short_number` of the order.", "B17")
+}
+
+fn limit() -> Parameter {
+    let schema = whole(1, MAX_LIMIT.into()).default(Some(json!(DEFAULT_LIMIT)));
+    query("limit", false, schema, "Maximum orders of the answer.", 10)
+}
+
+fn optional(mut body: RequestBody) -> RequestBody {
+    body.required = Some(Required::False);
+    body
+}
+
+/// Starts the description of an operation that every token may use.
+fn reading(id: &str, summary: &str, description: &str) -> Described {
+    Described::new(DESK, id, summary, description).needs_token().refuses(&[
+        (401, ProblemKind::MissingToken, NO_TOKEN),
+        (403, ProblemKind::NotEncrypted, "In a shop on several machines, this works only on one of its machines."),
+        (503, ProblemKind::OrdersUnavailable, "Orders can't be shown at the moment; try again in a moment."),
+    ])
+}
+
+/// Starts the description of an operation for tokens that may sell and pack.
+fn writing(id: &str, summary: &str, description: &str) -> Described {
+    reading(id, summary, description)
+        .refuses(&[
+            (400, ProblemKind::BrokenJson, "The body is not JSON."),
+            (403, ProblemKind::WrongRole, ONLY_READS),
+            (413, ProblemKind::TooLarge, "The body is larger than this route allows."),
+        ])
+        .refuses_as(Problem::uncertain(503, ProblemKind::NoAnswer, "No answer came in time. Repeat the request."))
+}
+
+/// Starts the description of a change of one order.
+fn changing(id: &str, summary: &str, description: &str) -> Described {
+    writing(id, summary, description)
+        .takes([number()])
+        .answers(200, "The order.", &example_order())
+        .refuses(&[NO_ORDER])
+}
+
+pub(super) fn orders() -> Described {
+    let day = || text().format(Some(SchemaFormat::Custom("date".into())));
+    let payments = ["due", "paid", "refund-due", "refunded"];
+    reading(
+        "deskOrders",
+        "List or search the shop's orders",
+        "Lists of open work begin with the oldest order, all others with the latest. Filters can be combined; `q` stands \
+         alone. `X-Stale: 1` means that the latest orders may be missing.",
+    )
+    .takes([
+        query("list", false, choice(&list_names()), "A list of the desk, or a state of fulfilment.", "to-pack"),
+        query("from", false, day(), "The first day on which the orders were placed, in the shop's time zone.", "2027-01-01"),
+        query("to", false, day(), "The last such day.", "2027-01-31"),
+        query("handover", false, choice(&["collection", "delivery", "counter"]), "How they reach the customer.", "delivery"),
+        query("payment", false, choice(&payments), "Where their money is.", "due"),
+        query("isbn", false, text(), "Only orders with this book.", ISBN),
+        query("sku", false, text(), "The same, by the shop's own item number.", "K-1042"),
+        query("item", false, reference::<ItemId>(), "The same, by the book's id.", 44),
+        query(
+            "q",
+            false,
+            text().min_length(Some(1)).max_length(Some(200)),
+            "A name, company, e-mail address, phone number, title, or the number of an order or an invoice.",
+            "lovelace",
+        ),
+        limit(),
+        query("cursor", false, text(), "`next` of the previous page.", "1799053200000-196"),
+    ])
+    .answers(200, "The orders.", &DeskOrders { orders: vec![example_order()], total: 1, next: None })
+    .refuses(&[(404, ProblemKind::NoSuchItem, "isbn: the shop has no such book."), WRONG_LIMIT])
+}
+
+pub(super) fn changes() -> Described {
+    let cursor = "00000000000000000000000000000001-412-9f3a61c2";
+    reading(
+        "deskOrderChanges",
+        "List the orders that have changed since the last request",
+        "Without `cursor`, it begins with the shop's first order. Repeat the request with the `cursor` of the answer while \
+         `has_more` is true, and later for what is new. No change is missed, but an order can come more than once.",
+    )
+    .takes([limit(), query("cursor", false, text(), "`cursor` of the previous answer.", cursor)])
+    .answers(200, "The orders.", &OrderChanges { orders: vec![example_order()], cursor: cursor.into(), has_more: false })
+    .refuses(&[WRONG_LIMIT])
+}
+
+pub(super) fn order() -> Described {
+    reading("deskOrder", "Show an order", "With its customer, lines, amounts, payments, documents and tracking.")
+        .takes([number()])
+        .answers(200, "The order.", &example_order())
+        .refuses(&[NO_ORDER])
+}
+
+pub(super) fn document() -> Described {
+    reading("deskDocument", "Download an invoice or a credit note", "`pdf` of a document in an order has this path.")
+        .takes([number(), part("document", text(), "The number of the document.", INVOICE)])
+        .answers_text("application/pdf", "The file.", "%PDF-…")
+        .refuses(&[
+            (404, ProblemKind::NoSuchDocument, "This order has no document with this number."),
+            (409, ProblemKind::Unreadable, "The shop's server has no font for a character of this document."),
+        ])
+}
+
+pub(super) fn pack() -> Described {
+    changing(
+        "deskPack",
+        "Mark an order as packed",
+        "Its invoice is then issued, and a customer who collects it gets a mail. An order that is packed or shipped stays \
+         as it is. One that is paid in advance or online has to be paid first (409, `not-paid`).",
+    )
+    .takes_body(optional(json_body_of::<Packing>(&json!({"copies": 2}), "What the parcel contains.")))
+    .refuses(&[
+        (409, ProblemKind::OrderChanged, "The order has changed since it was read: read it again."),
+        (422, ProblemKind::Invalid, "copies: invalid type."),
+    ])
+}
+
+pub(super) fn ship() -> Described {
+    let example = json!({"carrier": "DHL", "number": "00340434161094042557"});
+    changing(
+        "deskShip",
+        "Mark a packed order as sent or handed over",
+        "The customer of a delivery gets a mail with the tracking. For an order that is shipped already, another tracking \
+         replaces the old one. A collection has none.",
+    )
+    .takes_body(optional(json_body_of::<Shipment>(&example, "The tracking of the parcel.")))
+    .refuses(&[
+        (409, ProblemKind::StepNotAllowed, "This order is not packed yet. Pack it first."),
+        (422, ProblemKind::Invalid, "A carrier needs a number or a link."),
+    ])
+}
+
+pub(super) fn cancel() -> Described {
+    changing(
+        "deskCancel",
+        "Cancel an order",
+        "Its copies are for sale again, an invoice gets a credit note, and the customer gets a mail. An online payment goes \
+         back to the card by itself. This can't be undone.",
+    )
+    .refuses(&[(409, ProblemKind::StepNotAllowed, "This order has left the shop. Record a return at the desk.")])
+}
+
+pub(super) fn pay() -> Described {
+    let example = json!({"before": 0, "amount_cents": 2140, "method": "transfer"});
+    changing(
+        "deskPay",
+        "Record a payment",
+        "The same `before`, amount and method are the same payment. If staff have recorded another one meanwhile, nothing is \
+         recorded (409, `order-changed`). More than is due needs `allow_excess` (409, `no-such-step`). An order that \
+         waits for its online payment takes no other (409, `no-such-step`).",
+    )
+    .takes_body(json_body_of::<NewPayment>(&example, "The payment."))
+    .refuses(&[
+        (409, ProblemKind::OrderChanged, "before has to be 1 now: read the order again. Nothing was recorded."),
+        WRONG_MEDIA_TYPE,
+        (422, ProblemKind::Invalid, "amount_cents is from 1 to 1000000000."),
+    ])
+}
+
+fn lines(description: &str) -> RequestBody {
+    json_body_of::<BookLines>(&json!({"lines": [{"isbn": ISBN, "quantity": 2}, {"sku": "K-1042"}]}), description)
+}
+
+pub(super) fn hand_over() -> Described {
+    let order = DeskOrder {
+        handover: HandoverFilter::Counter,
+        customer: None,
+        total_cents: 1750,
+        delivery_cents: 0,
+        taxes: Vec::new(),
+        paid_cents: 0,
+        payments: Vec::new(),
+        documents: Vec::new(),
+        tracking: None,
+        ..example_order()
+    };
+    writing(
+        "deskCounterSale",
+        "Take books that were sold at the counter out of stock",
+        "All lines or none: up to 100 books with up to 100 copies each. The order has no customer, payment, invoice or mail, \
+         because the till takes the money. The same key returns the same order; with other books it is refused (422).",
+    )
+    .takes([required_key("The till's receipt number. It must never come again for a token with this name.", "2027-000815")])
+    .takes_body(lines("The books."))
+    .answers(200, "The order, which is handed over.", &order)
+    .refuses(&[NO_BOOK, WRONG_MEDIA_TYPE, (422, ProblemKind::OtherBasket, "This key belongs to an order of other books.")])
+    .refuses_as(not_enough(&[short(44, Some(1))]))
+}
+
+pub(super) fn receive() -> Described {
+    let book = ReceivedBook { item: ItemId(44), title: "Pride and Prejudice".into(), quantity: 2, available: 5 };
+    writing(
+        "deskDelivery",
+        "Add delivered books to the stock",
+        "If a book is unknown, nothing is added. Each title is added once for a key, so after a 503 the same request adds \
+         only the rest.",
+    )
+    .takes([required_key("The supplier and the number of the delivery note.", "wholesaler-4711")])
+    .takes_body(lines("The books."))
+    .answers(200, "All books are in stock.", &ReceivedBooks { books: vec![book] })
+    .refuses(&[NO_BOOK, WRONG_MEDIA_TYPE, (422, ProblemKind::KeyReused, "This key was used for another number of copies.")])
+}
+
+/// The schemas that only `/api/v1/desk` uses.
+pub const SCHEMAS: &[fn() -> NamedSchema] = &[
+    named_schema::<DeskOrder>,
+    named_schema::<DeskLine>,
+    named_schema::<DeskPayment>,
+    named_schema::<bodies::DeskOnlinePayment>,
+    named_schema::<bodies::DeskObstacle>,
+    named_schema::<DeskDocument>,
+    named_schema::<DeskOrders>,
+    named_schema::<OrderChanges>,
+    named_schema::<Packing>,
+    named_schema::<Shipment>,
+    named_schema::<NewPayment>,
+    named_schema::<BookLines>,
+    named_schema::<bodies::BookLine>,
+    named_schema::<ReceivedBooks>,
+    named_schema::<ReceivedBook>,
+];

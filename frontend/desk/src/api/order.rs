@@ -1,0 +1,189 @@
+//! One order: reads it and its documents, packs, ships and cancels it, and records payments. A repetition changes nothing.
+
+use super::bodies::{DeskOrder, NewPayment, Packing, Shipment};
+use super::respond;
+use actix_web::HttpResponse;
+use actix_web::http::header::ContentDisposition;
+use actix_web::web::{Bytes, Data, Path};
+use domain::booking::{Booking, Direction, Method};
+use domain::event::EventKind;
+use domain::money::has_decimals;
+use domain::order::Order;
+use domain::tracking::Tracking;
+use domain::{Fulfilment, Money, Problem, ProblemKind};
+use order_rules::step_obstacle::{StepObstacle, Warning, step_obstacle};
+use serde::de::DeserializeOwned;
+use serve::Refusal;
+use serve::input::{Json, parse_json};
+use shop::Shop;
+use shop::orders::OrderLookupError;
+use shop::orders::packing::StaffStep;
+use web::bearer::{ReaderToken, SellerToken};
+use web::headers::NOT_KEPT;
+
+async fn load(shop: &Shop, number: &str) -> Result<Order, Problem> {
+    let unknown = || Problem::definite(404, ProblemKind::NoSuchOrder, "There is no order with this number.");
+    shop.order_reader.by_number(number.parse().map_err(|_| unknown())?).await.map_err(|error| match error {
+        OrderLookupError::Unknown => unknown(),
+        OrderLookupError::Unreachable => error.into(),
+    })
+}
+
+/// Parses a body that may be omitted.
+fn optional<T: DeserializeOwned + Default>(body: &Bytes) -> Result<T, Problem> {
+    if body.iter().all(u8::is_ascii_whitespace) { Ok(T::default()) } else { parse_json(body) }
+}
+
+/// Answers with the changed order.
+async fn changed(shop: &Shop, result: Result<Order, Problem>) -> Result<HttpResponse, Refusal> {
+    let order = result.map_err(|problem| match problem.kind {
+        ProblemKind::OrderChanged => {
+            Problem { detail: "The order has changed since it was read: read it again.".into(), ..problem }
+        }
+        _ => problem,
+    })?;
+    Ok(respond(&DeskOrder::load(shop, order).await, false))
+}
+
+fn not_allowed(detail: &str) -> Problem {
+    Problem::definite(409, ProblemKind::StepNotAllowed, detail)
+}
+
+/// Takes a step, unless the order is past it or can't take it.
+async fn advance(
+    shop: &Shop,
+    step: StaffStep<'_>,
+    to: Fulfilment,
+    tracking: Option<Tracking>,
+) -> Result<Order, Problem> {
+    use Fulfilment::{Cancelled, Packed, Placed, Shipped};
+    let from = step.order.fulfilment();
+    match step_obstacle(step.order, to) {
+        // A program may repeat its request after the parcel has left.
+        _ if (from, to) == (Shipped, Packed) => Ok(step.order.clone()),
+        Some(StepObstacle::Prohibition(prohibition)) => Err(prohibition.into()),
+        Some(StepObstacle::Warning(Warning::Withdrawn)) => {
+            Err(not_allowed("The customer has withdrawn from all books of this order. Cancel it."))
+        }
+        Some(StepObstacle::Warning(Warning::AddressErased | Warning::TestPayment)) | None => {
+            // A repetition succeeds, whatever the customer has done since.
+            let step = StaffStep { shown_copies: step.shown_copies.filter(|_| from != to), ..step };
+            match to {
+                Shipped => shop.orders.ship_order(step, tracking).await,
+                Placed | Packed | Cancelled => shop.orders.advance_order(step, to).await,
+            }
+        }
+    }
+}
+
+pub(super) async fn show(_: ReaderToken, shop: Data<Shop>, number: Path<String>) -> Result<HttpResponse, Refusal> {
+    let order = load(&shop, &number).await?;
+    Ok(respond(&DeskOrder::load(&shop, order).await, false))
+}
+
+/// Returns the PDF file of an invoice or a credit note.
+pub(super) async fn document(
+    _: ReaderToken,
+    shop: Data<Shop>,
+    path: Path<(String, String)>,
+) -> Result<HttpResponse, Refusal> {
+    let (number, document) = path.into_inner();
+    let text = shop.documents.document_text(&load(&shop, &number).await?, &document).await?;
+    let file = text.to_pdf().await.map_err(|_| {
+        let detail = "The shop's server has no font for a character of this document. Print its page at the desk.";
+        Problem::definite(409, ProblemKind::Unreadable, detail)
+    })?;
+    Ok(HttpResponse::Ok()
+        .content_type("application/pdf")
+        .insert_header(ContentDisposition::attachment(format!("{document}.pdf")))
+        .insert_header(NOT_KEPT)
+        .body(file))
+}
+
+pub(super) async fn pack(
+    SellerToken(by): SellerToken,
+    shop: Data<Shop>,
+    number: Path<String>,
+    body: Bytes,
+) -> Result<HttpResponse, Refusal> {
+    let Packing { copies } = optional(&body)?;
+    let order = load(&shop, &number).await?;
+    let step = StaffStep { shown_copies: copies, ..StaffStep::new(&order, &by) };
+    changed(&shop, advance(&shop, step, Fulfilment::Packed, None).await).await
+}
+
+pub(super) async fn ship(
+    SellerToken(by): SellerToken,
+    shop: Data<Shop>,
+    number: Path<String>,
+    body: Bytes,
+) -> Result<HttpResponse, Refusal> {
+    let shipment: Shipment = optional(&body)?;
+    let tracking = tracking(&shipment)?;
+    let order = load(&shop, &number).await?;
+    let new_tracking = tracking.filter(|tracking| order.tracking() != Some(tracking));
+    let step = StaffStep { shown_copies: shipment.copies, ..StaffStep::new(&order, &by) };
+    changed(&shop, advance(&shop, step, Fulfilment::Shipped, new_tracking).await).await
+}
+
+fn tracking(shipment: &Shipment) -> Result<Option<Tracking>, Problem> {
+    let [carrier, number, link] =
+        [&shipment.carrier, &shipment.number, &shipment.link].map(|text| text.as_deref().unwrap_or_default());
+    match Tracking::from_input(carrier, number, link)? {
+        None if !carrier.trim().is_empty() => Err(Problem::invalid("number", "A carrier needs a number or a link.")),
+        tracking => Ok(tracking),
+    }
+}
+
+pub(super) async fn cancel(
+    SellerToken(by): SellerToken,
+    shop: Data<Shop>,
+    number: Path<String>,
+) -> Result<HttpResponse, Refusal> {
+    let order = load(&shop, &number).await?;
+    changed(&shop, advance(&shop, StaffStep::new(&order, &by), Fulfilment::Cancelled, None).await).await
+}
+
+/// Records a payment.
+pub(super) async fn pay(
+    SellerToken(by): SellerToken,
+    shop: Data<Shop>,
+    number: Path<String>,
+    Json(payment): Json<NewPayment>,
+) -> Result<HttpResponse, Refusal> {
+    let NewPayment { before, amount_cents: cents, method, allow_excess } = payment;
+    let is_whole = has_decimals(&shop.currency) || cents.is_multiple_of(100);
+    if cents == 0 || cents > Money::MAX_CENTS || !is_whole {
+        let detail = "amount_cents is from 1 to 1000000000, and a multiple of 100 in a currency without decimals.";
+        return Err(Problem::invalid("amount_cents", detail).into());
+    }
+    if !Method::BY_HAND.contains(&method) {
+        let detail =
+            "method is cash, card or transfer. The shop records online payments itself, when Stripe reports them.";
+        return Err(Problem::invalid("method", detail).into());
+    }
+    let order = load(&shop, &number).await?;
+    let booking =
+        Booking { before: before as usize, direction: Direction::Payment, cents: cents.into(), method: Some(method) };
+    if !order.has_event(&EventKind::Booked(booking)) {
+        check_new_payment(&order, booking, allow_excess)?;
+    }
+    changed(&shop, shop.orders.record_booking(&order, booking, &by).await).await
+}
+
+fn check_new_payment(order: &Order, booking: Booking, allow_excess: bool) -> Result<(), Problem> {
+    if order.is_counter_sale() {
+        return Err(not_allowed("The till takes the money for a sale at the counter, so it has no payments here."));
+    }
+    let recorded = order.bookings().len();
+    if booking.before != recorded {
+        let detail = format!("before has to be {recorded} now: read the order again. Nothing was recorded.");
+        return Err(Problem::definite(409, ProblemKind::OrderChanged, detail).at("before"));
+    }
+    let due_cents = order.payment_due_cents();
+    if booking.cents > due_cents && !allow_excess {
+        let detail = format!("Only {due_cents} cents are due. Send allow_excess to record more all the same.");
+        return Err(not_allowed(&detail).at("amount_cents"));
+    }
+    Ok(())
+}

@@ -1,0 +1,150 @@
+//! `/desk/settings/appearance`: the shop's logo, accent colour, home page, about page, and whether its status is public.
+//!
+//! Each section is a form of its own. `logo.rs` and `picks.rs` read theirs, and `page.rs` shows all.
+
+pub(crate) mod logo;
+mod page;
+pub(crate) mod picks;
+
+use actix_web::http::StatusCode;
+use actix_web::web::Data;
+use actix_web::{HttpRequest, HttpResponse};
+use desk::access::{Administrator, AdministratorForm};
+use domain::{Problem, ProblemKind};
+use page::{Part, View};
+use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
+use serde::Deserialize;
+use serve::input::parse_pairs;
+use shop::Shop;
+use shop::desk::OperatorSession;
+use shop::settings::appearance::{Accent, Logo, PublicStatus, Rendition};
+use shop::settings::{SaveError, Setting, SettingsForm};
+use std::collections::BTreeMap;
+use text::Texts;
+use web::failure::PageRefusal;
+use web::page::{see_other, status_of};
+use web::visitor;
+
+/// Maximum size of a form, in bytes: the about page at its limit, with every byte encoded as three.
+pub(crate) const FORM_BYTES: usize = 256 * 1024;
+
+type Response = Result<HttpResponse, PageRefusal>;
+
+/// The query of the page after a form.
+#[derive(Deserialize)]
+struct SavedQuery {
+    /// The id of the part that was saved.
+    #[serde(default)]
+    saved: String,
+    /// The logo that was replaced or removed.
+    #[serde(default)]
+    was: String,
+}
+
+pub(crate) async fn show(Administrator(session): Administrator, shop: Data<Shop>, request: HttpRequest) -> Response {
+    let query: SavedQuery = parse_pairs(request.query_string().as_bytes())?;
+    // Another frontend may have changed the settings a moment ago.
+    shop.settings.refresh().await;
+    let view = View { saved: Part::from_id(&query.saved), previous_logo: query.was.parse().ok(), ..View::default() };
+    Editor { shop: &shop, request: &request, session }.show(StatusCode::OK, view).await
+}
+
+/// Saves the fields that a form sends. The field `logo` names a stored picture, or is empty to remove the logo.
+pub(crate) async fn change(
+    shop: Data<Shop>,
+    AdministratorForm(session, mut fields): AdministratorForm<BTreeMap<String, String>>,
+    request: HttpRequest,
+) -> Response {
+    let editor = Editor { shop: &shop, request: &request, session };
+    let mut form = SettingsForm { baseline: fields.remove("baseline").unwrap_or_default(), ..SettingsForm::default() };
+    let mut part = Part::Home;
+    for (name, text) in fields {
+        let field = Setting::named(&name).and_then(|setting| Some((setting, Part::with_field(setting)?)));
+        let setting;
+        (setting, part) = field.ok_or_else(|| Problem::invalid(&name, format!("This form has no field “{name}”.")))?;
+        match editor.read_field(setting, text).await {
+            Ok(text) => form.texts.insert(setting, text),
+            Err(message) => return editor.refuse(StatusCode::UNPROCESSABLE_ENTITY, part, message).await,
+        };
+    }
+    editor.save(part, form).await
+}
+
+/// An administrator's request.
+struct Editor<'a> {
+    shop: &'a Shop,
+    request: &'a HttpRequest,
+    session: OperatorSession,
+}
+
+impl Editor<'_> {
+    fn texts(&self) -> Texts {
+        visitor::texts(self.request)
+    }
+
+    /// Returns the text of a field as it is stored, or why it is refused.
+    async fn read_field(&self, setting: Setting, text: String) -> Result<String, &'static str> {
+        let words = self.texts().desk_appearance();
+        match setting {
+            _ if text.is_empty() => Ok(text),
+            Setting::Accent => {
+                let accent = Accent(text.parse().map_err(|()| words.no_colour())?);
+                Ok(if accent == Accent::default() { String::new() } else { accent.0.to_string() })
+            }
+            Setting::Logo => {
+                let logo: Logo = text.parse().map_err(|()| words.unknown_logo())?;
+                let png = self.shop.settings.logos.png(logo.hash, Rendition::Print).await;
+                png.map_err(|_| words.not_stored())?.map(|_| logo.to_string()).ok_or(words.unknown_logo())
+            }
+            Setting::PublicStatus if PublicStatus::from_value(&text).is_none() => Err(words.no_status()),
+            _ => Ok(text),
+        }
+    }
+
+    /// Saves a form and redirects to its part, or shows it again with its error.
+    async fn save(&self, part: Part, form: SettingsForm) -> Response {
+        let (shop, texts) = (self.shop, self.texts());
+        shop.settings.loaded().await.map_err(Problem::from)?;
+        let (status, setting, message) = match shop.settings.save(&form, &shop.currency, texts).await {
+            Ok(draft) => {
+                let who = self.session.who();
+                tracing::info!(operator = self.session.name(), %who, "the appearance of the shop was changed");
+                shop.changes.record_settings(who, &draft).await;
+                let (was, now) = (&draft.stored[&Setting::Logo], &draft.texts[&Setting::Logo]);
+                let hash = |text: &str| text.parse::<Logo>().ok().map(|logo| logo.hash);
+                let undo = if hash(was).is_none_or(|old| Some(old) == hash(now)) {
+                    String::new()
+                } else {
+                    format!("&was={}", utf8_percent_encode(was, NON_ALPHANUMERIC))
+                };
+                return Ok(see_other(&format!("/desk/settings/appearance?saved={id}{undo}#{id}", id = part.id())));
+            }
+            Err(SaveError::Refused(draft, errors)) => match errors.into_iter().next() {
+                Some(error) => (StatusCode::UNPROCESSABLE_ENTITY, Some(error.setting), error.message),
+                None => {
+                    (StatusCode::CONFLICT, draft.conflicts.first().copied(), texts.desk_appearance().conflict().into())
+                }
+            },
+            Err(SaveError::Store(error)) => return self.refuse_unstored(part, error.into(), form).await,
+        };
+        self.show(status, View { form, error: Some((part, message)), invalid: setting, ..View::default() }).await
+    }
+
+    /// Shows a form again that the cart tier has not stored.
+    async fn refuse_unstored(&self, part: Part, problem: Problem, form: SettingsForm) -> Response {
+        if matches!(problem.kind, ProblemKind::NoCarts) {
+            return Err(problem.into());
+        }
+        let error = Some((part, self.texts().desk_appearance().not_stored().into()));
+        self.show(status_of(&problem), View { form, error, ..View::default() }).await
+    }
+
+    async fn refuse(&self, status: StatusCode, part: Part, message: impl Into<String>) -> Response {
+        self.show(status, View { error: Some((part, message.into())), ..View::default() }).await
+    }
+}
+
+/// Returns the form that sets one setting, whatever it is now.
+fn form_with(setting: Setting, text: String) -> SettingsForm {
+    SettingsForm { texts: [(setting, text)].into(), ..SettingsForm::default() }
+}

@@ -1,0 +1,151 @@
+//! The page with the forms of the shop's appearance.
+
+use super::picks::{Candidates, PickRow, pick_rows};
+use super::{Editor, Response};
+use actix_web::http::StatusCode;
+use askama::Template;
+use desk::page::{DeskFrame, Section, frame};
+use domain::Problem;
+use shop::settings::appearance::{Accent, Logo, MAX_PICKS, PublicStatus};
+use shop::settings::{Draft, Setting, SettingsForm};
+use text::areas::DeskAppearanceTexts;
+use web::page::{Frame, private_page};
+
+/// A section of the page.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Part {
+    Logo,
+    Accent,
+    Home,
+    Picks,
+    About,
+    Status,
+}
+
+impl Part {
+    const ALL: [Self; 6] = [Self::Logo, Self::Accent, Self::Home, Self::Picks, Self::About, Self::Status];
+
+    /// The id of its element.
+    pub(super) const fn id(self) -> &'static str {
+        match self {
+            Self::Logo => "logo",
+            Self::Accent => "colour",
+            Self::Home => "home",
+            Self::Picks => "picks",
+            Self::About => "about-page",
+            Self::Status => "status",
+        }
+    }
+
+    pub(super) fn from_id(id: &str) -> Option<Self> {
+        Self::ALL.into_iter().find(|part| part.id() == id)
+    }
+
+    /// Returns the part whose form has a setting as a field.
+    pub(super) const fn with_field(setting: Setting) -> Option<Self> {
+        match setting {
+            Setting::Logo => Some(Self::Logo),
+            Setting::Accent => Some(Self::Accent),
+            Setting::Headline | Setting::Introduction => Some(Self::Home),
+            Setting::About => Some(Self::About),
+            Setting::PublicStatus => Some(Self::Status),
+            _ => None,
+        }
+    }
+}
+
+/// What the page shows besides the stored settings.
+#[derive(Default)]
+pub(super) struct View {
+    /// The form that was not saved.
+    pub(super) form: SettingsForm,
+    pub(super) saved: Option<Part>,
+    /// The part that was not saved, and why.
+    pub(super) error: Option<(Part, String)>,
+    /// The field that the error is about.
+    pub(super) invalid: Option<Setting>,
+    /// The logo that can be brought back.
+    pub(super) previous_logo: Option<Logo>,
+    /// What was typed to add a staff pick.
+    pub(super) query: String,
+    pub(super) candidates: Candidates,
+}
+
+#[derive(Template)]
+#[template(path = "pages/desk/appearance.html")]
+struct AppearancePage {
+    frame: Frame,
+    desk: DeskFrame,
+    settings_tab: &'static str,
+    words: DeskAppearanceTexts,
+    view: View,
+    draft: Draft,
+    accent: Accent,
+    picks: Vec<PickRow>,
+}
+
+impl AppearancePage {
+    /// Returns the text of the field with this name.
+    fn value(&self, name: &str) -> &str {
+        Setting::named(name).map_or("", |setting| self.draft.texts[&setting].as_str())
+    }
+
+    fn is_invalid(&self, name: &str) -> bool {
+        self.view.invalid.is_some_and(|setting| setting.name() == name)
+    }
+
+    fn is_saved(&self, id: &str) -> bool {
+        self.view.saved.is_some_and(|part| part.id() == id)
+    }
+
+    /// Returns the error of the part with this id.
+    fn error(&self, id: &str) -> Option<&str> {
+        self.view.error.as_ref().filter(|(part, _)| part.id() == id).map(|(_, message)| message.as_str())
+    }
+
+    /// Returns the value and the label of the button that shows or hides the name beside the logo.
+    fn name_switch(&self) -> Option<(Logo, &'static str)> {
+        let mut logo = self.frame.shop.logo()?;
+        logo.has_name = !logo.has_name;
+        Some((logo, if logo.has_name { self.words.hide_name() } else { self.words.show_name() }))
+    }
+
+    fn logo_hint(&self) -> String {
+        self.frame.texts.desk_appearance().logo_hint(super::logo::MAX_MEGABYTES)
+    }
+
+    fn picks_help(&self) -> String {
+        self.words.picks_help(MAX_PICKS)
+    }
+
+    /// Returns the value and the label of each choice about the status, and whether it is chosen.
+    fn status_choices(&self) -> [(&'static str, &'static str, bool); 3] {
+        PublicStatus::ALL.map(|choice| {
+            let label = match choice {
+                PublicStatus::WithSamples => self.words.status_with_samples(),
+                PublicStatus::Always => self.words.status_always(),
+                PublicStatus::Never => self.words.status_never(),
+            };
+            (choice.value(), label, choice.value() == self.draft.texts[&Setting::PublicStatus])
+        })
+    }
+}
+
+impl Editor<'_> {
+    pub(super) async fn show(&self, status: StatusCode, view: View) -> Response {
+        let (shop, texts) = (self.shop, self.texts());
+        let settings = shop.settings.loaded().await.map_err(Problem::from)?;
+        let draft = shop.settings.draft(&view.form);
+        let page = AppearancePage {
+            frame: frame(self.request, texts.desk_appearance().title()),
+            desk: DeskFrame::new(shop, &self.session, Section::Settings),
+            settings_tab: "appearance",
+            words: texts.desk_appearance(),
+            accent: draft.texts[&Setting::Accent].parse().map(Accent).unwrap_or_default(),
+            picks: pick_rows(shop, texts, &settings.picks()).await,
+            draft,
+            view,
+        };
+        Ok(private_page(status, &page))
+    }
+}

@@ -1,0 +1,262 @@
+//! `/desk/books`: lists and finds books. A scanned ISBN, the shop's own number or an id opens its book at once.
+
+use crate::books::archive::{Action, format_ids, parse_ids};
+use actix_web::http::StatusCode;
+use actix_web::web::Data;
+use actix_web::{HttpRequest, HttpResponse};
+use askama::Template;
+use desk::access::Seller;
+use desk::page::{DeskFrame, Notice, Section, frame};
+use domain::{Isbn, ItemId, ItemState, Problem};
+use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
+use serde::Deserialize;
+use serve::input::parse_pairs;
+use shop::Shop;
+use shop::browse::Book;
+use shop::desk::OperatorSession;
+use shop::session::Seen;
+use text::Texts;
+use web::failure::PageRefusal;
+use web::page::{Frame, cover_href, private_page, see_other};
+use web::visitor;
+use wire::item::{BookFilter, BookListPage, BookListRequest};
+
+/// Books per page.
+const PAGE: u32 = 50;
+
+#[derive(Template)]
+#[template(path = "pages/desk/books.html")]
+struct BooksPage {
+    frame: Frame,
+    desk: DeskFrame,
+    notice: Option<Notice>,
+    undo: Option<Undo>,
+    view: ListView,
+    filters: Vec<FilterLink>,
+    /// The ISBN in the query, for the form of a new book.
+    isbn: Option<Isbn>,
+    /// The sentence about the sample books, if any are on sale.
+    samples: Option<String>,
+    books: Vec<Row>,
+    /// The ids of these books.
+    shown: String,
+    /// The text if there are none.
+    empty: &'static str,
+    /// What the button below the ticked books does, and its label.
+    action: Action,
+    action_label: &'static str,
+    pager: Pager,
+}
+
+/// The books that were just archived or brought back.
+struct Undo {
+    text: String,
+    action: Action,
+    books: Vec<ItemId>,
+}
+
+struct FilterLink {
+    href: String,
+    label: &'static str,
+    /// The number of its books; empty if unknown.
+    total: String,
+    is_current: bool,
+}
+
+struct Row {
+    id: ItemId,
+    cover: String,
+    title: String,
+    authors: String,
+    /// The ISBN, or else the shop's own number.
+    number: String,
+    topic: String,
+    shelf: String,
+    price: String,
+    count: u64,
+}
+
+struct Pager {
+    /// `1–50 of 404 books`.
+    range: String,
+    pages: u32,
+    previous: Option<String>,
+    next: Option<String>,
+}
+
+/// The part of the list that an address names.
+#[derive(Clone, Deserialize)]
+pub(crate) struct ListView {
+    #[serde(default)]
+    q: String,
+    #[serde(default)]
+    show: BookFilter,
+    page: Option<u32>,
+}
+
+/// What a form has just done.
+#[derive(Deserialize)]
+struct DoneQuery {
+    done: Option<Action>,
+    #[serde(default)]
+    books: String,
+}
+
+impl ListView {
+    fn number(&self) -> u32 {
+        self.page.unwrap_or(1).max(1)
+    }
+
+    fn filter_name(&self) -> &'static str {
+        match self.show {
+            BookFilter::OnSale => "on-sale",
+            BookFilter::SoldOut => "sold-out",
+            BookFilter::Archived => "archived",
+        }
+    }
+
+    fn query_string(&self) -> String {
+        let words = utf8_percent_encode(&self.q, NON_ALPHANUMERIC);
+        format!("q={words}&show={}&page={}", self.filter_name(), self.number())
+    }
+
+    /// Returns its address.
+    pub(crate) fn href(&self) -> String {
+        format!("/desk/books?{}", self.query_string())
+    }
+
+    async fn load(&self, shop: &Shop) -> Result<BookListPage, Problem> {
+        let offset = (self.number() - 1).saturating_mul(PAGE);
+        let request = BookListRequest { query: self.q.trim().to_owned(), filter: self.show, offset, limit: PAGE };
+        shop.inventory.list(&request).await
+    }
+
+    fn filters(&self, texts: Texts, list: &BookListPage) -> Vec<FilterLink> {
+        let link = |(show, label)| FilterLink {
+            href: Self { q: self.q.clone(), show, page: None }.href(),
+            label,
+            total: list.total(show).map(|total| texts.number(total)).unwrap_or_default(),
+            is_current: show == self.show,
+        };
+        let filters = [
+            (BookFilter::OnSale, texts.desk_books().on_sale()),
+            (BookFilter::SoldOut, texts.desk_books().sold_out()),
+            (BookFilter::Archived, texts.desk_books().archived()),
+        ];
+        filters.map(link).into()
+    }
+
+    fn pager(&self, texts: Texts, total: u64) -> Pager {
+        let (number, pages) = (self.number(), pages(total));
+        let before = u64::from(number - 1) * u64::from(PAGE);
+        let last = total.min(before + u64::from(PAGE));
+        let href = |page| Self { page: Some(page), ..self.clone() }.href();
+        Pager {
+            range: texts.desk_books().range(total, texts.number(before + 1), texts.number(last), texts.number(total)),
+            pages,
+            previous: (number > 1).then(|| href(number - 1)),
+            next: (number < pages).then(|| href(number + 1)),
+        }
+    }
+}
+
+fn pages(total: u64) -> u32 {
+    u32::try_from(total.div_ceil(PAGE.into())).unwrap_or(u32::MAX).max(1)
+}
+
+impl Row {
+    fn from_state(texts: Texts, currency: &str, state: ItemState) -> Self {
+        let book = Book::new(state);
+        let state = book.state();
+        Self {
+            id: state.id,
+            cover: cover_href(&book),
+            title: state.title.value.clone(),
+            authors: texts.authors(&state.authors.value),
+            number: state.isbn.value.map_or_else(|| state.sku.value.clone(), |isbn| isbn.to_string()),
+            topic: state.topic.value.clone(),
+            shelf: state.shelf().to_owned(),
+            price: texts.money(state.cost.value.cents().into(), currency),
+            count: state.count(),
+        }
+    }
+}
+
+pub(super) async fn show(
+    Seller(session): Seller,
+    shop: Data<Shop>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
+    let view: ListView = parse_pairs(request.query_string().as_bytes())?;
+    // Links within the list name a page, and stay in the list.
+    if view.page.is_none()
+        && let Some(id) = exact_match(&shop, &view).await?
+    {
+        return Ok(see_other(&format!("/desk/books/{id}")));
+    }
+    render(&shop, &request, &session, view, StatusCode::OK, None).await
+}
+
+/// Shows a page of the list.
+pub(crate) async fn render(
+    shop: &Shop,
+    request: &HttpRequest,
+    session: &OperatorSession,
+    mut view: ListView,
+    status: StatusCode,
+    notice: Option<Notice>,
+) -> Result<HttpResponse, PageRefusal> {
+    let texts = visitor::texts(request);
+    let DoneQuery { done, books } = parse_pairs(request.query_string().as_bytes())?;
+    let (list, samples) = futures::join!(view.load(shop), shop.inventory.samples());
+    let mut list = list?;
+    let total = list.total(view.show).unwrap_or(0);
+    // The books of the last page may just have left the list.
+    if view.number() > pages(total) {
+        view.page = Some(pages(total));
+        list = view.load(shop).await?;
+    }
+    let labels = texts.desk_books();
+    let (action, action_label) = match view.show {
+        BookFilter::OnSale | BookFilter::SoldOut => (Action::Archive, labels.archive()),
+        BookFilter::Archived => (Action::BringBack, labels.bring_back()),
+    };
+    let books = parse_ids(&books);
+    let page = BooksPage {
+        frame: frame(request, labels.books()),
+        desk: DeskFrame::new(shop, session, Section::Books),
+        notice,
+        undo: done.map(|done| Undo { text: done.result(texts, books.len()), action: done.opposite(), books }),
+        filters: view.filters(texts, &list),
+        isbn: view.q.trim().parse().ok(),
+        samples: samples.ok().filter(|samples| *samples > 0).map(|samples| labels.samples_on_sale().format(samples)),
+        shown: format_ids(list.books.iter().map(|book| book.id)),
+        books: list.books.into_iter().map(|state| Row::from_state(texts, &shop.currency, state)).collect(),
+        empty: match view.show {
+            _ if !view.q.trim().is_empty() => labels.no_books(),
+            BookFilter::OnSale => labels.no_books_yet(),
+            BookFilter::SoldOut => labels.none_sold_out(),
+            BookFilter::Archived => labels.none_archived(),
+        },
+        action,
+        action_label,
+        pager: view.pager(texts, total),
+        view,
+    };
+    Ok(private_page(status, &page))
+}
+
+/// Returns the one book that a number names, also while the search index is built. Used copies can share an ISBN: then they
+/// are listed.
+async fn exact_match(shop: &Shop, view: &ListView) -> Result<Option<ItemId>, Problem> {
+    let query = view.q.trim();
+    Ok(match query.parse::<Isbn>() {
+        _ if query.is_empty() => None,
+        Ok(_) if view.load(shop).await.is_ok_and(|list| list.books.len() > 1) => None,
+        Ok(isbn) => shop.inventory.by_isbn(isbn).await?,
+        Err(_) => match query.parse() {
+            Ok(id) if shop.browse.book(id, &Seen::default()).await.is_ok() => Some(id),
+            _ => shop.inventory.by_sku(query).await?,
+        },
+    })
+}

@@ -1,0 +1,384 @@
+//! `/desk/books/{id}`: a book, and the forms that change its price and stock.
+//!
+//! Each form has a key that was created with the page. If the form is sent twice, its units are added or counted once.
+
+pub(crate) mod archive;
+pub(crate) mod fields;
+mod refusal;
+pub(crate) mod samples;
+
+pub(crate) use refusal::refusal;
+
+use crate::book_price::{format_price, parse_price, tax_class_name};
+use actix_web::http::StatusCode;
+use actix_web::web::{Data, Path};
+use actix_web::{HttpRequest, HttpResponse};
+use askama::Template;
+use desk::access::{AdministratorForm, Seller};
+use desk::page::{DeskFrame, Notice, Section, frame};
+use domain::{IdempotencyKey, ItemId, Money, OperatorName, Problem, ProblemKind};
+use serde::Deserialize;
+use serve::input::parse_pairs;
+use shop::Shop;
+use shop::desk::OperatorSession;
+use shop::inventory::{HolderState, Holding};
+use shop::session::Seen;
+use text::Texts;
+use uuid::Uuid;
+use web::failure::PageRefusal;
+use web::page::{Frame, cover_href, parse_book_id, private_page, see_other, status_of};
+use web::visitor;
+use wire::count::{BookCount, BookedCount, CountOutcome, ShelfStock};
+
+/// A price that changes by this factor is confirmed first: its decimal point may be missing.
+const SUSPICIOUS_FACTOR: u32 = 10;
+/// Maximum units that a form adds, removes or counts. A higher number is a typing error.
+const MAX_UNITS: i64 = 1_000_000;
+
+#[derive(Template)]
+#[template(path = "pages/desk/book.html")]
+struct BookPage {
+    frame: Frame,
+    desk: DeskFrame,
+    id: ItemId,
+    title: String,
+    authors: String,
+    is_archived: bool,
+    /// The labels and values of its other fields.
+    details: Vec<(&'static str, String)>,
+    price: String,
+    tax_class: String,
+    /// The content of the fields: the current price, such as `12.50`, or what a rejected form contained.
+    price_typed: String,
+    difference_typed: String,
+    count_typed: String,
+    /// The current price, and a new one that the operator has to confirm, in cents.
+    cents: u32,
+    price_to_confirm: Option<u32>,
+    count: u64,
+    /// The copies that should stand on the shelf, if a catalog answers.
+    shelf: Option<ShelfStock>,
+    /// The address of the cover.
+    cover: String,
+    /// Whether the cover is an uploaded picture.
+    has_cover: bool,
+    /// Each holder of copies, with their number and its state in words.
+    holdings: Vec<(String, String)>,
+    /// Whether a count may have to be forced, because a catalog does not answer.
+    may_force: bool,
+    key: String,
+    notice: Option<Notice>,
+}
+
+#[derive(Deserialize)]
+struct BookQuery {
+    /// The change that was just made, after a form.
+    done: Option<String>,
+    /// After a count: the copies on the shelf, and the ordered ones.
+    counted: Option<u64>,
+    ordered: Option<u64>,
+}
+
+/// The content of a form.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct BookChangeForm {
+    key: String,
+    what: ChangedValue,
+    value: String,
+    #[serde(default)]
+    force: Option<String>,
+    /// The price that the page showed, and the new one that the operator has confirmed, in cents.
+    was: Option<u32>,
+    confirmed: Option<u32>,
+    /// The copies on the shelf that the page showed.
+    expected: Option<u64>,
+}
+
+impl BookChangeForm {
+    /// Returns the old and the new price in cents, if the operator still has to confirm this change.
+    fn unconfirmed_prices(&self) -> Option<(u32, u32)> {
+        let (old, new) = (self.was?, Money::typed(&self.value).ok()?.cents());
+        (old > 0 && old.max(new) / SUSPICIOUS_FACTOR >= old.min(new) && self.confirmed != Some(new))
+            .then_some((old, new))
+    }
+}
+
+/// The value that a form changes.
+#[derive(Clone, Copy, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+enum ChangedValue {
+    Price,
+    Count,
+    Difference,
+}
+
+/// A change with a valid value.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Change {
+    Price(Money),
+    Count(u64),
+    Difference(i64),
+}
+
+impl Change {
+    fn read(texts: Texts, currency: &str, what: ChangedValue, value: &str) -> Result<Self, Problem> {
+        let value = value.trim();
+        let wrong = |message: &str| Problem::invalid("value", message.to_owned());
+        match what {
+            ChangedValue::Price => parse_price(texts, currency, value).map(Self::Price).map_err(wrong),
+            ChangedValue::Count => match value.parse() {
+                Ok(count @ 0..=MAX_UNITS) => Ok(Self::Count(count.unsigned_abs())),
+                _ => Err(wrong(texts.desk_books().invalid_count())),
+            },
+            ChangedValue::Difference => match value.parse() {
+                Ok(difference) if difference != 0 && (-MAX_UNITS..=MAX_UNITS).contains(&difference) => {
+                    Ok(Self::Difference(difference))
+                }
+                _ => Err(wrong(texts.desk_books().invalid_difference())),
+            },
+        }
+    }
+}
+
+/// The content of a rejected form, which the next page shows again.
+struct Typed {
+    what: ChangedValue,
+    value: String,
+    /// The key of the form. The change, or an earlier one with this key, may have been made; a new key would repeat it.
+    key: Option<String>,
+    price_to_confirm: Option<u32>,
+}
+
+/// Returns the message after a change, by its name in the address.
+fn done(texts: Texts, query: &BookQuery) -> Option<Notice> {
+    let text = match query.done.as_deref()? {
+        "price" => texts.desk_books().price_set(),
+        "count" => return Some(count_notice(texts, query.counted?, query.ordered?)),
+        "counted-before" => texts.desk_books().counted_before(),
+        "difference" => texts.desk_books().stock_changed(),
+        "received-and-back" => texts.desk_books().received_and_back(),
+        "archive" => return Some(Notice::done(archive::Action::Archive.result(texts, 1))),
+        "bring-back" => return Some(Notice::done(archive::Action::BringBack.result(texts, 1))),
+        "cover" => texts.desk_books().cover_set(),
+        "no-cover" => texts.desk_books().cover_removed(),
+        "saved" => texts.desk().saved(),
+        "exists" => return Some(Notice::refusal(texts.desk_books().book_exists())),
+        _ => return None,
+    };
+    Some(Notice { text: text.into(), refused: false })
+}
+
+fn count_notice(texts: Texts, counted: u64, ordered: u64) -> Notice {
+    let booked = BookedCount { counted, before: ShelfStock { ordered, ..ShelfStock::default() } };
+    let result = texts.desk_books().count_result(counted, ordered, booked.for_sale());
+    match booked.missing() {
+        0 => Notice { text: result, refused: false },
+        missing => {
+            Notice { text: format!("{result} {}", texts.desk_books().ordered_copies_missing(missing)), refused: true }
+        }
+    }
+}
+
+pub(super) async fn show(
+    Seller(session): Seller,
+    shop: Data<Shop>,
+    id: Path<String>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
+    let query: BookQuery = parse_pairs(request.query_string().as_bytes())?;
+    let desk = DeskFrame::new(&shop, &session, Section::Books);
+    let notice = done(visitor::texts(&request), &query);
+    render(&shop, &request, StatusCode::OK, parse_book_id(&id)?, desk, notice, None).await
+}
+
+/// Changes the book and redirects to its page, so that a reload changes nothing.
+pub(super) async fn change(
+    shop: Data<Shop>,
+    id: Path<String>,
+    request: HttpRequest,
+    AdministratorForm(session, sent): AdministratorForm<BookChangeForm>,
+) -> Result<HttpResponse, PageRefusal> {
+    let id = parse_book_id(&id)?;
+    let (texts, unconfirmed) = (visitor::texts(&request), sent.unconfirmed_prices());
+    let money = |cents: u32| texts.money(cents.into(), &shop.currency);
+    let changed = match (Change::read(texts, &shop.currency, sent.what, &sent.value), unconfirmed) {
+        (Ok(change), None) => {
+            apply(&shop, id, change, &sent, session.who(), texts).await.map(|applied| (change, applied))
+        }
+        (Ok(_), Some((old, new))) => {
+            Err(Problem::definite(409, ProblemKind::PriceJump, texts.desk_books().price_jump(money(old), money(new))))
+        }
+        (Err(problem), _) => Err(problem),
+    };
+    match changed {
+        Ok((change, done)) => {
+            tracing::info!(operator = session.name(), who = %session.who(), item = %id, ?change, "changed at the desk");
+            Ok(see_other(&format!("/desk/books/{id}?done={done}")))
+        }
+        Err(problem) if problem.kind == ProblemKind::KeyReused => {
+            let detail = texts.desk_books().answer_lost();
+            show_again(&shop, &request, &session, id, Problem { detail: detail.into(), ..problem }, None).await
+        }
+        Err(problem) => {
+            let key = Some(sent.key).filter(|_| problem.kind != ProblemKind::Missing);
+            let typed =
+                Typed { what: sent.what, value: sent.value, key, price_to_confirm: unconfirmed.map(|(_, new)| new) };
+            show_again(&shop, &request, &session, id, problem, Some(typed)).await
+        }
+    }
+}
+
+/// Shows the book after a form with its own address was rejected.
+pub(crate) async fn refused(
+    shop: &Shop,
+    request: &HttpRequest,
+    session: &OperatorSession,
+    id: ItemId,
+    problem: Problem,
+) -> Result<HttpResponse, PageRefusal> {
+    show_again(shop, request, session, id, problem, None).await
+}
+
+async fn show_again(
+    shop: &Shop,
+    request: &HttpRequest,
+    session: &OperatorSession,
+    id: ItemId,
+    problem: Problem,
+    typed: Option<Typed>,
+) -> Result<HttpResponse, PageRefusal> {
+    let (status, desk) = (status_of(&problem), DeskFrame::new(shop, session, Section::Books));
+    render(shop, request, status, id, desk, Some(Notice::refusal(refusal(visitor::texts(request), &problem))), typed)
+        .await
+}
+
+/// Makes a change. Returns its name and result for the address of the next page.
+async fn apply(
+    shop: &Shop,
+    id: ItemId,
+    change: Change,
+    form: &BookChangeForm,
+    by: &OperatorName,
+    texts: Texts,
+) -> Result<String, Problem> {
+    let inventory = &shop.inventory;
+    let key = form.key.parse::<IdempotencyKey>();
+    let key = key.map_err(|_| Problem::missing("key", texts.desk_books().no_form_key()));
+    match change {
+        Change::Price(price) => inventory.set_price(id, price, by).await.map(|_| "price".into()),
+        Change::Difference(units) => {
+            let book = inventory.add_units(id, units, Some(&key?), by).await?;
+            let is_back = units > 0 && book.is_archived() && inventory.bring_back(id, by).await?;
+            Ok(if is_back { "received-and-back" } else { "difference" }.into())
+        }
+        Change::Count(counted) => {
+            let count = BookCount { counted, expected: form.expected };
+            match inventory.count_shelf(id, count, key?, form.force.is_some(), by).await? {
+                CountOutcome::Booked(booked) => {
+                    Ok(format!("count&counted={counted}&ordered={}", booked.before.ordered))
+                }
+                CountOutcome::Repeated => Ok("counted-before".into()),
+                CountOutcome::Outdated => {
+                    Err(Problem::definite(409, ProblemKind::CountOutdated, texts.desk_books().count_outdated()))
+                }
+                CountOutcome::Failed(problem) => Err(*problem),
+            }
+        }
+    }
+}
+
+async fn render(
+    shop: &Shop,
+    request: &HttpRequest,
+    status: StatusCode,
+    id: ItemId,
+    desk: DeskFrame,
+    notice: Option<Notice>,
+    typed: Option<Typed>,
+) -> Result<HttpResponse, PageRefusal> {
+    let seen = Seen::default();
+    let (found, holdings, shelf) =
+        futures::join!(shop.browse.book(id, &seen), shop.inventory.holdings(id), shop.inventory.shelf_stock(id));
+    let found = found.map_err(Problem::from)?;
+    let state = found.value.state();
+    let texts = visitor::texts(request);
+    let cents = state.cost.value.cents();
+    let sent = |what| typed.as_ref().filter(|typed| typed.what == what).map(|typed| typed.value.clone());
+    Ok(private_page(
+        status,
+        &BookPage {
+            frame: frame(request, &state.title.value),
+            desk,
+            id,
+            title: state.title.value.clone(),
+            authors: texts.authors(&state.authors.value),
+            is_archived: state.is_archived(),
+            details: fields::details(texts, state),
+            cents,
+            price_to_confirm: typed.as_ref().and_then(|typed| typed.price_to_confirm),
+            price: texts.money(cents.into(), &shop.currency),
+            price_typed: sent(ChangedValue::Price)
+                .unwrap_or_else(|| format_price(texts, &shop.currency, state.cost.value)),
+            tax_class: tax_class_name(texts, &state.tax_class.value),
+            difference_typed: sent(ChangedValue::Difference).unwrap_or_default(),
+            count_typed: sent(ChangedValue::Count).unwrap_or_default(),
+            count: shelf.map_or_else(|| state.count(), |shelf| shelf.for_sale),
+            shelf,
+            cover: cover_href(&found.value),
+            has_cover: state.cover.value.is_some(),
+            may_force: status == StatusCode::SERVICE_UNAVAILABLE
+                || holdings.iter().any(|holding| holding.state == HolderState::Down),
+            holdings: holdings.into_iter().map(|holding| describe_holding(texts, holding)).collect(),
+            key: typed.and_then(|typed| typed.key).unwrap_or_else(|| Uuid::new_v4().to_string()),
+            notice,
+        },
+    ))
+}
+
+fn describe_holding(texts: Texts, Holding { holder, units, state }: Holding) -> (String, String) {
+    let units = units.map_or_else(|| "?".to_owned(), |units| texts.number(units));
+    let words = match state {
+        HolderState::Up => units,
+        HolderState::Down => format!("{units} ({})", texts.desk_books().holder_down()),
+        HolderState::Stranded => format!("{units} ({})", texts.desk_books().holder_stranded()),
+    };
+    (holder, words)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    use text::ENGLISH;
+
+    #[test]
+    fn a_change_needs_a_valid_number() {
+        let cents = |cents| Money::from_cents(cents).expect("small");
+        assert_eq!(
+            Change::read(ENGLISH, "€", ChangedValue::Price, " 12.50 ").expect("a price"),
+            Change::Price(cents(1250))
+        );
+        assert_eq!(Change::read(ENGLISH, "€", ChangedValue::Count, "0").expect("a count"), Change::Count(0));
+        assert_eq!(
+            Change::read(ENGLISH, "€", ChangedValue::Difference, "-3").expect("a difference"),
+            Change::Difference(-3)
+        );
+        let wrong = [
+            (ChangedValue::Price, "12.345"),
+            (ChangedValue::Price, "-1"),
+            (ChangedValue::Price, "free"),
+            (ChangedValue::Price, ""),
+            (ChangedValue::Count, "-1"),
+            (ChangedValue::Count, "1000001"),
+            (ChangedValue::Count, "2.5"),
+            (ChangedValue::Difference, "0"),
+            (ChangedValue::Difference, "-1000001"),
+            (ChangedValue::Difference, "99999999999999999999"),
+        ];
+        for (what, value) in wrong {
+            let problem = Change::read(ENGLISH, "€", what, value).expect_err(value);
+            assert_eq!((problem.status, problem.field.as_deref()), (422, Some("value")), "{value}");
+        }
+    }
+}

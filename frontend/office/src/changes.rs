@@ -1,0 +1,238 @@
+//! `/desk/changes`: the record of changes, latest first, of the whole shop or of one book; also as a CSV file.
+
+mod row;
+
+use actix_web::http::StatusCode;
+use actix_web::web::{Bytes, Data};
+use actix_web::{HttpRequest, HttpResponse};
+use askama::Template;
+use desk::access::Administrator;
+use desk::csv;
+use desk::page::{DeskFrame, Notice, Section, frame};
+use domain::change::{Change, ChangePlace, Changed};
+use domain::{ChangeKind, ItemId, OrderNumber, Problem};
+use futures::stream;
+use row::Row;
+use serde::Deserialize;
+use serve::input::parse_pairs;
+use shop::Shop;
+use shop::settings::SettingChange;
+use std::io;
+use text::Texts;
+use text::formats::Moment;
+use web::cursor::ChangeCursor;
+use web::failure::PageRefusal;
+use web::page::{Frame, private_page};
+use web::visitor;
+
+/// Changes per page.
+const PAGE: usize = 50;
+/// Changes per request to the catalogs, for the file.
+const EXPORT_BATCH: usize = 500;
+/// The names of the columns in the file.
+const COLUMNS: [&str; 10] = ["when", "who", "way", "book", "title", "what", "was", "now", "replica", "entry"];
+
+#[derive(Template)]
+#[template(path = "pages/desk/changes.html")]
+struct ChangesPage {
+    frame: Frame,
+    desk: DeskFrame,
+    heading: String,
+    /// The id of a book, as it was typed.
+    book: String,
+    /// The error if that is not an id.
+    notice: Option<Notice>,
+    changes: Vec<Row>,
+    /// The text if there are no changes.
+    nothing: &'static str,
+    /// Whether this is not the first page.
+    later: bool,
+    /// The address of the first page.
+    latest: String,
+    next: Option<String>,
+    /// The address of the file.
+    export: String,
+}
+
+#[derive(Deserialize)]
+struct ChangeLogQuery {
+    #[serde(default)]
+    book: String,
+    cursor: Option<String>,
+}
+
+impl ChangeLogQuery {
+    fn read(request: &HttpRequest) -> Result<Self, Problem> {
+        parse_pairs(request.query_string().as_bytes())
+    }
+
+    /// Returns the id of the chosen book, if any.
+    fn item(&self, texts: Texts) -> Result<Option<ItemId>, Problem> {
+        match self.book.trim() {
+            "" => Ok(None),
+            number => {
+                number.parse().map(Some).map_err(|_| Problem::invalid("book", texts.desk_changes().invalid_number()))
+            }
+        }
+    }
+
+    fn before(&self) -> Result<Option<ChangePlace>, Problem> {
+        let cursor = self.cursor.as_ref().map(|text| text.parse::<ChangeCursor>()).transpose();
+        Ok(cursor.map_err(|error| Problem::invalid("cursor", format!("{error}.")))?.map(|cursor| cursor.0))
+    }
+}
+
+pub(super) async fn list(
+    Administrator(session): Administrator,
+    shop: Data<Shop>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
+    let query = ChangeLogQuery::read(&request)?;
+    let desk = DeskFrame::new(&shop, &session, Section::Books);
+    let texts = visitor::texts(&request);
+    let (Ok(item), before) = (query.item(texts), query.before()?) else {
+        let notice = Some(Notice::refusal(texts.desk_changes().invalid_number()));
+        let page = ChangesPage { notice, ..page(&request, desk, query.book, None) };
+        return Ok(private_page(StatusCode::UNPROCESSABLE_ENTITY, &page));
+    };
+    let mut changes = shop.changes.list(item, before, PAGE + 1).await?;
+    let more = changes.len() > PAGE;
+    changes.truncate(PAGE);
+    let last = changes.last().filter(|_| more).map(|last| ChangeCursor(last.place));
+    let empty = page(&request, desk, query.book, item);
+    let page = ChangesPage {
+        next: last.map(|last| format!("/desk/changes?book={}&cursor={last}", number(item))),
+        later: before.is_some(),
+        changes: changes
+            .into_iter()
+            .map(|change| Row::from_change(change, texts, &shop.currency, shop.settings.current().zone()))
+            .collect(),
+        ..empty
+    };
+    Ok(private_page(StatusCode::OK, &page))
+}
+
+/// Returns the page without any changes.
+fn page(request: &HttpRequest, desk: DeskFrame, book: String, item: Option<ItemId>) -> ChangesPage {
+    let texts = visitor::texts(request).desk_changes();
+    let (heading, nothing) = match item {
+        Some(item) => (texts.of_book(item), texts.none_of_book()),
+        None => (texts.title().to_owned(), texts.none()),
+    };
+    ChangesPage {
+        frame: frame(request, &heading),
+        desk,
+        heading,
+        book,
+        notice: None,
+        changes: Vec::new(),
+        nothing,
+        later: false,
+        latest: format!("/desk/changes?book={}", number(item)),
+        next: None,
+        export: format!("/desk/changes.csv?book={}", number(item)),
+    }
+}
+
+fn number(item: Option<ItemId>) -> String {
+    item.map(|item| item.to_string()).unwrap_or_default()
+}
+
+/// Formats the number of an order, which may be unknown.
+fn order(number: Option<OrderNumber>) -> String {
+    number.map_or_else(|| "that is not known here".to_owned(), |number| number.to_string())
+}
+
+/// Returns the file with all changes, or with those of one book, latest first.
+pub(super) async fn csv(_: Administrator, shop: Data<Shop>, request: HttpRequest) -> Result<HttpResponse, PageRefusal> {
+    let item = ChangeLogQuery::read(&request)?.item(visitor::texts(&request))?;
+    // The first part is loaded before the response starts, so that an error is shown as a page.
+    let first = shop.changes.list(item, None, EXPORT_BATCH).await?;
+    let name = item.map_or_else(|| "changes.csv".to_owned(), |item| format!("changes-{item}.csv"));
+    let begin = (Some(first), csv::row(COLUMNS));
+    let rows = stream::try_unfold(begin, move |(part, mut text)| {
+        let shop = shop.clone();
+        async move {
+            let Some(part) = part else { return Ok(None) };
+            text.extend(part.iter().map(rows));
+            let before = part.last().filter(|_| part.len() == EXPORT_BATCH).map(|last| last.place);
+            let next = match before {
+                None => None,
+                before => Some(shop.changes.list(item, before, EXPORT_BATCH).await.map_err(io::Error::other)?),
+            };
+            Ok(Some((Bytes::from(text), (next, String::new()))))
+        }
+    });
+    Ok(csv::file(&name, rows))
+}
+
+/// Returns the rows of a change: one per field.
+fn rows(change: &Change) -> String {
+    let row = |what: &str, was: &str, now: &str| {
+        let entry = change.place.seq.to_string();
+        csv::row([
+            Moment::from_ms(change.place.at_ms).machine.as_str(),
+            change.cause.by.as_str(),
+            machine_way(change.cause.way),
+            &number(change.item),
+            &change.title,
+            what,
+            was,
+            now,
+            &change.replica,
+            &entry,
+        ])
+    };
+    match &change.what {
+        Changed::Units { was, now } => row("units", &was.to_string(), &now.to_string()),
+        Changed::Price { was, now } => row("price", &was.to_string(), &now.to_string()),
+        Changed::Added { title } => row("added", "", title),
+        Changed::Fields(fields) => fields.iter().map(|one| row(&one.field, &one.was, &one.now)).collect(),
+        Changed::Order { number, to } => row("order", &order(*number), to.as_str()),
+        Changed::Retired { replica, end } => row("retired", replica, &format!("ends at entry {end}")),
+        Changed::Note(text) => match SettingChange::from_note(text) {
+            Some(SettingChange { setting, was, now }) => row(&format!("setting {}", setting.name()), &was, &now),
+            None => row("note", "", text),
+        },
+    }
+}
+
+fn machine_way(way: ChangeKind) -> &'static str {
+    match way {
+        ChangeKind::Edit => "edit",
+        ChangeKind::StockTake => "stock-take",
+        ChangeKind::Import => "import",
+        ChangeKind::Samples => "samples",
+        ChangeKind::Order => "order",
+        ChangeKind::Retirement => "retirement",
+        ChangeKind::Other => "other",
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use domain::Cause;
+    use domain::change::FieldChange;
+
+    fn change(what: Changed) -> Change {
+        let actor = "000102030405060708090a0b0c0d0e0f".parse().expect("an actor");
+        Change {
+            place: ChangePlace { at_ms: 1_763_695_929_123, actor, seq: 7 },
+            replica: "catalogA".into(),
+            cause: Cause { by: "Ann".parse().expect("a name"), way: ChangeKind::Edit },
+            item: Some(ItemId(1)),
+            title: "Emma, a novel".into(),
+            what,
+        }
+    }
+
+    #[test]
+    fn a_change_of_several_fields_has_a_row_for_each() {
+        let field = |field: &str, was: &str| FieldChange { field: field.into(), was: was.into(), now: "new".into() };
+        let change = change(Changed::Fields(vec![field("title", "old"), field("authors", "")]));
+        let text = rows(&change);
+        let begins = "2025-11-21T03:32:09Z,Ann,edit,1,\"Emma, a novel\"";
+        assert_eq!(text, format!("{begins},title,old,new,catalogA,7\r\n{begins},authors,,new,catalogA,7\r\n"));
+    }
+}

@@ -1,0 +1,276 @@
+//! `/desk/imports`: imports of book files from a browser, their progress, and their bad rows.
+//!
+//! The catalog that imports a file is named in the address of its page; the frontend stores nothing. The page works without
+//! JavaScript and reloads itself. With JavaScript, a server-sent event updates the progress every second.
+
+mod encodings;
+pub(crate) mod example;
+mod progress;
+mod status_text;
+
+use crate::upload;
+use actix_multipart::Multipart;
+use actix_web::http::StatusCode;
+use actix_web::web::{Bytes, Data, Path};
+use actix_web::{HttpRequest, HttpResponse};
+use askama::Template;
+use desk::access::{Administrator, AdministratorEvents, AdministratorForm, AdministratorUpload, NoFields, role};
+use desk::csv;
+use desk::page::{DeskFrame, Notice, Section, frame};
+use domain::{Problem, ProblemKind};
+use futures::stream;
+use progress::{Progress, translate_row};
+use shop::Shop;
+use shop::desk::OperatorSession;
+use status_text::{file_name, state};
+use std::collections::BTreeMap;
+use text::Texts;
+use text::formats::Moment;
+use uuid::Uuid;
+use web::events::{LiveUpdate, event, going_on, no_place};
+use web::failure::PageRefusal;
+use web::page::{Frame, private_page, see_other, status_of};
+use web::visitor;
+use wire::import::{FileColumn, ImportOptions, MAX_BAD, MAX_BYTES, Phase, Status};
+
+#[derive(Template)]
+#[template(path = "pages/desk/imports.html")]
+struct ImportsPage {
+    frame: Frame,
+    desk: DeskFrame,
+    notice: Option<Notice>,
+    /// The rows of the example, its header first.
+    example: [[String; 7]; 3],
+    /// The content of the form.
+    options: ImportOptions,
+    /// Whether any option has been changed.
+    has_options: bool,
+    /// The encodings that can be chosen, with their names.
+    encodings: Vec<(&'static str, String)>,
+    most_mib: u64,
+    imports: Vec<Listed>,
+}
+
+struct Listed {
+    href: String,
+    name: String,
+    who: String,
+    when: Moment,
+    state: String,
+}
+
+impl Listed {
+    fn from_status(shop: &Shop, texts: Texts, catalog: &str, status: &Status) -> Self {
+        Self {
+            href: href(catalog, status.id),
+            name: file_name(texts, status),
+            who: status.options.by.to_string(),
+            when: texts.moment(status.began_ms, shop.settings.current().zone()),
+            state: state(texts, status),
+        }
+    }
+}
+
+#[derive(Template)]
+#[template(path = "pages/desk/import.html")]
+struct ImportPage {
+    frame: Frame,
+    desk: DeskFrame,
+    upload: Listed,
+    over: bool,
+    progress: Progress,
+}
+
+fn href(catalog: &str, id: Uuid) -> String {
+    format!("/desk/imports/{catalog}/{id}")
+}
+
+/// Returns the content of a new form.
+fn new_form(shop: &Shop, session: &OperatorSession) -> ImportOptions {
+    let country = shop.settings.current().country().map(|country| country.to_string()).unwrap_or_default();
+    ImportOptions { by: session.who().clone(), country, check_only: true, ..ImportOptions::default() }
+}
+
+/// Returns why an import failed or can't be shown, in the operator's language.
+fn refusal(texts: Texts, problem: &Problem) -> String {
+    match problem.kind {
+        ProblemKind::NoSuchImport => texts.desk_imports().no_such_import().into(),
+        ProblemKind::ImportUnavailable => texts.desk_imports().not_available().into(),
+        ProblemKind::CatalogUnavailable => texts.desk_books().not_available().into(),
+        _ => texts.catalog_message(&problem.detail),
+    }
+}
+
+pub(super) async fn list(
+    Administrator(session): Administrator,
+    shop: Data<Shop>,
+    request: HttpRequest,
+) -> HttpResponse {
+    page(&shop, &request, &session, new_form(&shop, &session), None).await
+}
+
+/// Shows the form and the list of imports, with the reason why the last request failed.
+async fn page(
+    shop: &Shop,
+    request: &HttpRequest,
+    session: &OperatorSession,
+    options: ImportOptions,
+    refused: Option<Problem>,
+) -> HttpResponse {
+    let texts = visitor::texts(request);
+    let imports = shop.imports.list().await;
+    let page = ImportsPage {
+        frame: frame(request, texts.desk_imports().title()),
+        desk: DeskFrame::new(shop, session, Section::Books),
+        notice: refused.as_ref().map(|problem| Notice::refusal(refusal(texts, problem))),
+        example: example::rows(texts, &shop.currency),
+        has_options: options != ImportOptions { name: options.name.clone(), ..new_form(shop, session) },
+        options,
+        encodings: encodings::choices(texts),
+        most_mib: MAX_BYTES >> 20,
+        imports: imports.iter().map(|(catalog, status)| Listed::from_status(shop, texts, catalog, status)).collect(),
+    };
+    private_page(refused.as_ref().map_or(StatusCode::OK, status_of), &page)
+}
+
+/// Receives a file and redirects to the page with its progress.
+pub(super) async fn send(
+    AdministratorUpload(session): AdministratorUpload,
+    shop: Data<Shop>,
+    request: HttpRequest,
+    form: Multipart,
+) -> Result<HttpResponse, PageRefusal> {
+    let mut options = new_form(&shop, &session);
+    Ok(match upload::receive(&shop, &session, &request, form, &mut options).await {
+        Ok((catalog, id)) => {
+            tracing::info!(operator = session.name(), who = %session.who(), catalog, %id, "a file was sent at the desk");
+            see_other(&href(&catalog, id))
+        }
+        Err(problem) => page(&shop, &request, &session, options, Some(problem)).await,
+    })
+}
+
+pub(super) async fn show(
+    Administrator(session): Administrator,
+    shop: Data<Shop>,
+    place: Path<(String, String)>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
+    let (texts, (catalog, id)) = (visitor::texts(&request), parse_place(&request, &place)?);
+    let (status, progress) = match Progress::load(&shop, &session, texts, (catalog, id)).await {
+        Ok(progress) => progress,
+        Err(problem) => return Ok(page(&shop, &request, &session, new_form(&shop, &session), Some(problem)).await),
+    };
+    let upload = Listed::from_status(&shop, texts, catalog, &status);
+    let page = ImportPage {
+        frame: frame(&request, &upload.name),
+        desk: DeskFrame::new(&shop, &session, Section::Books),
+        upload,
+        over: has_ended(&status.phase),
+        progress,
+    };
+    Ok(private_page(StatusCode::OK, &page))
+}
+
+pub(super) async fn cancel(
+    shop: Data<Shop>,
+    place: Path<(String, String)>,
+    request: HttpRequest,
+    AdministratorForm(session, _): AdministratorForm<NoFields>,
+) -> Result<HttpResponse, PageRefusal> {
+    let (catalog, id) = parse_place(&request, &place)?;
+    shop.imports.cancel(catalog, id).await.map_err(|problem| back(&request, problem))?;
+    tracing::info!(operator = session.name(), who = %session.who(), catalog, %id, "an import is cancelled at the desk");
+    Ok(see_other(&href(catalog, id)))
+}
+
+/// Whether the page shows a result, or a question to the operator, and not a running import.
+fn has_ended(phase: &Phase) -> bool {
+    phase.is_over() || *phase == Phase::Columns
+}
+
+/// Checks or imports the uploaded file again, with the chosen columns or other options.
+pub(super) async fn import_again(
+    shop: Data<Shop>,
+    place: Path<(String, String)>,
+    request: HttpRequest,
+    AdministratorForm(session, form): AdministratorForm<BTreeMap<String, String>>,
+) -> Result<HttpResponse, PageRefusal> {
+    let value = |name: &str| form.get(name).map(String::as_str).unwrap_or_default();
+    let (catalog, id) = parse_place(&request, &place)?;
+    let status = shop.imports.status(catalog, id).await.map_err(|problem| back(&request, problem))?;
+    let map = if status.columns.is_empty() { status.options.map.clone() } else { mapping(&status.columns, &form) };
+    let options = ImportOptions {
+        by: session.who().clone(),
+        map,
+        check_only: value("what") != "import",
+        skip_bad: !value("skip_bad").is_empty(),
+        is_count: !value("is_count").is_empty(),
+        price: value("price").trim().to_owned(),
+        ..status.options
+    };
+    shop.imports.import_again(catalog, id, &options).await.map_err(|problem| back(&request, problem))?;
+    tracing::info!(operator = session.name(), who = %session.who(), catalog, %id, "a file is imported with other options");
+    Ok(see_other(&href(catalog, id)))
+}
+
+/// Returns the mapping for the fields that the operator has chosen: `isbn="EAN",title="Titel"`.
+fn mapping(columns: &[FileColumn], sent: &BTreeMap<String, String>) -> String {
+    let chosen = columns.iter().enumerate().filter_map(|(place, column)| {
+        let ours = sent.get(&format!("column-{place}")).filter(|ours| !ours.is_empty())?;
+        Some(progress::mapping_entry(ours, &column.name))
+    });
+    chosen.collect::<Vec<_>>().join(",")
+}
+
+/// Streams the progress until the import is over.
+pub(super) async fn events(
+    AdministratorEvents(session): AdministratorEvents,
+    shop: Data<Shop>,
+    place: Path<(String, String)>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
+    let (catalog, id) = parse_place(&request, &place).map(|(catalog, id)| (catalog.to_owned(), id))?;
+    // An unknown import is an error, not an empty stream.
+    shop.imports.status(&catalog, id).await.map_err(|problem| back(&request, problem))?;
+    let Some(place) = shop.desk.watchers.place(visitor::address(&request)) else { return Ok(no_place()) };
+    let texts = visitor::texts(&request);
+    let mut over = false;
+    Ok(going_on(place, async move || {
+        if over || role(&shop, &session).is_none() {
+            return LiveUpdate::Over;
+        }
+        // The catalog may answer again in a second, and the browser reconnects.
+        let Ok((status, progress)) = Progress::load(&shop, &session, texts, (&catalog, id)).await else {
+            return LiveUpdate::Over;
+        };
+        over = has_ended(&status.phase);
+        let name = if over { "over" } else { "picture" };
+        progress.render().map_or(LiveUpdate::Over, |html| LiveUpdate::Event(event(name, &html)))
+    }))
+}
+
+/// Returns the bad rows as a CSV file.
+pub(super) async fn bad_rows(
+    _: Administrator,
+    shop: Data<Shop>,
+    place: Path<(String, String)>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
+    let (catalog, id) = parse_place(&request, &place)?;
+    let rows = shop.imports.bad_rows(catalog, id, MAX_BAD).await.map_err(|problem| back(&request, problem))?;
+    let mut text = csv::row(["place", "field", "why"]);
+    let rows = rows.iter().map(|row| translate_row(visitor::texts(&request), row));
+    text.extend(rows.map(|row| csv::row([row.place.as_str(), &row.field, &row.reason])));
+    Ok(csv::file("bad-rows.csv", stream::once(std::future::ready(Ok(Bytes::from(text))))))
+}
+
+fn back(request: &HttpRequest, problem: Problem) -> PageRefusal {
+    let detail = refusal(visitor::texts(request), &problem);
+    PageRefusal::from(Problem { detail, ..problem }).with_way_back("/desk/imports".to_owned())
+}
+
+fn parse_place<'a>(request: &HttpRequest, place: &'a (String, String)) -> Result<(&'a str, Uuid), PageRefusal> {
+    let none = || back(request, Problem::definite(404, ProblemKind::NoSuchImport, "There is no such import."));
+    Ok((place.0.as_str(), Uuid::try_parse(&place.1).map_err(|_| none())?))
+}

@@ -1,0 +1,20 @@
+//! The desk's pages about the shop itself: books, imports, the record of changes, settings and staff. The crate [`desk`] has
+//! their frame and sessions.
+
+mod appearance;
+mod book_form;
+mod book_list;
+mod book_price;
+mod books;
+mod changes;
+mod cover;
+mod imports;
+mod routes;
+mod settings;
+mod staff;
+mod upload;
+
+pub use routes::endpoints;
+
+// Templates name it.
+use desk::icons;

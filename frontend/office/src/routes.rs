@@ -1,0 +1,12 @@
+//! The route table of the office, with a file for each area.
+
+mod books;
+mod brand;
+mod settings;
+
+use serve::endpoint::Endpoint;
+
+/// Returns the routes. They need [`shop::Shop`] and [`operations::Operations`] as application data.
+pub fn endpoints() -> Vec<Endpoint> {
+    [books::endpoints(), settings::endpoints(), brand::endpoints()].into_iter().flatten().collect()
+}

@@ -1,0 +1,42 @@
+//! The routes of the settings, staff and API tokens.
+
+use crate::settings::{self, backups, checklist, legal};
+use crate::staff::{self, tokens};
+use serve::endpoint::{Endpoint, page_at};
+
+const LEGAL_TEXTS: [&str; 5] = [
+    "/desk/settings/legal/imprint",
+    "/desk/settings/legal/terms",
+    "/desk/settings/legal/privacy",
+    "/desk/settings/legal/shipping",
+    "/desk/settings/legal/withdrawal",
+];
+
+pub(super) fn endpoints() -> Vec<Endpoint> {
+    let legal_text = |path| {
+        page_at(path)
+            .body_up_to(settings::FORM_BYTES)
+            .read(legal::show)
+            .post(legal::change)
+            .example("token=x&text=Terms")
+    };
+    let mut endpoints = vec![
+        page_at("/desk/settings")
+            .body_up_to(settings::FORM_BYTES)
+            .read(settings::show)
+            .post(settings::change)
+            .example("token=x&name=Bookend"),
+        page_at("/desk/staff")
+            .read(staff::show)
+            .post(staff::change)
+            .example("token=x&name=Ann&role=seller&password=correct+horse"),
+        page_at("/desk/tokens").read(tokens::show).post(tokens::change).example("token=x&name=Till&role=seller"),
+        page_at("/desk/settings/checklist").read(checklist::show).post(checklist::mark).example("token=x&set=logo"),
+        page_at("/desk/settings/backups").read(backups::show).post(backups::start).example("token=x&key=k"),
+        page_at("/desk/settings/backups/events").get(backups::events),
+        // No HEAD: a download is recorded.
+        page_at("/desk/settings/backups/{name}").get(backups::download),
+    ];
+    endpoints.extend(LEGAL_TEXTS.map(legal_text));
+    endpoints
+}

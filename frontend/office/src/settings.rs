@@ -1,0 +1,220 @@
+//! `/desk/settings`: the details of the shop, its prices of deliveries, tax rates, payments, orders and mail, in sections that are
+//! saved by themselves. The legal texts, the backups and the checklist have pages of their own.
+
+pub(crate) mod backups;
+pub(crate) mod checklist;
+mod choices;
+mod field;
+pub(crate) mod legal;
+mod page;
+mod payments;
+mod section;
+mod shop_fields;
+mod stripe;
+mod stripe_key;
+mod submission;
+mod table;
+
+pub(crate) use field::field;
+pub(crate) use section::tabs;
+
+use actix_web::http::StatusCode;
+use actix_web::web::Data;
+use actix_web::{HttpRequest, HttpResponse};
+use desk::access::{Administrator, AdministratorForm};
+use desk::page::Notice;
+use domain::Problem;
+use page::{Entries, SettingsPage};
+use section::SettingsSection;
+use shop::Shop;
+use shop::desk::OperatorSession;
+use shop::settings::stripe_key::can_mean;
+use shop::settings::{Draft, SaveError, Setting, SettingError, SettingsForm};
+use shop::setup::CurrencyLock;
+use std::collections::BTreeMap;
+use submission::{Action, Submission};
+use text::Texts;
+use web::failure::PageRefusal;
+use web::page::{see_other, status_of};
+use web::visitor;
+
+/// Maximum size of the form, in bytes: all texts at their limits, with every byte encoded as three.
+pub(super) const FORM_BYTES: usize = 1280 * 1024;
+
+/// The word in the query after a change of the mail server has removed its password.
+const WITHOUT_PASSWORD: &str = "without-password";
+/// The word in the query after the country has filled in other settings.
+const WITH_PROPOSALS: &str = "with-proposals";
+
+pub(super) async fn show(
+    Administrator(session): Administrator,
+    shop: Data<Shop>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
+    // Another frontend may have changed the settings a moment ago.
+    shop.settings.refresh().await;
+    shop.settings.loaded().await.map_err(Problem::from)?;
+    let texts = visitor::texts(&request);
+    let words: Vec<&str> = request.query_string().split(['=', '&']).collect();
+    let section = SettingsSection::ALL.into_iter().find(|section| words.contains(&section.name()));
+    let remarks = [
+        (WITHOUT_PASSWORD, texts.desk_settings().password_forgotten()),
+        (WITH_PROPOSALS, texts.desk_settings().proposals_saved()),
+    ];
+    let remarks = remarks.into_iter().filter(|(word, _)| words.contains(word)).map(|(_, remark)| remark);
+    let sentences: Vec<&str> = std::iter::once(texts.desk().saved()).chain(remarks).collect();
+    let notice = words.contains(&"saved").then(|| Notice::done(sentences.join(" ")));
+    let page = SettingsPage::new(&shop, &request, &session, &Entries::from_store(&shop)).await;
+    Ok(page.with_notice(section, notice).show(StatusCode::OK))
+}
+
+/// Saves the settings that the administrator has changed, all or none. Those that the form omits stay.
+pub(super) async fn change(
+    shop: Data<Shop>,
+    AdministratorForm(session, fields): AdministratorForm<BTreeMap<String, String>>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
+    let texts = visitor::texts(&request);
+    let settings = shop.settings.loaded().await.map_err(Problem::from)?;
+    let submission = Submission::read(fields, &shop, &settings, texts)?;
+    if submission.action == Action::TestKey {
+        let (notice, errors) = stripe_key::check(&shop, &submission.form, texts).await;
+        let Unsaved { status, draft, errors, .. } = Unsaved::unchecked(&shop, &submission.form, StatusCode::OK, errors);
+        let entries = Entries { draft: *draft, submission, errors };
+        let page = SettingsPage::new(&shop, &request, &session, &entries).await;
+        return Ok(page.with_notice(Some(SettingsSection::Payment), Some(notice)).show(status));
+    }
+    let draft = match save_submission(&shop, &session, &submission, texts).await {
+        Ok(draft) => draft,
+        Err(Unsaved { status, draft, errors, notice }) => {
+            let entries = Entries { draft: *draft, submission, errors };
+            let page = SettingsPage::new(&shop, &request, &session, &entries).await;
+            return Ok(page.with_notice(None, notice).show(status));
+        }
+    };
+    // Also if nothing has changed: staff may have put things right at their provider.
+    shop.orders.retry_mails().await;
+    if submission.action != Action::TestMail {
+        return Ok(see_other(&address_after(&submission, &draft)));
+    }
+    let notice = send_test_mail(&shop, &draft, texts).await;
+    let page = SettingsPage::new(&shop, &request, &session, &Entries::from_store(&shop)).await;
+    Ok(page.with_notice(Some(SettingsSection::Mail), Some(notice)).show(StatusCode::OK))
+}
+
+/// Why a form is shown again.
+struct Unsaved {
+    status: StatusCode,
+    draft: Box<Draft>,
+    errors: Vec<SettingError>,
+    notice: Option<Notice>,
+}
+
+impl Unsaved {
+    /// A form that was not compared with the changes of others. It keeps its baseline, so that saving it still finds them.
+    fn unchecked(shop: &Shop, form: &SettingsForm, status: StatusCode, errors: Vec<SettingError>) -> Self {
+        let mut draft = shop.settings.draft(form);
+        draft.conflicts.clear();
+        if !form.baseline.is_empty() {
+            draft.baseline.clone_from(&form.baseline);
+        }
+        Self { status, draft: Box::new(draft), errors, notice: None }
+    }
+
+    fn from_problem(shop: &Shop, form: &SettingsForm, problem: &Problem, text: &str) -> Self {
+        Self { notice: Some(Notice::refusal(text)), ..Self::unchecked(shop, form, status_of(problem), Vec::new()) }
+    }
+}
+
+/// Saves a form, and records its changes.
+async fn save(shop: &Shop, session: &OperatorSession, form: &SettingsForm, texts: Texts) -> Result<Draft, Unsaved> {
+    let currency = form.texts.get(&Setting::Currency).map_or(&**shop.currency, String::as_str);
+    match shop.settings.save(form, currency, texts).await {
+        Ok(draft) => {
+            tracing::info!(operator = session.name(), who = %session.who(), "the settings of the shop were changed");
+            shop.changes.record_settings(session.who(), &draft).await;
+            Ok(draft)
+        }
+        Err(SaveError::Refused(draft, errors)) => {
+            let status =
+                if draft.conflicts.is_empty() { StatusCode::UNPROCESSABLE_ENTITY } else { StatusCode::CONFLICT };
+            Err(Unsaved { status, draft, errors, notice: None })
+        }
+        Err(SaveError::Store(error)) => {
+            let problem = Problem::from(error);
+            Err(Unsaved::from_problem(shop, form, &problem, store_failure(&problem, texts)))
+        }
+    }
+}
+
+/// Returns what to do after the settings could not be stored.
+fn store_failure(problem: &Problem, texts: Texts) -> &str {
+    match problem.status {
+        404 => texts.desk_settings().no_store(),
+        503 => texts.desk_settings().store_unavailable(),
+        507 => texts.desk_failures().disk_full().help,
+        _ => &problem.detail,
+    }
+}
+
+/// Saves the form of `/desk/settings`, unless it only adds or removes a row.
+async fn save_submission(
+    shop: &Shop,
+    session: &OperatorSession,
+    submission: &Submission,
+    texts: Texts,
+) -> Result<Draft, Unsaved> {
+    let form = &submission.form;
+    let refused = |errors| Unsaved::unchecked(shop, form, StatusCode::UNPROCESSABLE_ENTITY, errors);
+    if matches!(submission.action, Action::AddRow(_) | Action::RemoveRow(..)) {
+        return Err(Unsaved::unchecked(shop, form, StatusCode::OK, Vec::new()));
+    }
+    if submission.has_errors() {
+        return Err(refused(submission.errors.clone()));
+    }
+    let failed = |problem: Problem, text| Unsaved::from_problem(shop, form, &problem, text);
+    let obstacle = stripe_key::obstacle(shop, form, texts).await;
+    if let Some(error) = obstacle.map_err(|problem| failed(problem, texts.desk_stripe().payments_unknown()))? {
+        return Err(refused(vec![error]));
+    }
+    let Some(currency) = form.texts.get(&Setting::Currency) else { return save(shop, session, form, texts).await };
+    // The code of the same currency changes nothing that an order says.
+    let lock = if can_mean(&shop.currency, currency) { Ok(None) } else { CurrencyLock::find(shop).await };
+    if let Some(lock) = lock.map_err(|problem| failed(problem, texts.desk_settings().store_unavailable()))? {
+        return Err(refused(vec![SettingError { setting: Setting::Currency, message: lock.text(texts).into() }]));
+    }
+    let draft = save(shop, session, form, texts).await?;
+    let chosen = shop.currency.choose(currency).await;
+    chosen.map_err(|problem| failed(problem, texts.desk_settings().currency_unconfirmed()))?;
+    Ok(draft)
+}
+
+/// Returns the address that confirms a saved form, at its section.
+fn address_after(submission: &Submission, draft: &Draft) -> String {
+    let section = submission.section.map(SettingsSection::name);
+    let remarks = [(draft.forgets_password, WITHOUT_PASSWORD), (submission.has_proposals, WITH_PROPOSALS)];
+    let words: Vec<&str> =
+        section.into_iter().chain(remarks.into_iter().filter(|(applies, _)| *applies).map(|(_, word)| word)).collect();
+    let query = if words.is_empty() { String::new() } else { format!("={}", words.join("&")) };
+    let anchor = section.map(|name| format!("#{name}")).unwrap_or_default();
+    format!("/desk/settings?saved{query}{anchor}")
+}
+
+async fn send_test_mail(shop: &Shop, draft: &Draft, texts: Texts) -> Notice {
+    let mut notice = match shop.mailer.send_test_mail(texts).await {
+        Ok(()) => Notice::done(texts.desk_settings().test_sent()),
+        Err(_) if shop.settings.current().is_rehearsal() => Notice::refusal(texts.layout().rehearsal()),
+        Err(_) if shop.settings.current().sender().is_none() => {
+            Notice::refusal(format!("{} {}", texts.desk().saved(), texts.mail_errors().no_server()))
+        }
+        Err(error) => Notice::refusal(format!(
+            "{} {}",
+            texts.desk().saved(),
+            texts.mail_errors().last_failure(texts.mail_errors().send_error(&error))
+        )),
+    };
+    if draft.forgets_password {
+        notice.text = format!("{} {}", notice.text, texts.desk_settings().password_forgotten());
+    }
+    notice
+}

@@ -1,0 +1,139 @@
+//! `/desk/settings/backups`: the state of the backups, a backup now, and downloads. A file has all secrets of the shop, so all of
+//! this is for administrators.
+
+mod picture;
+
+use actix_web::body::SizedStream;
+use actix_web::http::StatusCode;
+use actix_web::http::header::{CONTENT_DISPOSITION, ContentType};
+use actix_web::web::{Data, Path};
+use actix_web::{HttpRequest, HttpResponse};
+use askama::Template;
+use desk::access::{Administrator, AdministratorEvents, AdministratorForm, role};
+use desk::backup_warnings::{PATH, warnings};
+use desk::page::{DeskFrame, Section, frame};
+use domain::Problem;
+use futures::TryStreamExt as _;
+use operations::Operations;
+use picture::Picture;
+use serde::Deserialize;
+use serve::input::Query;
+use shop::Shop;
+use shop::change_record::Note;
+use shop::settings::checklist::Mark;
+use shop::setup::add_mark;
+use web::events::{LiveUpdate, event, going_on, no_place};
+use web::failure::PageRefusal;
+use web::headers::NOT_KEPT;
+use web::page::{Frame, private_page, see_other};
+use web::visitor;
+
+#[derive(Template)]
+#[template(path = "pages/desk/backups.html")]
+struct BackupsPage {
+    frame: Frame,
+    desk: DeskFrame,
+    picture: Picture,
+    /// Whether the checklist's step is done.
+    is_confirmed: bool,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+pub(crate) struct PageQuery {
+    /// Present after the button was pressed.
+    started: Option<String>,
+}
+
+/// The button that makes a backup.
+#[derive(Default, Deserialize)]
+#[serde(default)]
+pub(crate) struct StartForm {
+    /// Random for each page, so that a double press makes one backup.
+    key: String,
+}
+
+pub(crate) async fn show(
+    Administrator(session): Administrator,
+    shop: Data<Shop>,
+    operations: Data<Operations>,
+    Query(query): Query<PageQuery>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
+    let texts = visitor::texts(&request);
+    // The page is needed most when parts of the shop are down, so it does without the settings then.
+    let (settings, backups) = futures::join!(shop.settings.loaded(), operations.backups.overview());
+    let page = BackupsPage {
+        frame: frame(&request, texts.desk_backups().title()),
+        desk: DeskFrame::new(&shop, &session, Section::Settings),
+        picture: Picture::new(&shop, &session, texts, backups, query.started.is_some()),
+        is_confirmed: settings.is_ok_and(|settings| settings.checklist_marks().has(Mark::BackedUp)),
+    };
+    Ok(private_page(StatusCode::OK, &page))
+}
+
+pub(crate) async fn start(
+    operations: Data<Operations>,
+    AdministratorForm(session, form): AdministratorForm<StartForm>,
+) -> Result<HttpResponse, PageRefusal> {
+    operations.backups.request(&form.key).await.map_err(way_back)?;
+    tracing::info!(who = %session.who(), "a backup was requested");
+    Ok(see_other(&format!("{PATH}?started=yes")))
+}
+
+/// Updates the page until the running backup has ended.
+pub(crate) async fn events(
+    AdministratorEvents(session): AdministratorEvents,
+    shop: Data<Shop>,
+    operations: Data<Operations>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
+    let Some(place) = shop.desk.watchers.place(visitor::address(&request)) else { return Ok(no_place()) };
+    let texts = visitor::texts(&request);
+    let mut is_over = false;
+    Ok(going_on(place, async move || {
+        if is_over || role(&shop, &session).is_none() {
+            return LiveUpdate::Over;
+        }
+        let picture = Picture::new(&shop, &session, texts, operations.backups.overview().await, true);
+        is_over = !picture.is_running();
+        let name = if is_over { "over" } else { "picture" };
+        picture.render().map_or(LiveUpdate::Over, |html| LiveUpdate::Event(event(name, &html)))
+    }))
+}
+
+pub(crate) async fn download(
+    Administrator(session): Administrator,
+    shop: Data<Shop>,
+    operations: Data<Operations>,
+    name: Path<String>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
+    let download = operations.backups.download(&name).await.map_err(|problem| match problem.status {
+        404 => way_back(Problem { detail: visitor::texts(&request).desk_backups().gone().to_owned(), ..problem }),
+        _ => way_back(problem),
+    })?;
+    let file = download.file.clone();
+    tracing::info!(who = %session.who(), file = file.name, bytes = file.bytes, "a backup is downloaded");
+    shop.changes.record(session.who(), Note::BackupDownloaded(&file.name)).await;
+    let mut sent = 0;
+    let parts = download.into_stream().inspect_ok(move |part| {
+        sent += part.len() as u64;
+        if sent == file.bytes {
+            operations.backups.note_download(&name);
+            let shop = shop.clone();
+            tokio::spawn(async move { add_mark(&shop, Mark::BackedUp).await });
+        }
+    });
+    Ok(HttpResponse::Ok()
+        .insert_header(ContentType::octet_stream())
+        .insert_header((CONTENT_DISPOSITION, format!("attachment; filename=\"{}\"", file.name)))
+        .insert_header(NOT_KEPT)
+        // A proxy must not store the file on its own disk.
+        .insert_header(("x-accel-buffering", "no"))
+        .body(SizedStream::new(file.bytes, parts)))
+}
+
+fn way_back(problem: Problem) -> PageRefusal {
+    PageRefusal::from(problem).with_way_back(PATH.to_owned())
+}

@@ -1,0 +1,123 @@
+//! `/desk/settings/legal/{name}`: the page on which a legal text is edited, and the list of them in the settings.
+
+use super::field::draft_field;
+use super::{Unsaved, save};
+use actix_web::http::StatusCode;
+use actix_web::web::Data;
+use actix_web::{HttpRequest, HttpResponse};
+use askama::Template;
+use desk::access::{Administrator, AdministratorForm};
+use desk::page::{DeskFrame, Notice, Section, frame};
+use domain::{Problem, ProblemKind};
+use serde::Deserialize;
+use shop::Shop;
+use shop::desk::OperatorSession;
+use shop::settings::{Draft, Setting, SettingError, SettingsForm, ShopSettings};
+use text::Texts;
+use web::failure::PageRefusal;
+use web::field::{Control, Field};
+use web::page::{Frame, private_page, see_other};
+use web::visitor;
+
+/// A legal text in the list.
+pub(super) struct LegalLink {
+    pub(super) name: &'static str,
+    pub(super) title: &'static str,
+    pub(super) state: &'static str,
+    /// The class of its badge.
+    pub(super) tone: &'static str,
+}
+
+/// Returns the legal texts with their states.
+pub(super) fn links(settings: &ShopSettings, texts: Texts) -> Vec<LegalLink> {
+    let words = texts.desk_settings();
+    let link = |setting: Setting| {
+        let (state, tone) = match (settings.text(setting).is_empty(), settings.pages().any(|page| page == setting)) {
+            (false, _) => (words.published(), "good"),
+            (true, true) => (words.only_prices(), "good"),
+            (true, false) => (words.not_written(), "wait"),
+        };
+        LegalLink { name: setting.name(), title: setting.page_title(texts), state, tone }
+    };
+    Setting::PAGES.map(link).into()
+}
+
+#[derive(Template)]
+#[template(path = "pages/desk/legal_text.html")]
+struct LegalPage {
+    frame: Frame,
+    desk: DeskFrame,
+    name: &'static str,
+    baseline: String,
+    field: Field,
+    is_published: bool,
+    notice: Option<Notice>,
+}
+
+impl LegalPage {
+    fn new(
+        shop: &Shop,
+        request: &HttpRequest,
+        session: &OperatorSession,
+        setting: Setting,
+        (draft, errors): (&Draft, &[SettingError]),
+    ) -> Self {
+        let texts = visitor::texts(request);
+        let field = draft_field(texts, setting, draft, errors);
+        Self {
+            frame: frame(request, setting.page_title(texts)),
+            desk: DeskFrame::new(shop, session, Section::Settings),
+            name: setting.name(),
+            baseline: draft.baseline.clone(),
+            field: Field { name: "text".into(), ..field },
+            is_published: shop.settings.current().pages().any(|page| page == setting),
+            notice: None,
+        }
+    }
+}
+
+#[derive(Deserialize)]
+pub(crate) struct LegalForm {
+    #[serde(default)]
+    baseline: String,
+    text: String,
+}
+
+/// Returns the legal text that the address of a request ends with.
+fn find(request: &HttpRequest, texts: Texts) -> Result<Setting, Problem> {
+    let name = request.path().rsplit('/').next().unwrap_or_default();
+    let setting = Setting::PAGES.into_iter().find(|page| page.name() == name);
+    setting.ok_or_else(|| Problem::definite(404, ProblemKind::NoSuchPage, texts.desk_settings().no_setting(name)))
+}
+
+pub(crate) async fn show(
+    Administrator(session): Administrator,
+    shop: Data<Shop>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
+    let texts = visitor::texts(&request);
+    let setting = find(&request, texts)?;
+    shop.settings.refresh().await;
+    shop.settings.loaded().await.map_err(Problem::from)?;
+    let draft = shop.settings.draft(&SettingsForm::default());
+    let notice = (request.query_string() == "saved").then(|| Notice::done(texts.desk().saved()));
+    let page = LegalPage::new(&shop, &request, &session, setting, (&draft, &[]));
+    Ok(private_page(StatusCode::OK, &LegalPage { notice, ..page }))
+}
+
+pub(crate) async fn change(
+    shop: Data<Shop>,
+    AdministratorForm(session, LegalForm { baseline, text }): AdministratorForm<LegalForm>,
+    request: HttpRequest,
+) -> Result<HttpResponse, PageRefusal> {
+    let texts = visitor::texts(&request);
+    let setting = find(&request, texts)?;
+    shop.settings.loaded().await.map_err(Problem::from)?;
+    let form = SettingsForm { texts: [(setting, text)].into(), baseline, ..SettingsForm::default() };
+    let Err(Unsaved { status, draft, errors, notice }) = save(&shop, &session, &form, texts).await else {
+        return Ok(see_other(&format!("/desk/settings/legal/{}?saved", setting.name())));
+    };
+    let notice = notice.or_else(|| Some(Notice::refusal(texts.desk_settings().unsaved())));
+    let page = LegalPage::new(&shop, &request, &session, setting, (&draft, &errors));
+    Ok(private_page(status, &LegalPage { notice, ..page }))
+}

@@ -1,0 +1,310 @@
+//! The page `/desk/settings`, with the stored settings or with a form that was not saved.
+//!
+//! Each section is a form. If saving one needs a change in another, as tax rates need the shop's country, the whole page is one
+//! form, so that both are saved together and no entry is lost.
+
+use super::choices::{self};
+use super::field::{draft_field, field};
+use super::legal::{self, LegalLink};
+use super::payments::{ONLINE_TICKS, PaymentsView};
+use super::section::SettingsSection;
+use super::shop_fields;
+use super::stripe::StripeView;
+use super::submission::{Action, Submission, removal_name};
+use super::table::TableView;
+use actix_web::http::StatusCode;
+use actix_web::{HttpRequest, HttpResponse};
+use askama::Template;
+use desk::page::{DeskFrame, Notice, Section, frame};
+use shop::Shop;
+use shop::desk::OperatorSession;
+use shop::payments::Status;
+use shop::settings::rows::Table;
+use shop::settings::{Draft, EVERYONE, Setting, SettingError, SettingsForm, TAX_ADDED, TAX_INCLUDED, WITH_TOKEN};
+use shop::setup::CurrencyLock;
+use std::num::NonZeroU16;
+use std::time::Duration;
+use text::{Language, Texts};
+use web::field::{ChoiceGroup, Control, Field};
+use web::page::{Frame, private_page};
+use web::visitor;
+
+/// Time for which the page waits to learn whether the currency is fixed. Saving checks it again.
+const LOCK_TIMEOUT: Duration = Duration::from_secs(1);
+
+/// What the fields show.
+pub(super) struct Entries {
+    pub(super) draft: Draft,
+    pub(super) submission: Submission,
+    pub(super) errors: Vec<SettingError>,
+}
+
+impl Entries {
+    pub(super) fn from_store(shop: &Shop) -> Self {
+        Self {
+            draft: shop.settings.draft(&SettingsForm::default()),
+            submission: Submission::default(),
+            errors: Vec::new(),
+        }
+    }
+
+    pub(super) fn field(&self, texts: Texts, setting: Setting) -> Field {
+        draft_field(texts, setting, &self.draft, &self.errors)
+    }
+
+    /// Returns the box that removes a secret.
+    pub(super) fn removal(&self, secret: Setting, label: &'static str) -> Field {
+        Field::tick(&removal_name(secret), label, self.submission.form.removals.contains(&secret))
+    }
+
+    fn choice(&self, texts: Texts, setting: Setting, list: Vec<ChoiceGroup>) -> Field {
+        let field = self.field(texts, setting);
+        Field { control: Control::Choice(choices::select(list, &field.value)), ..field }
+    }
+}
+
+#[derive(Template)]
+#[template(path = "pages/desk/settings.html")]
+pub(super) struct SettingsPage {
+    frame: Frame,
+    desk: DeskFrame,
+    baseline: String,
+    /// Whether all sections are one form.
+    is_joint: bool,
+    sections: Vec<SectionView>,
+    legal_texts: Vec<LegalLink>,
+    /// The anchors and labels of the fields that need a correction.
+    corrections: Vec<(String, String)>,
+    has_conflicts: bool,
+    notice: Option<Notice>,
+}
+
+/// A section with its fields.
+struct SectionView {
+    section: SettingsSection,
+    name: &'static str,
+    title: &'static str,
+    about: &'static str,
+    save_label: &'static str,
+    /// The names and values of hidden fields.
+    hidden: Vec<(String, String)>,
+    payments: Option<PaymentsView>,
+    fields: Vec<Field>,
+    table: Option<TableView>,
+    /// Why mails wait.
+    alarms: Vec<String>,
+    /// Whether it has entries that are not saved.
+    is_unsaved: bool,
+    notice: Option<Notice>,
+}
+
+impl SettingsPage {
+    pub(super) async fn new(shop: &Shop, request: &HttpRequest, session: &OperatorSession, entries: &Entries) -> Self {
+        let texts = visitor::texts(request);
+        let lock = tokio::time::timeout(LOCK_TIMEOUT, CurrencyLock::find(shop));
+        let (lock, status) = futures::join!(lock, shop.payments.current_status());
+        let lock = lock.ok().and_then(Result::ok).flatten();
+        let sections =
+            SettingsSection::ALL.map(|section| SectionView::new(section, shop, entries, lock, &status, texts));
+        let sent = entries.submission.section;
+        let has_foreign_errors =
+            sections.iter().any(|view| Some(view.section) != sent && !view.corrections().is_empty());
+        let has_entries = !entries.submission.form.texts.is_empty() || !entries.submission.tables.is_empty();
+        let mut corrections: Vec<_> = sections.iter().flat_map(SectionView::corrections).collect();
+        if corrections.is_empty() {
+            // A program has sent a setting of another page.
+            let settings = entries.errors.iter().map(|error| (error.setting, error.message.as_str()));
+            let settings = settings.chain(entries.draft.conflicts.iter().map(|setting| (*setting, "")));
+            let line = |(setting, message)| ("main".to_owned(), format!("{}: {message}", field(texts, setting).label));
+            corrections.extend(settings.map(line));
+        }
+        Self {
+            frame: frame(request, texts.desk().settings()),
+            desk: DeskFrame::new(shop, session, Section::Settings),
+            baseline: entries.draft.baseline.clone(),
+            is_joint: has_foreign_errors || (sent.is_none() && has_entries),
+            sections: sections.into(),
+            legal_texts: legal::links(&shop.settings.current(), texts),
+            corrections,
+            has_conflicts: !entries.draft.conflicts.is_empty(),
+            notice: None,
+        }
+    }
+
+    /// Adds the result of a form, in a section or above all.
+    pub(super) fn with_notice(mut self, section: Option<SettingsSection>, notice: Option<Notice>) -> Self {
+        match self.sections.iter_mut().find(|view| Some(view.section) == section) {
+            Some(view) => view.notice = notice,
+            None => self.notice = notice,
+        }
+        self
+    }
+
+    pub(super) fn show(&self, status: StatusCode) -> HttpResponse {
+        private_page(status, self)
+    }
+}
+
+impl SectionView {
+    fn new(
+        section: SettingsSection,
+        shop: &Shop,
+        entries: &Entries,
+        lock: Option<CurrencyLock>,
+        status: &Status,
+        texts: Texts,
+    ) -> Self {
+        let [about, save_label] = section.wording(texts);
+        let is_only_test = entries.submission.action == Action::TestKey && entries.draft.changed().next().is_none();
+        let mut view = Self {
+            section,
+            name: section.name(),
+            title: section.title(texts),
+            about,
+            save_label,
+            hidden: Vec::new(),
+            payments: None,
+            fields: Vec::new(),
+            table: None,
+            alarms: Vec::new(),
+            is_unsaved: entries.submission.section == Some(section) && !is_only_test,
+            notice: None,
+        };
+        let half = |setting| entries.field(texts, setting).with_class("half");
+        match section {
+            SettingsSection::Shop => (view.fields, view.hidden) = shop_fields::fields(shop, entries, lock, texts),
+            SettingsSection::Delivery => view.add_table(Table::Delivery, shop, entries, texts),
+            SettingsSection::Tax => {
+                view.fields = vec![tax_mode(entries, texts), half(Setting::TaxNumber)];
+                view.add_table(Table::Tax, shop, entries, texts);
+            }
+            SettingsSection::Payment => {
+                let stripe = StripeView::new(shop, entries, status, texts);
+                view.hidden.extend(stripe.has_key.then(|| (ONLINE_TICKS.to_owned(), String::new())));
+                view.payments = Some(PaymentsView::new(entries, stripe, texts));
+                view.fields =
+                    vec![entries.field(texts, Setting::Bank), half(Setting::PaymentDays), half(Setting::AdvanceDays)];
+            }
+            SettingsSection::Orders => {
+                view.hidden = vec![("orders.ticks".to_owned(), String::new())];
+                view.fields = order_fields(entries, texts);
+            }
+            SettingsSection::Mail => {
+                view.fields = mail_fields(entries, texts);
+                view.add_table(Table::Mails, shop, entries, texts);
+                if shop.settings.current().sender().is_some() {
+                    view.alarms = shop.mailer.alarms(texts);
+                }
+            }
+            // They have fields here only if a program has sent them, so that its texts are not lost.
+            SettingsSection::Legal => {
+                let sent = Setting::PAGES.into_iter().filter(|page| entries.submission.form.texts.contains_key(page));
+                view.fields = sent.map(|page| entries.field(texts, page)).collect();
+            }
+        }
+        view
+    }
+
+    fn add_table(&mut self, table: Table, shop: &Shop, entries: &Entries, texts: Texts) {
+        self.table = TableView::new(table, entries, &shop.settings.current(), &shop.currency, texts);
+        if self.table.is_none() {
+            let text = entries.field(texts, table.setting());
+            self.fields.push(Field { id: format!("{}-text", text.id), ..text });
+        }
+    }
+
+    /// Whether it has no fields, and lists the legal texts instead.
+    fn is_list(&self) -> bool {
+        self.section == SettingsSection::Legal && self.fields.is_empty()
+    }
+
+    fn has_test_mail(&self) -> bool {
+        self.section == SettingsSection::Mail
+    }
+
+    fn links_to_appearance(&self) -> bool {
+        self.section == SettingsSection::Shop
+    }
+
+    /// Returns the anchors and labels of the fields with errors.
+    fn corrections(&self) -> Vec<(String, String)> {
+        let payments = self.payments.iter().flat_map(|view| view.stripe.fields.iter().chain(&view.wholes));
+        let wholes = payments.chain(self.table.iter().map(|table| &table.whole));
+        let fields = self.fields.iter().chain(wholes).map(|field| (field, field.label.to_owned()));
+        let rows = self.table.iter().flat_map(|table| &table.rows);
+        let cells = rows.flat_map(|row| row.cells.iter().map(|cell| (cell, format!("{}, {}", cell.label, row.title))));
+        let wrong = fields.chain(cells).filter(|(field, _)| !field.error.is_empty());
+        wrong.map(|(field, label)| (field.id.clone(), label)).collect()
+    }
+}
+
+fn tax_mode(entries: &Entries, texts: Texts) -> Field {
+    let words = texts.desk_settings();
+    let modes = [("", words.no_tax_mode()), (TAX_INCLUDED, words.tax_included()), (TAX_ADDED, words.tax_added())];
+    entries.choice(texts, Setting::TaxMode, choices::pairs(modes)).with_class("half")
+}
+
+fn order_fields(entries: &Entries, texts: Texts) -> Vec<Field> {
+    let words = texts.desk_settings();
+    let half = |setting| entries.field(texts, setting).with_class("half");
+    let mut days = half(Setting::CollectionDays);
+    let mut lapse = Field { name: "lapse_days.tick".into(), ..entries.field(texts, Setting::LapseDays) };
+    if !lapse.value.is_empty() {
+        days.value.clone_from(&lapse.value);
+    }
+    if lapse.error == days.error {
+        lapse.error.clear();
+    }
+    let languages = Language::ALL.map(|language| (language.tag(), language.name()));
+    let languages = choices::pairs(std::iter::once(("", words.as_in_country())).chain(languages));
+    // Saving the section must not turn the default into a choice.
+    let everyone = if entries.draft.texts[&Setting::OpenPurchases] == EVERYONE { EVERYONE } else { "" };
+    let purchases = choices::pairs([(everyone, words.for_everyone()), (WITH_TOKEN, words.with_token())]);
+    vec![
+        days,
+        half(Setting::ReminderDays),
+        lapse,
+        half(Setting::ShopMails),
+        entries.choice(texts, Setting::Language, languages).with_class("half"),
+        entries.choice(texts, Setting::OpenPurchases, purchases).with_class("half"),
+        half(Setting::RetentionYears),
+    ]
+}
+
+fn mail_fields(entries: &Entries, texts: Texts) -> Vec<Field> {
+    let words = texts.desk_settings();
+    let server = entries.field(texts, Setting::Smtp);
+    let (host, port) = server.value.rsplit_once(':').unwrap_or((server.value.as_str(), ""));
+    let has_wrong_port = !port.is_empty() && port.parse::<NonZeroU16>().is_err();
+    let mut port = Field {
+        value: port.to_owned(),
+        placeholder: "587",
+        ..Field::new("smtp.port", words.smtp_port()).with_class("third").with_control(Control::Keyboard("numeric"))
+    };
+    let value = host.to_owned();
+    let mut host = Field { name: "smtp.host".into(), value, ..server.with_class("rest") };
+    if has_wrong_port {
+        port.error = std::mem::take(&mut host.error);
+    }
+    let mut fields = vec![host, port, entries.field(texts, Setting::SmtpUser).with_class("half")];
+    fields.extend(password_fields(entries, texts));
+    fields.push(entries.field(texts, Setting::Url));
+    fields
+}
+
+/// Returns the field of the password, which shows only whether there is one, and the box that removes it.
+fn password_fields(entries: &Entries, texts: Texts) -> Vec<Field> {
+    let words = texts.desk_settings();
+    let form = &entries.submission.form;
+    let mut field = entries.field(texts, Setting::SmtpPassword).with_class("half");
+    if entries.draft.conflicts.contains(&Setting::SmtpPassword) {
+        field.error = words.password_conflict().into();
+    } else if field.error.is_empty() && form.secret(Setting::SmtpPassword).is_some() {
+        field.error = words.retype_password().into();
+    }
+    if entries.draft.stored[&Setting::SmtpPassword].is_empty() {
+        return vec![Field { hint: words.no_password().into(), ..field }];
+    }
+    let remove = entries.removal(Setting::SmtpPassword, words.remove_password());
+    vec![Field { hint: words.has_password().into(), ..field }, remove]
+}

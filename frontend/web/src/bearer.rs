@@ -1,0 +1,75 @@
+//! Identifies a program by `Authorization: Bearer`, which has an API token or the operators' token.
+
+use actix_web::dev::Payload;
+use actix_web::http::header::AUTHORIZATION;
+use actix_web::web::Data;
+use actix_web::{FromRequest, HttpRequest};
+use domain::{OperatorName, Problem, ProblemKind};
+use futures::future::LocalBoxFuture;
+use serve::{ClassicRefusal, Operator, Refusal};
+use shop::Shop;
+use shop::accounts::tokens::{self, TokenRole};
+
+/// The author of changes with the operators' token.
+const OPERATOR: &str = "Operator (API)";
+pub const NO_TOKEN: &str = "This needs a token: Authorization: Bearer followed by an API token from /desk/tokens.";
+const WRONG_TOKEN: &str = "This token is wrong or was revoked. A new one works after a few seconds.";
+pub const ONLY_READS: &str = "This token may only read orders. Create one that may sell and pack at /desk/tokens.";
+/// Proof that the caller may read orders.
+pub struct ReaderToken;
+
+/// Proof that the caller may sell and change orders, with the name under which that is recorded.
+pub struct SellerToken(pub OperatorName);
+
+impl FromRequest for ReaderToken {
+    type Error = Refusal;
+    type Future = LocalBoxFuture<'static, Result<Self, Refusal>>;
+
+    fn from_request(request: &HttpRequest, _: &mut Payload) -> Self::Future {
+        let request = request.clone();
+        Box::pin(async move { authenticate(&request).await.map(|_| Self).map_err(Refusal) })
+    }
+}
+
+impl FromRequest for SellerToken {
+    type Error = Refusal;
+    type Future = LocalBoxFuture<'static, Result<Self, Refusal>>;
+
+    fn from_request(request: &HttpRequest, _: &mut Payload) -> Self::Future {
+        let request = request.clone();
+        Box::pin(async move { seller(&request).await.map_err(Refusal) })
+    }
+}
+
+/// Identifies a caller that may sell.
+///
+/// # Errors
+/// 401 without a valid token, and 403 with one that only reads.
+pub async fn seller(request: &HttpRequest) -> Result<SellerToken, Problem> {
+    match authenticate(request).await? {
+        (author, TokenRole::Seller) => Ok(SellerToken(author)),
+        (_, TokenRole::Reader) => Err(Problem::definite(403, ProblemKind::WrongRole, ONLY_READS)),
+    }
+}
+
+async fn authenticate(request: &HttpRequest) -> Result<(OperatorName, TokenRole), Problem> {
+    let wrong_token = || Problem::definite(401, ProblemKind::WrongToken, WRONG_TOKEN);
+    let secret = bearer(request).ok_or_else(|| Problem::definite(401, ProblemKind::MissingToken, NO_TOKEN))?;
+    if secret.starts_with(tokens::PREFIX) {
+        let shop = request.app_data::<Data<Shop>>().ok_or_else(wrong_token)?;
+        let token = tokens::find(shop, secret).await?.ok_or_else(wrong_token)?;
+        return Ok((token.author(), token.role));
+    }
+    let Err(error) = Operator::extract(request).await else {
+        return Ok((OPERATOR.parse().unwrap_or_default(), TokenRole::Seller));
+    };
+    // A 403 says that the operators' token is not accepted on this connection, whether it is right or not.
+    let problem = error.as_error::<Refusal>().map(|refusal| &refusal.0);
+    let problem = problem.or(error.as_error::<ClassicRefusal>().map(|refusal| &refusal.0));
+    Err(problem.filter(|problem| problem.status == 403).cloned().unwrap_or_else(wrong_token))
+}
+
+pub fn bearer(request: &HttpRequest) -> Option<&str> {
+    let (scheme, secret) = request.headers().get(AUTHORIZATION)?.to_str().ok()?.split_once(' ')?;
+    Some(secret.trim()).filter(|secret| scheme.eq_ignore_ascii_case("bearer") && !secret.is_empty())
+}
