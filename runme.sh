@@ -26,7 +26,7 @@ Usage: ./runme.sh [COMMAND]
   bench          measure a temporary shop beside a bare handler, PostgreSQL or another build
   chaos          break links, processes and data of a temporary shop while customers buy, and check its promises
   lighthouse     measure all pages with Lighthouse
-  pictures       take the README's pictures again, in a temporary shop
+  pictures       take the manual's pictures again, in a temporary shop
   simulate, explore
                  check the protocol in simulated shops, and in every state of a small one
   COMMAND        any command of bookend: up, down, reload, status, logs, kill, catalog, order, cart, and more
@@ -104,11 +104,14 @@ lighthouse() {
 }
 
 pictures() {
-    local version=24.43.1 tools
+    local version=24.43.1 tools language
     tools=$(cd -- "$HERE" && absolute "${CARGO_TARGET_DIR:-target}")/puppeteer-$version
     browser_tool "$tools" puppeteer-core "$version"
     build bookend
     unset SEED SHOP_CURRENCY SHOP_URL
+    for language in en de; do
+        "$BIN_DIR/bookend" sandbox -- node "$HERE/tools/scripts/first_day.mjs" "$tools" "$HERE/docs/pictures" "$BIN_DIR/bookend" "$language"
+    done
     exec "$BIN_DIR/bookend" sandbox -- node "$HERE/tools/scripts/pictures.mjs" "$tools" "$HERE/docs/pictures"
 }
 

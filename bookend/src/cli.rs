@@ -175,10 +175,8 @@ enum Secrets {
     },
     /// Let the data of the closed shop open with the secrets that are here now, because its own are lost for good
     ///
-    /// Look for cluster.id and the .token files in all backups and on all machines first. Books, stock, orders and amounts stay.
-    /// Without the old secrets, customers and staff need new accounts, links to lists stop working, and no name or address of an
-    /// earlier order can be read: its invoice is shown without the recipient, and none is issued any more. Nothing is deleted, so
-    /// the same command returns to the old secrets if you find them. Run it on each machine that has data.
+    /// Look for cluster.id and the .token files in all backups and on all machines first: without them, accounts and the names and
+    /// addresses of earlier orders can't be read. Run it on each machine that has data. More: `docs/recovery.md`.
     Accept {
         /// Confirm that the data of customers becomes unreadable
         #[arg(long, required = true)]

@@ -52,32 +52,22 @@ enum Command {
     },
     /// Import the books of a CSV, Excel or ONIX 3 file into the running shop. Known books are updated.
     ///
-    /// Tables: the header names the columns, in any order: isbn, sku or id, by which a book is found again; title, price, topic,
-    /// units, authors, year, language, publisher, published, format, description, `tax_class`, shelf and cover. Other common
-    /// names such as EAN, Author and Qty are recognised, and the exports of Shopify, WooCommerce, Square, Goodreads, LibraryThing,
-    /// calibre, AbeBooks and Biblio. The delimiter, the encoding, titles above the header, the sheet with the books, and zip
-    /// archives are recognised too. Other columns are listed as not imported. ONIX: files of any size.
+    /// A table needs a column isbn, sku or id; a new book also needs a title and a price. If any row is bad, nothing is imported.
     ///
-    /// A new book needs a title and a price. Without a topic it is unsorted. An empty field changes nothing, and neither does a
-    /// column that the file does not have: `isbn,price` updates prices. The units of known books only change with --count. If any
-    /// row is bad, nothing is imported. An odd date, format or language is omitted and a long description is cut; both are listed.
-    /// Every catalog replica must be up, because only a new book's home replica adds its units, so that they are never added
-    /// twice. If another import is running, this one waits.
+    /// Example: `bookend catalog import --check books.xlsx`. More: `docs/catalog-commands.md` and `docs/imports.md`.
     Import {
         /// The file.
         file: PathBuf,
         /// Change nothing: check the file, and compare it with the shop. Lists the books whose title would change.
         #[arg(long)]
         check: bool,
-        /// The file is a count of the shelf. Its units include the copies of orders that are not packed yet; the others are for
-        /// sale afterwards. The same file is counted once.
+        /// The file is a count of the shelf: set the units of known books.
         #[arg(long)]
         count: bool,
         /// Import the good rows even if the file has bad ones.
         #[arg(long)]
         skip_bad: bool,
-        /// The file's own names for columns: title=Titel,price=Preis. If it names isbn, sku or id, all other columns are ignored.
-        /// Or the system that wrote the file: shopify, woocommerce, square, goodreads, librarything, calibre, abebooks or biblio.
+        /// The file's own names for columns (title=Titel,price=Preis), or the system that wrote it (shopify).
         #[arg(long, default_value = "", hide_default_value = true, value_name = "OURS=THEIRS,…")]
         map: Mapping,
         /// The encoding of a text file, such as utf-8, windows-1250, iso-8859-2 or macintosh. Default: it is detected.
@@ -86,20 +76,16 @@ enum Command {
         /// The price of new books in a file without prices, such as the export of a library.
         #[arg(long)]
         price: Option<Money>,
-        /// The currency of the prices to import from an ONIX file, as an ISO 4217 code such as EUR. Default: the shop's
-        /// currency. A book without a price in this currency is a bad row.
+        /// The currency of the prices to take from an ONIX file, such as EUR. Default: the shop's.
         #[arg(long)]
         currency: Option<String>,
         /// The country whose prices to import from an ONIX file, as an ISO 3166 code such as DE. Default: `SHOP_COUNTRY`.
         #[arg(long, value_parser = book_files::country)]
         country: Option<String>,
-        /// Use the stock on hand in an ONIX file as the shop's own units. It is the stock of all suppliers of a book. New books
-        /// get that many units, and known ones are set to it. Without this option, ONIX files change no units.
+        /// Use the suppliers' stock in an ONIX file as the shop's own units.
         #[arg(long)]
         with_stock: bool,
-        /// Also import the covers that the file names, in its column `cover` or as the front cover of an ONIX record. This
-        /// command fetches addresses that begin with https:// (this needs curl); anything else is the name of a file beside
-        /// this one. PNG, JPEG or WebP, up to 512 KiB. Covers that fail are listed; their books are imported anyway.
+        /// Also import the covers that the file names.
         #[arg(long)]
         covers: bool,
         /// Your name, for the record of changes.
@@ -108,8 +94,7 @@ enum Command {
     },
     /// Write a file of invented books for `import`. The same seed gives the same books.
     ///
-    /// Their ISBNs begin with 979-9, which is not assigned to any country. Units follow Zipf's law, and most titles have a
-    /// single copy. The books have no ids: a later import matches them by ISBN, also with another seed.
+    /// More: `docs/catalog-commands.md`.
     Generate(generate::Generate),
     /// Write the catalog as CSV, with the columns of `import`. Spreadsheets open the file right.
     ///
@@ -141,9 +126,9 @@ enum Command {
     Upkeep(DataCommand),
     /// Take over the units of replicas that will not return, such as one with a lost disk.
     ///
-    /// Ends the journal of every earlier actor of REPLICA that no process uses any more. Another replica then records the sales
-    /// that only the order tier knows, and takes over the remaining units. All other catalog replicas and all order replicas
-    /// must answer. Units that could be sold twice are not taken over. If you interrupt the command, run it again.
+    /// All other catalog replicas and all order replicas must answer. If you interrupt the command, run it again.
+    ///
+    /// Example: `bookend catalog retire --dry-run catalogB`. More: `docs/recovery.md`.
     Retire {
         /// The replicas, by their current or former names in env.cfg.
         #[arg(required_unless_present = "list", conflicts_with = "list")]
@@ -204,17 +189,7 @@ async fn command(cli: Cli) -> Result<(), Fatal> {
             let today = book_files::day_of(clock::now_ms());
             let configs = shop.configs(Tier::Catalog, None)?;
             let shop_currency = crate::currency::for_command(&configs).await?;
-            let reading = ReadOptions {
-                mapping,
-                encoding,
-                is_typed: false,
-                price,
-                currency,
-                shop_currency,
-                country,
-                today,
-                with_stock,
-            };
+            let reading = ReadOptions { mapping, encoding, price, currency, shop_currency, country, today, with_stock };
             let task = match (check, covers) {
                 (true, _) => Task::Check,
                 (false, true) => Task::ImportWithCovers,

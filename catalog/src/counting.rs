@@ -4,6 +4,7 @@
 
 use crate::seller::Seller;
 use crate::store::UnpackedOrders;
+use domain::note::Note;
 use domain::{Cause, ItemId, Problem, shortfall};
 use futures::future::try_join_all;
 use replica::ReadError;
@@ -72,10 +73,8 @@ impl Counting {
         let note = |(item, outcome): (&ItemId, &CountOutcome)| {
             let CountOutcome::Booked(booked) = outcome else { return None };
             let missing = Some(booked.missing()).filter(|missing| *missing > 0)?;
-            let (counted, ordered) = (booked.counted, booked.before.ordered);
-            let text =
-                format!("{counted} counted, {ordered} ordered. Missing for orders: {missing}.").try_into().ok()?;
-            Some(self.seller.peers.replica.execute(Command::Note { item: Some(*item), text }.caused(cause.clone())))
+            let note = Note::Shortage(booked.counted, booked.before.ordered, missing);
+            Some(self.seller.peers.replica.execute(Command::note(Some(*item), note).caused(cause.clone())))
         };
         if let Err(error) = try_join_all(outcomes.iter().filter_map(note)).await {
             tracing::warn!(%error, "can't add missing copies to the record of changes");

@@ -5,5 +5,5 @@
 mod examined;
 mod repair;
 
-pub(crate) use examined::{CoverError, examined};
+pub(crate) use examined::examined;
 pub(crate) use repair::{FetchResult, fetch_missing_covers, repair_covers};

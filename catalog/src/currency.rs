@@ -149,7 +149,7 @@ impl Currency {
     /// 422 with the reason.
     pub(crate) fn check_price(&self, field: &str, price: Option<Money>) -> Result<(), Problem> {
         let (Some(price), Some(currency)) = (price, self.current()) else { return Ok(()) };
-        check_price(price, &currency.sign).map_err(|reason| Problem::invalid(field, reason))
+        check_price(price, &currency.sign).map_err(|reason| Problem::invalid_value(field, reason))
     }
 
     /// Stores the choice of another catalog if it is later, and then the `named` currency if the shop can still have it.

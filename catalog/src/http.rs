@@ -1,6 +1,7 @@
 //! All endpoints of a catalog replica.
 
 mod archive;
+mod book_form;
 mod changes;
 mod counts;
 mod covers;
@@ -28,6 +29,8 @@ use wire::paths;
 
 /// Maximum size of a request body with many books or sales: a full batch with room to spare.
 const BATCH_BYTES: usize = 8 << 20;
+/// Maximum size of a book from the desk's form. A text that is too long has to arrive, to be refused at its field.
+const FORM_BYTES: usize = 256 << 10;
 
 /// The shared state of the handlers.
 #[derive(Clone)]
@@ -76,6 +79,16 @@ fn books() -> Vec<Endpoint> {
             .put(items::change_price_or_stock)
             .operator()
             .example(r#"{"delta":1,"cost":12.5}"#),
+        internal(paths::ENTER_BOOK)
+            .body_up_to(FORM_BYTES)
+            .post(book_form::enter)
+            .operator()
+            .example(r#"{"details":[{"title":"Emma"}],"price":9,"units":1,"by":"x"}"#),
+        internal(paths::EDIT_BOOK)
+            .body_up_to(FORM_BYTES)
+            .post(book_form::edit)
+            .operator()
+            .example(r#"{"item":4294967000,"details":[{"year":null}],"by":"x"}"#),
         internal(paths::TOPICS).get(reads::topics),
         internal(paths::BOOKS).get(reads::books),
         internal(paths::IDS).get(reads::ids),

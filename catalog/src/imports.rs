@@ -26,6 +26,7 @@ pub(crate) use ticket::Ticket;
 
 use crate::currency::Currency;
 use crate::peers::Peers;
+use domain::message::ImportError;
 use domain::{Problem, ProblemKind};
 use job::Job;
 use serve::task::essential;
@@ -105,8 +106,7 @@ impl Imports {
         let path = self.inner.directory.join(id.simple().to_string());
         let mut jobs = self.inner.jobs.lock().unwrap_or_else(PoisonError::into_inner);
         if jobs.values().filter(|job| !job.is_over()).count() >= MAX_ACTIVE {
-            let detail = "Other files are being imported at this catalog; wait until one of them is done.";
-            return Err(Problem::definite(429, ProblemKind::TooManyImports, detail));
+            return Err(Problem::from_message(429, ProblemKind::TooManyImports, ImportError::Busy));
         }
         while jobs.len() >= MAX_REMEMBERED + MAX_ACTIVE {
             let over = jobs.values().filter(|job| job.is_over()).min_by_key(|job| job.status().began_ms);

@@ -4,6 +4,7 @@ use crate::followers::ChangedBooks;
 use crate::store::{CatalogTables, JOURNALLED};
 use ::serve::command_line::{Fatal, ReplicaConfig};
 use ::serve::{Caller, Readiness, clock};
+use domain::note::Note;
 use domain::{Cause, ChangeKind, OrderNumber};
 use replica::{Replica, Setup, WriteError};
 use stock::command::Command;
@@ -26,8 +27,7 @@ pub async fn skip_order_numbers(config: &ReplicaConfig) -> Result<OrderNumber, F
 /// Skips the numbers, and notes that in the record of changes under the name of the `command`.
 pub(crate) async fn skip(replica: &Replica<CatalogTables>, command: &str) -> Result<OrderNumber, WriteError> {
     let highest = replica.execute(Command::SkipNumbers).await?.skipped();
-    let text = format!("The data was restored from a backup. Order numbers continue after {}.", highest.short());
-    let note = Command::Note { item: None, text: text.try_into().expect("it is one short line") };
+    let note = Command::note(None, Note::Restored(highest.short()));
     let cause = Cause { by: command.parse().unwrap_or_default(), way: ChangeKind::Other };
     replica.execute(note.caused(cause)).await?;
     Ok(highest)

@@ -4,6 +4,7 @@
 
 use crate::peers::Peers;
 use domain::fulfilment::AdvanceOrder;
+use domain::message::StockRemark;
 use domain::sale::{CommittedSale, Purchase, Refused};
 use domain::{Cause, ChangeKind, ItemId, OrderId, Problem, ProblemKind, RecordedSale};
 use futures::future::join_all;
@@ -289,8 +290,9 @@ impl Seller {
         let elsewhere: u64 = lack.holders.iter().map(|holder| holder.units).sum();
         if elsewhere < missing {
             let left = held + elsewhere;
-            let detail = format!("The item with id {item} has only {left} units left; the stock can't be negative");
-            return Err(Problem::definite(409, ProblemKind::NotEnough, detail).at("delta"));
+            return Err(
+                Problem::from_message(409, ProblemKind::NotEnough, StockRemark::Negative(item, left)).at("delta")
+            );
         }
         Ok(Some(lack))
     }

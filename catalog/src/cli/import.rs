@@ -6,6 +6,7 @@ use super::covers::Covers;
 use super::progress::Progress;
 use crate::imports::{AGAIN, BATCH, Importer, Stopped, Tally, count_key, part};
 use book_files::{BadRow, Books, FiledBook, Gaps, LeftOut, ReadOptions, Repeated};
+use domain::message::Message;
 use domain::{ItemId, OperatorName};
 use serve::Caller;
 use serve::command_line::{Fatal, ReplicaConfig};
@@ -35,7 +36,7 @@ struct Checked {
     repeated: Repeated,
     gaps: Gaps,
     /// Notes about the file as a whole.
-    notes: Vec<String>,
+    notes: Vec<Message>,
     /// Why the rest of the file could not be read.
     broken: Option<BadRow>,
 }
@@ -68,7 +69,7 @@ pub(crate) async fn import(
     reading: &ReadOptions,
     choices: Choices,
 ) -> Result<(), Fatal> {
-    book_files::check_settings().map_err(Fatal::Usage)?;
+    book_files::check_settings().map_err(|error| Fatal::Usage(error.to_string()))?;
     let mut checked = check(file, reading)?;
     if let Some(broken) = &checked.broken {
         checked.list(file);
@@ -290,8 +291,8 @@ impl From<Stopped> for Fatal {
     }
 }
 
-fn open(file: &Path, reading: &ReadOptions) -> Result<Books, Fatal> {
-    book_files::open(file, reading).map_err(Fatal::Failed)
+pub(super) fn open(file: &Path, reading: &ReadOptions) -> Result<Books, Fatal> {
+    book_files::open(file, reading).map_err(|error| Fatal::Failed(format!("{}: {error}", file.display())))
 }
 
 /// Reads and checks the whole file.

@@ -68,8 +68,7 @@ fn read(seed: Option<&Path>, shop_currency: Option<String>) -> Result<Vec<NewBoo
         }
         return Ok(books);
     };
-    let books =
-        book_files::open(path, &ReadOptions { shop_currency, ..ReadOptions::default() }).map_err(Fatal::Failed)?;
+    let books = super::import::open(path, &ReadOptions { shop_currency, ..ReadOptions::default() })?;
     numbered(books, |error| Fatal::Failed(format!("{}: {error}", path.display())))
 }
 

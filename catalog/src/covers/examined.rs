@@ -6,27 +6,8 @@
 
 use domain::Cover;
 use domain::cover::{Media, hash_of};
+use domain::message::CoverError;
 use stock::command::Image;
-
-/// Why a file is not a valid cover.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-pub(crate) enum CoverError {
-    /// The file is empty.
-    #[error("it is empty")]
-    Empty,
-    /// The file is too large.
-    #[error("it is larger than {} KiB", Cover::MAX_BYTES >> 10)]
-    TooLarge,
-    /// The file has another format.
-    #[error("it is neither PNG nor JPEG nor WebP")]
-    OtherKind,
-    /// The image is truncated, or something follows its end.
-    #[error("it is damaged or incomplete")]
-    NotWhole,
-    /// A side is 0 or too long.
-    #[error("its sides are not 1 to {} pixels", Cover::MAX_SIDE)]
-    Sides,
-}
 
 /// Checks the bytes and returns them as a cover.
 ///
@@ -37,7 +18,7 @@ pub(crate) fn examined(bytes: Vec<u8>) -> Result<Image, CoverError> {
         return Err(CoverError::Empty);
     }
     if bytes.len() > Cover::MAX_BYTES {
-        return Err(CoverError::TooLarge);
+        return Err(CoverError::TooLarge(Cover::MAX_BYTES >> 10));
     }
     let media = Media::detect(&bytes).ok_or(CoverError::OtherKind)?;
     let sides = match media {
@@ -47,7 +28,7 @@ pub(crate) fn examined(bytes: Vec<u8>) -> Result<Image, CoverError> {
     };
     let (width, height) = sides.ok_or(CoverError::NotWhole)?;
     let side = |pixels: u32| u16::try_from(pixels).ok().filter(|side| (1..=Cover::MAX_SIDE).contains(side));
-    let (width, height) = side(width).zip(side(height)).ok_or(CoverError::Sides)?;
+    let (width, height) = side(width).zip(side(height)).ok_or(CoverError::Sides(Cover::MAX_SIDE.into()))?;
     Ok(Image { cover: Cover { hash: hash_of(&bytes), media, width, height }, bytes: bytes.into() })
 }
 
@@ -207,10 +188,10 @@ mod tests {
     #[test]
     fn large_files_and_other_formats_are_rejected() {
         assert_eq!(examined(Vec::new()), Err(CoverError::Empty));
-        assert_eq!(examined(vec![0; Cover::MAX_BYTES + 1]), Err(CoverError::TooLarge));
-        assert_eq!(examined(a_png(4096, 4097)), Err(CoverError::Sides));
-        assert_eq!(examined(a_png(u32::MAX, 1)), Err(CoverError::Sides));
-        assert_eq!(examined(a_jpeg(0, 1)), Err(CoverError::Sides));
+        assert_eq!(examined(vec![0; Cover::MAX_BYTES + 1]), Err(CoverError::TooLarge(Cover::MAX_BYTES >> 10)));
+        assert_eq!(examined(a_png(4096, 4097)), Err(CoverError::Sides(Cover::MAX_SIDE.into())));
+        assert_eq!(examined(a_png(u32::MAX, 1)), Err(CoverError::Sides(Cover::MAX_SIDE.into())));
+        assert_eq!(examined(a_jpeg(0, 1)), Err(CoverError::Sides(Cover::MAX_SIDE.into())));
         let svg = br#"<svg xmlns="http://www.w3.org/2000/svg"><script>alert(1)</script></svg>"#;
         for other in [&svg[..], b"GIF89a\x01\x00\x01\x00", b"%PDF-1.7", b"<html>", b"\0"] {
             assert_eq!(examined(other.to_vec()), Err(CoverError::OtherKind));

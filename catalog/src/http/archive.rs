@@ -3,6 +3,7 @@
 use super::AppState;
 use crate::samples;
 use actix_web::web::{Data, Json};
+use domain::note::Note;
 use domain::{Cause, ChangeKind, ItemId, ItemState, Problem};
 use futures::future::try_join_all;
 use serve::{Insider, Operator, Refusal, input};
@@ -31,12 +32,8 @@ pub(super) async fn archive(
     let mut commands: Vec<Command> =
         ids.iter().map(|item| Command::Set { item: *item, fields: fields.clone() }).collect();
     if books == BookSelection::Samples && !ids.is_empty() {
-        let text = if archived {
-            format!("Sample books archived: {}.", ids.len())
-        } else {
-            format!("Sample books brought back: {}.", ids.len())
-        };
-        commands.extend(text.try_into().ok().map(|text| Command::Note { item: None, text }));
+        let note = if archived { Note::SamplesArchived } else { Note::SamplesBroughtBack };
+        commands.push(Command::note(None, note(ids.len())));
     }
     let cause = Cause { by, way };
     try_join_all(commands.into_iter().map(|command| app.peers.replica.execute(command.caused(cause.clone())))).await?;

@@ -5,7 +5,7 @@ use crate::store::{NamedChanges, WantedEntry};
 use actix_web::HttpResponse;
 use actix_web::web::{Data, Json};
 use domain::change::{Change, Changed, FieldChange};
-use domain::{Cause, ItemId, OrderId, OrderNumber, Problem, ProblemKind};
+use domain::{BookField, Cause, ItemId, OrderId, OrderNumber, Problem, ProblemKind};
 use journal::ActorId;
 use serve::{Insider, Operator, Refusal, input};
 use std::collections::BTreeMap;
@@ -44,6 +44,7 @@ fn describe_entry(entry: WantedEntry, Names { titles, numbers, replicas }: &Name
         .map_or((None, None), |provenance| (Some((provenance.units, provenance.fields)), Some(provenance.cause)));
     let (units, fields) = before.unwrap_or_default();
     let was = units.unwrap_or(0);
+    let note = if let Op::Note { note, .. } = &op { note.clone() } else { None };
     let what = match op {
         Op::Mint { n, .. } => Changed::Units { was, now: was.saturating_add(n) },
         Op::Burn { n, .. } => Changed::Units { was, now: was.saturating_sub(n) },
@@ -61,7 +62,7 @@ fn describe_entry(entry: WantedEntry, Names { titles, numbers, replicas }: &Name
     };
     let title = item.and_then(|item| titles.get(&item).cloned()).unwrap_or_default();
     let cause = cause.unwrap_or(Cause { by: domain::OperatorName::default(), way: domain::ChangeKind::Other });
-    Change { place, replica: named(place.actor), cause, item, title, what }
+    Change { place, replica: named(place.actor), cause, item, title, what, note }
 }
 
 /// Describes a `Set` entry. `was` are the old values; `None` for a new book.
@@ -71,12 +72,12 @@ fn describe_set(was: Option<&Fields>, now: &Fields) -> Changed {
         return Changed::Price { was, now };
     }
     let (was, now) = (words(was), words(now));
-    let change = |(field, now): (&&'static str, &String)| FieldChange {
-        field: (*field).to_owned(),
-        was: was.get(field).cloned().unwrap_or_default(),
-        now: now.clone(),
+    let change = |(name, (field, now))| FieldChange {
+        field,
+        was: was.get(name).map(|(_, text)| text.clone()).unwrap_or_default(),
+        now,
     };
-    Changed::Fields(now.iter().map(change).collect())
+    Changed::Fields(now.into_iter().map(change).collect())
 }
 
 fn price_alone(cost: domain::Money) -> Fields {
@@ -84,33 +85,33 @@ fn price_alone(cost: domain::Money) -> Fields {
 }
 
 /// The existing fields by their import names, with long texts shortened.
-fn words(fields: &Fields) -> BTreeMap<&'static str, String> {
+fn words(fields: &Fields) -> BTreeMap<&'static str, (BookField, String)> {
     fn text<T: ToString>(value: Option<&T>) -> Option<String> {
         value.map(ToString::to_string)
     }
     let short = |text: &String| text.chars().take(200).collect();
     let all = [
-        ("title", fields.title.clone()),
-        ("authors", fields.authors.clone()),
-        ("year", text(fields.year.as_ref())),
-        ("language", fields.language.clone()),
-        ("topic", fields.topic.clone()),
-        ("price", text(fields.cost.as_ref())),
-        ("isbn", text(fields.isbn.as_ref())),
-        ("publisher", fields.publisher.clone()),
-        ("published", text(fields.published.as_ref())),
-        ("format", text(fields.format.as_ref())),
-        ("description", fields.description.as_ref().map(short)),
-        ("sku", fields.sku.clone()),
-        ("tax_class", text(fields.tax_class.as_ref())),
-        ("shelf", fields.shelf.clone()),
-        ("archived", text(fields.archived.as_ref())),
+        (BookField::Title, fields.title.clone()),
+        (BookField::Authors, fields.authors.clone()),
+        (BookField::Year, text(fields.year.as_ref()).or(fields.clears_year.then(String::new))),
+        (BookField::Language, fields.language.clone()),
+        (BookField::Topic, fields.topic.clone()),
+        (BookField::Price, text(fields.cost.as_ref())),
+        (BookField::Isbn, text(fields.isbn.as_ref()).or(fields.clears_isbn.then(String::new))),
+        (BookField::Publisher, fields.publisher.clone()),
+        (BookField::Published, text(fields.published.as_ref())),
+        (BookField::Format, text(fields.format.as_ref())),
+        (BookField::Description, fields.description.as_ref().map(short)),
+        (BookField::Sku, fields.sku.clone()),
+        (BookField::TaxClass, text(fields.tax_class.as_ref())),
+        (BookField::Shelf, fields.shelf.clone()),
+        (BookField::Archived, text(fields.archived.as_ref())),
         (
-            "cover",
+            BookField::Cover,
             fields.cover.as_ref().map(|cover| cover.as_ref().map(|cover| cover.hash.to_string()).unwrap_or_default()),
         ),
     ];
-    all.into_iter().filter_map(|(name, value)| Some((name, value?))).collect()
+    all.into_iter().filter_map(|(field, value)| Some((field.name(), (field, value?)))).collect()
 }
 
 /// Writes a note into this replica's journal.
@@ -119,8 +120,8 @@ pub(super) async fn note(
     app: Data<AppState>,
     note: input::Json<NoteRequest<Text>>,
 ) -> Result<HttpResponse, Refusal> {
-    let NoteRequest { cause, item, text } = note.0;
-    let noted = app.peers.replica.execute(Command::Note { item, text }.caused(cause)).await.map(Reply::adjusted);
+    let NoteRequest { cause, item, text, note } = note.0;
+    let noted = app.peers.replica.execute(Command::Note { item, text, note }.caused(cause)).await.map(Reply::adjusted);
     noted?.map_err(|error| Refusal(not_noted(&error)))?;
     Ok(HttpResponse::NoContent().finish())
 }
@@ -148,7 +149,7 @@ mod tests {
         );
         let now = Fields { description: Some("x".repeat(4000)), ..now };
         let Changed::Fields(fields) = describe_set(Some(&was), &now) else { panic!("fields") };
-        let changes: Vec<_> = fields.iter().map(|one| (one.field.as_str(), one.was.as_str(), one.now.len())).collect();
+        let changes: Vec<_> = fields.iter().map(|one| (one.field.name(), one.was.as_str(), one.now.len())).collect();
         assert_eq!(changes, [("description", "", 200), ("price", "10.00", 5)]);
         let new = Fields { title: Some("Emma".into()), ..now };
         assert_eq!(describe_set(None, &new), Changed::Added { title: "Emma".into() });

@@ -2,11 +2,12 @@
 
 use super::AppState;
 use super::imports::By;
-use crate::covers::{CoverError, examined};
+use crate::covers::examined;
 use actix_web::HttpResponse;
 use actix_web::http::header::CONTENT_TYPE;
 use actix_web::web::{Bytes, Data, Json, Path};
 use domain::cover::Media;
+use domain::message::{CoverError, Message};
 use domain::{Cause, ChangeKind, Cover, ItemId, Problem, ProblemKind};
 use journal::Hash;
 use serve::{Insider, Operator, Refusal, input};
@@ -22,9 +23,9 @@ pub(super) async fn put(
 ) -> Result<Json<Cover>, Refusal> {
     let item = parse(&item)?;
     let image = examined(body.into()).map_err(|error| {
-        let status = if error == CoverError::TooLarge { 413 } else { 422 };
-        let detail = format!("This can't be a cover: {error}.");
-        Refusal(Problem { status, ..Problem::invalid("cover", detail) })
+        let status = if matches!(error, CoverError::TooLarge(_)) { 413 } else { 422 };
+
+        Refusal(Problem { status, ..Problem::invalid_value("cover", Message::Cover(error)) })
     })?;
     let cover = image.cover;
     change(&app, item, Some(image), by.0).await?;

@@ -3,6 +3,7 @@
 use super::AppState;
 use actix_web::HttpResponse;
 use actix_web::web::{Bytes, Data, Json, Path};
+use domain::message::Message;
 use domain::{Cause, ChangeKind, OperatorName, Problem, ProblemKind};
 use serde::Deserialize;
 use serve::{Insider, Operator, Refusal, clock, input};
@@ -76,9 +77,28 @@ pub(super) async fn open(
     app.imports.open(options.0, clock::now_ms()).map(Json).map_err(Refusal)
 }
 
+#[derive(Deserialize)]
+pub(super) struct ReportQuery {
+    /// Maximum bad rows. Default: all that are kept.
+    limit: Option<usize>,
+    /// Whether the caller reads messages as values. Earlier releases need their English texts.
+    #[serde(default)]
+    values: bool,
+}
+
+impl ReportQuery {
+    fn convert<'a>(&self, messages: impl Iterator<Item = &'a mut Message>) {
+        for message in messages.filter(|_| !self.values) {
+            *message = Message::text(&message);
+        }
+    }
+}
+
 /// Lists the uploaded files that this replica remembers.
-pub(super) async fn all(_: Insider, app: Data<AppState>) -> Json<Vec<Status>> {
-    Json(app.imports.all())
+pub(super) async fn all(_: Insider, app: Data<AppState>, query: input::Query<ReportQuery>) -> Json<Vec<Status>> {
+    let mut all = app.imports.all();
+    query.0.convert(all.iter_mut().flat_map(Status::messages_mut));
+    Json(all)
 }
 
 #[derive(Deserialize)]
@@ -123,15 +143,15 @@ pub(super) async fn cancel(_: Insider, app: Data<AppState>, id: Path<String>) ->
 }
 
 /// The progress of an import.
-pub(super) async fn status(_: Insider, app: Data<AppState>, id: Path<String>) -> Result<Json<Status>, Refusal> {
-    app.imports.status(named(&id)?).map(Json).map_err(Refusal)
-}
-
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-pub(super) struct Most {
-    /// Maximum rows in the answer. Default: all that are kept.
-    limit: Option<usize>,
+pub(super) async fn status(
+    _: Insider,
+    app: Data<AppState>,
+    id: Path<String>,
+    query: input::Query<ReportQuery>,
+) -> Result<Json<Status>, Refusal> {
+    let mut status = app.imports.status(named(&id)?)?;
+    query.0.convert(status.messages_mut());
+    Ok(Json(status))
 }
 
 /// The bad rows of a file.
@@ -139,9 +159,11 @@ pub(super) async fn bad_rows(
     _: Insider,
     app: Data<AppState>,
     id: Path<String>,
-    most: input::Query<Most>,
+    query: input::Query<ReportQuery>,
 ) -> Result<Json<Vec<BadRow>>, Refusal> {
-    app.imports.bad_rows(named(&id)?, most.0.limit.unwrap_or(MAX_BAD)).map(Json).map_err(Refusal)
+    let mut rows = app.imports.bad_rows(named(&id)?, query.0.limit.unwrap_or(MAX_BAD))?;
+    query.0.convert(rows.iter_mut().flat_map(|row| [&mut row.place, &mut row.field, &mut row.reason]));
+    Ok(Json(rows))
 }
 
 fn named(id: &str) -> Result<Uuid, Refusal> {

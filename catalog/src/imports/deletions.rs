@@ -3,6 +3,7 @@
 
 use book_files::Position;
 use domain::ItemState;
+use domain::message::{Message, RowRemark};
 use wire::import::Deletions;
 
 /// Maximum books that are listed.
@@ -12,11 +13,6 @@ const MAX_LISTED: usize = 1000;
 pub(super) fn add(deletions: &mut Deletions, at: &Position, book: &ItemState) {
     deletions.number += 1;
     if deletions.first.len() < MAX_LISTED {
-        deletions.first.push(format!(
-            "{at}: {:?} (book {}), copies for sale: {}",
-            book.title.value,
-            book.id,
-            book.count()
-        ));
+        deletions.first.push(Message::at(at, RowRemark::Deleted(book.title.value.clone(), book.id, book.count())));
     }
 }

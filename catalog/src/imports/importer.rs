@@ -3,11 +3,14 @@
 //! `matching` finds the known books. This module assigns an id to each new one. Only a book's home replica adds it.
 //! If another book has taken the id meanwhile, the home reports that, and the book gets another one.
 
+mod entry;
+
 use super::matching::{Fleet, Match};
 use super::tally::{Tally, incomplete, named};
-use super::{AGAIN, Ticket, deletions};
+use super::{Ticket, deletions};
 use book_files::{FiledBook, Gaps, Position};
 use cluster::Member;
+use domain::message::{ImportError, Message, RowRemark, StockRemark};
 use domain::{Cause, ChangeKind, IdempotencyKey, Isbn, ItemId, OperatorName};
 use futures::future::{join_all, try_join_all};
 use journal::ActorId;
@@ -37,14 +40,13 @@ const MAX_IN_FLIGHT: usize = 2;
 /// Why an import stopped before its end.
 #[derive(Debug, thiserror::Error)]
 #[error("{0}")]
-pub(crate) struct Stopped(pub(crate) String);
+pub(crate) struct Stopped(pub(crate) Message);
 
 /// The running shop, with all its catalog replicas. All are needed, because only the home of a new book adds its units.
 pub(crate) struct Importer {
     fleet: Fleet,
     by: OperatorName,
-    /// Whether the book comes from the desk's form, and is recorded as an edit.
-    is_typed: bool,
+
     /// The key of the file, if it is a stock count.
     count_key: Option<IdempotencyKey>,
     tally: Tally,
@@ -98,12 +100,12 @@ impl Importer {
         members.sort_by_key(|member| member.letter);
         for member in &members {
             let ready: Result<serde_json::Value, _> = caller.get(member, "/readyz", Duration::from_secs(1)).await;
-            ready.map_err(|error| Stopped(format!("{error}; every catalog replica must be up for an import")))?;
+            ready.map_err(|error| Stopped(ImportError::ReplicaDown(error.to_string()).into()))?;
         }
         Ok(Self {
             fleet: Fleet { members, caller },
             by,
-            is_typed: false,
+
             count_key,
             tally: Tally::default(),
             named,
@@ -111,11 +113,6 @@ impl Importer {
             in_flight: VecDeque::new(),
             covers: BTreeMap::new(),
         })
-    }
-
-    /// The same importer, for a book that staff have typed or for a file.
-    pub(super) fn with_typed(self, is_typed: bool) -> Self {
-        Self { is_typed, ..self }
     }
 
     /// Creates a ticket for the queue of imports. Hold it during the import.
@@ -133,7 +130,10 @@ impl Importer {
     /// # Errors
     /// If a replica does not answer.
     pub(crate) async fn preview(&self, books: &[FiledBook], preview: &mut Preview) -> Result<(), Stopped> {
-        self.fleet.compare(books, self.count_key.is_some(), preview).await.map_err(|error| Stopped(error.to_string()))
+        self.fleet
+            .compare(books, self.count_key.is_some(), preview)
+            .await
+            .map_err(|error| Stopped(Message::text(error)))
     }
 
     /// Finds out which rows with an empty title or price are about new books.
@@ -141,7 +141,7 @@ impl Importer {
     /// # Errors
     /// If a replica does not answer.
     pub(crate) async fn mark_new(&self, gaps: &mut Gaps) -> Result<(), Stopped> {
-        self.fleet.mark_new(gaps).await.map_err(|error| Stopped(error.to_string()))
+        self.fleet.mark_new(gaps).await.map_err(|error| Stopped(Message::text(error)))
     }
 
     /// The results so far.
@@ -225,7 +225,7 @@ impl Importer {
 
     fn stopped(&self, reason: &dyn Display) -> Stopped {
         let sent = self.tally.added + self.tally.changed;
-        Stopped(format!("stopped after {sent} books: {reason}. {AGAIN}"))
+        Stopped(ImportError::Interrupted(sent, reason.to_string()).into())
     }
 
     /// Returns the books with their ids, and their rows. Rows that can't bring a book are left out.
@@ -243,16 +243,16 @@ impl Importer {
                 Match::Conflict(other) => {
                     self.tally.leave_out(
                         &book.at,
-                        &format!("{} is that of book {other}", named(&FiledBook { id: None, ..book.clone() })),
+                        RowRemark::KeyTaken(named(&FiledBook { id: None, ..book.clone() }), other),
                     );
                     continue;
                 }
                 Match::None if book.withdrawn => {
-                    self.tally.leave_out(&book.at, "it deletes a book that this shop does not have");
+                    self.tally.leave_out(&book.at, RowRemark::DeletesUnknown);
                     continue;
                 }
                 Match::None if !book.is_complete() => {
-                    self.tally.leave_out(&book.at, &incomplete(&book));
+                    self.tally.leave_out(&book.at, incomplete(&book));
                     continue;
                 }
                 Match::None => (self.next_id().await.map_err(|error| self.stopped(&error))?, true),
@@ -298,12 +298,15 @@ impl Importer {
             let home = self.fleet.home_of(book.id);
             batches.entry(home.name.as_str()).or_insert_with(|| (home.clone(), Vec::new())).1.push(book);
         }
-        let by = utf8_percent_encode(self.by.as_str(), NON_ALPHANUMERIC);
-        let path = format!("{}?by={by}&typed={}", paths::IMPORT_BOOKS, self.is_typed);
+        let path = self.batch_path();
         let caller = &self.fleet.caller;
         let sent = batches.into_values().map(|(home, batch)| send_to_home(caller.clone(), home, path.clone(), batch));
         let answers = tokio::spawn(join_all(sent.collect::<Vec<_>>()));
         self.in_flight.push_back(Part { ids, isbns, covers, answers });
+    }
+
+    fn batch_path(&self) -> String {
+        format!("{}?by={}", paths::IMPORT_BOOKS, utf8_percent_encode(self.by.as_str(), NON_ALPHANUMERIC))
     }
 
     /// Processes the answers for a batch. Returns the books whose new ids are taken, without those ids.
@@ -327,10 +330,7 @@ impl Importer {
                     }
                     for item in incomplete {
                         let at = part.ids.get(&item).cloned().unwrap_or_default();
-                        self.tally.leave_out(
-                            &at,
-                            &format!("there is no book {item}, and a new one needs a title and a price"),
-                        );
+                        self.tally.leave_out(&at, RowRemark::UnknownId(item));
                     }
                     lost.extend(batch.into_iter().filter(|book| taken.contains(&book.id)));
                 }
@@ -372,7 +372,9 @@ impl Importer {
             let report = &mut self.tally.count;
             match outcomes {
                 Ok(outcomes) => outcomes.iter().for_each(|(item, outcome)| report.add(*item, outcome)),
-                Err(error) => report.failures.extend(books.iter().map(|(item, _)| format!("item {item}: {error}"))),
+                Err(error) => report
+                    .failures
+                    .extend(books.iter().map(|(item, _)| StockRemark::CountFailed(*item, error.to_string()).into())),
             }
         }
     }

@@ -1,6 +1,7 @@
 //! The upload and import of one file from the desk: its data, progress and errors.
 
 use book_files::{Mapping, ReadOptions};
+use domain::message::{ImportError, Message, ValueError};
 use domain::{IdempotencyKey, Problem, ProblemKind};
 use serve::clock;
 use std::fs::{self, OpenOptions};
@@ -24,32 +25,35 @@ const MAX_MESSAGES: usize = 20;
 /// # Errors
 /// The invalid field, and the reason.
 pub(super) fn check(options: &ImportOptions) -> Result<(), Problem> {
-    reading(options).map_err(|(field, reason)| Problem::invalid(field, reason)).map(drop)
+    reading(options).map(drop)
 }
 
 /// Parses the options for reading the file.
-fn reading(options: &ImportOptions) -> Result<ReadOptions, (&'static str, String)> {
-    let mapping: Mapping = options.map.parse().map_err(|error| ("map", error))?;
+fn reading(options: &ImportOptions) -> Result<ReadOptions, Problem> {
+    let mapping = options.map.parse::<Mapping>().map_err(|error| Problem::invalid_value("map", error))?;
     let currency = options.currency.trim();
     let is_code = currency.len() == 3 && currency.bytes().all(|byte| byte.is_ascii_uppercase());
     if !currency.is_empty() && !is_code {
-        return Err(("currency", "a currency has three capital letters, such as EUR".into()));
+        return Err(Problem::invalid_value("currency", ValueError::Currency));
     }
     if options.name.chars().count() > MAX_NAME || options.name.chars().any(char::is_control) {
-        return Err(("name", format!("the name of a file has at most {MAX_NAME} characters")));
+        return Err(Problem::invalid_value(
+            "name",
+            Message::Text(format!("the name of a file has at most {MAX_NAME} characters")),
+        ));
     }
     let price = match options.price.trim() {
         "" => None,
-        price => Some(price.replace(',', ".").parse().map_err(|error: domain::NotValid| ("price", error.to_string()))?),
+        price => Some(price.replace(',', ".").parse().map_err(|_| Problem::invalid_value("price", ValueError::Price))?),
     };
     let currency = Some(currency.to_owned()).filter(|code| !code.is_empty());
     let encoding = Some(options.encoding.trim()).filter(|name| !name.is_empty()).map(book_files::encoding);
-    let encoding = encoding.transpose().map_err(|reason| ("encoding", reason))?;
+    let encoding = encoding.transpose().map_err(|reason| Problem::invalid_value("encoding", reason))?;
     let today = book_files::day_of(clock::now_ms());
     Ok(ReadOptions {
         mapping,
         encoding,
-        is_typed: options.is_typed,
+
         price,
         currency,
         shop_currency: None,
@@ -63,16 +67,10 @@ fn reading(options: &ImportOptions) -> Result<ReadOptions, (&'static str, String
 pub(super) fn no_room(error: &io::Error) -> Problem {
     tracing::error!(%error, "a file of an import can't be written");
     match error.kind() {
-        ErrorKind::StorageFull | ErrorKind::QuotaExceeded => Problem::definite(
-            507,
-            ProblemKind::NoRoomForUpload,
-            "The disk of this catalog is full; nothing was imported.",
-        ),
-        _ => Problem::definite(
-            503,
-            ProblemKind::UploadNotStored,
-            "This catalog can't store the file; nothing was imported.",
-        ),
+        ErrorKind::StorageFull | ErrorKind::QuotaExceeded => {
+            Problem::from_message(507, ProblemKind::NoRoomForUpload, ImportError::DiskFull)
+        }
+        _ => Problem::from_message(503, ProblemKind::UploadNotStored, ImportError::NotStored),
     }
 }
 
@@ -80,9 +78,7 @@ pub(super) fn no_room(error: &io::Error) -> Problem {
 fn written(file: &Path, end: u64, bytes: &[u8]) -> Result<(), Problem> {
     if end > MAX_BYTES {
         let mib = MAX_BYTES >> 20;
-        let message =
-            format!("The file has more than {mib} MiB. Import it in parts, or with `bookend catalog import`.");
-        return Err(Problem::definite(413, ProblemKind::TooLarge, message));
+        return Err(Problem::from_message(413, ProblemKind::TooLarge, ImportError::TooLarge(mib)));
     }
     let written = OpenOptions::new().create(true).append(true).open(file).and_then(|mut file| file.write_all(bytes));
     written.map_err(|error| no_room(&error))
@@ -167,20 +163,19 @@ impl Job {
     }
 
     /// Opens the uploaded file from its beginning. Blocks.
-    pub(super) fn books(&self) -> Result<book_files::Books, String> {
-        let reading = reading(&self.status().options).map_err(|(_, reason)| reason)?;
+    pub(super) fn books(&self) -> Result<book_files::Books, Message> {
+        let reading = reading(&self.status().options).map_err(|problem| problem.message())?;
         let reading = ReadOptions { shop_currency: self.shop_currency.clone(), ..reading };
         let file = self.file();
         book_files::check_settings()?;
-        let nameless =
-            |reason: String| reason.strip_prefix(&format!("{}: ", file.display())).unwrap_or(&reason).to_owned();
-        book_files::open(&file, &reading).map_err(nameless)
+
+        book_files::open(&file, &reading)
     }
 
     /// The key of the file, if it is a stock count. Blocks.
-    pub(super) fn count_key(&self) -> Result<Option<IdempotencyKey>, String> {
+    pub(super) fn count_key(&self) -> Result<Option<IdempotencyKey>, Message> {
         let key = self.status().options.is_count.then(|| super::count_key(&self.file()));
-        key.transpose().map_err(|error| format!("The file could not be read: {error}"))
+        key.transpose().map_err(|error| super::run::read_error(error).0)
     }
 
     /// The columns of the file, if it can't be read without a mapping. Blocks.
@@ -202,7 +197,7 @@ impl Job {
         let Status { phase, bytes: have, .. } = self.status();
         let end = from.saturating_add(bytes.len() as u64);
         if phase != Phase::Arriving {
-            return Err(Problem::definite(409, ProblemKind::UploadClosed, "This upload accepts no more data."));
+            return Err(Problem::from_message(409, ProblemKind::UploadClosed, ImportError::UploadClosed));
         }
         if end <= have {
             return Ok(());
@@ -213,7 +208,7 @@ impl Job {
         }
         if let Err(problem) = written(&file, end, bytes) {
             drop(file);
-            self.is(Phase::Stopped(problem.detail.clone()));
+            self.is(Phase::Stopped(problem.message()));
             self.tidy();
             return Err(problem);
         }
@@ -236,8 +231,7 @@ impl Job {
     pub(super) fn begin_again(&self, options: ImportOptions) -> Result<(), Problem> {
         let mut state = self.state();
         if !state.status.is_kept {
-            let message = "This catalog no longer has the file. Send it again.";
-            return Err(Problem::definite(409, ProblemKind::ImportBegun, message));
+            return Err(Problem::from_message(409, ProblemKind::ImportBegun, ImportError::FileGone));
         }
         let Status { id, began_ms, bytes, .. } = state.status;
         let name = state.status.options.name.clone();
@@ -261,8 +255,7 @@ impl Job {
         }
         state.status.is_kept = false;
         if state.status.phase == Phase::Columns {
-            state.status.phase =
-                Phase::Stopped("The columns of the file were not chosen in time. Send it again.".into());
+            state.status.phase = Phase::Stopped(ImportError::ColumnsNotChosen.into());
         }
         true
     }
@@ -289,7 +282,7 @@ impl Job {
         }
         let left = patience.checked_sub(state.touched.elapsed()).filter(|left| !left.is_zero());
         if left.is_none() {
-            state.status.phase = Phase::Stopped("The upload was not completed.".into());
+            state.status.phase = Phase::Stopped(ImportError::UploadIncomplete.into());
         }
         left
     }
@@ -312,7 +305,7 @@ impl Job {
     }
 
     /// Records the progress of the check: the bytes read, all good rows, and the new bad rows and omitted fields.
-    pub(super) fn found(&self, read: u64, good: u64, bad: &mut Vec<BadRow>, odd: &mut Vec<String>) {
+    pub(super) fn found(&self, read: u64, good: u64, bad: &mut Vec<BadRow>, odd: &mut Vec<Message>) {
         let mut state = self.state();
         state.status.odd += odd.len() as u64;
         let room = MAX_MESSAGES - state.status.left_out.len();
@@ -337,7 +330,7 @@ impl Job {
     }
 
     /// Adds rows that brought no book, and notes about the file as a whole.
-    pub(super) fn skipped(&self, number: u64, rows: impl Iterator<Item = String>, notes: Vec<String>) {
+    pub(super) fn skipped(&self, number: u64, rows: impl Iterator<Item = Message>, notes: Vec<Message>) {
         let status = &mut self.state().status;
         status.skipped += number;
         let room = MAX_MESSAGES.saturating_sub(status.skipped_rows.len());

@@ -69,6 +69,14 @@ impl Fleet {
         Ok(found)
     }
 
+    /// Finds a book by the shop's own number if the fields have one, and otherwise by their ISBN.
+    pub(super) async fn find_by_number(&self, fields: &stock::Fields) -> Result<Option<ItemId>, CallError> {
+        Ok(match &fields.sku {
+            Some(sku) => self.find(paths::READ_SKUS, &[sku.clone()].into()).await?.into_values().next(),
+            None => self.find(paths::READ_ISBNS, &fields.isbn.into_iter().collect()).await?.into_values().next(),
+        })
+    }
+
     /// The states of these books at their homes. Unknown books are omitted.
     pub(super) async fn states(&self, items: &BTreeSet<ItemId>) -> Result<BTreeMap<ItemId, ItemState>, CallError> {
         let states: Vec<Vec<Option<ItemState>>> = self.read_at_homes(paths::READ_ITEMS, items).await?;

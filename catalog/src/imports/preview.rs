@@ -3,6 +3,7 @@
 use super::deletions;
 use super::matching::{Fleet, Match};
 use book_files::FiledBook;
+use domain::message::{Message, RowRemark};
 use domain::{ItemId, ItemState};
 use serve::CallError;
 use std::collections::{BTreeMap, BTreeSet};
@@ -57,7 +58,7 @@ fn add(preview: &mut Preview, book: &FiledBook, state: Option<&ItemState>, order
     if let Some(title) = changes.title {
         preview.retitled += 1;
         if preview.titles.len() < MAX_TITLES {
-            preview.titles.push(format!("{}: {:?} becomes {title:?}", book.at, state.title.value));
+            preview.titles.push(Message::at(&book.at, RowRemark::Retitled(state.title.value.clone(), title)));
         }
     }
 }
@@ -83,10 +84,10 @@ mod tests {
         add(&mut preview, &row(fields(Some("New"))), Some(&state), 0, false);
         add(&mut preview, &row(priced), None, 0, false);
         add(&mut preview, &row(fields(None)), None, 0, false);
-        let titles = vec![r#"line 7: "Old" becomes "New""#.to_owned()];
+        assert_eq!(preview.titles.remove(0).to_string(), r#"line 7: "Old" becomes "New""#);
         assert_eq!(
             preview,
-            Preview { new: 1, changed: 1, recounted: 2, unusable: 1, retitled: 1, titles, ..Preview::default() }
+            Preview { new: 1, changed: 1, recounted: 2, unusable: 1, retitled: 1, ..Preview::default() }
         );
     }
 }

@@ -4,10 +4,12 @@ use super::job::Job;
 use super::{BATCH, Importer, Stopped, part};
 use crate::peers::Peers;
 use book_files::{FiledBook, Gaps, Repeated};
+use domain::message::{ImportError, Message};
+use domain::note::{ImportName, ImportTotals, Note};
 use domain::{Cause, ChangeKind, IdempotencyKey, ItemId};
 use std::sync::Arc;
 use stock::command::Command;
-use tokio::task::{JoinError, spawn_blocking};
+use tokio::task::spawn_blocking;
 use wire::import::{BadRow, Phase, Preview, Status};
 
 /// Rows between two checks for a cancellation.
@@ -57,19 +59,18 @@ async fn check_and_import(job: &Arc<Job>, peers: &Peers) -> Result<(), Stopped> 
     }
     let status = job.status();
     if status.bad > 0 && !options.check_only && !options.skip_bad {
-        let message = "It has bad rows, and nothing of it was imported. Correct them, or import the good ones.";
-        return Err(Stopped(message.into()));
+        return Err(Stopped(ImportError::BadRows.into()));
     }
     if options.check_only {
         match importer {
             Ok(importer) => compare(job, &importer, additions).await?,
             Err(error) => {
-                job.skipped(0, std::iter::empty(), vec![format!("The file was not compared with the shop: {error}")]);
+                job.skipped(0, std::iter::empty(), vec![Message::NotCompared(Box::new(error.0))]);
             }
         }
         return Ok(());
     }
-    let mut importer = importer?.with_typed(options.is_typed);
+    let mut importer = importer?;
     let ticket = importer.ticket();
     let waits_on = || {
         job.is(Phase::Waiting);
@@ -79,7 +80,7 @@ async fn check_and_import(job: &Arc<Job>, peers: &Peers) -> Result<(), Stopped> 
         return Ok(());
     }
     job.is(Phase::Importing);
-    note(job, peers, format!("{} began: {} books.", named(&status), status.good)).await;
+    note(job, peers, Note::ImportBegan(ImportName::new(&options.name), status.good)).await;
     let done = ticket.hold_during(import_books(job, &mut importer, additions)).await;
     // Include the batch in which the import stopped.
     job.went(0, importer.tally());
@@ -101,7 +102,7 @@ async fn import_books(job: &Arc<Job>, importer: &mut Importer, additions: Additi
         if found.is_empty() {
             importer.finish().await?;
             let is_whole = brought == job.status().good;
-            return if is_whole { Ok(()) } else { Err(Stopped("The file could not be read to its end.".into())) };
+            return if is_whole { Ok(()) } else { Err(Stopped(ImportError::EndUnreadable.into())) };
         }
         let size = found.len() as u64;
         importer.import(found).await?;
@@ -141,10 +142,9 @@ async fn unknown_columns(job: &Arc<Job>) -> Option<Vec<wire::import::FileColumn>
     spawn_blocking(move || reading.unknown_columns()).await.ok().flatten()
 }
 
-#[expect(clippy::needless_pass_by_value, reason = "it is what a thread fails with")]
-fn read_error(error: JoinError) -> Stopped {
+pub(super) fn read_error(error: impl std::fmt::Display) -> Stopped {
     tracing::error!(%error, "the file of an import can't be read");
-    Stopped("The file could not be read.".into())
+    Stopped(ImportError::Unreadable.into())
 }
 
 /// The results of the check that the import needs.
@@ -164,16 +164,16 @@ struct Additions {
 }
 
 /// Reads the whole file.
-fn check(job: &Job) -> Result<Checked, String> {
+fn check(job: &Job) -> Result<Checked, Message> {
     let mut books = job.books()?;
     let (mut good, mut rows, mut bad, mut odd) = (0, 0, Vec::new(), Vec::new());
     while let Some(book) = books.next() {
         match book {
             Ok(_) => {
                 good += 1;
-                odd.extend(books.lost().iter().map(ToString::to_string));
+                odd.extend(books.lost().iter().map(book_files::BadRow::message));
             }
-            Err(row) if row.ends_file => return Err(format!("{row}. Nothing was imported")),
+            Err(row) if row.ends_file => return Err(Message::NothingImported(Box::new(row.message()))),
             Err(row) => bad.push(to_wire_row(&row)),
         }
         rows += 1_u64;
@@ -187,7 +187,7 @@ fn check(job: &Job) -> Result<Checked, String> {
     job.found(job.status().bytes, good, &mut bad, &mut odd);
     let notes = books.notes();
     let left_out = books.left_out();
-    job.skipped(left_out.number, left_out.first.iter().map(ToString::to_string), notes);
+    job.skipped(left_out.number, left_out.first.iter().map(book_files::BadRow::message), notes);
     if books.has_unknown_columns() && job.status().options.check_only {
         let columns = job.columns().unwrap_or_default();
         job.update(|status| status.columns = columns);
@@ -197,37 +197,32 @@ fn check(job: &Job) -> Result<Checked, String> {
 }
 
 fn to_wire_row(row: &book_files::BadRow) -> BadRow {
-    BadRow { place: row.at.to_string(), field: row.field.clone().unwrap_or_default(), reason: row.reason.clone() }
-}
-
-/// The name of the import in the history of changes.
-fn named(status: &Status) -> String {
-    match status.options.name.as_str() {
-        "" => "Import".to_owned(),
-        name => format!("Import of {name}"),
+    BadRow {
+        place: Message::Place(row.at.clone()),
+        field: row.field.clone().map_or_else(|| Message::text(""), Message::Field),
+        reason: row.reason.clone(),
     }
 }
 
 /// The note about the end of the import.
-fn ended(status: &Status, final_phase: &Phase) -> String {
-    let how = match final_phase {
-        Phase::Cancelled => " was cancelled",
-        Phase::Stopped(_) => " stopped before its end",
-        _ => "",
+fn ended(status: &Status, final_phase: &Phase) -> Note {
+    let Status { added, changed, recounted, uncounted, bad, .. } = *status;
+    let totals = match uncounted {
+        0 => ImportTotals::Complete(added, changed, recounted, bad),
+        _ => ImportTotals::PartlyCounted(added, changed, recounted, uncounted, bad),
     };
-    let Status { added, changed, recounted, uncounted, bad, .. } = status;
-    let uncounted = if *uncounted > 0 { format!(", {uncounted} could not be counted") } else { String::new() };
-    let did = format!("{added} books added, {changed} changed, {recounted} counted anew{uncounted}");
-    format!("{}{how}: {did}, {bad} bad rows left out.", named(status))
+    let name = ImportName::new(&status.options.name);
+    match final_phase {
+        Phase::Cancelled => Note::ImportCancelled(name, totals),
+        Phase::Stopped(_) => Note::ImportStopped(name, totals),
+        _ => Note::ImportEnded(name, totals),
+    }
 }
 
 /// Writes a note into the history of changes. If that fails, the import continues, because each book has its own entry.
-async fn note(job: &Job, peers: &Peers, text: String) {
-    let options = job.status().options;
-    // A book from the desk's form is listed as an edit.
-    let Some(text) = text.try_into().ok().filter(|_| !options.is_typed) else { return };
-    let cause = Cause { by: options.by, way: ChangeKind::Import };
-    if let Err(error) = peers.replica.execute(Command::Note { item: None, text }.caused(cause)).await {
+async fn note(job: &Job, peers: &Peers, note: Note) {
+    let cause = Cause { by: job.status().options.by, way: ChangeKind::Import };
+    if let Err(error) = peers.replica.execute(Command::note(None, note).caused(cause)).await {
         tracing::warn!(%error, "can't add an import to the record of changes");
     }
 }
@@ -248,14 +243,14 @@ mod tests {
             (Phase::Done, 0, format!("Import of spring.csv: {did}, 1 bad rows left out.")),
             (Phase::Cancelled, 0, format!("Import of spring.csv was cancelled: {did}, 1 bad rows left out.")),
             (
-                Phase::Stopped("Why.".into()),
+                Phase::Stopped(Message::text("Why.")),
                 137,
                 format!(
                     "Import of spring.csv stopped before its end: {did}, 137 could not be counted, 1 bad rows left out."
                 ),
             ),
         ] {
-            assert_eq!(ended(&Status { uncounted, ..status.clone() }, &final_phase), expected);
+            assert_eq!(ended(&Status { uncounted, ..status.clone() }, &final_phase).to_string(), expected);
         }
     }
 }

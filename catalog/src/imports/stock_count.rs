@@ -1,5 +1,6 @@
 //! Imports of a stock count: the key of its file, and the report.
 
+use domain::message::{Message, StockRemark};
 use domain::{IdempotencyKey, ItemId};
 use std::fs::File;
 use std::io;
@@ -24,7 +25,7 @@ pub(crate) struct CountReport {
     /// The number of books whose stock has changed.
     pub(crate) changed: u64,
     /// The books that were not counted, with the reason.
-    pub(crate) failures: Vec<String>,
+    pub(crate) failures: Vec<Message>,
     /// The number of books that were counted with this file before.
     repeated: u64,
     /// The books with copies in unpacked orders.
@@ -39,36 +40,33 @@ impl CountReport {
                 self.ordered.extend((booked.before.ordered > 0).then_some((item, *booked)));
             }
             CountOutcome::Repeated => self.repeated += 1,
-            CountOutcome::Outdated => self.failures.push(format!("item {item}: its stock changed during the count")),
-            CountOutcome::Failed(problem) => self.failures.push(format!("item {item}: {}", problem.detail)),
+            CountOutcome::Outdated => self.failures.push(StockRemark::CountOutdated(item).into()),
+            CountOutcome::Failed(problem) => {
+                self.failures.push(StockRemark::CountFailed(item, problem.detail.clone()).into());
+            }
         }
     }
 
     /// Describes the books that have fewer copies for sale than the file names. All books that lack ordered copies are listed.
-    pub(crate) fn notes(&self) -> Vec<String> {
+    pub(crate) fn notes(&self) -> Vec<Message> {
         let (short, complete): (Vec<_>, Vec<_>) = self.ordered.iter().partition(|(_, booked)| booked.missing() > 0);
         let listed = short.iter().chain(complete.iter().take(MAX_LISTED));
-        let mut notes: Vec<String> = listed.map(|(item, booked)| describe(*item, *booked)).collect();
+        let mut notes: Vec<Message> = listed.map(|(item, booked)| describe(*item, *booked)).collect();
         if complete.len() > MAX_LISTED {
-            notes.push(format!("Further books with ordered copies: {}.", complete.len() - MAX_LISTED));
+            notes.push(StockRemark::MoreWithOrders(complete.len() - MAX_LISTED).into());
         }
         if self.repeated > 0 {
-            notes.push(format!(
-                "Books that were counted with this same file before: {}. They keep their stock, so that no sold copy comes \
-                 back. Enter a new count on the book's page, or import a file with other content.",
-                self.repeated
-            ));
+            notes.push(StockRemark::CountedBefore(self.repeated).into());
         }
         notes
     }
 }
 
-fn describe(item: ItemId, booked: BookedCount) -> String {
+fn describe(item: ItemId, booked: BookedCount) -> Message {
     let (counted, ordered, for_sale) = (booked.counted, booked.before.ordered, booked.for_sale());
-    let text = format!("Book {item}: {counted} counted, {ordered} ordered, {for_sale} for sale.");
     match booked.missing() {
-        0 => text,
-        missing => format!("{text} Missing for orders: {missing}. If you cancel an order, count the book again."),
+        0 => StockRemark::Counted(item, counted, ordered, for_sale).into(),
+        missing => StockRemark::CountedTooFew(item, counted, ordered, for_sale, missing).into(),
     }
 }
 
@@ -84,7 +82,7 @@ mod tests {
         let mut report = CountReport::default();
         (1..=52).for_each(|item| report.add(ItemId(item), &booked(3)));
         report.add(ItemId(53), &booked(1));
-        let notes = report.notes();
+        let notes = report.notes().iter().map(ToString::to_string).collect::<Vec<_>>();
         assert_eq!(
             [&notes[0], &notes[1], &notes[51]],
             [

@@ -2,6 +2,7 @@
 
 use super::stock_count::CountReport;
 use book_files::{FiledBook, Position};
+use domain::message::{BookKey, Message, RowRemark};
 use wire::import::{ArchivedBooks, Deletions};
 
 /// Maximum rows without a book that are listed.
@@ -20,30 +21,29 @@ pub(crate) struct Tally {
     /// Rows that brought no book.
     pub(crate) left_out: u64,
     /// The first ones, with the reason.
-    pub(crate) left_out_first: Vec<String>,
+    pub(crate) left_out_first: Vec<Message>,
 }
 
 impl Tally {
-    pub(super) fn leave_out(&mut self, at: &Position, reason: &str) {
+    pub(super) fn leave_out(&mut self, at: &Position, reason: RowRemark) {
         self.left_out += 1;
         if self.left_out_first.len() < MAX_LEFT_OUT {
-            self.left_out_first.push(format!("{at}: {reason}"));
+            self.left_out_first.push(Message::at(at, reason));
         }
     }
 }
 
 /// Why an unknown book can't be added.
-pub(super) fn incomplete(book: &FiledBook) -> String {
-    let lacks = if book.fields.title.is_none() { "a title" } else { "a price" };
-    format!("no book has {}, and a new one needs {lacks}", named(book))
+pub(super) fn incomplete(book: &FiledBook) -> RowRemark {
+    if book.fields.title.is_none() { RowRemark::NeedsTitle(named(book)) } else { RowRemark::NeedsPrice(named(book)) }
 }
 
 /// The numbers of a book in a message.
-pub(super) fn named(book: &FiledBook) -> String {
+pub(super) fn named(book: &FiledBook) -> BookKey {
     match (&book.fields.sku, book.fields.isbn, book.id) {
-        (Some(sku), ..) => format!("number {sku}"),
-        (None, Some(isbn), _) => format!("ISBN {isbn}"),
-        (None, None, Some(id)) => format!("id {id}"),
-        (None, None, None) => "no number".to_owned(),
+        (Some(sku), ..) => BookKey::Sku(sku.clone()),
+        (None, Some(isbn), _) => BookKey::Isbn(isbn),
+        (None, None, Some(id)) => BookKey::Id(id),
+        (None, None, None) => BookKey::None,
     }
 }

@@ -1,8 +1,9 @@
 //! A place of an import in the shop's queue ([`super::turn`]): requested, renewed during the import, and returned.
 
+use super::Stopped;
 use super::importer::with_retries;
-use super::{AGAIN, Stopped};
 use cluster::Member;
+use domain::message::ImportError;
 use serve::{CallError, Caller};
 use std::pin::pin;
 use std::time::Duration;
@@ -73,7 +74,7 @@ impl Ticket {
         let path = self.path();
         let answer: Result<bool, CallError> =
             with_retries(|| self.caller.put(&self.keeper, &path, &(), REQUEST_TIMEOUT)).await;
-        answer.map_err(|error| Stopped(format!("{error}; this replica keeps the queue of imports")))
+        answer.map_err(|error| Stopped(ImportError::QueueDown(error.to_string()).into()))
     }
 
     async fn give_back(&self) {
@@ -89,5 +90,5 @@ impl Ticket {
 }
 
 fn lost_turn() -> Stopped {
-    Stopped(format!("this import stalled, and another import began. {AGAIN}"))
+    Stopped(ImportError::LostTurn.into())
 }

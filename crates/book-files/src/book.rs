@@ -43,8 +43,7 @@ impl FiledBook {
             sku: text(&state.sku.value),
             tax_class: Some(state.tax_class.value.clone()),
             shelf: text(&state.shelf.value),
-            cover: None,
-            archived: None,
+            ..Fields::default()
         };
         Self { id: Some(state.id), fields, units: Some(state.count()), ..Self::default() }
     }

@@ -1,6 +1,7 @@
 //! A reader that fails if one book has too many bytes. Without it, a quote or tag that is never closed would load the rest of
 //! the file into memory.
 
+use domain::message::{FileError, Message};
 use std::io::{self, BufRead, Read};
 
 /// Maximum bytes of one book in a file, far more than any real one has.
@@ -32,7 +33,7 @@ impl<R> Bounded<R> {
 impl<R: BufRead> BufRead for Bounded<R> {
     fn fill_buf(&mut self) -> io::Result<&[u8]> {
         if self.read - self.mark > MAX {
-            let message = format!("a book of more than {} MiB: something in it is not closed", MAX >> 20);
+            let message: Message = FileError::BookTooLarge(MAX >> 20).into();
             return Err(io::Error::new(io::ErrorKind::FileTooLarge, message));
         }
         self.inner.fill_buf()

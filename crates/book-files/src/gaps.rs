@@ -2,6 +2,7 @@
 //! can tell whether they are bad.
 
 use super::{BadRow, FiledBook, Position};
+use domain::message::{FieldName, RowRemark};
 use domain::{Isbn, ItemId, Money};
 use std::collections::BTreeMap;
 use stock::Fields;
@@ -29,14 +30,14 @@ pub struct Gaps {
     /// By their lines.
     rows: BTreeMap<u64, Gap>,
     /// The names of the columns in messages.
-    title_column: Option<String>,
-    price_column: Option<String>,
+    title_column: Option<FieldName>,
+    price_column: Option<FieldName>,
     /// The price of new books without one.
     price: Option<Money>,
 }
 
 impl Gaps {
-    pub(super) fn new(title_column: Option<String>, price_column: Option<String>, price: Option<Money>) -> Self {
+    pub(super) fn new(title_column: Option<FieldName>, price_column: Option<FieldName>, price: Option<Money>) -> Self {
         Self { rows: BTreeMap::new(), title_column, price_column, price }
     }
 
@@ -79,10 +80,7 @@ impl Gaps {
                 Required::Price if self.price.is_none() => self.price_column.clone(),
                 Required::Price => return None,
             };
-            Some(BadRow {
-                field,
-                ..BadRow::at(Position::Line(*line), "is empty, and the shop does not have this book yet")
-            })
+            Some(BadRow { field, ..BadRow::at(Position::Line(*line), RowRemark::EmptyInNewBook.into()) })
         })
     }
 

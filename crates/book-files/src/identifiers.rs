@@ -1,6 +1,7 @@
 //! Remembers which books of a file were read, to detect duplicates.
 
 use super::{FiledBook, Position};
+use domain::message::{Message, RowRemark};
 use domain::{Isbn, ItemId};
 use std::collections::{BTreeMap, HashMap, HashSet};
 use std::hash::{DefaultHasher, Hash, Hasher};
@@ -63,7 +64,7 @@ fn revise(book: FiledBook, later: FiledBook) -> FiledBook {
         sku: old.sku,
         tax_class: new.tax_class.or(old.tax_class),
         shelf: new.shelf.or(old.shelf),
-        archived: old.archived,
+        ..old
     };
     FiledBook {
         fields,
@@ -93,6 +94,8 @@ fn content_hash(book: &FiledBook) -> u64 {
         tax_class,
         shelf,
         archived: _,
+        clears_isbn: _,
+        clears_year: _,
     } = &book.fields;
     let mut hasher = DefaultHasher::new();
     (title, authors, year, language, topic, cost, publisher, description).hash(&mut hasher);
@@ -105,9 +108,9 @@ fn content_hash(book: &FiledBook) -> u64 {
 pub(super) enum Occurrence {
     New,
     /// The row was merged into an earlier one; contains the message.
-    Merged(String),
+    Merged(Message),
     /// The book duplicates another one; contains the matching field and the message.
-    Bad(&'static str, String),
+    Bad(&'static str, Message),
 }
 
 impl SeenIdentifiers {
@@ -123,13 +126,12 @@ impl SeenIdentifiers {
     pub(super) fn add(&mut self, book: &FiledBook, at: &Position, is_table: bool) -> Occurrence {
         let (Position::Line(place) | Position::Record(place, _)) = at;
         let place = u32::try_from(*place).unwrap_or(u32::MAX);
-        let twice = |what: &dyn std::fmt::Display| format!("{what} is also in an earlier row");
+        let twice = |what: &dyn std::fmt::Display| RowRemark::Duplicate(what.to_string()).into();
         match (book.id, &book.fields.sku, book.fields.isbn) {
             (Some(id), _, _) if !self.ids.insert(id) => Occurrence::Bad("id", twice(&id)),
             (Some(_), _, Some(isbn)) => match self.isbns.insert(isbn.number(), (place, true)) {
                 Some((other, true)) => {
-                    let reason =
-                        format!("{isbn} is the ISBN of the book in line {other} too: two books can't share one");
+                    let reason = RowRemark::SharedIsbn(isbn, other).into();
                     Occurrence::Bad("isbn", reason)
                 }
                 _ => Occurrence::New,
@@ -145,10 +147,7 @@ impl SeenIdentifiers {
                 Some((other, false)) if is_table => self.merge(isbn, book.units, *other),
                 Some((other, false)) => self.add_revision(isbn, book, *other),
             },
-            (None, None, None) => Occurrence::Bad(
-                "isbn",
-                "a book needs an ISBN, a number of the shop's own (sku) or an id, by which it is found again".into(),
-            ),
+            (None, None, None) => Occurrence::Bad("isbn", RowRemark::NoKey.into()),
             (Some(_), ..) | (_, Some(_), _) => Occurrence::New,
         }
     }
@@ -156,30 +155,25 @@ impl SeenIdentifiers {
     fn add_revision(&mut self, isbn: Isbn, book: &FiledBook, first: u32) -> Occurrence {
         let hash = content_hash(book);
         if self.records.insert(isbn.number(), hash) == Some(hash) {
-            return Occurrence::Merged(format!("{isbn} is in record {first} too, and nothing has changed"));
+            return Occurrence::Merged(RowRemark::SameRecord(isbn, first).into());
         }
         let revisions = &mut self.repeated.revisions;
         let earlier = revisions.remove(&isbn).unwrap_or_default();
         if revisions.len() >= MAX_REVISED {
-            let reason =
-                format!("{isbn} is in record {first} too, as are more than {MAX_REVISED} others: split the file");
+            let reason = RowRemark::TooManyRevisions(isbn, first, MAX_REVISED).into();
             return Occurrence::Bad("isbn", reason);
         }
         revisions.insert(isbn, revise(earlier, book.clone()));
-        Occurrence::Merged(format!(
-            "{isbn} is in record {first} too: it is imported there, with the changes of this record"
-        ))
+        Occurrence::Merged(RowRemark::Revision(isbn, first).into())
     }
 
     fn merge(&mut self, isbn: Isbn, units: Option<u64>, first: u32) -> Occurrence {
         *self.repeated.units.entry(isbn).or_default() += units.unwrap_or(0);
-        let counted = match units {
-            Some(1) => "its unit is added there".to_owned(),
-            Some(units) => format!("its {units} units are added there"),
-            None => "it is not used".to_owned(),
+        let remark = match units {
+            Some(1) => RowRemark::FurtherCopy(isbn, first),
+            Some(units) => RowRemark::FurtherCopies(isbn, first, units),
+            None => RowRemark::Unused(isbn, first),
         };
-        Occurrence::Merged(format!(
-            "{isbn} is in line {first} too: {counted}. To sell copies apart, give each a number in a column sku"
-        ))
+        Occurrence::Merged(remark.into())
     }
 }

@@ -4,10 +4,13 @@
 //! fields. [`ExportWriter`] writes a shop's books for spreadsheets, and [`Writer`] those of a [`BookGenerator`]. This crate knows
 //! no store, server or tier.
 
+#![expect(clippy::result_large_err, reason = "a message is smaller than the book in whose place it is returned")]
+
 mod bad_row;
 mod book;
 mod bounded;
 mod entities;
+mod form;
 mod gaps;
 mod generated;
 mod identifiers;
@@ -20,9 +23,11 @@ mod table;
 mod values;
 mod writer;
 
-pub use bad_row::{BadRow, Position};
+pub use bad_row::BadRow;
 pub use book::FiledBook;
+pub use domain::message::Position;
 pub use encoding_rs::Encoding;
+pub use form::changed_fields;
 pub use gaps::Gaps;
 pub use generated::{BookGenerator, MAX_GENERATED};
 pub use identifiers::Repeated;

@@ -16,6 +16,8 @@ pub(super) mod write;
 use super::bounded::Bounded;
 use super::source::Text;
 use super::{Found, Position, ReadOptions, entities, markup as text};
+use crate::bad_row::io_message;
+use domain::message::{FieldName, Message, OnixError, ReadingNote};
 use quick_xml::events::{BytesStart, Event};
 use quick_xml::{Error, Reader};
 use record::{RecordOptions, Refused, Wrong};
@@ -68,9 +70,9 @@ pub(super) struct Records {
 /// An error that ends a record, or the whole message.
 enum Stop {
     /// This record is invalid. The next one may be valid.
-    Record(String),
+    Record(Message),
     /// The file can't be read any further.
-    File(String),
+    File(Message),
 }
 
 impl Records {
@@ -92,7 +94,7 @@ impl Records {
     }
 
     /// Returns a note on the encoding, if letters may be wrong.
-    pub(super) fn note(&self) -> Option<String> {
+    pub(super) fn note(&self) -> Option<ReadingNote> {
         self.reader.get_ref().inner().note()
     }
 
@@ -106,7 +108,7 @@ impl Records {
             let fresh = std::mem::take(&mut self.fresh);
             match event {
                 Event::Decl(_) if fresh => (),
-                Event::Decl(_) => return Err(Stop::File("an XML declaration in the middle of the file".into())),
+                Event::Decl(_) => return Err(Stop::File(OnixError::LateDeclaration.into())),
                 Event::DocType(declared) => declaration(&declared)?,
                 Event::Start(tag) => match tags::reference_name(tag.local_name().as_ref()) {
                     Some("ONIXMessage") if !self.begun => {
@@ -122,14 +124,14 @@ impl Records {
                         header.says("DefaultCurrencyCode").clone_into(&mut self.taking.usual);
                     }
                     _ if self.begun => self.skipped()?,
-                    _ => return Err(Stop::File("this XML is not an ONIX message".into())),
+                    _ => return Err(Stop::File(OnixError::OtherXml.into())),
                 },
                 Event::End(_) => {
                     self.over = true;
                     return Ok(None);
                 }
-                Event::Eof if !self.begun => return Err(Stop::File("there is no ONIX message in this file".into())),
-                Event::Eof => return Err(Stop::File("the file ends before its message does: it was cut off".into())),
+                Event::Eof if !self.begun => return Err(Stop::File(OnixError::NoMessage.into())),
+                Event::Eof => return Err(Stop::File(OnixError::CutInMessage.into())),
                 _ => (),
             }
         }
@@ -172,7 +174,7 @@ impl Records {
                 }
                 Event::Start(tag) => match tags::reference_name(tag.local_name().as_ref()) {
                     Some(_) if above.len() >= MAX_DEPTH => {
-                        return Err(Stop::File("elements are nested too deeply".into()));
+                        return Err(Stop::File(OnixError::TooDeep.into()));
                     }
                     Some(name) => {
                         here.inside.extend((name == "Date").then(|| form(&tag)).flatten());
@@ -193,7 +195,7 @@ impl Records {
                 // Also accept the named entities of HTML. XML has only five, and senders forget that.
                 Event::GeneralRef(entity) => match entities::resolve(&entity) {
                     Some(letters) => here.text.push_str(&letters),
-                    None => wrong = Some(format!("&{}; is no character", entity.chars().take(40).collect::<String>())),
+                    None => wrong = Some(OnixError::UnknownEntity(entity.chars().take(40).collect::<String>()).into()),
                 },
                 Event::Eof => return Err(cut_off()),
                 Event::DocType(declared) => declaration(&declared)?,
@@ -216,10 +218,10 @@ impl Iterator for Records {
             Ok(None) => None,
             Ok(Some(record)) if is_of_release_2(&record) => {
                 self.over = true;
-                Some((at(""), Found::Broken(RELEASE_2.to_owned())))
+                Some((at(""), Found::Broken(OnixError::Release2.into())))
             }
             Ok(Some(record)) => {
-                let named = |(field, reason): Wrong| (Some(field.to_owned()), reason);
+                let named = |(field, reason): Wrong| (Some(FieldName::new(field)), reason);
                 let found = match record::book(&record, &self.taking) {
                     Ok((book, lost)) => Found::Book(Box::new(book), lost.into_iter().map(named).collect()),
                     Err(Refused::LeftOut(reason)) => Found::LeftOut(named(reason)),
@@ -231,7 +233,7 @@ impl Iterator for Records {
             Err(Stop::File(reason)) => {
                 self.over = true;
                 let read = self.number.saturating_sub(1);
-                Some((at(""), Found::Broken(format!("{reason}. Reading stopped after {read} records"))))
+                Some((at(""), Found::Broken(Message::ReadingStopped(Box::new(reason), read))))
             }
         }
     }
@@ -244,22 +246,21 @@ fn form(date: &BytesStart<'_>) -> Option<Element> {
 }
 
 fn cut_off() -> Stop {
-    Stop::File("the file ends within this record: it was cut off".into())
+    Stop::File(OnixError::CutInRecord.into())
 }
 
 fn unreadable(error: &Error, position: u64) -> Stop {
-    Stop::File(format!("after {position} bytes: {error}"))
+    let reason = if let Error::Io(error) = error { io_message(&**error) } else { Message::text(error) };
+    Stop::File(Message::AfterBytes(position, Box::new(reason)))
 }
 
 /// Accepts a document type, which is not loaded, but rejects entity declarations: their expansion could use all memory.
 fn declaration(declared: &str) -> Result<(), Stop> {
     if declared.contains('[') || declared.to_ascii_uppercase().contains("<!ENTITY") {
-        return Err(Stop::File("it declares entities of its own, which are not read".into()));
+        return Err(Stop::File(OnixError::OwnEntities.into()));
     }
     Ok(())
 }
-
-const RELEASE_2: &str = "this is ONIX 2.1, which ended in 2014: ask the sender for ONIX 3";
 
 fn release(message: &BytesStart<'_>) -> Result<(), Stop> {
     let release = match message.try_get_attribute("release") {
@@ -267,9 +268,9 @@ fn release(message: &BytesStart<'_>) -> Result<(), Stop> {
         _ => return Ok(()),
     };
     Err(Stop::File(if release.starts_with('2') {
-        RELEASE_2.to_owned()
+        OnixError::Release2.into()
     } else {
-        format!("ONIX {release} is not read, only ONIX 3")
+        OnixError::OtherRelease(release).into()
     }))
 }
 

@@ -1,6 +1,7 @@
 //! The options for reading a file, and their defaults from the shop's settings.
 
 use crate::Mapping;
+use domain::message::{Message, ValueError};
 use domain::money::currency_code;
 use domain::{Money, Published};
 use encoding_rs::Encoding;
@@ -12,8 +13,7 @@ pub struct ReadOptions {
     pub mapping: Mapping,
     /// The encoding of a text; by default it is detected.
     pub encoding: Option<&'static Encoding>,
-    /// Whether the table has the fields of a form. Its texts stay as they were typed.
-    pub is_typed: bool,
+
     /// The price of new books in a table without prices.
     pub price: Option<Money>,
     /// The currency of the prices to import, as an ISO 4217 code; by default the shop's. Only ONIX files can have several.
@@ -56,15 +56,16 @@ pub fn day_of(now_ms: u64) -> Option<Published> {
 ///
 /// # Errors
 /// The reason.
-pub fn country(text: &str) -> Result<String, String> {
+pub fn country(text: &str) -> Result<String, Message> {
     let is_code = text.len() == 2 && text.bytes().all(|letter| letter.is_ascii_alphabetic());
-    if is_code { Ok(text.to_uppercase()) } else { Err("a country has two letters, such as DE or GB".into()) }
+    if is_code { Ok(text.to_uppercase()) } else { Err(ValueError::Country.into()) }
 }
 
 /// Checks that the shop's country code is valid.
 ///
 /// # Errors
 /// The reason.
-pub fn check_settings() -> Result<(), String> {
-    country_of_shop().map_or(Ok(()), |code| country(&code).map(drop).map_err(|error| format!("SHOP_COUNTRY: {error}")))
+pub fn check_settings() -> Result<(), Message> {
+    country_of_shop()
+        .map_or(Ok(()), |code| country(&code).map(drop).map_err(|error| Message::ShopCountry(Box::new(error))))
 }

@@ -1,10 +1,12 @@
 //! Detects the format of a file, and iterates over its books.
 
+use crate::bad_row::io_message;
 use crate::identifiers::{Occurrence, SeenIdentifiers};
 use crate::source::{Content, Source};
 use crate::table::{Opened, Table};
 use crate::{BadRow, FiledBook, Gaps, Position, ReadOptions, Repeated, onix};
 use domain::ItemId;
+use domain::message::{FieldName, Message, ValueError};
 use domain::money::check_price;
 use std::io::BufRead;
 use std::path::Path;
@@ -54,10 +56,9 @@ impl LeftOut {
 /// Opens a file of books: CSV, Excel or ONIX, also packed.
 ///
 /// # Errors
-/// The path and the reason if the file can't be read or has another format.
-pub fn open(path: &Path, reading: &ReadOptions) -> Result<Books, String> {
-    let books = Source::from_path(path).and_then(|source| Books::new(source, reading).map_err(|bad| bad.to_string()));
-    books.map_err(|reason| format!("{}: {reason}", path.display()))
+/// If the file can't be read or has another format.
+pub fn open(path: &Path, reading: &ReadOptions) -> Result<Books, Message> {
+    Books::new(Source::from_path(path)?, reading).map_err(|bad| bad.message())
 }
 
 /// The columns of a table; `None` if the file is not a table.
@@ -74,7 +75,7 @@ fn open_table(source: &Source, reading: &ReadOptions) -> Option<Opened> {
 }
 
 fn is_xml(text: &mut impl BufRead) -> Result<bool, BadRow> {
-    let start = text.fill_buf().map_err(|error| BadRow::of_file(error.to_string()))?;
+    let start = text.fill_buf().map_err(|error| BadRow::of_file(io_message(error)))?;
     Ok(start.trim_ascii_start().starts_with(b"<"))
 }
 
@@ -90,7 +91,7 @@ impl Books {
     /// Detects the format of a file, and reads its header.
     fn new(source: Source, reading: &ReadOptions) -> Result<Self, BadRow> {
         if let Some(price) = reading.price {
-            let refusal = |reason| BadRow::of_file(format!("the price for new books: {reason}"));
+            let refusal = |reason: ValueError| BadRow::of_file(Message::DefaultPrice(Box::new(reason.into())));
             check_price(price, reading.shop_sign()).map_err(refusal)?;
         }
         let read = Arc::default();
@@ -144,11 +145,12 @@ impl Books {
     }
 
     /// Returns notes about the file as a whole, for the summary.
-    pub fn notes(&mut self) -> Vec<String> {
-        match &mut self.format {
+    pub fn notes(&mut self) -> Vec<Message> {
+        let notes = match &mut self.format {
             Format::Table(table) => table.notes(),
             Format::Onix(records) => records.note().into_iter().collect(),
-        }
+        };
+        notes.into_iter().map(Message::from).collect()
     }
 
     /// Whether columns are ignored that an operator could map.
@@ -169,7 +171,7 @@ impl Books {
     /// Checks that the price fits the currency and that the book is not in an earlier row, and adds its position.
     fn checked(&mut self, book: FiledBook, at: Position, lost: Vec<Wrong>) -> Option<Result<FiledBook, BadRow>> {
         if let Some(Err(reason)) = book.fields.cost.map(|price| check_price(price, &self.currency)) {
-            return Some(Err(self.bad_field("price", at, reason)));
+            return Some(Err(self.bad_field("price", at, reason.into())));
         }
         let is_table = matches!(self.format, Format::Table(_));
         match self.identifiers.add(&book, &at, is_table) {
@@ -188,10 +190,10 @@ impl Books {
         }
     }
 
-    fn bad_field(&self, name: &'static str, at: Position, reason: String) -> BadRow {
+    fn bad_field(&self, name: &'static str, at: Position, reason: Message) -> BadRow {
         let field = match &self.format {
             Format::Table(table) => table.column(name),
-            Format::Onix(_) => Some(name.to_owned()),
+            Format::Onix(_) => Some(FieldName::new(name)),
         };
         BadRow { field, ..BadRow::at(at, reason) }
     }
@@ -223,7 +225,7 @@ impl Iterator for Books {
 }
 
 /// The field with the error, if it is in one, and the reason.
-pub(crate) type Wrong = (Option<String>, String);
+pub(crate) type Wrong = (Option<FieldName>, Message);
 
 /// The content of a row or record.
 pub(crate) enum Found {
@@ -233,5 +235,5 @@ pub(crate) enum Found {
     LeftOut(Wrong),
     Bad(Wrong),
     /// The rest of the file can't be read.
-    Broken(String),
+    Broken(Message),
 }

@@ -8,7 +8,9 @@ mod worker;
 pub use encoding::encoding;
 pub(super) use workbook::{Rating, Sheet};
 
+use crate::bad_row::io_message;
 use decode::Utf8;
+use domain::message::{FileError, Message};
 use encoding_rs::Encoding;
 use flate2::bufread::MultiGzDecoder;
 use std::borrow::Cow;
@@ -96,12 +98,12 @@ impl Source {
     ///
     /// # Errors
     /// The reason, if there is none.
-    pub(super) fn from_path(path: &Path) -> Result<Self, String> {
-        match fs::metadata(path).map_err(|error| error.to_string())? {
-            metadata if metadata.is_dir() => Err("this is a folder: name a file in it".to_owned()),
+    pub(super) fn from_path(path: &Path) -> Result<Self, Message> {
+        match fs::metadata(path).map_err(io_message)? {
+            metadata if metadata.is_dir() => Err(FileError::Folder.into()),
             metadata if metadata.is_file() => Ok(Self::Path(path.to_owned())),
             // A pipe can be read only once.
-            _ => Ok(Self::Memory(fs::read(path).map_err(|error| error.to_string())?.into())),
+            _ => Ok(Self::Memory(fs::read(path).map_err(io_message)?.into())),
         }
     }
 
@@ -109,43 +111,41 @@ impl Source {
     ///
     /// # Errors
     /// The reason, if the file can't be read or is of a kind that has no books.
-    pub(super) fn open(&self, choice: Option<&'static Encoding>, read: &Arc<AtomicU64>) -> Result<Content, String> {
+    pub(super) fn open(&self, choice: Option<&'static Encoding>, read: &Arc<AtomicU64>) -> Result<Content, Message> {
         let bytes = match self.unpack(read.clone())? {
             Unpacked::Bytes(bytes) => bytes,
             Unpacked::Workbook(workbook) => return Ok(Content::Workbook(workbook)),
         };
         let Unpacked::Bytes(preview) = self.unpack(Arc::default())? else {
-            return Err("this file was replaced while it was read".to_owned());
+            return Err(FileError::Replaced.into());
         };
-        let encoding = encoding::decide(preview, choice).map_err(|error| error.to_string())?;
+        let encoding = encoding::decide(preview, choice).map_err(io_message)?;
         Ok(Content::Text(Utf8::new(bytes, encoding)))
     }
 
     /// Opens the file and detects its kind by its first bytes.
-    fn unpack(&self, read: Arc<AtomicU64>) -> Result<Unpacked, String> {
+    fn unpack(&self, read: Arc<AtomicU64>) -> Result<Unpacked, Message> {
         let inner: Box<dyn Seekable> = match self {
-            Self::Path(path) => Box::new(File::open(path).map_err(|error| error.to_string())?),
+            Self::Path(path) => Box::new(File::open(path).map_err(io_message)?),
             Self::Memory(bytes) => Box::new(Cursor::new(bytes.clone())),
         };
         let mut file = BufReader::with_capacity(BUFFER, Counted { inner, read });
-        match file.fill_buf().map_err(|error| error.to_string())? {
-            [] => Err("this file is empty".to_owned()),
+        match file.fill_buf().map_err(io_message)? {
+            [] => Err(FileError::Empty.into()),
             [b'P', b'K', 3 | 5, ..] => archive(file),
             [0xd0, 0xcf, 0x11, 0xe0, ..] => Ok(Unpacked::Workbook(Workbook { file, kind: Kind::Xls })),
             [0x1f, 0x8b, ..] => {
                 Ok(Unpacked::Bytes(Box::new(BufReader::with_capacity(BUFFER, MultiGzDecoder::new(file)))))
             }
-            [b'%', b'P', b'D', b'F', ..] => {
-                Err("this is a PDF, from which books can't be read: ask for a CSV, Excel or ONIX file".to_owned())
-            }
+            [b'%', b'P', b'D', b'F', ..] => Err(FileError::Pdf.into()),
             _ => Ok(Unpacked::Bytes(Box::new(file))),
         }
     }
 }
 
 /// Opens a zip archive: a workbook, or one packed file.
-fn archive(file: Input) -> Result<Unpacked, String> {
-    let damaged = |error: zip::result::ZipError| format!("this archive can't be read: {error}");
+fn archive(file: Input) -> Result<Unpacked, Message> {
+    let damaged = |error: zip::result::ZipError| Message::from(FileError::ArchiveUnreadable(error.to_string()));
     let mut archive = ZipArchive::new(file).map_err(damaged)?;
     let has = |name: &str| archive.index_for_name(name).is_some();
     let kind = match () {
@@ -161,7 +161,7 @@ fn archive(file: Input) -> Result<Unpacked, String> {
     let names = names.map_err(damaged)?;
     let name = only_file(names.iter().map(String::as_str))?.to_owned();
     if archive.by_name(&name).map_err(damaged)?.encrypted() {
-        return Err("this archive has a password: unpack it first".to_owned());
+        return Err(FileError::ArchiveEncrypted.into());
     }
     let bytes = Worker::start(move |to| {
         let mut file = archive.by_name(&name).map_err(damaged)?;
@@ -169,26 +169,26 @@ fn archive(file: Input) -> Result<Unpacked, String> {
         match io::copy(&mut file, &mut to).and_then(|_| io::Write::flush(&mut to)) {
             // The reader has stopped.
             Err(error) if error.kind() == io::ErrorKind::BrokenPipe => Ok(()),
-            done => done.map_err(|error| format!("the archive is damaged: {error}")),
+            done => done.map_err(|error| FileError::ArchiveDamaged(error.to_string()).into()),
         }
     });
     Ok(Unpacked::Bytes(Box::new(Bytes::new(bytes))))
 }
 
 /// Returns the only file with data among these names of an archive.
-fn only_file<'a>(names: impl Iterator<Item = &'a str>) -> Result<&'a str, String> {
+fn only_file<'a>(names: impl Iterator<Item = &'a str>) -> Result<&'a str, Message> {
     let hidden =
         |name: &str| name.starts_with("__MACOSX/") || name.rsplit('/').next().is_some_and(|n| n.starts_with('.'));
     let files: Vec<&str> = names.filter(|name| !name.ends_with('/') && !hidden(name)).collect();
     match files.as_slice() {
-        [] => Err("this archive has no files".to_owned()),
+        [] => Err(FileError::ArchiveEmpty.into()),
         [name] if [".zip", ".xlsx", ".ods"].iter().any(|end| name.to_lowercase().ends_with(end)) => {
-            Err(format!("this archive has another one, {name}: unpack it first"))
+            Err(FileError::NestedArchive(name.to_string()).into())
         }
         [name] => Ok(name),
         many => {
             let first = many[..many.len().min(MAX_NAMED)].join(", ");
-            Err(format!("this archive has {} files ({first}): unpack it, and import them one by one", many.len()))
+            Err(FileError::SeveralFiles(many.len(), first).into())
         }
     }
 }
@@ -204,8 +204,8 @@ mod tests {
             only(&["feed/", "feed/books.csv", "__MACOSX/feed/._books.csv", ".DS_Store"]),
             Ok("feed/books.csv".into())
         );
-        assert!(only(&["a.csv", "b.csv"]).expect_err("two").contains("2 files (a.csv, b.csv)"));
-        assert!(only(&["a.xlsx"]).expect_err("packed twice").contains("unpack it first"));
+        assert!(only(&["a.csv", "b.csv"]).expect_err("two").to_string().contains("2 files (a.csv, b.csv)"));
+        assert!(only(&["a.xlsx"]).expect_err("packed twice").to_string().contains("unpack it first"));
         let _ = only(&["feed/"]).expect_err("none");
     }
 }

@@ -17,7 +17,9 @@ use super::bounded::Bounded;
 use super::source::{self, Row, Sheet, Workbook};
 use super::values::{self, DateOrder};
 use super::{BadRow, Found, Position, ReadOptions};
+use crate::bad_row::io_message;
 use delimited::{Broken, Delimited};
+use domain::message::{FieldName, FileError, Message, ReadingNote, RowRemark, WorkbookError};
 use header::Header;
 use row::{Layout, LazyOrder};
 use std::collections::VecDeque;
@@ -51,7 +53,7 @@ impl Rows {
     }
 
     /// Returns a note on the encoding of a text, or on the sheets of a workbook.
-    fn note(&mut self) -> Option<String> {
+    fn note(&mut self) -> Option<ReadingNote> {
         match self {
             Self::Text(rows) => rows.input().inner().get_ref().1.note(),
             Self::Workbook { others, .. } => others.note(),
@@ -87,7 +89,7 @@ impl Opened {
     pub(super) fn text(mut text: source::Text, mapping: &Mapping) -> Result<Self, BadRow> {
         let mut head = Vec::new();
         while head.len() < header::MAX_HEAD {
-            let more = text.fill_buf().map_err(|error| BadRow::of_file(error.to_string()))?;
+            let more = text.fill_buf().map_err(|error| BadRow::of_file(io_message(error)))?;
             let length = more.len();
             if length == 0 {
                 break;
@@ -96,10 +98,10 @@ impl Opened {
             text.consume(length);
         }
         if head.contains(&0) {
-            return Err(BadRow::of_file("this file is no text: CSV, Excel and ONIX files are read"));
+            return Err(BadRow::of_file(FileError::NoText.into()));
         }
         let (delimiter, header) =
-            header::in_text(&head, mapping).ok_or_else(|| BadRow::of_file("this file is empty"))?;
+            header::in_text(&head, mapping).ok_or_else(|| BadRow::of_file(FileError::Empty.into()))?;
         let mut rows = Delimited::new(Bounded::new(Read::chain(Cursor::new(head), text)), delimiter);
         for _ in 0..=header.above {
             rows.next().map_err(BadRow::from)?;
@@ -121,7 +123,7 @@ impl Opened {
             first.push_back(row);
         }
         let header = header::in_rows(first.make_contiguous(), mapping);
-        let header = header.ok_or_else(|| BadRow::of_file("the visible sheets of this workbook are empty"))?;
+        let header = header.ok_or_else(|| BadRow::of_file(WorkbookError::Empty.into()))?;
         first.drain(..=header.above);
         Ok(Self { header, rows: Rows::Workbook { first, others: rows } })
     }
@@ -155,21 +157,22 @@ impl Table {
         let Opened { header, mut rows } = opened;
         let names = header.names();
         let columns = reading.mapping.columns(&names).map_err(|reason| {
-            let note = rows.note().map(|note| format!(". {note}")).unwrap_or_default();
-            BadRow::at(Position::Line(header.row.line), reason + &note)
+            let reason = match rows.note() {
+                Some(note) => Message::WithNote(Box::new(reason), note),
+                None => reason,
+            };
+            BadRow::at(Position::Line(header.row.line), reason)
         })?;
-        let layout = Layout { columns, date_order, is_typed: reading.is_typed };
+        let layout = Layout { columns, date_order };
         Ok(Self { rows, layout, names, stray_line: None, product: None, is_over: false })
     }
 
     /// Returns notes on how the file was read, and on what was ignored; empty if there are none.
-    pub(super) fn notes(&mut self) -> Vec<String> {
-        let system = self.layout.columns.system.map(|system| format!("Read as an export of {}", system.name));
+    pub(super) fn notes(&mut self) -> Vec<ReadingNote> {
+        let system = self.layout.columns.system.map(|system| ReadingNote::Export(system.name.to_string()));
         let ignored = &self.layout.columns.ignored;
-        let ignored = (!ignored.is_empty()).then(|| format!("Columns not imported: {}", ignored.join(", ")));
-        let stray = self
-            .stray_line
-            .map(|line| format!("Cells in columns without a name were not imported; the first is in line {line}"));
+        let ignored = (!ignored.is_empty()).then(|| ReadingNote::IgnoredColumns(ignored.join(", ")));
+        let stray = self.stray_line.map(ReadingNote::StrayCells);
         [system, self.rows.note(), ignored, stray].into_iter().flatten().collect()
     }
 
@@ -179,21 +182,21 @@ impl Table {
     }
 
     /// The name of a column in error messages.
-    pub(super) fn column(&self, ours: &str) -> Option<String> {
-        self.layout.columns.places(ours).first().map(|place| format!("column {} ({ours})", place + 1))
+    pub(super) fn column(&self, ours: &str) -> Option<FieldName> {
+        self.layout.columns.places(ours).first().map(|place| FieldName::in_column(ours, place + 1))
     }
 
     /// Fills missing cells at the end of a row, and removes empty ones after the last column.
     fn fitted(&mut self, mut row: Row) -> Result<Row, Found> {
         let (cells, width) = (row.cells.len(), self.names.len());
         if cells < width && !row.whole {
-            return Err(Found::Broken("the file ends within this row: it was cut off".to_owned()));
+            return Err(Found::Broken(FileError::CutInRow.into()));
         }
         if row.cells.iter().skip(width).any(|cell| !cell.trim().is_empty()) {
             match self.rows {
                 // A delimiter too many has moved the other cells.
                 Rows::Text(_) => {
-                    return Err(Found::Bad((None, format!("{cells} fields where the first line names {width}"))));
+                    return Err(Found::Bad((None, RowRemark::Width(cells, width).into())));
                 }
                 Rows::Workbook { .. } => self.stray_line = self.stray_line.or(Some(row.line)),
             }

@@ -13,7 +13,7 @@ fn read(content: &[u8]) -> Result<Vec<(String, u32, String)>, String> {
     let directory = tempfile::tempdir().expect("a directory");
     let path = directory.path().join("file");
     fs::write(&path, content).expect("is written");
-    let books = open(&path, &ReadOptions::default())?;
+    let books = open(&path, &ReadOptions::default()).map_err(|error| error.to_string())?;
     let book = |book: super::FiledBook| {
         let cents = book.fields.cost.map_or(0, domain::Money::cents);
         (book.fields.title.unwrap_or_default(), cents, book.at.to_string())

@@ -3,8 +3,9 @@
 //! Operators choose their names when they sign in with the cluster's token, so a name proves nothing. Times are only used for
 //! display and sorting.
 
+use crate::note::Note;
 use crate::range::{count, moment};
-use crate::{Fulfilment, ItemId, Money, NotValid, OrderNumber};
+use crate::{BookField, Fulfilment, ItemId, Money, NotValid, OrderNumber};
 use journal::ActorId;
 use serde::{Deserialize, Serialize};
 use std::{fmt, str::FromStr};
@@ -118,6 +119,9 @@ pub struct Change {
     pub title: String,
     /// The change.
     pub what: Changed,
+    /// The value of a [`Changed::Note`].
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "Note::if_known")]
+    pub note: Option<Note>,
 }
 
 /// A change, with the old value as the writer knew it.
@@ -159,15 +163,14 @@ pub enum Changed {
         /// The last valid entry of its journal.
         end: u64,
     },
-    /// A note.
+    /// The English text of a note.
     Note(String),
 }
 
 /// A changed field.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct FieldChange {
-    /// Its name, as in import files.
-    pub field: String,
+    pub field: BookField,
     /// The old value; empty if there was none. Long texts are cut.
     pub was: String,
     /// The new value.

@@ -1,10 +1,8 @@
 //! What distinguishes editions of a book, besides the ISBN: the publication date and the format.
 
-use crate::NotValid;
+use crate::message::ValueError;
 use serde::{Deserialize, Serialize};
 use std::{fmt, str::FromStr};
-
-const EXPECTED: &str = "a date is 2024, 2024-05 or 2024-05-17";
 
 /// The publication date of an edition, as precise as known: a year, a month or a day.
 ///
@@ -24,7 +22,7 @@ impl Published {
     ///
     /// # Errors
     /// If there is no such date.
-    pub fn new(year: u16, month: u8, day: u8) -> Result<Self, NotValid> {
+    pub fn new(year: u16, month: u8, day: u8) -> Result<Self, ValueError> {
         let leap = year.is_multiple_of(4) && (!year.is_multiple_of(100) || year.is_multiple_of(400));
         let days = match month {
             0 => 0,
@@ -36,7 +34,7 @@ impl Published {
         if (1000..=9999).contains(&year) && month <= 12 && day <= days {
             Ok(Self { year, month, day })
         } else {
-            Err(NotValid(EXPECTED))
+            Err(ValueError::Date)
         }
     }
 
@@ -67,29 +65,29 @@ impl fmt::Display for Published {
 }
 
 impl FromStr for Published {
-    type Err = NotValid;
+    type Err = ValueError;
 
-    fn from_str(text: &str) -> Result<Self, NotValid> {
+    fn from_str(text: &str) -> Result<Self, ValueError> {
         let number = |digits: &str, length: usize| {
             let whole = digits.len() == length && digits.bytes().all(|byte| byte.is_ascii_digit());
-            whole.then(|| digits.parse::<u16>().ok()).flatten().ok_or(NotValid(EXPECTED))
+            whole.then(|| digits.parse::<u16>().ok()).flatten().ok_or(ValueError::Date)
         };
         let part = |digits: &str| match number(digits, 2)?.try_into() {
             Ok(part @ 1..) => Ok(part),
-            _ => Err(NotValid(EXPECTED)),
+            _ => Err(ValueError::Date),
         };
         match text.split('-').collect::<Vec<_>>().as_slice() {
             [year] => Self::new(number(year, 4)?, 0, 0),
             [year, month] => Self::new(number(year, 4)?, part(month)?, 0),
             [year, month, day] => Self::new(number(year, 4)?, part(month)?, part(day)?),
-            _ => Err(NotValid(EXPECTED)),
+            _ => Err(ValueError::Date),
         }
     }
 }
 
 impl TryFrom<String> for Published {
-    type Error = NotValid;
-    fn try_from(text: String) -> Result<Self, NotValid> {
+    type Error = ValueError;
+    fn try_from(text: String) -> Result<Self, ValueError> {
         text.parse()
     }
 }
@@ -182,10 +180,10 @@ impl fmt::Display for Format {
 }
 
 impl FromStr for Format {
-    type Err = NotValid;
-    fn from_str(text: &str) -> Result<Self, NotValid> {
+    type Err = ValueError;
+    fn from_str(text: &str) -> Result<Self, ValueError> {
         let named = Self::ALL.into_iter().find(|format| format.to_string().eq_ignore_ascii_case(text));
-        named.ok_or(NotValid("a format is hardback, paperback, board-book, e-book, audio, map, sheet-music or other"))
+        named.ok_or(ValueError::Format)
     }
 }
 

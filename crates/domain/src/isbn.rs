@@ -2,12 +2,9 @@
 //!
 //! Source: ISBN Users' Manual, 7th edition; the check digits are those of its appendix 1.
 
-use crate::NotValid;
+use crate::message::ValueError;
 use serde::{Deserialize, Serialize};
 use std::{fmt, str::FromStr};
-
-const EXPECTED: &str = "an ISBN has 13 digits and begins with 978 or 979, or has 10, the last of which may be an X";
-const CHECK_DIGIT: &str = "the check digit of this ISBN does not match: one of its digits is wrong";
 
 /// An ISBN of 13 digits with a correct check digit.
 ///
@@ -21,13 +18,13 @@ impl Isbn {
     ///
     /// # Errors
     /// If no ISBN begins with them.
-    pub fn of_body(twelve: u64) -> Result<Self, NotValid> {
+    pub fn of_body(twelve: u64) -> Result<Self, ValueError> {
         // The prefix 979-0 is for printed music (ISMN).
         match twelve {
             978_000_000_000..=978_999_999_999 | 979_100_000_000..=979_999_999_999 => {
                 Ok(Self(twelve * 10 + check_digit(twelve)))
             }
-            _ => Err(NotValid(EXPECTED)),
+            _ => Err(ValueError::Isbn),
         }
     }
 
@@ -54,9 +51,9 @@ fn number(digits: &[u64]) -> u64 {
 }
 
 impl FromStr for Isbn {
-    type Err = NotValid;
+    type Err = ValueError;
 
-    fn from_str(text: &str) -> Result<Self, NotValid> {
+    fn from_str(text: &str) -> Result<Self, ValueError> {
         let mut digits = Vec::with_capacity(13);
         for letter in text.trim().chars() {
             let digit = match letter {
@@ -66,28 +63,28 @@ impl FromStr for Isbn {
                 '-' | ' ' | '\u{a0}' | '\u{2010}'..='\u{2013}' | '\u{2212}' => continue,
                 _ => None,
             };
-            digits.push(digit.filter(|_| digits.len() < 13).ok_or(NotValid(EXPECTED))?);
+            digits.push(digit.filter(|_| digits.len() < 13).ok_or(ValueError::Isbn)?);
         }
         match digits.as_slice() {
             ten @ [nine @ .., _] if ten.len() == 10 => {
                 if !has_isbn10_check_digit(ten) {
-                    return Err(NotValid(CHECK_DIGIT));
+                    return Err(ValueError::CheckDigit);
                 }
                 Self::of_body(978_000_000_000 + number(nine))
             }
             // `X`, which stands for 10, is only valid at the end of an ISBN-10.
             thirteen @ [twelve @ .., last] if thirteen.len() == 13 && !thirteen.contains(&10) => {
                 let isbn = Self::of_body(number(twelve))?;
-                if isbn.0 % 10 == *last { Ok(isbn) } else { Err(NotValid(CHECK_DIGIT)) }
+                if isbn.0 % 10 == *last { Ok(isbn) } else { Err(ValueError::CheckDigit) }
             }
-            _ => Err(NotValid(EXPECTED)),
+            _ => Err(ValueError::Isbn),
         }
     }
 }
 
 impl TryFrom<String> for Isbn {
-    type Error = NotValid;
-    fn try_from(text: String) -> Result<Self, NotValid> {
+    type Error = ValueError;
+    fn try_from(text: String) -> Result<Self, ValueError> {
         text.parse()
     }
 }
@@ -125,12 +122,12 @@ mod tests {
         for text in ["9780306406158", "0306406153", "0804429579", "9790000000001"] {
             let _ = text.parse::<Isbn>().expect_err(text);
         }
-        assert!("9780306406158".parse::<Isbn>().expect_err("wrong").0.contains("check digit"));
+        assert_eq!("9780306406158".parse::<Isbn>(), Err(ValueError::CheckDigit));
         for text in ["", "X", "978030640615", "97803064061577", "4006381333931", "9790260000438", "97803064061X7"] {
-            assert_eq!(text.parse::<Isbn>(), Err(NotValid(EXPECTED)), "{text}");
+            assert_eq!(text.parse::<Isbn>(), Err(ValueError::Isbn), "{text}");
         }
-        assert_eq!("978030640615７".parse::<Isbn>(), Err(NotValid(EXPECTED)));
-        assert_eq!("080442957X000".parse::<Isbn>(), Err(NotValid(EXPECTED)));
+        assert_eq!("978030640615７".parse::<Isbn>(), Err(ValueError::Isbn));
+        assert_eq!("080442957X000".parse::<Isbn>(), Err(ValueError::Isbn));
     }
 
     proptest! {

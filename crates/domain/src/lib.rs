@@ -6,6 +6,7 @@
 pub mod account;
 pub mod address;
 pub mod billing;
+mod book_field;
 pub mod booking;
 pub mod calendar;
 mod cancellation;
@@ -23,7 +24,9 @@ mod isbn;
 pub mod item;
 pub mod language;
 pub mod mail_detail;
+pub mod message;
 pub mod money;
+pub mod note;
 pub mod online_payment;
 pub mod order;
 pub mod problem;
@@ -39,6 +42,7 @@ mod uncertainty;
 pub mod whole;
 pub mod withdrawal;
 
+pub use book_field::BookField;
 pub use change::{Cause, ChangeKind, OperatorName};
 pub use cover::Cover;
 pub use edition::{Format, Published};

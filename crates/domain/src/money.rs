@@ -1,6 +1,7 @@
 //! Money: whole minor units, never a float, with the JSON form of the classic API.
 
 use crate::NotValid;
+use crate::message::ValueError;
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 use std::{fmt, str::FromStr};
 
@@ -141,12 +142,12 @@ pub fn has_decimals(currency: &str) -> bool {
 ///
 /// # Errors
 /// The reason, if the price has decimals and the currency has none.
-pub fn check_price(price: Money, currency: &str) -> Result<(), String> {
+pub fn check_price(price: Money, currency: &str) -> Result<(), ValueError> {
     if round_price(price, currency) == price {
         return Ok(());
     }
     let code = currency_code(currency).unwrap_or(currency);
-    Err(format!("{price} has decimals, but {code} has none: a price is a whole number"))
+    Err(ValueError::Decimals(price, code.into()))
 }
 
 /// Rounds a computed price to one that can be paid in `currency`, a sign or a code.
@@ -218,7 +219,7 @@ mod tests {
     fn a_price_in_yen_is_whole() {
         let price = |text: &str| text.parse::<Money>().expect("a price");
         let reason = "1234.56 has decimals, but JPY has none: a price is a whole number";
-        assert_eq!(check_price(price("1234.56"), "¥"), Err(reason.into()));
+        assert_eq!(check_price(price("1234.56"), "¥").map_err(|error| error.to_string()), Err(reason.into()));
         assert_eq!(check_price(price("1234.00"), "JPY"), Ok(()));
         assert_eq!(check_price(price("1234.56"), "€"), Ok(()));
         assert_eq!(round_price(price("1234.50"), "JPY"), price("1235"));

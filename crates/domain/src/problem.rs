@@ -5,6 +5,7 @@ mod kind;
 pub use kind::ProblemKind;
 
 use crate::Shortfall;
+use crate::message::Message;
 use serde::{Deserialize, Serialize};
 use std::num::NonZeroU16;
 
@@ -25,11 +26,16 @@ pub struct Problem {
     pub status: u16,
     /// A sentence for people.
     pub detail: String,
+    /// The detail as a value, which the desk words in its reader's language. Only tiers send it to each other.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "openapi", schema(ignore))]
+    pub value: Option<Box<Message>>,
     /// True: nothing has happened. False: the operation may have happened; repeat the request with the same key.
     pub definite: bool,
     /// The invalid part of the request, if any.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub field: Option<String>,
+    #[cfg_attr(feature = "openapi", schema(value_type = Option<String>))]
+    pub field: Option<Box<str>>,
     /// The lines of a basket with too few units, if that is the problem.
     #[serde(default, skip_serializing_if = "<[_]>::is_empty")]
     #[cfg_attr(feature = "openapi", schema(value_type = Vec<Shortfall>, required = false))]
@@ -58,6 +64,7 @@ impl Problem {
             kind,
             status,
             detail: detail.into(),
+            value: None,
             definite: true,
             field: None,
             lines: Box::default(),
@@ -65,6 +72,22 @@ impl Problem {
             request_id: None,
             reason: None,
         }
+    }
+
+    /// Like [`Self::definite`], for an error that staff may read.
+    pub fn from_message(status: u16, kind: ProblemKind, message: impl Into<Message>) -> Self {
+        let message = message.into();
+        let problem = Self::definite(status, kind, message.to_string());
+        Self { value: Some(Box::new(message)), ..problem }
+    }
+
+    /// Like [`Self::invalid`], for an error that staff may read.
+    pub fn invalid_value(field: &str, message: impl Into<Message>) -> Self {
+        Self::from_message(422, ProblemKind::Invalid, message).at(field)
+    }
+
+    pub fn message(&self) -> Message {
+        self.value.as_deref().cloned().unwrap_or_else(|| Message::text(&self.detail))
     }
 
     /// An error after which the operation may have happened: the caller asks again with the same key.

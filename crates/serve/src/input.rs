@@ -276,7 +276,7 @@ mod tests {
     fn refusal<T: Debug>(parsed: Result<T, Problem>) -> (u16, Option<String>) {
         let problem = parsed.expect_err("refused");
         assert!(problem.definite);
-        (problem.status, problem.field)
+        (problem.status, problem.field.map(String::from))
     }
 
     fn at(status: u16, field: &str) -> (u16, Option<String>) {

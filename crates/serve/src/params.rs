@@ -255,7 +255,7 @@ mod tests {
 
     fn refused<T: std::fmt::Debug>(outcome: Result<T, Problem>) -> (u16, Option<String>) {
         let problem = outcome.expect_err("refused");
-        (problem.status, problem.field)
+        (problem.status, problem.field.map(String::from))
     }
 
     #[test]

@@ -143,7 +143,8 @@ pub(crate) struct Explanation {
 pub fn explain(mut answer: HttpResponse, problem: &Problem) -> HttpResponse {
     let detail = || Some(problem.detail.clone()).filter(|_| status(problem).is_server_error());
     let reason = problem.reason.as_ref().map(|reason| reason.0.clone()).or_else(detail);
-    let explanation = Explanation { kind: problem.kind.clone(), field: problem.field.clone(), reason };
+    let explanation =
+        Explanation { kind: problem.kind.clone(), field: problem.field.clone().map(String::from), reason };
     answer.extensions_mut().insert(explanation);
     answer
 }

@@ -328,10 +328,10 @@ impl Machine for Batch {
                 self.write(entry_writer, Op::Skip { highest });
                 Reply::Skipped(OrderNumber(highest))
             }
-            Command::Note { item, text } => {
+            Command::Note { item, text, note } => {
                 let cause = self.cause.clone().unwrap_or(Cause { by: OperatorName::default(), way: ChangeKind::Other });
                 let provenance = Provenance { cause, at_ms: self.now_ms.min(LAST_MS), units: None, fields: None };
-                self.write(entry_writer, Op::Note { item, text, provenance: Box::new(provenance) });
+                self.write(entry_writer, Op::Note { item, text, note, provenance: Box::new(provenance) });
                 Reply::Adjusted(Ok(()))
             }
             Command::Caused { cause, command } => {

@@ -126,11 +126,11 @@ impl Book {
         let stamp = Stamp(hlc, actor);
         join(&mut self.state.title, fields.title, stamp);
         join(&mut self.state.authors, fields.authors, stamp);
-        join(&mut self.state.year, fields.year.map(Some), stamp);
+        join(&mut self.state.year, fields.year.map(Some).or(fields.clears_year.then_some(None)), stamp);
         join(&mut self.state.language, fields.language, stamp);
         join(&mut self.state.topic, fields.topic, stamp);
         join(&mut self.state.cost, fields.cost, stamp);
-        join(&mut self.state.isbn, fields.isbn.map(Some), stamp);
+        join(&mut self.state.isbn, fields.isbn.map(Some).or(fields.clears_isbn.then_some(None)), stamp);
         join(&mut self.state.publisher, fields.publisher, stamp);
         join(&mut self.state.published, fields.published.map(Some), stamp);
         join(&mut self.state.format, fields.format.map(Some), stamp);
@@ -158,11 +158,11 @@ impl Book {
         Fields {
             title: had(&state.title, fields.title.is_some()),
             authors: had(&state.authors, fields.authors.is_some()),
-            year: had(&state.year, fields.year.is_some()).flatten(),
+            year: had(&state.year, fields.year.is_some() || fields.clears_year).flatten(),
             language: had(&state.language, fields.language.is_some()),
             topic: had(&state.topic, fields.topic.is_some()),
             cost: had(&state.cost, fields.cost.is_some()),
-            isbn: had(&state.isbn, fields.isbn.is_some()).flatten(),
+            isbn: had(&state.isbn, fields.isbn.is_some() || fields.clears_isbn).flatten(),
             publisher: had(&state.publisher, fields.publisher.is_some()),
             published: had(&state.published, fields.published.is_some()).flatten(),
             format: had(&state.format, fields.format.is_some()).flatten(),
@@ -173,6 +173,7 @@ impl Book {
             tax_class: fields.tax_class.is_some().then(|| state.tax_class.value.clone()),
             shelf: had(&state.shelf, fields.shelf.is_some()),
             archived: fields.archived.map(|_| state.is_archived()),
+            ..Fields::default()
         }
     }
 }
@@ -200,6 +201,8 @@ impl Fields {
             sku: other(&state.sku.value, self.sku.as_ref()),
             tax_class: other(&state.tax_class.value, self.tax_class.as_ref()),
             shelf: other(&state.shelf.value, self.shelf.as_ref()),
+            clears_isbn: self.clears_isbn && state.isbn.value.is_some(),
+            clears_year: self.clears_year && state.year.value.is_some(),
             archived: self.archived.filter(|archived| *archived != state.is_archived()),
         }
     }

@@ -1,6 +1,8 @@
 //! The commands of a catalog's writer, and their replies.
 
 use domain::fulfilment::Remainder;
+use domain::message::ValueError;
+use domain::note::Note;
 use domain::sale::{CommittedSale, Purchase, RecordedSale, Refused};
 use domain::{Cause, Cover, Fulfilment, ItemId, OrderId, OrderNumber};
 use journal::{ActorId, Head};
@@ -117,6 +119,7 @@ pub enum Command {
         item: Option<ItemId>,
         /// The text.
         text: Text,
+        note: Option<Note>,
     },
     /// A command with its cause, which its entries will contain.
     Caused {
@@ -128,6 +131,10 @@ pub enum Command {
 }
 
 impl Command {
+    pub fn note(item: Option<ItemId>, note: Note) -> Self {
+        Self::Note { item, text: Text::from(&note), note: Some(note) }
+    }
+
     /// Adds a cause.
     #[must_use]
     pub fn caused(self, cause: Cause) -> Self {
@@ -203,7 +210,7 @@ impl NewBook {
     /// # Errors
     /// The invalid field, and the reason.
     pub fn check(&self) -> Result<(), (&'static str, String)> {
-        self.fields.check()?;
+        self.fields.check().map_err(|(field, error)| (field, format!("{field} {error}")))?;
         if self.fields.cover.is_some() {
             return Err(("cover", "a cover is uploaded separately".into()));
         }
@@ -219,17 +226,17 @@ impl Fields {
     ///
     /// # Errors
     /// The invalid field, and the reason.
-    pub fn check(&self) -> Result<(), (&'static str, String)> {
+    pub fn check(&self) -> Result<(), (&'static str, ValueError)> {
         let long = |name: &'static str, text: Option<&str>, most: usize| {
             // A text has at most as many characters as bytes, so most need no counting.
             match text.filter(|text| text.len() > most).map_or(0, |text| text.chars().count()) {
-                length if length > most => Err((name, format!("{name} has {length} characters; at most {most}"))),
+                length if length > most => Err((name, ValueError::Length(length, most))),
                 _ => Ok(()),
             }
         };
         for (name, text) in [("title", &self.title), ("topic", &self.topic)] {
             if text.as_ref().is_some_and(String::is_empty) {
-                return Err((name, format!("{name} is empty")));
+                return Err((name, ValueError::Empty));
             }
         }
         long("title", self.title.as_deref(), MAX_TITLE)?;
@@ -241,7 +248,7 @@ impl Fields {
         long("shelf", self.shelf.as_deref(), MAX_SHELF)?;
         let bytes = self.description.as_ref().map_or(0, String::len);
         if bytes > MAX_DESCRIPTION {
-            return Err(("description", format!("description has {bytes} bytes; at most {MAX_DESCRIPTION}")));
+            return Err(("description", ValueError::TooManyBytes(bytes, MAX_DESCRIPTION)));
         }
         Ok(())
     }

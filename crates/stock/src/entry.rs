@@ -1,5 +1,6 @@
 //! The operations in a catalog's journal.
 
+use domain::note::Note;
 use domain::sale::{Sale, SaleRef};
 use domain::tax::TaxClass;
 use domain::{
@@ -13,7 +14,6 @@ use serde::{Deserialize, Deserializer, Serialize};
 /// Parsing checks the ranges of numbers ([`range`]), so a number that no column or sum can hold is refused on every replica.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "op", rename_all = "lowercase")]
-#[expect(clippy::large_enum_variant, reason = "an import writes millions of the largest variant")]
 pub enum Op {
     /// The first entry of every actor: names the replica that it is an incarnation of.
     Open {
@@ -137,6 +137,9 @@ pub enum Op {
         item: Option<ItemId>,
         /// The text.
         text: Text,
+        /// The same as a value. Entries of format 3 and before have only the text.
+        #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "Note::if_known")]
+        note: Option<Note>,
         /// The cause.
         #[serde(rename = "why")]
         provenance: Box<Provenance>,
@@ -175,6 +178,12 @@ impl Text {
     }
 }
 
+impl From<&Note> for Text {
+    fn from(note: &Note) -> Self {
+        Self(note.to_string().chars().filter(|letter| !letter.is_control()).take(Self::MAX).collect())
+    }
+}
+
 impl TryFrom<String> for Text {
     type Error = NotValid;
 
@@ -202,7 +211,7 @@ pub struct Fields {
     /// Authors, `; ` between them.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub authors: Option<String>,
-    /// Year of first publication. It can be corrected, but not removed.
+    /// Year of first publication.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub year: Option<i16>,
     /// ISO 639-1 code.
@@ -214,7 +223,7 @@ pub struct Fields {
     /// Price of one unit.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub cost: Option<Money>,
-    /// The ISBN. It can be corrected, but not removed.
+    /// The ISBN.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub isbn: Option<Isbn>,
     /// The publisher.
@@ -244,6 +253,11 @@ pub struct Fields {
     /// Whether the shop has stopped offering it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub archived: Option<bool>,
+    /// A flag, because an earlier release would read `null` as an omitted field, and silently keep the value.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub clears_isbn: bool,
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub clears_year: bool,
 }
 
 /// Distinguishes `null` from an omitted field.
@@ -372,5 +386,18 @@ mod tests {
         let entry = |isbn: &str| format!(r#"{{"op":"set","item":1,"hlc":7,"fields":{{"isbn":"{isbn}"}}}}"#);
         assert!(serde_json::from_str::<Op>(&entry("9780306406157")).is_ok());
         assert!(serde_json::from_str::<Op>(&entry("9780306406158")).is_err());
+    }
+
+    #[test]
+    fn a_note_of_an_earlier_or_a_later_release_is_read_without_its_value() {
+        for (value, expected) in [
+            ("", None),
+            (r#""note":{"later":1},"#, None),
+            (r#""note":{"samples-archived":3},"#, Some(Note::SamplesArchived(3))),
+        ] {
+            let text = format!(r#"{{"op":"note","text":"A",{value}"why":{{"by":"","way":"other","at":1}}}}"#);
+            let Ok(Op::Note { note, .. }) = serde_json::from_str(&text) else { panic!("refused: {text}") };
+            assert_eq!(note, expected);
+        }
     }
 }

@@ -1,6 +1,7 @@
 //! Requests that read and extend the record of changes at a catalog.
 
 use domain::change::ChangePlace;
+use domain::note::Note;
 use domain::{Cause, ItemId};
 use serde::{Deserialize, Serialize};
 
@@ -31,4 +32,6 @@ pub struct NoteRequest<T> {
     pub item: Option<ItemId>,
     /// The text.
     pub text: T,
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "Note::if_known")]
+    pub note: Option<Note>,
 }

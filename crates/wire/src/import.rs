@@ -1,6 +1,7 @@
 //! Imports at the desk: the request, the progress, and invalid rows.
 
 use domain::OperatorName;
+use domain::message::Message;
 use serde::{Deserialize, Serialize};
 use uuid::Uuid;
 
@@ -40,7 +41,7 @@ pub struct ImportOptions {
     /// The encoding of a text file, such as `windows-1250`; empty if it is to be detected.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub encoding: String,
-    /// The file has the fields of a form, whose texts stay as they were typed.
+    /// Has no effect. Frontends of earlier releases send it.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_typed: bool,
 }
@@ -51,7 +52,7 @@ pub struct Deletions {
     /// Their number.
     pub number: u64,
     /// The first ones: the record, the title and the copies.
-    pub first: Vec<String>,
+    pub first: Vec<Message>,
 }
 
 /// The archived books that a file names.
@@ -88,7 +89,7 @@ pub struct Preview {
     /// Known books with another title.
     pub retitled: u64,
     /// The first retitled books: the position, the old and the new title.
-    pub titles: Vec<String>,
+    pub titles: Vec<Message>,
     /// Known books whose records the file deletes.
     #[serde(default)]
     pub deletions: Deletions,
@@ -116,7 +117,7 @@ pub enum Phase {
     /// Cancelled. Imported books stay.
     Cancelled,
     /// Failed, with the reason.
-    Stopped(String),
+    Stopped(Message),
 }
 
 impl Phase {
@@ -152,7 +153,7 @@ pub struct Status {
     pub odd: u64,
     /// The places and reasons of the first such fields.
     #[serde(default)]
-    pub left_out: Vec<String>,
+    pub left_out: Vec<Message>,
     /// Processed books so far.
     pub done: u64,
     /// New books.
@@ -164,7 +165,7 @@ pub struct Status {
     /// Known books that could not be counted.
     pub uncounted: u64,
     /// The first reasons why books could not be counted.
-    pub not_counted: Vec<String>,
+    pub not_counted: Vec<Message>,
     /// Known books whose units differ in the file but were not changed, because the file is not a stock count.
     #[serde(default)]
     pub not_recounted: u64,
@@ -173,7 +174,7 @@ pub struct Status {
     pub skipped: u64,
     /// The first skipped rows, with the reasons.
     #[serde(default)]
-    pub skipped_rows: Vec<String>,
+    pub skipped_rows: Vec<Message>,
     /// Known books whose records the imported part of the file deletes.
     #[serde(default)]
     pub deletions: Deletions,
@@ -182,7 +183,7 @@ pub struct Status {
     pub archived: ArchivedBooks,
     /// Notes about the file as a whole.
     #[serde(default)]
-    pub notes: Vec<String>,
+    pub notes: Vec<Message>,
     /// The columns of the file, while the operator has to choose them, or may after a check that has ignored some.
     #[serde(default)]
     pub columns: Vec<FileColumn>,
@@ -194,14 +195,29 @@ pub struct Status {
     pub is_kept: bool,
 }
 
+impl Status {
+    pub fn messages_mut(&mut self) -> impl Iterator<Item = &mut Message> {
+        let reason = if let Phase::Stopped(reason) = &mut self.phase { Some(reason) } else { None };
+        let lists = [
+            &mut self.left_out,
+            &mut self.not_counted,
+            &mut self.skipped_rows,
+            &mut self.deletions.first,
+            &mut self.notes,
+        ];
+        let preview = self.preview.iter_mut().flat_map(|preview| [&mut preview.titles, &mut preview.deletions.first]);
+        lists.into_iter().chain(preview).flatten().chain(reason)
+    }
+}
+
 /// An invalid row.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct BadRow {
     /// `line 7`, `record 3 (9780306406157)`.
-    pub place: String,
+    pub place: Message,
     /// The invalid field; empty if it is the whole row.
-    pub field: String,
+    pub field: Message,
     /// The reason.
     #[serde(rename = "why")]
-    pub reason: String,
+    pub reason: Message,
 }

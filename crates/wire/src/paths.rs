@@ -95,6 +95,8 @@ pub const READ_SHELVES: &str = "/internal/shelves/read";
 
 // Catalogs: imports.
 
+pub const ENTER_BOOK: &str = "/internal/book-entries";
+pub const EDIT_BOOK: &str = "/internal/book-edits";
 /// Imports a batch of checked books.
 pub const IMPORT_BOOKS: &str = "/internal/import";
 /// Tells whether it is an import's turn, or removes it from the queue.

@@ -1,10 +1,9 @@
 //! `/desk/books/new` and `/desk/books/{id}/edit`: enters a book, or corrects its details.
 //!
-//! The form is imported as a file with one row. So it has the checks of an import, and gets a free id in the same way. Its
-//! texts stay as they were typed.
+//! A field that is sent empty is cleared, and one that is not sent stays.
 
 use crate::book_price::{parse_price, tax_class_name};
-use crate::books::{fields, refusal};
+use crate::books::refusal;
 use actix_web::http::StatusCode;
 use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
@@ -12,140 +11,192 @@ use askama::Template;
 use desk::access::{Administrator, AdministratorForm};
 use desk::page::{DeskFrame, Notice, Section, frame};
 use domain::tax::TaxClass;
-use domain::{Isbn, ItemId, ItemState, OperatorName, Problem};
+use domain::{BookField, ItemId, ItemState, OperatorName, Problem};
 use serve::input::parse_pairs;
 use shop::Shop;
 use shop::desk::OperatorSession;
-use shop::imports::BookImport;
 use shop::session::Seen;
 use std::collections::BTreeMap;
 use text::Texts;
 use web::failure::PageRefusal;
+use web::field::{Control, Field};
+use web::form_error::Error;
+use web::form_fields::Fields;
 use web::page::{Frame, parse_book_id, private_page, see_other, status_of};
 use web::paths::is_under;
 use web::visitor;
+use wire::book::{BookEdit, BookEntry, Detail, EntryOutcome};
 
 /// Maximum size of the form, in bytes.
 pub(super) const FORM_BYTES: usize = 64 * 1024;
-/// Maximum characters of a shelf, as in files.
-const MAX_SHELF: usize = 40;
 
-/// The values of the form, by the names of an import's columns.
+/// The fields on each card of the page.
+const CARDS: [&[BookField]; 3] = [
+    &[BookField::Isbn, BookField::Sku, BookField::Title, BookField::Authors],
+    &[BookField::Price, BookField::Units, BookField::Shelf, BookField::TaxClass],
+    &[BookField::Topic, BookField::Publisher, BookField::Year, BookField::Language, BookField::Description],
+];
+
+/// The texts of the form, by the names of their fields.
 type Values = BTreeMap<String, String>;
-
-fn edited_book(request: &HttpRequest) -> Result<Option<ItemId>, Problem> {
-    request.match_info().get("id").map(parse_book_id).transpose()
-}
 
 #[derive(Template)]
 #[template(path = "pages/desk/book_form.html")]
-struct BookFormPage {
+struct BookFormPage<'a> {
     frame: Frame,
     desk: DeskFrame,
     title: &'static str,
     notice: Option<Notice>,
+    form: &'a BookForm<'a>,
+    cards: Vec<(&'static str, Fields)>,
+}
+
+struct BookForm<'a> {
+    shop: &'a Shop,
+    texts: Texts,
     edited: Option<ItemId>,
+    values: Values,
+}
+
+impl BookForm<'_> {
+    fn value(&self, field: BookField) -> Option<&str> {
+        self.values.get(field.name()).map(|value| value.trim())
+    }
+
     /// The scanning page from which staff came. Its list books the copies.
-    next: Option<String>,
-    fields: Vec<Field>,
-}
-
-/// The card in which a field stands.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Group {
-    Book,
-    Sale,
-    Details,
-}
-
-struct Field {
-    name: &'static str,
-    group: Group,
-    /// The class for its width.
-    width: &'static str,
-    label: &'static str,
-    hint: &'static str,
-    value: String,
-    /// The values and labels of a field that is chosen from a list.
-    options: Vec<(String, String)>,
-    /// Empty if the value is valid.
-    error: String,
-}
-
-impl Field {
-    fn is_required(&self) -> bool {
-        ["title", "price", "units"].contains(&self.name)
+    fn next(&self) -> Option<String> {
+        self.values.get("next").filter(|next| is_scanning_page(next)).cloned()
     }
 
-    fn input_mode(&self) -> &'static str {
-        match self.name {
-            "price" => "decimal",
-            "units" => "numeric",
-            _ => "text",
-        }
-    }
-}
-
-impl BookFormPage {
-    fn new(
-        shop: &Shop,
-        request: &HttpRequest,
-        session: &OperatorSession,
-        edited: Option<ItemId>,
-        values: &Values,
-    ) -> Self {
-        let texts = visitor::texts(request);
-        let labels = texts.desk_books();
-        let all = [
-            ("isbn", Group::Book, "half", ""),
-            ("sku", Group::Book, "half", labels.sku_hint()),
-            ("title", Group::Book, "", ""),
-            ("authors", Group::Book, "", labels.authors_hint()),
-            ("price", Group::Sale, "half", ""),
-            ("units", Group::Sale, "half", ""),
-            ("shelf", Group::Sale, "half", labels.shelf_hint()),
-            ("tax_class", Group::Sale, "half", labels.tax_class_hint()),
-            ("topic", Group::Details, "half", labels.topic_hint()),
-            ("publisher", Group::Details, "half", ""),
-            ("year", Group::Details, "half", ""),
-            ("language", Group::Details, "half", labels.language_hint()),
-            ("description", Group::Details, "", ""),
-        ];
-        let field = |(name, group, width, hint): (&'static str, _, _, _)| {
-            let value = values.get(name).map_or("", |value| value.trim()).to_owned();
-            let options = if name == "tax_class" { tax_class_options(shop, texts, &value) } else { Vec::new() };
-            Field { name, group, width, label: fields::label(texts, name), hint, value, options, error: String::new() }
-        };
-        let next = values.get("next").filter(|next| is_scanning_page(next)).cloned();
-        // Price and units of a known book have their own forms on its page.
-        let is_shown = |name: &str| match name {
-            "price" => edited.is_none(),
-            "units" => edited.is_none() && next.is_none(),
-            _ => true,
-        };
-        let fields = all.into_iter().filter(|(name, ..)| is_shown(name)).map(field).collect();
-        let title = if edited.is_some() { labels.edit_book() } else { labels.new_book() };
-        let desk = DeskFrame::new(shop, session, Section::Books);
-        Self { frame: frame(request, title), desk, title, notice: None, edited, next, fields }
-    }
-
-    /// Returns the heading and the fields of each card.
-    fn cards(&self) -> Vec<(&'static str, Vec<&Field>)> {
-        let texts = self.frame.texts.desk_books();
-        let groups = [(Group::Book, texts.book()), (Group::Sale, texts.sale()), (Group::Details, texts.details())];
-        let card = |(group, heading)| (heading, self.fields.iter().filter(|field| field.group == group).collect());
-        groups.map(card).into()
-    }
-
-    /// Returns the address of the page from which staff came.
     fn way_back(&self) -> String {
         let of_book = self.edited.map(|id| format!("/desk/books/{id}"));
-        self.next.clone().or(of_book).unwrap_or_else(|| "/desk/books".into())
+        self.next().or(of_book).unwrap_or_else(|| "/desk/books".into())
     }
 
-    fn refuse(self, status: StatusCode, reason: impl Into<String>) -> HttpResponse {
-        private_page(status, &Self { notice: Some(Notice::refusal(reason)), ..self })
+    /// Price and units of a known book have their own forms on its page.
+    fn has(&self, field: BookField) -> bool {
+        match field {
+            BookField::Price => self.edited.is_none(),
+            BookField::Units => self.edited.is_none() && self.next().is_none(),
+            _ => true,
+        }
     }
+
+    fn field(&self, field: BookField) -> Field {
+        let words = self.texts.desk_books();
+        let value = self.value(field).unwrap_or_default();
+        let (class, hint, control) = match field {
+            BookField::Title => ("", "", Control::Line),
+            BookField::Authors => ("", words.authors_hint(), Control::Line),
+            BookField::Description => ("", "", Control::Lines(6)),
+            BookField::Price => ("half", "", Control::Keyboard("decimal")),
+            BookField::Units => ("half", "", Control::Keyboard("numeric")),
+            BookField::Sku => ("half", words.sku_hint(), Control::Line),
+            BookField::Shelf => ("half", words.shelf_hint(), Control::Line),
+            BookField::Topic => ("half", words.topic_hint(), Control::Line),
+            BookField::Language => ("half", words.language_hint(), Control::Line),
+            BookField::TaxClass => {
+                let classes = tax_class_options(self.shop, self.texts, value);
+                ("half", words.tax_class_hint(), Control::from_choices(classes, value))
+            }
+            _ => ("half", "", Control::Line),
+        };
+        Field {
+            class,
+            hint: hint.into(),
+            control,
+            value: value.into(),
+            is_required: is_required(field),
+            is_optional: !is_required(field) && !matches!(field, BookField::Isbn | BookField::TaxClass),
+            ..Field::new(field.name(), self.texts.book_field(field))
+        }
+    }
+
+    fn page(&self, request: &HttpRequest, session: &OperatorSession, errors: &[Error]) -> BookFormPage<'_> {
+        let words = self.texts.desk_books();
+        let title = if self.edited.is_some() { words.edit_book() } else { words.new_book() };
+        let cards = CARDS.map(|card| {
+            let fields = card.iter().filter(|field| self.has(**field)).map(|field| self.field(*field));
+            Fields::new(self.texts, fields.collect(), errors)
+        });
+        BookFormPage {
+            frame: frame(request, title),
+            desk: DeskFrame::new(self.shop, session, Section::Books),
+            title,
+            notice: (!errors.is_empty()).then(|| Notice::refusal(self.texts.desk().not_saved())),
+            form: self,
+            cards: [words.book(), words.sale(), words.details()].into_iter().zip(cards).collect(),
+        }
+    }
+
+    /// Parses the fields that were sent, or all of a new book. The catalog checks the texts.
+    fn parse(&self, by: &OperatorName) -> Result<BookEntry, Vec<Error>> {
+        let mut entry = BookEntry { by: by.clone(), ..BookEntry::default() };
+        let errors: Vec<Error> = CARDS
+            .concat()
+            .into_iter()
+            .filter(|field| self.has(*field))
+            .filter_map(|field| {
+                let text = self.value(field).or(self.edited.is_none().then_some(""))?;
+                Some(Error::in_field(field.name(), self.parse_into(&mut entry, field, text).err()?))
+            })
+            .collect();
+        if errors.is_empty() { Ok(entry) } else { Err(errors) }
+    }
+
+    fn parse_into(&self, entry: &mut BookEntry, field: BookField, text: &str) -> Result<(), &'static str> {
+        let words = self.texts.desk_books();
+        let needs_isbn = self.edited.is_none() && self.value(BookField::Sku).is_none_or(str::is_empty);
+        let mut set = |detail| entry.details.push(detail);
+        match field {
+            _ if text.is_empty() && is_required(field) => return Err(words.required()),
+            BookField::Isbn if text.is_empty() && needs_isbn => return Err(words.no_key()),
+            BookField::Price => entry.price = parse_price(self.texts, &self.shop.currency, text)?,
+            BookField::Units => entry.units = text.parse().map_err(|_| words.invalid_count())?,
+            BookField::Isbn => set(Detail::Isbn(optional(text, words.invalid_isbn())?)),
+            BookField::Year => set(Detail::Year(optional(text, words.invalid_year())?.filter(|year| *year != 0))),
+            BookField::TaxClass => {
+                set(Detail::TaxClass(optional(text, words.invalid_tax_class())?.unwrap_or_default()));
+            }
+            BookField::Sku => set(Detail::Sku(text.into())),
+            BookField::Title => set(Detail::Title(text.into())),
+            BookField::Authors => set(Detail::Authors(text.into())),
+            BookField::Shelf => set(Detail::Shelf(text.into())),
+            BookField::Topic => set(Detail::Topic(text.into())),
+            BookField::Publisher => set(Detail::Publisher(text.into())),
+            BookField::Language => set(Detail::Language(text.into())),
+            BookField::Description => set(Detail::Description(text.into())),
+            BookField::Id | BookField::Published | BookField::Format | BookField::Cover | BookField::Archived => (),
+        }
+        Ok(())
+    }
+
+    /// Stores the book, and returns the address of its page.
+    async fn store(&self, entry: BookEntry) -> Result<String, Problem> {
+        let inventory = &self.shop.inventory;
+        let (item, done) = match self.edited {
+            Some(item) => {
+                (inventory.edit_book(&BookEdit { item, details: entry.details, by: entry.by }).await?.id, "saved")
+            }
+            None => match inventory.enter_book(&entry).await? {
+                EntryOutcome::Added(item) => (item, "saved"),
+                EntryOutcome::Exists(item) => (item, "exists"),
+            },
+        };
+        Ok(format!("/desk/books/{item}?done={done}"))
+    }
+}
+
+const fn is_required(field: BookField) -> bool {
+    matches!(field, BookField::Title | BookField::Price | BookField::Units)
+}
+
+fn optional<T: std::str::FromStr>(text: &str, error: &'static str) -> Result<Option<T>, &'static str> {
+    (!text.is_empty()).then(|| text.parse().map_err(|_| error)).transpose()
+}
+
+fn edited_book(request: &HttpRequest) -> Result<Option<ItemId>, Problem> {
+    request.match_info().get("id").map(parse_book_id).transpose()
 }
 
 /// Whether an address leads to the scanning page. No other one is followed, so a link can't send staff to another site.
@@ -194,101 +245,38 @@ pub(super) async fn show(
         }
         None => parse_pairs(request.query_string().as_bytes())?,
     };
-    Ok(private_page(StatusCode::OK, &BookFormPage::new(&shop, &request, &session, edited, &values)))
+    let form = BookForm { shop: &shop, texts: visitor::texts(&request), edited, values };
+    Ok(private_page(StatusCode::OK, &form.page(&request, &session, &[])))
 }
 
 pub(super) async fn save(
-    shop: Data<Shop>,
     AdministratorForm(session, values): AdministratorForm<Values>,
+    shop: Data<Shop>,
     request: HttpRequest,
 ) -> Result<HttpResponse, PageRefusal> {
-    let edited = edited_book(&request)?;
     let texts = visitor::texts(&request);
-    let mut page = BookFormPage::new(&shop, &request, &session, edited, &values);
-    let needs_isbn = edited.is_none() && value(&page.fields, "sku").is_none();
-    for field in &mut page.fields {
-        field.error = check(texts, &shop.currency, field, needs_isbn);
-    }
-    if page.fields.iter().all(|field| field.error.is_empty()) {
-        match store(&shop, session.who(), edited, &page.fields, values.contains_key("shelf")).await {
-            Ok(Stored::Book(href)) => return Ok(see_other(page.next.as_ref().unwrap_or(&href))),
-            Ok(Stored::Import(href)) => return Ok(see_other(&href)),
-            Err(problem) => match page.fields.iter_mut().find(|field| problem.field.as_deref() == Some(field.name)) {
-                Some(field) => field.error = refusal(texts, &problem),
-                None => return Ok(page.refuse(status_of(&problem), refusal(texts, &problem))),
-            },
+    let form = BookForm { shop: &shop, texts, edited: edited_book(&request)?, values };
+    let entry = match form.parse(session.who()) {
+        Ok(entry) => entry,
+        Err(errors) => {
+            return Ok(private_page(StatusCode::UNPROCESSABLE_ENTITY, &form.page(&request, &session, &errors)));
         }
-    }
-    Ok(page.refuse(StatusCode::UNPROCESSABLE_ENTITY, texts.desk().not_saved()))
-}
-
-fn value<'a>(fields: &'a [Field], name: &str) -> Option<&'a str> {
-    fields.iter().find(|field| field.name == name && !field.value.is_empty()).map(|field| field.value.as_str())
-}
-
-/// Returns the usual mistake in a field, in the operator's language; empty if it has none.
-fn check(texts: Texts, currency: &str, field: &Field, needs_isbn: bool) -> String {
-    let mistake = match (field.name, field.value.as_str()) {
-        ("isbn", "") if needs_isbn => texts.desk_books().no_key(),
-        (_, "") if field.is_required() => texts.desk_books().required(),
-        (_, "") => "",
-        ("isbn", isbn) if isbn.parse::<Isbn>().is_err() => texts.desk_books().invalid_isbn(),
-        ("price", price) => parse_price(texts, currency, price).err().unwrap_or_default(),
-        ("tax_class", class) if class.parse::<TaxClass>().is_err() => texts.desk_books().invalid_tax_class(),
-        ("units", units) if units.parse::<u32>().is_err() => texts.desk_books().invalid_count(),
-        ("year", year) if year.parse::<i16>().is_err() => texts.desk_books().invalid_year(),
-        ("shelf", shelf) if shelf.chars().count() > MAX_SHELF => return texts.desk_books().too_long(MAX_SHELF),
-        _ => "",
     };
-    mistake.into()
-}
-
-/// Finds the book as an import does: by the shop's own number if there is one, otherwise by its ISBN.
-async fn find(shop: &Shop, fields: &[Field]) -> Result<Option<ItemId>, Problem> {
-    Ok(match (value(fields, "sku"), value(fields, "isbn").and_then(|isbn| isbn.parse().ok())) {
-        (Some(sku), _) => shop.inventory.by_sku(sku).await?,
-        (None, Some(isbn)) => shop.inventory.by_isbn(isbn).await?,
-        (None, None) => None,
-    })
-}
-
-/// The address of the page with the result.
-enum Stored {
-    /// The shop has the book.
-    Book(String),
-    /// Its import is still running, or has remarks.
-    Import(String),
-}
-
-/// Stores the book. An empty shelf removes the stored one only if the form `has_shelf`: older forms lack that field.
-async fn store(
-    shop: &Shop,
-    by: &OperatorName,
-    edited: Option<ItemId>,
-    fields: &[Field],
-    has_shelf: bool,
-) -> Result<Stored, Problem> {
-    if edited.is_none()
-        && let Some(existing) = find(shop, fields).await?
-    {
-        return Ok(Stored::Book(format!("/desk/books/{existing}?done=exists")));
-    }
-    let filled = fields.iter().filter(|field| !field.value.is_empty() || field.name == "shelf" && has_shelf);
-    let cells = filled.map(|field| (field.name, format!("\"{}\"", field.value.replace('"', "\"\""))));
-    let (names, cells): (Vec<_>, Vec<_>) = edited.map(|id| ("id", id.to_string())).into_iter().chain(cells).unzip();
-    match shop.imports.import_book(&format!("{}\n{}\n", names.join(","), cells.join(",")), by).await? {
-        BookImport::Done => {
-            let Some(id) = (if edited.is_some() { edited } else { find(shop, fields).await? }) else {
-                return Ok(Stored::Book("/desk/books".into()));
-            };
-            shop.browse.refill(id).await;
-            Ok(Stored::Book(format!("/desk/books/{id}?done=saved")))
-        }
-        BookImport::Refused(column, reason) => {
-            Err(Problem::invalid(names.into_iter().find(|name| column.contains(name)).unwrap_or("book"), reason))
-        }
-        BookImport::Open(catalog, id) => Ok(Stored::Import(format!("/desk/imports/{catalog}/{id}"))),
-    }
+    let problem = match form.store(entry).await {
+        Ok(href) => return Ok(see_other(&form.next().unwrap_or(href))),
+        Err(problem) if problem.status == 404 => return Err(problem.into()),
+        Err(problem) => problem,
+    };
+    let reason = refusal(texts, &problem);
+    let page = match problem.field.as_deref().and_then(BookField::from_name) {
+        Some(field) => form.page(
+            &request,
+            &session,
+            &[Error::in_field(field.name(), format!("{}: {reason}.", texts.book_field(field)))],
+        ),
+        None => BookFormPage { notice: Some(Notice::refusal(reason)), ..form.page(&request, &session, &[]) },
+    };
+    Ok(private_page(status_of(&problem), &page))
 }
 
 #[cfg(test)]

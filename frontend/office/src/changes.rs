@@ -10,13 +10,13 @@ use desk::access::Administrator;
 use desk::csv;
 use desk::page::{DeskFrame, Notice, Section, frame};
 use domain::change::{Change, ChangePlace, Changed};
+use domain::note::Note;
 use domain::{ChangeKind, ItemId, OrderNumber, Problem};
 use futures::stream;
 use row::Row;
 use serde::Deserialize;
 use serve::input::parse_pairs;
 use shop::Shop;
-use shop::settings::SettingChange;
 use std::io;
 use text::Texts;
 use text::formats::Moment;
@@ -187,12 +187,12 @@ fn rows(change: &Change) -> String {
         Changed::Units { was, now } => row("units", &was.to_string(), &now.to_string()),
         Changed::Price { was, now } => row("price", &was.to_string(), &now.to_string()),
         Changed::Added { title } => row("added", "", title),
-        Changed::Fields(fields) => fields.iter().map(|one| row(&one.field, &one.was, &one.now)).collect(),
+        Changed::Fields(fields) => fields.iter().map(|one| row(one.field.name(), &one.was, &one.now)).collect(),
         Changed::Order { number, to } => row("order", &order(*number), to.as_str()),
         Changed::Retired { replica, end } => row("retired", replica, &format!("ends at entry {end}")),
-        Changed::Note(text) => match SettingChange::from_note(text) {
-            Some(SettingChange { setting, was, now }) => row(&format!("setting {}", setting.name()), &was, &now),
-            None => row("note", "", text),
+        Changed::Note(text) => match &change.note {
+            Some(Note::Setting(name, was, now)) => row(&format!("setting {name}"), was, now),
+            _ => row("note", "", text),
         },
     }
 }
@@ -218,6 +218,7 @@ mod tests {
     fn change(what: Changed) -> Change {
         let actor = "000102030405060708090a0b0c0d0e0f".parse().expect("an actor");
         Change {
+            note: None,
             place: ChangePlace { at_ms: 1_763_695_929_123, actor, seq: 7 },
             replica: "catalogA".into(),
             cause: Cause { by: "Ann".parse().expect("a name"), way: ChangeKind::Edit },
@@ -229,7 +230,11 @@ mod tests {
 
     #[test]
     fn a_change_of_several_fields_has_a_row_for_each() {
-        let field = |field: &str, was: &str| FieldChange { field: field.into(), was: was.into(), now: "new".into() };
+        let field = |field: &str, was: &str| FieldChange {
+            field: domain::BookField::from_name(field).expect("a field"),
+            was: was.into(),
+            now: "new".into(),
+        };
         let change = change(Changed::Fields(vec![field("title", "old"), field("authors", "")]));
         let text = rows(&change);
         let begins = "2025-11-21T03:32:09Z,Ann,edit,1,\"Emma, a novel\"";

@@ -97,7 +97,7 @@ fn refusal(texts: Texts, problem: &Problem) -> String {
         ProblemKind::NoSuchImport => texts.desk_imports().no_such_import().into(),
         ProblemKind::ImportUnavailable => texts.desk_imports().not_available().into(),
         ProblemKind::CatalogUnavailable => texts.desk_books().not_available().into(),
-        _ => texts.catalog_message(&problem.detail),
+        _ => texts.message(&problem.message()),
     }
 }
 
@@ -261,7 +261,7 @@ pub(super) async fn bad_rows(
     let rows = shop.imports.bad_rows(catalog, id, MAX_BAD).await.map_err(|problem| back(&request, problem))?;
     let mut text = csv::row(["place", "field", "why"]);
     let rows = rows.iter().map(|row| translate_row(visitor::texts(&request), row));
-    text.extend(rows.map(|row| csv::row([row.place.as_str(), &row.field, &row.reason])));
+    text.extend(rows.map(|row| csv::row(row.each_ref().map(String::as_str))));
     Ok(csv::file("bad-rows.csv", stream::once(std::future::ready(Ok(Bytes::from(text))))))
 }
 

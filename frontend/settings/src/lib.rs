@@ -38,7 +38,7 @@ use std::collections::BTreeMap;
 use std::fmt;
 
 pub use edit::{Draft, SettingsForm};
-pub use history::SettingChange;
+pub use history::change_note;
 pub use mail_texts::MailTexts;
 pub use orders::{EVERYONE, WITH_TOKEN, YES};
 pub use recipient::{Recipient, RecipientError};

@@ -1,11 +1,10 @@
 //! [`ChangeRecord`]: who changed which price, stock, setting or access. The journals of the catalogs store it.
 
-mod notes;
+mod stored_notes;
 
-pub use notes::Note;
-
-use crate::settings::{Draft, SettingChange};
+use crate::settings::{Draft, change_note};
 use domain::change::{Change, ChangePlace, Changed};
+use domain::note::Note;
 use domain::{Cause, ChangeKind, ItemId, OperatorName, Problem};
 use serve::task;
 use std::sync::Arc;
@@ -52,7 +51,17 @@ impl ChangeRecord {
         limit: usize,
     ) -> Result<Vec<Change>, Problem> {
         let limit = u32::try_from(limit).unwrap_or(u32::MAX);
-        Ok(self.catalogs.changes(&ChangeQuery { item, before, limit, containing: None }).await?)
+        self.read(&ChangeQuery { item, before, limit, containing: None }).await
+    }
+
+    async fn read(&self, query: &ChangeQuery) -> Result<Vec<Change>, Problem> {
+        let mut changes = self.catalogs.changes(query).await?;
+        for change in &mut changes {
+            if let (Changed::Note(text), None) = (&change.what, &change.note) {
+                change.note = stored_notes::recognise(text);
+            }
+        }
+        Ok(changes)
     }
 
     /// Returns all downloads of backups, latest first. A catalog searches its whole record for them.
@@ -60,15 +69,18 @@ impl ChangeRecord {
     /// # Errors
     /// 503 if no catalog answers.
     pub async fn downloads(&self) -> Result<Vec<BackupDownload>, Problem> {
-        let mut query =
-            ChangeQuery { item: None, before: None, limit: DOWNLOAD_PAGE, containing: Some(notes::DOWNLOAD.into()) };
+        let mut query = ChangeQuery {
+            item: None,
+            before: None,
+            limit: DOWNLOAD_PAGE,
+            containing: Some(stored_notes::DOWNLOAD.into()),
+        };
         let mut downloads = Vec::new();
         loop {
-            let changes = self.catalogs.changes(&query).await?;
+            let changes = self.read(&query).await?;
             query.before = changes.get(DOWNLOAD_PAGE as usize - 1).map(|last| last.place);
             downloads.extend(changes.into_iter().filter_map(|change| {
-                let Changed::Note(note) = change.what else { return None };
-                let file = note.strip_prefix(notes::DOWNLOAD)?.strip_suffix('.')?.to_owned();
+                let Note::BackupDownloaded(file) = change.note? else { return None };
                 Some(BackupDownload { by: change.cause.by, at_ms: change.place.at_ms, file })
             }));
             if query.before.is_none() {
@@ -78,18 +90,18 @@ impl ChangeRecord {
     }
 
     /// Records what a person has done.
-    pub async fn record(&self, by: &OperatorName, note: Note<'_>) {
-        self.record_notes(by, vec![note.to_string()]).await;
+    pub async fn record(&self, by: &OperatorName, note: Note) {
+        self.record_notes(by, vec![note]).await;
     }
 
     /// Records the changes of a saved draft.
     pub async fn record_settings(&self, by: &OperatorName, draft: &Draft) {
-        let note = |setting| SettingChange::new(setting, &draft.stored[&setting], &draft.texts[&setting]).to_note();
+        let note = |setting| change_note(setting, &draft.stored[&setting], &draft.texts[&setting]);
         self.record_notes(by, draft.changed().map(note).collect()).await;
     }
 
-    /// Records what a person has done, in English. While no catalog takes the notes, they are retried in the background.
-    pub async fn record_notes(&self, by: &OperatorName, mut notes: Vec<String>) {
+    /// While no catalog takes the notes, they are retried in the background.
+    async fn record_notes(&self, by: &OperatorName, mut notes: Vec<Note>) {
         let cause = Cause { by: by.clone(), way: ChangeKind::Other };
         self.write_notes(&cause, &mut notes).await;
         if notes.is_empty() {
@@ -106,12 +118,12 @@ impl ChangeRecord {
     }
 
     /// Writes notes, and leaves those that are worth a retry. The last goes first, because the record lists the latest first.
-    async fn write_notes(&self, cause: &Cause, notes: &mut Vec<String>) {
+    async fn write_notes(&self, cause: &Cause, notes: &mut Vec<Note>) {
         while let Some(note) = notes.last() {
             match self.catalogs.note(cause, None, note).await {
                 Ok(()) => (),
                 Err(problem) if problem.status >= 500 => return,
-                Err(problem) => tracing::error!(note, error = problem.detail, "a catalog refused to record a change"),
+                Err(problem) => tracing::error!(%note, error = problem.detail, "a catalog refused to record a change"),
             }
             notes.pop();
         }

@@ -13,6 +13,7 @@ use std::sync::{Arc, Mutex};
 use std::time::Instant;
 use tier_clients::cache::{BookUpdate, Cache};
 use tier_clients::catalogs::Catalogs;
+use wire::book::{BookEdit, BookEntry, EntryOutcome};
 use wire::count::{BookCount, CountOutcome, ShelfStock};
 
 /// Changes books at the catalogs. The new state goes into the cache, so the next page shows it.
@@ -62,6 +63,18 @@ impl Inventory {
             return Err(Problem::definite(409, ProblemKind::IdTaken, detail).at("id"));
         }
         self.change(self.catalogs.shelve(book)).await
+    }
+
+    /// Adds a book under a free id, unless the shop has it.
+    pub async fn enter_book(&self, entry: &BookEntry) -> Result<EntryOutcome, Problem> {
+        let outcome = self.catalogs.enter_book(entry).await?;
+        let (EntryOutcome::Added(item) | EntryOutcome::Exists(item)) = outcome;
+        self.browse.refill(item).await;
+        Ok(outcome)
+    }
+
+    pub async fn edit_book(&self, edit: &BookEdit) -> Result<ItemState, Problem> {
+        self.change(self.catalogs.edit_book(edit)).await
     }
 
     /// Sets the price of a book.

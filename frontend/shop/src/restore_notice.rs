@@ -2,10 +2,11 @@
 //!
 //! The dismissal is in the object of the settings, for all frontends. A shop without cart replicas keeps it in a file.
 
-use crate::change_record::{ChangeRecord, Note};
+use crate::change_record::ChangeRecord;
 use crate::settings::SettingsStore;
 use cluster::Restore;
 use crdt::CounterMap;
+use domain::note::Note;
 use domain::order::Order;
 use domain::{OperatorName, Problem, ProblemKind};
 use std::path::{Path, PathBuf};

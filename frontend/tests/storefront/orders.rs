@@ -16,7 +16,7 @@ fn problem(answer: &Answer) -> (u16, String, Option<String>) {
     let problem: domain::Problem = serde_json::from_str(&answer.body).unwrap_or_else(|_| panic!("{answer:?}"));
     assert_eq!(answer.header("content-type"), "application/problem+json");
     assert_eq!(problem.status, answer.status);
-    (problem.status, problem.kind.to_string(), problem.field)
+    (problem.status, problem.kind.to_string(), problem.field.map(String::from))
 }
 
 fn no_replica_was_asked(stage: &Stage) -> bool {

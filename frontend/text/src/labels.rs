@@ -7,10 +7,34 @@ use domain::customer::Country;
 use domain::order::Order;
 use domain::tax::Exemption;
 use domain::withdrawal::Withdrawal;
-use domain::{Format, Fulfilment, ItemId};
+use domain::{BookField, Format, Fulfilment, ItemId};
 use public_api::customer::{Address, Customer};
 
 impl Texts {
+    pub const fn book_field(self, field: BookField) -> &'static str {
+        let words = self.desk_books();
+        match field {
+            BookField::Id => words.number(),
+            BookField::Isbn => words.isbn(),
+            BookField::Sku => words.sku(),
+            BookField::Title => words.title(),
+            BookField::Authors => words.authors(),
+            BookField::Price => words.price(),
+            BookField::Units => words.units(),
+            BookField::Topic => words.topic(),
+            BookField::Publisher => words.publisher(),
+            BookField::Published => words.published(),
+            BookField::Year => words.year(),
+            BookField::Language => words.language(),
+            BookField::Format => words.format(),
+            BookField::Description => words.description(),
+            BookField::TaxClass => words.tax_class(),
+            BookField::Shelf => words.shelf(),
+            BookField::Cover => words.cover(),
+            BookField::Archived => words.archived(),
+        }
+    }
+
     /// The texts for the mails and documents of an order.
     pub fn for_order(order: &Order) -> Self {
         order.terms.as_ref().and_then(|terms| terms.language.parse::<Language>().ok()).unwrap_or_default().texts()

@@ -7,13 +7,13 @@
 //!   test asks for its columns in `countries.txt`, `currencies.txt` and `languages.txt`.
 
 pub mod areas;
-mod catalog_messages;
 pub mod countries;
 pub mod currencies;
 pub mod formats;
 mod labels;
 mod language;
 mod macros;
+mod messages;
 mod names;
 mod plural;
 mod stock;

@@ -5,7 +5,7 @@ use crate::small_shop;
 use reqwest::Method;
 use reqwest::header::{ACCEPT, REFERER};
 use serde_json::json;
-use tests::desk::{at_desk, sends_form, sends_from, signs_in_as};
+use tests::desk::{at_desk, sends_file, sends_form, sends_from, signs_in_as, with_file};
 use tests::service::{Service, orders, until_status};
 use tests::trade::PlacedOrder;
 use tests::{Answer, Customer, assert_has, assert_lacks, hidden};
@@ -135,23 +135,7 @@ async fn a_seller_packs_orders_but_administers_nothing_and_is_signed_out_when_re
         format!("/desk/orders/{}", orders(&service.shop.customer(), "ada@example.org").await.string("/short_number"));
     sends_from(&seller, &order, &order, &[("to", "packed")]).await.has_status(303);
     seller.opens("/desk/books/1").await.has_status(200);
-    for path in [
-        "/desk/settings",
-        "/desk/staff",
-        "/desk/alarms",
-        "/desk/replicas",
-        "/desk/books/new",
-        "/desk/books/n%65w",
-        "/desk/reports/takings.csv",
-    ] {
-        assert_has(&seller.opens(path).await.has_status(403).text, &["This needs an administrator"]);
-    }
-    for path in ["/desk/settings", "/desk/staff", "/desk/alarms", "/desk/books/new", &format!("{order}/erase")] {
-        sends_from(&seller, &order, path, &[]).await.has_status(403);
-    }
-    sends_from(&seller, &order, "/desk/books/1", &[("key", "k"), ("what", "price"), ("value", "1")])
-        .await
-        .has_status(403);
+    seller.opens("/desk/books/n%65w").await.has_status(403);
     service.submits("/desk/staff", &[("name", "Bo"), ("remove", "true")]).await;
     assert_eq!(seller.opens(&order).await.header("location"), format!("/desk/sign-in?next={order}"));
 }
@@ -194,4 +178,63 @@ async fn the_last_administrator_stays_and_changes_of_access_are_listed() {
         &erasure,
     ];
     assert_eq!(notes, expected);
+}
+
+fn is_for_sellers(method: &Method, route: &str) -> bool {
+    let areas = ["/desk/today", "/desk/orders", "/desk/scan", "/desk/badges", "/desk/sign-out"];
+    match route {
+        // `/desk` leads them to Today.
+        "/desk" | "/desk/books" | "/desk/books/{id}" => method.is_safe(),
+        "/desk/orders/{id}/erase" => false,
+        _ => areas.iter().any(|area| route.starts_with(area)),
+    }
+}
+
+#[tokio::test]
+async fn every_route_of_the_desk_checks_session_role_and_token() {
+    let service = Service::start_with(small_shop()).await;
+    service.submits("/desk/staff", &[("name", "Bo"), ("password", PASSWORD), ("role", "seller")]).await;
+    let (nobody, seller) = (service.shop.customer(), service.shop.customer());
+    signs_in_as(&seller, "Bo", PASSWORD).await.has_status(303);
+    let token = hidden(&seller.opens("/desk/today").await.text, "token").expect("a token");
+
+    let mut routes = frontend::endpoints();
+    routes.retain(|route| {
+        route.path.starts_with("/desk") && !["/desk/sign-in", "/desk/welcome"].contains(&route.path.as_str())
+    });
+    routes.sort_by_key(|route| route.path == "/desk/sign-out");
+    assert!(routes.len() > 100, "{} routes", routes.len());
+    for route in routes {
+        let parts: Vec<&str> =
+            route.path.split('/').map(|part| if part.starts_with('{') { "1" } else { part }).collect();
+        let path = parts.join("/");
+        for method in route.methods.iter().map(|name| name.parse::<Method>().expect("a method")) {
+            let send = async |browser: &Customer, token: &str| {
+                let request = browser.request(method.clone(), &path).header(ACCEPT, "text/html");
+                browser.send(if method.is_safe() { request } else { request.form(&[("token", token)]) }).await
+            };
+            let is_refused = |answer: Answer| {
+                [401, 403].contains(&answer.status) || answer.header("location").starts_with("/desk/sign-in?next=")
+            };
+            assert!(is_refused(send(&nobody, &token).await), "nobody: {method} {path}");
+            if !method.is_safe() {
+                // A form with a file is refused for its media type first.
+                let upload = with_file(
+                    &[("token", token.as_bytes()), (if path.ends_with("cover") { "cover" } else { "file" }, b"x")],
+                    "file",
+                    "x",
+                );
+                let answer = match send(&service.desk, &token).await {
+                    answer if answer.status == 403 => answer,
+                    _ => sends_file(&service.desk, &path, upload).await,
+                };
+                assert_eq!(answer.status, 403, "the token of another session: {path}");
+            }
+            assert_eq!(
+                !is_refused(send(&seller, &token).await),
+                is_for_sellers(&method, &route.path),
+                "seller: {method} {path}"
+            );
+        }
+    }
 }

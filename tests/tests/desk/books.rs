@@ -2,10 +2,9 @@
 
 use crate::small_shop;
 use serde_json::json;
-use tests::assert_has;
-use tests::desk::{at_desk, sends_form};
-use tests::desk::{sends_file, with_file};
+use tests::desk::{at_desk, sends_file, sends_form, with_file};
 use tests::service::Service;
+use tests::{assert_has, between};
 
 #[tokio::test]
 async fn a_book_is_entered_once_found_by_its_isbn_and_a_tenfold_price_is_confirmed() {
@@ -25,6 +24,63 @@ async fn a_book_is_entered_once_found_by_its_isbn_and_a_tenfold_price_is_confirm
     assert_has(&service.posts(page, &price("1")).await.has_status(409).text, &["<dd>€19.90"]);
     service.submits(page, &price("199000")).await;
     service.shows(page, "<dd>€1,990.00").await;
+}
+
+/// Returns the texts in the form of a book.
+async fn form_of<const N: usize>(service: &Service, book: u32, names: [&str; N]) -> [String; N] {
+    let page = service.desk.opens(&format!("/desk/books/{book}/edit")).await.text;
+    names.map(|name| match name {
+        "description" => between(&page, r#"name="description">"#, "<").to_owned(),
+        _ => between(&page, &format!(r#"name="{name}" value=""#), "\"").to_owned(),
+    })
+}
+
+#[tokio::test]
+async fn an_empty_field_is_cleared_and_one_that_is_not_sent_stays() {
+    let service = Service::start_with(small_shop()).await;
+    let details = [
+        ("isbn", "9783161484100"),
+        ("sku", "U-1"),
+        ("authors", "Null"),
+        ("shelf", "B2"),
+        ("publisher", "<b>Dent</b>"),
+        ("year", "98"),
+        ("language", "German"),
+        ("description", "One\r\nTwo"),
+        ("topic", "a / b"),
+    ];
+    let names = details.map(|(name, _)| name);
+    service.submits("/desk/books/1/edit", &details).await;
+    service.submits("/desk/books/1/edit", &[("title", "Persuasion")]).await;
+    let long = "x".repeat(4001);
+    for (name, text) in
+        [("title", " "), ("language", "Elvish"), ("year", "9999"), ("publisher", &long), ("description", &long)]
+    {
+        let answer = service.posts("/desk/books/1/edit", &[(name, text), ("shelf", "C3")]).await;
+        assert_has(&answer.has_status(422).text, &[&format!(r#"<p class="error" id="about-{name}">"#)]);
+    }
+    for number in &details[..2] {
+        service.posts("/desk/books/2/edit", &[*number]).await.has_status(422).has_text(&["is that of book 1"]);
+    }
+    service.posts("/desk/books/9/edit", &[("title", "New")]).await.has_status(404);
+    let stored = ["9783161484100", "U-1", "Null", "B2", "&#60;b&#62;Dent&#60;/b&#62;", "98", "de", "One\nTwo", "a / b"];
+    assert_eq!(form_of(&service, 1, names).await, stored);
+
+    service.submits("/desk/books/1/edit", &names.map(|name| (name, ""))).await;
+    assert_eq!(form_of(&service, 1, names).await, ["", "", "", "", "", "", "", "", "unsorted"]);
+    assert_has(&service.desk.opens("/desk/changes.csv").await.text, &[",isbn,9783161484100,,", ",year,98,,"]);
+    service.submits("/desk/books/2/edit", &details[..2]).await;
+}
+
+#[tokio::test]
+async fn entering_a_book_changes_no_other() {
+    let service = Service::start_with(small_shop()).await;
+    let copy = [("isbn", "9780306406157"), ("sku", "U-1"), ("title", "Emma, used"), ("price", "3"), ("units", "1")];
+    let answers = futures::future::join_all([0, 1].map(|_| service.submits("/desk/books/new", &copy))).await;
+    let mut pages: Vec<&str> = answers.iter().map(|answer| answer.header("location")).collect();
+    pages.sort_unstable();
+    assert_eq!(pages, ["/desk/books/3?done=exists", "/desk/books/3?done=saved"]);
+    assert_eq!(form_of(&service, 1, ["title", "sku"]).await, ["Emma", ""]);
 }
 
 #[tokio::test]

@@ -17,6 +17,7 @@ mod order;
 mod outbox;
 mod page_text;
 mod settings;
+mod steps;
 mod today;
 mod trade;
 

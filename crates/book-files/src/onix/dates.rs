@@ -2,9 +2,7 @@
 
 use crate::optional::{Taken, date, partly};
 use domain::Published;
-
-/// The explanation for a week, quarter, season or range, which is reduced to its year.
-const COARSER: &str = "a date is a year, a month of it or a day";
+use domain::message::ValueError;
 
 /// Parses a date in a format of list 55. Longer formats begin like the shorter ones: `2024`, `202405`, `20240517T0900`. If the
 /// record names no format, the length decides.
@@ -13,10 +11,10 @@ pub(super) fn read(form: &str, text: &str) -> Taken<Published> {
     let year = || digits.get(..4).and_then(|year| year.parse().ok());
     match form {
         _ if text.is_empty() => (None, None),
-        "20" | "21" | "25" | "32" => partly(text, None, "it is a date of another calendar"),
+        "20" | "21" | "25" | "32" => partly(text, None, ValueError::OtherCalendar),
         // Weeks, quarters, seasons and ranges of them; ranges of years.
-        "02" | "03" | "04" | "08" | "09" | "10" | "11" => partly(text, year(), COARSER),
-        _ if digits.len() == 5 => partly(text, year(), COARSER),
+        "02" | "03" | "04" | "08" | "09" | "10" | "11" => partly(text, year(), ValueError::CoarseDate),
+        _ if digits.len() == 5 => partly(text, year(), ValueError::CoarseDate),
         // Ranges of months.
         "07" => exact(text, digits.get(..6)),
         _ if rest.is_empty() || rest.starts_with('T') => exact(text, Some(digits)),

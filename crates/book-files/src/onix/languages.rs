@@ -2,6 +2,7 @@
 
 use crate::optional::{Taken, partly};
 use domain::language::LANGUAGES;
+use domain::message::ValueError;
 
 /// Codes of ISO 639-2/T, another list for the same languages. Some senders confuse the two.
 const MISTAKEN: [(&str, &str); 20] = [
@@ -36,7 +37,7 @@ pub(crate) fn of_onix(code: &str) -> Taken<String> {
     }
     match LANGUAGES.iter().chain(&MISTAKEN).find(|(theirs, ours)| *theirs == small || *ours == small) {
         Some((_, ours)) => (Some((*ours).to_owned()), None),
-        None => partly(code, None, "it is not a known language code"),
+        None => partly(code, None, ValueError::Language),
     }
 }
 

@@ -4,6 +4,7 @@
 use super::Element;
 use super::record::{RecordOptions, Refused, wrong};
 use domain::Money;
+use domain::message::{Message, OnixError, ValueError};
 use domain::money::round_price;
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
@@ -104,7 +105,7 @@ fn in_country<'a>(record: &'a Element, country: Option<&str>) -> (Vec<&'a Elemen
 /// # Errors
 /// Why the record has no such price.
 pub(super) fn price(record: &Element, taking: &RecordOptions) -> Result<Option<Money>, Refused> {
-    let left_out = |reason: &str| Refused::LeftOut(("price", reason.to_owned()));
+    let left_out = |reason: OnixError| Refused::LeftOut(("price", reason.into()));
     let (valid, is_unsure) = in_country(record, taking.country.as_deref());
     let valid: Vec<&Element> = valid.into_iter().filter(|price| !price.says("PriceAmount").is_empty()).collect();
     if valid.is_empty() {
@@ -113,13 +114,15 @@ pub(super) fn price(record: &Element, taking: &RecordOptions) -> Result<Option<M
             unpriced.into_iter().chain(record.at(&["ProductSupply", "SupplyDetail", "Price", "UnpricedItemType"]));
         // List 57.
         return match unpriced.map(|kind| kind.text.trim()).next() {
-            Some("01") => Err(left_out("it is free of charge")),
-            Some("02") => Err(left_out("it has no price yet")),
-            Some("03") => Err(left_out("it is not sold separately")),
-            Some(_) => Err(left_out("the supplier names its price on request")),
+            Some("01") => Err(left_out(OnixError::Free)),
+            Some("02") => Err(left_out(OnixError::NoPriceYet)),
+            Some("03") => Err(left_out(OnixError::NotSoldSeparately)),
+            Some(_) => Err(left_out(OnixError::PriceOnRequest)),
             None if record.all("ProductSupply").next().is_none() => Ok(None),
-            None if record.at(&["ProductSupply", "SupplyDetail", "Price"]).is_empty() => Err(left_out("there is none")),
-            None => Err(left_out("there is none for the country of this shop")),
+            None if record.at(&["ProductSupply", "SupplyDetail", "Price"]).is_empty() => {
+                Err(left_out(OnixError::Missing))
+            }
+            None => Err(left_out(OnixError::OtherCountries)),
         };
     }
     let currency = |price: &'_ Element| match price.says("CurrencyCode") {
@@ -155,12 +158,12 @@ pub(super) fn price(record: &Element, taking: &RecordOptions) -> Result<Option<M
         with_tax.into_iter().map(amount).collect::<Result<_, _>>()?
     };
     match amounts.as_slice() {
-        [] => Err(left_out("there is none for consumers today, only others, such as those that the shop itself pays")),
+        [] => Err(left_out(OnixError::NoConsumerPrice)),
         [first, others @ ..] if is_unsure && others.iter().any(|other| other != first) => {
-            let reason = "it depends on the country: set SHOP_COUNTRY, or name the country with --country";
-            Err(Refused::Bad(("price", reason.to_owned())))
+            let reason = OnixError::UnknownCountry.into();
+            Err(Refused::Bad(("price", reason)))
         }
-        [first, ..] if first.cents() == 0 => Err(left_out("it is free of charge")),
+        [first, ..] if first.cents() == 0 => Err(left_out(OnixError::Free)),
         [first, ..] => Ok(Some(*first)),
     }
 }
@@ -172,7 +175,7 @@ fn amount(price: &Element) -> Result<Money, Refused> {
         Some((_, cents)) if cents.len() > 2 => amount.trim_end_matches('0').trim_end_matches('.'),
         _ => amount,
     };
-    trimmed.parse().map_err(|error| Refused::Bad(wrong("price", amount, &error)))
+    trimmed.parse().map_err(|_| Refused::Bad(wrong("price", amount, ValueError::Price)))
 }
 
 /// The price with the tax that the record names.
@@ -189,7 +192,7 @@ fn taxed(price: &Element, taking: &RecordOptions) -> Result<Money, Refused> {
             Some((f64::from(net.cents()) * percent / 100.0).round() as u64)
         };
         let amount = tax.says("TaxAmount").parse::<Money>().ok().map(|tax| u64::from(tax.cents()));
-        let missing = || Refused::LeftOut(("price", "it is without tax, and the tax is missing".to_owned()));
+        let missing = || Refused::LeftOut(("price", OnixError::IncompleteTax.into()));
         cents += amount.or_else(rate).ok_or_else(missing)?;
     }
     let is_untaxed = match (&taking.country, &taking.currency) {
@@ -198,19 +201,19 @@ fn taxed(price: &Element, taking: &RecordOptions) -> Result<Money, Refused> {
         (None, None) => false,
     };
     if taxes.is_empty() && !is_untaxed {
-        return Err(Refused::LeftOut(("price", "it is without tax, and the record does not name the tax".to_owned())));
+        return Err(Refused::LeftOut(("price", OnixError::NoTax.into())));
     }
-    let gross = Money::from_cents(cents).map_err(|error| Refused::Bad(("price", error.to_string())))?;
+    let gross = Money::from_cents(cents).map_err(|_| Refused::Bad(("price", ValueError::Price.into())))?;
     Ok(round_price(gross, taking.currency.as_deref().unwrap_or_default()))
 }
 
 /// The message for a book without a price in our currency. `others` are the currencies that it has.
-fn other_currencies(others: &BTreeSet<String>, ours: Option<&str>) -> String {
-    let Some(other) = others.first() else { return "there is none".into() };
+fn other_currencies(others: &BTreeSet<String>, ours: Option<&str>) -> Message {
+    let Some(other) = others.first() else { return OnixError::Missing.into() };
     let named = others.iter().map(|other| format!("{other:.3}")).collect::<Vec<_>>().join(" and ");
-    let reason = match ours {
-        Some(ours) => format!("there is none in {ours}, only in {named}"),
-        None => format!("there is one in {named}, and the currency of the shop is not known"),
-    };
-    format!("{reason}; --currency {other:.3} would take its number as it is")
+    let other = format!("{other:.3}");
+    match ours {
+        Some(ours) => OnixError::OtherCurrencies(ours.into(), named, other).into(),
+        None => OnixError::UnknownCurrency(named, other).into(),
+    }
 }

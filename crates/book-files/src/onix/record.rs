@@ -4,12 +4,13 @@ use super::price::price;
 use super::{Element, dates, languages, subjects, text};
 use crate::optional::{self, Taken};
 use crate::{FiledBook, MAX_PLACE, ReadOptions, country_of_shop, currency_of_shop};
-use domain::{Format, Isbn, NotValid, Published};
+use domain::message::{FieldName, Message, OnixError, ValueError};
+use domain::{Format, Isbn, Published};
 use stock::Fields;
 use stock::command::{MAX_PUBLISHER, MAX_UNITS};
 
 /// A field, and the reason why it is invalid.
-pub(super) type Wrong = (&'static str, String);
+pub(super) type Wrong = (&'static str, Message);
 
 /// Why a record brings no book.
 pub(super) enum Refused {
@@ -56,20 +57,20 @@ impl RecordOptions {
 /// # Errors
 /// The invalid or missing field, and the reason.
 pub(super) fn book(record: &Element, taking: &RecordOptions) -> Result<(FiledBook, Vec<Wrong>), Refused> {
-    let left_out = |field, reason: &str| Err(Refused::LeftOut((field, reason.to_owned())));
+    let left_out = |field, reason: OnixError| Err(Refused::LeftOut((field, reason.into())));
     // List 1.
     let is_update = match record.says("NotificationType") {
         "05" => {
             let fields = Fields { isbn: Some(isbn(record)?), ..Fields::default() };
             return Ok((FiledBook { fields, withdrawn: true, ..FiledBook::default() }, Vec::new()));
         }
-        "88" | "89" => return left_out("NotificationType", "this is a test record"),
+        "88" | "89" => return left_out("NotificationType", OnixError::TestRecord),
         kind => kind == "04",
     };
     let detail = record.all("DescriptiveDetail").next();
     // List 2: products for the trade only, and packs of several copies.
     if detail.is_some_and(|detail| matches!(detail.says("ProductComposition"), "20" | "30" | "31")) {
-        return left_out("ProductComposition", "this is a pack for the trade");
+        return left_out("ProductComposition", OnixError::TradePack);
     }
     // An update has only those parts of a record that have changed.
     let title = if is_update && detail.is_none() { None } else { Some(title(record)?) };
@@ -83,7 +84,7 @@ pub(super) fn book(record: &Element, taking: &RecordOptions) -> Result<(FiledBoo
         language: noted(&mut lost, "Language", language(record)),
         topic: subjects::topic(&record.at(&["DescriptiveDetail", "Subject"])),
         cost: match price(record, taking)? {
-            None if !is_update => return left_out("price", "there is none"),
+            None if !is_update => return left_out("price", OnixError::Missing),
             price => price,
         },
         publisher: noted(&mut lost, "Publisher", optional::short(&publisher(record), MAX_PUBLISHER)),
@@ -92,7 +93,7 @@ pub(super) fn book(record: &Element, taking: &RecordOptions) -> Result<(FiledBoo
         description: noted(&mut lost, "TextContent", optional::description(&description(record))),
         ..Fields::default()
     };
-    fields.check()?;
+    fields.check().map_err(|(field, error)| (field, Message::Named(FieldName::new(field), error)))?;
     let units = if taking.stock { stock(record)? } else { None };
     Ok((FiledBook { fields, units, cover: cover(record), ..FiledBook::default() }, lost))
 }
@@ -108,9 +109,9 @@ fn by_code<'a>(elements: &[&'a Element], name: &'static str, codes: &[&str]) -> 
     codes.iter().find_map(|code| elements.iter().find(|element| element.says(name) == *code)).copied()
 }
 
-pub(super) fn wrong(field: &'static str, text: &str, error: &NotValid) -> Wrong {
+pub(super) fn wrong(field: &'static str, text: &str, error: ValueError) -> Wrong {
     let shown: String = text.chars().take(100).collect();
-    (field, format!("{shown:?}: {error}"))
+    (field, Message::quoted(shown, error))
 }
 
 fn isbn(record: &Element) -> Result<Isbn, Refused> {
@@ -121,17 +122,14 @@ fn isbn(record: &Element) -> Result<Isbn, Refused> {
             continue;
         };
         if kind != "03" || number.starts_with("978") || number.starts_with("979") {
-            return number.parse().map_err(|error| Refused::Bad(wrong("ISBN", number, &error)));
+            return number.parse().map_err(|error| Refused::Bad(wrong("ISBN", number, error)));
         }
     }
     if let Some(number) = by_code(&named, "ProductIDType", &["03"]).map(|number| number.says("IDValue")) {
-        let reason = format!("the number {number:.20} is not that of a book");
+        let reason = OnixError::NoBook(format!("{number:.20}")).into();
         return Err(Refused::LeftOut(("ProductIdentifier", reason)));
     }
-    Err(Refused::Bad((
-        "ISBN",
-        "there is none (ProductIDType 15, 03 or 02), by which the book could be found again".into(),
-    )))
+    Err(Refused::Bad(("ISBN", OnixError::NoIsbn.into())))
 }
 
 fn title(record: &Element) -> Result<String, Wrong> {
@@ -145,7 +143,7 @@ fn title(record: &Element) -> Result<String, Wrong> {
     }
     let parts: Vec<_> = title.iter().flat_map(|title| title.all("TitleElement")).collect();
     let Some(part) = by_code(&parts, "TitleElementLevel", &["01"]).or(parts.first().copied()) else {
-        return Err(("title", "there is none".into()));
+        return Err(("title", OnixError::Missing.into()));
     };
     let whole = match name_of(part) {
         // A volume without a title of its own has that of its series.
@@ -157,7 +155,7 @@ fn title(record: &Element) -> Result<String, Wrong> {
     let number = text::unescaped_line(part.says("PartNumber"));
     let whole = [whole, number].into_iter().filter(|text| !text.is_empty()).collect::<Vec<_>>().join(". ");
     if whole.is_empty() {
-        return Err(("title", "is empty".into()));
+        return Err(("title", ValueError::Empty.into()));
     }
     let more = text::unescaped_line(part.says("Subtitle"));
     Ok(if more.is_empty() { whole } else { format!("{whole}: {more}") })
@@ -277,7 +275,7 @@ fn stock(record: &Element) -> Result<Option<u64>, Wrong> {
     for stock in record.at(&["ProductSupply", "SupplyDetail", "Stock", "OnHand"]) {
         let text = stock.text.trim();
         let on_hand = text.parse::<u64>().ok().filter(|on_hand| *on_hand <= MAX_UNITS);
-        let on_hand = on_hand.ok_or_else(|| wrong("stock", text, &NotValid("units are a whole number")))?;
+        let on_hand = on_hand.ok_or_else(|| wrong("stock", text, ValueError::WholeUnits))?;
         units = Some((units.unwrap_or(0) + on_hand).min(MAX_UNITS));
     }
     Ok(units)

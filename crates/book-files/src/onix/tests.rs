@@ -454,5 +454,5 @@ fn a_price_in_yen_is_whole_also_with_its_tax() {
     };
     assert_eq!(read_price("01", "1122"), Ok(Some(123_400)));
     let reason = "1234.56 has decimals, but JPY has none: a price is a whole number";
-    assert_eq!(read_price("02", "1234.56"), Err(reason.into()));
+    assert_eq!(read_price("02", "1234.56").map_err(|error| error.to_string()), Err(reason.into()));
 }

@@ -2,15 +2,13 @@
 //!
 //! A stray byte in a file in UTF-8 is read as Windows-1252, so that it costs at most one letter, not the file.
 
+use domain::message::{FileError, Message, ReadingNote};
 use encoding_rs::{Decoder, Encoding, UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1252};
 use std::io::{self, BufRead, ErrorKind, Read};
 
 /// Maximum bytes that are decoded at once.
 const CHUNK: usize = 16 * 1024;
 const BYTE_ORDER_MARK: &[u8] = "\u{feff}".as_bytes();
-/// The remedy for a wrong encoding.
-const NAME_IT: &str = "name the file's encoding (--encoding, or \"More options\" at the desk)";
-
 /// Reads a file as UTF-8.
 pub(crate) struct Utf8<R> {
     inner: R,
@@ -35,13 +33,13 @@ impl<R: BufRead> Utf8<R> {
     }
 
     /// Returns a note on the encoding, if letters may be wrong.
-    pub(crate) fn note(&self) -> Option<String> {
+    pub(crate) fn note(&self) -> Option<ReadingNote> {
         if self.repaired > 0 {
-            return Some(format!("Letters that were not UTF-8 and were read as Windows-1252: {}", self.repaired));
+            return Some(ReadingNote::RepairedLetters(self.repaired));
         }
         let name = self.encoding.name().replace("windows", "Windows");
         let is_unicode = [UTF_8, UTF_16LE, UTF_16BE].contains(&self.encoding);
-        (!is_unicode).then(|| format!("Read as {name}. If letters are wrong, {NAME_IT}"))
+        (!is_unicode).then_some(ReadingNote::Encoding(name))
     }
 
     /// Provides the next text in `decoded`, or in `valid` bytes of the inner buffer. At the end of the file there is none.
@@ -60,10 +58,10 @@ impl<R: BufRead> Utf8<R> {
                 let mut text = String::with_capacity(decoder.max_utf8_buffer_length(part.len()).unwrap_or(CHUNK * 4));
                 let (_, read, malformed) = decoder.decode_to_string(part, &mut text, self.ended);
                 if malformed {
-                    let reason = if self.ended {
-                        "it ends within a letter: it was cut off".to_owned()
+                    let reason: Message = if self.ended {
+                        FileError::CutInLetter.into()
                     } else {
-                        format!("it has a letter that is not {}: {NAME_IT}", self.encoding.name())
+                        FileError::WrongEncoding(self.encoding.name().into()).into()
                     };
                     return Err(io::Error::new(ErrorKind::InvalidData, reason));
                 }

@@ -4,6 +4,7 @@
 //! Otherwise the encoding is detected from the words that are not ASCII.
 
 use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
+use domain::message::{FileError, Message};
 use encoding_rs::{
     Encoding, ISO_8859_2, ISO_8859_4, ISO_8859_13, UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1250, WINDOWS_1252, WINDOWS_1254,
     WINDOWS_1257, WINDOWS_1258,
@@ -29,11 +30,10 @@ const SIGNS: &str = "£¥³¹±¶¼¾¯¦¬";
 ///
 /// # Errors
 /// If there is no such encoding.
-pub fn encoding(name: &str) -> Result<&'static Encoding, String> {
+pub fn encoding(name: &str) -> Result<&'static Encoding, Message> {
     let label = name.trim().replace(' ', "-");
-    Encoding::for_label_no_replacement(label.as_bytes()).ok_or_else(|| {
-        format!("the encoding {name:?} is not known: name one such as utf-8, windows-1250, iso-8859-2 or macintosh")
-    })
+    Encoding::for_label_no_replacement(label.as_bytes())
+        .ok_or_else(|| FileError::UnknownEncoding(name.to_string()).into())
 }
 
 /// Returns the encoding of a text. `choice` is the one that the operator has named.

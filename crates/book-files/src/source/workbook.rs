@@ -14,6 +14,7 @@ pub(crate) use sheets::{Rating, Sheet};
 use super::{Input, Row, Workbook};
 use budget::Budget;
 use calamine::{Cell, Data, DataRef, Reader, SheetType, SheetVisible, Xls, XlsError, XlsOptions, Xlsb, Xlsx};
+use domain::message::{Message, WorkbookError};
 use sheets::{Sheets, Stop, Value};
 use std::fmt::Display;
 use std::io::{Seek, SeekFrom};
@@ -60,12 +61,16 @@ impl Workbook {
 }
 
 fn unreadable(error: impl Display) -> Stop {
-    Stop::Error(format!("this workbook can't be read: {error}"))
+    damaged(Message::text(error))
+}
+
+fn damaged(reason: Message) -> Stop {
+    Stop::Error(Message::WorkbookUnreadable(Box::new(reason)))
 }
 
 /// The error of a workbook beyond a limit.
-fn too_large(reason: impl Display) -> Stop {
-    Stop::Error(format!("this workbook is too large: {reason}. Save the sheet with the books as CSV"))
+fn too_large(reason: WorkbookError) -> Stop {
+    Stop::Error(Message::WorkbookTooLarge(reason))
 }
 
 /// The names of the visible sheets with cells.
@@ -122,7 +127,7 @@ fn read_xls(file: Input, budget: &Budget, sheets: &mut Sheets<'_>) -> Result<(),
     // The reader hands out a copy of the rectangle.
     options.max_cells = budget.left() / (2 * size_of::<Data>());
     let mut workbook = Xls::new_with_options(file, options).map_err(|error| match error {
-        XlsError::CellLimitExceeded { requested, .. } => too_large(format!("its sheets span {requested} cells")),
+        XlsError::CellLimitExceeded { requested, .. } => too_large(WorkbookError::Span(requested)),
         error => unreadable(error),
     })?;
     for name in names(&workbook) {

@@ -1,6 +1,7 @@
 //! Streams values from a worker thread. The readers of some libraries borrow the file, so the thread that owns it reads it to
 //! its end.
 
+use domain::message::{FileError, Message};
 use std::io::{self, BufRead, Read, Write};
 use std::sync::mpsc::{Receiver, SyncSender, sync_channel};
 use std::thread;
@@ -10,7 +11,7 @@ const MAX_AHEAD: usize = 64;
 
 enum Produced<T> {
     Value(T),
-    End(Result<(), String>),
+    End(Result<(), Message>),
 }
 
 /// The values that a thread produces.
@@ -30,7 +31,7 @@ impl<T> Outlet<T> {
 
 impl<T: Send + 'static> Worker<T> {
     /// Starts a thread that produces values. Its error becomes the last value.
-    pub(super) fn start(produce: impl FnOnce(&Outlet<T>) -> Result<(), String> + Send + 'static) -> Self {
+    pub(super) fn start(produce: impl FnOnce(&Outlet<T>) -> Result<(), Message> + Send + 'static) -> Self {
         let (to, values) = sync_channel(MAX_AHEAD);
         thread::spawn(move || {
             let outlet = Outlet(to);
@@ -42,12 +43,12 @@ impl<T: Send + 'static> Worker<T> {
     }
 
     /// Returns the next value; `None` at the end.
-    pub(super) fn next(&mut self) -> Result<Option<T>, String> {
+    pub(super) fn next(&mut self) -> Result<Option<T>, Message> {
         let Some(values) = &self.0 else { return Ok(None) };
         let end = match values.recv() {
             Ok(Produced::Value(value)) => return Ok(Some(value)),
             Ok(Produced::End(end)) => end,
-            Err(_) => Err("it can't be read: something in it is damaged".to_owned()),
+            Err(_) => Err(FileError::Damaged.into()),
         };
         self.0 = None;
         end.map(|()| None)
@@ -110,14 +111,14 @@ mod tests {
     #[test]
     fn values_come_in_order_and_an_error_or_a_panic_comes_last() {
         let mut worker = Worker::start(|to| {
-            (0..100).try_for_each(|number| to.send(number)).map_err(|Closed| String::new())?;
-            Err("why".to_owned())
+            (0..100).try_for_each(|number| to.send(number)).map_err(|Closed| Message::text(""))?;
+            Err(Message::text("why"))
         });
         for number in 0..100 {
             assert_eq!(worker.next(), Ok(Some(number)));
         }
-        assert_eq!((worker.next(), worker.next()), (Err("why".to_owned()), Ok(None)));
+        assert_eq!((worker.next(), worker.next()), (Err(Message::text("why")), Ok(None)));
         let mut broken: Worker<u8> = Worker::start(|_| panic!("a damaged file"));
-        assert!(broken.next().expect_err("a panic").contains("damaged"));
+        assert!(broken.next().expect_err("a panic").to_string().contains("damaged"));
     }
 }

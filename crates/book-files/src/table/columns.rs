@@ -4,6 +4,7 @@
 use super::names::{folded, likely, own, usual};
 use super::systems::{SYSTEMS, System};
 use crate::values;
+use domain::message::{ColumnError, FieldName, Message};
 use std::collections::BTreeMap;
 use std::str::FromStr;
 
@@ -41,9 +42,9 @@ pub struct Mapping {
 }
 
 impl FromStr for Mapping {
-    type Err = String;
+    type Err = Message;
 
-    fn from_str(text: &str) -> Result<Self, String> {
+    fn from_str(text: &str) -> Result<Self, Message> {
         if let Some(system) = SYSTEMS.iter().find(|system| system.id.eq_ignore_ascii_case(text.trim())) {
             return Ok(Self { names: BTreeMap::new(), system: Some(system) });
         }
@@ -55,7 +56,7 @@ impl FromStr for Mapping {
                 (None, Some((_, theirs))) => *theirs = format!("{theirs},{part}"),
                 (None, None) => {
                     let systems = SYSTEMS.iter().map(|system| system.id).collect::<Vec<_>>().join(", ");
-                    return Err(format!("{part:?}: write it as title=Titel,price=Preis, or name a system: {systems}"));
+                    return Err(Message::quoted(part, ColumnError::MappingSyntax(systems)));
                 }
             }
         }
@@ -65,12 +66,12 @@ impl FromStr for Mapping {
             let quoted = theirs.strip_prefix('"').and_then(|inner| inner.strip_suffix('"'));
             // As in CSV, a quote between quotes is doubled.
             let theirs = quoted.map_or_else(|| theirs.to_owned(), |name| name.trim().replace("\"\"", "\""));
-            let ours = own(ours).ok_or_else(|| format!("{ours:?} is no column; known are {}", COLUMNS.join(", ")))?;
+            let ours = own(ours).ok_or_else(|| ColumnError::UnknownField(ours.to_string(), COLUMNS.join(", ")))?;
             if theirs.is_empty() {
-                return Err(format!("{ours}= is followed by the name that the file has for it"));
+                return Err(ColumnError::MappingWithoutName(ours.to_string()).into());
             }
             if names.insert(ours, theirs).is_some() {
-                return Err(format!("{ours} is mapped twice"));
+                return Err(ColumnError::MappedTwice(FieldName::new(ours)).into());
             }
         }
         Ok(Self { names, system: None })
@@ -112,15 +113,15 @@ impl Columns {
     }
 
     /// Checks that books can be found again, and that there is something to import.
-    fn checked(mut self, header: &[String]) -> Result<Self, String> {
+    fn checked(mut self, header: &[String]) -> Result<Self, Message> {
         let is_used = |place: &usize| self.cells.values().flatten().any(|used| used == place);
         let unused = (0..header.len()).filter(|place| !is_used(place)).map(|place| header[place].trim());
         self.ignored = unused.filter(|name| !name.is_empty()).map(str::to_owned).collect();
         if !KEYS.iter().any(|key| self.has(key)) {
-            return Err("a file needs a column isbn, sku or id, by which its books are found again".into());
+            return Err(ColumnError::NoKey.into());
         }
         if self.cells.keys().all(|ours| KEYS.contains(ours)) {
-            return Err("this file names books, but says nothing about them: it needs a title, a price or units".into());
+            return Err(ColumnError::OnlyKeys.into());
         }
         Ok(self)
     }
@@ -140,7 +141,7 @@ impl Mapping {
     ///
     /// # Errors
     /// A sentence about missing, unknown or duplicate columns.
-    pub(super) fn columns(&self, header: &[String]) -> Result<Columns, String> {
+    pub(super) fn columns(&self, header: &[String]) -> Result<Columns, Message> {
         let system =
             self.system.or_else(|| SYSTEMS.iter().find(|system| self.names.is_empty() && system.wrote(header)));
         match system {
@@ -149,7 +150,7 @@ impl Mapping {
                 for (ours, place) in system.columns(header) {
                     columns.add(ours, place);
                 }
-                columns.checked(header).map_err(|error| format!("as an export of {}: {error}", system.name))
+                columns.checked(header).map_err(|error| Message::AsExport(system.name.into(), Box::new(error)))
             }
             None if self.names.is_empty() => by_usual_names(header)?.checked(header),
             None => self.mapped(header)?.checked(header),
@@ -158,14 +159,13 @@ impl Mapping {
 
     /// Only the columns that the mapping names are imported, above all no `id` of another system. A mapping without a column by
     /// which books are found is for a file that has our names, except for a few.
-    fn mapped(&self, header: &[String]) -> Result<Columns, String> {
+    fn mapped(&self, header: &[String]) -> Result<Columns, Message> {
         let mut columns = Columns::default();
         for (ours, theirs) in &self.names {
             let mut places = (0..header.len()).filter(|place| same(theirs, &header[*place]));
-            let place =
-                places.next().ok_or_else(|| format!("there is no column {theirs:?}, which was to be {ours}"))?;
+            let place = places.next().ok_or_else(|| ColumnError::Missing(theirs.clone(), FieldName::new(ours)))?;
             if places.next().is_some() {
-                return Err(format!("column {theirs} stands twice"));
+                return Err(ColumnError::Duplicate(theirs.clone()).into());
             }
             columns.add(ours, place);
         }
@@ -177,9 +177,7 @@ impl Mapping {
                 }
             }
             if !KEYS.iter().any(|key| columns.has(key)) && header.iter().any(|name| own(name) == Some("id")) {
-                return Err(
-                    "--map has to say whose numbers the column id has: add id=id if they are this shop's own".into()
-                );
+                return Err(ColumnError::UnmappedId.into());
             }
         }
         Ok(columns)
@@ -191,7 +189,7 @@ fn same(one: &str, other: &str) -> bool {
 }
 
 /// Finds the columns without a mapping. Unknown ones are ignored, unless the file would lack a field without them.
-fn by_usual_names(header: &[String]) -> Result<Columns, String> {
+fn by_usual_names(header: &[String]) -> Result<Columns, Message> {
     let named = || (0..header.len()).filter(|place| !folded(&header[*place]).is_empty());
     // Only a file with our own names has our ids. Other systems number their books too.
     let is_export = COLUMNS
@@ -213,7 +211,7 @@ fn by_usual_names(header: &[String]) -> Result<Columns, String> {
         if let [(first, place), (second, _), ..] = places.as_slice()
             && first == second
         {
-            return Err(format!("column {} stands twice", header[*place].trim()));
+            return Err(ColumnError::Duplicate(header[*place].trim().to_string()).into());
         }
         // A file may have ISBNs of both lengths.
         let all = if ours == "isbn" { places.len() } else { 1 };
@@ -222,13 +220,13 @@ fn by_usual_names(header: &[String]) -> Result<Columns, String> {
     // A header that has lost its line end would hide the first book.
     let is_price = |name: &&&str| values::decimal_sign(name).is_some() && values::price(name).is_ok();
     if let Some(value) = unknown.iter().find(is_price) {
-        return Err(format!("the first line has to name the columns, but it has the value {value}"));
+        return Err(ColumnError::ValueInHeader(value.to_string()).into());
     }
     question(&columns, header, &unknown, has_foreign_id).map_or(Ok(columns), Err)
 }
 
 /// Returns what the operator has to say about the columns before the file can be imported, with a mapping to copy.
-fn question(columns: &Columns, header: &[String], unknown: &[&str], has_foreign_id: bool) -> Option<String> {
+fn question(columns: &Columns, header: &[String], unknown: &[&str], has_foreign_id: bool) -> Option<Message> {
     let mut pairs: Vec<_> = columns.cells.iter().map(|(ours, places)| (*ours, header[places[0]].trim())).collect();
     let has_key = KEYS.iter().any(|key| columns.has(key));
     let has_fields = columns.cells.keys().any(|ours| !KEYS.contains(ours));
@@ -240,37 +238,32 @@ fn question(columns: &Columns, header: &[String], unknown: &[&str], has_foreign_
     }
     let unknown = unknown.join(", ");
     if pairs.is_empty() && guesses.is_empty() && !unknown.is_empty() {
-        return Some(format!(
-            "the first line has to name the columns; known are {}; it has {unknown}",
-            COLUMNS.join(", ")
-        ));
+        return Some(ColumnError::NoHeader(COLUMNS.join(", "), unknown).into());
     }
     let finds_key = has_key || guesses.iter().any(|(ours, _)| *ours == "isbn");
     if !finds_key && has_foreign_id {
         pairs.insert(0, ("id", "id"));
-        return Some(format!(
-            "are the numbers in column id this shop's own? Then add {}",
-            option(&[pairs, guesses].concat())
-        ));
+        return Some(ColumnError::UnclearId(option(&[pairs, guesses].concat())).into());
     }
     if !finds_key && !unknown.is_empty() {
         pairs.insert(0, ("isbn", "…"));
         let map = option(&[pairs, guesses].concat());
-        return Some(format!("a file needs a column isbn, sku or id. If it is one of {unknown}, name it: {map}"));
+        return Some(ColumnError::UnclearKey(unknown, map).into());
     }
     if !guesses.is_empty() {
         let meanings: Vec<_> = guesses.iter().map(|(ours, name)| format!("{name:?} is {ours}")).collect();
-        let without = if has_key && has_fields {
-            format!(". To import only the others: {}", option(&pairs))
-        } else {
-            String::new()
-        };
+        let without = option(&pairs);
         let map = option(&[pairs, guesses].concat());
-        return Some(format!("unknown columns: {unknown}. If {}: {map}{without}", meanings.join(" and ")));
+        let meanings = meanings.join(" and ");
+        return Some(Message::from(if has_key && has_fields {
+            ColumnError::GuessedOptional(unknown, meanings, map, without)
+        } else {
+            ColumnError::Guessed(unknown, meanings, map)
+        }));
     }
     (!has_fields && !unknown.is_empty()).then(|| {
         pairs.push(("price", "…"));
-        format!("unknown columns: {unknown}. Say which field they have, as in {}", option(&pairs))
+        ColumnError::Unknown(unknown, option(&pairs)).into()
     })
 }
 
@@ -292,7 +285,7 @@ mod tests {
 
     fn columns(mapping: &str, header: &[&str]) -> Result<Columns, String> {
         let header: Vec<String> = header.iter().map(|&name| name.to_owned()).collect();
-        mapping.parse::<Mapping>().expect(mapping).columns(&header)
+        mapping.parse::<Mapping>().expect(mapping).columns(&header).map_err(|error| error.to_string())
     }
 
     fn places(mapping: &str, header: &[&str]) -> BTreeMap<&'static str, Vec<usize>> {

@@ -3,14 +3,16 @@
 //! A quote that is never closed would hide the rows behind it, so it ends the file with an error. That is why this is not the
 //! `csv` crate, which accepts it.
 
+use crate::bad_row::io_message;
 use crate::source::Row;
+use domain::message::{FileError, Message};
 use std::io::BufRead;
 
 /// Why the rest of a file can't be divided into rows.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Broken {
     pub(super) line: u64,
-    pub(super) reason: String,
+    pub(super) reason: Message,
 }
 
 /// Reads rows.
@@ -80,7 +82,7 @@ impl<R: BufRead> Delimited<R> {
         let row = Row { line, whole: true, ..Row::default() };
         let mut open = Open { row, cell: Vec::new(), state: State::Start, quote: line };
         loop {
-            let buffer = self.input.fill_buf().map_err(|error| Broken { line, reason: error.to_string() })?;
+            let buffer = self.input.fill_buf().map_err(|error| Broken { line, reason: io_message(error) })?;
             if buffer.is_empty() {
                 return end(open);
             }
@@ -131,10 +133,7 @@ fn step(open: &mut Open, byte: u8, delimiter: u8, line: u64) -> Result<bool, Bro
         (State::Closed, b' ') if open.cell.contains(&b'\n') => (),
         // On one line, a quote within the text harms only this text. Over several lines, it probably opens another cell.
         (State::Closed, _) if open.cell.contains(&b'\n') => {
-            let reason = format!(
-                "a quote opens in line {}, and a text goes on behind the next one: a quote is missing",
-                open.quote
-            );
+            let reason = FileError::MissingQuote(open.quote).into();
             return Err(Broken { line: open.quote, reason });
         }
         (State::Start, b'"') => {
@@ -153,7 +152,7 @@ fn step(open: &mut Open, byte: u8, delimiter: u8, line: u64) -> Result<bool, Bro
 /// The last row of a file, whose last line has no end.
 fn end(mut open: Open) -> Result<Option<Row>, Broken> {
     if open.state == State::Quoted {
-        let reason = "a quote opens in this line and is never closed".to_owned();
+        let reason = FileError::OpenQuote.into();
         return Err(Broken { line: open.quote, reason });
     }
     if open.row.cells.is_empty() && open.cell.is_empty() && open.state == State::Start {

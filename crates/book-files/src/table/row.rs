@@ -5,7 +5,8 @@ use super::systems::Authors;
 use crate::optional::{self, Taken};
 use crate::values::DateOrder;
 use crate::{FiledBook, Found, MAX_PLACE, Wrong, markup, source, values};
-use domain::{Isbn, ItemId, Money, NotValid, topic};
+use domain::message::{FieldName, Message, ValueError};
+use domain::{Isbn, ItemId, Money, topic};
 use std::sync::LazyLock;
 use stock::Fields;
 use stock::command::{MAX_PUBLISHER, MAX_SHELF, MAX_SKU, MAX_TITLE, MAX_TOPIC};
@@ -17,8 +18,6 @@ pub(crate) type LazyOrder = LazyLock<Option<DateOrder>, Box<dyn FnOnce() -> Opti
 pub(super) struct Layout {
     pub(super) columns: Columns,
     pub(super) date_order: LazyOrder,
-    /// Whether a person has typed the cells into a form, so that they have no markup and no signs of spreadsheets.
-    pub(super) is_typed: bool,
 }
 
 /// Converts a row.
@@ -46,17 +45,15 @@ impl<'a> Row<'a> {
         let (isbn, sku) = self.numbers()?;
         let id = self.id()?;
         let layout = self.layout;
-        let separator = if layout.is_typed { topic::SEPARATOR } else { " > " };
-        let year =
-            |text: &str| if layout.is_typed { optional::year(text) } else { optional::filed_year(text, id.is_some()) };
+
         let system = self.columns.system;
         let authors = system.map_or(Authors::Plain, |system| system.authors);
         let fields = Fields {
             title: self.title()?,
             authors: self.optional("authors", |text| optional::names(&written(text, authors))),
-            year: self.optional("year", year),
+            year: self.optional("year", |text| optional::filed_year(text, id.is_some())),
             language: self.optional("language", values::language),
-            topic: self.optional("topic", |text| path(text, system.is_some(), separator)),
+            topic: self.optional("topic", |text| path(text, system.is_some())),
             cost: self.price()?,
             isbn,
             publisher: self.optional("publisher", |text| optional::short(text, MAX_PUBLISHER)),
@@ -65,33 +62,23 @@ impl<'a> Row<'a> {
             description: self.optional("description", optional::description),
             sku,
             tax_class: self.optional("tax_class", optional::tax_class),
-            shelf: self.shelf(),
-            cover: None,
-            archived: None,
+            shelf: self.optional("shelf", |text| optional::short(text, MAX_SHELF)),
+            ..Fields::default()
         };
         let cover = self.optional("cover", |text| optional::short(text, MAX_PLACE));
         Ok(FiledBook { id, fields, units: self.units()?, cover, ..FiledBook::default() })
     }
 
-    fn bad(&self, name: &'static str, reason: impl Into<String>) -> Wrong {
+    fn bad(&self, name: &'static str, reason: Message) -> Wrong {
         let number = self.columns.places(name).first().map_or(0, |place| place + 1);
-        (Some(format!("column {number} ({name})")), reason.into())
+        (Some(FieldName::in_column(name, number)), reason)
     }
 
     /// The first value of a field; empty if there is none.
     fn get(&self, name: &str) -> &'a str {
         let cells = self.columns.places(name).iter().filter_map(|place| self.cells.get(*place));
-        let bare = |cell: &'a String| if self.layout.is_typed { cell.trim() } else { values::bare(cell) };
-        cells.map(bare).find(|cell| !cell.is_empty()).unwrap_or("")
-    }
 
-    fn is_nothing(&self, text: &str) -> bool {
-        if self.layout.is_typed { text.is_empty() } else { values::is_nothing(text) }
-    }
-
-    /// Returns a text as one line without markup.
-    fn line(&self, text: &str) -> String {
-        if self.layout.is_typed { markup::line(text) } else { markup::line_of(text) }
+        cells.map(|cell| values::bare(cell)).find(|cell| !cell.is_empty()).unwrap_or("")
     }
 
     /// Returns the parsed value, and records the message about it.
@@ -103,11 +90,10 @@ impl<'a> Row<'a> {
 
     /// Parses an optional field as far as possible. An empty field returns `None`, which leaves a known book's value unchanged.
     fn optional<T>(&mut self, name: &'static str, read: impl FnOnce(&str) -> Taken<T>) -> Option<T> {
-        let text = Some(self.get(name)).filter(|text| !self.is_nothing(text))?;
+        let text = Some(self.get(name)).filter(|text| !values::is_nothing(text))?;
         let text = match name {
-            "description" if self.layout.is_typed => text.to_owned(),
             "description" => markup::text(text),
-            _ => self.line(text),
+            _ => markup::line_of(text),
         };
         self.noted(name, read(&text))
     }
@@ -115,24 +101,14 @@ impl<'a> Row<'a> {
     fn title(&self) -> Result<Option<String>, Wrong> {
         let text = self.get("title");
         if text.chars().any(|letter| letter.is_control() && !letter.is_whitespace()) {
-            return Err(self.bad("title", "has a control character"));
+            return Err(self.bad("title", ValueError::ControlCharacter.into()));
         }
-        let title = self.line(text);
+        let title = markup::line_of(text);
         match title.chars().count() {
             0 => Ok(None),
-            length if length > MAX_TITLE => {
-                Err(self.bad("title", format!("has {length} characters; at most {MAX_TITLE}")))
-            }
+            length if length > MAX_TITLE => Err(self.bad("title", ValueError::Length(length, MAX_TITLE).into())),
             _ => Ok(Some(title)),
         }
-    }
-
-    /// Parses the shelf. An empty field of a form removes it.
-    fn shelf(&mut self) -> Option<String> {
-        if self.layout.is_typed && self.columns.has("shelf") && self.get("shelf").is_empty() {
-            return Some(String::new());
-        }
-        self.optional("shelf", |text| optional::short(text, MAX_SHELF))
     }
 
     fn price(&mut self) -> Result<Option<Money>, Wrong> {
@@ -153,31 +129,25 @@ impl<'a> Row<'a> {
             return Ok(None);
         }
         let id = text.trim_end_matches(".0").parse();
-        id.map(Some).map_err(|error: NotValid| self.bad("id", format!("{text:.100?}: {error}")))
+        id.map(Some).map_err(|_| self.bad("id", Message::quoted(format!("{text:.100}"), ValueError::Id)))
     }
 
     /// Parses the ISBN and the SKU, the shop's own number. Some shops put the ISBN into the SKU column.
     fn numbers(&self) -> Result<(Option<Isbn>, Option<String>), Wrong> {
         let isbn = match self.get("isbn") {
             text if values::is_nothing(text) => None,
-            text if self.layout.is_typed
-                && let Ok(isbn) = text.parse() =>
-            {
-                Some(isbn)
-            }
+
             text => Some(values::isbn(text).map_err(|error| self.bad("isbn", error))?),
         };
-        let sku = Some(self.line(self.get("sku"))).filter(|sku| !self.is_nothing(sku));
-        if let Some(sku) = sku.as_ref().filter(|_| !self.layout.is_typed) {
+        let sku = Some(markup::line_of(self.get("sku"))).filter(|sku| !values::is_nothing(sku));
+        if let Some(sku) = &sku {
             values::check_not_rounded(sku).map_err(|reason| self.bad("sku", reason))?;
         }
         match sku {
             Some(sku) if isbn.is_none() && sku.len() >= 13 && sku.parse::<Isbn>().is_ok() => {
                 Ok((sku.parse().ok(), None))
             }
-            Some(sku) if sku.chars().count() > MAX_SKU => {
-                Err(self.bad("sku", format!("has more than {MAX_SKU} characters")))
-            }
+            Some(sku) if sku.chars().count() > MAX_SKU => Err(self.bad("sku", ValueError::TooLong(MAX_SKU).into())),
             sku => Ok((isbn, sku)),
         }
     }
@@ -192,7 +162,7 @@ impl<'a> Row<'a> {
                 continue;
             }
             if self.numbers.contains(place) && cell.contains('.') {
-                return Err(self.bad("units", format!("{cell:.40}: units are a whole number")));
+                return Err(self.bad("units", ValueError::FractionOfUnits(format!("{cell:.40}")).into()));
             }
             let more = values::units(cell, decimal_sign).map_err(|error| self.bad("units", error))?;
             units = Some(units.unwrap_or(0) + self.noted("units", more).unwrap_or(0));
@@ -217,18 +187,14 @@ fn written(text: &str, authors: Authors) -> String {
 }
 
 /// Parses a topic, or the first of a list of them: `Fiction > Crime, Sale`.
-fn path(text: &str, is_list: bool, separator: &str) -> Taken<String> {
+fn path(text: &str, is_list: bool) -> Taken<String> {
     let first = if is_list { text.split([',', ';', '|']).next().unwrap_or(text) } else { text };
-    let path: Vec<&str> = first.split(separator).map(str::trim).collect();
+    let path: Vec<&str> = first.split(" > ").map(str::trim).collect();
     let path = path.join(topic::SEPARATOR);
     match path.chars().count() {
         0 => (None, None),
-        length if length > MAX_TOPIC => {
-            (None, Some(format!("was left out: it has {length} characters; at most {MAX_TOPIC}")))
-        }
-        _ if !topic::is_whole(&path) => {
-            (None, Some(format!("{path:?} was left out: each topic of a path has a name: fiction / crime")))
-        }
+        length if length > MAX_TOPIC => (None, Some(ValueError::LeftOutAsTooLong(length, MAX_TOPIC).into())),
+        _ if !topic::is_whole(&path) => (None, Some(Message::LeftOut(path, Box::new(ValueError::Topic.into())))),
         _ => (Some(path), None),
     }
 }

@@ -35,7 +35,7 @@ fn read_with(text: impl AsRef<[u8]>, reading: &ReadOptions) -> Read {
     read.bad.extend(gaps.bad_rows());
     read.left_out = books.left_out().first.iter().map(ToString::to_string).collect();
     read.books = read.books.into_iter().filter_map(|book| gaps.fill(books.repeated().add_to(book))).collect();
-    Read { notes: books.notes(), ..read }
+    Read { notes: books.notes().iter().map(ToString::to_string).collect(), ..read }
 }
 
 fn read_as(text: &str, mapping: &str) -> Read {
@@ -153,14 +153,6 @@ fn the_encoding_is_decided_once_and_reported() {
 }
 
 #[test]
-fn typed_texts_stay_as_they_are() {
-    let text = "sku,title,price,authors,year,topic,description\n1,<b>A</b> &amp; B,9,None,98,a > b,\"'=1\n<p>\"\n";
-    let fields = read_with(text, &ReadOptions { is_typed: true, ..ReadOptions::default() }).books.remove(0).fields;
-    let texts = [fields.title, fields.authors, fields.topic, fields.description].map(Option::unwrap_or_default);
-    assert_eq!((texts, fields.year), (["<b>A</b> &amp; B", "None", "a > b", "'=1\n<p>"].map(str::to_owned), Some(98)));
-}
-
-#[test]
 fn other_rows_show_the_order_of_day_and_month() {
     for (others, first) in [
         (&["23/11/2021"][..], "2019-03-04"),
@@ -254,16 +246,13 @@ fn a_tax_class_is_a_name_and_an_empty_cell_changes_nothing() {
 }
 
 #[test]
-fn an_empty_shelf_changes_nothing_in_a_file_and_is_removed_by_a_form() {
+fn an_empty_shelf_changes_nothing() {
     let shelves = |read: Read| read.books.into_iter().map(|book| book.fields.shelf).collect::<Vec<_>>();
     for column in ["shelf", "Regal", "Bin location"] {
         let read = read_as(&format!("sku,{column}\n1,B 12\n2,\n3,{}\n", "x".repeat(41)), "");
         assert_eq!(read.lost.len(), 1, "{:?}", read.lost);
         assert_eq!(shelves(read), [Some("B 12".to_owned()), None, None], "{column}");
     }
-    let typed = ReadOptions { is_typed: true, ..ReadOptions::default() };
-    assert_eq!(shelves(read_with("id,title,shelf\n1,Emma,\"\"\n", &typed)), [Some(String::new())]);
-    assert_eq!(shelves(read_with("id,title\n1,Emma\n", &typed)), [None]);
 }
 
 #[test]
@@ -271,12 +260,15 @@ fn a_price_with_decimals_is_a_bad_row_in_a_shop_with_yen() {
     let reading = ReadOptions { shop_currency: Some("JPY".into()), ..ReadOptions::default() };
     let Read { books, bad, .. } = read_with("sku,title,price\n1,A,1234\n2,B,1234.56\n3,C,1234.00\n", &reading);
     assert_eq!(books.len(), 2);
-    let errors: Vec<_> = bad.iter().map(|row| (row.field.as_deref(), row.reason.as_str())).collect();
+    let errors: Vec<_> = bad.iter().map(ToString::to_string).collect();
     let reason = "1234.56 has decimals, but JPY has none: a price is a whole number";
-    assert_eq!(errors, [(Some("column 3 (price)"), reason)]);
+    assert_eq!(errors, [format!("line 3, column 3 (price): {reason}")]);
 
     let reading = ReadOptions { price: "1234.56".parse().ok(), ..reading };
-    assert_eq!(read_with("sku,title\n1,A\n", &reading).bad[0].reason, format!("the price for new books: {reason}"));
+    assert_eq!(
+        read_with("sku,title\n1,A\n", &reading).bad[0].to_string(),
+        format!("the price for new books: {reason}")
+    );
 }
 
 #[test]

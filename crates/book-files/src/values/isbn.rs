@@ -2,6 +2,7 @@
 
 use super::bare;
 use domain::Isbn;
+use domain::message::{Message, ValueError};
 
 /// The zeros at the end of a number that a spreadsheet has rounded to the usual six digits. One in ten of them has the right check
 /// digit by chance.
@@ -13,16 +14,13 @@ const SOME_ZEROS: usize = 3;
 ///
 /// # Errors
 /// The reason, with a remedy for numbers that a spreadsheet has shortened: `9.78E+12`.
-pub(crate) fn isbn(text: &str) -> Result<Isbn, String> {
+pub(crate) fn isbn(text: &str) -> Result<Isbn, Message> {
     let shown = || text.chars().take(40).collect::<String>();
     let number = bare(text).trim_matches(['\'', '"', '[', ']', '(', ')', '.', ';', ',']);
     let exact = all_digits(number);
     let number = exact.as_deref().unwrap_or(number);
     if is_shortened(number) {
-        return Err(format!(
-            "{:?}: a spreadsheet has shortened this number. Format the column as text, and export the file again",
-            shown()
-        ));
+        return Err(Message::quoted(shown(), ValueError::ShortenedNumber));
     }
     let label = number.get(..4).filter(|label| label.eq_ignore_ascii_case("isbn"));
     let number = label.map_or(number, |label| {
@@ -44,14 +42,14 @@ pub(crate) fn isbn(text: &str) -> Result<Isbn, String> {
     let is_short =
         (7..10).contains(&number.len()) && number[..number.len() - 1].bytes().all(|digit| digit.is_ascii_digit());
     let restored = is_short.then(|| format!("{number:0>10}").parse().ok()).flatten();
-    restored.ok_or_else(|| format!("{:?}: {error}", shown()))
+    restored.ok_or_else(|| Message::quoted(shown(), error))
 }
 
 /// Checks that a number is not an ISBN that a spreadsheet has rounded: `9783140000000`. One with a hyphen was kept as text.
 ///
 /// # Errors
 /// The likely cause, and the remedy.
-pub(crate) fn check_not_rounded(number: &str) -> Result<(), String> {
+pub(crate) fn check_not_rounded(number: &str) -> Result<(), Message> {
     if has_zeros(number, ROUNDED_ZEROS) { Err(rounded(number)) } else { Ok(()) }
 }
 
@@ -61,11 +59,8 @@ fn has_zeros(number: &str, zeros: usize) -> bool {
     is_isbn && number.trim_end_matches('0').len() + zeros <= number.len()
 }
 
-fn rounded(number: &str) -> String {
-    format!(
-        "{number:?}: a spreadsheet has probably rounded this number. Format the column as text, and enter the ISBNs again; \
-         if the number is right, write it with a hyphen"
-    )
+fn rounded(number: &str) -> Message {
+    Message::quoted(number, ValueError::RoundedNumber)
 }
 
 /// Returns the digits of a number in scientific notation that has all 13 of them, such as `9.780306406157E+12`.
@@ -103,7 +98,7 @@ mod tests {
             assert_eq!(isbn(text).map(Isbn::number), Ok(9_780_306_406_157), "{text}");
         }
         for text in ["9.78014E+12", "9,78E+12", "9E12"] {
-            assert!(isbn(text).expect_err(text).contains("as text"), "{text}");
+            assert!(isbn(text).expect_err(text).to_string().contains("as text"), "{text}");
         }
         for text in ["306406153", "9780306406158", "4006381333931", "soon", "é30640615"] {
             let _ = isbn(text).expect_err(text);
@@ -113,7 +108,7 @@ mod tests {
     #[test]
     fn a_rounded_isbn_is_refused_even_if_its_check_digit_fits() {
         for text in ["9783140000000", "9783140000000.0", "9.783140000000E+12", "9780306420000"] {
-            assert!(isbn(text).expect_err(text).contains("a spreadsheet has probably rounded"), "{text}");
+            assert!(isbn(text).expect_err(text).to_string().contains("a spreadsheet has probably rounded"), "{text}");
         }
         assert_eq!(isbn("978-3140000000").map(Isbn::number), Ok(9_783_140_000_000));
     }

@@ -61,7 +61,7 @@ mod tests {
         for text in ["en", "eng", "EN-GB", "en_US", "English", "Englisch", "English, French"] {
             assert_eq!(language(text), (Some("en".into()), None), "{text}");
         }
-        assert!(language("Klingonisch").1.expect("told").contains("Klingonisch"));
+        assert!(language("Klingonisch").1.expect("told").to_string().contains("Klingonisch"));
     }
 
     #[test]

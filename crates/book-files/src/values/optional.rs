@@ -3,13 +3,16 @@
 //! So an unreadable date does not exclude a book from the shop. The parsers of each format read the required fields.
 
 use super::dates::{self, DateOrder};
+use domain::message::{Message, ValueError};
 use domain::tax::TaxClass;
-use domain::{Format, NotValid, Published};
+use domain::{Format, Published};
 use std::fmt::Display;
 use stock::command::{MAX_DESCRIPTION, MAX_TITLE};
 
 /// The parsed value, and a message if the field was omitted or changed.
-pub(crate) type Taken<T> = (Option<T>, Option<String>);
+pub(crate) type Taken<T> = (Option<T>, Option<Message>);
+
+pub(crate) const YEARS: std::ops::RangeInclusive<i16> = -5000..=3000;
 
 /// Other names for the formats of books, in lower case and without separators.
 const SPELLINGS: [(&str, Format); 44] = [
@@ -60,10 +63,14 @@ const SPELLINGS: [(&str, Format); 44] = [
 ];
 
 /// Reports an unexpected text, of which only `understood` was used.
-pub(crate) fn partly<T: Display>(text: &str, understood: Option<T>, expected: impl Display) -> Taken<T> {
+pub(crate) fn partly<T: Display>(text: &str, understood: Option<T>, expected: ValueError) -> Taken<T> {
     let text: String = text.chars().take(100).collect();
-    let what = understood.as_ref().map_or("left out".to_owned(), |part| format!("taken as {part}"));
-    (understood, Some(format!("{text:?} was {what}: {expected}")))
+    let expected = Box::new(expected.into());
+    let message = match &understood {
+        Some(part) => Message::TakenAs(text, part.to_string(), expected),
+        None => Message::LeftOut(text, expected),
+    };
+    (understood, Some(message))
 }
 
 /// Parses a tax class. A rate in its place is left out, because rates are settings of the shop.
@@ -91,12 +98,11 @@ pub(crate) fn date(text: &str, order: impl FnOnce() -> Option<DateOrder>) -> Tak
 
 /// Parses a year, which may be negative. If that fails, uses the year in the text: `c. 1998`. Databases write 0 for an unknown one.
 pub(crate) fn year(text: &str) -> Taken<i16> {
-    let range = -5000..=3000;
-    if let Some(year) = text.parse().ok().filter(|year| range.contains(year)) {
+    if let Some(year) = text.parse().ok().filter(|year| YEARS.contains(year)) {
         return (Some(year).filter(|year| *year != 0), None);
     }
     let found = year_in(text).and_then(|date| i16::try_from(date.year()).ok());
-    partly(text, found.filter(|year| range.contains(year)), "a year is a whole number from -5000 to 3000")
+    partly(text, found.filter(|year| YEARS.contains(year)), ValueError::Year)
 }
 
 /// Parses a year in a file, where `98` may be short for 1998. Such a year is reported, and used only in `is_own` rows: those that
@@ -105,8 +111,7 @@ pub(crate) fn filed_year(text: &str, is_own: bool) -> Taken<i16> {
     match year(text) {
         (Some(year @ 1..=99), None) if text.len() <= 2 => {
             let century = if year < 30 { 20 } else { 19 };
-            let expected =
-                format!("the century is unclear; write four digits, such as {century}{year:02} or {year:04}");
+            let expected = ValueError::Century(format!("{century}{year:02}"), format!("{year:04}"));
             partly(text, is_own.then_some(year), expected)
         }
         year => year,
@@ -115,7 +120,7 @@ pub(crate) fn filed_year(text: &str, is_own: bool) -> Taken<i16> {
 
 /// Parses the format of an edition, also by its other names: `Hardcover`.
 pub(crate) fn format(text: &str) -> Taken<Format> {
-    let expected: NotValid = match text.parse() {
+    let expected = match text.parse() {
         Ok(format) => return (Some(format), None),
         Err(expected) => expected,
     };
@@ -146,7 +151,7 @@ fn shown(text: &str) -> String {
 /// Returns a text that would be useless if shortened, so it is omitted if it is too long.
 pub(crate) fn short(text: &str, most: usize) -> Taken<String> {
     match text.chars().count() {
-        length if length > most => (None, Some(format!("was left out: it has {length} characters; at most {most}"))),
+        length if length > most => (None, Some(ValueError::LeftOutAsTooLong(length, most).into())),
         _ => (filled(shown(text)), None),
     }
 }
@@ -155,15 +160,19 @@ pub(crate) fn short(text: &str, most: usize) -> Taken<String> {
 pub(crate) fn names(text: &str) -> Taken<String> {
     let Some((end, _)) = text.char_indices().nth(MAX_TITLE) else { return (filled(shown(text)), None) };
     let whole = text[..end].rfind(';').map_or("", |last| text[..last].trim_end());
-    (filled(shown(whole)), Some(format!("has more than {MAX_TITLE} characters: the last names were left out")))
+    (filled(shown(whole)), Some(ValueError::NamesCut(MAX_TITLE).into()))
+}
+
+/// Removes control characters other than line ends.
+pub(crate) fn lines(text: &str) -> String {
+    text.replace("\r\n", "\n").split('\n').map(shown).collect::<Vec<_>>().join("\n")
 }
 
 /// Parses a description. One that is too long is cut at a word boundary and gets an ellipsis.
 pub(crate) fn description(text: &str) -> Taken<String> {
-    let lines: Vec<String> = text.replace("\r\n", "\n").split('\n').map(shown).collect();
-    let text = lines.join("\n");
+    let text = lines(text);
     let cut = text.len() > MAX_DESCRIPTION;
-    let warning = cut.then(|| format!("has {} bytes and was cut: at most {MAX_DESCRIPTION}", text.len()));
+    let warning = cut.then(|| ValueError::TextCut(text.len(), MAX_DESCRIPTION).into());
     (filled(if cut { shortened(&text, MAX_DESCRIPTION) } else { text }), warning)
 }
 
@@ -203,8 +212,8 @@ mod tests {
             );
         }
         assert_eq!((year("-44"), year("c. 1998").0, year("long ago").0), ((Some(-44), None), Some(1998), None));
-        assert!(year("long ago").1.expect("told").starts_with("\"long ago\" was left out: a year is"));
-        assert!(year("c. 1998").1.expect("told").starts_with("\"c. 1998\" was taken as 1998: a year is"));
+        assert!(year("long ago").1.expect("told").to_string().starts_with("\"long ago\" was left out: a year is"));
+        assert!(year("c. 1998").1.expect("told").to_string().starts_with("\"c. 1998\" was taken as 1998: a year is"));
     }
 
     #[test]
@@ -221,7 +230,9 @@ mod tests {
             assert_eq!(format(text), (Some(form), None), "{text}");
         }
         let (form, warning) = format("scroll");
-        assert!(form.is_none() && warning.expect("told").starts_with("\"scroll\" was left out: a format is"));
+        assert!(
+            form.is_none() && warning.expect("told").to_string().starts_with("\"scroll\" was left out: a format is")
+        );
     }
 
     #[test]
@@ -232,7 +243,7 @@ mod tests {
         assert_eq!(description("One.\r\n\r\nTwo,\tthree\u{7}."), (Some("One.\n\nTwo, three.".into()), None));
         let (cut, warning) = description(&"word ".repeat(1000));
         assert!(cut.is_some_and(|cut| cut.len() <= MAX_DESCRIPTION && cut.ends_with("word …")));
-        assert!(warning.expect("told").contains("5000 bytes"));
+        assert!(warning.expect("told").to_string().contains("5000 bytes"));
     }
 
     #[test]

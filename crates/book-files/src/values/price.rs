@@ -1,6 +1,7 @@
 //! Prices with currencies, decimal commas and groups of thousands.
 
 use super::optional::Taken;
+use domain::message::{Message, ValueError};
 use domain::{Money, NotValid};
 
 /// Signs of currencies. Their amounts are taken as they are: a shop has one currency.
@@ -16,9 +17,9 @@ const NOISE: f64 = 1e-6;
 ///
 /// # Errors
 /// The reason, also for the ambiguous `1.249`, whose point may separate thousands or decimals.
-pub(crate) fn price(text: &str) -> Result<Money, String> {
+pub(crate) fn price(text: &str) -> Result<Money, Message> {
     let shown = || text.chars().take(40).collect::<String>();
-    let other = || format!("{:?}: a price is a number from 0 to 10000000 with at most two decimals", shown());
+    let other = || Message::quoted(shown(), ValueError::Price);
     if let Some(price) = of_exponent(text) {
         return price.map_err(|_| other());
     }
@@ -39,10 +40,7 @@ pub(crate) fn price(text: &str) -> Result<Money, String> {
         && is_alone(number)
     {
         let thousands = format!("{whole}{decimals}");
-        return Err(format!(
-            "{:?} can be {thousands} or {whole}.{decimals}: write {thousands}.00 or two decimals",
-            shown()
-        ));
+        return Err(ValueError::AmbiguousPrice(shown(), thousands, format!("{whole}.{decimals}")).into());
     }
     let whole = if whole.is_empty() { "0" } else { whole.as_str() };
     // Programs write the error of binary fractions too: `10.700000000000001`.
@@ -59,13 +57,16 @@ pub(crate) fn price(text: &str) -> Result<Money, String> {
 ///
 /// # Errors
 /// The reason.
-pub(crate) fn computed_price(text: &str) -> Result<Taken<Money>, String> {
-    let invalid = || format!("{text:.40?}: a price is a number from 0 to 10000000");
+pub(crate) fn computed_price(text: &str) -> Result<Taken<Money>, Message> {
+    let invalid = || Message::quoted(format!("{text:.40}"), ValueError::ComputedPrice);
     let cents = text.parse::<f64>().map_err(|_| invalid())? * 100.0;
     // Half a cent is rounded up, also if its binary fraction is a little less.
     let rounded = (cents + NOISE).round();
     let price: Money = format!("{:.2}", rounded / 100.0).parse().map_err(|_| invalid())?;
-    Ok((Some(price), ((cents - rounded).abs() > NOISE).then(|| format!("{text} was rounded to {price}"))))
+    Ok((
+        Some(price),
+        ((cents - rounded).abs() > NOISE).then(|| ValueError::RoundedPrice(text.to_string(), price).into()),
+    ))
 }
 
 /// The sign before the cents of a price, if it has any.
@@ -152,7 +153,11 @@ mod tests {
     #[test]
     fn computed_prices_are_rounded_to_cents() {
         for (text, cents, message) in [("10.7", 1070, None), ("10.165", 1017, Some("10.165 was rounded to 10.17"))] {
-            assert_eq!(computed_price(text), Ok((Money::from_cents(cents).ok(), message.map(str::to_owned))));
+            let (price, remark) = computed_price(text).expect(text);
+            assert_eq!(
+                (price, remark.map(|remark| remark.to_string()).as_deref()),
+                (Money::from_cents(cents).ok(), message)
+            );
         }
         let _ = computed_price("-1").expect_err("negative");
     }
@@ -160,7 +165,7 @@ mod tests {
     #[test]
     fn ambiguous_and_other_texts_are_refused() {
         for text in ["1.249", "1,249", "9.500"] {
-            assert!(price(text).expect_err(text).contains("can be"), "{text}");
+            assert!(price(text).expect_err(text).to_string().contains("can be"), "{text}");
         }
         for text in [
             "",

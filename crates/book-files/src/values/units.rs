@@ -2,6 +2,7 @@
 
 use super::optional::Taken;
 use super::price::GROUPS;
+use domain::message::{Message, ValueError};
 use stock::command::MAX_UNITS;
 
 /// Parses a number of units: `3`, `3.00`, `1,200`, `1 200`. Returns it with a message if it is a guess.
@@ -10,8 +11,8 @@ use stock::command::MAX_UNITS;
 ///
 /// # Errors
 /// The reason.
-pub(crate) fn units(text: &str, decimal_sign: Option<char>) -> Result<Taken<u64>, String> {
-    let invalid = || format!("{text:.40?}: units are a whole number from 0 to {MAX_UNITS}");
+pub(crate) fn units(text: &str, decimal_sign: Option<char>) -> Result<Taken<u64>, Message> {
+    let invalid = || Message::quoted(format!("{text:.40}"), ValueError::Units(MAX_UNITS));
     let whole = match text.rsplit_once(['.', ',']) {
         Some((whole, "0" | "00" | "0000") | (whole @ "0", "000")) => whole,
         _ => text,
@@ -32,9 +33,11 @@ pub(crate) fn units(text: &str, decimal_sign: Option<char>) -> Result<Taken<u64>
         return Ok((Some(units), None));
     };
     match decimal_sign {
-        Some(_) if decimal_sign == separator => Err(format!("{text:?} can be {units} or {few}: write one of these")),
+        Some(_) if decimal_sign == separator => {
+            Err(ValueError::AmbiguousUnits(text.to_string(), units, few.to_string()).into())
+        }
         Some(_) => Ok((Some(units), None)),
-        None => Ok((Some(units), Some(format!("{text:?} was taken as {units}, not as {few}")))),
+        None => Ok((Some(units), Some(ValueError::GuessedUnits(text.to_string(), units, few.to_string()).into()))),
     }
 }
 
@@ -55,7 +58,10 @@ mod tests {
     #[test]
     fn the_price_decides_on_three_zeros() {
         assert_eq!(units("3.000", Some(',')), Ok((Some(3000), None)));
-        assert_eq!(units("3.000", Some('.')), Err("\"3.000\" can be 3000 or 3: write one of these".to_owned()));
-        assert_eq!(units("3,000", None), Ok((Some(3000), Some("\"3,000\" was taken as 3000, not as 3".to_owned()))));
+        assert_eq!(units("3.000", Some('.')), Err(ValueError::AmbiguousUnits("3.000".into(), 3000, "3".into()).into()));
+        assert_eq!(
+            units("3,000", None),
+            Ok((Some(3000), Some(ValueError::GuessedUnits("3,000".into(), 3000, "3".into()).into())))
+        );
     }
 }

@@ -1,6 +1,6 @@
 //! The tax class of an article.
 
-use crate::NotValid;
+use crate::message::ValueError;
 use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
 use std::fmt;
@@ -43,10 +43,10 @@ impl fmt::Display for TaxClass {
 }
 
 impl FromStr for TaxClass {
-    type Err = NotValid;
+    type Err = ValueError;
 
     /// Reads a name in any letter case. The two classes of every shop may be named in German.
-    fn from_str(text: &str) -> Result<Self, NotValid> {
+    fn from_str(text: &str) -> Result<Self, ValueError> {
         let name = text.trim().to_lowercase();
         let is_word = name.starts_with(char::is_alphabetic)
             && name.chars().all(|letter| letter.is_alphanumeric() || letter == '-')
@@ -55,14 +55,14 @@ impl FromStr for TaxClass {
             "books" | "book" | "bücher" | "buch" => Ok(Self::BOOKS),
             "standard" | "regelsatz" => Ok(Self::STANDARD),
             _ if is_word => Ok(Self(name.into())),
-            _ => Err(NotValid("a tax class is one word of at most 30 letters, such as books, standard or e-books")),
+            _ => Err(ValueError::TaxClass),
         }
     }
 }
 
 impl TryFrom<String> for TaxClass {
-    type Error = NotValid;
-    fn try_from(text: String) -> Result<Self, NotValid> {
+    type Error = ValueError;
+    fn try_from(text: String) -> Result<Self, ValueError> {
         text.parse()
     }
 }

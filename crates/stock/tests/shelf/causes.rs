@@ -71,7 +71,8 @@ fn what_changes_nothing_leaves_no_entry_and_so_no_record() {
 
 #[test]
 fn import_logs_each_book_separately_and_its_note_globally() {
-    let note = Command::Note { item: None, text: "A file was imported.".to_owned().try_into().expect("a text") };
+    let note =
+        Command::Note { item: None, note: None, text: "A file was imported.".to_owned().try_into().expect("a text") };
     let (ops, batch) = written(vec![shelved().caused(ann(ChangeKind::Import)), note.caused(ann(ChangeKind::Import))]);
     assert_eq!(reasons(&ops).len(), 3, "its fields, its units and the note");
     let rows: Vec<_> = batch.shelf().new_changes().iter().map(|row| (row.item, row.listed)).collect();

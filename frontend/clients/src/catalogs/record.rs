@@ -3,6 +3,7 @@
 use super::{CatalogAnswer, Catalogs, CatalogsError};
 use cluster::Member;
 use domain::change::Change;
+use domain::note::Note;
 use domain::{Cause, ItemId, Problem};
 use serve::CallError;
 use std::time::Duration;
@@ -30,8 +31,8 @@ impl Catalogs {
     ///
     /// # Errors
     /// The refusal of the last catalog that was asked, or 503.
-    pub async fn note(&self, cause: &Cause, item: Option<ItemId>, text: &str) -> Result<(), Problem> {
-        let note = NoteRequest { cause: cause.clone(), item, text };
+    pub async fn note(&self, cause: &Cause, item: Option<ItemId>, note: &Note) -> Result<(), Problem> {
+        let note = NoteRequest { cause: cause.clone(), item, text: note.to_string(), note: Some(note.clone()) };
         let mut answer = Err(Problem::from(CatalogsError(self.fleet().summary())));
         for member in self.fleet().ready() {
             let noted: Result<(), _> =

@@ -16,12 +16,15 @@ use serde_json::Value;
 use serve::CallError;
 use std::collections::BTreeMap;
 use std::time::Duration;
+use wire::book::{BookEdit, BookEntry, EntryOutcome};
 use wire::count::{BookCount, CountOutcome, CountRequest, ShelfStock};
 use wire::item::{AddedFields, BookAddition, ItemUpdate, StockAdjustment};
 use wire::paths;
 
 /// Timeout of a catalog, which may have to ask others.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(5);
+/// Timeout for a new book, which waits for a running import and for all catalogs.
+const ENTRY_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// A book to add to the shop.
 #[derive(Clone, Debug, Serialize)]
@@ -70,6 +73,26 @@ impl Catalogs {
         let caller = self.replicas.caller();
         let put = async |member| caller.put::<_, Value>(&member, &path, &change, REQUEST_TIMEOUT).await.map(|_| ());
         self.change_at_home(item, true, put).await
+    }
+
+    /// Changes details of a book and returns the changed book.
+    ///
+    /// # Errors
+    /// The catalog's refusal, or 503.
+    pub async fn edit_book(&self, edit: &BookEdit) -> Result<ItemState, Problem> {
+        let send = async |member| self.replicas.caller().post(&member, paths::EDIT_BOOK, edit, REQUEST_TIMEOUT).await;
+        self.change_at_home(edit.item, true, send).await
+    }
+
+    /// Has a catalog add a book under a free id.
+    ///
+    /// # Errors
+    /// The catalog's refusal, or 503.
+    pub async fn enter_book(&self, entry: &BookEntry) -> Result<EntryOutcome, Problem> {
+        let member =
+            self.fleet().ready().into_iter().next().ok_or_else(|| super::CatalogsError(self.fleet().summary()))?;
+        let outcome = self.replicas.caller().post(&member, paths::ENTER_BOOK, entry, ENTRY_TIMEOUT).await;
+        outcome.map_err(|error| to_problem(&member, error))
     }
 
     /// Books a count of the shelf, and returns its outcome and the book. The catalog refuses if any catalog replica can't be

@@ -9,6 +9,6 @@ pub(crate) fn refusal(texts: Texts, problem: &Problem) -> String {
         507 => texts.desk_books().disk_full().into(),
         500.. if problem.definite => texts.desk_books().not_available().into(),
         500.. => texts.desk_books().maybe_saved().into(),
-        _ => texts.catalog_message(&problem.detail),
+        _ => texts.message(&problem.message()),
     }
 }

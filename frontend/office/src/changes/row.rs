@@ -1,12 +1,13 @@
 //! A change in words.
 
 use crate::book_price::tax_class_name;
-use crate::books::fields::label;
+use domain::note::Note;
+use domain::{BookField, ChangeKind, Fulfilment, ItemId, Money, OrderNumber};
+use shop::settings::Setting;
+
 use crate::settings;
 use domain::calendar::Zone;
 use domain::change::{Change, Changed, FieldChange};
-use domain::{ChangeKind, Fulfilment, ItemId, Money, OrderNumber};
-use shop::settings::SettingChange;
 use text::Texts;
 use text::formats::Moment;
 
@@ -60,7 +61,10 @@ impl Row {
             book: change.item,
             title,
             way,
-            lines: lines(change.what, texts, currency),
+            lines: match change.note {
+                Some(note) => vec![note_line(texts, note)],
+                None => lines(change.what, texts, currency),
+            },
         }
     }
 }
@@ -69,15 +73,14 @@ fn lines(what: Changed, texts: Texts, currency: &str) -> Vec<Line> {
     let price = |price: Money| texts.money(price.cents().into(), currency);
     let line = match what {
         Changed::Fields(fields) => return fields.iter().map(|field| field_line(field, texts, currency)).collect(),
-        Changed::Units { was, now } => Line::new(label(texts, "units"), texts.number(was), texts.number(now)),
-        Changed::Price { was, now } => Line::new(label(texts, "price"), price(was), price(now)),
+        Changed::Units { was, now } => {
+            Line::new(texts.book_field(BookField::Units), texts.number(was), texts.number(now))
+        }
+        Changed::Price { was, now } => Line::new(texts.book_field(BookField::Price), price(was), price(now)),
         Changed::Added { .. } => Line::without_label(texts.desk_changes().added()),
         Changed::Order { number, to } => Line::without_label(order_step(texts, number, to)),
         Changed::Retired { replica, .. } => Line::without_label(texts.desk_changes().server_retired(replica)),
-        Changed::Note(text) => match SettingChange::from_note(&text) {
-            Some(change) => setting_line(texts, change),
-            None => Line::without_label(texts.catalog_message(&text)),
-        },
+        Changed::Note(text) => Line::without_label(text),
     };
     vec![line]
 }
@@ -85,23 +88,23 @@ fn lines(what: Changed, texts: Texts, currency: &str) -> Vec<Line> {
 fn field_line(FieldChange { field, was, now }: &FieldChange, texts: Texts, currency: &str) -> Line {
     let words = texts.desk_changes();
     let show = |value: &str| {
-        let shown = match field.as_str() {
+        let shown = match field {
             _ if value.is_empty() => Some(words.empty().to_owned()),
-            "price" => value.parse::<Money>().ok().map(|price| texts.money(price.cents().into(), currency)),
-            "format" => value.parse().ok().map(|format| texts.format_name(format).to_owned()),
-            "published" => value.parse().ok().map(|date| texts.date(date)),
-            "tax_class" => value.parse().ok().map(|class| tax_class_name(texts, &class)),
-            "language" => Some(texts.language_name(value)),
+            BookField::Price => value.parse::<Money>().ok().map(|price| texts.money(price.cents().into(), currency)),
+            BookField::Format => value.parse().ok().map(|format| texts.format_name(format).to_owned()),
+            BookField::Published => value.parse().ok().map(|date| texts.date(date)),
+            BookField::TaxClass => value.parse().ok().map(|class| tax_class_name(texts, &class)),
+            BookField::Language => Some(texts.language_name(value)),
             _ => None,
         };
         shown.unwrap_or_else(|| value.to_owned())
     };
-    match (field.as_str(), now.as_str()) {
-        ("archived", "true") => Line::without_label(words.archived()),
-        ("archived", _) => Line::without_label(words.brought_back()),
-        ("cover", "") => Line::without_label(words.cover_removed()),
-        ("cover", _) => Line::without_label(words.cover_set()),
-        _ => Line::new(label(texts, field), (!was.is_empty()).then(|| show(was)), show(now)),
+    match field {
+        BookField::Archived if now.parse() == Ok(true) => Line::without_label(words.archived()),
+        BookField::Archived => Line::without_label(words.brought_back()),
+        BookField::Cover if now.is_empty() => Line::without_label(words.cover_removed()),
+        BookField::Cover => Line::without_label(words.cover_set()),
+        _ => Line::new(texts.book_field(*field), (!was.is_empty()).then(|| show(was)), show(now)),
     }
 }
 
@@ -116,9 +119,11 @@ fn order_step(texts: Texts, number: Option<OrderNumber>, to: Fulfilment) -> Stri
     }
 }
 
-fn setting_line(texts: Texts, SettingChange { setting, was, now }: SettingChange) -> Line {
+fn note_line(texts: Texts, note: Note) -> Line {
+    let Note::Setting(name, was, now) = note else { return Line::without_label(texts.note(&note)) };
+    let label = Setting::named(&name).map_or(name.as_str(), |setting| settings::field(texts, setting).label);
     let text = |text: String| if text.is_empty() { texts.desk_changes().empty().to_owned() } else { text };
-    Line::new(&texts.desk_changes().setting(settings::field(texts, setting).label), text(was), text(now))
+    Line::new(&texts.desk_changes().setting(label), text(was), text(now))
 }
 
 #[cfg(test)]
@@ -131,7 +136,7 @@ mod tests {
         let fields =
             [("title", "Emma", "Kim"), ("shelf", "B2", ""), ("format", "", "paperback"), ("archived", "false", "true")];
         let change = |(field, was, now): (&str, &str, &str)| FieldChange {
-            field: field.into(),
+            field: BookField::from_name(field).expect("a field"),
             was: was.into(),
             now: now.into(),
         };

@@ -2,9 +2,9 @@
 
 use super::href;
 use super::status_text::{Findings, findings, more, percent, remarks, state};
-use crate::books::fields::{FIELDS, label};
+use crate::books::fields::FIELDS;
 use askama::Template;
-use domain::Problem;
+use domain::{BookField, Problem};
 use shop::Shop;
 use shop::desk::OperatorSession;
 use text::Texts;
@@ -44,7 +44,7 @@ pub(super) struct Progress {
     has_samples: bool,
     is_over: bool,
     findings: Vec<Findings>,
-    rows: Vec<BadRow>,
+    rows: Vec<[String; 3]>,
     /// Text about the bad rows that are not shown.
     more: String,
 }
@@ -72,7 +72,7 @@ impl Progress {
             remarks: remarks(texts, &status),
             lacks_copies: lacks_copies(&status, &columns),
             columns,
-            fields: FIELDS.map(|name| (name, label(texts, name))).into(),
+            fields: FIELDS.map(|field| (field.name(), texts.book_field(field))).into(),
             options: status.options.clone(),
             can_import: status.phase == Phase::Done && status.is_kept && status.good > 0,
             may_be_count: status.options.is_count
@@ -93,7 +93,10 @@ fn chosen_columns(columns: &[FileColumn], map: &str) -> Vec<FileColumn> {
     let with_choice = |column: &FileColumn| {
         let is_chosen =
             |field: &&str| format!(",{map},").contains(&format!(",{},", mapping_entry(field, &column.name)));
-        FileColumn { ours: FIELDS.into_iter().find(is_chosen).unwrap_or_default().to_owned(), ..column.clone() }
+        FileColumn {
+            ours: FIELDS.into_iter().map(BookField::name).find(is_chosen).unwrap_or_default().to_owned(),
+            ..column.clone()
+        }
     };
     if map.is_empty() { columns.to_vec() } else { columns.iter().map(with_choice).collect() }
 }
@@ -129,10 +132,9 @@ fn figures(texts: Texts, status: &Status) -> Vec<(&'static str, String)> {
     figures.into_iter().map(|(label, number)| (label, texts.number(number))).collect()
 }
 
-/// Returns a bad row in the operator's language.
-pub(super) fn translate_row(texts: Texts, row: &BadRow) -> BadRow {
-    let [place, field, reason] = [&row.place, &row.field, &row.reason].map(|text| texts.catalog_message(text));
-    BadRow { place, field, reason }
+/// Returns the place, the field and the reason of a bad row in the operator's language.
+pub(super) fn translate_row(texts: Texts, row: &BadRow) -> [String; 3] {
+    [&row.place, &row.field, &row.reason].map(|text| texts.message(text))
 }
 
 #[cfg(test)]

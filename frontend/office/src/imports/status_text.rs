@@ -1,5 +1,6 @@
 //! The texts about an import: its state, and what was left out.
 
+use domain::message::Message;
 use text::Texts;
 use wire::import::{MAX_BAD, Phase, Status};
 
@@ -14,7 +15,6 @@ pub(super) struct Findings {
 /// Returns the name of the file.
 pub(super) fn file_name(texts: Texts, status: &Status) -> String {
     match status.options.name.as_str() {
-        _ if status.options.is_typed => texts.desk_imports().typed_book(),
         "" => texts.desk_imports().nameless(),
         name => name,
     }
@@ -35,7 +35,7 @@ pub(super) fn state(texts: Texts, status: &Status) -> String {
         Phase::Done => words.imported(books(status.done)),
         Phase::Cancelled if status.done > 0 => words.cancelled_after(books(status.done)),
         Phase::Cancelled => words.cancelled().into(),
-        Phase::Stopped(reason) => texts.catalog_message(reason),
+        Phase::Stopped(reason) => texts.message(reason),
     }
 }
 
@@ -61,7 +61,7 @@ pub(super) fn remarks(texts: Texts, status: &Status) -> Vec<String> {
         (words.not_recounted(), status.not_recounted),
     ];
     let counted = counted.into_iter().filter(|(_, books)| *books > 0).map(|(text, books)| text.format(books));
-    counted.chain(status.notes.iter().map(|note| texts.catalog_message(note))).collect()
+    counted.chain(status.notes.iter().map(|note| texts.message(note))).collect()
 }
 
 /// Returns the lists that have entries.
@@ -82,13 +82,13 @@ pub(super) fn findings(texts: Texts, status: &Status) -> Vec<Findings> {
         ),
         (words.left_out(), status.odd, words.left_out_hint().format(status.odd), &status.left_out),
     ];
-    let describe = |(heading, number, summary, entries): (&'static str, u64, String, &Vec<String>)| Findings {
+    let describe = |(heading, number, summary, entries): (&'static str, u64, String, &Vec<Message>)| Findings {
         heading,
         summary: match entries.len() as u64 {
             shown if shown < number => format!("{summary} {}", words.first_of(shown)),
             _ => summary,
         },
-        entries: entries.iter().map(|entry| texts.catalog_message(entry)).collect(),
+        entries: entries.iter().map(|entry| texts.message(entry)).collect(),
     };
     lists.into_iter().filter(|(_, number, ..)| *number > 0).map(describe).collect()
 }
@@ -122,7 +122,7 @@ mod tests {
             (Phase::Importing, "Importing: 2 of 8", Some(25)),
             (Phase::Done, "Imported 2 books", None),
             (Phase::Cancelled, "Cancelled after 2 books: they stay", None),
-            (Phase::Stopped("Why.".into()), "Why.", None),
+            (Phase::Stopped(Message::text("Why.")), "Why.", None),
         ] {
             let status = status(phase);
             assert_eq!((state(ENGLISH, &status).as_str(), percent(&status)), (words, part));
@@ -137,7 +137,7 @@ mod tests {
         assert_eq!(more(10_100, 50), "The file has the first 10,000 of 10,100 bad rows.");
         let summaries =
             |status: &Status| findings(ENGLISH, status).into_iter().map(|list| list.summary).collect::<Vec<_>>();
-        let one = Status { uncounted: 1, not_counted: vec!["why".to_owned()], ..status(Phase::Done) };
+        let one = Status { uncounted: 1, not_counted: vec![Message::text("why")], ..status(Phase::Done) };
         assert_eq!(summaries(&one), ["1 book could not be counted: count them, or import the file again."]);
         let expected = "1,137 books could not be counted: count them, or import the file again. These are the first 1.";
         assert_eq!(summaries(&Status { uncounted: 1_137, ..one }), [expected]);

@@ -13,13 +13,13 @@ use desk::access::{Administrator, AdministratorEvents, AdministratorForm, role};
 use desk::backup_warnings::{PATH, warnings};
 use desk::page::{DeskFrame, Section, frame};
 use domain::Problem;
+use domain::note::Note;
 use futures::TryStreamExt as _;
 use operations::Operations;
 use picture::Picture;
 use serde::Deserialize;
 use serve::input::Query;
 use shop::Shop;
-use shop::change_record::Note;
 use shop::settings::checklist::Mark;
 use shop::setup::add_mark;
 use web::events::{LiveUpdate, event, going_on, no_place};
@@ -115,7 +115,7 @@ pub(crate) async fn download(
     })?;
     let file = download.file.clone();
     tracing::info!(who = %session.who(), file = file.name, bytes = file.bytes, "a backup is downloaded");
-    shop.changes.record(session.who(), Note::BackupDownloaded(&file.name)).await;
+    shop.changes.record(session.who(), Note::BackupDownloaded(file.name.clone())).await;
     let mut sent = 0;
     let parts = download.into_stream().inspect_ok(move |part| {
         sent += part.len() as u64;

@@ -1,10 +1,10 @@
 //! Tells all replicas that an administrator has confirmed a jump of the clock.
 
 use super::{Alarms, TICK};
+use domain::note::Note;
 use domain::{OperatorName, Problem};
 use futures::future::join_all;
 use serve::clock::{self, CONFIRM_PATH, ClockJump};
-use shop::change_record::Note;
 use std::time::Duration;
 
 const TIMEOUT: Duration = Duration::from_secs(3);

@@ -4,10 +4,10 @@
 use super::AccountError;
 use super::password::StoredPassword;
 use crate::Shop;
-use crate::change_record::Note;
 use crate::settings::ChangeError;
 use crdt::{CounterMap, EditError};
 use domain::account::Password;
+use domain::note::Note;
 use domain::{OperatorName, Problem};
 use serde::{Deserialize, Serialize};
 use tier_clients::objects::{Author, ObjectsError};
@@ -170,15 +170,21 @@ fn write(
     map.set(actor, item, FIELD, &serde_json::json!(account).to_string(), stamp).map(drop)
 }
 
-fn notes<'a>(former: Option<&'a StaffAccount>, new: Option<&'a StaffAccount>) -> Vec<Note<'a>> {
+fn notes<'a>(former: Option<&'a StaffAccount>, new: Option<&'a StaffAccount>) -> Vec<Note> {
     match (former, new) {
         (None, None) => Vec::new(),
-        (None, Some(new)) => vec![Note::AccountAdded(&new.name, new.role)],
-        (Some(former), None) => vec![Note::AccountRemoved(&former.name)],
+        (None, Some(new)) => vec![match new.role {
+            Role::Administrator => Note::AdministratorAdded(new.name.clone()),
+            Role::Seller => Note::SellerAdded(new.name.clone()),
+        }],
+        (Some(former), None) => vec![Note::AccountRemoved(former.name.clone())],
         (Some(former), Some(new)) => {
-            let role = (former.role != new.role).then_some(Note::RoleChanged(&new.name, new.role));
+            let role = (former.role != new.role).then(|| match new.role {
+                Role::Administrator => Note::MadeAdministrator(new.name.clone()),
+                Role::Seller => Note::MadeSeller(new.name.clone()),
+            });
             role.into_iter()
-                .chain((former.password != new.password).then_some(Note::PasswordChanged(&new.name)))
+                .chain((former.password != new.password).then_some(Note::PasswordChanged(new.name.clone())))
                 .collect()
         }
     }

@@ -4,8 +4,8 @@
 //! frontend follows a change when it reads the settings. An item is named after the hash of its secret, which is not stored.
 
 use crate::Shop;
-use crate::change_record::Note;
 use crdt::CounterMap;
+use domain::note::Note;
 use domain::{OperatorName, Problem};
 use serde::{Deserialize, Serialize};
 use serve::clock;
@@ -95,7 +95,11 @@ pub async fn create(shop: &Shop, name: OperatorName, role: TokenRole, by: &Opera
         map.set(actor, &item, FIELD, &json, stamp).map(drop)
     };
     shop.settings.edit(add).await?;
-    shop.changes.record(by, Note::TokenCreated(&token.name, role)).await;
+    let note = match role {
+        TokenRole::Reader => Note::ReaderTokenCreated,
+        TokenRole::Seller => Note::SellerTokenCreated,
+    };
+    shop.changes.record(by, note(token.name.clone())).await;
     Ok(secret)
 }
 
@@ -112,7 +116,7 @@ pub async fn revoke(shop: &Shop, id: Uuid, by: &OperatorName) -> Result<(), Prob
     };
     shop.settings.edit(remove).await?;
     if let Some(token) = revoked {
-        shop.changes.record(by, Note::TokenRevoked(&token.name)).await;
+        shop.changes.record(by, Note::TokenRevoked(token.name.clone())).await;
     }
     Ok(())
 }

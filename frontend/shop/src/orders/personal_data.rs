@@ -1,8 +1,8 @@
 //! Exports and erases the personal data of an order.
 
 use super::OrderService;
-use crate::change_record::Note;
 use domain::event::EventKind;
+use domain::note::Note;
 use domain::order::{Order, Receipt};
 use domain::{OperatorName, Problem};
 use serde_json::{Value, json};
@@ -16,7 +16,7 @@ impl OrderService {
             self.orders.add_event(order, EventKind::Erased, by.clone()).await?;
             if !order.has_event(&EventKind::Erased) {
                 let note = if by.is_anonymous() { Note::ErasedByCustomer } else { Note::CustomerErased };
-                self.changes.record(by, note(order.number)).await;
+                self.changes.record(by, note(order.number.short())).await;
             }
         }
         Ok(())

@@ -84,7 +84,7 @@ pub(super) async fn add(
 fn new_book(params: &Params, title: &str, units: i64, currency: &str) -> Result<NewBook, Problem> {
     let id = given(params, "id")?;
     let price = given(params, "price")?;
-    check_price(price, currency).map_err(|reason| Problem::invalid("price", reason))?;
+    check_price(price, currency).map_err(|reason| Problem::invalid("price", reason.to_string()))?;
     Ok(NewBook {
         id,
         price,

@@ -17,7 +17,8 @@ use askama::Template;
 use cluster::{ReplicaName, Tier};
 use desk::access::{Administrator, AdministratorForm};
 use desk::page::{Notice, Section, frame};
-use domain::{Cause, ChangeKind, ItemId, OperatorName, Problem, ProblemKind};
+use domain::note::Note;
+use domain::{ItemId, OperatorName, Problem, ProblemKind};
 use serde::Deserialize;
 use shop::desk::OperatorSession;
 use text::areas::DeskPlanTexts;
@@ -292,18 +293,12 @@ async fn lay_out(
 ) -> Result<HttpResponse, Problem> {
     let epoch = system.clients.objects.lay_out(difference).await?.epoch();
     tracing::info!(operator = session.name(), who = %session.who(), %name, %act, %epoch, "the layout of the carts was changed at the desk");
-    let what = match act {
-        Act::Add => format!("{name} gets its part"),
-        Act::GiveUp => format!("{name} is given up"),
-        Act::Remove | Act::Retire => format!("{name} gives its part to the others"),
+    let note = match act {
+        Act::Add => Note::CartAdded,
+        Act::GiveUp => Note::CartGivenUp,
+        Act::Remove | Act::Retire => Note::CartLeaving,
     };
-    let cause = Cause { by: session.who().clone(), way: ChangeKind::Other };
-    // The layout has changed, even if the note fails.
-    if let Err(problem) =
-        system.clients.catalogs.note(&cause, None, &format!("Layout of the carts {epoch}: {what}.")).await
-    {
-        tracing::warn!(%name, why = problem.detail, "a change of the layout could not be added to the record of changes");
-    }
+    system.shop.changes.record(session.who(), note(epoch.to_string(), name.to_string())).await;
     Ok(see_other(&format!("/desk/replicas/{name}?done={act}")))
 }
 

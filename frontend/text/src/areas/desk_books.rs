@@ -120,8 +120,6 @@ texts! {
         unreadable_form:
             en "The form could not be read. Open the page again, and send it from there.",
             de "Das Formular war nicht lesbar. Öffnen Sie die Seite neu und senden Sie es von dort.";
-        too_long(most): en "At most {most} characters.", de "Höchstens {most} Zeichen.";
-        optional: en "(optional)", de "(optional)";
         cancel: en "Cancel", de "Abbrechen";
         sale: en "Sale", de "Verkauf";
         topic_hint: en "Such as “fiction / crime”.", de "Etwa „Belletristik / Krimi“.";
@@ -203,8 +201,8 @@ texts! {
         new_book: en "Enter a book", de "Buch erfassen";
         edit_book: en "Correct the details", de "Angaben korrigieren";
         edit_hint:
-            en "An empty field keeps its value, except for the shelf.",
-            de "Ein leeres Feld behält seinen Wert, außer dem Regal.";
+            en "To remove a detail, empty its field.",
+            de "Um eine Angabe zu entfernen, leeren Sie ihr Feld.";
         isbn: en "ISBN", de "ISBN";
         invalid_isbn: en "This is not an ISBN: check its digits.", de "Das ist keine ISBN: Prüfen Sie die Ziffern.";
         sku: en "The shop's own number", de "Eigene Artikelnummer";

@@ -1,4 +1,4 @@
-//! The texts of the desk's imports. What the catalogs report about a file is in `catalog_messages.txt`.
+//! The texts of the desk's imports. What the catalogs report about a file is in `messages/`.
 
 use crate::macros::texts;
 
@@ -100,7 +100,6 @@ texts! {
             de "Der Teil des Shops, der diese Datei hat, antwortet nicht. Wurde er neu gestartet, ist der Import beendet: Senden Sie die Datei noch einmal.";
 
         nameless: en "A file without a name", de "Eine Datei ohne Namen";
-        typed_book: en "A book from the form", de "Ein Buch aus dem Formular";
         rows: en { One: "1 row", Other: "{n} rows" }, de { One: "1 Zeile", Other: "{n} Zeilen" };
         books: en { One: "1 book", Other: "{n} books" }, de { One: "1 Buch", Other: "{n} Bücher" };
         good: en { One: "1 good row", Other: "{n} good rows" }, de { One: "1 gute Zeile", Other: "{n} gute Zeilen" };

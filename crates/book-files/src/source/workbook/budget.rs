@@ -3,6 +3,7 @@
 use super::sheets::Stop;
 use super::{too_large, unreadable};
 use crate::bounded::Bounded;
+use domain::message::WorkbookError;
 use std::io::{self, BufReader, ErrorKind, Read};
 use std::sync::Arc;
 
@@ -28,7 +29,7 @@ impl Budget {
     pub(super) fn charge(&mut self, bytes: u64) -> Result<(), Stop> {
         self.used = self.used.saturating_add(bytes);
         if self.used > self.limit {
-            return Err(too_large(format!("its texts and styles need more than {} MiB of memory", self.limit >> 20)));
+            return Err(too_large(WorkbookError::Memory(self.limit >> 20)));
         }
         Ok(())
     }
@@ -41,7 +42,7 @@ impl Budget {
 /// Checks the number of unpacked bytes.
 pub(super) fn check_unpacked(bytes: u64) -> Result<(), Stop> {
     if bytes > MAX_UNPACKED {
-        return Err(too_large(format!("it unpacks to more than {} GiB", MAX_UNPACKED >> 30)));
+        return Err(too_large(WorkbookError::UnpackedSize(MAX_UNPACKED >> 30)));
     }
     Ok(())
 }
@@ -62,7 +63,7 @@ pub(super) fn xml<R: Read>(part: R) -> Xml<R> {
 pub(super) fn xml_error(error: quick_xml::Error) -> Stop {
     let is_too_large = |error: &Arc<io::Error>| error.kind() == ErrorKind::FileTooLarge;
     match error {
-        quick_xml::Error::Io(error) if is_too_large(&error) => too_large("it has a text of several MiB"),
+        quick_xml::Error::Io(error) if is_too_large(&error) => too_large(WorkbookError::LongText),
         error => unreadable(error),
     }
 }

@@ -3,8 +3,9 @@
 
 use super::budget::{MAX_DEPTH, MAX_UNPACKED, Xml, check_unpacked, xml, xml_error};
 use super::sheets::{MAX_COLUMNS, Sheets, Stop, Value};
-use super::{Input, too_large, unreadable};
+use super::{Input, damaged, too_large, unreadable};
 use crate::entities;
+use domain::message::WorkbookError;
 use quick_xml::XmlVersion;
 use quick_xml::events::{BytesStart, Event};
 use std::collections::HashSet;
@@ -24,7 +25,7 @@ pub(super) fn read(file: Input, sheets: &mut Sheets<'_>) -> Result<(), Stop> {
     let mut media_type = [0; MEDIA_TYPE.len()];
     let result = archive.by_name("mimetype").map_err(unreadable)?.read_exact(&mut media_type);
     if result.is_err() || media_type != MEDIA_TYPE {
-        return Err(Stop::Error("this OpenDocument file is no spreadsheet".to_owned()));
+        return Err(Stop::Error(WorkbookError::NoSpreadsheet.into()));
     }
     let content = archive.by_name("content.xml").map_err(unreadable)?;
     check_unpacked(content.size())?;
@@ -44,11 +45,11 @@ impl<R: Read> Document<R> {
         let event = self.reader.read_event_into(buffer).map_err(xml_error)?;
         match &event {
             Event::Start(tag) if self.depth >= MAX_DEPTH || tag.name().as_ref().len() > MAX_NAME => {
-                return Err(unreadable("its elements are nested too deeply"));
+                return Err(damaged(WorkbookError::TooDeep.into()));
             }
             Event::Start(_) => self.depth += 1,
             Event::End(_) => self.depth -= 1,
-            Event::Eof if self.depth > 0 => return Err(unreadable("it was cut off")),
+            Event::Eof if self.depth > 0 => return Err(damaged(WorkbookError::CutOff.into())),
             _ => (),
         }
         Ok(event)
@@ -108,7 +109,7 @@ impl<R: Read> Document<R> {
                     let is_filled = self.read_row(row, sheets, buffer)?;
                     row = row.saturating_add(times);
                     if is_filled && row > MAX_ROWS {
-                        return Err(too_large(format!("a sheet has more than {MAX_ROWS} rows")));
+                        return Err(too_large(WorkbookError::Rows(MAX_ROWS)));
                     }
                     sheets.repeat_row(times)?;
                 }
@@ -162,7 +163,9 @@ impl<R: Read> Document<R> {
                 Event::Text(piece) => text.push_str(&piece),
                 Event::CData(piece) => text.push_str(&piece),
                 Event::GeneralRef(name) => {
-                    text.push_str(&entities::resolve(&name).ok_or_else(|| unreadable("it has an unknown entity"))?);
+                    text.push_str(
+                        &entities::resolve(&name).ok_or_else(|| damaged(WorkbookError::UnknownEntity.into()))?,
+                    );
                 }
                 _ => (),
             }

@@ -4,7 +4,8 @@
 
 use super::budget::{Budget, MAX_DEPTH, MAX_UNPACKED, Xml, check_unpacked, xml, xml_error};
 use super::sheets::Stop;
-use super::{Input, too_large, unreadable};
+use super::{Input, damaged, too_large, unreadable};
+use domain::message::WorkbookError;
 use quick_xml::events::Event;
 use std::io::{self, BufReader, Read};
 use zip::ZipArchive;
@@ -128,7 +129,7 @@ fn measure_xml(reader: &mut Xml<impl Read>, definitions: &mut Definitions, budge
         buffer.clear();
         let is_kept = open.iter().any(|(unit, _)| !matches!(unit, Unit::Cell));
         match reader.read_event_into(&mut buffer).map_err(xml_error)? {
-            Event::Start(_) if depth >= MAX_DEPTH => return Err(unreadable("its elements are nested too deeply")),
+            Event::Start(_) if depth >= MAX_DEPTH => return Err(damaged(WorkbookError::TooDeep.into())),
             Event::Start(tag) => {
                 depth += 1;
                 let unit = Unit::from_name(tag.local_name().as_ref());
@@ -171,7 +172,7 @@ fn measure_unknown(mut part: impl Read, definitions: &mut Definitions, budget: &
     drop(measure_xml(&mut xml(&mut part), definitions, budget));
     io::copy(&mut part, &mut io::sink()).map_err(unreadable)?;
     if part.limit() == 0 {
-        return Err(too_large(format!("it has a picture or another part of more than {} MiB", MAX_OPAQUE >> 20)));
+        return Err(too_large(WorkbookError::LargePart(MAX_OPAQUE >> 20)));
     }
     budget.charge(0)
 }
@@ -182,7 +183,7 @@ fn measure_records(mut part: impl Read, is_kept: bool, budget: &mut Budget) -> R
         && let Some(length) = read_number(&mut part, 4)
     {
         if length > MAX_RECORD {
-            return Err(too_large("it has a text of more than 1 MiB"));
+            return Err(too_large(WorkbookError::LongRecord));
         }
         if is_kept {
             budget.charge(TEXT_MEMORY + length)?;

@@ -3,6 +3,7 @@
 use super::super::Row;
 use super::super::worker::{Closed, Outlet, Worker};
 use super::too_large;
+use domain::message::{Message, ReadingNote, WorkbookError};
 use std::borrow::Cow;
 
 /// Maximum columns. Cells further to the right are ignored.
@@ -21,7 +22,7 @@ const MAX_NAMED: usize = 10;
 pub(super) enum Stop {
     /// No more rows are wanted.
     Closed,
-    Error(String),
+    Error(Message),
 }
 
 impl From<Closed> for Stop {
@@ -60,7 +61,7 @@ impl<'a> Value<'a> {
     }
 }
 
-enum Message {
+enum Output {
     /// The name of the sheet whose rows follow.
     Choice(String),
     Row(Row),
@@ -70,7 +71,7 @@ enum Message {
 
 /// The rows of the chosen sheet.
 pub(crate) struct Sheet {
-    worker: Worker<Message>,
+    worker: Worker<Output>,
     name: String,
     others: Vec<String>,
 }
@@ -102,22 +103,24 @@ impl Sheet {
     }
 
     /// Returns the next row that is not empty; `None` at the end.
-    pub(crate) fn next(&mut self) -> Result<Option<Row>, String> {
+    pub(crate) fn next(&mut self) -> Result<Option<Row>, Message> {
         loop {
             match self.worker.next()? {
-                Some(Message::Choice(name)) => self.name = name,
-                Some(Message::Other(name)) => self.others.push(format!("{name:?}")),
-                Some(Message::Row(row)) => return Ok(Some(row)),
+                Some(Output::Choice(name)) => self.name = name,
+                Some(Output::Other(name)) => self.others.push(format!("{name:?}")),
+                Some(Output::Row(row)) => return Ok(Some(row)),
                 None => return Ok(None),
             }
         }
     }
 
     /// Returns a note on the choice, if there were other sheets so far.
-    pub(crate) fn note(&self) -> Option<String> {
+    pub(crate) fn note(&self) -> Option<ReadingNote> {
         let (first, more) = self.others.split_at(self.others.len().min(MAX_NAMED));
-        let more = if more.is_empty() { String::new() } else { format!(" and {} more", more.len()) };
-        (!first.is_empty()).then(|| format!("Read the sheet {:?}, and not {}{more}", self.name, first.join(", ")))
+        (!first.is_empty()).then(|| match more.len() {
+            0 => ReadingNote::Sheet(self.name.clone(), first.join(", ")),
+            more => ReadingNote::SheetAmongMany(self.name.clone(), first.join(", "), more),
+        })
     }
 }
 
@@ -149,7 +152,7 @@ struct Totals {
 
 /// Receives the cells of all sheets, row by row.
 pub(super) struct Sheets<'a> {
-    to: &'a Outlet<Message>,
+    to: &'a Outlet<Output>,
     /// The number of rows by which a sheet is rated.
     head: usize,
     rate: &'a dyn Fn(&[Row]) -> Rating,
@@ -167,13 +170,13 @@ impl Sheets<'_> {
         self.end_sheet()?;
         self.totals.sheets += 1;
         if self.totals.sheets > MAX_SHEETS {
-            return Err(too_large(format!("it has more than {MAX_SHEETS} sheets")));
+            return Err(too_large(WorkbookError::Sheets(MAX_SHEETS)));
         }
         let name = name.chars().take(MAX_NAME).collect();
         match self.state {
             State::ReadOptions | State::Done => {
                 self.state = State::Done;
-                self.to.send(Message::Other(name))?;
+                self.to.send(Output::Other(name))?;
             }
             State::Rating(_) | State::Skipping => self.state = State::Rating(Candidate { name, rows: Vec::new() }),
         }
@@ -197,7 +200,7 @@ impl Sheets<'_> {
         }
         self.row_bytes += value.text.len();
         if self.row_bytes > MAX_ROW_BYTES {
-            return Err(too_large(format!("row {line} has more than {} KiB of text", MAX_ROW_BYTES >> 10)));
+            return Err(too_large(WorkbookError::LongRow(line, MAX_ROW_BYTES >> 10)));
         }
         let column = column as usize;
         if self.row.cells.len() <= column {
@@ -218,10 +221,10 @@ impl Sheets<'_> {
         self.totals.cells += row.cells.len() as u64 * u64::from(times);
         self.totals.bytes += bytes as u64 * u64::from(times);
         if self.totals.cells > MAX_CELLS {
-            return Err(too_large(format!("it has more than {} million cells", MAX_CELLS / 1_000_000)));
+            return Err(too_large(WorkbookError::Cells(MAX_CELLS / 1_000_000)));
         }
         if self.totals.bytes > MAX_TEXT_BYTES {
-            return Err(too_large(format!("its cells have more than {} GiB of text", MAX_TEXT_BYTES >> 30)));
+            return Err(too_large(WorkbookError::TextSize(MAX_TEXT_BYTES >> 30)));
         }
         for _ in 1..times {
             self.pass_on(row.clone())?;
@@ -236,7 +239,7 @@ impl Sheets<'_> {
 
     fn pass_on(&mut self, row: Row) -> Result<(), Stop> {
         match &mut self.state {
-            State::ReadOptions => self.to.send(Message::Row(row))?,
+            State::ReadOptions => self.to.send(Output::Row(row))?,
             State::Rating(candidate) => {
                 candidate.rows.push(row);
                 if candidate.rows.len() >= self.head {
@@ -267,7 +270,7 @@ impl Sheets<'_> {
         let other =
             if is_best { self.best.replace((rating, candidate)).map(|(_, other)| other) } else { Some(candidate) };
         if let Some(other) = other {
-            self.to.send(Message::Other(other.name))?;
+            self.to.send(Output::Other(other.name))?;
         }
         match rating {
             Rating::Books => self.choose_best(),
@@ -278,8 +281,8 @@ impl Sheets<'_> {
     fn choose_best(&mut self) -> Result<(), Stop> {
         let Some((_, Candidate { name, rows })) = self.best.take() else { return Ok(()) };
         self.state = State::ReadOptions;
-        self.to.send(Message::Choice(name))?;
-        Ok(rows.into_iter().try_for_each(|row| self.to.send(Message::Row(row)))?)
+        self.to.send(Output::Choice(name))?;
+        Ok(rows.into_iter().try_for_each(|row| self.to.send(Output::Row(row)))?)
     }
 
     /// Ends the workbook. Without a table of books, the first rows of the best sheet show which columns have to be mapped.

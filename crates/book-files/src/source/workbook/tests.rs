@@ -18,7 +18,7 @@ fn read(file: &[u8]) -> Vec<String> {
         Err(bad) => bad.to_string(),
     });
     let rows: Vec<_> = rows.collect();
-    [rows, books.notes()].concat()
+    [rows, books.notes().iter().map(ToString::to_string).collect()].concat()
 }
 
 fn too_large(reason: &str) -> [String; 1] {

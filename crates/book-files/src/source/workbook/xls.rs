@@ -3,8 +3,9 @@
 
 use super::budget::Budget;
 use super::sheets::Stop;
-use super::{Input, unreadable};
+use super::{Input, damaged, unreadable};
 use cfb::CompoundFile;
+use domain::message::WorkbookError;
 use std::io::Read;
 
 /// The types of records.
@@ -24,7 +25,7 @@ const TEXT_MEMORY: u64 = 32;
 pub(super) fn measure(file: &mut Input, budget: &mut Budget) -> Result<(), Stop> {
     let mut file = CompoundFile::open(file).map_err(unreadable)?;
     if file.exists("EncryptedPackage") {
-        return Err(unreadable("it has a password. Save it without one"));
+        return Err(damaged(WorkbookError::Encrypted.into()));
     }
     let mut stream = file.open_stream("Workbook").or_else(|_| file.open_stream("Book")).map_err(unreadable)?;
     budget.charge(stream.len())?;

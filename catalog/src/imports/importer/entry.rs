@@ -1,0 +1,60 @@
+//! Adds one book that staff have typed. It takes a turn among the imports, so that no number gets two books.
+
+use super::{Importer, MAX_DRAWS, Stopped, send_to_home};
+use domain::message::ImportError;
+use domain::{Problem, ProblemKind};
+use serve::CallError;
+use std::time::{Duration, Instant};
+use stock::Fields;
+use stock::command::NewBook;
+use wire::book::EntryOutcome;
+
+/// Maximum time that staff wait for a running import.
+const MAX_WAIT: Duration = Duration::from_secs(10);
+
+impl Importer {
+    /// Adds a book under a free id, unless the shop has it. No other book is changed, and a retry is safe.
+    pub(crate) async fn enter(&mut self, fields: Fields, units: u64) -> Result<EntryOutcome, Problem> {
+        let ticket = self.ticket();
+        let began = Instant::now();
+        if !ticket.wait_for_turn(|| began.elapsed() < MAX_WAIT).await? {
+            return Err(busy());
+        }
+        ticket.hold_during(self.add_unless_known(fields, units)).await
+    }
+
+    async fn add_unless_known(&mut self, fields: Fields, units: u64) -> Result<EntryOutcome, Problem> {
+        if let Some(known) = self.fleet.find_by_number(&fields).await.map_err(to_problem)? {
+            return Ok(EntryOutcome::Exists(known));
+        }
+        for _ in 0..MAX_DRAWS {
+            let id = self.next_id().await.map_err(to_problem)?;
+            let book = NewBook { id, fields: fields.clone(), units: Some(units), drawn: true };
+            let path = format!("{}&typed=true", self.batch_path());
+            let answer =
+                send_to_home(self.fleet.caller.clone(), self.fleet.home_of(id).clone(), path, vec![book]).await;
+            if answer.shelved.map_err(to_problem)?.taken.is_empty() {
+                self.wait_until_synced().await;
+                return Ok(EntryOutcome::Added(id));
+            }
+        }
+        Err(busy())
+    }
+}
+
+fn busy() -> Problem {
+    Problem::from_message(409, ProblemKind::TooManyImports, ImportError::Running)
+}
+
+fn to_problem(error: CallError) -> Problem {
+    match error {
+        CallError::Refused { problem, .. } => *problem,
+        error => Problem::uncertain(503, ProblemKind::CatalogUnavailable, error.to_string()),
+    }
+}
+
+impl From<Stopped> for Problem {
+    fn from(stopped: Stopped) -> Self {
+        Self::uncertain(503, ProblemKind::CatalogUnavailable, stopped.to_string())
+    }
+}

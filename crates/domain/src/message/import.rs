@@ -1,0 +1,125 @@
+//! Messages about the course of an import, its rows, and the stock.
+
+use crate::{Isbn, ItemId};
+use serde::{Deserialize, Serialize};
+
+/// Why an upload or an import has ended early.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
+#[serde(rename_all = "kebab-case")]
+pub enum ImportError {
+    #[error("The file has more than {0} MiB. Import it in parts, or with `bookend catalog import`.")]
+    TooLarge(u64),
+    #[error("The disk of this catalog is full; nothing was imported.")]
+    DiskFull,
+    #[error("This catalog can't store the file; nothing was imported.")]
+    NotStored,
+    #[error("This catalog no longer has the file. Send it again.")]
+    FileGone,
+    #[error("Other files are being imported at this catalog; wait until one of them is done.")]
+    Busy,
+    #[error("This upload accepts no more data.")]
+    UploadClosed,
+    #[error("The upload was not completed.")]
+    UploadIncomplete,
+    #[error("The columns of the file were not chosen in time. Send it again.")]
+    ColumnsNotChosen,
+    #[error("It has bad rows, and nothing of it was imported. Correct them, or import the good ones.")]
+    BadRows,
+    #[error("The file could not be read.")]
+    Unreadable,
+    #[error("The file could not be read to its end.")]
+    EndUnreadable,
+    #[error("{0}; every catalog replica must be up for an import")]
+    ReplicaDown(String),
+    #[error("{0}; this replica keeps the queue of imports")]
+    QueueDown(String),
+    #[error("this import stalled, and another import began. Import the file again")]
+    LostTurn,
+    #[error("stopped after {0} books: {1}. Import the file again")]
+    Interrupted(u64, String),
+    #[error("An import is running. Save the book again when it is done.")]
+    Running,
+}
+
+/// The number by which a row names its book.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
+#[serde(rename_all = "kebab-case")]
+pub enum BookKey {
+    #[error("number {0}")]
+    Sku(String),
+    #[error("ISBN {0}")]
+    Isbn(Isbn),
+    #[error("id {0}")]
+    Id(ItemId),
+    #[error("no number")]
+    None,
+}
+
+/// What becomes of a row, compared with other rows and with the shop.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
+#[serde(rename_all = "kebab-case")]
+pub enum RowRemark {
+    #[error("{0} fields where the first line names {1}")]
+    Width(usize, usize),
+    #[error("a book needs an ISBN, a number of the shop's own (sku) or an id, by which it is found again")]
+    NoKey,
+    #[error("{0} is also in an earlier row")]
+    Duplicate(String),
+    #[error("{0} is the ISBN of the book in line {1} too: two books can't share one")]
+    SharedIsbn(Isbn, u32),
+    #[error("{0} is in record {1} too, and nothing has changed")]
+    SameRecord(Isbn, u32),
+    #[error("{0} is in record {1} too: it is imported there, with the changes of this record")]
+    Revision(Isbn, u32),
+    #[error("{0} is in record {1} too, as are more than {2} others: split the file")]
+    TooManyRevisions(Isbn, u32, usize),
+    #[error(
+        "{0} is in line {1} too: its unit is added there. To sell copies apart, give each a number in a column sku"
+    )]
+    FurtherCopy(Isbn, u32),
+    #[error(
+        "{0} is in line {1} too: its {2} units are added there. To sell copies apart, give each a number in a column sku"
+    )]
+    FurtherCopies(Isbn, u32, u64),
+    #[error("{0} is in line {1} too: it is not used. To sell copies apart, give each a number in a column sku")]
+    Unused(Isbn, u32),
+    #[error("is empty, and the shop does not have this book yet")]
+    EmptyInNewBook,
+    #[error("no book has {0}, and a new one needs a title")]
+    NeedsTitle(BookKey),
+    #[error("no book has {0}, and a new one needs a price")]
+    NeedsPrice(BookKey),
+    #[error("there is no book {0}, and a new one needs a title and a price")]
+    UnknownId(ItemId),
+    #[error("{0} is that of book {1}")]
+    KeyTaken(BookKey, ItemId),
+    #[error("{0:?} becomes {1:?}")]
+    Retitled(String, String),
+    #[error("{0:?} (book {1}), copies for sale: {2}")]
+    Deleted(String, ItemId, u64),
+    #[error("it deletes a book that this shop does not have")]
+    DeletesUnknown,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
+#[serde(rename_all = "kebab-case")]
+pub enum StockRemark {
+    #[error("item {0}: its stock changed during the count")]
+    CountOutdated(ItemId),
+    #[error("item {0}: {1}")]
+    CountFailed(ItemId, String),
+    #[error("Book {0}: {1} counted, {2} ordered, {3} for sale.")]
+    Counted(ItemId, u64, u64, u64),
+    #[error(
+        "Book {0}: {1} counted, {2} ordered, {3} for sale. Missing for orders: {4}. If you cancel an order, count the book again."
+    )]
+    CountedTooFew(ItemId, u64, u64, u64, u64),
+    #[error("Further books with ordered copies: {0}.")]
+    MoreWithOrders(usize),
+    #[error(
+        "Books that were counted with this same file before: {0}. They keep their stock, so that no sold copy comes back. Enter a new count on the book's page, or import a file with other content."
+    )]
+    CountedBefore(u64),
+    #[error("The item with id {0} has only {1} units left; the stock can't be negative")]
+    Negative(ItemId, u64),
+}

@@ -1,0 +1,103 @@
+//! What the record of changes says about actions that no other journal entry shows.
+//!
+//! Journals store these values beside their English text, so a variant keeps its name and its fields.
+
+use crate::OperatorName;
+use serde::{Deserialize, Serialize};
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
+#[serde(rename_all = "kebab-case")]
+pub enum Note {
+    /// The name of the setting, and excerpts of its old and its new text.
+    #[error("Changed the setting {0}.")]
+    Setting(String, String, String),
+    #[error("Added the administrator {0}.")]
+    AdministratorAdded(OperatorName),
+    #[error("Added the seller {0}.")]
+    SellerAdded(OperatorName),
+    #[error("Changed the role of {0} to administrator.")]
+    MadeAdministrator(OperatorName),
+    #[error("Changed the role of {0} to seller.")]
+    MadeSeller(OperatorName),
+    #[error("Set a new password for {0}.")]
+    PasswordChanged(OperatorName),
+    #[error("Removed the account of {0}.")]
+    AccountRemoved(OperatorName),
+    #[error("Created the API token {0}, which reads orders.")]
+    ReaderTokenCreated(OperatorName),
+    #[error("Created the API token {0}, which sells.")]
+    SellerTokenCreated(OperatorName),
+    #[error("Revoked the API token {0}.")]
+    TokenRevoked(OperatorName),
+    #[error("Erased the customer of order {0}.")]
+    CustomerErased(String),
+    #[error("The customer of order {0} erased their data.")]
+    ErasedByCustomer(String),
+    #[error("Downloaded the backup {0}.")]
+    BackupDownloaded(String),
+    #[error("Confirmed the date after a jump of the clock.")]
+    ClockConfirmed,
+    #[error("Dismissed the notice about the restore.")]
+    RestoreDismissed,
+    #[error("The data was restored from a backup. Order numbers continue after {0}.")]
+    Restored(String),
+    #[error("Sample books archived: {0}.")]
+    SamplesArchived(usize),
+    #[error("Sample books brought back: {0}.")]
+    SamplesBroughtBack(usize),
+    #[error("{0} counted, {1} ordered. Missing for orders: {2}.")]
+    Shortage(u64, u64, u64),
+    #[error("Layout of the carts {0}: {1} gets its part.")]
+    CartAdded(String, String),
+    #[error("Layout of the carts {0}: {1} is given up.")]
+    CartGivenUp(String, String),
+    #[error("Layout of the carts {0}: {1} gives its part to the others.")]
+    CartLeaving(String, String),
+    #[error("{0} began: {1} books.")]
+    ImportBegan(ImportName, u64),
+    #[error("{0}: {1}")]
+    ImportEnded(ImportName, ImportTotals),
+    #[error("{0} was cancelled: {1}")]
+    ImportCancelled(ImportName, ImportTotals),
+    #[error("{0} stopped before its end: {1}")]
+    ImportStopped(ImportName, ImportTotals),
+    /// Only in stored notes: a release has recorded the form of a book as an import.
+    #[error("A book was entered in the form.")]
+    FormEntered,
+    #[error("The form was saved.")]
+    FormSaved,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
+#[serde(rename_all = "kebab-case")]
+pub enum ImportName {
+    #[error("Import of {0}")]
+    File(String),
+    #[error("Import")]
+    Nameless,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
+#[serde(rename_all = "kebab-case")]
+pub enum ImportTotals {
+    #[error("{0} books added, {1} changed, {2} counted anew, {3} bad rows left out.")]
+    Complete(u64, u64, u64, u64),
+    #[error("{0} books added, {1} changed, {2} counted anew, {3} could not be counted, {4} bad rows left out.")]
+    PartlyCounted(u64, u64, u64, u64, u64),
+}
+
+impl Note {
+    /// Reads the value of a note. One of a later release is `None`: its text remains, and its entry must not be refused.
+    ///
+    /// # Errors
+    /// If it is no JSON.
+    pub fn if_known<'de, D: serde::Deserializer<'de>>(from: D) -> Result<Option<Self>, D::Error> {
+        Ok(serde_json::from_value(serde_json::Value::deserialize(from)?).ok())
+    }
+}
+
+impl ImportName {
+    pub fn new(file: &str) -> Self {
+        if file.is_empty() { Self::Nameless } else { Self::File(file.into()) }
+    }
+}
