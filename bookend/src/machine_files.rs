@@ -68,7 +68,6 @@ impl MachineFiles {
         Self { env_cfg, secrets, beside, ..Self::default() }
     }
 
-    /// Returns the files for a backup.
     pub(crate) fn into_backup(self) -> backup::ShopFiles {
         backup::ShopFiles { env_cfg: self.env_cfg, secrets: self.secrets, beside: self.beside }
     }

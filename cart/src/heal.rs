@@ -52,12 +52,7 @@ pub(crate) enum HealError {
     /// The other replica's object can never be merged with the one here. The message omits the object's name, because the name
     /// can grant access and logs are widely readable.
     #[error("a {} in bucket {} can't be merged with the local copy: {reason}", .key.kind(), Places::bucket_of(.key))]
-    Refused {
-        /// The object.
-        key: Key,
-        /// The reason.
-        reason: String,
-    },
+    Refused { key: Key, reason: String },
     /// This replica's own data can't be read.
     #[error(transparent)]
     Unreadable(#[from] replica::ReadError),

@@ -27,7 +27,6 @@ impl Store {
         replica::Exporter { kind: KIND, readers: self.readers().clone() }
     }
 
-    /// The object with this key, and its digest.
     pub(crate) async fn object(&self, key: Key) -> Result<Option<(Object, Digest)>, ReadError> {
         self.readers().read(move |data| tables::load(data, &key)).await
     }

@@ -29,7 +29,6 @@ pub(crate) struct ChangedBooks {
     spreading: Vec<Arc<Pending<()>>>,
 }
 
-/// A follower.
 pub(crate) struct Follower<T>(Arc<Pending<T>>);
 
 impl ChangedBooks {

@@ -40,7 +40,6 @@ const MAX_STARTUP_WAIT: Duration = Duration::from_millis(500);
 /// The operator's settings.
 #[derive(Clone, Debug)]
 pub struct Settings {
-    /// The mode of the cache.
     pub cache: CacheMode,
     /// The currency sign after prices, if the operator has named one.
     pub currency: Option<String>,

@@ -43,7 +43,6 @@ impl Catalogs {
         Self { fleet, homes, caller, queues, unanswered: Arc::default(), started: Instant::now() }
     }
 
-    /// The ready catalogs.
     pub(crate) fn ready(&self) -> Vec<Member> {
         self.fleet.ready()
     }

@@ -37,7 +37,6 @@ pub(crate) struct Store(Readers);
 /// A part of the orders that contain sales of one actor.
 #[derive(Debug, Default)]
 pub(crate) struct SoldBy {
-    /// The orders.
     pub(crate) orders: Vec<StoredOrder>,
     /// The actor's entry after which the next part begins; `None` after the last one.
     pub(crate) next: Option<u64>,

@@ -11,10 +11,8 @@ use std::collections::BTreeMap;
 /// Customers per read.
 const PART: u32 = 64;
 
-/// The copied orders.
 #[derive(Debug)]
 pub struct CopiedOrders {
-    /// Their number.
     pub orders: usize,
     /// The last entry of each catalog actor that they refer to.
     pub last_sales: BTreeMap<ActorId, u64>,

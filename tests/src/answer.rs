@@ -13,7 +13,6 @@ use std::time::{Duration, Instant};
 pub struct Answer {
     /// The HTTP status; 0 if no answer came. Then [`Answer::text`] has the reason.
     pub status: u16,
-    /// The headers.
     pub headers: Box<HeaderMap>,
     /// The body. Bytes that are not UTF-8 are replaced.
     pub text: String,

@@ -17,7 +17,6 @@ pub struct OrderRow {
     pub uuid: Uuid,
     /// The order's short number.
     pub number: u64,
-    /// The book.
     pub item: u32,
     /// The number of units.
     pub quantity: u64,

@@ -17,7 +17,6 @@ const STOCK: &str = "id,isbn,title,authors,topic,price,units\n\
 
 /// The shop and its orders.
 pub struct BusyDesk {
-    /// The shop.
     pub service: Service,
     /// An order to pack, one to ship, one to collect, and one that was handed over against its payment.
     pub orders: [PlacedOrder; 4],

@@ -22,7 +22,6 @@ pub struct Customer {
 /// A confirmed purchase.
 #[derive(Clone, Debug)]
 pub struct Bought {
-    /// The book.
     pub item: u32,
     /// The number of units.
     pub quantity: u64,

@@ -8,7 +8,6 @@ use std::sync::LazyLock;
 /// The callers that an operation allows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Guard {
-    /// All callers.
     Open,
     /// Callers with the cluster's token.
     Operator,
@@ -23,18 +22,15 @@ pub enum Style {
     Classic,
     /// Problems of RFC 9457.
     Problem,
-    /// HTML pages.
     Page,
 }
 
 /// One operation of one tier.
 #[derive(Clone, Debug)]
 pub struct Endpoint {
-    /// The tier.
     pub tier: Tier,
     /// The address. A part in braces is a parameter.
     pub path: String,
-    /// The methods.
     pub methods: Vec<String>,
     /// The callers that it allows.
     pub guard: Guard,

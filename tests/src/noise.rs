@@ -15,16 +15,13 @@ use serde_json::{Value, json};
 pub struct Credentials {
     /// The cluster's id.
     pub cluster: String,
-    /// Its token.
     pub token: String,
 }
 
 /// A generated request.
 #[derive(Clone, Debug)]
 pub struct Noise {
-    /// Its bytes.
     pub bytes: Vec<u8>,
-    /// Its method.
     pub method: String,
     /// Whether it is valid HTTP. If not, the answer does not need the endpoint's error format.
     pub is_http: bool,

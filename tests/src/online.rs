@@ -14,7 +14,6 @@ pub const API_URL: &str = "STRIPE_API_URL";
 
 /// A [`Service`] whose frontends call the double.
 pub struct PayingShop {
-    /// The shop.
     pub service: Service,
     /// Its payment provider.
     pub stripe: Double,

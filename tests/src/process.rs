@@ -28,7 +28,6 @@ impl Process {
         Self::from_command(command.stdin(Stdio::null()).stdout(output).stderr(errors))
     }
 
-    /// Returns the process id.
     pub(crate) fn id(&self) -> u32 {
         self.child.id()
     }

@@ -18,7 +18,6 @@ pub const STOCK: &str =
 
 /// The shop. Books 1 and 2 cost 10.70 each, with 20 copies; VAT is 7 %; a delivery to Germany costs 3.90.
 pub struct Service {
-    /// Its replicas.
     pub shop: Cluster,
     /// A browser that is signed in at the desk.
     pub desk: Customer,

@@ -8,7 +8,6 @@ use serde_json::{Value, json};
 /// The e-mail address of the customer of a [`PlacedOrder`].
 pub const EMAIL: &str = "ann@example.org";
 
-/// An order.
 pub struct PlacedOrder {
     /// The path of the customer's page.
     pub link: String,

@@ -29,7 +29,6 @@ const QUEUE_LENGTH: usize = 4096;
 
 type Answer<T> = oneshot::Sender<Result<T, WriteError>>;
 
-/// The writer thread.
 pub(crate) type WriterThread = JoinHandle<()>;
 
 enum Work {

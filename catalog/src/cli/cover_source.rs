@@ -15,7 +15,6 @@ use tokio::net::lookup_host;
 use tokio::process::Command;
 use url::{Host, Url};
 
-/// Maximum redirects.
 const MAX_REDIRECTS: usize = 3;
 /// Maximum seconds for one answer, and for its connection.
 const TIMEOUT_S: &str = "20";

@@ -401,7 +401,6 @@ impl Importer {
     }
 }
 
-/// Sends books to their home.
 async fn send_to_home(caller: Caller, home: Member, path: String, batch: Vec<NewBook>) -> Answer {
     let shelved = with_retries(|| caller.post(&home, &path, &batch, REQUEST_TIMEOUT)).await;
     Answer { home, batch, shelved }

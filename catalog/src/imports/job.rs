@@ -338,7 +338,6 @@ impl Job {
         status.notes.extend(notes);
     }
 
-    /// Changes the status.
     pub(super) fn update(&self, change: impl FnOnce(&mut Status)) {
         change(&mut self.state().status);
     }

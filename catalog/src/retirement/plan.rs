@@ -51,7 +51,6 @@ pub(super) enum PlanError {
         "item {item}: actor {actor}, which is gone too, made last sales of more units than it is known to have had, and may have had them from here"
     )]
     OthersFirst {
-        /// The book.
         item: ItemId,
         /// The other actor. Its replica must be retired in the same call.
         actor: ActorId,
@@ -61,7 +60,6 @@ pub(super) enum PlanError {
         "item {item}: the last sales need more units than are known, and actor {actor}, which is gone too, may have given them; retire its replica in the same call"
     )]
     UnitsElsewhere {
-        /// The book.
         item: ItemId,
         /// The other actor, which seems to have units of the book.
         actor: ActorId,

@@ -21,9 +21,7 @@ pub struct BackupFile {
     pub name: String,
     /// The second in which it was begun. It has all that the shop had confirmed before.
     pub at_ms: u64,
-    /// Its size.
     pub bytes: u64,
-    /// Whether it is encrypted.
     pub is_encrypted: bool,
     /// The replicas that it could not read, as far as the status of its machine tells.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -48,7 +46,6 @@ impl BackupDirectory {
         Self::new(settings.directory.clone().unwrap_or_else(|| paths.backups()), shop)
     }
 
-    /// Returns its path.
     pub fn path(&self) -> &Path {
         &self.path
     }

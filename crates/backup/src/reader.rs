@@ -92,7 +92,6 @@ impl<'a> BackupReader<'a> {
         Ok(Self { lines, header, journals: BTreeMap::new() })
     }
 
-    /// Returns the header.
     pub fn header(&self) -> &Header {
         &self.header
     }

@@ -96,7 +96,6 @@ impl StatusWriter {
         Ok(Self { path: paths.root().join(STATUS_FILE), status: BackupStatus::read(paths), _lock: lock })
     }
 
-    /// Returns the status.
     pub const fn status(&self) -> &BackupStatus {
         &self.status
     }

@@ -149,7 +149,6 @@ impl Rendition {
         }
     }
 
-    /// Returns the rendition with this name.
     pub fn named(name: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|rendition| rendition.name() == name)
     }

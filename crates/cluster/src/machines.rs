@@ -10,9 +10,7 @@ const CART_COPIES: usize = 3;
 /// A machine of a shop.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Machine<'a> {
-    /// Its address.
     pub ip: IpAddr,
-    /// Its replicas.
     pub members: Vec<&'a Member>,
     /// The tiers that stop if the machine fails: it has all their replicas, or too many of those that store one cart.
     pub stops: Vec<Tier>,

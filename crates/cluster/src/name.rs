@@ -16,7 +16,6 @@ pub enum Tier {
     Frontend,
     /// Books and stock.
     Catalog,
-    /// Orders.
     Order,
     /// Carts, lists and accounts. It is optional.
     Cart,
@@ -108,7 +107,6 @@ impl ReplicaName {
         &self.text
     }
 
-    /// Returns the tier of the replica.
     pub fn tier(&self) -> Tier {
         self.tier
     }

@@ -16,7 +16,6 @@ use crate::unattended::{AlarmSettings, BackupSettings, TrustedProxies};
 pub struct Member {
     /// The name, such as `catalogA` or `frontend`.
     pub name: ReplicaName,
-    /// Its tier.
     pub tier: Tier,
     /// Its letter, `A` to `Z`; `A` for `frontend`.
     pub letter: char,
@@ -131,7 +130,6 @@ impl Roster {
         self.members.iter().filter(move |member| member.tier == tier)
     }
 
-    /// Returns the member with this name.
     pub fn member(&self, name: &str) -> Option<&Member> {
         self.members.iter().find(|member| member.name.as_str() == name)
     }

@@ -228,23 +228,16 @@ pub enum SecretsError {
     /// Other users may have read the token.
     #[error("{} may be read by other users (mode {mode:04o}): run `chmod 600` on it. If they know it, replace it with `bookend secrets replace`", path.display())]
     Exposed {
-        /// The file.
         path: PathBuf,
         /// Its permission bits.
         mode: u32,
     },
     /// The content of the token file is invalid.
     #[error("{} does not hold a token (64 hexadecimal digits): restore it from a backup of the data directory", path.display())]
-    MalformedToken {
-        /// The file.
-        path: PathBuf,
-    },
+    MalformedToken { path: PathBuf },
     /// The content of the id file is invalid. It must not be deleted: with a new id, the replicas could not use their data.
     #[error("{} does not hold a cluster id (32 hexadecimal digits): restore it from a backup of the data directory", path.display())]
-    MalformedId {
-        /// The file.
-        path: PathBuf,
-    },
+    MalformedId { path: PathBuf },
     /// An error of the operating system.
     #[error("cannot {doing} {}: {reason}", path.display())]
     Io {

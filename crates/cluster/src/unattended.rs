@@ -17,7 +17,6 @@ const ALARM_AFTER: &str = "alarm_after";
 const ALARM_URL: &str = "alarm_url";
 const HEARTBEAT_URL: &str = "heartbeat_url";
 const TRUSTED_PROXIES: &str = "trusted_proxies";
-/// All keys.
 pub(crate) const KEYS: [&str; 9] = [
     BACKUP_DIR,
     BACKUP_EVERY,

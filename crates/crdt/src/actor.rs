@@ -17,7 +17,6 @@ pub struct BadActor;
 pub struct Actor(u128);
 
 impl Actor {
-    /// The actor with these bits.
     pub const fn from_bits(bits: u128) -> Self {
         Self(bits)
     }

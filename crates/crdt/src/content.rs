@@ -36,10 +36,7 @@ pub enum Content {
         items: Lines,
     },
     /// The content of an element set.
-    Elements {
-        /// The elements in the set.
-        elements: BTreeSet<String>,
-    },
+    Elements { elements: BTreeSet<String> },
 }
 
 #[cfg(test)]

@@ -31,12 +31,10 @@ impl ElementSet {
         Self { elements: BTreeMap::new() }
     }
 
-    /// Whether the element is in the set.
     pub fn contains(&self, element: &str) -> bool {
         self.elements.get(element).is_some_and(|word| word.present)
     }
 
-    /// The elements in the set.
     pub fn elements(&self) -> BTreeSet<String> {
         self.elements.iter().filter(|(_, word)| word.present).map(|(element, _)| element.clone()).collect()
     }

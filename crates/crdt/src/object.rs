@@ -28,7 +28,6 @@ pub enum PutError {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "type", rename_all = "lowercase")]
 pub enum Object {
-    /// A map of counters.
     Counters(CounterMap),
     /// A last-writer-wins element set.
     Elements(ElementSet),

@@ -18,7 +18,6 @@ impl Email {
     /// Maximum characters, surrounding blanks included.
     pub const MAX: usize = 254;
 
-    /// The address.
     pub fn as_str(&self) -> &str {
         &self.0
     }
@@ -137,7 +136,6 @@ pub struct Visitor {
 }
 
 impl Visitor {
-    /// A guest.
     pub const GUEST: Self = Self { signed_in: false, email: None };
 
     /// A visitor with an account.

@@ -14,9 +14,7 @@ pub enum AddressPart {
     Street,
     /// A flat, a company, or a "care of".
     Line2,
-    /// The postal code.
     PostalCode,
-    /// The town.
     City,
     /// The state or province.
     Region,

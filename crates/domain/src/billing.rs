@@ -18,7 +18,6 @@ pub use tariff::Tariff;
 /// Books and a delivery with their prices.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Charges {
-    /// The books.
     pub lines: Vec<SoldLine>,
     /// The price of the delivery.
     pub delivery: Money,

@@ -14,7 +14,6 @@ pub struct Booking {
     pub before: usize,
     /// The direction of the money.
     pub direction: Direction,
-    /// The amount.
     #[serde(deserialize_with = "range::count")]
     pub cents: u64,
     /// How it was paid; `None` if that was not recorded.
@@ -73,7 +72,6 @@ impl Booking {
 /// A booking of an order with its times, in Unix milliseconds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct RecordedBooking {
-    /// The booking.
     pub booking: Booking,
     /// When it was recorded.
     pub at_ms: u64,

@@ -62,15 +62,12 @@ impl fmt::Display for OperatorName {
     }
 }
 
-/// The kind of a change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum ChangeKind {
     /// An edit of a price or stock.
     Edit,
-    /// A stock-take.
     StockTake,
-    /// An import.
     Import,
     /// All sample books were archived or brought back.
     Samples,
@@ -85,9 +82,7 @@ pub enum ChangeKind {
 /// The cause of a change. The writer adds the time.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Cause {
-    /// The operator.
     pub by: OperatorName,
-    /// The kind.
     pub way: ChangeKind,
 }
 
@@ -97,7 +92,6 @@ pub struct ChangePlace {
     /// The time in Unix milliseconds, by the writer's clock.
     #[serde(deserialize_with = "moment")]
     pub at_ms: u64,
-    /// The actor.
     pub actor: ActorId,
     /// The number of the entry.
     #[serde(deserialize_with = "count")]
@@ -111,13 +105,11 @@ pub struct Change {
     pub place: ChangePlace,
     /// The replica that wrote it.
     pub replica: String,
-    /// The cause.
     pub cause: Cause,
     /// The book, if it is about one.
     pub item: Option<ItemId>,
     /// The current title of that book; empty without a book.
     pub title: String,
-    /// The change.
     pub what: Changed,
     /// The value of a [`Changed::Note`].
     #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "Note::if_known")]
@@ -143,10 +135,7 @@ pub enum Changed {
         now: Money,
     },
     /// A new book.
-    Added {
-        /// Its title.
-        title: String,
-    },
+    Added { title: String },
     /// Fields of a book.
     Fields(Vec<FieldChange>),
     /// A fulfilment step of an order.

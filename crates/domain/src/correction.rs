@@ -21,7 +21,6 @@ pub struct Correction {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum CustomerPart {
-    /// The name.
     Name,
     /// The e-mail address.
     Email,

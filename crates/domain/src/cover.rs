@@ -11,7 +11,6 @@ pub enum Media {
     Png,
     /// JPEG in JFIF or Exif.
     Jpeg,
-    /// WebP.
     Webp,
 }
 

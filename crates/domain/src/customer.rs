@@ -154,9 +154,7 @@ impl Order {
 /// A book as it was sold. Later changes of the book do not change an invoice.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SoldBook {
-    /// The title.
     pub title: String,
-    /// The ISBN.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub isbn: Option<Isbn>,
 }
@@ -170,7 +168,6 @@ pub struct SoldBook {
 pub struct PersonalText<const MAX: usize>(String);
 
 impl<const MAX: usize> PersonalText<MAX> {
-    /// The text.
     pub fn as_str(&self) -> &str {
         &self.0
     }

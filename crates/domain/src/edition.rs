@@ -38,7 +38,6 @@ impl Published {
         }
     }
 
-    /// The year.
     pub const fn year(self) -> u16 {
         self.year
     }
@@ -123,7 +122,6 @@ pub enum Format {
 }
 
 impl Format {
-    /// All formats.
     pub const ALL: [Self; 8] = [
         Self::Hardback,
         Self::Paperback,

@@ -32,7 +32,6 @@ pub struct Event {
     pub clock_ms: Option<u64>,
 }
 
-/// A kind of event.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum EventKind {
@@ -96,7 +95,6 @@ pub enum EventKind {
 /// A return of copies of one line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Return {
-    /// The book.
     pub item: ItemId,
     /// The copies of the line that were returned earlier. Two returns with the same number are one.
     pub before: u32,
@@ -173,7 +171,6 @@ impl Order {
         event.and_then(|event| event.clock_ms).map_or(at_ms, |clock_ms| clock_ms.min(at_ms))
     }
 
-    /// Whether the order has this event.
     pub fn has_event(&self, kind: &EventKind) -> bool {
         self.events.iter().any(|event| event.kind == *kind)
     }

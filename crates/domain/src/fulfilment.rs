@@ -88,7 +88,6 @@ pub struct FulfilmentStep {
 /// changes nothing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Remainder {
-    /// The book.
     pub item: ItemId,
     /// The number of copies.
     pub copies: u32,
@@ -122,13 +121,11 @@ pub fn reached(advances: &[FulfilmentStep]) -> Fulfilment {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct AdvanceOrder {
-    /// The order.
     pub order: OrderId,
     /// The state of the order as the caller knows it.
     pub from: Fulfilment,
     /// The requested state.
     pub to: Fulfilment,
-    /// The operator.
     #[serde(default)]
     pub by: OperatorName,
     /// The lines to reduce instead of a step to `to`. This is refused once the order is packed.

@@ -177,7 +177,6 @@ impl fmt::Display for OrderNumber {
 macro_rules! short_text {
     ($name:ident, $most:literal, $least:literal, $is_sound:ident, $what:literal) => {
         impl $name {
-            /// The text.
             pub fn as_str(&self) -> &str {
                 &self.0
             }
@@ -257,7 +256,6 @@ short_text!(
 );
 
 impl IdempotencyKey {
-    /// A new random key.
     pub fn fresh(random: Uuid) -> Self {
         Self(random.to_string())
     }

@@ -19,7 +19,6 @@ pub struct Stamp(pub u64, pub ActorId);
 /// A last-writer-wins value.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Register<T> {
-    /// The value.
     #[serde(rename = "v")]
     pub value: T,
     /// The time of the write, and the writer.
@@ -65,7 +64,6 @@ pub type Versions = BTreeMap<ActorId, u64>;
 pub struct ItemState {
     /// The book's id.
     pub id: ItemId,
-    /// Title.
     pub title: Register<String>,
     /// Authors, separated by `; `; empty if unknown.
     pub authors: Register<String>,
@@ -102,7 +100,6 @@ pub struct ItemState {
 }
 
 impl ItemState {
-    /// The tax class.
     pub fn tax_class(&self) -> TaxClass {
         self.tax_class.value.clone()
     }
@@ -217,7 +214,6 @@ impl ItemState {
 /// A topic and its number of titles.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct TopicCount {
-    /// The topic.
     pub topic: String,
     /// The number of titles.
     pub titles: u64,

@@ -40,7 +40,6 @@ impl ReplyCode {
     /// Maximum bytes.
     const MAX: usize = 20;
 
-    /// The codes.
     pub fn as_str(&self) -> &str {
         &self.0
     }

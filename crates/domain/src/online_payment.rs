@@ -47,7 +47,6 @@ pub enum PaymentEvent {
 /// The page on which the customer pays.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct PaymentPage {
-    /// Its session.
     pub session: ProviderId,
     /// Its address; `None` if the session had ended when the shop found it.
     pub url: Option<String>,
@@ -60,9 +59,7 @@ pub struct PaymentPage {
 pub struct Charge {
     /// The session in which it was paid.
     pub session: ProviderId,
-    /// The payment.
     pub payment: ProviderId,
-    /// The amount.
     #[serde(deserialize_with = "range::count")]
     pub cents: u64,
     /// Whether no real money moved.
@@ -72,9 +69,7 @@ pub struct Charge {
 /// Money that the provider pays back.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct OnlineRefund {
-    /// The refund.
     pub id: ProviderId,
-    /// The amount.
     #[serde(deserialize_with = "range::count")]
     pub cents: u64,
 }

@@ -21,19 +21,15 @@ pub enum OrderState {
     Settled,
 }
 
-/// An order.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Order {
-    /// The order.
     pub id: OrderId,
     /// Its short number.
     pub number: OrderNumber,
     /// Other numbers of the order, if disconnected replicas sold it more than once.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub also: Vec<OrderNumber>,
-    /// The customer.
     pub buyer: Buyer,
-    /// The sold lines.
     pub lines: Vec<SoldLine>,
     /// The time in Unix milliseconds.
     pub created_ms: u64,
@@ -43,7 +39,6 @@ pub struct Order {
     /// journal.
     #[serde(rename = "told")]
     pub confirmed: bool,
-    /// Its fulfilment steps.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub advances: Vec<FulfilmentStep>,
     /// The customer, delivery and payment; `None` for an anonymous order, which is collected by its number.
@@ -88,7 +83,6 @@ impl Order {
 /// The answer to a purchase. Repeated purchases get the same one, but `copies` and `state` may have grown.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Receipt {
-    /// The order.
     pub order: Order,
     /// The number of order replicas that have it on disk.
     pub copies: usize,
@@ -103,7 +97,6 @@ pub struct Receipt {
 pub struct ListPosition(pub u64, pub OrderId);
 
 impl ListPosition {
-    /// The position of this order.
     pub fn from_order(order: &Order) -> Self {
         Self(order.created_ms, order.id)
     }
@@ -141,9 +134,7 @@ pub type Outcome = Result<Receipt, Refused>;
 pub struct ClassicOrder {
     /// The order's short number.
     pub id: OrderNumber,
-    /// The order.
     pub uuid: OrderId,
-    /// The book.
     pub item_id: ItemId,
     /// The number of units.
     pub quantity: Quantity,

@@ -76,7 +76,6 @@ impl From<Basket> for Vec<Line> {
 /// A sold line with its price.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct SoldLine {
-    /// The book.
     pub item: ItemId,
     /// The number of units.
     pub quantity: Quantity,
@@ -87,12 +86,10 @@ pub struct SoldLine {
 /// A sale in a catalog's journal.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Sale {
-    /// The order.
     pub order: OrderId,
     /// The order's short number.
     #[serde(deserialize_with = "range::number")]
     pub number: OrderNumber,
-    /// The customer.
     pub buyer: Buyer,
     /// The lines, in the order of the [`Basket`].
     #[serde(deserialize_with = "range::lines")]
@@ -135,14 +132,12 @@ pub struct SaleRef {
 pub struct ListedSale {
     /// Number of the entry in its actor's journal.
     pub seq: u64,
-    /// The order.
     pub order: OrderId,
 }
 
 /// A sale as a journal records it, with the steps that its order has taken since.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RecordedSale {
-    /// The sale.
     pub sale: Sale,
     /// The journal entry of the sale.
     pub at: SaleRef,
@@ -163,9 +158,7 @@ impl RecordedSale {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Purchase {
-    /// The id of the order.
     pub order: OrderId,
-    /// The customer.
     pub buyer: Buyer,
     /// The books and their quantities.
     pub basket: Basket,
@@ -205,7 +198,6 @@ impl Purchase {
 /// A sale as the answer to a purchase. Repeated purchases get the same one.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CommittedSale {
-    /// The sale.
     pub sale: Sale,
     /// The journal entry of the sale.
     pub at: SaleRef,
@@ -230,7 +222,6 @@ pub enum Refused {
     },
     /// The units are at a replica that does not answer.
     HeldElsewhere {
-        /// The book.
         item: ItemId,
         /// The replica that holds the units.
         holder: String,
@@ -248,13 +239,11 @@ pub enum Refused {
     NotNow {
         /// The HTTP status: 503, or 507 if the disk is full.
         status: u16,
-        /// The reason.
         #[serde(rename = "why")]
         reason: String,
     },
     /// The purchase may have happened: a replica did not answer. Ask again for the same order.
     Unsure {
-        /// The reason.
         #[serde(rename = "why")]
         reason: String,
     },

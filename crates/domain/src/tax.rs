@@ -32,7 +32,6 @@ pub enum Exemption {
 }
 
 impl Exemption {
-    /// All reasons.
     pub const ALL: [Self; 6] = [
         Self::Export,
         Self::IntraCommunity,
@@ -58,7 +57,6 @@ impl Exemption {
 /// A rate, with its reason if it is zero.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Tax {
-    /// The rate.
     pub rate: TaxRate,
     /// Why the rate is zero.
     #[serde(default, skip_serializing_if = "Option::is_none")]

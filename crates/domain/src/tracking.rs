@@ -43,13 +43,10 @@ struct StoredTracking {
 /// The field of a tracking that is not valid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum TrackingError {
-    /// The carrier.
     #[error("A carrier has at most 40 characters, on one line.")]
     Carrier,
-    /// The number.
     #[error("A tracking number has at most 64 letters, digits and hyphens.")]
     Number,
-    /// The link.
     #[error("A tracking link begins with https://, and has at most 500 characters and no spaces.")]
     Link,
 }

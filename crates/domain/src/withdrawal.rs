@@ -15,7 +15,6 @@ pub enum Withdrawal {
     Lines(Vec<ItemId>),
     /// From some or all copies of each line.
     Copies {
-        /// The lines.
         lines: Vec<WithdrawnLine>,
         /// The day on which the customer sent it, if staff have recorded it from a letter.
         #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -26,7 +25,6 @@ pub enum Withdrawal {
 /// A line of a withdrawal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct WithdrawnLine {
-    /// The book.
     pub item: ItemId,
     /// The copies that the receipt names.
     pub quantity: Quantity,

@@ -11,7 +11,6 @@ use serde::{Deserialize, Serialize};
 /// The last own entry that may have been visible outside this process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Witness {
-    /// The writer.
     pub actor: ActorId,
     /// The end of its journal.
     pub head: Head,

@@ -84,11 +84,9 @@ impl Body {
 /// One entry of a journal.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Entry {
-    /// The writer.
     pub actor: ActorId,
     /// Its number and the hash of the chain up to it.
     pub head: Head,
-    /// The operation.
     pub body: Body,
 }
 
@@ -99,7 +97,6 @@ pub struct Entry {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Run {
-    /// The writer.
     pub actor: ActorId,
     /// The head just before the first of them.
     pub after: Head,

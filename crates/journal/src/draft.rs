@@ -15,9 +15,7 @@ pub enum RunError {
     /// An entry was written by a newer version, or by another tier.
     #[error("entry {seq} of {actor} can't be read: {reason}")]
     Unreadable {
-        /// The writer.
         actor: ActorId,
-        /// Its number.
         seq: u64,
         /// The parse error.
         reason: String,

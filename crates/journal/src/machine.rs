@@ -10,11 +10,8 @@ use std::marker::PhantomData;
 /// A journal entry with its parsed operation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Arrived<O> {
-    /// The writer.
     pub actor: ActorId,
-    /// Its number.
     pub seq: u64,
-    /// The operation.
     pub op: O,
 }
 

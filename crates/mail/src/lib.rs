@@ -67,20 +67,16 @@ pub struct Sender<'a> {
     pub user: &'a str,
     /// The user's password.
     pub password: &'a str,
-    /// The sender's name.
     pub name: &'a str,
-    /// The sender's address.
     pub address: &'a str,
 }
 
-/// A mail.
 #[derive(Clone)]
 pub struct Letter {
     /// The first part of the Message-ID. A repeated mail has the same one, so that mail programs can drop it.
     pub id: String,
     /// The recipient's address.
     pub to: String,
-    /// The subject.
     pub subject: String,
     /// The content as plain text.
     pub text: String,

@@ -22,7 +22,6 @@ impl BootId {
         getrandom::u64().map(Self)
     }
 
-    /// Returns the id with these bits.
     pub const fn from_bits(bits: u64) -> Self {
         Self(bits)
     }

@@ -12,7 +12,6 @@ pub struct Timing {
     pub answer: Duration,
     /// Pause after the first failure. It doubles with each further one.
     pub first_pause: Duration,
-    /// Maximum pause.
     pub longest_pause: Duration,
     /// Delay after a change before the list is read again, so that frequent changes cause few reads.
     pub settle: Duration,

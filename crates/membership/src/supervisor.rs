@@ -64,7 +64,6 @@ pub(crate) enum Event {
     Elapsed,
 }
 
-/// The state of the session.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum SessionState {
     /// There is none, or it was dropped.

@@ -34,9 +34,7 @@ pub enum Command {
     Relist(OrderId),
     /// Add an event to an order, if the order accepts it.
     Event {
-        /// The order.
         order: OrderId,
-        /// The event.
         request: EventRequest,
         /// The series of document numbers that this actor writes now.
         series: String,

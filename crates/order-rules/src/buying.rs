@@ -78,7 +78,6 @@ impl PurchaseError {
 pub enum BuyingStep<R> {
     /// Ask this order replica.
     Ask {
-        /// The replica.
         replica: R,
         /// How it is asked.
         pace: Pace,
@@ -88,7 +87,6 @@ pub enum BuyingStep<R> {
     },
     /// Wait until an order replica is ready, for this time at most.
     Wait(Duration),
-    /// Done.
     Done(Result<Box<Receipt>, PurchaseError>),
 }
 

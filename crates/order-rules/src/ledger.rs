@@ -32,26 +32,11 @@ pub enum Op {
         confirmed: bool,
     },
     /// An event of an order that another actor has placed. It repeats the sale, because a replica may read it first.
-    Event {
-        /// The sale.
-        recorded: RecordedSale,
-        /// The event.
-        event: Event,
-    },
+    Event { recorded: RecordedSale, event: Event },
     /// Steps of an order whose sale is in an earlier entry of the same journal. Every reader has that entry.
-    Steps {
-        /// The order.
-        order: OrderId,
-        /// Its steps.
-        advances: Vec<FulfilmentStep>,
-    },
+    Steps { order: OrderId, advances: Vec<FulfilmentStep> },
     /// An event of an order whose sale is in an earlier entry of the same journal.
-    Note {
-        /// The order.
-        order: OrderId,
-        /// The event.
-        event: Event,
-    },
+    Note { order: OrderId, event: Event },
 }
 
 impl Op {
@@ -111,7 +96,6 @@ pub fn join(other: Order, new: Order) -> Order {
 /// An order as an order replica stores it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StoredOrder {
-    /// The order.
     pub order: Order,
     /// The journal entries of order replicas that contain it.
     pub placed: BTreeSet<(ActorId, u64)>,

@@ -18,7 +18,6 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Tab {
-    /// Every order.
     #[default]
     All,
     /// Orders that staff can pack now.
@@ -44,7 +43,6 @@ impl Tab {
     pub const MAIN: [Self; 7] =
         [Self::All, Self::ToPack, Self::ToShip, Self::ToCollect, Self::OnHold, Self::Withdrawals, Self::Closed];
 
-    /// Every list.
     pub fn all() -> impl Iterator<Item = Self> {
         Self::MAIN.into_iter().chain(Fulfilment::ALL.map(Self::State)).chain(ToDo::ALL.map(Self::ToDo))
     }
@@ -107,7 +105,6 @@ impl Tab {
 pub struct WorkPosition {
     /// Since when the order waits, in Unix milliseconds.
     pub since_ms: u64,
-    /// The order's number.
     pub number: OrderNumber,
 }
 
@@ -171,7 +168,6 @@ impl PaymentFilter {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct OrderFilter {
-    /// The list.
     pub tab: Tab,
     /// Only orders that were placed on these days.
     pub period: Option<Period>,

@@ -39,11 +39,9 @@ impl Period {
 /// An amount with tax, and the tax in it, in cents. Refunds and credit notes are negative.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct TaxedAmount {
-    /// The rate.
     pub tax: Option<Tax>,
     /// The amount with tax.
     pub gross: i64,
-    /// The tax.
     pub tax_cents: i64,
 }
 
@@ -72,7 +70,6 @@ pub struct Takings {
     /// Whether the payment provider was in test mode, so that no real money moved.
     #[serde(default)]
     pub is_test: bool,
-    /// The sum.
     pub amount: TaxedAmount,
 }
 
@@ -92,9 +89,7 @@ pub struct Day {
 pub struct ListedDocument {
     /// The day of its issue.
     pub day: Date,
-    /// Its order.
     pub order: OrderNumber,
-    /// Whether it is an invoice.
     pub is_invoice: bool,
     /// Where the goods went.
     pub place: PlaceOfSupply,

@@ -25,7 +25,6 @@ const NATIONAL_DIGITS: usize = 10;
 #[serde(transparent)]
 pub struct Term(pub i64);
 
-/// The terms of a customer.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct CustomerTerms {
@@ -41,13 +40,11 @@ pub struct CustomerTerms {
 pub struct Search {
     /// The number of an invoice or credit note.
     pub document: Option<String>,
-    /// The number of an order.
     pub number: Option<OrderNumber>,
     /// Customers who have all terms of one of these sets.
     pub customers: Vec<BTreeSet<Term>>,
     /// Books that were sold under a title with these words, or with this ISBN.
     pub title_words: Vec<String>,
-    /// Further books.
     pub books: Vec<ItemId>,
     /// An order that is left out.
     pub except: Option<OrderNumber>,

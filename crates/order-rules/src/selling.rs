@@ -31,7 +31,6 @@ pub enum SellingStep<R> {
     Ask(R),
     /// Wait, then start a new round.
     Wait(Wait),
-    /// Done.
     Done(Result<CommittedSale, Refused>),
 }
 
@@ -40,7 +39,6 @@ pub enum SellingStep<R> {
 pub struct Wait {
     /// The replica to wait for; any if it is `None`.
     pub holder: Option<String>,
-    /// Maximum duration.
     pub most: Duration,
     /// Additional delay afterwards.
     pub pause: Duration,

@@ -102,7 +102,6 @@ pub enum ToDo {
 }
 
 impl ToDo {
-    /// All reasons.
     pub const ALL: [Self; 11] = [
         Self::Withdrawal,
         Self::Refund,
@@ -303,7 +302,6 @@ pub fn lapse_ms(order: &Order) -> Option<u64> {
     advance_payment::lapse_ms(order).or_else(|| uncollected::lapse_ms(order))
 }
 
-/// Whether the order has this task.
 pub fn is_open(order: &Order, task: Task) -> bool {
     tasks(order).iter().any(|(open, _)| *open == task)
 }

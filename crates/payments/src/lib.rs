@@ -33,11 +33,9 @@ pub struct SessionRequest {
 /// A line on the payment page.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Item {
-    /// Its name.
     pub name: String,
     /// The price of one, in hundredths, also in a currency without decimals.
     pub cents: u64,
-    /// How many.
     pub quantity: u32,
 }
 

@@ -16,7 +16,6 @@ type Subsets<'s> = BTreeMap<FontId, Subset<'s>>;
 /// What a file says about itself.
 #[derive(Clone, Copy, Debug)]
 pub struct Metadata<'a> {
-    /// The title.
     pub title: &'a str,
     /// The language, as a tag such as `de`.
     pub language: &'a str,

@@ -15,7 +15,6 @@ pub enum Typeface {
     Sans,
     /// Without serifs, and bold.
     Bold,
-    /// With serifs.
     Serif,
 }
 

@@ -17,11 +17,9 @@ const LEADING: f32 = 1.42;
 /// How a text is set.
 #[derive(Clone, Copy, Debug)]
 pub struct Style {
-    /// The typeface.
     pub typeface: Typeface,
     /// The font size in points.
     pub size: f32,
-    /// The colour.
     pub color: Color,
 }
 

@@ -38,7 +38,6 @@ impl Weight {
         self.0
     }
 
-    /// The weight in units.
     pub fn units(self) -> f64 {
         f64::from(self.0) / f64::from(Self::ONE.0)
     }

@@ -34,7 +34,6 @@ pub struct Balance {
 /// The load of a member.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Load {
-    /// Its name.
     pub member: String,
     /// Number of copies that it holds.
     pub copies: usize,

@@ -9,7 +9,6 @@ use std::fmt;
 /// Where a parcel goes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Destination {
-    /// The country.
     pub country: Country,
     /// The code of the state or province, such as `IL`.
     pub region: Option<String>,
@@ -36,9 +35,7 @@ impl fmt::Display for Destination {
 /// What a delivery to a country costs.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DeliveryCost {
-    /// The country.
     pub country: Country,
-    /// The prices.
     pub tariff: Tariff,
 }
 

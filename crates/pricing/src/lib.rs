@@ -31,7 +31,6 @@ pub struct Pricing {
 pub struct QuoteLine {
     /// The article, its copies and their price.
     pub line: SoldLine,
-    /// Its tax class.
     pub class: TaxClass,
 }
 

@@ -8,7 +8,6 @@ const MAX: usize = 10_000;
 /// The keys to send to one replica in one request.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Due<R, K> {
-    /// The receiver.
     pub to: R,
     /// The keys. The number distinguishes a hint from a later one for the same key.
     pub keys: Vec<(K, u64)>,

@@ -24,7 +24,6 @@ pub struct QuorumWriteError {
 pub enum WriteStep<R> {
     /// Send the value to this replica, then report the result.
     Send {
-        /// The receiver.
         to: R,
         /// The replica that the receiver keeps the value for; `None` if the receiver holds the key itself.
         keeps_for: Option<R>,

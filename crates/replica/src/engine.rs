@@ -286,7 +286,6 @@ impl Shared {
 }
 
 impl Transaction<'_> {
-    /// The data in this transaction.
     pub(crate) fn data(&self) -> &dyn Data {
         match self {
             Self::Own(transaction) => &**transaction,

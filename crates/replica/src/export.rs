@@ -39,9 +39,7 @@ pub struct Holders {
 
 /// A query of a backup.
 pub trait ExportQuery: Serialize + DeserializeOwned + Send + 'static {
-    /// Its endpoint.
     const PATH: &'static str;
-    /// Its result.
     type Reply: Serialize + DeserializeOwned + Send + 'static;
 
     /// Runs it.
@@ -59,7 +57,6 @@ pub struct OverviewQuery {}
 /// What a replica has at one moment.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct Overview {
-    /// Its journals.
     pub held: Held,
     /// The currency, in a catalog.
     pub currency: Option<serde_json::Value>,
@@ -71,7 +68,6 @@ pub struct Overview {
 #[derive(Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct EntriesQuery {
-    /// The writer.
     pub actor: ActorId,
     /// The last entry that the caller has.
     pub after: u64,

@@ -31,7 +31,6 @@ pub(crate) enum CopyError {
     /// A file can't be read or written.
     #[error("{}: {error}", path.display())]
     File {
-        /// The file.
         path: PathBuf,
         /// The error of the operating system.
         error: io::Error,
@@ -39,27 +38,16 @@ pub(crate) enum CopyError {
     /// The file exists already, and would be lost.
     #[error("{} is there already: {advice}", path.display())]
     There {
-        /// The file.
         path: PathBuf,
         /// What the operator can do.
         advice: &'static str,
     },
     /// The database reported an error.
     #[error("{}: {error}", path.display())]
-    Database {
-        /// The file.
-        path: PathBuf,
-        /// The error.
-        error: rusqlite::Error,
-    },
+    Database { path: PathBuf, error: rusqlite::Error },
     /// The file is no usable backup.
     #[error("{} can't be used: {reason}", path.display())]
-    Unfit {
-        /// The file.
-        path: PathBuf,
-        /// The reason.
-        reason: String,
-    },
+    Unfit { path: PathBuf, reason: String },
 }
 
 impl From<CopyError> for serve::command_line::Fatal {

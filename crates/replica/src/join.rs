@@ -12,7 +12,6 @@ use std::time::Duration;
 /// Time between two progress messages.
 const REPORT_INTERVAL: Duration = Duration::from_secs(2);
 
-/// The result.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Joined {
     /// The number of entries held now.

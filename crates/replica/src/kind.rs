@@ -14,7 +14,6 @@ pub type SecretCheck = fn(&dyn Data, &Token) -> sql::Result<bool>;
 /// The data of a tier's replicas.
 #[derive(Clone, Copy, Debug)]
 pub struct Kind {
-    /// The tier.
     pub tier: Tier,
     /// The database's file name.
     pub file: &'static str,
@@ -37,7 +36,6 @@ pub struct Kind {
 /// Data with a journal.
 #[derive(Clone, Copy, Debug)]
 pub struct Journalled {
-    /// The data.
     pub kind: Kind,
     /// The other tier whose replicas can report which entries of a journal they have seen.
     pub evidence: Option<Tier>,
@@ -55,7 +53,6 @@ impl Kind {
         if is_shared { Err(OpenError::InPostgres(config.member.name.clone())) } else { Ok(()) }
     }
 
-    /// The place of a replica's data.
     pub fn place(&self, config: &ReplicaConfig) -> DataPlace {
         DataPlace::new(*self, &config.paths, &config.member.name, config.roster.store())
     }

@@ -35,7 +35,6 @@ pub enum CatchUpError {
 /// Delay before the next push to a peer that accepted nothing.
 const PAUSE: Duration = Duration::from_millis(200);
 
-/// The result of a push.
 enum PushResult {
     /// The peer has new entries.
     Accepted,
@@ -92,7 +91,6 @@ impl<M: Stored> Links<M> {
         self.fleet.members().iter().filter(near).map(|peer| peer.name.to_string()).collect()
     }
 
-    /// The peers that are ready.
     pub fn ready_peers(&self) -> Vec<Member> {
         self.fleet.ready()
     }

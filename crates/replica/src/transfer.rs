@@ -42,7 +42,6 @@ impl Source {
 
 /// A replica that gets the journals of a backup or of a closed shop.
 pub struct Copied<S: Stored> {
-    /// The replica.
     pub replica: Replica<S>,
     /// The actors that wrote last at the sources. All their entries are here.
     pub complete: BTreeSet<ActorId>,

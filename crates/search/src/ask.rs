@@ -16,9 +16,7 @@ pub struct Filters {
     pub topic: Option<String>,
     /// Only this language. An empty text selects books whose language is unknown.
     pub language: Option<String>,
-    /// Minimum price.
     pub min_price: Option<Money>,
-    /// Maximum price.
     pub max_price: Option<Money>,
     /// Only books in stock, or only those that are sold out.
     pub available: Option<bool>,
@@ -41,7 +39,6 @@ pub enum Sort {
 }
 
 impl Sort {
-    /// All orders.
     pub const ALL: [Self; 5] = [Self::Relevance, Self::PriceUp, Self::PriceDown, Self::Title, Self::Newest];
 
     /// Returns its name in a URL.
@@ -70,7 +67,6 @@ impl FromStr for Sort {
 pub struct IndexRequest {
     /// The words to search for.
     pub query: Query,
-    /// The filters.
     pub filters: Filters,
     /// The order of the results.
     pub sort: Sort,

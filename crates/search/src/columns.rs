@@ -112,7 +112,6 @@ pub(crate) struct Dictionary {
 }
 
 impl Columns {
-    /// Reads the columns of a segment.
     pub(crate) fn read(segment: &SegmentReader, dictionary: &mut Dictionary) -> Result<Self, IndexError> {
         let fast = segment.fast_fields();
         let numbers = |field| fast.u64(field).map(|column| column.first_or_default_col(0));

@@ -36,9 +36,7 @@ pub struct Cursor {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(untagged)]
 pub(crate) enum Key {
-    /// A number.
     Number(u64),
-    /// A title.
     Title(String),
 }
 

@@ -14,7 +14,6 @@ const SORT_KEY_LETTERS: usize = 48;
 pub struct Document {
     /// The id of the book.
     pub id: ItemId,
-    /// Title.
     pub title: String,
     /// Authors, in any format; empty if unknown.
     pub authors: String,
@@ -22,7 +21,6 @@ pub struct Document {
     pub isbn: String,
     /// Publisher; empty if unknown.
     pub publisher: String,
-    /// Topic.
     pub topic: String,
     /// ISO 639-1 code of the language; empty if unknown.
     pub language: String,

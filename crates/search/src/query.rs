@@ -30,10 +30,8 @@ const STOP_WORDS: [&str; 56] = [
 /// Why a query is refused.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum QueryError {
-    /// It is too long.
     #[error("that is longer than {MAX_LENGTH} bytes: try a few words of it")]
     TooLong,
-    /// It has too many words.
     #[error("that is more than {MAX_WORDS} words: try a few of them")]
     TooManyWords,
 }

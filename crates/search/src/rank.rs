@@ -63,7 +63,6 @@ pub(crate) struct Numbers {
     pub(crate) price: u32,
     /// The year of first publication.
     pub(crate) year: Option<i16>,
-    /// The id.
     pub(crate) id: ItemId,
 }
 

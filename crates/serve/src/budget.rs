@@ -6,7 +6,6 @@
 /// Thousandths of a retry. Integers are exact: a thousand deposits of 0.2 are 200 retries.
 type Thousandths = u64;
 
-/// One retry.
 const ONE_RETRY: Thousandths = 1000;
 
 /// A token bucket: first calls add to it, retries take from it.

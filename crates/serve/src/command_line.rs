@@ -10,7 +10,6 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 use std::time::Duration;
 
-/// Timeout of a probe.
 const PROBE_TIMEOUT: Duration = Duration::from_secs(1);
 
 /// The shop.
@@ -27,13 +26,11 @@ pub struct ShopArgs {
 /// A replica and its shop.
 #[derive(Debug)]
 pub struct ReplicaConfig {
-    /// All replicas.
     pub roster: Roster,
     /// The layout of the data directory.
     pub paths: Paths,
     /// The secrets of the cluster.
     pub secrets: Secrets,
-    /// The replica.
     pub member: Member,
 }
 

@@ -14,7 +14,6 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Access {
-    /// All callers.
     Open,
     /// Callers with the cluster's token.
     Operator,
@@ -30,7 +29,6 @@ pub enum Errors {
     Classic,
     /// Problems of RFC 9457.
     Problem,
-    /// HTML pages.
     Page,
 }
 
@@ -132,7 +130,6 @@ impl Endpoint {
         self.operation(&["GET"], attach(web::get(), handler))
     }
 
-    /// Adds POST.
     #[must_use]
     pub fn post<F, Args>(self, handler: F) -> Self
     where
@@ -143,7 +140,6 @@ impl Endpoint {
         self.operation(&["POST"], attach(web::post(), handler))
     }
 
-    /// Adds PUT.
     #[must_use]
     pub fn put<F, Args>(self, handler: F) -> Self
     where
@@ -154,7 +150,6 @@ impl Endpoint {
         self.operation(&["PUT"], attach(web::put(), handler))
     }
 
-    /// Adds DELETE.
     #[must_use]
     pub fn delete<F, Args>(self, handler: F) -> Self
     where

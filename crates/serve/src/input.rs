@@ -33,21 +33,18 @@ pub struct Query<T>(pub T);
 pub struct Form<T>(pub T);
 
 impl<T> Json<T> {
-    /// The value.
     pub fn into_inner(self) -> T {
         self.0
     }
 }
 
 impl<T> Query<T> {
-    /// The value.
     pub fn into_inner(self) -> T {
         self.0
     }
 }
 
 impl<T> Form<T> {
-    /// The value.
     pub fn into_inner(self) -> T {
         self.0
     }

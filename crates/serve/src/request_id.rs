@@ -55,7 +55,6 @@ impl RequestId {
         self.0.to_str().expect("a request id is sane")
     }
 
-    /// Returns the id as a header value.
     pub fn header(&self) -> HeaderValue {
         self.0.clone()
     }

@@ -43,7 +43,6 @@ pub struct Server {
     pub certificate: Option<Arc<Certificate>>,
     /// The state that `/readyz` returns.
     pub readiness: Readiness,
-    /// Its limits.
     pub limits: Limits,
 }
 

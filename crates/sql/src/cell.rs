@@ -8,11 +8,9 @@ use sqlx::{Decode, Row as _, TypeInfo, ValueRef as _};
 /// The value of a column.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Cell<'r> {
-    /// No value.
     Null,
     /// A number, or a Boolean as 0 or 1.
     Int(i64),
-    /// A text.
     Text(&'r str),
     /// Bytes.
     Bytes(&'r [u8]),

@@ -8,7 +8,6 @@ pub type Result<T, E = Error> = std::result::Result<T, E>;
 /// Why data could not be read or written.
 #[derive(Debug, thiserror::Error)]
 pub enum Error {
-    /// An error of SQLite.
     #[error(transparent)]
     Sqlite(#[from] rusqlite::Error),
     /// An error of PostgreSQL, or of the connection to it.
@@ -22,12 +21,7 @@ pub enum Error {
     Unusable(String),
     /// A column has a value that this program can't have written.
     #[error("column {column}: {error}")]
-    Damaged {
-        /// The column.
-        column: String,
-        /// The reason.
-        error: Box<dyn StdError + Send + Sync>,
-    },
+    Damaged { column: String, error: Box<dyn StdError + Send + Sync> },
     /// A query returned no row although it always has one.
     #[error("a query returned nothing")]
     NoRow,

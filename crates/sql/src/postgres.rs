@@ -49,7 +49,6 @@ impl Changes {
 /// Statements that create the tables of a schema, and later change them.
 #[derive(Clone, Copy, Debug)]
 pub struct SharedTables {
-    /// The schema.
     pub schema: &'static str,
     /// The statements for each version. Append only.
     pub steps: &'static [&'static str],

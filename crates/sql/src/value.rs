@@ -5,11 +5,9 @@ use std::borrow::Cow;
 /// A parameter. `None` is `null`, which needs a type in PostgreSQL.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Value<'v> {
-    /// A number.
     Int(Option<i64>),
     /// A Boolean. SQLite stores 0 or 1.
     Bool(Option<bool>),
-    /// A text.
     Text(Option<Cow<'v, str>>),
     /// Bytes.
     Bytes(Option<Cow<'v, [u8]>>),
@@ -20,7 +18,6 @@ pub trait Valued {
     /// The `null` of this type.
     const NULL: Value<'static>;
 
-    /// The parameter.
     fn value(&self) -> Value<'_>;
 }
 

@@ -6,7 +6,6 @@ use domain::{ItemId, range};
 /// The effect of an adjustment, by its reference, so that a repeated request changes nothing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Reference {
-    /// The book.
     pub item: ItemId,
     /// The number of added units; negative for removed ones.
     pub delta: i64,
@@ -26,17 +25,13 @@ pub enum Adjusted {
 pub enum AdjustError {
     /// The shop does not have this book.
     #[error("Item with id {item} not found in the catalog server.")]
-    NoSuchItem {
-        /// The book.
-        item: ItemId,
-    },
+    NoSuchItem { item: ItemId },
     /// The reference was used before, for another change.
     #[error("this Idempotency-Key was used before, for another change; use a new key")]
     OtherUse,
     /// It would remove more units than this replica holds.
     #[error("item {item} has {held} units here, {missing} too few")]
     Short {
-        /// The book.
         item: ItemId,
         /// The number of units here.
         held: u64,

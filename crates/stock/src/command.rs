@@ -22,7 +22,6 @@ pub enum Command {
     Give(TransferRequest),
     /// Add or remove units, once for each reference.
     Adjust {
-        /// The book.
         item: ItemId,
         /// The number of added units; negative for removed ones.
         delta: i64,
@@ -31,7 +30,6 @@ pub enum Command {
     },
     /// Book the result of a count of the shelf, once for each reference.
     BookCount {
-        /// The book.
         item: ItemId,
         /// The number of copies that were found; negative for missing ones.
         difference: i64,
@@ -40,23 +38,19 @@ pub enum Command {
     },
     /// Set the number of units for sale.
     TakeStock {
-        /// The book.
         item: ItemId,
         /// The counted number of units.
         count: u64,
-        /// A new reference.
         reference: String,
     },
     /// Change the price or other fields of a book.
     Set {
-        /// The book.
         item: ItemId,
         /// The fields that change.
         fields: Fields,
     },
     /// Advance an order by one fulfilment step. Repeated, it changes nothing.
     Advance {
-        /// The order.
         order: OrderId,
         /// Its state, as the caller knows it.
         from: Fulfilment,
@@ -67,7 +61,6 @@ pub enum Command {
     },
     /// Cancel copies of an order that is not packed yet. Repeated, it changes nothing.
     CancelLines {
-        /// The order.
         order: OrderId,
         /// Its state, as the caller knows it.
         from: Fulfilment,
@@ -78,7 +71,6 @@ pub enum Command {
     },
     /// Set or remove a book's own cover. The image is stored with the entry that names it.
     Cover {
-        /// The book.
         item: ItemId,
         /// The cover; `None` removes it.
         image: Option<Image>,
@@ -89,7 +81,6 @@ pub enum Command {
     Shelve(Vec<NewBook>),
     /// Retire an actor at this entry. A repetition writes another entry without an effect.
     Retire {
-        /// The actor.
         actor: ActorId,
         /// The last entry that counts.
         end: Head,
@@ -98,7 +89,6 @@ pub enum Command {
     Inherit {
         /// The retired actor.
         from: ActorId,
-        /// The books.
         items: Vec<ItemId>,
     },
     /// Adopt sales of retired actors that are in orders but in no journal, with their units. This has to come before
@@ -106,7 +96,6 @@ pub enum Command {
     Adopt {
         /// The retired actors.
         from: Vec<ActorId>,
-        /// The sales.
         sales: Vec<RecordedSale>,
         /// The books whose missing units may be added for these sales, because only a lost delivery explains them.
         lost_deliveries: BTreeSet<ItemId>,
@@ -117,13 +106,11 @@ pub enum Command {
     Note {
         /// The book that it is about, if any.
         item: Option<ItemId>,
-        /// The text.
         text: Text,
         note: Option<Note>,
     },
     /// A command with its cause, which its entries will contain.
     Caused {
-        /// The cause.
         cause: Cause,
         /// The command, which has no cause of its own.
         command: Box<Command>,
@@ -147,7 +134,6 @@ impl Command {
 pub struct Image {
     /// Its hash, format and size.
     pub cover: Cover,
-    /// The image.
     pub bytes: Arc<[u8]>,
 }
 
@@ -161,7 +147,6 @@ impl fmt::Debug for Image {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct NewBook {
-    /// Its id.
     pub id: ItemId,
     /// Its fields. A new book needs a title and a price; without a topic it is [`UNSORTED`]. A known one keeps what is omitted.
     pub fields: Fields,
@@ -286,7 +271,6 @@ pub enum NotSold {
 /// Missing units of one book, and which actors hold some.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Lack {
-    /// The book.
     pub item: ItemId,
     /// The number of units here.
     pub held: u64,
@@ -299,7 +283,6 @@ pub struct Lack {
 /// An actor that holds units.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Holder {
-    /// The actor.
     pub actor: ActorId,
     /// The number of its units, as far as known here.
     pub units: u64,

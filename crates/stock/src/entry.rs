@@ -22,7 +22,6 @@ pub enum Op {
     },
     /// Adds new units to the shop.
     Mint {
-        /// The book.
         item: ItemId,
         /// The number of units.
         #[serde(deserialize_with = "range::count")]
@@ -36,7 +35,6 @@ pub enum Op {
     },
     /// Removes units that were not sold.
     Burn {
-        /// The book.
         item: ItemId,
         /// The number of units.
         #[serde(deserialize_with = "range::count")]
@@ -50,7 +48,6 @@ pub enum Op {
     },
     /// Transfers units to another actor. The amount is a running total, so a lost answer can be asked for again.
     Give {
-        /// The book.
         item: ItemId,
         /// The receiving actor.
         to: ActorId,
@@ -67,7 +64,6 @@ pub enum Op {
     },
     /// Advances an order by one fulfilment step. A cancelled order returns the units of the writer's own sale to the stock.
     Advance {
-        /// The order.
         order: OrderId,
         /// The new state.
         to: Fulfilment,
@@ -80,7 +76,6 @@ pub enum Op {
     },
     /// Cancels copies of one line of an order, and returns those units of the writer's own sale to the stock.
     CancelLine {
-        /// The order.
         order: OrderId,
         /// The book of the line.
         item: ItemId,
@@ -103,7 +98,6 @@ pub enum Op {
     },
     /// Takes over units of an actor that this writer has retired.
     Inherit {
-        /// The book.
         item: ItemId,
         /// The retired actor.
         from: ActorId,
@@ -113,7 +107,6 @@ pub enum Op {
     },
     /// Changes fields of a book.
     Set {
-        /// The book.
         item: ItemId,
         /// Hybrid logical clock in milliseconds. Together with the writer it is the stamp of each changed field.
         #[serde(deserialize_with = "range::count")]
@@ -135,12 +128,10 @@ pub enum Op {
         /// The book that it is about, if any.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         item: Option<ItemId>,
-        /// The text.
         text: Text,
         /// The same as a value. Entries of format 3 and before have only the text.
         #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "Note::if_known")]
         note: Option<Note>,
-        /// The cause.
         #[serde(rename = "why")]
         provenance: Box<Provenance>,
     },
@@ -172,7 +163,6 @@ impl Text {
     /// Maximum characters.
     pub const MAX: usize = 500;
 
-    /// The text.
     pub fn as_str(&self) -> &str {
         &self.0
     }
@@ -223,10 +213,8 @@ pub struct Fields {
     /// Price of one unit.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub cost: Option<Money>,
-    /// The ISBN.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub isbn: Option<Isbn>,
-    /// The publisher.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub publisher: Option<String>,
     /// The publication date of this edition. It can be corrected, but not removed.

@@ -42,7 +42,6 @@ struct Need {
 pub enum Gathered {
     /// Ask this actor for units, then report its answers.
     Ask {
-        /// The actor.
         from: ActorId,
         /// A request for each book.
         requests: Vec<Ask>,
@@ -117,7 +116,6 @@ impl Gathering {
 /// The result of a forwarded sale.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ForwardOutcome {
-    /// It answered.
     Answered(Result<Box<CommittedSale>, Refused>),
     /// It could not be reached, so it has not sold.
     Unsent,
@@ -132,7 +130,6 @@ pub enum PeerSaleStep {
     Decide,
     /// Ask for units, read the giver's journal, then report the answers.
     Ask {
-        /// The replica.
         from: ActorId,
         /// A request for each book. The driver fills in its own actor as `to`.
         requests: Vec<Ask>,
@@ -142,22 +139,15 @@ pub enum PeerSaleStep {
     /// Done: sold or refused.
     Done(Result<Box<CommittedSale>, Refused>),
     /// Done: this actor holds units of the book and does not answer.
-    Away {
-        /// The book.
-        item: ItemId,
-        /// The actor.
-        holder: ActorId,
-    },
+    Away { item: ItemId, holder: ActorId },
 }
 
 /// A request for units, without the asking actor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Ask {
-    /// The book.
     pub item: ItemId,
     /// The total of units that the giver should have given to the asker.
     pub at_least: u64,
-    /// The purpose.
     pub mode: TransferMode,
 }
 
@@ -183,7 +173,6 @@ impl SaleWithPeers {
         Self { purchase, tries: 0, gathering: None, doubt: Uncertainty::default() }
     }
 
-    /// The purchase.
     pub fn purchase(&self) -> &Purchase {
         &self.purchase
     }

@@ -20,7 +20,6 @@ pub enum ConservationError {
         "item {item}: it is known to have sold or given {short} units more than it is known to have had; a transfer to it is not known here"
     )]
     Overdrawn {
-        /// The book.
         item: ItemId,
         /// The number of missing units.
         short: u64,
@@ -28,7 +27,6 @@ pub enum ConservationError {
     /// An order contains a sale that needs more units than are left.
     #[error("item {item}: a confirmed order needs {required} units, but only {held} are left to take over")]
     Oversold {
-        /// The book.
         item: ItemId,
         /// The number of units in that sale.
         required: u64,

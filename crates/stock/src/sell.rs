@@ -11,7 +11,6 @@ use domain::{ItemId, ItemState, OrderNumber, Shortfall};
 pub struct KnownSale {
     /// Its journal entry.
     pub at: SaleRef,
-    /// The sale.
     pub sale: Sale,
     /// False if its writer has cancelled it.
     pub live: bool,
@@ -20,7 +19,6 @@ pub struct KnownSale {
 /// Units that a sale needs and this replica does not have.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Missing {
-    /// The book.
     pub item: ItemId,
     /// The number of units here.
     pub held: u64,

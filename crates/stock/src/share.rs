@@ -11,7 +11,6 @@ use journal::ActorId;
 pub struct ShareRequest {
     /// The actor that holds them.
     pub from: ActorId,
-    /// The number.
     pub units: u64,
     /// The number of units that the giver should keep.
     pub keep: u64,

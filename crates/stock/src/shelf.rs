@@ -12,7 +12,6 @@ use std::collections::{BTreeMap, BTreeSet};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("the own units of item {item} are below zero")]
 pub struct Overdrawn {
-    /// The book.
     pub item: ItemId,
 }
 
@@ -37,7 +36,6 @@ pub struct Shelf {
 /// An entry with a cause, to be listed by time and by book.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct ChangeRow {
-    /// The entry.
     pub place: ChangePlace,
     /// The book that it is about, if it is about one.
     pub item: Option<ItemId>,
@@ -108,12 +106,10 @@ impl Shelf {
         self.books.get(&item)
     }
 
-    /// The changed books.
     pub fn changed_books(&self) -> impl Iterator<Item = &Book> + Clone {
         self.books.values().filter(|book| !book.changed_accounts.is_empty())
     }
 
-    /// The new sales.
     pub fn new_sales(&self) -> impl Iterator<Item = &KnownSale> {
         self.new_sales.iter().filter_map(|(order, at)| self.sales.get(order)?.iter().find(|sale| sale.at == *at))
     }
@@ -128,7 +124,6 @@ impl Shelf {
         &self.new_advances
     }
 
-    /// The new references.
     pub fn new_references(&self) -> impl Iterator<Item = (&String, &Reference)> {
         self.new_references.iter().filter_map(|name| self.references.get_key_value(name))
     }

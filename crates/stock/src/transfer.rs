@@ -27,13 +27,11 @@ pub enum TransferMode {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct TransferRequest {
-    /// The book.
     pub item: ItemId,
     /// The asking actor.
     pub to: ActorId,
     /// The total of units that the giver should have given to `to`.
     pub at_least: u64,
-    /// The purpose.
     pub mode: TransferMode,
 }
 

@@ -16,7 +16,6 @@ const LOG_LIMIT: usize = 10_000;
 #[derive(Clone, Debug)]
 pub(crate) struct Response {
     pub(crate) status: u16,
-    /// JSON.
     pub(crate) body: String,
     pub(crate) should_retry: Option<bool>,
     pub(crate) is_replay: bool,

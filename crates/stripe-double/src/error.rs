@@ -57,7 +57,6 @@ impl Error {
         Self { status: 404, ..Self::invalid(format!("No such {object}: '{id}'")).with_code("resource_missing") }
     }
 
-    /// An unknown object in a parameter.
     pub(crate) fn unknown_object(object: &str, id: &str, parameter: &str) -> Self {
         Self { status: 400, ..Self::not_found(object, id).with_parameter(parameter) }
     }

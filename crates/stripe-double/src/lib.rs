@@ -81,7 +81,6 @@ impl Double {
         self.shared.api().ledger.sessions().to_vec()
     }
 
-    /// Returns the session with this id.
     pub fn session(&self, id: &str) -> Option<Session> {
         self.shared.api().ledger.session(id).cloned()
     }

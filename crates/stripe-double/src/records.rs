@@ -17,7 +17,6 @@ pub enum Account {
 pub struct Session {
     /// Its id, `cs_test_…`.
     pub id: String,
-    /// Its owner.
     pub account: Account,
     /// Its `client_reference_id`; empty without one.
     pub reference: String,
@@ -29,7 +28,6 @@ pub struct Session {
     pub amount: u64,
     /// The currency, in lower case.
     pub currency: String,
-    /// Its state.
     pub state: SessionState,
     /// The address of its page.
     pub url: String,
@@ -67,11 +65,9 @@ pub enum SessionState {
 /// A line of a session.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Item {
-    /// Its name.
     pub name: String,
     /// The price of one.
     pub unit_amount: u64,
-    /// How many.
     pub quantity: u64,
 }
 
@@ -84,18 +80,15 @@ pub struct Payment {
     pub paid_ms: u64,
 }
 
-/// A refund.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Refund {
     /// Its id, `re_…`.
     pub id: String,
-    /// Its owner.
     pub account: Account,
     /// The id of the session.
     pub session: String,
     /// The id of the payment.
     pub payment: String,
-    /// The amount.
     pub amount: u64,
     /// The currency, in lower case.
     pub currency: String,

@@ -28,7 +28,6 @@ pub enum AlarmKind {
 }
 
 impl AlarmKind {
-    /// All kinds.
     pub const ALL: [Self; 9] = [
         Self::ReplicaDown,
         Self::StrandedUnits,

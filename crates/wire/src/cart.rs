@@ -101,7 +101,6 @@ impl fmt::Display for Key {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ReadRequest {
-    /// The object.
     pub key: Key,
     /// The epoch of the layouts that the caller knows. Replicas omit it, because they exchange layouts separately.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -153,7 +152,6 @@ const BROWSER_BIT: u128 = 1 << 127;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Merge {
-    /// The object.
     pub key: Key,
     /// The state to merge.
     pub object: Object,
@@ -188,7 +186,6 @@ pub enum Merged {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct DeleteRequest {
-    /// The object.
     pub key: Key,
     /// The digest of the state.
     pub digest: Digest,
@@ -236,7 +233,6 @@ pub struct Put {
     /// The version to replace. If it is omitted, nothing is replaced.
     #[serde(default)]
     pub context: Context,
-    /// The new content.
     pub object: Content,
 }
 

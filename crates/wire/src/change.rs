@@ -30,7 +30,6 @@ pub struct NoteRequest<T> {
     pub cause: Cause,
     /// The book, if it is about one.
     pub item: Option<ItemId>,
-    /// The text.
     pub text: T,
     #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "Note::if_known")]
     pub note: Option<Note>,

@@ -17,7 +17,6 @@ pub struct ShelfStock {
 }
 
 impl ShelfStock {
-    /// All copies.
     pub const fn copies(self) -> u64 {
         self.for_sale.saturating_add(self.ordered)
     }
@@ -29,7 +28,6 @@ impl ShelfStock {
 pub struct CountRequest {
     /// The form or file with the numbers. The same number for a book under the same key is booked once.
     pub key: IdempotencyKey,
-    /// The books.
     pub books: BTreeMap<ItemId, BookCount>,
     /// Count although a catalog does not answer.
     pub force: bool,
@@ -66,7 +64,6 @@ pub enum CountOutcome {
 pub struct BookedCount {
     /// The copies on the shelf.
     pub counted: u64,
-    /// The stock before the count.
     pub before: ShelfStock,
 }
 

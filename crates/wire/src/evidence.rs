@@ -8,7 +8,6 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct LastSalesRequest {
-    /// The actor.
     pub actor: ActorId,
     /// The last entry of its journal that any catalog holds.
     pub after: u64,

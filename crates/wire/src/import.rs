@@ -12,7 +12,6 @@ pub const PART_BYTES: usize = 512 << 10;
 /// Maximum invalid rows that are reported; further ones are only counted.
 pub const MAX_BAD: usize = 10_000;
 
-/// The options of an import.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 #[expect(clippy::struct_excessive_bools, reason = "the options are independent")]
@@ -49,7 +48,6 @@ pub struct ImportOptions {
 /// The books of the shop whose records a supplier has deleted. The shop keeps them and their copies.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Deletions {
-    /// Their number.
     pub number: u64,
     /// The first ones: the record, the title and the copies.
     pub first: Vec<Message>,
@@ -67,7 +65,6 @@ pub struct ArchivedBooks {
 /// A column of a file, for an operator who chooses which field it has.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct FileColumn {
-    /// Its name in the file.
     pub name: String,
     /// The first value in it.
     pub sample: String,
@@ -78,7 +75,6 @@ pub struct FileColumn {
 /// The effect that an import of the file would have on the shop.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Preview {
-    /// New books.
     pub new: u64,
     /// Known books with another value in any field.
     pub changed: u64,
@@ -93,7 +89,6 @@ pub struct Preview {
     /// Known books whose records the file deletes.
     #[serde(default)]
     pub deletions: Deletions,
-    /// Archived books.
     #[serde(default)]
     pub archived: ArchivedBooks,
 }
@@ -112,7 +107,6 @@ pub enum Phase {
     Waiting,
     /// The books are being imported.
     Importing,
-    /// Done.
     Done,
     /// Cancelled. Imported books stay.
     Cancelled,
@@ -130,14 +124,11 @@ impl Phase {
 /// The status of an import.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Status {
-    /// Its id.
     pub id: Uuid,
-    /// The options.
     #[serde(rename = "wanted")]
     pub options: ImportOptions,
     /// The start of the upload, in Unix milliseconds.
     pub began_ms: u64,
-    /// The phase.
     #[serde(flatten)]
     pub phase: Phase,
     /// Uploaded bytes.
@@ -156,7 +147,6 @@ pub struct Status {
     pub left_out: Vec<Message>,
     /// Processed books so far.
     pub done: u64,
-    /// New books.
     pub added: u64,
     /// Known books with a changed field.
     pub changed: u64,
@@ -217,7 +207,6 @@ pub struct BadRow {
     pub place: Message,
     /// The invalid field; empty if it is the whole row.
     pub field: Message,
-    /// The reason.
     #[serde(rename = "why")]
     pub reason: Message,
 }

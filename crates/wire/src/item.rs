@@ -14,13 +14,11 @@ pub struct ItemUpdate {
     /// The new price.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub cost: Option<Money>,
-    /// The new tax class.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub tax_class: Option<TaxClass>,
     /// The units to add, or to remove if negative.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub delta: Option<i64>,
-    /// The operator.
     #[serde(default)]
     pub by: OperatorName,
 }
@@ -29,13 +27,11 @@ pub struct ItemUpdate {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct StockAdjustment {
-    /// The book.
     pub item: ItemId,
     /// The units to add, or to remove if negative.
     pub delta: i64,
     /// The name by which a repetition is detected.
     pub reference: String,
-    /// The operator.
     #[serde(default)]
     pub by: OperatorName,
 }
@@ -43,22 +39,17 @@ pub struct StockAdjustment {
 /// A book that a frontend adds. A catalog reads it as a book of an import, which may have more fields.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct BookAddition<'a> {
-    /// The id of the book.
     pub id: ItemId,
     /// Its title, topic and price.
     pub fields: AddedFields<'a>,
-    /// Its units.
     pub units: u64,
 }
 
 /// The fields of a [`BookAddition`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct AddedFields<'a> {
-    /// The title.
     pub title: &'a str,
-    /// The topic.
     pub topic: &'a str,
-    /// The price.
     pub cost: Money,
 }
 
@@ -66,11 +57,9 @@ pub struct AddedFields<'a> {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ArchiveRequest {
-    /// The books.
     pub books: BookSelection,
     /// Whether they are archived afterwards.
     pub archived: bool,
-    /// The operator.
     pub by: OperatorName,
 }
 
@@ -126,7 +115,6 @@ pub struct BookListRequest {
 /// A page of the list, and the number of matching books for each filter.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct BookListPage {
-    /// The books of the page.
     pub books: Vec<ItemState>,
     /// The number of books that are not archived.
     pub on_sale: u64,

@@ -10,7 +10,6 @@ use serde::{Deserialize, Serialize};
 pub struct StepRequest {
     /// The requested state.
     pub to: Fulfilment,
-    /// The operator.
     #[serde(default)]
     pub by: OperatorName,
     /// The lines to reduce; see [`domain::fulfilment::AdvanceOrder`].

@@ -103,7 +103,6 @@ pub const IMPORT_BOOKS: &str = "/internal/import";
 pub const IMPORT_TURN: &str = "/internal/import/turn/{id}";
 /// Lists the imports of files, or starts an upload.
 pub const IMPORTS: &str = "/internal/imports";
-/// Returns the status of an import.
 pub const IMPORT_STATUS: &str = "/internal/imports/{id}";
 /// Takes the next part of an uploaded file.
 pub const IMPORT_PARTS: &str = "/internal/imports/{id}/parts";
@@ -113,7 +112,6 @@ pub const IMPORT_BAD_ROWS: &str = "/internal/imports/{id}/bad";
 pub const BEGIN_IMPORT: &str = "/internal/imports/{id}/begin";
 /// Begins an import again, with other options.
 pub const REPEAT_IMPORT: &str = "/internal/imports/{id}/again";
-/// Cancels an import.
 pub const CANCEL_IMPORT: &str = "/internal/imports/{id}/cancel";
 
 // Catalogs: retirements.

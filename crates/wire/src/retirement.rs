@@ -21,7 +21,6 @@ pub struct RetirementRequest {
     pub dry_run: bool,
     /// Also retire a replica that is running.
     pub although_it_answers: bool,
-    /// The operator.
     #[serde(default)]
     pub by: OperatorName,
     /// Only these actors of the replicas, which the caller knows to be gone. If it is empty, all former actors.
@@ -79,9 +78,7 @@ impl Done {
 /// A retired actor.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Ended {
-    /// The actor's id.
     pub actor: ActorId,
-    /// Its replica.
     pub replica: String,
     /// The last valid entry of its journal.
     pub end: u64,
@@ -90,9 +87,7 @@ pub struct Ended {
 /// The remaining units of an actor that may never write again.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Stranded {
-    /// The actor's id.
     pub actor: ActorId,
-    /// Its replica.
     pub replica: String,
     /// How it ended, in words; empty if it has not ended.
     pub end: String,

@@ -7,15 +7,12 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
 pub struct SearchRequest {
-    /// The query.
     pub q: String,
     /// Only books of this topic or below it.
     pub topic: Option<String>,
     /// Only books in this language; the empty text finds books with an unknown language.
     pub language: Option<String>,
-    /// Minimum price.
     pub min_price: Option<Money>,
-    /// Maximum price.
     pub max_price: Option<Money>,
     /// Only available books, or only sold-out ones.
     pub available: Option<bool>,

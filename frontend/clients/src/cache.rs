@@ -42,7 +42,6 @@ pub enum CacheMode {
     /// Merge old and new states.
     #[default]
     Join,
-    /// Cache nothing.
     Off,
     /// Clear everything after each purchase.
     ClearOnBuy,

@@ -22,7 +22,6 @@ use std::time::Duration;
 use wire::paths;
 use wire::search::{SearchRequest, SearchResult};
 
-/// Timeout of a request.
 const REQUEST_TIMEOUT: Duration = Duration::from_millis(400);
 /// Timeout of a search, which may have to read parts of the index from disk.
 const SEARCH_TIMEOUT: Duration = Duration::from_secs(1);
@@ -70,7 +69,6 @@ impl Catalogs {
         self.replicas.fleet()
     }
 
-    /// Returns the replica that answered last.
     pub fn answered_last(&self) -> Option<ReplicaName> {
         self.replicas.answered_last()
     }

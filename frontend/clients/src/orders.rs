@@ -100,7 +100,6 @@ impl Orders {
         self.replicas.fleet()
     }
 
-    /// Returns the replica that answered last.
     pub fn answered_last(&self) -> Option<ReplicaName> {
         self.replicas.answered_last()
     }

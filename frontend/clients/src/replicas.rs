@@ -67,7 +67,6 @@ where
         answer.unwrap_or_else(|_| Err(CallError::timed_out(member, began.elapsed())))
     }
 
-    /// Returns the replica that answered last.
     pub fn answered_last(&self) -> Option<ReplicaName> {
         self.last.lock().unwrap_or_else(PoisonError::into_inner).clone()
     }

@@ -17,7 +17,6 @@ pub(super) enum Cloth {
 pub(super) struct Palette {
     /// The background.
     pub(super) cloth: String,
-    /// The text.
     pub(super) ink: String,
     /// The pattern and the frame.
     pub(super) ornament: String,

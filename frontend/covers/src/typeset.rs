@@ -20,7 +20,6 @@ pub(super) struct Setting {
 /// A line of text.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Line {
-    /// The text.
     pub(super) text: String,
     /// The distance from the top of the text to the baseline.
     pub(super) baseline: f32,

@@ -50,12 +50,10 @@ impl Section {
     }
 }
 
-/// A link of the menu.
 #[derive(Debug)]
 struct MenuLink {
     /// The address of its section.
     href: &'static str,
-    /// Its text.
     name: &'static str,
     /// The icon before the text.
     icon: Icon,
@@ -137,7 +135,6 @@ pub fn frame(request: &HttpRequest, title: impl Display) -> Frame {
 /// The result of a form.
 #[derive(Debug)]
 pub struct Notice {
-    /// What happened.
     pub text: String,
     /// Whether the form was rejected.
     pub refused: bool,

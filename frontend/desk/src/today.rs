@@ -25,7 +25,6 @@ use web::page::{Frame, private_page, see_other};
 use web::visitor;
 use work::Work;
 
-/// The days of the chart.
 const CHART_DAYS: i32 = 30;
 
 #[derive(Template)]

@@ -22,7 +22,6 @@ const MAX_FIELD_BYTES: usize = 512;
 #[derive(Debug, Default, PartialEq, Eq)]
 struct CoverForm {
     token: String,
-    /// Whether to remove the cover.
     remove: bool,
     picture: Vec<u8>,
 }

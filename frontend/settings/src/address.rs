@@ -10,9 +10,7 @@ pub struct AddressFields {
     pub street: String,
     /// A further line, such as the name of a building.
     pub line2: String,
-    /// The postal code.
     pub postal_code: String,
-    /// The town.
     pub city: String,
 }
 

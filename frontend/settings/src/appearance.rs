@@ -25,7 +25,6 @@ pub enum PublicStatus {
 }
 
 impl PublicStatus {
-    /// All choices.
     pub const ALL: [Self; 3] = [Self::WithSamples, Self::Always, Self::Never];
 
     /// Its text in [`Setting::PublicStatus`].

@@ -25,7 +25,6 @@ pub enum SetupStep {
     Mail,
     /// The legal texts.
     Legal,
-    /// The logo.
     Logo,
     /// Open purchases need a token.
     Purchases,
@@ -33,14 +32,12 @@ pub enum SetupStep {
     Backups,
 }
 
-/// The state of a step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum StepState {
     /// It is still to do.
     Open,
     /// The owner does not need it.
     Skipped,
-    /// It is done.
     Done,
 }
 
@@ -159,7 +156,6 @@ pub enum Mark {
 }
 
 impl Mark {
-    /// Returns the mark with this name.
     pub fn named(name: &str) -> Option<Self> {
         let mut all = SetupStep::ALL.map(Self::Skipped).into_iter().chain([Self::Hidden, Self::BackedUp]);
         all.find(|mark| mark.name() == name)
@@ -174,7 +170,6 @@ impl Mark {
     }
 }
 
-/// The marks that are set.
 pub struct Marks<'a>(BTreeSet<&'a str>);
 
 impl Marks<'_> {

@@ -5,7 +5,6 @@
 pub struct Paragraph {
     /// Its lines; a heading has one, without the `#`.
     pub lines: Vec<String>,
-    /// Whether it is a heading.
     pub is_heading: bool,
 }
 

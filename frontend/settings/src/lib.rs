@@ -63,9 +63,7 @@ fn normalise(text: &str) -> String {
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{message}")]
 pub struct SettingError {
-    /// The setting.
     pub setting: Setting,
-    /// The error message.
     pub message: String,
 }
 
@@ -97,7 +95,6 @@ impl ShopSettings {
         self.texts.get(&setting).map_or("", String::as_str)
     }
 
-    /// The name of the shop.
     pub fn name(&self) -> &str {
         Some(self.text(Setting::Name)).filter(|name| !name.is_empty()).unwrap_or("Bookend")
     }
@@ -154,7 +151,6 @@ impl ShopSettings {
         &self.pricing.delivery
     }
 
-    /// The shop's country.
     pub fn country(&self) -> Option<Country> {
         self.pricing.home.as_ref().map(|home| home.country)
     }

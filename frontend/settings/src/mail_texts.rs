@@ -8,7 +8,6 @@ use text::Language;
 pub struct MailTexts(Vec<(&'static str, Language, String)>);
 
 impl MailTexts {
-    /// The names of the mails.
     pub const NAMES: [&str; 16] = [
         "received",
         "paid",

@@ -107,7 +107,6 @@ impl From<RecipientError> for Problem {
 /// A customer with the shop's terms at the time of the order.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Recipient {
-    /// The customer.
     pub customer: Customer,
     /// What the delivery costs; `None` for a collection.
     pub tariff: Option<Tariff>,

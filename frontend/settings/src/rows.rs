@@ -26,7 +26,6 @@ pub enum Table {
 pub enum Column {
     /// The country of a delivery.
     Country,
-    /// Its price.
     Price,
     /// The least total of the goods for this price; empty for any order.
     Minimum,
@@ -38,7 +37,6 @@ pub enum Column {
     Class,
     /// The name of a new class.
     NewClass,
-    /// The percentage.
     Rate,
     /// The reason for a rate of zero.
     Reason,
@@ -48,7 +46,6 @@ pub enum Column {
     Mail,
     /// The language of its text.
     Language,
-    /// The text.
     Text,
 }
 
@@ -111,9 +108,7 @@ impl Row {
 pub struct CellError {
     /// The position of the row.
     pub row: usize,
-    /// The field.
     pub column: Column,
-    /// The error message.
     pub message: String,
 }
 
@@ -136,7 +131,6 @@ impl CellErrors {
 }
 
 impl Table {
-    /// All tables.
     pub const ALL: [Self; 3] = [Self::Delivery, Self::Tax, Self::Mails];
 
     /// The setting that stores it.
@@ -148,7 +142,6 @@ impl Table {
         }
     }
 
-    /// Its columns.
     pub const fn columns(self) -> &'static [Column] {
         match self {
             Self::Delivery => &[Column::Country, Column::Price, Column::Minimum, Column::FreeFrom],

@@ -15,7 +15,6 @@ pub(super) struct Secret {
     pub(super) recipient: Option<Setting>,
 }
 
-/// All secrets.
 pub(super) const SECRETS: [Secret; 2] = [
     Secret {
         setting: Setting::SmtpPassword,

@@ -15,14 +15,12 @@ const PAGE: usize = record::MAX_BYTES;
 /// Declares [`Setting`] from the variant, the name and the limit of each.
 macro_rules! settings {
     ($($(#[$doc:meta])+ $variant:ident: $name:literal, $max_bytes:ident;)+) => {
-        /// A setting.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
         pub enum Setting {
             $($(#[$doc])+ $variant,)+
         }
 
         impl Setting {
-            /// All settings.
             pub const ALL: [Self; [$($name),+].len()] = [$(Self::$variant),+];
 
             /// Its name in forms, addresses and in the stored object.
@@ -55,7 +53,6 @@ settings! {
     Country: "country", LINE;
     /// Its state or province, where the tax depends on that.
     Region: "region", LINE;
-    /// Its time zone.
     TimeZone: "time_zone", LINE;
     /// The code of the currency that was last chosen at the desk. The one in force is that of the catalogs.
     Currency: "currency", LINE;
@@ -135,7 +132,6 @@ impl Setting {
     /// The legal texts. Each has a page of its own.
     pub const PAGES: [Self; 5] = [Self::Imprint, Self::Terms, Self::Privacy, Self::Shipping, Self::Withdrawal];
 
-    /// Returns the setting with this name.
     pub fn named(name: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|setting| setting.name() == name)
     }

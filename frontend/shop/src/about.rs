@@ -32,11 +32,8 @@ pub struct About {
 
 /// The replicas of each tier, for visitors.
 pub struct TierReplicas {
-    /// The catalog replicas.
     pub catalogs: Vec<Replica>,
-    /// The order replicas.
     pub orders: Vec<Replica>,
-    /// The cart replicas.
     pub carts: Vec<Replica>,
 }
 

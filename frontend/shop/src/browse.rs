@@ -30,7 +30,6 @@ const CATCH_UP_PAUSE: Duration = Duration::from_millis(20);
 /// A result, with its origin.
 #[derive(Clone, Debug)]
 pub struct Found<T> {
-    /// The result.
     pub value: T,
     /// Whether it came from the cache.
     pub hit: bool,

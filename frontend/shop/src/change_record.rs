@@ -35,7 +35,6 @@ pub struct ChangeRecord {
 }
 
 impl ChangeRecord {
-    /// Creates the record of these catalogs.
     pub(crate) fn new(catalogs: Arc<Catalogs>) -> Self {
         Self { catalogs }
     }

@@ -37,7 +37,6 @@ pub struct KeyedPurchase {
     pub basket: Basket,
     /// The session or account that the key belongs to; empty without a session.
     pub buyer: Buyer,
-    /// The idempotency key.
     pub key: IdempotencyKey,
     /// The customer's personal data, with the shop's terms; `None` for an anonymous order.
     pub recipient: Option<Recipient>,
@@ -46,7 +45,6 @@ pub struct KeyedPurchase {
 /// The result of a purchase.
 #[derive(Clone, Debug)]
 pub struct Bought {
-    /// The order.
     pub receipt: Receipt,
     /// Its customer, if this request has brought them. That saves reading them again.
     pub customer: Option<Customer>,

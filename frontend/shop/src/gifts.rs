@@ -39,7 +39,6 @@ pub enum GiftError {
 /// A line of a gift list.
 #[derive(Clone, Debug)]
 pub struct Gift {
-    /// The list.
     pub list: Uuid,
     /// The line's item: a book, which can be bought here, or a text.
     pub item: Item,

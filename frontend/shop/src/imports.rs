@@ -17,7 +17,6 @@ pub struct Imports {
 
 #[expect(clippy::missing_errors_doc, reason = "the type describes them")]
 impl Imports {
-    /// Creates the imports of these catalogs.
     pub(crate) fn new(catalogs: Arc<Catalogs>) -> Self {
         Self { catalogs }
     }
@@ -47,7 +46,6 @@ impl Imports {
         self.catalogs.import_again(catalog, id, options).await
     }
 
-    /// Cancels an import.
     pub async fn cancel(&self, catalog: &str, id: Uuid) -> Result<(), Problem> {
         self.catalogs.cancel_import(catalog, id).await
     }

@@ -51,7 +51,6 @@ pub enum HolderState {
 
 #[expect(clippy::missing_errors_doc, reason = "the type describes them")]
 impl Inventory {
-    /// Creates the inventory of these catalogs.
     pub(crate) fn new(catalogs: Arc<Catalogs>, cache: Arc<Cache>, browse: Browse) -> Self {
         Self { catalogs, cache, browse, samples: Arc::default() }
     }

@@ -66,9 +66,7 @@ use uuid::Uuid;
 pub struct Shop {
     /// Browsing and search.
     pub browse: Browse,
-    /// Carts.
     pub carts: Carts,
-    /// Purchases.
     pub checkout: Arc<Checkout>,
     pub order_reader: Arc<OrderReader>,
     pub documents: Arc<Documents>,
@@ -86,17 +84,14 @@ pub struct Shop {
     pub changes: ChangeRecord,
     /// The notice about the last restore, if there was one.
     pub restore: Option<RestoreNotice>,
-    /// Lists.
     pub lists: Lists,
     /// Marks on gift lists for books that were bought elsewhere.
     pub marks: Marks,
     /// Signs the contexts of carts and lists.
     pub contexts: Contexts,
-    /// Accounts.
     pub accounts: Accounts,
     /// The settings that staff change at the desk.
     pub settings: Arc<SettingsStore>,
-    /// Sends mails.
     pub mailer: Arc<Mailer>,
     /// The rate limit for new lists, carts and accounts of guests.
     pub newcomers: RateLimiter,

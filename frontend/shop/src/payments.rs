@@ -119,7 +119,6 @@ impl Payments {
         Some((*number, failure.clone()))
     }
 
-    /// The provider for this key.
     pub(crate) fn provider(&self, key: &str) -> Stripe {
         Stripe::new(&self.api, key)
     }

@@ -145,7 +145,6 @@ pub(crate) fn topic_href(topic: &str) -> String {
     format!("/topics/{}", utf8_percent_encode(topic, ESCAPED_IN_PATH))
 }
 
-/// A link to a topic.
 #[derive(Clone, Debug)]
 struct TopicLink {
     href: String,

@@ -37,7 +37,6 @@ pub(crate) enum Sign {
 /// A condition for a change.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Check {
-    /// Its state.
     pub(crate) sign: Sign,
     /// The condition, as a sentence.
     pub(crate) says: String,
@@ -144,9 +143,7 @@ impl FromStr for Act {
 pub(crate) struct Plan {
     /// What would happen, in sentences.
     pub(crate) would: Vec<String>,
-    /// The conditions.
     pub(crate) must: Vec<Check>,
-    /// The risks.
     pub(crate) warnings: Vec<String>,
     /// Why the change is refused, and what to do instead.
     pub(crate) refused: Option<String>,
@@ -163,7 +160,6 @@ impl Plan {
     }
 }
 
-/// Returns the replica with this name.
 fn find<'s>(statuses: &'s [ReplicaStatus], name: &str) -> Option<&'s ReplicaStatus> {
     statuses.iter().find(|status| status.name() == name)
 }

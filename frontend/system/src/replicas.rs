@@ -46,7 +46,6 @@ struct ReplicasPage {
 struct TierSeen {
     name: &'static str,
     replicas: Vec<Replica>,
-    /// The name for the next replica of this tier.
     next: Option<ReplicaName>,
 }
 

@@ -43,10 +43,8 @@ pub(crate) fn book(id: u32, title: &str, topic: &str, cents: u64, units: i64) ->
     }
 }
 
-/// The behaviour of a replica.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum ReplicaBehaviour {
-    /// Works normally.
     Well,
     /// Executes the request, but closes the connection before the answer.
     DiesMidway,
@@ -144,7 +142,6 @@ impl World {
         books.lock().expect("no panic").clone()
     }
 
-    /// Whether this cart replica has a cart.
     pub(crate) fn has_cart(&self, replica: &str) -> bool {
         let objects = self.objects.lock().expect("no panic");
         objects.get(replica).is_some_and(|held| held.keys().any(|key| key.kind() == "cart"))

@@ -117,7 +117,6 @@ impl Texts {
         LANGUAGES.name(code, self.language).unwrap_or(code).to_owned()
     }
 
-    /// Returns the text for the fulfilment of an order.
     pub fn fulfilment(self, order: &Order) -> &'static str {
         let is_collected = order.terms.is_some() && !order.is_delivery();
         match order.fulfilment() {

@@ -66,7 +66,6 @@ languages! {
 }
 
 impl Language {
-    /// Returns the texts in this language.
     pub const fn texts(self) -> Texts {
         Texts { language: self }
     }

@@ -37,14 +37,12 @@ pub fn shown_topic(topic: &str) -> &str {
 /// All texts and formats in one language.
 #[derive(Clone, Copy, Debug)]
 pub struct Texts {
-    /// The language of the texts.
     pub language: Language,
 }
 
 /// The text of an error page.
 #[derive(Clone, Copy, Debug)]
 pub struct FailureText {
-    /// What happened.
     pub title: &'static str,
     /// What the customer can do now.
     pub help: &'static str,

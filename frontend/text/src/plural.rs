@@ -8,7 +8,6 @@ use serde::{Serialize, Serializer};
 pub enum PluralCategory {
     /// The form for none, as in Arabic.
     Zero,
-    /// The singular.
     One,
     /// The dual, as in Slovenian.
     Two,

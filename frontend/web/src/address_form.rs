@@ -60,9 +60,7 @@ pub struct AddressForm {
     pub street: String,
     /// The second line.
     pub line2: String,
-    /// The postal code.
     pub postal_code: String,
-    /// The town.
     pub city: String,
     /// The code or name of the region.
     pub region: String,

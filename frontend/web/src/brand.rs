@@ -24,7 +24,6 @@ pub struct LogoImage {
 }
 
 impl LogoImage {
-    /// Returns the image with this rendition of a logo.
     pub fn new(logo: Logo, rendition: Rendition) -> Self {
         let (width, height) = logo.page_size();
         Self { href: logo_href(logo, rendition), width, height, has_name: logo.has_name }

@@ -11,7 +11,6 @@ use text::Texts;
 
 /// The field of one line.
 pub struct CopiesField {
-    /// The book.
     pub item: ItemId,
     /// Its title, after the number of copies.
     pub label: String,

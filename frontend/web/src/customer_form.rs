@@ -24,26 +24,21 @@ pub struct CustomerForm {
     pub confirmed_email: String,
     /// The phone number.
     pub phone: String,
-    /// The company.
     pub company: String,
-    /// Its VAT number.
     pub vat_number: String,
     /// The name on the parcel.
     pub delivery_name: String,
-    /// The address of a delivery.
     pub delivery: AddressForm,
     /// A checkbox: the billing address counts only if this is not empty.
     pub has_billing: String,
     /// The name in the billing address.
     pub billing_name: String,
-    /// The billing address.
     pub billing: AddressForm,
 }
 
 /// Whether a form insists on an e-mail address.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum EmailRule {
-    /// It does.
     Required,
     /// A phone number will do, for an order that staff take by phone.
     OrPhone,

@@ -15,7 +15,6 @@ use shop::session::Session;
 pub struct Dialog {
     /// The frame of the page.
     pub frame: Frame,
-    /// The heading.
     pub title: String,
     /// The sentences above the form.
     pub paragraphs: Vec<String>,
@@ -43,17 +42,14 @@ pub struct Dialog {
 pub struct Input {
     /// Its type and its name: `email`, `password` or `date`.
     pub kind: &'static str,
-    /// Its label.
     pub label: &'static str,
     /// What a browser may fill in.
     pub autocomplete: &'static str,
-    /// Its content.
     pub value: String,
 }
 
 /// Checkboxes, all with the name `item`.
 pub struct Choices {
-    /// Their heading.
     pub legend: &'static str,
     /// The value and the label of each.
     pub options: Vec<(String, String)>,

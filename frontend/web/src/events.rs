@@ -25,7 +25,6 @@ const MAX_QUIET_SECONDS: u32 = 15;
 pub enum LiveUpdate {
     /// An event, made by [`event`].
     Event(Bytes),
-    /// Nothing new.
     Nothing,
     /// The end of the stream.
     Over,

@@ -70,7 +70,6 @@ impl From<Problem> for PageRefusal {
 }
 
 impl PageRefusal {
-    /// Returns the problem.
     pub fn problem(&self) -> &Problem {
         &self.problem
     }

@@ -6,7 +6,6 @@ use text::Language;
 
 /// Name of the cookie with the visitor's choice. It contains no secret and no personal data.
 pub(crate) const COOKIE: &str = "language";
-/// Lifetime of the cookie.
 const COOKIE_LIFETIME: Duration = Duration::days(365);
 
 /// Returns the language for a visitor who chose `chosen` and whose browser accepts `accepted`.

@@ -187,7 +187,6 @@ impl Described {
         Self(self.0.security(SecurityRequirement::new(TOKEN, Vec::<String>::new())))
     }
 
-    /// Adds parameters.
     pub fn takes(self, parameters: impl IntoIterator<Item = Parameter>) -> Self {
         Self(parameters.into_iter().fold(self.0, OperationBuilder::parameter))
     }

@@ -6,9 +6,7 @@ use domain::sale::SoldLine;
 use shop::Shop;
 use text::Texts;
 
-/// A line of an order.
 pub struct OrderLine {
-    /// The book.
     pub item: ItemId,
     /// The title at the time of the sale; in an anonymous order, the current one.
     pub title: String,
@@ -18,7 +16,6 @@ pub struct OrderLine {
     pub price: String,
     /// The price of all copies; zero if the line is cancelled.
     pub sum: String,
-    /// Whether the line is cancelled.
     pub is_cancelled: bool,
     /// `cancelled`, `withdrawn`, `1 cancelled, 1 returned`, or empty.
     pub remark: String,

@@ -126,7 +126,6 @@ fn receipt_of(app: &AppState, stored: StoredOrder) -> Receipt {
     Receipt { order: stored.order, copies, state, items: Vec::new() }
 }
 
-/// Advances an order, and returns it.
 pub(super) async fn advance_order(
     _: Insider,
     app: Data<AppState>,

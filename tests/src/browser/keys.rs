@@ -52,7 +52,6 @@ pub struct Focus {
 }
 
 impl Browser<'_> {
-    /// Presses a key.
     pub async fn presses(&self, key: Key) {
         let down = |value: &str| json!({"type": "keyDown", "value": value});
         let up = |value: &str| json!({"type": "keyUp", "value": value});

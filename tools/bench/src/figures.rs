@@ -17,7 +17,6 @@ pub(crate) struct Part {
     pub(crate) rounds: u32,
     /// Length of each measurement, in seconds.
     pub(crate) seconds: u64,
-    /// The figures.
     pub(crate) figures: Vec<Figure>,
 }
 
@@ -30,7 +29,6 @@ pub(crate) struct Figure {
     pub(crate) unit: Unit,
     /// The shop's values, one for each round.
     pub(crate) shop: Vec<f64>,
-    /// The reference.
     pub(crate) reference: Option<Reference>,
 }
 
@@ -53,9 +51,7 @@ pub(crate) enum Unit {
     Milliseconds,
     /// Seconds.
     Seconds,
-    /// Mebibytes.
     Mebibytes,
-    /// A number.
     Count,
     /// The mean of whole numbers.
     Mean,

@@ -73,7 +73,6 @@ fn shop_paths(programs: &Path, scratch: &Path) -> Result<ShopPaths, BenchError> 
     Ok(ShopPaths { program, scratch: absolute(scratch)? })
 }
 
-/// Waits for a signal to stop, and returns it as an error.
 pub(crate) async fn wait_for_stop_signal() -> Result<(), BenchError> {
     let (mut interrupt, mut terminate) =
         (signal(SignalKind::interrupt()).during("listening")?, signal(SignalKind::terminate()).during("listening")?);

@@ -30,7 +30,6 @@ const UNITS: u64 = 1_000_000;
 /// The shop's program and the directory for data.
 #[derive(Clone, Debug)]
 pub(crate) struct ShopPaths {
-    /// The program of the shop.
     pub(crate) program: Program,
     /// Directory for temporary data, on the disk that is measured.
     pub(crate) scratch: PathBuf,

@@ -17,7 +17,6 @@ pub(crate) struct Sizes {
     pub(crate) counted_purchases: u32,
     /// Purchases of a single client in a round.
     pub(crate) timed_purchases: u32,
-    /// Orders of a burst.
     pub(crate) burst_orders: u32,
     /// Orders whose disk space is measured.
     pub(crate) shipped_orders: u32,

@@ -68,7 +68,6 @@ fn row(figure: &Figure) -> String {
     format!("| {} | {ratio} | {range} | {shop} | {beside} |", figure.what)
 }
 
-/// Formats a value with its unit.
 fn format_value(unit: Unit, value: Option<f64>) -> String {
     let Some(value) = value else { return "–".to_owned() };
     match unit {

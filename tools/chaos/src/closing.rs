@@ -41,7 +41,6 @@ const SHOWN: usize = 4;
 pub struct FinalState {
     /// Units of each title in the opening stock.
     pub stock: BTreeMap<u32, u64>,
-    /// The catalogs.
     pub catalogs: Vec<CatalogView>,
     /// The order replicas.
     pub orders: Vec<OrderView>,
@@ -72,13 +71,11 @@ pub struct Agreement {
 /// The state of one catalog.
 #[derive(Clone, Debug)]
 pub struct CatalogView {
-    /// The replica.
     pub replica: Replica,
     /// Its current actor.
     pub actor: ActorId,
     /// The actors whose journals it has frozen.
     pub frozen: BTreeSet<ActorId>,
-    /// Its books.
     pub books: Vec<ItemState>,
     /// All entries of all journals that it stores.
     pub journal: Vec<Entry<Op>>,
@@ -87,11 +84,9 @@ pub struct CatalogView {
 /// The state of one order replica.
 #[derive(Clone, Debug)]
 pub struct OrderView {
-    /// The replica.
     pub replica: Replica,
     /// Its current actor.
     pub actor: ActorId,
-    /// Its orders.
     pub rows: BTreeSet<OrderRow>,
     /// Orders that are found under another number than their own.
     pub aliases: BTreeMap<u64, Uuid>,
@@ -104,9 +99,7 @@ pub struct OrderView {
 pub struct Entry<O> {
     /// The actor that wrote it.
     pub actor: ActorId,
-    /// Its number.
     pub seq: u64,
-    /// Its operation.
     pub body: O,
 }
 
@@ -121,7 +114,6 @@ pub enum OrderOp {
     },
     /// An order for a sale.
     Place {
-        /// The sale.
         sale: Sale,
         /// The position of the sale in the catalog's journal.
         at: SaleRef,

@@ -46,13 +46,9 @@ impl Replica {
     /// The replicas that take part in a sale.
     pub const SELLERS: [Self; 6] =
         [Self::CatalogA, Self::CatalogB, Self::OrderA, Self::OrderB, Self::Frontend, Self::FrontendB];
-    /// The catalogs.
     pub const CATALOGS: [Self; 2] = [Self::CatalogA, Self::CatalogB];
-    /// The order replicas.
     pub const ORDERS: [Self; 2] = [Self::OrderA, Self::OrderB];
-    /// The frontends.
     pub const FRONTENDS: [Self; 2] = [Self::Frontend, Self::FrontendB];
-    /// The cart replicas.
     pub const CARTS: [Self; 3] = [Self::CartA, Self::CartB, Self::CartC];
     /// The replicas that keep a journal.
     pub const KEEPERS: [Self; 4] = [Self::CatalogA, Self::CatalogB, Self::OrderA, Self::OrderB];
@@ -122,7 +118,6 @@ pub enum Caller {
     Customers,
     /// The operator, who delivers units.
     Operator,
-    /// A replica.
     #[serde(untagged)]
     Replica(Replica),
 }
@@ -140,7 +135,6 @@ impl fmt::Display for Caller {
 /// All connections from one process to another. Requests go from `from` to `to`, answers the other way.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Link {
-    /// The caller.
     pub from: Caller,
     /// The replica that is called.
     pub to: Replica,
@@ -176,7 +170,6 @@ impl fmt::Display for Link {
     }
 }
 
-/// A fault of a link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum LinkFault {
@@ -186,7 +179,6 @@ pub enum LinkFault {
     Blackhole,
     /// All data is delayed by `ms`, and by up to `jitter_ms` more.
     Slow {
-        /// Minimum delay.
         ms: u16,
         /// Maximum additional delay.
         jitter_ms: u16,
@@ -250,7 +242,6 @@ pub enum ProviderFault {
 }
 
 impl ProviderFault {
-    /// All faults.
     pub const ALL: [Self; 10] = [
         Self::LostAnswers,
         Self::ErrorsAfterWork,
@@ -286,11 +277,8 @@ impl fmt::Display for ProviderFault {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Fault {
-    /// A fault of links.
     Links {
-        /// The links.
         links: Vec<Link>,
-        /// Their fault.
         trouble: LinkFault,
     },
     /// `kill -9`; the supervisor restarts the replica.
@@ -308,7 +296,6 @@ pub enum Fault {
     Twice(Replica),
     /// A copy of the replica is started elsewhere and writes as the same actor. This must be noticed.
     Copied(Replica),
-    /// The disk of a replica is full.
     FullDisk(Replica),
     /// A replica's clock is an hour ahead.
     Clock(Replica),
@@ -364,7 +351,6 @@ impl fmt::Display for Fault {
 /// A fault and its time, planned or actual, in milliseconds since the run began.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct TimedFault {
-    /// The fault.
     pub fault: Fault,
     /// When it begins.
     pub from_ms: u64,

@@ -38,7 +38,6 @@ pub struct InjectedFault {
     /// The fault, and when it happened.
     #[serde(flatten)]
     pub spell: TimedFault,
-    /// The result.
     pub result: Outcome,
 }
 

@@ -56,7 +56,6 @@ pub struct Case {
 pub struct Count {
     /// What was counted.
     pub says: String,
-    /// The number.
     pub count: u64,
 }
 
@@ -65,7 +64,6 @@ pub struct Count {
 pub struct Verdict {
     /// The promises, and whether each held.
     pub checks: Vec<Check>,
-    /// The exceptions.
     pub counts: Vec<Count>,
 }
 

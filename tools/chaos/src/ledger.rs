@@ -21,13 +21,10 @@ pub enum Who {
     Operator,
 }
 
-/// A request.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "ask", rename_all = "kebab-case")]
 pub enum Ask {
-    /// A purchase.
     Buy {
-        /// The title.
         item: u32,
         /// The number of units.
         quantity: u32,
@@ -35,13 +32,9 @@ pub enum Ask {
         key: Uuid,
     },
     /// A lookup of a title.
-    Lookup {
-        /// The title.
-        item: u32,
-    },
+    Lookup { item: u32 },
     /// A delivery of units.
     Deliver {
-        /// The title.
         item: u32,
         /// The number of units.
         units: u64,
@@ -58,14 +51,12 @@ pub enum Answer {
     Bought {
         /// The order's id.
         uuid: Uuid,
-        /// Its number.
         number: u64,
         /// Number of order replicas that have the order.
         copies: u64,
     },
     /// The remaining units of a title.
     Left {
-        /// The number.
         count: u64,
         /// Whether the shop marked it as possibly old.
         stale: bool,
@@ -76,21 +67,16 @@ pub enum Answer {
     No {
         /// The HTTP status.
         status: u16,
-        /// The message.
         says: String,
     },
     /// A temporary error; the request may have succeeded all the same.
     NotNow {
         /// The HTTP status.
         status: u16,
-        /// The message.
         says: String,
     },
     /// No answer; the request may have succeeded.
-    Silence {
-        /// The reason.
-        says: String,
-    },
+    Silence { says: String },
     /// An answer that is not valid.
     Nonsense {
         /// The status and message.
@@ -101,7 +87,6 @@ pub enum Answer {
 /// A request and its answer.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Entry {
-    /// The sender.
     pub who: Who,
     /// The replica that was asked.
     pub of: Replica,
@@ -109,10 +94,8 @@ pub struct Entry {
     pub at_ms: u64,
     /// How long the answer took, in milliseconds.
     pub took_ms: u64,
-    /// The request.
     #[serde(flatten)]
     pub ask: Ask,
-    /// The answer.
     #[serde(flatten)]
     pub answer: Answer,
 }

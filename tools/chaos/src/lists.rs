@@ -11,25 +11,20 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use uuid::Uuid;
 
-/// A request.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "ask", rename_all = "kebab-case")]
 pub enum ListAsk {
     /// Create a list.
     Make,
-    /// Read a list.
     Read {
-        /// The list.
         list: Uuid,
     },
     /// Replace the items that the writer has seen.
     Put(Put),
 }
 
-/// A write.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Put {
-    /// The list.
     pub list: Uuid,
     /// An item that only this write adds, so that it identifies the write. Later writes may have seen and kept it.
     pub adds: String,
@@ -43,7 +38,6 @@ pub struct Put {
 /// A list as it was shown in an answer.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Seen {
-    /// Its items.
     pub items: BTreeSet<String>,
     /// The context that the next write sends back.
     pub context: Context,
@@ -55,11 +49,9 @@ pub struct Seen {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "answer", rename_all = "kebab-case")]
 pub enum ListAnswer {
-    /// The list.
     Shown(Seen),
     /// The list was created or written.
     Stored {
-        /// The list.
         #[serde(rename = "id")]
         list: Uuid,
         /// The list after this write.
@@ -71,7 +63,6 @@ pub enum ListAnswer {
     Refused {
         /// The HTTP status.
         status: u16,
-        /// The message.
         says: String,
     },
     /// The request may have succeeded: another status, or no answer.
@@ -92,10 +83,8 @@ pub struct ListEntry {
     pub at_ms: u64,
     /// How long the answer took, in milliseconds.
     pub took_ms: u64,
-    /// The request.
     #[serde(flatten)]
     pub ask: ListAsk,
-    /// The answer.
     #[serde(flatten)]
     pub answer: ListAnswer,
 }

@@ -37,7 +37,6 @@ pub struct Retirement {
     pub to_ms: u64,
     /// Whether the command succeeded.
     pub done: bool,
-    /// Its output.
     pub says: String,
 }
 

@@ -50,18 +50,15 @@ pub struct Outcome {
 /// A time in which a replica did not report that it is ready.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Absence {
-    /// The replica.
     pub replica: Replica,
     /// The beginning, in milliseconds since the run began.
     pub from_ms: u64,
-    /// The end.
     pub to_ms: u64,
 }
 
 /// Numbers of requests by result.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Tally {
-    /// All requests.
     #[serde(rename = "asked")]
     pub requests: u64,
     /// Confirmed purchases, including repeated requests.
@@ -69,17 +66,13 @@ pub struct Tally {
     /// Those of them at the counter.
     #[serde(default)]
     pub handed_over: u64,
-    /// Answered lookups.
     pub looked_up: u64,
-    /// Confirmed deliveries.
     pub delivered: u64,
     /// Definite refusals, mostly because a title was sold out.
     pub refused: u64,
-    /// Temporary errors.
     pub not_now: u64,
     /// Requests without an answer.
     pub silent: u64,
-    /// Invalid answers.
     pub nonsense: u64,
 }
 
@@ -110,14 +103,11 @@ impl Tally {
 /// Numbers of requests about lists by result.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ListTally {
-    /// All requests.
     #[serde(rename = "asked")]
     pub requests: u64,
     /// Acknowledged writes, including new lists.
     pub stored: u64,
-    /// Answered reads.
     pub shown: u64,
-    /// Definite refusals.
     pub refused: u64,
     /// Requests with an unknown result.
     pub unknown: u64,

@@ -56,23 +56,19 @@ pub enum Reply {
 /// An action and its result.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PaymentEntry {
-    /// The order.
     pub order: Uuid,
     /// When it began, in milliseconds since the run began.
     pub at_ms: u64,
     /// How long the answer took, in milliseconds.
     pub took_ms: u64,
-    /// The action.
     #[serde(flatten)]
     pub action: Action,
-    /// Its result.
     pub reply: Reply,
 }
 
 /// A session in the provider's records.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct SessionRecord {
-    /// Its id.
     pub id: String,
     /// Whether it can be paid.
     pub is_open: bool,

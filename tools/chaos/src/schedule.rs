@@ -264,7 +264,6 @@ impl Planner {
     }
 }
 
-/// Returns a link fault of this kind.
 fn trouble(random: &mut StdRng, kind: Kind) -> LinkFault {
     match kind {
         Kind::Cut => LinkFault::Cut,

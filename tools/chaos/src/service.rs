@@ -36,7 +36,6 @@ const ERASED_SHARE: u64 = 4;
 /// A confirmed order with a customer.
 #[derive(Clone, Debug, Default)]
 pub struct Served {
-    /// Its id.
     pub id: Uuid,
     /// The customer's address.
     pub email: String,
@@ -57,7 +56,6 @@ pub struct Served {
 /// The state at the end.
 #[derive(Clone, Debug, Default)]
 pub struct ServiceView {
-    /// The orders.
     pub orders: Vec<Served>,
     /// The files in which a customer's name or address can be read.
     pub revealing_files: Vec<String>,

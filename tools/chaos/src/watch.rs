@@ -33,7 +33,6 @@ const PLAIN_INTERVAL_S: u64 = 5;
 pub enum Progress {
     /// One changing line on a terminal, plain lines elsewhere.
     Shown,
-    /// No output.
     Silent,
 }
 

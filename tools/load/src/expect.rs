@@ -5,7 +5,6 @@ use crate::report;
 use std::fmt;
 use std::str::FromStr;
 
-/// One condition.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Expectation {
     /// Its text on the command line.

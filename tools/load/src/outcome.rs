@@ -20,7 +20,6 @@ pub struct Outcome {
     pub scenario: String,
     /// The URL of the shop.
     pub target: String,
-    /// The load.
     pub load: Load,
     /// The seed of all random choices.
     pub seed: u64,
@@ -72,9 +71,7 @@ pub struct Series {
 /// Percentiles, in microseconds.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Latency {
-    /// The mean.
     pub mean: f64,
-    /// The median.
     pub p50: u64,
     /// The 90th percentile.
     pub p90: u64,
@@ -82,7 +79,6 @@ pub struct Latency {
     pub p99: u64,
     /// The 99.9th percentile.
     pub p999: u64,
-    /// The maximum.
     pub max: u64,
 }
 
@@ -108,7 +104,6 @@ pub struct Second {
     pub p50: u64,
     /// 99th percentile.
     pub p99: u64,
-    /// Maximum.
     pub max: u64,
 }
 
@@ -126,7 +121,6 @@ pub struct Fault {
 pub struct Finding {
     /// What the ratio compares: `latency of a cache miss, relative to a hit (lookup, p50)`.
     pub says: String,
-    /// The ratio.
     pub ratio: f64,
 }
 
@@ -145,7 +139,6 @@ pub struct Audit {
     pub checks: Vec<Check>,
 }
 
-/// One promise.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Check {
     /// The promise as a sentence, such as [`NOT_OVERSOLD`].

@@ -13,7 +13,6 @@ const PLAIN_INTERVAL: Duration = Duration::from_secs(5);
 /// Whether a run prints its progress. It uses stderr, because the report is printed to stdout.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Progress {
-    /// No output.
     Silent,
     /// One line every second.
     Shown,

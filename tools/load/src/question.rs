@@ -5,7 +5,6 @@ use public_api::classic::BoughtOrder;
 use std::sync::Arc;
 use uuid::Uuid;
 
-/// A request.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Question {
     /// Look up a book.
@@ -16,7 +15,6 @@ pub(crate) enum Question {
     Buy(Purchase),
     /// Put one unit into a new cart. The purchase of that cart follows at once.
     FillCart(Purchase),
-    /// Read a list.
     ReadList(Uuid),
     /// Replace the content of a list with ten books.
     WriteList(Uuid),
@@ -27,7 +25,6 @@ pub(crate) enum Question {
 pub(crate) struct Purchase {
     /// The idempotency key, which is the same in repeated requests.
     pub(crate) key: Uuid,
-    /// The book.
     pub(crate) item: ItemId,
     /// The session cookie of the cart that contains the book; `None` for a direct purchase.
     pub(crate) cart: Option<Arc<str>>,

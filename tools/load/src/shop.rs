@@ -17,7 +17,6 @@ use std::sync::Arc;
 use std::time::Duration;
 use tokio::net::TcpStream;
 
-/// Timeout of a request.
 pub(crate) const REQUEST_TIMEOUT: Duration = Duration::from_secs(10);
 /// Books in one page of a listing: the maximum that the shop returns.
 const PAGE_SIZE: usize = 1000;

@@ -22,7 +22,6 @@ pub(crate) fn stock(books: &[Book]) -> Stock {
     books.iter().map(|book| (book.id, book.available)).collect()
 }
 
-/// A title.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Title {
     pub(crate) id: ItemId,

@@ -49,7 +49,6 @@ pub enum Fault {
 /// The state computed from the catalogs' journals.
 #[derive(Clone, Debug, Default)]
 pub struct Shop {
-    /// The books.
     pub books: BTreeMap<ItemId, Book>,
     /// The sales of each order.
     pub sales: BTreeMap<OrderId, Vec<KnownSale>>,

@@ -21,7 +21,6 @@ pub struct Explored<Action> {
 /// The limits of a run.
 #[derive(Clone, Copy, Debug)]
 pub struct Limits {
-    /// Maximum duration.
     pub within: Duration,
     /// Maximum states to visit, repetitions included.
     pub states: usize,

@@ -59,7 +59,6 @@ fn sale(row: &Row<'_>) -> sql::Result<Sale> {
     }
 }
 
-/// The sales of these orders.
 pub(crate) fn sales<'a>(from: &dyn Data, orders: impl IntoIterator<Item = &'a OrderId>) -> sql::Result<Vec<KnownSale>> {
     let read_sale = |row: &Row<'_>| {
         let at = SaleRef { actor: parsed(row, "actor")?, seq: row.get("seq")? };

@@ -26,7 +26,6 @@ impl Shelved {
         Self { _directory: directory, database, shelf: Shelf::new(ME, Numbers::new('A', 0, false)), seq: 0 }
     }
 
-    /// The connection to the tables.
     pub(super) fn tables(&self) -> &Connection {
         &self.database.writer
     }

@@ -84,7 +84,6 @@ pub(crate) fn every_reference(from: &dyn Data) -> sql::Result<BTreeMap<String, R
     Ok(all(from, REFERENCES, (), read)?.into_iter().collect())
 }
 
-/// Every incarnation.
 pub(crate) fn every_incarnation(from: &dyn Data) -> sql::Result<BTreeSet<(ActorId, String)>> {
     Ok(all(from, INCARNATIONS, (), |row| Ok((parsed(row, "actor")?, row.get("replica")?)))?.into_iter().collect())
 }

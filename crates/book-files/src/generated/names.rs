@@ -51,7 +51,6 @@ const MIDDLES: [&str; 32] = [
 ];
 
 impl Names {
-    /// Returns a random name.
     pub(super) fn any(&self, random: &mut Random) -> String {
         let (first, groups) = self.groups;
         let group = 1 << (u64::from(first) + random.below(groups));

@@ -15,7 +15,6 @@ pub(super) struct Broken {
     pub(super) reason: Message,
 }
 
-/// Reads rows.
 pub(super) struct Delimited<R> {
     input: R,
     delimiter: u8,

@@ -65,7 +65,6 @@ impl<W: Write> ExportWriter<W> {
     }
 }
 
-/// The cell of a column.
 pub(crate) fn cell(book: &FiledBook, column: &str) -> String {
     fn any<T: ToString>(value: Option<T>) -> String {
         value.map(|value| value.to_string()).unwrap_or_default()

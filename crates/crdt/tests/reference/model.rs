@@ -29,7 +29,6 @@ struct Edit {
     kills: Writes,
 }
 
-/// A history.
 #[derive(Default)]
 pub(crate) struct Model {
     edits: Vec<Edit>,

@@ -37,7 +37,6 @@ impl AddressFormat {
     /// The format of countries that the table lacks.
     pub const FREE: Self = Self::new(CODE_FIRST, &[], "").with_optional_code().with_optional_region(RegionName::Region);
 
-    /// Returns the format of a country.
     pub fn from_country(country: Country) -> Self {
         use PostalCodeName::{Eircode, Pin, Postcode, Zip};
         use RegionName::{County, Emirate, Prefecture, Province, State};

@@ -24,7 +24,6 @@ pub enum PostalCodeName {
 /// The postal codes of a country.
 #[derive(Clone, Copy, Debug)]
 pub struct PostalCodeFormat {
-    /// Their name.
     pub name: PostalCodeName,
     /// Whether every address has one.
     pub is_required: bool,

@@ -9,24 +9,17 @@ pub type Region = (&'static str, &'static str);
 /// What a country calls its regions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RegionName {
-    /// A state.
     State,
-    /// A province.
     Province,
-    /// A county.
     County,
-    /// A prefecture.
     Prefecture,
-    /// An emirate.
     Emirate,
-    /// Any other.
     Region,
 }
 
 /// The regions in the addresses of a country.
 #[derive(Clone, Copy, Debug)]
 pub struct RegionFormat {
-    /// Their name.
     pub name: RegionName,
     /// Whether every address names one.
     pub is_required: bool,

@@ -20,7 +20,6 @@ pub struct RateAmounts {
     /// The amount without tax.
     #[serde(deserialize_with = "crate::range::amount")]
     pub net: i64,
-    /// The tax.
     #[serde(deserialize_with = "crate::range::amount")]
     pub tax_cents: i64,
 }

@@ -21,7 +21,6 @@ pub enum Paper {
 pub struct Field(pub String, pub String);
 
 impl Field {
-    /// Creates a field.
     pub fn new(label: impl Into<String>, value: impl Into<String>) -> Self {
         Self(label.into(), value.into())
     }
@@ -90,7 +89,6 @@ pub struct Content {
     pub contact: String,
     /// The shop's address in one line, for the window of an envelope.
     pub sender: String,
-    /// The label of the number.
     pub number_label: String,
     /// Dates and references.
     pub facts: Vec<Field>,
@@ -112,7 +110,6 @@ pub struct Content {
     pub taxes: Option<TaxTable>,
     /// The parts of the total.
     pub sums: Vec<Field>,
-    /// The total.
     pub total: Field,
     /// Remarks, such as the reason for an exemption from tax.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]

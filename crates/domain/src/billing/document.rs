@@ -55,9 +55,7 @@ pub struct DocumentDraft {
     pub due: DueDocument,
     /// The day of its issue in the shop's time zone. Its year is that of the series.
     pub day: Date,
-    /// The parties.
     pub letterhead: Letterhead,
-    /// Its wording.
     pub content: Content,
     /// The years for which it keeps the customer's address.
     pub retention_years: u8,
@@ -75,7 +73,6 @@ pub struct Document {
     pub index: usize,
     /// The copies that it charges or credits. The delivery is set in format 2 only: see [`Order::document_amounts`].
     pub charges: Charges,
-    /// The parties.
     pub letterhead: Letterhead,
     /// The day of its issue; `None` in format 2.
     #[serde(default, skip_serializing_if = "Option::is_none")]

@@ -5,9 +5,7 @@ use super::{ProviderId, RefundKey};
 /// One chance to pay an order on a hosted page.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Session {
-    /// Its id.
     pub id: ProviderId,
-    /// Its state.
     pub state: SessionState,
     /// Whether it takes only test cards.
     pub is_test: bool,
@@ -25,7 +23,6 @@ pub enum SessionState {
     Processing,
     /// The provider has the money.
     Paid {
-        /// The payment.
         payment: ProviderId,
         /// The amount, in hundredths as everywhere in the shop.
         cents: u64,
@@ -46,7 +43,6 @@ pub struct Search {
 /// A request to pay money back.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct RefundRequest {
-    /// The payment.
     pub payment: ProviderId,
     /// The amount, in hundredths.
     pub cents: u64,
@@ -57,7 +53,6 @@ pub struct RefundRequest {
 /// A refund at the provider.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Refund {
-    /// Its id.
     pub id: ProviderId,
     /// The amount, in hundredths.
     pub cents: u64,

@@ -286,7 +286,6 @@ problem_kinds! {
     // Other pages.
     /// The shop has no such legal page.
     NoSuchPage = "no-such-page",
-    /// The sitemap has no such part.
     NoSuchSitemapPart = "no-such-part",
     /// There is no such replica, or no action for it.
     NoSuchReplica = "no-such-replica",

@@ -17,7 +17,6 @@ const WHOLE: u32 = 100_000;
 pub struct TaxRate(u32);
 
 impl TaxRate {
-    /// No tax.
     pub const ZERO: Self = Self(0);
 
     /// The rate in thousandths of a percent: 5500 is 5.5 %.

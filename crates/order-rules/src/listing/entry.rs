@@ -27,7 +27,6 @@ pub const COPIES: &str = "sales:copies";
 /// The contribution of an order.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Entry {
-    /// The order's number.
     pub number: OrderNumber,
     /// The time of its sale, in Unix milliseconds.
     pub created_ms: u64,
@@ -52,7 +51,6 @@ pub struct ListRow<'a> {
     pub list: &'a str,
     /// The time by which the list is sorted.
     pub since_ms: u64,
-    /// The order's number.
     pub number: OrderNumber,
     /// The time of its sale.
     pub created_ms: u64,
@@ -126,7 +124,6 @@ pub fn document_list(number: &str) -> String {
     format!("document:{}", letters.to_ascii_uppercase())
 }
 
-/// The slots of a period.
 pub fn slots(period: &Period) -> Range<i64> {
     let times = period.times();
     signed(times.start.div_ceil(SLOT_MS))..signed(times.end.div_ceil(SLOT_MS))

@@ -12,7 +12,6 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Request<Q> {
-    /// The query.
     pub query: Q,
     /// Entries that other replicas have. The replica waits a moment for them.
     #[serde(default)]
@@ -22,7 +21,6 @@ pub struct Request<Q> {
 /// The answer of one replica.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Response<T> {
-    /// The result.
     pub value: T,
     /// Entries that the result is sure to include; `None` with shared tables, which have all.
     pub held: Option<Held>,
@@ -34,9 +32,7 @@ pub struct Response<T> {
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ListQuery {
-    /// The orders.
     pub filter: OrderFilter,
-    /// The page.
     pub page: Page,
 }
 
@@ -46,7 +42,6 @@ pub struct ListQuery {
 pub struct SearchQuery {
     /// What to find.
     pub search: Search,
-    /// The page.
     pub page: Page,
 }
 
@@ -73,7 +68,6 @@ pub struct TopSellersQuery {
 /// An order with the encrypted data of its customer.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct SealedOrder {
-    /// The order.
     pub order: Order,
     /// The data; `None` if there are none, or this replica lacks them.
     pub customer: Option<Vec<u8>>,
@@ -82,7 +76,6 @@ pub struct SealedOrder {
 /// A page of orders.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct SealedPage {
-    /// The orders.
     pub orders: Vec<SealedOrder>,
     /// The number of orders before this page.
     pub skipped: u64,
@@ -92,7 +85,6 @@ pub struct SealedPage {
     pub is_total_capped: bool,
 }
 
-/// Changed orders.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct SealedChanges {
     /// The orders, as they are now.

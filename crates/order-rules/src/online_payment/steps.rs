@@ -57,7 +57,6 @@ pub enum Call {
     Close(ProviderId),
     /// List the refunds of a payment. The answer is [`Answer::Refunds`].
     Refunds {
-        /// The payment.
         payment: ProviderId,
         /// The key that the provider has just reported as used.
         used_key: Option<RefundKey>,
@@ -69,7 +68,6 @@ pub enum Call {
 /// The provider's answer to a [`Call`].
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Answer {
-    /// A session.
     Session(Session),
     /// The result of a search.
     Search(Search),

@@ -29,7 +29,6 @@ pub const fn is_carrier(mail: Mail) -> bool {
     }
 }
 
-/// The documents of a mail.
 pub fn enclosed(order: &Order, mail: Mail) -> Vec<&Document> {
     order.valid_documents().filter(|document| carries(order, mail, document)).collect()
 }

@@ -25,7 +25,6 @@ pub const MAX_MAILS: usize = 64;
 /// What a task needs.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct TaskOrder {
-    /// Its order.
     pub order: Order,
     /// The order's customer, if the replica has their data.
     pub customer: Option<SealedCustomer>,
@@ -34,9 +33,7 @@ pub struct TaskOrder {
 /// The claim of one attempt to a task.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Claim {
-    /// The order.
     pub order: OrderId,
-    /// Its task.
     pub task: Task,
     /// A random number that identifies the attempt.
     pub attempt: u64,

@@ -153,7 +153,6 @@ pub(crate) fn is_bucket(item: &Value) -> bool {
     item["children"].is_array()
 }
 
-/// An item's id.
 pub(crate) fn id(item: &Value) -> i64 {
     item["id"].as_i64().expect("an id")
 }

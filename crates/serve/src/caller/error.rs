@@ -30,7 +30,6 @@ pub enum CallError {
     Broken {
         /// The replica that was called.
         to: ReplicaName,
-        /// The cause.
         reason: String,
     },
     /// An error response. Its problem states whether it is certain that nothing happened.

@@ -36,9 +36,7 @@ impl fmt::Display for State {
 /// A member and its last known state.
 #[derive(Clone, Debug)]
 pub struct Seen {
-    /// The replica.
     pub member: Member,
-    /// Its state.
     pub state: State,
     /// The start of this state, in Unix milliseconds.
     pub since_ms: u64,

@@ -30,7 +30,6 @@ const HANDSHAKE: u8 = 0x16;
 /// The certificates of a server.
 #[derive(Clone, Debug)]
 pub(super) struct Encryption {
-    /// For replicas.
     pub(super) cluster: Arc<ServerConfig>,
     /// For customers, if the server offers HTTPS.
     pub(super) public: Option<Arc<ServerConfig>>,

@@ -7,54 +7,31 @@ use std::net::SocketAddr;
 /// Why a server can't start, or has failed.
 #[derive(Debug, thiserror::Error)]
 pub enum ServeError {
-    /// The port is in use.
     #[error(
         "{replica} cannot listen on {address}: the port is in use. Stop the program that listens there (`ss -ltnp` \
          names it), or give {replica} another port in env.cfg"
     )]
-    PortInUse {
-        /// The replica.
-        replica: ReplicaName,
-        /// Its address.
-        address: SocketAddr,
-    },
+    PortInUse { replica: ReplicaName, address: SocketAddr },
     /// The address belongs to another machine.
     #[error("{replica} cannot listen on {address}: this machine has no such address. Correct {replica}_ip in env.cfg")]
-    AddressNotHere {
-        /// The replica.
-        replica: ReplicaName,
-        /// Its address.
-        address: SocketAddr,
-    },
+    AddressNotHere { replica: ReplicaName, address: SocketAddr },
     /// The port needs administrator rights.
     #[error(
         "{replica} cannot listen on {address}: this user may not use that port. Give {replica} a port above 1023 in \
          env.cfg"
     )]
-    Forbidden {
-        /// The replica.
-        replica: ReplicaName,
-        /// Its address.
-        address: SocketAddr,
-    },
+    Forbidden { replica: ReplicaName, address: SocketAddr },
     /// Another error while it tried to listen.
     #[error("{replica} cannot listen on {address}: {error}")]
     CannotListen {
-        /// The replica.
         replica: ReplicaName,
-        /// Its address.
         address: SocketAddr,
         /// The error of the operating system. It is part of the message, so it is not the `source`.
         error: io::Error,
     },
     /// The server failed while it was serving.
     #[error("the server of {replica} failed: {error}")]
-    Failed {
-        /// The replica.
-        replica: ReplicaName,
-        /// The cause.
-        error: io::Error,
-    },
+    Failed { replica: ReplicaName, error: io::Error },
 }
 
 impl ServeError {

@@ -22,7 +22,6 @@ pub enum LayoutDiffError {
     HoldsNothing {
         /// `remove` or `lost`.
         option: &'static str,
-        /// The replica.
         name: String,
     },
     /// The replica can't be added, because it holds objects already.

@@ -208,7 +208,6 @@ impl Layouts {
         self.next.iter().flat_map(Layout::needed).filter(|name| !self.whole.contains(*name))
     }
 
-    /// The epoch of these layouts.
     pub fn epoch(&self) -> Epoch {
         Epoch(self.now.version, self.next.as_ref().map_or(0, |next| next.version))
     }

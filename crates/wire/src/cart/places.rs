@@ -50,7 +50,6 @@ impl Places {
         self.epoch
     }
 
-    /// The bucket of a key.
     pub fn bucket_of(key: &Key) -> u16 {
         placement::bucket_of(key.as_str()).number()
     }

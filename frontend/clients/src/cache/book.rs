@@ -22,7 +22,6 @@ impl Book {
         Self { state, lookup: OnceLock::new() }
     }
 
-    /// Returns the state of the book.
     pub fn state(&self) -> &ItemState {
         &self.state
     }

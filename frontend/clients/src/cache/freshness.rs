@@ -42,10 +42,8 @@ impl Age {
     }
 }
 
-/// A cached book.
 #[derive(Clone, Debug)]
 pub struct CachedBook {
-    /// The book.
     pub book: Arc<Book>,
     /// Time of the latest request whose answer is merged into the book.
     pub asked_at: Instant,
@@ -54,7 +52,6 @@ pub struct CachedBook {
 /// A state of a book that arrived from a catalog.
 #[derive(Clone, Debug)]
 pub struct BookUpdate {
-    /// The state of the book.
     pub state: ItemState,
     /// Time of the request; `None` if a catalog pushed the state. The delay of a push is unknown, so it adds to the book but
     /// does not make it fresher.

@@ -31,11 +31,8 @@ const ENTRY_TIMEOUT: Duration = Duration::from_secs(30);
 pub struct NewBook {
     /// The book's number.
     pub id: ItemId,
-    /// The title.
     pub title: String,
-    /// The topic.
     pub topic: String,
-    /// The price.
     pub price: Money,
     /// Number of units in stock.
     pub units: u64,

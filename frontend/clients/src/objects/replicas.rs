@@ -15,7 +15,6 @@ use std::time::Duration;
 use wire::cart::{Epoch, Key, KeyPage, Layout, Layouts, Merge, Merged, Places, ReadReply, ReadRequest};
 use wire::paths;
 
-/// Timeout of a request.
 const REQUEST_TIMEOUT: Duration = Duration::from_millis(400);
 
 /// The cart replicas.

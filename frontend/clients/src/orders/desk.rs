@@ -24,7 +24,6 @@ use wire::paths;
 /// The result of a query.
 #[derive(Clone, Debug)]
 pub struct Reading<T> {
-    /// The result.
     pub value: T,
     /// Whether the latest orders or changes may be missing.
     pub stale: bool,
@@ -33,7 +32,6 @@ pub struct Reading<T> {
 /// Every query fails with 503 if no order replica answers.
 #[expect(clippy::missing_errors_doc, reason = "the block describes them")]
 impl Orders {
-    /// Returns a page of a list.
     pub async fn list(&self, query: &ListQuery) -> Result<Reading<SealedPage>, Problem> {
         self.read(paths::LIST_ORDERS, query).await
     }

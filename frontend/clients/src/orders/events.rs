@@ -35,7 +35,6 @@ impl Orders {
         self.record_event(order.number, EventRequest::Record(event, by)).await
     }
 
-    /// Advances an order.
     pub async fn advance_order(
         &self,
         number: OrderNumber,

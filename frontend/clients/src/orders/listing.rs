@@ -15,7 +15,6 @@ use wire::paths;
 /// A part of a list of orders, newest first.
 #[derive(Clone, Debug, PartialEq)]
 pub struct OrdersPart {
-    /// The orders.
     pub receipts: Vec<Receipt>,
     /// Where the next part begins; `None` at the end.
     pub next: Option<ListPosition>,

@@ -60,7 +60,6 @@ pub(crate) struct OrderRow {
 }
 
 impl OrderRow {
-    /// Returns the rows of these orders.
     pub(crate) async fn all(shop: &Shop, texts: Texts, orders: &[ListedOrder]) -> Vec<Self> {
         join_all(orders.iter().map(|listed| Self::new(shop, texts, listed))).await
     }

@@ -9,7 +9,6 @@ const MIN_BARCODE_DIGITS: usize = 8;
 /// Digits of an EAN-13, which every ISBN is.
 const EAN_DIGITS: usize = 13;
 
-/// A scan.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Code {
     Isbn(Isbn),

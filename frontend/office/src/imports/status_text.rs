@@ -12,7 +12,6 @@ pub(super) struct Findings {
     pub(super) entries: Vec<String>,
 }
 
-/// Returns the name of the file.
 pub(super) fn file_name(texts: Texts, status: &Status) -> String {
     match status.options.name.as_str() {
         "" => texts.desk_imports().nameless(),

@@ -33,7 +33,6 @@ fn country_choice(country: Country, texts: Texts) -> Choice {
     Choice::new(country.as_str(), countries::name(country, texts.language))
 }
 
-/// Returns all countries.
 pub(super) fn all_countries(texts: Texts) -> Vec<ChoiceGroup> {
     let all = countries::all(texts.language).into_iter().map(|country| country_choice(country, texts));
     ungrouped(std::iter::once(nothing(texts)).chain(all))

@@ -14,7 +14,6 @@ use serve::reply::Refusal;
 /// The address of a frontend's report, and of requests for a backup.
 pub(super) const PATH: &str = "/internal/backups";
 
-/// A request for a backup.
 #[derive(Debug, Deserialize, Serialize)]
 pub(super) struct BackupRequest {
     /// Requests with the same key make one backup.

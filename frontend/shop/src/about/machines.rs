@@ -4,7 +4,6 @@ use cluster::{Member, Tier, machines};
 use std::net::IpAddr;
 use text::Texts;
 
-/// A machine, as text.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MachineText {
     /// `Machine 1`, or its address.

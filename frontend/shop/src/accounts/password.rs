@@ -27,7 +27,6 @@ const DUMMY_HASH: &str =
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Busy;
 
-/// A stored password.
 #[derive(Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub(super) struct StoredPassword {
     /// The hash of the password as it was typed. Frontends of the first release compare with it.
@@ -38,7 +37,6 @@ pub(super) struct StoredPassword {
 }
 
 impl StoredPassword {
-    /// Returns the hash to compare with.
     fn to_compare(&self) -> Result<PasswordHash<'_>, Error> {
         let hash = PasswordHash::new(&self.hash)?;
         let normalised = self.normalised.as_deref().and_then(|normalised| PasswordHash::new(normalised).ok());

@@ -28,7 +28,6 @@ pub enum Role {
     Administrator,
 }
 
-/// A staff account.
 #[derive(Serialize, Deserialize)]
 pub struct StaffAccount {
     /// The name with which the person signs in.
@@ -65,7 +64,6 @@ fn read(map: &CounterMap, item: &str) -> Option<StaffAccount> {
     serde_json::from_str(map.field(item, FIELD)?).ok()
 }
 
-/// Returns the account with this name.
 pub fn find(shop: &Shop, name: &OperatorName) -> Option<StaffAccount> {
     shop.settings.inspect(|map| read(map, &item(name)))
 }

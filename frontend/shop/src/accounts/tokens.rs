@@ -25,7 +25,6 @@ const FIELD: &str = "token";
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum TokenRole {
-    /// Reads orders.
     Reader,
     /// Also sells, changes orders, and receives books.
     Seller,

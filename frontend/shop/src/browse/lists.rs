@@ -21,7 +21,6 @@ const MAX_LIST_BOOKS: usize = 200_000;
 /// A page of a list.
 #[derive(Clone, Debug)]
 pub struct Part {
-    /// The books.
     pub books: Vec<Arc<Book>>,
     /// The last book of this page, if more follow.
     pub next: Option<ItemId>,

@@ -7,7 +7,6 @@ use domain::ItemId;
 use std::sync::Arc;
 use tier_clients::cache::Book;
 
-/// Books per request.
 const BOOKS_PER_REQUEST: usize = 200;
 /// Maximum books to look through. Few titles have words that occur in more books.
 const MAX: usize = 4_000;

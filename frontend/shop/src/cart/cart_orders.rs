@@ -93,7 +93,6 @@ pub(super) struct Attempt {
 /// An order of a cart, whether or not it exists yet.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Slot {
-    /// The order's id.
     pub(super) order: OrderId,
     /// The edit that settles it.
     sale: Dot,

@@ -17,7 +17,6 @@ const MAX: usize = 10;
 /// A title that both carts had.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct MergedTitle {
-    /// The book.
     pub item: ItemId,
     /// Its quantity in the cart that was merged into the other.
     pub here: u64,

@@ -82,7 +82,6 @@ enum State {
     Forgetting(Option<PurchaseError>),
 }
 
-/// One checkout.
 #[derive(Clone, Debug)]
 pub(super) struct CartCheckout {
     cart_orders: CartOrders,

@@ -14,7 +14,6 @@ use tier_clients::objects::{Author, counters};
 
 /// A refilled cart.
 pub struct Refill {
-    /// The cart.
     pub cart: Cart,
     /// The books of which the shop has fewer copies than the order had.
     pub short: Vec<ItemId>,

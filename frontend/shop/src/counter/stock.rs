@@ -27,7 +27,6 @@ pub struct UnscannedQuery<'a> {
     pub shelf: &'a str,
     /// Only titles after this one.
     pub after: Option<ItemId>,
-    /// Maximum titles.
     pub limit: usize,
 }
 

@@ -27,7 +27,6 @@ pub struct ReplicaStatus {
 }
 
 impl ReplicaStatus {
-    /// Returns the replica's name.
     pub fn name(&self) -> &str {
         self.seen.member.name.as_str()
     }

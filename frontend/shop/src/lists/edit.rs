@@ -63,7 +63,6 @@ impl Kind {
         }
     }
 
-    /// All kinds.
     pub const ALL: [Self; 3] = [Self::Wish, Self::Reading, Self::Gift];
 
     /// Returns the kind's name in forms and in the list.
@@ -132,7 +131,6 @@ fn within(field: &'static str, text: String, most: usize) -> Result<String, List
 pub enum Edit {
     /// Adds a line with the quantity 1, unless the list has it. So a repeated request adds nothing.
     Add {
-        /// The line.
         item: Item,
         /// The book's title in the shop, shown when no catalog answers.
         title: Option<String>,
@@ -140,31 +138,13 @@ pub enum Edit {
         by: String,
     },
     /// Sets the quantity of a line.
-    Count {
-        /// The line.
-        item: Item,
-        /// The new quantity.
-        count: Quantity,
-    },
+    Count { item: Item, count: Quantity },
     /// Sets the note of a line. An empty text removes it.
-    Note {
-        /// The line.
-        item: Item,
-        /// The note.
-        note: String,
-    },
+    Note { item: Item, note: String },
     /// Removes a line.
-    Remove {
-        /// The line.
-        item: Item,
-    },
+    Remove { item: Item },
     /// Sets the list's name and kind.
-    About {
-        /// The name.
-        name: String,
-        /// The kind.
-        kind: Kind,
-    },
+    About { name: String, kind: Kind },
 }
 
 impl Edit {

@@ -8,7 +8,6 @@ use crdt::CounterMap;
 pub struct Sheet {
     /// Its name; empty if not given.
     pub name: String,
-    /// Its kind.
     pub kind: Kind,
     /// Its lines: books by id, then texts in alphabetical order.
     pub lines: Vec<SheetLine>,

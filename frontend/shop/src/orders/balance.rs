@@ -13,9 +13,7 @@ use text::Texts;
 /// A value with its label. The value may contain line breaks.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Fact {
-    /// The label.
     pub label: &'static str,
-    /// The value.
     pub value: String,
 }
 
@@ -30,7 +28,6 @@ pub struct Balance {
 }
 
 impl Balance {
-    /// The balance of an order.
     pub fn new(texts: Texts, currency: &str, order: &Order) -> Self {
         let fact = |label, cents: u64| (cents > 0).then(|| Fact { label, value: texts.money(cents, currency) });
         let credited_cents = match order.fulfilment() {
@@ -52,7 +49,6 @@ impl Balance {
 
 /// How a customer pays the open amount.
 pub struct PaymentRequest {
-    /// The instructions.
     pub sentence: &'static str,
     /// The amount, and for a transfer that is due its reference, last day and account.
     pub facts: Vec<Fact>,

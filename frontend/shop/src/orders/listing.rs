@@ -33,7 +33,6 @@ const MAX_EMPTY_DAYS: i32 = 36_600;
 /// An order with its customer.
 #[derive(Clone, Debug)]
 pub struct ListedOrder {
-    /// The order.
     pub order: Order,
     /// The customer; `None` if the order has none, or the data are erased or can't be read now.
     pub customer: Option<Customer>,
@@ -42,7 +41,6 @@ pub struct ListedOrder {
 /// A page of a list or of a search.
 #[derive(Clone, Debug, Default)]
 pub struct OrderPage {
-    /// The orders.
     pub orders: Vec<ListedOrder>,
     /// The number of orders before this page.
     pub skipped: u64,
@@ -96,7 +94,6 @@ pub struct DailySales {
 /// A book with its sales in a period.
 #[derive(Clone)]
 pub struct TopSeller {
-    /// Its id.
     pub item: ItemId,
     /// The book; `None` if it can't be shown now.
     pub book: Option<Arc<Book>>,

@@ -17,7 +17,6 @@ const RECENT_ORDERS: u32 = 50;
 /// A step that a member of staff takes on the page of an order.
 #[derive(Clone, Copy)]
 pub struct StaffStep<'a> {
-    /// The order.
     pub order: &'a Order,
     /// The [`lines_to_pack`] that the page showed. Forms of earlier versions send only these.
     pub shown_lines: Option<usize>,

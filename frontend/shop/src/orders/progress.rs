@@ -14,7 +14,6 @@ use text::Texts;
 
 /// A step on the way from the order to the books.
 pub struct Milestone {
-    /// Its name.
     pub name: &'static str,
     /// Whether the order has come this far.
     pub is_reached: bool,

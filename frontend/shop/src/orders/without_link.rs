@@ -18,7 +18,6 @@ use text::Texts;
 
 /// What a visitor knows of an order.
 pub struct OrderClaim {
-    /// The number of the order.
     pub number: OrderNumber,
     /// The customer's e-mail address.
     pub email: Email,

@@ -43,7 +43,6 @@ impl ListCookie {
         }
     }
 
-    /// Removes these lists.
     pub fn remove(&mut self, lists: &[Uuid]) {
         self.lists.retain(|list| !lists.contains(list));
     }

@@ -15,9 +15,7 @@ pub struct Checklist {
 
 /// A step with its state and its words.
 pub struct ChecklistItem {
-    /// The step.
     pub step: SetupStep,
-    /// Its state.
     pub state: StepState,
     /// What to do.
     pub title: &'static str,

@@ -44,7 +44,6 @@ pub(super) enum FeedLocation {
     Topic(String, Option<Cursor>),
     /// The results of a search.
     Find(String, Option<String>),
-    /// One book.
     Book(ItemId),
 }
 

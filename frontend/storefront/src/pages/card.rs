@@ -20,7 +20,6 @@ pub(super) struct Card {
     pub(super) authors: String,
     /// `€12.50`.
     pub(super) price: String,
-    /// The stock in words.
     pub(super) stock: StockWords,
     /// Whether the cover is loaded with the page. Other covers are loaded when the visitor scrolls near them.
     pub(super) in_sight: bool,

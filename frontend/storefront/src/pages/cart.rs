@@ -48,7 +48,6 @@ struct CartPage {
 pub(super) struct Notice {
     /// The book's title; empty if the message is not about one.
     title: String,
-    /// The message.
     text: &'static str,
     /// Whether the message is an error.
     alert: bool,

@@ -15,7 +15,6 @@ use shop::session::Seen;
 use text::Texts;
 use web::page::cover_href;
 
-/// A cart in words.
 #[derive(Debug)]
 pub(super) struct CartWords {
     /// One line per book.

@@ -113,7 +113,6 @@ pub(super) struct Typed {
 
 /// Why a form was rejected.
 pub(super) enum Notice {
-    /// A message.
     Words(&'static str),
     /// A message about a new line, with the typed content for correction.
     NoLine(&'static str, Typed),

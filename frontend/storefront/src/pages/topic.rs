@@ -29,7 +29,6 @@ struct TopicPage {
     topic: String,
     /// Links to the parent topics.
     above: Vec<TopicLink>,
-    /// The subtopics.
     below: Vec<Subtopic>,
     books: Vec<Card>,
     /// The address of the first page, if this is a later one.

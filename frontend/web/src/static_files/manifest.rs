@@ -7,7 +7,6 @@ use shop::settings::ShopSettings;
 use shop::settings::appearance::Rendition;
 use text::Language;
 
-/// Returns the manifest in this language.
 pub(super) fn manifest(settings: &ShopSettings, language: Language) -> Value {
     let layout = language.texts().layout();
     let png = |src: String, sizes: &str, purpose: &str| json!({"src": src, "sizes": sizes, "type": "image/png", "purpose": purpose});

@@ -76,7 +76,6 @@ impl Machines {
             && ip(&["link", "set", &link, "up"])
     }
 
-    /// Returns the address of a machine.
     pub fn address(&self, number: u8) -> Ipv4Addr {
         Ipv4Addr::new(10, 77, 0, number)
     }

@@ -8,12 +8,10 @@ use launch::Ports;
 pub struct Engine {
     /// The lines of `env.cfg` that select it.
     pub settings: String,
-    /// Its server, with its ports.
     _server: Option<(Cluster, Ports)>,
 }
 
 impl Engine {
-    /// Returns SQLite.
     pub const fn sqlite() -> Self {
         Self { settings: String::new(), _server: None }
     }

@@ -50,7 +50,6 @@ pub enum Listen {
 pub enum Server {
     /// The primary when the cluster starts.
     First,
-    /// Its standby.
     Second,
 }
 

@@ -19,7 +19,6 @@ pub(crate) struct Activity {
 }
 
 impl Activity {
-    /// Adds the metrics of a replica.
     pub(super) fn add_metrics(&mut self, replica: &str, text: &str) {
         let tier = replica.trim_end_matches(char::is_uppercase);
         for line in text.lines() {

@@ -10,13 +10,11 @@ use uuid::Uuid;
 use wire::cart::{BucketDigests, Digest, Key, ReadReply, ReadRequest};
 use wire::paths;
 
-/// Lists per request.
 const LISTS_PER_REQUEST: usize = 500;
 
 /// The state of one cart replica.
 #[derive(Clone, Debug)]
 pub struct CartView {
-    /// The replica.
     pub replica: Replica,
     /// The items of each list that it stores.
     pub lists: BTreeMap<Uuid, BTreeSet<String>>,

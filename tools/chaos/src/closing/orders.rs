@@ -18,10 +18,8 @@ const PAGE_SIZE: usize = 1_000;
 pub struct OrderRow {
     /// The order's id.
     pub uuid: Uuid,
-    /// Its number.
     #[serde(rename = "id")]
     pub number: u64,
-    /// The title.
     #[serde(rename = "item_id")]
     pub item: u32,
     /// The number of units.

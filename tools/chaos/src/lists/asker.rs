@@ -22,13 +22,11 @@ impl Asker {
         Ok(Self { run_context, writer, http: client()? })
     }
 
-    /// Creates a list.
     pub(super) async fn makes(&self, of: Replica) -> ListAnswer {
         let request = self.http.post(format!("{}/api/v1/lists", self.run_context.frontend(of)));
         self.ask(of, ListAsk::Make, request).await
     }
 
-    /// Reads a list.
     pub(super) async fn reads(&self, of: Replica, list: Uuid) -> ListAnswer {
         let request = self.http.get(format!("{}/api/v1/lists/{list}", self.run_context.frontend(of)));
         self.ask(of, ListAsk::Read { list }, request).await

@@ -35,7 +35,6 @@ impl Disk {
         Some(disk)
     }
 
-    /// Fills the disk.
     pub(crate) async fn fill(&self) -> io::Result<()> {
         let mut shrunk = Ok(());
         for attempt in 0..ATTEMPTS {

@@ -57,7 +57,6 @@ struct DesiredState {
     settings: Vec<(String, String)>,
 }
 
-/// The state of its process.
 #[derive(Clone, Debug, Default)]
 struct ProcessState {
     pid: Option<u32>,

@@ -20,7 +20,6 @@ pub(super) use rate::rate;
 
 use std::fmt::{self, Write as _};
 
-/// A chart.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Chart {
     /// A short title.
@@ -43,7 +42,6 @@ pub(super) struct Chart {
     pub(super) crosses: Vec<Share>,
     /// The tooltips of parts of the plot.
     pub(super) tips: Vec<Tip>,
-    /// The legend.
     pub(super) legend: Vec<Key>,
 }
 
@@ -63,7 +61,6 @@ pub(super) struct Tick {
 pub(super) struct Shape {
     /// The name of its style.
     pub(super) style: &'static str,
-    /// The outline.
     pub(super) path: Path,
 }
 
@@ -82,7 +79,6 @@ pub(super) struct Flag {
     pub(super) words: String,
     /// Whether the label is to the left of the line.
     pub(super) left: bool,
-    /// The tooltip.
     pub(super) tip: String,
 }
 
@@ -91,9 +87,7 @@ pub(super) struct Flag {
 pub(super) struct Tip {
     /// The left edge.
     pub(super) at: Share,
-    /// The width.
     pub(super) wide: Share,
-    /// The text.
     pub(super) says: String,
 }
 
@@ -104,7 +98,6 @@ pub(super) struct Key {
     pub(super) style: &'static str,
     /// The shape, in a box of 28 by 12.
     pub(super) sample: &'static str,
-    /// The meaning.
     pub(super) says: &'static str,
 }
 

@@ -44,9 +44,7 @@ struct Page<'a> {
 
 /// A key figure.
 struct Figure {
-    /// Its name.
     name: &'static str,
-    /// Its value.
     value: String,
     /// A second value for comparison.
     note: String,

@@ -7,7 +7,6 @@ use std::collections::BTreeMap;
 /// The columns after the name.
 pub(super) const COLUMNS: [&str; 8] = ["answered", "failed", "per second", "p50", "p90", "p99", "p99.9", "max"];
 
-/// One row.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Row {
     /// The series' name.

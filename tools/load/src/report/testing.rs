@@ -120,7 +120,6 @@ pub(super) fn fault(at: f64, what: &str) -> Fault {
     Fault { at, what: what.to_owned() }
 }
 
-/// Returns a check.
 pub(super) fn check(says: &str, held: bool, detail: &str) -> Check {
     Check { says: says.to_owned(), held, detail: detail.to_owned() }
 }
@@ -138,7 +137,6 @@ impl Scratch {
         Self(path)
     }
 
-    /// Returns its path.
     pub(super) fn path(&self) -> &Path {
         &self.0
     }

@@ -9,26 +9,22 @@ pub enum Action {
     Sell {
         /// The replica that sells.
         at: usize,
-        /// The order.
         order: usize,
     },
     /// A replica sells a unit and dies after the commit, before it writes the witness. It sends no answer.
     SellAndDie {
         /// The replica that sells.
         at: usize,
-        /// The order.
         order: usize,
     },
     /// An order replica receives an answer, stores the order and confirms it to the customer.
     Tell {
-        /// The order.
         order: usize,
         /// The actor that made the sale.
         actor: ActorId,
     },
     /// An answer is lost for good, and the caller has timed out.
     LoseAnswer {
-        /// The order.
         order: usize,
         /// The actor that made the sale.
         actor: ActorId,

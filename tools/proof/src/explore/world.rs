@@ -16,7 +16,6 @@ pub(super) const BOOK: ItemId = ItemId(1);
 /// One catalog. States share its data while they are equal.
 #[derive(Clone)]
 pub struct Replica {
-    /// Its data.
     pub disk: Arc<Disk<Catalog>>,
     /// Its witness file.
     pub witness: Option<Witness>,
@@ -29,7 +28,6 @@ pub struct Replica {
 /// One state of the model.
 #[derive(Clone)]
 pub struct World {
-    /// The catalogs.
     pub replicas: Vec<Replica>,
     /// Answers on their way to an order replica.
     pub answers: BTreeMap<SaleRef, RecordedSale>,
@@ -50,15 +48,11 @@ pub struct World {
 /// How many more events of each kind may happen.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Budget {
-    /// Transfers.
     pub gives: u8,
-    /// Processes killed.
     pub kills: u8,
     /// Restores of older data.
     pub put_backs: u8,
-    /// Disks lost.
     pub losses: u8,
-    /// Actors retired.
     pub retirements: u8,
 }
 

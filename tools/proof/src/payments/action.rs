@@ -7,7 +7,6 @@ use super::provider::Error;
 pub enum Action {
     /// A frontend reads the order, for a task or a page, and begins. It hears of changes only when it records an event.
     Begin {
-        /// The frontend.
         frontend: usize,
         /// The replica that it reads.
         replica: usize,
@@ -16,7 +15,6 @@ pub enum Action {
     Call(usize, Fate),
     /// A frontend records its event, joins the replica's order with its own, and begins again.
     Record {
-        /// The frontend.
         frontend: usize,
         /// The replica that writes.
         replica: usize,

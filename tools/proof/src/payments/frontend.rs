@@ -47,7 +47,6 @@ impl Scenario {
         self.follow_step(view, view.decisions.first_step.clone())
     }
 
-    /// The request for a call.
     pub(super) fn request(&self, view: &View, call: &Call) -> Request {
         match call {
             Call::Open => {

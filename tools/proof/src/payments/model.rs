@@ -65,7 +65,6 @@ impl stateright::Model for Model {
 }
 
 impl Model {
-    /// The model of a scenario.
     pub fn new(scenario: Scenario) -> Self {
         Self { scenario, views: Views::default() }
     }

@@ -62,7 +62,6 @@ pub(super) enum Outcome {
     Refusal,
 }
 
-/// A session.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Page {
     pub(super) state: PageState,
@@ -80,7 +79,6 @@ pub(super) enum PageState {
     Expired,
 }
 
-/// A refund.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Payout {
     pub(super) cents: u64,

@@ -155,7 +155,6 @@ impl Story {
         Self::CheaperSecondSale,
     ];
 
-    /// Its bounds.
     pub fn scenario(self) -> Scenario {
         use Deed::{CancelCopy, CancelOrder, ClearObstacle, CreditReturn, Pack, Ship};
         use Deed::{RefundAtProvider, RefundByHand, RefundUnchecked};

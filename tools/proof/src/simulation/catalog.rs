@@ -19,7 +19,6 @@ use stock::{TransferMode, TransferRequest};
 
 const REQUEST_TIMEOUT: Duration = Duration::from_millis(600);
 
-/// One catalog.
 pub(super) struct CatalogNode {
     /// Its data and process.
     pub(super) replica: Rc<Replica<Catalog>>,

@@ -23,9 +23,7 @@ const SHOW_TIMEOUT: Duration = Duration::from_millis(400);
 /// Cached books are reloaded after this time.
 const CACHE_TTL: Duration = Duration::from_millis(1500);
 
-/// One frontend.
 pub(super) struct FrontendNode {
-    /// Its node.
     pub(super) node: Node,
     cache: RefCell<BTreeMap<ItemId, (ItemState, Duration)>>,
     unanswered: Unanswered<Node>,

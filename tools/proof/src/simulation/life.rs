@@ -14,7 +14,6 @@ use std::time::Duration;
 use stock::Fields;
 use stock::command::{Command, NewBook};
 
-/// Duration of the faults.
 const FAULT_TIME: Duration = Duration::from_secs(15);
 /// Time after the faults until all replicas must agree.
 const RECOVERY_TIME: Duration = Duration::from_secs(30);
@@ -61,7 +60,6 @@ pub const WORTH_REACHING: [&str; 33] = [
 /// The result of one simulation.
 #[derive(Clone, Debug)]
 pub struct Life {
-    /// Its seed.
     pub seed: u64,
     /// Number of steps. All checks run after each step.
     pub steps: u64,

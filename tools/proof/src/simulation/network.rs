@@ -16,7 +16,6 @@ use std::time::Duration;
 use stock::TransferRequest;
 use stock::command::TransferAnswer;
 
-/// A request.
 #[derive(Clone, Debug)]
 pub(super) enum Ask {
     /// Whether the replica is ready.
@@ -37,7 +36,6 @@ pub(super) enum Ask {
     Transfer(Vec<TransferRequest>),
     /// The entry numbers of this actor's sales after this entry.
     SalesAfter(ActorId, u64),
-    /// The sales of these orders.
     SalesOf(Vec<OrderId>),
     /// The sales behind the replica's orders that are after these entries, except those of actors in use.
     SalesBeyond(BTreeMap<ActorId, u64>, BTreeSet<ActorId>),
@@ -62,7 +60,6 @@ impl Ask {
     }
 }
 
-/// An answer.
 #[derive(Clone, Debug)]
 pub(super) enum Answer {
     /// To [`Ask::Ready`].

@@ -37,7 +37,6 @@ pub(super) struct Orders {
 /// The state computed from the order journals.
 #[derive(Clone, Default)]
 pub(super) struct Book {
-    /// The orders.
     pub(super) orders: BTreeMap<OrderId, StoredOrder>,
     /// All sales that the replica knows.
     pub(super) sales: BTreeSet<SaleRef>,

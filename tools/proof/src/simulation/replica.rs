@@ -41,15 +41,11 @@ pub(super) enum NotWritten {
     Ended(String),
 }
 
-/// One replica.
 pub(super) struct Replica<M: Tables> {
-    /// Its node.
     pub(super) node: Node,
-    /// Its name.
     pub(super) name: &'static str,
     /// The tables of its tier.
     pub(super) machine: M,
-    /// Its data.
     pub(super) disk: RefCell<Disk<M>>,
     /// Its witness file.
     pub(super) witness: Cell<Option<Witness>>,
@@ -360,7 +356,6 @@ impl<M: Tables + 'static> Replica<M> {
 
 /// The requests that only one tier answers.
 pub(super) trait Tier: 'static {
-    /// Its tables.
     type Tables: Tables + 'static;
 
     /// Returns its data and process.

@@ -24,7 +24,6 @@ pub(super) struct World {
     pub(super) catalogs: RefCell<Vec<Rc<CatalogNode>>>,
     /// The order replicas.
     pub(super) orders: RefCell<Vec<Rc<OrderNode>>>,
-    /// The frontends.
     pub(super) frontends: Vec<Rc<FrontendNode>>,
     /// Checks everything that is written and answered.
     pub(super) auditor: RefCell<Auditor>,

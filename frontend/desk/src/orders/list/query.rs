@@ -117,7 +117,6 @@ impl ListQuery {
         Self { page, after: None, cursor: None, ..self.clone() }
     }
 
-    /// Returns the query string.
     pub(crate) fn encode(&self) -> String {
         self.encode_with(&[])
     }

@@ -15,7 +15,6 @@ pub enum Addressee {
     Business {
         /// The name and the address, with line breaks.
         address: String,
-        /// The VAT number.
         vat_number: String,
     },
 }
@@ -48,9 +47,7 @@ impl Addressee {
 pub struct Sheet {
     /// The stored wording.
     pub content: Content,
-    /// The number.
     pub number: String,
-    /// The customer.
     pub addressee: Addressee,
     /// The sentence that marks the document as void, if it is.
     pub void: Option<String>,

@@ -13,7 +13,6 @@ use sql::Data;
 /// Entries per query.
 const PART: u32 = 200;
 
-/// Changed orders.
 #[derive(Debug)]
 pub(crate) struct LoadedChanges {
     pub(crate) orders: LoadedOrders,

@@ -26,7 +26,6 @@ const COUNT_ROWS: &str = "select count(*) as total from list_row";
 #[cfg(test)]
 pub(super) const STATEMENTS: &[&str] = &[ORDERS, ROWS, TALLIES, TITLE_WORDS, CUSTOMERS, TERMS, COUNT_ROWS];
 
-/// Returns the differences.
 pub(crate) fn differences(data: &dyn Data) -> sql::Result<Vec<String>> {
     let mut found = Vec::new();
     // The data of an earlier version gets these tables at its next start.

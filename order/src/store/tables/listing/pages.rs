@@ -132,7 +132,6 @@ impl Selection {
     }
 }
 
-/// A page of a list.
 pub(crate) fn page(from: &dyn Data, ListQuery { filter, page }: &ListQuery) -> sql::Result<LoadedPage> {
     let is_oldest_first = filter.tab.is_work_list();
     let mut selection = Selection::from_filter(filter);

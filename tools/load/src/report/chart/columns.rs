@@ -28,7 +28,6 @@ pub(in super::super) struct Columns {
 pub(super) struct Column {
     /// Its beginning, in seconds.
     pub(super) from: f64,
-    /// Its end.
     pub(super) to: f64,
     /// Requests answered in it.
     pub(super) answered: u64,
@@ -45,7 +44,6 @@ pub(super) struct Took {
     pub(super) p50: u64,
     /// The 99th percentile. For several seconds, the highest.
     pub(super) p99: u64,
-    /// The maximum.
     pub(super) max: u64,
 }
 

@@ -27,7 +27,6 @@ pub struct Bar {
     pub from: f64,
     /// The end, in seconds.
     pub to: f64,
-    /// The tooltip.
     pub says: String,
 }
 

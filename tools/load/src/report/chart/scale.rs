@@ -3,7 +3,6 @@
 use super::{Share, Tick};
 use crate::report::words;
 
-/// An axis.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) struct Scale {
     low: f64,
