@@ -14,10 +14,10 @@ const PAGE: usize = record::MAX_BYTES;
 
 /// Declares [`Setting`] from the variant, the name and the limit of each.
 macro_rules! settings {
-    ($($(#[$doc:meta])+ $variant:ident: $name:literal, $max_bytes:ident;)+) => {
+    ($($(#[$doc:meta])* $variant:ident: $name:literal, $max_bytes:ident;)+) => {
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
         pub enum Setting {
-            $($(#[$doc])+ $variant,)+
+            $($(#[$doc])* $variant,)+
         }
 
         impl Setting {

@@ -7,11 +7,11 @@ use std::fmt;
 
 /// Defines [`ProblemKind`] and the conversions to and from its names with one table.
 macro_rules! problem_kinds {
-    ($($(#[$doc:meta])+ $variant:ident = $name:literal,)+) => {
+    ($($(#[$doc:meta])* $variant:ident = $name:literal,)+) => {
         /// The kind of a [`Problem`](super::Problem). Programs decide by it, never by the text.
         #[derive(Clone, Debug, PartialEq, Eq)]
         pub enum ProblemKind {
-            $($(#[$doc])+ $variant,)+
+            $($(#[$doc])* $variant,)+
             /// A kind of another version, with its name. It is passed on unchanged.
             Unknown(Box<str>),
         }
