@@ -1,7 +1,7 @@
 //! Staff enter a book, or correct its details.
 
 use super::AppState;
-use crate::imports::Importer;
+use crate::imports::{Importer, Stopped};
 use actix_web::web::{Data, Json};
 use book_files::changed_fields;
 use domain::message::{BookKey, RowRemark, ValueError};
@@ -30,7 +30,7 @@ pub(super) async fn enter(
         return Err(Problem::invalid_value("units", ValueError::Units(MAX_UNITS)).into());
     }
     let importer = Importer::connect(app.peers.catalogs.clone(), app.peers.caller.clone(), None, by, None).await;
-    let mut importer = importer.map_err(|error| Problem { definite: true, ..error.into() })?;
+    let mut importer = importer.map_err(Stopped::before_writing)?;
     Ok(Json(Box::pin(importer.enter(fields, units.into())).await?))
 }
 
@@ -46,7 +46,7 @@ pub(super) async fn edit(_: Operator, app: Data<AppState>, edit: input::Json<Boo
     Ok(Json(()))
 }
 
-/// Refuses the number of another book. Only a book with a number of its own can get the ISBN of another.
+/// Refuses the number of another book. Only a book with a number of its own can have the ISBN of another.
 async fn check_numbers(app: &AppState, changes: &Fields, stored: &ItemState) -> Result<(), Problem> {
     let taken = |field, key, other| Err(Problem::invalid_value(field, RowRemark::KeyTaken(key, other)));
     if let Some((sku, other)) = app.store.by_sku(Vec::from_iter(changes.sku.clone())).await?.pop_first()
@@ -54,7 +54,8 @@ async fn check_numbers(app: &AppState, changes: &Fields, stored: &ItemState) -> 
     {
         return taken("sku", BookKey::Sku(sku), other);
     }
-    let isbn = changes.isbn.filter(|_| changes.sku.as_ref().unwrap_or(&stored.sku.value).is_empty());
+    let isbn = changes.isbn.or(stored.isbn.value.filter(|_| changes.sku.is_some() && !changes.clears_isbn));
+    let isbn = isbn.filter(|_| changes.sku.as_ref().unwrap_or(&stored.sku.value).is_empty());
     match app.store.by_isbn(Vec::from_iter(isbn)).await?.pop_first() {
         Some((isbn, other)) if other != stored.id => taken("isbn", BookKey::Isbn(isbn), other),
         _ => Ok(()),

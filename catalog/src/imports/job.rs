@@ -25,6 +25,13 @@ const MAX_MESSAGES: usize = 20;
 /// # Errors
 /// The invalid field, and the reason.
 pub(super) fn check(options: &ImportOptions) -> Result<(), Problem> {
+    if options.is_typed {
+        return Err(Problem::definite(
+            503,
+            ProblemKind::CatalogUnavailable,
+            "Update this frontend to save the form of a book.",
+        ));
+    }
     reading(options).map(drop)
 }
 
@@ -37,10 +44,7 @@ fn reading(options: &ImportOptions) -> Result<ReadOptions, Problem> {
         return Err(Problem::invalid_value("currency", ValueError::Currency));
     }
     if options.name.chars().count() > MAX_NAME || options.name.chars().any(char::is_control) {
-        return Err(Problem::invalid_value(
-            "name",
-            Message::Text(format!("the name of a file has at most {MAX_NAME} characters")),
-        ));
+        return Err(Problem::invalid("name", format!("the name of a file has at most {MAX_NAME} characters")));
     }
     let price = match options.price.trim() {
         "" => None,

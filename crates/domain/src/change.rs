@@ -112,7 +112,7 @@ pub struct Change {
     pub title: String,
     pub what: Changed,
     /// The value of a [`Changed::Note`].
-    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "Note::if_known")]
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "crate::message::if_known")]
     pub note: Option<Note>,
 }
 

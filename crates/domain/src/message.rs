@@ -95,3 +95,10 @@ impl Message {
         Self::Text(format!("{error}"))
     }
 }
+
+/// Reads a value that stands beside its English text. One of a later release is `None`, so that the text remains readable.
+pub fn if_known<'de, D: serde::Deserializer<'de>, T: serde::de::DeserializeOwned>(
+    from: D,
+) -> Result<Option<T>, D::Error> {
+    Ok(serde_json::from_value(serde_json::Value::deserialize(from)?).ok())
+}

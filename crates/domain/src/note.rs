@@ -86,16 +86,6 @@ pub enum ImportTotals {
     PartlyCounted(u64, u64, u64, u64, u64),
 }
 
-impl Note {
-    /// Reads the value of a note. One of a later release is `None`: its text remains, and its entry must not be refused.
-    ///
-    /// # Errors
-    /// If it is no JSON.
-    pub fn if_known<'de, D: serde::Deserializer<'de>>(from: D) -> Result<Option<Self>, D::Error> {
-        Ok(serde_json::from_value(serde_json::Value::deserialize(from)?).ok())
-    }
-}
-
 impl ImportName {
     pub fn new(file: &str) -> Self {
         if file.is_empty() { Self::Nameless } else { Self::File(file.into()) }

@@ -29,6 +29,8 @@ pub enum Prohibition {
     Unpaid,
     #[error("This order is to be paid online, and can't be packed until the payment provider has the money.")]
     UnpaidOnline,
+    #[error("The customer has withdrawn from all books of this order. Cancel it.")]
+    UnpaidAndWithdrawn,
     /// Packing would issue an invoice without a recipient.
     #[error("The address of this delivery was erased, so it can't be packed. Cancel it.")]
     AddressErased,
@@ -52,7 +54,7 @@ impl From<Prohibition> for Problem {
     }
 }
 
-/// Returns the gravest obstacle to a step. The repetition of the last step has none: it changes nothing.
+/// Returns the gravest obstacle to a step. The repetition of the last step is never prohibited: it changes nothing.
 pub fn step_obstacle(order: &Order, to: Fulfilment) -> Option<StepObstacle> {
     use Fulfilment::{Cancelled, Packed, Placed, Shipped};
     let forbid = |prohibition| Some(StepObstacle::Prohibition(prohibition));
@@ -63,9 +65,12 @@ pub fn step_obstacle(order: &Order, to: Fulfilment) -> Option<StepObstacle> {
         (Packed, Placed) => forbid(Prohibition::Packed),
         (Placed, Shipped) => forbid(Prohibition::NotPacked),
         (Placed, Packed) if is_undeliverable(order) => forbid(Prohibition::AddressErased),
+        (Placed, Packed) if advance_payment::is_awaited(order) && awaits_cancellation(order) => {
+            forbid(Prohibition::UnpaidAndWithdrawn)
+        }
         (Placed, Packed) if online_payment::is_awaited(order) => forbid(Prohibition::UnpaidOnline),
         (Placed, Packed) if advance_payment::is_awaited(order) => forbid(Prohibition::Unpaid),
-        (Placed, Packed) | (Packed, Shipped) if awaits_cancellation(order) => warn(Warning::Withdrawn),
+        (Placed | Packed, Packed) | (Packed, Shipped) if awaits_cancellation(order) => warn(Warning::Withdrawn),
         (Placed, Packed) if has_test_money(order) => warn(Warning::TestPayment),
         (Packed, Shipped) if is_undeliverable(order) => warn(Warning::AddressErased),
         (Placed, Placed) | (Placed | Packed, Packed) | (Packed | Shipped, Shipped) | (_, Cancelled) => None,

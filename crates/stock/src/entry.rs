@@ -129,8 +129,8 @@ pub enum Op {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         item: Option<ItemId>,
         text: Text,
-        /// The same as a value. Entries of format 3 and before have only the text.
-        #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "Note::if_known")]
+        /// The same as a value. Entries of 0.3.0 and before have only the text.
+        #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "domain::message::if_known")]
         note: Option<Note>,
         #[serde(rename = "why")]
         provenance: Box<Provenance>,

@@ -97,7 +97,11 @@ impl Shelf {
             let cancelled = || self.steps(*order).any(|step| step.to == Fulfilment::Cancelled);
             if self.shipped_by(*order, self.me) {
                 // If both replicas shipped, two parcels have left the shop. At the counter, a retry has repeated one handover.
-                return !stands && mine.sale.buyer == Buyer::counter() && mine.sale.terms.is_none();
+                let is_at_counter = mine.sale.buyer == Buyer::counter() && mine.sale.terms.is_none();
+                let is_repeated = |line: &SoldLine| {
+                    live[0].sale.lines.iter().any(|other| (other.item, other.quantity) == (line.item, line.quantity))
+                };
+                return !stands && is_at_counter && mine.sale.lines.iter().all(is_repeated);
             }
             !stands || cancelled()
         };

@@ -31,6 +31,6 @@ pub struct NoteRequest<T> {
     /// The book, if it is about one.
     pub item: Option<ItemId>,
     pub text: T,
-    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "Note::if_known")]
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "domain::message::if_known")]
     pub note: Option<Note>,
 }

@@ -40,7 +40,7 @@ pub struct ImportOptions {
     /// The encoding of a text file, such as `windows-1250`; empty if it is to be detected.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub encoding: String,
-    /// Has no effect. Frontends of earlier releases send it.
+    /// Marks the form of a book from a frontend of 0.3.0. It is refused: read as a file, its texts would change.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_typed: bool,
 }

@@ -1,6 +1,7 @@
 //! `/desk/books/new` and `/desk/books/{id}/edit`: enters a book, or corrects its details.
 //!
-//! A field that is sent empty is cleared, and one that is not sent stays.
+//! A field that is sent empty is cleared, and one that is not sent stays. So does one that the page showed with the same text,
+//! because an import or a colleague may have changed it since.
 
 use crate::book_price::{parse_price, tax_class_name};
 use crate::books::refusal;
@@ -66,6 +67,11 @@ impl BookForm<'_> {
     /// The scanning page from which staff came. Its list books the copies.
     fn next(&self) -> Option<String> {
         self.values.get("next").filter(|next| is_scanning_page(next)).cloned()
+    }
+
+    /// The [`fingerprint`] of each field as the page first showed it.
+    fn shown(&self) -> &str {
+        self.values.get("shown").filter(|_| self.edited.is_some()).map_or("", String::as_str)
     }
 
     fn way_back(&self) -> String {
@@ -138,6 +144,9 @@ impl BookForm<'_> {
             .filter(|field| self.has(*field))
             .filter_map(|field| {
                 let text = self.value(field).or(self.edited.is_none().then_some(""))?;
+                if self.shown().contains(&fingerprint(field.name(), text)) {
+                    return None;
+                }
                 Some(Error::in_field(field.name(), self.parse_into(&mut entry, field, text).err()?))
             })
             .collect();
@@ -230,7 +239,12 @@ fn values_of(book: ItemState) -> Values {
         ("language", book.language.value),
         ("description", book.description.value),
     ];
-    values.map(|(name, value)| (name.to_owned(), value)).into()
+    let shown = values.each_ref().map(|(name, value)| fingerprint(name, value)).join(" ");
+    values.into_iter().chain([("shown", shown)]).map(|(name, value)| (name.to_owned(), value)).collect()
+}
+
+fn fingerprint(name: &str, text: &str) -> String {
+    blake3::hash(format!("{name}={}", text.trim().replace('\r', "")).as_bytes()).to_hex()[..16].to_owned()
 }
 
 pub(super) async fn show(

@@ -50,7 +50,10 @@ async fn an_empty_field_is_cleared_and_one_that_is_not_sent_stays() {
         ("topic", "a / b"),
     ];
     let names = details.map(|(name, _)| name);
+    let shown = tests::hidden(&service.desk.opens("/desk/books/1/edit").await.text, "shown").expect("a field");
     service.submits("/desk/books/1/edit", &details).await;
+    // A page from before that change.
+    service.submits("/desk/books/1/edit", &[("shown", &shown), ("publisher", ""), ("topic", "novels")]).await;
     service.submits("/desk/books/1/edit", &[("title", "Persuasion")]).await;
     let long = "x".repeat(4001);
     for (name, text) in
@@ -81,6 +84,7 @@ async fn entering_a_book_changes_no_other() {
     pages.sort_unstable();
     assert_eq!(pages, ["/desk/books/3?done=exists", "/desk/books/3?done=saved"]);
     assert_eq!(form_of(&service, 1, ["title", "sku"]).await, ["Emma", ""]);
+    service.posts("/desk/books/3/edit", &[("sku", "")]).await.has_status(422).has_text(&["is that of book 1"]);
 }
 
 #[tokio::test]

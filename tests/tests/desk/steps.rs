@@ -8,7 +8,7 @@ use tests::service::STOCK;
 use tests::trade::{EMAIL, PlacedOrder, address};
 
 /// Orders by their way to pay and what has happened to them, a step, and the ways in that take it.
-const CASES: [(&str, &str, &str, &str); 17] = [
+const CASES: [(&str, &str, &str, &str); 18] = [
     ("invoice", "", "pack", "button bulk api"),
     ("invoice", "", "ship", ""),
     ("invoice", "erased", "pack", ""),
@@ -21,6 +21,7 @@ const CASES: [(&str, &str, &str, &str); 17] = [
     ("in-advance", "", "pack", ""),
     ("in-advance", "paid", "pack", "button bulk api"),
     ("in-advance", "paid erased", "pack", ""),
+    ("in-advance", "withdrawn", "pack", ""),
     ("online", "", "pack", ""),
     // Warnings.
     ("online", "test-paid", "pack", "button api"),

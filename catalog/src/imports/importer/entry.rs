@@ -17,18 +17,19 @@ impl Importer {
     pub(crate) async fn enter(&mut self, fields: Fields, units: u64) -> Result<EntryOutcome, Problem> {
         let ticket = self.ticket();
         let began = Instant::now();
-        if !ticket.wait_for_turn(|| began.elapsed() < MAX_WAIT).await? {
+        if !ticket.wait_for_turn(|| began.elapsed() < MAX_WAIT).await.map_err(Stopped::before_writing)? {
             return Err(busy());
         }
         ticket.hold_during(self.add_unless_known(fields, units)).await
     }
 
     async fn add_unless_known(&mut self, fields: Fields, units: u64) -> Result<EntryOutcome, Problem> {
-        if let Some(known) = self.fleet.find_by_number(&fields).await.map_err(to_problem)? {
+        let unwritten = |error| Problem { definite: true, ..to_problem(error) };
+        if let Some(known) = self.fleet.find_by_number(&fields).await.map_err(unwritten)? {
             return Ok(EntryOutcome::Exists(known));
         }
         for _ in 0..MAX_DRAWS {
-            let id = self.next_id().await.map_err(to_problem)?;
+            let id = self.next_id().await.map_err(unwritten)?;
             let book = NewBook { id, fields: fields.clone(), units: Some(units), drawn: true };
             let path = format!("{}&typed=true", self.batch_path());
             let answer =
@@ -50,6 +51,12 @@ fn to_problem(error: CallError) -> Problem {
     match error {
         CallError::Refused { problem, .. } => *problem,
         error => Problem::uncertain(503, ProblemKind::CatalogUnavailable, error.to_string()),
+    }
+}
+
+impl Stopped {
+    pub(crate) fn before_writing(self) -> Problem {
+        Problem { definite: true, ..self.into() }
     }
 }
 

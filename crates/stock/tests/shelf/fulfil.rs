@@ -187,10 +187,11 @@ fn shipped_sale_wins_when_an_order_was_sold_twice() {
 
 #[test]
 fn a_counter_sale_that_was_repeated_apart_takes_one_copy() {
-    for (buyer, left) in [(Buyer::counter(), 3), (Buyer::default(), 2)] {
-        let [mut small, mut large] = [SMALL, LARGE].map(|me| {
+    for (buyer, copies, left) in [(Buyer::counter(), 1, 3), (Buyer::counter(), 2, 1), (Buyer::default(), 1, 2)] {
+        let [mut small, mut large] = [(SMALL, 1), (LARGE, copies)].map(|(me, copies)| {
             let mut replica = Replica::new(me);
-            let purchase = Purchase::new(ORDER, buyer.clone(), Basket::single(BOOK, Quantity::ONE));
+            let copies = Quantity::try_from(copies).expect("a quantity");
+            let purchase = Purchase::new(ORDER, buyer.clone(), Basket::single(BOOK, copies));
             let Sold::Now(sale) = replica.shelf.sell(&purchase, 0) else { panic!("not sold") };
             replica.write(sale);
             assert_eq!((replica.advance(Packed), replica.advance(Shipped)), (Ok(1), Ok(1)));

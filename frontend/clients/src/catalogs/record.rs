@@ -32,11 +32,19 @@ impl Catalogs {
     /// # Errors
     /// The refusal of the last catalog that was asked, or 503.
     pub async fn note(&self, cause: &Cause, item: Option<ItemId>, note: &Note) -> Result<(), Problem> {
-        let note = NoteRequest { cause: cause.clone(), item, text: note.to_string(), note: Some(note.clone()) };
+        let request = |value| NoteRequest { cause: cause.clone(), item, text: note.to_string(), note: value };
         let mut answer = Err(Problem::from(CatalogsError(self.fleet().summary())));
-        for member in self.fleet().ready() {
+        let ready = self.fleet().ready();
+        // A catalog of 0.3.0 takes only the text.
+        let requests = [Some(note.clone()), None].map(request);
+        let attempts: Vec<_> =
+            requests.iter().flat_map(|request| ready.iter().map(move |member| (request, member))).collect();
+        for (request, member) in attempts {
+            if request.note.is_none() && answer.as_ref().is_err_and(|problem| problem.status >= 500) {
+                break;
+            }
             let noted: Result<(), _> =
-                self.replicas.caller().post(&member, paths::NOTE_CHANGE, &note, REQUEST_TIMEOUT).await;
+                self.replicas.caller().post(member, paths::NOTE_CHANGE, request, REQUEST_TIMEOUT).await;
             answer = match noted {
                 Ok(()) => return Ok(()),
                 Err(CallError::Refused { problem, .. }) => Err(*problem),

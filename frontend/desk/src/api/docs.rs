@@ -209,7 +209,8 @@ pub(super) fn pack() -> Described {
         "deskPack",
         "Mark an order as packed",
         "Its invoice is then issued, and a customer who collects it gets a mail. An order that is packed or shipped stays \
-         as it is. One that is paid in advance or online has to be paid first (409, `not-paid`).",
+         as it is. One that is paid in advance or online has to be paid first (409, `not-paid`). A delivery whose address was \
+         erased, and a withdrawn order, are refused (409).",
     )
     .takes_body(optional(json_body_of::<Packing>(&json!({"copies": 2}), "What the parcel contains.")))
     .refuses(&[

@@ -197,7 +197,11 @@ impl Rejection {
                     Some(Prohibition::UnpaidOnline) => texts.desk_online().not_packed().into(),
                     Some(Prohibition::AddressErased) => texts.desk_outcomes().address_erased().into(),
                     Some(
-                        Prohibition::Cancelled | Prohibition::Shipped | Prohibition::Packed | Prohibition::NotPacked,
+                        Prohibition::Cancelled
+                        | Prohibition::Shipped
+                        | Prohibition::Packed
+                        | Prohibition::NotPacked
+                        | Prohibition::UnpaidAndWithdrawn,
                     )
                     | None => refusal(texts, &problem),
                 };

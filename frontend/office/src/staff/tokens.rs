@@ -53,7 +53,6 @@ impl<'a> TokensPage<'a> {
 #[derive(Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub(crate) struct TokenForm {
-    /// The token of the form, not one of the API.
     name: String,
     role: Option<TokenRole>,
     revoke: Option<Uuid>,

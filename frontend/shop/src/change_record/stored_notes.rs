@@ -1,4 +1,4 @@
-//! Recognises the notes that releases up to format 3 have stored as English text alone. No pattern is ever added here.
+//! Recognises the notes that releases up to 0.3.0 have stored as English text alone. No pattern is ever added here.
 
 use domain::note::{ImportName, ImportTotals, Note};
 

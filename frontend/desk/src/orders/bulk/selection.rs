@@ -80,12 +80,13 @@ impl OmissionCause {
 
     /// Returns why a step leaves an order out. A warning does too: among many orders, it is easily overlooked.
     pub(crate) fn for_step(order: &Order, to: Fulfilment) -> Option<Self> {
-        match step_obstacle(order, to) {
+        match step_obstacle(order, to).filter(|_| order.fulfilment() != to) {
             Some(StepObstacle::Prohibition(prohibition)) => Some(match prohibition {
                 Prohibition::Cancelled => Self::Cancelled,
                 Prohibition::Shipped => Self::Shipped,
                 Prohibition::Packed => Self::Packed,
                 Prohibition::NotPacked => Self::Changed,
+                Prohibition::UnpaidAndWithdrawn => Self::Withdrawn,
                 Prohibition::Unpaid => Self::Unpaid,
                 Prohibition::UnpaidOnline => Self::UnpaidOnline,
                 Prohibition::AddressErased => Self::Undeliverable,
